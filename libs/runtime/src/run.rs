@@ -106,8 +106,8 @@ impl Process {
 
     /// Under overload, serves calls on the public port by the urgency of their callers.
     #[must_use]
-    pub fn with_lanes(mut self, access: &Access) -> Self {
-        self.server = self.server.with_lanes(access);
+    pub fn with_priorities(mut self, access: &Access) -> Self {
+        self.server = self.server.with_priorities(access);
         self
     }
 

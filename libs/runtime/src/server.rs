@@ -67,7 +67,7 @@ impl Server {
 
     /// Under overload, serves calls by the urgency of their callers. Without this setting, all calls are equal.
     #[must_use]
-    pub fn with_lanes(mut self, access: &Access) -> Self {
+    pub fn with_priorities(mut self, access: &Access) -> Self {
         self.access = Some(access.clone());
         self
     }

@@ -165,8 +165,7 @@ impl Error {
     /// True if a retry can help: another service was unavailable or overloaded.
     pub(crate) fn is_outage(&self) -> bool {
         match self {
-            Self::Peer(PeerError::Refused { code, .. }) => *code == Code::Aborted,
-            Self::Peer(error) => error.is_outage(),
+            Self::Peer(error) => error.code() == Code::Unavailable,
             _ => false,
         }
     }

@@ -248,10 +248,10 @@ impl Started {
                 Console::new(self.settings.console.clone(), gateway, links, tls)
             });
             let pages = Front::new(console.transpose()?, gateway_api);
-            let process = self.process.with_lanes(&self.suite.access);
+            let process = self.process.with_priorities(&self.suite.access);
             process.serve(pages, descriptors, filter).await?;
         } else {
-            let process = self.process.with_lanes(&self.suite.access);
+            let process = self.process.with_priorities(&self.suite.access);
             process
                 .serve(self.suite.routes, descriptors, filter)
                 .await?;

@@ -16,7 +16,7 @@ use crate::domain::journal::{StepKind, StepNote};
 use crate::error::Error;
 use crate::failpoints::transaction;
 
-/// What happens to the claim when a worker stores a case.
+/// Whether a worker keeps or releases its claim when it stores a case.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum ClaimAction {
     /// The worker keeps its claim.

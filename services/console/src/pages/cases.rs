@@ -111,7 +111,7 @@ struct MissingFact {
     choices: Vec<(&'static str, &'static str)>,
     /// `month`, `date` or `text`.
     input: &'static str,
-    /// What is wrong with the value that was entered before.
+    /// Error message about the value that the user entered; empty if there is none.
     problem: String,
 }
 

@@ -6,7 +6,7 @@ use std::time::Duration;
 use http::{HeaderValue, Response, StatusCode, header};
 use http_body_util::Full;
 use serde_json::{Value, json};
-use tongguan_rpc::{Body, ErrorReason};
+use tongguan_rpc::{Body, ErrorReason, reason_name};
 use tonic::{Code, Status};
 use tonic_types::{ErrorDetails, StatusExt as _};
 
@@ -152,7 +152,7 @@ fn answer(http: StatusCode, error: &Value, wait: Option<Duration>) -> Response<B
 }
 
 fn error_info(reason: ErrorReason) -> Value {
-    let reason = reason.as_str_name().trim_start_matches("ERROR_REASON_");
+    let reason = reason_name(reason);
     json!({"@type": "type.googleapis.com/google.rpc.ErrorInfo", "reason": reason, "domain": "tongguan", "metadata": {}})
 }
 

@@ -78,7 +78,7 @@ lists! {
         "ride_hailing_to_non_operating": "ride hailing, now non-operating", "网约转非";
     }
 
-    /// What the vehicle was used as at any time.
+    /// All kinds of use that the vehicle ever had.
     PREVIOUS_USE {
         "private": "private", "私用";
         "taxi": "taxi", "出租";

@@ -6,6 +6,7 @@ use std::fmt::Write as _;
 use serde_json::json;
 use tongguan_api::common::v1::{ErrorReason, Problem};
 use tongguan_api::registry::v1 as pb;
+use tongguan_rpc::reason_name;
 
 use super::registered_rows::RegisteredRow;
 use super::rows::Car;
@@ -88,8 +89,8 @@ impl Run {
     }
 
     pub(super) fn refuse_for(&self, row: u64, vin: &str, problem: &Problem) {
-        let reason = problem.reason().as_str_name().replace("ERROR_REASON_", "");
-        self.refuse(row, vin, &reason, &sentence(problem));
+        let reason = reason_name(problem.reason());
+        self.refuse(row, vin, reason, &sentence(problem));
     }
 
     /// Counts a row that the registry reports as stored. Either an earlier run stored it, or this run did and lost the answer. If
