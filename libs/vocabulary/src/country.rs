@@ -3,14 +3,11 @@
 use std::fmt;
 use std::str::FromStr;
 
-use serde::{Deserialize, Serialize};
-
 /// Market code of the rule pack that holds China's own export rules.
 pub const CN_EXPORT: &str = "CN-EXPORT";
 
 /// A two-letter country code in capitals, such as `KE`; `XW` is the ECOWAS layer.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord, Serialize, Deserialize)]
-#[serde(try_from = "String", into = "String")]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord)]
 pub struct Country([u8; 2]);
 
 /// The text is not two capital letters.

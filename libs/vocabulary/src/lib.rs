@@ -15,6 +15,10 @@ mod vin;
 mod width;
 mod world;
 
+use std::fmt;
+use std::marker::PhantomData;
+use std::str::FromStr;
+
 pub use country::{CN_EXPORT, Country, CountryError};
 pub use invariant::{Breach, Invariant};
 pub use make::{is_chinese, latin_make, make_names};
@@ -43,7 +47,34 @@ macro_rules! stored_as_text {
                 value.to_string()
             }
         }
+
+        impl serde::Serialize for $kind {
+            fn serialize<S: serde::Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+                serializer.collect_str(self)
+            }
+        }
+
+        impl<'de> serde::Deserialize<'de> for $kind {
+            fn deserialize<D: serde::Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+                deserializer.deserialize_str(Parse(PhantomData))
+            }
+        }
     )*};
+}
+
+/// Parses a text where the deserializer holds it, without a copy.
+struct Parse<T>(PhantomData<T>);
+
+impl<T: FromStr<Err: fmt::Display>> serde::de::Visitor<'_> for Parse<T> {
+    type Value = T;
+
+    fn expecting(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        formatter.write_str("a string")
+    }
+
+    fn visit_str<E: serde::de::Error>(self, text: &str) -> Result<T, E> {
+        text.parse().map_err(E::custom)
+    }
 }
 
 stored_as_text!(Country CountryError, PartialDate PartialDateError, Tenant TenantError, Vin VinError);

@@ -7,15 +7,13 @@
 use std::fmt;
 use std::str::FromStr;
 
-use serde::{Deserialize, Serialize};
 use time::{Date, Month};
 
 /// A Gregorian date known to the day, the month, or only the year.
 ///
 /// Years run from 1886 (the first motor vehicle) to 2199. The text form is ISO 8601 of the known
 /// precision: `2024`, `2024-03`, `2024-03-15`.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord, Serialize, Deserialize)]
-#[serde(try_from = "String", into = "String")]
+#[derive(Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord)]
 pub struct PartialDate {
     year: u16,
     month: u8,
@@ -145,11 +143,18 @@ impl FromStr for PartialDate {
 
 impl fmt::Display for PartialDate {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match (self.month, self.day) {
-            (0, _) => write!(f, "{:04}", self.year),
-            (month, 0) => write!(f, "{:04}-{month:02}", self.year),
-            (month, day) => write!(f, "{:04}-{month:02}-{day:02}", self.year),
-        }
+        // Every stored record has dozens of dates, and padded formatting takes ten times as long.
+        let digit = |number: u16, place: u16| b'0' + (number / place % 10) as u8;
+        let [y0, y1, y2, y3] = [1_000, 100, 10, 1].map(|place| digit(self.year, place));
+        let [m0, m1] = [10, 1].map(|place| digit(self.month.into(), place));
+        let [d0, d1] = [10, 1].map(|place| digit(self.day.into(), place));
+        let text = [y0, y1, y2, y3, b'-', m0, m1, b'-', d0, d1];
+        let length = match (self.month, self.day) {
+            (0, _) => 4,
+            (_, 0) => 7,
+            _ => 10,
+        };
+        f.write_str(std::str::from_utf8(&text[..length]).map_err(|_| fmt::Error)?)
     }
 }
 
