@@ -3,14 +3,43 @@
 //! The report as the API returns it, in proto3 JSON: lowerCamelCase names, enums by name, no default values, instants with `Z`,
 //! without `Evidence.stored`. The bytes follow RFC 8785 (sorted names, shortest numbers, no white space).
 
+use std::collections::BTreeMap;
+
+use serde::Serialize;
 use serde_json::Value;
+use serde_json::value::RawValue;
+use serde_json_canonicalizer::to_string;
+use tongguan_api::inspection::v1 as pb;
 
 use super::answers;
 use crate::domain::report::Report;
 
 /// Canonical bytes in UTF-8; `None` if the report has no JSON form, which validated reports always have.
+///
+/// The library sorts every object by itself, which takes longer than judging the report. So the entries of the long lists are
+/// written by types whose fields are sorted already.
 pub(super) fn canonical(report: &Report) -> Option<Vec<u8>> {
-    let mut json = serde_json::to_value(answers::report(report.clone(), &[])).ok()?;
+    let mut message = answers::report(report.clone(), &[]);
+    let lists = [
+        ("evidence", list(&mut message.evidence, Evidence::of)?),
+        ("findings", list(&mut message.findings, Finding::of)?),
+        (
+            "measurements",
+            list(&mut message.measurements, Measurement::of)?,
+        ),
+    ];
+    let json = mapped(&message)?;
+    let mut members = BTreeMap::new();
+    for (name, value) in json.as_object()? {
+        members.insert(name.as_str(), raw(value)?);
+    }
+    members.extend(lists.into_iter().filter(|(_, list)| list.get() != "[]"));
+    serde_json::to_vec(&members).ok()
+}
+
+/// The report in proto3 JSON.
+fn mapped(message: &pb::InspectionReport) -> Option<Value> {
+    let mut json = serde_json::to_value(message).ok()?;
     for name in ["startTime", "endTime"] {
         // The protobuf mapping writes UTC as `Z`; our serialiser writes the offset.
         if let Some(Value::String(text)) = json.get_mut(name)
@@ -19,14 +48,95 @@ pub(super) fn canonical(report: &Report) -> Option<Vec<u8>> {
             *text = format!("{bare}Z");
         }
     }
-    serde_json_canonicalizer::to_vec(&json).ok()
+    Some(json)
+}
+
+fn raw(value: &Value) -> Option<Box<RawValue>> {
+    RawValue::from_string(to_string(value).ok()?).ok()
+}
+
+/// Takes all entries out of a list, and returns them as JSON.
+fn list<M, T: Serialize>(entries: &mut Vec<M>, sorted: fn(M) -> T) -> Option<Box<RawValue>> {
+    let entries: Vec<T> = entries.drain(..).map(sorted).collect();
+    serde_json::value::to_raw_value(&entries).ok()
+}
+
+#[derive(Serialize)]
+struct Evidence {
+    #[serde(skip_serializing_if = "String::is_empty")]
+    sha256: String,
+    #[serde(skip_serializing_if = "String::is_empty")]
+    shot: String,
+}
+
+impl Evidence {
+    fn of(
+        pb::Evidence {
+            sha256,
+            shot,
+            stored: _,
+        }: pb::Evidence,
+    ) -> Self {
+        Self { sha256, shot }
+    }
+}
+
+#[derive(Serialize)]
+struct Finding {
+    #[serde(skip_serializing_if = "String::is_empty")]
+    item: String,
+    #[serde(skip_serializing_if = "String::is_empty")]
+    note: String,
+    result: &'static str,
+}
+
+impl Finding {
+    fn of(pb::Finding { item, result, note }: pb::Finding) -> Self {
+        let result = pb::finding::Result::try_from(result).unwrap_or_default();
+        Self {
+            item,
+            note,
+            result: result.as_str_name(),
+        }
+    }
+}
+
+#[derive(Serialize)]
+struct Measurement {
+    #[serde(skip_serializing_if = "String::is_empty")]
+    item: String,
+    #[serde(skip_serializing_if = "String::is_empty")]
+    position: String,
+    #[serde(skip_serializing_if = "String::is_empty")]
+    unit: String,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    value: Option<Box<RawValue>>,
+}
+
+impl Measurement {
+    fn of(
+        pb::Measurement {
+            item,
+            position,
+            value,
+            unit,
+            typed: _,
+        }: pb::Measurement,
+    ) -> Self {
+        let value = value.and_then(|value| raw(&value.into()));
+        Self {
+            item,
+            position,
+            unit,
+            value,
+        }
+    }
 }
 
 #[cfg(test)]
 mod tests {
     use tongguan_api::common::v1 as common;
     use tongguan_api::google::r#type::Date;
-    use tongguan_api::inspection::v1 as pb;
     use tongguan_rpc::Violations;
 
     use super::*;
@@ -99,5 +209,32 @@ mod tests {
         sent.evidence[0].stored = false;
         sent.report_number = "R-1".into();
         assert_eq!(bytes(&sent), expected);
+
+        // The library gives the same bytes for any entries of the lists.
+        for value in [
+            None,
+            Some(0.0),
+            Some(55.0),
+            Some(-0.1),
+            Some(1e-7),
+            Some(1.5e300),
+        ] {
+            sent.measurements.push(pb::Measurement {
+                item: "tyre.tread".into(),
+                value,
+                unit: "毫米".into(),
+                ..Default::default()
+            });
+        }
+        for (result, note) in [(1, ""), (2, r#"左后 "凹痕" \ 5 € 😀"#), (3, "</none>")] {
+            let (item, note) = ("history.fire".into(), note.into());
+            sent.findings.push(pb::Finding { item, result, note });
+        }
+        let report = super::super::report::decode(&mut Violations::default(), sent).unwrap();
+        let whole = mapped(&answers::report(report.clone(), &[])).unwrap();
+        assert_eq!(
+            canonical(&report).unwrap(),
+            to_string(&whole).unwrap().as_bytes()
+        );
     }
 }
