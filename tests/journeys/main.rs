@@ -9,6 +9,7 @@ mod facts;
 mod garbage;
 mod jobs;
 mod recovery;
+mod released;
 mod sandbox;
 mod short;
 mod split_suite;
