@@ -279,10 +279,10 @@ fn table(result: &year::YearReport, times: f64, full: Option<Full>) -> String {
         result.wall_seconds, result.cars_per_second, result.cpu_ms_per_car,
     );
     if let Some(Full { bytes, rate, times }) = full {
-        let kilobytes = bytes / 1_000;
+        let kilobytes = bytes as f64 / 1_000.0;
         let _infallible = writeln!(
             text,
-            "data    {kilobytes} kB per car; without the suite, the same amount is signed and stored at {rate:.0} cars/s, {times:.1} times as fast"
+            "data    {kilobytes:.1} kB per car; without the suite, the same amount is signed and stored at {rate:.0} cars/s, {times:.1} times as fast"
         );
     }
     let ends = result.ends.iter();
