@@ -1,7 +1,7 @@
-//! The format in which a database stores new records: JSON text, which every version reads, or packed.
+//! The format in which a database stores new records.
 //!
-//! Rows of both formats can always be read. During an upgrade, processes of an earlier version still use the same database. A
-//! database that an earlier version created therefore keeps JSON text, until the operator confirms that no such process is left.
+//! Rows of all formats can always be read. During an upgrade, processes of an earlier version still use the same database. A
+//! database that an earlier version created therefore keeps its format, until the operator confirms that no such process is left.
 //!
 //! A table with large records has two columns for them: the text column, which is never null, and `packed`.
 
@@ -10,61 +10,87 @@ use std::borrow::Cow;
 use serde::Serialize;
 use sqlx::types::{Json, JsonRawValue};
 
-use crate::packed::{Packed, pack};
+use crate::packed::{Dictionary, Packed, json, pack};
 use crate::{Column, Database, Error, Result, execute, on};
 
 /// Value of the text column if the record is packed. A version without packed records fails to read it, instead of taking it for
 /// an empty record.
 const ELSEWHERE: &str = "\"packed\"";
 
-/// The format of new records.
-#[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
+/// The format of new records, the oldest first.
+#[derive(Debug, Clone, Copy, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Form {
-    /// JSON text, which earlier versions can read.
+    /// JSON text, which every version reads.
     #[default]
     First,
-    /// Compressed records.
+    /// The largest records are compressed with one dictionary.
     Packed,
+    /// All large records are compressed, each kind with its own dictionary. Records that repeat each other are stored together.
+    Compact,
 }
 
 impl Form {
     /// Reads the format of this database.
     pub async fn of(database: &Database) -> Result<Self> {
-        const READ: &str =
-            "select cast(count(name) as bigint) from record_forms where name = 'packed'";
-        let packed: i64 = on!(database, |pool| sqlx::query_scalar(READ)
-            .fetch_one(pool)
+        const READ: &str = "select name from record_forms";
+        let names: Vec<String> = on!(database, |pool| sqlx::query_scalar(READ)
+            .fetch_all(pool)
             .await)?;
-        Ok(if packed > 0 {
-            Self::Packed
-        } else {
-            Self::First
-        })
+        let forms = names.iter().filter_map(|name| match name.as_str() {
+            "packed" => Some(Self::Packed),
+            "compact" => Some(Self::Compact),
+            _ => None,
+        });
+        Ok(forms.max().unwrap_or_default())
     }
 
-    /// Switches this database to packed records. Each process packs from its next start on. Earlier versions cannot read them.
+    /// Switches this database to the newest format. Each process writes it from its next start on. Earlier versions cannot read it.
     pub async fn pack(database: &Database) -> Result<()> {
-        const SET: &str =
-            "insert into record_forms (name) values ('packed') on conflict (name) do nothing";
+        const SET: &str = "insert into record_forms (name) values ('packed'), ('compact') on conflict (name) do nothing";
         execute!(database, |pool| sqlx::query(SET).execute(pool)).map(drop)
     }
 
+    /// The format for a table whose records only [`Form::Compact`] packs.
+    #[must_use]
+    pub fn compact_or_text(self) -> Self {
+        match self {
+            Self::Compact => self,
+            Self::First | Self::Packed => Self::First,
+        }
+    }
+
+    /// Packs a record of this kind; `None` if this format stores text.
+    pub fn packed(self, kind: Dictionary, record: &[u8]) -> Result<Option<Vec<u8>>> {
+        match self {
+            Self::First => Ok(None),
+            Self::Packed => pack(Dictionary::General, record).map(Some),
+            Self::Compact => pack(kind, record).map(Some),
+        }
+    }
+
     /// Returns the values of a record's text column and `packed` column.
-    pub fn store(self, record: Cow<'_, str>) -> Result<(Cow<'_, str>, Option<Vec<u8>>)> {
-        Ok(match self {
-            Self::First => (record, None),
-            Self::Packed => (ELSEWHERE.into(), Some(pack(record.as_bytes())?)),
+    pub fn store(
+        self,
+        kind: Dictionary,
+        record: Cow<'_, str>,
+    ) -> Result<(Cow<'_, str>, Option<Vec<u8>>)> {
+        Ok(match self.packed(kind, record.as_bytes())? {
+            None => (record, None),
+            packed => (ELSEWHERE.into(), packed),
         })
     }
 
     /// Serialises a record into its two columns.
-    pub fn record<T: Serialize>(self, record: &T) -> Result<Record> {
-        let corrupt = |error| Error::corrupt("a record to store", error);
-        let text = serde_json::to_string(record).map_err(corrupt)?;
-        let (text, packed) = self.store(text.into())?;
-        let text = JsonRawValue::from_string(text.into_owned()).map_err(corrupt)?;
+    pub fn record<T: Serialize>(self, kind: Dictionary, record: &T) -> Result<Record> {
+        self.record_of_text(kind, &json(record)?)
+    }
+
+    /// Like [`Form::record`], for a record that is serialised already.
+    pub fn record_of_text(self, kind: Dictionary, record: &str) -> Result<Record> {
+        let (text, packed) = self.store(kind, record.into())?;
+        let text = JsonRawValue::from_string(text.into_owned());
         Ok(Record {
-            text: Json(text),
+            text: Json(text.map_err(|error| Error::corrupt("a record to store", error))?),
             packed,
         })
     }
@@ -72,16 +98,11 @@ impl Form {
     /// Serialises many records into the two columns of one insert.
     pub fn columns<T: Serialize>(
         self,
+        kind: Dictionary,
         records: impl Iterator<Item = T>,
     ) -> Result<[Column<'static>; 2]> {
-        let (mut texts, mut packed) = (Vec::new(), Vec::new());
-        for record in records {
-            let text = serde_json::to_string(&record);
-            let text = text.map_err(|error| Error::corrupt("a record to store", error))?;
-            let (text, bytes) = self.store(text.into())?;
-            texts.push(text);
-            packed.push(bytes);
-        }
+        let stored = records.map(|record| self.store(kind, json(&record)?.into()));
+        let (texts, packed) = stored.collect::<Result<_>>()?;
         Ok([Column::Json(texts), Column::MaybeBytes(packed)])
     }
 }

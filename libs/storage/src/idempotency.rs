@@ -9,7 +9,7 @@ use time::OffsetDateTime;
 use tongguan_vocabulary::Tenant;
 
 use crate::packed::unpack;
-use crate::{Database, Error, Form, Instant, Result, Tx, execute, fault_injection, on};
+use crate::{Database, Dictionary, Error, Form, Instant, Result, Tx, execute, fault_injection, on};
 
 mod many;
 
@@ -56,7 +56,7 @@ impl IdempotentRequest {
     fn stored<'a>(&self, response: &'a str) -> Result<(Cow<'a, str>, Option<Vec<u8>>)> {
         let long = response.len() >= LONG;
         let form = if long { self.form } else { Form::First };
-        form.store(response.into())
+        form.store(Dictionary::General, response.into())
     }
 
     /// Tenant, method and key; `None` if the request is not idempotent.

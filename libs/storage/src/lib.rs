@@ -59,7 +59,7 @@ pub use form::{Form, Record, decode_record};
 pub use idempotency::IdempotentRequest;
 pub use instant::Instant;
 pub use migrate::{Migrations, migrate};
-pub use packed::Packed;
+pub use packed::{Dictionary, Packed, Parts};
 pub use query_builder::{CHUNK, chunks, push_list};
 pub use reader::{Lookup, ReadWorker, Reader};
 pub use savepoint::{mark, release, settle, undo};

@@ -1,91 +1,159 @@
-//! Packs large, rarely read records: JSON, compressed with a dictionary that was trained on this suite's records.
+//! Packs large records: JSON, compressed with a dictionary for its kind of record.
 //!
-//! A packed record begins with the number of its dictionary. A dictionary never changes, because old records need it; a better
-//! one gets the next number. Number 1 was trained with `zstd --train --maxdict=32768` on the records of the sample dossiers,
-//! after all values entered by users had been removed.
+//! A packed record is the number of its [`Dictionary`], its extracted ids and digests, and one zstd frame. Records with
+//! dictionary 1 have no extracted ids. A record can have several parts, one JSON text per line, which are compressed together.
+
+mod dictionary;
+mod ids;
 
 use std::cell::RefCell;
 use std::io;
-use std::sync::LazyLock;
 
+use serde::Serialize;
 use serde::de::DeserializeOwned;
 use sqlx::error::BoxDynError;
 use sqlx::{Decode, Type};
-use zstd::bulk::{Compressor, Decompressor};
-use zstd::dict::{DecoderDictionary, EncoderDictionary};
+use zstd::zstd_safe::{self, CCtx, DCtx, SafeResult};
 
 use crate::{Error, Result};
 
-/// The dictionary for new records.
-const CURRENT: u8 = 1;
-const WORDS: &[u8] = include_bytes!("packed/1.dictionary");
-/// A higher level costs more time than its saved space is worth.
-const LEVEL: i32 = 1;
-/// Maximum size of an unpacked record; no record is larger than the largest message.
-const LARGEST: usize = 64 << 20;
+pub use dictionary::Dictionary;
 
-static ENCODER: LazyLock<EncoderDictionary<'static>> =
-    LazyLock::new(|| EncoderDictionary::copy(WORDS, LEVEL));
-static DECODER: LazyLock<DecoderDictionary<'static>> =
-    LazyLock::new(|| DecoderDictionary::copy(WORDS));
+/// First byte of a record that was compressed against another record instead of a dictionary.
+const AGAINST_BASE: u8 = 0;
+/// Maximum size of an unpacked record; no record is larger than the largest message.
+const LARGEST: u64 = 64 << 20;
 
 // Both hold buffers of some hundred kilobytes, so each thread keeps them between records.
 thread_local! {
-    static PACKING: RefCell<Option<Compressor<'static>>> = const { RefCell::new(None) };
-    static UNPACKING: RefCell<Option<Decompressor<'static>>> = const { RefCell::new(None) };
+    static COMPRESSOR: RefCell<CCtx<'static>> = RefCell::new(CCtx::create());
+    static DECOMPRESSOR: RefCell<DCtx<'static>> = RefCell::new(DCtx::create());
 }
 
 /// Packs a record. The same bytes come back from [`unpack`].
-pub fn pack(record: &[u8]) -> Result<Vec<u8>> {
-    let make = || {
-        let mut compressor = Compressor::with_prepared_dictionary(&ENCODER)?;
-        compressor.include_dictid(false)?;
-        Ok(compressor)
+pub fn pack(dictionary: Dictionary, record: &[u8]) -> Result<Vec<u8>> {
+    let mut packed = vec![dictionary as u8];
+    let without_ids;
+    let text = if dictionary == Dictionary::General {
+        record
+    } else {
+        without_ids = ids::extract(record, &mut packed);
+        &without_ids
     };
-    let frame = with(&PACKING, make, |compressor| compressor.compress(record));
-    let frame = frame.map_err(|error| Error::corrupt("a record to pack", error))?;
-    Ok([[CURRENT].as_slice(), frame.as_slice()].concat())
-}
-
-/// Unpacks a record.
-pub fn unpack(packed: &[u8]) -> Result<Vec<u8>> {
-    let corrupt = |error| Error::corrupt("a packed record", error);
-    let Some((&CURRENT, frame)) = packed.split_first() else {
-        let number = packed.first().copied().unwrap_or_default();
-        let unknown = format!("it needs dictionary {number}, but this version has only {CURRENT}");
-        return Err(corrupt(io::Error::other(unknown)));
-    };
-    // The library would accept a frame without any bytes as an empty record.
-    if frame.is_empty() {
-        return Err(corrupt(io::ErrorKind::UnexpectedEof.into()));
-    }
-    let unpacked = with(
-        &UNPACKING,
-        || Decompressor::with_prepared_dictionary(&DECODER),
-        |decompressor| decompressor.decompress(frame, LARGEST),
-    );
-    unpacked.map_err(corrupt)
-}
-
-/// Runs `run` with the context that this thread keeps, and creates the context if there is none.
-fn with<C: 'static, T>(
-    kept: &'static std::thread::LocalKey<RefCell<Option<C>>>,
-    make: impl FnOnce() -> io::Result<C>,
-    run: impl FnOnce(&mut C) -> io::Result<T>,
-) -> io::Result<T> {
-    kept.with_borrow_mut(|kept| {
-        let mut context = match kept.take() {
-            Some(context) => context,
-            None => make()?,
-        };
-        let done = run(&mut context)?;
-        // A context that failed is not used again.
-        *kept = Some(context);
-        Ok(done)
+    append_frame(packed, text, |context, frame| {
+        context.compress_using_cdict(frame, text, dictionary.encoder())
     })
 }
 
-/// A column with a packed JSON record, which is decoded when read.
+/// Packs a record that repeats much of `base`. [`unpack_against`] needs exactly the same base.
+pub fn pack_against(base: &[u8], record: &[u8]) -> Result<Vec<u8>> {
+    append_frame(vec![AGAINST_BASE], record, |context, frame| {
+        context.compress_using_dict(frame, record, base, 1)
+    })
+}
+
+/// Unpacks a record with all its parts.
+pub fn unpack(packed: &[u8]) -> Result<Vec<u8>> {
+    let (&number, rest) = packed.split_first().ok_or_else(|| damaged("it is empty"))?;
+    let unknown = || {
+        damaged(&format!(
+            "it needs dictionary {number}, which this version lacks"
+        ))
+    };
+    let dictionary = Dictionary::numbered(number).ok_or_else(unknown)?;
+    let read = |frame: &[u8]| {
+        read_frame(frame, |context, text| {
+            context.decompress_using_ddict(text, frame, dictionary.decoder())
+        })
+    };
+    if dictionary == Dictionary::General {
+        return read(rest);
+    }
+    let (extracted, frame) = ids::split(rest).ok_or_else(|| damaged("its ids are cut off"))?;
+    ids::restore(&read(frame)?, extracted).ok_or_else(|| damaged("its ids do not fit its text"))
+}
+
+/// Unpacks a record of [`pack_against`] or of [`pack`].
+pub fn unpack_against(base: &[u8], packed: &[u8]) -> Result<Vec<u8>> {
+    let Some((&AGAINST_BASE, frame)) = packed.split_first() else {
+        return unpack(packed);
+    };
+    read_frame(frame, |context, text| {
+        context.decompress_using_dict(text, frame, base)
+    })
+}
+
+/// Serialises a record, or one of its parts.
+pub fn json(value: &impl Serialize) -> Result<String> {
+    // Large enough for most records, so that the buffer is not copied while it grows.
+    let mut text = Vec::with_capacity(8 << 10);
+    let corrupt = |error| Error::corrupt("a record to store", error);
+    serde_json::to_writer(&mut text, value).map_err(corrupt)?;
+    String::from_utf8(text).map_err(|error| Error::corrupt("a record to store", error))
+}
+
+fn append_frame(
+    mut packed: Vec<u8>,
+    text: &[u8],
+    compress: impl FnOnce(&mut CCtx<'static>, &mut Vec<u8>) -> SafeResult,
+) -> Result<Vec<u8>> {
+    let mut frame = Vec::with_capacity(zstd_safe::compress_bound(text.len()));
+    let done = COMPRESSOR.with_borrow_mut(|context| compress(context, &mut frame));
+    done.map_err(|code| Error::corrupt("a record to pack", zstd_safe::get_error_name(code)))?;
+    packed.extend_from_slice(&frame);
+    Ok(packed)
+}
+
+fn read_frame(
+    frame: &[u8],
+    decompress: impl FnOnce(&mut DCtx<'static>, &mut Vec<u8>) -> SafeResult,
+) -> Result<Vec<u8>> {
+    let size = zstd_safe::get_frame_content_size(frame).ok().flatten();
+    let size = size.filter(|size| *size <= LARGEST);
+    let size = size.ok_or_else(|| damaged("it states no valid size"))?;
+    let mut text = Vec::with_capacity(size as usize);
+    let done = DECOMPRESSOR.with_borrow_mut(|context| decompress(context, &mut text));
+    done.map_err(|code| damaged(zstd_safe::get_error_name(code)))?;
+    Ok(text)
+}
+
+fn damaged(why: &str) -> Error {
+    Error::corrupt("a packed record", io::Error::other(why))
+}
+
+/// An unpacked record whose parts are decoded on demand.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Parts(Vec<u8>);
+
+impl Parts {
+    /// Unpacks a record.
+    pub fn of(packed: &[u8]) -> Result<Self> {
+        unpack(packed).map(Self)
+    }
+
+    /// The JSON text of a part, counted from 0; `None` if the record has fewer parts.
+    pub fn text(&self, index: usize) -> Result<Option<&str>> {
+        let ends = memchr::memchr_iter(b'\n', &self.0).chain([self.0.len()]);
+        let mut start = 0;
+        let mut parts = ends.map(|end| &self.0[std::mem::replace(&mut start, end + 1)..end]);
+        let text = parts.nth(index).map(std::str::from_utf8).transpose();
+        text.map_err(|error| Error::corrupt("a packed record", error))
+    }
+
+    /// Decodes a part, counted from 0; `None` if the record has fewer parts.
+    pub fn read<T: DeserializeOwned>(&self, index: usize) -> Result<Option<T>> {
+        let value = self.text(index)?.map(serde_json::from_str).transpose();
+        // The message of the parser can quote the record.
+        value.map_err(|error| {
+            damaged(&format!(
+                "part {index} is invalid at byte {}",
+                error.column()
+            ))
+        })
+    }
+}
+
+/// A column with a packed record. Reading the column decodes the first part.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Packed<T>(pub T);
 
@@ -107,37 +175,11 @@ where
     &'r [u8]: Decode<'r, D>,
 {
     fn decode(value: D::ValueRef<'r>) -> std::result::Result<Self, BoxDynError> {
-        let packed = <&[u8] as Decode<D>>::decode(value)?;
-        let record = unpack(packed)?;
-        // `from_slice` would check the encoding of each text separately, which takes longer.
-        Ok(Self(serde_json::from_str(std::str::from_utf8(&record)?)?))
+        let parts = Parts::of(<&[u8] as Decode<D>>::decode(value)?)?;
+        let first = parts.text(0)?.unwrap_or_default();
+        Ok(Self(serde_json::from_str(first)?))
     }
 }
 
 #[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_record_comes_back_byte_by_byte_and_takes_less_room() {
-        let record =
-            r#"{"market":"KE","outcome":"PERMITTED","reasons":[],"missing_facts":[],"price":1.10}"#;
-        let packed = pack(record.as_bytes()).unwrap();
-        assert!(packed.len() < record.len(), "{}", packed.len());
-        assert_eq!(unpack(&packed).unwrap(), record.as_bytes());
-        assert_eq!(unpack(&pack(b"").unwrap()).unwrap(), b"");
-    }
-
-    #[test]
-    fn a_damaged_record_and_one_of_a_later_version_are_errors() {
-        let mut packed = pack(br#"{"vin":"LSVTGD01000000001","state":"READY"}"#).unwrap();
-        packed[0] = 9;
-        let error = unpack(&packed).unwrap_err();
-        assert!(format!("{error:?}").contains("dictionary 9"), "{error:?}");
-        for damaged in [&[][..], &[1], &[1, 2, 3], &packed[..8]] {
-            assert!(unpack(damaged).is_err(), "{damaged:?}");
-        }
-        // The thread can still pack records.
-        assert_eq!(unpack(&pack(b"[1]").unwrap()).unwrap(), b"[1]");
-    }
-}
+mod tests;

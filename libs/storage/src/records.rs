@@ -4,8 +4,7 @@ use serde_json::{Map, Value};
 use sqlx::{AssertSqlSafe, FromRow};
 use uuid::Uuid;
 
-use crate::packed::unpack;
-use crate::{Database, Error, On, Result, on};
+use crate::{Database, Error, On, Parts, Result, on};
 
 /// Prefix of bytes that are written as hexadecimal digits.
 const HEX: &str = "\\x";
@@ -84,19 +83,16 @@ fn object(columns: &[Column]) -> String {
     format!("json_object({})", members.join(", "))
 }
 
-/// Makes a row readable: puts the packed record in the place of the text, and decodes JSON texts and ids.
+/// Makes a row readable: unpacks records, puts the column `packed` in the place of its text, and decodes JSON texts and ids.
 fn readable(row: &str) -> Result<Value> {
     let corrupt = |error| Error::corrupt("a stored row", error);
     let mut row: Map<String, Value> = serde_json::from_str(row).map_err(corrupt)?;
-    let packed = row.remove("packed");
-    let packed = packed.as_ref().and_then(Value::as_str).and_then(bytes);
-    let record = match packed.filter(|packed| !packed.is_empty()) {
-        Some(packed) => serde_json::from_slice(&unpack(&packed)?).map_err(corrupt)?,
-        None => Value::Null,
-    };
-    for value in row.values_mut() {
-        let Some(text) = value.as_str() else { continue };
-        if let Some(bytes) = bytes(text) {
+    let mut record = unpacked(row.shift_remove("packed").as_ref())?;
+    for (name, value) in &mut row {
+        let text = value.as_str().unwrap_or_default();
+        if name.ends_with("_packed") {
+            *value = unpacked(Some(value))?.unwrap_or_default();
+        } else if let Some(bytes) = bytes(text) {
             if let Ok(id) = Uuid::from_slice(&bytes) {
                 *value = id.to_string().into();
             }
@@ -105,11 +101,29 @@ fn readable(row: &str) -> Result<Value> {
         {
             *value = json;
         }
-        if !record.is_null() && *value == "packed" {
-            value.clone_from(&record);
+        // The text beside a packed record is a placeholder, or an object with the fields that queries read.
+        let placeholder = *value == "packed" || value["packed"] == true;
+        if let Some(record) = record.take_if(|_| placeholder) {
+            *value = record;
         }
     }
     Ok(row.into())
+}
+
+/// The record in a packed column; a list if the record has several parts.
+fn unpacked(column: Option<&Value>) -> Result<Option<Value>> {
+    let packed = column.and_then(Value::as_str).and_then(bytes);
+    let Some(packed) = packed.filter(|packed| !packed.is_empty()) else {
+        return Ok(None);
+    };
+    let parts = Parts::of(&packed)?;
+    let parts = (0..).map_while(|index| parts.read(index).transpose());
+    let mut parts: Vec<Value> = parts.collect::<Result<_>>()?;
+    Ok(if parts.len() == 1 {
+        parts.pop()
+    } else {
+        Some(parts.into())
+    })
 }
 
 fn bytes(text: &str) -> Option<Vec<u8>> {

@@ -1,6 +1,7 @@
 //! SQL of clearance: cases, their events and journal, batches, certificates, the log.
 
 mod batches;
+mod body;
 mod case;
 mod certificates;
 mod claim;
@@ -16,6 +17,7 @@ mod list;
 pub(crate) mod log;
 mod lost;
 mod owner;
+mod parts;
 mod record;
 mod standings;
 mod subscriptions;

@@ -36,7 +36,8 @@ pub fn serve<'a>(
 ) -> ServiceStartup<'a, Error> {
     Box::pin(async move {
         let limit = config.max_message_bytes;
-        let (store, committer) = store::Store::new(database);
+        let form = tongguan_storage::Form::of(&database).await?;
+        let (store, committer) = store::Store::new(database, form);
         tasks.keep("destinations writer", |alone| committer.serve(alone));
         let service = service::Service::start(config, store, world, tasks.clone()).await?;
         let server =

@@ -9,8 +9,8 @@ use sqlx::types::{Json, JsonRawValue};
 use time::OffsetDateTime;
 use tongguan_rules::Record;
 use tongguan_storage::{
-    self as storage, Committer, Database, Instant, Tx, Writer, build_query, execute, on,
-    transaction,
+    self as storage, Committer, Database, Form, Instant, Packed, Tx, Writer, build_query, execute,
+    on, transaction,
 };
 use tongguan_vocabulary::Tenant;
 use uuid::Uuid;
@@ -53,6 +53,7 @@ struct DecisionRow {
     digest: String,
     engine: String,
     facts: Json<serde_json::Value>,
+    packed: Option<Packed<serde_json::Value>>,
     answer_digest: String,
     decided_at: Instant,
 }
@@ -65,7 +66,7 @@ impl From<DecisionRow> for Decision {
                 engine: row.engine,
                 market: row.market,
                 digest: row.digest,
-                facts: row.facts.0,
+                facts: row.packed.map_or(row.facts.0, |packed| packed.0),
             },
             answer_digest: row.answer_digest,
             decided_at: row.decided_at.0,
@@ -82,8 +83,8 @@ pub(crate) struct Store {
 
 impl Store {
     /// Creates the store, and the background task that commits recorded decisions.
-    pub(crate) fn new(db: Database) -> (Self, Committer<InsertDecisions>) {
-        let (writer, committer) = Writer::new(&db, InsertDecisions);
+    pub(crate) fn new(db: Database, form: Form) -> (Self, Committer<InsertDecisions>) {
+        let (writer, committer) = Writer::new(&db, InsertDecisions(form.compact_or_text()));
         (Self { db, writer }, committer)
     }
 
@@ -136,7 +137,7 @@ impl Store {
         tenant: &Tenant,
         id: &str,
     ) -> Result<Option<Decision>, storage::Error> {
-        const SQL: &str = "select id, market, digest, engine, facts, answer_digest, decided_at from decisions \
+        const SQL: &str = "select id, market, digest, engine, facts, packed, answer_digest, decided_at from decisions \
                            where tenant_id = $1 and id = $2";
         let row: Option<DecisionRow> = on!(&self.db, |pool| sqlx::query_as(SQL)
             .bind(tenant.as_str())
@@ -153,7 +154,7 @@ impl Store {
         market: &str,
         limit: u32,
     ) -> Result<Vec<(Tenant, Decision)>, storage::Error> {
-        const SQL: &str = "select id, market, digest, engine, facts, answer_digest, decided_at from decisions \
+        const SQL: &str = "select id, market, digest, engine, facts, packed, answer_digest, decided_at from decisions \
                            where tenant_id = $1 and market = $2 and case_id is null order by decided_at desc, id limit $3";
         let rows: Vec<DecisionRow> = on!(&self.db, |pool| sqlx::query_as(SQL)
             .bind(tenant.as_str())

@@ -79,7 +79,7 @@ impl Jobs {
         let exporter = caller.single_exporter().unwrap_or_default();
         let job = Job::start(self.world.ids.next(), new.markets, cars, new.open, now);
         let job = Job {
-            packed: Form::of(database).await? == Form::Packed,
+            packed: Form::of(database).await? >= Form::Packed,
             ..job
         };
         let started = self.store.start(&once, tenant, exporter, &job, &new.rows);

@@ -26,7 +26,7 @@ use tongguan_api::registry::v1 as registry_pb;
 use tongguan_api::registry::v1::vehicle_registry_client::VehicleRegistryClient;
 use tongguan_inspection::{Config, Thresholds};
 use tongguan_storage::{
-    self as storage, Config as Connection, Database, Instant, Packed, build_query, chunks,
+    self as storage, Config as Connection, Database, Instant, Parts, build_query, chunks,
     transaction,
 };
 use tongguan_testkit::noon;
@@ -221,23 +221,25 @@ async fn measure(name: &str, db: Database) {
     }
     let body = env.station().await;
     submissions(&env, &body, 0, 500, AT_ONCE).await;
-    let document: Packed<serde_json::Value> =
-        tongguan_storage::on!(&db, |pool| sqlx::query_scalar(
-            "select packed from inspections limit 1"
-        )
-        .fetch_one(pool)
-        .await)
-        .unwrap();
+    let packed: Vec<u8> = tongguan_storage::on!(&db, |pool| sqlx::query_scalar(
+        "select packed from inspections limit 1"
+    )
+    .fetch_one(pool)
+    .await)
+    .unwrap();
+    let parts = Parts::of(&packed).unwrap();
+    let mut document: serde_json::Value = parts.read(0).unwrap().unwrap();
+    document["details"] = parts.read(1).unwrap().unwrap();
     let echo = echoes(&env).await;
     let grouped = submissions(&env, &body, 1_000, REPORTS, AT_ONCE).await;
     let single = submissions(&env, &body, 100_000, 200, 1).await;
-    let bare = bare(&db, &document.0).await;
+    let bare = bare(&db, &document).await;
     println!(
         "{name}: {grouped:.0} reports/s, {AT_ONCE} at once ({single:.0}/s one by one); bare inserts of the same rows {bare:.0}/s, \
          ratio {:.2}; empty calls {echo:.0}/s, ratio {:.3}; a stored report is {} bytes of JSON",
         grouped / bare,
         grouped / echo,
-        document.0.to_string().len()
+        document.to_string().len()
     );
 }
 

@@ -3,6 +3,7 @@
 mod anomalies;
 mod anomaly_context;
 mod bodies;
+pub(crate) mod document;
 mod drafts;
 mod evidence;
 mod inspections;

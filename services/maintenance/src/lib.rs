@@ -45,8 +45,7 @@ pub fn serve<'a>(
     tasks: &'a Tasks,
 ) -> ServiceStartup<'a, Error> {
     Box::pin(async move {
-        let (store, committer) = store::Store::open(database).await?;
-        tasks.keep("maintenance writer", |alone| committer.serve(alone));
+        let store = store::Store::open(database, tasks).await?;
         if config.rotates_key() {
             let (sealer, store, stopping) =
                 (vault::sealer(&config)?, store.clone(), tasks.stopping());

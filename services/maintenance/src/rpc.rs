@@ -22,8 +22,9 @@ impl MaintenanceLookup for Rpc {
         request: Request<pb::LookupHistoryRequest>,
     ) -> Result<Response<pb::History>, Status> {
         let caller = caller(&request)?;
+        let details = !request.get_ref().skip_details;
         let request = wire::lookup(request.into_inner())?;
-        let result = self.service.look_up(&caller, request).await?;
+        let result = self.service.look_up(&caller, request, details).await?;
         Ok(Response::new(wire::history::history(result)))
     }
 

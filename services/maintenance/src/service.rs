@@ -54,6 +54,8 @@ pub(crate) struct LookupResult {
     pub(crate) recalls: Option<Recalls>,
     /// True if no source was queried.
     pub(crate) cached: bool,
+    /// False if the caller needs neither the contents of the repair records nor recalls.
+    pub(crate) details: bool,
     pub(crate) now: OffsetDateTime,
 }
 
@@ -80,10 +82,11 @@ impl Service {
         &self,
         caller: &Caller,
         request: LookupRequest,
+        details: bool,
     ) -> Result<LookupResult, Error> {
         self.permitted(&request)?;
         let sources = self.choose(&request)?;
-        self.gather(&caller.tenant, request, &sources, self.wait())
+        self.gather(&caller.tenant, request, &sources, self.wait(), details)
             .await
     }
 
@@ -294,6 +297,7 @@ impl Service {
         request: LookupRequest,
         sources: &[String],
         wait: Duration,
+        details: bool,
     ) -> Result<LookupResult, Error> {
         let fetch = FetchRequest {
             tenant: tenant.clone(),
@@ -312,14 +316,16 @@ impl Service {
         let asked = sources
             .iter()
             .map(|source| self.fetcher.get(source, &fetch));
-        let recalls = self.recalls(fetch.vin, fetch.wait);
+        let recalls = OptionFuture::from(details.then(|| self.recalls(fetch.vin, fetch.wait)));
         let (got, recalls) = futures::join!(try_join_all(asked), recalls);
         let got = got?;
         let cached = got.iter().all(|(_, alone)| *alone);
         let answers = got.into_iter().map(|(answer, _)| answer).collect();
-        Ok(self
-            .build_result(tenant, request, answers, cached, recalls)
-            .await)
+        let result = self.build_result(tenant, request, answers, cached, recalls.flatten());
+        Ok(LookupResult {
+            details,
+            ..result.await
+        })
     }
 
     /// Open recalls of a vehicle; `None` without a source of recalls.
@@ -347,6 +353,7 @@ impl Service {
             view,
             recalls,
             cached,
+            details: true,
             now,
         }
     }

@@ -1,6 +1,7 @@
 //! SQL of the maintenance lookup: answers of sources, durable lookups, and erasure.
 
 mod insert_answers;
+mod latest_answers;
 mod lookups;
 mod purges;
 mod reseal;
@@ -9,9 +10,10 @@ use std::sync::Arc;
 
 use sqlx::types::Json;
 use time::OffsetDateTime;
+use tongguan_rpc::Tasks;
 use tongguan_storage::{
-    self as storage, Committer, Database, Form, IdempotentRequest, Instant, Packed, Writer,
-    decode_record, execute, on, transaction,
+    self as storage, Database, Dictionary, Form, IdempotentRequest, Instant, Reader, Record,
+    Writer, execute, on, packed, transaction,
 };
 use tongguan_vocabulary::{Tenant, Vin};
 use uuid::Uuid;
@@ -22,6 +24,7 @@ use crate::domain::outcome::Outcome;
 use crate::error::Error;
 
 use self::insert_answers::{InsertAnswers, NewAnswer};
+use self::latest_answers::LatestAnswers;
 use self::lookups::{append_event, find, find_same_request, insert, read, write};
 use self::purges::vehicle_hash;
 
@@ -32,8 +35,9 @@ pub(crate) const STREAM: &str = "lookups";
 pub(crate) struct Store {
     db: Database,
     writer: Writer<InsertAnswers>,
+    reader: Reader<LatestAnswers>,
     /// Storage format of new answers.
-    pub(crate) form: Form,
+    form: Form,
 }
 
 /// A lookup that this worker has claimed; every write checks the epoch.
@@ -56,13 +60,6 @@ pub(crate) struct Erased {
     pub(crate) raw: u64,
     pub(crate) answers: u64,
     pub(crate) lookups: u64,
-}
-
-#[derive(sqlx::FromRow)]
-struct AnswerRow {
-    purge: i64,
-    answer: Option<Json<Answer>>,
-    packed: Option<Packed<Answer>>,
 }
 
 #[derive(sqlx::FromRow)]
@@ -111,16 +108,39 @@ impl TryFrom<LookupRow> for Claimed {
 }
 
 impl Store {
-    /// Opens the store, with the committer that writes its answers.
-    pub(crate) async fn open(
-        db: Database,
-    ) -> Result<(Self, Committer<InsertAnswers>), storage::Error> {
+    /// Opens the store, and starts the tasks that write and read its answers.
+    pub(crate) async fn open(db: Database, tasks: &Tasks) -> Result<Self, storage::Error> {
         let form = Form::of(&db).await?;
         let (writer, committer) = Writer::new(&db, InsertAnswers);
-        Ok((Self { db, writer, form }, committer))
+        let (reader, read_worker) = Reader::new(&db, LatestAnswers);
+        tasks.keep("maintenance writer", |alone| committer.serve(alone));
+        tasks.keep("maintenance reader", |alone| read_worker.serve(alone));
+        Ok(Self {
+            db,
+            writer,
+            reader,
+            form,
+        })
     }
 
-    /// Stores an answer with its encrypted raw bytes. Concurrent answers share a commit.
+    /// Returns the column values of an answer, and the raw bytes of its source as they are to be encrypted.
+    ///
+    /// The answer repeats most of the raw bytes and is kept longer, so the compact format packs them against its JSON text.
+    pub(crate) fn encode(
+        &self,
+        answer: &Answer,
+        raw: &[u8],
+    ) -> Result<(Record, Vec<u8>), storage::Error> {
+        let text = packed::json(answer)?;
+        let raw = match self.form {
+            Form::First => raw.to_vec(),
+            Form::Packed => packed::pack(Dictionary::General, raw)?,
+            Form::Compact => packed::pack_against(text.as_bytes(), raw)?,
+        };
+        Ok((self.form.record_of_text(Dictionary::Repairs, &text)?, raw))
+    }
+
+    /// Stores an answer: its [encoded](Self::encode) record and encrypted raw bytes. Concurrent answers share a commit.
     ///
     /// `purge` is the number that [`find_answer`](Self::find_answer) returned before the request to the source began. Returns
     /// false, and stores nothing, if the vehicle was purged since then.
@@ -129,13 +149,13 @@ impl Store {
         tenant: &Tenant,
         vin: &Vin,
         answer: Arc<Answer>,
-        raw: Vec<u8>,
+        (record, raw): (Record, Vec<u8>),
         purge: i64,
     ) -> Result<bool, storage::Error> {
         let new_answer = NewAnswer {
             tenant: tenant.clone(),
             vin: *vin,
-            record: self.form.record(&*answer)?,
+            record,
             answer,
             raw,
             vehicle: vehicle_hash(tenant, vin),
@@ -151,19 +171,10 @@ impl Store {
         vin: &Vin,
         source: &str,
     ) -> Result<(Option<Answer>, i64), storage::Error> {
-        // One statement, so that no purge comes between the answer and the number.
-        const SQL: &str = "select purge, case when packed is null then answer end as answer, packed \
-                           from (select coalesce(max(event), 0) as purge from purges where vehicle = $4) as p left join \
-                           (select answer, packed from answers where tenant_id = $1 and vin = $2 and source = $3 \
-                           order by fetched_at desc limit 1) as a on true";
-        let row: AnswerRow = on!(&self.db, |pool| sqlx::query_as(SQL)
-            .bind(tenant.as_str())
-            .bind(vin.as_str())
-            .bind(source)
-            .bind(vehicle_hash(tenant, vin))
-            .fetch_one(pool)
-            .await)?;
-        Ok((decode_record(row.answer, row.packed), row.purge))
+        let key = (tenant.clone(), *vin, source.to_owned());
+        let lost = || storage::Error::corrupt("answers", "the query returned no row");
+        let row = self.reader.find(key).await?.ok_or_else(lost)?;
+        Ok((row.answer()?, row.purge))
     }
 
     /// Stores a lookup, or returns one with the same request that is open or got an answer after `recent`.

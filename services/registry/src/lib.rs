@@ -17,7 +17,7 @@ use tongguan_access::Access;
 use tongguan_api::registry::v1::vehicle_registry_server::VehicleRegistryServer;
 use tongguan_rpc::{ServiceStartup, Tasks, local};
 use tongguan_storage::seal::{configured_key, older_keys};
-use tongguan_storage::{self as storage, Database, Migrations, StreamWatch, Vault};
+use tongguan_storage::{self as storage, Database, Form, Migrations, StreamWatch, Vault};
 use tongguan_vocabulary::World;
 
 /// Database migrations of this service.
@@ -39,7 +39,13 @@ pub fn serve<'a>(
         let looks = Duration::from_millis(config.watch_interval_ms);
         let stopping = tasks.stopping().cancelled_owned();
         tasks.spawn("registry watches", growth.clone().serve(looks, stopping));
-        let (store, committer, read_worker) = store::Store::new(database, vault, world.ids.clone());
+        // The registry starts without its database too. Text is right for every database, it only takes more room.
+        let form = Form::of(&database).await.unwrap_or_else(|error| {
+            tracing::warn!(%error, "the storage format could not be read; vehicles are stored unpacked until the next start");
+            Form::First
+        });
+        let (store, committer, read_worker) =
+            store::Store::new(database, form, vault, world.ids.clone());
         tasks.keep("registry writer", |alone| committer.serve(alone));
         tasks.keep("registry reader", |alone| read_worker.serve(alone));
         let service = service::Service::new(store, growth, world, tasks.clone())?;

@@ -218,6 +218,7 @@ impl Service {
             document: metadata.document.clone(),
             at: self.world.clock.now(),
             event: self.world.ids.next(),
+            form: self.store.form,
         }
     }
 

@@ -9,11 +9,11 @@ mod read;
 mod register;
 mod registration;
 mod shared;
+mod snapshot;
 
-use sqlx::types::{Json, JsonRawValue};
 use time::OffsetDateTime;
 use tongguan_storage::{
-    self as storage, Committer, Database, Instant, ReadWorker, Reader, Vault, Writer,
+    self as storage, Committer, Database, Form, Instant, ReadWorker, Reader, Vault, Writer,
 };
 use tongguan_vocabulary::{Ids, Tenant};
 use uuid::Uuid;
@@ -29,6 +29,7 @@ pub(crate) use registration::{Key, Outcome, Registered, Registration, Row};
 pub(crate) use storage::vault::{AccessRecord, VaultAccess};
 
 use group::{Answer, Command};
+use snapshot::Snapshot;
 
 /// Name of the event stream of all vehicles.
 pub(crate) const STREAM: &str = "vehicles";
@@ -43,6 +44,8 @@ pub(crate) struct Entry {
     pub(crate) at: OffsetDateTime,
     /// Identity of the outbox event.
     pub(crate) event: Uuid,
+    /// Storage format of the new version.
+    pub(crate) form: Form,
 }
 
 /// Filter of a list; empty fields match everything.
@@ -69,8 +72,8 @@ pub(crate) struct Event {
     /// The change; for a registration, all details.
     #[sqlx(json)]
     pub(crate) change: serde_json::Value,
-    #[sqlx(json)]
-    snapshot: Box<JsonRawValue>,
+    #[sqlx(flatten)]
+    snapshot: Snapshot,
     #[sqlx(try_from = "Instant")]
     pub(crate) recorded_at: OffsetDateTime,
 }
@@ -83,17 +86,10 @@ impl Event {
             details: serde_json::Value,
         }
         if self.change.is_null() {
-            let snapshot: Registered = serde_json::from_str(self.snapshot.get())
-                .map_err(|error| storage::Error::corrupt("vehicles.snapshot", error))?;
-            self.change = snapshot.details;
+            self.change = self.snapshot.read::<Registered>()?.details;
         }
         Ok(self)
     }
-}
-
-#[derive(sqlx::FromRow)]
-struct SnapshotRow {
-    snapshot: Json<Vehicle>,
 }
 
 /// Access to the registry's tables.
@@ -103,12 +99,15 @@ pub(crate) struct Store {
     vault: Vault,
     writer: Writer<Commands>,
     reader: Reader<CurrentVehicles>,
+    /// Storage format of new versions.
+    pub(crate) form: Form,
 }
 
 impl Store {
     /// Creates the store, with the background tasks that write and read for it.
     pub(crate) fn new(
         db: Database,
+        form: Form,
         vault: Vault,
         ids: Ids,
     ) -> (Self, Committer<Commands>, ReadWorker<CurrentVehicles>) {
@@ -123,6 +122,7 @@ impl Store {
             vault,
             writer,
             reader,
+            form,
         };
         (store, committer, read_worker)
     }
@@ -170,8 +170,8 @@ enum Remembered {
 }
 
 /// Reads a version of a vehicle.
-const VERSION: &str = "select snapshot from vehicles where tenant_id = $1 and vin = $2 and version = $3 \
-                       union all select snapshot from vehicle_events where tenant_id = $1 and vin = $2 and version = $3";
+const VERSION: &str = "select snapshot, packed from vehicles where tenant_id = $1 and vin = $2 and version = $3 \
+                       union all select snapshot, packed from vehicle_events where tenant_id = $1 and vin = $2 and version = $3";
 
 /// Value of a state in its database column.
 fn column(state: State) -> &'static str {

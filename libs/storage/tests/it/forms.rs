@@ -1,12 +1,12 @@
-//! Records stored as text and in packed form, side by side.
+//! Records stored in each format, side by side.
 
 use std::collections::BTreeMap;
 
 use serde_json::{Value, json};
 use sqlx::types::Json;
 use tongguan_storage::{
-    Column, Database, Form, On, Packed, PushRows as _, build_query, decode_record, execute,
-    migrate, on, records, transaction,
+    Column, Database, Dictionary, Form, On, Packed, PushRows as _, build_query, decode_record,
+    execute, migrate, on, records, transaction,
 };
 use tongguan_testkit::on_every_database;
 use uuid::Uuid;
@@ -14,11 +14,11 @@ use uuid::Uuid;
 use crate::fixtures::migrations;
 
 on_every_database! { crate::fixtures::migrations();
-    records_of_both_forms_are_read_and_shown,
+    records_of_all_forms_are_read_and_shown,
     only_a_database_that_this_version_creates_packs_by_itself,
 }
 
-async fn records_of_both_forms_are_read_and_shown(db: Database) {
+async fn records_of_all_forms_are_read_and_shown(db: Database) {
     let create = match &db {
         On::Sqlite(_) => "create table papers (id blob not null, body text not null, packed blob)",
         On::Postgres(_) => {
@@ -26,10 +26,16 @@ async fn records_of_both_forms_are_read_and_shown(db: Database) {
         }
     };
     execute!(&db, |pool| sqlx::query(create).execute(pool)).unwrap();
-    let ids = [Uuid::from_u128(1), Uuid::from_u128(2)];
+    let ids = [1, 2, 3].map(Uuid::from_u128);
     let papers = ids.map(|id| json!({ "owner": "新疆霍城", "of": id, "pages": [1, 2.5] }));
-    for ((id, paper), form) in ids.iter().zip(&papers).zip([Form::First, Form::Packed]) {
-        let columns = form.columns([paper].into_iter()).unwrap();
+    for ((id, paper), form) in
+        ids.iter()
+            .zip(&papers)
+            .zip([Form::First, Form::Packed, Form::Compact])
+    {
+        let columns = form
+            .columns(Dictionary::Papers, [paper].into_iter())
+            .unwrap();
         let written: tongguan_storage::Result<u64> =
             transaction!(db, tongguan_storage::Error, |tx| {
                 build_query!(
@@ -64,12 +70,16 @@ async fn records_of_both_forms_are_read_and_shown(db: Database) {
 }
 
 async fn only_a_database_that_this_version_creates_packs_by_itself(db: Database) {
+    assert_eq!(Form::of(&db).await.unwrap(), Form::Compact);
+    // Simulate the databases of earlier versions.
+    const BEFORE_COMPACT: &str = "delete from record_forms where name = 'compact'";
+    execute!(&db, |pool| sqlx::query(BEFORE_COMPACT).execute(pool)).unwrap();
+    migrate(&db, &migrations()).await.unwrap();
     assert_eq!(Form::of(&db).await.unwrap(), Form::Packed);
-    // Simulate the database of an earlier version.
     const EARLIER: &str = "delete from record_forms";
     execute!(&db, |pool| sqlx::query(EARLIER).execute(pool)).unwrap();
     migrate(&db, &migrations()).await.unwrap();
     assert_eq!(Form::of(&db).await.unwrap(), Form::First);
     Form::pack(&db).await.unwrap();
-    assert_eq!(Form::of(&db).await.unwrap(), Form::Packed);
+    assert_eq!(Form::of(&db).await.unwrap(), Form::Compact);
 }

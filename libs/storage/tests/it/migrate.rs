@@ -40,7 +40,11 @@ async fn the_version_before_starts_again_on_a_newer_schema(db: Database) {
 }
 
 async fn a_database_of_an_earlier_version_is_packed_only_after_confirmation(db: Database) {
-    assert_eq!(Form::of(&db).await.unwrap(), Form::Packed, "a new database");
+    assert_eq!(
+        Form::of(&db).await.unwrap(),
+        Form::Compact,
+        "a new database"
+    );
     // Simulate the database of the version before the migration.
     for undo in [
         "drop table record_forms",
@@ -53,6 +57,6 @@ async fn a_database_of_an_earlier_version_is_packed_only_after_confirmation(db: 
     assert_eq!(Form::of(&db).await.unwrap(), Form::First);
     for _ in 0..2 {
         Form::pack(&db).await.unwrap();
-        assert_eq!(Form::of(&db).await.unwrap(), Form::Packed);
+        assert_eq!(Form::of(&db).await.unwrap(), Form::Compact);
     }
 }

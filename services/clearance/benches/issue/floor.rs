@@ -22,7 +22,7 @@ const TABLES: [(&str, &str); 6] = [
         "insert into case_events ",
     ),
     (
-        "select * from outbox where kind = 'CERTIFIED' order by seq",
+        "select * from outbox where payload like '%certificate%' order by seq",
         "insert into outbox ",
     ),
     (
@@ -44,7 +44,7 @@ const UNDO: &str = "
     delete from certificates;
     delete from log_entries;
     delete from case_events where kind = 'CERTIFIED';
-    delete from outbox where kind = 'CERTIFIED';
+    delete from outbox where payload like '%certificate%';
     update cases set state = 'LICENSED';";
 
 /// The values of one column.

@@ -106,7 +106,7 @@ pub struct Case {
     /// Who exports.
     pub exporter: Exporter,
     /// The exporter's recorded standing when the case was judged.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub standing: Option<super::standing::Standing>,
     /// The planned trip.
     pub trip: Trip,
@@ -121,56 +121,75 @@ pub struct Case {
     /// Journal of evidence gathering, without outputs.
     pub steps: Vec<StepNote>,
     /// The decision in force.
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub decision: Option<Decision>,
     /// The licence batch that holds it.
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub batch: Option<Uuid>,
     /// The official licence.
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub licence: Option<Licence>,
     /// The live certificate.
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub certificate: Option<Uuid>,
     /// Time when the certificate expires.
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub certificate_until: Option<OffsetDateTime>,
     /// Limit that sets the certificate's last day; `None` for certificates issued before this field existed.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub certificate_limit: Option<Limit>,
     /// Time when the customs reservation expires.
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub reserved_until: Option<OffsetDateTime>,
     /// True if the certificate was used.
     pub consumed: bool,
     /// The exit.
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub exit: Option<Exit>,
     /// Last day for the deregistration.
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub deregister_by: Option<Date>,
     /// Day of the deregistration.
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub deregistered: Option<Date>,
     /// Why the case waits, if it does.
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub parked: Option<Parked>,
     /// The last override.
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub overridden: Option<Override>,
     /// Why the decision no longer holds.
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub suspended_because: Option<String>,
     /// True if that reason forbids the export. Then no officer can release the vehicle while the reason applies.
     #[serde(default)]
     pub barred: bool,
     /// Late change that an officer has accepted.
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub accepted_change: Option<String>,
     /// Id of the certificate's inspection while its body is asked to confirm values; empty otherwise.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub inspection_to_confirm: String,
     /// When the exporter is next reminded of the deregistration.
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub remind_at: Option<OffsetDateTime>,
     /// Operation of the last submission.
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub operation: Option<Uuid>,
     /// Time of the first submission.
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub submitted_at: Option<OffsetDateTime>,
     /// Date of the last submission in China. Serves as the application date if none was planned.
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub submitted_on: Option<Date>,
     /// Date in China when the licence batch was submitted. Replaces the planned application date.
-    #[serde(default)]
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub applied_on: Option<Date>,
     /// When it was certified.
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub certified_at: Option<OffsetDateTime>,
     /// Vehicle data for the licence schedule, the certificate and statistics.
+    #[serde(skip_serializing_if = "Option::is_none")]
     pub vehicle: Option<VehicleNote>,
     /// Version, increased by one with each event.
     pub version: u64,

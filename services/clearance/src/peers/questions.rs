@@ -28,6 +28,7 @@ pub(super) fn history(
             seconds: wait.as_secs() as i64,
             nanos: wait.subsec_nanos() as i32,
         }),
+        skip_details: true,
         ..evidence::question(gathered)
     }
 }

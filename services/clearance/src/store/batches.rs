@@ -3,7 +3,10 @@
 use std::collections::BTreeSet;
 
 use sqlx::types::Json;
-use tongguan_storage::{Form, IdempotentRequest, Instant, Result, Tx, execute, locking, on};
+use tongguan_storage::{
+    Dictionary, Form, IdempotentRequest, Instant, Packed, Record, Result, Tx, decode_record,
+    execute, locking, on,
+};
 use tongguan_vocabulary::Tenant;
 use uuid::Uuid;
 
@@ -14,7 +17,14 @@ use crate::domain::batch::needs_letter;
 use crate::domain::{Batch, BatchState, Case};
 use crate::error::Error;
 
-const READ: &str = "select body from licence_batches where tenant_id = $1 and id = $2";
+const READ: &str = "select case when packed is null then body end, packed from licence_batches where tenant_id = $1 and id = $2";
+
+/// The two columns of a batch, of which one is null.
+type BatchColumns = (Option<Json<Batch>>, Option<Packed<Batch>>);
+
+fn encode(form: Form, batch: &Batch) -> Result<Record> {
+    form.compact_or_text().record(Dictionary::Case, batch)
+}
 
 /// A change to a batch and its cases. Returns the event for the changed cases, or `None` if no case changes.
 pub(crate) type BatchChange<'a> =
@@ -29,20 +39,22 @@ impl Store {
         cases: &[Uuid],
         change: BatchChange<'_>,
     ) -> Result<Batch, Error> {
-        const INSERT: &str = "insert into licence_batches (tenant_id, id, exporter, state, licence_number, version, body, created_at, updated_at) \
-                              values ($1, $2, $3, 'OPEN', '', 1, $4, $5, $5)";
+        const INSERT: &str = "insert into licence_batches (tenant_id, id, exporter, state, licence_number, version, body, packed, created_at, updated_at) \
+                              values ($1, $2, $3, 'OPEN', '', 1, $4, $6, $5, $5)";
         answer_once!("create", self.db, once, |tx| {
             let mut batch = Batch {
                 version: 1,
                 ..batch.clone()
             };
             apply(tx, self.form, entry, &mut batch, cases, change).await?;
+            let record = encode(self.form, &batch)?;
             execute!(&mut *tx, |c| sqlx::query(INSERT)
                 .bind(entry.tenant.as_str())
                 .bind(batch.id)
                 .bind(&batch.exporter)
-                .bind(Json(&batch))
+                .bind(&record.text)
                 .bind(Instant(entry.at))
+                .bind(record.packed.as_deref())
                 .execute(&mut **c))?;
             batch
         })
@@ -62,7 +74,7 @@ impl Store {
                 .await?
                 .ok_or(Error::BatchNotFound { id })?;
             apply(tx, self.form, entry, &mut batch, cases, change).await?;
-            save(tx, entry, &mut batch).await?;
+            save(tx, self.form, entry, &mut batch).await?;
             batch
         });
         match changed {
@@ -74,12 +86,12 @@ impl Store {
     }
 
     pub(crate) async fn find_batch(&self, tenant: &Tenant, id: Uuid) -> Result<Option<Batch>> {
-        let batch: Option<Json<Batch>> = on!(&self.db, |pool| sqlx::query_scalar(READ)
+        let batch: Option<BatchColumns> = on!(&self.db, |pool| sqlx::query_as(READ)
             .bind(tenant.as_str())
             .bind(id)
             .fetch_optional(pool)
             .await)?;
-        Ok(batch.map(|batch| batch.0))
+        Ok(batch.and_then(|(text, packed)| decode_record(text, packed)))
     }
 }
 
@@ -92,17 +104,17 @@ pub(super) async fn batch(
     let read = if lock {
         locking!(
             tx,
-            "select body from licence_batches where tenant_id = $1 and id = $2"
+            "select case when packed is null then body end, packed from licence_batches where tenant_id = $1 and id = $2"
         )
     } else {
         READ
     };
-    let batch: Option<Json<Batch>> = on!(&mut *tx, |c| sqlx::query_scalar(read)
+    let batch: Option<BatchColumns> = on!(&mut *tx, |c| sqlx::query_as(read)
         .bind(tenant.as_str())
         .bind(id)
         .fetch_optional(&mut **c)
         .await)?;
-    Ok(batch.map(|batch| batch.0))
+    Ok(batch.and_then(|(text, packed)| decode_record(text, packed)))
 }
 
 /// Runs [`Batch::clear`]. Only the use of a certificate locks the batch's row; otherwise the cars of a licence would wait for
@@ -110,6 +122,7 @@ pub(super) async fn batch(
 /// be changed together with its cases, and after a deadlock one transaction starts again.
 pub(super) async fn clear(
     tx: &mut Tx,
+    form: Form,
     entry: &Entry,
     id: Uuid,
     declaration: &str,
@@ -124,7 +137,7 @@ pub(super) async fn clear(
             problems: vec![problem],
         })?;
     if cleared {
-        save(tx, entry, &mut batch).await?;
+        save(tx, form, entry, &mut batch).await?;
     }
     Ok(())
 }
@@ -183,11 +196,17 @@ async fn apply(
     Ok(())
 }
 
-pub(super) async fn save(tx: &mut Tx, entry: &Entry, batch: &mut Batch) -> Result<(), Error> {
-    const UPDATE: &str = "update licence_batches set state = $3, licence_number = $4, version = $5, body = $6, updated_at = $7 \
+pub(super) async fn save(
+    tx: &mut Tx,
+    form: Form,
+    entry: &Entry,
+    batch: &mut Batch,
+) -> Result<(), Error> {
+    const UPDATE: &str = "update licence_batches set state = $3, licence_number = $4, version = $5, body = $6, updated_at = $7, packed = $8 \
                           where tenant_id = $1 and id = $2";
     batch.version += 1;
     batch.updated_at = entry.at;
+    let record = encode(form, batch)?;
     execute!(&mut *tx, |c| sqlx::query(UPDATE)
         .bind(entry.tenant.as_str())
         .bind(batch.id)
@@ -199,8 +218,9 @@ pub(super) async fn save(tx: &mut Tx, entry: &Entry, batch: &mut Batch) -> Resul
                 .map_or("", |licence| licence.number.as_str())
         )
         .bind(batch.version as i64)
-        .bind(Json(&*batch))
+        .bind(&record.text)
         .bind(Instant(batch.updated_at))
+        .bind(record.packed.as_deref())
         .execute(&mut **c))?;
     Ok(())
 }

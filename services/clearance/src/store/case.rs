@@ -1,20 +1,20 @@
 //! Database rows of a case; documents and decision have their own rows, because they are large and seldom change.
 
-use serde_json::json;
 use sqlx::types::Json;
 use sqlx::{ColumnIndex, Decode, FromRow, Row, Type};
 use time::{Date, OffsetDateTime};
-use tongguan_storage::packed::pack;
 use tongguan_storage::{
-    self as storage, Column, Form, On, Packed, PushRows as _, Result, Tx, build_query, bulk_chunks,
+    self as storage, On, Packed, PushRows as _, Result, Tx, build_query, bulk_chunks,
     decode_record, on,
 };
 use tongguan_vocabulary::Tenant;
 use uuid::Uuid;
 
+use super::parts::restore_digests;
 use super::write::keys;
 use super::{AuditEvent, Entry, Store};
 use crate::domain::decision::{Decision, Stated};
+use crate::domain::journal::StepNote;
 use crate::domain::{Case, Document, State};
 use crate::error::Error;
 
@@ -23,11 +23,15 @@ macro_rules! part_sql {
     (columns papers) => {
         ", case when p.packed is null then p.body end as papers, p.packed as papers_packed"
     };
-    (columns decision) => {
-        ", case when d.packed is null then d.body end as decision, d.packed as decision_packed"
-    };
-    (columns stated) => {
-        ", case when d.packed is null then d.body end as stated, d.packed as stated_packed"
+    (columns $decision:ident) => {
+        concat!(
+            ", c.journal_packed, case when d.packed is null and d.step is null then d.body end as ",
+            stringify!($decision),
+            ", coalesce(d.packed, (select s.packed from case_steps s \
+             where s.tenant_id = d.tenant_id and s.case_id = d.case_id and s.number = d.step)) as ",
+            stringify!($decision),
+            "_packed"
+        )
     };
     (join papers) => {
         " left join case_papers p on p.tenant_id = c.tenant_id and p.case_id = c.id"
@@ -55,9 +59,9 @@ macro_rules! read {
 /// Reads complete cases; the conditions of the query follow.
 pub(super) const READ: &str = read!(papers, decision);
 const READ_ONE: &str = read!(papers, decision; "c.tenant_id = $1 and c.id = $2");
-/// Reads cases without decisions, which are most of the data.
+/// Reads cases without decisions and journals, which are most of the data.
 const READ_LIGHT: &str = read!(papers);
-/// Reads cases without decisions and documents.
+/// Reads cases without decisions, journals and documents.
 pub(super) const READ_BARE: &str = read!();
 /// Reads claimed cases with what most of their work needs: the documents before a decision, and [`Stated`] after it.
 pub(super) const READ_CLAIMED: &str = read!(
@@ -70,6 +74,8 @@ pub(super) const READ_CLAIMED: &str = read!(
 pub(super) struct CaseRow {
     #[sqlx(flatten)]
     body: Body,
+    #[sqlx(default)]
+    journal_packed: Option<Packed<Vec<StepNote>>>,
     #[sqlx(default)]
     papers: Option<Json<Vec<Document>>>,
     #[sqlx(default)]
@@ -102,37 +108,6 @@ where
     }
 }
 
-/// The values of the two columns for the bodies of cases.
-pub(super) fn bodies<'a>(
-    form: Form,
-    cases: impl Iterator<Item = &'a Case>,
-) -> Result<[Column<'static>; 2]> {
-    let corrupt = |error| storage::Error::corrupt("cases.body", error);
-    let (mut texts, mut packed) = (Vec::new(), Vec::new());
-    let mut whole: Vec<u8> = Vec::new();
-    for case in cases {
-        if form == Form::Packed {
-            let vehicle = case.vehicle.as_ref();
-            // The fields that SQL queries read from the text column.
-            let indexed = json!({
-                "packed": true,
-                "certificate": case.certificate,
-                "applied_on": case.applied_on,
-                "exporter": { "name": case.exporter.name },
-                "vehicle": vehicle.map(|vehicle| json!({ "brand": vehicle.brand })),
-            });
-            texts.push(indexed.to_string().into());
-            whole.clear();
-            serde_json::to_writer(&mut whole, case).map_err(corrupt)?;
-            packed.push(Some(pack(&whole)?));
-        } else {
-            texts.push(serde_json::to_string(case).map_err(corrupt)?.into());
-            packed.push(None);
-        }
-    }
-    Ok([Column::Json(texts), Column::MaybeBytes(packed)])
-}
-
 impl CaseRow {
     pub(super) fn case(self) -> Case {
         self.loaded().case
@@ -141,6 +116,11 @@ impl CaseRow {
     pub(super) fn loaded(self) -> TrackedCase {
         let mut case = self.body.0;
         let mut rows = Rows::default();
+        // A process that still writes an earlier format puts the whole journal into the body again.
+        if let Some(Packed(steps)) = self.journal_packed.filter(|_| case.steps.is_empty()) {
+            rows.steps = steps.len();
+            case.steps = steps;
+        }
         if let Some(papers) = decode_record(self.papers, self.papers_packed) {
             rows.papers = papers_of(&papers);
             case.documents = papers;
@@ -150,6 +130,9 @@ impl CaseRow {
         if let Some(decision) = decode_record(self.decision, self.decision_packed).or(stated) {
             rows.decision = id_of(decision.as_ref());
             case.decision = decision;
+        }
+        if let Some(decision) = &mut case.decision {
+            restore_digests(decision, &case.documents);
         }
         TrackedCase::of(case, rows)
     }
@@ -174,11 +157,13 @@ pub(super) struct StoredValues {
     rows: Rows,
 }
 
-/// Ids of the documents and the decision in rows of their own; empty if there is no such row or it was not read.
+/// The parts of a case that are stored apart from its body; empty if a part is not stored apart or was not read.
 #[derive(Debug, Clone, Default)]
 struct Rows {
     papers: Papers,
     decision: Option<Uuid>,
+    /// Number of notes in the journal, which only grows.
+    steps: usize,
 }
 
 /// Ids of documents and of their replacements. Nothing else in a stored document changes.
@@ -215,12 +200,17 @@ impl TrackedCase {
         let rows = Rows {
             papers: papers_of(&self.case.documents),
             decision: id_of(self.case.decision.as_ref()),
+            steps: self.case.steps.len(),
         };
         Self::of(self.case, rows)
     }
 
     pub(super) fn papers_changed(&self) -> bool {
         self.stored.rows.papers != papers_of(&self.case.documents)
+    }
+
+    pub(super) fn journal_changed(&self) -> bool {
+        self.stored.rows.steps != self.case.steps.len()
     }
 
     pub(super) fn decision_changed(&self) -> bool {

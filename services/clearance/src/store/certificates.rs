@@ -147,7 +147,15 @@ impl Store {
             held.life = held.life.at(entry.at, held.expires_at);
             let happened = change(&mut held, &mut loaded.case)?;
             if let (Some(batch), Some(declaration)) = (loaded.case.batch, held.life.movement()) {
-                clear(tx, entry, batch, declaration, loaded.case.consumed).await?;
+                clear(
+                    tx,
+                    self.form,
+                    entry,
+                    batch,
+                    declaration,
+                    loaded.case.consumed,
+                )
+                .await?;
             }
             save(tx, self.form, entry, &held).await?;
             write(tx, self.form, entry, &mut loaded, happened, None).await?;

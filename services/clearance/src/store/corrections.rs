@@ -74,7 +74,7 @@ impl Store {
                 && batch.declaration == wrong
             {
                 right.clone_into(&mut batch.declaration);
-                batches::save(tx, entry, batch).await?;
+                batches::save(tx, self.form, entry, batch).await?;
             }
             corrected.ok_or_else(missing)?
         })
@@ -103,7 +103,7 @@ impl Store {
                 let cases: Vec<Uuid> = batch.lines.iter().map(|line| line.case).collect();
                 if !any_used(tx, tenant, &cases, &batch.declaration).await? {
                     batch.declaration.clear();
-                    batches::save(tx, entry, &mut batch).await?;
+                    batches::save(tx, self.form, entry, &mut batch).await?;
                 }
             }
             held

@@ -1,6 +1,5 @@
 //! Finds cases and certificates by the numbers on customs documents.
 
-use sqlx::types::Json;
 use tongguan_storage::{Error, Result, build_query, chunks, on, push_list};
 use tongguan_vocabulary::Tenant;
 use uuid::Uuid;
@@ -8,7 +7,7 @@ use uuid::Uuid;
 use super::certificates::IssuedCertificateRow;
 use super::supervision::tenant_filter;
 use super::{IssuedCertificate, Store};
-use crate::domain::{Batch, Case};
+use crate::domain::Case;
 
 /// Maximum number of cases found by one number.
 const MOST: usize = 5_000;
@@ -29,23 +28,24 @@ impl Store {
         number: &str,
     ) -> Result<Vec<Uuid>> {
         // The query goes tenant by tenant, because the index begins with the tenant.
-        const READ: &str = "select b.tenant_id, b.body from followed f cross join licence_batches b \
+        const READ: &str = "select b.tenant_id, b.id from followed f cross join licence_batches b \
                             where f.feed = 'vehicles' and b.tenant_id = f.tenant_id and b.licence_number = $2 \
                             and b.licence_number <> '' \
                             and case when $1 = '' then f.tenant_id not like 'sandbox-%' else f.tenant_id = $1 end";
-        let batches: Vec<(String, Json<Batch>)> = on!(&self.db, |pool| sqlx::query_as(READ)
+        let batches: Vec<(String, Uuid)> = on!(&self.db, |pool| sqlx::query_as(READ)
             .bind(tenant.map_or("", Tenant::as_str))
             .bind(number)
             .fetch_all(pool)
             .await)?;
         let mut found = Vec::new();
-        for (tenant, Json(batch)) in batches {
+        for (tenant, id) in batches {
             let corrupt = |error| Error::corrupt("licence_batches.tenant_id", error);
             let tenant: Tenant = tenant.parse().map_err(corrupt)?;
-            let lines: Vec<Uuid> = batch.lines.iter().map(|line| line.case).collect();
+            let lines = self.find_batch(&tenant, id).await?.map(|batch| batch.lines);
+            let lines: Vec<Uuid> = lines.iter().flatten().map(|line| line.case).collect();
             let mut cases = self.find_without_parts(&tenant, &lines).await?;
             // A case that left the licence still has its line.
-            cases.retain(|case| case.batch == Some(batch.id));
+            cases.retain(|case| case.batch == Some(id));
             found.extend(cases.into_iter().map(|case| case.id));
         }
         found.truncate(MOST);

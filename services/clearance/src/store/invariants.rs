@@ -2,10 +2,13 @@
 
 use std::collections::BTreeMap;
 
+use serde_json::Value;
+use sqlx::types::Json;
 use time::OffsetDateTime;
-use tongguan_storage::{self as storage, Instant, Result, on};
+use tongguan_storage::{Instant, Result, on};
 use uuid::Uuid;
 
+use super::events::audit_line;
 use super::{STREAM, Store};
 
 /// The number of changes of a case, according to its row, its audit lines and the outbox.
@@ -19,21 +22,35 @@ pub(crate) struct ChangeCounts {
     pub(crate) events: i64,
 }
 
+/// A table `k` with a pattern for each kind of step. One row of `case_steps` can list several kinds.
+macro_rules! step_kinds {
+    () => {
+        "(values ('%REGISTRY%'), ('%INSPECTION%'), ('%MAINTENANCE%'), ('%RECONCILIATION%'), ('%RULES%')) as k"
+    };
+}
+
 /// Selects tenants and ids of rows that must not exist, like the statements below.
 const OPEN_TWICE: &str = "select c.tenant_id, c.id from cases c where c.open_case and exists \
      (select 1 from cases o where o.tenant_id = c.tenant_id and o.vin = c.vin and o.id <> c.id and o.open_case)";
 const LIVE_TWICE: &str = "select c.tenant_id, c.id from certificates c where c.live and exists \
      (select 1 from certificates o where o.tenant_id = c.tenant_id and o.case_id = c.case_id and o.id <> c.id and o.live)";
-const UNPROVEN: &str = "select c.tenant_id, c.id from certificates c \
-     left join case_steps s on s.tenant_id = c.tenant_id and s.case_id = c.case_id and s.outcome <> 'UNREACHABLE' \
-     and s.recorded_at <= c.created_at where c.state not in ('PREPARED', 'DISCARDED') \
-     group by c.tenant_id, c.id having count(distinct s.kind) < 5";
+const UNPROVEN: &str = concat!(
+    "select distinct c.tenant_id, c.id from certificates c cross join ",
+    step_kinds!(),
+    " where c.state not in ('PREPARED', 'DISCARDED') and not exists (select 1 from case_steps s \
+     where s.tenant_id = c.tenant_id and s.case_id = c.case_id and s.kind like k.column1 and s.outcome <> 'UNREACHABLE' \
+     and s.recorded_at <= c.created_at)"
+);
 const REVIVED: &str = "select c.tenant_id, c.id from certificates c join cases k on k.tenant_id = c.tenant_id and k.id = c.case_id \
      where c.live and k.state in ('INVALIDATED', 'WITHDRAWN', 'EXPIRED')";
 /// Each decision stores its steps once. Changed rule packs can lead to a second decision in the same round.
-const PINNED_TWICE: &str = "select s.tenant_id, s.case_id from case_steps s where s.outcome <> 'UNREACHABLE' \
-     group by s.tenant_id, s.case_id, s.round, s.kind having count(s.number) > 1 + (select count(e.version) from case_events e \
-     where e.tenant_id = s.tenant_id and e.case_id = s.case_id and e.kind = 'DECIDED_AGAIN')";
+const PINNED_TWICE: &str = concat!(
+    "select distinct s.tenant_id, s.case_id from case_steps s cross join ",
+    step_kinds!(),
+    " where s.kind like k.column1 and s.outcome <> 'UNREACHABLE' \
+     group by s.tenant_id, s.case_id, s.round, k.column1 having count(s.number) > 1 + (select count(e.version) from case_events e \
+     where e.tenant_id = s.tenant_id and e.case_id = s.case_id and e.kind = 'DECIDED_AGAIN')"
+);
 const STRAY: &str = "select c.tenant_id, c.id from certificates c left join cases k on k.tenant_id = c.tenant_id and k.id = c.case_id \
      where k.id is null";
 const NO_TIMER: &str = "select c.tenant_id, c.id from cases c left join case_work w on w.tenant_id = c.tenant_id and w.case_id = c.id \
@@ -101,16 +118,16 @@ impl Store {
     pub(crate) async fn change_counts(&self) -> Result<Vec<ChangeCounts>> {
         const CASES: &str = "select tenant_id, id, version from cases";
         const LINES: &str = "select tenant_id, case_id, version, state from case_events order by tenant_id, case_id, version";
-        const EVENTS: &str = "select tenant_id, aggregate, cast(count(seq) as bigint) from outbox \
-                              where stream = $1 and aggregate not like '%/%' group by tenant_id, aggregate";
+        const EVENTS: &str = "select tenant_id, id, aggregate, payload from outbox where stream = $1 and aggregate not like '%/%'";
         let cases: Vec<(String, Uuid, i64)> =
             on!(&self.db, |pool| sqlx::query_as(CASES).fetch_all(pool).await)?;
         let lines: Vec<(String, Uuid, i64, String)> =
             on!(&self.db, |pool| sqlx::query_as(LINES).fetch_all(pool).await)?;
-        let events: Vec<(String, String, i64)> = on!(&self.db, |pool| sqlx::query_as(EVENTS)
-            .bind(STREAM)
-            .fetch_all(pool)
-            .await)?;
+        let events: Vec<(String, Uuid, String, Json<Value>)> =
+            on!(&self.db, |pool| sqlx::query_as(EVENTS)
+                .bind(STREAM)
+                .fetch_all(pool)
+                .await)?;
         let mut counts: BTreeMap<(String, Uuid), ChangeCounts> = BTreeMap::new();
         let mut of = |tenant: String, case: Uuid, change: &dyn Fn(&mut ChangeCounts)| {
             let empty = ChangeCounts {
@@ -130,10 +147,9 @@ impl Store {
                 counts.lines.push((version, state.clone()));
             });
         }
-        for (tenant, aggregate, count) in events {
-            let case = Uuid::try_parse(&aggregate)
-                .map_err(|error| storage::Error::corrupt("outbox.aggregate", error))?;
-            of(tenant, case, &|counts| counts.events = count);
+        for (tenant, id, aggregate, payload) in events {
+            let (case, _) = audit_line(id, &aggregate, &payload)?;
+            of(tenant, case, &|counts| counts.events += 1);
         }
         Ok(counts.into_values().collect())
     }

@@ -91,6 +91,7 @@ impl Store {
                     loaded: &mut one.loaded,
                     lines: std::slice::from_ref(&one.line),
                     claim: Some((&one.claim, ClaimAction::Release { reevaluated: true })),
+                    outputs: &[],
                 });
             }
             write_all(tx, self.form, entry, &mut writes).await?;

@@ -2,7 +2,8 @@
 
 use serde::Serialize;
 use tongguan_storage::{
-    Column, PushRows as _, Result, Tx, build_query, bulk_chunks, chunks, fault_injection, outbox,
+    Column, Form, PushRows as _, Result, Tx, build_query, bulk_chunks, chunks, fault_injection,
+    outbox,
 };
 use tongguan_vocabulary::Tenant;
 use uuid::Uuid;
@@ -26,7 +27,12 @@ struct EventPayload<'a> {
 }
 
 /// Writes an audit line and the events for each change of the cases, many per statement.
-pub(super) async fn lines(tx: &mut Tx, entry: &Entry, all: &[CaseWrite<'_>]) -> Result<()> {
+pub(super) async fn lines(
+    tx: &mut Tx,
+    form: Form,
+    entry: &Entry,
+    all: &[CaseWrite<'_>],
+) -> Result<()> {
     const LINE: &str = "insert into case_events (tenant_id, case_id, version, kind, state, actor, reason, recorded_at) ";
     let numbered = all.iter().flat_map(|one| {
         let (case, numbers) = (&one.loaded.case, one.loaded.stored.version + 1..);
@@ -55,7 +61,8 @@ pub(super) async fn lines(tx: &mut Tx, entry: &Entry, all: &[CaseWrite<'_>]) -> 
     let mut events = Vec::with_capacity(lines.len());
     for (version, case, tenant, line) in lines {
         // Each reader gets one event per version. The event's id is derived from the case, the version and the reader.
-        let event = |reader: usize, tenant: &Tenant, aggregate: String| outbox::Event {
+        let certificate = line.happened.certificate.or(case.certificate);
+        let bare = |reader: usize, tenant: &Tenant| outbox::Event {
             id: Uuid::from_u128(
                 (case.id.as_u128())
                     .wrapping_add(version.into())
@@ -63,17 +70,35 @@ pub(super) async fn lines(tx: &mut Tx, entry: &Entry, all: &[CaseWrite<'_>]) -> 
             ),
             tenant: tenant.clone(),
             stream: STREAM,
+            aggregate: String::new(),
+            kind: String::new(),
+            payload: version.into(),
+            at: entry.at,
+        };
+        let event = |reader: usize, tenant: &Tenant, aggregate: String| outbox::Event {
             aggregate,
             kind: line.happened.kind.to_owned(),
             // All other fields are read from the audit line.
             payload: serde_json::json!(EventPayload {
                 version,
-                certificate: line.happened.certificate.or(case.certificate),
+                certificate,
                 reference: &case.reference,
             }),
-            at: entry.at,
+            ..bare(reader, tenant)
         };
-        events.push(event(0, tenant, case.id.to_string()));
+        // In the compact format, most events hold only their id and the version, which lead to the audit line.
+        events.push(match (form, certificate) {
+            (Form::Compact, None) => bare(0, tenant),
+            (Form::Compact, Some(_)) => outbox::Event {
+                payload: serde_json::json!(EventPayload {
+                    version,
+                    certificate,
+                    reference: ""
+                }),
+                ..bare(0, tenant)
+            },
+            _ => event(0, tenant, case.id.to_string()),
+        });
         if let Some(office) = &entry.office {
             let visit = Visit {
                 office: office.to_string(),
@@ -90,8 +115,9 @@ pub(super) async fn lines(tx: &mut Tx, entry: &Entry, all: &[CaseWrite<'_>]) -> 
         for (number, office) in case.offices.iter().enumerate() {
             events.push(event(number + 1, office, format!("{tenant}/{}", case.id)));
         }
-        let certified = line.happened.certificate.or(case.certificate).is_some();
-        let offices = subscribers.offices(tenant, case, certified).into_iter();
+        let offices = subscribers
+            .offices(tenant, case, certificate.is_some())
+            .into_iter();
         for (number, (office, abroad)) in (case.offices.len() + 1..).zip(offices) {
             let mut subscriber_event = event(number, office, format!("{tenant}/{}", case.id));
             if abroad {

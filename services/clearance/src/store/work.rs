@@ -2,9 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use tongguan_storage::{
-    self as storage, Column, Form, PushRows as _, Result, Tx, build_query, on, packed,
-};
+use tongguan_storage::{self as storage, PushRows as _, Result, build_query};
 use tongguan_vocabulary::Tenant;
 use uuid::Uuid;
 
@@ -12,7 +10,6 @@ use super::case::{self, CaseRow, Line, TrackedCase, locked};
 use super::write::{CaseWrite, keys, lock_unchanged, write, write_all};
 use super::{Change, Claim, Entry, Store};
 use crate::domain::Case;
-use crate::domain::journal::{StepKind, StepNote};
 use crate::error::Error;
 use crate::failpoints::transaction;
 
@@ -129,89 +126,19 @@ impl Store {
         transaction!("settle", self.db, Error, |tx| {
             let claimed: Vec<_> = all.iter().map(|one| (&one.claim, &one.loaded)).collect();
             let unchanged = lock_unchanged(tx, &claimed).await?;
-            let mut winners: Vec<&mut CaseUpdate> = all
+            let mut writes: Vec<CaseWrite<'_>> = all
                 .iter_mut()
                 .filter(|one| unchanged.contains(&one.claim.id))
-                .collect();
-            pin(tx, self.form, &winners).await?;
-            let mut writes: Vec<CaseWrite<'_>> = winners
-                .iter_mut()
                 .map(|one| CaseWrite {
                     tenant: &one.claim.tenant,
                     loaded: &mut one.loaded,
                     lines: &one.lines,
                     claim: Some((&one.claim, one.claim_action)),
+                    outputs: &one.outputs,
                 })
                 .collect();
             write_all(tx, self.form, entry, &mut writes).await?;
             Ok(unchanged)
         })
     }
-
-    /// The stored output of a step in this round.
-    pub(crate) async fn pinned(
-        &self,
-        tenant: &Tenant,
-        id: Uuid,
-        round: u32,
-        kind: StepKind,
-    ) -> Result<Option<String>> {
-        const READ: &str = "select case when packed is null then output end, packed from case_steps where tenant_id = $1 and case_id = $2 and round = $3 and kind = $4 \
-                            and outcome <> 'UNREACHABLE' order by number desc limit 1";
-        let row: Option<(Option<String>, Option<Vec<u8>>)> =
-            on!(&self.db, |pool| sqlx::query_as(READ)
-                .bind(tenant.as_str())
-                .bind(id)
-                .bind(i64::from(round))
-                .bind(kind.as_str())
-                .fetch_optional(pool)
-                .await)?;
-        match row {
-            Some((_, Some(packed))) => {
-                let output = String::from_utf8(packed::unpack(&packed)?).map(Some);
-                output.map_err(|error| storage::Error::corrupt("case_steps.packed", error))
-            }
-            Some((text, None)) => Ok(text),
-            None => Ok(None),
-        }
-    }
-}
-
-async fn pin(tx: &mut Tx, form: Form, all: &[&mut CaseUpdate]) -> Result<()> {
-    const PIN: &str = "insert into case_steps (tenant_id, case_id, number, round, kind, outcome, input_sha256, output, packed, output_sha256, recorded_at) ";
-    let steps = all.iter().flat_map(|one| {
-        let (claim, journal) = (&one.claim, &one.loaded.case.steps);
-        one.outputs.iter().filter_map(move |(number, output)| {
-            let note = journal.iter().rfind(|note| note.number == *number)?;
-            Some((claim, note, output.as_str()))
-        })
-    });
-    let steps: Vec<(&Claim, &StepNote, &str)> = steps.collect();
-    for some in storage::bulk_chunks(tx, &steps) {
-        let notes = || some.iter().map(|(_, note, _)| *note);
-        let outputs = some.iter().map(|(.., output)| form.store((*output).into()));
-        let outputs: Vec<_> = outputs.collect::<Result<_, _>>()?;
-        let (texts, packed): (Vec<_>, Vec<_>) = outputs.into_iter().unzip();
-        // The journal in the case contains the digests. Earlier versions wrote them here too, but nothing read them.
-        let digest = |digest| match form {
-            Form::First => digest,
-            Form::Packed => "",
-        };
-        build_query!(&mut *tx, PIN, |query| {
-            query.push_rows(vec![
-                Column::text(some.iter().map(|(claim, ..)| claim.tenant.as_str())),
-                Column::Uuid(some.iter().map(|(claim, ..)| claim.id).collect()),
-                Column::int(notes().map(|note| note.number.into())),
-                Column::int(notes().map(|note| note.round.into())),
-                Column::text(notes().map(|note| note.kind.as_str())),
-                Column::text(notes().map(|note| note.outcome.as_str())),
-                Column::text(notes().map(|note| digest(note.input_sha256.as_str()))),
-                Column::text(texts.iter().map(AsRef::as_ref)),
-                Column::MaybeBytes(packed),
-                Column::text(notes().map(|note| digest(note.output_sha256.as_str()))),
-                Column::at(notes().map(|note| note.at)),
-            ]);
-        })?;
-    }
-    Ok(())
 }

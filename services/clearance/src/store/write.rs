@@ -10,10 +10,12 @@ use tongguan_storage::{
 use tongguan_vocabulary::Tenant;
 use uuid::Uuid;
 
-use super::case::{Line, TrackedCase, bodies};
+use super::body::encode;
+use super::case::{Line, TrackedCase};
+use super::parts::write_parts;
 use super::record::{lines, refusals, to_confirm};
 use super::{AuditEvent, Claim, ClaimAction, Entry, month_of};
-use crate::domain::{Case, Decision, Document};
+use crate::domain::Case;
 use crate::error::Error;
 
 /// A changed case, with an audit line for each change.
@@ -23,6 +25,8 @@ pub(super) struct CaseWrite<'a> {
     pub(super) lines: &'a [Line],
     /// The worker's claim, which must have the latest epoch (I7), and whether the worker keeps it.
     pub(super) claim: Option<(&'a Claim, ClaimAction)>,
+    /// Outputs of new steps, each with the step's number in the case's journal.
+    pub(super) outputs: &'a [(u32, String)],
 }
 
 impl<'a> CaseWrite<'a> {
@@ -33,10 +37,11 @@ impl<'a> CaseWrite<'a> {
             loaded,
             lines,
             claim: None,
+            outputs: &[],
         }
     }
 
-    fn key(&self) -> (&'a Tenant, Uuid) {
+    pub(super) fn key(&self) -> (&'a Tenant, Uuid) {
         (self.tenant, self.loaded.case.id)
     }
 }
@@ -52,10 +57,8 @@ pub(super) async fn write(
 ) -> Result<(), Error> {
     let lines = [Line::of(&loaded.case, happened)];
     let one = CaseWrite {
-        tenant: &entry.tenant,
-        loaded,
-        lines: &lines,
         claim: claim.map(|claim| (claim, ClaimAction::Keep)),
+        ..CaseWrite::new(&entry.tenant, loaded, &lines)
     };
     write_all(tx, form, entry, &mut [one]).await
 }
@@ -71,14 +74,12 @@ pub(super) async fn write_all(
     let Some(id) = all.first().map(|one| one.loaded.case.id) else {
         return Ok(());
     };
-    let parts = take_parts(entry, all);
-    let updated = update(tx, form, all).await;
-    restore_parts(all, parts);
-    if updated? != all.len() as u64 || !work(tx, all).await? {
+    set_versions(entry, all);
+    if update(tx, form, all).await? != all.len() as u64 || !work(tx, all).await? {
         return Err(Error::LeaseLost { id });
     }
     write_parts(tx, form, all).await?;
-    lines(tx, entry, all).await?;
+    lines(tx, form, entry, all).await?;
     let refused = all.iter().filter(|one| one.loaded.refusals_changed());
     let refused: Vec<_> = refused.map(|one| (one.tenant, &one.loaded.case)).collect();
     refusals(tx, &refused).await?;
@@ -96,10 +97,8 @@ pub(super) async fn insert_all(
     all: &mut Vec<CaseWrite<'_>>,
 ) -> Result<()> {
     const WORK: &str = "insert into case_work (tenant_id, case_id, due_at, epoch, asked, looked) ";
-    let parts = take_parts(entry, all);
-    let stored = insert(tx, all).await;
-    restore_parts(all, parts);
-    let stored = stored?;
+    set_versions(entry, all);
+    let stored = insert(tx, form, all).await?;
     all.retain(|one| stored.contains(&one.loaded.case.id));
     for some in bulk_chunks(tx, all) {
         build_query!(&mut *tx, WORK, |query| {
@@ -110,7 +109,7 @@ pub(super) async fn insert_all(
         })?;
     }
     write_parts(tx, form, all).await?;
-    lines(tx, entry, all).await
+    lines(tx, form, entry, all).await
 }
 
 /// Locks the rows of claimed cases. Returns those that did not change since they were read and whose claim is still the latest.
@@ -153,34 +152,25 @@ pub(super) async fn lock_unchanged(
     Ok(found)
 }
 
-/// Documents and decision, which have rows of their own. They are taken out of a case while its body is written.
-type Parts = (Vec<Document>, Option<Decision>);
-
-/// Sets the new versions, and takes out the parts.
-fn take_parts(entry: &Entry, all: &mut [CaseWrite<'_>]) -> Vec<Parts> {
-    all.iter_mut()
-        .map(|one| {
-            one.loaded.set_version(one.lines.len(), entry);
-            let case = &mut one.loaded.case;
-            (std::mem::take(&mut case.documents), case.decision.take())
-        })
-        .collect()
-}
-
-fn restore_parts(all: &mut [CaseWrite<'_>], parts: Vec<Parts>) {
-    for (one, parts) in all.iter_mut().zip(parts) {
-        let case = &mut one.loaded.case;
-        (case.documents, case.decision) = parts;
+fn set_versions(entry: &Entry, all: &mut [CaseWrite<'_>]) {
+    for one in all {
+        one.loaded.set_version(one.lines.len(), entry);
     }
 }
 
-async fn insert(tx: &mut Tx, all: &[CaseWrite<'_>]) -> Result<BTreeSet<Uuid>> {
+async fn insert(tx: &mut Tx, form: Form, all: &mut [CaseWrite<'_>]) -> Result<BTreeSet<Uuid>> {
     const INSERT: &str = "insert into cases (tenant_id, id, vin, destination, exporter, state, open_case, version, body, created_at, \
-                          updated_at, month, category, powertrain, value_usd) ";
+                          updated_at, month, category, powertrain, value_usd, packed) ";
+    let bodies = all.iter_mut().map(|one| encode(form, one.loaded));
+    let mut bodies = bodies.collect::<Result<Vec<_>>>()?.into_iter();
     let mut stored = BTreeSet::new();
     for some in bulk_chunks(tx, all) {
         let cases = || some.iter().map(|one| &one.loaded.case);
-        let bodies = json(cases())?;
+        // A new case has no journal yet.
+        let encoded = bodies.by_ref().take(some.len());
+        let (texts, packed) = encoded
+            .map(|body| (Cow::Owned(body.text), body.packed))
+            .collect();
         let ids: Vec<Uuid> = build_query!(
             &mut *tx,
             INSERT,
@@ -194,13 +184,14 @@ async fn insert(tx: &mut Tx, all: &[CaseWrite<'_>]) -> Result<BTreeSet<Uuid>> {
                     Column::text(cases().map(|case| case.state.as_str())),
                     Column::Bool(cases().map(|case| case.state.is_open()).collect()),
                     Column::int(cases().map(|case| case.version as i64)),
-                    bodies,
+                    Column::Json(texts),
                     Column::at(cases().map(|case| case.created_at)),
                     Column::at(cases().map(|case| case.updated_at)),
                     maybe(cases().map(|case| Some(month_of(case.created_at)))),
                     nothing(),
                     nothing(),
                     Column::int(cases().map(|case| case.trip.value_usd as i64)),
+                    Column::MaybeBytes(packed),
                 ]);
                 query.push_rows(columns);
                 query.push(" on conflict do nothing returning id");
@@ -212,25 +203,31 @@ async fn insert(tx: &mut Tx, all: &[CaseWrite<'_>]) -> Result<BTreeSet<Uuid>> {
     Ok(stored)
 }
 
-async fn update(tx: &mut Tx, form: Form, all: &[CaseWrite<'_>]) -> Result<u64> {
+async fn update(tx: &mut Tx, form: Form, all: &mut [CaseWrite<'_>]) -> Result<u64> {
     const UPDATE: &str = "update cases set state = v.column4, version = v.column5, body = v.column6, updated_at = v.column7, \
                           category = v.column8, powertrain = v.column9, value_usd = v.column10, days_registered = v.column11, \
-                          clearing_seconds = v.column12, exited = v.column13, deregistered = v.column14, make = v.column15, packed = v.column16";
+                          clearing_seconds = v.column12, exited = v.column13, deregistered = v.column14, make = v.column15, packed = v.column16, \
+                          journal_packed = coalesce(v.column17, cases.journal_packed)";
     const INDEXED_COLUMNS: &str =
-        ", exporter = v.column17, open_case = v.column18, deregister_by = v.column19";
+        ", exporter = v.column18, open_case = v.column19, deregister_by = v.column20";
     let indexed_columns_changed = all.iter().any(|one| one.loaded.indexed_columns_changed());
+    let bodies = all.iter_mut().map(|one| encode(form, one.loaded));
+    let mut bodies = bodies.collect::<Result<Vec<_>>>()?.into_iter();
     let mut rows = 0;
     for some in bulk_chunks(tx, all) {
         let cases = || some.iter().map(|one| &one.loaded.case);
         let vehicles = || cases().map(|case| case.vehicle.as_ref());
-        let [texts, packed] = bodies(form, cases())?;
+        let encoded = bodies.by_ref().take(some.len());
+        let (texts, packed, journals) = encoded
+            .map(|body| (Cow::Owned(body.text), body.packed, body.journal))
+            .collect();
         rows += build_query!(&mut *tx, UPDATE, |query| {
             let mut columns = keys(some.iter().map(CaseWrite::key));
             columns.extend([
                 Column::int(some.iter().map(|one| one.loaded.stored.version as i64)),
                 Column::text(cases().map(|case| case.state.as_str())),
                 Column::int(cases().map(|case| case.version as i64)),
-                texts,
+                Column::Json(texts),
                 Column::at(cases().map(|case| case.updated_at)),
                 Column::text(vehicles().map(|of| of.map_or("", |of| of.category.as_str()))),
                 Column::text(vehicles().map(|of| of.map_or("", |of| of.powertrain.as_str()))),
@@ -240,7 +237,8 @@ async fn update(tx: &mut Tx, form: Form, all: &[CaseWrite<'_>]) -> Result<u64> {
                 maybe(cases().map(|case| case.exit.as_ref().map(|exit| exit.date.to_string()))),
                 maybe(cases().map(|case| case.deregistered.map(|day| day.to_string()))),
                 maybe(vehicles().map(|of| of.map(|of| of.brand.clone()))),
-                packed,
+                Column::MaybeBytes(packed),
+                Column::MaybeBytes(journals),
             ]);
             if indexed_columns_changed {
                 query.push(INDEXED_COLUMNS);
@@ -335,28 +333,4 @@ async fn work(tx: &mut Tx, all: &[CaseWrite<'_>]) -> Result<bool> {
         })?;
     }
     Ok(rows == (open.len() + fenced.len()) as u64)
-}
-
-/// Writes documents and decisions that changed.
-async fn write_parts(tx: &mut Tx, form: Form, all: &[CaseWrite<'_>]) -> Result<()> {
-    const PAPERS: &str = "insert into case_papers (tenant_id, case_id, body, packed) ";
-    const DECISIONS: &str = "insert into case_decisions (tenant_id, case_id, body, packed) ";
-    const AGAIN: &str = " on conflict (tenant_id, case_id) do update set body = excluded.body, packed = excluded.packed";
-    let papers = all.iter().filter(|one| one.loaded.papers_changed());
-    for some in bulk_chunks(tx, &papers.collect::<Vec<_>>()) {
-        let mut columns = keys(some.iter().map(|one| one.key()));
-        columns.extend(form.columns(some.iter().map(|one| &one.loaded.case.documents))?);
-        build_query!(&mut *tx, PAPERS, |query| {
-            query.push_rows(columns).push(AGAIN);
-        })?;
-    }
-    let decisions = all.iter().filter(|one| one.loaded.decision_changed());
-    for some in bulk_chunks(tx, &decisions.collect::<Vec<_>>()) {
-        let mut columns = keys(some.iter().map(|one| one.key()));
-        columns.extend(form.columns(some.iter().map(|one| &one.loaded.case.decision))?);
-        build_query!(&mut *tx, DECISIONS, |query| {
-            query.push_rows(columns).push(AGAIN);
-        })?;
-    }
-    Ok(())
 }

@@ -12,9 +12,11 @@ use crate::domain::reconcile::reconcile;
 use crate::domain::sandbox::{self, Forced};
 use crate::service::Service;
 
-use super::MAX_CONCURRENT;
 use super::evidence_set::{EvidenceSet, StepOutput};
 use super::gather::CaseInProgress;
+
+/// Concurrent evaluations for one tenant. The rules service records concurrent ones in one commit.
+const EVALUATIONS: usize = 32;
 
 /// The result of a step: an answer to store, or a reason to wait.
 pub(super) enum Answer {
@@ -89,7 +91,7 @@ impl Service {
                 for one in asking {
                     judged.push(self.judge(tenant, one.case(), &one.evidence).boxed());
                 }
-                run_concurrently(judged, MAX_CONCURRENT).await
+                run_concurrently(judged, EVALUATIONS).await
             }
         }
     }

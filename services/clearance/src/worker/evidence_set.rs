@@ -179,7 +179,7 @@ impl EvidenceSet {
 impl Service {
     /// True if reasons are stored as codes only. Earlier versions would show them without a text.
     pub(super) fn in_codes(&self) -> bool {
-        self.store.form == Form::Packed
+        self.store.form >= Form::Packed
     }
 
     /// Returns the decision that follows from the evidence, or `None` if the rules were not evaluated.
@@ -258,8 +258,11 @@ pub(super) fn packs_of(judgement: Option<&Judgement>) -> Vec<PackPin> {
 }
 
 pub(super) fn json(value: &impl Serialize) -> String {
-    // Plain data with text keys always serialises.
-    serde_json::to_string(value).unwrap_or_default()
+    // Most evidence fits, so that the buffer is not copied while it grows.
+    let mut text = Vec::with_capacity(1 << 10);
+    // Plain data with text keys always serialises, and JSON is UTF-8.
+    let _infallible = serde_json::to_writer(&mut text, value);
+    String::from_utf8(text).unwrap_or_default()
 }
 
 /// A JSON array of these JSON texts.

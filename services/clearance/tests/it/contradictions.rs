@@ -320,7 +320,8 @@ async fn a_licence_that_ends_before_the_departure_is_refused(db: Database) {
 }
 
 async fn a_certificate_from_before_the_checks_stands(db: Database) {
-    const WRITE: &str = "update case_decisions set body = $1, packed = null where case_id = $2";
+    const WRITE: &str =
+        "update case_decisions set body = $1, packed = null, step = null where case_id = $2";
     let env = TestEnv::over(db.clone()).await;
     let (case_id, certificate_id) = env.certified().await;
     let id: Uuid = case_id.parse().unwrap();

@@ -39,8 +39,8 @@ const PLANTED: [Planted; 9] = [
         "is live, and so is another certificate of its case",
     ),
     (
-        "update case_steps set outcome = 'UNREACHABLE' where kind = 'MAINTENANCE'",
-        "update case_steps set outcome = 'ANSWERED' where kind = 'MAINTENANCE'",
+        "update case_steps set outcome = 'UNREACHABLE' where kind like '%MAINTENANCE%'",
+        "update case_steps set outcome = 'ANSWERED' where kind like '%MAINTENANCE%'",
         I2,
         "was issued before its evidence was recorded",
     ),

@@ -17,6 +17,7 @@ mod customs;
 mod decisions;
 mod departure;
 mod filing;
+mod forms;
 mod invariants;
 mod kill;
 mod late;

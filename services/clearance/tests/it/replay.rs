@@ -8,6 +8,7 @@ use tongguan_api::clearance::v1 as pb;
 use tongguan_certificate::Digest;
 use tongguan_clearance::domain::decision::{Input, PackPin, rule};
 use tongguan_clearance::domain::evidence::{GatheredEvidence, Judgement};
+use tongguan_clearance::domain::journal::StepNote;
 use tongguan_clearance::domain::reconcile::{Reconciliation, reconcile};
 use tongguan_clearance::domain::{Case, Decision, Document, facts};
 use tongguan_storage::packed::unpack;
@@ -26,27 +27,31 @@ on_every_database! { tongguan_clearance::migrations();
 
 /// Returns a case with its decision in force.
 pub(crate) async fn decided(db: &Database, case_id: &str) -> (Case, Decision) {
-    const READ: &str = "select case when c.packed is null then c.body end, c.packed, p.packed, d.body, d.packed from cases c \
+    const READ: &str = "select case when c.packed is null then c.body end, c.packed, c.journal_packed, p.packed, d.body, \
+                        coalesce(d.packed, (select packed from case_steps s where s.case_id = c.id and s.number = d.step)) from cases c \
                         join case_papers p on p.tenant_id = c.tenant_id and p.case_id = c.id \
                         join case_decisions d on d.tenant_id = c.tenant_id and d.case_id = c.id where c.id = $1";
     let id: Uuid = case_id.parse().unwrap();
     type Row = (
         Option<Json<Case>>,
         Option<Packed<Case>>,
+        Packed<Vec<StepNote>>,
         Packed<Vec<Document>>,
         Json<Value>,
         Option<Packed<Decision>>,
     );
-    let (case, packed_case, papers, text, packed): Row = on!(db, |pool| sqlx::query_as(READ)
-        .bind(id)
-        .fetch_one(pool)
-        .await)
-    .unwrap();
+    let (case, packed_case, steps, papers, text, packed): Row =
+        on!(db, |pool| sqlx::query_as(READ)
+            .bind(id)
+            .fetch_one(pool)
+            .await)
+        .unwrap();
     let documents = papers.0;
     let old = || serde_json::from_value(text.0).unwrap();
     (
         Case {
             documents,
+            steps: steps.0,
             ..decode_record(case, packed_case).unwrap()
         },
         packed.map_or_else(old, |packed| packed.0),
@@ -65,8 +70,17 @@ pub(crate) async fn replays(db: &Database, case_id: &str) {
         .await)
     .unwrap();
     let mut pinned = BTreeMap::new();
-    for (kind, output, number) in steps {
-        let output = String::from_utf8(unpack(&output).unwrap()).unwrap();
+    let mut outputs = Vec::new();
+    for (kinds, record, first) in steps {
+        let record = String::from_utf8(unpack(&record).unwrap()).unwrap();
+        // A row with several steps has the decision on its first line.
+        let lines = record.lines().skip(kinds.contains(' ').into());
+        let of_row = kinds.split(' ').zip(lines).zip(first..);
+        outputs.extend(
+            of_row.map(|((kind, line), number)| (kind.to_owned(), line.to_owned(), number)),
+        );
+    }
+    for (kind, output, number) in outputs {
         let noted = case
             .steps
             .iter()
@@ -158,7 +172,8 @@ async fn every_decision_of_a_case_follows_once_more_from_its_journal(db: Databas
 async fn a_case_names_what_the_rules_recorded_unless_it_was_decided_before_that_was_kept(
     db: Database,
 ) {
-    const WRITE: &str = "update case_decisions set body = $1, packed = null where case_id = $2";
+    const WRITE: &str =
+        "update case_decisions set body = $1, packed = null, step = null where case_id = $2";
     let env = TestEnv::over(db.clone()).await;
     let case_id = env.ready().await;
     let recorded = async || {

@@ -26,7 +26,8 @@ async fn decided(env: &TestEnv) -> String {
 
 /// Returns the text form and the packed form of the stored decision.
 async fn stored(db: &Database, case_id: &str) -> (String, Option<Vec<u8>>) {
-    const READ: &str = "select cast(body as text), packed from case_decisions where case_id = $1";
+    const READ: &str = "select cast(d.body as text), s.packed from case_decisions d \
+                        left join case_steps s on s.case_id = d.case_id and s.number = d.step where d.case_id = $1";
     let id: Uuid = case_id.parse().unwrap();
     on!(db, |pool| sqlx::query_as(READ)
         .bind(id)
@@ -45,7 +46,7 @@ async fn a_decision_is_stored_in_codes_and_read_in_words(db: Database) {
     let env = TestEnv::over(db.clone()).await;
     let case_id = decided(&env).await;
     let (text, packed) = stored(&db, &case_id).await;
-    assert_eq!(text, r#""packed""#);
+    assert_eq!(text, r#""in case_steps""#);
     let record = String::from_utf8(unpack(&packed.unwrap()).unwrap()).unwrap();
     assert!(record.contains("KZ-AGE-1"), "{record}");
     assert!(!record.contains("a rule of the test"), "{record}");
@@ -87,5 +88,8 @@ async fn a_database_of_an_earlier_version_keeps_text_until_an_operator_confirms(
     env.submit(&old).await;
     env.until(&old, pb::CaseState::Ready).await;
     let (text, packed) = stored(&db, &old).await;
-    assert_eq!((text.as_str(), packed.is_some()), (r#""packed""#, true));
+    assert_eq!(
+        (text.as_str(), packed.is_some()),
+        (r#""in case_steps""#, true)
+    );
 }

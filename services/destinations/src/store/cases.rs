@@ -24,7 +24,7 @@ impl Store {
         markets: &[String],
         limit: u32,
     ) -> Result<Vec<(Tenant, Decision)>, storage::Error> {
-        const SQL: &str = "select d.tenant_id, d.id, d.market, d.digest, d.engine, d.facts, d.answer_digest, d.decided_at \
+        const SQL: &str = "select d.tenant_id, d.id, d.market, d.digest, d.engine, d.facts, d.packed, d.answer_digest, d.decided_at \
                            from case_decisions c join decisions d on d.tenant_id = c.tenant_id and d.id = c.decision \
                            where c.market = $1 and (c.tenant_id = $2 or $2 = '' and c.tenant_id not like 'sandbox-%') \
                            order by c.decided_at desc limit $3";

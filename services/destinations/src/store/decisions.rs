@@ -2,9 +2,10 @@
 
 use std::collections::{BTreeMap, HashMap};
 
-use sqlx::types::Json;
 use time::OffsetDateTime;
-use tongguan_storage::{self as storage, Answers, Group, Instant, Tx, build_query, chunks};
+use tongguan_storage::{
+    self as storage, Answers, Dictionary, Form, Group, Instant, Tx, build_query, chunks,
+};
 use tongguan_vocabulary::Tenant;
 use uuid::Uuid;
 
@@ -21,8 +22,8 @@ pub(crate) struct DecisionBatch {
 /// A decision with the export case that it is about.
 type DecisionWithCase<'a> = (&'a NewDecision, Option<Uuid>);
 
-/// Inserts the decisions of one group commit.
-pub(crate) struct InsertDecisions;
+/// Inserts the decisions of one group commit, in this storage format.
+pub(crate) struct InsertDecisions(pub(super) Form);
 
 impl Group for InsertDecisions {
     type Command = DecisionBatch;
@@ -48,7 +49,7 @@ impl Group for InsertDecisions {
         let mut known: HashMap<(&Tenant, String), OffsetDateTime> = HashMap::new();
         for (tenant, decisions) in by_tenant {
             for chunk in chunks(&decisions) {
-                if insert(tx, tenant, chunk).await? < chunk.len() as u64 {
+                if insert(tx, self.0, tenant, chunk).await? < chunk.len() as u64 {
                     let instants = first_instants(tx, tenant, chunk).await?;
                     known.extend(instants.into_iter().map(|(id, at)| ((tenant, id), at.0)));
                 }
@@ -72,18 +73,29 @@ impl Group for InsertDecisions {
 
 async fn insert(
     tx: &mut Tx,
+    form: Form,
     tenant: &Tenant,
     decisions: &[DecisionWithCase<'_>],
 ) -> Result<u64, storage::Error> {
-    const INSERT: &str = "insert into decisions (tenant_id, id, market, digest, engine, facts, answer_digest, decided_at, case_id) ";
+    const INSERT: &str = "insert into decisions (tenant_id, id, market, digest, engine, facts, packed, answer_digest, decided_at, case_id) ";
+    let mut rows = Vec::with_capacity(decisions.len());
+    // The decisions about one car share its facts, so these are packed once.
+    let same_facts = |(one, _): &DecisionWithCase<'_>, (next, _): &DecisionWithCase<'_>| {
+        one.record.facts.get() == next.record.facts.get()
+    };
+    for of_car in decisions.chunk_by(same_facts) {
+        let facts = form.record_of_text(Dictionary::Decision, of_car[0].0.record.facts.get())?;
+        rows.extend(of_car.iter().map(|decision| (decision, facts.clone())));
+    }
     build_query!(&mut *tx, INSERT, |query| {
-        query.push_values(decisions, |mut row, (decision, case)| {
+        query.push_values(&rows, |mut row, ((decision, case), facts)| {
             row.push_bind(tenant.as_str())
                 .push_bind(decision.id.as_str())
                 .push_bind(decision.record.market.as_str())
                 .push_bind(decision.record.digest.as_str())
                 .push_bind(decision.record.engine.as_str())
-                .push_bind(Json(&decision.record.facts))
+                .push_bind(&facts.text)
+                .push_bind(facts.packed.as_deref())
                 .push_bind(decision.answer_digest.as_str())
                 .push_bind(Instant(decision.decided_at))
                 .push_bind(*case);

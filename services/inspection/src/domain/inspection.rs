@@ -7,6 +7,7 @@ use uuid::Uuid;
 
 use super::assess::{Assessment, Verdict};
 use super::identity::Difference;
+use super::judge::ItemVerdict;
 use super::report::Report;
 use super::signature::Signature;
 
@@ -82,6 +83,15 @@ pub(crate) struct Inspection {
 }
 
 impl Inspection {
+    /// Leaves out measurements, findings and passed items. Five hundred whole inspections do not fit into one message.
+    pub(crate) fn brief(mut self) -> Self {
+        self.report.measurements.clear();
+        self.report.findings.clear();
+        let items = &mut self.assessment.items;
+        items.retain(|item| item.verdict != ItemVerdict::Pass);
+        self
+    }
+
     /// True if some results were taken from this earlier inspection.
     pub(crate) fn uses(&self, earlier: Uuid) -> bool {
         let mut items = self.assessment.items.iter();

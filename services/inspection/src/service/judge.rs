@@ -27,7 +27,7 @@ use crate::domain::picture::PerceptualHash;
 use crate::domain::report::{Report, sha256};
 use crate::domain::signature::{Cause, Refused, Signature, verify};
 use crate::error::Error;
-use crate::store::JudgedReport;
+use crate::store::{JudgedReport, document};
 
 /// How far the clock of a body may be ahead of ours.
 const AHEAD: Duration = Duration::minutes(5);
@@ -232,7 +232,7 @@ impl Service {
             asked.or(again.filter(|_| replaced.verdict == Verdict::Referred))
         });
         let (_, reason) = one.replaces.clone().unwrap_or_default();
-        let document = self.store.form.record(&inspection)?;
+        let document = document::encode(self.store.form, &mut inspection)?;
         Ok(JudgedReport {
             document,
             fingerprint: report.fingerprint(),

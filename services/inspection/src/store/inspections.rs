@@ -6,14 +6,14 @@ use std::sync::Arc;
 use serde_json::json;
 use sqlx::types::Json;
 use tongguan_storage::{
-    self as storage, IdempotentRequest, Instant, Packed, Tx, build_query, chunks, decode_record,
-    execute, locking, transaction,
+    self as storage, IdempotentRequest, Instant, Tx, build_query, chunks, execute, locking,
+    transaction,
 };
 use tongguan_vocabulary::{PartialDate, Tenant, Vin};
 use uuid::Uuid;
 
 use super::intake::{Remembered, Submission};
-use super::{Entry, Store, append_event, parsed, push_filter, taken_back};
+use super::{Entry, Store, append_event, document, parsed, push_filter, taken_back};
 use crate::domain::assess::Verdict;
 use crate::domain::inspection::{Inspection, State};
 use crate::error::Error;
@@ -40,7 +40,7 @@ fn day(date: Option<PartialDate>) -> Option<String> {
 #[derive(sqlx::FromRow)]
 pub(super) struct Row {
     document: Option<Json<Inspection>>,
-    packed: Option<Packed<Inspection>>,
+    packed: Option<Vec<u8>>,
     state: String,
     verdict: String,
     superseded_by: Option<Uuid>,
@@ -60,30 +60,42 @@ pub(super) const EVERYBODY: &str = "tenant_id not like 'sandbox-%'";
 impl Row {
     /// The inspection as it was first stored; later changes are in separate columns.
     pub(super) fn document(&mut self) -> storage::Result<Inspection> {
-        let document = decode_record(self.document.take(), self.packed.take());
+        self.decode(true)
+    }
+
+    fn decode(&mut self, whole: bool) -> storage::Result<Inspection> {
+        let document = match &self.packed {
+            Some(packed) => document::decode(packed, whole)?,
+            None => self.document.take().map(|text| text.0),
+        };
         document.ok_or_else(|| storage::Error::corrupt("inspections.document", "there is none"))
+    }
+
+    /// The inspection with its later changes. Without `whole`, it may lack what a brief inspection lacks.
+    fn inspection(mut self, whole: bool) -> storage::Result<Inspection> {
+        let document = self.decode(whole)?;
+        let state = parsed("inspections.state", &self.state)?;
+        let verdict: Verdict = parsed("inspections.verdict", &self.verdict)?;
+        let judged = document.verdict;
+        Ok(Inspection {
+            state,
+            verdict,
+            confirmation_asked: judged.is_pass() && verdict == Verdict::Referred,
+            superseded_by: self.superseded_by,
+            reason: self.reason,
+            under_review: self.under_review,
+            version: self.version,
+            updated_at: self.updated_at.0,
+            ..document
+        })
     }
 }
 
 impl TryFrom<Row> for Inspection {
     type Error = storage::Error;
 
-    fn try_from(mut row: Row) -> Result<Self, Self::Error> {
-        let document = row.document()?;
-        let state = parsed("inspections.state", &row.state)?;
-        let verdict: Verdict = parsed("inspections.verdict", &row.verdict)?;
-        let judged = document.verdict;
-        Ok(Self {
-            state,
-            verdict,
-            confirmation_asked: judged.is_pass() && verdict == Verdict::Referred,
-            superseded_by: row.superseded_by,
-            reason: row.reason,
-            under_review: row.under_review,
-            version: row.version,
-            updated_at: row.updated_at.0,
-            ..document
-        })
+    fn try_from(row: Row) -> Result<Self, Self::Error> {
+        row.inspection(true)
     }
 }
 
@@ -204,7 +216,7 @@ impl Store {
     }
 
     /// The inspection that counts for each vehicle: the current one with the latest test. Of two on one day the later stored
-    /// one counts, because a repair in the morning is tested in the afternoon.
+    /// one counts, because a repair in the morning is tested in the afternoon. The inspections are brief.
     pub(crate) async fn newest(
         &self,
         tenant: &Tenant,
@@ -226,7 +238,7 @@ impl Store {
                 |pool| query.build_query_as().fetch_all(pool).await
             )?;
             for row in rows {
-                let inspection = Inspection::try_from(row)?;
+                let inspection = row.inspection(false)?.brief();
                 newest.insert(inspection.report.vehicle.vin, inspection);
             }
         }

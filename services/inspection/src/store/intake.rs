@@ -16,7 +16,7 @@ use super::anomalies::NewAnomaly;
 use super::anomaly_context::ContextCache;
 use super::inspections::retire;
 use super::retests::{Versions, versions};
-use super::{Entry, anomalies, bodies, evidence, new_event, taken_back};
+use super::{Entry, anomalies, bodies, document, evidence, new_event, taken_back};
 use crate::domain::anomaly::{Pattern, Thresholds, detect};
 use crate::domain::inspection::Inspection;
 use crate::domain::picture::PerceptualHash;
@@ -196,7 +196,7 @@ async fn store(
             contexts.add(&one.judged);
             let mut patterns = one.judged.patterns.clone();
             patterns.extend(detect(&inspection.report, &context, &one.judged.thresholds));
-            events.push(submitted(one, &patterns));
+            events.push(submitted(one));
             // If the report is under review from the start, the answer is read from the table.
             let holds = patterns.iter().any(|pattern| pattern.holds);
             if holds {
@@ -325,11 +325,11 @@ async fn insert(tx: &mut Tx, open: &[&Submission]) -> Result<HashSet<Uuid>, stor
 /// Puts an inspection under review in the commit that stores it.
 async fn hold(tx: &mut Tx, form: Form, one: &Submission) -> storage::Result<()> {
     const HOLD: &str = "update inspections set under_review = $3, document = $4, packed = $5 where tenant_id = $1 and id = $2";
-    let held = Inspection {
+    let mut held = Inspection {
         under_review: true,
         ..one.judged.inspection.as_ref().clone()
     };
-    let document = form.record(&held)?;
+    let document = document::encode(form, &mut held)?;
     execute!(&mut *tx, |c| sqlx::query(HOLD)
         .bind(one.entry.tenant.as_str())
         .bind(held.id)
@@ -340,17 +340,9 @@ async fn hold(tx: &mut Tx, form: Form, one: &Submission) -> storage::Result<()> 
     Ok(())
 }
 
-fn submitted(one: &Submission, patterns: &[Pattern]) -> outbox::Event {
+fn submitted(one: &Submission) -> outbox::Event {
     let inspection = &one.judged.inspection;
-    let kinds: Vec<_> = patterns.iter().map(|pattern| pattern.kind).collect();
-    let payload = json!({
-        "inspection": inspection.id,
-        "vin": inspection.report.vehicle.vin,
-        "body": inspection.report.body,
-        "verdict": inspection.verdict,
-        "date": inspection.report.date,
-        "report_sha256": inspection.report_sha256,
-        "anomalies": kinds,
-    });
+    // Watchers get only the VIN; everything else stands in the inspection's row.
+    let payload = json!({ "vin": inspection.report.vehicle.vin });
     new_event(&one.entry, inspection.id, "INSPECTION_SUBMITTED", payload)
 }

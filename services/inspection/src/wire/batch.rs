@@ -7,7 +7,6 @@ use tongguan_rpc::{Invalid, Violations, problem};
 use tongguan_vocabulary::Vin;
 
 use crate::domain::inspection::Inspection;
-use crate::domain::judge::ItemVerdict;
 use crate::error::Error;
 use crate::service::SubmitRequest;
 
@@ -55,7 +54,7 @@ impl Reports {
             let (inspection, refused) = match read {
                 Err(invalid) => (None, Some(problem(&invalid))),
                 Ok(shown) => match answers.next() {
-                    Some(Ok(one)) => (Some(super::judged(brief(one), shown)), None),
+                    Some(Ok(one)) => (Some(super::judged(one.brief(), shown)), None),
                     Some(Err(error)) => (None, Some(problem(&error))),
                     None => (None, None),
                 },
@@ -97,19 +96,10 @@ impl Vins {
             let one = vin.as_ref().ok().and_then(|vin| found.get(vin));
             pb::BatchFindInspectionsResult {
                 vin: text,
-                inspection: one.map(|one| brief(one.clone()).into()),
+                inspection: one.map(|one| one.clone().into()),
                 problem: vin.err().map(|invalid| problem(&invalid)),
             }
         };
         self.0.into_iter().map(result).collect()
     }
-}
-
-/// Shortens an inspection for a batch, because five hundred whole inspections do not fit into one message.
-fn brief(mut inspection: Inspection) -> Inspection {
-    inspection.report.measurements.clear();
-    inspection.report.findings.clear();
-    let items = &mut inspection.assessment.items;
-    items.retain(|item| item.verdict != ItemVerdict::Pass);
-    inspection
 }

@@ -7,7 +7,7 @@ use sqlx::types::Json;
 use tokio_stream::StreamExt as _;
 use tongguan_api::inspection::v1 as pb;
 use tongguan_api::inspection::v1::anomaly::{Kind, State};
-use tongguan_storage::{Database, Packed, on};
+use tongguan_storage::{Database, Parts, on};
 use tongguan_testkit::on_every_database;
 use tonic::Status;
 use uuid::Uuid;
@@ -138,12 +138,18 @@ async fn as_before(db: &Database, id: &str) {
     const READ: &str = "select packed from inspections where id = $1";
     const WRITE: &str = "update inspections set document = $1, packed = null where id = $2";
     let id: Uuid = id.parse().unwrap();
-    let document: Packed<Value> = on!(db, |pool| sqlx::query_scalar(READ)
+    let packed: Vec<u8> = on!(db, |pool| sqlx::query_scalar(READ)
         .bind(id)
         .fetch_one(pool)
         .await)
     .unwrap();
-    let mut document = document.0;
+    let parts = Parts::of(&packed).unwrap();
+    let [mut document, mut details]: [Value; 2] =
+        [0, 1].map(|part| parts.read(part).unwrap().unwrap());
+    document["assessment"]["items"] = details["items"].take();
+    for list in ["measurements", "findings"] {
+        document["report"][list] = details[list].take();
+    }
     let report = &mut document["report"];
     let vehicle = report["vehicle"].as_object_mut().unwrap();
     assert_eq!(vehicle.remove("odometer_shows_zero"), Some(true.into()));

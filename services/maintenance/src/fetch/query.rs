@@ -1,13 +1,11 @@
 //! Queries a source, compares its answer with the previous one, and stores it with the encrypted raw bytes.
 
-use std::borrow::Cow;
 use std::sync::Arc;
 
 use aws_lc_rs::digest::{SHA256, digest};
 use tokio_util::sync::CancellationToken;
 use tongguan_meters::{SOURCE_ANSWERS, label};
-use tongguan_storage::packed::pack;
-use tongguan_storage::{self as storage, Form};
+use tongguan_storage as storage;
 
 use super::{FetchRequest, Fetcher, Key, Stored};
 use crate::domain::findings::{Changes, changes};
@@ -100,16 +98,19 @@ impl Fetcher {
         raw: &[u8],
         purge: i64,
     ) -> Result<bool, storage::Error> {
-        let raw = match self.store.form {
-            Form::Packed => Cow::Owned(pack(raw)?),
-            Form::First => Cow::Borrowed(raw),
-        };
+        let (record, raw) = self.store.encode(answer, raw)?;
         let sealed = self
             .sealer
             .seal(&format!("{}/{}", request.tenant, answer.id), &raw)?;
         let answer = answer.clone();
         self.store
-            .keep_answer(&request.tenant, &request.vin, answer, sealed, purge)
+            .keep_answer(
+                &request.tenant,
+                &request.vin,
+                answer,
+                (record, sealed),
+                purge,
+            )
             .await
     }
 

@@ -30,9 +30,8 @@ fn request() -> FetchRequest {
 
 async fn fetcher(world: &World) -> Arc<Fetcher> {
     let database = databases::sqlite(&crate::migrations()).await;
-    let (store, committer) = Store::open(database).await.unwrap();
     let tasks = Tasks::new();
-    tasks.spawn("writer", committer.serve(std::future::pending()));
+    let store = Store::open(database, &tasks).await.unwrap();
     let fetcher = Fetcher::new(&Config::default(), store, world.clone(), tasks);
     Arc::new(fetcher.unwrap())
 }

@@ -34,7 +34,7 @@ impl Service {
                 .choose(&request)
                 .unwrap_or_else(|_| request.sources.clone());
             let result = self
-                .gather(&claimed.tenant, request, &sources, LONGEST_WAIT)
+                .gather(&claimed.tenant, request, &sources, LONGEST_WAIT, true)
                 .await?;
             let history = &result.view.history;
             let newest = history.sources.iter().map(SourceAnswer::newest);

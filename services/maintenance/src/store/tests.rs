@@ -97,9 +97,7 @@ fn once(key: &str) -> IdempotentRequest {
 }
 
 async fn open(db: Database) -> Store {
-    let (store, committer) = Store::open(db).await.unwrap();
-    tongguan_rpc::Tasks::new().spawn("writer", committer.serve(std::future::pending()));
-    store
+    Store::open(db, &Tasks::new()).await.unwrap()
 }
 
 /// Starts the lookup `id` and returns the id of the lookup that answers it.
@@ -113,8 +111,15 @@ async fn start(store: &Store, key: &str, id: u128) -> Uuid {
 }
 
 async fn keep(store: &Store, answer: &Answer, raw: &[u8]) {
+    let (record, _) = store.encode(answer, raw).unwrap();
     let stored = store
-        .keep_answer(&tenant(), &vin(), answer.clone().into(), raw.to_vec(), 0)
+        .keep_answer(
+            &tenant(),
+            &vin(),
+            answer.clone().into(),
+            (record, raw.to_vec()),
+            0,
+        )
         .await;
     assert!(stored.unwrap());
 }
@@ -261,8 +266,9 @@ async fn an_answer_is_not_stored_if_its_vehicle_was_purged_since_its_request(db:
     };
     let stored = async |id, purge| {
         let answer = answer(id, noon());
+        let encoded = store.encode(&answer, b"").unwrap();
         store
-            .keep_answer(&tenant(), &vin(), answer.into(), Vec::new(), purge)
+            .keep_answer(&tenant(), &vin(), answer.into(), encoded, purge)
             .await
             .unwrap()
     };
@@ -299,7 +305,7 @@ async fn a_purge_erases_an_answer_that_is_being_stored(db: Database) {
     let new_answer = NewAnswer {
         tenant: tenant(),
         vin: vin(),
-        record: store.form.record(&answer).unwrap(),
+        record: store.encode(&answer, b"").unwrap().0,
         answer: answer.into(),
         raw: Vec::new(),
         vehicle: vehicle_hash(&tenant(), &vin()),

@@ -16,6 +16,7 @@ use crate::service::LookupResult;
 pub(crate) fn history(result: LookupResult) -> pb::History {
     let history = &result.view.history;
     let age = history.fetched_at.map(|at| result.now - at);
+    let record = if result.details { record } else { standing };
     pb::History {
         vin: result.request.vin.as_str().to_owned(),
         outcome: history.outcome.into(),
@@ -111,6 +112,14 @@ fn source(source: &SourceAnswer) -> pb::SourceAnswer {
             .retry_after
             .filter(|_| newest.outcome.is_temporary())
             .map(|wait| seconds(i64::from(wait))),
+    }
+}
+
+/// A record without its contents.
+fn standing(record: &Record) -> pb::RepairRecord {
+    pb::RepairRecord {
+        standing: record.standing.into(),
+        ..Default::default()
     }
 }
 

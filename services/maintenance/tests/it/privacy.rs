@@ -7,7 +7,7 @@ use time::Duration;
 use tongguan_api::common::v1::operation::State;
 use tongguan_api::maintenance::v1 as pb;
 use tongguan_maintenance::simulator::Mood;
-use tongguan_storage::packed::unpack;
+use tongguan_storage::packed::{unpack, unpack_against};
 use tongguan_storage::seal::Sealer;
 use tongguan_storage::{Database, on};
 use uuid::Uuid;
@@ -102,15 +102,15 @@ async fn raw_answers(env: &TestEnv) -> Vec<Option<Vec<u8>>> {
 
 /// Returns the decrypted raw bytes of the only answer.
 async fn opened(env: &TestEnv) -> String {
-    const READ: &str = "select tenant_id, id, raw from answers";
-    let (tenant, id, raw): (String, Uuid, Vec<u8>) =
+    const READ: &str = "select tenant_id, id, raw, packed from answers";
+    let (tenant, id, raw, answer): (String, Uuid, Vec<u8>, Vec<u8>) =
         on!(&env.database, |pool| sqlx::query_as(READ)
             .fetch_one(pool)
             .await)
         .unwrap();
     let sealer = Sealer::new(&[0x5a; 32]).unwrap();
     let packed = sealer.open(&format!("{tenant}/{id}"), &raw).unwrap();
-    String::from_utf8(unpack(&packed).unwrap()).unwrap()
+    String::from_utf8(unpack_against(&unpack(&answer).unwrap(), &packed).unwrap()).unwrap()
 }
 
 async fn raw_answers_are_sealed_and_erased_by_policy(database: Database) {

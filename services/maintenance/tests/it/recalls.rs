@@ -8,7 +8,7 @@ use axum::Router;
 use axum::extract::{Path, State};
 use axum::http::StatusCode;
 use time::Duration;
-use tongguan_api::maintenance::v1::Outcome;
+use tongguan_api::maintenance::v1::{Outcome, RepairRecord};
 use tongguan_maintenance::{Recall, RecallConfig, simulator};
 use tongguan_storage::Database;
 
@@ -17,6 +17,7 @@ use crate::test_env::{OTHER_VIN, TestEnv, VIN, ask, day, known, ordinary, plain}
 tongguan_testkit::on_every_database! { tongguan_maintenance::migrations();
     simulated_recalls_stand_beside_the_history_and_say_so,
     an_outage_shows_what_was_told_before_with_its_age,
+    without_details_only_recalls_and_the_contents_of_records_are_missing,
 }
 
 async fn simulated_recalls_stand_beside_the_history_and_say_so(database: Database) {
@@ -48,6 +49,24 @@ async fn simulated_recalls_stand_beside_the_history_and_say_so(database: Databas
     let other = env.look_up(ask(OTHER_VIN, "zhejiang")).await.unwrap();
     let told = other.recalls.unwrap();
     assert_eq!((told.outcome(), told.open.len()), (Outcome::NoRecord, 0));
+}
+
+async fn without_details_only_recalls_and_the_contents_of_records_are_missing(database: Database) {
+    let env = TestEnv::new(database, known(&[ordinary(VIN)]), plain).await;
+    let mut request = ask(VIN, "zhejiang");
+    request.skip_details = true;
+    let short = env.look_up(request).await.unwrap();
+    let mut whole = env.look_up(ask(VIN, "zhejiang")).await.unwrap();
+    assert!(whole.recalls.take().is_some());
+    assert!(!whole.records[0].shop.is_empty());
+    for record in &mut whole.records {
+        *record = RepairRecord {
+            standing: record.standing,
+            ..RepairRecord::default()
+        };
+    }
+    whole.cached = false;
+    assert_eq!(short, whole);
 }
 
 /// Starts a source of recalls that answers with the given status; returns its URL.

@@ -76,7 +76,13 @@ impl Service {
             let noticed = match allowed {
                 Ok(vehicle) => {
                     let notices = vehicle.disputed_notices();
-                    good.push(Row::new(number, self.world.ids.next(), vehicle, None)?);
+                    good.push(Row::new(
+                        self.store.form,
+                        number,
+                        self.world.ids.next(),
+                        vehicle,
+                        None,
+                    )?);
                     Ok(notices)
                 }
                 Err(refusal) => Err(refusal),

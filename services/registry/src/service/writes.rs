@@ -36,7 +36,7 @@ impl Service {
             .await?;
         let content = (&vehicle.details, fingerprint(record.as_ref()));
         let once = self.once(caller, "RegisterVehicle", &request_id, &content);
-        let row = Row::new(0, entry.event, vehicle.clone(), record)?;
+        let row = Row::new(self.store.form, 0, entry.event, vehicle.clone(), record)?;
         let registration = Registration {
             entry,
             key: Key::One(once),

@@ -8,7 +8,7 @@ use tongguan_vocabulary::{Ids, Tenant, Vin};
 use uuid::Uuid;
 
 use super::keys::mark_hash;
-use super::{Entry, OwnerRecord, Remembered, STREAM, SnapshotRow, VERSION, column, owners, shared};
+use super::{Entry, OwnerRecord, Remembered, STREAM, Snapshot, VERSION, column, owners, shared};
 use crate::domain::{Change, Mark, MarkKind, Permissions, State, Vehicle};
 use crate::error::Error;
 
@@ -112,12 +112,12 @@ async fn write(
     happened: &str,
     change: &Change,
 ) -> Result<(), storage::Error> {
-    const KEEP: &str = "insert into vehicle_events (tenant_id, vin, version, kind, actor, reason, document, change, snapshot, recorded_at) \
-                           select tenant_id, vin, version, kind, actor, reason, document, change, snapshot, recorded_at from vehicles \
+    const KEEP: &str = "insert into vehicle_events (tenant_id, vin, version, kind, actor, reason, document, change, snapshot, packed, recorded_at) \
+                           select tenant_id, vin, version, kind, actor, reason, document, change, snapshot, packed, recorded_at from vehicles \
                            where tenant_id = $1 and vin = $2 and version = $3";
     const UPDATE: &str = "update vehicles set version = $3, state = $4, exporter = $5, category = $6, plate = $7, first_registered = $8, \
                           kind = $9, actor = $10, reason = $11, document = $12, change = $13, snapshot = $14, recorded_at = $15, \
-                          living_engine = $16, living_battery = $17, engine_key = $18, battery_key = $19, plate_key = $20 \
+                          living_engine = $16, living_battery = $17, engine_key = $18, battery_key = $19, plate_key = $20, packed = $21 \
                           where tenant_id = $1 and vin = $2";
     let (tenant, vin) = (entry.tenant.as_str(), after.details.vin);
     let kept = execute!(&mut *tx, |c| sqlx::query(KEEP)
@@ -134,6 +134,7 @@ async fn write(
         .as_ref()
         .map(|transfer| transfer.exporter.as_str());
     let change = serde_json::json!(change);
+    let snapshot = Snapshot::record(entry.form, after)?;
     execute!(&mut *tx, |c| sqlx::query(UPDATE)
         .bind(tenant)
         .bind(vin.as_str())
@@ -148,13 +149,14 @@ async fn write(
         .bind(&entry.reason)
         .bind(&entry.document)
         .bind(Json(&change))
-        .bind(Json(after))
+        .bind(&snapshot.text)
         .bind(Instant(entry.at))
         .bind(after.certificate_mark(MarkKind::Engine))
         .bind(after.certificate_mark(MarkKind::Battery))
         .bind(mark_hash(tenant, after.certificate_mark(MarkKind::Engine)))
         .bind(mark_hash(tenant, after.certificate_mark(MarkKind::Battery)))
         .bind(mark_hash(tenant, &after.details.plate))
+        .bind(snapshot.packed.as_deref())
         .execute(&mut **c))?;
     let event = outbox::Event {
         id: entry.event,
@@ -177,14 +179,14 @@ pub(super) async fn lock(
 ) -> Result<Option<Vehicle>, storage::Error> {
     let read = locking!(
         tx,
-        "select snapshot from vehicles where tenant_id = $1 and vin = $2"
+        "select snapshot, packed from vehicles where tenant_id = $1 and vin = $2"
     );
-    let row: Option<SnapshotRow> = on!(&mut *tx, |c| sqlx::query_as(read)
+    let row: Option<Snapshot> = on!(&mut *tx, |c| sqlx::query_as(read)
         .bind(tenant.as_str())
         .bind(vin.as_str())
         .fetch_optional(&mut **c)
         .await)?;
-    Ok(row.map(|row| row.snapshot.0))
+    row.map(Snapshot::vehicle).transpose()
 }
 
 async fn version_of(
@@ -193,11 +195,11 @@ async fn version_of(
     vin: Vin,
     version: i64,
 ) -> Result<Option<Vehicle>, storage::Error> {
-    let row: Option<SnapshotRow> = on!(&mut *tx, |c| sqlx::query_as(VERSION)
+    let row: Option<Snapshot> = on!(&mut *tx, |c| sqlx::query_as(VERSION)
         .bind(tenant.as_str())
         .bind(vin.as_str())
         .bind(version)
         .fetch_optional(&mut **c)
         .await)?;
-    Ok(row.map(|row| row.snapshot.0))
+    row.map(Snapshot::vehicle).transpose()
 }

@@ -1,33 +1,35 @@
 //! Reads current vehicles for many callers with one query.
 
-use sqlx::types::{Json, JsonRawValue};
 use tongguan_storage::{self as storage, Column, Database, Lookup, PushRows as _, build_query};
 use tongguan_vocabulary::{Tenant, Vin};
 
-/// Finds snapshots by tenant and VIN. Returns them as text, so that each caller parses its own.
+use super::Snapshot;
+
+/// Finds snapshots by tenant and VIN. Each caller decodes its own.
 pub(crate) struct CurrentVehicles;
 
 #[derive(sqlx::FromRow)]
 struct Row {
     place: i64,
-    snapshot: Json<Box<JsonRawValue>>,
+    #[sqlx(flatten)]
+    snapshot: Snapshot,
 }
 
 impl Lookup for CurrentVehicles {
     type Key = (Tenant, Vin);
-    type Row = Box<JsonRawValue>;
+    type Row = Snapshot;
 
     async fn read(
         &self,
         database: &Database,
         keys: &[(Tenant, Vin)],
-    ) -> storage::Result<Vec<(usize, Box<JsonRawValue>)>> {
+    ) -> storage::Result<Vec<(usize, Snapshot)>> {
         let mut found = Vec::with_capacity(keys.len());
         let mut first = 0;
         for chunk in storage::chunks(keys) {
             let rows: Vec<Row> = build_query!(
                 database,
-                "select k.column3 as place, v.snapshot from (",
+                "select k.column3 as place, v.snapshot, v.packed from (",
                 |query| {
                     query.push_rows(vec![
                         Column::text(chunk.iter().map(|(tenant, _)| tenant.as_str())),
@@ -43,7 +45,7 @@ impl Lookup for CurrentVehicles {
             first += chunk.len() as i64;
             found.extend(
                 rows.into_iter()
-                    .map(|row| (row.place as usize, row.snapshot.0)),
+                    .map(|row| (row.place as usize, row.snapshot)),
             );
         }
         Ok(found)

@@ -7,7 +7,7 @@ use tongguan_storage::{self as storage, Instant, build_query, on, outbox};
 use tongguan_vocabulary::{Tenant, Vin};
 
 use super::keys::mark_hash;
-use super::{Event, Filter, STREAM, SnapshotRow, Store, VERSION, column};
+use super::{Event, Filter, STREAM, Snapshot, Store, VERSION, column};
 use crate::domain::Vehicle;
 
 impl Store {
@@ -18,23 +18,22 @@ impl Store {
         vin: Vin,
         as_of: Option<OffsetDateTime>,
     ) -> Result<Option<Vehicle>, storage::Error> {
-        const THEN: &str = "select snapshot from vehicle_events where tenant_id = $1 and vin = $2 and recorded_at <= $3 \
+        const THEN: &str = "select snapshot, packed from vehicle_events where tenant_id = $1 and vin = $2 and recorded_at <= $3 \
                             order by version desc limit 1";
-        let Some(text) = self.reader.find((tenant.clone(), vin)).await? else {
+        let Some(snapshot) = self.reader.find((tenant.clone(), vin)).await? else {
             return Ok(None);
         };
-        let current: Vehicle = serde_json::from_str(text.get())
-            .map_err(|error| storage::Error::corrupt("vehicles.snapshot", error))?;
+        let current = snapshot.vehicle()?;
         let Some(instant) = as_of.filter(|instant| current.updated_at > *instant) else {
             return Ok(Some(current));
         };
-        let then: Option<SnapshotRow> = on!(&self.db, |pool| sqlx::query_as(THEN)
+        let then: Option<Snapshot> = on!(&self.db, |pool| sqlx::query_as(THEN)
             .bind(tenant.as_str())
             .bind(vin.as_str())
             .bind(Instant(instant))
             .fetch_optional(pool)
             .await)?;
-        Ok(then.map(|row| row.snapshot.0))
+        then.map(Snapshot::vehicle).transpose()
     }
 
     /// A version of a vehicle. Versions never change.
@@ -44,13 +43,13 @@ impl Store {
         vin: Vin,
         version: i64,
     ) -> Result<Option<Vehicle>, storage::Error> {
-        let row: Option<SnapshotRow> = on!(&self.db, |pool| sqlx::query_as(VERSION)
+        let row: Option<Snapshot> = on!(&self.db, |pool| sqlx::query_as(VERSION)
             .bind(tenant.as_str())
             .bind(vin.as_str())
             .bind(version)
             .fetch_optional(pool)
             .await)?;
-        Ok(row.map(|row| row.snapshot.0))
+        row.map(Snapshot::vehicle).transpose()
     }
 
     /// The tenant's vehicles with these VINs, in any order.
@@ -61,18 +60,18 @@ impl Store {
     ) -> Result<Vec<Vehicle>, storage::Error> {
         let mut found = Vec::with_capacity(vins.len());
         for chunk in storage::chunks(vins) {
-            let rows: Vec<SnapshotRow> = build_query!(
+            let rows: Vec<Snapshot> = build_query!(
                 &self.db,
-                "select snapshot from vehicles where tenant_id = ",
+                "select snapshot, packed from vehicles where tenant_id = ",
                 |query| {
                     query.push_bind(tenant.as_str()).push(" and vin in (");
                     storage::push_list(&mut query, chunk.iter().map(Vin::as_str));
                 },
                 |pool| query.build_query_as().fetch_all(pool).await
             )?;
-            found.extend(rows.into_iter().map(|row| row.snapshot.0));
+            found.extend(rows);
         }
-        Ok(found)
+        found.into_iter().map(Snapshot::vehicle).collect()
     }
 
     /// Vehicles that match the filter, sorted by VIN, starting after `after`.
@@ -98,9 +97,9 @@ impl Store {
         // Comparing tenant and VIN as expressions makes the query planner use the index on plates. Otherwise it may scan all
         // vehicles of the tenant.
         let plain = if plate.is_some() { " || ''" } else { "" };
-        let rows: Vec<SnapshotRow> = build_query!(
+        let rows: Vec<Snapshot> = build_query!(
             &self.db,
-            "select snapshot from vehicles where tenant_id",
+            "select snapshot, packed from vehicles where tenant_id",
             |query| {
                 query.push(format!("{plain} = ")).push_bind(tenant.as_str());
                 query.push(format!(" and vin{plain} > ")).push_bind(after);
@@ -129,7 +128,7 @@ impl Store {
             },
             |pool| query.build_query_as().fetch_all(pool).await
         )?;
-        Ok(rows.into_iter().map(|row| row.snapshot.0).collect())
+        rows.into_iter().map(Snapshot::vehicle).collect()
     }
 
     /// Events of a vehicle after a version, oldest first.
@@ -140,10 +139,10 @@ impl Store {
         after: i64,
         limit: u32,
     ) -> Result<Vec<Event>, storage::Error> {
-        const READ: &str = "select vin, version, kind, actor, reason, document, change, snapshot, recorded_at from vehicle_events \
+        const READ: &str = "select vin, version, kind, actor, reason, document, change, snapshot, packed, recorded_at from vehicle_events \
                             where tenant_id = $1 and vin = $2 and version > $3 \
                             union all \
-                            select vin, version, kind, actor, reason, document, change, snapshot, recorded_at from vehicles \
+                            select vin, version, kind, actor, reason, document, change, snapshot, packed, recorded_at from vehicles \
                             where tenant_id = $1 and vin = $2 and version > $3 order by version limit $4";
         let rows: Vec<Event> = on!(&self.db, |pool| sqlx::query_as(READ)
             .bind(tenant.as_str())
@@ -162,7 +161,7 @@ impl Store {
         after: i64,
         limit: u32,
     ) -> Result<Vec<(i64, Event)>, storage::Error> {
-        const COLUMNS: &str = "select vin, version, kind, actor, reason, document, change, snapshot, recorded_at from ";
+        const COLUMNS: &str = "select vin, version, kind, actor, reason, document, change, snapshot, packed, recorded_at from ";
         let stored = outbox::after(&self.db, tenant, STREAM, after, limit).await?;
         if stored.is_empty() {
             return Ok(Vec::new());

@@ -13,7 +13,7 @@ use tongguan_vocabulary::{Ids, Vin, day_in_china};
 
 use super::keys::mark_hash;
 use super::registration::{Key, Outcome, Registered, Registration, Remembered, Row};
-use super::{Entry, STREAM, SnapshotRow, change, column, owners, shared};
+use super::{Entry, STREAM, Snapshot, change, column, owners, shared};
 use crate::domain::{Change, Details, Vehicle};
 use crate::error::Error;
 
@@ -211,7 +211,8 @@ impl<'a> Run<'a> {
             Column::text(entries().map(|entry| entry.reason.as_str())),
             Column::text(entries().map(|entry| entry.document.as_str())),
             Column::Json(places.iter().map(|_| "null".into()).collect()),
-            Column::Json(rows().map(|row| row.snapshot.get().into()).collect()),
+            Column::Json(rows().map(|row| row.snapshot.text.get().into()).collect()),
+            Column::MaybeBytes(rows().map(|row| row.snapshot.packed.clone()).collect()),
             Column::at(entries().map(|entry| entry.at)),
             text(|details| &details.engine_number),
             text(|details| &details.battery_id),
@@ -223,7 +224,7 @@ impl<'a> Run<'a> {
 
     async fn insert(&self, tx: &mut Tx, places: &[Place]) -> Result<u64, storage::Error> {
         const INSERT: &str = "insert into vehicles (tenant_id, vin, version, state, exporter, category, plate, first_registered, \
-                              kind, actor, reason, document, change, snapshot, recorded_at, living_engine, living_battery, engine_key, battery_key, \
+                              kind, actor, reason, document, change, snapshot, packed, recorded_at, living_engine, living_battery, engine_key, battery_key, \
                               plate_key) ";
         let mut inserted = 0;
         for places in bulk_chunks(tx, places) {
@@ -249,17 +250,19 @@ impl<'a> Run<'a> {
             let vins = places
                 .iter()
                 .map(|place| self.row(*place).details.vin.as_str());
-            let rows: Vec<SnapshotRow> = build_query!(
+            let rows: Vec<Snapshot> = build_query!(
                 &mut *tx,
-                "select snapshot from vehicles where tenant_id = ",
+                "select snapshot, packed from vehicles where tenant_id = ",
                 |query| {
                     query.push_bind(tenant).push(" and vin in (");
                     storage::push_list(&mut query, vins);
                 },
                 |c| query.build_query_as().fetch_all(&mut **c).await
             )?;
-            let found = rows.into_iter().map(|row| row.snapshot.0);
-            existing.extend(found.map(|vehicle| ((tenant, vehicle.details.vin), vehicle)));
+            for row in rows {
+                let vehicle = row.vehicle()?;
+                existing.insert((tenant, vehicle.details.vin), vehicle);
+            }
         }
         Ok(existing)
     }

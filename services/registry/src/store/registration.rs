@@ -1,11 +1,10 @@
 //! Input and result of a registration.
 
 use serde::{Deserialize, Serialize};
-use sqlx::types::JsonRawValue;
-use tongguan_storage::{self as storage, IdempotentRequest};
+use tongguan_storage::{self as storage, Form, IdempotentRequest, Record};
 use uuid::Uuid;
 
-use super::{Entry, OwnerRecord};
+use super::{Entry, OwnerRecord, Snapshot};
 use crate::domain::{Details, State, Vehicle};
 
 /// New vehicles of one request.
@@ -47,20 +46,20 @@ pub(crate) struct Row {
     pub(super) state: State,
     /// Exporter of the transfer pending export; empty if there is none.
     pub(super) exporter: String,
-    pub(super) snapshot: Box<JsonRawValue>,
+    pub(super) snapshot: Record,
     pub(super) owner: Option<OwnerRecord>,
 }
 
 impl Row {
     /// Creates a row. Serialises the vehicle here, before the writer's turn.
     pub(crate) fn new(
+        form: Form,
         number: u64,
         event: Uuid,
         vehicle: Vehicle,
         owner: Option<OwnerRecord>,
     ) -> Result<Self, storage::Error> {
-        let snapshot = serde_json::value::to_raw_value(&vehicle)
-            .map_err(|error| storage::Error::corrupt("vehicles.snapshot", error))?;
+        let snapshot = Snapshot::record(form, &vehicle)?;
         let transfer = vehicle.transfer;
         Ok(Self {
             number,

@@ -1,0 +1,108 @@
+//! Packed records come back byte by byte, and damaged ones are errors.
+
+use proptest::prelude::*;
+
+use super::*;
+
+const DIGEST: &str = "9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08";
+const UUID: &str = "01a2ae79-5037-7350-9957-26f40a8747b5";
+
+fn dictionaries() -> impl Iterator<Item = Dictionary> {
+    (1..).map_while(Dictionary::numbered)
+}
+
+#[test]
+fn a_record_comes_back_byte_by_byte_and_takes_less_room() {
+    let record = format!(
+        r#"{{"id":"{UUID}","outcome":"READY","reasons":[],"missing_facts":[],"sha256":"{DIGEST}","price":1.10}}"#
+    );
+    for dictionary in dictionaries() {
+        let packed = pack(dictionary, record.as_bytes()).unwrap();
+        assert!(packed.len() < record.len(), "{dictionary:?}");
+        assert_eq!(unpack(&packed).unwrap(), record.as_bytes());
+        assert_eq!(unpack(&pack(dictionary, b"").unwrap()).unwrap(), b"");
+    }
+}
+
+#[test]
+fn an_id_is_found_at_every_position_and_stored_once() {
+    let next = UUID.replace("47b5", "47c6");
+    for indent in 0..70 {
+        let spaces = " ".repeat(indent);
+        let record = format!(
+            "{spaces}{DIGEST} case-{UUID} {next} {DIGEST},{}",
+            &DIGEST[32..]
+        );
+        let mut list = Vec::new();
+        let text = ids::extract(record.as_bytes(), &mut list);
+        assert_eq!(text[indent..], *b"\xff case-\xff \xff \xff,\xff");
+        // The length, a digest, a UUID, the last byte of the next UUID, a repetition and half a digest, each with its tag.
+        assert_eq!(list.len(), 1 + 33 + 17 + 2 + 1 + 17);
+    }
+}
+
+#[test]
+fn each_part_of_a_record_is_read_by_itself() {
+    let packed = pack(Dictionary::Case, b"[1]\n\"a\\nb\"\nnot JSON").unwrap();
+    let parts = Parts::of(&packed).unwrap();
+    assert_eq!(parts.read(0).unwrap(), Some([1]));
+    assert_eq!(parts.read(1).unwrap(), Some("a\nb".to_owned()));
+    assert!(parts.read::<String>(2).is_err());
+    assert_eq!(parts.text(3).unwrap(), None);
+}
+
+#[test]
+fn a_record_packed_against_a_base_stores_only_the_difference() {
+    let base = format!("{{\"shop\":\"城东汽修\",\"list\":\"{DIGEST}\"}}");
+    let record = format!("<list>{DIGEST}</list>");
+    let packed = pack_against(base.as_bytes(), record.as_bytes()).unwrap();
+    assert!(packed.len() < 40, "{}", packed.len());
+    let unpacked = unpack_against(base.as_bytes(), &packed).unwrap();
+    assert_eq!(unpacked, record.as_bytes());
+    assert!(unpack(&packed).is_err());
+}
+
+#[test]
+fn a_damaged_record_and_one_of_a_later_version_are_errors() {
+    let record = format!(r#"{{"id":"{UUID}","state":"READY"}}"#);
+    for dictionary in dictionaries() {
+        let mut packed = pack(dictionary, record.as_bytes()).unwrap();
+        for length in 0..packed.len() {
+            assert!(unpack(&packed[..length]).is_err(), "{length}");
+        }
+        packed[0] = 99;
+        let error = unpack(&packed).unwrap_err();
+        assert!(format!("{error:?}").contains("dictionary 99"), "{error:?}");
+    }
+}
+
+/// Bytes in which ids, parts of ids and markers are frequent.
+fn pieces() -> impl Strategy<Value = Vec<u8>> {
+    let piece = prop_oneof![
+        prop::collection::vec(any::<u8>(), 0..8),
+        prop::collection::vec(prop::sample::select(&b"09afA-"[..]), 0..70),
+        any::<u128>().prop_map(|id| uuid::Uuid::from_u128(id).to_string().into()),
+        (0..64_usize).prop_map(|cut| DIGEST[cut..].into()),
+        Just(UUID.into()),
+        Just(vec![0xff]),
+    ];
+    prop::collection::vec(piece, 0..400).prop_map(|pieces| pieces.concat())
+}
+
+proptest! {
+    #![proptest_config(ProptestConfig::with_cases(100))]
+
+    #[test]
+    fn any_bytes_come_back(record in pieces()) {
+        let packed = pack(Dictionary::Decision, &record).unwrap();
+        prop_assert_eq!(unpack(&packed).unwrap(), record);
+    }
+
+    #[test]
+    fn a_changed_byte_never_panics(record in pieces(), place: prop::sample::Index, byte: u8) {
+        let mut packed = pack(Dictionary::Papers, &record).unwrap();
+        let place = place.index(packed.len());
+        let unchanged = std::mem::replace(&mut packed[place], byte) == byte;
+        prop_assert!(unpack(&packed).is_ok() || !unchanged);
+    }
+}

@@ -1,0 +1,238 @@
+//! The rows that belong to a case: its documents, its decision, and the outputs of its steps.
+//!
+//! A decision repeats much of the outputs that it follows from. So the compact format stores a decision and the outputs of the same
+//! commit as one record, in one row of `case_steps`. The row has the number of the first step, and lists the kinds of all steps.
+//! The decision is the first part of the record, and each output follows unchanged. `case_decisions` then only names that row.
+
+use std::borrow::Cow;
+
+use tongguan_storage::packed::json;
+use tongguan_storage::{
+    self as storage, Column, Dictionary, Form, Parts, PushRows as _, Result, Tx, build_query,
+    bulk_chunks, on,
+};
+use tongguan_vocabulary::Tenant;
+use uuid::Uuid;
+
+use super::Store;
+use super::write::{CaseWrite, keys};
+use crate::domain::decision::EvidencePin;
+use crate::domain::journal::{StepKind, StepNote};
+use crate::domain::{Case, Decision, Document};
+
+/// Stands between the kinds of a row with several steps.
+const SEPARATOR: &str = " ";
+/// The text of a decision that is stored with its steps.
+const WITH_STEPS: &str = "\"in case_steps\"";
+
+/// A row of `case_steps`.
+struct StepRow<'a> {
+    case: (&'a Tenant, Uuid),
+    /// The note of the row's first step.
+    note: &'a StepNote,
+    kinds: Cow<'a, str>,
+    text: Cow<'a, str>,
+    packed: Option<Vec<u8>>,
+}
+
+/// A row of `case_decisions`.
+struct DecisionRow<'a> {
+    case: (&'a Tenant, Uuid),
+    text: Cow<'a, str>,
+    packed: Option<Vec<u8>>,
+    step: Option<i64>,
+}
+
+impl Store {
+    /// The stored output of a step in this round.
+    pub(crate) async fn pinned(
+        &self,
+        tenant: &Tenant,
+        id: Uuid,
+        round: u32,
+        kind: StepKind,
+    ) -> Result<Option<String>> {
+        const READ: &str = "select kind, output, packed from case_steps where tenant_id = $1 and case_id = $2 and round = $3 \
+                            and kind like '%' || $4 || '%' and outcome <> 'UNREACHABLE' order by number desc limit 1";
+        let row: Option<(String, String, Option<Vec<u8>>)> =
+            on!(&self.db, |pool| sqlx::query_as(READ)
+                .bind(tenant.as_str())
+                .bind(id)
+                .bind(i64::from(round))
+                .bind(kind.as_str())
+                .fetch_optional(pool)
+                .await)?;
+        let Some((kinds, _, Some(packed))) = row else {
+            return Ok(row.map(|(_, text, _)| text));
+        };
+        let part = if kinds.contains(SEPARATOR) {
+            1 + kinds
+                .split(SEPARATOR)
+                .take_while(|one| *one != kind.as_str())
+                .count()
+        } else {
+            0
+        };
+        let output = Parts::of(&packed)?.text(part)?.map(str::to_owned);
+        let lost = || storage::Error::corrupt("case_steps.packed", "an output is missing");
+        output.ok_or_else(lost).map(Some)
+    }
+}
+
+/// Writes the documents and decisions that changed, and the outputs of new steps.
+pub(super) async fn write_parts(tx: &mut Tx, form: Form, all: &mut [CaseWrite<'_>]) -> Result<()> {
+    let mut texts = Vec::with_capacity(all.len());
+    for one in &mut *all {
+        let changed = one.loaded.decision_changed();
+        texts.push(
+            changed
+                .then(|| decision_text(form, &mut one.loaded.case))
+                .transpose()?,
+        );
+    }
+    let (mut steps, mut decisions) = (Vec::new(), Vec::new());
+    for (one, decision) in all.iter().zip(texts) {
+        decisions.extend(encode(form, one, decision, &mut steps)?);
+    }
+    write_papers(tx, form, all).await?;
+    write_steps(tx, form, &steps).await?;
+    write_decisions(tx, &decisions).await
+}
+
+/// Adds the rows of a case's new steps, and returns the row of its new decision, if one is given as JSON.
+fn encode<'a>(
+    form: Form,
+    one: &'a CaseWrite<'_>,
+    decision: Option<String>,
+    steps: &mut Vec<StepRow<'a>>,
+) -> Result<Option<DecisionRow<'a>>> {
+    let (case, key) = (&one.loaded.case, one.key());
+    let noted = one.outputs.iter().filter_map(|(number, output)| {
+        let note = case.steps.iter().rfind(|note| note.number == *number)?;
+        Some((note, output.as_str()))
+    });
+    let (notes, outputs): (Vec<&StepNote>, Vec<&str>) = noted.unzip();
+    let mut add = |note, kinds, record| -> Result<()> {
+        let (text, packed) = form.store(Dictionary::Decision, record)?;
+        steps.push(StepRow {
+            case: key,
+            note,
+            kinds,
+            text,
+            packed,
+        });
+        Ok(())
+    };
+    if let (Form::Compact, Some(decision), &[first, _, ..]) = (form, &decision, &notes[..]) {
+        let kinds: Vec<&str> = notes.iter().map(|note| note.kind.as_str()).collect();
+        let parts = [&[decision.as_str()], &outputs[..]].concat();
+        add(first, kinds.join(SEPARATOR).into(), parts.join("\n").into())?;
+        return Ok(Some(DecisionRow {
+            case: key,
+            text: WITH_STEPS.into(),
+            packed: None,
+            step: Some(first.number.into()),
+        }));
+    }
+    for (note, output) in notes.into_iter().zip(outputs) {
+        add(note, note.kind.as_str().into(), output.into())?;
+    }
+    let stored = decision.map(|decision| form.store(Dictionary::Decision, decision.into()));
+    Ok(stored.transpose()?.map(|(text, packed)| DecisionRow {
+        case: key,
+        text,
+        packed,
+        step: None,
+    }))
+}
+
+/// The decision as JSON. The compact format leaves out the digests of documents, because the case keeps every document. The case is
+/// the same afterwards.
+fn decision_text(form: Form, case: &mut Case) -> Result<String> {
+    let Some(decision) = case.decision.as_mut().filter(|_| form == Form::Compact) else {
+        return json(&case.decision);
+    };
+    for pin in &mut decision.evidence {
+        if document_digest(&case.documents, pin) == Some(&pin.sha256) {
+            pin.sha256.clear();
+        }
+    }
+    let text = json(decision);
+    restore_digests(decision, &case.documents);
+    text
+}
+
+/// Puts back the digests that [`decision_text`] left out, as far as the documents were read.
+pub(super) fn restore_digests(decision: &mut Decision, documents: &[Document]) {
+    for pin in decision
+        .evidence
+        .iter_mut()
+        .filter(|pin| pin.sha256.is_empty())
+    {
+        pin.sha256 = document_digest(documents, pin).cloned().unwrap_or_default();
+    }
+}
+
+fn document_digest<'a>(documents: &'a [Document], pin: &EvidencePin) -> Option<&'a String> {
+    let id: Uuid = pin.id.parse().ok()?;
+    let document = documents.iter().find(|document| document.id == id)?;
+    Some(&document.sha256)
+}
+
+async fn write_papers(tx: &mut Tx, form: Form, all: &[CaseWrite<'_>]) -> Result<()> {
+    const INSERT: &str = "insert into case_papers (tenant_id, case_id, body, packed) ";
+    const AGAIN: &str = " on conflict (tenant_id, case_id) do update set body = excluded.body, packed = excluded.packed";
+    let changed = all.iter().filter(|one| one.loaded.papers_changed());
+    for some in bulk_chunks(tx, &changed.collect::<Vec<_>>()) {
+        let mut columns = keys(some.iter().map(|one| one.key()));
+        let papers = some.iter().map(|one| &one.loaded.case.documents);
+        columns.extend(form.columns(Dictionary::Papers, papers)?);
+        build_query!(&mut *tx, INSERT, |query| {
+            query.push_rows(columns).push(AGAIN);
+        })?;
+    }
+    Ok(())
+}
+
+async fn write_steps(tx: &mut Tx, form: Form, rows: &[StepRow<'_>]) -> Result<()> {
+    const INSERT: &str = "insert into case_steps (tenant_id, case_id, number, round, kind, outcome, input_sha256, output, packed, \
+                          output_sha256, recorded_at) ";
+    // The journal in the case contains the digests. Earlier versions wrote them here too, but nothing read them.
+    let digest = |digest| if form == Form::First { digest } else { "" };
+    for some in bulk_chunks(tx, rows) {
+        let notes = || some.iter().map(|row| row.note);
+        let mut columns = keys(some.iter().map(|row| row.case));
+        columns.extend([
+            Column::int(notes().map(|note| note.number.into())),
+            Column::int(notes().map(|note| note.round.into())),
+            Column::text(some.iter().map(|row| row.kinds.as_ref())),
+            Column::text(notes().map(|note| note.outcome.as_str())),
+            Column::text(notes().map(|note| digest(note.input_sha256.as_str()))),
+            Column::text(some.iter().map(|row| row.text.as_ref())),
+            Column::MaybeBytes(some.iter().map(|row| row.packed.clone()).collect()),
+            Column::text(notes().map(|note| digest(note.output_sha256.as_str()))),
+            Column::at(notes().map(|note| note.at)),
+        ]);
+        build_query!(&mut *tx, INSERT, |query| {
+            query.push_rows(columns);
+        })?;
+    }
+    Ok(())
+}
+
+async fn write_decisions(tx: &mut Tx, rows: &[DecisionRow<'_>]) -> Result<()> {
+    const INSERT: &str = "insert into case_decisions (tenant_id, case_id, body, packed, step) ";
+    const AGAIN: &str = " on conflict (tenant_id, case_id) do update set body = excluded.body, packed = excluded.packed, step = excluded.step";
+    for some in bulk_chunks(tx, rows) {
+        let mut columns = keys(some.iter().map(|row| row.case));
+        columns.extend([
+            Column::Json(some.iter().map(|row| row.text.as_ref().into()).collect()),
+            Column::MaybeBytes(some.iter().map(|row| row.packed.clone()).collect()),
+            Column::Int(some.iter().map(|row| row.step).collect()),
+        ]);
+        build_query!(&mut *tx, INSERT, |query| {
+            query.push_rows(columns).push(AGAIN);
+        })?;
+    }
+    Ok(())
+}

@@ -1,0 +1,2 @@
+-- The facts, packed; null where the text beside them holds the facts.
+alter table decisions add column packed bytea;
