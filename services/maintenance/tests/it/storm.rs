@@ -127,6 +127,8 @@ async fn two_thousand_lookups_of_a_hundred_vehicles_cause_a_hundred_questions() 
     let env = TestEnv::new(database, simulated, |source| {
         plain(source);
         source.timeout_ms = 60_000;
+        // A request that waits too long for a free place is refused, so none may have to wait on a slow machine.
+        source.in_flight = 100;
     })
     .await;
     let asked = (0..20).flat_map(|_| &vins).map(|vin| {
