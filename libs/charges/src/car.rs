@@ -7,8 +7,10 @@ use serde::Deserialize;
 use time::{Date, Month};
 
 use crate::car_fact::CarFact;
+use crate::causes::UncertaintyCauses;
 use crate::money::{Amount, Money};
-use crate::quantity::{UncertainNumber, UncertaintyCauses};
+use crate::quantity::UncertainNumber;
+use crate::truth::Truth;
 
 /// One car and its import. A fact that is `None` is not known, and gives a range.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -87,7 +89,6 @@ impl Car {
                 UncertainNumber::from_amount(amount, causes)
             })
         };
-        let flag = |truth| UncertainNumber::from_bool(truth, causes);
         let age = |count_age: fn(Date, Date) -> Decimal| match &self.manufactured {
             // The latest possible day of manufacture gives the lowest age.
             Some(days) => UncertainNumber::between(
@@ -110,14 +111,6 @@ impl Car {
             FormulaInput::PowerKw => number(self.power_kw),
             FormulaInput::Power30MinKw => number(self.power_30min_kw),
             FormulaInput::BatteryKwh => number(self.battery_kwh),
-            FormulaInput::Powertrain(kind) => {
-                flag(self.powertrain.map(|powertrain| powertrain == kind))
-            }
-            FormulaInput::Diesel => flag(self.is_diesel),
-            FormulaInput::RightHandDrive => flag(self.is_right_hand_drive),
-            FormulaInput::Used => flag(self.is_used),
-            FormulaInput::Private => flag(self.is_private_import),
-            FormulaInput::QuotaOpen => flag(self.is_quota_open),
             FormulaInput::Money(money_input) => UncertainNumber {
                 follows_invoice: money_input == MoneyInput::Price,
                 ..number(
@@ -126,6 +119,22 @@ impl Car {
                 )
             },
         }
+    }
+
+    /// The value of a yes-or-no input. It is open if the fact behind it is missing.
+    pub(crate) fn read_flag(&self, flag: FlagInput) -> Truth {
+        let (value, fact) = match flag {
+            FlagInput::Powertrain(kind) => (
+                self.powertrain.map(|powertrain| powertrain == kind),
+                CarFact::Powertrain,
+            ),
+            FlagInput::Diesel => (self.is_diesel, CarFact::Fuel),
+            FlagInput::RightHandDrive => (self.is_right_hand_drive, CarFact::Steering),
+            FlagInput::Used => (self.is_used, CarFact::Used),
+            FlagInput::Private => (self.is_private_import, CarFact::Importer),
+            FlagInput::QuotaOpen => (self.is_quota_open, CarFact::QuotaOpen),
+        };
+        value.map_or(Truth::Open(UncertaintyCauses::from_fact(fact)), Truth::from)
     }
 
     /// The sum that a money input names, if it is stated.
@@ -159,7 +168,7 @@ pub enum Powertrain {
     FuelCell,
 }
 
-/// A name that formulas use for a fact.
+/// A name that formulas use for a fact that is a number.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum FormulaInput {
     /// The day of the declaration as a number YYYYMMDD.
@@ -173,12 +182,6 @@ pub(crate) enum FormulaInput {
     PowerKw,
     Power30MinKw,
     BatteryKwh,
-    Powertrain(Powertrain),
-    Diesel,
-    RightHandDrive,
-    Used,
-    Private,
-    QuotaOpen,
     Money(MoneyInput),
 }
 
@@ -203,16 +206,6 @@ impl FormulaInput {
             "power_kw" => Self::PowerKw,
             "power_30min_kw" => Self::Power30MinKw,
             "battery_kwh" => Self::BatteryKwh,
-            "mild_hybrid" => Self::Powertrain(Powertrain::MildHybrid),
-            "hybrid" => Self::Powertrain(Powertrain::Hybrid),
-            "plug_in_hybrid" => Self::Powertrain(Powertrain::PlugInHybrid),
-            "series_hybrid" => Self::Powertrain(Powertrain::SeriesHybrid),
-            "battery" => Self::Powertrain(Powertrain::Battery),
-            "diesel" => Self::Diesel,
-            "right_hand_drive" => Self::RightHandDrive,
-            "used" => Self::Used,
-            "private" => Self::Private,
-            "quota_open" => Self::QuotaOpen,
             "price" => Self::Money(MoneyInput::Price),
             "freight" => Self::Money(MoneyInput::Freight),
             "list_price" => Self::Money(MoneyInput::ListPrice),
@@ -230,30 +223,41 @@ impl FormulaInput {
             Self::PowerKw => CarFact::PowerKw,
             Self::Power30MinKw => CarFact::Power30MinKw,
             Self::BatteryKwh => CarFact::BatteryKwh,
-            Self::Powertrain(_) => CarFact::Powertrain,
-            Self::Diesel => CarFact::Fuel,
-            Self::RightHandDrive => CarFact::Steering,
-            Self::Used => CarFact::Used,
-            Self::Private => CarFact::Importer,
-            Self::QuotaOpen => CarFact::QuotaOpen,
             Self::Money(MoneyInput::Price) => CarFact::Price,
             Self::Money(MoneyInput::Freight) => CarFact::Freight,
             Self::Money(MoneyInput::ListPrice) => CarFact::ListPrice,
             Self::Money(MoneyInput::CustomsValue) => CarFact::CustomsValue,
         })
     }
+}
 
-    /// True for an input that is yes or no, not a number.
-    pub(crate) fn is_condition(self) -> bool {
-        matches!(
-            self,
-            Self::Powertrain(_)
-                | Self::Diesel
-                | Self::RightHandDrive
-                | Self::Used
-                | Self::Private
-                | Self::QuotaOpen
-        )
+/// A name that conditions use for a fact that is yes or no.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum FlagInput {
+    Powertrain(Powertrain),
+    Diesel,
+    RightHandDrive,
+    Used,
+    Private,
+    QuotaOpen,
+}
+
+impl FlagInput {
+    /// The input that conditions call by this name.
+    pub(crate) fn from_name(name: &str) -> Option<Self> {
+        Some(match name {
+            "mild_hybrid" => Self::Powertrain(Powertrain::MildHybrid),
+            "hybrid" => Self::Powertrain(Powertrain::Hybrid),
+            "plug_in_hybrid" => Self::Powertrain(Powertrain::PlugInHybrid),
+            "series_hybrid" => Self::Powertrain(Powertrain::SeriesHybrid),
+            "battery" => Self::Powertrain(Powertrain::Battery),
+            "diesel" => Self::Diesel,
+            "right_hand_drive" => Self::RightHandDrive,
+            "used" => Self::Used,
+            "private" => Self::Private,
+            "quota_open" => Self::QuotaOpen,
+            _ => return None,
+        })
     }
 }
 

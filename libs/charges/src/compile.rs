@@ -8,14 +8,14 @@ use rust_decimal::Decimal;
 use serde_json::Value;
 use time::Date;
 
-use self::expression::FormulaType;
-use crate::car::{FormulaInput, date_as_yyyymmdd};
+use self::expression::Expression;
+use crate::car::{FlagInput, FormulaInput, date_as_yyyymmdd};
+use crate::causes::{MAX_NOTES, UncertaintyCauses};
 use crate::file::{
     Confidence, CurrencyChoice, Day, FormulaText, LineFile, Number, SourceKind, TableFile,
     TariffFile, Text, Unit, ValueFile,
 };
-use crate::formula::Formula;
-use crate::quantity::{MAX_NOTES, UncertaintyCauses};
+use crate::formula::Condition;
 use crate::table::{Table, TableBand, append_row};
 use crate::tariff::{
     ChargeCase, CustomsRoute, LineDefinition, NamedDefinition, Tariff, TariffProblem, Threshold,
@@ -35,6 +35,7 @@ pub(crate) fn compile_tariff(
     let mut compiler = TariffCompiler {
         file: merged,
         definitions: Vec::new(),
+        conditions: Vec::new(),
         tables: Vec::new(),
         symbols: BTreeMap::new(),
         open_names: Vec::new(),
@@ -74,6 +75,7 @@ pub(crate) fn compile_tariff(
         categories: merged.categories.clone(),
         names: merged.names.clone(),
         definitions: compiler.definitions,
+        conditions: compiler.conditions,
         lines,
         tables: compiler.tables,
         routes,
@@ -83,10 +85,17 @@ pub(crate) fn compile_tariff(
     })
 }
 
+/// The type of a formula's result.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum FormulaType {
+    Number,
+    Condition,
+}
+
 /// A compiled value, line or table.
 #[derive(Debug, Clone, Copy)]
 struct CompiledSymbol {
-    /// Its index among the definitions, or among the tables.
+    /// Its index among the tariff's definitions, conditions or tables.
     index: usize,
     result: FormulaType,
     /// The length of the longest chain of references that begins with it.
@@ -97,6 +106,7 @@ struct CompiledSymbol {
 struct TariffCompiler<'a> {
     file: &'a TariffFile,
     definitions: Vec<NamedDefinition>,
+    conditions: Vec<Condition>,
     tables: Vec<Table>,
     /// The names that were compiled so far; `None` for those with a mistake.
     symbols: BTreeMap<String, Option<CompiledSymbol>>,
@@ -158,7 +168,9 @@ impl TariffCompiler<'_> {
             .chain(line_ids)
             .chain(route_ids)
         {
-            if !names.insert(name) || FormulaInput::from_name(name).is_some() {
+            let is_input =
+                FormulaInput::from_name(name).is_some() || FlagInput::from_name(name).is_some();
+            if !names.insert(name) || is_input {
                 self.report_problem("values", format!("`{name}` names two things; rename one"));
             }
         }
@@ -229,7 +241,7 @@ impl TariffCompiler<'_> {
         self.definitions.len() - 1
     }
 
-    /// Compiles a named value, and returns the index of its definition with its type.
+    /// Compiles a named value, and returns its index with its type.
     fn compile_value(&mut self, name: &str, value: &ValueFile) -> Option<(usize, FormulaType)> {
         let (text, currency) = match value {
             ValueFile::Money { currency, amount } => (amount.0.clone(), Some(*currency)),
@@ -237,11 +249,16 @@ impl TariffCompiler<'_> {
             ValueFile::Formula(text) => (text.clone(), None),
         };
 
-        let (formula, result) = self.compile_formula(&format!("values.{name}"), &text)?;
-        Some((
-            self.add_definition(NamedDefinition::Value { formula, currency }),
-            result,
-        ))
+        match self.compile_expression(&format!("values.{name}"), &text)? {
+            Expression::Number(formula) => {
+                let index = self.add_definition(NamedDefinition::Value { formula, currency });
+                Some((index, FormulaType::Number))
+            }
+            Expression::Condition(condition) => {
+                self.conditions.push(condition);
+                Some((self.conditions.len() - 1, FormulaType::Condition))
+            }
+        }
     }
 
     /// Compiles a table with its rows and the formulas that select a row, and returns its index.
@@ -262,9 +279,7 @@ impl TariffCompiler<'_> {
         let keys = table
             .by
             .iter()
-            .map(|key| {
-                self.compile_formula_of_type(&format!("{path}.by"), key, FormulaType::Number)
-            })
+            .map(|key| self.compile_formula(&format!("{path}.by"), key))
             .collect::<Option<_>>()?;
         self.tables.push(Table {
             keys,
@@ -368,7 +383,7 @@ impl TariffCompiler<'_> {
 
         let when = self.compile_condition(&format!("{path}.when"), line.when.as_ref());
         let mut compile_numeric_argument = |field: &str, text: Option<&FormulaText>| {
-            self.compile_formula_of_type(&format!("{path}.{field}"), text?, FormulaType::Number)
+            self.compile_formula(&format!("{path}.{field}"), text?)
         };
         let base = compile_numeric_argument(
             if unit == Unit::Fixed {
@@ -514,14 +529,5 @@ impl TariffCompiler<'_> {
         }
 
         thresholds
-    }
-
-    /// Compiles the condition of a case or a route. A missing condition always holds.
-    fn compile_condition(&mut self, path: &str, text: Option<&FormulaText>) -> Option<Formula> {
-        match text {
-            Some(text) => self.compile_formula_of_type(path, text, FormulaType::Condition),
-            // In formulas, 1 stands for true.
-            None => Some(Formula::Number(Decimal::ONE)),
-        }
     }
 }

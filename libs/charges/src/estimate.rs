@@ -5,12 +5,13 @@ use time::Date;
 use crate::calculation::Calculation;
 use crate::car::{Car, Powertrain};
 use crate::car_fact::CarFact;
+use crate::causes::UncertaintyCauses;
 use crate::evaluate::{EstimateScenario, FormulaEvaluator};
 use crate::file::{Day, Text};
 use crate::money::{Amount, Currency};
-use crate::quantity::UncertaintyCauses;
 use crate::rates::{RateTable, Rates};
 use crate::tariff::{CustomsRoute, Tariff};
+use crate::truth::Truth;
 
 /// The reason why a tariff says nothing about a car.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
@@ -158,13 +159,12 @@ impl<'a> EstimateScenario<'a, '_> {
 
         let mut estimates = Vec::new();
         for (index, route) in self.tariff.routes.iter().enumerate() {
-            let is_open = FormulaEvaluator::new(self, currency, index)
-                .evaluate(&route.when, currency)
-                .to_bool();
+            let mut evaluator = FormulaEvaluator::new(self, currency, index);
+            let is_open = evaluator.evaluate_condition(&route.when, currency);
             // A route that the caller chose is used unless it is surely closed; any other only if it is surely open.
             let is_taken = match &self.car.route {
-                Some(id) => *id == route.id && is_open != Some(false),
-                None => is_open == Some(true),
+                Some(id) => *id == route.id && is_open != Truth::False,
+                None => is_open == Truth::True,
             };
             if is_taken {
                 estimates.push(self.estimate_route(currency, index));
@@ -220,8 +220,7 @@ impl<'a> EstimateScenario<'a, '_> {
             let Some(evaluated) = evaluator.evaluate_line(index, definition) else {
                 continue;
             };
-            let converted =
-                evaluator.try_convert_currency(evaluated.quantity, evaluated.currency, currency);
+            let converted = evaluator.try_convert_definition(index);
             let unrounded = converted.unwrap_or(evaluated.quantity).to_amount();
             let line = ChargeRow {
                 id: &definition.id,

@@ -3,15 +3,18 @@
 use rust_decimal::Decimal;
 use time::Date;
 
+use crate::bounds::is_identical;
 use crate::calculation::Calculation;
 use crate::car::{Car, FormulaInput};
+use crate::causes::UncertaintyCauses;
 use crate::file::{CurrencyChoice, Unit};
-use crate::formula::Formula;
+use crate::formula::{Comparison, Condition, Formula};
 use crate::money::Currency;
-use crate::quantity::{UncertainNumber, UncertaintyCauses};
+use crate::quantity::UncertainNumber;
 use crate::rates::{RateTable, Rates};
 use crate::table::look_up_column_range;
 use crate::tariff::{ChargeCase, LineDefinition, NamedDefinition, Tariff};
+use crate::truth::Truth;
 
 const ONE_PERCENT: UncertainNumber =
     UncertainNumber::exactly(Decimal::from_parts(1, 0, 0, false, 2));
@@ -62,6 +65,10 @@ pub(crate) struct FormulaEvaluator<'a, 'car> {
     route: usize,
     /// The definitions that were evaluated so far.
     figures: Vec<Option<QuantityWithCurrency>>,
+    /// The sums of money among them that were converted into the destination's currency so far.
+    converted_figures: Vec<Option<UncertainNumber>>,
+    /// The named conditions that were evaluated so far.
+    truths: Vec<Option<Truth>>,
     /// The car's age, once a formula has read it. Many do, and counting it is slow.
     age: Option<UncertainNumber>,
     /// The tables that converted something.
@@ -81,56 +88,41 @@ impl<'a, 'car> FormulaEvaluator<'a, 'car> {
             local_currency,
             route: route_index,
             figures: vec![None; scenario.tariff.definitions.len()],
+            converted_figures: vec![None; scenario.tariff.definitions.len()],
+            truths: vec![None; scenario.tariff.conditions.len()],
             age: None,
             used_rates: Vec::new(),
             missing_rates: Vec::new(),
         }
     }
 
-    /// Evaluates a tariff formula to the range of its possible values, with all money converted into `currency`. A
-    /// condition gives 1 for true, 0 for false, and the range from 0 to 1 if it cannot be decided.
-    pub(crate) fn evaluate(&mut self, formula: &Formula, currency: Currency) -> UncertainNumber {
+    /// Evaluates a formula to the range of its possible values, with all money converted into `currency`.
+    fn evaluate(&mut self, formula: &Formula, currency: Currency) -> UncertainNumber {
         match formula {
             Formula::Number(number) => UncertainNumber::exactly(*number),
             Formula::Unknown => UncertainNumber::unknown(UncertaintyCauses::NO_DATA),
             Formula::Input(input) => self.read_input(*input, currency),
-            // True if this customs procedure is the one being estimated.
-            Formula::Route(route) => {
-                UncertainNumber::from_bool(Some(*route == self.route), UncertaintyCauses::NONE)
-            }
-            Formula::Definition(index) => {
-                let figure = self.evaluate_definition(*index);
-                self.convert_or_unknown(figure, currency)
-            }
+            Formula::Definition(index) => self.read_definition(*index, currency),
             Formula::Lookup { table, column } => self.evaluate_table_lookup(*table, *column),
             Formula::Unary(apply, operand) => apply(self.evaluate(operand, currency)),
             Formula::Binary(apply, operands) => apply(
                 self.evaluate(&operands[0], currency),
                 self.evaluate(&operands[1], currency),
             ),
-            Formula::Conditional(parts) => {
-                let [condition, then, otherwise] = &**parts;
-                let condition = self.evaluate(condition, currency);
-                match condition.to_bool() {
-                    Some(true) => self.evaluate(then, currency),
-                    Some(false) => self.evaluate(otherwise, currency),
-                    None => self
-                        .evaluate_either_branch(then, otherwise, currency)
-                        .with_causes(condition.causes),
+            Formula::Conditional(condition, branches) => {
+                match self.evaluate_condition(condition, currency) {
+                    Truth::True => self.evaluate(&branches[0], currency),
+                    Truth::False => self.evaluate(&branches[1], currency),
+                    Truth::Open(causes) => self.evaluate_either_branch(branches, causes, currency),
                 }
             }
             // The sources disagree, so the result covers both readings.
-            Formula::Either(readings, note) => self
-                .evaluate_either_branch(&readings[0], &readings[1], currency)
-                .with_causes(*note),
+            Formula::Either(readings, note) => {
+                self.evaluate_either_branch(readings, *note, currency)
+            }
             // Adding an unknown amount, which is zero or more, removes the upper end.
             Formula::AtLeast(floor, note) => {
                 self.evaluate(floor, currency) + UncertainNumber::unknown(*note)
-            }
-            // `stated(freight)` is a condition: whether the caller supplied the input.
-            Formula::Stated(input) => {
-                let value = self.scenario.car.read_input(*input, self.scenario.day);
-                UncertainNumber::from_bool(Some(is_supplied(value)), UncertaintyCauses::NONE)
             }
             // `given(freight, 500)` is a number: the input if it was supplied, otherwise the substitute.
             Formula::Given(input, substitute) => {
@@ -145,15 +137,86 @@ impl<'a, 'car> FormulaEvaluator<'a, 'car> {
         }
     }
 
-    /// Evaluates two formulas of which either may apply, and returns the range that covers both.
+    /// Evaluates two formulas of which either may apply for these reasons, and returns the range that covers both.
     fn evaluate_either_branch(
         &mut self,
-        first: &Formula,
-        second: &Formula,
+        [first, second]: &[Formula; 2],
+        causes: UncertaintyCauses,
         currency: Currency,
     ) -> UncertainNumber {
         self.evaluate(first, currency)
             .enclosing_range(self.evaluate(second, currency))
+            .with_causes(causes)
+    }
+
+    /// Evaluates a condition. Money that it compares is converted into `currency`.
+    pub(crate) fn evaluate_condition(
+        &mut self,
+        condition: &Condition,
+        currency: Currency,
+    ) -> Truth {
+        match condition {
+            Condition::Constant(is_true) => Truth::from(*is_true),
+            Condition::Flag(flag) => self.scenario.car.read_flag(*flag),
+            Condition::Route(route) => Truth::from(*route == self.route),
+            Condition::Named(index) => self.evaluate_named_condition(*index),
+            Condition::Stated(input) => {
+                let value = self.scenario.car.read_input(*input, self.scenario.day);
+                Truth::from(is_supplied(value))
+            }
+            Condition::Comparison(comparison, operands) => {
+                let left = self.evaluate(&operands[0], currency);
+                let right = self.evaluate(&operands[1], currency);
+                match comparison {
+                    Comparison::Less => left.is_less_than(right),
+                    Comparison::LessOrEqual => !right.is_less_than(left),
+                    Comparison::Greater => right.is_less_than(left),
+                    Comparison::GreaterOrEqual => !left.is_less_than(right),
+                }
+            }
+            Condition::Not(operand) => !self.evaluate_condition(operand, currency),
+            Condition::And(operands) => self
+                .evaluate_condition(&operands[0], currency)
+                .and(|| self.evaluate_condition(&operands[1], currency)),
+            Condition::Or(operands) => self
+                .evaluate_condition(&operands[0], currency)
+                .or(|| self.evaluate_condition(&operands[1], currency)),
+            Condition::Conditional(condition, branches) => {
+                match self.evaluate_condition(condition, currency) {
+                    Truth::True => self.evaluate_condition(&branches[0], currency),
+                    Truth::False => self.evaluate_condition(&branches[1], currency),
+                    Truth::Open(causes) => {
+                        self.evaluate_either_condition(branches, causes, currency)
+                    }
+                }
+            }
+            Condition::Either(readings, note) => {
+                self.evaluate_either_condition(readings, *note, currency)
+            }
+        }
+    }
+
+    /// Evaluates two conditions of which either may apply for these reasons.
+    fn evaluate_either_condition(
+        &mut self,
+        [first, second]: &[Condition; 2],
+        causes: UncertaintyCauses,
+        currency: Currency,
+    ) -> Truth {
+        self.evaluate_condition(first, currency)
+            .either(self.evaluate_condition(second, currency), causes)
+    }
+
+    /// The value of a named condition. Each is evaluated only once.
+    fn evaluate_named_condition(&mut self, index: usize) -> Truth {
+        if let Some(truth) = self.truths[index] {
+            return truth;
+        }
+
+        let condition = &self.scenario.tariff.conditions[index];
+        let truth = self.evaluate_condition(condition, self.local_currency);
+        self.truths[index] = Some(truth);
+        truth
     }
 
     /// The value of an input, converted into `currency` if it is money. The scenario may replace it to try the other side of
@@ -198,6 +261,31 @@ impl<'a, 'car> FormulaEvaluator<'a, 'car> {
         look_up_column_range(&table.bands, &keys[..table.keys.len()], column_index)
     }
 
+    /// The value of a named value or line, converted into `currency` if it is money.
+    fn read_definition(&mut self, definition_index: usize, currency: Currency) -> UncertainNumber {
+        let figure = self.evaluate_definition(definition_index);
+
+        if currency == self.local_currency
+            && let Some(converted) = self.try_convert_definition(definition_index)
+        {
+            return converted;
+        }
+        self.convert_or_unknown(figure, currency)
+    }
+
+    /// Converts an evaluated sum into the destination's currency if there is a rate. Each is converted only once.
+    pub(crate) fn try_convert_definition(
+        &mut self,
+        definition_index: usize,
+    ) -> Option<UncertainNumber> {
+        if self.converted_figures[definition_index].is_none() {
+            let figure = self.figures[definition_index]?;
+            self.converted_figures[definition_index] =
+                self.try_convert_currency(figure.quantity, figure.currency?, self.local_currency);
+        }
+        self.converted_figures[definition_index]
+    }
+
     /// The value of a named value or line. Each is evaluated only once.
     fn evaluate_definition(&mut self, definition_index: usize) -> QuantityWithCurrency {
         if let Some(figure) = self.figures[definition_index] {
@@ -232,31 +320,33 @@ impl<'a, 'car> FormulaEvaluator<'a, 'car> {
         let mut is_certainly_due = false;
 
         for case in &line.cases {
-            let condition = self.evaluate(&case.when, self.local_currency);
-            if condition.is_zero() {
+            let applies = self.evaluate_condition(&case.when, self.local_currency);
+            if applies == Truth::False {
                 continue;
             }
 
             let currency = self.resolve_currency(case.currency);
             let (quantity, term) = self.evaluate_case(case, currency);
-            let line = result.get_or_insert(EvaluatedLine {
-                quantity,
-                currency,
-                terms: Vec::new(),
-                notes: UncertaintyCauses::NONE,
-            });
-            let figure = QuantityWithCurrency {
-                quantity,
-                currency: Some(currency),
-            };
-            line.quantity = line
-                .quantity
-                .enclosing_range(self.convert_or_unknown(figure, line.currency));
-            line.notes |= case.note;
-            line.terms.extend(term);
+            if let Some(line) = &mut result {
+                let figure = QuantityWithCurrency {
+                    quantity,
+                    currency: Some(currency),
+                };
+                let converted = self.convert_or_unknown(figure, line.currency);
+                line.quantity = line.quantity.enclosing_range(converted);
+                line.notes |= case.note;
+                line.terms.extend(term);
+            } else {
+                result = Some(EvaluatedLine {
+                    quantity,
+                    currency,
+                    terms: Vec::from_iter(term),
+                    notes: case.note,
+                });
+            }
 
-            undecided |= condition.causes;
-            is_certainly_due = condition.to_bool() == Some(true);
+            undecided |= applies.causes();
+            is_certainly_due = applies == Truth::True;
             if is_certainly_due {
                 break;
             }
@@ -294,10 +384,11 @@ impl<'a, 'car> FormulaEvaluator<'a, 'car> {
         let at_least = evaluate_part(case.at_least.as_ref());
         let at_most = evaluate_part(case.at_most.as_ref());
 
-        let mut amount = rate.map_or(base, |rate| base * rate);
-        if case.unit == Unit::Percent {
-            amount = amount * ONE_PERCENT;
-        }
+        let mut amount = match rate {
+            Some(percent) if case.unit == Unit::Percent => base * (percent * ONE_PERCENT),
+            Some(rate) => base * rate,
+            None => base,
+        };
         if let Some(plus) = plus {
             amount = amount + plus;
         }
@@ -360,7 +451,7 @@ impl<'a, 'car> FormulaEvaluator<'a, 'car> {
     }
 
     /// Converts money if there is a rate, and records the rate that was used or missed.
-    pub(crate) fn try_convert_currency(
+    fn try_convert_currency(
         &mut self,
         quantity: UncertainNumber,
         from: Currency,
@@ -386,7 +477,7 @@ impl<'a, 'car> FormulaEvaluator<'a, 'car> {
         }
 
         let in_base_currency = quantity * UncertainNumber::exactly(rate.from_price);
-        if rate.to_price == Decimal::ONE {
+        if is_identical(rate.to_price, Decimal::ONE) {
             return Some(in_base_currency);
         }
         Some(in_base_currency / UncertainNumber::exactly(rate.to_price))

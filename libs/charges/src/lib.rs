@@ -6,9 +6,11 @@
 
 mod advice;
 mod bank_files;
+mod bounds;
 mod calculation;
 mod car;
 mod car_fact;
+mod causes;
 mod compile;
 mod estimate;
 mod evaluate;
@@ -20,6 +22,7 @@ mod quantity;
 mod rates;
 mod table;
 mod tariff;
+mod truth;
 
 pub use advice::{NearThreshold, NextChange};
 pub use bank_files::BankFileError;

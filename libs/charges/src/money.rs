@@ -3,8 +3,10 @@
 use std::fmt;
 use std::str::FromStr;
 
-use rust_decimal::{Decimal, RoundingStrategy};
+use rust_decimal::Decimal;
 use serde::Deserialize;
+
+use crate::bounds::round_to_whole;
 
 /// An ISO 4217 currency code, such as RUB.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Deserialize)]
@@ -109,11 +111,9 @@ impl Amount {
 
     /// Rounds both ends to whole units, halves away from zero.
     pub(crate) fn round(self) -> Self {
-        let round_end =
-            |end: Decimal| end.round_dp_with_strategy(0, RoundingStrategy::MidpointAwayFromZero);
         Self {
-            low: round_end(self.low),
-            high: self.high.map(round_end),
+            low: round_to_whole(self.low),
+            high: self.high.map(round_to_whole),
         }
     }
 }

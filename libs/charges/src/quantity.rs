@@ -1,61 +1,18 @@
 //! Interval arithmetic that remembers why a figure is a range.
 //!
-//! Each operation returns a range that contains the result for all numbers in its operands' ranges. Truth values are the numbers 0
-//! and 1, so a condition that cannot be decided is the range from 0 to 1.
+//! Each operation returns a range that contains the result for all numbers in its operands' ranges.
 
-use std::cmp::Ordering;
-use std::ops::{Add, BitOr, BitOrAssign, Div, Mul, Sub};
+use std::ops::{Add, Div, Mul, Sub};
 
 use rust_decimal::Decimal;
 
-use crate::car_fact::CarFact;
+use crate::bounds::{
+    UNBOUNDED, add_bounds, clamp_bound, compare, divide_bounds, is_identical, is_unbounded, larger,
+    multiply_bounds, smaller,
+};
+use crate::causes::UncertaintyCauses;
 use crate::money::Amount;
-
-/// Stands for "no limit": 2^80, which is beyond any sum of money and still leaves room to add.
-const UNBOUNDED: Decimal = Decimal::from_parts(0, 0, 1 << 16, false, 0);
-
-/// A tariff has at most this many notes, because each is one bit of [`UncertaintyCauses`].
-pub(crate) const MAX_NOTES: usize = 40;
-
-/// The set of reasons why a figure is not known exactly.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Default)]
-pub(crate) struct UncertaintyCauses(u64);
-
-impl UncertaintyCauses {
-    pub(crate) const NONE: Self = Self(0);
-    pub(crate) const MISSING_RATE: Self = Self(1 << 63);
-    /// The tariff does not have the figure.
-    pub(crate) const NO_DATA: Self = Self(1 << 62);
-
-    /// The cause that the tariff's note with this index explains.
-    pub(crate) const fn from_note(note_index: usize) -> Self {
-        Self(1 << note_index)
-    }
-
-    /// The cause that this fact of the car is missing or not exact.
-    pub(crate) const fn from_fact(fact: CarFact) -> Self {
-        Self(1 << (MAX_NOTES + fact as usize))
-    }
-
-    /// True if any of the given causes is in the set.
-    pub(crate) const fn contains(self, cause: Self) -> bool {
-        self.0 & cause.0 != 0
-    }
-}
-
-impl BitOr for UncertaintyCauses {
-    type Output = Self;
-
-    fn bitor(self, other: Self) -> Self {
-        Self(self.0 | other.0)
-    }
-}
-
-impl BitOrAssign for UncertaintyCauses {
-    fn bitor_assign(&mut self, other: Self) {
-        self.0 |= other.0;
-    }
-}
+use crate::truth::Truth;
 
 /// A figure of a calculation: a range, and the reasons for its width.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -90,14 +47,14 @@ impl UncertainNumber {
 
     /// The range from `low` to `high`. The causes are dropped if both are equal.
     pub(crate) fn between(low: Decimal, high: Decimal, causes: UncertaintyCauses) -> Self {
+        if is_identical(low, high) || compare(low, high).is_eq() {
+            return Self::exactly(low);
+        }
+
         Self {
             low,
             high,
-            causes: if causes == UncertaintyCauses::NONE || compare(low, high).is_eq() {
-                UncertaintyCauses::NONE
-            } else {
-                causes
-            },
+            causes,
             follows_invoice: false,
         }
     }
@@ -108,20 +65,6 @@ impl UncertainNumber {
             amount.high.map_or(UNBOUNDED, clamp_bound),
             causes,
         )
-    }
-
-    /// A truth value; `causes` say why it is `None`.
-    pub(crate) fn from_bool(truth: Option<bool>, causes: UncertaintyCauses) -> Self {
-        match truth {
-            Some(true) => Self::exactly(Decimal::ONE),
-            Some(false) => Self::ZERO,
-            None => Self::between(Decimal::ZERO, Decimal::ONE, causes),
-        }
-    }
-
-    /// The truth value that the range stands for; `None` if it holds both zero and other numbers.
-    pub(crate) fn to_bool(self) -> Option<bool> {
-        (self.low.is_zero() == self.high.is_zero()).then_some(!self.low.is_zero())
     }
 
     /// The range without its causes. An unlimited upper end becomes `None`.
@@ -136,9 +79,9 @@ impl UncertainNumber {
         self.low.is_zero() && self.high.is_zero()
     }
 
-    /// True if the range holds only one number.
+    /// True if the range holds only one number. The constructors give such a range the same digits at both ends.
     pub(crate) fn is_exact(self) -> bool {
-        compare(self.low, self.high).is_eq()
+        is_identical(self.low, self.high)
     }
 
     /// Adds reasons for the range's width. An exact figure needs none.
@@ -184,21 +127,15 @@ impl UncertainNumber {
         self.result_range(self, self.low.floor(), self.high.floor())
     }
 
-    /// Compares two ranges, and returns a truth value that is unknown if they overlap.
-    pub(crate) fn is_less_than(self, other: Self) -> Self {
-        let truth = if compare(self.high, other.low).is_lt() {
-            Some(true)
+    /// Compares two ranges. The result is open if they overlap.
+    pub(crate) fn is_less_than(self, other: Self) -> Truth {
+        if compare(self.high, other.low).is_lt() {
+            Truth::True
         } else if compare(self.low, other.high).is_ge() {
-            Some(false)
+            Truth::False
         } else {
-            None
-        };
-        Self::from_bool(truth, self.causes | other.causes)
-    }
-
-    /// The negation of a truth value.
-    pub(crate) fn negate(self) -> Self {
-        Self::from_bool(self.to_bool().map(|truth| !truth), self.causes)
+            Truth::Open(self.causes | other.causes)
+        }
     }
 
     /// Builds the result of an operation on two figures: the range from `low` to `high`, with the causes of both.
@@ -208,43 +145,17 @@ impl UncertainNumber {
             ..Self::between(low, high, self.causes | other.causes)
         }
     }
-
-    /// Multiplies or divides two ranges: applies `operation` to each pair of their ends, and returns the range from the
-    /// smallest to the largest result.
-    fn apply_to_range_ends(self, other: Self, operation: fn(Decimal, Decimal) -> Decimal) -> Self {
-        let first = operation(self.low, other.low);
-        let is_exact = self.is_exact();
-        let is_other_exact = other.is_exact();
-        if is_exact && is_other_exact {
-            return self.result_range(other, first, first);
-        }
-
-        // Most ranges are multiplied or divided by one number, which leaves only two ends.
-        if is_exact || is_other_exact {
-            let last = operation(self.high, other.high);
-            return self.result_range(other, smaller(first, last), larger(first, last));
-        }
-
-        let others = [
-            operation(self.low, other.high),
-            operation(self.high, other.low),
-            operation(self.high, other.high),
-        ];
-        let low = others.into_iter().fold(first, smaller);
-        let high = others.into_iter().fold(first, larger);
-        self.result_range(other, low, high)
-    }
 }
 
 impl Add for UncertainNumber {
     type Output = Self;
 
     fn add(self, other: Self) -> Self {
-        self.result_range(
-            other,
-            add_bounds(self.low, other.low),
-            add_bounds(self.high, other.high),
-        )
+        let low = add_bounds(self.low, other.low);
+        if self.is_exact() && other.is_exact() {
+            return self.result_range(other, low, low);
+        }
+        self.result_range(other, low, add_bounds(self.high, other.high))
     }
 }
 
@@ -264,7 +175,27 @@ impl Mul for UncertainNumber {
     type Output = Self;
 
     fn mul(self, other: Self) -> Self {
-        self.apply_to_range_ends(other, multiply_bounds)
+        let low = multiply_bounds(self.low, other.low);
+        if self.is_exact() && other.is_exact() {
+            return self.result_range(other, low, low);
+        }
+
+        let high = multiply_bounds(self.high, other.high);
+        if self.low.is_sign_positive() && other.low.is_sign_positive() {
+            return self.result_range(other, low, high);
+        }
+
+        // With a negative factor, any pair of ends can give the smallest or the largest product.
+        let other_products = [
+            high,
+            multiply_bounds(self.low, other.high),
+            multiply_bounds(self.high, other.low),
+        ];
+        self.result_range(
+            other,
+            other_products.into_iter().fold(low, smaller),
+            other_products.into_iter().fold(low, larger),
+        )
     }
 }
 
@@ -272,98 +203,24 @@ impl Div for UncertainNumber {
     type Output = Self;
 
     fn div(self, divisor: Self) -> Self {
-        if divisor.low <= Decimal::ZERO {
+        if divisor.low.is_zero() || divisor.low.is_sign_negative() {
             return Self::unknown(self.causes | divisor.causes | UncertaintyCauses::NO_DATA);
         }
-        self.apply_to_range_ends(divisor, divide_bounds)
-    }
-}
 
-/// Compares two numbers. Mostly they have the same scale or one is zero, and then their digits compare much faster than
-/// [`Decimal`]s do.
-pub(crate) fn compare(left: Decimal, right: Decimal) -> Ordering {
-    if left.scale() == right.scale() || left.is_zero() || right.is_zero() {
-        left.mantissa().cmp(&right.mantissa())
-    } else {
-        left.cmp(&right)
-    }
-}
-
-fn smaller(left: Decimal, right: Decimal) -> Decimal {
-    if compare(left, right).is_gt() {
-        right
-    } else {
-        left
-    }
-}
-
-fn larger(left: Decimal, right: Decimal) -> Decimal {
-    if compare(left, right).is_lt() {
-        right
-    } else {
-        left
-    }
-}
-
-/// True if the digits or the scale of a number show that it is limited. This saves the comparison with [`UNBOUNDED`],
-/// which is slow for a number with many decimals.
-fn is_clearly_bounded(bound: Decimal) -> bool {
-    // The digits of a `Decimal` are below 2^96, so with five decimals it is below 2^80.
-    bound.scale() >= 5 || bound.mantissa().abs() < UNBOUNDED.mantissa()
-}
-
-/// True for the number that stands for "no limit", with either sign.
-fn is_unbounded(bound: Decimal) -> bool {
-    !is_clearly_bounded(bound) && compare(bound.abs(), UNBOUNDED).is_eq()
-}
-
-/// Keeps an end of a range within the numbers that stand for "no limit".
-fn clamp_bound(bound: Decimal) -> Decimal {
-    if is_clearly_bounded(bound) {
-        return bound;
-    }
-    bound.clamp(-UNBOUNDED, UNBOUNDED)
-}
-
-/// The number that stands for "no limit", with this sign.
-fn signed_infinity(is_negative: bool) -> Decimal {
-    if is_negative { -UNBOUNDED } else { UNBOUNDED }
-}
-
-/// Adds two ends of ranges. An unlimited end stays unlimited.
-fn add_bounds(left: Decimal, right: Decimal) -> Decimal {
-    if is_unbounded(left) {
-        left
-    } else if is_unbounded(right) {
-        right
-    } else {
-        clamp_bound(left + right)
-    }
-}
-
-/// Multiplies two ends of ranges. Zero times anything is zero; an overflow is unlimited.
-fn multiply_bounds(left: Decimal, right: Decimal) -> Decimal {
-    if left.is_zero() || right.is_zero() {
-        return Decimal::ZERO;
-    }
-
-    let unlimited = signed_infinity(left.is_sign_negative() != right.is_sign_negative());
-    if is_unbounded(left) || is_unbounded(right) {
-        return unlimited;
-    }
-    left.checked_mul(right).map_or(unlimited, clamp_bound)
-}
-
-/// Divides an end of a range by a positive end. A limited number divided by an unlimited one is zero.
-fn divide_bounds(dividend: Decimal, divisor: Decimal) -> Decimal {
-    if is_unbounded(dividend) {
-        dividend
-    } else if is_unbounded(divisor) {
-        Decimal::ZERO
-    } else {
-        dividend
-            .checked_div(divisor)
-            .map_or(signed_infinity(dividend.is_sign_negative()), clamp_bound)
+        // A larger divisor moves a quotient towards zero.
+        let low = if self.low.is_sign_negative() {
+            divide_bounds(self.low, divisor.low)
+        } else {
+            divide_bounds(self.low, divisor.high)
+        };
+        let high = if self.is_exact() && divisor.is_exact() {
+            low
+        } else if self.high.is_sign_negative() {
+            divide_bounds(self.high, divisor.high)
+        } else {
+            divide_bounds(self.high, divisor.low)
+        };
+        self.result_range(divisor, low, high)
     }
 }
 
@@ -371,35 +228,51 @@ fn divide_bounds(dividend: Decimal, divisor: Decimal) -> Decimal {
 mod tests {
     use super::*;
 
-    #[test]
-    fn shortcuts_agree_with_decimal_comparison_at_every_scale() {
-        let limit = UNBOUNDED.mantissa();
-        let digits = [
-            0,
-            1,
-            10,
-            limit - 1,
-            limit,
-            limit + 1,
-            limit * 10_000,
-            Decimal::MAX.mantissa(),
-        ];
-        let numbers: Vec<Decimal> = digits
-            .into_iter()
-            .flat_map(|digits| {
-                (0..8).map(move |scale| Decimal::from_i128_with_scale(digits, scale))
-            })
-            .flat_map(|number| [number, -number])
-            .collect();
+    /// Every range whose ends are among these numbers.
+    fn ranges_between(ends: &[i32]) -> Vec<UncertainNumber> {
+        let range = |low: i32, high: i32| {
+            UncertainNumber::between(low.into(), high.into(), UncertaintyCauses::NO_DATA)
+        };
+        ends.iter()
+            .flat_map(|low| ends.iter().map(move |high| (*low, *high)))
+            .filter(|(low, high)| low <= high)
+            .map(|(low, high)| range(low, high))
+            .collect()
+    }
 
-        for &number in &numbers {
-            assert_eq!(is_unbounded(number), number.abs() == UNBOUNDED, "{number}");
-            assert_eq!(clamp_bound(number), number.clamp(-UNBOUNDED, UNBOUNDED));
-            for &other in &numbers {
+    /// The smallest and the largest result of an operation on the ends of two ranges.
+    fn extreme_results(
+        left: UncertainNumber,
+        right: UncertainNumber,
+        operation: fn(Decimal, Decimal) -> Decimal,
+    ) -> (Decimal, Decimal) {
+        let mut results = [
+            operation(left.low, right.low),
+            operation(left.low, right.high),
+            operation(left.high, right.low),
+            operation(left.high, right.high),
+        ];
+        results.sort();
+        (results[0], results[3])
+    }
+
+    #[test]
+    fn products_and_quotients_span_those_of_the_ends_for_every_sign() {
+        let ranges = ranges_between(&[-7, -2, 0, 3, 5]);
+
+        for &left in &ranges {
+            for &right in &ranges {
+                let product = left * right;
                 assert_eq!(
-                    compare(number, other),
-                    number.cmp(&other),
-                    "{number} and {other}"
+                    (product.low, product.high),
+                    extreme_results(left, right, Decimal::mul)
+                );
+            }
+            for divisor in ranges_between(&[1, 4]) {
+                let quotient = left / divisor;
+                assert_eq!(
+                    (quotient.low, quotient.high),
+                    extreme_results(left, divisor, Decimal::div)
                 );
             }
         }

@@ -29,7 +29,7 @@ impl RateTable {
         self.prices
             .get(&currency)
             .copied()
-            .filter(|price| *price > Decimal::ZERO)
+            .filter(|price| price.is_sign_positive() && !price.is_zero())
     }
 }
 

@@ -2,9 +2,11 @@
 
 use rust_decimal::Decimal;
 
+use crate::bounds::compare;
+use crate::causes::UncertaintyCauses;
 use crate::file::CurrencyChoice;
 use crate::formula::Formula;
-use crate::quantity::{UncertainNumber, UncertaintyCauses, compare};
+use crate::quantity::UncertainNumber;
 
 /// A table of rates, whose row is selected by one to three keys such as age and displacement.
 #[derive(Debug, Clone)]

@@ -7,10 +7,10 @@ use serde_json::Value;
 use time::Date;
 
 use crate::car::FormulaInput;
+use crate::causes::UncertaintyCauses;
 use crate::file::{Confidence, CurrencyChoice, Source, TariffFile, Text, Unit};
-use crate::formula::Formula;
+use crate::formula::{Condition, Formula};
 use crate::money::Currency;
-use crate::quantity::UncertaintyCauses;
 use crate::table::Table;
 
 /// A mistake in a tariff.
@@ -32,6 +32,8 @@ pub struct Tariff {
     /// The names of charges, routes and limits, with those of the layers.
     pub(crate) names: BTreeMap<String, Text>,
     pub(crate) definitions: Vec<NamedDefinition>,
+    /// The named values that give yes or no.
+    pub(crate) conditions: Vec<Condition>,
     /// The indexes of the definitions that are lines, in the order in which they are shown.
     pub(crate) lines: Vec<usize>,
     pub(crate) tables: Vec<Table>,
@@ -111,15 +113,15 @@ pub struct CustomsRoute {
     /// Its name.
     pub name: Text,
     /// Who may use it.
-    pub(crate) when: Formula,
+    pub(crate) when: Condition,
 }
 
-/// Something that formulas refer to by name.
+/// A figure that formulas refer to by name.
 #[derive(Debug, Clone)]
 pub(crate) enum NamedDefinition {
     Value {
         formula: Formula,
-        /// `None` for a plain number or a condition.
+        /// `None` for a plain number.
         currency: Option<CurrencyChoice>,
     },
     Line(LineDefinition),
@@ -137,7 +139,7 @@ pub(crate) struct LineDefinition {
 /// One way to compute a line: base × rate + `plus`, held between `at_least` and `at_most`.
 #[derive(Debug, Clone)]
 pub(crate) struct ChargeCase {
-    pub(crate) when: Formula,
+    pub(crate) when: Condition,
     pub(crate) currency: CurrencyChoice,
     pub(crate) unit: Unit,
     pub(crate) base: Formula,

@@ -4,23 +4,44 @@ use std::ops::{Add, Div, Mul, Sub};
 
 use cel::common::ast::{CallExpr, Expr, IdedExpr, LiteralValue, operators};
 use cel::parser::PrattParser;
-use rust_decimal::Decimal;
 
-use super::TariffCompiler;
-use crate::car::FormulaInput;
+use super::{FormulaType, TariffCompiler};
+use crate::car::{FlagInput, FormulaInput};
+use crate::causes::UncertaintyCauses;
 use crate::file::{FormulaText, Number};
-use crate::formula::Formula;
-use crate::quantity::{UncertainNumber, UncertaintyCauses};
+use crate::formula::{BinaryFunction, Comparison, Condition, Formula};
+use crate::quantity::UncertainNumber;
 
 const MAX_FORMULA_BYTES: usize = 1_000;
 /// The most operators and brackets in one formula. It bounds the stack of the parser and of an estimate.
 const MAX_OPERATORS: usize = 48;
 
-/// The type of a formula's result.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum FormulaType {
-    Number,
-    Condition,
+/// A compiled formula of either type.
+pub(super) enum Expression {
+    Number(Formula),
+    Condition(Condition),
+}
+
+impl Expression {
+    fn into_number(self) -> Result<Formula, FormulaError> {
+        match self {
+            Self::Number(formula) => Ok(formula),
+            Self::Condition(_) => Err("a condition stands where a number is needed".into()),
+        }
+    }
+
+    fn into_condition(self) -> Result<Condition, FormulaError> {
+        match self {
+            Self::Condition(condition) => Ok(condition),
+            Self::Number(_) => Err("a number stands where a condition is needed".into()),
+        }
+    }
+}
+
+/// Two formulas of one type, of which either may apply.
+enum Branches {
+    Numbers(Box<[Formula; 2]>),
+    Conditions(Box<[Condition; 2]>),
 }
 
 /// The reason why a formula does not compile.
@@ -42,30 +63,31 @@ impl From<&str> for FormulaError {
     }
 }
 
-/// A compiled formula with its type.
-type CompileResult = Result<(Formula, FormulaType), FormulaError>;
-
 impl TariffCompiler<'_> {
-    /// Compiles a formula, or reports its mistake at `path`.
-    pub(super) fn compile_formula(
-        &mut self,
-        path: &str,
-        text: &str,
-    ) -> Option<(Formula, FormulaType)> {
+    /// Compiles a formula of either type, or reports its mistake at `path`.
+    pub(super) fn compile_expression(&mut self, path: &str, text: &str) -> Option<Expression> {
         let compiled = parse_formula(text).and_then(|tree| self.compile_node(&tree));
         self.report_formula_error(path, compiled)
     }
 
-    /// Like [`Self::compile_formula`], for a place that needs a result of one type.
-    pub(super) fn compile_formula_of_type(
+    /// Compiles a formula that must give a number.
+    pub(super) fn compile_formula(&mut self, path: &str, text: &FormulaText) -> Option<Formula> {
+        let expression = self.compile_expression(path, &text.0)?;
+        self.report_formula_error(path, expression.into_number())
+    }
+
+    /// Compiles the condition of a case or a route. A missing condition always holds.
+    pub(super) fn compile_condition(
         &mut self,
         path: &str,
-        text: &FormulaText,
-        expected: FormulaType,
-    ) -> Option<Formula> {
-        let compiled =
-            parse_formula(&text.0).and_then(|tree| self.compile_operand(&tree, expected));
-        self.report_formula_error(path, compiled)
+        text: Option<&FormulaText>,
+    ) -> Option<Condition> {
+        let Some(text) = text else {
+            return Some(Condition::Constant(true));
+        };
+
+        let expression = self.compile_expression(path, &text.0)?;
+        self.report_formula_error(path, expression.into_condition())
     }
 
     /// Records the error of a result at `path`, unless it was reported elsewhere, and returns the value if there is one.
@@ -80,56 +102,24 @@ impl TariffCompiler<'_> {
         result.ok()
     }
 
-    /// Compiles a part of a formula that must have this type.
-    fn compile_operand(
-        &mut self,
-        node: &IdedExpr,
-        expected: FormulaType,
-    ) -> Result<Formula, FormulaError> {
-        let (formula, actual) = self.compile_node(node)?;
-        match (expected, actual) {
-            (FormulaType::Number, FormulaType::Condition) => {
-                Err("a condition stands where a number is needed".into())
-            }
-            (FormulaType::Condition, FormulaType::Number) => {
-                Err("a number stands where a condition is needed".into())
-            }
-            _ => Ok(formula),
-        }
-    }
-
-    /// Compiles the two operands of a binary operator, which must both have this type.
-    fn compile_operand_pair(
-        &mut self,
-        left: &IdedExpr,
-        right: &IdedExpr,
-        expected: FormulaType,
-    ) -> Result<Box<[Formula; 2]>, FormulaError> {
-        Ok(Box::new([
-            self.compile_operand(left, expected)?,
-            self.compile_operand(right, expected)?,
-        ]))
-    }
-
-    /// Compiles any node of a formula's syntax tree, and returns it with its type.
-    fn compile_node(&mut self, node: &IdedExpr) -> CompileResult {
+    /// Compiles any node of a formula's syntax tree.
+    fn compile_node(&mut self, node: &IdedExpr) -> Result<Expression, FormulaError> {
         let number = |value: f64| {
-            Ok((
-                Formula::Number(Number::try_from(value)?.0),
-                FormulaType::Number,
-            ))
+            let Number(number) = Number::try_from(value)?;
+            Ok(Expression::Number(Formula::Number(number)))
         };
 
         match &node.expr {
             Expr::Literal(LiteralValue::Int(value)) => number(*value.inner() as f64),
             Expr::Literal(LiteralValue::Double(value)) => number(*value.inner()),
-            Expr::Literal(LiteralValue::Boolean(value)) => Ok((
-                Formula::Number(Decimal::from(u8::from(*value.inner()))),
-                FormulaType::Condition,
-            )),
+            Expr::Literal(LiteralValue::Boolean(value)) => {
+                Ok(Expression::Condition(Condition::Constant(*value.inner())))
+            }
             Expr::Ident(name) => self.compile_reference(name),
             Expr::Select(select) => match &select.operand.expr {
-                Expr::Ident(table) => self.compile_table_lookup(table, &select.field),
+                Expr::Ident(table) => self
+                    .compile_table_lookup(table, &select.field)
+                    .map(Expression::Number),
                 _ => Err("only a table has columns".into()),
             },
             Expr::Call(call) if call.target.is_none() => self.compile_call(call),
@@ -138,20 +128,18 @@ impl TariffCompiler<'_> {
     }
 
     /// Compiles a bare name: `unknown`, an input, a route, or a named value or line.
-    fn compile_reference(&mut self, name: &str) -> CompileResult {
+    fn compile_reference(&mut self, name: &str) -> Result<Expression, FormulaError> {
         if name == "unknown" {
-            return Ok((Formula::Unknown, FormulaType::Number));
+            return Ok(Expression::Number(Formula::Unknown));
         }
         if let Some(input) = FormulaInput::from_name(name) {
-            let result = if input.is_condition() {
-                FormulaType::Condition
-            } else {
-                FormulaType::Number
-            };
-            return Ok((Formula::Input(input), result));
+            return Ok(Expression::Number(Formula::Input(input)));
+        }
+        if let Some(flag) = FlagInput::from_name(name) {
+            return Ok(Expression::Condition(Condition::Flag(flag)));
         }
         if let Some(index) = self.file.routes.iter().position(|route| route.id == name) {
-            return Ok((Formula::Route(index), FormulaType::Condition));
+            return Ok(Expression::Condition(Condition::Route(index)));
         }
 
         if !self.file.values.contains_key(name)
@@ -160,11 +148,18 @@ impl TariffCompiler<'_> {
             return Err(format!("`{name}` is not an input, a value, a line or a route").into());
         }
         let symbol = self.resolve_name(name).ok_or(FormulaError::Elsewhere)?;
-        Ok((Formula::Definition(symbol.index), symbol.result))
+        Ok(match symbol.result {
+            FormulaType::Number => Expression::Number(Formula::Definition(symbol.index)),
+            FormulaType::Condition => Expression::Condition(Condition::Named(symbol.index)),
+        })
     }
 
     /// Compiles `table.column`.
-    fn compile_table_lookup(&mut self, table_name: &str, column_name: &str) -> CompileResult {
+    fn compile_table_lookup(
+        &mut self,
+        table_name: &str,
+        column_name: &str,
+    ) -> Result<Formula, FormulaError> {
         let table = self
             .file
             .tables
@@ -185,54 +180,76 @@ impl TariffCompiler<'_> {
             .resolve_name(table_name)
             .ok_or(FormulaError::Elsewhere)?
             .index;
-        Ok((Formula::Lookup { table, column }, FormulaType::Number))
+        Ok(Formula::Lookup { table, column })
     }
 
     /// Compiles an operator or a function call. CEL represents operators as calls.
-    fn compile_call(&mut self, call: &CallExpr) -> CompileResult {
+    fn compile_call(&mut self, call: &CallExpr) -> Result<Expression, FormulaError> {
         let name = call.func_name.as_str();
 
-        if let (Some(operator), [left, right]) = (find_binary_operator(name), call.args.as_slice())
-        {
-            let operands = self.compile_operand_pair(left, right, operator.operands)?;
-            return Ok((Formula::Binary(operator.apply, operands), operator.result));
+        if let (Some(comparison), [left, right]) = (find_comparison(name), call.args.as_slice()) {
+            let operands = self.compile_numbers(left, right)?;
+            return Ok(Expression::Condition(Condition::Comparison(
+                comparison, operands,
+            )));
         }
 
-        let formula = match (name, call.args.as_slice()) {
-            (operators::LOGICAL_NOT, [condition]) => {
-                let condition = self.compile_operand(condition, FormulaType::Condition)?;
-                return Ok((
-                    Formula::Unary(UncertainNumber::negate, Box::new(condition)),
-                    FormulaType::Condition,
-                ));
+        Ok(match (name, call.args.as_slice()) {
+            (operators::LOGICAL_NOT, [operand]) => {
+                let operand = self.compile_node(operand)?.into_condition()?;
+                Expression::Condition(Condition::Not(Box::new(operand)))
+            }
+            (operators::LOGICAL_AND, [left, right]) => {
+                Expression::Condition(Condition::And(self.compile_conditions(left, right)?))
+            }
+            (operators::LOGICAL_OR, [left, right]) => {
+                Expression::Condition(Condition::Or(self.compile_conditions(left, right)?))
+            }
+            ("stated", [input]) => {
+                Expression::Condition(Condition::Stated(expect_numeric_input(input)?))
             }
             (operators::CONDITIONAL, [condition, then, otherwise]) => {
-                let condition = self.compile_operand(condition, FormulaType::Condition)?;
-                let (then, result) = self.compile_node(then)?;
-                let otherwise = self.compile_operand(otherwise, result)?;
-                return Ok((
-                    Formula::Conditional(Box::new([condition, then, otherwise])),
-                    result,
-                ));
+                let condition = Box::new(self.compile_node(condition)?.into_condition()?);
+                match self.compile_branches(then, otherwise)? {
+                    Branches::Numbers(branches) => {
+                        Expression::Number(Formula::Conditional(condition, branches))
+                    }
+                    Branches::Conditions(branches) => {
+                        Expression::Condition(Condition::Conditional(condition, branches))
+                    }
+                }
             }
             ("either", [first, second, note]) => {
-                let (first, result) = self.compile_node(first)?;
-                let second = self.compile_operand(second, result)?;
-                return Ok((
-                    Formula::Either(Box::new([first, second]), self.resolve_note_argument(note)?),
-                    result,
-                ));
+                let readings = self.compile_branches(first, second)?;
+                let note = self.resolve_note_argument(note)?;
+                match readings {
+                    Branches::Numbers(readings) => {
+                        Expression::Number(Formula::Either(readings, note))
+                    }
+                    Branches::Conditions(readings) => {
+                        Expression::Condition(Condition::Either(readings, note))
+                    }
+                }
             }
+            (_, arguments) => Expression::Number(self.compile_numeric_call(name, arguments)?),
+        })
+    }
+
+    /// Compiles an operator or a function that always gives a number.
+    fn compile_numeric_call(
+        &mut self,
+        name: &str,
+        arguments: &[IdedExpr],
+    ) -> Result<Formula, FormulaError> {
+        if let (Some(apply), [left, right]) = (find_binary_function(name), arguments) {
+            return Ok(Formula::Binary(apply, self.compile_numbers(left, right)?));
+        }
+
+        Ok(match (name, arguments) {
             ("at_least", [floor, note]) => Formula::AtLeast(
                 self.compile_numeric_argument(floor)?,
                 self.resolve_note_argument(note)?,
             ),
-            ("stated", [input]) => {
-                return Ok((
-                    Formula::Stated(expect_numeric_input(input)?),
-                    FormulaType::Condition,
-                ));
-            }
             ("given", [input, substitute]) => Formula::Given(
                 expect_numeric_input(input)?,
                 self.compile_numeric_argument(substitute)?,
@@ -256,15 +273,55 @@ impl TariffCompiler<'_> {
                 )
                 .into());
             }
-        };
-
-        Ok((formula, FormulaType::Number))
+        })
     }
 
     /// Compiles an argument that must be a number.
     fn compile_numeric_argument(&mut self, node: &IdedExpr) -> Result<Box<Formula>, FormulaError> {
-        self.compile_operand(node, FormulaType::Number)
-            .map(Box::new)
+        self.compile_node(node)?.into_number().map(Box::new)
+    }
+
+    /// Compiles two operands that must be numbers.
+    fn compile_numbers(
+        &mut self,
+        left: &IdedExpr,
+        right: &IdedExpr,
+    ) -> Result<Box<[Formula; 2]>, FormulaError> {
+        Ok(Box::new([
+            self.compile_node(left)?.into_number()?,
+            self.compile_node(right)?.into_number()?,
+        ]))
+    }
+
+    /// Compiles two operands that must be conditions.
+    fn compile_conditions(
+        &mut self,
+        left: &IdedExpr,
+        right: &IdedExpr,
+    ) -> Result<Box<[Condition; 2]>, FormulaError> {
+        Ok(Box::new([
+            self.compile_node(left)?.into_condition()?,
+            self.compile_node(right)?.into_condition()?,
+        ]))
+    }
+
+    /// Compiles two branches. The second must have the type of the first.
+    fn compile_branches(
+        &mut self,
+        first: &IdedExpr,
+        second: &IdedExpr,
+    ) -> Result<Branches, FormulaError> {
+        let first = self.compile_node(first)?;
+        let second = self.compile_node(second)?;
+
+        Ok(match first {
+            Expression::Number(first) => {
+                Branches::Numbers(Box::new([first, second.into_number()?]))
+            }
+            Expression::Condition(first) => {
+                Branches::Conditions(Box::new([first, second.into_condition()?]))
+            }
+        })
     }
 
     /// Resolves an argument that names a note of the tariff.
@@ -301,9 +358,7 @@ fn expect_numeric_input(node: &IdedExpr) -> Result<FormulaInput, FormulaError> {
         Expr::Ident(name) => FormulaInput::from_name(name),
         _ => None,
     };
-    input
-        .filter(|input| !input.is_condition())
-        .ok_or_else(|| "an input that is a number is needed here, such as freight".into())
+    input.ok_or_else(|| "an input that is a number is needed here, such as freight".into())
 }
 
 /// The text of an argument that must be a string literal.
@@ -314,44 +369,26 @@ fn expect_string_literal(node: &IdedExpr) -> Result<&str, FormulaError> {
     }
 }
 
-/// An operator with two operands: its function, and the types of its operands and its result.
-struct BinaryOperator {
-    apply: fn(UncertainNumber, UncertainNumber) -> UncertainNumber,
-    operands: FormulaType,
-    result: FormulaType,
+/// The function of two numbers with this CEL name.
+fn find_binary_function(name: &str) -> Option<BinaryFunction> {
+    Some(match name {
+        operators::ADD => UncertainNumber::add,
+        operators::SUBSTRACT => UncertainNumber::sub,
+        operators::MULTIPLY => UncertainNumber::mul,
+        operators::DIVIDE => UncertainNumber::div,
+        "min" => UncertainNumber::min,
+        "max" => UncertainNumber::max,
+        _ => return None,
+    })
 }
 
-/// The binary operator with this CEL name. Truth values are 0 and 1, so "and" is the minimum and "or" the maximum.
-fn find_binary_operator(name: &str) -> Option<BinaryOperator> {
-    let arithmetic = |apply| BinaryOperator {
-        apply,
-        operands: FormulaType::Number,
-        result: FormulaType::Number,
-    };
-    let comparison = |apply| BinaryOperator {
-        apply,
-        operands: FormulaType::Number,
-        result: FormulaType::Condition,
-    };
-    let logic = |apply| BinaryOperator {
-        apply,
-        operands: FormulaType::Condition,
-        result: FormulaType::Condition,
-    };
-
+/// The comparison with this CEL name.
+fn find_comparison(name: &str) -> Option<Comparison> {
     Some(match name {
-        operators::ADD => arithmetic(UncertainNumber::add),
-        operators::SUBSTRACT => arithmetic(UncertainNumber::sub),
-        operators::MULTIPLY => arithmetic(UncertainNumber::mul),
-        operators::DIVIDE => arithmetic(UncertainNumber::div),
-        "min" => arithmetic(UncertainNumber::min),
-        "max" => arithmetic(UncertainNumber::max),
-        operators::LESS => comparison(UncertainNumber::is_less_than),
-        operators::GREATER => comparison(|left, right| right.is_less_than(left)),
-        operators::LESS_EQUALS => comparison(|left, right| right.is_less_than(left).negate()),
-        operators::GREATER_EQUALS => comparison(|left, right| left.is_less_than(right).negate()),
-        operators::LOGICAL_AND => logic(UncertainNumber::min),
-        operators::LOGICAL_OR => logic(UncertainNumber::max),
+        operators::LESS => Comparison::Less,
+        operators::LESS_EQUALS => Comparison::LessOrEqual,
+        operators::GREATER => Comparison::Greater,
+        operators::GREATER_EQUALS => Comparison::GreaterOrEqual,
         _ => return None,
     })
 }
