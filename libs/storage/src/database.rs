@@ -11,7 +11,7 @@ use sqlx_sqlite::{SqliteConnectOptions, SqliteJournalMode, SqlitePoolOptions, Sq
 
 use crate::postgres_url::{ServerVerification, server_verification};
 use crate::query_builder::STATEMENT_CACHE_CAPACITY;
-use crate::sqlite_write_lock::ImmediateTransaction;
+use crate::sqlite_write_lock::{ImmediateTransaction, close_write_connection};
 use crate::{Error, Result, primary, with_statement_timeout};
 
 /// A value for either engine.
@@ -278,10 +278,13 @@ pub fn pool_usage(database: &Database) -> PoolUsage {
     }
 }
 
-/// Closes all connections of the database's pool.
+/// Closes all connections of the database's pool, and on SQLite the one that runs its transactions.
 pub async fn close(database: &Database) {
     match database {
-        On::Sqlite(pool) => pool.close().await,
+        On::Sqlite(pool) => {
+            pool.close().await;
+            close_write_connection(pool).await;
+        }
         On::Postgres(pool) => pool.close().await,
     }
 }

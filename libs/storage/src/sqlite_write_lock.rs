@@ -31,6 +31,12 @@ pub struct WriteConnection {
     connection: SqlitePool,
 }
 
+impl WriteConnection {
+    fn belongs_to(&self, pool: &SqlitePool) -> bool {
+        Arc::ptr_eq(&self.pool_options, &pool.connect_options())
+    }
+}
+
 /// The right to write to a SQLite file; it ends when this value is dropped.
 pub type WriteLockGuard = OwnedMutexGuard<Option<WriteConnection>>;
 
@@ -57,20 +63,33 @@ fn queue_for(pool: &SqlitePool) -> WriteQueue {
 /// Returns the connection on which a pool's write transactions run. The holder of the write lock opens it on first use, and
 /// leaves it in the lock for the next writer. A pool of only one connection uses that one.
 fn write_connection<'a>(guard: &'a mut WriteLockGuard, pool: &'a SqlitePool) -> &'a SqlitePool {
-    let pool_options = pool.connect_options();
-    let is_missing_or_of_another_pool = guard
-        .as_ref()
-        .is_none_or(|cached| !Arc::ptr_eq(&cached.pool_options, &pool_options));
+    let is_missing_or_of_another_pool =
+        guard.as_ref().is_none_or(|cached| !cached.belongs_to(pool));
     if is_missing_or_of_another_pool {
         let Some(On::Sqlite(connection)) = single_connection_pool(&On::Sqlite(pool.clone())) else {
             return pool;
         };
         **guard = Some(WriteConnection {
-            pool_options,
+            pool_options: pool.connect_options(),
             connection,
         });
     }
     guard.as_ref().map_or(pool, |cached| &cached.connection)
+}
+
+/// Closes the connection on which a pool's write transactions run, after the writers that are waiting for it.
+pub(crate) async fn close_write_connection(pool: &SqlitePool) {
+    // A pool of only one connection has no other, and need not wait.
+    if pool.options().get_max_connections() == 1 {
+        return;
+    }
+
+    let write_lock = queue_for(pool).lock_owned().await;
+    if let Some(cached) = &*write_lock
+        && cached.belongs_to(pool)
+    {
+        cached.connection.close().await;
+    }
 }
 
 impl WriteLock for SqlitePool {

@@ -318,8 +318,7 @@ impl StartedSuite {
     }
 }
 
-/// Closes the connection pools of a stopped process. The connection of a write lock closes only when its store is dropped, so a
-/// `-wal` file of SQLite can remain.
+/// Closes the connections of a stopped process.
 async fn close_databases(databases: &[(Role, Database)]) {
     let closed = join_all(databases.iter().map(|(_, database)| close(database)));
     if tokio::time::timeout(CLOSE_TIMEOUT, closed).await.is_err() {

@@ -4,6 +4,7 @@
     reason = "a failed step should fail the test at that line"
 )]
 
+mod closing;
 mod fixtures;
 mod forms;
 mod full;
