@@ -3,6 +3,7 @@
 pub mod auction;
 mod calendar;
 mod certificates;
+pub mod charge_cost;
 pub mod fleet;
 pub mod jobs;
 pub mod manifest;

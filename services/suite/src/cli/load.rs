@@ -42,7 +42,7 @@ enum Scenario {
     Revocation(scenarios::RevocationArgs),
     /// Add a rule to a market, and judge every listing again.
     Rules(scenarios::RulesArgs),
-    /// Check the whole stock of a marketplace in one readiness job.
+    /// Check the whole stock of a marketplace in one readiness job, and measure what the import charges add to it.
     Jobs(scenarios::JobsArgs),
     /// Measure only the limit of this machine: one signature and six durable rows per car, without the suite.
     Floor {

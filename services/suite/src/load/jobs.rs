@@ -6,7 +6,6 @@ use std::time::{Duration, Instant};
 
 use futures::{StreamExt as _, TryStreamExt as _};
 use prost::Message as _;
-use serde::Serialize;
 use tongguan_access::Role as Actor;
 use tongguan_answer::{Answer, CarAnswer, VinFacts, judge_car_with_charges};
 use tongguan_api::destinations::v1::LoadExchangeRatesRequest;
@@ -53,31 +52,6 @@ const ROUBLE_PRICES: [(&str, &str); 7] = [
 type Client = ExportReadinessClient<Channel>;
 type RowResult = Result<pb::ReadinessRow, tonic::Status>;
 
-/// The CPU time that estimating import charges adds to a job.
-#[derive(Debug, Serialize)]
-pub struct ChargeCost {
-    /// CPU time of a listing in a job with charges, in microseconds.
-    pub job_with_micros: f64,
-    /// The same in a job without charges.
-    pub job_without_micros: f64,
-    /// The difference as a share of the job without charges.
-    pub added_share: f64,
-}
-
-impl ChargeCost {
-    /// Compares two jobs over the same listings.
-    pub fn between(with_charges: &ScenarioResult, without_charges: &ScenarioResult) -> Self {
-        let job_with_micros = with_charges.baseline.scenario_micros;
-        let job_without_micros = without_charges.baseline.scenario_micros;
-
-        Self {
-            job_with_micros,
-            job_without_micros,
-            added_share: job_with_micros / job_without_micros.max(f64::EPSILON) - 1.0,
-        }
-    }
-}
-
 /// The listings of a run, and the markets for which they are checked.
 #[derive(Debug, Clone)]
 pub struct JobWork {
@@ -87,6 +61,8 @@ pub struct JobWork {
     pub listing_count: u32,
     /// Codes of the markets.
     pub markets: Vec<String>,
+    /// Whether the first results are read back with their verdicts, after the measurement.
+    pub checks_results: bool,
 }
 
 /// The counts, timings and faults of all jobs of one run.
@@ -192,8 +168,8 @@ pub async fn run_jobs(
     }
 
     let first_rows = match jobs.first() {
-        Some(job) => marketplace.read_first_results(&job.name).await?,
-        None => Vec::new(),
+        Some(job) if work.checks_results => marketplace.read_first_results(&job.name).await?,
+        _ => Vec::new(),
     };
     faults.extend(describe_incomplete_rows(&first_rows, &work.markets));
 

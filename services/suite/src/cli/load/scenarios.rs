@@ -12,6 +12,9 @@ use super::{
     positive_number_parser, progress_bar_with_rate, succeed_if, tabulate_latencies,
 };
 use crate::cli::list_args::ListArgs;
+use crate::load::charge_cost::{
+    ChargeCost, SuitePair, count_compared_listings, measure_charge_cost,
+};
 use crate::load::fleet::Fleet;
 use crate::load::open_loop::CallSchedule;
 use crate::load::stock::Stock;
@@ -183,8 +186,7 @@ impl RulesArgs {
 }
 
 impl JobsArgs {
-    /// Runs the job twice, without and with estimates of import charges, and reports what the charges cost and how many bytes a
-    /// listing takes on disk.
+    /// Runs the job, and also reports how many bytes a listing takes on disk and what the import charges cost.
     pub(super) async fn run(self) -> Result<(), CommandError> {
         let job_work = jobs::JobWork {
             stock: match &self.list {
@@ -193,6 +195,7 @@ impl JobsArgs {
             },
             listing_count: self.listings,
             markets: self.markets.clone(),
+            checks_results: true,
         };
         if let Some(program) = &self.comparison.against {
             let storage = &self.target_args.storage;
@@ -205,14 +208,9 @@ impl JobsArgs {
             .await;
         }
 
-        let _lock = files::empty_and_lock_folder(&self.target_args.storage.folder)?;
-        let without_charges = Box::pin(self.run_without_charges(&job_work)).await?;
-
-        let work = async |target: &LoadTarget, _: &Fleet, progress: ProgressCallback<'_>| {
+        let work = async |target: &LoadTarget, fleet: &Fleet, progress: ProgressCallback<'_>| {
             let run = jobs::run_job_scenario(target, &job_work, progress);
             let mut result = Box::pin(run).await.map_err(CommandError::from)?;
-            let charges = jobs::ChargeCost::between(&result, &without_charges);
-            result.faults.extend_from_slice(&without_charges.faults);
 
             // Data in the write-ahead log of SQLite is on disk too.
             let files = ["gateway.db", "gateway.db-wal"]
@@ -223,38 +221,46 @@ impl JobsArgs {
                 .map(|metadata| metadata.len())
                 .sum();
             result.bytes_each = (bytes > 0).then(|| bytes / u64::from(self.listings));
+
+            let comparison =
+                self.compare_with_suite_without_charges(target, fleet, &job_work, progress);
+            let mut charges = Box::pin(comparison).await?;
+            result.faults.append(&mut charges.faults);
             Ok(ScenarioReport {
                 result,
                 charges: Some(charges),
             })
         };
         let listings = ProgressTotal {
-            count: u64::from(self.listings),
+            count: u64::from(self.listings) + count_compared_listings(&job_work),
             unit: "listings",
         };
-        run_scenario_in_locked_folder("jobs", &self.target_args, listings, work).await
+        run_scenario("jobs", &self.target_args, listings, work).await
     }
 
-    /// Runs the same job in a suite of its own, which leaves the charges out.
-    async fn run_without_charges(
+    /// Starts a second suite, which leaves the charges out, and measures what they cost in the first.
+    async fn compare_with_suite_without_charges(
         &self,
+        with_charges: &LoadTarget,
+        fleet: &Fleet,
         job_work: &jobs::JobWork,
-    ) -> Result<ScenarioResult, CommandError> {
+        progress: ProgressCallback<'_>,
+    ) -> Result<ChargeCost, CommandError> {
         let mut target_args = self.target_args.clone();
         target_args.storage.folder.push("without-charges");
         std::fs::create_dir_all(&target_args.storage.folder)?;
-
-        let fleet = Fleet::from_samples()?;
-        let target = target_args
-            .start_suite(&fleet, ChargeEstimation::LeftOut)
+        let without_charges = target_args
+            .start_suite(fleet, ChargeEstimation::LeftOut)
             .await?;
 
-        let bar = progress_bar_with_rate(u64::from(self.listings), "listings without charges");
-        let result = jobs::run_job_scenario(&target, job_work, &|done| bar.inc(done)).await;
-        bar.finish_and_clear();
+        let suites = SuitePair {
+            with_charges,
+            without_charges: &without_charges,
+        };
+        let cost = measure_charge_cost(suites, job_work, progress).await;
 
-        target.stop().await;
-        result.map_err(convert_load_error)
+        without_charges.stop().await;
+        cost.map_err(convert_load_error)
     }
 }
 
@@ -268,7 +274,7 @@ struct ProgressTotal {
 /// The result of a scenario, with the figures that only some scenarios have.
 struct ScenarioReport {
     result: ScenarioResult,
-    charges: Option<jobs::ChargeCost>,
+    charges: Option<ChargeCost>,
 }
 
 impl From<ScenarioResult> for ScenarioReport {
@@ -280,7 +286,7 @@ impl From<ScenarioResult> for ScenarioReport {
     }
 }
 
-/// Empties the folder, and runs the scenario in it.
+/// Empties the folder, starts the suite in it, runs the scenario, and prints the result.
 async fn run_scenario<R: Into<ScenarioReport>>(
     scenario_name: &str,
     target_args: &TargetArgs,
@@ -288,16 +294,6 @@ async fn run_scenario<R: Into<ScenarioReport>>(
     work: impl AsyncFnOnce(&LoadTarget, &Fleet, ProgressCallback<'_>) -> Result<R, CommandError>,
 ) -> Result<(), CommandError> {
     let _lock = files::empty_and_lock_folder(&target_args.storage.folder)?;
-    run_scenario_in_locked_folder(scenario_name, target_args, progress_total, work).await
-}
-
-/// Starts the suite, runs the scenario, and prints the result.
-async fn run_scenario_in_locked_folder<R: Into<ScenarioReport>>(
-    scenario_name: &str,
-    target_args: &TargetArgs,
-    progress_total: ProgressTotal,
-    work: impl AsyncFnOnce(&LoadTarget, &Fleet, ProgressCallback<'_>) -> Result<R, CommandError>,
-) -> Result<(), CommandError> {
     let fleet = Fleet::from_samples()?;
     let target = target_args
         .start_suite(&fleet, ChargeEstimation::Included)
@@ -322,7 +318,7 @@ async fn run_scenario_in_locked_folder<R: Into<ScenarioReport>>(
     succeed_if(result.faults.is_empty())
 }
 
-fn describe_scenario_result(result: &ScenarioResult, charges: Option<&jobs::ChargeCost>) -> String {
+fn describe_scenario_result(result: &ScenarioResult, charges: Option<&ChargeCost>) -> String {
     let answers = join_texts(
         result
             .answers
