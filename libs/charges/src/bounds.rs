@@ -44,9 +44,9 @@ pub(crate) fn is_identical(left: Decimal, right: Decimal) -> bool {
 
 /// Rounds to a whole number, halves away from zero. Like [`compare`], it spares [`Decimal`] a step for each digit.
 pub(crate) fn round_to_whole(number: Decimal) -> Decimal {
-    let one = POWERS_OF_TEN[number.scale() as usize];
-    let half = one / 2 * number.mantissa().signum();
-    Decimal::from_i128_with_scale((number.mantissa() + half) / one, 0)
+    let divisor = POWERS_OF_TEN[number.scale() as usize];
+    let half = divisor / 2 * number.mantissa().signum();
+    Decimal::from_i128_with_scale((number.mantissa() + half) / divisor, 0)
 }
 
 pub(crate) fn smaller(left: Decimal, right: Decimal) -> Decimal {
