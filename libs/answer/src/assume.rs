@@ -344,6 +344,11 @@ impl CarWithAssumptions {
         }
     }
 
+    /// Whether nobody stated who imports the car.
+    pub(crate) fn is_importer_assumed(&self) -> bool {
+        self.assumptions.contains(&Fact::ImporterKind)
+    }
+
     /// Whether the model is so recent that the car may still wait for its first registration.
     pub(crate) fn may_be_unregistered(&self) -> bool {
         self.assumptions.contains(&Fact::FirstRegistered)

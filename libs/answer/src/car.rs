@@ -2,65 +2,155 @@
 
 use time::Date;
 use tongguan_api::common::v1::{Answer, CarAnswer, MarketAnswer};
-use tongguan_rules::{Fact, Facts, Pack, Rule};
+use tongguan_rules::{Fact, FactSet, Facts, Pack};
 
 use crate::VinFacts;
 use crate::assume::{CarWithAssumptions, assume_facts, format_assumption, is_assumption_about};
+use crate::cache::AnswerCache;
 use crate::charges::{ChargeInputs, Tariffs, summarize_charges};
 use crate::codes::{
     CHECK_COLUMN, IMPLIED_BY_REGISTRATION, NO_EXPORT, need_from_code, remark_with_value,
 };
-use crate::evaluation::with_usual_documents;
-use crate::leaving::judge_export_from_china;
+use crate::leaving::{facts_at_application, judge_export_from_china};
 use crate::market::{add_uncertain_step, can_change_answer, judge_market};
-use crate::notice::find_rule_change_or_review_notice;
 
-/// Judges a car for each market, and judges by the pack `china_export_pack` whether it may leave China.
-///
-/// `today` is the day of the application if the facts do not state one.
+/// The rules by which cars are judged on one day.
+pub struct CarJudge<'a> {
+    /// The pack that decides whether a car may leave China.
+    pub china_export_pack: Option<&'a Pack>,
+    /// The packs of the markets, in the order of their answers.
+    pub markets: Vec<&'a Pack>,
+    /// The day of the application if the facts do not state one.
+    pub today: Date,
+    /// Without tariffs, answers have no charges.
+    pub tariffs: Option<&'a dyn Tariffs>,
+    /// Makes judging many cars faster, and changes no answer.
+    pub cache: Option<&'a AnswerCache>,
+}
+
+/// Judges one car without charges; see [`CarJudge`].
 pub fn judge_car<'a>(
-    china_export_pack: Option<&Pack>,
+    china_export_pack: Option<&'a Pack>,
     markets: impl IntoIterator<Item = &'a Pack>,
     facts: &Facts,
     vin: VinFacts<'_>,
     today: Date,
 ) -> CarAnswer {
-    let markets: Vec<&Pack> = markets.into_iter().collect();
-    judge_car_with_assumptions(
+    let judge = CarJudge {
         china_export_pack,
-        &markets,
-        &assume_facts(facts, vin, today),
+        markets: markets.into_iter().collect(),
         today,
-    )
+        tariffs: None,
+        cache: None,
+    };
+    judge.judge(facts, vin)
 }
 
 /// Like [`judge_car`], and adds the charges of each market that may admit the car.
 pub fn judge_car_with_charges<'a>(
-    china_export_pack: Option<&Pack>,
+    china_export_pack: Option<&'a Pack>,
     markets: impl IntoIterator<Item = &'a Pack>,
     facts: &Facts,
     vin: VinFacts<'_>,
     today: Date,
-    tariffs: &dyn Tariffs,
+    tariffs: &'a dyn Tariffs,
 ) -> CarAnswer {
-    let markets: Vec<&Pack> = markets.into_iter().collect();
-    let car = assume_facts(facts, vin, today);
-    let mut answer = judge_car_with_assumptions(china_export_pack, &markets, &car, today);
+    let judge = CarJudge {
+        china_export_pack,
+        markets: markets.into_iter().collect(),
+        today,
+        tariffs: Some(tariffs),
+        cache: None,
+    };
+    judge.judge(facts, vin)
+}
 
-    let inputs = ChargeInputs::read(&car.facts, tariffs.exchange_rates(), today);
-    for (pack, market_answer) in markets.iter().zip(&mut answer.markets) {
-        if market_answer.answer() != Answer::No {
-            market_answer.charges = summarize_charges(pack, &inputs, tariffs);
+impl CarJudge<'_> {
+    /// Judges a car for each market and for the export from China, and lists the assumptions that mattered.
+    pub fn judge(&self, facts: &Facts, vin: VinFacts<'_>) -> CarAnswer {
+        let car = assume_facts(facts, vin, self.today);
+
+        let mut answer = CarAnswer {
+            markets: self.judge_markets(&car),
+            remarks: car.remarks.clone(),
+            assumed: self.list_deciding_assumptions(&car),
+            ..CarAnswer::default()
+        };
+        self.add_export_answer(&mut answer, &car);
+        adjust_to_stated_facts(&mut answer, &car);
+        add_export_ban_remarks(&mut answer);
+
+        if let Some(tariffs) = self.tariffs {
+            self.add_charges(&mut answer, &car, tariffs);
         }
+        answer
     }
 
-    let has_amounts = answer
-        .markets
-        .iter()
-        .filter_map(|market| market.charges.as_ref())
-        .any(|charges| charges.largest.iter().any(|charge| charge.amount.is_some()));
-    // Amounts also rest on assumptions, such as the importer, which the answer must then list.
-    if has_amounts {
+    fn judge_markets(&self, car: &CarWithAssumptions) -> Vec<MarketAnswer> {
+        let judge = |pack: &&Pack| match self.cache {
+            Some(cache) => cache.judge_market(pack, car, self.today),
+            None => judge_market(pack, car, self.today),
+        };
+        self.markets.iter().map(judge).collect()
+    }
+
+    /// Adds whether the car may leave China for the first market, and the exporter's steps.
+    fn add_export_answer(&self, answer: &mut CarAnswer, car: &CarWithAssumptions) {
+        let Some(pack) = self.china_export_pack else {
+            return;
+        };
+
+        let destination = self.markets.first().map_or("", |pack| &pack.market);
+        let facts = facts_at_application(car, destination);
+        let (leaving_china, steps) = match self.cache {
+            Some(cache) => cache.judge_export_from_china(pack, &facts),
+            None => judge_export_from_china(pack, &facts),
+        };
+        answer.leaving_china = Some(leaving_china);
+        answer.exporter_steps = steps;
+    }
+
+    /// The assumptions that are worth mentioning. One is not if no rule reads its fact, or if it only changes a fee.
+    fn list_deciding_assumptions(&self, car: &CarWithAssumptions) -> Vec<String> {
+        let packs = self.markets.iter().chain(&self.china_export_pack);
+        let mut deciding_facts = FactSet::default();
+        for rule in packs.flat_map(|pack| &pack.rules) {
+            if can_change_answer(rule) {
+                deciding_facts.extend(rule.fact_set());
+            }
+        }
+
+        let is_deciding = |fact: Fact| match fact {
+            // The Chinese emission stage is used to predict the Euro class, so it matters wherever that class does.
+            Fact::EmissionChina => deciding_facts.contains(Fact::EmissionEuro),
+            _ => deciding_facts.contains(fact),
+        };
+        car.assumptions
+            .iter()
+            .filter(|fact| is_deciding(**fact))
+            .map(|fact| format_assumption(&car.facts, *fact))
+            .collect()
+    }
+
+    /// Adds the charges of each market that may admit the car.
+    fn add_charges(&self, answer: &mut CarAnswer, car: &CarWithAssumptions, tariffs: &dyn Tariffs) {
+        let inputs = ChargeInputs::read(&car.facts, tariffs.exchange_rates(), self.today);
+        for (pack, market_answer) in self.markets.iter().zip(&mut answer.markets) {
+            if market_answer.answer() != Answer::No {
+                market_answer.charges = summarize_charges(pack, &inputs, tariffs);
+            }
+        }
+
+        let has_amounts = answer
+            .markets
+            .iter()
+            .filter_map(|market| market.charges.as_ref())
+            .any(|charges| charges.largest.iter().any(|charge| charge.amount.is_some()));
+        if !has_amounts {
+            return;
+        }
+
+        // Amounts also rest on assumptions, such as the importer, which the answer must then list.
         let relevant_assumptions = car
             .assumptions
             .iter()
@@ -75,38 +165,14 @@ pub fn judge_car_with_charges<'a>(
             }
         }
     }
-
-    answer
 }
 
-/// Builds the answer for a car whose missing facts are already assumed: each market, the export from China, notices of rule
-/// changes, and the assumptions that mattered.
-fn judge_car_with_assumptions(
-    china_export_pack: Option<&Pack>,
-    markets: &[&Pack],
-    car: &CarWithAssumptions,
-    today: Date,
-) -> CarAnswer {
-    let facts = with_usual_documents(&car.facts);
-    let mut answer = CarAnswer {
-        markets: markets
-            .iter()
-            .map(|pack| judge_market(pack, &facts, car))
-            .collect(),
-        remarks: car.remarks.clone(),
-        ..CarAnswer::default()
-    };
-
-    if let Some(china_export_pack) = china_export_pack {
-        let destination = answer.markets.first().map_or("", |market| &market.market);
-        let (leaving_china, steps) = judge_export_from_china(china_export_pack, destination, car);
-        answer.leaving_china = Some(leaving_china);
-        answer.exporter_steps = steps;
-    }
-
+/// Fits each answer to what the seller stated: it asks for the fewest facts, and for a look at a column that was not understood.
+fn adjust_to_stated_facts(answer: &mut CarAnswer, car: &CarWithAssumptions) {
     let column_check_step = car
         .unreadable_column_heading()
         .map(|heading| remark_with_value(CHECK_COLUMN, &heading));
+
     for market in answer.markets.iter_mut().chain(&mut answer.leaving_china) {
         ask_for_registration_date_instead(market, car);
         if let Some(step) = &column_check_step {
@@ -117,28 +183,6 @@ fn judge_car_with_assumptions(
             market.until_rule.clear();
         }
     }
-    add_export_ban_remarks(&mut answer);
-
-    for (pack, market_answer) in markets.iter().zip(&mut answer.markets) {
-        let applies = |rule: &Rule| pack.may_apply(rule, &car.facts);
-        market_answer.notice =
-            find_rule_change_or_review_notice(pack, market_answer, &car.facts, today, applies);
-    }
-
-    // An assumption is not worth mentioning if no rule reads its fact, or if it only changes a fee.
-    let affects_answer = |fact: Fact| {
-        markets
-            .iter()
-            .chain(&china_export_pack)
-            .any(|pack| answer_depends_on_fact(pack, fact))
-    };
-    answer.assumed = car
-        .assumptions
-        .iter()
-        .filter(|fact| affects_answer(**fact))
-        .map(|fact| format_assumption(&car.facts, *fact))
-        .collect();
-    answer
 }
 
 /// If an answer asks for facts that would follow from the date of the first registration, asks only for that date instead.
@@ -176,18 +220,4 @@ fn add_export_ban_remarks(answer: &mut CarAnswer) {
             market.remarks.insert(0, need_from_code(NO_EXPORT));
         }
     }
-}
-
-/// Whether a fact can change the answer of a pack.
-fn answer_depends_on_fact(pack: &Pack, fact: Fact) -> bool {
-    // The Chinese emission stage is used to predict the Euro class, so it matters wherever that class does.
-    let fact = if fact == Fact::EmissionChina {
-        Fact::EmissionEuro
-    } else {
-        fact
-    };
-
-    pack.rules
-        .iter()
-        .any(|rule| rule.reads_fact(fact) && can_change_answer(rule))
 }

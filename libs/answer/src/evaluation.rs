@@ -1,5 +1,7 @@
 //! Evaluates a pack as if every document that can replace an unknown fact were available.
 
+use std::sync::LazyLock;
+
 use tongguan_rules::{
     Assessment, Document, Fact, Facts, OpenRule, Outcome, Pack, Rule, RuleEffect, Value, assess,
 };
@@ -39,8 +41,19 @@ pub(crate) struct SubstituteDocument<'a> {
 }
 
 /// The facts with the usual documents of a shipment.
-pub(crate) fn with_usual_documents(facts: &Facts) -> Facts {
-    let mut facts = facts.clone();
+pub(crate) fn with_usual_documents(mut facts: Facts) -> Facts {
+    // Most cars have no documents of their own, and share this list.
+    static ONLY_USUAL_DOCUMENTS: LazyLock<Facts> =
+        LazyLock::new(|| add_missing_usual_documents(Facts::new()));
+
+    if !facts.documents().is_empty() {
+        return add_missing_usual_documents(facts);
+    }
+    facts.copy_documents_from(&ONLY_USUAL_DOCUMENTS);
+    facts
+}
+
+fn add_missing_usual_documents(mut facts: Facts) -> Facts {
     for code in USUAL_DOCUMENTS {
         if facts
             .documents()
@@ -74,10 +87,10 @@ pub(crate) fn evaluate_with_substitute_documents<'a>(
 }
 
 impl<'a> PackEvaluation<'a> {
-    /// Evaluates a pack on these facts alone.
+    /// Evaluates a pack on these facts alone. Its fees and warnings about the car are no part of a short answer.
     pub(crate) fn new(pack: &'a Pack, facts: Facts) -> Self {
         Self {
-            assessment: assess(pack, &facts),
+            assessment: assess(pack, &facts, pack.program().admission_rules()),
             facts,
             proofs: Vec::new(),
         }

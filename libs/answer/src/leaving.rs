@@ -38,6 +38,15 @@ const GRAVE_DAMAGE: [&str; 5] = [
     "total_loss",
 ];
 
+/// The facts that [`judge_export_from_china`] reads itself, besides those of the rules. A cached answer depends on them.
+pub(crate) const FACTS_READ_BESIDE_EXPORT_RULES: [Fact; 5] = [
+    Fact::StatusLetters,
+    Fact::Prohibitions,
+    Fact::Encumbered,
+    Fact::Damage,
+    Fact::InspectionPassed,
+];
+
 /// The groups of facts that only work of the exporter can supply, each with the step that does.
 static EXPORTER_TASKS: LazyLock<Vec<(FactSet, &str)>> = LazyLock::new(|| {
     ["exporter", "inspection", "maintenance", "case"]
@@ -63,20 +72,16 @@ fn facts_of_group(group: &str) -> FactSet {
 }
 
 /// Judges by China's rules: whether the car may leave, and the steps still to be done. A car that may not leave needs no steps.
-pub(crate) fn judge_export_from_china(
-    pack: &Pack,
-    destination: &str,
-    car: &CarWithAssumptions,
-) -> (MarketAnswer, Vec<Need>) {
-    let facts = facts_at_application(car, destination);
-    let (judgement, exporter_steps) = judge_export_application(pack, &facts);
+/// `facts` come from [`facts_at_application`].
+pub(crate) fn judge_export_from_china(pack: &Pack, facts: &Facts) -> (MarketAnswer, Vec<Need>) {
+    let (judgement, exporter_steps) = judge_export_application(pack, facts);
 
     let judge_later = |later: &Facts| {
         let (later_judgement, _) = judge_export_application(pack, later);
         later_judgement
     };
     (
-        add_deadline(judgement, pack, &facts, judge_later),
+        add_deadline(judgement, pack, facts, judge_later),
         exporter_steps,
     )
 }
@@ -145,7 +150,7 @@ fn find_trip_warnings(evaluation: &PackEvaluation<'_>) -> Vec<Need> {
 }
 
 /// The facts as China sees them on the day of the application: an unregistered car is registered only later.
-fn facts_at_application(car: &CarWithAssumptions, destination: &str) -> Facts {
+pub(crate) fn facts_at_application(car: &CarWithAssumptions, destination: &str) -> Facts {
     let mut facts = car.facts.with_destination(destination).into_owned();
 
     // Markets assume a registration date for such cars, but the export rules must not rely on it.

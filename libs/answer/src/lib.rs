@@ -5,6 +5,7 @@
 //! [`render_answer`] puts it into words in the reader's language, and [`format_for_terminal`] lays it out.
 
 mod assume;
+mod cache;
 mod car;
 mod charges;
 mod codes;
@@ -29,7 +30,8 @@ mod vin;
 pub mod words;
 
 pub use assume::with_usual_trip;
-pub use car::{judge_car, judge_car_with_charges};
+pub use cache::AnswerCache;
+pub use car::{CarJudge, judge_car, judge_car_with_charges};
 pub use charges::{
     ChargeRequest, Tariffs, basis_label, describe_rate_table, estimate_charges, format_amount,
     rank_by_charges, with_stated_rates,

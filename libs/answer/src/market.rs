@@ -1,20 +1,36 @@
 //! Judges whether a market admits a car.
 
+use time::Date;
 use tongguan_api::common::v1::{Answer, MarketAnswer, Outlook};
 use tongguan_rules::{Fact, Facts, Otherwise, Pack, Rule, Status};
 
 use crate::assume::CarWithAssumptions;
 use crate::codes::{CONFIRMATION, EMISSION_CERTIFICATE, NO_RULES, PRIVATE_IMPORT, need_from_code};
 use crate::deadline::add_deadline;
+use crate::evaluation::with_usual_documents;
 use crate::judgement::{empty_answer, is_permitted, judge_facts};
+use crate::notice::find_rule_change_or_review_notice;
 use crate::vague_date::judge_each_possible_month;
 
 /// Maximum number of steps in an answer; the full verdict has all steps.
 const MAX_NEEDS: usize = 5;
 
-/// Judges a car with the usual documents for a market. A market without rules only gives a question for its authority.
+/// The facts that [`judge_market`] reads itself, besides those of the rules. A cached answer depends on them.
+pub(crate) const FACTS_READ_BESIDE_MARKET_RULES: [Fact; 2] =
+    [Fact::EmissionChina, Fact::EmissionEuro];
+
+/// Judges a car with the usual documents for a market, and adds a notice if a rule behind the answer changes soon.
+pub(crate) fn judge_market(pack: &Pack, car: &CarWithAssumptions, today: Date) -> MarketAnswer {
+    let mut answer = judge_admission(pack, car);
+
+    let applies = |rule: &Rule| pack.may_apply(rule, &car.facts);
+    answer.notice = find_rule_change_or_review_notice(pack, &answer, &car.facts, today, applies);
+    answer
+}
+
+/// Judges whether a market admits the car. A market without rules only gives a question for its authority.
 /// If the importer is only assumed and a company may not import the car, a remark says if a private person may.
-pub(crate) fn judge_market(pack: &Pack, facts: &Facts, car: &CarWithAssumptions) -> MarketAnswer {
+fn judge_admission(pack: &Pack, car: &CarWithAssumptions) -> MarketAnswer {
     if pack.rules.is_empty() {
         // Missing data is not permission: somebody must ask the country's authority.
         return MarketAnswer {
@@ -24,7 +40,7 @@ pub(crate) fn judge_market(pack: &Pack, facts: &Facts, car: &CarWithAssumptions)
         };
     }
 
-    let facts = facts.with_destination(&pack.market);
+    let facts = with_usual_documents(car.facts.with_destination(&pack.market).into_owned());
     let judgement = judge_each_possible_month(pack, &facts);
     let mut answer = add_deadline(judgement, pack, &facts, |later| judge_facts(pack, later));
     truncate_to_most_relevant_steps(&mut answer, pack);
@@ -34,7 +50,7 @@ pub(crate) fn judge_market(pack: &Pack, facts: &Facts, car: &CarWithAssumptions)
         return answer;
     }
 
-    if car.assumptions.contains(&Fact::ImporterKind) && admits_private_import(pack, &facts) {
+    if car.is_importer_assumed() && admits_private_import(pack, &facts) {
         answer.remarks.push(need_from_code(PRIVATE_IMPORT));
     }
     answer

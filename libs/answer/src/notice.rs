@@ -37,7 +37,7 @@ pub fn new_version_changes_answer(
     today: Date,
 ) -> bool {
     let car = assume_facts(facts, vin, today);
-    let mut plan = with_usual_documents(&car.facts.with_destination(&new_pack.market));
+    let mut plan = with_usual_documents(car.facts.with_destination(&new_pack.market).into_owned());
 
     let first_day = day::from_date(first_day);
     // Postpone the trip to the first day of the new version, if it is planned before that.

@@ -56,7 +56,8 @@ fn combine_month_answers(pack: &Pack, facts: &Facts, date_fact: Fact) -> Option<
 
     // Each distinct decision with its full judgement, which is slow and therefore computed only once.
     let mut variants: Vec<(Decision, MarketJudgement)> = Vec::new();
-    let decider = PeriodDecider::new(pack.program(), facts, date_fact);
+    let program = pack.program();
+    let decider = PeriodDecider::new(program, facts, date_fact, program.admission_rules());
     let mut dated = facts.clone();
     let mut judge_day = |day: i64| {
         set_exact_date(&mut dated, date_fact, day);

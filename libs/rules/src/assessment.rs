@@ -14,6 +14,8 @@ use crate::verdict::for_each_missing_document;
 #[derive(Debug)]
 pub struct Assessment<'a> {
     pack: &'a Pack,
+    /// The rules that were evaluated, one bit each.
+    rule_bits: u128,
     /// The combined result of all rules.
     pub outcome: Outcome,
     /// The rules that are not satisfied or have an effect, in pack order.
@@ -41,9 +43,10 @@ pub struct NeededDocument<'a> {
     rule_bits: u128,
 }
 
-/// Evaluates every rule of a pack, with the same results as [`evaluate`](crate::evaluate).
-pub fn assess<'a>(pack: &'a Pack, facts: &Facts) -> Assessment<'a> {
-    Assessment::collect(pack, |index| find_open_rule(pack, index, facts))
+/// Evaluates the selected rules of a pack, with the same results as [`evaluate`](crate::evaluate). Bit `n` of `rule_bits`
+/// selects rule `n`; the other rules count as satisfied.
+pub fn assess<'a>(pack: &'a Pack, facts: &Facts, rule_bits: u128) -> Assessment<'a> {
+    Assessment::collect(pack, rule_bits, |index| find_open_rule(pack, index, facts))
 }
 
 /// The rule at this position of the pack with its judgement; `None` if it is satisfied and has no effect.
@@ -62,14 +65,23 @@ fn find_open_rule<'a>(pack: &'a Pack, index: usize, facts: &Facts) -> Option<Ope
 }
 
 impl<'a> Assessment<'a> {
-    /// Builds an assessment from the result of `open_rule_at` for each position of the pack.
-    fn collect(pack: &'a Pack, open_rule_at: impl Fn(usize) -> Option<OpenRule<'a>>) -> Self {
+    /// Builds an assessment from the result of `open_rule_at` for the position of each selected rule.
+    fn collect(
+        pack: &'a Pack,
+        rule_bits: u128,
+        open_rule_at: impl Fn(usize) -> Option<OpenRule<'a>>,
+    ) -> Self {
         let mut open_rules = Vec::with_capacity(pack.rules.len());
-        open_rules.extend((0..pack.rules.len()).filter_map(open_rule_at));
+        open_rules.extend(
+            pack.program()
+                .rule_indices(rule_bits)
+                .filter_map(open_rule_at),
+        );
         let worst_effect = open_rules.iter().map(OpenRule::effect).max();
 
         Self {
             pack,
+            rule_bits,
             outcome: outcome_of_worst_effect(
                 pack.program(),
                 worst_effect.unwrap_or(RuleEffect::None),
@@ -81,7 +93,7 @@ impl<'a> Assessment<'a> {
     /// The same result as [`assess`], for facts that differ from the assessed ones only in their documents.
     #[must_use]
     pub fn with_other_documents(&self, facts: &Facts) -> Self {
-        Self::collect(self.pack, |index| {
+        Self::collect(self.pack, self.rule_bits, |index| {
             if self.pack.program().rules[index].names_documents {
                 find_open_rule(self.pack, index, facts)
             } else {

@@ -356,6 +356,11 @@ impl Facts {
         }
     }
 
+    /// Replaces the documents by those of other facts.
+    pub fn copy_documents_from(&mut self, other: &Self) {
+        self.documents = Arc::clone(&other.documents);
+    }
+
     /// Treats documents without an issue date as issued in time. Use it only while the events that they must precede are
     /// still in the future.
     pub fn accept_undated_documents(&mut self) {

@@ -38,6 +38,7 @@ use crate::facts::Facts;
 use crate::lang::branch::{Branch, BranchBuilder, RulePart};
 use crate::lang::code::CompiledExpressions;
 use crate::lang::eval::FactSet;
+use crate::lang::fingerprint::{Fingerprint, FingerprintRecipe};
 use crate::problem::Problem;
 use crate::schema::Fact;
 use crate::slot::hash_text_to_id;
@@ -113,8 +114,11 @@ pub struct Program {
     pub(crate) entries: Vec<RuleEntryPoint>,
     /// Bit `n` is set if rule `n` can prohibit a vehicle or leave the outcome undetermined.
     pub(crate) strict_rules: u128,
+    /// Bit `n` is set unless rule `n` is a side note.
+    admission_rules: u128,
     /// The first day that the pack covers. A trip without a date is assumed not to be before it.
     pub(crate) as_of: i64,
+    fingerprint_recipe: FingerprintRecipe,
 }
 
 impl Program {
@@ -147,7 +151,16 @@ impl Program {
         }
 
         code.lists = constant_lists;
+        let admission_rules = rules.iter().filter(|rule| !rule.is_side_note);
+        let fingerprint_recipe = FingerprintRecipe::new(
+            &code,
+            admission_rules.clone().flat_map(|rule| rule.ops.clone()),
+            admission_rules.map(|rule| rule.decided_by),
+        );
+
         Self {
+            fingerprint_recipe,
+            admission_rules: select_rules(&rules, |rule| !rule.is_side_note),
             strict_rules: select_rules(&rules, ExecutableRule::can_prohibit_or_refer),
             code,
             rules,
@@ -155,6 +168,12 @@ impl Program {
             entries,
             as_of,
         }
+    }
+
+    /// Selects the rules that bear on whether a car may go, on what it needs, or on its trip: all but mere fees and warnings
+    /// about the car. Bit `n` stands for rule `n`.
+    pub fn admission_rules(&self) -> u128 {
+        self.admission_rules
     }
 
     /// Bytes of compiled code, for sizing.
@@ -236,6 +255,15 @@ impl Pack {
         let mut names: Vec<&'static str> = facts.iter().map(Fact::name).collect();
         names.sort_unstable();
         names
+    }
+
+    /// What its [admission rules](Program::admission_rules) can tell about these facts; `None` if the facts include documents.
+    pub fn fingerprint(&self, facts: &Facts) -> Option<Fingerprint> {
+        let program = &self.program;
+        facts
+            .documents()
+            .is_empty()
+            .then(|| program.fingerprint_recipe.apply(&program.code, facts))
     }
 
     /// The document with this code.

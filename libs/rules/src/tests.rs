@@ -1,5 +1,6 @@
 //! Tests the conventions that settle questions the sources leave open.
 
+mod fingerprints;
 mod shortcuts;
 
 use std::collections::BTreeMap;

@@ -22,13 +22,17 @@ pub struct PeriodDecider<'a> {
 }
 
 impl<'a> PeriodDecider<'a> {
-    /// Prepares the decisions for the days that `date` can have in `facts`, where it must be known.
-    pub fn new(program: &'a Program, facts: &Facts, date: Fact) -> Self {
+    /// Prepares the decisions by the selected rules for the days that `date` can have in `facts`, where it must be known.
+    pub fn new(program: &'a Program, facts: &Facts, date: Fact, rule_bits: u128) -> Self {
         let dates: FactSet = std::iter::once(date).collect();
-        let varying_rules = program.find_varying_rules(ALL_RULES, facts, dates);
+        let varying_rules = program.find_varying_rules(rule_bits, facts, dates);
 
         let mut constant_results = Tally::new();
-        constant_results.add_rules(program, facts, program.rule_indices(!varying_rules));
+        constant_results.add_rules(
+            program,
+            facts,
+            program.rule_indices(rule_bits & !varying_rules),
+        );
 
         Self {
             program,
@@ -37,7 +41,7 @@ impl<'a> PeriodDecider<'a> {
         }
     }
 
-    /// The same result as [`decide`](crate::decide). The facts must be those given to [`PeriodDecider::new`], with the date set
+    /// The same result as [`decide_rules`](crate::decide_rules). The facts must be those given to [`PeriodDecider::new`], with the date set
     /// to a day of its period.
     pub fn decide(&self, facts: &Facts) -> Decision {
         let rule_indices = self.program.rule_indices(self.varying_rules);

@@ -17,7 +17,7 @@ use std::sync::{Arc, Mutex, RwLock};
 
 use time::{Date, OffsetDateTime};
 use tongguan_access::Caller;
-use tongguan_answer::CarAnswer;
+use tongguan_answer::{AnswerCache, CarAnswer};
 use tongguan_rpc::Tasks;
 use tongguan_rules::{DetailLevel, Facts, Pack};
 use tongguan_vocabulary::{CN_EXPORT, ClockAndIds};
@@ -81,6 +81,7 @@ pub(crate) struct Service {
     in_force: Arc<RwLock<PackSnapshot>>,
     /// Cache of old packs, latest compiled first. Compiling a pack takes a thousand times as long as evaluating a car with it.
     old_packs: Arc<Mutex<VecDeque<Arc<Pack>>>>,
+    recent_answers: Arc<AnswerCache>,
 }
 
 impl Service {
@@ -112,6 +113,7 @@ impl Service {
             tasks,
             in_force: Arc::new(RwLock::new(in_force)),
             old_packs: Arc::default(),
+            recent_answers: Arc::default(),
         };
 
         service

@@ -6,7 +6,7 @@
 use crate::schema::Fact;
 
 /// How two numbers are compared.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub(crate) enum Relation {
     Eq,
     Ne,
@@ -54,7 +54,7 @@ pub(crate) struct PassingRange {
 }
 
 /// How the time between two days is counted; see [`crate::day`].
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub(crate) enum TimeUnit {
     Years,
     Months,
@@ -81,7 +81,7 @@ pub(crate) enum DateShiftUnit {
 }
 
 /// Which quantifier a set predicate uses.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
 pub(crate) enum Quantifier {
     Any,
     All,
@@ -120,7 +120,7 @@ pub(crate) enum NumberNode {
 }
 
 /// A step of a predicate.
-#[derive(Debug, Clone, PartialEq)]
+#[derive(Debug, Clone, PartialEq, Eq, Hash)]
 pub(crate) enum Op {
     Const(bool),
     And(u32),

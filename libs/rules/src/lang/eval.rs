@@ -40,6 +40,11 @@ impl FactSet {
         self.0[word] & bit != 0
     }
 
+    /// The number of facts in the set.
+    pub fn len(self) -> usize {
+        self.0.iter().map(|bits| bits.count_ones() as usize).sum()
+    }
+
     /// Whether the set is empty.
     pub fn is_empty(self) -> bool {
         self == Self::default()

@@ -65,6 +65,8 @@ pub(crate) struct ExecutableRule {
     pub(crate) reads: FactSet,
     /// True if it requires or checks any document.
     pub(crate) names_documents: bool,
+    /// True for a mere fee or warning about the car, which does not bear on whether the car may go, or on what it needs.
+    pub(crate) is_side_note: bool,
 }
 
 /// Selects the rules that have a property: bit `n` of the result stands for rule `n`.

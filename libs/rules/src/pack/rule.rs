@@ -288,6 +288,11 @@ impl Rule {
         self.reads.iter()
     }
 
+    /// The same facts as a set.
+    pub fn fact_set(&self) -> FactSet {
+        self.reads
+    }
+
     /// Whether it may read a fact.
     pub fn reads_fact(&self, fact: Fact) -> bool {
         self.reads.contains(fact)

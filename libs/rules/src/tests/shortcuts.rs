@@ -8,8 +8,8 @@ use serde_json::json;
 use crate::date_search::{ShiftDirection, search_decision_changes};
 use crate::ship_by::events_affecting_outcome;
 use crate::{
-    Assessment, Decision, DetailLevel, Document, Fact, Facts, HORIZON_DAYS, Outcome, Pack,
-    PeriodDecider, Slot, assess, day, decide, decide_outcome, earliest_deadline,
+    ALL_RULES, Assessment, Decision, DetailLevel, Document, Fact, Facts, HORIZON_DAYS, Outcome,
+    Pack, PeriodDecider, Slot, assess, day, decide, decide_outcome, earliest_deadline,
     evaluate_with_detail,
 };
 
@@ -136,7 +136,7 @@ fn period_decider_agrees_with_decide_throughout_the_period() {
     for_each_pack_and_car(|pack, facts| {
         for date in [Fact::Manufactured, Fact::FirstRegistered] {
             let period = facts.slot(date);
-            let decider = PeriodDecider::new(pack.program(), facts, date);
+            let decider = PeriodDecider::new(pack.program(), facts, date, ALL_RULES);
 
             let mut dated = facts.clone();
             for days in [0, 14, 15, 180, 365] {
@@ -182,14 +182,14 @@ fn assessment_with_one_more_document_equals_a_new_assessment() {
     };
 
     for_each_pack_and_car(|pack, facts| {
-        let assessment = assess(pack, facts);
+        let assessment = assess(pack, facts, ALL_RULES);
         for document in &pack.documents {
             let mut documented = facts.clone();
             documented.add_document(Document::expected(document.code.clone()));
 
             assert_eq!(
                 summarize(&assessment.with_other_documents(&documented)),
-                summarize(&assess(pack, &documented)),
+                summarize(&assess(pack, &documented, ALL_RULES)),
                 "{}: {}",
                 pack.market,
                 document.code
@@ -203,7 +203,7 @@ fn assessment_has_the_rules_facts_and_documents_of_the_verdict() {
     for_each_pack_and_car(|pack, facts| {
         let verdict = evaluate_with_detail(pack, facts, DetailLevel::Bare);
 
-        let assessment = assess(pack, facts);
+        let assessment = assess(pack, facts, ALL_RULES);
         let documents = assessment.needed_documents(facts);
 
         assert_eq!(assessment.outcome, verdict.outcome, "{}", pack.market);

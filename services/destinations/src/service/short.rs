@@ -6,9 +6,8 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use tongguan_answer::{
-    Answer, CarAnswer, Language, MarketAnswer, RuleNotice, VinFacts, is_change_imminent, judge_car,
-    judge_car_with_charges, new_version_changes_answer, refresh_notice, render_answer,
-    with_usual_trip,
+    Answer, CarAnswer, CarJudge, Language, MarketAnswer, RuleNotice, Tariffs, VinFacts,
+    is_change_imminent, new_version_changes_answer, refresh_notice, render_answer, with_usual_trip,
 };
 use tongguan_rules::{ALL_RULES, Facts, Outcome, Pack, decide_outcome};
 use tongguan_vocabulary::CN_EXPORT;
@@ -116,11 +115,15 @@ impl Service {
             vin_model_year: options.vin_model_year,
             wmi: &options.wmi,
         };
-        let mut answer = if self.config.charges_in_answers {
-            judge_car_with_charges(china, markets, facts, vin_facts, today, schedule)
-        } else {
-            judge_car(china, markets, facts, vin_facts, today)
+        let tariffs: &dyn Tariffs = schedule;
+        let judge = CarJudge {
+            china_export_pack: china,
+            markets: markets.collect(),
+            today,
+            tariffs: self.config.charges_in_answers.then_some(tariffs),
+            cache: Some(&self.recent_answers),
         };
+        let mut answer = judge.judge(facts, vin_facts);
 
         // Answers without a language are stored. Their notices are brought up to date when they are read.
         let Some(language) = options.language else {

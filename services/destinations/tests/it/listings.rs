@@ -19,7 +19,7 @@ const MARKETS: [&str; 20] = [
     "KZ", "RU", "KG", "UZ", "TJ", "BY", "AM", "AZ", "GE", "MN", "AE", "SA", "JO", "IQ", "EG", "NG",
     "GH", "ET", "KE", "KH",
 ];
-const TODAY: Date = date!(2026 - 12 - 21);
+pub(crate) const TODAY: Date = date!(2026 - 12 - 21);
 /// Facts that a seller reads off the car or its papers.
 const LOOKED_UP: [&str; 14] = [
     "vehicle.manufactured",
@@ -39,7 +39,7 @@ const LOOKED_UP: [&str; 14] = [
 ];
 
 /// Repeatable pseudo-random numbers (SplitMix64).
-struct SplitMix(u64);
+pub(crate) struct SplitMix(pub(crate) u64);
 
 impl SplitMix {
     fn next_below(&mut self, end: u64) -> u64 {
@@ -63,12 +63,12 @@ impl SplitMix {
     }
 }
 
-struct Listing {
-    facts: Value,
-    known: VinFacts<'static>,
+pub(crate) struct Listing {
+    pub(crate) facts: Value,
+    pub(crate) known: VinFacts<'static>,
 }
 
-fn generate_listing(rng: &mut SplitMix) -> Listing {
+pub(crate) fn generate_listing(rng: &mut SplitMix) -> Listing {
     let year = rng.pick_weighted(&[
         (3, 2015),
         (4, 2016),
@@ -153,7 +153,7 @@ fn generate_listing(rng: &mut SplitMix) -> Listing {
     Listing { facts, known }
 }
 
-fn catalogue() -> &'static Catalogue {
+pub(crate) fn catalogue() -> &'static Catalogue {
     embedded_catalogue().as_ref().unwrap()
 }
 
@@ -168,7 +168,7 @@ fn short_answer(facts: &Facts, known: VinFacts<'_>) -> CarAnswer {
     )
 }
 
-fn parse_facts(value: &Value) -> Facts {
+pub(crate) fn parse_facts(value: &Value) -> Facts {
     let mut facts = Facts::from_json(value).unwrap();
     facts.derive_implied_facts();
     facts
@@ -328,7 +328,7 @@ proptest::proptest! {
 }
 
 /// Values of a fact that are far from the usual, so that one of them breaks most limits.
-fn extreme_values(fact: Fact) -> Vec<Value> {
+pub(crate) fn extreme_values(fact: Fact) -> Vec<Value> {
     match fact.kind() {
         Kind::Flag => vec![json!(true), json!(false)],
         Kind::Int(least, most) | Kind::Number(least, most) => vec![json!(least), json!(most)],

@@ -7,6 +7,7 @@
 
 mod api;
 mod bad_input;
+mod cached_answers;
 mod charges;
 mod codes;
 mod garbage;

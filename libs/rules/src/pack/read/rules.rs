@@ -14,7 +14,7 @@ use crate::lang::code::CompiledExpressions;
 use crate::lang::eval::FactSet;
 use crate::lang::scope::PackDeclarations;
 use crate::pack::ReviewSchedule;
-use crate::pack::compile::ExecutableRule;
+use crate::pack::compile::{ExecutableRule, RuleEffect};
 use crate::pack::examples::RuleExample;
 use crate::pack::rule::{DoubtReason, EffectivePeriod, Otherwise, Rule, Source, Status};
 use crate::schema::Fact;
@@ -252,6 +252,13 @@ fn build_executable_rule(
         .as_ref()
         .filter(|clause| clause.compiled.constant != Some(true));
 
+    let names_documents = rule.documents().next().is_some();
+    let is_fee_or_warning = matches!(rule.otherwise, Otherwise::Levy | Otherwise::Warn);
+    let is_harmless = [effects.violated, effects.unknown, effects.undetermined]
+        .iter()
+        .all(|effect| *effect <= RuleEffect::Levy);
+    let is_about_trip = rule.facts_read().all(|fact| fact.group() == "trip");
+
     ExecutableRule {
         decided_by,
         from,
@@ -275,7 +282,8 @@ fn build_executable_rule(
         on_undetermined: effects.undetermined,
         ops,
         reads: rule.reads,
-        names_documents: rule.documents().next().is_some(),
+        names_documents,
+        is_side_note: is_fee_or_warning && is_harmless && !is_about_trip && !names_documents,
     }
 }
 
