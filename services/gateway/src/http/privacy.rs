@@ -1,8 +1,9 @@
 //! Privacy classes of message fields: which fields are counted, named in the audit log, or hidden.
 
-use std::collections::{BTreeMap, BTreeSet, HashMap};
+use std::collections::{BTreeMap, BTreeSet, HashMap, HashSet};
 use std::sync::LazyLock;
 
+use prost_reflect::prost_types::field_descriptor_proto::Type as FieldType;
 use prost_reflect::{DescriptorPool, DynamicMessage, FieldDescriptor, MessageDescriptor, Value};
 
 use super::descriptors::collect_nested_message_types;
@@ -172,30 +173,35 @@ pub(crate) fn audit_subjects_of_encoded_request(
     request_type: &MessageDescriptor,
     message: &[u8],
 ) -> Vec<String> {
-    /// A larger request is mostly a list of cars. Nearly all of its bytes are facts, which name no subject.
+    /// A larger request is mostly a list of cars. Nearly all of its bytes are facts and reports, which name no subject.
     const LARGE_REQUEST_BYTES: usize = 16 * 1024;
-    static TYPES_WITHOUT_FACTS: LazyLock<DescriptorPool> = LazyLock::new(build_types_without_facts);
+    static SHALLOW_TYPES: LazyLock<DescriptorPool> = LazyLock::new(build_shallow_types);
 
     let request_type = (message.len() > LARGE_REQUEST_BYTES)
-        .then(|| TYPES_WITHOUT_FACTS.get_message_by_name(request_type.full_name()))
+        .then(|| SHALLOW_TYPES.get_message_by_name(request_type.full_name()))
         .flatten()
         .unwrap_or_else(|| request_type.clone());
     DynamicMessage::decode(request_type, message)
         .map_or_else(|_| Vec::new(), |message| audit_subjects_of(&message))
 }
 
-/// The types of the API, but with a `google.protobuf.Struct` that has no fields, so that decoding does not look into facts.
-fn build_types_without_facts() -> DescriptorPool {
-    let mut files: Vec<_> = tongguan_api::descriptors()
-        .file_descriptor_protos()
-        .cloned()
+/// The types of the API, in which each nested message that cannot name a subject is plain bytes, so that decoding skips it.
+fn build_shallow_types() -> DescriptorPool {
+    let api = tongguan_api::descriptors();
+    let types_without_subjects: HashSet<String> = api
+        .all_messages()
+        .filter(|message| !can_name_subject(message))
+        .map(|message| format!(".{}", message.full_name()))
         .collect();
+
+    let mut files: Vec<_> = api.file_descriptor_protos().cloned().collect();
     for file in &mut files {
         file.source_code_info = None;
-        if file.package() == "google.protobuf" {
-            let mut messages = file.message_type.iter_mut();
-            if let Some(object) = messages.find(|message| message.name() == "Struct") {
-                object.field.clear();
+        let messages = file.message_type.iter_mut();
+        for field in messages.flat_map(|message| &mut message.field) {
+            if types_without_subjects.contains(field.type_name()) {
+                field.type_name = None;
+                field.set_type(FieldType::Bytes);
             }
         }
     }
@@ -204,6 +210,16 @@ fn build_types_without_facts() -> DescriptorPool {
     // If this fails, the pool stays empty, and requests are decoded whole.
     let _invalid = types.add_file_descriptor_protos(files);
     types
+}
+
+/// True if a message of this type, as part of a request, can name a vehicle or a resource.
+fn can_name_subject(message: &MessageDescriptor) -> bool {
+    let mut messages = BTreeMap::new();
+    collect_nested_message_types(message, &mut messages);
+    messages
+        .values()
+        .flat_map(MessageDescriptor::fields)
+        .any(|field| SUBJECT_FIELDS.contains(&field.name()))
 }
 
 /// Returns the VINs and resource names in a message, at most 20 and nothing personal.
@@ -291,8 +307,23 @@ mod tests {
 
         assert_eq!(subjects, audit_subjects_of(&whole));
         assert_eq!(subjects.len(), MAX_SUBJECTS);
-        let object = build_types_without_facts().get_message_by_name("google.protobuf.Struct");
-        assert_eq!(object.unwrap().fields().len(), 0);
+    }
+
+    #[test]
+    fn shallow_types_skip_facts_but_look_into_listings() {
+        let shallow_types = build_shallow_types();
+        let shallow_kind = |field: &FieldDescriptor| {
+            let message = shallow_types.get_message_by_name(field.parent_message().full_name());
+            message.unwrap().get_field(field.number()).unwrap().kind()
+        };
+        let kind_of = |message: &str, field: &str| {
+            let message = parse_message(message).descriptor();
+            shallow_kind(&message.get_field_by_name(field).unwrap())
+        };
+
+        assert_eq!(kind_of("tongguan.gateway.v1.Listing", "facts"), Kind::Bytes);
+        let listings = kind_of("tongguan.gateway.v1.AddToReadinessJobRequest", "listings");
+        assert_eq!(listings.as_message().unwrap().name(), "Listing");
     }
 
     #[test]
