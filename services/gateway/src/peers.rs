@@ -4,6 +4,7 @@ mod accounts;
 mod batch;
 mod conversion;
 mod officer_accesses;
+mod short_answers;
 mod verdict_cache;
 mod watch;
 
@@ -25,8 +26,9 @@ use tongguan_vocabulary::{CN_EXPORT, ClockOffset, Tenant, Vin, evidence};
 use tonic::{Request, Response, Status};
 
 pub(crate) use self::accounts::{AccountPeerClients, InspectionBodyDetails};
-pub(crate) use self::batch::{BatchRuleResult, CarToEvaluate, build_car_to_evaluate};
+pub(crate) use self::batch::{CarToEvaluate, build_car_to_evaluate};
 pub(crate) use self::officer_accesses::OfficerAccessSource;
+pub(crate) use self::short_answers::{BatchRuleResult, EncodedCarAnswer};
 use self::verdict_cache::VerdictCache;
 pub(crate) use self::verdict_cache::{RulesAnswer, RulesQuery};
 use crate::domain::{self, RuleDetailLevel};

@@ -3,9 +3,8 @@
 use std::collections::HashMap;
 use std::time::Duration;
 
-use futures::StreamExt as _;
+use futures::TryFutureExt as _;
 use futures::future::join_all;
-use tongguan_answer::CarAnswer;
 use tongguan_api::destinations::v1 as destinations;
 use tongguan_api::inspection::v1 as inspection;
 use tongguan_api::inspection::v1::inspection_intake_client::InspectionIntakeClient;
@@ -14,12 +13,14 @@ use tongguan_api::registry::v1::vehicle_registry_client::VehicleRegistryClient;
 use tongguan_rpc::PeerError;
 use tongguan_rpc::wire::object;
 use tongguan_vocabulary::{Tenant, Vin, evidence};
+use tonic::Response;
 
+use super::short_answers::{BatchRuleResult, fetch_short_answers};
 use super::{
     MAX_RESPONSE_BYTES, PeerClients, Verdict, call_with_timeout, conversion,
     markets_with_china_export_first,
 };
-use crate::domain::{Facts, Outcome};
+use crate::domain::Facts;
 
 /// Cars per message to the rules, which judge several messages in parallel.
 const CARS_PER_MESSAGE: usize = 64;
@@ -39,15 +40,6 @@ pub(crate) fn build_car_to_evaluate(
         vin_model_year,
         wmi: manufacturer_code,
     }
-}
-
-/// The answer of the rules for a car, without verdicts.
-pub(crate) struct BatchRuleResult {
-    pub(crate) answer: CarAnswer,
-    /// China's outcome first, then one for each market.
-    pub(crate) outcomes: Vec<Outcome>,
-    /// Digests of the rule packs that judged the car, in the same order.
-    pub(crate) packs: Vec<String>,
 }
 
 impl PeerClients {
@@ -142,16 +134,9 @@ impl PeerClients {
             });
         }
 
-        let mut client = self.rules_client();
         let request = self.request_with_timeout(tenant, futures::stream::iter(batches), timeout);
-        let call = async {
-            let mut responses = client.evaluate_matrix(request).await?.into_inner();
-            let mut rows = Vec::with_capacity(count);
-            while let Some(batch) = responses.next().await {
-                rows.extend(batch?.rows.into_iter().map(rule_result_from_matrix_row));
-            }
-            Ok(tonic::Response::new(rows))
-        };
+        let call =
+            fetch_short_answers(self.peers.destinations.clone(), request).map_ok(Response::new);
         let rows = call_with_timeout("destinations", timeout, call).await?;
 
         if rows.len() == count {
@@ -222,13 +207,4 @@ impl PeerClients {
             .map(conversion::verdict_from_proto)
             .collect())
     }
-}
-
-fn rule_result_from_matrix_row(row: destinations::MatrixRow) -> Option<BatchRuleResult> {
-    let outcomes = row.outcomes().map(conversion::outcome_from_proto);
-    Some(BatchRuleResult {
-        outcomes: outcomes.collect::<Option<_>>()?,
-        answer: row.answer?,
-        packs: row.pack_digests,
-    })
 }

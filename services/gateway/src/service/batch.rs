@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use futures::StreamExt as _;
 use serde_json::Value;
-use tongguan_answer::{unavailable_answer, withhold_unless_refused};
+use tongguan_answer::{CarAnswer, unavailable_answer, withhold_unless_refused};
 use tongguan_rpc::PeerError;
 use tongguan_vocabulary::{Tenant, Vin};
 
@@ -19,7 +19,8 @@ use crate::domain::{
     effect_of_magic_vin,
 };
 use crate::peers::{
-    BatchRuleResult, CarReadiness, CarToEvaluate, Listing, Verdict, build_car_to_evaluate,
+    BatchRuleResult, CarReadiness, CarToEvaluate, EncodedCarAnswer, Listing, Verdict,
+    build_car_to_evaluate,
 };
 
 /// Time limit for a call about many cars; nobody waits for the answer.
@@ -32,6 +33,8 @@ pub(crate) struct JobRowResult {
     /// The caller's own reference for the car.
     pub(crate) key: String,
     pub(crate) answer: Result<CarReadiness, Error>,
+    /// The short answer as the rules sent it. If it is set, the short answer within `answer` is empty.
+    pub(crate) encoded_short_answer: Option<EncodedCarAnswer>,
     /// The input to compute its verdicts; `None` if the answer has them, or if there are none.
     pub(crate) verdict_inputs: Option<VerdictInputs>,
 }
@@ -151,6 +154,7 @@ impl ReadinessService {
             let result = JobRowResult {
                 key,
                 answer,
+                encoded_short_answer: None,
                 verdict_inputs: None,
             };
             answers.push((rows[index], result));
@@ -291,15 +295,19 @@ impl CarWithEvidence {
         let mut collected = self.collected;
         collected.record_whether_rules_answered(rules_answer.is_some());
 
-        let (answer, outcomes, verdict_inputs) = match rules_answer {
+        let (mut encoded_short_answer, outcomes, verdict_inputs) = match rules_answer {
             Some(rules_answer) => {
                 let inputs = VerdictInputs {
                     changed: self.changed_facts,
                     packs: rules_answer.packs,
                 };
-                (rules_answer.answer, rules_answer.outcomes, Some(inputs))
+                (
+                    Some(rules_answer.answer),
+                    rules_answer.outcomes,
+                    Some(inputs),
+                )
             }
-            None => (unavailable_answer(markets, None), Vec::new(), None),
+            None => (None, Vec::new(), None),
         };
 
         // The first outcome is China's.
@@ -320,16 +328,23 @@ impl CarWithEvidence {
             contradictions: collected.contradictions,
             assumptions: collected.assumptions,
             checked: collected.now,
-            answer,
+            answer: CarAnswer::default(),
         };
 
         // An answer from incomplete evidence is withheld, unless it is a refusal.
         if readiness.has_unreachable_service() {
-            readiness.answer = withhold_unless_refused(readiness.answer, None);
+            let answer = encoded_short_answer
+                .take()
+                .and_then(|answer| answer.decode());
+            readiness.answer = match answer {
+                Some(answer) => withhold_unless_refused(answer, None),
+                None => unavailable_answer(markets, None),
+            };
         }
         JobRowResult {
             key,
             answer: Ok(readiness),
+            encoded_short_answer,
             verdict_inputs,
         }
     }

@@ -105,7 +105,7 @@ fn encode_value_with_sorted_keys(value: &Value) -> Vec<u8> {
 }
 
 /// Adds a field that holds an encoded message.
-fn append_message_field(tag: u32, message: &[u8], bytes: &mut Vec<u8>) {
+pub(super) fn append_message_field(tag: u32, message: &[u8], bytes: &mut Vec<u8>) {
     encode_key(tag, WireType::LengthDelimited, bytes);
     encode_varint(message.len() as u64, bytes);
     bytes.extend_from_slice(message);

@@ -8,9 +8,10 @@ use tongguan_api::gateway::v1 as pb;
 use tongguan_rpc::wire::object;
 use tongguan_storage::Error as Storage;
 
+use super::canonical::append_message_field;
 use crate::Error;
 use crate::domain::{CheckedRow, Facts, MarketReadiness, SourceLookup};
-use crate::peers::{Listing, Verdict};
+use crate::peers::{EncodedCarAnswer, Listing, Verdict};
 use crate::service::{JobRowResult, VerdictInputs};
 
 /// The answer for one car. The numbers of its fields must never change.
@@ -84,11 +85,29 @@ pub(crate) fn encode_result_for_storage(
         packs: verdict_inputs.packs,
     };
 
+    let mut answer = stored_answer.encode_to_vec();
+    if let Some(short_answer) = &result.encoded_short_answer {
+        append_short_answer(&mut answer, short_answer);
+    }
+
     CheckedRow {
-        answer: stored_answer.encode_to_vec(),
+        answer,
         refused,
         incomplete,
     }
+}
+
+/// Sets `row.readiness.answer` in an encoded [`StoredAnswer`]. Protobuf merges the fields of a message that occurs twice.
+fn append_short_answer(stored: &mut Vec<u8>, short_answer: &EncodedCarAnswer) {
+    const ANSWER_IN_READINESS: u32 = 10;
+    const READINESS_IN_ROW: u32 = 2;
+    const ROW_IN_STORED_ANSWER: u32 = 1;
+
+    let mut readiness = Vec::new();
+    append_message_field(ANSWER_IN_READINESS, &short_answer.0, &mut readiness);
+    let mut row = Vec::new();
+    append_message_field(READINESS_IN_ROW, &readiness, &mut row);
+    append_message_field(ROW_IN_STORED_ANSWER, &row, stored);
 }
 
 /// True if a stored answer is incomplete because a service was unavailable.
@@ -151,5 +170,39 @@ pub(crate) fn add_reason_for_missing_verdicts(row: &mut pb::ReadinessRow, reason
         readiness
             .sources
             .push(super::super::encode_source_state(reason));
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use tongguan_answer::CarAnswer;
+
+    use super::*;
+
+    #[test]
+    fn appended_short_answer_is_read_as_part_of_the_row() {
+        let short_answer = CarAnswer {
+            assumed: vec!["vehicle.steering = LHD".to_owned()],
+            ..CarAnswer::default()
+        };
+        let row_with = |answer: CarAnswer| pb::ReadinessRow {
+            row: 3,
+            readiness: Some(pb::Readiness {
+                key: "car-3".to_owned(),
+                answer: Some(answer),
+                ..Default::default()
+            }),
+            ..Default::default()
+        };
+        let stored_answer = StoredAnswer {
+            row: Some(row_with(CarAnswer::default())),
+            ..Default::default()
+        };
+        let mut stored = stored_answer.encode_to_vec();
+
+        let encoded = EncodedCarAnswer(short_answer.encode_to_vec().into());
+        append_short_answer(&mut stored, &encoded);
+
+        assert_eq!(decode_answer(&stored).unwrap().row, row_with(short_answer));
     }
 }
