@@ -57,18 +57,18 @@ pub async fn measure_charge_cost(
     work: &JobWork,
     progress: ProgressCallback<'_>,
 ) -> Result<ChargeCost, LoadError> {
-    let work = JobWork {
+    let mut work = JobWork {
         listing_count: listings_per_turn(work),
         checks_results: false,
-        ..work.clone()
+        ..work.repeated()
     };
     let recorder = LatencyRecorder::default();
     let mut faults = Vec::new();
-    let mut run_turn = async |target: &LoadTarget| -> Result<Duration, LoadError> {
+    let mut run_turn = async |target: &LoadTarget, work: &JobWork| -> Result<Duration, LoadError> {
         // Both suites get the same listings, with their prices.
         let report = run_jobs(
             target,
-            &work,
+            work,
             ChargeEstimation::Included,
             &recorder,
             progress,
@@ -80,13 +80,14 @@ pub async fn measure_charge_cost(
 
     // The first job of the new suite fills its caches, and does not count.
     prepare_charges(suites.without_charges).await?;
-    run_turn(suites.without_charges).await?;
+    run_turn(suites.without_charges, &work).await?;
 
     let mut cpu_with = Duration::ZERO;
     let mut cpu_without = Duration::ZERO;
     for _ in 0..TURNS {
-        cpu_with += run_turn(suites.with_charges).await?;
-        cpu_without += run_turn(suites.without_charges).await?;
+        work = work.repeated();
+        cpu_with += run_turn(suites.with_charges, &work).await?;
+        cpu_without += run_turn(suites.without_charges, &work).await?;
     }
 
     let micros_per_listing =

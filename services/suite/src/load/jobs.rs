@@ -6,6 +6,7 @@ use std::time::{Duration, Instant};
 
 use futures::{StreamExt as _, TryStreamExt as _};
 use prost::Message as _;
+use time::Date;
 use tongguan_access::Role as Actor;
 use tongguan_answer::{Answer, CarAnswer, VinFacts, judge_car_with_charges};
 use tongguan_api::destinations::v1::LoadExchangeRatesRequest;
@@ -18,7 +19,7 @@ use tongguan_rules::Facts;
 use tongguan_vocabulary::CN_EXPORT;
 
 use super::meter::LatencyRecorder;
-use super::stock::Stock;
+use super::stock::{Stock, arrival_of_job, plan_arrival};
 use super::target::{ChargeEstimation, LoadTarget, ProcessUsage, total_cpu};
 use super::{
     Baseline, LoadError, ProgressCallback, ScenarioResult, mint_personal_token, mint_token,
@@ -63,6 +64,20 @@ pub struct JobWork {
     pub markets: Vec<String>,
     /// Whether the first results are read back with their verdicts, after the measurement.
     pub checks_results: bool,
+    /// Number of jobs that the suite has had before these.
+    pub earlier_job_count: usize,
+}
+
+impl JobWork {
+    /// The same work for a suite that has done this work.
+    #[must_use]
+    pub fn repeated(&self) -> Self {
+        let job_count = self.stock.job_sizes(self.listing_count).len();
+        Self {
+            earlier_job_count: self.earlier_job_count + job_count,
+            ..self.clone()
+        }
+    }
 }
 
 /// The counts, timings and faults of all jobs of one run.
@@ -101,7 +116,7 @@ pub async fn run_job_scenario(
 
     let cpu_per_listing =
         total_cpu(&report.processes).div_f64(f64::from(work.listing_count.max(1)));
-    let description = "CPU of the rules alone: the short answer about a listing for all markets";
+    let description = "CPU of the rules alone: the short answer about a listing for all markets, each judged afresh";
     Ok(ScenarioResult {
         latencies: recorder.latencies(),
         answers: [("Ok".to_owned(), report.good_rows)].into(),
@@ -145,11 +160,15 @@ pub async fn run_jobs(
         progress,
     };
 
+    let today = target.clock.today_in_china();
     let usage_before = target.current_usage();
     let started_at = Instant::now();
     let jobs: Vec<pb::ReadinessJob> =
         futures::stream::iter(work.stock.job_sizes(work.listing_count))
-            .map(|size| marketplace.run_job(size))
+            .enumerate()
+            .map(|(index, size)| {
+                marketplace.run_job(size, arrival_of_job(today, work.earlier_job_count + index))
+            })
             .buffered(JOBS_IN_FLIGHT)
             .try_collect()
             .await?;
@@ -194,7 +213,7 @@ struct Marketplace<'a> {
 
 impl Marketplace<'_> {
     /// Submits one job with the first `size` listings, and returns it when it has ended.
-    async fn run_job(&self, size: u32) -> Result<pb::ReadinessJob, LoadError> {
+    async fn run_job(&self, size: u32, arrival: Date) -> Result<pb::ReadinessJob, LoadError> {
         let mut client = self.client.clone();
         let request = pb::StartReadinessJobRequest {
             markets: self.work.markets.clone(),
@@ -215,10 +234,12 @@ impl Marketplace<'_> {
         };
         for first in (0..size).step_by(LISTINGS_PER_CALL as usize) {
             let end = size.min(first + LISTINGS_PER_CALL);
+            let mut listings = self.work.stock.listings(first..end, self.charges);
+            plan_arrival(&mut listings, arrival);
             let request = pb::AddToReadinessJobRequest {
                 job: job_id.clone(),
                 first_row: first.into(),
-                listings: self.work.stock.listings(first..end, self.charges),
+                listings,
                 more: end < size,
                 ..Default::default()
             };

@@ -3,7 +3,9 @@
 use std::ops::Range;
 
 use serde_json::json;
+use time::{Date, Duration};
 use tongguan_api::gateway::v1 as pb;
+use tongguan_rules::{Fact, Kind};
 
 use super::fleet::with_check_digit;
 use super::target::ChargeEstimation;
@@ -74,6 +76,34 @@ impl Stock {
     }
 }
 
+/// The day on which the cars of a job arrive. Jobs repeat the same cars, so each has a day of its own. Otherwise the suite
+/// would answer all but the first from its cache.
+pub(super) fn arrival_of_job(today: Date, job_number: usize) -> Date {
+    const FIRST_TRIP_DAYS: i64 = 45;
+    const DIFFERENT_DAYS: usize = 200;
+
+    let delay = (job_number % DIFFERENT_DAYS) as i64;
+    today.saturating_add(Duration::days(FIRST_TRIP_DAYS + delay))
+}
+
+/// States this arrival for each listing that has no date of its trip.
+pub(super) fn plan_arrival(listings: &mut [pb::Listing], arrival: Date) {
+    let is_trip_date = |name: &String| {
+        name.starts_with("trip.")
+            && Fact::from_name(name).is_some_and(|fact| fact.kind() == Kind::Date)
+    };
+
+    for facts in listings
+        .iter_mut()
+        .filter_map(|listing| listing.facts.as_mut())
+    {
+        if !facts.fields.keys().any(is_trip_date) {
+            let name = Fact::Arrival.name().to_owned();
+            facts.fields.insert(name, arrival.to_string().into());
+        }
+    }
+}
+
 fn generate_listing(number: u32) -> pb::Listing {
     pb::Listing {
         key: format!("ad-{number:08}"),
@@ -137,6 +167,22 @@ mod tests {
         assert_eq!(list.job_sizes(10), [4, 4, 2]);
         assert_eq!(list.job_sizes(3), [3]);
         assert_eq!(Stock::Generated.job_sizes(10), [10]);
+    }
+
+    #[test]
+    fn each_job_has_its_own_arrival_unless_a_listing_plans_its_trip() {
+        let today = time::macros::date!(2026 - 12 - 01);
+        let mut listings = Stock::Generated.listings(0..2, ChargeEstimation::Included);
+        let planned_facts = &mut listings[1].facts.as_mut().unwrap().fields;
+        planned_facts.insert("trip.departure".to_owned(), "2027-06-01".into());
+
+        plan_arrival(&mut listings, arrival_of_job(today, 2));
+
+        let arrivals: Vec<_> = listings
+            .into_iter()
+            .map(|listing| listing.facts.unwrap().fields.remove("trip.arrival"))
+            .collect();
+        assert_eq!(arrivals, [Some("2027-01-17".into()), None]);
     }
 
     #[test]

@@ -196,6 +196,7 @@ impl JobsArgs {
             listing_count: self.listings,
             markets: self.markets.clone(),
             checks_results: true,
+            earlier_job_count: 0,
         };
         if let Some(program) = &self.comparison.against {
             let storage = &self.target_args.storage;
