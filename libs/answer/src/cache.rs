@@ -121,8 +121,8 @@ impl<K: Eq + Hash, V: Clone + PartialEq + std::fmt::Debug> RecentResults<K, V> {
 
     /// Returns the kept result, or computes and keeps it. The lock is not held meanwhile.
     fn get_or_compute(&self, key: K, compute: impl Fn() -> V) -> V {
-        let kept = self.lock().get(&key).cloned();
-        if let Some(result) = kept {
+        let kept_result = self.lock().get(&key).cloned();
+        if let Some(result) = kept_result {
             // So every test that judges two cars also checks that the key lacks nothing.
             debug_assert_eq!(*result, compute());
             return V::clone(&result);
@@ -209,7 +209,7 @@ mod tests {
             assert_eq!(results.get_or_compute(number, || number * 10), number * 10);
         }
 
-        let kept: Vec<i32> = results.lock().iter().map(|(key, _)| *key).collect();
-        assert_eq!(kept, [1, 3]);
+        let kept_keys: Vec<i32> = results.lock().iter().map(|(key, _)| *key).collect();
+        assert_eq!(kept_keys, [1, 3]);
     }
 }

@@ -260,10 +260,11 @@ impl Pack {
     /// What its [admission rules](Program::admission_rules) can tell about these facts; `None` if the facts include documents.
     pub fn fingerprint(&self, facts: &Facts) -> Option<Fingerprint> {
         let program = &self.program;
-        facts
-            .documents()
-            .is_empty()
-            .then(|| program.fingerprint_recipe.apply(&program.code, facts))
+        facts.documents().is_empty().then(|| {
+            program
+                .fingerprint_recipe
+                .take_fingerprint(&program.code, facts)
+        })
     }
 
     /// The document with this code.

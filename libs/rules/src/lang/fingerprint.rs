@@ -78,14 +78,18 @@ impl FingerprintRecipe {
     }
 
     /// The fingerprint of facts without documents.
-    pub(crate) fn apply(&self, code: &CompiledExpressions, facts: &Facts) -> Fingerprint {
+    pub(crate) fn take_fingerprint(
+        &self,
+        code: &CompiledExpressions,
+        facts: &Facts,
+    ) -> Fingerprint {
         let mut values = Vec::with_capacity(self.valued_facts.len());
         values.extend(self.valued_facts.iter().map(|fact| facts.slot(fact)));
 
         let precisions = self
             .tested_facts
             .iter()
-            .map(|fact| Precision::of(facts, fact) as u8);
+            .map(|fact| Precision::of_fact(facts, fact) as u8);
         let results = self
             .test_positions
             .iter()
@@ -149,7 +153,7 @@ fn is_searched_over(fact: Fact) -> bool {
 }
 
 impl Precision {
-    fn of(facts: &Facts, fact: Fact) -> Self {
+    fn of_fact(facts: &Facts, fact: Fact) -> Self {
         if facts.slot(fact).is_exact() {
             Self::Exact
         } else if facts.is_known(fact) {

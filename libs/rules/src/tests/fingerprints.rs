@@ -7,7 +7,7 @@ use crate::Facts;
 
 /// Whether two cars have the same fingerprint for a pack with one ban.
 fn are_alike(requirement: &str, first: &Json, second: &Json) -> bool {
-    let pack = load_pack(&[&format!("require: {requirement}\notherwise: prohibit")]);
+    let pack = load_pack(&[&format!("require: '{requirement}'\notherwise: prohibit")]);
     let fingerprint = |facts| pack.fingerprint(&Facts::from_json(facts).unwrap()).unwrap();
 
     fingerprint(first) == fingerprint(second)
@@ -82,6 +82,16 @@ fn facts_that_only_a_fee_or_a_warning_reads_are_left_out() {
 
         assert_eq!(fingerprint(5) == fingerprint(7), is_alike, "{otherwise}");
     }
+}
+
+#[test]
+fn fee_in_place_of_a_ban_counts_even_if_its_source_is_too_weak_to_demand_it() {
+    let pack = load_pack(&[
+        "applies: vehicle.seats > 5\nrequire: false\notherwise: levy\n\
+        instead_of: ban\nsource: { title: S, confidence: high, evidence: background }",
+    ]);
+
+    assert_eq!(pack.program().admission_rules(), 1);
 }
 
 #[test]

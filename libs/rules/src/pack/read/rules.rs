@@ -253,7 +253,8 @@ fn build_executable_rule(
         .filter(|clause| clause.compiled.constant != Some(true));
 
     let names_documents = rule.documents().next().is_some();
-    let is_fee_or_warning = matches!(rule.otherwise, Otherwise::Levy | Otherwise::Warn);
+    let is_fee_or_warning =
+        matches!(rule.otherwise, Otherwise::Levy | Otherwise::Warn) && rule.instead_of.is_none();
     let is_harmless = [effects.violated, effects.unknown, effects.undetermined]
         .iter()
         .all(|effect| *effect <= RuleEffect::Levy);
