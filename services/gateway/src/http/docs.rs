@@ -210,7 +210,7 @@ fn write_method_section(page: &mut String, method: &ApiMethod) {
                 }
             }
         }
-        None => page.push_str("<p class=meta>A stream from the client: gRPC only.</p>"),
+        None => page.push_str("<p class=meta>A stream from the client: gRPC only, unless a REST path is named above.</p>"),
     }
 
     let _ = write!(
