@@ -92,14 +92,20 @@ pub(super) async fn compare_programs(
         });
     }
 
-    let (scenario, unit) = match work {
-        Work::Year(_) => ("year", "car"),
-        Work::Jobs(_) => ("jobs", "listing"),
+    let (scenario, unit, endings_meaning) = match work {
+        Work::Year(_) => ("year", "car", "the cars by their final state"),
+        Work::Jobs(_) => (
+            "jobs",
+            "listing",
+            "the answers about the first 500 listings, which can differ between releases",
+        ),
     };
     let json = serde_json::json!({
         "scenario": scenario, "against": other_program.display().to_string(), "rounds": &rounds, "medians": Medians::of(&rounds),
     });
-    output::print_json_or_text(storage.json, &json, || describe_rounds(&rounds, unit));
+    output::print_json_or_text(storage.json, &json, || {
+        describe_rounds(&rounds, unit) + &format!("\"ends\" counts {endings_meaning}\n")
+    });
     succeed_if(
         rounds
             .iter()
