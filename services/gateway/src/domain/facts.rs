@@ -26,27 +26,29 @@ pub(crate) fn flatten_facts(facts: impl IntoIterator<Item = (String, Value)>) ->
     let mut facts: Vec<_> = facts.into_iter().collect();
     facts.sort_by(|(left, _), (right, _)| left.cmp(right));
 
-    let mut flat = Vec::with_capacity(facts.len());
+    let mut flat = Facts::new();
     for (name, value) in facts {
-        append_flattened_fact(name, value, &mut flat);
+        insert_flattened_fact(name, value, &mut flat);
     }
-    flat.into_iter().collect()
+    flat
 }
 
-/// Appends a fact to `flat`, or each member of an object under `name.member`. An object with `has` or `not` is the value of a
+/// Inserts a fact into `flat`, or each member of an object under `name.member`. An object with `has` or `not` is the value of a
 /// set fact and stays whole; null is dropped.
-fn append_flattened_fact(name: String, value: Value, flat: &mut Vec<(String, Value)>) {
+fn insert_flattened_fact(name: String, value: Value, flat: &mut Facts) {
     match value {
         Value::Object(mut inner)
             if !(inner.is_empty() || inner.contains_key("has") || inner.contains_key("not")) =>
         {
             inner.sort_keys();
             for (part, value) in inner {
-                append_flattened_fact([name.as_str(), &part].join("."), value, flat);
+                insert_flattened_fact([name.as_str(), &part].join("."), value, flat);
             }
         }
         Value::Null => {}
-        value => flat.push((name, value)),
+        value => {
+            flat.insert(name, value);
+        }
     }
 }
 
