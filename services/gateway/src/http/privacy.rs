@@ -56,12 +56,20 @@ fn privacy_class_of_field(field: &FieldDescriptor) -> i32 {
 
 /// True if a field in this type of message identifies a vehicle or a person.
 pub(crate) fn identifies_vehicle_or_person(message: &MessageDescriptor) -> bool {
+    has_field_at_any_depth(message, |field| privacy_class_of_field(field) >= VIN)
+}
+
+/// True if this type of message, or a type nested in it, has a field that matches.
+fn has_field_at_any_depth(
+    message: &MessageDescriptor,
+    matches: impl Fn(&FieldDescriptor) -> bool,
+) -> bool {
     let mut messages = BTreeMap::new();
     collect_nested_message_types(message, &mut messages);
     messages
         .values()
         .flat_map(MessageDescriptor::fields)
-        .any(|field| privacy_class_of_field(&field) >= VIN)
+        .any(|field| matches(&field))
 }
 
 /// Counts the set fields of a message, at any depth, that identify a vehicle or a person. In a list, each element counts.
@@ -214,12 +222,7 @@ fn build_shallow_types() -> DescriptorPool {
 
 /// True if a message of this type, as part of a request, can name a vehicle or a resource.
 fn can_name_subject(message: &MessageDescriptor) -> bool {
-    let mut messages = BTreeMap::new();
-    collect_nested_message_types(message, &mut messages);
-    messages
-        .values()
-        .flat_map(MessageDescriptor::fields)
-        .any(|field| SUBJECT_FIELDS.contains(&field.name()))
+    has_field_at_any_depth(message, |field| SUBJECT_FIELDS.contains(&field.name()))
 }
 
 /// Returns the VINs and resource names in a message, at most 20 and nothing personal.
