@@ -27,7 +27,7 @@ pub struct AnswerCache {
     exports: RecentResults<CarKey, (MarketAnswer, Vec<Need>)>,
 }
 
-/// What a pack can tell about a car.
+/// The cache key for one car and one version of a pack.
 #[derive(Debug, PartialEq, Eq, Hash)]
 struct CarKey {
     pack_digest: String,

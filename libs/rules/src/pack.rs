@@ -257,7 +257,8 @@ impl Pack {
         names
     }
 
-    /// What its [admission rules](Program::admission_rules) can tell about these facts; `None` if the facts include documents.
+    /// Reduces the facts to the values and test results that its [admission rules](Program::admission_rules) depend on. Returns
+    /// `None` if the facts include documents.
     pub fn fingerprint(&self, facts: &Facts) -> Option<Fingerprint> {
         let program = &self.program;
         facts.documents().is_empty().then(|| {
