@@ -14,6 +14,7 @@ mod garbage;
 mod inspection_upload;
 mod jobs;
 mod list_words;
+mod rates_update;
 mod records;
 mod recovery;
 mod released;

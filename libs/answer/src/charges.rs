@@ -1,6 +1,7 @@
 //! The charges of a car: a summary for the short answer, and the estimate with all its lines.
 
 mod detail;
+mod disclaimer;
 mod facts;
 mod summary;
 mod terminal;
@@ -12,12 +13,13 @@ use tongguan_charges::{Amount, Currency, EstimateBasis, Rates};
 use tongguan_rules::Pack;
 
 pub use detail::{ChargeRequest, describe_rate_table, estimate_charges};
+pub use disclaimer::{format_charge_disclaimer, uses_old_rates};
 pub(crate) use facts::ChargeInputs;
 pub use facts::with_stated_rates;
 pub use summary::rank_by_charges;
 pub(crate) use summary::{add_charge_summary, render_summary};
 pub use terminal::format_charge_caveats;
-pub(crate) use terminal::{format_estimate, format_estimate_disclaimer};
+pub(crate) use terminal::format_estimate;
 pub use wording::{basis_label, format_amount};
 pub(crate) use wording::{describe_overdue_tariff, describe_summary_briefly};
 
@@ -29,7 +31,7 @@ pub trait Tariffs {
     /// The pack with a market's tariff, for a declaration on this day.
     fn find_tariff(&self, market: &str, declared_on: Date) -> Option<&Pack>;
 
-    /// The exchange rates that the operator loaded.
+    /// The exchange rates that the operator loaded, and the reference rates.
     fn exchange_rates(&self) -> &Rates;
 }
 

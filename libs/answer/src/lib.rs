@@ -35,7 +35,8 @@ pub use cache::AnswerCache;
 pub use car::{CarJudge, judge_car, judge_car_with_charges};
 pub use charges::{
     ChargeRequest, Tariffs, basis_label, describe_rate_table, estimate_charges, format_amount,
-    format_charge_caveats, rank_by_charges, with_stated_rates,
+    format_charge_caveats, format_charge_disclaimer, rank_by_charges, uses_old_rates,
+    with_stated_rates,
 };
 pub use codes::NO_EXPORT;
 pub use dates::format_day;

@@ -6,7 +6,7 @@ use tongguan_language::text;
 
 use crate::Language;
 use crate::charges::{
-    describe_summary_briefly, format_charge_caveats, format_estimate, format_estimate_disclaimer,
+    describe_summary_briefly, format_charge_caveats, format_charge_disclaimer, format_estimate,
 };
 use crate::market::difficulty_rank;
 use crate::notice::{split_off_overdue_review, summarize_overdue_reviews};
@@ -123,7 +123,7 @@ pub fn format_with_charges(
     }
     let all_answers = answer.markets.iter().chain(&answer.leaving_china);
     lines.extend(summarize_overdue_reviews(all_answers, language));
-    lines.extend(format_estimate_disclaimer(answer, language));
+    lines.extend(format_charge_disclaimer(std::iter::once(answer), language));
 
     lines.into_iter().map(|line| line + "\n").collect()
 }

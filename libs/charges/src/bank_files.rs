@@ -1,4 +1,4 @@
-//! Reads the daily XML files of the central banks of Russia and Kazakhstan, and of the European Central Bank.
+//! Reads the daily XML files of the central banks of Russia, Kazakhstan, Kyrgyzstan, Azerbaijan and the euro area.
 
 use std::collections::BTreeMap;
 
@@ -21,9 +21,14 @@ pub enum BankFileError {
     TooLong,
     /// The file is not XML, or not that of a known bank.
     #[error(
-        "this is not the daily XML file of the Bank of Russia, the National Bank of Kazakhstan or the European Central Bank"
+        "this is not the daily XML file of the central bank of Russia, Kazakhstan, Kyrgyzstan, Azerbaijan or the euro area; `tongguan rates update --help` has addresses"
     )]
     UnknownFormat,
+    /// The file has the elements of a known bank, but another bank wrote it.
+    #[error(
+        "the file looks like that of {0}, but is another bank's, whose currency is not known; state its rates one by one, such as CNY/TJS=1.37"
+    )]
+    OtherBank(&'static str),
     /// The file does not say which day its rates are for.
     #[error("the file does not name the day of its rates")]
     NoDay,
@@ -38,6 +43,10 @@ pub enum BankFileError {
 /// The names that one bank's file uses. Each is an element or an attribute.
 struct BankFileLayout {
     root: &'static str,
+    /// A text that tells the file from others with the same root; empty if there is none.
+    marker: &'static str,
+    /// How the bank's own ids of currencies begin; empty if it has none.
+    id_prefix: &'static str,
     source: &'static str,
     base: Currency,
     day: &'static str,
@@ -50,9 +59,25 @@ struct BankFileLayout {
     units: &'static str,
 }
 
-const LAYOUTS: [BankFileLayout; 3] = [
+/// The first layout that fits counts.
+const LAYOUTS: [BankFileLayout; 6] = [
     BankFileLayout {
         root: "ValCurs",
+        marker: "<ValType",
+        id_prefix: "",
+        source: "CBAR",
+        base: Currency::AZN,
+        day: "Date",
+        record: "Valute",
+        currency: "Code",
+        price: Some("Value"),
+        units: "Nominal",
+    },
+    // The banks of Tajikistan and Moldova use the same elements, but number their currencies, and quote the rouble.
+    BankFileLayout {
+        root: "ValCurs",
+        marker: "",
+        id_prefix: "R",
         source: "CBR",
         base: Currency::RUB,
         day: "Date",
@@ -63,6 +88,8 @@ const LAYOUTS: [BankFileLayout; 3] = [
     },
     BankFileLayout {
         root: "rates",
+        marker: "",
+        id_prefix: "",
         source: "NBK",
         base: Currency::KZT,
         day: "date",
@@ -72,7 +99,33 @@ const LAYOUTS: [BankFileLayout; 3] = [
         units: "quant",
     },
     BankFileLayout {
+        root: "rss",
+        marker: "National Bank of Republic Kazakhstan",
+        id_prefix: "",
+        source: "NBK",
+        base: Currency::KZT,
+        day: "pubDate",
+        record: "item",
+        currency: "title",
+        price: Some("description"),
+        units: "quant",
+    },
+    BankFileLayout {
+        root: "CurrencyRates",
+        marker: "ISOCode",
+        id_prefix: "",
+        source: "NBKR",
+        base: Currency::KGS,
+        day: "Date",
+        record: "Currency",
+        currency: "ISOCode",
+        price: Some("Value"),
+        units: "Nominal",
+    },
+    BankFileLayout {
         root: "Envelope",
+        marker: "Cube",
+        id_prefix: "",
         source: "ECB",
         base: Currency::EUR,
         day: "time",
@@ -83,11 +136,14 @@ const LAYOUTS: [BankFileLayout; 3] = [
     },
 ];
 
+/// Some banks list precious metals among their currencies, by weight.
+const METALS: [&str; 4] = ["XAG", "XAU", "XPD", "XPT"];
+
 /// The texts and attributes that were read since the last record, by name.
 type RecordFields = BTreeMap<String, String>;
 
 impl RateTable {
-    /// Reads a central bank's daily file, and tells the bank by its layout. Of a file with several days it reads the first.
+    /// Reads a central bank's daily file, and tells the bank by its layout and content. Of a file with several days it reads the first.
     pub fn from_bank_file(bytes: &[u8]) -> Result<Self, BankFileError> {
         if bytes.len() > MAX_FILE_BYTES {
             return Err(BankFileError::TooLong);
@@ -101,15 +157,22 @@ impl RateTable {
         let mut prices = BTreeMap::new();
         for record in &records {
             if let Some(text) = record.get(layout.day) {
-                // A second date begins the rates of another day.
-                if day.is_some() {
+                // Another date begins the rates of another day.
+                if day.is_some() && day != parse_day(text) {
                     break;
                 }
                 day = parse_day(text);
             }
+            if record
+                .get("ID")
+                .is_some_and(|id| !id.starts_with(layout.id_prefix))
+            {
+                return Err(BankFileError::OtherBank(layout.source));
+            }
 
             let Some(currency) = record
                 .get(layout.currency)
+                .filter(|code| !METALS.contains(&code.as_str()))
                 .and_then(|code| code.parse().ok())
             else {
                 continue;
@@ -122,16 +185,21 @@ impl RateTable {
         if prices.is_empty() {
             return Err(BankFileError::NoRates);
         }
-        Ok(Self {
+        let table = Self {
             source: layout.source.to_owned(),
             day: day.ok_or(BankFileError::NoDay)?,
             base: layout.base,
             prices,
-        })
+        };
+
+        if table.quotes_own_base() {
+            return Err(BankFileError::OtherBank(layout.source));
+        }
+        Ok(table)
     }
 }
 
-/// Detects the bank by the root element, and splits its XML into one set of fields for each rate. The first set also holds
+/// Finds the layout of a file, and splits its XML into one set of fields for each rate. The first set also holds
 /// the file's header. `None` for an unknown or truncated file.
 fn read_rate_records(text: &str) -> Option<(&'static BankFileLayout, Vec<RecordFields>)> {
     let mut reader = quick_xml::Reader::from_str(text);
@@ -150,7 +218,9 @@ fn read_rate_records(text: &str) -> Option<(&'static BankFileLayout, Vec<RecordF
                 element.local_name().as_ref().clone_into(&mut element_name);
                 fields.extend(read_attributes(&element));
                 if layout.is_none() {
-                    layout = Some(LAYOUTS.iter().find(|layout| layout.root == element_name)?);
+                    layout = Some(LAYOUTS.iter().find(|layout| {
+                        layout.root == element_name && text.contains(layout.marker)
+                    })?);
                 }
             }
             Event::Text(content) if !content.trim().is_empty() => {

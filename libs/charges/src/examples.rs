@@ -97,6 +97,7 @@ fn read_example_rates(example: &ExampleFile, base: Currency) -> Rates {
     };
     Rates {
         tables: vec![table],
+        reference: None,
     }
 }
 

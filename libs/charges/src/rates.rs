@@ -1,11 +1,16 @@
-//! Exchange rates: dated tables that the caller or the operator supplies.
+//! Exchange rates: dated tables from the caller, the operator or the program itself.
 
 use std::collections::BTreeMap;
 
 use rust_decimal::Decimal;
-use time::Date;
+use time::{Date, Duration};
 
 use crate::money::{Currency, Money};
+
+/// Banks publish the rates of the next working day, and none pauses longer than this over its holidays.
+const MAX_DAYS_BETWEEN_TABLES: Duration = Duration::days(14);
+/// A rate that rises or falls by more than this factor, 1.25, is more likely a mistake than news.
+const MAX_PLAUSIBLE_CHANGE: Decimal = Decimal::from_parts(125, 0, 0, false, 2);
 
 /// The rates of one day from one source.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -21,6 +26,23 @@ pub struct RateTable {
 }
 
 impl RateTable {
+    /// True if every bank has published newer rates since this day.
+    pub fn is_old(day: Date, today: Date) -> bool {
+        today - day > MAX_DAYS_BETWEEN_TABLES
+    }
+
+    /// True if no bank can have published this day yet. Such a table would hide all others until its day.
+    pub fn is_too_far_ahead(&self, today: Date) -> bool {
+        self.day - today > MAX_DAYS_BETWEEN_TABLES
+    }
+
+    /// True if the table prices its base like a foreign currency, so that it must be another bank's.
+    pub fn quotes_own_base(&self) -> bool {
+        self.prices
+            .get(&self.base)
+            .is_some_and(|price| *price != Decimal::ONE)
+    }
+
     /// The price of one unit of a currency in the base currency; `None` if the table has no positive price for it.
     fn price_of(&self, currency: Currency) -> Option<Decimal> {
         if currency == self.base {
@@ -38,6 +60,19 @@ impl RateTable {
 pub struct Rates {
     /// The tables, in the order of preference.
     pub tables: Vec<RateTable>,
+    /// The program's own rates. They count only where `tables` do not connect two currencies.
+    pub reference: Option<&'static RateTable>,
+}
+
+/// A new price that is far from the last one. Both are in the base currency of the new table.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub struct RateJump {
+    /// The currency whose price jumps.
+    pub currency: Currency,
+    /// Its last known price.
+    pub last: Decimal,
+    /// Its new price.
+    pub new: Decimal,
 }
 
 /// The prices of two currencies in a common unit.
@@ -51,47 +86,116 @@ pub(crate) struct CrossRate<'a> {
 
 impl Rates {
     /// Finds a table with both currencies. Customs converts at its own central bank's rate, so a table in `local_currency` is preferred.
-    /// Without such a table, two tables are joined by a currency that they share.
+    /// Without such a table, two tables are joined by a currency that they share. The reference rates come last.
     pub(crate) fn find_rate(
         &self,
         from: Currency,
         to: Currency,
         local_currency: Currency,
     ) -> Option<CrossRate<'_>> {
+        self.tables_by_preference(local_currency)
+            .find_map(|table| direct_rate(table, from, to))
+            .or_else(|| self.join_two_tables(from, to))
+            .or_else(|| self.join_with_reference(from, to, local_currency))
+            .or_else(|| direct_rate(self.reference?, from, to))
+    }
+
+    fn tables_by_preference(&self, local_currency: Currency) -> impl Iterator<Item = &RateTable> {
         let local_tables = self
             .tables
             .iter()
-            .filter(|table| table.base == local_currency);
+            .filter(move |table| table.base == local_currency);
+        local_tables.chain(&self.tables)
+    }
 
-        let direct = local_tables.chain(&self.tables).find_map(|table| {
-            Some(CrossRate {
-                table,
-                second_table: None,
-                from_price: table.price_of(from)?,
-                to_price: table.price_of(to)?,
-            })
-        });
+    fn join_two_tables(&self, from: Currency, to: Currency) -> Option<CrossRate<'_>> {
+        let mut first_tables = self
+            .tables
+            .iter()
+            .filter(|table| table.price_of(from).is_some());
 
-        direct.or_else(|| {
-            self.tables.iter().find_map(|first| {
-                let mut tables = self.tables.iter();
-                tables.find_map(|second| cross_rate_via_shared_currency(first, second, from, to))
+        first_tables.find_map(|first| {
+            self.tables.iter().find_map(|second| {
+                let mut currencies = std::iter::once(&first.base).chain(first.prices.keys());
+                let shared = *currencies.find(|currency| second.price_of(**currency).is_some())?;
+                cross_rate(first, second, shared, from, to)
             })
         })
     }
+
+    /// Takes one currency from a table, and only the other from the reference rates. They are joined by the dollar or the
+    /// destination's currency, so that a stated rate of the rouble does not move the charges in tenge.
+    fn join_with_reference(
+        &self,
+        from: Currency,
+        to: Currency,
+        local_currency: Currency,
+    ) -> Option<CrossRate<'_>> {
+        let reference = self.reference?;
+
+        self.tables_by_preference(local_currency).find_map(|table| {
+            // A currency that the reference rates lack can only be reached through the table's base.
+            let is_exotic = reference
+                .price_of(from)
+                .and(reference.price_of(to))
+                .is_none();
+            let mut bridges = [Currency::USD, local_currency]
+                .into_iter()
+                .chain(is_exotic.then_some(table.base));
+            let shared = bridges.find(|currency| {
+                table
+                    .price_of(*currency)
+                    .and(reference.price_of(*currency))
+                    .is_some()
+            })?;
+            if shared == from || shared == to {
+                return None;
+            }
+
+            cross_rate(table, reference, shared, from, to)
+                .or_else(|| cross_rate(reference, table, shared, from, to))
+        })
+    }
+
+    /// The prices of a new table that are far from these rates. Only currencies with a reference rate are compared: the fall
+    /// of one that no tariff uses is no reason to keep old rates.
+    pub fn find_jumps(&self, new_table: &RateTable) -> Vec<RateJump> {
+        let find_jump = |(&currency, &new): (&Currency, &Decimal)| {
+            self.reference?.price_of(currency)?;
+            let rate = self.find_rate(currency, new_table.base, new_table.base)?;
+            let last = rate.from_price.checked_div(rate.to_price)?;
+
+            let is_far = last.max(new) / MAX_PLAUSIBLE_CHANGE > last.min(new);
+            is_far.then_some(RateJump {
+                currency,
+                last,
+                new,
+            })
+        };
+
+        new_table.prices.iter().filter_map(find_jump).collect()
+    }
+}
+
+fn direct_rate(table: &RateTable, from: Currency, to: Currency) -> Option<CrossRate<'_>> {
+    Some(CrossRate {
+        table,
+        second_table: None,
+        from_price: table.price_of(from)?,
+        to_price: table.price_of(to)?,
+    })
 }
 
 /// The rate from a currency of the first table to one of the second, through a currency of both.
-fn cross_rate_via_shared_currency<'a>(
+fn cross_rate<'a>(
     first: &'a RateTable,
     second: &'a RateTable,
+    shared: Currency,
     from: Currency,
     to: Currency,
 ) -> Option<CrossRate<'a>> {
     let from_price = first.price_of(from)?;
     let to_price = second.price_of(to)?;
-    let mut currencies = std::iter::once(&first.base).chain(first.prices.keys());
-    let shared = *currencies.find(|currency| second.price_of(**currency).is_some())?;
 
     // In the shared currency, each price is divided by that currency's price in its own table. Both prices are multiplied by
     // the other divisor instead, which gives the same ratio without rounding.

@@ -90,6 +90,7 @@ impl DestinationRules for GrpcHandlers {
         let rates = self.service.list_exchange_rates().await?;
         Ok(Response::new(pb::ListExchangeRatesResponse {
             tables: rates.tables.iter().map(describe_rate_table).collect(),
+            reference: rates.reference.map(describe_rate_table),
         }))
     }
 

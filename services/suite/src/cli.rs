@@ -94,7 +94,7 @@ enum Command {
     Log(log::LogArgs),
     /// Show, test, compare and write the rules of the markets (rule packs).
     Rules(rules::RulesArgs),
-    /// Load or list the exchange rates with which a running suite estimates import charges.
+    /// Update, load or list the exchange rates with which import charges are estimated.
     Rates(rates::RatesArgs),
     /// Register the cars of a list in a running suite.
     ///

@@ -268,6 +268,11 @@ impl Settings {
         }
     }
 
+    /// Folder with the banks' files that `tongguan rates update` saved.
+    pub fn rates_folder(&self) -> PathBuf {
+        self.data.folder.join("rates")
+    }
+
     /// The token issuer's key file.
     pub fn issuer_key(&self) -> PathBuf {
         match self.access.issuer_key.as_str() {

@@ -15,6 +15,7 @@ use tongguan_charges::{
 use tongguan_language::{Language, text};
 use tongguan_rules::{Fact, Facts, Pack};
 
+use super::disclaimer::describe_disclaimer;
 use super::facts::{ChargeInputs, range_of_rounded_displacement, to_schema_fact};
 use super::summary::{find_applicable_levy_rules, rank_by_charges, summarize_estimate};
 use super::wording::{
@@ -22,6 +23,7 @@ use super::wording::{
 };
 use super::{COMMON_TARIFF, Tariffs, to_api_amount, to_api_money, to_api_total};
 use crate::assume::{assume_facts, format_assumption};
+use crate::dates::parse_day;
 use crate::render::describe_assumptions;
 use crate::{VinFacts, words};
 
@@ -81,10 +83,16 @@ pub fn estimate_charges<'a>(
         .map(|fact| format_assumption(&car.facts, *fact))
         .collect();
 
+    let tables = estimates.iter().flat_map(|estimate| &estimate.rates);
+    let rates_day = tables.map(|table| table.day.as_str()).min();
+    let is_old = rates_day
+        .and_then(parse_day)
+        .is_some_and(|day| RateTable::is_old(day, request.today));
+
     EstimateChargesResponse {
+        disclaimer: describe_disclaimer(rates_day, is_old, language),
         estimates,
         assumed: describe_assumptions(&assumptions, language),
-        disclaimer: text!(language, "charges-disclaimer").to_owned(),
     }
 }
 
@@ -212,7 +220,7 @@ impl ChargeEstimator<'_> {
         header_fields: ChargeEstimate,
     ) -> ChargeEstimate {
         let language = self.language;
-        let summary = summarize_estimate(estimate, self.inputs.facts);
+        let summary = summarize_estimate(estimate, self.inputs);
         let describe_lines = |lines: &[ChargeRow<'_>]| {
             lines
                 .iter()

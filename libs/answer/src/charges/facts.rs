@@ -150,6 +150,7 @@ pub fn with_stated_rates<'a>(
         return Cow::Borrowed(loaded_rates);
     };
     rates.tables.extend_from_slice(&loaded_rates.tables);
+    rates.reference = loaded_rates.reference;
     Cow::Owned(rates)
 }
 

@@ -1,7 +1,7 @@
 //! The charges in the short answer: one total and its largest line.
 
 use tongguan_api::common::v1::{self as api, Charge, ChargeBasis, ChargeSummary, MarketAnswer};
-use tongguan_charges::{CarFact, Currency, Decimal, Estimate, Money, Rates};
+use tongguan_charges::{CarFact, Currency, Decimal, Estimate, Money, RateTable, Rates};
 use tongguan_language::{Language, text};
 use tongguan_rules::{Fact, Facts, Otherwise, Pack, Rule, decide};
 
@@ -34,7 +34,7 @@ pub(crate) fn add_charge_summary(
             &inputs.rates,
         )
     {
-        answer.charges = Some(summarize_estimate(&estimate, inputs.facts));
+        answer.charges = Some(summarize_estimate(&estimate, inputs));
         if let Some(day) = tariff.overdue_since(inputs.today) {
             answer
                 .remarks
@@ -123,12 +123,15 @@ fn pick_main_missing_fact(missing: &[CarFact], facts: &Facts) -> Option<CarFact>
 
 /// Reduces an estimate to its total, the largest charge in each of at most two currencies, and the most important missing
 /// fact. A charge without a figure comes first, because it may be larger than all others.
-pub(super) fn summarize_estimate(estimate: &Estimate<'_>, facts: &Facts) -> ChargeSummary {
+pub(super) fn summarize_estimate(
+    estimate: &Estimate<'_>,
+    inputs: &ChargeInputs<'_>,
+) -> ChargeSummary {
     let (basis, total) = to_api_total(estimate);
     // Ask for missing exchange rates first, unless the total lacks the price, which matters more.
     let lacks_price = total.is_some() && estimate.missing_facts.contains(&CarFact::Price);
     let missing = if estimate.missing_rates.is_empty() || lacks_price {
-        pick_main_missing_fact(&estimate.missing_facts, facts).map(to_schema_fact)
+        pick_main_missing_fact(&estimate.missing_facts, inputs.facts).map(to_schema_fact)
     } else {
         Some(Fact::ExchangeRates)
     };
@@ -155,6 +158,7 @@ pub(super) fn summarize_estimate(estimate: &Estimate<'_>, facts: &Facts) -> Char
         text: String::new(),
         incomplete: unestimated.is_some(),
         last_known_rates: estimate.rates_known_until.is_some(),
+        old_exchange_rates: oldest_rates.is_some_and(|day| RateTable::is_old(day, inputs.today)),
     }
 }
 
@@ -200,6 +204,16 @@ pub(crate) fn render_summary(
         ));
     }
 
+    let old_exchange_rates = std::mem::take(&mut summary.old_exchange_rates);
+    write_text_within_limit(summary, parts, language);
+    summary.old_exchange_rates = old_exchange_rates;
+}
+
+fn write_text_within_limit(
+    summary: &mut ChargeSummary,
+    mut parts: Vec<String>,
+    language: Language,
+) {
     loop {
         summary.text = parts.join(text!(language, "charges-part-separator"));
         let is_too_long = serde_json::to_vec(summary).is_ok_and(|json| json.len() > MAX_JSON_BYTES);

@@ -1,6 +1,6 @@
 //! The details of an estimate as lines for a terminal.
 
-use tongguan_api::common::v1::{CarAnswer, MarketAnswer};
+use tongguan_api::common::v1::MarketAnswer;
 use tongguan_api::destinations::v1::{ChargeEstimate, ChargeLine};
 use tongguan_language::{Language, text};
 
@@ -124,32 +124,4 @@ pub fn format_charge_caveats<'a>(
         }
     }
     caveats
-}
-
-/// The statement that the amounts are estimates, with the day of the oldest exchange rates; `None` if there is no amount.
-pub(crate) fn format_estimate_disclaimer(answer: &CarAnswer, language: Language) -> Option<String> {
-    let summaries = answer
-        .markets
-        .iter()
-        .filter_map(|market| market.charges.as_ref());
-    let has_amount = summaries.clone().any(|summary| {
-        summary.total.is_some() || summary.largest.iter().any(|charge| charge.amount.is_some())
-    });
-    let rates_day = summaries
-        .map(|summary| &summary.rates_day)
-        .filter(|day| !day.is_empty())
-        .min();
-
-    let mut line = text!(language, "charges-disclaimer").to_owned();
-    if let Some(day) = rates_day {
-        line += text!(language, "answer-sentence-separator");
-        // A Russian date ends with a full stop of its own.
-        let day = format_day(day, language);
-        line += &text!(
-            language,
-            "charges-rates-of",
-            day = day.trim_end_matches('.')
-        );
-    }
-    has_amount.then_some(line)
 }

@@ -80,3 +80,40 @@ fn broken_files_are_refused_with_their_reason() {
         BankFileError::InvalidRate("EUR".parse().unwrap())
     );
 }
+
+#[test]
+fn file_of_another_bank_with_the_russian_elements_is_refused() {
+    let numbered = "<Valute ID='978'><CharCode>EUR</CharCode><Value>11.2</Value></Valute>";
+    let quoting_the_rouble = "<Valute><CharCode>RUB</CharCode><Value>0.21</Value></Valute>";
+
+    for record in [numbered, quoting_the_rouble] {
+        let file =
+            format!("<ValCurs Date='24.12.2026' name='Foreign Currency Market'>{record}</ValCurs>");
+
+        assert_eq!(
+            RateTable::from_bank_file(file.as_bytes()),
+            Err(BankFileError::OtherBank("CBR"))
+        );
+    }
+}
+
+#[test]
+fn each_bank_is_known_by_its_own_marks() {
+    let azerbaijani = "<ValCurs Date='24.12.2026'><ValType><Valute Code='XAU'><Nominal>1 t.u.</Nominal><Value>7000</Value></Valute>
+        <Valute Code='RUB'><Nominal>100</Nominal><Value>2.1</Value></Valute></ValType></ValCurs>";
+    let kyrgyz = "<CurrencyRates Date='24.12.2026'><Currency ISOCode='USD'><Nominal>1</Nominal><Value>88,5</Value></Currency></CurrencyRates>";
+    let kazakh_feed = "<rss><channel><title>Official exchange rates of National Bank of Republic Kazakhstan</title>
+        <item><title>CNY</title><pubDate>24.12.2026</pubDate><description>71</description></item>
+        <item><title>USD</title><pubDate>24.12.2026</pubDate><description>490</description></item></channel></rss>";
+    let read = |file: &str| {
+        RateTable::from_bank_file(file.as_bytes()).map(|table| describe_rate_table(&table))
+    };
+
+    assert_eq!(read(azerbaijani).unwrap(), "CBAR in AZN: RUB 0.021");
+    assert_eq!(read(kyrgyz).unwrap(), "NBKR in KGS: USD 88.5");
+    assert_eq!(read(kazakh_feed).unwrap(), "NBK in KZT: CNY 71, USD 490");
+    assert_eq!(
+        read(&kazakh_feed.replace("Kazakhstan", "Ruritania")),
+        Err(BankFileError::UnknownFormat)
+    );
+}

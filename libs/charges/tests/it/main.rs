@@ -8,4 +8,5 @@ mod conditions;
 mod estimates;
 mod mistakes;
 mod properties;
+mod reference_rates;
 mod shipped;

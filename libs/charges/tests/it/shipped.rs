@@ -88,6 +88,7 @@ pub(crate) fn rouble_rates() -> Rates {
     };
     Rates {
         tables: vec![table],
+        reference: None,
     }
 }
 

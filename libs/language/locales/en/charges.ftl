@@ -56,6 +56,7 @@ charges-or = {" or "}
 charges-source = source: { $title } { $url }
 charges-declared-on = for a declaration on { $day }
 charges-rates-of = Exchange rates of { $day }.
+charges-old-rates-of = The exchange rates are old: those of { $day }.
 charges-rounded-displacement = The displacement is known only in litres, and is taken as { $low } to { $high } cc.
 
 # The facts that charges read.
@@ -94,4 +95,11 @@ cli-charges-need-rates = Some totals need exchange rates. Add --rates FILE, or t
 cli-charges-last-known-rates = Some totals are at the last known rates.
 cli-charges-no-details = The lines of the charges are not shown: { $reason }
 cli-charges-other-facts = the suite used data about the car that this token cannot read
-cli-rates-none = No exchange rates are loaded. Load a central bank's file with: tongguan rates load FILE
+cli-rates-update-hint = For current exchange rates, run: tongguan rates update
+cli-rates-reference = Other currencies go by the reference rates of { $day } that come with the program ({ $source }).
+cli-rates-saved = Saved in { $folder }, for `tongguan check FILE`. To update a running suite instead, add --tenant or --token.
+cli-rates-kept = { $source }: { $reason }. The last rates stay in use.
+cli-rates-jump = held back, because rates are far from the last ones ({ $jumps }); if they are right, add --accept-jumps
+cli-rates-ahead = the file has the rates of { $day }, which no bank can know yet
+cli-rates-older = the file has the rates of { $day }, but newer ones are in use
+cli-rates-unreadable = { $problem }. The file is not used; `tongguan rates update` replaces it.

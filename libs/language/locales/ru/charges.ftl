@@ -56,6 +56,7 @@ charges-or = {" или "}
 charges-source = источник: { $title } { $url }
 charges-declared-on = при декларировании { $day }
 charges-rates-of = Курсы валют на { $day }.
+charges-old-rates-of = Курсы валют устарели: они на { $day }.
 charges-rounded-displacement = Объём известен только в литрах и принят в пределах { $low }–{ $high } см³.
 
 # The facts that charges read.
@@ -94,4 +95,11 @@ cli-charges-need-rates = Для части итогов нужны курсы в
 cli-charges-last-known-rates = Часть итогов рассчитана по последним известным ставкам.
 cli-charges-no-details = Состав платежей не показан: { $reason }
 cli-charges-other-facts = система использовала данные об автомобиле, недоступные этому токену
-cli-rates-none = Курсы валют не загружены. Загрузите файл центрального банка: tongguan rates load ФАЙЛ
+cli-rates-update-hint = Свежие курсы валют: tongguan rates update
+cli-rates-reference = Для прочих валют действуют встроенные справочные курсы на { $day } ({ $source }).
+cli-rates-saved = Сохранено в { $folder } для `tongguan check ФАЙЛ`. Чтобы обновить работающий сервис, добавьте --tenant или --token.
+cli-rates-kept = { $source }: { $reason }. Действуют прежние курсы.
+cli-rates-jump = не принято: курсы сильно отличаются от прежних ({ $jumps }); если они верны, добавьте --accept-jumps
+cli-rates-ahead = в файле курсы на { $day }, которые ещё не могут быть известны
+cli-rates-older = в файле курсы на { $day }, а действуют более новые
+cli-rates-unreadable = { $problem }. Файл не используется; его заменит `tongguan rates update`.

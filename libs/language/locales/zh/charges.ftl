@@ -56,6 +56,7 @@ charges-or = {" 或 "}
 charges-source = 来源：{ $title } { $url }
 charges-declared-on = 按{ $day }申报计
 charges-rates-of = 汇率日期：{ $day }。
+charges-old-rates-of = 汇率较旧，日期为{ $day }。
 charges-rounded-displacement = 排量只知道升数，按 { $low } 至 { $high } 毫升估算。
 
 # The facts that charges read.
@@ -94,4 +95,11 @@ cli-charges-need-rates = 部分合计需要汇率。请添加 --rates 文件，�
 cli-charges-last-known-rates = 部分合计按最近已知税率估算。
 cli-charges-no-details = 未显示税费明细：{ $reason }
 cli-charges-other-facts = 系统使用了此令牌无权读取的车辆数据
-cli-rates-none = 尚未载入汇率。请用 tongguan rates load 文件 载入央行汇率文件
+cli-rates-update-hint = 获取最新汇率请运行：tongguan rates update
+cli-rates-reference = 其他货币按程序自带的{ $day }参考汇率（{ $source }）折算。
+cli-rates-saved = 已保存到 { $folder }，供 `tongguan check 文件` 使用。如需更新运行中的服务，请加上 --tenant 或 --token。
+cli-rates-kept = { $source }：{ $reason }。继续使用原有汇率。
+cli-rates-jump = 汇率与上次相差过大（{ $jumps }），未予采用；如确认无误，请加上 --accept-jumps
+cli-rates-ahead = 文件的汇率日期为 { $day }，银行不可能已经公布
+cli-rates-older = 文件的汇率日期为 { $day }，早于现用汇率
+cli-rates-unreadable = { $problem }。该文件未被使用；运行 `tongguan rates update` 可替换它。

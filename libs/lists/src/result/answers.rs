@@ -4,7 +4,7 @@ use std::cmp::Reverse;
 use std::collections::HashMap;
 
 use rust_xlsxwriter::{Format, Workbook, Worksheet, XlsxError};
-use tongguan_answer::{Answer, CarAnswer, MarketAnswer, words};
+use tongguan_answer::{Answer, CarAnswer, MarketAnswer, format_charge_disclaimer, words};
 use tongguan_language::{Language, text};
 
 use super::MAX_USER_COLUMNS;
@@ -409,8 +409,13 @@ impl<'a> AnswersWriter<'a> {
 
         let disclaimer = text!(language, "lists-summary-disclaimer");
         sheet.write_string(row + 1, 0, disclaimer)?;
-        if !self.charged_markets.is_empty() {
-            sheet.write_string(row + 2, 0, text!(language, "charges-disclaimer"))?;
+        let answers = self
+            .list
+            .cars
+            .iter()
+            .filter_map(|car| car.answer.as_ref().ok());
+        if let Some(about_charges) = format_charge_disclaimer(answers, language) {
+            sheet.write_string(row + 2, 0, about_charges)?;
         }
         Ok(())
     }

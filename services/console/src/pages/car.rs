@@ -90,6 +90,14 @@ struct CarPage<'a> {
     open: bool,
 }
 
+impl CarPage<'_> {
+    fn charge_disclaimer(&self) -> String {
+        let language = self.layout.locale.language;
+        tongguan_answer::format_charge_disclaimer(std::iter::once(self.answer), language)
+            .unwrap_or_default()
+    }
+}
+
 /// Page of a car that the user typed in.
 pub(super) async fn show_typed_car(_: address::CheckCar, context: PageContext) -> Page {
     let vin = context.request.vin();

@@ -56,11 +56,9 @@ struct ListPage<'a> {
 }
 
 impl ListPage<'_> {
-    fn shows_charges(&self) -> bool {
-        self.cars
-            .iter()
-            .flat_map(|car| &car.answer.markets)
-            .any(|market| market.charges.is_some())
+    fn charge_disclaimer(&self) -> Option<String> {
+        let answers = self.cars.iter().map(|car| &car.answer);
+        tongguan_answer::format_charge_disclaimer(answers, self.layout.locale.language)
     }
 
     /// Link to the same list with another answer or page.

@@ -102,9 +102,10 @@ impl Catalogue {
         Ok(Self {
             packs,
             texts: texts.clone(),
-            exchange_rates: previous
-                .map(|previous| previous.exchange_rates.clone())
-                .unwrap_or_default(),
+            exchange_rates: match previous {
+                Some(previous) => previous.exchange_rates.clone(),
+                None => Arc::new(Rates::with_reference(Vec::new())),
+            },
         })
     }
 

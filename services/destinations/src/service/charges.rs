@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use time::{Date, Duration};
+use time::Date;
 use tongguan_access::Caller;
 use tongguan_answer::{
     ChargeRequest, EstimateChargesResponse, Language, Tariffs, VinFacts, estimate_charges,
@@ -16,9 +16,6 @@ use tracing::instrument;
 use super::Service;
 use crate::domain::{PackSchedule, sha256_hex};
 use crate::error::Error;
-
-/// Banks publish the rates of the next working day. A file that lies further ahead would hide all rates until its day.
-const MAX_RATES_LEAD: Duration = Duration::days(14);
 
 /// A request to estimate one car's charges in several markets.
 pub(crate) struct EstimateRequest {
@@ -115,7 +112,7 @@ impl Service {
 
         let today = self.world.clock.today_in_china();
         let mut violations = Violations::default();
-        violations.check(table.day - today <= MAX_RATES_LEAD, "file", || {
+        violations.check(!table.is_too_far_ahead(today), "file", || {
             format!(
                 "has the rates of {}, but today is {today}; load the file of the current day",
                 table.day
@@ -154,7 +151,8 @@ pub(super) fn hash_tariffs_and_rates(schedule: &PackSchedule, markets: &[Arc<Pac
         }
     }
 
-    for table in &schedule.exchange_rates().tables {
+    let rates = schedule.exchange_rates();
+    for table in rates.tables.iter().chain(rates.reference) {
         input.extend(table.source.as_bytes());
         input.extend(table.day.to_julian_day().to_be_bytes());
         for (currency, price) in &table.prices {

@@ -72,7 +72,7 @@ impl Store {
         Ok(())
     }
 
-    /// The latest table of each bank, the newest first.
+    /// The latest table of each bank, the newest first, and the reference rates.
     pub(crate) async fn latest_exchange_rates(&self) -> Result<Rates, storage::Error> {
         const SQL: &str = "
             select source, day, base, prices
@@ -83,10 +83,10 @@ impl Store {
         let rows: Vec<RateTableRow> =
             on!(&self.db, |pool| sqlx::query_as(SQL).fetch_all(pool).await)?;
 
-        // Rules must still be evaluated if a table is damaged. Estimates then name the rates as missing.
-        let mut rates = Rates::default();
+        // Rules must still be evaluated if a table is damaged, or was stored under another bank's name.
+        let mut rates = Rates::with_reference(Vec::new());
         for row in rows {
-            let Some(table) = row.parse() else {
+            let Some(table) = row.parse().filter(|table| !table.quotes_own_base()) else {
                 tracing::error!(
                     source = row.source,
                     day = row.day,

@@ -4,7 +4,7 @@
 use serde_json::{Value, json};
 use time::Date;
 use time::macros::date;
-use tongguan_answer::{Answer, CarAnswer, ChargeSummary, Language, format_for_terminal};
+use tongguan_answer::{Answer, CarAnswer, ChargeSummary, Language, Tariffs, format_for_terminal};
 use tongguan_destinations::embedded_catalogue;
 use tongguan_rules::Facts;
 
@@ -156,4 +156,45 @@ fn overdue_tariff_says_so_once() {
         "GE", "KZ", "KG", "RU", "BY", "UZ", "AZ", "AM", "AE", "SA", "UA", "NG", "GH",
     ];
     assert_eq!(count_notices(date!(2027 - 01 - 16), &many_markets), 1);
+}
+
+#[test]
+fn reference_rates_have_the_currency_of_every_tariff() {
+    let catalogue = embedded_catalogue().as_ref().unwrap();
+    let reference = catalogue.exchange_rates().reference.unwrap();
+
+    let currencies: Vec<_> = catalogue
+        .iter()
+        .filter_map(|pack| {
+            catalogue
+                .find_tariff(&pack.market, TODAY)?
+                .tariff
+                .as_ref()?
+                .currency()
+        })
+        .collect();
+
+    assert!(currencies.len() > 10);
+    for currency in currencies {
+        assert!(reference.prices.contains_key(&currency), "{currency}");
+    }
+}
+
+#[test]
+fn rates_older_than_two_weeks_get_one_warning() {
+    for (day, warning_count) in [("2026-12-13", 0), ("2026-12-12", 1)] {
+        let mut car = petrol_car();
+        car["trip.price"] = json!(90_000);
+        car["trip.exchange_rates"] = json!("CNY/KZT=70 USD/KZT=490 EUR/KZT=560 AED/KZT=133");
+        car["trip.exchange_rates_date"] = json!(day);
+
+        let answer = answer_on(TODAY, &car, &["KZ", "AE"], Language::English);
+
+        let text = format_for_terminal(&answer, Language::English);
+        assert_eq!(
+            text.matches("rates are old").count(),
+            warning_count,
+            "{text}"
+        );
+    }
 }

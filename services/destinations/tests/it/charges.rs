@@ -15,7 +15,7 @@ use crate::support::{
 
 tongguan_testkit::on_every_database! {
     tongguan_destinations::migrations();
-    estimate_has_a_total_once_rates_are_loaded,
+    loaded_rates_replace_the_reference_rates,
     diesel_without_a_category_is_asked_for_it,
     stated_rates_take_precedence_over_loaded_rates,
     newest_exchange_rates_apply_regardless_of_loading_order,
@@ -121,7 +121,7 @@ async fn diesel_without_a_category_is_asked_for_it(database: Database) {
     assert_eq!(estimate.missing[0].code, "vehicle.category");
 }
 
-async fn estimate_has_a_total_once_rates_are_loaded(database: Database) {
+async fn loaded_rates_replace_the_reference_rates(database: Database) {
     let env = test_env(database).await;
     let request = estimate_request(private_sedan(), "RU");
     let without_rates = estimate(&env, request.clone()).await.unwrap();
@@ -131,8 +131,8 @@ async fn estimate_has_a_total_once_rates_are_loaded(database: Database) {
         .unwrap();
     let with_rates = estimate(&env, request).await.unwrap();
 
-    assert_eq!(without_rates.basis(), ChargeBasis::NotKnown);
-    assert_eq!(without_rates.missing[0].code, "trip.exchange_rates");
+    assert_eq!(without_rates.basis(), ChargeBasis::Exact);
+    assert_eq!(without_rates.rates[0].source, "currency-api");
 
     let lines: Vec<_> = with_rates
         .lines
@@ -220,7 +220,10 @@ async fn unusable_rate_files_and_foreign_tenants_are_refused(database: Database)
         assert_eq!(refusal.code(), Code::PermissionDenied);
     }
 
-    assert_eq!(estimate_total(&env, private_sedan(), "RU").await, None);
+    let estimate = estimate(&env, estimate_request(private_sedan(), "RU"))
+        .await
+        .unwrap();
+    assert_eq!(estimate.rates[0].source, "currency-api");
 }
 
 async fn estimate_reports_all_invalid_fields(database: Database) {

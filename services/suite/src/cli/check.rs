@@ -13,7 +13,8 @@ use std::path::{Path, PathBuf};
 
 use clap::Args;
 use tongguan_answer::{
-    CarAnswer, ChargeDisplay, Tariffs, format_with_charges, is_refused, with_stated_rates, words,
+    CarAnswer, ChargeDisplay, Tariffs, format_with_charges, is_refused, uses_old_rates,
+    with_stated_rates, words,
 };
 use tongguan_api::destinations::v1::ChargeEstimate;
 use tongguan_destinations::Catalogue;
@@ -77,10 +78,11 @@ pub(super) struct CheckArgs {
 impl CheckArgs {
     /// Checks a car list or a file of facts in this process, or a VIN at a running suite, whichever the argument is.
     pub(super) fn run(self, settings: &Settings) -> Result<(), CommandError> {
-        let catalogue = &self.bundle_args.load_catalogue()?;
-        let catalogue = &*self
-            .charge_args
-            .catalogue_with_given_rates(catalogue, Clock::system().today_in_china())?;
+        let catalogue = &self.charge_args.catalogue_with_given_rates(
+            &self.bundle_args.load_catalogue()?,
+            super::rates::read_saved_rates(&settings.rates_folder(), self.language_args.language()),
+            Clock::system().today_in_china(),
+        )?;
         let path = Path::new(&self.car);
 
         if path.is_file() {
@@ -156,6 +158,7 @@ impl CheckArgs {
                 &verdicts,
                 catalogue,
             );
+            self.suggest_update_of_old_rates([&answer]);
         }
 
         let is_prohibited = verdicts.iter().any(MarketVerdict::is_prohibited);
@@ -205,6 +208,16 @@ impl CheckArgs {
             charges,
             self.language_args.language(),
         ));
+    }
+
+    /// The hint is for the seller alone, so it is no part of the answer.
+    fn suggest_update_of_old_rates<'a>(&self, answers: impl IntoIterator<Item = &'a CarAnswer>) {
+        if answers.into_iter().any(uses_old_rates) && !self.charge_args.has_rate_files() {
+            output::print_notice(text!(
+                self.language_args.language(),
+                "cli-rates-update-hint"
+            ));
+        }
     }
 
     /// Prints the verdicts by all rules if the user wants them.

@@ -1,26 +1,26 @@
-//! `tongguan rates`: loads the central banks' exchange rates into a running suite, and lists them.
+//! `tongguan rates`: updates, loads and lists the central banks' exchange rates.
 
-use std::fs::File;
-use std::io::Read as _;
-use std::path::{Path, PathBuf};
+mod files;
+mod store;
+mod update;
 
-use clap::{Args, Subcommand};
-use tongguan_access::Role;
+use std::path::PathBuf;
+
+use clap::builder::Resettable;
+use clap::{Arg, Args, Subcommand};
+use tongguan_answer::format_day;
 use tongguan_api::destinations::v1 as pb;
-use tongguan_api::destinations::v1::destination_rules_client::DestinationRulesClient;
-use tongguan_charges::RateTable;
 use tongguan_language::text;
-use tongguan_rpc::Channel;
-use tonic_types::StatusExt as _;
 
+pub(super) use self::files::{read_rate_file, read_saved_rates};
+use self::store::RateStore;
+pub(super) use self::store::parse_rates;
+use self::update::UpdateArgs;
 use super::language::LanguageArgs;
 use super::token::BearerTokenArgs;
-use super::{CommandError, join_texts, open_channel, output, server_url};
+use super::{CommandError, join_texts, output};
 use crate::Settings;
-use crate::client::with_bearer;
 
-/// Limit for reading a file. The reader of the rates refuses less than this with a message.
-const MAX_READ_BYTES: u64 = 2 * 1024 * 1024;
 /// The currencies that the text shows of each table; `--json` has all.
 const MAIN_CURRENCIES: [&str; 3] = ["CNY", "EUR", "USD"];
 
@@ -32,7 +32,18 @@ pub(super) struct RatesArgs {
 
 #[derive(Debug, Subcommand)]
 enum RatesCommand {
-    /// Load daily XML files of the central banks of Russia, Kazakhstan or the euro area.
+    /// Fetch today's rates from the central banks of Russia, Kazakhstan, Kyrgyzstan and the euro area.
+    ///
+    /// With --tenant or --token they are loaded into a running suite. Otherwise they are saved in the data folder, where
+    /// `tongguan check FILE` finds them. If a bank fails, its last rates stay in use.
+    #[command(mut_arg("tenant", make_optional))]
+    Update {
+        #[command(flatten)]
+        update: UpdateArgs,
+        #[command(flatten)]
+        suite: SuiteArgs,
+    },
+    /// Load daily XML files of the central banks of Russia, Kazakhstan, Kyrgyzstan, Azerbaijan or the euro area.
     ///
     /// The rates apply to every tenant, so this needs a rule editor of a tenant that publishes rules.
     Load {
@@ -43,6 +54,9 @@ enum RatesCommand {
         suite: SuiteArgs,
     },
     /// List the rates that estimates use: the latest day of each bank.
+    ///
+    /// With --tenant or --token they are those of a running suite, otherwise those of the data folder.
+    #[command(mut_arg("tenant", make_optional))]
     List {
         #[command(flatten)]
         suite: SuiteArgs,
@@ -63,67 +77,32 @@ struct SuiteArgs {
     language_args: LanguageArgs,
 }
 
-/// A bank's file that can be used.
-pub(super) struct RateFile {
-    bytes: Vec<u8>,
-    pub(super) table: RateTable,
-}
-
-/// Reads a bank's file. The error names the file and its problem.
-pub(super) fn read_rate_file(path: &Path) -> Result<RateFile, String> {
-    let mut bytes = Vec::new();
-    File::open(path)
-        .and_then(|file| file.take(MAX_READ_BYTES).read_to_end(&mut bytes))
-        .map_err(|error| format!("{}: {error}", path.display()))?;
-
-    let table = RateTable::from_bank_file(&bytes)
-        .map_err(|error| format!("{}: {error}", path.display()))?;
-    Ok(RateFile { bytes, table })
+fn make_optional(argument: Arg) -> Arg {
+    argument.required_unless_present(Resettable::Reset)
 }
 
 impl RatesArgs {
     pub(super) async fn run(self, settings: &Settings) -> Result<(), CommandError> {
-        let (RatesCommand::Load { suite, .. } | RatesCommand::List { suite }) = &self.command;
-        let server = server_url(suite.server.clone(), settings);
-        let mut connection = ExchangeRatesClient {
-            token: suite
-                .bearer
-                .given_or_new_token(settings, Role::RuleEditor)?,
-            client: DestinationRulesClient::new(open_channel(&server, settings)?),
-            server,
-        };
+        let (RatesCommand::Update { suite, .. }
+        | RatesCommand::Load { suite, .. }
+        | RatesCommand::List { suite }) = &self.command;
+        let mut store = RateStore::open(suite, settings)?;
 
-        let tables = match &self.command {
-            RatesCommand::Load { files, .. } => connection.load_files(files).await?,
-            RatesCommand::List { .. } => connection.list_tables().await?,
-        };
-
-        output::print_json_or_text(suite.json, &tables, || {
-            if tables.is_empty() {
-                return format!(
-                    "{}\n",
-                    text!(suite.language_args.language(), "cli-rates-none")
-                );
-            }
-            tables.iter().map(describe_rate_table).collect()
-        });
-        Ok(())
+        match &self.command {
+            RatesCommand::Update { update, .. } => update.run(&mut store, suite).await,
+            RatesCommand::Load { files, .. } => suite.load_files(&mut store, files).await,
+            RatesCommand::List { .. } => suite.list_tables(&mut store).await,
+        }
     }
 }
 
-/// Calls the exchange rate methods of a running suite with one token.
-struct ExchangeRatesClient {
-    server: String,
-    token: String,
-    client: DestinationRulesClient<Channel>,
-}
-
-impl ExchangeRatesClient {
+impl SuiteArgs {
     /// Loads all files, or none if one of them cannot be read.
     async fn load_files(
-        &mut self,
+        &self,
+        store: &mut RateStore,
         paths: &[PathBuf],
-    ) -> Result<Vec<pb::ExchangeRateTable>, CommandError> {
+    ) -> Result<(), CommandError> {
         let files: Vec<_> = paths.iter().map(|path| read_rate_file(path)).collect();
         let problems = join_texts(files.iter().filter_map(|file| file.as_ref().err()), "\n");
         if !problems.is_empty() {
@@ -131,44 +110,39 @@ impl ExchangeRatesClient {
         }
 
         let mut tables = Vec::new();
-        for (path, file) in paths.iter().zip(files.into_iter().flatten()) {
-            let request = pb::LoadExchangeRatesRequest {
-                request_id: String::new(),
-                file: file.bytes.into(),
-            };
-            let response = self
-                .client
-                .load_exchange_rates(with_bearer(&self.token, request))
-                .await
-                .map_err(|status| match status.get_details_bad_request() {
-                    Some(details) => {
-                        let violations = details.field_violations.iter();
-                        let reasons =
-                            join_texts(violations.map(|violation| &violation.description), "; ");
-                        CommandError::file_error_mapper(path)(reasons)
-                    }
-                    None => CommandError::call_error_mapper(&self.server, "destinations")(status),
-                })?;
-            tables.push(response.into_inner());
+        for file in files.into_iter().flatten() {
+            tables.push(store.save(file).await?);
         }
-        Ok(tables)
+        self.print_tables(&tables);
+        Ok(())
     }
 
-    async fn list_tables(&mut self) -> Result<Vec<pb::ExchangeRateTable>, CommandError> {
-        let response = self
-            .client
-            .list_exchange_rates(with_bearer(&self.token, pb::ListExchangeRatesRequest {}))
-            .await
-            .map_err(CommandError::call_error_mapper(
-                &self.server,
-                "destinations",
-            ))?;
-        Ok(response.into_inner().tables)
+    async fn list_tables(&self, store: &mut RateStore) -> Result<(), CommandError> {
+        let language = self.language_args.language();
+        let listed = store.list(language).await?;
+
+        self.print_tables(&listed.tables);
+        if let Some(reference) = listed.reference.filter(|_| !self.json) {
+            let day = format_day(&reference.day, language);
+            output::print_line(&text!(
+                language,
+                "cli-rates-reference",
+                day = day,
+                source = reference.source
+            ));
+        }
+        Ok(())
+    }
+
+    fn print_tables(&self, tables: &[pb::ExchangeRateTable]) {
+        output::print_json_or_text(self.json, &tables, || {
+            tables.iter().map(format_main_rates).collect()
+        });
     }
 }
 
 /// The bank, the day, the main rates as `--rate` takes them, and the number of the others.
-fn describe_rate_table(table: &pb::ExchangeRateTable) -> String {
+fn format_main_rates(table: &pb::ExchangeRateTable) -> String {
     let mut rates: Vec<String> = table
         .prices
         .iter()

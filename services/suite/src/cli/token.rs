@@ -50,6 +50,11 @@ pub(super) struct BearerTokenArgs {
 }
 
 impl BearerTokenArgs {
+    /// False only for a command that also works without a suite.
+    pub(super) fn is_given(&self) -> bool {
+        self.token.is_some() || self.tenant.is_some()
+    }
+
     /// The given token, or a new one of this installation's issuer with this role.
     pub(super) fn given_or_new_token(
         &self,

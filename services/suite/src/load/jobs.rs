@@ -406,11 +406,7 @@ async fn load_invented_exchange_rates(target: &LoadTarget) -> Result<Rates, Load
         target.clock.today_in_china(),
         records.concat()
     );
-    let rates = Rates {
-        tables: RateTable::from_bank_file(file.as_bytes())
-            .into_iter()
-            .collect(),
-    };
+    let rates = Rates::with_reference(Vec::from_iter(RateTable::from_bank_file(file.as_bytes())));
 
     let service = service_channel(target, "tongguan.destinations.v1.DestinationRules")?;
     let token = mint_personal_token(target, "commerce", Actor::RuleEditor, "rates")?;

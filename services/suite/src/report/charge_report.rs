@@ -45,6 +45,11 @@ impl ReportFormatter<'_> {
                 self.page_width(),
             ));
         }
+        if let Some(disclaimer) =
+            tongguan_answer::format_charge_disclaimer(cars.iter().map(|car| car.answer), language)
+        {
+            lines.extend(wrap_text(&disclaimer, self.page_width()));
+        }
         lines.into_iter().map(|line| line + "\n").collect()
     }
 

@@ -1,14 +1,12 @@
 //! The charges in `tongguan check`: exchange rates from the command line, estimates, and the order by charges.
 
-use std::borrow::Cow;
 use std::path::PathBuf;
 
 use clap::{Args, ValueEnum};
 use serde_json::{Value, json};
 use time::Date;
 use tongguan_answer::{
-    Answer, CarAnswer, ChargeRequest, MarketAnswer, Tariffs, VinFacts, estimate_charges,
-    rank_by_charges,
+    Answer, CarAnswer, ChargeRequest, MarketAnswer, VinFacts, estimate_charges, rank_by_charges,
 };
 use tongguan_api::destinations::v1::ChargeEstimate;
 use tongguan_charges::{Decimal, Rates};
@@ -24,7 +22,7 @@ use crate::cli::rates::read_rate_file;
 #[derive(Debug, Clone, Default, Args)]
 #[command(next_help_heading = "Import charges")]
 pub(super) struct ChargeArgs {
-    /// With a file: daily XML file of the central bank of Russia, Kazakhstan or the euro area; repeat the option for several.
+    /// With a file: daily XML file of the central bank of Russia, Kazakhstan, Kyrgyzstan, Azerbaijan or the euro area; repeat the option for several.
     #[arg(long, value_name = "FILE")]
     rates: Vec<PathBuf>,
     /// Exchange rate, such as CNY/RUB=11.5 for a yuan that costs 11.5 roubles; repeat the option for several.
@@ -58,16 +56,13 @@ impl ChargeArgs {
     }
 
     /// Adds the exchange rates of `--rate` (typed values) and `--rates` (bank files) to the catalogue. They take precedence
-    /// over the catalogue's own, in that order. The error names every unusable value and file.
-    pub(super) fn catalogue_with_given_rates<'a>(
+    /// over `saved_rates`, in that order. The error names every unusable value and file.
+    pub(super) fn catalogue_with_given_rates(
         &self,
-        catalogue: &'a Catalogue,
+        catalogue: &Catalogue,
+        saved_rates: Rates,
         today: Date,
-    ) -> Result<Cow<'a, Catalogue>, CommandError> {
-        if self.rate.is_empty() && self.rates.is_empty() {
-            return Ok(Cow::Borrowed(catalogue));
-        }
-
+    ) -> Result<Catalogue, CommandError> {
         let mut problems = Vec::new();
         let mut rates = Rates::parse(&self.stated_rates(), today).unwrap_or_else(|error| {
             problems.push(format!("--rate: {error}"));
@@ -87,10 +82,9 @@ impl ChargeArgs {
         // As in a running suite, the newest file counts first.
         bank_tables.sort_by_key(|table| std::cmp::Reverse(table.day));
         rates.tables.extend(bank_tables);
-        rates
-            .tables
-            .extend_from_slice(&catalogue.exchange_rates().tables);
-        Ok(Cow::Owned(catalogue.with_exchange_rates(rates)))
+        rates.tables.extend(saved_rates.tables);
+        rates.reference = saved_rates.reference;
+        Ok(catalogue.with_exchange_rates(rates))
     }
 }
 
@@ -169,7 +163,7 @@ pub(super) fn add_estimates_to_json(market_objects: &mut [Value], estimates: &[C
 #[cfg(test)]
 mod tests {
     use time::macros::date;
-    use tongguan_answer::{ChargeDisplay, format_with_charges};
+    use tongguan_answer::{ChargeDisplay, Tariffs, format_with_charges};
 
     use super::*;
 
@@ -193,7 +187,9 @@ mod tests {
             ..ChargeArgs::default()
         };
         let builtin = crate::cli::rules::builtin_catalogue().unwrap();
-        let catalogue = args.catalogue_with_given_rates(builtin, TODAY).unwrap();
+        let catalogue = args
+            .catalogue_with_given_rates(builtin, Rates::default(), TODAY)
+            .unwrap();
         let markets: Vec<String> = markets.iter().map(ToString::to_string).collect();
 
         let mut answer = catalogue.short_answer(&facts, None, &markets, TODAY, language);
@@ -256,7 +252,7 @@ mod tests {
         };
 
         let refused = args
-            .catalogue_with_given_rates(&Catalogue::default(), TODAY)
+            .catalogue_with_given_rates(&Catalogue::default(), Rates::default(), TODAY)
             .map(drop);
 
         assert!(matches!(

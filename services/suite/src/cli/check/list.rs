@@ -142,6 +142,7 @@ impl CheckArgs {
         if !self.json && total > 1 {
             run.print_summary(&names, &answers.cars);
         }
+        self.suggest_update_of_old_rates(answers.cars.iter().flat_map(|car| &car.answer));
         if self.result_args.wants_workbook(self.json) {
             self.write_workbook(path, &answers)?;
         }

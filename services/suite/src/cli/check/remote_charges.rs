@@ -4,11 +4,11 @@ use pbjson_types::Struct;
 use tongguan_answer::{CarAnswer, VinFacts};
 use tongguan_api::destinations::v1::destination_rules_client::DestinationRulesClient;
 use tongguan_api::destinations::v1::{
-    ChargeEstimate, EstimateChargesRequest, ExchangeRateTable, ListExchangeRatesRequest,
+    ChargeEstimate, EstimateChargesRequest, ListExchangeRatesRequest,
 };
 use tongguan_api::registry::v1::GetVehicleRequest;
 use tongguan_api::registry::v1::vehicle_registry_client::VehicleRegistryClient;
-use tongguan_charges::{RateTable, Rates};
+use tongguan_charges::Rates;
 use tongguan_language::text;
 use tongguan_rpc::Channel;
 use tongguan_rules::{Fact, Facts};
@@ -108,28 +108,6 @@ impl CheckArgs {
             .await
             .map_err(CommandError::call_error_mapper(server, "destinations"))?;
 
-        let tables = response
-            .get_ref()
-            .tables
-            .iter()
-            .filter_map(parse_rate_table);
-        Ok(Rates {
-            tables: tables.collect(),
-        })
+        Ok(crate::cli::rates::parse_rates(response.get_ref()))
     }
-}
-
-fn parse_rate_table(table: &ExchangeRateTable) -> Option<RateTable> {
-    let prices = table
-        .prices
-        .iter()
-        .map(|price| Some((price.currency.parse().ok()?, price.value.parse().ok()?)))
-        .collect::<Option<_>>()?;
-
-    Some(RateTable {
-        source: table.source.clone(),
-        day: tongguan_vocabulary::parse_day(&table.day)?,
-        base: table.base.parse().ok()?,
-        prices,
-    })
 }

@@ -1,0 +1,69 @@
+//! The central banks' files on disk: those that a user names, and those that `rates update` saved.
+
+use std::cmp::Reverse;
+use std::fs::{self, File};
+use std::io::{self, Read as _};
+use std::path::Path;
+
+use tongguan_charges::{RateTable, Rates};
+use tongguan_language::{Language, text};
+
+use crate::cli::output;
+
+/// Limit for reading a file. The reader of the rates refuses less than this with a message.
+pub(super) const MAX_READ_BYTES: u64 = 2 * 1024 * 1024;
+
+/// A bank's file that can be used.
+pub(in crate::cli) struct RateFile {
+    /// Its path or address, for messages.
+    pub(super) origin: String,
+    pub(super) bytes: Vec<u8>,
+    pub(in crate::cli) table: RateTable,
+}
+
+/// Reads a bank's file. The error names the file and its problem.
+pub(in crate::cli) fn read_rate_file(path: &Path) -> Result<RateFile, String> {
+    let origin = path.display().to_string();
+    let mut bytes = Vec::new();
+    File::open(path)
+        .and_then(|file| file.take(MAX_READ_BYTES).read_to_end(&mut bytes))
+        .map_err(|error| format!("{origin}: {error}"))?;
+
+    let table = RateTable::from_bank_file(&bytes).map_err(|error| format!("{origin}: {error}"))?;
+    Ok(RateFile {
+        origin,
+        bytes,
+        table,
+    })
+}
+
+/// The rates of the files in a folder, the newest first, and the reference rates. A damaged file is reported and skipped.
+pub(in crate::cli) fn read_saved_rates(folder: &Path, language: Language) -> Rates {
+    let entries = fs::read_dir(folder).into_iter().flatten().flatten();
+    let paths = entries
+        .map(|entry| entry.path())
+        .filter(|path| path.extension().is_some_and(|extension| extension == "xml"));
+
+    let mut tables = Vec::new();
+    for path in paths {
+        match read_rate_file(&path) {
+            Ok(file) => tables.push(file.table),
+            Err(problem) => {
+                output::print_notice(&text!(language, "cli-rates-unreadable", problem = problem))
+            }
+        }
+    }
+
+    tables.sort_by_cached_key(|table| (Reverse(table.day), table.source.clone()));
+    Rates::with_reference(tables)
+}
+
+/// Replaces the bank's file in one step, so that a reader never sees half of it.
+pub(super) fn save_rate_file(folder: &Path, file: &RateFile) -> io::Result<()> {
+    let path = folder.join(&file.table.source).with_extension("xml");
+    let temporary_path = path.with_extension(format!("{}.part", std::process::id()));
+
+    fs::create_dir_all(folder)?;
+    fs::write(&temporary_path, &file.bytes)?;
+    fs::rename(temporary_path, path)
+}
