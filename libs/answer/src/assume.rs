@@ -387,6 +387,20 @@ impl CarWithAssumptions {
         self.assumptions.contains(&Fact::ImporterKind)
     }
 
+    /// The same car, imported by a private person for own use. `None` if the importer or another purpose is stated, and
+    /// for a vehicle that nobody buys for own use.
+    pub(crate) fn with_private_importer(&self, stated: &Facts) -> Option<Self> {
+        let is_open = self.is_importer_assumed()
+            && matches!(stated.word(Fact::Purpose), None | Some("personal"))
+            && matches!(self.facts.word(Fact::Category), Some("M1" | "N1"));
+
+        let mut car = is_open.then(|| self.clone())?;
+        car.facts.set_text(Fact::ImporterKind, "individual").ok()?;
+        car.facts.set_text(Fact::Purpose, "personal").ok()?;
+        car.assumptions.retain(|fact| *fact != Fact::ImporterKind);
+        Some(car)
+    }
+
     /// Whether the model is so recent that the car may still wait for its first registration.
     pub(crate) fn may_be_unregistered(&self) -> bool {
         self.assumptions.contains(&Fact::FirstRegistered)

@@ -1,5 +1,7 @@
 //! Answers the three questions about one car together, in codes and dates.
 
+mod private_buyer;
+
 use time::Date;
 use tongguan_api::common::v1::{Answer, CarAnswer, MarketAnswer};
 use tongguan_rules::{Fact, FactSet, Facts, Pack, day};
@@ -74,27 +76,32 @@ impl CarJudge<'_> {
         let car = assume_facts(facts, vin, self.today);
 
         let mut answer = CarAnswer {
-            markets: self.judge_markets(&car),
+            markets: self
+                .markets
+                .iter()
+                .map(|pack| self.judge_market(pack, &car))
+                .collect(),
             remarks: car.remarks.clone(),
             assumed: self.list_deciding_assumptions(&car),
             ..CarAnswer::default()
         };
         self.add_export_answer(&mut answer, &car, facts);
-        adjust_to_stated_facts(&mut answer, &car);
-        add_export_ban_remarks(&mut answer);
+        add_export_ban_remarks(&mut answer.markets, answer.leaving_china.as_ref());
 
         if let Some(tariffs) = self.tariffs {
-            self.add_charges(&mut answer, &car, tariffs);
+            self.add_charges(&mut answer, &car, facts, tariffs);
         }
+        answer.private_buyer = self.judge_for_private_buyer(&answer, &car, facts);
         answer
     }
 
-    fn judge_markets(&self, car: &CarWithAssumptions) -> Vec<MarketAnswer> {
-        let judge = |pack: &&Pack| match self.cache {
+    fn judge_market(&self, pack: &Pack, car: &CarWithAssumptions) -> MarketAnswer {
+        let mut answer = match self.cache {
             Some(cache) => cache.judge_market(pack, car, self.today),
             None => judge_market(pack, car, self.today),
         };
-        self.markets.iter().map(judge).collect()
+        adjust_to_stated_facts(&mut answer, car);
+        answer
     }
 
     /// Adds whether the car may leave China for the first market, and the exporter's steps.
@@ -116,6 +123,7 @@ impl CarJudge<'_> {
         // The cache cannot tell a stated departure from an assumed one, so this comes after it.
         let application_year = day::year(facts.slot(Fact::ApplicationDate).lo);
         add_last_day_to_leave(&mut leaving_china, &mut steps, stated, application_year);
+        adjust_to_stated_facts(&mut leaving_china, car);
         answer.leaving_china = Some(leaving_china);
         answer.exporter_steps = steps;
     }
@@ -143,9 +151,16 @@ impl CarJudge<'_> {
     }
 
     /// Adds the charges of each market that may admit the car.
-    fn add_charges(&self, answer: &mut CarAnswer, car: &CarWithAssumptions, tariffs: &dyn Tariffs) {
+    fn add_charges(
+        &self,
+        answer: &mut CarAnswer,
+        car: &CarWithAssumptions,
+        stated: &Facts,
+        tariffs: &dyn Tariffs,
+    ) {
         let inputs = ChargeInputs::read(
-            &car.facts,
+            car,
+            stated,
             tariffs.exchange_rates(),
             self.today,
             self.markets.len(),
@@ -196,21 +211,16 @@ fn can_describe_vehicle(fact: Fact, car: &CarWithAssumptions) -> bool {
     !(concerns_drive && category.starts_with('O'))
 }
 
-/// Fits each answer to what the seller stated: it asks for the fewest facts, and for a look at a column that was not understood.
-fn adjust_to_stated_facts(answer: &mut CarAnswer, car: &CarWithAssumptions) {
-    let column_check_step = car
-        .unreadable_column_heading()
-        .map(|heading| remark_with_value(CHECK_COLUMN, &heading));
+/// Fits an answer to what the seller stated: it asks for the fewest facts, and for a look at a column that was not understood.
+fn adjust_to_stated_facts(answer: &mut MarketAnswer, car: &CarWithAssumptions) {
+    ask_for_registration_date_instead(answer, car);
+    if let Some(heading) = car.unreadable_column_heading() {
+        add_uncertain_step(answer, &remark_with_value(CHECK_COLUMN, &heading).code);
+    }
 
-    for market in answer.markets.iter_mut().chain(&mut answer.leaving_china) {
-        ask_for_registration_date_instead(market, car);
-        if let Some(step) = &column_check_step {
-            add_uncertain_step(market, &step.code);
-        }
-        // The rule behind the deadline is named only if it differs from the reason of the answer.
-        if market.until_rule == market.rule {
-            market.until_rule.clear();
-        }
+    // The rule behind the deadline is named only if it differs from the reason of the answer.
+    if answer.until_rule == answer.rule {
+        answer.until_rule.clear();
     }
 }
 
@@ -239,12 +249,12 @@ fn ask_for_registration_date_instead(answer: &mut MarketAnswer, car: &CarWithAss
 }
 
 /// If the car may not leave China, adds that remark to every market's answer, for readers who see only one of them.
-fn add_export_ban_remarks(answer: &mut CarAnswer) {
-    if answer.leaving_china.as_ref().map(MarketAnswer::answer) != Some(Answer::No) {
+fn add_export_ban_remarks(markets: &mut [MarketAnswer], leaving_china: Option<&MarketAnswer>) {
+    if leaving_china.map(MarketAnswer::answer) != Some(Answer::No) {
         return;
     }
 
-    for market in &mut answer.markets {
+    for market in markets {
         if market.answer() != Answer::No {
             market.remarks.insert(0, need_from_code(NO_EXPORT));
         }

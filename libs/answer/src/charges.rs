@@ -3,6 +3,7 @@
 mod detail;
 mod disclaimer;
 mod facts;
+mod likely;
 mod summary;
 mod terminal;
 mod wording;
@@ -20,7 +21,7 @@ pub use summary::rank_by_charges;
 pub(crate) use summary::{add_charge_summary, render_summary};
 pub use terminal::format_charge_caveats;
 pub(crate) use terminal::format_estimate;
-pub use wording::{basis_label, format_amount};
+pub use wording::{basis_label, format_amount, format_figure};
 pub(crate) use wording::{describe_overdue_tariff, describe_summary_briefly};
 
 /// The tariff that holds the names of the charges that several markets know.

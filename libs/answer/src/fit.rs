@@ -1,6 +1,8 @@
 //! Keeps the answer for one market short enough to be stored with each listing.
 
-use tongguan_api::common::v1::{Answer, CarAnswer, MarketAnswer, Outlook, SourceKind};
+use tongguan_api::common::v1::{
+    Answer, CarAnswer, ChargeSummary, MarketAnswer, Outlook, SourceKind,
+};
 
 use crate::codes::{CHECK_COLUMN, DEADLINE, EMISSION_DOUBTFUL, EMISSION_UNLIKELY, UNREAD_COLUMN};
 use crate::leaving::EXPORTER_STEPS;
@@ -25,17 +27,78 @@ const SHORTENING_STEPS: [fn(&mut CarAnswer); 12] = [
     drop_routine_exporter_steps,
 ];
 
-/// Removes the least important parts of an answer for a single market, until its JSON fits [`MAX_JSON_BYTES`].
-pub(crate) fn shorten_to_size_limit(answer: &mut CarAnswer) {
-    if answer.markets.len() != 1 {
+/// Ways to remove the optional parts of the charges, the least harmful first.
+const OPTIONAL_CHARGE_STEPS: [fn(&mut ChargeSummary); 5] = [
+    drop_background_of_figure,
+    drop_words_about_figure,
+    |charges| charges.likely_details = None,
+    |charges| charges.old_exchange_rates = false,
+    |charges| charges.likely = None,
+];
+
+/// Removes the least important parts of an answer for a single market, until its JSON fits 2,300 bytes with a key and a VIN.
+///
+/// The private buyer's answer and the likely total are optional: they get only the room that the other fields leave.
+pub fn shorten_to_size_limit(answer: &mut CarAnswer) {
+    if answer.markets.len() != 1 || fits(answer) {
         return;
     }
 
+    let mut required = answer.clone();
+    drop_optional_parts_until(&mut required, |_| false);
     for shorten in SHORTENING_STEPS {
-        if serde_json::to_vec(answer).is_ok_and(|json| json.len() <= MAX_JSON_BYTES) {
+        if fits(&required) {
+            break;
+        }
+        shorten(&mut required);
+        shorten(answer);
+    }
+
+    drop_optional_parts_until(answer, fits);
+}
+
+/// Removes optional parts of the charges, the likely total last, until their JSON has at most `max_bytes`.
+pub fn shorten_charges_to(charges: &mut ChargeSummary, max_bytes: usize) {
+    for shorten in OPTIONAL_CHARGE_STEPS {
+        if serde_json::to_vec(charges).is_ok_and(|json| json.len() <= max_bytes) {
             return;
         }
-        shorten(answer);
+        shorten(charges);
+    }
+}
+
+fn fits(answer: &CarAnswer) -> bool {
+    serde_json::to_vec(answer).is_ok_and(|json| json.len() <= MAX_JSON_BYTES)
+}
+
+fn drop_optional_parts_until(answer: &mut CarAnswer, is_done: fn(&CarAnswer) -> bool) {
+    if !is_done(answer) {
+        answer.private_buyer.clear();
+    }
+
+    for shorten in OPTIONAL_CHARGE_STEPS {
+        if is_done(answer) {
+            return;
+        }
+        answer
+            .markets
+            .iter_mut()
+            .filter_map(|market| market.charges.as_mut())
+            .for_each(shorten);
+    }
+}
+
+fn drop_background_of_figure(charges: &mut ChargeSummary) {
+    if let Some(details) = &mut charges.likely_details {
+        details.dominant = None;
+        details.excluded.clear();
+    }
+}
+
+fn drop_words_about_figure(charges: &mut ChargeSummary) {
+    if let Some(details) = &mut charges.likely_details {
+        details.assumed.clear();
+        details.text.clear();
     }
 }
 
@@ -192,6 +255,46 @@ fn drop_charge_texts(answer: &mut CarAnswer) {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn figure_gives_way_last_of_the_optional_parts_and_displaces_nothing() {
+        let mut stages = Vec::new();
+
+        for length in (1_700..2_200).step_by(10) {
+            let mut answer: CarAnswer = serde_json::from_value(serde_json::json!({
+                "assumed": ["x".repeat(length)],
+                "privateBuyer": [{ "market": "RU" }],
+                "markets": [{
+                    "needs": [{ "when": "on arrival" }],
+                    "charges": { "total": { "value": "900" }, "likely": { "value": "900" }, "likelyDetails": { "otherIf": "x" } },
+                }],
+            }))
+            .unwrap();
+
+            shorten_to_size_limit(&mut answer);
+
+            let charges = answer.markets[0].charges.as_ref().unwrap();
+            let has_due_time = !answer.markets[0].needs[0].when.is_empty();
+            if has_due_time {
+                stages.push([
+                    !answer.private_buyer.is_empty(),
+                    charges.likely_details.is_some(),
+                    charges.likely.is_some(),
+                ]);
+            }
+        }
+
+        stages.dedup();
+        assert_eq!(
+            stages,
+            [
+                [true; 3],
+                [false, true, true],
+                [false, false, true],
+                [false; 3]
+            ]
+        );
+    }
 
     #[test]
     fn long_answer_keeps_its_reason_and_all_assumptions() {

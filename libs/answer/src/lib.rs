@@ -35,11 +35,12 @@ pub use cache::AnswerCache;
 pub use car::{CarJudge, judge_car, judge_car_with_charges};
 pub use charges::{
     ChargeRequest, Tariffs, basis_label, describe_rate_table, estimate_charges, format_amount,
-    format_charge_caveats, format_charge_disclaimer, rank_by_charges, uses_old_rates,
-    with_stated_rates,
+    format_charge_caveats, format_charge_disclaimer, format_figure, rank_by_charges,
+    uses_old_rates, with_stated_rates,
 };
 pub use codes::NO_EXPORT;
 pub use dates::format_day;
+pub use fit::{shorten_charges_to, shorten_to_size_limit};
 pub use forced::force_permitted_until;
 pub use notice::{
     find_review_notice, is_change_imminent, new_version_changes_answer, refresh_notice,

@@ -23,7 +23,11 @@ pub fn unavailable_answer(markets: &[String], language: Option<Language>) -> Car
 /// The answer if a register was unavailable. A refusal on known facts stays; every other answer may be
 /// wrong and becomes `Unavailable`.
 pub fn withhold_unless_refused(mut answer: CarAnswer, language: Option<Language>) -> CarAnswer {
-    let markets = answer.markets.iter_mut().chain(&mut answer.leaving_china);
+    let markets = answer
+        .markets
+        .iter_mut()
+        .chain(&mut answer.private_buyer)
+        .chain(&mut answer.leaving_china);
     for market in markets.filter(|market| market.answer() != Answer::No) {
         *market = MarketAnswer {
             market: std::mem::take(&mut market.market),
@@ -43,7 +47,12 @@ fn explain_outage(mut answer: CarAnswer, language: Option<Language>) -> CarAnswe
         return answer;
     };
 
-    for market in answer.markets.iter_mut().chain(&mut answer.leaving_china) {
+    for market in answer
+        .markets
+        .iter_mut()
+        .chain(&mut answer.private_buyer)
+        .chain(&mut answer.leaving_china)
+    {
         if market.answer() == Answer::Unavailable {
             render_market(market, None, language);
         }

@@ -8,7 +8,6 @@ use crate::assume::{parse_assumption, parse_first_and_last_day};
 use crate::charges::{COMMON_TARIFF, render_summary};
 use crate::codes::{CHECK_COLUMN, CHECK_DAMAGE, DEADLINE, LEAVE_BY, NOT_REGISTERED};
 use crate::dates::{format_day, format_month};
-use crate::fit::shorten_to_size_limit;
 use crate::notice::describe_notice;
 use crate::remark::{render_condition, render_remark};
 use crate::sentence::describe_rule;
@@ -32,7 +31,7 @@ pub fn render_answer<P: std::ops::Deref<Target = Pack>>(
         .map(|day| day.to_string())
         .unwrap_or_default();
 
-    for market in &mut answer.markets {
+    for market in answer.markets.iter_mut().chain(&mut answer.private_buyer) {
         let pack = find_pack(&market.market, &market.pack);
         render_market(market, pack.as_deref(), language);
 
@@ -78,7 +77,6 @@ pub fn render_answer<P: std::ops::Deref<Target = Pack>>(
 
     answer.assumed = describe_assumptions(&answer.assumed, language);
     language.code().clone_into(&mut answer.language);
-    shorten_to_size_limit(&mut answer);
     answer
 }
 

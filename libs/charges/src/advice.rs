@@ -67,7 +67,7 @@ impl Tariff {
                 .filter(|later| later.rates_known_until == current.rates_known_until);
                 let is_unchanged = estimate
                     .as_ref()
-                    .is_some_and(|estimate| have_same_amounts(estimate, current));
+                    .is_some_and(|estimate| estimate.has_same_amounts(current));
                 (!is_unchanged).then_some(NextChange { day, estimate })
             })
     }
@@ -124,7 +124,7 @@ impl Tariff {
                 explains: true,
             };
             if let Ok(other_side) = scenario.estimate()
-                && !have_same_amounts(&other_side, current)
+                && !other_side.has_same_amounts(current)
             {
                 near.push(NearThreshold {
                     name: &threshold.name,
@@ -187,16 +187,4 @@ fn manufacture_day_for_age(
     } else {
         anniversary
     }
-}
-
-/// Whether two estimates charge the same amounts. Lines that are zero do not count.
-fn have_same_amounts(left: &Estimate<'_>, right: &Estimate<'_>) -> bool {
-    let list_amounts = |estimate: &Estimate<'_>| -> Vec<_> {
-        let lines = estimate
-            .lines
-            .iter()
-            .filter(|line| line.amount.as_exact() != Some(Decimal::ZERO));
-        lines.map(|line| (line.amount, line.currency)).collect()
-    };
-    list_amounts(left) == list_amounts(right)
 }

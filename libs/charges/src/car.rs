@@ -25,8 +25,12 @@ pub struct Car {
     pub gross_mass_kg: Option<Amount>,
     /// The expected day of the import declaration. It selects the tariff, and ages count to it.
     pub declared_on: Date,
+    /// The day of the registration at the destination, if it is stated. Charges that fall due then go by it.
+    pub registered_on: Option<Date>,
     /// The first and the last possible day of manufacture.
     pub manufactured: Option<RangeInclusive<Date>>,
+    /// The likeliest of those days, if something speaks for another than the middle one.
+    pub likely_manufactured: Option<Date>,
     /// The kind of drive.
     pub powertrain: Option<Powertrain>,
     /// Whether the engine runs on diesel.
@@ -71,7 +75,9 @@ impl Car {
             body: None,
             gross_mass_kg: None,
             declared_on,
+            registered_on: None,
             manufactured: None,
+            likely_manufactured: None,
             powertrain: None,
             is_diesel: None,
             engine_cc: None,

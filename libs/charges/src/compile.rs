@@ -52,6 +52,7 @@ pub(crate) fn compile_tariff(
         open_names: Vec::new(),
         chain_length: 0,
         named_days: BTreeSet::new(),
+        reads_importer: false,
         problems: Vec::new(),
     };
 
@@ -93,6 +94,7 @@ pub(crate) fn compile_tariff(
         notes: merged.notes.values().cloned().collect(),
         thresholds,
         named_days: compiler.named_days,
+        reads_importer: compiler.reads_importer,
     })
 }
 
@@ -126,6 +128,7 @@ struct TariffCompiler<'a> {
     /// The longest chain of references in the name that is being compiled.
     chain_length: usize,
     named_days: BTreeSet<Date>,
+    reads_importer: bool,
     problems: Vec<TariffProblem>,
 }
 
@@ -368,6 +371,7 @@ impl TariffCompiler<'_> {
             id: line_id.to_owned(),
             name: self.find_display_name("lines", line_id)?,
             is_outside_total: entries.iter().any(|(_, line)| line.outside_total),
+            is_due_at_registration: entries.iter().any(|(_, line)| line.due_at_registration),
             cases: cases.into_iter().collect::<Option<_>>()?,
         };
         Some(self.add_definition(NamedDefinition::Line(line)))

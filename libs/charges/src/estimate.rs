@@ -92,6 +92,25 @@ pub struct ChargeRow<'a> {
 }
 
 impl<'a> Estimate<'a> {
+    /// The total, if it counts every charge and has an upper end. Only such totals can be compared.
+    pub fn whole_total(&self) -> Option<Amount> {
+        self.total.filter(|total| total.high.is_some())
+    }
+
+    /// Whether two estimates charge the same amounts. Lines that are zero do not count.
+    pub fn has_same_amounts(&self, other: &Estimate<'_>) -> bool {
+        self.due_amounts().eq(other.due_amounts())
+    }
+
+    fn due_amounts(&self) -> impl Iterator<Item = (Amount, Currency)> {
+        let lines = self.lines.iter().filter(|line| {
+            line.amount
+                .as_exact()
+                .is_none_or(|amount| !amount.is_zero())
+        });
+        lines.map(|line| (line.amount, line.currency))
+    }
+
     /// The largest charge in each currency, judged by the lower end of its range. Charges that may be zero are left out.
     /// The currency of the destination comes first.
     pub fn largest_lines(&self) -> Vec<&ChargeRow<'a>> {
@@ -272,9 +291,15 @@ impl<'a> EstimateScenario<'a, '_> {
             evaluator.missing_rates.clear();
         }
 
+        let last_due_day = self
+            .tariff
+            .line_definitions()
+            .find_map(|(_, line)| self.later_due_day(line))
+            .unwrap_or(self.day);
+
         Estimate {
             day: self.day,
-            rates_known_until: self.tariff.last_day().filter(|last| *last < self.day),
+            rates_known_until: self.tariff.last_day().filter(|last| *last < last_due_day),
             currency,
             total,
             basis,

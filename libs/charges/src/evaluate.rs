@@ -33,6 +33,15 @@ pub(crate) struct EstimateScenario<'a, 'car> {
     pub(crate) explains: bool,
 }
 
+impl EstimateScenario<'_, '_> {
+    /// The day on which a charge falls due, if that is after the declaration.
+    pub(crate) fn later_due_day(self, line: &LineDefinition) -> Option<Date> {
+        self.car
+            .registered_on
+            .filter(|day| line.is_due_at_registration && *day > self.day)
+    }
+}
+
 /// A figure with its currency, if it is money.
 #[derive(Clone, Copy)]
 struct QuantityWithCurrency {
@@ -319,6 +328,10 @@ impl<'a, 'car> FormulaEvaluator<'a, 'car> {
         definition_index: usize,
         line: &'a LineDefinition,
     ) -> Option<EvaluatedLine<'a>> {
+        if let Some(day) = self.scenario.later_due_day(line) {
+            return self.evaluate_line_on(day, definition_index, line);
+        }
+
         let mut result: Option<EvaluatedLine<'a>> = None;
         // The reasons why it is open which case applies.
         let mut undecided = UncertaintyCauses::NONE;
@@ -377,6 +390,30 @@ impl<'a, 'car> FormulaEvaluator<'a, 'car> {
             currency: Some(line.currency),
         });
         Some(line)
+    }
+
+    /// Evaluates a charge for another day. That takes an evaluator of its own, because this one remembers ages and values.
+    fn evaluate_line_on(
+        &mut self,
+        day: Date,
+        definition_index: usize,
+        line: &'a LineDefinition,
+    ) -> Option<EvaluatedLine<'a>> {
+        let scenario = EstimateScenario {
+            day,
+            ..self.scenario
+        };
+        let mut evaluator = Self {
+            used_rates: std::mem::take(&mut self.used_rates),
+            missing_rates: std::mem::take(&mut self.missing_rates),
+            ..Self::new(scenario, self.local_currency, self.class, self.route)
+        };
+
+        let evaluated = evaluator.evaluate_line(definition_index, line);
+        self.figures[definition_index] = evaluator.figures[definition_index];
+        self.used_rates = evaluator.used_rates;
+        self.missing_rates = evaluator.missing_rates;
+        evaluated
     }
 
     /// Computes one case of a charge: base times rate plus a fixed amount, held between its minimum and maximum. Returns the

@@ -271,6 +271,9 @@ pub(crate) struct LineFile {
     /// True for a charge that is named beside the total, because it has no figure or is not due at import.
     #[serde(default)]
     pub(crate) outside_total: bool,
+    /// True for a charge that goes by the day of the registration. One case says it for all cases of its id.
+    #[serde(default)]
+    pub(crate) due_at_registration: bool,
     pub(crate) sources: Vec<String>,
     pub(crate) confidence: Confidence,
     pub(crate) note: Option<String>,

@@ -245,6 +245,16 @@ impl Rates {
         Ok(rates)
     }
 
+    /// The day of the oldest table by which [`Self::convert`] converts between two currencies.
+    pub fn find_day(&self, from: Currency, to: Currency) -> Option<Date> {
+        let rate = self.find_rate(from, to, from)?;
+        Some(
+            rate.table
+                .day
+                .min(rate.second_table.unwrap_or(rate.table).day),
+        )
+    }
+
     /// Converts a sum, if the tables connect both currencies.
     pub fn convert(&self, money: Money, to: Currency) -> Option<Decimal> {
         if money.currency == to {

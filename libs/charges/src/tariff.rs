@@ -43,6 +43,7 @@ pub struct Tariff {
     pub(crate) thresholds: Vec<Threshold>,
     /// The days that formulas and tables name.
     pub(crate) named_days: BTreeSet<Date>,
+    pub(crate) reads_importer: bool,
 }
 
 impl Tariff {
@@ -114,6 +115,11 @@ impl Tariff {
         self.names.get(id)
     }
 
+    /// True if a private person may pay other amounts than a company.
+    pub fn tells_importers_apart(&self) -> bool {
+        self.reads_importer
+    }
+
     /// The customs procedures that the tariff tells apart.
     pub fn routes(&self) -> &[CustomsRoute] {
         &self.routes
@@ -158,6 +164,7 @@ pub(crate) struct LineDefinition {
     pub(crate) id: String,
     pub(crate) name: Text,
     pub(crate) is_outside_total: bool,
+    pub(crate) is_due_at_registration: bool,
     pub(crate) cases: Vec<ChargeCase>,
 }
 

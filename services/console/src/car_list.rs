@@ -137,7 +137,7 @@ pub(crate) async fn fetch_cars(
     max_cars: usize,
 ) -> Result<Vec<ListedCar>, ApiError> {
     let path = format!(
-        "/v1/readinessJobs/{job_id}/results?short=true&language={}&maxRows={max_cars}",
+        "/v1/readinessJobs/{job_id}/results?short=true&unabridged=true&language={}&maxRows={max_cars}",
         language.code()
     );
 

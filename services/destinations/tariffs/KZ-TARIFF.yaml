@@ -3,7 +3,7 @@ market: KZ-TARIFF
 kind: tariff
 name: { en: "Import charges of Kazakhstan", zh: "哈萨克斯坦进口税费" }
 extends: [EAEU-CV-TARIFF]
-version: 2026.12.2
+version: 2026.12.3
 as_of: 2026-12-27
 tariff:
   currency: KZT
@@ -156,12 +156,12 @@ tariff:
       confidence: medium
     - { id: recycling, for: [bus], base: '50 * index', rate: 'battery ? 0 : bus_recycling.from_china', sources: [kz_recycling], confidence: medium }
     # Row 4.1 excludes every hybrid from the scale of electric cars.
-    - { id: registration, base: index, rate: 'battery ? registration_indices.battery : registration_indices.other', sources: [art615], confidence: high }
+    - { id: registration, due_at_registration: true, base: index, rate: 'battery ? registration_indices.battery : registration_indices.other', sources: [art615], confidence: high }
     - { id: registration, for: [truck], when: 'heavy_tractor_unit && licensed_carrier && calendar_age < 7 && year <= 2027', amount: 0, sources: [kz_other], confidence: medium, note: carriers }
     - { id: registration, for: [truck], when: heavy_tractor_unit, base: index, rate: registration_indices.tractor_unit, sources: [art615], confidence: high, note: carriers }
     - { id: registration, for: [truck, bus], base: index, rate: registration_indices.truck_or_bus, sources: [art615], confidence: high }
     - { id: registration, for: [trailer], base: index, rate: 0.25, sources: [art615], confidence: high }
-    - { id: documents, for: [car, truck, bus], base: index, rate: 4.05, sources: [kz, km], confidence: high }
+    - { id: documents, due_at_registration: true, for: [car, truck, bus], base: index, rate: 4.05, sources: [kz, km], confidence: high }
     - { id: documents, for: [trailer], base: index, rate: 2.65, sources: [kz_other], confidence: medium }
   thresholds:
     - { id: two_litres, of: engine_cc, at: 2000, within: 200 }

@@ -3,7 +3,7 @@ market: UZ-TARIFF
 kind: tariff
 name: { en: "Import charges of Uzbekistan", zh: "乌兹别克斯坦进口税费" }
 extends: [COMMON-TARIFF]
-version: 2026.12.2
+version: 2026.12.3
 as_of: 2026-12-27
 tariff:
   currency: UZS
@@ -145,7 +145,7 @@ tariff:
     - { id: recycling, for: [bus], base: base_unit, rate: 'age <= 3 ? bus_recycling.to_3_years : bus_recycling.older', sources: [uz347], confidence: medium }
     - { id: recycling, for: [trailer], base: base_unit, rate: 'age <= 3 ? 60 : 660', sources: [uz347], confidence: medium }
     - { id: registration, for: [truck, bus, trailer], amount: unknown, sources: [uzministry], confidence: low, note: commercial_duty }
-    - { id: registration, base: base_unit, rate: 'battery ? 7.7 : 13.04', sources: [km], confidence: medium }
+    - { id: registration, due_at_registration: true, base: base_unit, rate: 'battery ? 7.7 : 13.04', sources: [km], confidence: medium }
   thresholds:
     - { id: three_years, of: age, at: 3, within: 0.5 }
     - { id: two_litres, of: engine_cc, at: 2000, within: 200 }

@@ -1,7 +1,5 @@
 //! The estimate with every line, its sources, and what a seller can do about it.
 
-use std::collections::BTreeMap;
-
 use time::Date;
 use tongguan_api::common::v1::{self as api, Charge, ChargeBasis, Need};
 use tongguan_api::destinations::v1::{
@@ -9,14 +7,15 @@ use tongguan_api::destinations::v1::{
     EstimateChargesResponse, ExchangeRateTable, PackRef,
 };
 use tongguan_charges::{
-    Amount, Calculation, Car, ChargeRow, Confidence, Currency, Decimal, Estimate, NoEstimateReason,
-    RateTable, SourceKind, Tariff, Unit,
+    Amount, Calculation, Car, ChargeRow, Confidence, Estimate, NoEstimateReason, RateTable,
+    SourceKind, Tariff, Unit,
 };
 use tongguan_language::{Language, text};
 use tongguan_rules::{Fact, Facts, Pack};
 
 use super::disclaimer::describe_disclaimer;
 use super::facts::{ChargeInputs, range_of_rounded_displacement, to_schema_fact};
+use super::likely::render_likely_details;
 use super::summary::{find_applicable_levy_rules, rank_by_charges, summarize_estimate};
 use super::wording::{
     charge_label, describe_calculation, describe_overdue_tariff, describe_total, format_amount,
@@ -55,7 +54,8 @@ pub fn estimate_charges<'a>(
     let car = assume_facts(request.facts, request.vin, request.today);
     let markets: Vec<&Pack> = markets.into_iter().collect();
     let inputs = ChargeInputs::read(
-        &car.facts,
+        &car,
+        request.facts,
         tariffs.exchange_rates(),
         request.today,
         markets.len(),
@@ -84,7 +84,14 @@ pub fn estimate_charges<'a>(
         .collect();
 
     let tables = estimates.iter().flat_map(|estimate| &estimate.rates);
-    let rates_day = tables.map(|table| table.day.as_str()).min();
+    let details = estimates
+        .iter()
+        .filter_map(|estimate| estimate.likely_details.as_ref());
+    let rates_day = tables
+        .map(|table| table.day.as_str())
+        .chain(details.map(|details| details.cny_rates_day.as_str()))
+        .filter(|day| !day.is_empty())
+        .min();
     let is_old = rates_day
         .and_then(parse_day)
         .is_some_and(|day| RateTable::is_old(day, request.today));
@@ -153,7 +160,13 @@ impl ChargeEstimator<'_> {
             .inputs
             .car_for_market(&market.market, tariff.currency());
         let reason = match tariff.estimate(&car, &self.inputs.rates) {
-            Ok(estimate) => return self.to_api_estimate(tariff, &car, &estimate, header_fields),
+            Ok(estimate) => {
+                let mut described = self.to_api_estimate(tariff, &car, &estimate, header_fields);
+                if let Some(details) = &mut described.likely_details {
+                    render_likely_details(details, pack, language);
+                }
+                return described;
+            }
             Err(NoEstimateReason::VehicleNotCovered) => {
                 text!(language, "charges-vehicle-not-covered")
             }
@@ -220,7 +233,7 @@ impl ChargeEstimator<'_> {
         header_fields: ChargeEstimate,
     ) -> ChargeEstimate {
         let language = self.language;
-        let summary = summarize_estimate(estimate, self.inputs);
+        let summary = summarize_estimate(tariff, car, estimate, self.inputs);
         let describe_lines = |lines: &[ChargeRow<'_>]| {
             lines
                 .iter()
@@ -261,6 +274,8 @@ impl ChargeEstimator<'_> {
         ChargeEstimate {
             basis: summary.basis,
             total: summary.total,
+            likely: summary.likely,
+            likely_details: summary.likely_details,
             text,
             lines: describe_lines(&estimate.lines),
             outside_total: describe_lines(&estimate.outside_total),
@@ -327,7 +342,7 @@ impl ChargeEstimator<'_> {
                 text!(language, "charges-private-importer"),
                 language,
             );
-            if !alternative.difference.is_empty() {
+            if !private.has_same_amounts(current) {
                 alternatives.push(ChargeAlternative {
                     route: PRIVATE_IMPORTER.to_owned(),
                     ..alternative
@@ -432,41 +447,29 @@ fn describe_alternative_estimate(
     circumstance: &str,
     language: Language,
 ) -> ChargeAlternative {
-    // The difference in each currency, between the lower ends of the amounts.
-    let mut changes: BTreeMap<Currency, Decimal> = BTreeMap::new();
-    for line in &other.lines {
-        *changes.entry(line.currency).or_default() += line.amount.low;
-    }
-    for line in &current.lines {
-        *changes.entry(line.currency).or_default() -= line.amount.low;
-    }
-    changes.retain(|_, change| !change.is_zero());
+    let difference = other
+        .whole_total()
+        .zip(current.whole_total())
+        .map(|(other, current)| other.low - current.low)
+        .filter(|change| !change.is_zero());
+    let to_money = |amount| to_api_amount(Amount::exactly(amount), Some(current.currency));
 
     let (_, total) = to_api_total(other);
-    let describe_change = |(currency, change): (&Currency, &Decimal)| {
-        let amount = format_amount(
-            &to_api_amount(Amount::exactly(change.abs()), Some(*currency)),
-            language,
-        );
-        if change.is_sign_negative() {
+    let mut effects = vec![match &total {
+        Some(total) => format_amount(total, language),
+        None => text!(language, "charges-total-not-known").to_owned(),
+    }];
+    // Between ranges, "more" or "less" would mislead.
+    let are_exact = [current, other]
+        .iter()
+        .all(|estimate| estimate.total.and_then(Amount::as_exact).is_some());
+    if let Some(change) = difference.filter(|_| are_exact) {
+        let amount = format_amount(&to_money(change.abs()), language);
+        effects.push(if change.is_sign_negative() {
             text!(language, "charges-less", amount = amount)
         } else {
             text!(language, "charges-more", amount = amount)
-        }
-    };
-    let mut effects: Vec<_> = total
-        .iter()
-        .map(|total| format_amount(total, language))
-        .collect();
-    // "More" or "less" is said if both totals are exact, or if there is no total to show. Between ranges it would mislead.
-    if total.is_none()
-        || (current.total.and_then(Amount::as_exact).is_some()
-            && other.total.and_then(Amount::as_exact).is_some())
-    {
-        effects.extend(changes.iter().map(describe_change));
-    }
-    if effects.is_empty() {
-        effects.push(text!(language, "charges-other-amounts").to_owned());
+        });
     }
 
     ChargeAlternative {
@@ -485,10 +488,7 @@ fn describe_alternative_estimate(
                 amount: to_api_money(line.amount, line.currency),
             })
             .collect(),
-        difference: changes
-            .iter()
-            .map(|(currency, change)| to_api_amount(Amount::exactly(*change), Some(*currency)))
-            .collect(),
+        difference: Vec::from_iter(difference.map(to_money)),
         ..ChargeAlternative::default()
     }
 }

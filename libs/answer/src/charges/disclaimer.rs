@@ -16,7 +16,13 @@ pub fn format_charge_disclaimer<'a>(
         summary.total.is_some() || summary.largest.iter().any(|charge| charge.amount.is_some())
     });
     let rates_day = summaries()
-        .map(|summary| summary.rates_day.as_str())
+        .flat_map(|summary| {
+            let details = summary.likely_details.as_ref();
+            [
+                summary.rates_day.as_str(),
+                details.map_or("", |details| &details.cny_rates_day),
+            ]
+        })
         .filter(|day| !day.is_empty())
         .min();
 
@@ -33,6 +39,7 @@ fn list_summaries(answer: &CarAnswer) -> impl Iterator<Item = &ChargeSummary> {
     answer
         .markets
         .iter()
+        .chain(&answer.private_buyer)
         .filter_map(|market| market.charges.as_ref())
 }
 

@@ -11,7 +11,8 @@ use tongguan_rules::{Fact, Facts, Kind, Pack, day};
 
 use super::Tariffs;
 
-use crate::assume::known_set_members;
+use crate::assume::{CarWithAssumptions, known_set_members};
+use crate::dates::add_days;
 
 /// Incoterms whose price includes the freight.
 const FREIGHT_PAID: [&str; 7] = ["CFR", "CIF", "CPT", "CIP", "DAP", "DPU", "DDP"];
@@ -35,14 +36,22 @@ impl<'a> ChargeInputs<'a> {
     /// Reads the car and the exchange rates from facts that include the assumed trip. Rates stated among the facts take
     /// precedence over `loaded_rates`.
     pub(crate) fn read(
-        facts: &'a Facts,
+        car: &'a CarWithAssumptions,
+        stated: &Facts,
         loaded_rates: &'a Rates,
         today: Date,
         market_count: usize,
     ) -> Self {
+        let facts = &car.facts;
+
         Self {
             facts,
-            car: read_car(facts, today),
+            car: Car {
+                // An assumed registration follows the assumed arrival, which may lie long after a stated declaration.
+                registered_on: read_latest_possible_day(stated, Fact::RegistrationAtDestination),
+                likely_manufactured: find_likely_manufacture_day(car),
+                ..read_car(facts, today)
+            },
             is_single_market: market_count == 1,
             rates: with_stated_rates(facts, loaded_rates, today),
             today,
@@ -57,7 +66,7 @@ impl<'a> ChargeInputs<'a> {
                 .any(|read| to_schema_fact(read) == fact)
     }
 
-    pub(super) fn declared_on(&self) -> Date {
+    pub(crate) fn declared_on(&self) -> Date {
         self.car.declared_on
     }
 
@@ -254,6 +263,26 @@ fn read_car(facts: &Facts, today: Date) -> Car {
         route: facts.text(Fact::CustomsRoute).map(str::to_owned),
         ..Car::new(facts.word(Fact::Category).unwrap_or_default(), declared_on)
     }
+}
+
+/// If nobody stated when the car was made: three months before its registration, or else the middle of its model year.
+fn find_likely_manufacture_day(car: &CarWithAssumptions) -> Option<Date> {
+    const USUAL_DAYS_IN_STOCK: i64 = 91;
+    const JULY: i64 = 7;
+
+    if !car.assumptions.contains(&Fact::Manufactured) {
+        return None;
+    }
+    if car.assumptions.contains(&Fact::FirstRegistered) {
+        return day::to_date(day::pack(car.facts.slot(Fact::ModelYear).lo, JULY, 1));
+    }
+
+    let last = read_latest_possible_day(&car.facts, Fact::FirstRegistered)?;
+    let first = day::to_date(car.facts.slot(Fact::FirstRegistered).lo)?;
+    Some(add_days(
+        first,
+        (last - first).whole_days() / 2 - USUAL_DAYS_IN_STOCK,
+    ))
 }
 
 /// `None` for a body that leaves the class open: a van may carry passengers or goods.

@@ -1,16 +1,19 @@
 //! The charges in the short answer: one total and its largest line.
 
 use tongguan_api::common::v1::{self as api, Charge, ChargeBasis, ChargeSummary, MarketAnswer};
-use tongguan_charges::{CarFact, Currency, Decimal, Estimate, Money, RateTable, Rates};
+use tongguan_charges::{
+    Car, CarFact, Currency, Decimal, Estimate, Money, RateTable, Rates, Tariff,
+};
 use tongguan_language::{Language, text};
 use tongguan_rules::{Fact, Facts, Otherwise, Pack, Rule, decide};
 
 use super::facts::{ChargeInputs, to_schema_fact};
+use super::likely::{add_likely_total, ask_for_facts, render_likely_details};
 use super::wording::{charge_label, describe_total, format_amount};
 use super::{Tariffs, to_api_money, to_api_total};
 use crate::codes::{TARIFF_OVERDUE, remark_with_value};
 
-/// The most that a summary may add to the answer of a market, as JSON.
+/// The most that a summary may add to the answer of a market, as JSON, without the likely total and the warning of old rates.
 const MAX_JSON_BYTES: usize = 285;
 /// The most charges that a summary names without an amount.
 const MAX_NAMED_CHARGES: usize = 3;
@@ -29,12 +32,10 @@ pub(crate) fn add_charge_summary(
         .and_then(|pack| pack.tariff.as_deref());
 
     if let Some(tariff) = tariff
-        && let Ok(estimate) = tariff.estimate_amounts(
-            &inputs.car_for_market(&market.market, tariff.currency()),
-            &inputs.rates,
-        )
+        && let car = inputs.car_for_market(&market.market, tariff.currency())
+        && let Ok(estimate) = tariff.estimate_amounts(&car, &inputs.rates)
     {
-        answer.charges = Some(summarize_estimate(&estimate, inputs));
+        answer.charges = Some(summarize_estimate(tariff, &car, &estimate, inputs));
         if let Some(day) = tariff.overdue_since(inputs.today) {
             answer
                 .remarks
@@ -66,20 +67,21 @@ fn summarize_without_amounts(
         }
     }
 
-    // A tariff covers only some vehicle categories, so an unknown category is the fact to ask for.
-    let missing = if has_tariff && inputs.lacks_category() {
-        Fact::Category.name()
-    } else {
-        ""
-    };
+    if !has_tariff && !inputs.is_commercial_vehicle() && largest.is_empty() {
+        return None;
+    }
 
-    (has_tariff || inputs.is_commercial_vehicle() || !largest.is_empty()).then(|| ChargeSummary {
+    let mut summary = ChargeSummary {
         basis: ChargeBasis::NotKnown.into(),
         largest,
-        missing: missing.to_owned(),
         incomplete: true,
         ..ChargeSummary::default()
-    })
+    };
+    // A tariff covers only some vehicle categories, so an unknown category is the fact to ask for.
+    if has_tariff && inputs.lacks_category() {
+        ask_for_facts(&mut summary, &[Fact::Category]);
+    }
+    Some(summary)
 }
 
 /// The rules of a market that make this vehicle pay something, or may do so. Rules about the drive do not concern a trailer.
@@ -124,6 +126,8 @@ fn pick_main_missing_fact(missing: &[CarFact], facts: &Facts) -> Option<CarFact>
 /// Reduces an estimate to its total, the largest charge in each of at most two currencies, and the most important missing
 /// fact. A charge without a figure comes first, because it may be larger than all others.
 pub(super) fn summarize_estimate(
+    tariff: &Tariff,
+    car: &Car,
     estimate: &Estimate<'_>,
     inputs: &ChargeInputs<'_>,
 ) -> ChargeSummary {
@@ -147,7 +151,7 @@ pub(super) fn summarize_estimate(
         .collect();
     let oldest_rates = estimate.used_rates.iter().map(|table| table.day).min();
 
-    ChargeSummary {
+    let mut summary = ChargeSummary {
         basis: basis.into(),
         total,
         largest,
@@ -155,11 +159,13 @@ pub(super) fn summarize_estimate(
             .map(|fact| fact.name().to_owned())
             .unwrap_or_default(),
         rates_day: oldest_rates.map(|day| day.to_string()).unwrap_or_default(),
-        text: String::new(),
         incomplete: unestimated.is_some(),
         last_known_rates: estimate.rates_known_until.is_some(),
         old_exchange_rates: oldest_rates.is_some_and(|day| RateTable::is_old(day, inputs.today)),
-    }
+        ..ChargeSummary::default()
+    };
+    add_likely_total(&mut summary, tariff, car, estimate, inputs);
+    summary
 }
 
 /// Writes `summary.text` from the total, the largest charges and the missing fact, and then shortens the summary until it
@@ -205,8 +211,16 @@ pub(crate) fn render_summary(
     }
 
     let old_exchange_rates = std::mem::take(&mut summary.old_exchange_rates);
+    let likely = summary.likely.take();
+    let mut likely_details = summary.likely_details.take();
     write_text_within_limit(summary, parts, language);
+
+    if let Some(details) = &mut likely_details {
+        render_likely_details(details, tariff_with_names, language);
+    }
     summary.old_exchange_rates = old_exchange_rates;
+    summary.likely = likely;
+    summary.likely_details = likely_details;
 }
 
 fn write_text_within_limit(

@@ -2,6 +2,7 @@
 
 use tongguan_api::common::v1::{Amount, ChargeBasis, ChargeSummary};
 use tongguan_api::destinations::v1::ChargeTerm;
+use tongguan_charges::Decimal;
 use tongguan_language::{Language, Message, text};
 use tongguan_rules::Pack;
 
@@ -31,8 +32,47 @@ pub fn format_amount(amount: &Amount, language: Language) -> String {
     }
 }
 
+/// A figure as people quote it: to three digits, and in the large units of the language, such as "2.04 million RUB".
+pub fn format_figure(amount: &Amount, language: Language) -> String {
+    let exact: Option<Decimal> = amount.value.parse().ok();
+    let Some(figure) = exact.map(round_to_three_digits) else {
+        return format_amount(amount, language);
+    };
+
+    let currency = &amount.currency;
+    let count_in =
+        |unit: Decimal| format_number(&(figure / unit).normalize().to_string(), language);
+    let mut units = text!(language, "charges-large-units")
+        .split(' ')
+        .map(|unit| {
+            unit.parse()
+                .ok()
+                .filter(|unit| (Decimal::ONE..=figure).contains(unit))
+        });
+
+    match (units.next().flatten(), units.next().flatten()) {
+        (_, Some(unit)) => text!(
+            language,
+            "charges-in-very-large-units",
+            number = count_in(unit),
+            currency = currency
+        ),
+        (Some(unit), None) => text!(
+            language,
+            "charges-in-large-units",
+            number = count_in(unit),
+            currency = currency
+        ),
+        (None, None) => format!("{} {currency}", count_in(Decimal::ONE)),
+    }
+}
+
+pub(super) fn round_to_three_digits(number: Decimal) -> Decimal {
+    number.round_sf(3).unwrap_or(number).round()
+}
+
 /// Groups the thousands of a decimal text, and cuts it after four decimals; from 100 upwards after two.
-fn format_number(number: &str, language: Language) -> String {
+pub(super) fn format_number(number: &str, language: Language) -> String {
     const GROUP_DIGITS: usize = 3;
     const DECIMALS_BELOW_100: usize = 4;
     const DECIMALS_FROM_100: usize = 2;

@@ -139,6 +139,7 @@ impl TariffCompiler<'_> {
         if !self.file.values.contains_key(name)
             && self.file.lines.iter().all(|line| line.id != name)
         {
+            self.reads_importer |= FlagInput::from_name(name) == Some(FlagInput::Private);
             return FormulaInput::from_name(name)
                 .map(|input| Expression::Number(Formula::Input(input)))
                 .or_else(|| {

@@ -146,6 +146,27 @@ proptest! {
     }
 
     #[test]
+    fn likely_total_and_its_other_amount_lie_within_the_range(
+        car in prop_oneof![known_car(), known_commercial_vehicle()],
+        forgotten in prop::collection::vec(0..17_usize, 0..4),
+    ) {
+        let rates = rouble_rates();
+        let vague = forget_facts(&car, &forgotten);
+
+        for (market, tariff) in TARIFFS.iter() {
+            let Ok(estimate) = tariff.estimate_amounts(&vague, &rates) else { continue };
+            let Ok(likely) = tariff.find_likely_total(&vague, &rates, &estimate) else {
+                prop_assert!(estimate.total.and_then(Amount::as_exact).is_none(), "{market}");
+                continue;
+            };
+
+            for amount in likely.other.map(|other| other.amount).into_iter().chain([likely.amount]) {
+                prop_assert!(estimate.total.unwrap().contains(Amount::exactly(amount)), "{market}");
+            }
+        }
+    }
+
+    #[test]
     fn total_is_the_sum_of_its_lines(car in known_car(), forgotten in prop::collection::vec(0..17_usize, 0..3)) {
         let rates = rouble_rates();
 

@@ -33,7 +33,6 @@ charges-up-to-limit = just above the limit of { $limit }; a car within it pays
 charges-above-limit = just within the limit of { $limit }; a car above it pays
 charges-more = { $amount } more
 charges-less = { $amount } less
-charges-other-amounts = other amounts
 charges-term-percent = { $rate } % of { $base }
 charges-term-coefficient = { $base } × { $rate }
 charges-term-cc = { $base } cc × { $rate }
@@ -58,6 +57,25 @@ charges-declared-on = for a declaration on { $day }
 charges-rates-of = Exchange rates of { $day }.
 charges-old-rates-of = The exchange rates are old: those of { $day }.
 charges-rounded-displacement = The displacement is known only in litres, and is taken as { $low } to { $high } cc.
+charges-total-not-known = the total is not known
+
+# The one figure. The first message has the sizes of the units that the next two name.
+charges-large-units = 1000000 1000000000
+charges-in-large-units = { $number } million { $currency }
+charges-in-very-large-units = { $number } billion { $currency }
+charges-figure-needs = for the charges we need: { $facts }
+charges-assumed-engine = an engine of { $cc } cc
+charges-assumed-power = a 30-minute power of { $kw } kW
+charges-assumed-freight = freight of { $dollars } USD
+charges-assumed-dearer-reading = the dearer rate where sources differ
+charges-assumed-dearer-case = the dearer case for the unknown { $fact }
+charges-other-made-by = { $amount } if made by { $day }
+charges-other-made-from = { $amount } if made on { $day } or later
+charges-other-value = { $amount } with { $value }
+charges-other-reading = { $amount } if customs applies the lower of the reported rates
+charges-other-case = as little as { $amount }, depending on the { $fact }
+charges-dominant = of which { $name } { $amount }
+charges-excluded = { $charges } not included
 
 # The facts that charges read.
 answer-fact-vehicle-power-hp = peak power (metric hp)

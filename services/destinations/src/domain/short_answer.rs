@@ -1,7 +1,9 @@
 //! The short answer from a catalogue, for programs that have no running service.
 
 use time::Date;
-use tongguan_answer::{CarAnswer, Language, VinFacts, judge_car_with_charges, render_answer};
+use tongguan_answer::{
+    CarAnswer, Language, VinFacts, judge_car_with_charges, render_answer, shorten_to_size_limit,
+};
 use tongguan_rules::{Facts, Pack};
 use tongguan_vocabulary::{CN_EXPORT, Vin};
 
@@ -12,6 +14,20 @@ impl Catalogue {
     ///
     /// `facts` are the facts as they were stated. `CN-EXPORT` and unknown codes in `markets` are skipped.
     pub fn short_answer(
+        &self,
+        facts: &Facts,
+        vin: Option<&Vin>,
+        markets: &[String],
+        today: Date,
+        language: Language,
+    ) -> CarAnswer {
+        let mut answer = self.unabridged_answer(facts, vin, markets, today, language);
+        shorten_to_size_limit(&mut answer);
+        answer
+    }
+
+    /// Like [`Self::short_answer`], without the limit on the size of an answer for a single market.
+    pub fn unabridged_answer(
         &self,
         facts: &Facts,
         vin: Option<&Vin>,

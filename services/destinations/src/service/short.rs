@@ -7,7 +7,8 @@ use std::sync::Arc;
 
 use tongguan_answer::{
     Answer, CarAnswer, CarJudge, Language, MarketAnswer, RuleNotice, Tariffs, VinFacts,
-    is_change_imminent, new_version_changes_answer, refresh_notice, render_answer, with_usual_trip,
+    is_change_imminent, new_version_changes_answer, refresh_notice, render_answer,
+    shorten_to_size_limit, with_usual_trip,
 };
 use tongguan_rules::{ALL_RULES, Facts, Outcome, Pack, decide_outcome};
 use tongguan_vocabulary::CN_EXPORT;
@@ -24,6 +25,8 @@ pub(crate) struct ShortAnswerOptions {
     pub(crate) wmi: String,
     /// True if only the short answer is wanted.
     pub(crate) only: bool,
+    /// True if the answer for a single market may have any size.
+    pub(crate) unabridged: bool,
 }
 
 /// Data to store for each car in a long list. [`Service::evaluate`] can compute the verdicts again from these packs.
@@ -135,6 +138,7 @@ impl Service {
         for market in answer
             .markets
             .iter_mut()
+            .chain(&mut answer.private_buyer)
             .filter(|market| market.answer() != Answer::NeedFact)
         {
             let Some(mut previous) = packs.iter().find(|pack| pack.market == market.market) else {
@@ -168,7 +172,11 @@ impl Service {
                 .or(china.filter(|china| china.market == market))
                 .or_else(|| schedule.packs_in_force().find(market).map(AsRef::as_ref))
         };
-        render_answer(answer, language, find_pack)
+        let mut rendered = render_answer(answer, language, find_pack);
+        if !options.unabridged {
+            shorten_to_size_limit(&mut rendered);
+        }
+        rendered
     }
 
     /// Adds texts to stored short answers, from the packs that decided them.
@@ -196,7 +204,12 @@ impl Service {
         };
         let today = self.world.clock.today_in_china();
         let add_texts = |mut answer: CarAnswer| {
-            for market in answer.markets.iter_mut().chain(&mut answer.leaving_china) {
+            for market in answer
+                .markets
+                .iter_mut()
+                .chain(&mut answer.private_buyer)
+                .chain(&mut answer.leaving_china)
+            {
                 if let Some(pack) = packs.get(&market.pack) {
                     refresh_notice(pack, market, today);
                 }

@@ -15,6 +15,7 @@ mod codes;
 mod garbage;
 mod in_force;
 mod last_days;
+mod likely_charges;
 mod listings;
 mod matrix;
 mod missing;

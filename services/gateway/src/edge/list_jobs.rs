@@ -220,6 +220,7 @@ fn parse_results_request(parts: &Parts) -> Result<pb::ReadReadinessResultsReques
             .to_owned(),
         short: true,
         cells: true,
+        unabridged: true,
         ..Default::default()
     };
 

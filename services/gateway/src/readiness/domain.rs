@@ -69,6 +69,8 @@ pub(crate) struct AnswerOptions {
     pub(crate) language: Option<Language>,
     /// True if only the short answer is requested.
     pub(crate) short: bool,
+    /// True if the short answer for a single market may have any size.
+    pub(crate) unabridged: bool,
 }
 
 impl AnswerOptions {
@@ -77,6 +79,7 @@ impl AnswerOptions {
         rule_detail: RuleDetailLevel::IdsOnly,
         language: None,
         short: false,
+        unabridged: false,
     };
 }
 

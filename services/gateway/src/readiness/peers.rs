@@ -145,6 +145,7 @@ impl PeerClients {
                 vin_model_year: query.vin_model_year,
                 wmi: query.wmi.clone(),
                 only: query.options.short,
+                unabridged: query.options.unabridged,
             }),
             unless_packs: cached
                 .as_ref()
@@ -187,6 +188,7 @@ impl PeerClients {
         let message = destinations::RenderAnswersRequest {
             answers,
             language: language_code(Some(target_language)),
+            unabridged: true,
         };
 
         let mut client = self.rules_client();

@@ -13,8 +13,8 @@ use std::path::{Path, PathBuf};
 
 use clap::Args;
 use tongguan_answer::{
-    CarAnswer, ChargeDisplay, Tariffs, format_with_charges, is_refused, uses_old_rates,
-    with_stated_rates, words,
+    CarAnswer, ChargeDisplay, Tariffs, format_with_charges, is_refused, shorten_to_size_limit,
+    uses_old_rates, with_stated_rates, words,
 };
 use tongguan_api::destinations::v1::ChargeEstimate;
 use tongguan_destinations::Catalogue;
@@ -136,7 +136,7 @@ impl CheckArgs {
         let markets = self.requested_markets(catalogue);
 
         let today = Clock::system().today_in_china();
-        let mut answer = catalogue.short_answer(&facts, None, &markets, today, language);
+        let mut answer = catalogue.unabridged_answer(&facts, None, &markets, today, language);
         let mut verdicts = verdicts::evaluate_markets(catalogue, &facts, &markets);
         if self.charge_args.sorts_by_charges() {
             let rates = with_stated_rates(&facts, catalogue.exchange_rates(), today);
@@ -147,6 +147,7 @@ impl CheckArgs {
             charges::estimate_charges_per_market(catalogue, &facts, None, &answer, today, language);
 
         if self.json {
+            shorten_to_size_limit(&mut answer);
             let mut objects = verdicts::verdicts_to_json(&verdicts, &answer);
             charges::add_estimates_to_json(&mut objects, &estimates);
             output::print_json(&objects);

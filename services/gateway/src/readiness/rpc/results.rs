@@ -12,8 +12,8 @@ use crate::readiness::wire::{jobs as wire, replace_oversized_row_with_error};
 
 /// Maximum number of rows per page; one call gets the sentences for all of them.
 const PAGE_SIZE: usize = 128;
-/// Answers for single markets that get their sentences in one call. With 2.3 kB for each, the response stays below 4 MiB.
-const MAX_MARKETS_PER_PAGE: usize = 1_536;
+/// Answers for single markets that get their sentences in one call. With 5 kB for both buyers, the response stays below 4 MiB.
+const MAX_MARKETS_PER_PAGE: usize = 768;
 /// Rows whose verdicts are computed in parallel.
 const PARALLEL_ROWS: usize = 8;
 
@@ -83,9 +83,14 @@ impl ResultCursor {
             .await?;
 
         if let Some(language) = options.language {
-            let answers = reader
+            let mut answers = reader
                 .translate_answers_to_text(wire::take_short_answers(&mut rows), language)
                 .await?;
+            if !options.unabridged {
+                answers
+                    .iter_mut()
+                    .for_each(tongguan_answer::shorten_to_size_limit);
+            }
             wire::put_back_short_answers(&mut rows, answers);
         }
         if options.short {

@@ -10,7 +10,7 @@ use std::time::Duration;
 
 use serde_json::Value;
 use tongguan_access::Caller;
-use tongguan_answer::{Answer, CarAnswer, MarketAnswer, NO_EXPORT, Outlook};
+use tongguan_answer::{Answer, CarAnswer, MarketAnswer, NO_EXPORT, Outlook, shorten_charges_to};
 use tongguan_api::common::v1::Operation;
 use tongguan_api::gateway::v1 as pb;
 use tongguan_language::Language;
@@ -209,6 +209,8 @@ pub(crate) struct ResultOptions {
     pub(crate) first_row: u64,
     pub(crate) max_rows: Option<u64>,
     pub(crate) short: bool,
+    /// True if the short answer for a single market may have any size.
+    pub(crate) unabridged: bool,
     /// True if rows of a car list come with their cells.
     pub(crate) cells: bool,
     /// Without a language, short answers have only codes.
@@ -226,6 +228,7 @@ pub(crate) fn parse_results_request(
         first_row: request.first_row,
         max_rows: Some(request.max_rows).filter(|rows| *rows > 0),
         short: request.short,
+        unabridged: request.unabridged,
         cells: request.cells,
         language,
     }))
@@ -277,6 +280,7 @@ fn minimise_answer_for_programs(answer: &mut CarAnswer) {
     answer.assumed.clear();
     answer.exporter_steps.clear();
     answer.remarks.clear();
+    answer.private_buyer.clear();
     answer
         .leaving_china
         .take_if(|leaving| leaving.answer() == Answer::Yes);
@@ -305,6 +309,8 @@ fn minimise_answer_for_programs(answer: &mut CarAnswer) {
 
 /// Bytes for each market in a short answer as JSON. With five markets, a row stays below 600 bytes.
 const BYTES_PER_MARKET: usize = 106;
+/// Bytes for the charges of each market. With the name of their field they stay within 300.
+const MAX_CHARGE_BYTES: usize = 289;
 
 /// Drops details from a short answer until its JSON fits [`BYTES_PER_MARKET`]: first the ids of the rules behind deadlines,
 /// then missing facts beyond the first, then the ids of rules that do not refuse the car.
@@ -340,10 +346,11 @@ fn minimise_market_answer(market: &mut MarketAnswer) {
     market.conditions.clear();
     market.remarks.retain(|remark| remark.code == NO_EXPORT);
 
-    if let Some(charges) = &mut market.charges
-        && charges.total.is_some()
-    {
-        charges.largest.clear();
+    if let Some(charges) = &mut market.charges {
+        if charges.total.is_some() {
+            charges.largest.clear();
+        }
+        shorten_charges_to(charges, MAX_CHARGE_BYTES);
     }
 
     // The usual values are left out; readers take them as the default.

@@ -5,7 +5,7 @@ use std::path::Path;
 
 use serde_json::{Value, json};
 use time::Date;
-use tongguan_answer::{CarAnswer, Tariffs, is_refused, with_stated_rates};
+use tongguan_answer::{CarAnswer, Tariffs, is_refused, shorten_to_size_limit, with_stated_rates};
 use tongguan_api::destinations::v1::ChargeEstimate;
 use tongguan_charges::Rates;
 use tongguan_destinations::Catalogue;
@@ -267,9 +267,13 @@ impl ListCheckRun<'_> {
 
         let markets = self.markets_for_listing(listing);
         let vin: Option<Vin> = listing.vin.parse().ok();
-        let answer =
-            self.catalogue
-                .short_answer(&facts, vin.as_ref(), &markets, self.today, self.language);
+        let answer = self.catalogue.unabridged_answer(
+            &facts,
+            vin.as_ref(),
+            &markets,
+            self.today,
+            self.language,
+        );
 
         self.has_prohibited_car = self.has_prohibited_car
             || is_refused(&answer)
@@ -286,6 +290,7 @@ impl ListCheckRun<'_> {
         }
 
         if self.check.json {
+            shorten_to_size_limit(shown.to_mut());
             self.print_car_as_json(listing, &facts, &markets, &shown);
         } else if self.prints_cars {
             self.print_car_as_text(listing, &facts, &markets, &shown);

@@ -84,6 +84,7 @@ impl CheckArgs {
                 all_rules: false,
                 language: self.language_args.language().code().to_owned(),
                 short: false,
+                unabridged: !self.json,
             })?;
             let response = client
                 .check_readiness(request)
@@ -267,6 +268,7 @@ fn merge_readiness(readiness: &mut pb::Readiness, mut further_response: pb::Read
     readiness.markets.extend(further_response.markets);
     if let (Some(answer), Some(further)) = (&mut readiness.answer, further_response.answer) {
         answer.markets.extend(further.markets);
+        answer.private_buyer.extend(further.private_buyer);
     }
 
     further_response

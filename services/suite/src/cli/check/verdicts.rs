@@ -160,6 +160,13 @@ pub(super) fn verdicts_to_json(verdicts: &[MarketVerdict], answer: &CarAnswer) -
                 .iter()
                 .find(|market| market.market == verdict.market);
             object["answer"] = json!(market);
+            if let Some(private) = answer
+                .private_buyer
+                .iter()
+                .find(|private| private.market == verdict.market)
+            {
+                object["private_buyer"] = json!(private);
+            }
         }
         object
     };

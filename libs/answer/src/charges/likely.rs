@@ -1,0 +1,242 @@
+//! The one figure of the charges in the API: first in codes, which are stored, then in words.
+
+use tongguan_api::common::v1::{Charge, ChargeSummary, LikelyDetails};
+use tongguan_charges::{
+    Amount, Assumption, Car, CarFact, Circumstance, Currency, Decimal, Estimate, Money, RateTable,
+    Tariff,
+};
+use tongguan_language::{Language, text};
+use tongguan_rules::{Fact, Pack};
+
+use super::facts::{ChargeInputs, to_schema_fact};
+use super::to_api_amount;
+use super::wording::{charge_label, format_figure, format_number, round_to_three_digits};
+use crate::dates::{format_day, format_month, parse_day};
+use crate::words::find_fact_label;
+
+/// Stands in the place of a fact where the tariff's sources differ.
+const SOURCES: &str = "sources";
+const DEARER: &str = "dearer";
+const CHEAPER: &str = "cheaper";
+/// Charges that every buyer expects to be large.
+const EXPECTED_CHARGES: [&str; 3] = ["duty", "excise", "vat"];
+
+/// Adds the likely total to the summary of an estimate, or else the facts that would give one.
+pub(super) fn add_likely_total(
+    summary: &mut ChargeSummary,
+    tariff: &Tariff,
+    car: &Car,
+    estimate: &Estimate<'_>,
+    inputs: &ChargeInputs<'_>,
+) {
+    let likely = match tariff.find_likely_total(car, &inputs.rates, estimate) {
+        Ok(likely) => likely,
+        Err(_) if !estimate.missing_rates.is_empty() => {
+            return ask_for_facts(summary, &[Fact::ExchangeRates]);
+        }
+        Err(needed) => {
+            let facts: Vec<Fact> = needed.into_iter().map(to_schema_fact).collect();
+            return ask_for_facts(summary, &facts);
+        }
+    };
+
+    let currency = estimate.currency;
+    let to_money = |amount: Decimal| to_api_amount(Amount::exactly(amount), Some(currency));
+    let in_yuan = inputs.rates.convert(
+        Money {
+            amount: likely.amount,
+            currency,
+        },
+        Currency::CNY,
+    );
+    let older_day = inputs
+        .rates
+        .find_day(currency, Currency::CNY)
+        .filter(|day| estimate.used_rates.iter().all(|table| *day < table.day));
+    let dominant = likely
+        .dominant_line
+        .filter(|line| !EXPECTED_CHARGES.contains(&line.id) && estimate.lines.len() > 1);
+
+    summary.old_exchange_rates |= older_day.is_some_and(|day| RateTable::is_old(day, inputs.today));
+    summary.likely = Some(to_money(likely.amount));
+    summary.likely_details = Some(LikelyDetails {
+        in_cny: in_yuan.map(|yuan| {
+            to_api_amount(
+                Amount::exactly(round_to_three_digits(yuan)),
+                Some(Currency::CNY),
+            )
+        }),
+        cny_rates_day: older_day.map(|day| day.to_string()).unwrap_or_default(),
+        assumed: likely
+            .assumptions
+            .into_iter()
+            .map(encode_assumption)
+            .collect(),
+        other: likely.other.map(|other| to_money(other.amount)),
+        other_if: likely
+            .other
+            .map(|other| encode_circumstance(other.circumstance))
+            .unwrap_or_default(),
+        dominant: dominant.map(|line| Charge {
+            charge: line.id.to_owned(),
+            amount: line
+                .amount
+                .high
+                .map(|high| to_money(high.min(likely.amount))),
+        }),
+        excluded: estimate
+            .outside_total
+            .iter()
+            .map(|line| line.id.to_owned())
+            .collect(),
+        ..LikelyDetails::default()
+    });
+}
+
+/// Names the facts that would give a figure. The first of them also narrows the range most.
+pub(super) fn ask_for_facts(summary: &mut ChargeSummary, facts: &[Fact]) {
+    let Some(first) = facts.first() else {
+        return;
+    };
+
+    first.name().clone_into(&mut summary.missing);
+    summary.likely_details = Some(LikelyDetails {
+        needs: facts.iter().map(|fact| fact.name().to_owned()).collect(),
+        ..LikelyDetails::default()
+    });
+}
+
+fn name_fact_or_sources(fact: Option<CarFact>) -> &'static str {
+    fact.map_or(SOURCES, |fact| to_schema_fact(fact).name())
+}
+
+fn encode_assumption(assumption: Assumption) -> String {
+    let name = name_fact_or_sources(assumption.fact());
+
+    match assumption {
+        Assumption::Manufactured(day) => format!("{name} = {day}"),
+        Assumption::EngineCc(number)
+        | Assumption::Power30MinKw(number)
+        | Assumption::FreightDollars(number) => {
+            format!("{name} = {}", number.round_dp(1).normalize())
+        }
+        Assumption::DearerCase(_) => format!("{name} = {DEARER}"),
+    }
+}
+
+fn encode_circumstance(circumstance: Circumstance) -> String {
+    match circumstance {
+        Circumstance::MadeBy(day) => format!("{} <= {day}", Fact::Manufactured.name()),
+        Circumstance::MadeFrom(day) => format!("{} >= {day}", Fact::Manufactured.name()),
+        Circumstance::Value(assumption) => encode_assumption(assumption),
+        Circumstance::CheaperCase(fact) => format!("{} = {CHEAPER}", name_fact_or_sources(fact)),
+    }
+}
+
+/// Puts the assumptions into words, and writes the one thing that is worth saying beside the figure.
+pub(super) fn render_likely_details(
+    details: &mut LikelyDetails,
+    tariff_with_names: Option<&Pack>,
+    language: Language,
+) {
+    for assumption in &mut details.assumed {
+        if let Some(words) = describe_assumption(assumption, language) {
+            *assumption = words;
+        }
+    }
+
+    let separator = text!(language, "charges-list-separator");
+    let label = |id| charge_label(tariff_with_names, id, language);
+    details.text = if !details.needs.is_empty() {
+        let facts: Vec<_> = details
+            .needs
+            .iter()
+            .filter_map(|name| find_fact_label(name, language))
+            .collect();
+        text!(
+            language,
+            "charges-figure-needs",
+            facts = facts.join(separator)
+        )
+    } else if let Some(other) = describe_other_total(details, language) {
+        other
+    } else if let Some(Charge {
+        charge,
+        amount: Some(amount),
+    }) = &details.dominant
+    {
+        text!(
+            language,
+            "charges-dominant",
+            name = label(charge),
+            amount = format_figure(amount, language)
+        )
+    } else if details.excluded.is_empty() {
+        String::new()
+    } else {
+        let names: Vec<_> = details.excluded.iter().map(|id| label(id)).collect();
+        text!(
+            language,
+            "charges-excluded",
+            charges = names.join(separator)
+        )
+    };
+}
+
+fn describe_assumption(code: &str, language: Language) -> Option<String> {
+    let (name, value) = code.split_once(" = ")?;
+    if name == SOURCES {
+        return Some(text!(language, "charges-assumed-dearer-reading").to_owned());
+    }
+
+    let number = || format_number(value, language);
+    Some(match Fact::from_name(name)? {
+        _ if value == DEARER => text!(
+            language,
+            "charges-assumed-dearer-case",
+            fact = find_fact_label(name, language)?
+        ),
+        Fact::Manufactured => text!(
+            language,
+            "answer-assumed-made-in",
+            month = format_month(parse_day(value)?, language)
+        ),
+        Fact::EngineCc => text!(language, "charges-assumed-engine", cc = number()),
+        Fact::Power30MinKw => text!(language, "charges-assumed-power", kw = number()),
+        Fact::Freight => text!(language, "charges-assumed-freight", dollars = number()),
+        _ => return None,
+    })
+}
+
+fn describe_other_total(details: &LikelyDetails, language: Language) -> Option<String> {
+    let amount = format_figure(details.other.as_ref()?, language);
+    let parts: Vec<&str> = details.other_if.split(' ').collect();
+
+    Some(match parts[..] {
+        [_, "<=", day] => text!(
+            language,
+            "charges-other-made-by",
+            amount = amount,
+            day = format_day(day, language)
+        ),
+        [_, ">=", day] => text!(
+            language,
+            "charges-other-made-from",
+            amount = amount,
+            day = format_day(day, language)
+        ),
+        [SOURCES, ..] => text!(language, "charges-other-reading", amount = amount),
+        [name, _, CHEAPER] => text!(
+            language,
+            "charges-other-case",
+            amount = amount,
+            fact = find_fact_label(name, language)?
+        ),
+        _ => text!(
+            language,
+            "charges-other-value",
+            amount = amount,
+            value = describe_assumption(&details.other_if, language)?
+        ),
+    })
+}

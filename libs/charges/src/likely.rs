@@ -1,0 +1,178 @@
+//! The one figure of an estimate: its total under typical assumptions.
+
+mod assumption;
+mod needed_facts;
+mod other_total;
+
+use rust_decimal::{Decimal, RoundingStrategy};
+
+pub use self::assumption::Assumption;
+pub use self::other_total::{Circumstance, OtherTotal};
+use crate::car::Car;
+use crate::car_fact::CarFact;
+use crate::estimate::{ChargeRow, Estimate};
+use crate::money::Amount;
+use crate::rates::Rates;
+use crate::tariff::Tariff;
+
+/// A range whose ends differ by more than this factor, 1.5, is too wide for one figure alone.
+const WIDE_RANGE: Decimal = Decimal::from_parts(15, 0, 0, false, 1);
+/// The same factor, 1.2, for what stays open under the typical assumptions. It is lower, because the figure is the upper end.
+const WIDE_REMAINDER: Decimal = Decimal::from_parts(12, 0, 0, false, 1);
+
+/// The likely total of an estimate, in its currency.
+#[derive(Debug, Clone)]
+pub struct LikelyTotal<'a> {
+    /// The figure. It lies within the estimate's range, and is rounded as far as it is uncertain.
+    pub amount: Decimal,
+    /// What was assumed to get it.
+    pub assumptions: Vec<Assumption>,
+    /// If the range is wide, the total that lies farthest from the figure when one assumption is wrong.
+    pub other: Option<OtherTotal>,
+    /// The charge that makes up more than half of the figure. Its upper end counts.
+    pub dominant_line: Option<ChargeRow<'a>>,
+}
+
+/// A car whose vague facts have typical values, with its estimate.
+struct TypicalCase<'a> {
+    car: Car,
+    assumptions: Vec<Assumption>,
+    estimate: Estimate<'a>,
+}
+
+impl TypicalCase<'_> {
+    /// The upper end of what stays open: a seller would sooner quote too much than too little. `None` if a fact without a
+    /// typical value leaves the total wide open.
+    fn figure(&self) -> Option<Decimal> {
+        let total = self.estimate.total?;
+        let is_guess =
+            !self.estimate.missing_facts.is_empty() && spans_more_than(total, WIDE_RANGE);
+
+        total.high.filter(|_| !is_guess)
+    }
+}
+
+/// A tariff with the exchange rates at which variants of one car are estimated.
+#[derive(Clone, Copy)]
+struct VariantEstimator<'a> {
+    tariff: &'a Tariff,
+    rates: &'a Rates,
+}
+
+impl Tariff {
+    /// The likely total of a car's `estimate`, or else the fewest facts that would give one. The list is empty if none would.
+    pub fn find_likely_total<'a>(
+        &'a self,
+        car: &Car,
+        rates: &'a Rates,
+        estimate: &Estimate<'a>,
+    ) -> Result<LikelyTotal<'a>, Vec<CarFact>> {
+        let estimator = VariantEstimator {
+            tariff: self,
+            rates,
+        };
+        let within_range = |case: &TypicalCase<'_>| {
+            case.figure()
+                .zip(estimate.total)
+                .filter(|(figure, range)| range.contains(Amount::exactly(*figure)))
+        };
+
+        // The typical car may take another customs procedure than the range does, and so leave the range.
+        let mut case = estimator.assume_typical_values(car.clone(), estimate.clone());
+        if within_range(&case).is_none()
+            && let Some(route) = estimate.route
+        {
+            let on_route = Car {
+                route: Some(route.id.clone()),
+                ..car.clone()
+            };
+            case = estimator.assume_typical_values(on_route, estimate.clone());
+        }
+        let Some((figure, range)) = within_range(&case) else {
+            return Err(estimator.find_needed_facts(&case));
+        };
+
+        let remainder = case.estimate.total.unwrap_or(range);
+        if remainder.as_exact().is_none() {
+            case.assumptions.push(Assumption::DearerCase(
+                case.estimate.missing_facts.first().copied(),
+            ));
+        }
+        let is_wide =
+            spans_more_than(range, WIDE_RANGE) || spans_more_than(remainder, WIDE_REMAINDER);
+        let other = is_wide.then(|| estimator.find_other_total(car, &case, figure, range));
+
+        let is_dominant = |line: &ChargeRow<'_>| line.amount.high > Some(figure / Decimal::TWO);
+        Ok(LikelyTotal {
+            amount: round_within(figure, range),
+            assumptions: case.assumptions,
+            other: other.flatten(),
+            dominant_line: case.estimate.lines.into_iter().find(is_dominant),
+        })
+    }
+}
+
+impl<'a> VariantEstimator<'a> {
+    fn estimate(self, car: &Car) -> Option<Estimate<'a>> {
+        self.tariff.estimate_amounts(car, self.rates).ok()
+    }
+
+    /// Gives a typical value to each fact that the estimate misses. Another customs procedure may then miss further facts.
+    fn assume_typical_values(self, car: Car, estimate: Estimate<'a>) -> TypicalCase<'a> {
+        let mut case = TypicalCase {
+            car,
+            assumptions: Vec::new(),
+            estimate,
+        };
+
+        loop {
+            let missing_facts = case.estimate.missing_facts.iter();
+            let assumptions: Vec<_> = missing_facts
+                .filter_map(|fact| Assumption::typical(*fact, &case.car))
+                .collect();
+            if assumptions.is_empty() {
+                return case;
+            }
+
+            for assumption in &assumptions {
+                assumption.apply(&mut case.car);
+            }
+            let Some(narrower) = self.estimate(&case.car) else {
+                return case;
+            };
+            case.estimate = narrower;
+            case.assumptions.extend(assumptions);
+        }
+    }
+}
+
+fn spans_more_than(range: Amount, factor: Decimal) -> bool {
+    range.high.is_none_or(|high| high > range.low * factor)
+}
+
+/// Rounds to the fewest digits, but at least two, that keep a figure within its range and move it by little of its width.
+fn round_within(figure: Decimal, range: Amount) -> Decimal {
+    const STRATEGIES: [RoundingStrategy; 3] = [
+        RoundingStrategy::MidpointAwayFromZero,
+        RoundingStrategy::ToZero,
+        RoundingStrategy::AwayFromZero,
+    ];
+
+    // A tenth of the range, and at most 3 % of the figure.
+    let width = range.high.map_or(figure, |high| high - range.low);
+    let tolerance = (width / Decimal::TEN).min(figure * Decimal::new(3, 2));
+    if tolerance < Decimal::ONE {
+        return figure;
+    }
+
+    (2..=6)
+        .flat_map(|digits| {
+            STRATEGIES
+                .into_iter()
+                .filter_map(move |strategy| figure.round_sf_with_strategy(digits, strategy))
+        })
+        .find(|rounded| {
+            (rounded - figure).abs() <= tolerance && range.contains(Amount::exactly(*rounded))
+        })
+        .unwrap_or(figure)
+}

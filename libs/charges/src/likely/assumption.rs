@@ -1,0 +1,113 @@
+//! The typical values of the facts that listings leave vague.
+
+use rust_decimal::Decimal;
+use time::Date;
+
+use crate::car::{Car, Powertrain};
+use crate::car_fact::CarFact;
+use crate::money::{Amount, Currency, Money};
+
+/// The tariffs take freight that nobody stated as up to this many US dollars. The middle counts as typical.
+const MAX_FREIGHT_DOLLARS: i64 = 3_000;
+/// The share of the peak power that laboratories take for an undocumented 30-minute power. Russia's tariff has the source.
+const TYPICAL_30_MINUTE_PERCENT: i64 = 45;
+/// The lowest and the highest share among tested models, from the same source.
+const TESTED_30_MINUTE_PERCENTS: [i64; 2] = [25, 54];
+
+/// A value that is assumed for a vague or missing fact.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Assumption {
+    /// The day of manufacture.
+    Manufactured(Date),
+    /// The displacement in cc.
+    EngineCc(Decimal),
+    /// The 30-minute power in kW.
+    Power30MinKw(Decimal),
+    /// Freight and insurance in US dollars.
+    FreightDollars(Decimal),
+    /// The dearest case that this fact leaves open; without a fact, the dearest reading of sources that differ.
+    DearerCase(Option<CarFact>),
+}
+
+impl Assumption {
+    /// The typical value of a fact; `None` if it has none, as a price has not, or if the car has an exact one.
+    pub(super) fn typical(fact: CarFact, car: &Car) -> Option<Self> {
+        match fact {
+            CarFact::Manufactured => {
+                let (first, last) = car.manufactured.clone()?.into_inner();
+                let day = car
+                    .likely_manufactured
+                    .unwrap_or(first + (last - first) / 2);
+                (first < last).then(|| Self::Manufactured(day.clamp(first, last)))
+            }
+            CarFact::EngineCc => {
+                // Only a size that was rounded to a tenth of a litre has a typical value: that size.
+                let range = car.engine_cc?;
+                let high = range
+                    .high
+                    .filter(|high| *high > range.low && high - range.low < Decimal::ONE_HUNDRED)?;
+                let nominal = high - high % Decimal::ONE_HUNDRED;
+                Some(Self::EngineCc(nominal.max(range.low)))
+            }
+            CarFact::Power30MinKw => Self::share_of_peak_power(car, TYPICAL_30_MINUTE_PERCENT),
+            CarFact::Freight if car.freight.is_none() => {
+                Some(Self::FreightDollars((MAX_FREIGHT_DOLLARS / 2).into()))
+            }
+            _ => None,
+        }
+    }
+
+    /// The lowest and the highest value that the fact can have for the car as it was stated.
+    pub(super) fn extremes(self, car: &Car) -> Option<[Self; 2]> {
+        Some(match self {
+            Self::Manufactured(_) => {
+                let days = car.manufactured.as_ref()?;
+                [*days.start(), *days.end()].map(Self::Manufactured)
+            }
+            Self::EngineCc(_) => [car.engine_cc?.low, car.engine_cc?.high?].map(Self::EngineCc),
+            Self::Power30MinKw(_) => {
+                let [low, high] = TESTED_30_MINUTE_PERCENTS
+                    .map(|percent| Self::share_of_peak_power(car, percent));
+                [low?, high?]
+            }
+            Self::FreightDollars(_) => {
+                [Decimal::ZERO, MAX_FREIGHT_DOLLARS.into()].map(Self::FreightDollars)
+            }
+            Self::DearerCase(_) => return None,
+        })
+    }
+
+    /// `None` for a hybrid, whose stated power is the engine's.
+    fn share_of_peak_power(car: &Car, percent: i64) -> Option<Self> {
+        let is_open = car.powertrain == Some(Powertrain::Battery) && car.power_30min_kw.is_none();
+        let peak = car.power_kw?.as_exact().filter(|_| is_open)?;
+
+        Some(Self::Power30MinKw(peak * Decimal::new(percent, 2)))
+    }
+
+    /// The fact that the assumption is about; `None` for sources that differ.
+    pub fn fact(self) -> Option<CarFact> {
+        match self {
+            Self::Manufactured(_) => Some(CarFact::Manufactured),
+            Self::EngineCc(_) => Some(CarFact::EngineCc),
+            Self::Power30MinKw(_) => Some(CarFact::Power30MinKw),
+            Self::FreightDollars(_) => Some(CarFact::Freight),
+            Self::DearerCase(fact) => fact,
+        }
+    }
+
+    pub(super) fn apply(self, car: &mut Car) {
+        match self {
+            Self::Manufactured(day) => car.manufactured = Some(day..=day),
+            Self::EngineCc(cc) => car.engine_cc = Some(Amount::exactly(cc)),
+            Self::Power30MinKw(kw) => car.power_30min_kw = Some(Amount::exactly(kw)),
+            Self::FreightDollars(amount) => {
+                car.freight = Some(Money {
+                    amount,
+                    currency: Currency::USD,
+                })
+            }
+            Self::DearerCase(_) => {}
+        }
+    }
+}
