@@ -38,7 +38,7 @@ module.exports = async (page) => {
     assert.doesNotMatch(await page.textContent("#charges"), /another total/);
     const amounts = await page.locator("#charges-RU td.amount").allTextContents();
     const sum = amounts.map(firstNumber).reduce((total, amount) => total + amount);
-    assert.equal(firstNumber(await page.textContent("#charges-RU summary")), sum);
+    assert.equal(firstNumber(await page.textContent("#charges-RU .total")), sum);
 
     for (const [width, size] of Object.entries(widths)) {
       await page.setViewportSize(size);
@@ -62,7 +62,10 @@ module.exports = async (page) => {
 
     await page.goto(`${page.url()}?market=RU&sort=charges`);
     assert.match(await page.textContent("#cars th"), /Weak/);
-    assert.match(await page.textContent("#cars td[data-label=Russia] .charges"), /estimated [0-9,]+ RUB/);
+    assert.match(await page.textContent("#cars td[data-label=Russia] .charges"), /≈ [0-9,]+ RUB [0-9,]+ CNY/);
+    await page.selectOption("#sort", "answer");
+    await page.waitForURL(/sort=answer/);
+    assert.match(await page.textContent("#cars th"), /Weak/);
     await sound(page, "charges-list", false);
   });
 

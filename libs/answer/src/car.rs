@@ -5,6 +5,7 @@ mod private_buyer;
 use time::Date;
 use tongguan_api::common::v1::{Answer, CarAnswer, MarketAnswer};
 use tongguan_rules::{Fact, FactSet, Facts, Pack, day};
+use tongguan_vocabulary::{add_months, parse_day};
 
 use crate::VinFacts;
 use crate::assume::{CarWithAssumptions, assume_facts, format_assumption, is_assumption_about};
@@ -92,7 +93,46 @@ impl CarJudge<'_> {
             self.add_charges(&mut answer, &car, facts, tariffs);
         }
         answer.private_buyer = self.judge_for_private_buyer(&answer, &car, facts);
+        self.mark_far_deadlines(&mut answer);
         answer
+    }
+
+    fn mark_far_deadlines(&self, answer: &mut CarAnswer) {
+        /// A car that is listed today has been sold and shipped by then.
+        const MONTHS_OF_A_SALE: i32 = 6;
+        /// An age limit also decides how long the car can stay in stock.
+        const MONTHS_FOR_AGE_LIMITS: i32 = 15;
+
+        for market in answer
+            .markets
+            .iter_mut()
+            .chain(&mut answer.private_buyer)
+            .chain(&mut answer.leaving_china)
+        {
+            let Some(last_day) = parse_day(&market.until) else {
+                continue;
+            };
+
+            let rule_id = if market.until_rule.is_empty() {
+                &market.rule
+            } else {
+                &market.until_rule
+            };
+            let pack = self
+                .markets
+                .iter()
+                .chain(&self.china_export_pack)
+                .find(|pack| pack.market == market.market);
+            let is_age_limit = pack
+                .and_then(|pack| pack.rule(rule_id))
+                .is_none_or(|rule| rule.category == "age");
+            let months = if is_age_limit {
+                MONTHS_FOR_AGE_LIMITS
+            } else {
+                MONTHS_OF_A_SALE
+            };
+            market.until_is_far = last_day > add_months(self.today, months);
+        }
     }
 
     fn judge_market(&self, pack: &Pack, car: &CarWithAssumptions) -> MarketAnswer {

@@ -14,15 +14,13 @@ use tongguan_charges::{Amount, Currency, EstimateBasis, Rates};
 use tongguan_rules::Pack;
 
 pub use detail::{ChargeRequest, describe_rate_table, estimate_charges};
-pub use disclaimer::{format_charge_disclaimer, uses_old_rates};
+pub(crate) use disclaimer::format_charge_disclaimer;
+pub use disclaimer::uses_old_rates;
 pub(crate) use facts::ChargeInputs;
-pub use facts::with_stated_rates;
-pub use summary::rank_by_charges;
 pub(crate) use summary::{add_charge_summary, render_summary};
-pub use terminal::format_charge_caveats;
 pub(crate) use terminal::format_estimate;
+pub(crate) use wording::describe_overdue_tariff;
 pub use wording::{basis_label, format_amount, format_figure};
-pub(crate) use wording::{describe_overdue_tariff, describe_summary_briefly};
 
 /// The tariff that holds the names of the charges that several markets know.
 pub(crate) const COMMON_TARIFF: &str = "COMMON";

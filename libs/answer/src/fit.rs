@@ -3,10 +3,13 @@
 use tongguan_api::common::v1::{
     Answer, CarAnswer, ChargeSummary, MarketAnswer, Outlook, SourceKind,
 };
+use tongguan_language::{Language, text};
 
+use crate::charges::format_figure;
 use crate::codes::{CHECK_COLUMN, DEADLINE, EMISSION_DOUBTFUL, EMISSION_UNLIKELY, UNREAD_COLUMN};
 use crate::leaving::EXPORTER_STEPS;
 use crate::notice::split_off_overdue_review;
+use crate::words::find_fact_label;
 
 /// Maximum size of the answer as JSON, in bytes. With its listing's key and VIN it stays below 2,300.
 const MAX_JSON_BYTES: usize = 2_240;
@@ -38,10 +41,22 @@ const OPTIONAL_CHARGE_STEPS: [fn(&mut ChargeSummary); 5] = [
 
 /// Removes the least important parts of an answer for a single market, until its JSON fits 2,300 bytes with a key and a VIN.
 ///
-/// The private buyer's answer and the likely total are optional: they get only the room that the other fields leave.
+/// The private buyer's answer, the line and the likely total are optional: they get only the room that the other fields leave.
 pub fn shorten_to_size_limit(answer: &mut CarAnswer) {
     if answer.markets.len() != 1 || fits(answer) {
         return;
+    }
+
+    let first_steps = [
+        |answer: &mut CarAnswer| answer.private_buyer.clear(),
+        drop_view,
+        abbreviate_charge_texts,
+    ];
+    for shorten in first_steps {
+        shorten(answer);
+        if fits(answer) {
+            return;
+        }
     }
 
     let mut required = answer.clone();
@@ -72,10 +87,6 @@ fn fits(answer: &CarAnswer) -> bool {
 }
 
 fn drop_optional_parts_until(answer: &mut CarAnswer, is_done: fn(&CarAnswer) -> bool) {
-    if !is_done(answer) {
-        answer.private_buyer.clear();
-    }
-
     for shorten in OPTIONAL_CHARGE_STEPS {
         if is_done(answer) {
             return;
@@ -85,6 +96,36 @@ fn drop_optional_parts_until(answer: &mut CarAnswer, is_done: fn(&CarAnswer) -> 
             .iter_mut()
             .filter_map(|market| market.charges.as_mut())
             .for_each(shorten);
+    }
+}
+
+fn drop_view(answer: &mut CarAnswer) {
+    answer.main_assumptions.clear();
+    for market in market_and_export_answers_mut(answer) {
+        market.line.clear();
+        market.until_is_far = false;
+    }
+}
+
+/// Shortens the text of the charges, which repeats other fields, to the figure, the fact that it needs, or its first part.
+fn abbreviate_charge_texts(answer: &mut CarAnswer) {
+    let language: Language = answer.language.parse().unwrap_or_default();
+
+    for charges in answer
+        .markets
+        .iter_mut()
+        .filter_map(|market| market.charges.as_mut())
+    {
+        let details = charges.likely_details.as_ref();
+        if let Some(likely) = &charges.likely {
+            charges.text = format!("≈ {}", format_figure(likely, language));
+        } else if let Some(fact) =
+            details.and_then(|details| find_fact_label(details.needs.first()?, language))
+        {
+            charges.text = text!(language, "charges-missing", fact = fact);
+        } else if let Some(end) = charges.text.find(text!(language, "charges-part-separator")) {
+            charges.text.truncate(end);
+        }
     }
 }
 
@@ -134,7 +175,7 @@ fn drop_export_reason(answer: &mut CarAnswer) {
     }
 }
 
-/// Shortens an answer by removing the list of the largest charges, which the summary's text names too.
+/// Shortens an answer by removing the list of the largest charges.
 fn drop_largest_charges(answer: &mut CarAnswer) {
     for charges in
         market_and_export_answers_mut(answer).filter_map(|market| market.charges.as_mut())

@@ -2,7 +2,7 @@
 //!
 //! [`judge_car`] fills in likely facts, lists its assumptions, and answers three questions separately: whether the market admits the
 //! car, whether China's rules let it leave, and what the exporter still has to do. The answer contains only codes and dates.
-//! [`render_answer`] puts it into words in the reader's language, and [`format_for_terminal`] lays it out.
+//! [`render_answer`] puts it into words in the reader's language, and [`MarketView`] is what every surface shows of it.
 
 mod assume;
 mod cache;
@@ -27,6 +27,8 @@ mod sentence;
 mod summary;
 mod terminal;
 mod vague_date;
+mod verdict;
+mod view;
 mod vin;
 pub mod words;
 
@@ -35,8 +37,7 @@ pub use cache::AnswerCache;
 pub use car::{CarJudge, judge_car, judge_car_with_charges};
 pub use charges::{
     ChargeRequest, Tariffs, basis_label, describe_rate_table, estimate_charges, format_amount,
-    format_charge_caveats, format_charge_disclaimer, format_figure, rank_by_charges,
-    uses_old_rates, with_stated_rates,
+    format_figure, uses_old_rates,
 };
 pub use codes::NO_EXPORT;
 pub use dates::format_day;
@@ -50,12 +51,14 @@ pub use outage::{unavailable_answer, withhold_unless_refused};
 pub use render::render_answer;
 pub use sentence::describe_rule;
 pub use summary::{is_definite_answer, is_refused};
-pub use terminal::{ChargeDisplay, format_for_terminal, format_with_charges};
+pub use terminal::{Estimates, format_for_terminal, format_with_explanation};
 pub use tongguan_api::common::v1::{
     Answer, CarAnswer, ChargeSummary, MarketAnswer, Need, Outlook, RuleNotice,
 };
 pub use tongguan_api::destinations::v1::EstimateChargesResponse;
 pub use tongguan_language::{Language, UnknownLanguage};
+pub use verdict::{AnswerOrder, AnswerRank, Verdict};
+pub use view::{BuyerView, MarketView, find_private_answer, list_caveats};
 pub use vin::{VinFacts, vin_model_year};
 
 #[cfg(test)]

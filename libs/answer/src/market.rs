@@ -152,17 +152,6 @@ pub(crate) fn add_uncertain_step(answer: &mut MarketAnswer, step_code: &str) {
     answer.needs.insert(0, need_from_code(step_code));
 }
 
-/// The rank of an answer; the best answer has rank 0.
-pub(crate) fn difficulty_rank(answer: &MarketAnswer) -> u8 {
-    match answer.answer() {
-        Answer::Yes => 0,
-        Answer::YesIf => 1,
-        Answer::NeedFact => 2,
-        Answer::Unavailable | Answer::Unspecified => 3,
-        Answer::No => 4,
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use tongguan_rules::Document;

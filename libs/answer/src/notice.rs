@@ -236,12 +236,52 @@ pub(crate) fn describe_notice(notice: &RuleNotice, pack: &Pack, language: Langua
         return describe_overdue_review(notice, language);
     }
 
-    let market = words::market_name(pack, language);
-    // The last letter of the name lets a translation choose its grammatical form.
-    let last_letter: String = market.chars().last().into_iter().collect();
     let category = pack
         .rule(&notice.rule)
         .map_or("unknown", |rule| &rule.category);
+    describe_rule_change(
+        notice,
+        &words::market_name(pack, language),
+        category,
+        language,
+    )
+}
+
+/// Splits the reason of a rendered answer into the deciding rule and the sentence of its notice.
+pub(crate) fn split_off_notice(answer: &MarketAnswer, language: Language) -> (&str, &str) {
+    /// The categories that the sentence tells apart. A rendered answer does not have that of its notice.
+    const CATEGORIES: [&str; 4] = ["unknown", "age", "emissions", "other"];
+
+    let Some(change) = answer
+        .notice
+        .as_ref()
+        .filter(|notice| !notice.changes_on.is_empty())
+    else {
+        return split_off_overdue_review(answer, language);
+    };
+    let reason = CATEGORIES
+        .iter()
+        .find_map(|category| {
+            answer.because.strip_suffix(&describe_rule_change(
+                change,
+                &answer.name,
+                category,
+                language,
+            ))
+        })
+        .unwrap_or(&answer.because);
+
+    (reason.trim_end(), &answer.because[reason.len()..])
+}
+
+fn describe_rule_change(
+    notice: &RuleNotice,
+    market: &str,
+    category: &str,
+    language: Language,
+) -> String {
+    // The last letter of the name lets a translation choose its grammatical form.
+    let last_letter: String = market.chars().last().into_iter().collect();
     let day = crate::dates::format_day(&notice.changes_on, language);
 
     text!(

@@ -4,6 +4,7 @@ use tongguan_api::common::v1::{Answer, CarAnswer, MarketAnswer};
 
 use crate::Language;
 use crate::render::render_market;
+use crate::view::write_lines;
 
 /// The answer if the rules could not be evaluated at all.
 pub fn unavailable_answer(markets: &[String], language: Option<Language>) -> CarAnswer {
@@ -59,6 +60,7 @@ fn explain_outage(mut answer: CarAnswer, language: Option<Language>) -> CarAnswe
     }
 
     language.code().clone_into(&mut answer.language);
+    write_lines(&mut answer, language);
     answer
 }
 

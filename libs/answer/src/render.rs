@@ -1,6 +1,6 @@
 //! Puts an answer of codes and dates into words, from the packs that decided it.
 
-use tongguan_api::common::v1::{Answer, CarAnswer, MarketAnswer, Need, SourceKind};
+use tongguan_api::common::v1::{Answer, CarAnswer, MarketAnswer, Need, Outlook, SourceKind};
 use tongguan_language::{message, text};
 use tongguan_rules::{Fact, Pack, Rule, day, tariff_code};
 
@@ -11,6 +11,7 @@ use crate::dates::{format_day, format_month};
 use crate::notice::describe_notice;
 use crate::remark::{render_condition, render_remark};
 use crate::sentence::describe_rule;
+use crate::view::write_lines;
 use crate::{Language, words};
 
 /// Writes the sentences of an answer that has only codes. `find_pack` finds a pack by market and digest, or a tariff with an
@@ -75,8 +76,16 @@ pub fn render_answer<P: std::ops::Deref<Target = Pack>>(
         export_answer.because.clone_from(&remark.what);
     }
 
+    let main_assumptions: Vec<_> = answer
+        .assumed
+        .iter()
+        .filter(|code| matters_to_buyer(code))
+        .cloned()
+        .collect();
+    answer.main_assumptions = describe_assumptions(&main_assumptions, language);
     answer.assumed = describe_assumptions(&answer.assumed, language);
     language.code().clone_into(&mut answer.language);
+    write_lines(&mut answer, language);
     answer
 }
 
@@ -162,6 +171,9 @@ fn render_deadline(answer: &mut MarketAnswer, pack: Option<&Pack>, language: Lan
 fn describe_reason(answer: &MarketAnswer, pack: Option<&Pack>, language: Language) -> String {
     match (answer.answer(), pack) {
         (Answer::Yes, _) => text!(language, "answer-reason-no-rule-against").to_owned(),
+        (Answer::YesIf, _) if needs_only_usual_papers(answer) => {
+            text!(language, "answer-reason-routine").to_owned()
+        }
         (Answer::Unavailable, _) => text!(language, "answer-reason-unavailable").to_owned(),
         (_, Some(pack)) if pack.rules.is_empty() => {
             text!(language, "answer-reason-no-rules").to_owned()
@@ -172,6 +184,12 @@ fn describe_reason(answer: &MarketAnswer, pack: Option<&Pack>, language: Languag
             .unwrap_or_default(),
         (_, None) => String::new(),
     }
+}
+
+/// True if the deciding rule is one that the car will meet, and does not set its last day either.
+fn needs_only_usual_papers(answer: &MarketAnswer) -> bool {
+    let sets_last_day = !answer.until.is_empty() && answer.until_rule.is_empty();
+    answer.outlook() == Outlook::Routine && !answer.needs.is_empty() && !sets_last_day
 }
 
 /// Fills in the texts of something that the answer asks for: what it is, who supplies it, and when. Its code may name a step,
@@ -251,6 +269,15 @@ const ROUTINE_ASSUMPTIONS: [Fact; 5] = [
     Fact::TitleBrand,
     Fact::Specifications,
 ];
+
+/// False for an assumption that holds for nearly every listed car.
+fn matters_to_buyer(code: &str) -> bool {
+    match parse_assumption(code) {
+        Some((Fact::Arrival | Fact::FirstRegistered, _)) => true,
+        Some((Fact::Category, category)) => category != "M1",
+        _ => false,
+    }
+}
 
 /// Puts assumptions into words. Several that hold for any car with proper documents are combined into one clause.
 pub(crate) fn describe_assumptions(codes: &[String], language: Language) -> Vec<String> {

@@ -1,69 +1,55 @@
-//! The short answer as lines for a terminal.
+//! The view of an answer as plain text, alone or with everything that explains it.
 
-use tongguan_api::common::v1::{Answer, CarAnswer, MarketAnswer, Need};
+use tongguan_api::common::v1::{CarAnswer, MarketAnswer, Need};
 use tongguan_api::destinations::v1::ChargeEstimate;
 use tongguan_language::text;
 
 use crate::Language;
-use crate::charges::{
-    describe_summary_briefly, format_charge_caveats, format_charge_disclaimer, format_estimate,
-};
-use crate::market::difficulty_rank;
-use crate::notice::{split_off_overdue_review, summarize_overdue_reviews};
-use crate::words::{headline, need_description};
+use crate::charges::format_estimate;
+use crate::codes::{LEAVE_BY, NOT_REGISTERED, TARIFF_OVERDUE};
+use crate::notice::split_off_overdue_review;
+use crate::view::{MarketView, describe_main_assumptions, find_private_answer, list_caveats};
+use crate::words::{join_need_texts, source_kind_name};
 
-/// Maximum number of markets with a paragraph each. More markets get one line each, the easiest first.
-const MAX_PARAGRAPHS: usize = 6;
-
-/// The details of the charges that the terminal shows besides the summary of each market.
-#[derive(Debug, Clone, Copy, Default)]
-pub struct ChargeDisplay<'a> {
-    /// The estimates of any of the markets, for their next change, near limits and alternatives.
-    pub estimates: &'a [ChargeEstimate],
-    /// If true, shows each charge with its calculation and its sources.
-    pub shows_lines: bool,
-    /// If true, the markets are already sorted by their charges, and stay so.
-    pub is_sorted: bool,
+/// The charges of an answer, line by line.
+#[derive(Debug, Clone, Default)]
+pub struct Estimates {
+    /// For the stated importer, or else for a company.
+    pub main: Vec<ChargeEstimate>,
+    /// For a private buyer, if the answer has one.
+    pub private: Vec<ChargeEstimate>,
 }
 
-impl ChargeDisplay<'_> {
-    /// The indented lines about the charges of a market.
-    fn format_charges_of_market(self, market: &MarketAnswer, language: Language) -> Vec<String> {
-        let Some(summary) = &market.charges else {
-            return Vec::new();
-        };
-        let title = text!(language, "charges-title");
-        let headline = text!(
-            language,
-            "answer-labelled",
-            label = title,
-            text = &summary.text
-        );
-
-        let details = self
-            .estimates
-            .iter()
-            .filter(|estimate| estimate.market == market.market)
-            .flat_map(|estimate| format_estimate(estimate, self.shows_lines, language))
-            // An overdue tariff is both a remark of the market and a note of the estimate.
-            .filter(|line| market.remarks.iter().all(|remark| remark.what != *line))
-            .map(|line| format!("    {line}"));
-        std::iter::once(format!("  {headline}"))
-            .chain(details)
-            .collect()
-    }
-}
-
-/// A rendered answer as text: each market with its missing items, then the exit from China, the
-/// exporter's steps and the assumptions.
+/// A rendered answer as a seller can send it: a line for each market and for leaving China, then the assumptions.
 pub fn format_for_terminal(answer: &CarAnswer, language: Language) -> String {
-    format_with_charges(answer, ChargeDisplay::default(), language)
+    // That a car is not registered is the reason why it may not leave.
+    let remarks = answer
+        .remarks
+        .iter()
+        .filter(|remark| remark.code != NOT_REGISTERED);
+    let mut lines: Vec<String> = remarks.map(|remark| remark.what.clone()).collect();
+
+    for market in answer.markets.iter().chain(&answer.leaving_china) {
+        lines.extend(format_view(answer, market, language));
+    }
+    let last_licence = answer
+        .exporter_steps
+        .iter()
+        .find(|step| step.code == LEAVE_BY);
+    lines.extend(
+        last_licence
+            .map(|step| indent(&step.what))
+            .filter(|line| !lines.contains(line)),
+    );
+
+    lines.extend(describe_main_assumptions(answer, language));
+    finish_with_caveats(lines, answer, language)
 }
 
-/// Like [`format_for_terminal`], with details of the charges below each market.
-pub fn format_with_charges(
+/// The same lines as [`format_for_terminal`], each followed by its rule, its papers and its charges.
+pub fn format_with_explanation(
     answer: &CarAnswer,
-    charges: ChargeDisplay<'_>,
+    estimates: &Estimates,
     language: Language,
 ) -> String {
     let mut lines: Vec<String> = answer
@@ -72,158 +58,125 @@ pub fn format_with_charges(
         .map(|remark| remark.what.clone())
         .collect();
 
-    if answer.markets.len() > MAX_PARAGRAPHS {
-        let mut markets: Vec<&MarketAnswer> = answer.markets.iter().collect();
-        if !charges.is_sorted {
-            markets.sort_by_key(|market| difficulty_rank(market));
-        }
-        for market in markets {
-            lines.push(format_market_as_line(market, language));
-            if charges.shows_lines {
-                lines.extend(charges.format_charges_of_market(market, language));
-            }
-        }
-        lines.extend(format_charge_caveats(answer.markets.iter(), language));
-    } else {
-        for market in &answer.markets {
-            lines.extend(format_market_as_paragraph(
-                market_title(market),
-                market,
-                language,
-            ));
-            lines.extend(charges.format_charges_of_market(market, language));
+    for market in answer.markets.iter().chain(&answer.leaving_china) {
+        lines.extend(format_view(answer, market, language));
+
+        let main = explain_market(market, &estimates.main, language);
+        let Some(private) = find_private_answer(answer, market) else {
+            lines.extend(main);
+            continue;
+        };
+        for (buyer, explanation) in [
+            (
+                text!(language, "answer-buyer-private"),
+                explain_market(private, &estimates.private, language),
+            ),
+            (text!(language, "answer-buyer-company"), main),
+        ] {
+            lines.push(indent(buyer));
+            lines.extend(explanation.iter().map(|line| indent(line)));
         }
     }
 
-    if let Some(leaving) = &answer.leaving_china {
-        let title = text!(language, "answer-title-leaving-china");
-        lines.extend(format_market_as_paragraph(title, leaving, language));
-    }
-    if !answer.exporter_steps.is_empty() {
-        let title = text!(language, "answer-title-exporter-steps");
-        let steps = join_need_texts(&answer.exporter_steps, language);
-        lines.push(text!(
-            language,
-            "answer-labelled",
-            label = title,
-            text = steps
-        ));
-    }
-    if !answer.assumed.is_empty() {
-        let title = text!(language, "answer-title-assumed");
-        let assumptions = answer
-            .assumed
-            .join(text!(language, "answer-list-separator"));
-        lines.push(text!(
-            language,
-            "answer-labelled",
-            label = title,
-            text = assumptions
-        ));
-    }
-    let all_answers = answer.markets.iter().chain(&answer.leaving_china);
-    lines.extend(summarize_overdue_reviews(all_answers, language));
-    lines.extend(format_charge_disclaimer(std::iter::once(answer), language));
-
-    lines.into_iter().map(|line| line + "\n").collect()
-}
-
-/// The market's name, or its code if the answer has no name.
-fn market_title(answer: &MarketAnswer) -> &str {
-    if answer.name.is_empty() {
-        &answer.market
-    } else {
-        &answer.name
-    }
-}
-
-/// The texts of several steps or conditions as one list.
-fn join_need_texts<'a>(needs: impl IntoIterator<Item = &'a Need>, language: Language) -> String {
-    let texts: Vec<&str> = needs
-        .into_iter()
-        .map(|need| need_description(need, language))
-        .collect();
-    texts.join(text!(language, "answer-list-separator"))
-}
-
-/// The first line of a market: its title, its verdict and its last good day.
-fn format_verdict(title: &str, answer: &MarketAnswer, language: Language) -> String {
-    let verdict = text!(
+    let steps = join_need_texts(&answer.exporter_steps, language);
+    lines.extend(label(
+        text!(language, "answer-title-exporter-steps"),
+        &steps,
         language,
-        "answer-labelled",
-        label = title,
-        text = headline(answer, language)
-    );
-    if answer.until_text.is_empty() {
-        return verdict;
-    }
-
-    text!(
-        language,
-        "answer-with-last-day",
-        verdict = verdict,
-        until = &answer.until_text
-    )
+    ));
+    lines.extend(format_assumptions(&answer.assumed, language));
+    finish_with_caveats(lines, answer, language)
 }
 
-/// One market in one line.
-fn format_market_as_line(answer: &MarketAnswer, language: Language) -> String {
-    let mut verdict = format_verdict(market_title(answer), answer, language);
-    if let Some(charges) = answer
-        .charges
-        .as_ref()
-        .and_then(|summary| describe_summary_briefly(summary, language))
-    {
-        verdict = format!("{verdict} · {charges}");
+fn format_view(answer: &CarAnswer, market: &MarketAnswer, language: Language) -> Vec<String> {
+    let view = MarketView::new(answer, market, language);
+    match view.note().as_str() {
+        "" => vec![view.headline()],
+        note => vec![view.headline(), indent(note)],
     }
-
-    let reason = match answer.answer() {
-        Answer::YesIf | Answer::NeedFact => {
-            join_need_texts(answer.needs.iter().chain(&answer.conditions), language)
-        }
-        Answer::Yes => String::new(),
-        _ => {
-            let (reason, _) = split_off_overdue_review(answer, language);
-            reason.to_owned()
-        }
-    };
-
-    if reason.is_empty() {
-        return verdict;
-    }
-    text!(
-        language,
-        "answer-with-reason",
-        verdict = verdict,
-        reason = reason
-    )
 }
 
-/// The lines for one market: its verdict, and below it the reason, the remarks, the conditions and the steps.
-fn format_market_as_paragraph(
-    title: &str,
+/// The indented lines that explain one answer: its rule, last day, remarks, conditions, steps and charges.
+fn explain_market(
     answer: &MarketAnswer,
+    estimates: &[ChargeEstimate],
     language: Language,
 ) -> Vec<String> {
-    let mut lines = vec![format_verdict(title, answer, language)];
-
     let (reason, _) = split_off_overdue_review(answer, language);
-    if !reason.is_empty() {
-        lines.push(format!("  {reason}"));
+    let mut lines = vec![match source_kind_name(answer.source_kind(), language) {
+        Some(source) if !reason.starts_with(text!(language, "answer-reason-routine")) => {
+            let rule = text!(
+                language,
+                "answer-rule-and-source",
+                rule = &answer.rule,
+                source = source
+            );
+            text!(
+                language,
+                "answer-with-details",
+                step = reason,
+                details = rule
+            )
+        }
+        _ => reason.to_owned(),
+    }];
+
+    if answer.until_is_far {
+        lines.push(answer.until_text.clone());
     }
-    for remark in &answer.remarks {
-        lines.push(format!("  {}", remark.what));
-    }
+    let remarks = answer
+        .remarks
+        .iter()
+        .filter(|remark| remark.code != TARIFF_OVERDUE);
+    lines.extend(remarks.map(|remark| remark.what.clone()));
     if !answer.conditions.is_empty() {
-        let conditions = join_need_texts(&answer.conditions, language);
-        let only_if = text!(language, "answer-only-if", conditions = conditions);
-        lines.push(format!("  {only_if}"));
+        lines.push(text!(
+            language,
+            "answer-only-if",
+            conditions = join_need_texts(&answer.conditions, language)
+        ));
     }
-    for need in &answer.needs {
-        lines.push(format!("  - {}", format_step(need, language)));
-    }
+    lines.extend(
+        answer
+            .needs
+            .iter()
+            .map(|need| format!("- {}", format_step(need, language))),
+    );
+    lines.extend(explain_charges(answer, estimates, language));
 
     lines
+        .iter()
+        .filter(|line| !line.is_empty())
+        .map(|line| indent(line))
+        .collect()
+}
+
+fn explain_charges(
+    answer: &MarketAnswer,
+    estimates: &[ChargeEstimate],
+    language: Language,
+) -> Vec<String> {
+    let Some(summary) = &answer.charges else {
+        return Vec::new();
+    };
+
+    let assumptions = summary
+        .likely_details
+        .as_ref()
+        .and_then(|details| format_assumptions(&details.assumed, language));
+    let details = estimates
+        .iter()
+        .filter(|estimate| estimate.market == answer.market)
+        .flat_map(|estimate| format_estimate(estimate, language))
+        // An overdue tariff is both a remark of the market and a note of the estimate.
+        .filter(|line| answer.remarks.iter().all(|remark| remark.what != *line))
+        .chain(assumptions)
+        .map(|line| indent(&line));
+
+    label(text!(language, "charges-title"), &summary.text, language)
+        .into_iter()
+        .chain(details)
+        .collect()
 }
 
 /// A step with its supplier and its time.
@@ -234,56 +187,29 @@ fn format_step(need: &Need, language: Language) -> String {
         return need.what.clone();
     }
 
-    let details = details.join(text!(language, "answer-detail-separator"));
     text!(
         language,
         "answer-with-details",
         step = &need.what,
-        details = details
+        details = details.join(text!(language, "answer-detail-separator"))
     )
 }
 
-#[cfg(test)]
-mod tests {
-    use super::*;
+fn format_assumptions(clauses: &[String], language: Language) -> Option<String> {
+    let list = clauses.join(text!(language, "answer-list-separator"));
+    label(text!(language, "answer-title-assumed"), &list, language)
+}
 
-    #[test]
-    fn markets_are_listed_easiest_first_with_their_last_day() {
-        let market = |market: &str, answer: Answer| MarketAnswer {
-            market: market.to_owned(),
-            answer: answer.into(),
-            ..MarketAnswer::default()
-        };
-        let need = |what: &str| Need {
-            what: what.to_owned(),
-            ..Need::default()
-        };
+/// A text after its title; `None` for an empty text.
+fn label(title: &str, text: &str, language: Language) -> Option<String> {
+    (!text.is_empty()).then(|| text!(language, "answer-labelled", label = title, text = text))
+}
 
-        let mut markets = vec![market("KE", Answer::No); 4];
-        markets.push(MarketAnswer {
-            needs: vec![need("number of seats")],
-            ..market("BR", Answer::NeedFact)
-        });
-        markets.push(MarketAnswer {
-            needs: vec![need("SBKTS"), need("EPTS")],
-            until_text: "if it arrives by 31 May 2027".to_owned(),
-            ..market("KZ", Answer::YesIf)
-        });
-        markets.push(market("MN", Answer::Yes));
-        let answer = CarAnswer {
-            markets,
-            ..CarAnswer::default()
-        };
+fn indent(line: &str) -> String {
+    format!("  {line}")
+}
 
-        let output = format_for_terminal(&answer, Language::English);
-
-        let first_lines: Vec<&str> = output.lines().take(4).collect();
-        let expected = [
-            "MN: may go",
-            "KZ: may go with steps, if it arrives by 31 May 2027 – SBKTS; EPTS",
-            "BR: need to know – number of seats",
-            "KE: may not go",
-        ];
-        assert_eq!(first_lines, expected);
-    }
+fn finish_with_caveats(mut lines: Vec<String>, answer: &CarAnswer, language: Language) -> String {
+    lines.extend(list_caveats(std::iter::once(answer), language));
+    lines.into_iter().map(|line| line + "\n").collect()
 }

@@ -1,4 +1,4 @@
-//! Readable names of codes: verdicts, markets, makes, documents, facts, steps, suppliers and times.
+//! Readable names of codes: outlooks, markets, makes, documents, facts, steps, suppliers and times.
 //!
 //! Rule packs and the fact schema have English and Chinese names. The catalogue adds other languages, and the words that only
 //! answers use. A name that has no translation appears in English.
@@ -6,13 +6,13 @@
 use std::collections::HashMap;
 use std::sync::LazyLock;
 
-use tongguan_api::common::v1::{Answer, MarketAnswer, Need, Outlook};
+use tongguan_api::common::v1::{Need, Outlook, SourceKind};
 use tongguan_language::{Message, text};
 use tongguan_rules::{COMMON, Fact, Pack};
 use tongguan_vocabulary::{is_chinese, latin_and_chinese_names_of_make};
 
 use crate::Language;
-use crate::codes::{CHECK_COLUMN, CHECK_DAMAGE, CONFIRMATION, NO_EXPORT, NO_RULES, PRIVATE_IMPORT};
+use crate::codes::{CHECK_COLUMN, CHECK_DAMAGE, CONFIRMATION, NO_RULES, PRIVATE_IMPORT};
 
 /// The names of each country by its code, in the order of [`COUNTRY_NAME_LANGUAGES`].
 static COUNTRY_NAMES: LazyLock<HashMap<String, Vec<String>>> = LazyLock::new(|| {
@@ -21,19 +21,6 @@ static COUNTRY_NAMES: LazyLock<HashMap<String, Vec<String>>> = LazyLock::new(|| 
     serde_json::from_str(names).unwrap_or_default()
 });
 const COUNTRY_NAME_LANGUAGES: [&str; 6] = ["en", "zh", "ru", "ar", "fr", "es"];
-
-/// The verdict in the reader's words.
-pub fn verdict_name(answer: Answer, language: Language) -> &'static str {
-    match answer {
-        Answer::Yes => text!(language, "answer-verdict-yes"),
-        Answer::YesIf => text!(language, "answer-verdict-yes-if"),
-        Answer::No => text!(language, "answer-verdict-no"),
-        Answer::NeedFact => text!(language, "answer-verdict-need-fact"),
-        Answer::Unavailable | Answer::Unspecified => {
-            text!(language, "answer-verdict-unavailable")
-        }
-    }
-}
 
 /// The outlook in the reader's words; empty if there is none.
 pub fn outlook_name(outlook: Outlook, language: Language) -> &'static str {
@@ -45,33 +32,10 @@ pub fn outlook_name(outlook: Outlook, language: Language) -> &'static str {
     }
 }
 
-/// The verdict with its outlook, such as "may go with steps · routine papers".
-pub fn headline(answer: &MarketAnswer, language: Language) -> String {
-    let verdict = if answer.sources_conflict {
-        text!(language, "answer-verdict-sources-conflict")
-    } else {
-        verdict_name(answer.answer(), language)
-    };
-
-    // The outlook of a car that may not leave does not matter.
-    let is_held_back = answer.remarks.iter().any(|remark| remark.code == NO_EXPORT);
-    if is_held_back && !answer.sources_conflict {
-        return text!(language, "answer-verdict-no-export", verdict = verdict);
-    }
-
-    // The outlook is left out if it adds nothing: a plain yes is always routine, and a conflict of sources always
-    // doubtful.
-    let is_implied = match answer.outlook() {
-        Outlook::Routine => answer.answer() == Answer::Yes,
-        Outlook::Doubtful => answer.sources_conflict,
-        Outlook::Unlikely => false,
-        Outlook::Unspecified => true,
-    };
-    if is_implied {
-        return verdict.to_owned();
-    }
-
-    format!("{verdict} · {}", outlook_name(answer.outlook(), language))
+/// The kind of a source in the reader's words; `None` if it is not stated.
+pub fn source_kind_name(kind: SourceKind, language: Language) -> Option<&'static str> {
+    let code = kind.as_str_name().trim_start_matches("SOURCE_KIND_");
+    find_message_for_code("answer-source-kind", code, language)
 }
 
 /// Selects from data that has an English and a Chinese text; `None` for any other language.
@@ -185,6 +149,15 @@ pub fn need_description(need: &Need, language: Language) -> &str {
         return &need.what;
     }
     find_message_for_code("answer-step", &need.code, language).unwrap_or_default()
+}
+
+/// The texts of several steps, facts or conditions as one list.
+pub fn join_need_texts(needs: &[Need], language: Language) -> String {
+    let texts: Vec<&str> = needs
+        .iter()
+        .map(|need| need_description(need, language))
+        .collect();
+    texts.join(text!(language, "answer-list-separator"))
 }
 
 /// A step in words.

@@ -7,6 +7,8 @@ use time::{Date, Duration};
 
 use crate::money::{Currency, Money};
 
+/// The source of the rates that a caller states.
+const STATED_SOURCE: &str = "request";
 /// Banks publish the rates of the next working day, and none pauses longer than this over its holidays.
 const MAX_DAYS_BETWEEN_TABLES: Duration = Duration::days(14);
 /// A rate that rises or falls by more than this factor, 1.25, is more likely a mistake than news.
@@ -85,7 +87,7 @@ pub(crate) struct CrossRate<'a> {
 }
 
 impl Rates {
-    /// Finds a table with both currencies. Customs converts at its own central bank's rate, so a table in `local_currency` is preferred.
+    /// Finds a table with both currencies: a stated one, else one in `local_currency`, at whose rates customs converts, else any.
     /// Without such a table, two tables are joined by a currency that they share. The reference rates come last.
     pub(crate) fn find_rate(
         &self,
@@ -101,11 +103,16 @@ impl Rates {
     }
 
     fn tables_by_preference(&self, local_currency: Currency) -> impl Iterator<Item = &RateTable> {
-        let local_tables = self
+        let local = self
             .tables
             .iter()
             .filter(move |table| table.base == local_currency);
-        local_tables.chain(&self.tables)
+        let local_first = local.chain(&self.tables);
+
+        let stated = local_first
+            .clone()
+            .filter(|table| table.source == STATED_SOURCE);
+        stated.chain(local_first)
     }
 
     fn join_two_tables(&self, from: Currency, to: Currency) -> Option<CrossRate<'_>> {
@@ -234,7 +241,7 @@ impl Rates {
                     table.prices.insert(currency, price.amount);
                 }
                 None => rates.tables.push(RateTable {
-                    source: "request".to_owned(),
+                    source: STATED_SOURCE.to_owned(),
                     day,
                     base: price.currency,
                     prices: BTreeMap::from([(currency, price.amount)]),

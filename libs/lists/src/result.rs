@@ -3,6 +3,7 @@
 mod answers;
 mod cells;
 mod charges;
+mod overview;
 
 use std::collections::BTreeMap;
 

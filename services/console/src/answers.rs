@@ -2,16 +2,18 @@
 
 use std::cmp::Reverse;
 
-use tongguan_api::common::v1::{Answer, CarAnswer, MarketAnswer, Need, Outlook};
+use tongguan_answer::words::join_need_texts;
+use tongguan_answer::{BuyerView, MarketView, Verdict};
+use tongguan_api::common::v1::{CarAnswer, MarketAnswer, Need};
 use tongguan_language::text;
 
 use crate::locale::Locale;
 
-/// The answer to the question whether a car may go to a market, ordered from best to worst.
+/// The verdicts that share a colour and a filter, ordered from best to worst.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Default)]
 pub(crate) enum AnswerKind {
     Yes,
-    YesIf,
+    Doubtful,
     Need,
     /// No decision: a service did not respond, or this version does not know the value.
     #[default]
@@ -19,14 +21,14 @@ pub(crate) enum AnswerKind {
     No,
 }
 
-impl From<Answer> for AnswerKind {
-    fn from(answer: Answer) -> Self {
-        match answer {
-            Answer::Yes => Self::Yes,
-            Answer::YesIf => Self::YesIf,
-            Answer::NeedFact => Self::Need,
-            Answer::No => Self::No,
-            Answer::Unavailable | Answer::Unspecified => Self::Unavailable,
+impl From<Verdict> for AnswerKind {
+    fn from(verdict: Verdict) -> Self {
+        match verdict {
+            Verdict::MayGo => Self::Yes,
+            Verdict::Doubtful | Verdict::Unlikely => Self::Doubtful,
+            Verdict::NeedFact => Self::Need,
+            Verdict::Unavailable => Self::Unavailable,
+            Verdict::HeldInChina | Verdict::MayNotGo => Self::No,
         }
     }
 }
@@ -35,7 +37,7 @@ impl AnswerKind {
     /// All answers, best first.
     pub(crate) const ALL: [Self; 5] = [
         Self::Yes,
-        Self::YesIf,
+        Self::Doubtful,
         Self::Need,
         Self::Unavailable,
         Self::No,
@@ -45,27 +47,40 @@ impl AnswerKind {
     pub(crate) const fn code(self) -> &'static str {
         match self {
             Self::Yes => "yes",
-            Self::YesIf => "if",
+            Self::Doubtful => "if",
             Self::Need => "need",
             Self::Unavailable => "away",
             Self::No => "no",
         }
     }
 
-    /// Symbol that distinguishes the answers without colour.
-    pub(crate) const fn symbol(self) -> &'static str {
+    /// The verdict that names the group.
+    const fn verdict(self) -> Verdict {
         match self {
-            Self::Yes => "✓",
-            Self::YesIf => "✓!",
-            Self::Need => "?",
-            Self::Unavailable => "…",
-            Self::No => "✕",
+            Self::Yes => Verdict::MayGo,
+            Self::Doubtful => Verdict::Doubtful,
+            Self::Need => Verdict::NeedFact,
+            Self::Unavailable => Verdict::Unavailable,
+            Self::No => Verdict::MayNotGo,
         }
     }
 
-    pub(crate) fn label(self, locale: &Locale) -> &'static str {
-        locale.short_answer_label(self.code())
+    pub(crate) const fn symbol(self) -> &'static str {
+        self.verdict().symbol()
     }
+
+    pub(crate) fn label(self, locale: &Locale) -> &'static str {
+        self.verdict().name(locale.language)
+    }
+}
+
+pub(crate) fn verdict_label(buyer: &BuyerView, locale: &Locale) -> &'static str {
+    buyer.verdict.name(locale.language)
+}
+
+/// The style of a buyer's verdict.
+pub(crate) fn verdict_class(buyer: &BuyerView) -> &'static str {
+    AnswerKind::from(buyer.verdict).code()
 }
 
 /// Helpers with which the templates display a [`Need`].
@@ -96,34 +111,17 @@ pub(crate) trait MarketAnswerExt {
     /// True if the car may go, with or without steps.
     fn is_open(&self) -> bool;
 
-    /// Main reason for the answer: the missing facts, or else the deciding rule. A yes has only its conditions.
-    fn main_reason(&self, locale: &Locale) -> String;
-
     /// The conditions as one sentence; empty if there are none.
     fn condition_text(&self, locale: &Locale) -> String;
-
-    /// The outlook in words; empty if there is none. A plain yes needs no word for routine papers.
-    fn outlook_label(&self, locale: &Locale) -> &'static str;
-
-    /// Name of the outlook in the style sheet.
-    fn outlook_css_class(&self) -> &'static str;
 }
 
 impl MarketAnswerExt for MarketAnswer {
     fn answer_kind(&self) -> AnswerKind {
-        self.answer().into()
+        Verdict::of(self).into()
     }
 
     fn is_open(&self) -> bool {
-        matches!(self.answer(), Answer::Yes | Answer::YesIf)
-    }
-
-    fn main_reason(&self, locale: &Locale) -> String {
-        match self.answer() {
-            Answer::Yes => self.condition_text(locale),
-            Answer::NeedFact if !self.needs.is_empty() => join_needs(&self.needs),
-            _ => self.because.clone(),
-        }
+        matches!(self.answer_kind(), AnswerKind::Yes | AnswerKind::Doubtful)
     }
 
     fn condition_text(&self, locale: &Locale) -> String {
@@ -134,34 +132,19 @@ impl MarketAnswerExt for MarketAnswer {
         format!(
             "{}: {}",
             text!(locale.language, "console-provided-that"),
-            join_needs(&self.conditions)
+            join_need_texts(&self.conditions, locale.language)
         )
     }
-
-    fn outlook_label(&self, locale: &Locale) -> &'static str {
-        match self.outlook() {
-            Outlook::Routine if self.answer() == Answer::Yes => "",
-            outlook => tongguan_answer::words::outlook_name(outlook, locale.language),
-        }
-    }
-
-    fn outlook_css_class(&self) -> &'static str {
-        match self.outlook() {
-            Outlook::Doubtful => "doubtful",
-            Outlook::Unlikely => "unlikely",
-            Outlook::Routine | Outlook::Unspecified => "routine",
-        }
-    }
-}
-
-/// Joins the descriptions of missing facts or conditions with semicolons.
-fn join_needs(needs: &[Need]) -> String {
-    let texts: Vec<&str> = needs.iter().map(|need| need.what.as_str()).collect();
-    texts.join("; ")
 }
 
 /// Helpers with which the templates display a [`CarAnswer`].
 pub(crate) trait CarAnswerExt {
+    /// What a page shows of one of the car's markets, or of leaving China.
+    fn view_of(&self, market: &MarketAnswer, locale: &Locale) -> MarketView;
+
+    /// The kind of a market's answer, with any doubt about leaving China.
+    fn trip_kind(&self, market: &MarketAnswer) -> AnswerKind;
+
     /// Whether the car may leave China. In a list, a missing answer means yes, unless the rules did not respond for any market.
     fn exit_answer(&self) -> AnswerKind;
 
@@ -184,6 +167,14 @@ pub(crate) trait CarAnswerExt {
 }
 
 impl CarAnswerExt for CarAnswer {
+    fn view_of(&self, market: &MarketAnswer, locale: &Locale) -> MarketView {
+        MarketView::new(self, market, locale.language)
+    }
+
+    fn trip_kind(&self, market: &MarketAnswer) -> AnswerKind {
+        Verdict::of_trip(self, market).into()
+    }
+
     fn exit_answer(&self) -> AnswerKind {
         let is_unavailable =
             |answer: &MarketAnswer| answer.answer_kind() == AnswerKind::Unavailable;
@@ -210,7 +201,7 @@ impl CarAnswerExt for CarAnswer {
             .max_by_key(|answer| {
                 // An answer without a last day expires last.
                 let expiry = (answer.until.is_empty(), answer.until.clone());
-                (answer.answer_kind(), Reverse(expiry))
+                (Verdict::of(answer), Reverse(expiry))
             })
             .unwrap_or_default()
     }
@@ -262,7 +253,7 @@ mod tests {
 
         assert_eq!(
             car("ANSWER_YES", &markets).overall_answer(""),
-            AnswerKind::YesIf
+            AnswerKind::Yes
         );
         assert_eq!(
             car("ANSWER_YES", &markets).overall_answer("KE"),

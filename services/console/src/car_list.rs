@@ -3,7 +3,8 @@
 use std::collections::{HashMap, VecDeque};
 use std::sync::{Arc, Mutex, PoisonError};
 
-use tongguan_api::common::v1::{Amount, CarAnswer, MarketAnswer, Problem};
+use tongguan_answer::{AnswerOrder, AnswerRank};
+use tongguan_api::common::v1::{CarAnswer, MarketAnswer, Problem};
 use tongguan_api::gateway::v1::ReadinessRow;
 use tongguan_language::{Language, Message};
 
@@ -52,13 +53,12 @@ impl ListedCar {
         }
     }
 
-    /// The car's estimated import charges in the chosen market, or else in its own destination, or else in the first market.
-    fn total_charges(&self, chosen_market: &str) -> Option<&Amount> {
-        let market = match self.chosen_or_own_market(chosen_market) {
-            "" => self.answer.markets.first(),
-            code => self.answer.find_market(code),
-        };
-        market?.charges.as_ref()?.total.as_ref()
+    /// The car's place by the chosen market, or else by its own destination, or else by its best market.
+    fn rank(&self, order: AnswerOrder, chosen_market: &str) -> AnswerRank {
+        match self.chosen_or_own_market(chosen_market) {
+            "" => order.key(&self.answer, &self.answer.markets),
+            code => order.key(&self.answer, self.answer.find_market(code)),
+        }
     }
 
     fn has_notes(&self) -> bool {
@@ -205,6 +205,7 @@ pub(crate) struct CarFilter {
 pub(crate) enum CarOrder {
     #[default]
     Line,
+    Answer,
     Deadline,
     Charges,
 }
@@ -214,13 +215,14 @@ impl CarOrder {
     pub(crate) const fn code(self) -> &'static str {
         match self {
             Self::Line => "",
+            Self::Answer => "answer",
             Self::Deadline => "deadline",
             Self::Charges => "charges",
         }
     }
 
     pub(crate) fn from_code(code: &str) -> Self {
-        [Self::Deadline, Self::Charges]
+        [Self::Answer, Self::Deadline, Self::Charges]
             .into_iter()
             .find(|order| order.code() == code)
             .unwrap_or_default()
@@ -267,14 +269,12 @@ impl CarFilter {
                     .earliest_deadline(car.chosen_or_own_market(&self.market));
                 (day.is_none(), day)
             }),
-            // The cars' own destinations can have different currencies, which are not compared with each other.
-            CarOrder::Charges => cars.sort_by_cached_key(|car| {
-                let total = car.total_charges(&self.market).and_then(|total| {
-                    let whole_units = total.value.split('.').next()?.parse::<u64>().ok()?;
-                    Some((total.currency.as_str(), whole_units))
-                });
-                (total.is_none(), total)
-            }),
+            CarOrder::Answer => {
+                cars.sort_by_cached_key(|car| car.rank(AnswerOrder::Verdict, &self.market))
+            }
+            CarOrder::Charges => {
+                cars.sort_by_cached_key(|car| car.rank(AnswerOrder::Charges, &self.market))
+            }
         }
         cars
     }

@@ -1,7 +1,7 @@
 //! The estimated import charges of one car, line by line.
 
 use serde_json::{Map, Value, json};
-use tongguan_api::common::v1::{CarAnswer, Fuel, MarketAnswer, Powertrain, Steering};
+use tongguan_api::common::v1::{CarAnswer, Fuel, Powertrain, Steering};
 use tongguan_api::destinations::v1::{
     ChargeEstimate, ChargeLine, EstimateChargesRequest, EstimateChargesResponse, Source,
 };
@@ -34,7 +34,6 @@ impl Charges {
         answer: &CarAnswer,
         facts: Map<String, Value>,
         language: Language,
-        sort_by_total: bool,
     ) -> Self {
         let markets: Vec<String> = answer
             .markets
@@ -51,7 +50,6 @@ impl Charges {
             facts: Some(to_struct(facts)),
             markets,
             language: language.code().to_owned(),
-            sort_by_total,
             ..Default::default()
         };
         let response = gateway
@@ -67,19 +65,10 @@ impl Charges {
         }
     }
 
-    fn position_of(&self, market: &str) -> Option<usize> {
+    pub(crate) fn has_lines(&self, market: &str) -> bool {
         self.estimates
             .iter()
-            .position(|estimate| estimate.market == market)
-    }
-
-    pub(crate) fn has_lines(&self, market: &str) -> bool {
-        self.position_of(market).is_some()
-    }
-
-    /// Puts the markets into the order of the estimates. Those without an estimate come last.
-    pub(crate) fn sort_markets(&self, markets: &mut [MarketAnswer]) {
-        markets.sort_by_key(|market| self.position_of(&market.market).unwrap_or(usize::MAX));
+            .any(|estimate| estimate.market == market)
     }
 }
 

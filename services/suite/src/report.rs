@@ -1,11 +1,11 @@
 //! Results of cars as text for exporters.
 
 mod car_report;
-mod charge_report;
 mod columns;
 mod decision_text;
 mod list_report;
 mod listing_report;
+mod listing_table;
 mod step_text;
 #[cfg(test)]
 mod tests;

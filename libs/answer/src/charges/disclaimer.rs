@@ -3,10 +3,10 @@
 use tongguan_api::common::v1::{CarAnswer, ChargeSummary};
 use tongguan_language::{Language, text};
 
-use crate::format_day;
+use crate::{Verdict, format_day};
 
 /// The disclaimer for the amounts of these answers, with the day of the oldest exchange rates; `None` if there is no amount.
-pub fn format_charge_disclaimer<'a>(
+pub(crate) fn format_charge_disclaimer<'a>(
     answers: impl Iterator<Item = &'a CarAnswer> + Clone,
     language: Language,
 ) -> Option<String> {
@@ -40,6 +40,7 @@ fn list_summaries(answer: &CarAnswer) -> impl Iterator<Item = &ChargeSummary> {
         .markets
         .iter()
         .chain(&answer.private_buyer)
+        .filter(|market| !Verdict::of(market).is_refusal())
         .filter_map(|market| market.charges.as_ref())
 }
 

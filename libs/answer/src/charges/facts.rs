@@ -145,11 +145,7 @@ impl<'a> ChargeInputs<'a> {
 }
 
 /// The rates among the facts, followed by the loaded ones.
-pub fn with_stated_rates<'a>(
-    facts: &Facts,
-    loaded_rates: &'a Rates,
-    today: Date,
-) -> Cow<'a, Rates> {
+fn with_stated_rates<'a>(facts: &Facts, loaded_rates: &'a Rates, today: Date) -> Cow<'a, Rates> {
     let day = read_latest_possible_day(facts, Fact::ExchangeRatesDate).unwrap_or(today);
     let stated_rates = facts
         .text(Fact::ExchangeRates)

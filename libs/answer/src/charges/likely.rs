@@ -146,7 +146,6 @@ pub(super) fn render_likely_details(
     }
 
     let separator = text!(language, "charges-list-separator");
-    let label = |id| charge_label(tariff_with_names, id, language);
     details.text = if !details.needs.is_empty() {
         let facts: Vec<_> = details
             .needs
@@ -168,19 +167,17 @@ pub(super) fn render_likely_details(
         text!(
             language,
             "charges-dominant",
-            name = label(charge),
+            name = charge_label(tariff_with_names, charge, language),
             amount = format_figure(amount, language)
         )
-    } else if details.excluded.is_empty() {
-        String::new()
     } else {
-        let names: Vec<_> = details.excluded.iter().map(|id| label(id)).collect();
-        text!(
-            language,
-            "charges-excluded",
-            charges = names.join(separator)
-        )
+        String::new()
     };
+
+    for charge in &mut details.excluded {
+        let name = charge_label(tariff_with_names, charge, language).to_owned();
+        *charge = name;
+    }
 }
 
 fn describe_assumption(code: &str, language: Language) -> Option<String> {

@@ -13,8 +13,6 @@ use super::wording::{charge_label, describe_total, format_amount};
 use super::{Tariffs, to_api_money, to_api_total};
 use crate::codes::{TARIFF_OVERDUE, remark_with_value};
 
-/// The most that a summary may add to the answer of a market, as JSON, without the likely total and the warning of old rates.
-const MAX_JSON_BYTES: usize = 285;
 /// The most charges that a summary names without an amount.
 const MAX_NAMED_CHARGES: usize = 3;
 /// The facts that describe a vehicle's drive.
@@ -168,8 +166,8 @@ pub(super) fn summarize_estimate(
     summary
 }
 
-/// Writes `summary.text` from the total, the largest charges and the missing fact, and then shortens the summary until it
-/// fits [`MAX_JSON_BYTES`]. `tariff_with_names` supplies the names of the charges.
+/// Writes `summary.text` from the total, the largest charges and the missing fact.
+/// `tariff_with_names` supplies the names of the charges.
 pub(crate) fn render_summary(
     summary: &mut ChargeSummary,
     tariff_with_names: Option<&Pack>,
@@ -210,51 +208,16 @@ pub(crate) fn render_summary(
         ));
     }
 
-    let old_exchange_rates = std::mem::take(&mut summary.old_exchange_rates);
-    let likely = summary.likely.take();
-    let mut likely_details = summary.likely_details.take();
-    write_text_within_limit(summary, parts, language);
+    summary.text = parts.join(text!(language, "charges-part-separator"));
 
-    if let Some(details) = &mut likely_details {
+    if let Some(details) = &mut summary.likely_details {
         render_likely_details(details, tariff_with_names, language);
-    }
-    summary.old_exchange_rates = old_exchange_rates;
-    summary.likely = likely;
-    summary.likely_details = likely_details;
-}
-
-fn write_text_within_limit(
-    summary: &mut ChargeSummary,
-    mut parts: Vec<String>,
-    language: Language,
-) {
-    loop {
-        summary.text = parts.join(text!(language, "charges-part-separator"));
-        let is_too_long = serde_json::to_vec(summary).is_ok_and(|json| json.len() > MAX_JSON_BYTES);
-        if !is_too_long || (parts.len() == 1 && summary.largest.is_empty()) {
-            return;
-        }
-
-        // Remove one thing per round: the second charge, the amount of the first, the first itself, and then the last part
-        // of the text. Without a total, the amount of the first charge is the only figure and stays longest.
-        let holds_only_figure = summary.total.is_none()
-            && summary
-                .largest
-                .first()
-                .is_some_and(|charge| charge.amount.is_some());
-        if summary.largest.len() > 1 {
-            summary.largest.pop();
-        } else if summary.largest.is_empty() || (holds_only_figure && parts.len() > 1) {
-            parts.pop();
-        } else if summary.largest[0].amount.take().is_none() {
-            summary.largest.clear();
-        }
     }
 }
 
 /// The sort key that orders markets by their total charges in yuan, cheapest first. Totals that say only "at least" follow
 /// the others, and totals that are missing or cannot be converted come last.
-pub fn rank_by_charges(
+pub(super) fn rank_by_charges(
     total: Option<&api::Amount>,
     rates: &Rates,
 ) -> (bool, bool, Option<Decimal>) {
@@ -293,7 +256,6 @@ mod tests {
             summary.text
         );
         assert_eq!(summary.largest[0].charge, "registration");
-        assert!(serde_json::to_vec(&summary).unwrap().len() <= MAX_JSON_BYTES);
     }
 
     #[test]

@@ -1,24 +1,14 @@
 //! The details of an estimate as lines for a terminal.
 
-use tongguan_api::common::v1::MarketAnswer;
 use tongguan_api::destinations::v1::{ChargeEstimate, ChargeLine};
 use tongguan_language::{Language, text};
 
 use super::wording::format_amount;
-use crate::codes::TARIFF_OVERDUE;
 use crate::format_day;
 
-/// Lays out the advice on the charges. With `shows_each_charge`, each charge and the notes come first.
-pub(crate) fn format_estimate(
-    estimate: &ChargeEstimate,
-    shows_each_charge: bool,
-    language: Language,
-) -> Vec<String> {
-    let mut lines = if shows_each_charge {
-        format_estimate_breakdown(estimate, language)
-    } else {
-        Vec::new()
-    };
+/// Lays out each charge, the notes, the advice, and the facts that would narrow the total.
+pub(crate) fn format_estimate(estimate: &ChargeEstimate, language: Language) -> Vec<String> {
+    let mut lines = format_estimate_breakdown(estimate, language);
 
     let alternatives = estimate
         .next_change
@@ -27,10 +17,7 @@ pub(crate) fn format_estimate(
         .chain(&estimate.alternatives);
     lines.extend(alternatives.map(|alternative| alternative.text.clone()));
 
-    // The summary line names only one missing fact. All are listed in the detailed view, or if the total has no upper end.
-    let names_missing =
-        shows_each_charge || estimate.total.as_ref().is_none_or(|total| total.at_least);
-    if names_missing && !estimate.missing.is_empty() {
+    if !estimate.missing.is_empty() {
         let facts: Vec<&str> = estimate
             .missing
             .iter()
@@ -104,24 +91,4 @@ fn format_charge(name: &str, line: &ChargeLine, language: Language) -> Vec<Strin
     }
 
     lines
-}
-
-/// What the single lines of many markets have no room for, each once: charges that are not estimated, and overdue tariffs.
-pub fn format_charge_caveats<'a>(
-    markets: impl Iterator<Item = &'a MarketAnswer> + Clone,
-    language: Language,
-) -> Vec<String> {
-    let mut caveats = Vec::new();
-
-    let mut summaries = markets.clone().filter_map(|market| market.charges.as_ref());
-    if summaries.any(|summary| summary.incomplete) {
-        caveats.push(text!(language, "charges-incomplete-where-no-total").to_owned());
-    }
-
-    for remark in markets.flat_map(|market| &market.remarks) {
-        if remark.code == TARIFF_OVERDUE && !caveats.contains(&remark.what) {
-            caveats.push(remark.what.clone());
-        }
-    }
-    caveats
 }

@@ -142,23 +142,6 @@ pub(super) fn describe_total(summary: &ChargeSummary, language: Language) -> Str
     description
 }
 
-/// The total for a market's single line, if there is one.
-pub(crate) fn describe_summary_briefly(
-    summary: &ChargeSummary,
-    language: Language,
-) -> Option<String> {
-    let title = text!(language, "charges-title");
-    let mut brief = format!(
-        "{title} {}",
-        format_amount(summary.total.as_ref()?, language)
-    );
-    if summary.last_known_rates {
-        brief += text!(language, "charges-list-separator");
-        brief += text!(language, "charges-last-known-rates");
-    }
-    Some(brief)
-}
-
 /// The sentence that a tariff's sources had to be read again by this day.
 pub(crate) fn describe_overdue_tariff(day: &str, language: Language) -> String {
     text!(

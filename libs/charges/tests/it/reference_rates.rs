@@ -3,6 +3,8 @@
 use time::macros::date;
 use tongguan_charges::{Money, Rates};
 
+use crate::shipped::{money, rouble_rates};
+
 fn convert_10_000(stated_rates: &str, from: &str, to: &str) -> String {
     let stated = Rates::parse(stated_rates, date!(2026 - 12 - 24)).unwrap();
     let money = Money {
@@ -35,4 +37,14 @@ fn stated_rate_of_the_rouble_does_not_move_the_dirham() {
         convert_10_000("CNY/RUB=99", "AED", "CNY"),
         convert_10_000("", "AED", "CNY")
     );
+}
+
+#[test]
+fn stated_rate_wins_over_the_local_bank_in_either_direction() {
+    let mut rates = Rates::parse("RUB/CNY=0.1", date!(2026 - 12 - 24)).unwrap();
+    rates.tables.extend(rouble_rates().tables);
+
+    let yuan = rates.convert(money(1_200, "RUB"), "CNY".parse().unwrap());
+
+    assert_eq!(yuan, Some(120.into()));
 }

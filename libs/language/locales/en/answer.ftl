@@ -1,12 +1,10 @@
 ## Verdicts and outlooks
 
 answer-verdict-yes = may go
-answer-verdict-yes-if = may go with steps
 answer-verdict-no = may not go
 answer-verdict-need-fact = need to know
 answer-verdict-unavailable = no answer
-answer-verdict-sources-conflict = sources conflict
-answer-verdict-no-export = { $verdict }, but may not leave China
+answer-verdict-held-in-china = may not leave China
 answer-outlook-routine = routine papers
 answer-outlook-doubtful = doubtful
 answer-outlook-unlikely = unlikely
@@ -14,6 +12,11 @@ answer-outlook-unlikely = unlikely
 ## Reasons
 
 answer-reason-no-rule-against = No rule stands against it.
+answer-reason-routine = Only the usual papers are needed.
+answer-reason-confirm = Whether this is applied to this car is not certain: ask the authority there.
+answer-reason-exact-age = The car's exact age decides.
+answer-reason-export-in-doubt = Admitted there, if it can leave China.
+answer-reason-needed-facts = We need: { $facts }.
 answer-reason-unavailable = A service did not answer. Ask again.
 answer-reason-no-rules = No rules were collected yet for this market.
 answer-sentence-separator = {" "}
@@ -102,9 +105,22 @@ answer-list-separator = ;{" "}
 answer-detail-separator = ,{" "}
 answer-labelled = { $label }: { $text }
 answer-with-last-day = { $verdict }, { $until }
-answer-with-reason = { $verdict } – { $reason }
+answer-only-until = only { $until }
+answer-doubt-with-last-day = { $verdict }, and only { $until }
 answer-with-details = { $step } ({ $details })
 answer-only-if = Only if: { $conditions }
+answer-buyer-private = private buyer
+answer-buyer-company = company
+answer-about = about { $figure }
+answer-with-charges = { $verdict } · import charges { $figures }
+answer-without-charges = { $verdict } · import charges not estimated
+answer-with-both-charges = { $verdict } · import charges { $private } for a private buyer, { $company } for a company
+answer-both-buyers = for a private buyer, { $private }; for a company, { $company }
+answer-source-kind-legal-text = legal text
+answer-source-kind-official-page = official page
+answer-source-kind-secondary = secondary page
+answer-source-kind-none = no page
+answer-rule-and-source = rule { $rule }, source: { $source }
 
 ## Dates. $month is a number from 1 to 12
 

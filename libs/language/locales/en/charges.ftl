@@ -76,6 +76,7 @@ charges-other-reading = { $amount } if customs applies the lower of the reported
 charges-other-case = as little as { $amount }, depending on the { $fact }
 charges-dominant = of which { $name } { $amount }
 charges-excluded = { $charges } not included
+charges-excluded-in = For { $markets }: { $clause }.
 
 # The facts that charges read.
 answer-fact-vehicle-power-hp = peak power (metric hp)
@@ -100,6 +101,10 @@ lists-detail-charges-up-to = charges up to
 lists-detail-charges-currency = currency
 lists-detail-charges-basis = basis of the charges
 lists-detail-charges-largest = total and largest charge
+lists-sheet-overview = Overview
+lists-column-car = Car
+lists-detail-likely = likely charges, { $currency }
+lists-column-to-send = Answer to send
 lists-charges-with-rates = { $charges }; exchange rates of { $day }
 lists-cell-price-too-low = is too low for the price of a car; write the whole amount, or name the unit, such as 万元
 lists-cell-freight-currency = is not the currency of the price, so the freight was left out; state the freight in { $currency }
@@ -107,14 +112,12 @@ lists-note-price-in-ten-thousands = { $heading }: small numbers such as { $text 
 lists-note-price-in-yuan = { $heading }: no currency is named, so prices were read as CNY; for another one, add: default currency=USD
 
 # Charges on the command line.
-cli-charges-heading = Estimated charges; the workbook has every car
 cli-charges-more-markets = More markets in the workbook: { $markets }
-cli-charges-need-rates = Some totals need exchange rates. Add --rates FILE, or the yuan, the euro and the dollar in the market's currency: --rate CNY/RUB=11.5 --rate EUR/RUB=95.3 --rate USD/RUB=81
 cli-charges-last-known-rates = Some totals are at the last known rates.
 cli-charges-no-details = The lines of the charges are not shown: { $reason }
 cli-charges-other-facts = the suite used data about the car that this token cannot read
 cli-rates-update-hint = For current exchange rates, run: tongguan rates update
-cli-rates-reference = Other currencies go by the reference rates of { $day } that come with the program ({ $source }).
+cli-rates-reference = Where no bank's rate is known, the program's reference rates of { $day } count ({ $source }).
 cli-rates-saved = Saved in { $folder }, for `tongguan check FILE`. To update a running suite instead, add --tenant or --token.
 cli-rates-kept = { $source }: { $reason }. The last rates stay in use.
 cli-rates-jump = held back, because rates are far from the last ones ({ $jumps }); if they are right, add --accept-jumps

@@ -1,11 +1,5 @@
 ### The output of `tongguan check`.
 
-cli-grade-yes = may go
-cli-grade-routine = with steps
-cli-grade-doubtful = doubtful
-cli-grade-unlikely = unlikely
-cli-grade-unknown = unknown
-cli-grade-no = may not
 cli-check-cars = Cars: { $count }
 cli-check-answered = answered: { $count }
 cli-check-unreadable = cannot be read: { $count }
@@ -13,8 +7,10 @@ cli-check-often-missing = Missing most often:
 cli-check-often-refused = Why not, most often:
 cli-check-leaving-china = Leaving China
 cli-check-more-cars = More cars: { $count }
-cli-check-see-all = Every car in full: --all
-cli-check-heading-to = to
+cli-check-see-all = Each car's answer, ready to send: --all
+cli-check-see-why = Papers, rules and each charge: --why
+cli-check-figures = Figures: likely import charges in thousands of CNY.
+cli-check-both-buyers = Two answers: private buyer / company.
 cli-check-heading-answer = answer
 cli-check-heading-line = line
 cli-check-heading-car = car

@@ -16,11 +16,6 @@ console-car-fact-china = Made in China
 
 ## Answers, and the other filters of a list
 
-console-short-answer-yes = yes
-console-short-answer-if = yes, with steps
-console-short-answer-need = fact missing
-console-short-answer-away = no answer yet
-console-short-answer-no = no
 console-short-answer-mistake = refused
 console-short-answer-noted = with notes
 

@@ -13,10 +13,11 @@ console-currency-usd = USD, US dollar
 console-currency-eur = EUR, euro
 console-by-name = By name
 console-by-charges = Lowest charges first
+console-by-answer = Best answer, then lowest charges
+console-charges-in-list = Open a car for the assumptions and each charge.
 console-charges = Charges
 console-charges-title = Estimated import charges
 console-charges-order = Totals are compared at the known exchange rates. Markets without a rate or a total come last.
-console-charges-in-list = Open a car for each line. To sort by charges, choose the market first.
 console-list-charges-hint = For estimates of import charges, give the list columns with price, power and engine size.
 console-charges-unavailable = The single charges cannot be shown now. Their totals stand with the markets below.
 console-charges-differ = The answer for this market has another total, because it also uses other records of this car.
@@ -34,10 +35,6 @@ console-charges-rates-day = Exchange rates of { $day }
 
 ## Rules and their sources
 
-console-source-kind-legal-text = legal text
-console-source-kind-official-page = official page
-console-source-kind-secondary = secondary page
-console-source-kind-none = no page
 console-rule-source = source: { $kind }
 console-official-address = official address, not read
 console-all-rules = All rules

@@ -178,7 +178,6 @@ lists-column-deadline = By when
 lists-column-earliest-deadline = Earliest deadline
 lists-answer-condition = Provided that: { $condition }
 lists-answer-remark = Remark: { $remark }
-lists-answer-held-in-china = { $verdict }, but may not leave China
 
 ## The template. It shows the Chinese and the English texts together
 

@@ -1,12 +1,10 @@
 ## Verdicts and outlooks
 
 answer-verdict-yes = можно
-answer-verdict-yes-if = можно с условиями
 answer-verdict-no = нельзя
 answer-verdict-need-fact = нужно узнать
 answer-verdict-unavailable = нет ответа
-answer-verdict-sources-conflict = источники расходятся
-answer-verdict-no-export = { $verdict }, но вывоз из Китая запрещён
+answer-verdict-held-in-china = вывоз из Китая запрещён
 answer-outlook-routine = обычные документы
 answer-outlook-doubtful = под вопросом
 answer-outlook-unlikely = маловероятно
@@ -14,6 +12,11 @@ answer-outlook-unlikely = маловероятно
 ## Reasons
 
 answer-reason-no-rule-against = Ни одно правило этому не мешает.
+answer-reason-routine = Нужны обычные документы.
+answer-reason-confirm = Применят ли это к данной машине, неясно: уточните в местном ведомстве.
+answer-reason-exact-age = Решает точный возраст машины.
+answer-reason-export-in-doubt = Ввоз разрешён, если удастся вывезти из Китая.
+answer-reason-needed-facts = Нужно знать: { $facts }.
 answer-reason-unavailable = Служба не ответила. Повторите запрос.
 answer-reason-no-rules = Правила этого рынка ещё не собраны.
 answer-sentence-separator = {" "}
@@ -98,9 +101,22 @@ answer-list-separator = ;{" "}
 answer-detail-separator = ,{" "}
 answer-labelled = { $label }: { $text }
 answer-with-last-day = { $verdict }, { $until }
-answer-with-reason = { $verdict } – { $reason }
+answer-only-until = только { $until }
+answer-doubt-with-last-day = { $verdict }, и только { $until }
 answer-with-details = { $step } ({ $details })
 answer-only-if = При условии: { $conditions }
+answer-buyer-private = физлицо
+answer-buyer-company = компания
+answer-about = около { $figure }
+answer-with-charges = { $verdict } · платежи при ввозе { $figures }
+answer-without-charges = { $verdict } · платежи при ввозе не рассчитаны
+answer-with-both-charges = { $verdict } · платежи при ввозе: физлицу { $private }, компании { $company }
+answer-both-buyers = физлицу — { $private }; компании — { $company }
+answer-source-kind-legal-text = текст закона
+answer-source-kind-official-page = официальная страница
+answer-source-kind-secondary = неофициальная страница
+answer-source-kind-none = без ссылки
+answer-rule-and-source = правило { $rule }, источник: { $source }
 
 ## Dates. $month is a number from 1 to 12
 

@@ -74,6 +74,7 @@ charges-other-reading = { $amount }, если таможня применит м
 charges-other-case = возможно, лишь { $amount }; это решает { $fact }
 charges-dominant = в том числе { $name } { $amount }
 charges-excluded = не учтено: { $charges }
+charges-excluded-in = { $markets } — { $clause }.
 
 # The facts that charges read.
 answer-fact-vehicle-power-hp = мощность, л. с.
@@ -98,6 +99,10 @@ lists-detail-charges-up-to = платежи не более
 lists-detail-charges-currency = валюта
 lists-detail-charges-basis = основа оценки
 lists-detail-charges-largest = итог и крупнейший платёж
+lists-sheet-overview = Обзор
+lists-column-car = Машина
+lists-detail-likely = вероятные платежи, { $currency }
+lists-column-to-send = Ответ для отправки
 lists-charges-with-rates = { $charges }; курсы на { $day }
 lists-cell-price-too-low = слишком мало для цены автомобиля; укажите сумму полностью или единицу, например «тыс. руб.»
 lists-cell-freight-currency = не совпадает с валютой цены, поэтому фрахт не учтён; укажите его в { $currency }
@@ -105,14 +110,12 @@ lists-note-price-in-ten-thousands = { $heading }: малые числа, нап�
 lists-note-price-in-yuan = { $heading }: валюта не указана, цены прочитаны в CNY; для другой валюты добавьте: default currency=RUB
 
 # Charges on the command line.
-cli-charges-heading = Оценка платежей; все автомобили — в книге Excel
 cli-charges-more-markets = Остальные рынки — в книге Excel: { $markets }
-cli-charges-need-rates = Для части итогов нужны курсы валют. Добавьте --rates ФАЙЛ или курсы юаня, евро и доллара в валюте страны: --rate CNY/RUB=11.5 --rate EUR/RUB=95.3 --rate USD/RUB=81
 cli-charges-last-known-rates = Часть итогов рассчитана по последним известным ставкам.
 cli-charges-no-details = Состав платежей не показан: { $reason }
 cli-charges-other-facts = система использовала данные об автомобиле, недоступные этому токену
 cli-rates-update-hint = Свежие курсы валют: tongguan rates update
-cli-rates-reference = Для прочих валют действуют встроенные справочные курсы на { $day } ({ $source }).
+cli-rates-reference = Где нет курса банка, действуют встроенные справочные курсы на { $day } ({ $source }).
 cli-rates-saved = Сохранено в { $folder } для `tongguan check ФАЙЛ`. Чтобы обновить работающий сервис, добавьте --tenant или --token.
 cli-rates-kept = { $source }: { $reason }. Действуют прежние курсы.
 cli-rates-jump = не принято: курсы сильно отличаются от прежних ({ $jumps }); если они верны, добавьте --accept-jumps

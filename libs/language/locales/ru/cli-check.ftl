@@ -1,11 +1,5 @@
 ### The output of `tongguan check`.
 
-cli-grade-yes = можно
-cli-grade-routine = с условиями
-cli-grade-doubtful = спорно
-cli-grade-unlikely = вряд ли
-cli-grade-unknown = неясно
-cli-grade-no = нельзя
 cli-check-cars = Машин: { $count }
 cli-check-answered = с ответом: { $count }
 cli-check-unreadable = не прочитано: { $count }
@@ -13,8 +7,10 @@ cli-check-often-missing = Чаще всего не хватает:
 cli-check-often-refused = Частые причины отказа:
 cli-check-leaving-china = Вывоз из Китая
 cli-check-more-cars = Ещё машин: { $count }
-cli-check-see-all = Каждая машина подробно: --all
-cli-check-heading-to = куда
+cli-check-see-all = Готовый к отправке ответ по каждой машине: --all
+cli-check-see-why = Документы, правила и каждый платёж: --why
+cli-check-figures = Числа — вероятные платежи при ввозе в тысячах юаней.
+cli-check-both-buyers = Два ответа: физлицо / компания.
 cli-check-heading-answer = ответ
 cli-check-heading-line = стр.
 cli-check-heading-car = машина

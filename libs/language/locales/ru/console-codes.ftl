@@ -16,11 +16,6 @@ console-car-fact-china = Сделана в Китае
 
 ## Answers, and the other filters of a list
 
-console-short-answer-yes = можно
-console-short-answer-if = можно с условиями
-console-short-answer-need = не хватает сведений
-console-short-answer-away = пока нет ответа
-console-short-answer-no = нельзя
 console-short-answer-mistake = не принято
 console-short-answer-noted = с примечаниями
 

@@ -13,10 +13,11 @@ console-currency-usd = USD, доллар США
 console-currency-eur = EUR, евро
 console-by-name = По названию
 console-by-charges = Сначала меньшие платежи
+console-by-answer = Сначала лучший ответ, затем меньшие платежи
+console-charges-in-list = Откройте машину, чтобы увидеть допущения и каждый платёж.
 console-charges = Платежи
 console-charges-title = Оценка платежей при ввозе
 console-charges-order = Итоги сравниваются по известным курсам. Рынки без курса или без итога стоят в конце.
-console-charges-in-list = Откройте машину, чтобы увидеть каждый платёж. Для сортировки по платежам сначала выберите рынок.
 console-list-charges-hint = Для оценки платежей при ввозе добавьте в список столбцы с ценой, мощностью и объёмом двигателя.
 console-charges-unavailable = Отдельные платежи сейчас показать нельзя. Итоги указаны ниже, у каждого рынка.
 console-charges-differ = В ответе по этому рынку другой итог, потому что в нём учтены и другие сведения о машине.
@@ -34,10 +35,6 @@ console-charges-rates-day = Курсы валют на { $day }
 
 ## Rules and their sources
 
-console-source-kind-legal-text = текст закона
-console-source-kind-official-page = официальная страница
-console-source-kind-secondary = неофициальная страница
-console-source-kind-none = без ссылки
 console-rule-source = источник: { $kind }
 console-official-address = официальный адрес, не прочитан
 console-all-rules = Все правила

@@ -205,7 +205,6 @@ lists-column-deadline = До какого дня
 lists-column-earliest-deadline = Ближайший срок
 lists-answer-condition = При условии: { $condition }
 lists-answer-remark = Примечание: { $remark }
-lists-answer-held-in-china = { $verdict }, но вывоз из Китая запрещён
 
 ## The template. It shows the Chinese and the English texts together
 

@@ -1,12 +1,10 @@
 ## Verdicts and outlooks
 
 answer-verdict-yes = 可以出口
-answer-verdict-yes-if = 有条件可出口
 answer-verdict-no = 不可以
 answer-verdict-need-fact = 需要补充信息
 answer-verdict-unavailable = 暂无答复
-answer-verdict-sources-conflict = 资料来源不一致
-answer-verdict-no-export = { $verdict }，但不得从中国出口
+answer-verdict-held-in-china = 不得从中国出口
 answer-outlook-routine = 常规手续
 answer-outlook-doubtful = 把握不大
 answer-outlook-unlikely = 很难办成
@@ -14,6 +12,11 @@ answer-outlook-unlikely = 很难办成
 ## Reasons
 
 answer-reason-no-rule-against = 没有规则禁止。
+answer-reason-routine = 只需常规手续。
+answer-reason-confirm = 此规定是否适用于本车尚不确定，请向当地主管部门确认。
+answer-reason-exact-age = 结果取决于准确车龄。
+answer-reason-export-in-doubt = 当地准入，但须先确认能从中国出口。
+answer-reason-needed-facts = 请提供：{ $facts }。
 answer-reason-unavailable = 有服务未响应，请重试。
 answer-reason-no-rules = 尚未收集该市场的规则。
 answer-sentence-separator = {""}
@@ -98,9 +101,22 @@ answer-list-separator = ；
 answer-detail-separator = ，
 answer-labelled = { $label }：{ $text }
 answer-with-last-day = { $verdict }，{ $until }
-answer-with-reason = { $verdict }，{ $reason }
+answer-only-until = 须{ $until }
+answer-doubt-with-last-day = { $verdict }，且须{ $until }
 answer-with-details = { $step }（{ $details }）
 answer-only-if = 前提：{ $conditions }
+answer-buyer-private = 个人买家
+answer-buyer-company = 企业买家
+answer-about = 约 { $figure }
+answer-with-charges = { $verdict } · 进口税费{ $figures }
+answer-without-charges = { $verdict } · 进口税费未估算
+answer-with-both-charges = { $verdict } · 进口税费：个人{ $private }，企业{ $company }
+answer-both-buyers = 个人买家{ $private }；企业买家{ $company }
+answer-source-kind-legal-text = 法律文本
+answer-source-kind-official-page = 官方网页
+answer-source-kind-secondary = 二手资料
+answer-source-kind-none = 无出处
+answer-rule-and-source = 规则 { $rule }，来源：{ $source }
 
 ## Dates. $month is a number from 1 to 12
 

@@ -74,6 +74,7 @@ charges-other-reading = 若海关按资料中的较低税率则为 { $amount }
 charges-other-case = 视{ $fact }而定，最低 { $amount }
 charges-dominant = 其中{ $name } { $amount }
 charges-excluded = 不含{ $charges }
+charges-excluded-in = { $markets }的税费{ $clause }。
 
 # The facts that charges read.
 answer-fact-vehicle-power-hp = 峰值功率（马力）
@@ -98,6 +99,10 @@ lists-detail-charges-up-to = 税费上限
 lists-detail-charges-currency = 币种
 lists-detail-charges-basis = 估算依据
 lists-detail-charges-largest = 合计及最大一项
+lists-sheet-overview = 一览
+lists-column-car = 车辆
+lists-detail-likely = 预计税费（{ $currency }）
+lists-column-to-send = 可转发的答复
 lists-charges-with-rates = { $charges }；汇率日期 { $day }
 lists-cell-price-too-low = 作为车价过低；请写完整金额或注明单位，如“万元”
 lists-cell-freight-currency = 与价格的币种不同，运费未采用；请用 { $currency } 填写运费
@@ -105,14 +110,12 @@ lists-note-price-in-ten-thousands = { $heading }：{ $text } 等较小的数字�
 lists-note-price-in-yuan = { $heading }：未注明币种，按人民币（CNY）读取；如为其他币种，请添加：default currency=USD
 
 # Charges on the command line.
-cli-charges-heading = 估算税费（全部车辆见工作簿）
 cli-charges-more-markets = 其他市场见工作簿：{ $markets }
-cli-charges-need-rates = 部分合计需要汇率。请添加 --rates 文件，或人民币、欧元和美元对目的国货币的汇率：--rate CNY/RUB=11.5 --rate EUR/RUB=95.3 --rate USD/RUB=81
 cli-charges-last-known-rates = 部分合计按最近已知税率估算。
 cli-charges-no-details = 未显示税费明细：{ $reason }
 cli-charges-other-facts = 系统使用了此令牌无权读取的车辆数据
 cli-rates-update-hint = 获取最新汇率请运行：tongguan rates update
-cli-rates-reference = 其他货币按程序自带的{ $day }参考汇率（{ $source }）折算。
+cli-rates-reference = 没有央行汇率的货币，按程序自带的{ $day }参考汇率（{ $source }）折算。
 cli-rates-saved = 已保存到 { $folder }，供 `tongguan check 文件` 使用。如需更新运行中的服务，请加上 --tenant 或 --token。
 cli-rates-kept = { $source }：{ $reason }。继续使用原有汇率。
 cli-rates-jump = 汇率与上次相差过大（{ $jumps }），未予采用；如确认无误，请加上 --accept-jumps

@@ -1,11 +1,5 @@
 ### The output of `tongguan check`.
 
-cli-grade-yes = 可以出口
-cli-grade-routine = 需办手续
-cli-grade-doubtful = 存疑
-cli-grade-unlikely = 希望不大
-cli-grade-unknown = 缺少信息
-cli-grade-no = 不可以
 cli-check-cars = 车辆：{ $count }
 cli-check-answered = 已答复：{ $count }
 cli-check-unreadable = 无法读取：{ $count }
@@ -13,8 +7,10 @@ cli-check-often-missing = 最常缺少：
 cli-check-often-refused = 最常见的不可以原因：
 cli-check-leaving-china = 离开中国
 cli-check-more-cars = 其余车辆：{ $count }
-cli-check-see-all = 每辆车的完整答复：--all
-cli-check-heading-to = 去向
+cli-check-see-all = 每辆车可转发的答复：--all
+cli-check-see-why = 所需单证、规则和各项税费：--why
+cli-check-figures = 数字为预计进口税费，单位：千元人民币。
+cli-check-both-buyers = 两个结果依次为：个人买家 / 企业买家。
 cli-check-heading-answer = 答复
 cli-check-heading-line = 行
 cli-check-heading-car = 车辆

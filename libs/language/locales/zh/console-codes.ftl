@@ -16,11 +16,6 @@ console-car-fact-china = 中国制造
 
 ## Answers, and the other filters of a list
 
-console-short-answer-yes = 可以
-console-short-answer-if = 有条件可出口
-console-short-answer-need = 缺少信息
-console-short-answer-away = 暂无结果
-console-short-answer-no = 不可以
 console-short-answer-mistake = 数据有误
 console-short-answer-noted = 有提示
 

@@ -13,10 +13,11 @@ console-currency-usd = USD 美元
 console-currency-eur = EUR 欧元
 console-by-name = 按名称
 console-by-charges = 税费从低到高
+console-by-answer = 先按结果，再按税费从低到高
+console-charges-in-list = 点开车辆可查看假定条件和每项税费。
 console-charges = 税费
 console-charges-title = 进口税费估算
 console-charges-order = 合计按已知汇率比较。没有汇率或没有合计的市场排在最后。
-console-charges-in-list = 点开车辆可查看每项税费。按税费排序前，请先选择市场。
 console-list-charges-hint = 如需估算进口税费，请在清单中加入价格、功率和排量列。
 console-charges-unavailable = 目前无法显示各项税费。合计见下方各市场。
 console-charges-differ = 该市场的答复还使用了本车的其他记录，因此合计不同。
@@ -34,10 +35,6 @@ console-charges-rates-day = 汇率日期：{ $day }
 
 ## Rules and their sources
 
-console-source-kind-legal-text = 法律文本
-console-source-kind-official-page = 官方网页
-console-source-kind-secondary = 二手资料
-console-source-kind-none = 无出处
 console-rule-source = 来源：{ $kind }
 console-official-address = 官方网址（未查阅）
 console-all-rules = 全部规则

@@ -166,7 +166,6 @@ lists-column-deadline = 最迟日期
 lists-column-earliest-deadline = 最早期限
 lists-answer-condition = 前提：{ $condition }
 lists-answer-remark = 说明：{ $remark }
-lists-answer-held-in-china = { $verdict }，但不能离开中国
 
 ## The template. It shows the Chinese and the English texts together
 

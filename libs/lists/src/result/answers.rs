@@ -1,15 +1,18 @@
-//! The workbook of answers for a checked list: the user's rows with their answers, a summary, and the reader's notes.
+//! The workbook of answers for a checked list: the user's rows with their answers, a summary, the reader's notes and an overview.
 
 use std::cmp::Reverse;
 use std::collections::HashMap;
 
-use rust_xlsxwriter::{Format, Workbook, Worksheet, XlsxError};
-use tongguan_answer::{Answer, CarAnswer, MarketAnswer, format_charge_disclaimer, words};
+use rust_xlsxwriter::{Workbook, Worksheet, XlsxError};
+use tongguan_answer::{
+    AnswerOrder, AnswerRank, CarAnswer, MarketAnswer, Verdict, list_caveats, words,
+};
 use tongguan_language::{Language, text};
 
 use super::MAX_USER_COLUMNS;
-use super::cells::{heading_format, sanitise_cell_text, write_user_cell};
+use super::cells::{heading_format, sanitise_cell_text, write_user_cell, write_verdict};
 use super::charges::{CHARGE_COLUMNS, charge_column_titles_and_widths, write_charges};
+use super::overview::write_overview;
 
 /// A list of cars with their answers.
 #[derive(Debug, Clone, Default, PartialEq)]
@@ -29,6 +32,8 @@ pub struct AnsweredCar {
     pub line: u64,
     /// The user's own reference for the car.
     pub key: String,
+    /// Its title, or its make and model.
+    pub name: String,
     /// The cells as the user wrote them.
     pub cells: Vec<String>,
     /// Cells that were left out or are doubtful.
@@ -37,6 +42,16 @@ pub struct AnsweredCar {
     pub derived: Vec<String>,
     /// The answer in words, or the reason why the row has none.
     pub answer: Result<CarAnswer, String>,
+}
+
+impl AnsweredCar {
+    /// The car's place in a list, by its best market.
+    pub fn rank(&self, order: AnswerOrder) -> AnswerRank {
+        match &self.answer {
+            Ok(answer) => order.key(answer, &answer.markets),
+            Err(_) => AnswerRank::LAST,
+        }
+    }
 }
 
 /// Writes the workbook of answers. Cars may have different markets; each market of any car gets its columns.
@@ -49,6 +64,7 @@ pub fn answers_workbook(list: &AnsweredList, language: Language) -> Result<Vec<u
     if !list.notes.is_empty() {
         writer.write_notes(workbook.add_worksheet())?;
     }
+    write_overview(workbook.add_worksheet(), list, language)?;
 
     workbook.save_to_buffer()
 }
@@ -141,29 +157,10 @@ fn describe_needs(answer: &MarketAnswer, language: Language) -> String {
     lines.join("\n")
 }
 
-/// The colour of an answer's cell.
-#[derive(Clone, Copy)]
-enum AnswerColour {
-    Green,
-    Amber,
-    Red,
-}
-
-impl AnswerColour {
-    fn to_cell_format(self) -> Format {
-        Format::new().set_background_color(match self {
-            Self::Green => 0x00C6_EFCE,
-            Self::Amber => 0x00FF_EB9C,
-            Self::Red => 0x00FF_C7CE,
-        })
-    }
-}
-
-/// The text and the colour of one answer cell.
+/// The verdict of one answer cell, with the outlook of the market alone.
 struct AnswerCell {
-    text: String,
+    verdict: Verdict,
     outlook: &'static str,
-    colour: AnswerColour,
 }
 
 /// Writes the sheets of the workbook of answers.
@@ -224,39 +221,17 @@ impl<'a> AnswersWriter<'a> {
         group: AnswerColumnGroup<'_>,
         car: &AnsweredCar,
     ) -> Option<AnswerCell> {
-        let language = self.language;
         let Ok(car_answer) = &car.answer else {
             return Some(AnswerCell {
-                text: words::verdict_name(Answer::Unavailable, language).to_owned(),
+                verdict: Verdict::Unavailable,
                 outlook: "",
-                colour: AnswerColour::Amber,
             });
         };
         let answer = group.select_answer(car_answer)?;
 
-        let mut text = if answer.sources_conflict {
-            words::headline(answer, language)
-        } else {
-            words::verdict_name(answer.answer(), language).to_owned()
-        };
-
-        // A car that may not leave China is red in every market's column, because a reader may filter by that column
-        // alone.
-        let leaving = car_answer.leaving_china.as_ref().map(MarketAnswer::answer);
-        let colour = match (answer.answer(), leaving) {
-            (Answer::No, _) => AnswerColour::Red,
-            (_, Some(Answer::No)) => {
-                text = text!(language, "lists-answer-held-in-china", verdict = text);
-                AnswerColour::Red
-            }
-            (Answer::Yes, Some(Answer::Yes)) => AnswerColour::Green,
-            _ => AnswerColour::Amber,
-        };
-
         Some(AnswerCell {
-            text,
-            outlook: words::outlook_name(answer.outlook(), language),
-            colour,
+            verdict: Verdict::of_trip(car_answer, answer),
+            outlook: words::outlook_name(answer.outlook(), self.language),
         })
     }
 
@@ -333,9 +308,8 @@ impl<'a> AnswersWriter<'a> {
         let car_answer = car.answer.as_ref().ok();
         let mut column = 2 + self.user_columns as u16;
         for group in &self.column_groups {
-            if let Some(verdict) = self.answer_cell_for(*group, car) {
-                let format = verdict.colour.to_cell_format();
-                sheet.write_string_with_format(row, column, verdict.text, &format)?;
+            if let Some(cell) = self.answer_cell_for(*group, car) {
+                write_verdict(sheet, row, column, cell.verdict, self.language)?;
             }
             let answer = car_answer.and_then(|answer| group.select_answer(answer));
             if let Some(answer) = answer {
@@ -394,14 +368,16 @@ impl<'a> AnswersWriter<'a> {
         for group in &self.column_groups {
             let mut counts: HashMap<_, u32> = HashMap::new();
             let cars = self.list.cars.iter();
-            for verdict in cars.filter_map(|car| self.answer_cell_for(*group, car)) {
-                *counts.entry((verdict.text, verdict.outlook)).or_default() += 1;
+            for cell in cars.filter_map(|car| self.answer_cell_for(*group, car)) {
+                *counts
+                    .entry((cell.verdict.name(language), cell.outlook))
+                    .or_default() += 1;
             }
 
             let mut counts: Vec<_> = counts.into_iter().collect();
-            counts.sort_by_key(|(verdict, count)| (Reverse(*count), verdict.clone()));
+            counts.sort_by_key(|(verdict, count)| (Reverse(*count), *verdict));
             for ((text, outlook), count) in counts {
-                sheet.write_row(row, 0, [group.title(language), &text, outlook])?;
+                sheet.write_row(row, 0, [group.title(language), text, outlook])?;
                 sheet.write_number(row, 3, count)?;
                 row += 1;
             }
@@ -414,9 +390,7 @@ impl<'a> AnswersWriter<'a> {
             .cars
             .iter()
             .filter_map(|car| car.answer.as_ref().ok());
-        if let Some(about_charges) = format_charge_disclaimer(answers, language) {
-            sheet.write_string(row + 2, 0, about_charges)?;
-        }
+        sheet.write_column(row + 2, 0, list_caveats(answers, language))?;
         Ok(())
     }
 
@@ -437,7 +411,7 @@ mod tests {
     use std::io::Cursor;
 
     use calamine::{Reader as _, Xlsx};
-    use tongguan_answer::{Need, Outlook};
+    use tongguan_answer::{Answer, Need, Outlook};
 
     use super::*;
 
@@ -454,6 +428,7 @@ mod tests {
         AnsweredCar {
             line: 2,
             key: key.to_owned(),
+            name: String::new(),
             cells: vec![format!("title of {key}")],
             notes: Vec::new(),
             derived: Vec::new(),
@@ -512,20 +487,14 @@ mod tests {
 
         assert_eq!(column_texts(&rows, "Key"), ["a", "b", "c"]);
         assert_eq!(column_texts(&rows, "Title")[2], "title of c");
-        assert_eq!(
-            column_texts(&rows, "KZ"),
-            ["may go with steps", "", "no answer"]
-        );
+        assert_eq!(column_texts(&rows, "KZ"), ["may go", "", "no answer"]);
         assert_eq!(column_texts(&rows, "KZ: outlook")[0], "routine papers");
         assert_eq!(column_texts(&rows, "KZ: reason")[0], "rule of KZ");
         assert_eq!(
             column_texts(&rows, "KZ: steps and conditions")[0],
             "Provided that: it was not flooded"
         );
-        assert_eq!(
-            column_texts(&rows, "GE")[1],
-            "may go, but may not leave China"
-        );
+        assert_eq!(column_texts(&rows, "GE")[1], "may not leave China");
         assert_eq!(column_texts(&rows, "Assumed")[0], "left-hand drive");
         assert_eq!(column_texts(&rows, "Notes"), ["", "", "too many cells"]);
     }
@@ -573,6 +542,40 @@ mod tests {
     }
 
     #[test]
+    fn overview_has_a_row_a_car_sorted_by_verdict_and_figure() {
+        let charged = |roubles: &str, yuan: &str| MarketAnswer {
+            charges: serde_json::from_value(serde_json::json!({
+                "likely": { "value": roubles, "currency": "RUB" },
+                "likelyDetails": { "inCny": { "value": yuan, "currency": "CNY" } },
+            }))
+            .ok(),
+            ..market_answer("RU", Answer::Yes)
+        };
+        let mut cars = vec![
+            answered_car("held", Answer::No, vec![charged("1000", "100")]),
+            answered_car("dear", Answer::Yes, vec![charged("2000000", "200000")]),
+            answered_car("cheap", Answer::Yes, vec![charged("900000", "90000")]),
+        ];
+        cars[1].answer.as_mut().unwrap().private_buyer = vec![market_answer("RU", Answer::No)];
+
+        let rows = read_sheet(cars, "Overview");
+
+        assert_eq!(column_texts(&rows, "Key"), ["cheap", "dear", "held"]);
+        assert_eq!(
+            column_texts(&rows, "RU (company): likely charges, RUB"),
+            ["900000", "2000000", ""]
+        );
+        assert_eq!(
+            column_texts(&rows, "RU (private buyer)"),
+            ["may go", "may not go", "may not leave China"]
+        );
+        assert!(
+            column_texts(&rows, "Answer to send")[0]
+                .starts_with("RU: may go · import charges about 900,000 RUB (90,000 CNY)")
+        );
+    }
+
+    #[test]
     fn summary_counts_cars_by_market_and_answer() {
         let mut cars = three_cars();
         cars.push(cars[0].clone());
@@ -580,7 +583,7 @@ mod tests {
         let rows = read_sheet(cars, "Summary");
 
         assert_eq!(rows[1], ["All rows", "", "", "4"]);
-        let expected = ["KZ", "may go with steps", "routine papers", "2"];
+        let expected = ["KZ", "may go", "routine papers", "2"];
         assert!(rows.iter().any(|row| *row == expected), "{rows:?}");
     }
 

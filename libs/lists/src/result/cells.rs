@@ -3,6 +3,8 @@
 use std::borrow::Cow;
 
 use rust_xlsxwriter::{Format, FormatBorder, Worksheet, XlsxError};
+use tongguan_answer::Verdict;
+use tongguan_language::Language;
 
 /// Maximum length of a cell in Excel, in UTF-16 code units.
 const MAX_CELL_LENGTH: usize = 32_767;
@@ -63,4 +65,27 @@ pub(crate) fn heading_format() -> Format {
         .set_text_wrap()
         .set_background_color(0x00DD_EBF7)
         .set_border(FormatBorder::Thin)
+}
+
+/// Writes a verdict on green, amber or red.
+pub(super) fn write_verdict(
+    sheet: &mut Worksheet,
+    row: u32,
+    column: u16,
+    verdict: Verdict,
+    language: Language,
+) -> Result<(), XlsxError> {
+    let colour = match verdict {
+        Verdict::MayGo => 0x00C6_EFCE,
+        _ if verdict.is_refusal() => 0x00FF_C7CE,
+        _ => 0x00FF_EB9C,
+    };
+
+    sheet.write_string_with_format(
+        row,
+        column,
+        verdict.name(language),
+        &Format::new().set_background_color(colour),
+    )?;
+    Ok(())
 }

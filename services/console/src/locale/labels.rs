@@ -1,6 +1,6 @@
 //! Labels of the API's codes.
 
-use tongguan_answer::words::find_fact_label;
+use tongguan_answer::words::{find_fact_label, source_kind_name};
 use tongguan_api::common::v1::{FieldViolation, SourceKind};
 use tongguan_language::{Message, text};
 
@@ -52,7 +52,7 @@ impl Locale {
 
     /// Name of a kind of source; `None` if the gateway did not state the kind.
     pub(crate) fn source_kind_label(&self, kind: SourceKind) -> Option<&'static str> {
-        self.find_label("console", kind.as_str_name())
+        source_kind_name(kind, self.language)
     }
 
     /// The kind of a rule's source as a phrase, such as "source: legal text".
@@ -177,7 +177,7 @@ mod tests {
         for (prefix, name) in [
             ("console", "tongguan.clearance.v1.CaseState"),
             ("console", "tongguan.clearance.v1.BorderAlert"),
-            ("console", "tongguan.common.v1.SourceKind"),
+            ("answer", "tongguan.common.v1.SourceKind"),
             ("console-certificate", "tongguan.clearance.v1.Verdict"),
             (
                 "console-certificate",

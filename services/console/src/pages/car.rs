@@ -6,7 +6,9 @@ use serde_json::{Map, Value, json};
 use time::macros::format_description;
 use time::{Date, Duration};
 use tongguan_answer::words::make_name;
+use tongguan_answer::{AnswerOrder, list_caveats};
 use tongguan_api::common::v1::{CarAnswer, MarketAnswer};
+use tongguan_api::destinations::v1::ChargeEstimate;
 use tongguan_api::gateway::v1::{ListRow, Listing};
 use tongguan_api::registry::v1::decode_vin_response::CheckDigit;
 use tongguan_api::registry::v1::{DecodeVinResponse, Vehicle, VehicleDetails};
@@ -91,10 +93,23 @@ struct CarPage<'a> {
 }
 
 impl CarPage<'_> {
-    fn charge_disclaimer(&self) -> String {
-        let language = self.layout.locale.language;
-        tongguan_answer::format_charge_disclaimer(std::iter::once(self.answer), language)
+    fn caveats(&self) -> String {
+        list_caveats(std::iter::once(self.answer), self.layout.locale.language).join(" ")
+    }
+
+    /// The verdict and the figure of the market that an estimate explains.
+    fn summarise_estimate(&self, estimate: &ChargeEstimate) -> String {
+        let market = self.answer.find_market(&estimate.market);
+        market
+            .map(|market| self.answer.view_of(market, &self.layout.locale).summary())
             .unwrap_or_default()
+    }
+
+    fn has_private_answer(&self, estimate: &ChargeEstimate) -> bool {
+        self.answer
+            .private_buyer
+            .iter()
+            .any(|private| private.market == estimate.market)
     }
 }
 
@@ -172,17 +187,10 @@ async fn show_car(context: &PageContext, mut listing: Listing) -> Page {
     let by_charges = request.field("sort") == "charges";
     let charge_facts =
         charges::merge_registry_facts(&car_facts, lookup.details.as_ref(), &lookup.model_years);
-    let charges = Charges::fetch(
-        &context.gateway,
-        &answer,
-        charge_facts,
-        request.language,
-        by_charges,
-    )
-    .await;
     if by_charges {
-        charges.sort_markets(&mut answer.markets);
+        AnswerOrder::Charges.sort_markets(&mut answer);
     }
+    let charges = Charges::fetch(&context.gateway, &answer, charge_facts, request.language).await;
 
     let destination = value_to_text(car_facts.get("trip.destination"));
     let exit_answer = answer.exit_answer();
@@ -190,7 +198,7 @@ async fn show_car(context: &PageContext, mut listing: Listing) -> Page {
         let markets_with_answer = answer
             .markets
             .iter()
-            .filter(|market| market.answer_kind() == kind);
+            .filter(|market| answer.trip_kind(market) == kind);
         (kind, markets_with_answer.collect::<Vec<_>>())
     });
     let hidden = request

@@ -11,7 +11,7 @@ use tongguan_language::text;
 
 use super::{Page, PageContext, validate_id};
 use crate::address;
-use crate::answers::{CarAnswerExt as _, MarketAnswerExt as _};
+use crate::answers::{AnswerKind, CarAnswerExt as _};
 use crate::api::{ApiError, ApiMessage};
 use crate::car_list::{self, AnsweredList, CarFilter, CarOrder, ListedCar};
 use crate::content::download_response;
@@ -56,9 +56,17 @@ struct ListPage<'a> {
 }
 
 impl ListPage<'_> {
-    fn charge_disclaimer(&self) -> Option<String> {
+    fn caveats(&self) -> String {
         let answers = self.cars.iter().map(|car| &car.answer);
-        tongguan_answer::format_charge_disclaimer(answers, self.layout.locale.language)
+        tongguan_answer::list_caveats(answers, self.layout.locale.language).join(" ")
+    }
+
+    fn filter_label(&self, code: &'static str) -> &'static str {
+        let locale = &self.layout.locale;
+        match AnswerKind::ALL.into_iter().find(|kind| kind.code() == code) {
+            Some(kind) => kind.label(locale),
+            None => locale.short_answer_label(code),
+        }
     }
 
     /// Link to the same list with another answer or page.

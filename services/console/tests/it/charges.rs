@@ -9,7 +9,8 @@ const VIN: &str = "LSVTGD014N0000001";
 
 fn short_answer() -> Value {
     let market = |code: &str, total: &str| {
-        let charges = json!({ "total": { "value": total }, "text": format!("estimated {total}") });
+        let charges =
+            json!({ "total": { "value": total }, "likely": { "value": total, "currency": "USD" } });
         json!({ "market": code, "name": code, "answer": "ANSWER_YES", "charges": charges })
     };
     let closed = json!({ "market": "KE", "name": "KE", "answer": "ANSWER_NO" });
@@ -60,7 +61,7 @@ async fn car_page_shows_each_line_with_its_calculation_and_source() {
     let page = env.open("/console/car?first=2022-05").await;
 
     page.assert_shows(&[
-        "<a href=\"#charges-RU\">estimated 1500000</a>",
+        "may go · import charges about 1.5 million USD · <a href=\"#charges-RU\">",
         "20,000 RUB × 75",
         "source: legal text · <a href=\"https://law.example/1\"",
         "1,500,000 RUB",
@@ -82,7 +83,7 @@ async fn charges_are_marked_as_estimates_in_every_language() {
             let page = env.open_in(language.code(), path).await;
 
             page.assert_shows(&[
-                "estimated 3600",
+                "600 USD",
                 tongguan_language::text!(language, "charges-disclaimer"),
             ]);
         }
@@ -128,8 +129,8 @@ async fn markets_can_be_sorted_by_their_charges() {
         let position = |market: &str| page.text.find(&format!("<li id=\"{market}\"")).unwrap();
         assert_eq!(position("GE") < position("RU"), is_georgia_first);
         assert_eq!(
-            env.last_body(":estimate")["sortByTotal"].as_bool(),
-            is_georgia_first.then_some(true)
+            env.last_body(":estimate")["markets"][0] == "GE",
+            is_georgia_first
         );
     }
 }
@@ -144,5 +145,5 @@ async fn car_page_keeps_answers_and_totals_when_itemised_charges_are_unavailable
     let page = env.open("/console/car?first=2022-05").await;
 
     assert_eq!(page.status, 200);
-    page.assert_shows(&["cannot be shown now", "Charges: estimated 3600"]);
+    page.assert_shows(&["cannot be shown now", "charges about 3,600 USD"]);
 }

@@ -106,7 +106,7 @@ async fn probable_mistake_and_outlook_are_shown_with_the_answer_of_their_car() {
 
     let page = env.open("/console/lists/j-1?answer=noted").await;
 
-    for part in ["S-17", "probably LSVTGD010N0000001", "outlook unlikely"] {
+    for part in ["S-17", "probably LSVTGD010N0000001", "!! unlikely"] {
         assert!(page.text.contains(part), "{part}: {}", page.text);
     }
 }

@@ -24,6 +24,7 @@ mod packs;
 mod publishing;
 mod released;
 mod scheduled;
+mod sendable_answers;
 mod short_answers;
 mod sources;
 mod support;

@@ -460,10 +460,7 @@ fn every_market_says_that_a_stolen_car_may_not_leave() {
             assert_eq!(market.remarks[0].code, "no-export");
         }
         let text = format_for_terminal(&answer, Language::English);
-        assert!(
-            text.contains("Russia: may go with steps, but may not leave China"),
-            "{text}"
-        );
+        assert!(text.contains("Russia: may not leave China"), "{text}");
     }
 }
 

@@ -310,6 +310,7 @@ fn result_row_to_workbook_row(row: pb::ReadinessRow) -> AnsweredCar {
         } else {
             readiness.key
         },
+        name: source.name,
         cells: source.cells,
         notes: source.notes,
         derived: source.derived,

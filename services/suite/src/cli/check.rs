@@ -6,17 +6,15 @@ mod list;
 mod remote;
 mod remote_charges;
 mod result_file;
-mod table;
 mod verdicts;
 
 use std::path::{Path, PathBuf};
 
 use clap::Args;
 use tongguan_answer::{
-    CarAnswer, ChargeDisplay, Tariffs, format_with_charges, is_refused, shorten_to_size_limit,
-    uses_old_rates, with_stated_rates, words,
+    AnswerOrder, CarAnswer, Estimates, format_for_terminal, format_with_explanation, is_refused,
+    shorten_to_size_limit, uses_old_rates, words,
 };
-use tongguan_api::destinations::v1::ChargeEstimate;
 use tongguan_destinations::Catalogue;
 use tongguan_language::{Language, text};
 use tongguan_rules::{Fact, Facts};
@@ -25,7 +23,6 @@ use tongguan_vocabulary::{CN_EXPORT, Clock, Vin};
 use self::charges::ChargeArgs;
 pub(super) use self::list::{CarFacts, read_car_facts};
 use self::result_file::WorkbookArgs;
-use self::table::VerdictRow;
 use self::verdicts::MarketVerdict;
 use super::language::LanguageArgs;
 use super::list_args::{ListArgs, is_car_list};
@@ -56,8 +53,7 @@ pub(super) struct CheckArgs {
     /// Print the result as JSON.
     #[arg(long)]
     json: bool,
-    /// After the answer, also list each market's verdict by all its rules, and what is missing. Shows each charge with its
-    /// base, rate and source.
+    /// Explain the answer: the deciding rule, the papers, all assumptions, and each charge with its base, rate and source.
     #[arg(long)]
     why: bool,
     /// With a list: print the full answer of every car before the summary; --why does this too.
@@ -107,7 +103,7 @@ impl CheckArgs {
         }
 
         let server = super::server_url(self.server.clone(), settings);
-        super::block_on_new_runtime(self.check_vin(&server, settings, catalogue, &vin))
+        super::block_on_new_runtime(self.check_vin(&server, settings, &vin))
     }
 
     /// Fails if no market is named, or if an option is given that only a car list can use.
@@ -138,9 +134,8 @@ impl CheckArgs {
         let today = Clock::system().today_in_china();
         let mut answer = catalogue.unabridged_answer(&facts, None, &markets, today, language);
         let mut verdicts = verdicts::evaluate_markets(catalogue, &facts, &markets);
-        if self.charge_args.sorts_by_charges() {
-            let rates = with_stated_rates(&facts, catalogue.exchange_rates(), today);
-            charges::sort_markets_by_charges(&mut answer, &rates);
+        self.sort_markets(&mut answer);
+        if self.charge_args.order().is_some() {
             verdicts::sort_in_order_of_answer(&mut verdicts, &answer);
         }
         let estimates =
@@ -149,17 +144,11 @@ impl CheckArgs {
         if self.json {
             shorten_to_size_limit(&mut answer);
             let mut objects = verdicts::verdicts_to_json(&verdicts, &answer);
-            charges::add_estimates_to_json(&mut objects, &estimates);
+            charges::add_estimates_to_json(&mut objects, &estimates.main);
             output::print_json(&objects);
         } else {
-            self.print_car_answer(
-                &car_name(&facts, language),
-                &answer,
-                &estimates,
-                &verdicts,
-                catalogue,
-            );
-            self.suggest_update_of_old_rates([&answer]);
+            self.print_answer(&car_name(&facts, language), &answer, || estimates);
+            self.print_hints([&answer]);
         }
 
         let is_prohibited = verdicts.iter().any(MarketVerdict::is_prohibited);
@@ -180,51 +169,47 @@ impl CheckArgs {
             .collect()
     }
 
-    /// Prints the full answer of one car under its name.
-    fn print_car_answer(
-        &self,
-        name: &str,
-        answer: &CarAnswer,
-        estimates: &[ChargeEstimate],
-        verdicts: &[MarketVerdict],
-        catalogue: &Catalogue,
-    ) {
+    /// Sorts the markets as the user asked. Otherwise a text about many markets begins with the best.
+    fn sort_markets(&self, answer: &mut CarAnswer) {
+        const MAX_UNSORTED_MARKETS: usize = 6;
+
+        let is_long_text = !self.json && answer.markets.len() > MAX_UNSORTED_MARKETS;
+        if let Some(order) = self
+            .charge_args
+            .order()
+            .or(is_long_text.then_some(AnswerOrder::Verdict))
+        {
+            order.sort_markets(answer);
+        }
+    }
+
+    /// Prints the answer of one car under its name. Only `--why` needs the estimates.
+    fn print_answer(&self, name: &str, answer: &CarAnswer, estimate: impl FnOnce() -> Estimates) {
+        let language = self.language_args.language();
         if !name.is_empty() {
             output::print_line(name);
         }
-        self.print_answer(answer, estimates);
 
-        let rows: Vec<VerdictRow> = verdicts.iter().map(MarketVerdict::to_table_row).collect();
-        self.print_verdicts_if_requested(&rows, catalogue);
+        output::print(&if self.why {
+            format_with_explanation(answer, &estimate(), language)
+        } else {
+            format_for_terminal(answer, language)
+        });
     }
 
-    fn print_answer(&self, answer: &CarAnswer, estimates: &[ChargeEstimate]) {
-        let charges = ChargeDisplay {
-            estimates,
-            shows_lines: self.why,
-            is_sorted: self.charge_args.sorts_by_charges(),
-        };
-        output::print(&format_with_charges(
-            answer,
-            charges,
-            self.language_args.language(),
-        ));
-    }
+    /// The hints are for the seller alone, so they are no part of the answer.
+    fn print_hints<'a>(&self, answers: impl IntoIterator<Item = &'a CarAnswer>) {
+        let language = self.language_args.language();
+        let mut hints = Vec::new();
 
-    /// The hint is for the seller alone, so it is no part of the answer.
-    fn suggest_update_of_old_rates<'a>(&self, answers: impl IntoIterator<Item = &'a CarAnswer>) {
-        if answers.into_iter().any(uses_old_rates) && !self.charge_args.has_rate_files() {
-            output::print_notice(text!(
-                self.language_args.language(),
-                "cli-rates-update-hint"
-            ));
+        if !self.why {
+            hints.push(text!(language, "cli-check-see-why"));
         }
-    }
-
-    /// Prints the verdicts by all rules if the user wants them.
-    fn print_verdicts_if_requested(&self, rows: &[VerdictRow], catalogue: &Catalogue) {
-        if self.why {
-            output::print(&format!("\n{}", table::format_verdicts(rows, catalogue)));
+        if answers.into_iter().any(uses_old_rates) && !self.charge_args.has_rate_files() {
+            hints.push(text!(language, "cli-rates-update-hint"));
+        }
+        if !hints.is_empty() && !self.json {
+            output::print_notice(&hints.join(" · "));
         }
     }
 

@@ -14,7 +14,6 @@ use tongguan_language::text;
 
 pub(super) use self::files::{read_rate_file, read_saved_rates};
 use self::store::RateStore;
-pub(super) use self::store::parse_rates;
 use self::update::UpdateArgs;
 use super::language::LanguageArgs;
 use super::token::BearerTokenArgs;

@@ -108,7 +108,7 @@ fn source_name(rule: &Rule) -> &str {
 }
 
 /// The kind of a rule's source, in words.
-pub(super) fn describe_source_kind(kind: Option<SourceKind>) -> &'static str {
+fn describe_source_kind(kind: Option<SourceKind>) -> &'static str {
     match kind {
         Some(SourceKind::LegalText) => "legal text",
         Some(SourceKind::OfficialPage) => "official page",

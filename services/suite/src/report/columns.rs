@@ -3,7 +3,7 @@
 use unicode_width::{UnicodeWidthChar, UnicodeWidthStr};
 
 /// Spaces between two columns.
-const GAP: usize = 2;
+pub(super) const GAP: usize = 2;
 
 /// Breaks a text at spaces, and Chinese text anywhere, so that no line is wider than `width` columns.
 pub(super) fn wrap_text(text: &str, width: usize) -> Vec<String> {
@@ -87,22 +87,27 @@ pub(super) enum Overflow {
 }
 
 /// Formats a table. Columns are as wide as their widest cell; `flexible_column` gets the remaining width of the page.
-pub(super) fn format_table<const N: usize>(
-    rows: &[[String; N]],
+pub(super) fn format_table(
+    rows: &[impl AsRef<[String]>],
     flexible_column: usize,
     page_width: usize,
     overflow: Overflow,
 ) -> String {
     const MIN_FLEXIBLE_WIDTH: usize = 16;
 
-    let mut widths = [0; N];
+    let Some(first_row) = rows.first() else {
+        return String::new();
+    };
+
+    let mut widths = vec![0; first_row.as_ref().len()];
     for row in rows {
-        for (width, cell) in widths.iter_mut().zip(row) {
+        for (width, cell) in widths.iter_mut().zip(row.as_ref()) {
             *width = (*width).max(cell.width());
         }
     }
 
-    let fixed_width: usize = widths.iter().sum::<usize>() - widths[flexible_column] + GAP * (N - 1);
+    let fixed_width: usize =
+        widths.iter().sum::<usize>() - widths[flexible_column] + GAP * (widths.len() - 1);
     let available_width = page_width
         .saturating_sub(fixed_width)
         .max(MIN_FLEXIBLE_WIDTH);
@@ -115,7 +120,13 @@ pub(super) fn format_table<const N: usize>(
     };
     let rows: Vec<Vec<Vec<String>>> = rows
         .iter()
-        .map(|row| row.iter().zip(widths).map(fit_cell).collect())
+        .map(|row| {
+            row.as_ref()
+                .iter()
+                .zip(widths.iter().copied())
+                .map(fit_cell)
+                .collect()
+        })
         .collect();
 
     // Wrapped text can be narrower than its column.
@@ -131,7 +142,7 @@ pub(super) fn format_table<const N: usize>(
         let height = row.iter().map(Vec::len).max().unwrap_or(0);
         for index in 0..height {
             let mut line = String::new();
-            for (cell, width) in row.iter().zip(widths) {
+            for (cell, width) in row.iter().zip(&widths) {
                 let part = cell.get(index).map_or("", String::as_str);
                 line.push_str(&pad_to_width(part, width + GAP));
             }

@@ -1,25 +1,20 @@
-//! Text about the short answers of a car list: the number of cars by market and answer, and a table of the first cars.
+//! The summary of a car list: the number of cars by market and verdict, and the most frequent obstacles.
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
-use tongguan_answer::{Answer, CarAnswer, MarketAnswer, summarize_overdue_reviews, words};
-use tongguan_api::common::v1::Outlook;
-use tongguan_language::{Language, text};
+use tongguan_answer::{Answer, CarAnswer, MarketAnswer, Verdict, words};
+use tongguan_language::text;
 
 use super::ReportFormatter;
-use super::columns::{Overflow, format_table, truncate_to_width, wrap_text};
+use super::columns::{Overflow, format_table, truncate_to_width};
 
-/// Maximum number of cars in the table.
-const MAX_CARS: usize = 15;
-/// Maximum number of cars whose reasons are printed in full.
-const MAX_WRAPPED_CARS: usize = 5;
-/// Maximum number of markets that have a column in the table.
-const MAX_MARKETS: usize = 8;
 /// Maximum number of missing facts, and of reasons for a no, in the summary.
 const MAX_FREQUENT: usize = 3;
 /// Maximum width of the name of a market.
 const MARKET_WIDTH: usize = 18;
+/// The code under which tables show the answer about leaving China.
+const CHINA: &str = "CN";
 
 /// A car of a list with its short answer.
 pub(crate) struct AnsweredListing<'a> {
@@ -30,67 +25,11 @@ pub(crate) struct AnsweredListing<'a> {
     pub(crate) answer: &'a CarAnswer,
 }
 
-/// How good a market's answer is, combined with how likely its conditions can be met; the best comes first.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum AnswerGrade {
-    Yes,
-    Routine,
-    Doubtful,
-    Unlikely,
-    Unknown,
-    No,
-}
-
-impl AnswerGrade {
-    const ALL: [Self; 6] = [
-        Self::Yes,
-        Self::Routine,
-        Self::Doubtful,
-        Self::Unlikely,
-        Self::Unknown,
-        Self::No,
-    ];
-
-    fn from_answer(market: &MarketAnswer) -> Self {
-        match (market.answer(), market.outlook()) {
-            (Answer::No, _) => Self::No,
-            (Answer::NeedFact | Answer::Unavailable | Answer::Unspecified, _) => Self::Unknown,
-            (_, Outlook::Unlikely) => Self::Unlikely,
-            (_, Outlook::Doubtful) => Self::Doubtful,
-            (Answer::YesIf, _) => Self::Routine,
-            (Answer::Yes, _) => Self::Yes,
-        }
-    }
-
-    /// Sign of the grade in the table of cars.
-    fn symbol(self) -> &'static str {
-        match self {
-            Self::Yes => "++",
-            Self::Routine => "+",
-            Self::Doubtful => "~",
-            Self::Unlikely => "-",
-            Self::Unknown => "?",
-            Self::No => "x",
-        }
-    }
-
-    fn name(self, language: Language) -> &'static str {
-        match self {
-            Self::Yes => text!(language, "cli-grade-yes"),
-            Self::Routine => text!(language, "cli-grade-routine"),
-            Self::Doubtful => text!(language, "cli-grade-doubtful"),
-            Self::Unlikely => text!(language, "cli-grade-unlikely"),
-            Self::Unknown => text!(language, "cli-grade-unknown"),
-            Self::No => text!(language, "cli-grade-no"),
-        }
-    }
-}
-
-/// The number of cars of each grade in one market.
-struct MarketCounts<'a> {
-    code: &'a str,
+/// The number of cars with each verdict in one market.
+pub(super) struct MarketCounts<'a> {
+    pub(super) code: &'a str,
     name: &'a str,
-    cars: [usize; AnswerGrade::ALL.len()],
+    cars: BTreeMap<Verdict, usize>,
 }
 
 impl ReportFormatter<'_> {
@@ -125,55 +64,76 @@ impl ReportFormatter<'_> {
         text.push_str(&self.tabulate_counts(cars));
         text.push('\n');
 
-        let missing = most_frequent_texts(cars, Answer::NeedFact, |market| {
-            market.needs.iter().map(|need| need.what.clone()).collect()
-        });
+        let missing = most_frequent_texts(cars, |_, market| self.list_missing_facts(market));
         let title = text!(language, "cli-check-often-missing");
         text.push_str(&self.format_frequent_items(title, &missing));
 
-        let refusals = most_frequent_texts(cars, Answer::No, |market| {
-            vec![describe_market_reason(market)]
+        let refusals = most_frequent_texts(cars, |car, market| {
+            Vec::from_iter(
+                (market.answer() == Answer::No).then(|| self.describe_market_reason(car, market)),
+            )
         });
         let title = text!(language, "cli-check-often-refused");
         text.push_str(&self.format_frequent_items(title, &refusals));
-
-        let answers = cars
-            .iter()
-            .flat_map(|car| car.answer.markets.iter().chain(&car.answer.leaving_china));
-        if let Some(sentence) = summarize_overdue_reviews(answers, language) {
-            text.push_str(&wrap_text(&sentence, self.page_width()).join("\n"));
-            text.push_str("\n\n");
-        }
         text
     }
 
-    /// A table with a row for China and for each market, and the number of cars of each grade.
+    /// The facts that a market's verdict or its figure waits for.
+    fn list_missing_facts(&self, market: &MarketAnswer) -> Vec<String> {
+        let for_verdict = market
+            .needs
+            .iter()
+            .filter(|_| market.answer() == Answer::NeedFact)
+            .map(|need| need.what.as_str());
+        let details = market
+            .charges
+            .iter()
+            .flat_map(|charges| &charges.likely_details);
+        let for_figure = details
+            .flat_map(|details| &details.needs)
+            .filter_map(|name| words::find_fact_label(name, self.language));
+
+        for_verdict
+            .map(str::to_owned)
+            .chain(for_figure.map(str::to_owned))
+            .collect()
+    }
+
+    /// A table with a row for China and for each market, and a column for each verdict that a car has.
     fn tabulate_counts(&self, cars: &[AnsweredListing<'_>]) -> String {
         let language = self.language;
-        let mut china_counts = MarketCounts {
-            code: "",
-            name: text!(language, "cli-check-leaving-china"),
-            cars: Default::default(),
-        };
-        for answer in cars
+        let markets = count_by_market(cars);
+        let verdicts: BTreeSet<&Verdict> = markets
             .iter()
-            .filter_map(|car| car.answer.leaving_china.as_ref())
-        {
-            china_counts.cars[AnswerGrade::from_answer(answer) as usize] += 1;
-        }
+            .flat_map(|market| market.cars.keys())
+            .collect();
 
-        let heading = AnswerGrade::ALL.map(|grade| grade.name(language).to_owned());
-        let mut rows = vec![prepend_label(String::new(), heading)];
-        for market in std::iter::once(china_counts).chain(count_by_market(cars)) {
-            let label = truncate_to_width(
-                format!("{} {}", market.code, market.name).trim(),
-                MARKET_WIDTH,
-            );
-            let counts = market.cars.map(|count| match count {
-                0 => "·".to_owned(),
-                _ => count.to_string(),
-            });
-            rows.push(prepend_label(label, counts));
+        let has_two_buyers = cars.iter().any(|car| !car.answer.private_buyer.is_empty());
+        let buyer = if has_two_buyers {
+            text!(language, "answer-buyer-company")
+        } else {
+            ""
+        };
+        let mut rows = vec![vec![buyer.to_owned()]];
+        rows[0].extend(
+            verdicts
+                .iter()
+                .map(|verdict| verdict.name(language).to_owned()),
+        );
+
+        for market in &markets {
+            let label = match market.code {
+                CHINA => text!(language, "cli-check-leaving-china").to_owned(),
+                code => format!("{code} {}", market.name),
+            };
+            let mut row = vec![truncate_to_width(label.trim(), MARKET_WIDTH)];
+            row.extend(verdicts.iter().map(|verdict| {
+                market
+                    .cars
+                    .get(verdict)
+                    .map_or("·".to_owned(), ToString::to_string)
+            }));
+            rows.push(row);
         }
         format_table(&rows, 0, self.page_width(), Overflow::Truncate)
     }
@@ -197,190 +157,42 @@ impl ReportFormatter<'_> {
             format_table(&rows, 1, self.page_width(), Overflow::Truncate)
         )
     }
-
-    /// A table of the first cars, each with the reason of its worst answer.
-    pub(crate) fn tabulate_listings(&self, cars: &[AnsweredListing<'_>]) -> String {
-        if cars.is_empty() {
-            return String::new();
-        }
-        let shown = &cars[..cars.len().min(MAX_CARS)];
-        let overflow = if shown.len() <= MAX_WRAPPED_CARS {
-            Overflow::Wrap
-        } else {
-            Overflow::Truncate
-        };
-
-        let mut text = if shown.iter().all(|car| car.answer.markets.len() <= 1) {
-            self.tabulate_single_market_cars(shown, overflow)
-        } else {
-            self.tabulate_multi_market_cars(shown, overflow)
-        };
-
-        let language = self.language;
-        if cars.len() > shown.len() {
-            text.push_str(&text!(
-                language,
-                "cli-check-more-cars",
-                count = cars.len() - shown.len()
-            ));
-            text.push_str(" · ");
-        }
-        text.push_str(text!(language, "cli-check-see-all"));
-        text
-    }
-
-    /// The table for cars with one market each.
-    fn tabulate_single_market_cars(
-        &self,
-        cars: &[AnsweredListing<'_>],
-        overflow: Overflow,
-    ) -> String {
-        const REASON_COLUMN: usize = 4;
-
-        let language = self.language;
-        let [line, car, because] = self.listing_headings();
-        let to = text!(language, "cli-check-heading-to").to_owned();
-        let answer = text!(language, "cli-check-heading-answer").to_owned();
-        let mut rows = vec![[line, car, to, answer, because]];
-
-        for car in cars {
-            let market = car.answer.markets.first();
-            let worst = worst_answer(car.answer);
-            rows.push([
-                car.line.to_string(),
-                self.shorten_name(car.name),
-                market
-                    .map(|market| market.market.clone())
-                    .unwrap_or_default(),
-                worst
-                    .map(|worst| self.answer_label(worst))
-                    .unwrap_or_default(),
-                worst.map(describe_market_reason).unwrap_or_default(),
-            ]);
-        }
-        format_table(&rows, REASON_COLUMN, self.page_width(), overflow)
-    }
-
-    /// Labels an answer in a table: with how likely its conditions can be met, if it has any, and otherwise with the verdict
-    /// itself.
-    fn answer_label(&self, market: &MarketAnswer) -> String {
-        let name = match AnswerGrade::from_answer(market) {
-            AnswerGrade::Routine | AnswerGrade::Doubtful | AnswerGrade::Unlikely => {
-                words::outlook_name(market.outlook(), self.language)
-            }
-            AnswerGrade::Yes | AnswerGrade::Unknown | AnswerGrade::No => "",
-        };
-        match name {
-            "" => words::verdict_name(market.answer(), self.language).to_owned(),
-            outlook => outlook.to_owned(),
-        }
-    }
-
-    /// The table with a sign for each market, and a legend.
-    fn tabulate_multi_market_cars(
-        &self,
-        cars: &[AnsweredListing<'_>],
-        overflow: Overflow,
-    ) -> String {
-        const REASON_COLUMN: usize = 3;
-
-        let markets = count_by_market(cars);
-        let codes: Vec<&str> = markets
-            .iter()
-            .take(MAX_MARKETS)
-            .map(|market| market.code)
-            .collect();
-
-        let [line, car, because] = self.listing_headings();
-        let mut rows = vec![[line, car, format!("CN {}", codes.join(" ")), because]];
-        for car in cars {
-            let sign = |answer: Option<&MarketAnswer>| {
-                answer.map_or("", |answer| AnswerGrade::from_answer(answer).symbol())
-            };
-            let mut signs = vec![format!("{:<2}", sign(car.answer.leaving_china.as_ref()))];
-            for code in &codes {
-                let answer = car
-                    .answer
-                    .markets
-                    .iter()
-                    .find(|market| market.market == *code);
-                signs.push(format!("{:<width$}", sign(answer), width = code.len()));
-            }
-
-            rows.push([
-                car.line.to_string(),
-                self.shorten_name(car.name),
-                signs.join(" "),
-                worst_answer(car.answer)
-                    .map(describe_market_reason)
-                    .unwrap_or_default(),
-            ]);
-        }
-
-        let legend = AnswerGrade::ALL
-            .map(|grade| format!("{} {}", grade.symbol(), grade.name(self.language)));
-        let legend = wrap_text(&legend.join("   "), self.page_width()).join("\n");
-        format!(
-            "{}{legend}\n",
-            format_table(&rows, REASON_COLUMN, self.page_width(), overflow)
-        )
-    }
-
-    /// Headings of the columns for the line, the car and the reason.
-    fn listing_headings(&self) -> [String; 3] {
-        let language = self.language;
-        [
-            text!(language, "cli-check-heading-line"),
-            text!(language, "cli-check-heading-car"),
-            text!(language, "cli-check-heading-because"),
-        ]
-        .map(str::to_owned)
-    }
-
-    /// Cuts the name of a car to a quarter of the page, but keeps a whole VIN. Line breaks of its cell become spaces.
-    fn shorten_name(&self, name: &str) -> String {
-        const MIN_WIDTH: usize = 18;
-
-        let name = name.replace(char::is_control, " ");
-        truncate_to_width(&name, (self.page_width() / 4).max(MIN_WIDTH))
-    }
 }
 
-fn prepend_label(label: String, cells: [String; 6]) -> [String; 7] {
-    let mut cells = std::iter::once(label).chain(cells);
-    std::array::from_fn(|_| cells.next().unwrap_or_default())
-}
-
-/// The counts of each market, in the order in which the markets first appear.
-fn count_by_market<'a>(cars: &[AnsweredListing<'a>]) -> Vec<MarketCounts<'a>> {
+/// The counts of China and of each market, in the order in which they first appear. Both kinds of refusal count as one.
+pub(super) fn count_by_market<'a>(cars: &[AnsweredListing<'a>]) -> Vec<MarketCounts<'a>> {
     let mut indexes: BTreeMap<&str, usize> = BTreeMap::new();
     let mut markets: Vec<MarketCounts<'a>> = Vec::new();
 
-    for answer in cars.iter().flat_map(|car| &car.answer.markets) {
-        let index = *indexes.entry(&answer.market).or_insert_with(|| {
-            markets.push(MarketCounts {
-                code: &answer.market,
-                name: &answer.name,
-                cars: Default::default(),
+    for car in cars {
+        for answer in china_and_market_answers(car.answer) {
+            let index = *indexes.entry(&answer.market).or_insert_with(|| {
+                markets.push(MarketCounts {
+                    code: market_code(answer),
+                    name: &answer.name,
+                    cars: BTreeMap::new(),
+                });
+                markets.len() - 1
             });
-            markets.len() - 1
-        });
-        markets[index].cars[AnswerGrade::from_answer(answer) as usize] += 1;
+            let verdict = match Verdict::of_trip(car.answer, answer) {
+                Verdict::HeldInChina => Verdict::MayNotGo,
+                verdict => verdict,
+            };
+            *markets[index].cars.entry(verdict).or_default() += 1;
+        }
     }
     markets
 }
 
-/// The most frequent texts of the answers of one kind, each with its number of cars.
+/// The most frequent texts about the answers, each with its number of cars.
 fn most_frequent_texts(
     cars: &[AnsweredListing<'_>],
-    answer_kind: Answer,
-    texts_of: impl Fn(&MarketAnswer) -> Vec<String>,
+    texts_of: impl Fn(&CarAnswer, &MarketAnswer) -> Vec<String>,
 ) -> Vec<(String, usize)> {
     let mut counts: BTreeMap<String, usize> = BTreeMap::new();
     for car in cars {
         let texts: BTreeSet<String> = china_and_market_answers(car.answer)
-            .filter(|market| market.answer() == answer_kind)
-            .flat_map(&texts_of)
+            .flat_map(|market| texts_of(car.answer, market))
             .collect();
         for text in texts {
             *counts.entry(text).or_default() += 1;
@@ -397,33 +209,16 @@ fn china_and_market_answers(answer: &CarAnswer) -> impl Iterator<Item = &MarketA
     answer.leaving_china.iter().chain(&answer.markets)
 }
 
-/// The worst answer of a car. Of equal ones a market is preferred, unless the car may not leave China.
-fn worst_answer(answer: &CarAnswer) -> Option<&MarketAnswer> {
-    let export_answer = answer.leaving_china.as_ref();
-    if export_answer.is_some_and(|china| china.answer() == Answer::No) {
-        return export_answer;
-    }
-
-    let answers = answer.markets.iter().chain(export_answer);
-    answers.min_by_key(|market| Reverse(AnswerGrade::from_answer(market)))
-}
-
-/// The code of the market with the missing facts, or else with the deciding rule.
-fn describe_market_reason(market: &MarketAnswer) -> String {
-    let code = match market.market.as_str() {
-        "" | tongguan_vocabulary::CN_EXPORT => "CN",
+pub(super) fn market_code(market: &MarketAnswer) -> &str {
+    match market.market.as_str() {
+        "" | tongguan_vocabulary::CN_EXPORT => CHINA,
         code => code,
-    };
-
-    if market.answer() == Answer::NeedFact && !market.needs.is_empty() {
-        let needs: Vec<&str> = market.needs.iter().map(|need| need.what.as_str()).collect();
-        return format!("{code}: {}", needs.join("; "));
     }
-    format!("{code}: {}", market.because)
 }
 
 #[cfg(test)]
 mod tests {
+    use tongguan_answer::{Language, Outlook};
     use unicode_width::UnicodeWidthStr;
 
     use super::*;
@@ -494,7 +289,8 @@ mod tests {
 
         let russia = text.lines().find(|line| line.starts_with("RU")).unwrap();
         let cells: Vec<&str> = russia.split_whitespace().collect();
-        assert_eq!(cells, ["RU", "·", "·", "·", "7", "·", "·"]);
+        assert_eq!(cells, ["RU", "7"]);
+        assert!(text.contains("unlikely\nRU"), "{text}");
     }
 
     #[test]
@@ -507,6 +303,26 @@ mod tests {
 
         let text = formatter(Language::English).tabulate_listings(&answered_listings(&answer, 1));
 
-        assert!(text.contains("KZ  may not go  CN: The rule"), "{text}");
+        assert!(text.contains("KZ: may not leave China"), "{text}");
+        assert!(!text.contains("may go"), "{text}");
+    }
+
+    #[test]
+    fn table_has_both_buyers_figures_and_names_an_overdue_tariff_once() {
+        let market = |code: &str, yuan: &str| {
+            serde_json::json!({
+                "market": code, "answer": "ANSWER_YES", "remarks": [{ "code": "tariff-overdue", "what": "Overdue." }],
+                "charges": { "likely": { "value": "1" }, "likelyDetails": { "inCny": { "value": yuan } } },
+            })
+        };
+        let answer = serde_json::from_value(serde_json::json!({
+            "markets": [market("RU", "210000"), market("GE", "7400")], "privateBuyer": [market("RU", "45000")],
+        }))
+        .unwrap();
+
+        let text = formatter(Language::English).tabulate_listings(&answered_listings(&answer, 2));
+
+        assert_eq!(text.matches("✓ 45 / ✓ 210  ✓ 7.4").count(), 2, "{text}");
+        assert_eq!(text.matches("Overdue.").count(), 1, "{text}");
     }
 }

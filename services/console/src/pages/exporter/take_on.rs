@@ -3,8 +3,9 @@
 use askama::Template;
 use prost::Message as _;
 use serde_json::{Map, Value, json};
+use tongguan_answer::MarketView;
 use tongguan_api::clearance::v1::{BatchAddCarsRequest, Company, Contract, NewCar};
-use tongguan_api::common::v1::{ErrorReason, MarketAnswer, Powertrain};
+use tongguan_api::common::v1::{ErrorReason, Powertrain};
 use tongguan_api::gateway::v1::{ListedVehicle, Listing, ReadinessJob, ReadinessRow};
 use tongguan_api::registry::v1::{
     BatchRegisterVehiclesRequest, BatchRegisterVehiclesResponse, KnownFacts,
@@ -18,7 +19,7 @@ use super::outcome::BulkActionOutcome;
 use super::selection::MAX_CARS;
 use super::vehicle_form::build_control;
 use crate::address::{self, Url};
-use crate::answers::{AnswerKind, CarAnswerExt as _, MarketAnswerExt as _};
+use crate::answers::CarAnswerExt as _;
 use crate::api::{ApiError, ForwardCompatible, refusal_error, to_camel_case, to_struct};
 use crate::api_date::parse_api_date;
 use crate::controls::Form;
@@ -43,7 +44,7 @@ struct CandidateCar {
     /// Why the row cannot be taken on; empty if it can.
     problem: String,
     /// The answer that decides: China's if the car may not leave, else the destination's. Absent if the list was not checked for it.
-    answer: Option<MarketAnswer>,
+    answer: Option<MarketView>,
     /// Says that the list names another destination; empty if it does not.
     warning: String,
     is_selected: bool,
@@ -131,7 +132,7 @@ async fn fetch_rows(
 ) -> Result<Vec<ReadinessRow>, ApiError> {
     let language = context.request.language.code();
     let path = format!(
-        "/v1/readinessJobs/{job}/results?short=true&cells=true&language={language}&firstRow={first_row}&maxRows={MAX_CARS}"
+        "/v1/readinessJobs/{job}/results?short=true&unabridged=true&cells=true&language={language}&firstRow={first_row}&maxRows={MAX_CARS}"
     );
 
     let mut rows = Vec::new();
@@ -150,14 +151,15 @@ fn build_candidate_car(row: ReadinessRow, contract: &Contract, locale: &Locale) 
     let readiness = row.readiness.unwrap_or_default();
     let car_answer = readiness.answer.unwrap_or_default();
 
-    let answer = if car_answer.is_barred() {
-        car_answer.leaving_china.clone()
+    let market = if car_answer.is_barred() {
+        car_answer.leaving_china.as_ref()
     } else {
-        car_answer.find_market(&contract.destination).cloned()
+        car_answer.find_market(&contract.destination)
     };
+    let answer = market.map(|market| car_answer.view_of(market, locale));
     let is_refused = answer
         .as_ref()
-        .is_some_and(|answer| answer.answer_kind() == AnswerKind::No);
+        .is_some_and(|answer| answer.main.verdict.is_refusal());
     let goes_elsewhere =
         !source.destination.is_empty() && source.destination != contract.destination;
 

@@ -343,6 +343,7 @@ fn shrink_to_size_limit(answer: &mut CarAnswer) {
 /// Keeps the parts of a market's answer that a program needs to sort cars.
 fn minimise_market_answer(market: &mut MarketAnswer) {
     market.pack.clear();
+    market.until_is_far = false;
     market.conditions.clear();
     market.remarks.retain(|remark| remark.code == NO_EXPORT);
 

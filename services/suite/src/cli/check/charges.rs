@@ -6,13 +6,13 @@ use clap::{Args, ValueEnum};
 use serde_json::{Value, json};
 use time::Date;
 use tongguan_answer::{
-    Answer, CarAnswer, ChargeRequest, MarketAnswer, VinFacts, estimate_charges, rank_by_charges,
+    AnswerOrder, CarAnswer, ChargeRequest, Estimates, MarketAnswer, VinFacts, estimate_charges,
 };
 use tongguan_api::destinations::v1::ChargeEstimate;
-use tongguan_charges::{Decimal, Rates};
+use tongguan_charges::Rates;
 use tongguan_destinations::Catalogue;
 use tongguan_language::Language;
-use tongguan_rules::Facts;
+use tongguan_rules::{Fact, Facts};
 use tongguan_vocabulary::Vin;
 
 use crate::cli::CommandError;
@@ -37,13 +37,18 @@ pub(super) struct ChargeArgs {
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, ValueEnum)]
 enum SortKey {
-    /// The lowest total first. Totals in different currencies need exchange rates to the yuan.
+    /// The lowest likely charges first, compared in yuan.
     Charges,
+    /// The best verdict first, and within it the lowest charges.
+    Answer,
 }
 
 impl ChargeArgs {
-    pub(super) fn sorts_by_charges(&self) -> bool {
-        self.sort == Some(SortKey::Charges)
+    pub(super) fn order(&self) -> Option<AnswerOrder> {
+        self.sort.map(|key| match key {
+            SortKey::Charges => AnswerOrder::Charges,
+            SortKey::Answer => AnswerOrder::Verdict,
+        })
     }
 
     pub(super) fn has_rate_files(&self) -> bool {
@@ -96,58 +101,45 @@ pub(super) fn estimate_charges_per_market(
     answer: &CarAnswer,
     today: Date,
     language: Language,
-) -> Vec<ChargeEstimate> {
-    // All markets are asked for, because their number decides whether an assessed value counts.
-    let packs = answer
-        .markets
-        .iter()
-        .filter_map(|market| catalogue.find(&market.market))
-        .map(AsRef::as_ref);
-    let request = ChargeRequest {
-        facts,
-        vin: VinFacts::from_vin(vin, facts, today),
-        today,
-        language,
-        sort_by_total: false,
+) -> Estimates {
+    let estimate = |facts: &Facts, markets: &[MarketAnswer]| {
+        // All markets are asked for, because their number decides whether an assessed value counts.
+        let packs = answer
+            .markets
+            .iter()
+            .filter_map(|market| catalogue.find(&market.market))
+            .map(AsRef::as_ref);
+        let request = ChargeRequest {
+            facts,
+            vin: VinFacts::from_vin(vin, facts, today),
+            today,
+            language,
+            sort_by_total: false,
+        };
+
+        let mut estimates = estimate_charges(packs, catalogue, request).estimates;
+        estimates.retain(|estimate| {
+            markets_with_charges(markets).any(|market| market.market == estimate.market)
+        });
+        estimates
     };
 
-    let mut estimates = estimate_charges(packs, catalogue, request).estimates;
-    estimates.retain(|estimate| {
-        markets_with_charges(answer).any(|market| market.market == estimate.market)
-    });
-    estimates
+    Estimates {
+        main: estimate(facts, &answer.markets),
+        private: estimate(&with_private_importer(facts), &answer.private_buyer),
+    }
 }
 
-pub(super) fn markets_with_charges(answer: &CarAnswer) -> impl Iterator<Item = &MarketAnswer> {
-    answer
-        .markets
-        .iter()
-        .filter(|market| market.charges.is_some())
+pub(super) fn with_private_importer(facts: &Facts) -> Facts {
+    let mut private = facts.clone();
+    let _always_valid = private.set_text(Fact::ImporterKind, "individual");
+    private
 }
 
-/// The key that sorts markets from the lowest import charges to the highest, with markets without a total last. Among equal
-/// totals, a market that refuses the car comes last.
-pub(super) fn charges_sort_key(market: &MarketAnswer, rates: &Rates) -> impl Ord + use<> {
-    let total = market
-        .charges
-        .as_ref()
-        .and_then(|charges| charges.total.as_ref());
-    // Without rates, totals in one currency can still be compared.
-    let own_amount =
-        total.map(|total| (total.currency.clone(), total.value.parse::<Decimal>().ok()));
-
-    (
-        total.is_none(),
-        rank_by_charges(total, rates),
-        own_amount,
-        market.answer() == Answer::No,
-    )
-}
-
-pub(super) fn sort_markets_by_charges(answer: &mut CarAnswer, rates: &Rates) {
-    answer
-        .markets
-        .sort_by_cached_key(|market| charges_sort_key(market, rates));
+pub(super) fn markets_with_charges(
+    markets: &[MarketAnswer],
+) -> impl Iterator<Item = &MarketAnswer> {
+    markets.iter().filter(|market| market.charges.is_some())
 }
 
 /// Adds each estimate to the JSON object of its market.
@@ -163,7 +155,7 @@ pub(super) fn add_estimates_to_json(market_objects: &mut [Value], estimates: &[C
 #[cfg(test)]
 mod tests {
     use time::macros::date;
-    use tongguan_answer::{ChargeDisplay, Tariffs, format_with_charges};
+    use tongguan_answer::format_with_explanation;
 
     use super::*;
 
@@ -192,16 +184,11 @@ mod tests {
             .unwrap();
         let markets: Vec<String> = markets.iter().map(ToString::to_string).collect();
 
-        let mut answer = catalogue.short_answer(&facts, None, &markets, TODAY, language);
-        sort_markets_by_charges(&mut answer, catalogue.exchange_rates());
+        let mut answer = catalogue.unabridged_answer(&facts, None, &markets, TODAY, language);
+        AnswerOrder::Charges.sort_markets(&mut answer);
         let estimates =
             estimate_charges_per_market(&catalogue, &facts, None, &answer, TODAY, language);
-        let display = ChargeDisplay {
-            estimates: &estimates,
-            shows_lines: true,
-            is_sorted: true,
-        };
-        format_with_charges(&answer, display, language)
+        format_with_explanation(&answer, &estimates, language)
     }
 
     #[test]

@@ -1,13 +1,10 @@
 //! Checks each car of a list, prints a summary and a table, and writes the workbook of answers.
 
-use std::borrow::Cow;
 use std::path::Path;
 
 use serde_json::{Value, json};
 use time::Date;
-use tongguan_answer::{CarAnswer, Tariffs, is_refused, shorten_to_size_limit, with_stated_rates};
-use tongguan_api::destinations::v1::ChargeEstimate;
-use tongguan_charges::Rates;
+use tongguan_answer::{CarAnswer, Estimates, is_refused, shorten_to_size_limit};
 use tongguan_destinations::Catalogue;
 use tongguan_language::{Language, text};
 use tongguan_lists::{
@@ -88,8 +85,6 @@ struct ListCheckRun<'a> {
     prints_cars: bool,
     answered: usize,
     has_prohibited_car: bool,
-    /// The rates by which cars are compared: those of the first car, if the cars are sorted by charges.
-    sorting_rates: Option<Rates>,
     notes: RowMessages,
     errors: RowMessages,
 }
@@ -127,7 +122,6 @@ impl CheckArgs {
             prints_cars: !self.json && (self.all || self.why || total == 1),
             answered: 0,
             has_prohibited_car: false,
-            sorting_rates: None,
             notes: RowMessages::default(),
             errors: RowMessages::default(),
         };
@@ -142,7 +136,7 @@ impl CheckArgs {
         if !self.json && total > 1 {
             run.print_summary(&names, &answers.cars);
         }
-        self.suggest_update_of_old_rates(answers.cars.iter().flat_map(|car| &car.answer));
+        self.print_hints(answers.cars.iter().flat_map(|car| &car.answer));
         if self.result_args.wants_workbook(self.json) {
             self.write_workbook(path, &answers)?;
         }
@@ -199,7 +193,7 @@ fn read_listings_with_cells(
 }
 
 impl ListCheckRun<'_> {
-    /// Answers every car, and returns the cars' labels and their answers in the same order, sorted by charges on request. Both
+    /// Answers every car, and returns the cars' labels and their answers in the same order, sorted on request. Both
     /// lists are empty if the answers were only printed as JSON.
     fn answer_all_cars(&mut self, cars: Vec<ListingWithCells>) -> (Vec<String>, Vec<AnsweredCar>) {
         let prints_json = self.check.json;
@@ -230,6 +224,7 @@ impl ListCheckRun<'_> {
                     notes: to_strings(&listing.notes),
                     derived: to_strings(&listing.derived),
                     key: listing.key,
+                    name: listing.name,
                     cells,
                     answer,
                 });
@@ -241,19 +236,11 @@ impl ListCheckRun<'_> {
 
         progress_bar.finish_and_clear();
 
-        // There are rates only if the user asked to sort by charges. Each car then ranks by its cheapest market.
-        let Some(rates) = &self.sorting_rates else {
+        let Some(order) = self.check.charge_args.order() else {
             return (names, answers);
         };
         let mut cars: Vec<_> = names.into_iter().zip(answers).collect();
-        cars.sort_by_cached_key(|(_, car)| {
-            let markets = car.answer.iter().flat_map(|answer| &answer.markets);
-            let lowest = markets
-                .map(|market| charges::charges_sort_key(market, rates))
-                .min();
-            // Cars without any market come last.
-            (lowest.is_none(), lowest)
-        });
+        cars.sort_by_cached_key(|(_, car)| car.rank(order));
         cars.into_iter().unzip()
     }
 
@@ -281,30 +268,21 @@ impl ListCheckRun<'_> {
 
         // Only the printed copy is sorted. The returned answer keeps the order of the request, which the workbook's columns
         // follow.
-        let mut shown = Cow::Borrowed(&answer);
-        if self.check.charge_args.sorts_by_charges() {
-            let rates = with_stated_rates(&facts, self.catalogue.exchange_rates(), self.today);
-            charges::sort_markets_by_charges(shown.to_mut(), &rates);
-            // The first car's exchange rates are kept, to sort the whole list later.
-            self.sorting_rates.get_or_insert_with(|| rates.into_owned());
-        }
-
-        if self.check.json {
-            shorten_to_size_limit(shown.to_mut());
-            self.print_car_as_json(listing, &facts, &markets, &shown);
-        } else if self.prints_cars {
-            self.print_car_as_text(listing, &facts, &markets, &shown);
+        if self.check.json || self.prints_cars {
+            let mut shown = answer.clone();
+            self.check.sort_markets(&mut shown);
+            if self.check.json {
+                shorten_to_size_limit(&mut shown);
+                self.print_car_as_json(listing, &facts, &markets, &shown);
+            } else {
+                self.print_car_as_text(listing, &facts, &shown);
+            }
         }
         self.answered += 1;
         Ok(answer)
     }
 
-    fn estimate_charges(
-        &self,
-        listing: &Listing,
-        facts: &Facts,
-        answer: &CarAnswer,
-    ) -> Vec<ChargeEstimate> {
+    fn estimate_charges(&self, listing: &Listing, facts: &Facts, answer: &CarAnswer) -> Estimates {
         let vin: Option<Vin> = listing.vin.parse().ok();
         charges::estimate_charges_per_market(
             self.catalogue,
@@ -353,7 +331,7 @@ impl ListCheckRun<'_> {
         if self.check.why {
             charges::add_estimates_to_json(
                 &mut answers,
-                &self.estimate_charges(listing, facts, answer),
+                &self.estimate_charges(listing, facts, answer).main,
             );
         }
 
@@ -379,35 +357,31 @@ impl ListCheckRun<'_> {
         output::print(&format!("{separator}{indented}"));
     }
 
-    /// Prints the full answer about one car, and the facts that were derived from its cells.
-    fn print_car_as_text(
-        &self,
-        listing: &Listing,
-        facts: &Facts,
-        markets: &[String],
-        answer: &CarAnswer,
-    ) {
-        let verdicts = if self.check.why {
-            verdicts::evaluate_markets(self.catalogue, facts, markets)
-        } else {
-            Vec::new()
-        };
-        let reference = users_own_car_key(listing)
-            .into_iter()
-            .chain([listing.vin.as_str()]);
-
-        output::print_line(
-            format!("line {} {}", listing.line, join_texts(reference, " ")).trim_end(),
+    /// Prints the answer about one car; with `--why` also the facts that were derived from its cells.
+    fn print_car_as_text(&self, listing: &Listing, facts: &Facts, answer: &CarAnswer) {
+        let line = format!(
+            "{} {}",
+            text!(self.language, "cli-check-heading-line"),
+            listing.line
         );
-        let estimates = self.estimate_charges(listing, facts, answer);
-        self.check
-            .print_car_answer(&listing.name, answer, &estimates, &verdicts, self.catalogue);
+        let parts = [
+            &line,
+            users_own_car_key(listing).unwrap_or_default(),
+            &listing.vin,
+            &listing.name,
+        ];
+        let name = join_texts(parts.iter().filter(|part| !part.is_empty()), " · ")
+            .replace(char::is_control, " ");
 
-        if !listing.derived.is_empty() {
+        self.check.print_answer(&name, answer, || {
+            self.estimate_charges(listing, facts, answer)
+        });
+
+        if self.check.why && !listing.derived.is_empty() {
             output::print_line(text!(self.language, "cli-check-derived"));
-        }
-        for derived in &listing.derived {
-            output::print_line(&format!("  - {derived}"));
+            for derived in &listing.derived {
+                output::print_line(&format!("  - {derived}"));
+            }
         }
         output::print_line("");
     }
@@ -446,8 +420,8 @@ impl ListCheckRun<'_> {
         messages
     }
 
-    /// Prints the numbers of cars by market and answer. Unless every car was printed in full, tables of the first cars and
-    /// their charges follow.
+    /// Prints the numbers of cars by market and answer. Unless every car was printed in full, a table of the first cars
+    /// follows.
     fn print_summary(&self, car_labels: &[String], cars: &[AnsweredCar]) {
         let listings: Vec<AnsweredListing<'_>> = cars
             .iter()
@@ -469,10 +443,6 @@ impl ListCheckRun<'_> {
         output::print(&formatter.summarise_listings(&listings, cars.len() - listings.len()));
         if !self.prints_cars {
             output::print_line(&formatter.tabulate_listings(&listings));
-            let charges = formatter.tabulate_charges(&listings);
-            if !charges.is_empty() {
-                output::print(&format!("\n{charges}"));
-            }
         }
     }
 }

@@ -5,20 +5,18 @@ use std::path::PathBuf;
 use std::time::Duration;
 
 use pbjson_types::Struct;
-use tongguan_answer::with_stated_rates;
+use tongguan_answer::Estimates;
 use tongguan_api::destinations::v1 as rules;
 use tongguan_api::destinations::v1::destination_rules_client::DestinationRulesClient;
 use tongguan_api::gateway::v1 as pb;
 use tongguan_api::gateway::v1::export_readiness_client::ExportReadinessClient;
-use tongguan_destinations::Catalogue;
-use tongguan_rpc::{Channel, evidence};
+use tongguan_rpc::Channel;
 use tongguan_rules::{Fact, Facts};
-use tongguan_vocabulary::{CN_EXPORT, Clock, Vin};
+use tongguan_vocabulary::{CN_EXPORT, Vin};
 use tonic::{Code, Request, Status};
 use tonic_types::StatusExt;
 
 use super::facts_file::read_lenient_json_file;
-use super::table::{self, NO_DATE, NO_DEADLINE, RowOutcome, VerdictRow};
 use super::{CheckArgs, charges, succeed_if};
 use crate::Settings;
 use crate::cli::{CommandError, output};
@@ -46,7 +44,6 @@ impl CheckArgs {
         &self,
         server: &str,
         settings: &Settings,
-        catalogue: &Catalogue,
         vin: &Vin,
     ) -> Result<(), CommandError> {
         if self.charge_args.has_rate_files() {
@@ -101,23 +98,25 @@ impl CheckArgs {
         let Some(mut readiness) = readiness else {
             return Ok(());
         };
-        let mut estimates = Vec::new();
+        let mut estimates = Estimates::default();
         if let Some(answer) = &mut readiness.answer {
-            let stated_facts = self.parse_extra_facts(listing.facts);
-            if self.charge_args.sorts_by_charges() {
-                let suite_rates = self.fetch_exchange_rates(server, &channel).await?;
-                let today = Clock::system().today_in_china();
-                charges::sort_markets_by_charges(
-                    answer,
-                    &with_stated_rates(&stated_facts, &suite_rates, today),
-                );
+            self.sort_markets(answer);
+
+            let facts = self.parse_extra_facts(listing.facts);
+            if self.why || self.json {
+                estimates.main = self
+                    .fetch_charge_estimates(&channel, vin, &facts, &answer.markets)
+                    .await?;
             }
-            estimates = self
-                .fetch_charge_estimates(&channel, vin, &stated_facts, answer)
-                .await?;
+            if self.why {
+                let private_facts = charges::with_private_importer(&facts);
+                estimates.private = self
+                    .fetch_charge_estimates(&channel, vin, &private_facts, &answer.private_buyer)
+                    .await?;
+            }
         }
 
-        self.print_readiness(&readiness, &estimates, catalogue)
+        self.print_readiness(&readiness, &estimates)
     }
 
     /// All destinations with a pack in force at the suite.
@@ -208,33 +207,18 @@ impl CheckArgs {
     fn print_readiness(
         &self,
         readiness: &pb::Readiness,
-        estimates: &[rules::ChargeEstimate],
-        catalogue: &Catalogue,
+        estimates: &Estimates,
     ) -> Result<(), CommandError> {
-        let mut rows: Vec<VerdictRow> = Vec::new();
-        rows.extend(readiness.china.as_ref().map(table_row_from_verdict));
-        rows.extend(
-            readiness
-                .markets
-                .iter()
-                .map(|market| match &market.verdict {
-                    Some(verdict) => table_row_from_verdict(verdict),
-                    None => table_row_for_outage(&market.market),
-                }),
-        );
-        rows.sort_by_key(table::easiest_first_sort_key);
-
         if self.json {
             output::print_json(&ReadinessWithCharges {
                 readiness,
-                charges: estimates,
+                charges: &estimates.main,
             });
         } else {
             if let Some(answer) = &readiness.answer {
-                self.print_answer(answer, estimates);
+                self.print_answer("", answer, || estimates.clone());
             }
 
-            self.print_verdicts_if_requested(&rows, catalogue);
             if self.why {
                 for assumption in &readiness.assumptions {
                     output::print_line(&format!("assumed: {assumption}"));
@@ -254,7 +238,10 @@ impl CheckArgs {
             )));
         }
 
-        let is_prohibited = rows.iter().any(|row| row.outcome == RowOutcome::Prohibited);
+        let verdicts = readiness.markets.iter().flat_map(|market| &market.verdict);
+        let is_prohibited = verdicts
+            .chain(&readiness.china)
+            .any(|verdict| verdict.outcome() == rules::Outcome::Prohibited);
         let is_refused = readiness
             .answer
             .as_ref()
@@ -305,108 +292,11 @@ fn command_error_from_status(server: &str, status: &Status) -> CommandError {
     }
 }
 
-/// Row of a market whose verdict is missing, because a service did not respond.
-fn table_row_for_outage(market: &str) -> VerdictRow {
-    VerdictRow {
-        market: market.to_owned(),
-        outcome: RowOutcome::Unreachable,
-        until: NO_DATE.to_owned(),
-        effort: u32::MAX,
-        ..VerdictRow::default()
-    }
-}
-
-fn decode_source_kind(source: &rules::Source) -> Option<tongguan_rules::SourceKind> {
-    use tongguan_api::common::v1::SourceKind as WireKind;
-    use tongguan_rules::SourceKind;
-
-    match source.kind() {
-        WireKind::LegalText => Some(SourceKind::LegalText),
-        WireKind::OfficialPage => Some(SourceKind::OfficialPage),
-        WireKind::Secondary => Some(SourceKind::Secondary),
-        WireKind::None => Some(SourceKind::None),
-        WireKind::Unspecified => None,
-    }
-}
-
-/// Converts a market's verdict, as the suite sends it, to a row of the table that `--why` prints.
-fn table_row_from_verdict(verdict: &rules::MarketVerdict) -> VerdictRow {
-    let outcome = match verdict.outcome() {
-        rules::Outcome::Permitted => RowOutcome::Permitted,
-        rules::Outcome::Conditional => RowOutcome::Conditional,
-        rules::Outcome::Undetermined => RowOutcome::Undetermined,
-        rules::Outcome::Prohibited => RowOutcome::Prohibited,
-        rules::Outcome::Unspecified => RowOutcome::Unspecified,
-    };
-    let until = match evidence::ship_by(verdict) {
-        Some(day) => day.to_string(),
-        // The rules could place the trip in time, and found no day on which the outcome gets worse.
-        None if verdict.ship_by.or(verdict.holds_through).is_some() => NO_DEADLINE.to_owned(),
-        None => NO_DATE.to_owned(),
-    };
-    let id_and_text = |reason: &rules::Reason| {
-        let text = reason.text.as_ref().map(|text| text.en.clone());
-        (reason.rule.clone(), text.unwrap_or_default())
-    };
-
-    VerdictRow {
-        market: verdict.market.clone(),
-        outcome,
-        until,
-        effort: verdict.effort,
-        reasons: verdict
-            .reasons
-            .iter()
-            .filter(|reason| reason.decisive)
-            .map(id_and_text)
-            .collect(),
-        source_kind: verdict
-            .reasons
-            .iter()
-            .find(|reason| reason.decisive)
-            .and_then(|reason| reason.source.as_ref())
-            .map(|source| crate::cli::rules::describe_source_kind(decode_source_kind(source))),
-        facts: verdict
-            .missing_facts
-            .iter()
-            .map(|fact| fact.name.clone())
-            .collect(),
-        documents: verdict
-            .missing_documents
-            .iter()
-            .map(|document| document.code.clone())
-            .collect(),
-    }
-}
-
 #[cfg(test)]
 mod tests {
-    use tongguan_api::google::r#type::Date;
     use tonic_types::ErrorDetails;
 
     use super::*;
-
-    #[test]
-    fn car_that_is_prohibited_now_and_permitted_later_shows_no_shipping_deadline() {
-        use rules::Outcome::{Permitted, Prohibited};
-        let until = |now: rules::Outcome, then: rules::Outcome| {
-            let day = Date {
-                year: 2026,
-                month: 7,
-                day: 5,
-            };
-            let verdict = rules::MarketVerdict {
-                outcome: now.into(),
-                outcome_after: then.into(),
-                ship_by: Some(day),
-                ..Default::default()
-            };
-            table_row_from_verdict(&verdict).until
-        };
-
-        assert_eq!(until(Permitted, Prohibited), "2026-07-05");
-        assert_eq!(until(Prohibited, Permitted), NO_DEADLINE);
-    }
 
     #[test]
     fn error_names_similar_codes_only_if_there_are_any() {

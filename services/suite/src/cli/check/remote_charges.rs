@@ -1,14 +1,11 @@
-//! Asks a running suite for each line of the charges of a VIN, and for its exchange rates.
+//! Asks a running suite for each line of the charges of a VIN.
 
 use pbjson_types::Struct;
-use tongguan_answer::{CarAnswer, VinFacts};
+use tongguan_answer::{MarketAnswer, VinFacts};
 use tongguan_api::destinations::v1::destination_rules_client::DestinationRulesClient;
-use tongguan_api::destinations::v1::{
-    ChargeEstimate, EstimateChargesRequest, ListExchangeRatesRequest,
-};
+use tongguan_api::destinations::v1::{ChargeEstimate, EstimateChargesRequest};
 use tongguan_api::registry::v1::GetVehicleRequest;
 use tongguan_api::registry::v1::vehicle_registry_client::VehicleRegistryClient;
-use tongguan_charges::Rates;
 use tongguan_language::text;
 use tongguan_rpc::Channel;
 use tongguan_rules::{Fact, Facts};
@@ -26,10 +23,10 @@ impl CheckArgs {
         channel: &Channel,
         vin: &Vin,
         stated_facts: &Facts,
-        answer: &CarAnswer,
+        answers: &[MarketAnswer],
     ) -> Result<Vec<ChargeEstimate>, CommandError> {
         let language = self.language_args.language();
-        let markets: Vec<String> = markets_with_charges(answer)
+        let markets: Vec<String> = markets_with_charges(answers)
             .map(|market| market.market.clone())
             .collect();
         if markets.is_empty() {
@@ -52,7 +49,7 @@ impl CheckArgs {
         // Lines that add up to another total than that of the answer would mislead.
         let totals_match_answer = |estimates: &[ChargeEstimate]| {
             let totals =
-                markets_with_charges(answer).map(|market| market.charges.as_ref()?.total.as_ref());
+                markets_with_charges(answers).map(|market| market.charges.as_ref()?.total.as_ref());
             totals.eq(estimates.iter().map(|estimate| estimate.total.as_ref()))
         };
         let reason = match response.map(|response| response.into_inner().estimates) {
@@ -95,19 +92,5 @@ impl CheckArgs {
             let _out_of_range = facts.set_int(Fact::ModelYear, year.into());
         }
         Ok(facts)
-    }
-
-    /// The exchange rates that the suite has loaded.
-    pub(super) async fn fetch_exchange_rates(
-        &self,
-        server: &str,
-        channel: &Channel,
-    ) -> Result<Rates, CommandError> {
-        let response = DestinationRulesClient::new(channel.clone())
-            .list_exchange_rates(self.authorised_request(ListExchangeRatesRequest {})?)
-            .await
-            .map_err(CommandError::call_error_mapper(server, "destinations"))?;
-
-        Ok(crate::cli::rates::parse_rates(response.get_ref()))
     }
 }

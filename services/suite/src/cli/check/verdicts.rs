@@ -1,4 +1,4 @@
-//! The verdicts by all rules from the stated facts alone, as `--why` and `--json` show them beside the short answer.
+//! The verdicts by all rules from the stated facts alone, as `--json` shows them beside the short answer.
 
 use std::borrow::Cow;
 
@@ -10,61 +10,15 @@ use tongguan_rules::{
 };
 use tongguan_vocabulary::CN_EXPORT;
 
-use super::table::{self, NO_DATE, NO_DEADLINE, RowOutcome, VerdictRow};
-use crate::cli::rules::describe_source_kind;
-
 /// Verdict of one market, with its last day.
 pub(super) struct MarketVerdict {
     verdict: Verdict,
     ship_by: ShippingDeadline,
-    /// The kind of source of the first deciding rule, in words.
-    source_kind: Option<&'static str>,
 }
 
 impl MarketVerdict {
     pub(super) fn is_prohibited(&self) -> bool {
         self.verdict.outcome == Outcome::Prohibited
-    }
-
-    /// Converts the verdict to a row of the table that `--why` prints.
-    pub(super) fn to_table_row(&self) -> VerdictRow {
-        let verdict = &self.verdict;
-        let rule_id_and_text = |id: &String| {
-            let rule = verdict.rules.iter().find(|rule| &rule.id == id);
-            let text = rule.map(|rule| rule.text.en.clone()).unwrap_or_default();
-            (id.clone(), text)
-        };
-        let outcome = match verdict.outcome {
-            Outcome::Permitted => RowOutcome::Permitted,
-            Outcome::Conditional => RowOutcome::Conditional,
-            Outcome::Undetermined => RowOutcome::Undetermined,
-            Outcome::Prohibited => RowOutcome::Prohibited,
-        };
-        let until = match &self.ship_by {
-            ShippingDeadline::NoDate { .. } => NO_DATE,
-            date @ (ShippingDeadline::Until { .. } | ShippingDeadline::Holds { .. }) => {
-                date.deadline().unwrap_or(NO_DEADLINE)
-            }
-        };
-
-        VerdictRow {
-            market: verdict.market.clone(),
-            outcome,
-            until: until.to_owned(),
-            effort: steps_to_permission(verdict),
-            reasons: verdict.reasons.iter().map(rule_id_and_text).collect(),
-            source_kind: self.source_kind,
-            facts: verdict
-                .missing_facts
-                .iter()
-                .map(|missing| missing.fact.fact.to_owned())
-                .collect(),
-            documents: verdict
-                .missing_documents
-                .iter()
-                .map(|missing| missing.code.clone())
-                .collect(),
-        }
     }
 }
 
@@ -77,17 +31,19 @@ pub(super) fn evaluate_markets(
     let facts = with_derived_facts(stated_facts);
 
     let mut verdicts: Vec<MarketVerdict> = packs_with_trip_facts(catalogue, &facts, markets)
-        .map(|(pack, facts)| {
-            let verdict = evaluate(pack, &facts);
-            let deciding_rule = verdict.reasons.first().and_then(|id| pack.rule(id));
-            MarketVerdict {
-                source_kind: deciding_rule.map(|rule| describe_source_kind(rule.source.kind)),
-                verdict,
-                ship_by: find_last_days(pack, &facts).first,
-            }
+        .map(|(pack, facts)| MarketVerdict {
+            verdict: evaluate(pack, &facts),
+            ship_by: find_last_days(pack, &facts).first,
         })
         .collect();
-    verdicts.sort_by_cached_key(|verdict| table::easiest_first_sort_key(&verdict.to_table_row()));
+    verdicts.sort_by_cached_key(|MarketVerdict { verdict, .. }| {
+        (
+            verdict.market != CN_EXPORT,
+            verdict.outcome,
+            steps_to_permission(verdict),
+            verdict.market.clone(),
+        )
+    });
     verdicts
 }
 
@@ -179,29 +135,20 @@ mod tests {
     use super::*;
 
     #[test]
-    fn prohibited_car_has_no_shipping_deadline_even_if_it_is_permitted_later() {
-        let pack = crate::cli::rules::builtin_catalogue()
-            .unwrap()
-            .find("KE")
-            .unwrap();
+    fn china_comes_first_and_a_prohibiting_market_last() {
+        let catalogue = crate::cli::rules::builtin_catalogue().unwrap();
+        let stated = json!({ "vehicle.category": "M1", "vehicle.body": "sedan", "vehicle.manufactured": "2005-03", "vehicle.first_registered": "2005-06", "vehicle.steering": "LHD", "trip.arrival": "2026-12-01" });
+        let facts = tongguan_answer::with_usual_trip(
+            &Facts::from_json(&stated).unwrap(),
+            time::macros::date!(2026 - 10 - 01),
+        );
 
-        for (now, then, last_day) in [
-            (Outcome::Permitted, Outcome::Prohibited, "2027-03-01"),
-            (Outcome::Prohibited, Outcome::Permitted, NO_DEADLINE),
-        ] {
-            let verdict = MarketVerdict {
-                verdict: evaluate(pack, &Facts::new()),
-                source_kind: None,
-                ship_by: ShippingDeadline::Until {
-                    over: "trip.arrival",
-                    last_day: "2027-03-01".to_owned(),
-                    now,
-                    then,
-                    rules: Vec::new(),
-                },
-            };
+        let verdicts = evaluate_markets(catalogue, &facts, &["KE".to_owned(), "KG".to_owned()]);
 
-            assert_eq!(verdict.to_table_row().until, last_day);
-        }
+        let codes: Vec<_> = verdicts
+            .iter()
+            .map(|market| &market.verdict.market)
+            .collect();
+        assert_eq!(codes, [CN_EXPORT, "KG", "KE"]);
     }
 }

@@ -117,7 +117,7 @@ fn to_load_error(status: Status, server: &str, origin: &str) -> CommandError {
 }
 
 /// The listed tables, with the reference rates of this program.
-pub(in crate::cli) fn parse_rates(listed: &pb::ListExchangeRatesResponse) -> Rates {
+pub(super) fn parse_rates(listed: &pb::ListExchangeRatesResponse) -> Rates {
     Rates::with_reference(listed.tables.iter().filter_map(parse_rate_table).collect())
 }
 

@@ -1,0 +1,163 @@
+//! The one view of an answer in words, which terminal, workbook, console and API lay out: a line for each market.
+
+mod buyer;
+mod footnotes;
+
+use tongguan_api::common::v1::{CarAnswer, MarketAnswer};
+use tongguan_language::{Language, text};
+
+pub use self::buyer::BuyerView;
+pub(crate) use self::footnotes::describe_main_assumptions;
+pub use self::footnotes::list_caveats;
+
+/// What a buyer is told about one market, or about leaving China.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct MarketView {
+    /// The name of the market.
+    pub name: String,
+    /// The answer for the stated importer, or else for a company.
+    pub main: BuyerView,
+    /// The answer for a private buyer, if no importer is stated and it reads differently.
+    pub private: Option<BuyerView>,
+    language: Language,
+}
+
+impl MarketView {
+    /// The view of one of a car's markets, or of its answer about leaving China.
+    pub fn new(car: &CarAnswer, market: &MarketAnswer, language: Language) -> Self {
+        let name = if car
+            .leaving_china
+            .as_ref()
+            .is_some_and(|china| china.market == market.market)
+        {
+            text!(language, "answer-title-leaving-china")
+        } else if market.name.is_empty() {
+            &market.market
+        } else {
+            &market.name
+        };
+
+        let mut main = BuyerView::new(car, market, language);
+        let mut private =
+            find_private_answer(car, market).map(|private| BuyerView::new(car, private, language));
+        // One buyer's last day is no reason to say the same verdict twice.
+        if let Some(private) = &mut private
+            && private.verdict == main.verdict
+            && private.deadline != main.deadline
+        {
+            private.move_deadline_to_notes(language);
+            main.move_deadline_to_notes(language);
+        }
+        if main.notes.is_empty() && private.iter().all(|private| private.notes.is_empty()) {
+            for buyer in private.iter_mut().chain([&mut main]) {
+                buyer.notes.extend(buyer.dominant_charge.take());
+            }
+        }
+
+        Self {
+            name: name.to_owned(),
+            private: private.filter(|private| *private != main),
+            main,
+            language,
+        }
+    }
+
+    /// Each buyer's name and answer. A single buyer has an empty name.
+    pub fn buyers(&self) -> Vec<(&'static str, &BuyerView)> {
+        match &self.private {
+            None => vec![("", &self.main)],
+            Some(private) => vec![
+                (text!(self.language, "answer-buyer-private"), private),
+                (text!(self.language, "answer-buyer-company"), &self.main),
+            ],
+        }
+    }
+
+    /// The verdict and the figure of each buyer.
+    pub fn summary(&self) -> String {
+        let language = self.language;
+        let company = &self.main;
+        let Some(private) = self
+            .private
+            .as_ref()
+            .filter(|private| private.describe(language) != company.describe(language))
+        else {
+            return company.describe(language);
+        };
+
+        let verdict = company.describe_verdict(language);
+        if private.describe_verdict(language) == verdict
+            && !private.figure.is_empty()
+            && !company.figure.is_empty()
+        {
+            return text!(
+                language,
+                "answer-with-both-charges",
+                verdict = verdict,
+                private = private.describe_figure(language),
+                company = company.describe_figure(language)
+            );
+        }
+        text!(
+            language,
+            "answer-both-buyers",
+            private = private.describe(language),
+            company = company.describe(language)
+        )
+    }
+
+    /// What is special to this car; empty if nothing is. What holds for one buyer only has that buyer's name.
+    pub fn note(&self) -> String {
+        let language = self.language;
+        let buyers = self.buyers();
+        let is_shared = |note: &&String| buyers.iter().all(|(_, buyer)| buyer.notes.contains(note));
+
+        let mut notes: Vec<String> = self.main.notes.iter().filter(is_shared).cloned().collect();
+        for (name, buyer) in &buyers {
+            let own_notes = buyer.notes.iter().filter(|note| !is_shared(note));
+            notes.extend(
+                own_notes
+                    .map(|note| text!(language, "answer-labelled", label = *name, text = note)),
+            );
+        }
+        notes.join(" · ")
+    }
+
+    /// The market's name and the summary.
+    pub fn headline(&self) -> String {
+        text!(
+            self.language,
+            "answer-labelled",
+            label = &self.name,
+            text = self.summary()
+        )
+    }
+
+    /// The headline and the note as one line.
+    pub fn line(&self) -> String {
+        match self.note().as_str() {
+            "" => self.headline(),
+            note => format!("{} · {note}", self.headline()),
+        }
+    }
+}
+
+/// The answer of the same market for a private buyer, if it differs.
+pub fn find_private_answer<'a>(
+    car: &'a CarAnswer,
+    market: &MarketAnswer,
+) -> Option<&'a MarketAnswer> {
+    car.private_buyer
+        .iter()
+        .find(|private| private.market == market.market)
+}
+
+/// Writes the `line` of each market of an answer in words.
+pub(crate) fn write_lines(car: &mut CarAnswer, language: Language) {
+    for index in 0..car.markets.len() {
+        let market = &car.markets[index];
+        let mut parts = vec![MarketView::new(car, market, language).line()];
+        parts.extend(footnotes::describe_excluded_charges(market, language));
+        car.markets[index].line = parts.join(" · ");
+    }
+}

@@ -1,0 +1,260 @@
+//! The first cars of a list as a table, with one line for each car.
+
+use std::cmp::Reverse;
+use std::collections::BTreeMap;
+
+use tongguan_answer::{
+    BuyerView, CarAnswer, MarketAnswer, MarketView, Verdict, format_amount, list_caveats,
+};
+use tongguan_api::common::v1::Amount;
+use tongguan_charges::Decimal;
+use tongguan_language::text;
+use unicode_width::UnicodeWidthStr;
+
+use super::columns::{GAP, Overflow, format_table, truncate_to_width, wrap_text};
+use super::listing_report::{count_by_market, market_code};
+use super::{AnsweredListing, ReportFormatter};
+
+/// Maximum number of cars in the table.
+const MAX_CARS: usize = 15;
+/// A narrower column of reasons would say nothing.
+const MIN_REASON_WIDTH: usize = 24;
+
+impl ReportFormatter<'_> {
+    /// A table of the first cars, and what holds for the answers of all.
+    pub(crate) fn tabulate_listings(&self, cars: &[AnsweredListing<'_>]) -> String {
+        if cars.is_empty() {
+            return String::new();
+        }
+        let language = self.language;
+        let shown = &cars[..cars.len().min(MAX_CARS)];
+
+        let mut text = if shown.iter().all(|car| car.answer.markets.len() <= 1) {
+            self.tabulate_lines(shown)
+        } else {
+            self.tabulate_markets(shown)
+        };
+        text += &self.wrap_paragraphs(&list_caveats(cars.iter().map(|car| car.answer), language));
+
+        if cars.len() > shown.len() {
+            text += &text!(
+                language,
+                "cli-check-more-cars",
+                count = cars.len() - shown.len()
+            );
+            text += " · ";
+        }
+        text + text!(language, "cli-check-see-all")
+    }
+
+    /// The table for cars with one market each. It has room for the whole line of that market.
+    fn tabulate_lines(&self, cars: &[AnsweredListing<'_>]) -> String {
+        let mut rows = self.start_rows(cars);
+        rows[0].push(text!(self.language, "cli-check-heading-answer").to_owned());
+
+        for (row, AnsweredListing { answer, .. }) in rows[1..].iter_mut().zip(cars) {
+            let china = answer
+                .leaving_china
+                .iter()
+                .filter(|china| answer.markets.is_empty() || Verdict::of(china) != Verdict::MayGo);
+            let lines: Vec<String> = answer
+                .markets
+                .iter()
+                .chain(china)
+                .map(|market| self.view(answer, market).line())
+                .collect();
+            row.push(lines.join(" · "));
+        }
+        format_table(&rows, 2, self.page_width(), Overflow::Wrap)
+    }
+
+    /// The table with a column for each market that fits the page, then the reasons if they fit, and a legend.
+    fn tabulate_markets(&self, cars: &[AnsweredListing<'_>]) -> String {
+        let language = self.language;
+        let mut rows = self.start_rows(cars);
+        let mut room = self.page_width().saturating_sub(table_width(&rows));
+        let mut shown_views = Vec::new();
+        let mut omitted = Vec::new();
+
+        let markets = count_by_market(cars);
+        for code in markets.iter().map(|market| market.code) {
+            let views: Vec<_> = cars
+                .iter()
+                .map(|car| self.find_view(car.answer, code))
+                .collect();
+            let mut column = vec![code.to_owned()];
+            column.extend(views.iter().map(|view| {
+                view.as_ref()
+                    .map(|view| self.format_cell(view))
+                    .unwrap_or_default()
+            }));
+
+            let width = column.iter().map(|cell| cell.width()).max().unwrap_or(0) + GAP;
+            if width > room {
+                omitted.push(code);
+                continue;
+            }
+            room -= width;
+            append_column(&mut rows, column);
+            shown_views.extend(views.into_iter().flatten());
+        }
+
+        if room >= MIN_REASON_WIDTH {
+            let mut column = vec![text!(language, "cli-check-heading-because").to_owned()];
+            column.extend(
+                cars.iter()
+                    .map(|car| self.describe_worst_answer(car.answer)),
+            );
+            append_column(&mut rows, column);
+        }
+
+        let mut legend = self.describe_cells(&shown_views);
+        if !omitted.is_empty() {
+            legend.push(text!(
+                language,
+                "cli-charges-more-markets",
+                markets = omitted.join(" ")
+            ));
+        }
+        format_table(
+            &rows,
+            rows[0].len() - 1,
+            self.page_width(),
+            Overflow::Truncate,
+        ) + &self.wrap_paragraphs(&legend)
+    }
+
+    /// The heading and a row for each car, with its line and its name. A name is cut to a quarter of the page, but keeps a
+    /// whole VIN.
+    fn start_rows(&self, cars: &[AnsweredListing<'_>]) -> Vec<Vec<String>> {
+        const MIN_NAME_WIDTH: usize = 18;
+
+        let name_width = (self.page_width() / 4).max(MIN_NAME_WIDTH);
+        let mut rows = vec![vec![
+            text!(self.language, "cli-check-heading-line").to_owned(),
+            text!(self.language, "cli-check-heading-car").to_owned(),
+        ]];
+        for car in cars {
+            let name = car.name.replace(char::is_control, " ");
+            rows.push(vec![
+                car.line.to_string(),
+                truncate_to_width(&name, name_width),
+            ]);
+        }
+        rows
+    }
+
+    pub(super) fn view(&self, car: &CarAnswer, market: &MarketAnswer) -> MarketView {
+        MarketView::new(car, market, self.language)
+    }
+
+    fn find_view(&self, car: &CarAnswer, code: &str) -> Option<MarketView> {
+        let mut markets = car.leaving_china.iter().chain(&car.markets);
+        Some(self.view(car, markets.find(|market| market_code(market) == code)?))
+    }
+
+    /// The sign of each buyer's verdict, with the figure in thousands of yuan.
+    fn format_cell(&self, view: &MarketView) -> String {
+        let format_buyer = |(_, buyer): (&str, &BuyerView)| {
+            let symbol = buyer.verdict.symbol();
+            let Some(yuan) = buyer.yuan else {
+                return symbol.to_owned();
+            };
+
+            let thousands = yuan / Decimal::ONE_THOUSAND;
+            let decimals = u32::from(thousands < Decimal::TEN);
+            let amount = Amount {
+                value: thousands.round_dp(decimals).normalize().to_string(),
+                ..Amount::default()
+            };
+            format!("{symbol} {}", format_amount(&amount, self.language))
+        };
+
+        let mut cells: Vec<String> = view.buyers().into_iter().map(format_buyer).collect();
+        cells.dedup();
+        cells.join(" / ")
+    }
+
+    /// The legend of the signs and figures that these cells have.
+    fn describe_cells(&self, views: &[MarketView]) -> Vec<String> {
+        let language = self.language;
+        let buyers = || {
+            views
+                .iter()
+                .flat_map(MarketView::buyers)
+                .map(|(_, buyer)| buyer)
+        };
+
+        let signs: BTreeMap<Verdict, String> = buyers()
+            .filter(|buyer| buyer.verdict != Verdict::HeldInChina)
+            .map(|buyer| {
+                (
+                    buyer.verdict,
+                    format!(
+                        "{} {}",
+                        buyer.verdict.symbol(),
+                        buyer.verdict.name(language)
+                    ),
+                )
+            })
+            .collect();
+
+        let mut sentences = Vec::new();
+        if buyers().any(|buyer| buyer.yuan.is_some()) {
+            sentences.push(text!(language, "cli-check-figures"));
+        }
+        if views.iter().any(|view| view.private.is_some()) {
+            sentences.push(text!(language, "cli-check-both-buyers"));
+        }
+
+        vec![
+            Vec::from_iter(signs.into_values()).join("   "),
+            sentences.join(text!(language, "answer-sentence-separator")),
+        ]
+    }
+
+    /// The reason of a car's worst verdict; that of China comes first. Empty if the car may go everywhere.
+    fn describe_worst_answer(&self, car: &CarAnswer) -> String {
+        let answers = car
+            .leaving_china
+            .iter()
+            .chain(&car.markets)
+            .chain(&car.private_buyer);
+        let worst = answers.min_by_key(|market| Reverse(Verdict::of(market)));
+
+        worst
+            .filter(|market| Verdict::of(market) != Verdict::MayGo)
+            .map(|market| self.describe_market_reason(car, market))
+            .unwrap_or_default()
+    }
+
+    pub(super) fn describe_market_reason(&self, car: &CarAnswer, market: &MarketAnswer) -> String {
+        format!(
+            "{}: {}",
+            market_code(market),
+            self.view(car, market).main.reason
+        )
+    }
+
+    fn wrap_paragraphs(&self, paragraphs: &[String]) -> String {
+        let lines = paragraphs
+            .iter()
+            .filter(|text| !text.is_empty())
+            .flat_map(|text| wrap_text(text, self.page_width()));
+        lines.map(|line| line + "\n").collect()
+    }
+}
+
+fn table_width(rows: &[Vec<String>]) -> usize {
+    let column_width = |index: usize| rows.iter().map(|row| row[index].width()).max().unwrap_or(0);
+    (0..rows[0].len())
+        .map(|index| column_width(index) + GAP)
+        .sum::<usize>()
+        - GAP
+}
+
+fn append_column(rows: &mut [Vec<String>], column: Vec<String>) {
+    for (row, cell) in rows.iter_mut().zip(column) {
+        row.push(cell);
+    }
+}
