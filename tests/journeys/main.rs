@@ -15,6 +15,7 @@ mod inspection_upload;
 mod jobs;
 mod list_words;
 mod rates_update;
+mod readme;
 mod records;
 mod recovery;
 mod released;

@@ -243,6 +243,33 @@ mod tests {
     use crate::cli::{Cli, Command};
 
     #[test]
+    fn both_sample_lists_give_the_answer_that_the_readme_shows() {
+        let root = Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
+        let readme = std::fs::read_to_string(root.join("README.md")).unwrap();
+        let (_, from_answer) = readme.split_once("```text\n").unwrap();
+        let (shown, _) = from_answer.split_once('…').unwrap();
+        let catalogue = super::super::rules::builtin_catalogue().unwrap();
+        let markets = ["RU", "KZ", "AE"].map(str::to_owned);
+        let day = time::macros::date!(2026 - 12 - 28);
+
+        let [english, chinese] = ["docs/stock.csv", "docs/stock.zh.csv"].map(|list| {
+            let cars = read_car_facts(&root.join(list)).unwrap();
+            let answers = cars.iter().map(|car| {
+                catalogue.unabridged_answer(&car.facts, None, &markets, day, Language::English)
+            });
+            answers
+                .map(|answer| format_for_terminal(&answer, Language::English))
+                .collect::<String>()
+        });
+
+        assert!(
+            english.starts_with(&shown.replace("\n    ", " ")),
+            "{english}"
+        );
+        assert_eq!(chinese, english);
+    }
+
+    #[test]
     fn unknown_car_make_is_printed_as_the_user_wrote_it() {
         let stated = serde_json::json!({ "vehicle.make": "某某牌", "vehicle.model": "X1" });
         let facts = Facts::from_json(&stated).unwrap();
