@@ -148,7 +148,7 @@ const importCars = async (user, cars) => {
 
   await link(user, "选车建单").waitFor();
   await user.look("answers");
-  assert.equal(await page.locator("#cars td[data-label=哈萨克斯坦] .charges").count(), cars.length, "cars with charges");
+  assert.equal(await page.locator("#cars td[data-label=哈萨克斯坦]:has(.charges)").count(), cars.length, "cars with charges");
   await user.click(link(user, "选车建单"));
 
   await user.choose(field(user, "方向盘位置"), "左舵");

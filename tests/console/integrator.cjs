@@ -104,7 +104,7 @@ module.exports = async (page) => {
     await page.selectOption("#market", "KZ");
     await page.click("main form button");
     await page.waitForURL(/market=KZ/);
-    assert.match(await page.getAttribute("img.badge", "alt"), /^Kazakhstan: yes/);
+    assert.match(await page.getAttribute("img.badge", "alt"), /^Kazakhstan: may go/);
     assert.ok(await page.locator("img.badge").evaluate((picture) => picture.complete && picture.naturalWidth > 100));
   });
   await everywhere(page, { events: "/console/integrator/events", badge: "/console/integrator/badge?vin=LSVTGD014N0000001&market=KZ" });

@@ -5,39 +5,50 @@ use std::path::PathBuf;
 use axum::Router;
 use axum::extract::Path;
 use axum::routing::get;
+use time::{Date, Duration};
 use tokio::net::TcpListener;
-use tongguan_vocabulary::Ids;
+use tokio::task::JoinSet;
+use tongguan_vocabulary::{Clock, Ids};
 
 use crate::test_server::{run_to_end, tongguan_command};
 
-/// A folder to work in, and a mock that serves the Russian file at `/DAY/PRICE_OF_THE_EURO`.
+/// A folder to work in, and a mock that serves the Russian file at `/AGE_IN_DAYS/PRICE_OF_THE_EURO`.
 struct MockBank {
     address: String,
     folder: PathBuf,
+    today: Date,
+    /// Dropping it stops the mock.
+    server: JoinSet<std::io::Result<()>>,
 }
 
 impl MockBank {
-    /// Starts the mock, and saves its rates of 2 March, with the euro at 100 roubles.
+    /// Starts the mock, and saves its rates of two days ago, with the euro at 100 roubles.
     async fn with_saved_rates() -> Self {
-        let serve_file = async |Path((day, euro)): Path<(String, String)>| {
+        // The command goes by the real day.
+        let today = Clock::system().today_in_china();
+        let serve_file = move |Path((age, euro)): Path<(i64, String)>| async move {
+            let day = today - Duration::days(age);
             format!(
                 "<ValCurs Date='{day}'><Valute><CharCode>EUR</CharCode><Value>{euro}</Value></Valute>\
                  <Valute><CharCode>CNY</CharCode><Value>12</Value></Valute></ValCurs>"
             )
         };
         let router = Router::new()
-            .route("/{day}/{euro}", get(serve_file))
+            .route("/{age}/{euro}", get(serve_file))
             .route("/page", get(async || "<html>Closed for maintenance</html>"))
             .route("/silent", get(std::future::pending::<()>));
         let listener = TcpListener::bind("127.0.0.1:0").await.unwrap();
-        let bank = Self {
+        let mut bank = Self {
+            server: JoinSet::new(),
+            today,
             address: format!("http://{}", listener.local_addr().unwrap()),
             folder: std::env::temp_dir().join(format!("tongguan-rates-{}", Ids::random().next())),
         };
-        tokio::spawn(axum::serve(listener, router).into_future());
+        bank.server
+            .spawn(axum::serve(listener, router).into_future());
         std::fs::create_dir(&bank.folder).unwrap();
 
-        let (code, output) = bank.run("rates update --from BANK/02.03.2026/100 --accept-jumps");
+        let (code, output) = bank.run("rates update --from BANK/2/100 --accept-jumps");
         assert_eq!(code, 0, "{output}");
         bank
     }
@@ -51,7 +62,8 @@ impl MockBank {
         )
     }
 
-    fn assert_saved(&self, day: &str, euro: u32) {
+    fn assert_saved(&self, age_in_days: i64, euro: u32) {
+        let day = self.today - Duration::days(age_in_days);
         let (_, listed) = self.run("rates list");
         assert!(
             listed.starts_with(&format!("CBR  {day}  CNY/RUB=12 EUR/RUB={euro}\n")),
@@ -76,7 +88,7 @@ async fn check_uses_the_updated_rates() {
     let (_, answer) = bank.run("check car.json --to RU --why");
 
     assert!(answer.contains("540,000 RUB"), "{answer}");
-    assert!(answer.contains("old: those of 2 March 2026"), "{answer}");
+    assert!(!answer.contains("out of date"), "{answer}");
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -84,7 +96,7 @@ async fn every_failure_is_named_and_the_last_rates_stay() {
     let bank = MockBank::with_saved_rates().await;
 
     let (code, output) = bank.run(
-        "rates update --from BANK/page --from BANK/missing --from BANK/01.03.2026/99 --from BANK/01.03.2999/99 --from BANK/03.03.2026/11",
+        "rates update --from BANK/page --from BANK/missing --from BANK/3/99 --from BANK/-30/99 --from BANK/30/99 --from BANK/1/11",
     );
     let (_, after_timeout) = bank.run("rates update --from BANK/silent --timeout 1");
 
@@ -92,6 +104,7 @@ async fn every_failure_is_named_and_the_last_rates_stay() {
     for reason in [
         "not the daily XML file",
         "404",
+        "out of date",
         "newer ones are in use",
         "no bank can know",
         "EUR/RUB 100 → 11",
@@ -99,14 +112,14 @@ async fn every_failure_is_named_and_the_last_rates_stay() {
         assert!(output.contains(reason), "{output}");
     }
     assert!(after_timeout.contains("timed out"), "{after_timeout}");
-    bank.assert_saved("2026-03-02", 100);
+    bank.assert_saved(2, 100);
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn failure_of_one_bank_does_not_hold_back_another() {
     let bank = MockBank::with_saved_rates().await;
 
-    bank.run("rates update --from BANK/missing --from BANK/03.03.2026/104");
+    bank.run("rates update --from BANK/missing --from BANK/1/104");
 
-    bank.assert_saved("2026-03-03", 104);
+    bank.assert_saved(1, 104);
 }

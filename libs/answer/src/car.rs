@@ -3,7 +3,7 @@
 mod private_buyer;
 
 use time::Date;
-use tongguan_api::common::v1::{Answer, CarAnswer, MarketAnswer};
+use tongguan_api::common::v1::{Answer, Buyer, CarAnswer, MarketAnswer};
 use tongguan_rules::{Fact, FactSet, Facts, Pack, day};
 use tongguan_vocabulary::{add_months, parse_day};
 
@@ -92,7 +92,15 @@ impl CarJudge<'_> {
         if let Some(tariffs) = self.tariffs {
             self.add_charges(&mut answer, &car, facts, tariffs);
         }
-        answer.private_buyer = self.judge_for_private_buyer(&answer, &car, facts);
+        match car.with_private_importer(facts) {
+            Some(private_car) => {
+                answer.private_buyer = self.judge_for_private_buyer(&answer, &private_car, facts);
+            }
+            None if facts.word(Fact::ImporterKind) == Some("individual") => {
+                answer.set_only_buyer(Buyer::Private);
+            }
+            None => answer.set_only_buyer(Buyer::Company),
+        }
         self.mark_far_deadlines(&mut answer);
         answer
     }
@@ -255,6 +263,8 @@ fn can_describe_vehicle(fact: Fact, car: &CarWithAssumptions) -> bool {
 fn adjust_to_stated_facts(answer: &mut MarketAnswer, car: &CarWithAssumptions) {
     ask_for_registration_date_instead(answer, car);
     if let Some(heading) = car.unreadable_column_heading() {
+        // The column may bar the car in every month.
+        answer.better_months = None;
         add_uncertain_step(answer, &remark_with_value(CHECK_COLUMN, &heading).code);
     }
 

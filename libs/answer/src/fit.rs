@@ -1,7 +1,7 @@
 //! Keeps the answer for one market short enough to be stored with each listing.
 
 use tongguan_api::common::v1::{
-    Answer, CarAnswer, ChargeSummary, MarketAnswer, Outlook, SourceKind,
+    Answer, Buyer, CarAnswer, ChargeSummary, MarketAnswer, Outlook, SourceKind,
 };
 use tongguan_language::{Language, text};
 
@@ -101,9 +101,12 @@ fn drop_optional_parts_until(answer: &mut CarAnswer, is_done: fn(&CarAnswer) -> 
 
 fn drop_view(answer: &mut CarAnswer) {
     answer.main_assumptions.clear();
+    answer.set_only_buyer(Buyer::Unspecified);
     for market in market_and_export_answers_mut(answer) {
         market.line.clear();
         market.until_is_far = false;
+        market.better_months = None;
+        market.disputed_category.clear();
     }
 }
 

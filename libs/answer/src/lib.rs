@@ -53,7 +53,7 @@ pub use sentence::describe_rule;
 pub use summary::{is_definite_answer, is_refused};
 pub use terminal::{Estimates, format_for_terminal, format_with_explanation};
 pub use tongguan_api::common::v1::{
-    Answer, CarAnswer, ChargeSummary, MarketAnswer, Need, Outlook, RuleNotice,
+    Answer, Buyer, CarAnswer, ChargeSummary, MarketAnswer, Need, Outlook, RuleNotice,
 };
 pub use tongguan_api::destinations::v1::EstimateChargesResponse;
 pub use tongguan_language::{Language, UnknownLanguage};

@@ -96,6 +96,9 @@ pub(crate) fn render_market(answer: &mut MarketAnswer, pack: Option<&Pack>, lang
         answer.name = words::market_name(pack, language);
         if let Some(rule) = pack.rule(&answer.rule) {
             answer.source_kind = api_source_kind(rule).into();
+            if answer.sources_conflict {
+                answer.disputed_category.clone_from(&rule.category);
+            }
         }
         if let Some(notice) = &answer.notice {
             if !answer.because.is_empty() {

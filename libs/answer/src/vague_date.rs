@@ -3,7 +3,7 @@
 //! If the car may go whatever the month, a question for the month would only hold the seller up. The answer is then that of the
 //! hardest month, and a remark names the months that are easier.
 
-use tongguan_api::common::v1::{Answer, MarketAnswer, Need, Outlook};
+use tongguan_api::common::v1::{Answer, BetterMonths, MarketAnswer, Need, Outlook};
 use tongguan_rules::{Decision, Fact, Facts, Pack, PeriodDecider, Slot, day};
 
 use crate::codes::{EASIER_IF_EARLIER, EASIER_IF_LATER, remark_with_value};
@@ -38,17 +38,31 @@ struct MonthDifficulty {
 /// Judges the facts. If a date of the car is too vague for a rule, judges each of its months, and gives their combined answer
 /// if they agree on whether the car may go.
 pub(crate) fn judge_each_possible_month(pack: &Pack, facts: &Facts) -> MarketJudgement {
-    let judgement = judge_facts(pack, facts);
-
-    judgement
+    let mut judgement = judge_facts(pack, facts);
+    let Some(months) = judgement
         .vague_date
-        .and_then(|date| combine_month_answers(pack, facts, date))
-        .unwrap_or(judgement)
+        .and_then(|date| judge_months(pack, facts, date))
+    else {
+        return judgement;
+    };
+
+    let better_months = find_better_months(months.date_fact, &months.months);
+    if let Some(combined) = combine_month_answers(months) {
+        judgement = combined;
+    }
+    judgement.answer.better_months = better_months;
+    judgement
 }
 
-/// Judges each month of a vague date, and returns the hardest answer with the steps of all months. `None` if the car may go
-/// in some months and not in others.
-fn combine_month_answers(pack: &Pack, facts: &Facts, date_fact: Fact) -> Option<MarketJudgement> {
+/// The months of a vague date, and their distinct judgements.
+struct JudgedMonths {
+    date_fact: Fact,
+    months: Vec<MonthDifficulty>,
+    variants: Vec<(Decision, MarketJudgement)>,
+}
+
+/// Judges each month of a vague date; `None` if there are too many.
+fn judge_months(pack: &Pack, facts: &Facts, date_fact: Fact) -> Option<JudgedMonths> {
     let period = facts.slot(date_fact);
     if period.hi > day::add_months(period.lo, MAX_MONTHS) {
         return None;
@@ -77,6 +91,46 @@ fn combine_month_answers(pack: &Pack, facts: &Facts, date_fact: Fact) -> Option<
             difficulty: judge_day(month.lo).max(judge_day(month.hi)),
         })
         .collect();
+
+    Some(JudgedMonths {
+        date_fact,
+        months,
+        variants,
+    })
+}
+
+/// The months with the best answer, if they admit the car and are the last or the first ones, but not all.
+fn find_better_months(date_fact: Fact, months: &[MonthDifficulty]) -> Option<BetterMonths> {
+    let best = months
+        .iter()
+        .map(|month| month.difficulty)
+        .min()
+        .filter(|best| best.severity < AnswerSeverity::Open)?;
+    let is_best = |month: &&MonthDifficulty| month.difficulty == best;
+    if months.iter().all(|month| is_best(&month)) {
+        return None;
+    }
+
+    let first_of_later = months.iter().rev().take_while(is_best).last();
+    let border = first_of_later.or_else(|| months.iter().take_while(is_best).last())?;
+    Some(BetterMonths {
+        fact: date_fact.name().to_owned(),
+        month: day::to_date(border.first_day)?
+            .replace_day(1)
+            .ok()?
+            .to_string(),
+        later: first_of_later.is_some(),
+        outlook: best.outlook.into(),
+    })
+}
+
+/// The hardest answer with the steps of all months. `None` if the car may go in some months and not in others.
+fn combine_month_answers(judged: JudgedMonths) -> Option<MarketJudgement> {
+    let JudgedMonths {
+        date_fact,
+        months,
+        variants,
+    } = judged;
 
     let answers = || variants.iter().map(|(_, judgement)| &judgement.answer);
     if !answers().all(is_permitted) && !answers().all(|answer| answer.answer() == Answer::No) {

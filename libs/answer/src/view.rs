@@ -2,6 +2,7 @@
 
 mod buyer;
 mod footnotes;
+mod reason;
 
 use tongguan_api::common::v1::{CarAnswer, MarketAnswer};
 use tongguan_language::{Language, text};
@@ -73,6 +74,13 @@ impl MarketView {
         }
     }
 
+    /// False if the two kinds of buyer get different verdicts.
+    pub fn has_one_verdict(&self) -> bool {
+        self.private
+            .as_ref()
+            .is_none_or(|private| private.verdict == self.main.verdict)
+    }
+
     /// The verdict and the figure of each buyer.
     pub fn summary(&self) -> String {
         let language = self.language;
@@ -114,11 +122,20 @@ impl MarketView {
 
         let mut notes: Vec<String> = self.main.notes.iter().filter(is_shared).cloned().collect();
         for (name, buyer) in &buyers {
-            let own_notes = buyer.notes.iter().filter(|note| !is_shared(note));
-            notes.extend(
-                own_notes
-                    .map(|note| text!(language, "answer-labelled", label = *name, text = note)),
-            );
+            let own_notes: Vec<&str> = buyer
+                .notes
+                .iter()
+                .filter(|note| !is_shared(note))
+                .map(String::as_str)
+                .collect();
+            if !own_notes.is_empty() {
+                notes.push(text!(
+                    language,
+                    "answer-labelled",
+                    label = *name,
+                    text = own_notes.join(" · ")
+                ));
+            }
         }
         notes.join(" · ")
     }

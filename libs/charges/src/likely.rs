@@ -7,6 +7,7 @@ mod other_total;
 use rust_decimal::{Decimal, RoundingStrategy};
 
 pub use self::assumption::Assumption;
+use self::other_total::OtherTotalSearch;
 pub use self::other_total::{Circumstance, OtherTotal};
 use crate::car::Car;
 use crate::car_fact::CarFact;
@@ -17,8 +18,8 @@ use crate::tariff::Tariff;
 
 /// A range whose ends differ by more than this factor, 1.5, is too wide for one figure alone.
 const WIDE_RANGE: Decimal = Decimal::from_parts(15, 0, 0, false, 1);
-/// The same factor, 1.2, for what stays open under the typical assumptions. It is lower, because the figure is the upper end.
-const WIDE_REMAINDER: Decimal = Decimal::from_parts(12, 0, 0, false, 1);
+/// A total that changes by more than this factor, 1.2, jumps.
+const JUMP: Decimal = Decimal::from_parts(12, 0, 0, false, 1);
 
 /// The likely total of an estimate, in its currency.
 #[derive(Debug, Clone)]
@@ -27,7 +28,7 @@ pub struct LikelyTotal<'a> {
     pub amount: Decimal,
     /// What was assumed to get it.
     pub assumptions: Vec<Assumption>,
-    /// If the range is wide, the total that lies farthest from the figure when one assumption is wrong.
+    /// If the range is wide, the total if the assumption that matters most is wrong.
     pub other: Option<OtherTotal>,
     /// The charge that makes up more than half of the figure. Its upper end counts.
     pub dominant_line: Option<ChargeRow<'a>>,
@@ -92,15 +93,29 @@ impl Tariff {
             return Err(estimator.find_needed_facts(&case));
         };
 
+        // A figure would mislead if one wrong assumption leaves the total without any limit.
+        if range.high.is_none()
+            && let Some(open_case) = estimator.find_variant_without_figure(car, &case)
+        {
+            return Err(estimator.find_needed_facts(&open_case));
+        }
+
         let remainder = case.estimate.total.unwrap_or(range);
         if remainder.as_exact().is_none() {
             case.assumptions.push(Assumption::DearerCase(
                 case.estimate.missing_facts.first().copied(),
             ));
         }
-        let is_wide =
-            spans_more_than(range, WIDE_RANGE) || spans_more_than(remainder, WIDE_REMAINDER);
-        let other = is_wide.then(|| estimator.find_other_total(car, &case, figure, range));
+        let is_wide = spans_more_than(range, WIDE_RANGE) || spans_more_than(remainder, JUMP);
+        let other = is_wide.then(|| {
+            OtherTotalSearch {
+                estimator,
+                case: &case,
+                figure,
+                range,
+            }
+            .run(car)
+        });
 
         let is_dominant = |line: &ChargeRow<'_>| line.amount.high > Some(figure / Decimal::TWO);
         Ok(LikelyTotal {
@@ -115,6 +130,30 @@ impl Tariff {
 impl<'a> VariantEstimator<'a> {
     fn estimate(self, car: &Car) -> Option<Estimate<'a>> {
         self.tariff.estimate_amounts(car, self.rates).ok()
+    }
+
+    /// The typical case with one value changed.
+    fn vary(self, case: &TypicalCase<'_>, changed: Assumption) -> Option<TypicalCase<'a>> {
+        let mut car = case.car.clone();
+        changed.apply(&mut car);
+
+        let estimate = self.estimate(&car)?;
+        Some(self.assume_typical_values(car, estimate))
+    }
+
+    fn find_variant_without_figure(
+        self,
+        stated: &Car,
+        case: &TypicalCase<'_>,
+    ) -> Option<TypicalCase<'a>> {
+        let extremes = case
+            .assumptions
+            .iter()
+            .filter_map(|assumption| assumption.extremes(stated))
+            .flatten();
+        extremes
+            .filter_map(|extreme| self.vary(case, extreme))
+            .find(|variant| variant.figure().is_none())
     }
 
     /// Gives a typical value to each fact that the estimate misses. Another customs procedure may then miss further facts.

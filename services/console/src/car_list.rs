@@ -270,10 +270,10 @@ impl CarFilter {
                 (day.is_none(), day)
             }),
             CarOrder::Answer => {
-                cars.sort_by_cached_key(|car| car.rank(AnswerOrder::Verdict, &self.market))
+                cars.sort_by_cached_key(|car| car.rank(AnswerOrder::Verdict, &self.market));
             }
             CarOrder::Charges => {
-                cars.sort_by_cached_key(|car| car.rank(AnswerOrder::Charges, &self.market))
+                cars.sort_by_cached_key(|car| car.rank(AnswerOrder::Charges, &self.market));
             }
         }
         cars

@@ -13,15 +13,12 @@ impl CarJudge<'_> {
     pub(super) fn judge_for_private_buyer(
         &self,
         for_company: &CarAnswer,
-        car: &CarWithAssumptions,
+        private_car: &CarWithAssumptions,
         stated: &Facts,
     ) -> Vec<MarketAnswer> {
-        let Some(private_car) = car.with_private_importer(stated) else {
-            return Vec::new();
-        };
         let inputs = self.tariffs.map(|tariffs| {
             ChargeInputs::read(
-                &private_car,
+                private_car,
                 stated,
                 tariffs.exchange_rates(),
                 self.today,
@@ -43,7 +40,7 @@ impl CarJudge<'_> {
                 continue;
             }
 
-            let mut private = self.judge_market(pack, &private_car);
+            let mut private = self.judge_market(pack, private_car);
             if let Some((tariffs, inputs)) = charges
                 && private.answer() != Answer::No
             {

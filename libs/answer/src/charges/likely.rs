@@ -126,8 +126,8 @@ fn encode_assumption(assumption: Assumption) -> String {
 
 fn encode_circumstance(circumstance: Circumstance) -> String {
     match circumstance {
-        Circumstance::MadeBy(day) => format!("{} <= {day}", Fact::Manufactured.name()),
-        Circumstance::MadeFrom(day) => format!("{} >= {day}", Fact::Manufactured.name()),
+        Circumstance::AtMost(limit) => encode_assumption(limit).replace('=', "<="),
+        Circumstance::AtLeast(limit) => encode_assumption(limit).replace('=', ">="),
         Circumstance::Value(assumption) => encode_assumption(assumption),
         Circumstance::CheaperCase(fact) => format!("{} = {CHEAPER}", name_fact_or_sources(fact)),
     }
@@ -195,7 +195,7 @@ fn describe_assumption(code: &str, language: Language) -> Option<String> {
         ),
         Fact::Manufactured => text!(
             language,
-            "answer-assumed-made-in",
+            "charges-assumed-made-in",
             month = format_month(parse_day(value)?, language)
         ),
         Fact::EngineCc => text!(language, "charges-assumed-engine", cc = number()),
@@ -210,13 +210,13 @@ fn describe_other_total(details: &LikelyDetails, language: Language) -> Option<S
     let parts: Vec<&str> = details.other_if.split(' ').collect();
 
     Some(match parts[..] {
-        [_, "<=", day] => text!(
+        [name, "<=", day] if name == Fact::Manufactured.name() => text!(
             language,
             "charges-other-made-by",
             amount = amount,
             day = format_day(day, language)
         ),
-        [_, ">=", day] => text!(
+        [name, ">=", day] if name == Fact::Manufactured.name() => text!(
             language,
             "charges-other-made-from",
             amount = amount,
@@ -229,11 +229,29 @@ fn describe_other_total(details: &LikelyDetails, language: Language) -> Option<S
             amount = amount,
             fact = find_fact_label(name, language)?
         ),
-        _ => text!(
-            language,
-            "charges-other-value",
-            amount = amount,
-            value = describe_assumption(&details.other_if, language)?
-        ),
+        [name, comparison, number] => {
+            let value = describe_assumption(&format!("{name} = {number}"), language)?;
+            match comparison {
+                "<=" => text!(
+                    language,
+                    "charges-other-at-most",
+                    amount = amount,
+                    value = value
+                ),
+                ">=" => text!(
+                    language,
+                    "charges-other-at-least",
+                    amount = amount,
+                    value = value
+                ),
+                _ => text!(
+                    language,
+                    "charges-other-value",
+                    amount = amount,
+                    value = value
+                ),
+            }
+        }
+        _ => return None,
     })
 }

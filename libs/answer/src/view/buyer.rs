@@ -3,26 +3,11 @@
 use tongguan_api::common::v1::{CarAnswer, ChargeSummary, MarketAnswer};
 use tongguan_charges::Decimal;
 use tongguan_language::{Language, text};
-use tongguan_rules::Fact;
+use tongguan_vocabulary::CN_EXPORT;
 
+use super::reason::describe_reason;
 use crate::charges::{format_amount, format_figure};
-use crate::codes::{
-    CHECK_COLUMN, CHECK_DAMAGE, CONFIRMATION, EASIER_IF_EARLIER, EASIER_IF_LATER,
-    EMISSION_DOUBTFUL, EMISSION_UNLIKELY, LEAVE_BY,
-};
-use crate::notice::split_off_notice;
 use crate::verdict::Verdict;
-use crate::words::join_need_texts;
-
-/// Remarks that say how the deciding rule bears on this car.
-const REMARKS_ABOUT_THE_CAR: [&str; 4] = [
-    EMISSION_DOUBTFUL,
-    EMISSION_UNLIKELY,
-    EASIER_IF_LATER,
-    EASIER_IF_EARLIER,
-];
-/// Steps that are a doubt of their own, whichever rule the answer names.
-const DOUBTFUL_STEPS: [&str; 3] = [CHECK_COLUMN, CHECK_DAMAGE, LEAVE_BY];
 
 /// The answer for one kind of buyer. A text is empty where there is nothing to say.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -39,6 +24,10 @@ pub struct BuyerView {
     pub yuan: Option<Decimal>,
     /// True if charges are due, and no fact would give them a figure.
     is_unestimated: bool,
+    /// True if some of the months that a vague date allows give a better verdict.
+    depends_on_age: bool,
+    /// True if the notes name another amount beside the figure.
+    pub may_jump: bool,
     /// Why the car may not go, or may be stopped.
     pub reason: String,
     /// The reason, and what there is to say about the charges.
@@ -55,13 +44,7 @@ impl BuyerView {
         let in_yuan = details.and_then(|details| details.in_cny.as_ref());
         let shows_deadline = !verdict.is_refusal() && !market.until_is_far;
 
-        let reason = match Verdict::of(market) {
-            _ if verdict == Verdict::HeldInChina => String::new(),
-            Verdict::MayGo if verdict != Verdict::MayGo => {
-                text!(language, "answer-reason-export-in-doubt").to_owned()
-            }
-            _ => describe_reason(market, language),
-        };
+        let reason = describe_reason(car, market, language);
         let mut notes = vec![reason.clone()];
         notes.extend(
             charges
@@ -69,6 +52,11 @@ impl BuyerView {
                 .flat_map(|charges| list_charge_notes(charges, language)),
         );
         notes.retain(|note| !note.is_empty());
+
+        let is_unestimated = match charges {
+            Some(charges) => details.is_none() && describe_figure(charges, language).is_none(),
+            None => verdict <= Verdict::Unlikely && market.market != CN_EXPORT,
+        };
 
         Self {
             verdict,
@@ -84,9 +72,9 @@ impl BuyerView {
                 .map(|yuan| format_figure(yuan, language))
                 .unwrap_or_default(),
             yuan: in_yuan.and_then(|yuan| yuan.value.parse().ok()),
-            is_unestimated: charges.is_some_and(|charges| {
-                details.is_none() && describe_figure(charges, language).is_none()
-            }),
+            is_unestimated,
+            depends_on_age: market.better_months.is_some() && !verdict.is_refusal(),
+            may_jump: details.is_some_and(|details| details.other.is_some()),
             reason,
             notes,
             dominant_charge: details
@@ -120,7 +108,11 @@ impl BuyerView {
     }
 
     pub(super) fn describe_verdict(&self, language: Language) -> String {
-        let verdict = self.verdict.name(language);
+        let verdict = if self.depends_on_age {
+            text!(language, "answer-verdict-by-age")
+        } else {
+            self.verdict.name(language)
+        };
         match self.verdict {
             _ if self.deadline.is_empty() => verdict.to_owned(),
             Verdict::MayGo => text!(
@@ -150,64 +142,6 @@ impl BuyerView {
             details = &self.figure_in_yuan
         )
     }
-}
-
-/// The reason for a no or a doubt. A rule that the car meets is no reason.
-fn describe_reason(market: &MarketAnswer, language: Language) -> String {
-    let (rule, notice) = split_off_notice(market, language);
-    let find_step = |codes: &[&str]| {
-        market
-            .needs
-            .iter()
-            .find(|need| codes.contains(&need.code.as_str()))
-    };
-
-    let mut sentences = match Verdict::of(market) {
-        Verdict::MayGo => Vec::new(),
-        Verdict::NeedFact => {
-            let facts = join_need_texts(&market.needs, language);
-            // The rule would read as a no, although the car may be on either side of its limit.
-            let cause = match &market.needs[..] {
-                [need] if need.code == Fact::Manufactured.name() => {
-                    text!(language, "answer-reason-exact-age")
-                }
-                _ => rule,
-            };
-            vec![
-                cause.to_owned(),
-                text!(language, "answer-reason-needed-facts", facts = facts),
-            ]
-        }
-        Verdict::Doubtful | Verdict::Unlikely => {
-            if let Some(step) = find_step(&DOUBTFUL_STEPS) {
-                return step.what.clone();
-            }
-
-            let confirmation =
-                find_step(&[CONFIRMATION]).map(|_| text!(language, "answer-reason-confirm"));
-            let remark = market
-                .remarks
-                .iter()
-                .find(|remark| REMARKS_ABOUT_THE_CAR.contains(&remark.code.as_str()));
-            let about_the_car = remark.map(|remark| remark.what.as_str()).or(confirmation);
-            vec![
-                rule.to_owned(),
-                about_the_car.unwrap_or_default().to_owned(),
-            ]
-        }
-        Verdict::Unavailable | Verdict::HeldInChina | Verdict::MayNotGo => vec![rule.to_owned()],
-    };
-
-    // The last day covers a single rule that changes. Only a whole new version of the rules is news.
-    if market
-        .notice
-        .as_ref()
-        .is_some_and(|notice| notice.rule.is_empty() && !notice.changes_on.is_empty())
-    {
-        sentences.push(notice.to_owned());
-    }
-    sentences.retain(|sentence| !sentence.is_empty());
-    sentences.join(text!(language, "answer-sentence-separator"))
 }
 
 /// The likely total. A stored answer without one shows its range, but never a lower limit.

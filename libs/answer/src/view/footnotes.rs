@@ -27,7 +27,7 @@ pub(crate) fn describe_main_assumptions(car: &CarAnswer, language: Language) -> 
             .chain(of_figures)
             .chain(conditions),
     );
-    (!clauses.is_empty()).then(|| {
+    (!clauses.is_empty() && open_markets().next().is_some()).then(|| {
         text!(
             language,
             "answer-labelled",

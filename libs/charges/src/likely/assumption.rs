@@ -105,7 +105,7 @@ impl Assumption {
                 car.freight = Some(Money {
                     amount,
                     currency: Currency::USD,
-                })
+                });
             }
             Self::DearerCase(_) => {}
         }

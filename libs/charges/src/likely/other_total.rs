@@ -1,9 +1,10 @@
 //! Finds the assumption that matters most to a likely total, and the total if it is wrong.
 
 use rust_decimal::Decimal;
-use time::{Date, Duration};
+use time::{Date, Month};
+use tongguan_vocabulary::add_months;
 
-use super::{Assumption, TypicalCase, VariantEstimator, round_within};
+use super::{Assumption, JUMP, TypicalCase, VariantEstimator, round_within};
 use crate::car::Car;
 use crate::car_fact::CarFact;
 use crate::money::Amount;
@@ -20,93 +21,186 @@ pub struct OtherTotal {
 /// What holds instead of an assumption.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Circumstance {
-    /// The car was made on this day or earlier.
-    MadeBy(Date),
-    /// The car was made on this day or later.
-    MadeFrom(Date),
+    /// The fact has this value or a lower one; a day is this or an earlier one.
+    AtMost(Assumption),
+    /// The fact has this value or a higher one.
+    AtLeast(Assumption),
     /// The fact has this value.
     Value(Assumption),
     /// The cheapest case that this fact leaves open; without a fact, the cheapest reading of sources that differ.
     CheaperCase(Option<CarFact>),
 }
 
-impl VariantEstimator<'_> {
-    /// Tries both extremes of each assumption, and returns the total within `range` that is farthest from `figure`.
-    pub(super) fn find_other_total(
-        self,
-        stated: &Car,
-        case: &TypicalCase<'_>,
-        figure: Decimal,
-        range: Amount,
-    ) -> Option<OtherTotal> {
-        let extremes = case
+/// The search for other totals around one figure.
+pub(super) struct OtherTotalSearch<'a, 'case> {
+    pub(super) estimator: VariantEstimator<'a>,
+    pub(super) case: &'case TypicalCase<'a>,
+    pub(super) figure: Decimal,
+    pub(super) range: Amount,
+}
+
+impl OtherTotalSearch<'_, '_> {
+    /// Moves each assumption towards its extremes until the total jumps, and returns the total that is farthest from the figure.
+    pub(super) fn run(&self, stated: &Car) -> Option<OtherTotal> {
+        let mut candidates = vec![OtherTotal {
+            amount: self.case.estimate.total?.low,
+            circumstance: Circumstance::CheaperCase(
+                self.case.estimate.missing_facts.first().copied(),
+            ),
+        }];
+        for assumption in &self.case.assumptions {
+            let extremes = assumption.extremes(stated).into_iter().flatten();
+            candidates
+                .extend(extremes.filter_map(|extreme| self.move_towards(*assumption, extreme)));
+        }
+
+        let farthest = self
+            .pick_farthest(candidates)
+            .or_else(|| self.find_cheaper_variant(stated))?;
+
+        Some(OtherTotal {
+            amount: round_within(farthest.amount, self.range),
+            ..farthest
+        })
+    }
+
+    /// An assumption may matter only together with the cheaper reading of the sources. The lower end of the range will not do
+    /// instead, because it can mix cases that exclude each other.
+    fn find_cheaper_variant(&self, stated: &Car) -> Option<OtherTotal> {
+        let extremes = self
+            .case
             .assumptions
             .iter()
             .filter_map(|assumption| assumption.extremes(stated))
             .flatten();
-        let variants = extremes.filter_map(|extreme| {
+
+        self.pick_farthest(extremes.filter_map(|extreme| {
             Some(OtherTotal {
-                amount: self.estimate_with(case, extreme)?,
-                circumstance: Circumstance::Value(extreme),
+                amount: self.estimator.vary(self.case, extreme)?.estimate.total?.low,
+                circumstance: Circumstance::CheaperCase(extreme.fact()),
             })
-        });
-        let cheaper_case = OtherTotal {
-            amount: case.estimate.total?.low,
-            circumstance: Circumstance::CheaperCase(case.estimate.missing_facts.first().copied()),
-        };
-
-        let farthest = std::iter::once(cheaper_case)
-            .chain(variants)
-            .filter(|other| other.amount != figure && range.contains(Amount::exactly(other.amount)))
-            .max_by_key(|other| (other.amount - figure).abs())?;
-
-        let circumstance = match farthest.circumstance {
-            Circumstance::Value(Assumption::Manufactured(day)) => {
-                self.find_deciding_day(case, day, farthest.amount)?
-            }
-            circumstance => circumstance,
-        };
-        Some(OtherTotal {
-            amount: round_within(farthest.amount, range),
-            circumstance,
-        })
+        }))
     }
 
-    /// Bisects between the assumed day of manufacture and an extreme one, for the nearest day that gives the extreme's total.
-    fn find_deciding_day(
-        self,
-        case: &TypicalCase<'_>,
-        extreme: Date,
-        total: Decimal,
-    ) -> Option<Circumstance> {
-        let mut near = *case.car.manufactured.as_ref()?.start();
-        let mut far = extreme;
+    /// The first of the totals that lie farthest from the figure. One that could round to the figure does not count.
+    fn pick_farthest(&self, totals: impl IntoIterator<Item = OtherTotal>) -> Option<OtherTotal> {
+        let distance = |other: &OtherTotal| (other.amount - self.figure).abs();
 
-        while (far - near).abs() > Duration::DAY {
-            let middle = near + (far - near) / 2;
-            if self.estimate_with(case, Assumption::Manufactured(middle)) == Some(total) {
+        totals
+            .into_iter()
+            .filter(|other| {
+                distance(other) > self.figure * Decimal::new(7, 2)
+                    && self.range.contains(Amount::exactly(other.amount))
+            })
+            .min_by_key(|other| -distance(other))
+    }
+
+    fn move_towards(&self, typical: Assumption, extreme: Assumption) -> Option<OtherTotal> {
+        match (typical, extreme) {
+            (Assumption::Manufactured(from), Assumption::Manufactured(to)) => {
+                self.walk_days(from, to)
+            }
+            (Assumption::EngineCc(from), Assumption::EngineCc(to)) => {
+                self.bisect(Assumption::EngineCc, from, to, 0)
+            }
+            (Assumption::Power30MinKw(from), Assumption::Power30MinKw(to)) => {
+                self.bisect(Assumption::Power30MinKw, from, to, 1)
+            }
+            // Nobody ships for nothing.
+            (_, Assumption::FreightDollars(dollars)) if dollars.is_zero() => None,
+            _ => self.total_with(extreme, Circumstance::Value),
+        }
+    }
+
+    /// Charges both rise and fall with age, so every day on which they can change is tried, the nearest first.
+    fn walk_days(&self, from: Date, to: Date) -> Option<OtherTotal> {
+        let side = if to < from {
+            Circumstance::AtMost
+        } else {
+            Circumstance::AtLeast
+        };
+        let mut days = list_limit_days(self.case.car.declared_on, from.min(to), from.max(to));
+        days.sort_by_key(|day| (*day - from).abs());
+
+        let mut small_changes = Vec::new();
+        for total in days
+            .into_iter()
+            .filter_map(|day| self.total_with(Assumption::Manufactured(day), side))
+        {
+            if self.is_jump(total) {
+                return Some(total);
+            }
+            small_changes.push(total);
+        }
+        self.pick_farthest(small_changes)
+    }
+
+    /// Finds the nearest value, to so many decimals, at which the total jumps. Without a jump, the total at `far`.
+    fn bisect(
+        &self,
+        assume: fn(Decimal) -> Assumption,
+        mut near: Decimal,
+        mut far: Decimal,
+        decimals: u32,
+    ) -> Option<OtherTotal> {
+        let at_extreme = self.total_with(assume(far), Circumstance::Value)?;
+        if !self.is_jump(at_extreme) {
+            return Some(at_extreme);
+        }
+
+        let side = if far < near {
+            Circumstance::AtMost
+        } else {
+            Circumstance::AtLeast
+        };
+        loop {
+            let middle = ((near + far) / Decimal::TWO).round_dp(decimals);
+            if middle <= near.min(far) || middle >= near.max(far) {
+                return self.total_with(assume(far), side);
+            }
+
+            if self.is_jump(self.total_with(assume(middle), side)?) {
                 far = middle;
             } else {
                 near = middle;
             }
         }
+    }
 
-        Some(if far < near {
-            Circumstance::MadeBy(far)
-        } else {
-            Circumstance::MadeFrom(far)
+    fn is_jump(&self, other: OtherTotal) -> bool {
+        other.amount.max(self.figure) > other.amount.min(self.figure) * JUMP
+    }
+
+    fn total_with(
+        &self,
+        changed: Assumption,
+        circumstance: fn(Assumption) -> Circumstance,
+    ) -> Option<OtherTotal> {
+        let variant = self.estimator.vary(self.case, changed)?;
+        Some(OtherTotal {
+            amount: variant.estimate.total?.high?,
+            circumstance: circumstance(changed),
         })
     }
+}
 
-    /// The figure of the typical car with one value changed.
-    fn estimate_with(self, case: &TypicalCase<'_>, changed: Assumption) -> Option<Decimal> {
-        let mut car = case.car.clone();
-        changed.apply(&mut car);
+/// The days of manufacture in a period that lie at a limit of age: around each new year, and around each half year before
+/// the declaration.
+fn list_limit_days(declared_on: Date, first: Date, last: Date) -> Vec<Date> {
+    /// No tariff tells older cars apart.
+    const MAX_AGE_MONTHS: i32 = 40 * 12;
 
-        let estimate = self.estimate(&car)?;
-        self.assume_typical_values(car, estimate)
-            .estimate
-            .total?
-            .high
-    }
+    let half_years = (0..MAX_AGE_MONTHS)
+        .step_by(6)
+        .map(|months| add_months(declared_on, -months))
+        .take_while(|day| *day >= first);
+    let new_years = (first.year()..=last.year())
+        .filter_map(|year| Date::from_calendar_date(year, Month::January, 1).ok());
+
+    half_years
+        .flat_map(|day| [day.previous_day(), Some(day), day.next_day()])
+        .chain(new_years.flat_map(|day| [day.previous_day(), Some(day)]))
+        .flatten()
+        .filter(|day| (first..=last).contains(day))
+        .collect()
 }

@@ -5,6 +5,7 @@ answer-verdict-no = may not go
 answer-verdict-need-fact = need to know
 answer-verdict-unavailable = no answer
 answer-verdict-held-in-china = may not leave China
+answer-verdict-by-age = depends on its exact age
 answer-outlook-routine = routine papers
 answer-outlook-doubtful = doubtful
 answer-outlook-unlikely = unlikely
@@ -13,10 +14,21 @@ answer-outlook-unlikely = unlikely
 
 answer-reason-no-rule-against = No rule stands against it.
 answer-reason-routine = Only the usual papers are needed.
-answer-reason-confirm = Whether this is applied to this car is not certain: ask the authority there.
-answer-reason-exact-age = The car's exact age decides.
+answer-reason-needed-facts = It depends on: { $facts }.
+answer-reason-confirm = Get a written confirmation from the authority there before buying.
+answer-reason-age-disputed = Sources differ on whether a vehicle of this age is accepted.
+answer-reason-emissions-disputed = Sources differ on whether its emission class is accepted.
+answer-reason-never-registered = It was never registered, and only a registered car may be exported as used.
+answer-reason-routine-months = It may go { $months }; otherwise it may be refused.
+answer-reason-doubtful-months = It has a chance { $months }, but may be refused even then.
+answer-if-months = if it was { $start ->
+    [manufacture] made
+   *[other] first registered
+} in { $month } or { $side ->
+    [later] later
+   *[other] earlier
+}
 answer-reason-export-in-doubt = Admitted there, if it can leave China.
-answer-reason-needed-facts = We need: { $facts }.
 answer-reason-unavailable = A service did not answer. Ask again.
 answer-reason-no-rules = No rules were collected yet for this market.
 answer-sentence-separator = {" "}
@@ -62,8 +74,8 @@ answer-remark-unread-fact = The column "{ $heading }" was not read, so nothing i
 answer-remark-power-without-unit = The power of { $power } has no unit. The charges hold for both horsepower and kW: say which is meant.
 answer-remark-assessed-value-unused = An assessed value counts for one market only, and was not used for any of these. Name the market that assessed it.
 answer-remark-private-import = A private person may be able to import it for own use.
-answer-remark-emission-doubtful = A China { $stage } car may fail the emission measurement.
-answer-remark-emission-unlikely = A China { $stage } car will very likely fail the emission measurement.
+answer-remark-emission-doubtful = As a China { $stage } car, it may fail the emission test.
+answer-remark-emission-unlikely = As a China { $stage } car, it will very likely fail the emission test.
 answer-remark-no-export = The car may not leave China.
 answer-remark-implied-by-registration = This date also settles the age, the steering side and the papers of a Chinese car.
 answer-remark-deadline = After the last day this rule applies: { $rule }

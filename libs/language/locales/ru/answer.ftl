@@ -5,6 +5,7 @@ answer-verdict-no = нельзя
 answer-verdict-need-fact = нужно узнать
 answer-verdict-unavailable = нет ответа
 answer-verdict-held-in-china = вывоз из Китая запрещён
+answer-verdict-by-age = зависит от точного возраста
 answer-outlook-routine = обычные документы
 answer-outlook-doubtful = под вопросом
 answer-outlook-unlikely = маловероятно
@@ -13,10 +14,21 @@ answer-outlook-unlikely = маловероятно
 
 answer-reason-no-rule-against = Ни одно правило этому не мешает.
 answer-reason-routine = Нужны обычные документы.
-answer-reason-confirm = Применят ли это к данной машине, неясно: уточните в местном ведомстве.
-answer-reason-exact-age = Решает точный возраст машины.
-answer-reason-export-in-doubt = Ввоз разрешён, если удастся вывезти из Китая.
 answer-reason-needed-facts = Нужно знать: { $facts }.
+answer-reason-confirm = До покупки получите письменное подтверждение местного ведомства.
+answer-reason-age-disputed = Источники расходятся в том, допускают ли машину такого возраста.
+answer-reason-emissions-disputed = Источники расходятся в том, допускают ли её экологический класс.
+answer-reason-never-registered = Машина не стояла на учёте, а как подержанную можно вывезти только зарегистрированную.
+answer-reason-routine-months = Можно, { $months }; иначе возможен отказ.
+answer-reason-doubtful-months = Шанс есть, { $months }, но и тогда возможен отказ.
+answer-if-months = если дата { $start ->
+    [manufacture] выпуска
+   *[other] первой регистрации
+} — { $month } или { $side ->
+    [later] позже
+   *[other] раньше
+}
+answer-reason-export-in-doubt = Ввоз разрешён, если удастся вывезти из Китая.
 answer-reason-unavailable = Служба не ответила. Повторите запрос.
 answer-reason-no-rules = Правила этого рынка ещё не собраны.
 answer-sentence-separator = {" "}
@@ -96,7 +108,7 @@ answer-notice-rule-changes = { $market }: { $category ->
 
 answer-title-leaving-china = Вывоз из Китая
 answer-title-exporter-steps = Экспортёру осталось
-answer-title-assumed = Предположено
+answer-title-assumed = Допущения
 answer-list-separator = ;{" "}
 answer-detail-separator = ,{" "}
 answer-labelled = { $label }: { $text }

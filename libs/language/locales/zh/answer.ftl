@@ -5,6 +5,7 @@ answer-verdict-no = 不可以
 answer-verdict-need-fact = 需要补充信息
 answer-verdict-unavailable = 暂无答复
 answer-verdict-held-in-china = 不得从中国出口
+answer-verdict-by-age = 取决于准确车龄
 answer-outlook-routine = 常规手续
 answer-outlook-doubtful = 把握不大
 answer-outlook-unlikely = 很难办成
@@ -13,10 +14,21 @@ answer-outlook-unlikely = 很难办成
 
 answer-reason-no-rule-against = 没有规则禁止。
 answer-reason-routine = 只需常规手续。
-answer-reason-confirm = 此规定是否适用于本车尚不确定，请向当地主管部门确认。
-answer-reason-exact-age = 结果取决于准确车龄。
+answer-reason-needed-facts = 取决于：{ $facts }。
+answer-reason-confirm = 购买前请先取得当地主管部门的书面确认。
+answer-reason-age-disputed = 该车龄能否准入，各方资料说法不一。
+answer-reason-emissions-disputed = 该车的排放等级能否准入，各方资料说法不一。
+answer-reason-never-registered = 该车从未上牌，而只有已上牌的车辆才能按二手车出口。
+answer-reason-routine-months = { $months }，可以出口；否则可能被拒。
+answer-reason-doubtful-months = { $months }，尚有机会，但仍可能被拒。
+answer-if-months = 若{ $start ->
+    [manufacture] 出厂
+   *[other] 初次登记
+}于{ $month }或{ $side ->
+    [later] 之后
+   *[other] 之前
+}
 answer-reason-export-in-doubt = 当地准入，但须先确认能从中国出口。
-answer-reason-needed-facts = 请提供：{ $facts }。
 answer-reason-unavailable = 有服务未响应，请重试。
 answer-reason-no-rules = 尚未收集该市场的规则。
 answer-sentence-separator = {""}

@@ -230,7 +230,11 @@ impl<'a> AnswersWriter<'a> {
         let answer = group.select_answer(car_answer)?;
 
         Some(AnswerCell {
-            verdict: Verdict::of_trip(car_answer, answer),
+            // This sheet has each market's own verdict. Only a ban on leaving replaces it, because a reader may filter by one column.
+            verdict: match Verdict::of_trip(car_answer, answer) {
+                Verdict::HeldInChina => Verdict::HeldInChina,
+                _ => Verdict::of(answer),
+            },
             outlook: words::outlook_name(answer.outlook(), self.language),
         })
     }
@@ -557,6 +561,11 @@ mod tests {
             answered_car("cheap", Answer::Yes, vec![charged("900000", "90000")]),
         ];
         cars[1].answer.as_mut().unwrap().private_buyer = vec![market_answer("RU", Answer::No)];
+        cars[2]
+            .answer
+            .as_mut()
+            .unwrap()
+            .set_only_buyer(tongguan_answer::Buyer::Company);
 
         let rows = read_sheet(cars, "Overview");
 
@@ -567,7 +576,7 @@ mod tests {
         );
         assert_eq!(
             column_texts(&rows, "RU (private buyer)"),
-            ["may go", "may not go", "may not leave China"]
+            ["", "may not go", "may not leave China"]
         );
         assert!(
             column_texts(&rows, "Answer to send")[0]

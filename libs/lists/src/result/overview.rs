@@ -2,31 +2,39 @@
 
 use rust_xlsxwriter::{Format, Worksheet, XlsxError};
 use tongguan_answer::{
-    AnswerOrder, CarAnswer, MarketAnswer, Verdict, find_private_answer, format_for_terminal,
-    list_caveats,
+    AnswerOrder, Buyer, CarAnswer, MarketAnswer, MarketView, Verdict, find_private_answer,
+    format_for_terminal, list_caveats,
 };
 use tongguan_language::{Language, text};
 
 use super::cells::{heading_format, sanitise_cell_text, write_verdict};
 use super::{AnsweredCar, AnsweredList};
 
-/// The columns of one market for one kind of buyer: the verdict, and the figure in two currencies.
+/// The columns of one market for one kind of buyer: the verdict, and the figure in two currencies. The market's note
+/// follows its last group.
 struct BuyerColumns<'a> {
     market: &'a str,
     title: String,
-    is_private: bool,
+    /// Unspecified if the market has one group for all buyers.
+    buyer: Buyer,
     /// `None` if no car has a figure, so that only the verdict has a column.
     currency: Option<&'a str>,
 }
 
 impl BuyerColumns<'_> {
-    /// A car whose importer is stated, or does not matter, has the same answer for both buyers.
+    /// `None` if the car was not judged for this market and this buyer.
     fn select_answer<'a>(&self, car: &'a CarAnswer) -> Option<&'a MarketAnswer> {
+        if let (Buyer::Private, Buyer::Company) | (Buyer::Company, Buyer::Private) =
+            (self.buyer, car.only_buyer())
+        {
+            return None;
+        }
+
         let main = car
             .markets
             .iter()
             .find(|market| market.market == self.market)?;
-        let private = find_private_answer(car, main).filter(|_| self.is_private);
+        let private = find_private_answer(car, main).filter(|_| self.buyer == Buyer::Private);
         private.or(Some(main))
     }
 }
@@ -85,10 +93,10 @@ fn plan_columns<'a>(answers: &[&'a CarAnswer], language: Language) -> Vec<BuyerC
         } else {
             &market.name
         };
-        let group = |title, is_private| BuyerColumns {
+        let group = |title, buyer| BuyerColumns {
             market: &market.market,
             title,
-            is_private,
+            buyer,
             currency: None,
         };
         let title_for = |buyer| {
@@ -105,14 +113,14 @@ fn plan_columns<'a>(answers: &[&'a CarAnswer], language: Language) -> Vec<BuyerC
         {
             groups.push(group(
                 title_for(text!(language, "answer-buyer-private")),
-                true,
+                Buyer::Private,
             ));
             groups.push(group(
                 title_for(text!(language, "answer-buyer-company")),
-                false,
+                Buyer::Company,
             ));
         } else {
-            groups.push(group(name.clone(), false));
+            groups.push(group(name.clone(), Buyer::Unspecified));
         }
     }
 
@@ -143,6 +151,14 @@ fn list_titles(groups: &[BuyerColumns<'_>], language: Language) -> Vec<String> {
                 text = detail
             ));
         }
+        if group.buyer != Buyer::Private {
+            titles.push(text!(
+                language,
+                "lists-labelled",
+                label = group.market,
+                text = text!(language, "lists-column-notes")
+            ));
+        }
     }
     titles.push(text!(language, "lists-column-to-send").to_owned());
     titles
@@ -171,6 +187,19 @@ fn write_answer(
             }
         }
         column += if group.currency.is_some() { 3 } else { 1 };
+
+        if group.buyer != Buyer::Private {
+            if let Some(market) = car
+                .markets
+                .iter()
+                .find(|market| market.market == group.market)
+            {
+                let view = MarketView::new(car, market, language);
+                let note = format!("{} {}", view.main.deadline, view.note());
+                sheet.write_string(row, column, sanitise_cell_text(note.trim()))?;
+            }
+            column += 1;
+        }
     }
     Ok(())
 }

@@ -192,7 +192,7 @@ fn rates_older_than_two_weeks_get_one_warning() {
 
         let text = format_for_terminal(&answer, Language::English);
         assert_eq!(
-            text.matches("rates are old").count(),
+            text.matches("may be out of date").count(),
             warning_count,
             "{text}"
         );

@@ -78,7 +78,10 @@ fn car_near_its_third_birthday_gets_the_other_amount_and_the_deciding_day() {
     // 1.7 euros per cc over three years, 48 % of the price up to then; both with some 18,000 roubles of fees.
     let details = estimate.likely_details.unwrap();
     assert_eq!(estimate.likely.unwrap().value, "280000");
-    assert_eq!(details.assumed, ["made in October 2023"]);
+    assert_eq!(
+        details.assumed,
+        ["charges as for a car made in October 2023"]
+    );
     assert_eq!(
         details.text,
         "630,000 RUB if made on 20 November 2023 or later"
@@ -109,6 +112,12 @@ fn without_a_figure_only_the_facts_that_give_one_are_named() {
             "RU",
             json!({ "vehicle.powertrain": "PHEV" }),
             "vehicle.power_30min_kw",
+        ),
+        // Over three years the price hardly matters, but this car may be younger.
+        (
+            "KG",
+            json!({ "trip.price": null, "importer.kind": "individual", "vehicle.first_registered": "2024-01" }),
+            "trip.price",
         ),
         ("RU", electric, "vehicle.power_kw"),
         // No fact makes up for the recycling fee that the tariff lacks.
@@ -179,4 +188,27 @@ fn registration_fee_goes_by_the_stated_day_of_registration() {
     assert_eq!(december_fee.value, "1513750");
     assert_eq!(january_fee.value, "10812500");
     assert_eq!(january_customs_fee, december_customs_fee);
+}
+
+#[test]
+fn other_amount_is_that_beyond_the_nearest_threshold() {
+    let electric = json!({ "importer.kind": "individual", "vehicle.fuel": "electric", "vehicle.engine_cc": null, "vehicle.power_hp": 170 });
+    // Made earlier, it pays ten times the registration fee; earlier still, also a lower duty.
+    let young = json!({ "importer.kind": "individual", "vehicle.first_registered": "2024-05" });
+    // Each further year adds a little to the import tax.
+    let old = json!({ "vehicle.first_registered": "2020-05", "vehicle.model_year": 2019 });
+
+    for (market, changes, condition) in [
+        ("RU", electric, "vehicle.power_30min_kw >= 58.9"),
+        ("KZ", young, "vehicle.manufactured <= 2023-12-31"),
+        ("GE", old, "vehicle.manufactured <= 2019-12-31"),
+    ] {
+        assert_eq!(
+            estimate_in(market, &changes)
+                .likely_details
+                .unwrap()
+                .other_if,
+            condition
+        );
+    }
 }

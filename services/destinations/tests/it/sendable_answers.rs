@@ -32,7 +32,7 @@ fn routine_yes_has_a_figure_for_each_buyer_and_no_rule() {
     assert_eq!(
         line_for("RU", &json!({})),
         "Russia: may go · import charges about 2.04 million RUB (204,000 CNY) for a private buyer, \
-         about 2.29 million RUB (229,000 CNY) for a company · of which recycling fee 1.49 million RUB"
+         about 2.29 million RUB (229,000 CNY) for a company · includes the recycling fee of 1.49 million RUB"
     );
 }
 
@@ -86,7 +86,7 @@ fn car_that_may_not_leave_china_has_no_yes_and_no_figure() {
 fn lower_limit_is_never_shown_as_an_amount() {
     let line = line_for("UZ", &json!({ "trip.price": null }));
 
-    assert_eq!(line, "Uzbekistan: may go · for the charges we need: price");
+    assert_eq!(line, "Uzbekistan: may go · the charges depend on: price");
 }
 
 #[test]
@@ -111,4 +111,20 @@ fn explanation_repeats_the_lines_of_the_answer_and_adds_the_papers() {
 
     assert_eq!(explained.lines().next(), short.lines().next());
     assert!(explained.contains("SBKTS") && !short.contains("SBKTS"));
+}
+
+#[test]
+fn car_near_an_age_limit_is_told_the_months_that_may_go() {
+    let near = json!({ "importer.kind": "individual", "vehicle.first_registered": "2022-02", "vehicle.model_year": 2022 });
+
+    let line = line_for("KZ", &near);
+
+    assert!(
+        line.starts_with("Kazakhstan: depends on its exact age"),
+        "{line}"
+    );
+    assert!(
+        line.contains("It may go if it was made in December 2021 or later"),
+        "{line}"
+    );
 }

@@ -62,6 +62,11 @@ impl ReportFormatter<'_> {
         }
 
         text.push_str(&self.tabulate_counts(cars));
+        if cars.iter().any(|car| !car.answer.private_buyer.is_empty()) {
+            text.push_str(
+                &self.wrap_paragraphs(&[text!(language, "cli-check-company-counts").to_owned()]),
+            );
+        }
         text.push('\n');
 
         let missing = most_frequent_texts(cars, |_, market| self.list_missing_facts(market));
@@ -108,13 +113,7 @@ impl ReportFormatter<'_> {
             .flat_map(|market| market.cars.keys())
             .collect();
 
-        let has_two_buyers = cars.iter().any(|car| !car.answer.private_buyer.is_empty());
-        let buyer = if has_two_buyers {
-            text!(language, "answer-buyer-company")
-        } else {
-            ""
-        };
-        let mut rows = vec![vec![buyer.to_owned()]];
+        let mut rows = vec![vec![String::new()]];
         rows[0].extend(
             verdicts
                 .iter()

@@ -167,7 +167,8 @@ impl ReportFormatter<'_> {
                 value: thousands.round_dp(decimals).normalize().to_string(),
                 ..Amount::default()
             };
-            format!("{symbol} {}", format_amount(&amount, self.language))
+            let mark = if buyer.may_jump { "*" } else { "" };
+            format!("{symbol} {}{mark}", format_amount(&amount, self.language))
         };
 
         let mut cells: Vec<String> = view.buyers().into_iter().map(format_buyer).collect();
@@ -206,9 +207,12 @@ impl ReportFormatter<'_> {
         if views.iter().any(|view| view.private.is_some()) {
             sentences.push(text!(language, "cli-check-both-buyers"));
         }
+        if buyers().any(|buyer| buyer.may_jump) {
+            sentences.push(text!(language, "cli-check-may-jump"));
+        }
 
         vec![
-            Vec::from_iter(signs.into_values()).join("   "),
+            signs.into_values().collect::<Vec<_>>().join("   "),
             sentences.join(text!(language, "answer-sentence-separator")),
         ]
     }
@@ -236,7 +240,7 @@ impl ReportFormatter<'_> {
         )
     }
 
-    fn wrap_paragraphs(&self, paragraphs: &[String]) -> String {
+    pub(super) fn wrap_paragraphs(&self, paragraphs: &[String]) -> String {
         let lines = paragraphs
             .iter()
             .filter(|text| !text.is_empty())

@@ -10,7 +10,9 @@ use std::time::Duration;
 
 use serde_json::Value;
 use tongguan_access::Caller;
-use tongguan_answer::{Answer, CarAnswer, MarketAnswer, NO_EXPORT, Outlook, shorten_charges_to};
+use tongguan_answer::{
+    Answer, Buyer, CarAnswer, MarketAnswer, NO_EXPORT, Outlook, shorten_charges_to,
+};
 use tongguan_api::common::v1::Operation;
 use tongguan_api::gateway::v1 as pb;
 use tongguan_language::Language;
@@ -281,6 +283,7 @@ fn minimise_answer_for_programs(answer: &mut CarAnswer) {
     answer.exporter_steps.clear();
     answer.remarks.clear();
     answer.private_buyer.clear();
+    answer.set_only_buyer(Buyer::Unspecified);
     answer
         .leaving_china
         .take_if(|leaving| leaving.answer() == Answer::Yes);
@@ -344,6 +347,7 @@ fn shrink_to_size_limit(answer: &mut CarAnswer) {
 fn minimise_market_answer(market: &mut MarketAnswer) {
     market.pack.clear();
     market.until_is_far = false;
+    market.better_months = None;
     market.conditions.clear();
     market.remarks.retain(|remark| remark.code == NO_EXPORT);
 

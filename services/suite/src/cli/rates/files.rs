@@ -49,7 +49,7 @@ pub(in crate::cli) fn read_saved_rates(folder: &Path, language: Language) -> Rat
         match read_rate_file(&path) {
             Ok(file) => tables.push(file.table),
             Err(problem) => {
-                output::print_notice(&text!(language, "cli-rates-unreadable", problem = problem))
+                output::print_notice(&text!(language, "cli-rates-unreadable", problem = problem));
             }
         }
     }

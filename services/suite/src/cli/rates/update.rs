@@ -97,7 +97,11 @@ impl UpdateArgs {
         language: Language,
     ) -> Result<(), String> {
         let day = table.day.to_string();
-        if table.is_too_far_ahead(Clock::system().today_in_china()) {
+        let today = Clock::system().today_in_china();
+        if RateTable::is_old(table.day, today) {
+            return Err(text!(language, "cli-rates-stale", day = day));
+        }
+        if table.is_too_far_ahead(today) {
             return Err(text!(language, "cli-rates-ahead", day = day));
         }
         if last_rates
