@@ -49,7 +49,11 @@ fn check_command_accepts_a_rule_bundle_only_with_its_publishers_public_key() {
     let untrusted = run_tongguan(&folder, &format!("{check} {other_key}"));
 
     let answer = String::from_utf8_lossy(&trusted.stdout);
-    assert!(answer.contains("(legal text)"), "{trusted:?}");
+    assert!(
+        answer
+            .starts_with("Benin: may not go\n  No used cars. (rule XB-BAN-1, source: legal text)"),
+        "{trusted:?}"
+    );
     assert_eq!(trusted.status.code(), Some(1));
     assert_eq!(
         (untrusted.status.code(), untrusted.stdout.len()),

@@ -63,6 +63,11 @@ pub fn format_with_explanation(
 
         let main = explain_market(market, &estimates.main, language);
         let Some(private) = find_private_answer(answer, market) else {
+            // The explanation of a no begins with the same sentence as its note.
+            lines.pop_if(|note| {
+                main.first()
+                    .is_some_and(|rule| rule.starts_with(note.as_str()))
+            });
             lines.extend(main);
             continue;
         };
