@@ -99,7 +99,8 @@ fn drop_optional_parts_until(answer: &mut CarAnswer, is_done: fn(&CarAnswer) -> 
     }
 }
 
-fn drop_view(answer: &mut CarAnswer) {
+/// Removes the fields that only the view of an answer needs.
+pub fn drop_view(answer: &mut CarAnswer) {
     answer.main_assumptions.clear();
     answer.set_only_buyer(Buyer::Unspecified);
     for market in market_and_export_answers_mut(answer) {

@@ -41,7 +41,7 @@ pub use charges::{
 };
 pub use codes::NO_EXPORT;
 pub use dates::format_day;
-pub use fit::{shorten_charges_to, shorten_to_size_limit};
+pub use fit::{drop_view, shorten_charges_to, shorten_to_size_limit};
 pub use forced::force_permitted_until;
 pub use notice::{
     find_review_notice, is_change_imminent, new_version_changes_answer, refresh_notice,

@@ -22,7 +22,7 @@ pub struct Estimates {
 
 /// A rendered answer as a seller can send it: a line for each market and for leaving China, then the assumptions.
 pub fn format_for_terminal(answer: &CarAnswer, language: Language) -> String {
-    // That a car is not registered is the reason why it may not leave.
+    // The line about leaving China already says that the car is not registered.
     let remarks = answer
         .remarks
         .iter()

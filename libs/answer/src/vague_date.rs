@@ -106,20 +106,18 @@ fn find_better_months(date_fact: Fact, months: &[MonthDifficulty]) -> Option<Bet
         .map(|month| month.difficulty)
         .min()
         .filter(|best| best.severity < AnswerSeverity::Open)?;
-    let is_best = |month: &&MonthDifficulty| month.difficulty == best;
-    if months.iter().all(|month| is_best(&month)) {
+    if months.iter().all(|month| month.difficulty == best) {
         return None;
     }
 
-    let first_of_later = months.iter().rev().take_while(is_best).last();
-    let border = first_of_later.or_else(|| months.iter().take_while(is_best).last())?;
+    let border = find_border_month(months, |difficulty| difficulty == best)?;
     Some(BetterMonths {
         fact: date_fact.name().to_owned(),
         month: day::to_date(border.first_day)?
             .replace_day(1)
             .ok()?
             .to_string(),
-        later: first_of_later.is_some(),
+        later: border.includes_later,
         outlook: best.outlook.into(),
     })
 }
@@ -178,15 +176,38 @@ fn remark_on_easier_months(
     months: &[MonthDifficulty],
     hardest: AnswerDifficulty,
 ) -> Option<Need> {
-    let is_easier = |month: &&MonthDifficulty| month.difficulty < hardest;
-    let remark = |code: &str, month: &MonthDifficulty| {
-        let day = day::format_interval(Slot::exact(month.first_day));
-        remark_with_value(code, &format!("{} {day}", date_fact.name()))
+    let border = find_border_month(months, |difficulty| difficulty < hardest)?;
+    let code = if border.includes_later {
+        EASIER_IF_LATER
+    } else {
+        EASIER_IF_EARLIER
     };
 
-    if let Some(first_easier) = months.iter().rev().take_while(is_easier).last() {
-        return Some(remark(EASIER_IF_LATER, first_easier));
-    }
-    let last_easier = months.iter().take_while(is_easier).last()?;
-    Some(remark(EASIER_IF_EARLIER, last_easier))
+    let day = day::format_interval(Slot::exact(border.first_day));
+    Some(remark_with_value(
+        code,
+        &format!("{} {day}", date_fact.name()),
+    ))
+}
+
+/// The innermost month of a run of months at one end of a period.
+struct BorderMonth {
+    first_day: i64,
+    /// True if the run has the later months, false if it has the earlier ones.
+    includes_later: bool,
+}
+
+/// Finds the run of matching months at the end of a period, or else at its start.
+fn find_border_month(
+    months: &[MonthDifficulty],
+    matches: impl Fn(AnswerDifficulty) -> bool,
+) -> Option<BorderMonth> {
+    let is_in_run = |month: &&MonthDifficulty| matches(month.difficulty);
+    let first_of_later = months.iter().rev().take_while(is_in_run).last();
+    let border = first_of_later.or_else(|| months.iter().take_while(is_in_run).last())?;
+
+    Some(BorderMonth {
+        first_day: border.first_day,
+        includes_later: first_of_later.is_some(),
+    })
 }

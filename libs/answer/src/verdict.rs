@@ -97,7 +97,7 @@ enum ChargeRank {
         yuan: Decimal,
         local: Decimal,
     },
-    /// Such totals compare only within one currency.
+    /// Without a figure in yuan, totals are sorted by currency and then by amount.
     LowerEnd {
         currency: String,
         local: Decimal,

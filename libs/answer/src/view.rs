@@ -11,7 +11,7 @@ pub use self::buyer::BuyerView;
 pub(crate) use self::footnotes::describe_main_assumptions;
 pub use self::footnotes::list_caveats;
 
-/// What a buyer is told about one market, or about leaving China.
+/// The answer for one market, or for leaving China, as a buyer reads it.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct MarketView {
     /// The name of the market.
@@ -114,7 +114,7 @@ impl MarketView {
         )
     }
 
-    /// What is special to this car; empty if nothing is. What holds for one buyer only has that buyer's name.
+    /// The notes about this car as one text. A note for only one kind of buyer begins with that kind.
     pub fn note(&self) -> String {
         let language = self.language;
         let buyers = self.buyers();

@@ -26,7 +26,7 @@ const JUMP: Decimal = Decimal::from_parts(12, 0, 0, false, 1);
 pub struct LikelyTotal<'a> {
     /// The figure. It lies within the estimate's range, and is rounded as far as it is uncertain.
     pub amount: Decimal,
-    /// What was assumed to get it.
+    /// The assumptions behind the figure.
     pub assumptions: Vec<Assumption>,
     /// If the range is wide, the total if the assumption that matters most is wrong.
     pub other: Option<OtherTotal>,
@@ -42,6 +42,14 @@ struct TypicalCase<'a> {
 }
 
 impl TypicalCase<'_> {
+    /// The lowest and the highest value of each assumed fact.
+    fn list_extremes(&self, stated: &Car) -> impl Iterator<Item = Assumption> {
+        self.assumptions
+            .iter()
+            .filter_map(|assumption| assumption.extremes(stated))
+            .flatten()
+    }
+
     /// The upper end of what stays open: a seller would sooner quote too much than too little. `None` if a fact without a
     /// typical value leaves the total wide open.
     fn figure(&self) -> Option<Decimal> {
@@ -146,12 +154,7 @@ impl<'a> VariantEstimator<'a> {
         stated: &Car,
         case: &TypicalCase<'_>,
     ) -> Option<TypicalCase<'a>> {
-        let extremes = case
-            .assumptions
-            .iter()
-            .filter_map(|assumption| assumption.extremes(stated))
-            .flatten();
-        extremes
+        case.list_extremes(stated)
             .filter_map(|extreme| self.vary(case, extreme))
             .find(|variant| variant.figure().is_none())
     }

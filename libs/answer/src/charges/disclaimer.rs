@@ -1,4 +1,4 @@
-//! What every surface says once about its amounts: that they are estimates, and at which exchange rates.
+//! The disclaimer below the amounts. It calls them estimates, and names the day of the exchange rates.
 
 use tongguan_api::common::v1::{CarAnswer, ChargeSummary};
 use tongguan_language::{Language, text};

@@ -1,4 +1,4 @@
-//! What one kind of buyer is told about one market: the verdict, one figure, and what is special to this car.
+//! One market's answer for one kind of buyer: the verdict, one figure, and notes about this car.
 
 use tongguan_api::common::v1::{CarAnswer, ChargeSummary, MarketAnswer};
 use tongguan_charges::Decimal;

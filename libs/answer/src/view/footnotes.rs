@@ -1,4 +1,4 @@
-//! What is said once below the lines of the markets.
+//! The assumptions and caveats below the lines of the markets.
 
 use std::collections::{BTreeMap, BTreeSet};
 

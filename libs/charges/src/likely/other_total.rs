@@ -18,7 +18,7 @@ pub struct OtherTotal {
     pub circumstance: Circumstance,
 }
 
-/// What holds instead of an assumption.
+/// The condition under which the other total is due.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Circumstance {
     /// The fact has this value or a lower one; a day is this or an earlier one.
@@ -67,14 +67,7 @@ impl OtherTotalSearch<'_, '_> {
     /// An assumption may matter only together with the cheaper reading of the sources. The lower end of the range will not do
     /// instead, because it can mix cases that exclude each other.
     fn find_cheaper_variant(&self, stated: &Car) -> Option<OtherTotal> {
-        let extremes = self
-            .case
-            .assumptions
-            .iter()
-            .filter_map(|assumption| assumption.extremes(stated))
-            .flatten();
-
-        self.pick_farthest(extremes.filter_map(|extreme| {
+        self.pick_farthest(self.case.list_extremes(stated).filter_map(|extreme| {
             Some(OtherTotal {
                 amount: self.estimator.vary(self.case, extreme)?.estimate.total?.low,
                 circumstance: Circumstance::CheaperCase(extreme.fact()),

@@ -138,16 +138,18 @@ impl CheckArgs {
         if self.charge_args.order().is_some() {
             verdicts::sort_in_order_of_answer(&mut verdicts, &answer);
         }
-        let estimates =
-            charges::estimate_charges_per_market(catalogue, &facts, None, &answer, today, language);
+        let estimate = || {
+            charges::estimate_charges_per_market(catalogue, &facts, None, &answer, today, language)
+        };
 
         if self.json {
+            let estimates = estimate();
             shorten_to_size_limit(&mut answer);
             let mut objects = verdicts::verdicts_to_json(&verdicts, &answer);
             charges::add_estimates_to_json(&mut objects, &estimates.main);
             output::print_json(&objects);
         } else {
-            self.print_answer(&car_name(&facts, language), &answer, || estimates);
+            self.print_answer(&car_name(&facts, language), &answer, estimate);
             self.print_hints([&answer]);
         }
 

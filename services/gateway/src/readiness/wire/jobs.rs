@@ -11,7 +11,7 @@ use std::time::Duration;
 use serde_json::Value;
 use tongguan_access::Caller;
 use tongguan_answer::{
-    Answer, Buyer, CarAnswer, MarketAnswer, NO_EXPORT, Outlook, shorten_charges_to,
+    Answer, CarAnswer, MarketAnswer, NO_EXPORT, Outlook, drop_view, shorten_charges_to,
 };
 use tongguan_api::common::v1::Operation;
 use tongguan_api::gateway::v1 as pb;
@@ -283,7 +283,7 @@ fn minimise_answer_for_programs(answer: &mut CarAnswer) {
     answer.exporter_steps.clear();
     answer.remarks.clear();
     answer.private_buyer.clear();
-    answer.set_only_buyer(Buyer::Unspecified);
+    drop_view(answer);
     answer
         .leaving_china
         .take_if(|leaving| leaving.answer() == Answer::Yes);
@@ -346,8 +346,6 @@ fn shrink_to_size_limit(answer: &mut CarAnswer) {
 /// Keeps the parts of a market's answer that a program needs to sort cars.
 fn minimise_market_answer(market: &mut MarketAnswer) {
     market.pack.clear();
-    market.until_is_far = false;
-    market.better_months = None;
     market.conditions.clear();
     market.remarks.retain(|remark| remark.code == NO_EXPORT);
 

@@ -103,6 +103,10 @@ pub(super) fn estimate_charges_per_market(
     language: Language,
 ) -> Estimates {
     let estimate = |facts: &Facts, markets: &[MarketAnswer]| {
+        if markets_with_charges(markets).next().is_none() {
+            return Vec::new();
+        }
+
         // All markets are asked for, because their number decides whether an assessed value counts.
         let packs = answer
             .markets
