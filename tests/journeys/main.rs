@@ -13,7 +13,10 @@ mod facts;
 mod garbage;
 mod inspection_upload;
 mod jobs;
+mod judgement;
 mod list_words;
+#[path = "../../libs/papers/tests/it/pdf_text.rs"]
+mod pdf_text;
 mod rates_update;
 mod readme;
 mod records;

@@ -23,7 +23,7 @@ pub(crate) struct TestServer {
     pub(crate) address: String,
     pub(crate) clock: Clock,
     pub(crate) gateway: Channel,
-    suite: Suite,
+    pub(crate) suite: Suite,
     tenant: Tenant,
     shutdown: Shutdown,
     tasks: Tasks,

@@ -9,7 +9,9 @@ use tonic::{Code, Status};
 use uuid::Uuid;
 
 use crate::cases::domain::case::PermissionObstacle;
+use crate::cases::domain::judgement::StaleJudgement;
 use crate::cases::domain::state_chart::IllegalTransition;
+use crate::certificates::domain::approved::ApprovedStepError;
 use crate::certificates::domain::certificate::CertificateRefusal;
 use crate::supervision::domain::OfficerActionError;
 
@@ -232,6 +234,9 @@ pub enum Error {
         /// The case.
         id: Uuid,
     },
+    /// The case changed after its car was judged.
+    #[error(transparent)]
+    Stale(#[from] StaleJudgement),
     /// The request has invalid fields.
     #[error(transparent)]
     Invalid(#[from] Invalid),
@@ -362,8 +367,20 @@ impl From<OfficerActionError> for Error {
             OfficerActionError::Illegal(illegal) => illegal.into(),
             OfficerActionError::Objection(objection) => objection.into(),
             OfficerActionError::Certificate(refusal) => refusal.into(),
+            OfficerActionError::Reinstatement(error) => error.into(),
+            OfficerActionError::Stale(stale) => stale.into(),
             OfficerActionError::SamePerson(first) => Self::SecondPersonRequired { first },
             OfficerActionError::OverrideDiffers => Self::OverrideDiffers,
+        }
+    }
+}
+
+impl From<ApprovedStepError> for Error {
+    fn from(error: ApprovedStepError) -> Self {
+        match error {
+            ApprovedStepError::Certificate(refusal) => refusal.into(),
+            ApprovedStepError::Illegal(illegal) => illegal.into(),
+            ApprovedStepError::Stale(stale) => stale.into(),
         }
     }
 }
@@ -418,7 +435,7 @@ impl Error {
             Self::MandateMissing { .. } => (Code::PermissionDenied, ErrorReason::MandateMissing),
             Self::NotAnAuthority => (Code::PermissionDenied, ErrorReason::NotAnAuthority),
             Self::PersonRequired => (Code::PermissionDenied, ErrorReason::SecondPersonRequired),
-            Self::EtagMismatch { .. } | Self::LeaseLost { .. } => {
+            Self::EtagMismatch { .. } | Self::LeaseLost { .. } | Self::Stale(_) => {
                 (Code::Aborted, ErrorReason::EtagMismatch)
             }
             Self::Illegal(_)
@@ -448,6 +465,7 @@ impl Error {
             }
             Self::Objection(
                 PermissionObstacle::RuleProhibits
+                | PermissionObstacle::CertifiedCarBanned { .. }
                 | PermissionObstacle::RequirementNotMet { .. }
                 | PermissionObstacle::LegalBan,
             ) => (Code::FailedPrecondition, ErrorReason::RuleProhibits),

@@ -3,7 +3,6 @@
 mod export_bans;
 mod latest_packs;
 mod level_facts;
-mod papers;
 mod requests;
 mod responses;
 mod rule_texts;
@@ -235,6 +234,25 @@ impl PeerClients {
     ) -> Result<RulesEvaluation, PeerError> {
         let build_message = || destinations::EvaluateRequest {
             skip_words: true,
+            unrecorded: true,
+            ..build_evaluate_request(facts, case)
+        };
+        self.request_evaluation(tenant, build_message).await
+    }
+
+    /// Evaluates facts with the named rule packs, which the answering replica may not have loaded yet. The rules service records
+    /// no decision. With `all_rules`, the verdicts also name the rules that are met.
+    pub(crate) async fn evaluate_with_packs(
+        &self,
+        tenant: &Tenant,
+        facts: &FactMap,
+        case: &Case,
+        pack_digests: &[String],
+        all_rules: bool,
+    ) -> Result<RulesEvaluation, PeerError> {
+        let build_message = || destinations::EvaluateRequest {
+            pack_digests: pack_digests.to_vec(),
+            all_rules,
             unrecorded: true,
             ..build_evaluate_request(facts, case)
         };

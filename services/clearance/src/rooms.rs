@@ -216,6 +216,7 @@ impl Rooms {
             licence_store: LicenceStore::new(&case_store),
             callers: Arc::clone(&callers),
             files: Arc::clone(&files),
+            judge: Arc::clone(&judge),
             licences: Arc::clone(&licences),
             trade: Arc::clone(&trade),
             peers: peers.clone(),
@@ -238,6 +239,7 @@ impl Rooms {
         });
 
         let officers = Arc::new(Officers {
+            judge: Arc::clone(&judge),
             store: SupervisionStore::new(&case_store),
             case_store: case_store.clone(),
             callers: Arc::clone(&callers),

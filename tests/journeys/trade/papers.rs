@@ -1,8 +1,5 @@
 //! Papers over HTTP: written from the record, sealed and scanned back, and outdated by a change.
 
-#[path = "../../../libs/papers/tests/it/pdf_text.rs"]
-mod pdf_text;
-
 use std::io::Cursor;
 
 use calamine::{Data, Reader as _, Xlsx};
@@ -16,7 +13,7 @@ use super::office::{
     CLERK, INSPECTOR, Office, Party, electric_car, petrol_car, refusal_of, text, vin_of, young_car,
 };
 use super::{RIVAL, TempFolder, own_installation, own_installation_on_postgres};
-use pdf_text::{contains_text, extract_lines};
+use crate::pdf_text::{contains_text, extract_lines};
 
 on_own_installation!(
     young_car_becomes_ready_on_generated_papers_alone,

@@ -14,6 +14,7 @@ pub mod evidence;
 pub mod exit;
 pub mod facts;
 pub mod journal;
+pub mod judgement;
 pub mod maintenance_printout;
 pub mod mandate;
 pub(crate) mod named_enum;

@@ -18,6 +18,7 @@ use uuid::Uuid;
 use crate::cases::domain::Case;
 use crate::cases::service::callers::Callers;
 use crate::cases::service::document_files::DocumentFiles;
+use crate::cases::service::judge::Judge;
 use crate::cases::service::parties::{ensure_may_prepare_case, ensure_visible};
 use crate::cases::store::CaseStore;
 use crate::cases::store::document_files::DocumentFileStore;
@@ -70,6 +71,7 @@ pub(crate) struct Papers {
     pub(crate) licence_store: LicenceStore,
     pub(crate) callers: Arc<Callers>,
     pub(crate) files: Arc<DocumentFiles>,
+    pub(crate) judge: Arc<Judge>,
     pub(crate) licences: Arc<Licences>,
     pub(crate) trade: Arc<Trade>,
     pub(crate) peers: PeerClients,

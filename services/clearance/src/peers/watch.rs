@@ -76,7 +76,7 @@ impl PeerClients {
     }
 
     /// Lists the packs in force. With `bypass_cache`, also one that another replica of the peer published a moment ago.
-    pub(super) async fn list_packs(
+    pub(crate) async fn list_packs(
         &self,
         tenant: &Tenant,
         bypass_cache: bool,

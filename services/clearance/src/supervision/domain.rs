@@ -16,10 +16,12 @@ use crate::cases::domain::correction::CorrectionStatus;
 use crate::cases::domain::decision::{
     Decider, Decision, DecisionOutcome, EvidenceReference, ReasonSeverity,
 };
+use crate::cases::domain::judgement::{Judgement, StaleJudgement, Weight};
 use crate::cases::domain::reason::BilingualSentence;
 use crate::cases::domain::state_chart::{self, Event, IllegalTransition, State};
 use crate::cases::domain::stop_order::{self, StopOrder, StopOrderKind};
 use crate::cases::domain::verdict::EvidenceOrigin;
+use crate::certificates::domain::approved::{self, ApprovedStepError};
 use crate::certificates::domain::certificate::{CertificateRefusal, CertificateState};
 
 /// Says that the tenant's officers decided in place of an authority.
@@ -61,6 +63,8 @@ pub struct DecisionContext {
     pub preparers: BTreeSet<String>,
     /// SHA-256 of the current documents whose file is stored, so that an officer can open it.
     pub stored_files: BTreeSet<String>,
+    /// The judgement of the car just before the call. A call that stops a car needs none.
+    pub judgement: Option<Judgement>,
 }
 
 impl DecisionContext {
@@ -107,6 +111,12 @@ pub enum OfficerActionError {
     /// The certificate does not allow the step.
     #[error(transparent)]
     Certificate(#[from] CertificateRefusal),
+    /// The certificate cannot be reinstated.
+    #[error(transparent)]
+    Reinstatement(#[from] ApprovedStepError),
+    /// The case changed after its car was judged.
+    #[error(transparent)]
+    Stale(#[from] StaleJudgement),
     /// The person who proposed the override tried to confirm it.
     #[error("a second person must confirm; {0} proposed it")]
     SamePerson(String),
@@ -381,8 +391,7 @@ impl<'a> DecidingOfficers<'a> {
         Ok(())
     }
 
-    /// Ends the suspension of a certificate, and records the change of evidence that caused it as accepted. Fails if that change
-    /// bans the export.
+    /// Ends the suspension of a certificate by settling the open questions about its car. Fails if the car is banned.
     fn reinstate_certificate(
         &self,
         case: &mut Case,
@@ -396,10 +405,11 @@ impl<'a> DecidingOfficers<'a> {
             context.settle_proposed_refusals(&self.action.tenant, case, self.action.at);
         }
 
-        *certificate_state = certificate_state.reinstate()?;
-        let accepted = case.suspended_because.clone();
-        case.apply_event(Event::Reinstate)?;
-        case.accepted_change = accepted;
+        // With these answers, only a blocker can remain that the case has not shown to the officers yet.
+        let judgement = context.judgement.as_ref().ok_or(StaleJudgement)?;
+        judgement.settle_questions(case);
+        let approval = judgement.approve(case).map_err(|_| StaleJudgement)?;
+        approved::reinstate(&approval, certificate_state, case)?;
 
         Ok(OfficerActionOutcome::Reinstated(match decider {
             Decider::InPlaceOfAuthority => format!("{reason} · {NO_AUTHORITY}"),
@@ -426,6 +436,14 @@ impl<'a> DecidingOfficers<'a> {
             });
         }
 
+        if let Some(why) = context
+            .judgement
+            .as_ref()
+            .and_then(Judgement::find_legal_ban)
+        {
+            return Err(PermissionObstacle::EvidenceChanged { why }.into());
+        }
+
         let mut matter_for_authority = self.check_may_waive_blockers(case, context)?;
         if let Some(decision) = &case.decision {
             if decision.has_legal_ban() && !self.are_all_from_authority() {
@@ -444,11 +462,29 @@ impl<'a> DecidingOfficers<'a> {
         case: &Case,
         context: &DecisionContext,
     ) -> Result<Decider, OfficerActionError> {
-        if case.barred {
-            return Err(PermissionObstacle::RuleProhibits.into());
+        let judgement = context.judgement.as_ref().ok_or(StaleJudgement)?;
+        if let Some(why) = judgement.find_ban() {
+            return Err(PermissionObstacle::CertifiedCarBanned { why }.into());
         }
 
-        let matter_for_authority = self.check_may_waive_blockers(case, context)?;
+        let questions = judgement.open_objections(case);
+        let name_questions_for = |officers: Weight| {
+            let names: Vec<&str> = questions
+                .iter()
+                .filter(|question| question.weight() <= officers)
+                .map(|question| question.name())
+                .collect();
+            (!names.is_empty()).then(|| names.join(", "))
+        };
+        if !self.is_pair()
+            && let Some(rules) = name_questions_for(Weight::TwoOfficers)
+        {
+            return Err(PermissionObstacle::RequirementNotMet { rules }.into());
+        }
+
+        let matter_for_authority = self
+            .check_may_waive_blockers(case, context)?
+            .or_else(|| name_questions_for(Weight::Authority));
         Ok(self.determine_decider(matter_for_authority)?)
     }
 

@@ -12,6 +12,7 @@ use uuid::Uuid;
 use super::{MAX_CONCURRENT, Worker, group_by_tenant};
 use crate::cases::domain::decision::ChangeAfterDecision;
 use crate::cases::domain::{Case, Event, State};
+use crate::cases::service::judge::judging::Purpose;
 use crate::cases::service::judge::reevaluation::Reevaluation;
 use crate::cases::store::AuditEvent;
 use crate::cases::store::case::{AuditEntry, TrackedCase};
@@ -174,7 +175,11 @@ impl Worker {
         licensed: Vec<ClaimedCase>,
     ) -> (usize, Vec<FinalCheckResult>) {
         let cases: Vec<&Case> = licensed.iter().map(|(_, tracked)| &tracked.case).collect();
-        let current = match self.judge.read_current_evidence(tenant, &cases).await {
+        let current = match self
+            .judge
+            .read_current_evidence(tenant, &cases, Purpose::Review)
+            .await
+        {
             Ok(current) => current,
             Err(Error::Peer(error)) => {
                 // A peer did not answer, so none of the cases can be checked.
@@ -215,19 +220,21 @@ impl Worker {
         tracked: TrackedCase,
         result: Reevaluation,
     ) -> Result<Option<(TrackedCase, OffsetDateTime)>, Error> {
-        let tracked = match result {
-            // `Deregistered` and `ToConfirm` need a certificate, and this case has none yet.
-            Reevaluation::Unchanged
-            | Reevaluation::Deregistered(_)
-            | Reevaluation::ToConfirm(_) => tracked,
+        let approved = match result {
+            Reevaluation::Approved(approved) => approved,
             Reevaluation::Invalid(change) => {
                 self.reopen_case(claim, &change).await?;
                 return Ok(None);
             }
-            Reevaluation::Outdated(evidence) => {
+            // Another worker has certified the case meanwhile.
+            Reevaluation::Deregistered(_) | Reevaluation::Exited => return Ok(None),
+        };
+        let tracked = match approved.update {
+            Some(evidence) => {
                 self.store_updated_decision(claim, tracked, evidence)
                     .await?
             }
+            None => tracked,
         };
 
         let now = self.clock.now();

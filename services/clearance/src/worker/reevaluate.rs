@@ -10,7 +10,8 @@ use crate::cases::domain::journal::{StepKind, StepOutcome};
 use crate::cases::domain::{Case, Event, State, correction};
 use crate::cases::service::judge::current_evidence::{CurrentEvidence, PackDigests};
 use crate::cases::service::judge::evidence_set::EvidenceSet;
-use crate::cases::service::judge::reevaluation::Reevaluation;
+use crate::cases::service::judge::judging::Purpose;
+use crate::cases::service::judge::reevaluation::{ApprovedCase, Reevaluation};
 use crate::cases::store::AuditEvent;
 use crate::cases::store::case::{AuditEntry, TrackedCase};
 use crate::cases::store::claim::CaseClaim;
@@ -25,7 +26,11 @@ impl Worker {
         claimed: Vec<ClaimedCase>,
     ) -> usize {
         let cases: Vec<&Case> = claimed.iter().map(|(_, tracked)| &tracked.case).collect();
-        let current = match self.judge.read_current_evidence(tenant, &cases).await {
+        let current = match self
+            .judge
+            .read_current_evidence(tenant, &cases, Purpose::Review)
+            .await
+        {
             Ok(current) => current,
             Err(error) => {
                 tracing::warn!(%error, "cases could not be re-evaluated after events; they are tried again when their leases end");
@@ -74,26 +79,28 @@ impl Worker {
             (Reevaluation::Invalid(change), State::Certified | State::Reserved) => {
                 self.suspend_case(claim, case, &change).await
             }
-            (Reevaluation::Outdated(evidence), State::Ready | State::Licensed) => self
+            (
+                Reevaluation::Approved(ApprovedCase {
+                    update: Some(evidence),
+                    ..
+                }),
+                State::Ready | State::Licensed,
+            ) => self
                 .store_updated_decision(claim, tracked, evidence)
                 .await
                 .map(drop),
             (Reevaluation::Deregistered(day), _) => {
                 self.handle_deregistration(claim, case, day).await
             }
-            (Reevaluation::Unchanged | Reevaluation::Outdated(_), State::Certified)
+            (Reevaluation::Approved(approved), State::Certified)
                 if case.suspended_because.is_some() =>
             {
-                self.reinstate_certificate(claim, case, &case.inspection_to_confirm)
-                    .await
+                self.reinstate_certificate(claim, case, &approved).await
             }
-            (Reevaluation::ToConfirm(inspection), State::Certified)
-                if case.suspended_because.is_some() =>
+            (Reevaluation::Approved(approved), _)
+                if approved.inspection_to_confirm != case.inspection_to_confirm =>
             {
-                self.reinstate_certificate(claim, case, &inspection).await
-            }
-            (Reevaluation::ToConfirm(inspection), _) => {
-                self.record_inspection_to_confirm(claim, case, &inspection)
+                self.record_inspection_to_confirm(claim, case, &approved.inspection_to_confirm)
                     .await
             }
             _ => Ok(()),
@@ -109,12 +116,15 @@ impl Worker {
         claimed: Vec<ClaimedCase>,
         (current, in_force): (Vec<CurrentEvidence>, PackDigests),
     ) -> Vec<(CaseClaim, TrackedCase, Result<Reevaluation, Error>)> {
+        let today = self.clock.today_in_china();
         let mut evaluated = Vec::with_capacity(claimed.len());
         let mut changed_cases = Vec::new();
         let mut changed_evidence = BTreeMap::new();
         for ((claim, tracked), current) in claimed.into_iter().zip(current) {
-            if current.is_unchanged(&tracked.case, &in_force) {
-                evaluated.push((claim, tracked, Ok(Reevaluation::Unchanged)));
+            if let Some(approved) =
+                current.approve_if_unchanged(tenant, &tracked.case, &in_force, today)
+            {
+                evaluated.push((claim, tracked, Ok(Reevaluation::Approved(approved))));
             } else {
                 changed_evidence.insert(claim.id, current);
                 changed_cases.push(claim);
@@ -145,7 +155,7 @@ impl Worker {
             .collect();
         let results = self
             .judge
-            .compute_reevaluations(tenant, &cases, reloaded_evidence, &in_force)
+            .compute_reevaluations(tenant, &cases, reloaded_evidence, &in_force, today)
             .await;
         for ((claim, tracked), result) in reloaded_cases.into_iter().zip(results) {
             evaluated.push((claim, tracked, result));

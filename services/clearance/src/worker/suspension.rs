@@ -5,10 +5,12 @@ use tongguan_vocabulary::day_in_china;
 use uuid::Uuid;
 
 use super::Worker;
+use crate::cases::domain::Case;
 use crate::cases::domain::decision::ChangeAfterDecision;
-use crate::cases::domain::{Case, Event, State};
+use crate::cases::service::judge::reevaluation::ApprovedCase;
 use crate::cases::store::AuditEvent;
 use crate::cases::store::claim::CaseClaim;
+use crate::certificates::domain::approved;
 use crate::certificates::domain::certificate::CertificateState;
 use crate::certificates::service::registry::suspend_certificate;
 use crate::certificates::store::IssuedCertificate;
@@ -113,7 +115,7 @@ impl Worker {
 
         let record = |case: &mut Case| {
             // The certificate may have ended since the case was read.
-            let has_certificate = matches!(case.state, State::Certified | State::Reserved);
+            let has_certificate = case.is_certified();
             let certificate = case
                 .certificate
                 .filter(|_| has_certificate)
@@ -124,13 +126,12 @@ impl Worker {
         self.change_case(claim, &record).await
     }
 
-    /// Reinstates a suspended certificate once the reason is gone. `to_confirm` names the inspection that must still be
-    /// confirmed, if any.
+    /// Reinstates a suspended certificate once the reason is gone.
     pub(super) async fn reinstate_certificate(
         &self,
         claim: &CaseClaim,
         case: &Case,
-        to_confirm: &str,
+        approved_case: &ApprovedCase,
     ) -> Result<(), Error> {
         let Some((id, CertificateState::Suspended { reason, .. })) =
             self.current_certificate_state(claim, case).await?
@@ -139,9 +140,9 @@ impl Worker {
         };
 
         let change = |issued: &mut IssuedCertificate, case: &mut Case| {
-            issued.state = issued.state.reinstate()?;
-            case.apply_event(Event::Reinstate)?;
-            to_confirm.clone_into(&mut case.inspection_to_confirm);
+            approved::reinstate(&approved_case.approval, &mut issued.state, case)?;
+            case.inspection_to_confirm
+                .clone_from(&approved_case.inspection_to_confirm);
             let why = format!("gone: {reason}");
             Ok(AuditEvent::with_reason("CERTIFICATE_REINSTATED", &why).with_certificate(issued.id))
         };

@@ -19,7 +19,7 @@ on_every_database! { tongguan_clearance::migrations();
     suspended_exporter_cannot_declare_itself_compliant,
     expired_filing_on_record_overrides_the_exporters_own_date,
     bad_compliance_status_recorded_after_the_decision_blocks_the_batch,
-    bad_compliance_status_recorded_during_officer_review_blocks_the_batch,
+    bad_compliance_status_recorded_during_officer_review_blocks_the_permission,
     compliance_warning_after_the_decision_triggers_a_new_decision,
     only_a_compliance_status_that_bans_export_suspends_a_certificate,
     officers_record_compliance_status_and_the_exporter_can_read_it,
@@ -160,21 +160,17 @@ async fn bad_compliance_status_recorded_after_the_decision_blocks_the_batch(db: 
     assert_eq!(error_reason(&refused.unwrap_err()), "RULE_PROHIBITS");
 }
 
-async fn bad_compliance_status_recorded_during_officer_review_blocks_the_batch(db: Database) {
+async fn bad_compliance_status_recorded_during_officer_review_blocks_the_permission(db: Database) {
     let (env, case_id) = start_with_referred_case(db).await;
     env.record_credit_state(AUTHORITY, CreditState::ApplicationsStopped)
         .await;
     let decided = env
         .decide_as_officer(&case_id, pb::decision::Outcome::Ready)
         .await;
-    assert_eq!(decided.unwrap().state(), pb::CaseState::Ready);
-    let batch_id = env.create_batch(vec![case_id]).await;
-    let refused = env.try_submit_batch(batch_id).await.unwrap_err();
-    let reason = refused.message();
-    assert!(
-        reason.contains("not READY on 2026-03-02: CN-FIL-4"),
-        "{reason}"
-    );
+
+    let refusal = decided.unwrap_err();
+    assert_eq!(error_reason(&refusal), "ILLEGAL_TRANSITION");
+    assert!(refusal.message().contains("CN-FIL-4"), "{refusal}");
 }
 
 async fn compliance_warning_after_the_decision_triggers_a_new_decision(db: Database) {

@@ -17,7 +17,7 @@ on_every_database! { tongguan_clearance::migrations();
     stolen_flag_event_reopens_a_ready_case,
     a_stolen_flag_suspends_a_certificate_until_it_is_lifted,
     withdrawn_inspection_reopens_a_ready_case,
-    withdrawn_inspection_suspends_the_certificate_until_an_officer_reinstates_it,
+    replaced_inspection_suspends_the_certificate_until_an_officer_reinstates_it,
     officer_cannot_accept_a_newer_failed_inspection,
     report_awaiting_confirmation_blocks_open_cases_but_not_certificates,
     confirmed_report_replaces_the_one_behind_a_certificate,
@@ -53,6 +53,13 @@ impl TestEnv {
     fn withdraw_inspection(&self) {
         let mut script = self.mock_peers.lock_script();
         script.inspection = None;
+        script.inspection_events.push(VIN.into());
+    }
+
+    /// Replaces the inspection with another pass, and sends an event.
+    fn replace_inspection(&self) {
+        let mut script = self.mock_peers.lock_script();
+        script.inspection.as_mut().unwrap().id = "second".into();
         script.inspection_events.push(VIN.into());
     }
 
@@ -147,15 +154,13 @@ async fn withdrawn_inspection_reopens_a_ready_case(db: Database) {
         .wait_for_state(&case_id, pb::CaseState::NeedsInformation)
         .await;
     let reason = case.suspended_because;
-    assert!(reason.ends_with("was withdrawn"), "{reason}");
+    assert!(reason.contains("was withdrawn"), "{reason}");
 }
 
-async fn withdrawn_inspection_suspends_the_certificate_until_an_officer_reinstates_it(
-    db: Database,
-) {
+async fn replaced_inspection_suspends_the_certificate_until_an_officer_reinstates_it(db: Database) {
     let env = TestEnv::with_database(db).await;
     let (case_id, id) = env.certified_case().await;
-    env.withdraw_inspection();
+    env.replace_inspection();
     env.wait_for_event(&case_id, "CERTIFICATE_SUSPENDED").await;
     // A more serious finding follows, and is then lifted.
     let suspended = "CERTIFICATE_SUSPENDED";
@@ -403,7 +408,7 @@ pub(crate) fn prohibiting_verdict() -> MarketVerdict {
 async fn reinstated_certificate_is_suspended_again_by_a_new_prohibition(db: Database) {
     let env = TestEnv::with_database(db).await;
     let (case_id, _) = env.certified_case().await;
-    env.withdraw_inspection();
+    env.replace_inspection();
     env.wait_for_event(&case_id, "CERTIFICATE_SUSPENDED").await;
     env.decide_and_assert_idempotent(&case_id, pb::decision::Outcome::Ready)
         .await;

@@ -3,6 +3,7 @@
 mod deregistration;
 mod expiry;
 mod steps;
+mod vehicle_summary;
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -22,6 +23,7 @@ use super::state_chart::{self, CaseHistory, Event, IllegalTransition, State};
 use super::verdict::EvidenceOrigin;
 pub use expiry::ExpiryLimit;
 pub use steps::PermissionObstacle;
+pub use vehicle_summary::VehicleSummary;
 
 /// Facts declared by the exporter, by name.
 pub type DeclaredFacts = BTreeMap<String, Value>;
@@ -79,61 +81,6 @@ pub struct Trip {
     /// Unique consignment reference; empty if there is none.
     #[serde(skip_serializing_if = "String::is_empty")]
     pub consignment: String,
-}
-
-/// Vehicle data that the case stores after evidence gathering.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct VehicleSummary {
-    /// Brand.
-    pub brand: String,
-    /// Model.
-    pub model: String,
-    /// Manufacturer.
-    pub manufacturer: String,
-    /// Colour letters.
-    pub colour: String,
-    /// UNECE category.
-    pub category: String,
-    /// Powertrain.
-    pub powertrain: String,
-    /// Model year.
-    pub model_year: Option<u32>,
-    /// First registration.
-    pub first_registered: Option<PartialDate>,
-    /// Date of the annotation 转让待出口 (transfer pending export).
-    pub transfer_pending_export: Option<PartialDate>,
-    /// Engine number.
-    pub engine_number: String,
-    /// Battery number.
-    pub battery_id: String,
-    /// SHA-256 of the inspection photograph in hex; empty if there is none.
-    pub photograph: String,
-    /// Last day of the inspection report.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub report_until: Option<Date>,
-    /// The odometer in kilometres: the inspector's reading, else the registry's newest.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub odometer_km: Option<u32>,
-    /// True if somebody changed the first registration in the registry.
-    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
-    pub is_registration_corrected: bool,
-    /// Credit code of the company that sold the vehicle to the exporter.
-    #[serde(default, skip_serializing_if = "String::is_empty")]
-    pub seller_code: String,
-    /// Name of that company.
-    #[serde(default, skip_serializing_if = "String::is_empty")]
-    pub seller_name: String,
-}
-
-impl VehicleSummary {
-    /// The manufacturer, or the brand if the registry names none.
-    pub fn maker(&self) -> &str {
-        if self.manufacturer.is_empty() {
-            &self.brand
-        } else {
-            &self.manufacturer
-        }
-    }
 }
 
 /// The official licence, as recorded.
@@ -285,6 +232,9 @@ pub struct Case {
     /// Late change that an officer has accepted.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub accepted_change: Option<String>,
+    /// The open questions that officers settled when they reinstated the certificate.
+    #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
+    pub settled_questions: BTreeSet<String>,
     /// Id of the certificate's inspection while its body is asked to confirm values; empty otherwise.
     #[serde(default, skip_serializing_if = "String::is_empty")]
     pub inspection_to_confirm: String,
@@ -377,6 +327,7 @@ impl Case {
             corrections: Vec::new(),
             past_submissions: Vec::new(),
             accepted_change: None,
+            settled_questions: BTreeSet::new(),
             inspection_to_confirm: String::new(),
             remind_at: None,
             operation: None,
@@ -403,7 +354,7 @@ impl Case {
         if self.state != State::Reserved {
             self.reserved_until = None;
         }
-        if !matches!(self.state, State::Certified | State::Reserved) {
+        if !self.is_certified() {
             self.inspection_to_confirm.clear();
         }
 
@@ -439,6 +390,7 @@ impl Case {
             Event::Submit => {
                 self.applied_on = None;
                 self.accepted_change = None;
+                self.settled_questions.clear();
                 self.override_proposal = None;
                 self.round += 1;
             }
@@ -465,10 +417,9 @@ impl Case {
         self.late_blockers.clone_from(&change.blockers);
     }
 
-    /// Returns true if an officer already accepted this change of evidence when reinstating the certificate. A change that bans
-    /// the export never counts as accepted.
-    pub fn has_accepted_change(&self, change: &ChangeAfterDecision) -> bool {
-        !change.bans_export && self.accepted_change.as_ref() == Some(&change.reason)
+    /// True if the case has a certificate, and its exit is not recorded yet.
+    pub fn is_certified(&self) -> bool {
+        matches!(self.state, State::Certified | State::Reserved)
     }
 
     /// Submits the case. From here on the worker gathers evidence and decides.

@@ -215,6 +215,26 @@ pub fn merge_corrections(corrections: &mut Vec<Correction>, new_corrections: Vec
     }
 }
 
+/// The values that changed since a decision.
+#[derive(Debug, Clone, Default)]
+pub struct ChangedValues {
+    /// One entry for each value.
+    pub corrections: Vec<Correction>,
+    /// True if a rule would ban the car with the old values, and does not with the new ones.
+    pub avoid_ban: bool,
+}
+
+/// What the exporter gains by changed values.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Gain {
+    /// Nothing.
+    Nothing,
+    /// A question is gone, or the car may ship later.
+    Leniency,
+    /// A ban is gone.
+    AvoidedBan,
+}
+
 /// A case as it is submitted now.
 #[derive(Debug, Clone, Copy)]
 pub struct CurrentSubmission<'a> {
@@ -395,12 +415,8 @@ impl SubmissionChanges {
     }
 }
 
-/// Returns true if the exporter gains by changed values: compared with the decision on the old values, a reason is now less
-/// severe or gone, or the car may ship later.
-pub fn favours_exporter(
-    with_old_values: &DecisionResult,
-    with_new_values: &DecisionResult,
-) -> bool {
+/// Compares the decisions on the old and on the new values.
+pub fn find_gain(with_old_values: &DecisionResult, with_new_values: &DecisionResult) -> Gain {
     // `ReasonSeverity` sorts the most severe reason first.
     let is_less_severe_now = |old: &Reason| {
         let new_severity = with_new_values
@@ -418,7 +434,17 @@ pub fn favours_exporter(
         (None, _) => false,
     };
 
-    may_ship_later || with_old_values.reasons.iter().any(is_less_severe_now)
+    let gravest_eased = with_old_values
+        .reasons
+        .iter()
+        .filter(|reason| is_less_severe_now(reason))
+        .map(|reason| reason.severity)
+        .min();
+    match gravest_eased {
+        Some(ReasonSeverity::Refuses) => Gain::AvoidedBan,
+        None if !may_ship_later => Gain::Nothing,
+        _ => Gain::Leniency,
+    }
 }
 
 fn display_value(value: &Value) -> String {

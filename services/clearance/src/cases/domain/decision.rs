@@ -189,36 +189,43 @@ impl Decision {
         if self.china_verdict == MarketOutcome::default() {
             return Some("China's rules did not judge this case".to_owned());
         }
-        let requirement = self
-            .requirements_one_officer_cannot_waive()
-            .into_iter()
-            .find(|rule| rule.starts_with("CN-"));
-        requirement.map(str::to_owned)
+        let requirement = self.reasons.iter().find(|reason| reason.needs_authority());
+        requirement.map(|reason| reason.rule_id().to_owned())
     }
 
-    /// Ids of unmet requirements that a single officer cannot waive: legal requirements of the licence, impossible values and
-    /// missing evidence.
+    /// Ids of the unmet requirements that a single officer cannot waive.
     pub fn requirements_one_officer_cannot_waive(&self) -> Vec<&str> {
-        let is_unwaivable = |reason: &&Reason| {
-            let rule = &reason.rule;
-            let is_chinese_law = rule.rule.starts_with("CN-");
-            let is_consistency_check = rule.rule.starts_with(checks::RULE_ID_PREFIX);
-            let is_violated_requirement = (is_chinese_law || is_consistency_check)
-                && rule.verdict == RuleVerdict::Violated
-                && rule.effect == RuleEffect::Require
-                && rule.confidence == "high";
-            let is_missing_evidence =
-                [NO_VEHICLE, NO_INSPECTION, UNDER_REVIEW].contains(&rule.rule.as_str());
-
-            reason.severity == ReasonSeverity::NeedsInformation
-                && (is_violated_requirement || is_missing_evidence)
-        };
-
         self.reasons
             .iter()
-            .filter(is_unwaivable)
+            .filter(|reason| reason.needs_two_officers())
             .map(Reason::rule_id)
             .collect()
+    }
+}
+
+impl Reason {
+    /// True for an unmet legal requirement of the licence, an impossible value and missing evidence.
+    pub(super) fn needs_two_officers(&self) -> bool {
+        let rule = &self.rule;
+        let is_consistency_check = rule.rule.starts_with(checks::RULE_ID_PREFIX);
+        let is_violated_requirement = (self.is_chinese_law() || is_consistency_check)
+            && rule.verdict == RuleVerdict::Violated
+            && rule.effect == RuleEffect::Require
+            && rule.confidence == "high";
+        let is_missing_evidence =
+            [NO_VEHICLE, NO_INSPECTION, UNDER_REVIEW].contains(&self.rule_id());
+
+        self.severity == ReasonSeverity::NeedsInformation
+            && (is_violated_requirement || is_missing_evidence)
+    }
+
+    /// True for an unmet legal requirement of the licence.
+    pub(super) fn needs_authority(&self) -> bool {
+        self.is_chinese_law() && self.needs_two_officers()
+    }
+
+    fn is_chinese_law(&self) -> bool {
+        self.rule_id().starts_with("CN-")
     }
 }
 

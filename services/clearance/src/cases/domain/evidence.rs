@@ -157,3 +157,13 @@ pub enum RulesEvaluation {
         fields: Vec<String>,
     },
 }
+
+impl RulesEvaluation {
+    /// The verdicts, China's first; none if the facts were refused.
+    pub fn verdicts(&self) -> &[MarketVerdict] {
+        match self {
+            Self::Verdicts(verdicts) => verdicts,
+            Self::Refused { .. } => &[],
+        }
+    }
+}

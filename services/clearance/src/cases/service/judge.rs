@@ -2,6 +2,7 @@
 
 pub(crate) mod current_evidence;
 pub(crate) mod evidence_set;
+pub(crate) mod judging;
 pub(crate) mod reevaluation;
 pub(crate) mod screening;
 

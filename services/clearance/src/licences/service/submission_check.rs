@@ -8,6 +8,7 @@ use super::Licences;
 use crate::cases::domain::decision::find_new_ban_in_registry;
 use crate::cases::domain::evidence::VehicleEvidence;
 use crate::cases::domain::{Case, State, blocker};
+use crate::cases::service::judge::judging::Purpose;
 use crate::cases::service::judge::reevaluation::Reevaluation;
 use crate::error::Error;
 use crate::licences::domain::LicenceScheduleLine;
@@ -62,10 +63,13 @@ impl Licences {
         }
 
         let case_refs: Vec<&Case> = changed.iter().collect();
-        let (current, in_force) = self.judge.read_current_evidence(tenant, &case_refs).await?;
+        let (current, in_force) = self
+            .judge
+            .read_current_evidence(tenant, &case_refs, Purpose::Review)
+            .await?;
         let results = self
             .judge
-            .compute_reevaluations(tenant, &case_refs, current, &in_force)
+            .compute_reevaluations(tenant, &case_refs, current, &in_force, day)
             .await;
         for (case, result) in changed.iter().zip(results) {
             if let Reevaluation::Invalid(change) = result? {

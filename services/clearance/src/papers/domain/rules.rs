@@ -2,65 +2,36 @@
 
 use tongguan_papers::{RuleCheck, RuleResult, RuleStatus, Text};
 use tongguan_vocabulary::CN_EXPORT;
-use tongguan_vocabulary::evidence::{DAMAGE_FACT, merge_damage};
 
 use crate::cases::domain::case::Case;
-use crate::cases::domain::evidence::{FactMap, GatheredEvidence, RuleReason, RulesEvaluation};
-use crate::cases::domain::facts::build_facts;
-use crate::cases::domain::reconcile::reconcile_sources;
+use crate::cases::domain::evidence::{RuleReason, RulesEvaluation};
+use crate::cases::domain::judgement::Judgement;
 use crate::cases::domain::state_chart::State;
 use crate::cases::domain::verdict::{MarketOutcome, RuleEffect, RuleVerdict};
 
-/// Beginnings of the names of facts that only maintenance records state.
-const MAINTENANCE_FACTS: [&str; 2] = ["maintenance.", "vehicle.odometer_tampered"];
+/// Reduces the judgement of a car to what its declaration of conformity shows.
+pub fn to_rule_check(judgement: &Judgement, case: &Case) -> RuleCheck {
+    let Some(evaluation) = judgement.evaluation() else {
+        return RuleCheck::Unchecked("the rules were not asked".to_owned());
+    };
 
-/// True if something that a new evaluation of the rules would not show stops the export: a ban found after the decision, a
-/// revoked certificate, or a refusal by officers or with a blocker.
-pub fn is_refused_outside_the_rules(case: &Case) -> bool {
-    let is_decided_by_people = case
-        .decision
-        .as_ref()
-        .is_some_and(|decision| decision.decider.is_some());
-    let is_refused_beside_rules =
-        case.state == State::Refused && (is_decided_by_people || !case.blockers.is_empty());
-    case.barred || case.state == State::Invalidated || is_refused_beside_rules
+    // A rule that bans the car is named. Any other ban has no row to show.
+    let is_banned_by_rule = evaluation
+        .verdicts()
+        .iter()
+        .any(|verdict| verdict.reasons.iter().any(RuleReason::is_ban));
+    let is_stopped = judgement.find_ban().is_some()
+        || judgement.rests_on_unconfirmed_values(case)
+        || case.state == State::Invalidated;
+    if is_stopped && !is_banned_by_rule {
+        return RuleCheck::Refused;
+    }
+    list_rule_results(evaluation)
 }
 
-/// The facts on which a declaration of conformity rests: today's while the case can still be submitted, and afterwards those of
-/// its decision.
-pub fn facts_to_declare(case: &Case, gathered: &GatheredEvidence) -> FactMap {
-    let decided_facts = case.decision.as_ref().map(|decision| &decision.facts);
-    if let Some(facts) = decided_facts.filter(|_| !case.can_be_submitted()) {
-        return facts.clone();
-    }
-
-    let reconciliation = reconcile_sources(
-        case,
-        gathered.vehicle.as_ref(),
-        gathered.inspection.as_ref(),
-    );
-    let mut facts = build_facts(case, gathered, &reconciliation);
-
-    // Maintenance records are looked up only for a submission, so what the last one found still counts.
-    for (name, value) in decided_facts.into_iter().flatten() {
-        if MAINTENANCE_FACTS
-            .iter()
-            .any(|prefix| name.starts_with(prefix))
-        {
-            facts.insert(name.clone(), value.clone());
-        }
-    }
-    if let Some(decided_damage) = decided_facts.and_then(|facts| facts.get(DAMAGE_FACT)) {
-        let damage = merge_damage(facts.get(DAMAGE_FACT), decided_damage);
-        facts.insert(DAMAGE_FACT.to_owned(), damage);
-    }
-    facts
-}
-
-/// Reduces an evaluation to what the declaration of conformity shows: the destination's rules that concern the car, and any
-/// Chinese rule that bans it.
-pub fn to_rule_check(judgement: RulesEvaluation) -> RuleCheck {
-    let verdicts = match judgement {
+/// Lists the destination's rules that concern the car, and any Chinese rule that bans it.
+fn list_rule_results(evaluation: &RulesEvaluation) -> RuleCheck {
+    let verdicts = match evaluation {
         RulesEvaluation::Verdicts(verdicts) => verdicts,
         RulesEvaluation::Refused {
             message, fields, ..
@@ -145,25 +116,7 @@ fn first_sentence(text: &str) -> &str {
 
 #[cfg(test)]
 mod tests {
-    use serde_json::json;
-
     use super::*;
-
-    #[test]
-    fn damage_found_today_is_merged_with_damage_from_the_last_decision() {
-        let today = json!({ "has": ["flood"], "not": ["fire", "structural"] });
-
-        let joined = merge_damage(Some(&today), &json!(["fire"]));
-
-        assert_eq!(
-            joined,
-            json!({ "has": ["flood", "fire"], "not": ["structural"] })
-        );
-        assert_eq!(
-            merge_damage(Some(&json!(["flood"])), &json!([])),
-            json!(["flood"])
-        );
-    }
 
     #[test]
     fn first_sentence_does_not_end_at_an_abbreviation() {

@@ -2,8 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use futures::{FutureExt as _, StreamExt as _};
-use tongguan_papers::{Car, Consignment, RuleCheck};
+use tongguan_papers::{Car, Consignment};
 use tongguan_vocabulary::{Tenant, Vin};
 use uuid::Uuid;
 
@@ -16,12 +15,10 @@ use crate::papers::domain::{rules, values};
 
 /// Most vehicles in one call of a peer.
 const MAX_VINS_PER_CALL: usize = 100;
-const MAX_CONCURRENT_RULE_CHECKS: usize = 8;
 
 /// A case with its current values, and its car as papers print it.
 pub(super) struct CarForPapers {
     case: Case,
-    gathered: GatheredEvidence,
     car: Car,
 }
 
@@ -65,14 +62,7 @@ impl Papers {
                 let entered_values = entered.remove(&case.id).unwrap_or_default();
                 let car =
                     values::collect_paper_values(&case, &car.trade, &gathered, &entered_values);
-                described.insert(
-                    case.id,
-                    CarForPapers {
-                        case,
-                        gathered,
-                        car,
-                    },
-                );
+                described.insert(case.id, CarForPapers { case, car });
             }
         }
         Ok(described)
@@ -84,34 +74,19 @@ impl Papers {
         tenant: &Tenant,
         cars: &mut CarsForPapers,
     ) -> Result<(), Error> {
-        let mut checks = Vec::with_capacity(cars.len());
-        for described in cars.values_mut() {
-            checks.push(self.add_rule_check(tenant, described).boxed());
-        }
-        let results: Vec<Result<(), Error>> = futures::stream::iter(checks)
-            .buffered(MAX_CONCURRENT_RULE_CHECKS)
-            .collect()
-            .await;
-        results.into_iter().collect()
-    }
+        let today = self.clock.today_in_china();
+        let mut unchecked: Vec<&mut CarForPapers> = cars.values_mut().collect();
 
-    /// Evaluates the rules for one car, and stores the result in it for the declaration of conformity.
-    async fn add_rule_check(
-        &self,
-        tenant: &Tenant,
-        described: &mut CarForPapers,
-    ) -> Result<(), Error> {
-        if rules::is_refused_outside_the_rules(&described.case) {
-            described.car.rule_check = RuleCheck::Refused;
-            return Ok(());
+        for chunk in unchecked.chunks_mut(MAX_VINS_PER_CALL) {
+            let cases: Vec<&Case> = chunk.iter().map(|described| &described.case).collect();
+            let judgements = self
+                .judge
+                .judge_for_declarations(tenant, &cases, today)
+                .await?;
+            for (described, judgement) in chunk.iter_mut().zip(judgements) {
+                described.car.rule_check = rules::to_rule_check(&judgement, &described.case);
+            }
         }
-
-        let facts = rules::facts_to_declare(&described.case, &described.gathered);
-        let judgement = self
-            .peers
-            .evaluate_including_met_rules(tenant, &facts, &described.case)
-            .await?;
-        described.car.rule_check = rules::to_rule_check(judgement);
         Ok(())
     }
 

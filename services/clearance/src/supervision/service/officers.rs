@@ -9,8 +9,9 @@ use tongguan_storage::IdempotentRequest;
 use tongguan_vocabulary::{Clock, Ids};
 use uuid::Uuid;
 
-use crate::cases::domain::{Case, DecisionOutcome};
+use crate::cases::domain::{Case, DecisionOutcome, State};
 use crate::cases::service::callers::Callers;
+use crate::cases::service::judge::Judge;
 use crate::cases::store::owning_tenant::RecordId;
 use crate::cases::store::{AuditEvent, CaseStore};
 use crate::certificates::domain::certificate::CertificateState;
@@ -46,6 +47,7 @@ pub(crate) struct Officers {
     pub(crate) store: SupervisionStore,
     pub(crate) case_store: CaseStore,
     pub(crate) callers: Arc<Callers>,
+    pub(crate) judge: Arc<Judge>,
     pub(crate) clock: Clock,
     pub(crate) ids: Ids,
     pub(crate) tasks: Tasks,
@@ -146,16 +148,18 @@ impl Officers {
             DecisionOutcome::Refused
         };
 
-        // Earlier releases stored no stop orders, so those of this car are first derived from its past decisions. At most one
-        // case is found.
-        for case in self
-            .case_store
-            .find_cases_without_documents(&caller.tenant, &[id])
-            .await?
-        {
+        let tenant = &caller.tenant;
+        let mut judgement = None;
+        if let Some(case) = self.case_store.find_case(tenant, id).await? {
+            // Earlier releases stored no stop orders, so those of this car are first derived from its past decisions.
             self.case_store
                 .backfill_legacy_stop_orders(&[case.vin], &action.authorities)
                 .await?;
+
+            if is_ready && awaits_permission(&case) {
+                let today = self.clock.today_in_china();
+                judgement = Some(self.judge.judge_for_action(tenant, &case, today).await?);
+            }
         }
 
         let context = self.callers.change_context(caller);
@@ -164,6 +168,7 @@ impl Officers {
             let decide = |case: &mut Case,
                           certificate_state: Option<&mut CertificateState>,
                           record: &mut DecisionContext| {
+                record.judgement.clone_from(&judgement);
                 let result = procedure(case, certificate_state, record, &action, outcome)?;
                 Ok(build_audit_event(&result, &action))
             };
@@ -251,6 +256,15 @@ impl Officers {
             at: self.clock.now(),
             decision: self.ids.next(),
         }
+    }
+}
+
+/// True if officers can permit the export now. A repeated request finds the case permitted, and gets its stored answer.
+fn awaits_permission(case: &Case) -> bool {
+    match case.state {
+        State::NeedsInformation | State::Refused => true,
+        State::Certified => case.suspended_because.is_some(),
+        _ => false,
     }
 }
 

@@ -111,6 +111,7 @@ impl SupervisionStore {
             stops: stored_stops.clone(),
             preparers: preparers.into_iter().collect(),
             stored_files: read_stored_hashes(tx, &context.tenant, case).await?,
+            judgement: None,
         };
 
         let event = if let Some(certificate) = certificate {

@@ -20,8 +20,18 @@ pub enum PermissionObstacle {
         "a rule prohibits this export: remove its cause and submit again; only two officers of an authority can override a legal ban"
     )]
     RuleProhibits,
+    /// A ban is no open question, so no officer can reinstate the certificate.
+    #[error(
+        "no officer can reinstate this certificate while the ban lasts ({why}): remove its cause, or revoke the certificate as a clerical error with InvalidateCertificate and open a new case, for example for another destination"
+    )]
+    CertifiedCarBanned {
+        /// The ban, as one sentence.
+        why: String,
+    },
     /// An officer alone cannot waive a requirement of the licence.
-    #[error("the licence's requirements are not met ({rules}); an officer alone cannot waive them")]
+    #[error(
+        "the licence's requirements are not met ({rules}); an officer alone cannot waive them: meet them, or let two officers decide with OverrideDecision"
+    )]
     RequirementNotMet {
         /// The rules that are not met.
         rules: String,

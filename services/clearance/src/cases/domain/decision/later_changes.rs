@@ -2,9 +2,11 @@
 
 use tongguan_vocabulary::evidence::prohibition_name_by_number;
 
-use super::{Decision, EvidenceReference};
+use super::{Decision, DecisionOutcome, EvidenceReference};
 use crate::cases::domain::blocker::ExportBlocker;
-use crate::cases::domain::evidence::{InspectionEvidence, RuleReason, VehicleEvidence};
+use crate::cases::domain::evidence::{
+    GatheredEvidence, InspectionEvidence, RuleReason, VehicleEvidence,
+};
 use crate::cases::domain::verdict::{EvidenceOrigin, InspectionVerdict};
 
 /// New evidence that appeared after a car was permitted to leave, and that invalidates the decision.
@@ -52,11 +54,12 @@ impl From<String> for ChangeAfterDecision {
 /// `None` if there is none.
 pub fn find_change_after_decision(
     decision: &Decision,
-    vehicle: Option<&VehicleEvidence>,
-    inspection: Option<&InspectionEvidence>,
+    gathered: &GatheredEvidence,
 ) -> Option<ChangeAfterDecision> {
+    let inspection = gathered.inspection.as_ref();
+
     // Without a registry record there is nothing else to compare.
-    let Some(vehicle) = vehicle else {
+    let Some(vehicle) = &gathered.vehicle else {
         // People, or a magic VIN, may have permitted a vehicle that was never registered.
         let was_registered = decision
             .evidence
@@ -108,7 +111,10 @@ pub fn find_change_after_decision(
     if decision.by_override {
         return None;
     }
-    if let Some(encumbrance) = vehicle.encumbrances.first() {
+    // A decision that permits nothing may have known the encumbrance.
+    if decision.outcome == DecisionOutcome::Ready
+        && let Some(encumbrance) = vehicle.encumbrances.first()
+    {
         return Some(ChangeAfterDecision::export_ban(format!(
             "the registry now shows a burden: {encumbrance}"
         )));
@@ -122,7 +128,11 @@ pub fn find_new_ban_in_registry(
     decision: &Decision,
     vehicle: Option<&VehicleEvidence>,
 ) -> Option<ChangeAfterDecision> {
-    find_change_after_decision(decision, vehicle, None).filter(|change| change.bans_export)
+    let gathered = GatheredEvidence {
+        vehicle: vehicle.cloned(),
+        ..GatheredEvidence::default()
+    };
+    find_change_after_decision(decision, &gathered).filter(|change| change.bans_export)
 }
 
 /// Describes what has happened to the inspection that a decision used; `None` if it still counts.

@@ -304,13 +304,16 @@ fn facts_rejected_by_the_rules_are_reported_as_needing_information() {
 #[test]
 fn vehicle_missing_from_the_registry_invalidates_only_a_decision_that_saw_it_there() {
     let mut decided = sample_decision(DecisionOutcome::Ready);
-    assert_eq!(find_change_after_decision(&decided, None, None), None);
+    assert_eq!(
+        find_change_after_decision(&decided, &GatheredEvidence::default()),
+        None
+    );
     decided.evidence.push(EvidenceReference {
         kind: "REGISTRY".into(),
         id: "v3".into(),
         sha256: "ab".repeat(32),
     });
-    let gone = find_change_after_decision(&decided, None, None).unwrap();
+    let gone = find_change_after_decision(&decided, &GatheredEvidence::default()).unwrap();
     assert!(gone.reason.contains("no longer in the registry"));
 }
 

@@ -8,12 +8,12 @@ use tongguan_vocabulary::{PartialDate, Tenant, Vin};
 
 use super::Judge;
 use super::evidence_set::{EvidenceSet, to_json};
+use super::judging::Purpose;
 use crate::cases::domain::authorities::find_ban_overridden_without_authority;
+use crate::cases::domain::blocker::BlockerKind;
 use crate::cases::domain::case::VehicleSummary;
 use crate::cases::domain::compliance::ComplianceStatus;
-use crate::cases::domain::decision::{
-    ChangeAfterDecision, Decision, RulePackReference, find_change_after_decision,
-};
+use crate::cases::domain::decision::{ChangeAfterDecision, RulePackReference};
 use crate::cases::domain::evidence::GatheredEvidence;
 use crate::cases::domain::journal::StepKind;
 use crate::cases::domain::verdict::EvidenceOrigin;
@@ -26,22 +26,21 @@ use crate::peers::ActiveRulePack;
 pub(crate) type PackDigests = BTreeMap<String, String>;
 
 /// The current evidence of a case. Maintenance records are not read again.
+#[derive(Clone)]
 pub(crate) struct CurrentEvidence {
-    pub(crate) gathered: GatheredEvidence,
-    pub(crate) compliance: Option<ComplianceStatus>,
+    pub(super) gathered: GatheredEvidence,
+    pub(super) compliance: Option<ComplianceStatus>,
     /// The blockers that no officer has waived, or a ban that officers had no right to lift.
-    pub(crate) blocker: Option<ChangeAfterDecision>,
+    pub(super) blocker: Option<ChangeAfterDecision>,
 }
 
 impl CurrentEvidence {
     /// True if the vehicle, inspection, compliance status, application date and rule packs are still those with which the case
     /// was decided. Evaluating the rules again would then give the same decision.
-    pub(super) fn matches_decision(
-        &self,
-        case: &Case,
-        decision: &Decision,
-        in_force: &PackDigests,
-    ) -> bool {
+    pub(super) fn matches_decision(&self, case: &Case, in_force: &PackDigests) -> bool {
+        let Some(decision) = &case.decision else {
+            return false;
+        };
         let matches_journal = |kind, output: String| {
             let digest = Digest::of(output.as_bytes()).to_string();
             case.find_completed_step(kind)
@@ -75,10 +74,10 @@ impl CurrentEvidence {
             && matches_journal(StepKind::Inspection, to_json(&self.gathered.inspection))
     }
 
-    /// Returns the id of the inspection that the decision used, if the inspection body has since been asked to confirm values in
+    /// Returns the id of the inspection behind a certificate, if the inspection body has since been asked to confirm values in
     /// its report.
     pub(super) fn inspection_to_confirm(&self, case: &Case) -> Option<String> {
-        let decision = case.decision.as_ref()?;
+        let decision = case.decision.as_ref().filter(|_| case.is_certified())?;
         let decided_on = decision
             .evidence
             .iter()
@@ -90,20 +89,6 @@ impl CurrentEvidence {
             })
             .map(|reference| reference.id.clone())
     }
-
-    /// True if a decided case needs no re-evaluation: nothing invalidates or blocks its decision, its inputs are the same, and no
-    /// request to confirm its inspection has begun or ended.
-    pub(crate) fn is_unchanged(&self, case: &Case, in_force: &PackDigests) -> bool {
-        let vehicle = self.gathered.vehicle.as_ref();
-        let inspection = self.gathered.inspection.as_ref();
-        case.decision.as_ref().is_some_and(|decision| {
-            find_change_after_decision(decision, vehicle, inspection).is_none()
-                && self.blocker.is_none()
-                && self.matches_decision(case, decision, in_force)
-                && self.inspection_to_confirm(case).unwrap_or_default()
-                    == case.inspection_to_confirm
-        })
-    }
 }
 
 impl Judge {
@@ -112,60 +97,71 @@ impl Judge {
         &self,
         tenant: &Tenant,
         cases: &[&Case],
+        purpose: Purpose,
     ) -> Result<(Vec<CurrentEvidence>, PackDigests), Error> {
+        let mut current = self.read_vehicles_and_blockers(tenant, cases).await?;
+        let in_force = self
+            .add_inspections_and_read_packs(tenant, cases, &mut current, purpose)
+            .await?;
+        Ok((current, in_force))
+    }
+
+    /// Reads what the registry and this service know about the cars. That can ban a car, but not approve it.
+    pub(super) async fn read_vehicles_and_blockers(
+        &self,
+        tenant: &Tenant,
+        cases: &[&Case],
+    ) -> Result<Vec<CurrentEvidence>, Error> {
         let vins: Vec<Vin> = cases.iter().map(|case| case.vin).collect();
         let vehicles = self.peers.get_vehicles(tenant, &vins).await?;
-        let inspections = self.peers.find_inspections(tenant, &vins).await?;
-        let packs = self.peers.packs_in_force(tenant).await?;
         let compliance_statuses = self.store.find_compliance_of_cases(tenant, cases).await?;
         let stop_orders = self.current_stop_orders(tenant, cases).await?;
         let authorities = self.callers.authorities();
 
-        let current_evidence = vehicles
-            .into_iter()
-            .zip(inspections)
-            .zip(compliance_statuses)
-            .zip(cases)
-            .map(|(((vehicle, inspection), compliance), case)| {
-                let blockers = stop_order::find_stop_order_and_registry_blockers(
-                    &stop_orders,
-                    tenant,
-                    case,
-                    vehicle.as_ref(),
-                );
-                CurrentEvidence {
-                    blocker: blocker::change_caused_by_blockers(case, blockers).or_else(|| {
-                        find_ban_overridden_without_authority(case, tenant, &authorities)
-                    }),
-                    gathered: GatheredEvidence {
-                        vehicle,
-                        inspection,
-                        maintenance: None,
-                    },
-                    compliance,
-                }
+        let mut current = Vec::with_capacity(cases.len());
+        for ((case, vehicle), compliance) in cases.iter().zip(vehicles).zip(compliance_statuses) {
+            let mut blockers = stop_order::find_stop_order_and_registry_blockers(
+                &stop_orders,
+                tenant,
+                case,
+                vehicle.as_ref(),
+            );
+            // The export under this case does not stand against it.
+            blockers.retain(|blocker| {
+                !case.is_certificate_used || blocker.kind != BlockerKind::Exported
             });
 
-        // Packs are left out if they, or a pack that they build on (a layer), have a version scheduled for later. They can decide
-        // differently under the same digest, so their cases are always evaluated again.
-        let changing_markets: BTreeSet<String> = packs
-            .iter()
-            .filter(|pack| pack.has_scheduled_version)
-            .map(|pack| pack.market.clone())
-            .collect();
-        let is_stable = |pack: &ActiveRulePack| {
-            !pack.has_scheduled_version
-                && !pack
-                    .layers
-                    .iter()
-                    .any(|layer| changing_markets.contains(layer))
-        };
-        let in_force = packs
-            .into_iter()
-            .filter(is_stable)
-            .map(|pack| (pack.market, pack.digest))
-            .collect();
-        Ok((current_evidence.collect(), in_force))
+            current.push(CurrentEvidence {
+                blocker: blocker::change_caused_by_blockers(case, blockers)
+                    .or_else(|| find_ban_overridden_without_authority(case, tenant, &authorities)),
+                gathered: GatheredEvidence {
+                    vehicle,
+                    ..GatheredEvidence::default()
+                },
+                compliance,
+            });
+        }
+        Ok(current)
+    }
+
+    /// Completes the evidence with the inspections, and returns the rule packs in force.
+    pub(super) async fn add_inspections_and_read_packs(
+        &self,
+        tenant: &Tenant,
+        cases: &[&Case],
+        current: &mut [CurrentEvidence],
+        purpose: Purpose,
+    ) -> Result<PackDigests, PeerError> {
+        let vins: Vec<Vin> = cases.iter().map(|case| case.vin).collect();
+        let inspections = self.peers.find_inspections(tenant, &vins).await?;
+        for (evidence, inspection) in current.iter_mut().zip(inspections) {
+            evidence.gathered.inspection = inspection;
+        }
+
+        let bypass_cache = purpose != Purpose::Review;
+        Ok(digests_of_stable_packs(
+            self.peers.list_packs(tenant, bypass_cache).await?,
+        ))
     }
 
     /// Reads the current data of a vehicle for a certificate.
@@ -185,4 +181,27 @@ impl Judge {
         };
         Ok(evidence.vehicle_summary())
     }
+}
+
+/// Leaves out a pack if it, or a pack that it builds on (a layer), has a version scheduled for later. It can decide differently
+/// under the same digest, so its cases are always evaluated again.
+fn digests_of_stable_packs(packs: Vec<ActiveRulePack>) -> PackDigests {
+    let changing_markets: BTreeSet<String> = packs
+        .iter()
+        .filter(|pack| pack.has_scheduled_version)
+        .map(|pack| pack.market.clone())
+        .collect();
+    let is_stable = |pack: &ActiveRulePack| {
+        !pack.has_scheduled_version
+            && !pack
+                .layers
+                .iter()
+                .any(|layer| changing_markets.contains(layer))
+    };
+
+    packs
+        .into_iter()
+        .filter(is_stable)
+        .map(|pack| (pack.market, pack.digest))
+        .collect()
 }

@@ -6,7 +6,7 @@ use serde::Serialize;
 use serde::de::DeserializeOwned;
 use tongguan_certificate::Digest;
 use tongguan_storage::StorageFormat;
-use tongguan_vocabulary::{Odometer, Tenant};
+use tongguan_vocabulary::Tenant;
 
 use super::Judge;
 use crate::cases::domain::case::VehicleSummary;
@@ -125,39 +125,7 @@ impl EvidenceSet {
     /// The data of the vehicle that the case stores for its licence schedule, certificate and statistics. `None` if the registry
     /// does not know the vehicle.
     pub(crate) fn vehicle_summary(&self) -> Option<VehicleSummary> {
-        let vehicle = self.gathered.vehicle.as_ref()?;
-        let inspection = self.gathered.inspection.as_ref();
-        let transfer = vehicle.transfer.as_ref();
-        let newest_reading = vehicle.readings.iter().rfind(|reading| !reading.disputed);
-        let odometer = inspection
-            .and_then(|report| report.odometer)
-            .or(newest_reading.map(|reading| reading.odometer));
-
-        Some(VehicleSummary {
-            odometer_km: odometer.map(Odometer::to_km),
-            is_registration_corrected: vehicle.corrections_of("first_registered").next().is_some(),
-            seller_code: transfer
-                .map(|transfer| transfer.seller_code.clone())
-                .unwrap_or_default(),
-            seller_name: transfer
-                .map(|transfer| transfer.seller_name.clone())
-                .unwrap_or_default(),
-            brand: vehicle.brand.clone(),
-            model: vehicle.model.clone(),
-            manufacturer: vehicle.manufacturer.clone(),
-            colour: vehicle.colour.clone(),
-            category: vehicle.category.clone(),
-            powertrain: vehicle.powertrain.clone(),
-            model_year: vehicle.model_year,
-            first_registered: vehicle.first_registered,
-            transfer_pending_export: vehicle.transfer.as_ref().and_then(|transfer| transfer.date),
-            engine_number: vehicle.engine_number.clone(),
-            battery_id: vehicle.battery_id.clone(),
-            photograph: inspection
-                .map(|inspection| inspection.photograph.clone())
-                .unwrap_or_default(),
-            report_until: inspection.and_then(|report| Some(report.valid_until?.last())),
-        })
+        VehicleSummary::from_evidence(&self.gathered)
     }
 
     /// The rule packs of the judgement, with versions and digests.
@@ -235,11 +203,7 @@ impl Judge {
         });
         let result = sandbox::apply_forced_outcome(tenant, case.vin, result);
 
-        let verdicts: &[_] = if let RulesEvaluation::Verdicts(verdicts) = judgement {
-            verdicts
-        } else {
-            &[]
-        };
+        let verdicts = judgement.verdicts();
         let packs = evidence.rule_pack_references();
         // China's verdict comes first, and the destination's second.
         let outcome_of = |index: usize| {
@@ -313,9 +277,7 @@ impl Judge {
 }
 
 /// The rule packs of a judgement, with versions and digests.
-pub(super) fn rule_pack_references_of(
-    judgement: Option<&RulesEvaluation>,
-) -> Vec<RulePackReference> {
+fn rule_pack_references_of(judgement: Option<&RulesEvaluation>) -> Vec<RulePackReference> {
     let Some(RulesEvaluation::Verdicts(verdicts)) = judgement else {
         return Vec::new();
     };

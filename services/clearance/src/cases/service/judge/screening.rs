@@ -9,7 +9,8 @@ use super::Judge;
 use super::evidence_set::EvidenceSet;
 use crate::cases::domain::blocker::{self, BlockerKind, BlockerOrigin, ExportBlocker};
 use crate::cases::domain::correction::{
-    self, Correction, CorrectionStatus, CurrentSubmission, EarlierSubmission, SubmissionChanges,
+    self, ChangedValues, Correction, CorrectionStatus, CurrentSubmission, EarlierSubmission, Gain,
+    SubmissionChanges,
 };
 use crate::cases::domain::decision::{self, ChangeAfterDecision, DecisionInput};
 use crate::cases::domain::evidence::{FactMap, GatheredEvidence, RulesEvaluation, VehicleEvidence};
@@ -131,9 +132,7 @@ impl Judge {
                     evaluations += 1;
                     // Beyond the limit, changes count as favourable without asking the rules.
                     evaluations > MAX_EVALUATIONS
-                        || self
-                            .changes_favour_exporter(tenant, case, evidence, &changes)
-                            .await?
+                        || self.find_gain(tenant, case, evidence, &changes).await? != Gain::Nothing
                 };
 
                 if earlier.is_same_tenant {
@@ -151,18 +150,18 @@ impl Judge {
     }
 
     /// Compares the current evidence of a decided case with the submission behind its decision.
-    pub(super) async fn corrections_since_decision(
+    pub(super) async fn find_values_changed_since_decision(
         &self,
         tenant: &Tenant,
         case: &Case,
         evidence: &EvidenceSet,
-    ) -> Result<Vec<Correction>, PeerError> {
+    ) -> Result<ChangedValues, PeerError> {
         let Some(submission) = case
             .decision
             .as_ref()
             .and_then(correction::PastSubmission::from_decision)
         else {
-            return Ok(Vec::new());
+            return Ok(ChangedValues::default());
         };
         let earlier = EarlierSubmission {
             case,
@@ -175,26 +174,32 @@ impl Judge {
             facts: &evidence.facts,
         };
 
-        let changes = SubmissionChanges::between(earlier, current, &[]);
-        let are_favourable = !changes.are_all_confirmed()
-            && self
-                .changes_favour_exporter(tenant, case, evidence, &changes)
-                .await?;
-        Ok(changes.into_corrections(are_favourable))
+        let mut confirmed = case.corrections.clone();
+        confirmed.retain(|correction| correction.status == CorrectionStatus::Confirmed);
+
+        let changes = SubmissionChanges::between(earlier, current, &confirmed);
+        let gain = if changes.are_all_confirmed() {
+            Gain::Nothing
+        } else {
+            self.find_gain(tenant, case, evidence, &changes).await?
+        };
+        Ok(ChangedValues {
+            corrections: changes.into_corrections(gain != Gain::Nothing),
+            avoid_ban: gain == Gain::AvoidedBan,
+        })
     }
 
-    /// Returns true if the exporter gains by the changed values: the rules judge the case once more with the old values, and the
-    /// current result is the more lenient one.
-    async fn changes_favour_exporter(
+    /// Finds what the exporter gains by the changed values. For that, the rules judge the case once more with the old values.
+    async fn find_gain(
         &self,
         tenant: &Tenant,
         case: &Case,
         evidence: &EvidenceSet,
         changes: &SubmissionChanges,
-    ) -> Result<bool, PeerError> {
+    ) -> Result<Gain, PeerError> {
         // If the rules refused the current facts, the case is not READY anyway.
         let Some(judgement @ RulesEvaluation::Verdicts(_)) = &evidence.judgement else {
-            return Ok(false);
+            return Ok(Gain::Nothing);
         };
         let gathered = &evidence.gathered;
         let restored = changes.restore_old_values(CurrentSubmission {
@@ -229,10 +234,7 @@ impl Judge {
             &old_judgement,
         );
         let with_new_values = decide(case, &evidence.reconciliation, &evidence.facts, judgement);
-        Ok(correction::favours_exporter(
-            &with_old_values,
-            &with_new_values,
-        ))
+        Ok(correction::find_gain(&with_old_values, &with_new_values))
     }
 
     /// Finds a stop order or a registry ban that now blocks a decided case and that no officer has waived. Without `vehicle`,

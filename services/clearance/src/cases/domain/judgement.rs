@@ -1,0 +1,295 @@
+//! The one judgement of a car: a pure function of its current evidence, the rules in force and the day.
+//!
+//! A submission is decided by [`decide_case`]. Every later step asks `judge_car`, which decides the car in the same way and
+//! names what stands against it beyond its decision. Only a [`Judgement`] makes an [`Approval`].
+
+mod approval;
+mod objection;
+#[cfg(test)]
+mod tests;
+
+use time::Date;
+use tongguan_vocabulary::Tenant;
+
+use super::case::{Case, VehicleSummary};
+use super::correction::{ChangedValues, Correction, CorrectionStatus};
+use super::decision::{
+    ChangeAfterDecision, Decision, DecisionInput, DecisionOutcome, DecisionResult, ENGINE, Reason,
+    ReasonSeverity, decide_case, find_change_after_decision,
+};
+use super::evidence::{FactMap, GatheredEvidence, RuleReason, RulesEvaluation};
+use super::reconcile::Reconciliation;
+use super::{checks, sandbox};
+use approval::CaseStamp;
+pub use approval::{Approval, StaleJudgement};
+pub use objection::{Objection, Weight};
+
+/// Everything by which a car is judged.
+#[derive(Clone, Copy)]
+pub(in crate::cases) struct JudgementInput<'a> {
+    pub(in crate::cases) tenant: &'a Tenant,
+    pub(in crate::cases) case: &'a Case,
+    pub(in crate::cases) gathered: &'a GatheredEvidence,
+    /// The stop orders and export bans that no officer has waived.
+    pub(in crate::cases) blocker: Option<&'a ChangeAfterDecision>,
+    /// `None` only if the rules cannot change the result: evidence and packs are those of the decision, or the evidence alone
+    /// bans the car.
+    pub(in crate::cases) rules: Option<RulesResult<'a>>,
+    pub(in crate::cases) day: Date,
+}
+
+/// What the rules in force say about the current evidence.
+#[derive(Clone, Copy)]
+pub(in crate::cases) struct RulesResult<'a> {
+    pub(in crate::cases) reconciliation: &'a Reconciliation,
+    pub(in crate::cases) facts: &'a FactMap,
+    pub(in crate::cases) evaluation: &'a RulesEvaluation,
+    pub(in crate::cases) changed_values: &'a ChangedValues,
+}
+
+/// What stands against a car on one day, beyond the reasons that its decision knew.
+#[derive(Debug, Clone)]
+pub struct Judgement {
+    stamp: CaseStamp,
+    /// Also those that officers have settled.
+    objections: Vec<Objection>,
+    blocker: Option<ChangeAfterDecision>,
+    evaluation: Option<RulesEvaluation>,
+    vehicle: Option<VehicleSummary>,
+    corrections: Vec<Correction>,
+    avoids_ban_by_changes: bool,
+    ship_by: Option<Date>,
+}
+
+/// Judges a car.
+pub(in crate::cases) fn judge_car(input: &JudgementInput<'_>) -> Judgement {
+    let JudgementInput { case, gathered, .. } = *input;
+    let decision = case.decision.as_ref();
+
+    let change = decision.and_then(|decision| find_change_after_decision(decision, gathered));
+    let mut judgement = Judgement {
+        stamp: CaseStamp::of(case),
+        objections: change.into_iter().map(Objection::from_change).collect(),
+        blocker: input.blocker.cloned(),
+        evaluation: None,
+        vehicle: VehicleSummary::from_evidence(gathered),
+        corrections: Vec::new(),
+        avoids_ban_by_changes: false,
+        ship_by: decision.and_then(|decision| decision.ship_by),
+    };
+    let Some(rules) = input.rules else {
+        return judgement;
+    };
+
+    let result = decide_again(input, rules);
+    let objections = &mut judgement.objections;
+    objections.extend(find_new_reasons(input, &result, rules.evaluation));
+    objections.extend(find_missed_shipping_day(case, &result, input.day));
+    objections.extend(find_unconfirmed_corrections(case, rules.changed_values));
+
+    Judgement {
+        evaluation: Some(rules.evaluation.clone()),
+        corrections: rules.changed_values.corrections.clone(),
+        avoids_ban_by_changes: rules.changed_values.avoid_ban,
+        ship_by: result.ship_by,
+        ..judgement
+    }
+}
+
+/// Decides the car as a submission would.
+fn decide_again(input: &JudgementInput<'_>, rules: RulesResult<'_>) -> DecisionResult {
+    let case = input.case;
+
+    // An issued certificate is judged by the version of the checks that its decision used.
+    let checks = match &case.decision {
+        Some(decision) if case.is_certified() => decision.checks,
+        _ => checks::VERSION,
+    };
+    let result = decide_case(&DecisionInput {
+        case,
+        gathered: input.gathered,
+        reconciliation: rules.reconciliation,
+        facts: rules.facts,
+        judgement: rules.evaluation,
+        checks,
+    });
+    sandbox::apply_forced_outcome(input.tenant, case.vin, result)
+}
+
+/// Finds the reasons that the decision lacked, or that weigh more now. Officers who decided have answered the others.
+fn find_new_reasons(
+    input: &JudgementInput<'_>,
+    result: &DecisionResult,
+    evaluation: &RulesEvaluation,
+) -> Vec<Objection> {
+    if result.outcome == DecisionOutcome::Ready {
+        return Vec::new();
+    }
+
+    let decision = input.case.decision.as_ref();
+    let has_inspection = input.gathered.inspection.is_some();
+
+    // More severe reasons sort first.
+    let known_reasons = decision.map_or(&[][..], |decision| &decision.reasons);
+    let was_known = |reason: &Reason| {
+        known_reasons
+            .iter()
+            .any(|known| known.rule_id() == reason.rule_id() && known.severity <= reason.severity)
+    };
+    let mut objections: Vec<Objection> = result
+        .reasons
+        .iter()
+        .filter(|reason| reason.severity != ReasonSeverity::Informational && !was_known(reason))
+        .map(|reason| Objection::from_reason(reason, evaluation, has_inspection))
+        .collect();
+
+    // A pack can refuse or ask without naming a rule.
+    let names_ban = result
+        .reasons
+        .iter()
+        .any(|reason| reason.severity == ReasonSeverity::Refuses);
+    let is_unnamed_ban = result.outcome == DecisionOutcome::Refused && !names_ban;
+    if is_unnamed_ban && !decision.is_some_and(Decision::is_prohibited) {
+        objections.push(Objection::new(
+            Weight::Ban,
+            "the rules prohibit this export now",
+        ));
+    }
+    if objections.is_empty() && decision.is_some_and(|decision| decision.decided_by == ENGINE) {
+        objections.push(Objection::new(
+            Weight::OneOfficer,
+            "the rules ask for more than they did",
+        ));
+    }
+    objections
+}
+
+/// Objects if new evidence or new rules have moved the last day to ship of a certified car before `day`. The last day that the
+/// decision knew ends the certificate by itself.
+fn find_missed_shipping_day(case: &Case, result: &DecisionResult, day: Date) -> Option<Objection> {
+    let last_day = result.ship_by?;
+    let decided_last_day = case.decision.as_ref()?.ship_by;
+
+    let awaits_shipping = case.is_certified() && !case.is_certificate_used;
+    let has_moved = decided_last_day.is_none_or(|decided| last_day < decided);
+    (awaits_shipping && has_moved && last_day < day).then(|| {
+        let text = format!("the destination admits this car only if it was shipped by {last_day}");
+        Objection::new(Weight::Ban, text)
+    })
+}
+
+/// Objects to values that were changed in the exporter's favour. A certificate keeps its values and its last day, so its exporter
+/// gains only by a change that avoids a ban.
+fn find_unconfirmed_corrections(case: &Case, changed: &ChangedValues) -> Vec<Objection> {
+    if case.is_certified() && !changed.avoid_ban {
+        return Vec::new();
+    }
+
+    changed
+        .corrections
+        .iter()
+        .filter(|correction| correction.status == CorrectionStatus::Open)
+        .map(|correction| {
+            let text = format!("{} was changed in the exporter's favour", correction.fact);
+            Objection::new(Weight::Authority, text)
+        })
+        .collect()
+}
+
+impl Judgement {
+    /// Approves the car, or says what stands against it. `case` holds the officers' answers.
+    pub fn approve(&self, case: &Case) -> Result<Approval, ChangeAfterDecision> {
+        let open = self.open_objections(case);
+        let blocker = self.blocker.as_ref().filter(|change| {
+            let is_waived = |blocker| case.has_waived_blocker(blocker);
+            change.bans_export || !change.blockers.iter().all(is_waived)
+        });
+        if open.is_empty() && blocker.is_none() {
+            return Ok(Approval::from_judgement(self));
+        }
+
+        let mut sentences = objection::describe_objections(&open);
+        sentences.extend(blocker.map(|change| change.reason.clone()));
+        Err(ChangeAfterDecision {
+            reason: sentences.join("; "),
+            bans_export: self.find_ban().is_some(),
+            blockers: blocker
+                .map(|change| change.blockers.clone())
+                .unwrap_or_default(),
+        })
+    }
+
+    /// Describes what forbids the export: evidence, a rule, a stop order or an authority's entry in the registry.
+    pub fn find_ban(&self) -> Option<String> {
+        let blocker = self.blocker.as_ref().filter(|change| change.bans_export);
+        self.find_legal_ban()
+            .or_else(|| blocker.map(|change| change.reason.clone()))
+    }
+
+    /// Describes the evidence or rule that forbids the export, and that the decision did not know.
+    pub fn find_legal_ban(&self) -> Option<String> {
+        self.objections
+            .iter()
+            .find(|objection| objection.weight() == Weight::Ban)
+            .map(Objection::describe)
+    }
+
+    /// The bans, and the questions that no officer has settled. An answer was given for the evidence of its time, so a further
+    /// change of evidence opens all questions again.
+    pub fn open_objections(&self, case: &Case) -> Vec<&Objection> {
+        let change = self
+            .objections
+            .iter()
+            .find(|objection| objection.is_change_of_evidence());
+        let is_change_settled = change.map(|change| change.is_settled_in(case));
+
+        // Earlier releases stored only the accepted change. It stands for its effects on the rules too.
+        let is_settled = |objection: &Objection| match is_change_settled {
+            Some(false) => false,
+            Some(true) if case.settled_questions.is_empty() => true,
+            Some(true) | None => objection.is_settled_in(case),
+        };
+        self.objections
+            .iter()
+            .filter(|objection| objection.weight() == Weight::Ban || !is_settled(objection))
+            .collect()
+    }
+
+    /// Records in the case that officers have answered the questions of this judgement. A ban is no question.
+    pub fn settle_questions(&self, case: &mut Case) {
+        let questions = self
+            .objections
+            .iter()
+            .filter(|objection| objection.weight() != Weight::Ban);
+
+        // During an upgrade, processes of the earlier release read only `accepted_change`.
+        let first_question = questions.clone().next().map(Objection::describe);
+        case.accepted_change = first_question.or_else(|| case.suspended_because.clone());
+        case.settled_questions = questions.map(Objection::key).collect();
+    }
+
+    /// The verdicts of the rule packs; `None` if the judgement did not need them.
+    pub fn evaluation(&self) -> Option<&RulesEvaluation> {
+        self.evaluation.as_ref()
+    }
+
+    /// Reduces a judgement on incomplete evidence to what holds whatever is missing. `None` if nothing bans the car.
+    pub(in crate::cases) fn into_bans(mut self) -> Option<Self> {
+        self.objections
+            .retain(|objection| objection.weight() == Weight::Ban);
+        self.find_ban().is_some().then_some(self)
+    }
+
+    /// True if the car escapes a ban only by changed values that nobody has confirmed, and no submission will ask for that.
+    pub fn rests_on_unconfirmed_values(&self, case: &Case) -> bool {
+        self.avoids_ban_by_changes && !case.can_be_submitted() && self.approve(case).is_err()
+    }
+
+    /// The rules that object, so that their texts can be filled in.
+    pub(in crate::cases) fn objecting_rules_mut(&mut self) -> Vec<&mut RuleReason> {
+        self.objections
+            .iter_mut()
+            .filter_map(Objection::rule_mut)
+            .collect()
+    }
+}

@@ -1,0 +1,115 @@
+//! The steps after a decision judge the car as a submission would.
+
+use serde_json::json;
+
+use super::platform::{
+    AUTHORITY, EXPORTER, INSPECTOR, OWN_OFFICER, Platform, TO_KAZAKHSTAN, TO_SAUDI_ARABIA,
+    refusal_of, sample_car, text, today,
+};
+use crate::pdf_text::contains_text;
+
+const FLOOD_RULE: &str = "SA-COND-01";
+
+fn declaration_path(platform: &Platform) -> String {
+    format!(
+        "/v1/papers/conformity-declaration?caseIds={}",
+        platform.case_id
+    )
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn flooded_car_is_neither_reinstated_nor_declared_conforming() {
+    let platform = Platform::with_car(sample_car(TO_SAUDI_ARABIA)).await;
+    let declaration = platform.read_pdf(&declaration_path(&platform)).await;
+    assert!(contains_text(&declaration, FLOOD_RULE));
+
+    platform.report_defect("history.flood").await;
+    platform.wait_for_suspension(FLOOD_RULE).await;
+
+    for refusal in [
+        platform.permit_alone(OWN_OFFICER).await,
+        platform.permit_as_pair(AUTHORITY).await,
+    ] {
+        assert_eq!(refusal_of(&refusal), "RULE_PROHIBITS");
+        assert!(
+            text(&refusal["message"]).contains("open a new case"),
+            "{refusal}"
+        );
+    }
+    let refusal = platform.get(EXPORTER, &declaration_path(&platform)).await;
+    assert_eq!(refusal_of(&refusal), "PAPER_NOT_OFFERED");
+    assert!(text(&refusal["message"]).contains(FLOOD_RULE), "{refusal}");
+    platform.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn flood_after_an_open_decision_stops_the_officers_and_the_withdrawn_cases_declaration() {
+    let mut car = sample_car(TO_SAUDI_ARABIA);
+    car["documents"].as_array_mut().unwrap().remove(0);
+    let platform = Platform::with_car(car).await;
+
+    platform.report_defect("history.flood").await;
+    let permission = platform.permit_as_pair(AUTHORITY).await;
+    let withdrawal = json!({ "reason": "the buyer has cancelled" });
+    platform
+        .post(EXPORTER, &platform.case_path(":withdraw"), withdrawal)
+        .await;
+    let declaration = platform.get(EXPORTER, &declaration_path(&platform)).await;
+
+    assert_eq!(refusal_of(&permission), "ILLEGAL_TRANSITION");
+    assert!(
+        text(&permission["message"]).contains(FLOOD_RULE),
+        "{permission}"
+    );
+    assert_eq!(refusal_of(&declaration), "PAPER_NOT_OFFERED");
+    platform.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn question_needs_the_same_officers_after_the_certificate_as_before() {
+    let platform = Platform::with_car(sample_car(TO_KAZAKHSTAN)).await;
+
+    // A newer pass is a question for any officer.
+    platform.advance_one_day();
+    let mut report = platform.report_of_day(25);
+    report["date"] = json!({ "year": 2026, "month": 3, "day": 3 });
+    let newer = platform.submit_report(report).await;
+    platform.wait_for_suspension("was replaced").await;
+    let reinstated = platform.permit_alone(OWN_OFFICER).await;
+    assert_eq!(refusal_of(&reinstated), "", "{reinstated}");
+
+    // That answer does not cover a car without any inspection.
+    for inspection in [&platform.inspection, &newer] {
+        platform.withdraw_report(INSPECTOR, inspection).await;
+    }
+    platform.wait_for_suspension("INSPECTION-NONE").await;
+    assert_eq!(
+        refusal_of(&platform.permit_alone(OWN_OFFICER).await),
+        "RULE_PROHIBITS"
+    );
+    assert_eq!(refusal_of(&platform.permit_as_pair(AUTHORITY).await), "");
+    assert_eq!(refusal_of(&platform.reserve().await), "");
+    platform.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn declaration_is_printed_again_after_export_and_deregistration() {
+    let platform = Platform::with_car(sample_car(TO_KAZAKHSTAN)).await;
+
+    platform.export().await;
+    let deregistration = json!({ "date": today(), "reason": "exported", "document": "ZX-1" });
+    platform
+        .post(
+            EXPORTER,
+            &platform.vehicle_path(":deregister"),
+            deregistration,
+        )
+        .await;
+    platform
+        .wait_for_case(|case| case["state"] == "CASE_STATE_DEREGISTERED")
+        .await;
+
+    let declaration = platform.read_pdf(&declaration_path(&platform)).await;
+    assert!(contains_text(&declaration, "KZ-STE-01"));
+    platform.stop().await;
+}

@@ -1,0 +1,297 @@
+//! A platform with authorities and one sample car, and the calls that its parties make over HTTP.
+
+use std::time::{Duration, Instant};
+
+use reqwest::{Client, Method, Response};
+use serde_json::{Value, json};
+use tongguan::dossier::{self, Dossier};
+use tongguan::{Settings, demo_env};
+use tongguan_access::{Grant, Role};
+
+use crate::dossiers::TempFolder;
+use crate::pdf_text::extract_lines;
+use crate::test_server::{CALL_TIMEOUT, TestServer};
+
+/// Sample cars that get a certificate. Saudi Arabia bans flooded cars, and Kazakhstan does not.
+pub(super) const TO_KAZAKHSTAN: &str = "01";
+pub(super) const TO_SAUDI_ARABIA: &str = "08";
+
+/// Who calls.
+#[derive(Clone, Copy)]
+pub(super) struct Person {
+    pub(super) tenant: &'static str,
+    pub(super) name: &'static str,
+    pub(super) role: Role,
+}
+
+const fn person(tenant: &'static str, name: &'static str, role: Role) -> Person {
+    Person { tenant, name, role }
+}
+
+pub(super) const EXPORTER: Person = person("demo", "wang", Role::Exporter);
+pub(super) const INSPECTOR: Person = person("demo", "zhao", Role::InspectionBody);
+pub(super) const OWN_OFFICER: Person = person("demo", "li", Role::LicenceOfficer);
+pub(super) const AUTHORITY: Person = person("commerce", "chen", Role::LicenceOfficer);
+pub(super) const CUSTOMS: Person = person("customs", "sun", Role::CustomsOfficer);
+
+pub(super) fn sample_car(number: &str) -> Value {
+    let samples = dossier::samples();
+    let (_, text) = samples
+        .iter()
+        .find(|(name, _)| name.starts_with(number))
+        .unwrap();
+    serde_json::from_str(text).unwrap()
+}
+
+fn to_dossier(car: &Value) -> Dossier {
+    dossier::parse("car", &car.to_string()).unwrap()
+}
+
+pub(super) fn text(value: &Value) -> &str {
+    value.as_str().unwrap_or_default()
+}
+
+/// The reason of a refused call; empty if it succeeded.
+pub(super) fn refusal_of(response: &Value) -> &str {
+    text(&response["details"][0]["reason"])
+}
+
+/// Marks an item of a report as not met, and leaves the verdict to the service.
+pub(super) fn mark_as_not_met(report: &mut Value, item: &str) {
+    let findings = report["findings"].as_array_mut().unwrap();
+    let finding = findings.iter_mut().find(|finding| finding["item"] == item);
+    finding.unwrap()["result"] = json!("RESULT_NONCONFORMING");
+    report["claimed_verdict"] = json!("VERDICT_UNSPECIFIED");
+}
+
+pub(super) struct Platform {
+    pub(super) car: Value,
+    pub(super) case_id: String,
+    /// The car's first inspection.
+    pub(super) inspection: Value,
+    server: TestServer,
+    client: Client,
+    folder: TempFolder,
+}
+
+impl Platform {
+    /// Starts a platform, and takes the car as far as it gets.
+    pub(super) async fn with_car(car: Value) -> Self {
+        let folder = TempFolder::fresh();
+        let settings = Settings::in_folder(&folder.0);
+        let server = Box::pin(TestServer::start(settings, &[to_dossier(&car)])).await;
+
+        let mut platform = Self {
+            car,
+            case_id: String::new(),
+            inspection: Value::Null,
+            server: server.unwrap(),
+            client: Client::new(),
+            folder,
+        };
+        platform.case_id = platform.run(EXPORTER.tenant, &platform.car).await;
+        platform.inspection =
+            platform.get(EXPORTER, "/v1/inspections").await["inspections"][0].take();
+        platform
+    }
+
+    /// Takes a car as far as it gets in a tenant. Returns the id of its case.
+    pub(super) async fn run(&self, tenant: &str, car: &Value) -> String {
+        let TestServer { suite, clock, .. } = &self.server;
+        let (tenant, dossier) = (tenant.parse().unwrap(), to_dossier(car));
+        let outcome = Box::pin(demo_env::run_dossier(suite, &tenant, clock, &dossier)).await;
+        outcome.unwrap().case.unwrap().case_id
+    }
+
+    pub(super) fn advance_one_day(&self) {
+        self.server.clock.advance(time::Duration::DAY);
+    }
+
+    pub(super) async fn stop(self) {
+        self.server.stop().await;
+        self.folder.remove();
+    }
+
+    pub(super) async fn send(
+        &self,
+        caller: Person,
+        method: Method,
+        path: &str,
+        body: Vec<u8>,
+    ) -> Response {
+        // The server's clock stands still, so its quotas would not refill.
+        self.server.clock.advance(time::Duration::milliseconds(100));
+
+        let mut grant = Grant::new(caller.tenant.parse().unwrap(), caller.name)
+            .role(caller.role)
+            .person();
+        if caller.role == Role::Exporter {
+            grant = grant.organisation(text(&self.car["exporter"]["code"]));
+        }
+        self.client
+            .request(method, format!("{}{path}", self.server.address))
+            .header("grpc-timeout", CALL_TIMEOUT)
+            .bearer_auth(self.server.suite.access.mint_token(&grant))
+            .body(body)
+            .send()
+            .await
+            .unwrap()
+    }
+
+    /// Returns the response, also if it is a refusal.
+    pub(super) async fn get(&self, caller: Person, path: &str) -> Value {
+        let response = self.send(caller, Method::GET, path, Vec::new()).await;
+        response.json().await.unwrap()
+    }
+
+    /// Returns the response, also if it is a refusal.
+    pub(super) async fn try_post(&self, caller: Person, path: &str, body: Value) -> Value {
+        let response = self
+            .send(caller, Method::POST, path, body.to_string().into())
+            .await;
+        response.json().await.unwrap()
+    }
+
+    pub(super) async fn post(&self, caller: Person, path: &str, body: Value) -> Value {
+        let response = self.try_post(caller, path, body).await;
+        assert_eq!(refusal_of(&response), "", "{path}: {response}");
+        response
+    }
+
+    /// The lines of text of a PDF.
+    pub(super) async fn read_pdf(&self, path: &str) -> Vec<String> {
+        let response = self.send(EXPORTER, Method::GET, path, Vec::new()).await;
+        let content = response.bytes().await.unwrap();
+        assert!(
+            content.starts_with(b"%PDF"),
+            "{}",
+            String::from_utf8_lossy(&content)
+        );
+        extract_lines(&content)
+    }
+
+    /// The path of the case, followed by a verb such as `:decide`.
+    pub(super) fn case_path(&self, verb: &str) -> String {
+        format!("/v1/cases/{}{verb}", self.case_id)
+    }
+
+    pub(super) fn vehicle_path(&self, verb: &str) -> String {
+        format!("/v1/vehicles/{}{verb}", text(&self.car["vehicle"]["vin"]))
+    }
+
+    pub(super) async fn certificate_path(&self, verb: &str) -> String {
+        format!(
+            "/v1/certificates/{}{verb}",
+            text(&self.case().await["certificateId"])
+        )
+    }
+
+    pub(super) async fn case(&self) -> Value {
+        self.get(EXPORTER, &self.case_path("")).await
+    }
+
+    /// Waits until the background worker has brought the case into this condition.
+    pub(super) async fn wait_for_case(&self, is_reached: impl Fn(&Value) -> bool) -> Value {
+        let started_at = Instant::now();
+        let mut ticks = tokio::time::interval(Duration::from_millis(20));
+        loop {
+            let case = self.case().await;
+            if is_reached(&case) {
+                return case;
+            }
+            assert!(
+                started_at.elapsed() < Duration::from_mins(1),
+                "{} {}",
+                case["state"],
+                case["suspendedBecause"]
+            );
+            ticks.tick().await;
+        }
+    }
+
+    /// Waits until the case is suspended for a reason that contains these words.
+    pub(super) async fn wait_for_suspension(&self, words: &str) {
+        self.wait_for_case(|case| text(&case["suspendedBecause"]).contains(words))
+            .await;
+    }
+
+    /// A further report of the car's body, which passes the car on this day of February 2026.
+    pub(super) fn report_of_day(&self, day: u32) -> Value {
+        let mut report = self.car["inspection"].clone();
+        report["body"] = self.inspection["report"]["body"].clone();
+        report["report_number"] = json!(format!("R-{day}"));
+        report["date"] = json!({ "year": 2026, "month": 2, "day": day });
+        report
+    }
+
+    pub(super) async fn submit_report(&self, report: Value) -> Value {
+        self.post(INSPECTOR, "/v1/inspections", json!({ "report": report }))
+            .await
+    }
+
+    /// The car's body reports on 25 February that this item is not met.
+    pub(super) async fn report_defect(&self, item: &str) -> Value {
+        let mut report = self.report_of_day(25);
+        mark_as_not_met(&mut report, item);
+        self.submit_report(report).await
+    }
+
+    pub(super) async fn withdraw_report(&self, caller: Person, inspection: &Value) -> Value {
+        let path = format!("/v1/inspections/{}:withdraw", text(&inspection["id"]));
+        self.try_post(
+            caller,
+            &path,
+            json!({ "reason": "another car was on the bench" }),
+        )
+        .await
+    }
+
+    pub(super) async fn permit_alone(&self, officer: Person) -> Value {
+        self.try_post(officer, &self.case_path(":decide"), permission())
+            .await
+    }
+
+    /// This officer proposes the export, and a colleague confirms it.
+    pub(super) async fn permit_as_pair(&self, officer: Person) -> Value {
+        let path = self.case_path(":override");
+        self.try_post(officer, &path, permission()).await;
+        self.try_post(
+            Person {
+                name: "colleague",
+                ..officer
+            },
+            &path,
+            permission(),
+        )
+        .await
+    }
+
+    pub(super) async fn reserve(&self) -> Value {
+        let movement = json!({ "movement": "940220260000000001" });
+        self.try_post(CUSTOMS, &self.certificate_path(":reserve").await, movement)
+            .await
+    }
+
+    pub(super) async fn consume(&self, reservation: &Value) -> Value {
+        let request = json!({ "reservationId": reservation["reservationId"] });
+        self.try_post(CUSTOMS, &self.certificate_path(":consume").await, request)
+            .await
+    }
+
+    /// Customs uses the certificate, and records the exit.
+    pub(super) async fn export(&self) {
+        self.consume(&self.reserve().await).await;
+        let exit = json!({ "date": today(), "port": "霍尔果斯", "declarationNumber": "940220260000000001" });
+        self.post(CUSTOMS, &self.case_path(":recordExit"), exit)
+            .await;
+    }
+}
+
+/// The day of the platform's clock.
+pub(super) fn today() -> Value {
+    json!({ "year": 2026, "month": 3, "day": 2 })
+}
+
+fn permission() -> Value {
+    json!({ "outcome": "OUTCOME_READY", "reason": "we have looked at the car" })
+}
