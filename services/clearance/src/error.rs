@@ -458,6 +458,8 @@ impl Error {
                 PermissionObstacle::StoppedByAuthority
                 | PermissionObstacle::RefusalProposedByAuthority
                 | PermissionObstacle::BarredByAuthority
+                | PermissionObstacle::NamedByLicence { .. }
+                | PermissionObstacle::AmendmentFavoursExporter { .. }
                 | PermissionObstacle::AuthorityRequired { .. },
             ) => (Code::FailedPrecondition, ErrorReason::AuthorityRequired),
             Self::Objection(PermissionObstacle::NewDocumentRequired { .. }) => {

@@ -1,7 +1,6 @@
 //! Client of the peer services, which converts their responses to clearance's own types.
 
 mod export_bans;
-mod latest_packs;
 mod level_facts;
 mod requests;
 mod responses;

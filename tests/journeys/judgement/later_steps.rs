@@ -97,7 +97,7 @@ async fn declaration_is_printed_again_after_export_and_deregistration() {
     let platform = Platform::with_car(sample_car(TO_KAZAKHSTAN)).await;
 
     platform.export().await;
-    let deregistration = json!({ "date": today(), "reason": "exported", "document": "ZX-1" });
+    let deregistration = json!({ "date": today(), "reason": "EXPORTED", "document": "ZX-1" });
     platform
         .post(
             EXPORTER,
@@ -111,5 +111,38 @@ async fn declaration_is_printed_again_after_export_and_deregistration() {
 
     let declaration = platform.read_pdf(&declaration_path(&platform)).await;
     assert!(contains_text(&declaration, "KZ-STE-01"));
+    platform.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn own_officer_cannot_amend_what_the_licence_names() {
+    // No document states brand or model, so nothing contradicts the change.
+    let mut car = sample_car(TO_KAZAKHSTAN);
+    for document in car["documents"].as_array_mut().unwrap() {
+        document["statements"]["brand"] = json!("");
+        document["statements"]["model"] = json!("");
+    }
+    let platform = Platform::with_car(car).await;
+    platform.change_vehicle("brand", json!("奥迪牌")).await;
+    platform.change_vehicle("model", json!("FV7201")).await;
+
+    let path = platform.certificate_path(":amend").await;
+    let amend_as =
+        |officer| platform.try_post(officer, &path, json!({ "reason": "a typing error" }));
+    let by_own_officer = amend_as(OWN_OFFICER).await;
+    let by_authority = amend_as(AUTHORITY).await;
+
+    assert_eq!(
+        refusal_of(&by_own_officer),
+        "AUTHORITY_REQUIRED",
+        "{by_own_officer}"
+    );
+    assert!(text(&by_own_officer["message"]).contains("brand, model"));
+    assert!(text(&by_authority["recordJson"]).contains("FV7201"));
+    assert!(
+        platform.case().await["corrections"]
+            .to_string()
+            .contains("SVW7147DRD")
+    );
     platform.stop().await;
 }

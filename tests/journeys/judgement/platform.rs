@@ -179,6 +179,18 @@ impl Platform {
         format!("/v1/vehicles/{}{verb}", text(&self.car["vehicle"]["vin"]))
     }
 
+    /// The exporter writes another value into a field of the registry.
+    pub(super) async fn change_vehicle(&self, field: &str, value: Value) {
+        let path = self.vehicle_path("");
+        let etag = self.get(EXPORTER, &path).await["etag"].take();
+
+        let request = json!({ "vehicle": { field: value }, "updateMask": field, "etag": etag });
+        let response = self
+            .send(EXPORTER, Method::PATCH, &path, request.to_string().into())
+            .await;
+        assert_eq!(response.status(), 200, "{:?}", response.text().await);
+    }
+
     pub(super) async fn certificate_path(&self, verb: &str) -> String {
         format!(
             "/v1/certificates/{}{verb}",

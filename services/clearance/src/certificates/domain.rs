@@ -1,5 +1,6 @@
 //! The life cycle of a certificate, and its comparison with a car.
 
+pub mod amendment;
 pub mod approved;
 pub mod car;
 pub mod certificate;

@@ -1,14 +1,15 @@
 //! Use cases of issued certificates: check, reserve, use, release and revoke; and what the issuer publishes.
 
 pub(crate) mod abroad;
+mod amend;
+pub(crate) mod approval;
 mod arrival;
 mod corrections;
 pub(crate) mod exits;
 pub(crate) mod find;
 pub(crate) mod import;
-mod issue;
+pub(crate) mod issue;
 mod printing;
-pub(crate) mod registry;
 pub(crate) mod requests;
 mod sources;
 pub(crate) mod verified;
@@ -31,6 +32,7 @@ use crate::cases::service::callers::Callers;
 use crate::cases::service::judge::Judge;
 use crate::cases::store::owning_tenant::RecordId;
 use crate::cases::store::{AuditEvent, CaseStore};
+use crate::certificates::domain::approved;
 use crate::certificates::domain::certificate::{CertificateRefusal, CertificateState, Reservation};
 use crate::certificates::issuer::{Issuer, SignedStatusList};
 use crate::certificates::store::{CertificateStore, IssuedCertificate};
@@ -169,19 +171,16 @@ impl Certificates {
     ) -> Result<CustomsCheckResult, Error> {
         self.issuer.ensure_signing_not_blocked()?;
 
-        // A registry outage does not fail the check, because reserving or using the certificate asks the registry again.
+        // An outage does not fail the check, because the car is judged again when its certificate is reserved or used.
         let caller_in_owner_tenant = self
             .callers
             .switch_to_owning_tenant(caller, RecordId::Certificate(id))
             .await?;
-        match self
-            .suspend_certificate_if_car_is_banned(&caller_in_owner_tenant, id)
-            .await
-        {
+        match self.approve_or_suspend(&caller_in_owner_tenant, id).await {
             Err(Error::Peer(error)) => {
-                tracing::warn!(%error, "a car was checked without the registry");
+                tracing::warn!(%error, "a car was checked without its current evidence");
             }
-            result => result?,
+            result => drop(result?),
         }
 
         let issued = self.get_certificate(caller, id).await?;
@@ -247,8 +246,8 @@ impl Certificates {
         })
     }
 
-    /// Reserves a certificate for one export declaration, so that nobody else can use it meanwhile. First suspends it if its car
-    /// has been banned since.
+    /// Reserves a certificate for one export declaration, so that nobody else can use it meanwhile. First suspends it if
+    /// anything stands against its car now.
     pub(crate) async fn reserve_certificate(
         &self,
         caller: &Caller,
@@ -267,8 +266,7 @@ impl Certificates {
             .switch_to_owning_tenant(caller, RecordId::Certificate(id))
             .await?;
         self.issuer.ensure_signing_not_blocked()?;
-        self.suspend_certificate_if_car_is_banned(caller, id)
-            .await?;
+        let approval = self.approve_or_suspend(caller, id).await?;
 
         let context = self.callers.change_context(caller);
         let hashed_fields = (id, &movement, duration.whole_seconds());
@@ -307,13 +305,6 @@ impl Certificates {
         let is_authority = caller.is_authority_officer(&self.config.authorities);
         let reserved = async move {
             let change = |issued: &mut IssuedCertificate, case: &mut Case| {
-                // An expired reservation is released first, because the state chart has only one way to RESERVED.
-                if matches!(issued.state, CertificateState::Live)
-                    && case.state == crate::cases::domain::State::Reserved
-                {
-                    case.apply_event(Event::Release)?;
-                }
-
                 let comparisons = compare_with_car(issued, &input.seen)?;
                 issued
                     .car
@@ -326,9 +317,12 @@ impl Certificates {
                     .accept_differences_for_reservation(&input.override_reason)?;
 
                 let reservation = reservation.clone().limited_to_expiry(issued.expires_at);
-                issued.state = issued.state.reserve(reservation.clone())?;
-                case.apply_event(Event::Reserve)?;
-                case.reserved_until = Some(reservation.until);
+                approved::reserve(
+                    approval.as_ref(),
+                    &mut issued.state,
+                    case,
+                    reservation.clone(),
+                )?;
                 input.copy_into_trip(&mut case.trip);
 
                 let why = match input.override_reason.as_str() {
@@ -373,8 +367,7 @@ impl Certificates {
             .switch_to_owning_tenant(caller, RecordId::Certificate(id))
             .await?;
         self.issuer.ensure_signing_not_blocked()?;
-        self.suspend_certificate_if_car_is_banned(caller, id)
-            .await?;
+        let approval = self.approve_or_suspend(caller, id).await?;
 
         let context = self.callers.change_context(caller);
         let CustomsInput {
@@ -410,7 +403,14 @@ impl Certificates {
                 issued
                     .state
                     .ensure_not_reserved_by_other_organisation(organisation.as_deref())?;
-                issued.state = issued.state.consume(reservation, context.at)?;
+                approved::consume(
+                    approval.as_ref(),
+                    &mut issued.state,
+                    case,
+                    reservation,
+                    &days_before,
+                    context.at,
+                )?;
 
                 let comparisons = compare_with_car(issued, &seen)?;
                 issued
@@ -420,8 +420,6 @@ impl Certificates {
                     .border
                     .record_reservation_or_use(&issued.car, is_authority)?;
                 let reason = issued.car.accept_differences_for_use(&override_reason)?;
-
-                case.record_certificate_use(&days_before, context.at)?;
                 Ok(AuditEvent::with_reason("CONSUMED", reason))
             };
             store

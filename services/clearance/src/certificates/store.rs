@@ -228,6 +228,15 @@ impl CertificateStore {
         })
     }
 
+    /// The certificate with which this request was answered before; `None` if the request is new.
+    pub(crate) async fn find_stored_response(
+        &self,
+        idempotency: &IdempotentRequest,
+    ) -> Result<Option<IssuedCertificate>, Error> {
+        let mut responses = IdempotentRequest::find_responses(&self.db, &[idempotency]).await?;
+        Ok(responses.pop().flatten().transpose()?)
+    }
+
     pub(crate) async fn find_certificate(
         &self,
         tenant: &Tenant,

@@ -233,7 +233,7 @@ impl Licences {
             Vec::new()
         };
         let banned_cars = self
-            .find_newly_banned_cars(&context.tenant, &schedule)
+            .find_newly_banned_cars(&context.tenant, &schedule, today)
             .await?;
         let objection = self
             .check_licence_number_of_other_tenant(caller, id, &record)
@@ -285,6 +285,7 @@ impl Licences {
                         number: licence.number.clone(),
                         valid_until: licence.valid_until,
                         simulated: licence.simulated,
+                        office: context.office.clone(),
                     });
                 }
 

@@ -11,6 +11,7 @@ use uuid::Uuid;
 
 use super::{MAX_CONCURRENT, Worker, group_by_tenant};
 use crate::cases::domain::decision::ChangeAfterDecision;
+use crate::cases::domain::judgement::Approval;
 use crate::cases::domain::{Case, Event, State};
 use crate::cases::service::judge::judging::Purpose;
 use crate::cases::service::judge::reevaluation::Reevaluation;
@@ -19,6 +20,7 @@ use crate::cases::store::case::{AuditEntry, TrackedCase};
 use crate::cases::store::claim::CaseClaim;
 use crate::cases::store::work::ClaimedCase;
 use crate::certificates::service::Certificates;
+use crate::certificates::service::issue::SigningRequest;
 use crate::certificates::store::issue::PendingCertificate;
 use crate::error::Error;
 use crate::metrics;
@@ -28,14 +30,12 @@ use crate::peers::restored_backup_error;
 pub(super) struct CertifiableCase {
     pub(super) claim: CaseClaim,
     pub(super) tracked: TrackedCase,
+    pub(super) approval: Approval,
     pub(super) expires_at: OffsetDateTime,
 }
 
-/// A case after its final check, with the expiry of its certificate; `None` if it gets no certificate.
-type FinalCheckResult = (
-    CaseClaim,
-    Result<Option<(TrackedCase, OffsetDateTime)>, Error>,
-);
+/// A case after its final check; `None` if it gets no certificate.
+type FinalCheckResult = (CaseClaim, Result<Option<CertifiableCase>, Error>);
 
 impl Worker {
     /// Certifies licensed cases, or postpones them while issuing is suspended after a restore. Returns how many were processed.
@@ -87,12 +87,7 @@ impl Worker {
             processed += postponed;
             for (claim, check) in checks {
                 match check {
-                    Ok(Some((tracked, expires_at))) => {
-                        let certifiable = CertifiableCase {
-                            claim,
-                            tracked,
-                            expires_at,
-                        };
+                    Ok(Some(certifiable)) => {
                         match batches
                             .iter_mut()
                             .find(|(batch_offset, _)| *batch_offset == clock_offset)
@@ -123,6 +118,10 @@ impl Worker {
             .iter()
             .map(|certifiable| certifiable.claim.clone())
             .collect();
+        let mut approvals: BTreeMap<Uuid, Approval> = batch
+            .iter()
+            .map(|certifiable| (certifiable.claim.id, certifiable.approval.clone()))
+            .collect();
         let is_single_case = batch.len() == 1;
 
         let mut processed = 0;
@@ -149,15 +148,17 @@ impl Worker {
                 });
 
                 for (claim, tracked) in reloaded {
-                    if tracked.case.state != State::Licensed {
+                    let is_licensed = tracked.case.state == State::Licensed;
+                    let Some(approval) = approvals.remove(&claim.id).filter(|_| is_licensed) else {
                         processed += self.finish_claim(&claim, Ok(false)).await;
                         continue;
-                    }
+                    };
                     let expires_at = Certificates::certificate_expiry(&tracked.case)
                         .unwrap_or_else(|| self.clock.now());
                     let single = vec![CertifiableCase {
                         claim,
                         tracked,
+                        approval,
                         expires_at,
                     }];
                     processed += Box::pin(self.issue_batch_or_individually(single)).await;
@@ -219,7 +220,7 @@ impl Worker {
         claim: &CaseClaim,
         tracked: TrackedCase,
         result: Reevaluation,
-    ) -> Result<Option<(TrackedCase, OffsetDateTime)>, Error> {
+    ) -> Result<Option<CertifiableCase>, Error> {
         let approved = match result {
             Reevaluation::Approved(approved) => approved,
             Reevaluation::Invalid(change) => {
@@ -240,7 +241,12 @@ impl Worker {
         let now = self.clock.now();
         let until = Certificates::certificate_expiry(&tracked.case).unwrap_or(now);
         if until > now {
-            return Ok(Some((tracked, until)));
+            return Ok(Some(CertifiableCase {
+                claim: claim.clone(),
+                tracked,
+                approval: approved.approval,
+                expires_at: until,
+            }));
         }
 
         let change = |case: &mut Case| {
@@ -271,7 +277,11 @@ impl Worker {
         let context = self.callers.system_context(&first.claim.tenant);
         let requests: Vec<_> = batch
             .iter()
-            .map(|certifiable| (&certifiable.tracked.case, certifiable.expires_at))
+            .map(|certifiable| SigningRequest {
+                case: &certifiable.tracked.case,
+                approval: &certifiable.approval,
+                expires_at: certifiable.expires_at,
+            })
             .collect();
         let certificates = self.certificates.sign_certificates(&requests).await?;
 

@@ -12,7 +12,7 @@ use crate::cases::store::AuditEvent;
 use crate::cases::store::claim::CaseClaim;
 use crate::certificates::domain::approved;
 use crate::certificates::domain::certificate::CertificateState;
-use crate::certificates::service::registry::suspend_certificate;
+use crate::certificates::service::approval::suspend_certificate;
 use crate::certificates::store::IssuedCertificate;
 use crate::error::Error;
 

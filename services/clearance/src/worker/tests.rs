@@ -13,6 +13,7 @@ use uuid::Uuid;
 
 use super::certify::CertifiableCase;
 use super::{Worker, expire_reservation_or_certificate};
+use crate::cases::domain::judgement::Approval;
 use crate::cases::domain::reconcile::tests::sample_case;
 use crate::cases::domain::{Case, Event, State};
 use crate::cases::store::case::TrackedCase;
@@ -95,6 +96,7 @@ async fn a_case_whose_certificate_cannot_be_created_waits_until_its_lease_ends()
     let batch = vec![CertifiableCase {
         claim,
         tracked,
+        approval: Approval::for_test(&undecided, Vec::new()),
         expires_at: noon() + Duration::DAY,
     }];
     assert_eq!(worker.issue_batch_or_individually(batch).await, 0);

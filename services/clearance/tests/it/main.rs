@@ -6,6 +6,7 @@
 )]
 
 mod abroad;
+mod approvals;
 mod arrivals;
 mod bad_input;
 mod border;

@@ -92,6 +92,9 @@ pub struct Licence {
     pub valid_until: Date,
     /// True if a simulated authority issued it.
     pub simulated: bool,
+    /// The authority that recorded it; `None` if the tenant of the case did, or an earlier release.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub office: Option<Tenant>,
 }
 
 /// Why a case waits, and when the worker tries again.

@@ -21,9 +21,8 @@ pub use super::reason::{Reason, ReasonSeverity};
 use super::reconcile::Reconciliation;
 use super::verdict::{EvidenceOrigin, MarketOutcome, RuleEffect, RuleVerdict};
 use builder::DecisionBuilder;
-pub use later_changes::{
-    ChangeAfterDecision, find_change_after_decision, find_new_ban_in_registry,
-};
+pub use later_changes::ChangeAfterDecision;
+pub(super) use later_changes::find_change_after_decision;
 pub use summary::DecisionSummary;
 
 /// The decider, if no person decides.

@@ -86,6 +86,10 @@ pub(in crate::cases) fn judge_car(input: &JudgementInput<'_>) -> Judgement {
     objections.extend(find_new_reasons(input, &result, rules.evaluation));
     objections.extend(find_missed_shipping_day(case, &result, input.day));
     objections.extend(find_unconfirmed_corrections(case, rules.changed_values));
+    objections.extend(find_car_unlike_its_application(
+        case,
+        judgement.vehicle.as_ref(),
+    ));
 
     Judgement {
         evaluation: Some(rules.evaluation.clone()),
@@ -194,6 +198,24 @@ fn find_unconfirmed_corrections(case: &Case, changed: &ChangedValues) -> Vec<Obj
             Objection::new(Weight::Authority, text)
         })
         .collect()
+}
+
+/// Objects if the car that would be certified is not the one in its licence batch. An issued certificate keeps the licence's
+/// values.
+fn find_car_unlike_its_application(
+    case: &Case,
+    current: Option<&VehicleSummary>,
+) -> Option<Objection> {
+    if case.batch.is_none() || case.certificate.is_some() {
+        return None;
+    }
+
+    let values = case
+        .vehicle
+        .as_ref()?
+        .name_other_licensed_values(current?)?;
+    let text = format!("the car differs from its licence application in {values}");
+    Some(Objection::new(Weight::Authority, text))
 }
 
 impl Judgement {

@@ -8,24 +8,29 @@ use time::{Date, Duration, OffsetDateTime};
 use tongguan_certificate::record::{
     self, Compared, EvidenceKind, Outcome as SignedOutcome, PackRef, StatusRef, Vehicle,
 };
-use tongguan_certificate::{Certificate, Digest, Record, Salt, Signer as _};
-use tongguan_rpc::{Invalid, Violations};
+use tongguan_certificate::{Digest, Record, Salt, Signer as _};
 
 use super::Certificates;
-use super::requests::AmendRequest;
 use crate::cases::domain::calendar::start_of_day_in_china;
-use crate::cases::domain::case::{ExpiryLimit, VehicleSummary};
+use crate::cases::domain::case::ExpiryLimit;
 use crate::cases::domain::decision::RulePackReference;
+use crate::cases::domain::judgement::Approval;
 use crate::cases::domain::verdict::{EvidenceOrigin, MarketOutcome};
 use crate::cases::domain::{Case, Decision, Event};
 use crate::cases::store::AuditEvent;
-use crate::cases::store::owning_tenant::RecordId;
 use crate::certificates::domain::car::{BorderRecord, CarComparison};
 use crate::certificates::domain::certificate::CertificateState;
 use crate::certificates::keys::IssuerKey;
 use crate::certificates::store::{IssuedCertificate, SignedCertificate};
 use crate::error::Error;
 use crate::failpoints::with_fail_points;
+
+/// A certificate to sign.
+pub(crate) struct SigningRequest<'a> {
+    pub(crate) case: &'a Case,
+    pub(crate) approval: &'a Approval,
+    pub(crate) expires_at: OffsetDateTime,
+}
 
 impl Certificates {
     /// The instant at which a case's certificate expires, set by the earliest of its limits.
@@ -34,21 +39,21 @@ impl Certificates {
             .map(|(last, _)| end_of_day(last))
     }
 
-    /// Allocates status list indexes, and signs a certificate for each case, valid until the given instant. The result is `None`
+    /// Allocates status list indexes, and signs a certificate for each approved case. The result is `None`
     /// for a case whose data makes no valid certificate. Nothing is stored or logged yet.
     pub(crate) async fn sign_certificates(
         &self,
-        requests: &[(&Case, OffsetDateTime)],
+        requests: &[SigningRequest<'_>],
     ) -> Result<Vec<Option<SignedCertificate>>, Error> {
         let first_status_index = self
             .store
             .allocate_status_indexes(requests.len() as u32)
             .await?;
         let mut records: Vec<Option<Record>> = Vec::with_capacity(requests.len());
-        for ((case, expires_at), status_index) in requests.iter().zip(first_status_index..) {
-            let record = self.build_certificate_record(case, status_index, *expires_at);
+        for (request, status_index) in requests.iter().zip(first_status_index..) {
+            let record = self.build_certificate_record(request, status_index);
             if let Err(error) = &record {
-                tracing::error!(%error, case = %case.id, "a certificate cannot be created");
+                tracing::error!(%error, case = %request.case.id, "a certificate cannot be created");
             }
             records.push(record.ok());
         }
@@ -67,14 +72,14 @@ impl Certificates {
             .into_iter()
             .zip(requests)
             .zip(first_status_index..)
-            .map(|((certificate, (case, _)), status_index)| {
+            .map(|((certificate, request), status_index)| {
                 let certificate = certificate?;
                 let record = certificate.record();
                 // The store fills in the log index and the envelope when it appends the certificate to the log, and the record
                 // when it reads it.
                 let issued = IssuedCertificate {
                     id: record.id,
-                    case: case.id,
+                    case: request.case.id,
                     state: CertificateState::Live,
                     record: serde_json::Value::Null,
                     issued_at: record.issued_at.into(),
@@ -100,10 +105,16 @@ impl Certificates {
     /// format allows.
     fn build_certificate_record(
         &self,
-        case: &Case,
+        request: &SigningRequest<'_>,
         status_index: u32,
-        until: OffsetDateTime,
     ) -> Result<Record, Error> {
+        let SigningRequest {
+            case,
+            approval,
+            expires_at,
+        } = *request;
+        approval.ensure_covers(case)?;
+
         let missing = |what| tongguan_storage::Error::corrupt("cases.body", what);
         let decision = case
             .decision
@@ -134,7 +145,7 @@ impl Certificates {
             issuer: self.issuer.name.clone(),
             key_id: self.issuer.keys.issuer.key_id().clone(),
             issued_at: self.clock.now().into(),
-            expires_at: until.into(),
+            expires_at: expires_at.into(),
             simulated: self.issuer.simulated
                 || decision.simulated
                 || licence.is_some_and(|licence| licence.simulated),
@@ -198,178 +209,10 @@ impl Certificates {
         };
         Ok(AuditEvent::with_reason(kind, &issued.id.to_string()))
     }
-
-    /// Issues a certificate that supersedes a live one, with the vehicle's current data and optionally an earlier last day.
-    pub(crate) async fn amend_certificate(
-        &self,
-        caller: &tongguan_access::Caller,
-        request: AmendRequest,
-    ) -> Result<IssuedCertificate, Error> {
-        let AmendRequest {
-            request_id,
-            certificate_id: id,
-            reason,
-            valid_until,
-        } = request;
-
-        let caller = &self
-            .callers
-            .switch_to_owning_tenant(caller, RecordId::Certificate(id))
-            .await?;
-        let context = self.callers.change_context(caller);
-        let hashed_fields = (id, &reason, valid_until);
-        let idempotency = self.callers.idempotent_request(
-            caller,
-            "AmendCertificate",
-            &request_id,
-            &hashed_fields,
-        );
-
-        let old = self.get_certificate(caller, id).await?;
-        let mut case = self.cases.get_case(caller, old.case).await?;
-
-        // A repeated request finds the old certificate superseded, and its own answer stored.
-        let is_replay = matches!(old.state, CertificateState::Superseded { .. });
-        if !is_replay {
-            // These two calls change nothing. They only fail early if the certificate or its case cannot be amended.
-            old.state.supersede(id)?;
-            crate::cases::domain::state_chart::next_state(
-                case.state,
-                case.history(),
-                Event::Amend,
-            )?;
-            // The new certificate describes the car as it is now, for example repainted or with another engine.
-            let current_vehicle = self
-                .judge
-                .fetch_vehicle_summary(&caller.tenant, case.vin)
-                .await?;
-            drop_confirmations_of_changed_fields(&mut case, current_vehicle.as_ref(), &old)?;
-            case.vehicle = current_vehicle.or(case.vehicle);
-        }
-
-        let latest_end = Self::certificate_expiry(&case).unwrap_or(old.expires_at);
-        let mut until = valid_until
-            .map_or(old.expires_at, end_of_day)
-            .min(latest_end);
-        if is_replay {
-            // A repeated request gets its stored answer, and the certificate signed below is discarded. Any future date will do.
-            until = context.at + Duration::DAY;
-        }
-        if until <= context.at {
-            let mut violations = Violations::default();
-            let problem = match case
-                .certificate_expiry_day_and_limit()
-                .filter(|(last, _)| end_of_day(*last) == until)
-            {
-                Some((last, limit)) => {
-                    format!("is over already: {} ended on {last}", limit.description())
-                }
-                None => "is over already".to_owned(),
-            };
-            violations.add("valid_until", problem);
-            violations.finish()?;
-        }
-        if !is_replay {
-            ensure_validity_within_limit(&case, old.expires_at, valid_until)?;
-        }
-
-        let service = self.clone();
-        let vehicle = case.vehicle.clone();
-        let amended = async move {
-            let signed = service
-                .sign_certificates(&[(&case, until)])
-                .await?
-                .pop()
-                .flatten()
-                .ok_or_else(|| {
-                    tongguan_storage::Error::corrupt(
-                        "cases.body",
-                        "no certificate can be made of it",
-                    )
-                })?;
-            let log = service.issuer.log_head().await?;
-
-            let change = |case: &mut Case| {
-                case.vehicle.clone_from(&vehicle);
-                let event = Self::certify_case(&signed.issued, Event::Amend, case)?;
-                Ok(AuditEvent {
-                    reason: format!("{}: {reason}", event.reason),
-                    ..event
-                })
-            };
-            service
-                .store
-                .replace_certificate(&idempotency, &context, &signed, id, &change, &log)
-                .await
-        };
-
-        self.tasks.run_to_completion(amended).await
-    }
-}
-
-/// Before a certificate is amended, removes from the case's list of independently confirmed fields those whose value has changed,
-/// or that the old certificate did not list.
-fn drop_confirmations_of_changed_fields(
-    case: &mut Case,
-    current: Option<&VehicleSummary>,
-    old: &IssuedCertificate,
-) -> Result<(), Error> {
-    let old = Certificate::from_cose(&old.cose)?;
-    let fact_sources = case
-        .decision
-        .as_mut()
-        .and_then(|decision| decision.fact_sources.as_mut());
-    let (Some(fact_sources), Some(decided_vehicle)) = (fact_sources, &case.vehicle) else {
-        return Ok(());
-    };
-    let current_vehicle = current.unwrap_or(decided_vehicle);
-
-    fact_sources.compared.retain(|field| {
-        let unchanged = match field.as_str() {
-            "brand" => current_vehicle.brand == decided_vehicle.brand,
-            "model" => current_vehicle.model == decided_vehicle.model,
-            "colour" => current_vehicle.colour == decided_vehicle.colour,
-            "engine_number" => current_vehicle.engine_number == decided_vehicle.engine_number,
-            "battery_id" => current_vehicle.battery_id == decided_vehicle.battery_id,
-            "first_registered" => {
-                current_vehicle.first_registered == decided_vehicle.first_registered
-            }
-            _ => true,
-        };
-        unchanged
-            && parse_compared_field(field)
-                .is_some_and(|field| old.record().compared.contains(&field))
-    });
-    Ok(())
-}
-
-/// Fails if the amended certificate cannot last until the requested day or, without one, as long as the certificate that it
-/// replaces.
-fn ensure_validity_within_limit(
-    case: &Case,
-    replaced_end: OffsetDateTime,
-    requested_day: Option<Date>,
-) -> Result<(), Invalid> {
-    let Some((last, limit)) = case.certificate_expiry_day_and_limit() else {
-        return Ok(());
-    };
-
-    let mut violations = Violations::default();
-    let requested_end = requested_day.map_or(replaced_end, end_of_day);
-    violations.check(requested_end <= end_of_day(last), "valid_until", || {
-        let limit = limit.description();
-        match requested_day {
-            Some(day) => format!("is {day}, and {limit} ends on {last}: that day is the latest"),
-            None => format!(
-                "is missing: {limit} ends on {last}, before the certificate that is replaced; state that day or an earlier one"
-            ),
-        }
-    });
-    violations.finish()
 }
 
 /// The first instant after a day in China.
-fn end_of_day(day: Date) -> OffsetDateTime {
+pub(super) fn end_of_day(day: Date) -> OffsetDateTime {
     start_of_day_in_china(day) + Duration::DAY
 }
 
@@ -443,7 +286,7 @@ fn to_evidence_references(decision: &Decision) -> BTreeSet<record::Evidence> {
     references.into_iter().take(MAX_REFERENCES).collect()
 }
 
-fn parse_compared_field(field: &str) -> Option<Compared> {
+pub(super) fn parse_compared_field(field: &str) -> Option<Compared> {
     Some(match field {
         "owner_name" => Compared::OwnerName,
         "vin" => Compared::Vin,

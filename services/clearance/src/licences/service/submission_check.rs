@@ -5,9 +5,8 @@ use tongguan_vocabulary::{Tenant, Vin};
 use uuid::Uuid;
 
 use super::Licences;
-use crate::cases::domain::decision::find_new_ban_in_registry;
 use crate::cases::domain::evidence::VehicleEvidence;
-use crate::cases::domain::{Case, State, blocker};
+use crate::cases::domain::{Case, State};
 use crate::cases::service::judge::judging::Purpose;
 use crate::cases::service::judge::reevaluation::Reevaluation;
 use crate::error::Error;
@@ -87,6 +86,7 @@ impl Licences {
         &self,
         tenant: &Tenant,
         schedule: &[LicenceScheduleLine],
+        day: Date,
     ) -> Result<Vec<String>, Error> {
         if schedule.is_empty() {
             return Ok(Vec::new());
@@ -99,16 +99,25 @@ impl Licences {
 
         let mut problems = Vec::new();
         for (line, vehicle) in schedule.iter().zip(&vehicles) {
-            // Few cars have an entry, so few cases are read.
-            let Some(vehicle) = vehicle
-                .as_ref()
-                .filter(|vehicle| has_restricting_registry_entry(vehicle))
-            else {
+            // Few cars have an entry, so few are judged here. All are judged before their certificates.
+            if !vehicle.as_ref().is_some_and(has_restricting_registry_entry) {
+                continue;
+            }
+            let case = self.case_store.find_case(tenant, line.case).await?;
+            let Some(case) = case.filter(|case| case.state == State::Ready) else {
                 continue;
             };
-            let case = self.case_store.find_case(tenant, line.case).await?;
-            let ready_case = case.filter(|case| case.state == State::Ready);
-            problems.extend(ready_case.and_then(|case| describe_new_ban(&case, vehicle)));
+
+            let ban = match self.judge.judge_for_action(tenant, &case, day).await {
+                Err(Error::Peer(_outage)) => None,
+                judgement => judgement?.find_ban(),
+            };
+            problems.extend(ban.map(|ban| {
+                format!(
+                    "case {} may no longer leave: {ban}; cancel the batch and form another",
+                    case.id
+                )
+            }));
         }
         Ok(problems)
     }
@@ -120,17 +129,4 @@ fn has_restricting_registry_entry(vehicle: &VehicleEvidence) -> bool {
         || !vehicle.encumbrances.is_empty()
         || !vehicle.export_bans.is_empty()
         || vehicle.deregistered.is_some()
-}
-
-/// Describes an entry of the registry that forbids the export, and that the decision of the case did not know.
-fn describe_new_ban(case: &Case, vehicle: &VehicleEvidence) -> Option<String> {
-    let ban = find_new_ban_in_registry(case.decision.as_ref()?, Some(vehicle)).or_else(|| {
-        let blockers = blocker::find_registry_blockers(Some(vehicle));
-        blocker::change_caused_by_blockers(case, blockers).filter(|change| change.bans_export)
-    })?;
-
-    Some(format!(
-        "case {} may no longer leave: {}; cancel the batch and form another",
-        case.id, ban.reason
-    ))
 }

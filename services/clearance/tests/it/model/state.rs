@@ -389,6 +389,7 @@ impl ModelState {
             number: "1".into(),
             valid_until: DAY,
             simulated: true,
+            office: None,
         });
         self.commit_change()
     }

@@ -110,6 +110,7 @@ fn apply_event(case: &mut Case, event: Event) -> bool {
                 number: "1".into(),
                 valid_until: date!(2026 - 09 - 02),
                 simulated: true,
+                office: None,
             });
         }
         Event::Certified | Event::Amend => case.certificate = Some(Uuid::from_u128(7)),

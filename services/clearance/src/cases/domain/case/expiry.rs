@@ -105,6 +105,7 @@ mod tests {
                 number: "26-AB-1".into(),
                 valid_until: licence,
                 simulated: true,
+                office: None,
             });
             case.decision = Some(Decision {
                 ship_by,

@@ -84,6 +84,22 @@ pub enum PermissionObstacle {
         /// What the document must answer.
         matter: String,
     },
+    /// An amendment would change what the licence names.
+    #[error(
+        "the car now differs from its licence in {values}, which only the licensing authority can amend: ask it, or revoke the certificate as a clerical error with InvalidateCertificate and open a new case"
+    )]
+    NamedByLicence {
+        /// The changed values.
+        values: String,
+    },
+    /// An amendment would confirm a change without a new document.
+    #[error(
+        "{fact} was changed in the exporter's favour: ask an authority to amend the certificate, or revoke it as a clerical error with InvalidateCertificate and open a new case with a new document"
+    )]
+    AmendmentFavoursExporter {
+        /// The changed fact.
+        fact: String,
+    },
     /// Nobody confirms their own correction.
     #[error("you prepared this case or changed {fact}: another officer must confirm the change")]
     OfficerIsAuthor {

@@ -88,6 +88,28 @@ impl VehicleSummary {
         })
     }
 
+    /// Names the values of a licence schedule in which two descriptions of a car differ; `None` if they agree.
+    pub fn name_other_licensed_values(&self, other: &Self) -> Option<String> {
+        let differing: Vec<&str> = [
+            ("brand", self.brand != other.brand),
+            ("model", self.model != other.model),
+            ("manufacturer", self.manufacturer != other.manufacturer),
+            (
+                "first registration",
+                self.first_registered != other.first_registered,
+            ),
+            (
+                "date of the transfer",
+                self.transfer_pending_export != other.transfer_pending_export,
+            ),
+        ]
+        .into_iter()
+        .filter_map(|(name, differs)| differs.then_some(name))
+        .collect();
+
+        (!differing.is_empty()).then(|| differing.join(", "))
+    }
+
     /// The manufacturer, or the brand if the registry names none.
     pub fn maker(&self) -> &str {
         if self.manufacturer.is_empty() {

@@ -4,9 +4,7 @@ use tongguan_vocabulary::evidence::prohibition_name_by_number;
 
 use super::{Decision, DecisionOutcome, EvidenceReference};
 use crate::cases::domain::blocker::ExportBlocker;
-use crate::cases::domain::evidence::{
-    GatheredEvidence, InspectionEvidence, RuleReason, VehicleEvidence,
-};
+use crate::cases::domain::evidence::{GatheredEvidence, InspectionEvidence};
 use crate::cases::domain::verdict::{EvidenceOrigin, InspectionVerdict};
 
 /// New evidence that appeared after a car was permitted to leave, and that invalidates the decision.
@@ -28,15 +26,6 @@ impl ChangeAfterDecision {
             ..reason.into()
         }
     }
-
-    /// A rule decides otherwise than it did for the decision. `now_bans` is true if it now forbids the export.
-    pub fn from_changed_rule(rule: &RuleReason, now_bans: bool) -> Self {
-        Self {
-            reason: format!("{} decides otherwise now: {}", rule.rule, rule.en),
-            bans_export: now_bans,
-            blockers: Vec::new(),
-        }
-    }
 }
 
 impl From<String> for ChangeAfterDecision {
@@ -52,7 +41,7 @@ impl From<String> for ChangeAfterDecision {
 /// Compares a decision with the current vehicle and inspection, without asking the rules, and returns the most severe change that
 /// invalidates it: a new legal prohibition, a deregistration, an encumbrance, or a failed, withdrawn or replaced inspection.
 /// `None` if there is none.
-pub fn find_change_after_decision(
+pub(in crate::cases::domain) fn find_change_after_decision(
     decision: &Decision,
     gathered: &GatheredEvidence,
 ) -> Option<ChangeAfterDecision> {
@@ -121,18 +110,6 @@ pub fn find_change_after_decision(
     }
 
     find_inspection_change(decision, used_inspection?, inspection).map(ChangeAfterDecision::from)
-}
-
-/// Returns an entry of the vehicle's own registry record that forbids the export, and that the decision did not know.
-pub fn find_new_ban_in_registry(
-    decision: &Decision,
-    vehicle: Option<&VehicleEvidence>,
-) -> Option<ChangeAfterDecision> {
-    let gathered = GatheredEvidence {
-        vehicle: vehicle.cloned(),
-        ..GatheredEvidence::default()
-    };
-    find_change_after_decision(decision, &gathered).filter(|change| change.bans_export)
 }
 
 /// Describes what has happened to the inspection that a decision used; `None` if it still counts.

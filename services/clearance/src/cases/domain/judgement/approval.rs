@@ -49,6 +49,17 @@ impl Approval {
         }
     }
 
+    /// An approval without a judgement, for tests of the steps that take one.
+    #[cfg(test)]
+    pub(crate) fn for_test(case: &Case, corrections: Vec<Correction>) -> Self {
+        Self {
+            stamp: CaseStamp::of(case),
+            vehicle: case.vehicle.clone().map(Box::new),
+            corrections,
+            ship_by: None,
+        }
+    }
+
     /// Fails unless this is the case that was judged, as it was then.
     pub fn ensure_covers(&self, case: &Case) -> Result<(), StaleJudgement> {
         if self.stamp == CaseStamp::of(case) {

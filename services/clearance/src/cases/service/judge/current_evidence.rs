@@ -7,11 +7,10 @@ use tongguan_rpc::PeerError;
 use tongguan_vocabulary::{PartialDate, Tenant, Vin};
 
 use super::Judge;
-use super::evidence_set::{EvidenceSet, to_json};
+use super::evidence_set::to_json;
 use super::judging::Purpose;
 use crate::cases::domain::authorities::find_ban_overridden_without_authority;
 use crate::cases::domain::blocker::BlockerKind;
-use crate::cases::domain::case::VehicleSummary;
 use crate::cases::domain::compliance::ComplianceStatus;
 use crate::cases::domain::decision::{ChangeAfterDecision, RulePackReference};
 use crate::cases::domain::evidence::GatheredEvidence;
@@ -162,24 +161,6 @@ impl Judge {
         Ok(digests_of_stable_packs(
             self.peers.list_packs(tenant, bypass_cache).await?,
         ))
-    }
-
-    /// Reads the current data of a vehicle for a certificate.
-    pub(crate) async fn fetch_vehicle_summary(
-        &self,
-        tenant: &Tenant,
-        vin: Vin,
-    ) -> Result<Option<VehicleSummary>, PeerError> {
-        let gathered = GatheredEvidence {
-            vehicle: self.peers.get_vehicle(tenant, vin).await?,
-            inspection: self.peers.find_inspection(tenant, vin).await?,
-            maintenance: None,
-        };
-        let evidence = EvidenceSet {
-            gathered,
-            ..EvidenceSet::default()
-        };
-        Ok(evidence.vehicle_summary())
     }
 }
 

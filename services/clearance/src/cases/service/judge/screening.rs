@@ -7,13 +7,13 @@ use tongguan_vocabulary::{Tenant, Vin};
 
 use super::Judge;
 use super::evidence_set::EvidenceSet;
-use crate::cases::domain::blocker::{self, BlockerKind, BlockerOrigin, ExportBlocker};
+use crate::cases::domain::blocker::{BlockerKind, BlockerOrigin, ExportBlocker};
 use crate::cases::domain::correction::{
     self, ChangedValues, Correction, CorrectionStatus, CurrentSubmission, EarlierSubmission, Gain,
     SubmissionChanges,
 };
-use crate::cases::domain::decision::{self, ChangeAfterDecision, DecisionInput};
-use crate::cases::domain::evidence::{FactMap, GatheredEvidence, RulesEvaluation, VehicleEvidence};
+use crate::cases::domain::decision::{self, DecisionInput};
+use crate::cases::domain::evidence::{FactMap, GatheredEvidence, RulesEvaluation};
 use crate::cases::domain::reconcile::Reconciliation;
 use crate::cases::domain::stop_order::{self, StopOrder};
 use crate::cases::domain::{Case, sandbox};
@@ -235,21 +235,6 @@ impl Judge {
         );
         let with_new_values = decide(case, &evidence.reconciliation, &evidence.facts, judgement);
         Ok(correction::find_gain(&with_old_values, &with_new_values))
-    }
-
-    /// Finds a stop order or a registry ban that now blocks a decided case and that no officer has waived. Without `vehicle`,
-    /// only stop orders are seen.
-    pub(crate) async fn find_new_blocker(
-        &self,
-        tenant: &Tenant,
-        case: &Case,
-        vehicle: Option<&VehicleEvidence>,
-    ) -> Result<Option<ChangeAfterDecision>, Error> {
-        let stop_orders = self.store.list_stop_orders(&[case.vin]).await?;
-
-        let blockers =
-            stop_order::find_stop_order_and_registry_blockers(&stop_orders, tenant, case, vehicle);
-        Ok(blocker::change_caused_by_blockers(case, blockers))
     }
 }
 

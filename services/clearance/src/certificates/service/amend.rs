@@ -1,0 +1,193 @@
+//! Replaces a live certificate with one that describes the car as it is now, for example repainted.
+
+use time::{Date, OffsetDateTime};
+use tongguan_access::Caller;
+use tongguan_certificate::Certificate;
+use tongguan_rpc::{Invalid, Violations};
+
+use super::Certificates;
+use super::issue::{SigningRequest, end_of_day, parse_compared_field};
+use super::requests::AmendRequest;
+use crate::cases::domain::case::VehicleSummary;
+use crate::cases::domain::judgement::StaleJudgement;
+use crate::cases::domain::{Case, Event, state_chart};
+use crate::cases::store::AuditEvent;
+use crate::cases::store::owning_tenant::RecordId;
+use crate::certificates::domain::amendment::{AmendingOfficer, amend_case};
+use crate::certificates::store::IssuedCertificate;
+use crate::error::Error;
+
+impl Certificates {
+    /// Issues a certificate that supersedes a live one, with the vehicle's current data and optionally an earlier last day.
+    pub(crate) async fn amend_certificate(
+        &self,
+        caller: &Caller,
+        request: AmendRequest,
+    ) -> Result<IssuedCertificate, Error> {
+        let AmendRequest {
+            request_id,
+            certificate_id: id,
+            reason,
+            valid_until,
+        } = request;
+
+        let caller = &self
+            .callers
+            .switch_to_owning_tenant(caller, RecordId::Certificate(id))
+            .await?;
+        let context = self.callers.change_context(caller);
+        let hashed_fields = (id, &reason, valid_until);
+        let idempotency = self.callers.idempotent_request(
+            caller,
+            "AmendCertificate",
+            &request_id,
+            &hashed_fields,
+        );
+
+        let approval = self.approve_or_suspend(caller, id).await?;
+        let old = self.get_certificate(caller, id).await?;
+        if let Err(refusal) = old.state.supersede(id) {
+            // A repeated request finds the old certificate superseded, and its own answer stored.
+            let stored = self.store.find_stored_response(&idempotency).await?;
+            return stored.ok_or_else(|| refusal.into());
+        }
+        let mut case = self.cases.get_case(caller, old.case).await?;
+        state_chart::next_state(case.state, case.history(), Event::Amend)?;
+        let approval = approval.ok_or(StaleJudgement)?;
+
+        let officer = AmendingOfficer {
+            subject: caller.subject.clone(),
+            authority: caller
+                .is_authority_officer(&self.config.authorities)
+                .then(|| caller.home_tenant().clone()),
+        };
+        drop_confirmations_of_changed_fields(&mut case, approval.vehicle(), &old)?;
+        amend_case(&approval, &mut case, &officer)?;
+        if let Some(decision) = &mut case.decision {
+            decision.ship_by = decision.ship_by.into_iter().chain(approval.ship_by()).min();
+        }
+        let expires_at = choose_expiry(&case, old.expires_at, valid_until, context.at)?;
+
+        let service = self.clone();
+        let amended = async move {
+            let request = SigningRequest {
+                case: &case,
+                approval: &approval,
+                expires_at,
+            };
+            let signed = service
+                .sign_certificates(&[request])
+                .await?
+                .pop()
+                .flatten()
+                .ok_or_else(|| {
+                    tongguan_storage::Error::corrupt(
+                        "cases.body",
+                        "no certificate can be made of it",
+                    )
+                })?;
+            let log = service.issuer.log_head().await?;
+
+            let change = |stored_case: &mut Case| {
+                amend_case(&approval, stored_case, &officer)?;
+                let event = Self::certify_case(&signed.issued, Event::Amend, stored_case)?;
+                Ok(AuditEvent {
+                    reason: format!("{}: {reason}", event.reason),
+                    ..event
+                })
+            };
+            service
+                .store
+                .replace_certificate(&idempotency, &context, &signed, id, &change, &log)
+                .await
+        };
+
+        self.tasks.run_to_completion(amended).await
+    }
+}
+
+/// The end of the requested day or, without one, that of the replaced certificate. Fails if it is over, or beyond a limit.
+fn choose_expiry(
+    case: &Case,
+    replaced_end: OffsetDateTime,
+    requested_day: Option<Date>,
+    now: OffsetDateTime,
+) -> Result<OffsetDateTime, Error> {
+    let latest_end = Certificates::certificate_expiry(case).unwrap_or(replaced_end);
+    let end = requested_day
+        .map_or(replaced_end, end_of_day)
+        .min(latest_end);
+
+    if end <= now {
+        let problem = match case.certificate_expiry_day_and_limit() {
+            Some((last, limit)) if end_of_day(last) == end => {
+                format!("is over already: {} ended on {last}", limit.description())
+            }
+            _ => "is over already".to_owned(),
+        };
+        return Err(Error::invalid_field("valid_until", problem));
+    }
+    ensure_validity_within_limit(case, replaced_end, requested_day)?;
+    Ok(end)
+}
+
+/// Before a certificate is amended, removes from the case's list of independently confirmed fields those whose value has changed,
+/// or that the old certificate did not list.
+fn drop_confirmations_of_changed_fields(
+    case: &mut Case,
+    current: Option<&VehicleSummary>,
+    old: &IssuedCertificate,
+) -> Result<(), Error> {
+    let old = Certificate::from_cose(&old.cose)?;
+    let fact_sources = case
+        .decision
+        .as_mut()
+        .and_then(|decision| decision.fact_sources.as_mut());
+    let (Some(fact_sources), Some(decided_vehicle)) = (fact_sources, &case.vehicle) else {
+        return Ok(());
+    };
+    let current_vehicle = current.unwrap_or(decided_vehicle);
+
+    fact_sources.compared.retain(|field| {
+        let unchanged = match field.as_str() {
+            "brand" => current_vehicle.brand == decided_vehicle.brand,
+            "model" => current_vehicle.model == decided_vehicle.model,
+            "colour" => current_vehicle.colour == decided_vehicle.colour,
+            "engine_number" => current_vehicle.engine_number == decided_vehicle.engine_number,
+            "battery_id" => current_vehicle.battery_id == decided_vehicle.battery_id,
+            "first_registered" => {
+                current_vehicle.first_registered == decided_vehicle.first_registered
+            }
+            _ => true,
+        };
+        unchanged
+            && parse_compared_field(field)
+                .is_some_and(|field| old.record().compared.contains(&field))
+    });
+    Ok(())
+}
+
+/// Fails if the amended certificate cannot last until the requested day or, without one, as long as the certificate that it
+/// replaces.
+fn ensure_validity_within_limit(
+    case: &Case,
+    replaced_end: OffsetDateTime,
+    requested_day: Option<Date>,
+) -> Result<(), Invalid> {
+    let Some((last, limit)) = case.certificate_expiry_day_and_limit() else {
+        return Ok(());
+    };
+
+    let mut violations = Violations::default();
+    let requested_end = requested_day.map_or(replaced_end, end_of_day);
+    violations.check(requested_end <= end_of_day(last), "valid_until", || {
+        let limit = limit.description();
+        match requested_day {
+            Some(day) => format!("is {day}, and {limit} ends on {last}: that day is the latest"),
+            None => format!(
+                "is missing: {limit} ends on {last}, before the certificate that is replaced; state that day or an earlier one"
+            ),
+        }
+    });
+    violations.finish()
+}
