@@ -92,6 +92,7 @@ impl Installation {
         loop {
             let request = clearance::GetCaseRequest {
                 case_id: case_id.into(),
+                ..Default::default()
             };
             let response = self
                 .clearance()

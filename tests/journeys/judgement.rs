@@ -1,4 +1,6 @@
 //! One judgement: whichever call asks, a car is judged by all its current evidence.
 
+mod disclosure;
+mod findings;
 mod later_steps;
 mod platform;

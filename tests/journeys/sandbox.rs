@@ -106,6 +106,7 @@ impl Sandbox {
     async fn case(&self) -> clearance::Case {
         let request = clearance::GetCaseRequest {
             case_id: self.case_id.clone(),
+            ..Default::default()
         };
         let mut client = self.clearance();
         client

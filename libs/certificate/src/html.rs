@@ -78,7 +78,7 @@ impl Certificate {
              <meta name=\"viewport\" content=\"width=device-width\"><title>{vin}</title>\
              <style>{STYLE}</style></head>\n<body {QR_TEXT_ATTRIBUTE}{text}\">\n<header><h1>{title}<span lang=\"zh\">{chinese}</span></h1>\
              <dl class=\"number\"><dt>{number}</dt><dd>{id}</dd></dl></header>\
-             <p class=\"notice\">{notice}</p>{simulated}\n{decision}{sources}{conditions}\n<section class=\"top\">\
+             <p class=\"notice\">{notice}</p>{simulated}{findings}\n{decision}{sources}{conditions}\n<section class=\"top\">\
              <div class=\"left\">{photograph}{car}{second}</div><figure class=\"qr\">{code}\
              <figcaption>{scan}</figcaption></figure></section>\n{papers}\n<section class=\"words\">",
             vin = escape_html(record.vehicle.vin.as_str()),
@@ -86,6 +86,7 @@ impl Certificate {
             number = bilingual(message!("certificate-number")),
             id = record.id,
             notice = bilingual(message!("certificate-notice")),
+            findings = render_findings(&print_content::finding_lines(details)),
             decision = render_fields("band", &print_content::decision_fields(record)),
             sources = render_sources(&print_content::source_rows(details)),
             conditions = render_conditions(&print_content::condition_lines(record, details)),
@@ -115,9 +116,7 @@ fn write_summaries(page: &mut String, record: &Record, details: &PrintDetails<'_
     for language in print_content::SUMMARY_LANGUAGES {
         let direction = text!(language, "certificate-text-direction");
         let summary = print_content::summarise_record(record, language, isolate_text_direction);
-        let warning = escape_html(&print_content::unattested_sources_warning(
-            details, language,
-        ));
+        let warning = escape_html(&print_content::summary_warning(details, language));
         let no_photograph = match details.photograph {
             Some(_) => "",
             None => text!(language, "certificate-no-photograph"),
@@ -176,6 +175,20 @@ fn render_sources(rows: &[print_content::SourceRow]) -> String {
     }
     table.push_str("</dl></section>");
     table
+}
+
+/// Renders each finding as a warning.
+fn render_findings(lines: &[String]) -> String {
+    lines
+        .iter()
+        .flat_map(|line| {
+            [
+                "<p class=\"finding\">".to_owned(),
+                escape_html(line),
+                "</p>".to_owned(),
+            ]
+        })
+        .collect()
 }
 
 /// The conditions as an HTML list; empty if there are none.

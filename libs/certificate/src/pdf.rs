@@ -80,6 +80,9 @@ fn draw_pages(
     if record.simulated {
         page.draw_warning(&bilingual(message!("certificate-simulated")), 9.0);
     }
+    for finding in print_content::finding_lines(details) {
+        page.draw_warning(&finding, 9.0);
+    }
 
     page.draw_key_fields(&print_content::decision_fields(record));
     page.draw_sources(
@@ -107,7 +110,7 @@ fn draw_pages(
     for language in print_content::SUMMARY_LANGUAGES {
         let summary = print_content::summarise_record(record, language, isolate_text_direction);
         let no_photograph = text!(language, "certificate-no-photograph");
-        let warning = print_content::unattested_sources_warning(details, language);
+        let warning = print_content::summary_warning(details, language);
         let paragraph = format!("{summary} {no_photograph} {warning}");
         page.draw_labelled_paragraph(language.native_name(), paragraph.trim_end());
     }

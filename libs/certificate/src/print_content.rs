@@ -5,6 +5,7 @@ use std::collections::HashMap;
 use std::sync::LazyLock;
 
 use tongguan_language::Language::{self, Arabic, Chinese, English, French, Russian, Spanish};
+use tongguan_language::findings::{describe_finding, name_finding};
 use tongguan_language::{Message, message, text};
 
 use crate::car::make_in_two_scripts;
@@ -95,6 +96,46 @@ pub(crate) fn condition_lines(record: &Record, details: &PrintDetails<'_>) -> Ve
         .collect()
 }
 
+/// The findings about the car, one bilingual line each.
+pub(crate) fn finding_lines(details: &PrintDetails<'_>) -> Vec<String> {
+    details
+        .findings
+        .iter()
+        .map(|finding| {
+            let (kind, source) = (finding.kind.as_str(), finding.source.as_str());
+            let describe = |language| describe_finding(kind, source, &finding.day(), language);
+            // The star refers to the footnote on unsigned data.
+            format!(
+                "{}*",
+                join_english_and_chinese(&describe(English), &describe(Chinese))
+            )
+        })
+        .collect()
+}
+
+/// The warnings at the end of the summary in `language`: the findings, and the facts that only the exporter declared.
+pub(crate) fn summary_warning(details: &PrintDetails<'_>, language: Language) -> String {
+    let sources = unattested_sources_warning(details, language);
+    if details.findings.is_empty() {
+        return sources;
+    }
+
+    let names: Vec<String> = details
+        .findings
+        .iter()
+        .map(|finding| {
+            let name = name_finding(finding.kind.as_str(), language);
+            if finding.source.is_unconfirmed() {
+                text!(language, "finding-unconfirmed", finding = name)
+            } else {
+                name.to_owned()
+            }
+        })
+        .collect();
+    let caution = text!(language, "finding-caution", findings = names.join(" · "));
+    format!("{caution} {sources}").trim_end().to_owned()
+}
+
 /// A line of the sources in English and Chinese.
 pub(crate) struct SourceRow {
     /// True if the line rests on the exporter alone.
@@ -120,7 +161,7 @@ pub(crate) fn source_rows(details: &PrintDetails<'_>) -> Vec<SourceRow> {
 
 /// Returns the sentence that warns which facts only the exporter declared, for the certificate's summary in `language`. Empty
 /// for English and Chinese, because the table of sources already shows this in those languages.
-pub(crate) fn unattested_sources_warning(details: &PrintDetails<'_>, language: Language) -> String {
+fn unattested_sources_warning(details: &PrintDetails<'_>, language: Language) -> String {
     match &details.sources {
         Some(sources) if ![English, Chinese].contains(&language) => {
             sources.describe_unattested_sources(language)
@@ -200,6 +241,7 @@ pub(crate) fn issuance_fields(record: &Record, details: &PrintDetails<'_>) -> Ve
 pub(crate) fn has_unsigned_data(details: &PrintDetails<'_>) -> bool {
     !details.conditions.is_empty()
         || details.sources.is_some()
+        || !details.findings.is_empty()
         || details.odometer_km.is_some()
         || !details.last_day_set_by.0.is_empty()
         || !details.contact.trim().is_empty()

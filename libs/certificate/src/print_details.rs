@@ -1,6 +1,7 @@
 //! Data that is printed beside the signed record, and the printed form of record values.
 
 use time::{Date, Duration, OffsetDateTime, UtcOffset};
+use tongguan_vocabulary::evidence::CarFinding;
 use uuid::Uuid;
 
 use crate::record::Record;
@@ -24,6 +25,8 @@ pub struct PrintDetails<'a> {
     pub verification_page: String,
     /// Who stands behind the facts of the decision.
     pub sources: Option<Sources>,
+    /// What is known against the car on the day of printing.
+    pub findings: Vec<CarFinding>,
 }
 
 /// A photograph for the page.

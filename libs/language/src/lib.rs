@@ -13,6 +13,7 @@
 //! To add a language, add its folder and one line to the list in `language.rs`. A message that it lacks appears in English.
 
 mod catalogue;
+pub mod findings;
 mod language;
 
 pub use catalogue::{Arguments, Message, Value};

@@ -408,6 +408,8 @@ report.caution:
     - { value: "WITHDRAWN", label: { zh: "本报告已撤回，不得使用。", en: "This report was withdrawn and must not be used." } }
     - { value: "SUPERSEDED", label: { zh: "本报告已被更正后的报告取代，不得使用。", en: "A corrected report replaced this one, which must not be used." } }
     - { value: "UNDER_REVIEW", label: { zh: "本报告正在复核，复核结束前不得使用。", en: "A reviewer must check this report before it is used." } }
+report.findings:
+  label: { zh: "本车的问题记录", en: "Findings about this car" }
 item.name:
   label: { zh: "检测项目", en: "Item" }
 item.value:

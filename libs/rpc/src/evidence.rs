@@ -3,6 +3,7 @@
 
 use std::collections::BTreeMap;
 
+use tongguan_api::common::v1 as common;
 use tongguan_api::destinations::v1 as destinations;
 use tongguan_api::google::r#type::Date;
 use tongguan_api::inspection::v1 as inspection;
@@ -11,9 +12,10 @@ use tongguan_api::registry::v1 as registry;
 use tongguan_api::registry::v1::scrapping::Verdict as Scrapping;
 use tongguan_vocabulary::PartialDate;
 use tongguan_vocabulary::evidence::{
-    AdmittedBy, AttestedRegistration, Author, BanKind, BanOrigin, Correction, ExportBan,
-    GatheredEvidence, Inspection, IssuingBody, Maintenance, Notice, OdometerDrop, Prohibition,
-    Reading, Transfer, Vehicle, find_odometer_drop, is_significantly_lower,
+    AdmittedBy, AttestedRegistration, Author, BanKind, BanOrigin, CarFinding, Correction,
+    ExportBan, FindingKind, FindingSource, GatheredEvidence, Inspection, InspectionHistory,
+    IssuingBody, Maintenance, Notice, OdometerDrop, Prohibition, Reading, Transfer, Vehicle,
+    find_odometer_drop, is_significantly_lower,
 };
 
 use crate::wire::{enum_name, parse_odometer, partial_date};
@@ -144,6 +146,15 @@ pub fn convert_vehicle(vehicle: registry::Vehicle) -> Vehicle {
     }
 }
 
+/// The alerts about a vehicle, for a caller that needs no other evidence.
+pub fn convert_alerts(vehicle: &registry::Vehicle) -> Vec<CarFinding> {
+    // Nearly every vehicle has none, which saves the copy.
+    if vehicle.bars.is_empty() && vehicle.prohibitions.is_empty() {
+        return Vec::new();
+    }
+    convert_vehicle(vehicle.clone()).alerts()
+}
+
 fn convert_registry_reading(reading: registry::OdometerReading) -> Option<Reading> {
     Some(Reading {
         odometer: parse_odometer(reading.odometer.as_ref()?).ok()?,
@@ -154,9 +165,52 @@ fn convert_registry_reading(reading: registry::OdometerReading) -> Option<Readin
     })
 }
 
+/// Converts the inspection service's answer about one car.
+pub fn convert_inspection_history(
+    result: inspection::BatchFindInspectionsResult,
+) -> InspectionHistory {
+    InspectionHistory {
+        current: result.inspection.map(convert_inspection),
+        findings: result
+            .car_findings
+            .into_iter()
+            .map(convert_finding)
+            .collect(),
+    }
+}
+
+fn convert_finding(finding: common::CarFinding) -> CarFinding {
+    CarFinding {
+        kind: FindingKind::from_code(&finding.kind),
+        source: FindingSource::from_code(&finding.source),
+        date: convert_date(finding.date),
+        id: finding.id,
+    }
+}
+
+/// The day of a finding as `2026-02-25`; empty if it has none.
+pub fn day_of_finding(finding: &common::CarFinding) -> String {
+    convert_date(finding.date)
+        .map(|day| day.to_string())
+        .unwrap_or_default()
+}
+
+/// Converts findings into the messages of the API.
+pub fn encode_findings(findings: Vec<CarFinding>) -> Vec<common::CarFinding> {
+    findings
+        .into_iter()
+        .map(|finding| common::CarFinding {
+            kind: finding.kind.as_str().to_owned(),
+            source: finding.source.as_str().to_owned(),
+            date: finding.date.map(crate::wire::date),
+            id: finding.id,
+        })
+        .collect()
+}
+
 /// Converts the inspection service's message into the evidence that rules read, with at most 20 failed or referred items and
 /// the front photograph.
-pub fn convert_inspection(inspection: inspection::Inspection) -> Inspection {
+fn convert_inspection(inspection: inspection::Inspection) -> Inspection {
     use inspection::ItemVerdict;
     let objections = inspection
         .items
@@ -166,7 +220,11 @@ pub fn convert_inspection(inspection: inspection::Inspection) -> Inspection {
         .take(20)
         .collect();
 
-    let damage = reported_damage(&inspection.items);
+    let damage = if inspection.findings_dismissed_because.is_empty() {
+        reported_damage(&inspection.items)
+    } else {
+        Vec::new()
+    };
     let battery_soh_percent = inspection
         .items
         .iter()
@@ -217,23 +275,15 @@ pub fn convert_inspection(inspection: inspection::Inspection) -> Inspection {
 /// The kinds of earlier damage that the inspector found: `structural`, `flood` or `fire`.
 fn reported_damage(items: &[inspection::ItemResult]) -> Vec<String> {
     use inspection::ItemVerdict::{Fail, Refer, Warn};
-    let damage_by_item = [
-        ("history.structure", "structural"),
-        ("history.flood", "flood"),
-        ("history.fire", "fire"),
-    ];
-    let is_reported = |name: &str| {
-        let item = items.iter().find(|item| item.item == name);
-        // An item that the inspector left out can also get `Warn`, with the reason "not reported". That is no sign of damage.
-        item.is_some_and(|item| {
+
+    // An item that the inspector left out can also get `Warn`, with the reason "not reported". That is no sign of damage.
+    items
+        .iter()
+        .filter(|item| {
             matches!(item.verdict(), Warn | Refer | Fail) && item.reason != "not reported"
         })
-    };
-
-    damage_by_item
-        .into_iter()
-        .filter(|(item, _)| is_reported(item))
-        .map(|(_, damage)| damage.to_owned())
+        .filter_map(|item| FindingKind::of_unmet_item(&item.item)?.to_damage())
+        .map(str::to_owned)
         .collect()
 }
 

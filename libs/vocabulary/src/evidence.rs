@@ -9,7 +9,9 @@ mod contradicted;
 mod damage;
 mod export_ban;
 mod facts;
+mod finding;
 mod inspection;
+mod inspection_history;
 mod maintenance;
 mod odometer_drop;
 mod vehicle;
@@ -30,7 +32,9 @@ pub use contradicted::{is_different_part_number, normalise_identifier};
 pub use damage::{DAMAGE_FACT, merge_damage};
 pub use export_ban::{BanKind, BanOrigin, ExportBan};
 pub use facts::{facts_from_evidence, merge_declared_facts};
+pub use finding::{CarFinding, FindingKind, FindingSource, summarise_findings};
 pub use inspection::{AdmittedBy, AttestedRegistration, Inspection, IssuingBody, inspection_facts};
+pub use inspection_history::InspectionHistory;
 pub use maintenance::{Maintenance, maintenance_facts};
 pub use odometer_drop::{
     OdometerDrop, find_odometer_drop, is_significantly_lower, reading_tolerance_km,
@@ -76,6 +80,9 @@ pub struct GatheredEvidence {
     pub vehicle: Option<Vehicle>,
     /// The current inspection, if there is one.
     pub inspection: Option<Inspection>,
+    /// The findings of all reports on the car.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub findings: Vec<CarFinding>,
     /// The maintenance history, if it was requested.
     pub maintenance: Option<Maintenance>,
 }

@@ -26,7 +26,7 @@ pub(crate) use trade::ChargeEstimate;
 pub(crate) use watch::{ActiveRulePack, PeerEvent};
 
 use crate::cases::domain::evidence::{
-    FactMap, GatheredEvidence, InspectionEvidence, MaintenanceEvidence, MarketVerdict,
+    FactMap, GatheredEvidence, InspectionHistory, MaintenanceEvidence, MarketVerdict,
     RulesEvaluation, VehicleEvidence,
 };
 use crate::cases::domain::{Case, maintenance_printout};
@@ -128,21 +128,25 @@ impl PeerClients {
         collect_one_result_per_vin(peer, vins, results)
     }
 
-    /// The newest current inspection.
+    /// The newest current inspection, and the findings about the car.
     pub(crate) async fn find_inspection(
         &self,
         tenant: &Tenant,
         vin: Vin,
-    ) -> Result<Option<InspectionEvidence>, PeerError> {
-        Ok(self.find_inspections(tenant, &[vin]).await?.pop().flatten())
+    ) -> Result<InspectionHistory, PeerError> {
+        Ok(self
+            .find_inspections(tenant, &[vin])
+            .await?
+            .pop()
+            .unwrap_or_default())
     }
 
-    /// The newest current inspection of each vehicle, in the order of `vins`.
+    /// The newest current inspection of each vehicle and the findings about it, in the order of `vins`.
     pub(crate) async fn find_inspections(
         &self,
         tenant: &Tenant,
         vins: &[Vin],
-    ) -> Result<Vec<Option<InspectionEvidence>>, PeerError> {
+    ) -> Result<Vec<InspectionHistory>, PeerError> {
         let peer = "inspection";
         let request = inspection::BatchFindInspectionsRequest {
             vins: vins.iter().map(Vin::to_string).collect(),
@@ -161,7 +165,7 @@ impl PeerClients {
                 .results
                 .into_iter()
                 .map(|result| match result.problem {
-                    None => Ok(result.inspection.map(evidence::convert_inspection)),
+                    None => Ok(evidence::convert_inspection_history(result)),
                     Some(_) => Err(PeerError::Unavailable { peer }),
                 });
         collect_one_result_per_vin(peer, vins, results)
@@ -324,6 +328,21 @@ fn build_evaluate_request(facts: &FactMap, case: &Case) -> destinations::Evaluat
     }
 }
 
+/// Returns the peer's answer. If the call failed, adds the peer to `unreachable` and returns the default value.
+pub(crate) fn default_on_outage<T: Default>(
+    answer: Result<T, PeerError>,
+    peer: &'static str,
+    unreachable: &mut Vec<&'static str>,
+) -> T {
+    answer.unwrap_or_else(|error| {
+        tracing::warn!(%error, peer, "a car is shown without the answer of a peer");
+        if !unreachable.contains(&peer) {
+            unreachable.push(peer);
+        }
+        T::default()
+    })
+}
+
 fn map_peer_error(peer: &'static str) -> impl Fn(Status) -> PeerError {
     move |status| PeerError::from_status(peer, &status)
 }
@@ -332,9 +351,9 @@ fn map_peer_error(peer: &'static str) -> impl Fn(Status) -> PeerError {
 fn collect_one_result_per_vin<T>(
     peer: &'static str,
     vins: &[Vin],
-    results: impl Iterator<Item = Result<Option<T>, PeerError>>,
-) -> Result<Vec<Option<T>>, PeerError> {
-    let results: Vec<Option<T>> = results.collect::<Result<_, _>>()?;
+    results: impl Iterator<Item = Result<T, PeerError>>,
+) -> Result<Vec<T>, PeerError> {
+    let results: Vec<T> = results.collect::<Result<_, _>>()?;
     if results.len() == vins.len() {
         Ok(results)
     } else {

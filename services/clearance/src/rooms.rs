@@ -204,7 +204,7 @@ impl Rooms {
             store: BuyerLinkStore::new(&case_store),
             cases: Arc::clone(&cases),
             trade: Arc::clone(&trade),
-            peers: peers.clone(),
+            judge: Arc::clone(&judge),
             clock: clock.clone(),
             ids: ids.clone(),
         });

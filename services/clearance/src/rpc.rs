@@ -127,7 +127,9 @@ methods! {
         };
         get_case(pb::GetCaseRequest) -> pb::Case => {
             let case = rooms.cases.get_case(caller, decode_id("case_id", &request.case_id)?).await?;
-            rooms.cases.with_rule_texts(caller, case).await
+            let findings = if request.with_findings { rooms.cases.read_findings_as(caller, &case).await? } else { Vec::new() };
+            let case = rooms.cases.with_rule_texts(caller, case).await;
+            pb::Case { car_findings: tongguan_rpc::evidence::encode_findings(findings), ..case.into() }
         };
         list_cases(pb::ListCasesRequest) -> pb::ListCasesResponse => {
             let filter = cases::wire::decode_case_filter(&request)?;

@@ -5,6 +5,7 @@
 
 mod choices;
 mod countries;
+mod findings;
 mod labels;
 mod refusals;
 mod sources;

@@ -16,7 +16,14 @@ use crate::rules::RuleIndex;
 const DOCUMENT_MISSING: &str = "DOC-MISSING";
 
 /// The endings of a hold's id, which say who made the record.
-const HOLD_ORIGINS: [&str; 4] = ["BY-AUTHORITY", "IN-TENANT", "ELSEWHERE", "IN-REGISTER"];
+const HOLD_ORIGINS: [&str; 6] = [
+    "BY-AUTHORITY",
+    "IN-TENANT",
+    "ELSEWHERE",
+    "IN-REGISTER",
+    "UNORDERED",
+    "IN-REPORTS",
+];
 
 /// One reason as a page shows it.
 pub(crate) struct ReasonCard {

@@ -29,6 +29,7 @@ pub(crate) mod anomaly;
 pub(crate) mod assess;
 pub(crate) mod attestation;
 pub(crate) mod brake_ratios;
+pub(crate) mod car_findings;
 pub(crate) mod catalogue;
 pub(crate) mod condition;
 pub(crate) mod entered_number;

@@ -58,6 +58,11 @@ pub enum Error {
         "only an officer of an authority admits a body, and not in a sandbox; leave out tenant and admitted_by to register your own"
     )]
     NotAnAuthority,
+    /// Somebody other than an authority would dismiss findings.
+    #[error(
+        "only an officer of an authority dismisses findings: ask one, or ask the body to supersede or withdraw its report with a reason"
+    )]
+    FindingsNeedAuthority,
     /// The caller would change what an authority did.
     #[error("an authority {0}, and only an authority changes that: ask the authority")]
     RecordedByAuthority(&'static str),
@@ -181,7 +186,9 @@ impl Error {
                 (Code::Aborted, ErrorReason::RequestInFlight)
             }
             Self::NotTheBody => (Code::PermissionDenied, ErrorReason::NotTheBody),
-            Self::NotAnAuthority => (Code::PermissionDenied, ErrorReason::NotAnAuthority),
+            Self::NotAnAuthority | Self::FindingsNeedAuthority => {
+                (Code::PermissionDenied, ErrorReason::NotAnAuthority)
+            }
             Self::RecordedByAuthority(_) => {
                 (Code::PermissionDenied, ErrorReason::RecordedByAuthority)
             }

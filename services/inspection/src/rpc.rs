@@ -222,7 +222,15 @@ impl InspectionIntake for GrpcHandlers {
     ) -> RpcResult<pb::Inspection> {
         let reader = authenticated_reader(&request)?;
         let id = wire::decode_id(&request.into_inner().id)?;
-        respond(self.service.get_visible_inspection(&reader, id).await?)
+        let inspection = self.service.get_visible_inspection(&reader, id).await?;
+        let findings = self
+            .service
+            .read_findings_for_inspection(&reader.caller, &inspection)
+            .await?;
+        respond(pb::Inspection {
+            car_findings: tongguan_rpc::evidence::encode_findings(findings),
+            ..inspection.into()
+        })
     }
 
     async fn batch_find_inspections(
@@ -231,12 +239,12 @@ impl InspectionIntake for GrpcHandlers {
     ) -> RpcResult<pb::BatchFindInspectionsResponse> {
         let reader = authenticated_reader(&request)?;
         let vins = wire::decode_vin_batch(request.into_inner())?;
-        let inspections = self
+        let histories = self
             .service
-            .find_newest_inspections(&reader, &vins.valid_vins())
+            .find_inspection_histories(&reader, &vins.valid_vins())
             .await?;
         respond(pb::BatchFindInspectionsResponse {
-            results: vins.encode_results(inspections),
+            results: vins.encode_results(histories),
         })
     }
 
@@ -269,6 +277,15 @@ impl InspectionIntake for GrpcHandlers {
                 .withdraw_inspection(&caller, withdrawal)
                 .await?,
         )
+    }
+
+    async fn dismiss_findings(
+        &self,
+        request: Request<pb::DismissFindingsRequest>,
+    ) -> RpcResult<pb::Inspection> {
+        let caller = caller(&request)?;
+        let dismissal = wire::decode_dismissal(&request.into_inner())?;
+        respond(self.service.dismiss_findings(&caller, dismissal).await?)
     }
 
     async fn supersede_inspection(

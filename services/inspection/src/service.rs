@@ -1,6 +1,7 @@
 //! Use cases of the inspection intake.
 
 mod bodies;
+mod car_findings;
 mod compare;
 mod drafts;
 mod evidence;
@@ -42,6 +43,7 @@ use crate::peers::{RegistryClient, VehicleAccessMode};
 use crate::store::{AnomalyFilter, ChangeContext, InspectionFilter, Store};
 
 pub(crate) use bodies::InspectionBodyChangeRequest;
+pub(crate) use car_findings::{DismissRequest, InspectionHistories};
 pub(crate) use drafts::DraftRow;
 pub(crate) use evidence::EvidenceFile;
 pub(crate) use form::{FormRequest, InspectionForm};
@@ -178,7 +180,7 @@ impl Service {
     }
 
     /// The newest current inspection of each of these vehicles, as far as the reader may see it.
-    pub(crate) async fn find_newest_inspections(
+    async fn find_newest_inspections(
         &self,
         reader: &CallerWithToken,
         vins: &[Vin],

@@ -5,6 +5,7 @@ mod anomaly_context;
 mod anomaly_row;
 mod bodies;
 mod body_locks;
+mod car_findings;
 pub(crate) mod document;
 mod drafts;
 mod evidence;

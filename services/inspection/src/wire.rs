@@ -23,7 +23,7 @@ use uuid::Uuid;
 
 use crate::domain::inspection::Inspection;
 use crate::domain::vehicle::Category;
-use crate::service::{ReviewRequest, SubmitRequest, WithdrawRequest};
+use crate::service::{DismissRequest, ReviewRequest, SubmitRequest, WithdrawRequest};
 use crate::store::{AnomalyFilter, InspectionFilter};
 
 pub(crate) use batch::{decode_report_batch, decode_vin_batch};
@@ -210,6 +210,22 @@ pub(crate) fn decode_withdrawal(
 
     Ok(WithdrawRequest {
         request_id: idempotency_key,
+        id,
+        reason,
+    })
+}
+
+pub(crate) fn decode_dismissal(
+    message: &pb::DismissFindingsRequest,
+) -> Result<DismissRequest, Invalid> {
+    let mut violations = Violations::default();
+    let request_id = decode_request_id(&mut violations, &message.request_id);
+    let id = violations.parse("id", &message.id);
+    let reason = violations.text("reason", &message.reason, MAX_REASON_CHARS);
+    let id = violations.finish_with(id)?;
+
+    Ok(DismissRequest {
+        request_id,
         id,
         reason,
     })

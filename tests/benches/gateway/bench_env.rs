@@ -264,7 +264,13 @@ impl BenchEnv {
         let case_id = self.case_id.clone();
         Arc::new(move |channel| {
             let case_id = case_id.clone();
-            let request = with_bearer(&token, clearance::GetCaseRequest { case_id });
+            let request = with_bearer(
+                &token,
+                clearance::GetCaseRequest {
+                    case_id,
+                    ..Default::default()
+                },
+            );
             Box::pin(async move {
                 let mut client = ExportClearanceClient::new(channel);
                 client.get_case(request).await.is_ok()

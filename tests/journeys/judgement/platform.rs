@@ -34,6 +34,9 @@ pub(super) const OWN_OFFICER: Person = person("demo", "li", Role::LicenceOfficer
 pub(super) const AUTHORITY: Person = person("commerce", "chen", Role::LicenceOfficer);
 pub(super) const CUSTOMS: Person = person("customs", "sun", Role::CustomsOfficer);
 
+/// The credit code of a company that is neither the exporter nor the body of a sample car.
+pub(super) const OTHER_COMPANY: &str = "91310000MA1K000001";
+
 pub(super) fn sample_car(number: &str) -> Value {
     let samples = dossier::samples();
     let (_, text) = samples
@@ -54,6 +57,32 @@ pub(super) fn text(value: &Value) -> &str {
 /// The reason of a refused call; empty if it succeeded.
 pub(super) fn refusal_of(response: &Value) -> &str {
     text(&response["details"][0]["reason"])
+}
+
+/// The findings in a response, each as `KIND SOURCE`.
+pub(super) fn list_findings(response: &Value) -> Vec<String> {
+    let findings = response["carFindings"].as_array().into_iter().flatten();
+    findings
+        .map(|finding| format!("{} {}", text(&finding["kind"]), text(&finding["source"])))
+        .collect()
+}
+
+/// True if the decision of a case names this rule.
+pub(super) fn names_rule(case: &Value, rule: &str) -> bool {
+    let reasons = case["decision"]["reasons"].as_array().unwrap();
+    reasons.iter().any(|reason| reason["ruleId"] == rule)
+}
+
+/// A sample car whose first report marks this item as not met. Its attached report has no number, so it fits any later one.
+pub(super) fn sample_car_with_defect(number: &str, item: &str) -> Value {
+    let mut car = sample_car(number);
+    mark_as_not_met(&mut car["inspection"], item);
+    for document in car["documents"].as_array_mut().unwrap() {
+        if document["kind"] == "KIND_INSPECTION_REPORT" {
+            document["number"] = json!("");
+        }
+    }
+    car
 }
 
 /// Marks an item of a report as not met, and leaves the verdict to the service.
@@ -233,7 +262,44 @@ impl Platform {
         report["body"] = self.inspection["report"]["body"].clone();
         report["report_number"] = json!(format!("R-{day}"));
         report["date"] = json!({ "year": 2026, "month": 2, "day": day });
+        for finding in report["findings"].as_array_mut().unwrap() {
+            if finding["result"] == "RESULT_NONCONFORMING" {
+                finding["result"] = json!("RESULT_CONFORMING");
+            }
+        }
         report
+    }
+
+    /// Registers another body in the tenant of `officer`, and returns its passing report of this day of February 2026.
+    pub(super) async fn report_of_other_body(&self, officer: Person, day: u32) -> Value {
+        let mut body = self.car["inspection_body"].clone();
+        body["organisation"] = json!(OTHER_COMPANY);
+        let body = self
+            .post(officer, "/v1/inspectionBodies", json!({ "body": body }))
+            .await;
+
+        let mut report = self.report_of_day(day);
+        report["body"] = body["id"].clone();
+        report
+    }
+
+    /// The exporter submits the case again. Returns it once it is decided.
+    pub(super) async fn submit_again(&self) -> Value {
+        self.post(EXPORTER, &self.case_path(":submit"), json!({}))
+            .await;
+        let is_undecided = |case: &Value| {
+            ["CASE_STATE_SUBMITTED", "CASE_STATE_GATHERING"].contains(&text(&case["state"]))
+        };
+        self.wait_for_case(|case| !is_undecided(case)).await
+    }
+
+    /// The findings that the car's page shows, each as `KIND SOURCE`.
+    pub(super) async fn findings(&self) -> Vec<String> {
+        list_findings(
+            &self
+                .get(EXPORTER, &format!("/v1/cars/{}", self.case_id))
+                .await,
+        )
     }
 
     pub(super) async fn submit_report(&self, report: Value) -> Value {

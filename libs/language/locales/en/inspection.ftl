@@ -9,3 +9,15 @@ inspection-position-left-side = left
 inspection-position-right-side = right
 inspection-position-inner = inner
 inspection-position-outer = outer
+
+## An item of the checklist names the sound state, so a result that is not in order needs other words.
+
+inspection-defect-history-flood = Signs of flooding
+inspection-defect-history-fire = Signs of fire
+inspection-defect-history-structure = Fixed parts of the structure are cut, welded, reshaped or deformed
+inspection-defect-identity-vin = The stamped VIN is altered, or differs from the certificate
+inspection-defect-identity-engine-number = The engine or motor number differs from the certificate
+inspection-defect-identity-appearance = Brand, model, colour or body shape differs from the certificate
+inspection-defect-identity-assembly = Signs of illegal assembly or alteration
+inspection-item-not-met = Not met: { $item }
+inspection-item-not-checked = Not checked: { $item }

@@ -5,6 +5,7 @@ title:
   ru: "Отчёт об осмотре подержанной машины для экспорта"
 blocks:
   - warning: "{report.caution?}"
+  - warning: "{report.findings?}"
   - fields:
       - { value: "{body.name}", wide: true }
       - { value: "{body.code}" }

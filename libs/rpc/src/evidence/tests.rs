@@ -89,6 +89,7 @@ fn downsampled_odometer_readings_keep_the_newest_and_the_oldest() {
             ..Default::default()
         };
         let gathered = GatheredEvidence {
+            findings: Vec::new(),
             vehicle: Some(convert_vehicle(car)),
             inspection: Some(super::convert_inspection(tested)),
             maintenance: None,

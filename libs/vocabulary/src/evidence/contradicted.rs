@@ -89,6 +89,7 @@ mod tests {
 
     fn evidence_with_inspection() -> GatheredEvidence {
         GatheredEvidence {
+            findings: Vec::new(),
             vehicle: Some(Vehicle {
                 battery_id: "TGD-009 BAT 1".into(),
                 ..Vehicle::default()

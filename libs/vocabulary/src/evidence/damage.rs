@@ -45,12 +45,26 @@ pub fn merge_damage(known: Option<&Value>, shown: &Value) -> Value {
     json!({ "has": present, "not": absent })
 }
 
-/// The kinds of damage that the inspection and the repair records show, sorted and without duplicates.
-fn damage_in_evidence(gathered: &GatheredEvidence) -> Vec<&str> {
-    let mut kinds: Vec<&str> = Vec::new();
-    if let Some(inspection) = &gathered.inspection {
-        kinds.extend(inspection.damage.iter().map(String::as_str));
+impl GatheredEvidence {
+    /// The kinds of damage that inspectors found, in the current report or an earlier one. A kind may occur twice.
+    pub fn inspected_damage(&self) -> impl Iterator<Item = &str> {
+        // Evidence that an earlier release gathered has no findings.
+        let current = self.inspection.iter().flat_map(|report| &report.damage);
+        let established = self
+            .findings
+            .iter()
+            .filter(|finding| finding.is_established())
+            .filter_map(|finding| finding.kind.to_damage());
+
+        current
+            .map(String::as_str)
+            .chain(established.map(|kind| -> &str { kind }))
     }
+}
+
+/// The kinds of damage that the inspections and the repair records show, sorted and without duplicates.
+fn damage_in_evidence(gathered: &GatheredEvidence) -> Vec<&str> {
+    let mut kinds: Vec<&str> = gathered.inspected_damage().collect();
 
     if let Some(records) = &gathered.maintenance {
         let is_total_loss = records
@@ -88,6 +102,7 @@ mod tests {
             .collect();
         let gathered = GatheredEvidence {
             vehicle: None,
+            findings: Vec::new(),
             inspection: Some(Inspection {
                 damage: vec!["structural".into()],
                 ..Inspection::default()

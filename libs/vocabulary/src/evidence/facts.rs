@@ -5,8 +5,8 @@ use serde_json::{Value, json};
 
 use super::codes::body_type_from_code;
 use super::{
-    FactMap, GatheredEvidence, contradicted, damage, inspection_facts, maintenance_facts,
-    vehicle_facts,
+    FactMap, FindingKind, GatheredEvidence, contradicted, damage, inspection_facts,
+    maintenance_facts, vehicle_facts,
 };
 use crate::{PartialDate, Vin};
 
@@ -22,6 +22,13 @@ pub fn facts_from_evidence(vin: Vin, gathered: &GatheredEvidence) -> FactMap {
         if inspection.verdict == "FAILED" {
             add_export_prohibition(&mut facts, "inspection_failed");
         }
+    }
+    let has_false_identity = gathered
+        .findings
+        .iter()
+        .any(|finding| finding.kind == FindingKind::FalseIdentity && finding.is_established());
+    if has_false_identity {
+        add_export_prohibition(&mut facts, "certificate_mismatch");
     }
     if let Some(maintenance) = &gathered.maintenance {
         facts.extend(maintenance_facts(maintenance));
@@ -118,6 +125,7 @@ mod tests {
                 battery_soh_percent: Some(82.4),
                 ..Inspection::default()
             }),
+            findings: Vec::new(),
             maintenance: Some(Maintenance {
                 outcome: "found".into(),
                 flood: true,

@@ -13,6 +13,7 @@ pub mod document;
 pub mod evidence;
 pub mod exit;
 pub mod facts;
+pub mod findings;
 pub mod journal;
 pub mod judgement;
 pub mod maintenance_printout;

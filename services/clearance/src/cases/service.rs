@@ -4,6 +4,7 @@ pub(crate) mod bulk_filing;
 pub(crate) mod callers;
 mod compliance;
 pub(crate) mod document_files;
+mod findings;
 pub(crate) mod judge;
 pub(crate) mod no_authority;
 mod officer_accesses;
@@ -22,7 +23,6 @@ use tongguan_vocabulary::{Clock, Country, Ids, Vin};
 use uuid::Uuid;
 
 use crate::cases::domain::case::{DeclaredFacts, Exporter, Trip};
-use crate::cases::domain::evidence::GatheredEvidence;
 use crate::cases::domain::reconcile::{Reconciliation, reconcile_sources};
 use crate::cases::domain::{Case, Document, DocumentKind, Event, checks, facts, state_chart};
 use crate::cases::store::events::EventRow;
@@ -279,21 +279,13 @@ impl Cases {
             .await?;
         let case = self.get_case(caller, id).await?;
 
-        let vehicle = self.peers.get_vehicle(&caller.tenant, case.vin).await;
-        let inspection = self.peers.find_inspection(&caller.tenant, case.vin).await;
-        let mut unreachable = Vec::new();
-        if vehicle.is_err() {
-            unreachable.push("registry".to_owned());
-        }
-        if inspection.is_err() {
-            unreachable.push("inspection".to_owned());
-        }
-
-        let gathered = GatheredEvidence {
-            vehicle: vehicle.unwrap_or_default(),
-            inspection: inspection.unwrap_or_default(),
-            maintenance: None,
-        };
+        let evidence = self.read_available_evidence(&caller.tenant, case.vin).await;
+        let gathered = evidence.gathered;
+        let unreachable = evidence
+            .unreachable
+            .into_iter()
+            .map(str::to_owned)
+            .collect();
         let mut reconciliation = reconcile_sources(
             &case,
             gathered.vehicle.as_ref(),

@@ -536,11 +536,18 @@ impl<'a> DecidingOfficers<'a> {
                 (BlockerOrigin::OwnTenant, true) => {
                     self.check_may_lift_own_refusal(context, &blocker)?;
                 }
-                (BlockerOrigin::OtherTenant | BlockerOrigin::Register, _) => {
+                (
+                    BlockerOrigin::OtherTenant
+                    | BlockerOrigin::Register
+                    | BlockerOrigin::UnorderedReport,
+                    _,
+                ) => {
                     matter_for_authority = Some(blocker.to_reason(case).rule.rule);
                 }
                 // Allowed: two of an authority's officers lift its stop order, and any officer waives the tenant's own alarm.
-                (BlockerOrigin::Authority, true) | (BlockerOrigin::OwnTenant, false) => {}
+                (BlockerOrigin::Authority, true)
+                | (BlockerOrigin::OwnTenant, false)
+                | (BlockerOrigin::OwnReports, _) => {}
             }
         }
         Ok(matter_for_authority)

@@ -8,7 +8,7 @@ use tongguan_vocabulary::{Tenant, Vin};
 use super::Worker;
 use super::case_in_progress::CaseInProgress;
 use crate::cases::domain::Case;
-use crate::cases::domain::evidence::{InspectionEvidence, RulesEvaluation, VehicleEvidence};
+use crate::cases::domain::evidence::{InspectionHistory, RulesEvaluation, VehicleEvidence};
 use crate::cases::domain::journal::{StepKind, StepOutcome};
 use crate::cases::domain::reconcile::reconcile_sources;
 use crate::cases::domain::sandbox::{self, ForcedState};
@@ -63,17 +63,14 @@ impl Worker {
         let vins = || -> Vec<Vin> { cases.iter().map(|progress| progress.case().vin).collect() };
         match kind {
             StepKind::Registry => {
-                let response = self.peers.get_vehicles(tenant, &vins()).await;
-                let vehicle = |vehicle| StepOutput::Vehicle(Box::new(vehicle));
-                let describe_version =
-                    |vehicle: &VehicleEvidence| format!("version {}", vehicle.version);
-                let mut answers = split_response_by_case(
-                    "registry",
-                    cases.len(),
-                    response,
-                    vehicle,
-                    describe_version,
-                );
+                let mut answers: Vec<StepResult> =
+                    match self.peers.get_vehicles(tenant, &vins()).await {
+                        Ok(vehicles) => vehicles.into_iter().map(step_result_of_vehicle).collect(),
+                        Err(error) => cases
+                            .iter()
+                            .map(|_| wait_for_peer("registry", &error))
+                            .collect(),
+                    };
 
                 // In a sandbox, one magic VIN simulates an outage of the registry.
                 for (answer, progress) in answers.iter_mut().zip(cases) {
@@ -86,12 +83,16 @@ impl Worker {
                 }
                 answers
             }
-            StepKind::Inspection => {
-                let response = self.peers.find_inspections(tenant, &vins()).await;
-                let inspection = |inspection| StepOutput::Inspection(Box::new(inspection));
-                let describe_id = |inspection: &InspectionEvidence| inspection.id.clone();
-                split_response_by_case("inspection", cases.len(), response, inspection, describe_id)
-            }
+            StepKind::Inspection => match self.peers.find_inspections(tenant, &vins()).await {
+                Ok(histories) => histories
+                    .into_iter()
+                    .map(step_result_of_inspection)
+                    .collect(),
+                Err(error) => cases
+                    .iter()
+                    .map(|_| wait_for_peer("inspection", &error))
+                    .collect(),
+            },
             StepKind::Maintenance => {
                 let mut lookups = Vec::with_capacity(cases.len());
                 for progress in cases {
@@ -189,26 +190,6 @@ fn wait_for_peer(peer: &'static str, error: &PeerError) -> StepResult {
     }
 }
 
-/// Converts a peer's response about all cases into one answer per case.
-fn split_response_by_case<T>(
-    peer: &'static str,
-    count: usize,
-    response: Result<Vec<Option<T>>, PeerError>,
-    to_output: fn(Option<T>) -> StepOutput,
-    describe_version: impl Fn(&T) -> String,
-) -> Vec<StepResult> {
-    match response {
-        Ok(response) => response
-            .into_iter()
-            .map(|value| {
-                let pinned = value.as_ref().map_or(String::new(), &describe_version);
-                StepResult::from_lookup(value, to_output, pinned)
-            })
-            .collect(),
-        Err(error) => (0..count).map(|_| wait_for_peer(peer, &error)).collect(),
-    }
-}
-
 /// Runs single calls, at most `limit` at a time, and returns their results in order.
 async fn run_concurrently(calls: Vec<BoxFuture<'_, StepResult>>, limit: usize) -> Vec<StepResult> {
     futures::stream::iter(calls).buffered(limit).collect().await
@@ -226,6 +207,29 @@ fn reconcile_documents(progress: &CaseInProgress) -> StepResult {
         outcome: StepOutcome::Answered,
         output: StepOutput::Reconciliation(reconciliation),
         pinned: String::new(),
+    }
+}
+
+/// Converts the answer of the registry into a completed step. The journal notes the version of the vehicle.
+fn step_result_of_vehicle(vehicle: Option<VehicleEvidence>) -> StepResult {
+    let pinned = vehicle
+        .as_ref()
+        .map(|vehicle| format!("version {}", vehicle.version));
+    let to_output = |vehicle| StepOutput::Vehicle(Box::new(vehicle));
+    StepResult::from_lookup(vehicle, to_output, pinned.unwrap_or_default())
+}
+
+/// Converts the answer of the inspection service into a completed step. The journal notes the id of the inspection that counts.
+fn step_result_of_inspection(history: InspectionHistory) -> StepResult {
+    let (outcome, pinned) = match &history.current {
+        Some(inspection) => (StepOutcome::Answered, inspection.id.clone()),
+        None => (StepOutcome::NothingFound, String::new()),
+    };
+
+    StepResult::Completed {
+        outcome,
+        output: StepOutput::Inspection(Box::new(history)),
+        pinned,
     }
 }
 

@@ -369,7 +369,10 @@ async fn illegal_transition_error_lists_the_allowed_steps(db: Database) {
 async fn another_tenants_case_looks_like_a_missing_one(db: Database) {
     let env = TestEnv::with_database(db).await;
     let case_id = env.open_case().await;
-    let get = pb::GetCaseRequest { case_id };
+    let get = pb::GetCaseRequest {
+        case_id,
+        ..Default::default()
+    };
     let foreign = env
         .client
         .clone()
@@ -378,6 +381,7 @@ async fn another_tenants_case_looks_like_a_missing_one(db: Database) {
         .unwrap_err();
     let missing = pb::GetCaseRequest {
         case_id: "018f0000-0000-7000-8000-00000000dead".into(),
+        ..Default::default()
     };
     let missing = env
         .client

@@ -363,7 +363,10 @@ async fn non_authority_officer_cannot_see_other_tenants(db: Database) {
         certificate_id,
         ..Default::default()
     };
-    let case = pb::GetCaseRequest { case_id };
+    let case = pb::GetCaseRequest {
+        case_id,
+        ..Default::default()
+    };
     // Customs of another exporter's tenant cannot read the case, nor can an exporter in customs' tenant.
     for (tenant, caller) in [("rival", CUSTOMS), ("customs", EXPORTER)] {
         let read = client.get_case(env.request_in_tenant(tenant, caller, case.clone()));

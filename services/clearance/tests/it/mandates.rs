@@ -233,6 +233,7 @@ async fn agent_sees_only_the_cases_and_events_of_its_mandates(db: Database) {
 
     let get = pb::GetCaseRequest {
         case_id: agents_case.clone(),
+        ..Default::default()
     };
     let by_rival = client.get_case(env.request_as(rival, get)).await;
     let watch = env.request_as(AGENT, pb::WatchCasesRequest::default());

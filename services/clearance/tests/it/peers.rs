@@ -187,6 +187,7 @@ impl Service<http::Request<Body>> for FakePeer {
                             let result_for = |vin| inspection::BatchFindInspectionsResult {
                                 vin,
                                 inspection: known.clone(),
+                                car_findings: Vec::new(),
                                 problem: None,
                             };
                             Ok(inspection::BatchFindInspectionsResponse {

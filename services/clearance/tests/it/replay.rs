@@ -90,9 +90,11 @@ pub(crate) async fn assert_decision_replays(db: &Database, case_id: &str) {
         pinned.insert(kind, output);
     }
     let gathered = GatheredEvidence {
-        vehicle: serde_json::from_str(&pinned["REGISTRY"]).unwrap(),
-        inspection: serde_json::from_str(&pinned["INSPECTION"]).unwrap(),
         maintenance: serde_json::from_str(&pinned["MAINTENANCE"]).unwrap(),
+        ..GatheredEvidence::from_records(
+            serde_json::from_str(&pinned["REGISTRY"]).unwrap(),
+            serde_json::from_str(&pinned["INSPECTION"]).unwrap(),
+        )
     };
     let judgement: RulesEvaluation = serde_json::from_str(&pinned["RULES"]).unwrap();
     let RulesEvaluation::Verdicts(verdicts) = &judgement else {

@@ -375,6 +375,7 @@ async fn exporters_in_one_tenant_see_only_their_own_records(db: Database) {
     let mut client = env.client.clone();
     let get = pb::GetCaseRequest {
         case_id: case_id.clone(),
+        ..Default::default()
     };
     let submit = pb::SubmitCaseRequest {
         case_id: case_id.clone(),

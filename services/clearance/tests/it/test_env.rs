@@ -225,6 +225,7 @@ impl TestEnv {
     pub(crate) async fn get_case(&self, case_id: &str) -> pb::Case {
         let get = pb::GetCaseRequest {
             case_id: case_id.into(),
+            ..Default::default()
         };
         self.client
             .clone()

@@ -187,7 +187,7 @@ pub(super) async fn show_case(address::Case(id): address::Case, context: PageCon
     let id = validate_id(&id)?;
     let case: Case = context
         .gateway
-        .get_message(&format!("/v1/cases/{id}"))
+        .get_message(&format!("/v1/cases/{id}?withFindings=true"))
         .await?;
     let events = fetch_events(&context, &case).await?;
 

@@ -2,9 +2,10 @@
 
 use askama::Template;
 use tongguan_api::inspection::v1::{
-    Inspection, InspectionReport, ItemResult, ItemVerdict, Verdict,
+    Inspection, InspectionReport, ItemResult, ItemVerdict, Verdict, finding,
 };
-use tongguan_language::text;
+use tongguan_language::findings::describe_unmet_item;
+use tongguan_language::{Language, text};
 
 use super::anomalies::{AnomalyRow, list_anomalies_to_review};
 use super::inspector::{fetch_inspection_checklist, inspection_form_url, inspector_layout};
@@ -98,6 +99,29 @@ impl ItemResultExt for ItemResult {
     }
 }
 
+/// The name of an item beside its verdict. The checklist names the sound state, so an item that is not met states its defect.
+fn name_result(
+    item: &ItemResult,
+    label: &str,
+    report: &InspectionReport,
+    language: Language,
+) -> String {
+    if !item.needs_attention() || item.value.is_some() {
+        return label.to_owned();
+    }
+
+    let is_marked_not_met = report
+        .findings
+        .iter()
+        .any(|found| found.item == item.item && found.result() == finding::Result::Nonconforming);
+    let is_taken_over = !item.taken_from.is_empty() && item.reason != "not reported";
+    if is_marked_not_met || is_taken_over {
+        describe_unmet_item(&item.item, label, language)
+    } else {
+        text!(language, "inspection-item-not-checked", item = label)
+    }
+}
+
 /// Shows a submitted inspection report with the verdict of each item, and a link for a reinspection.
 pub(super) async fn show_result(
     address::Inspection(id): address::Inspection,
@@ -114,7 +138,7 @@ pub(super) async fn show_result(
         let name = format!("{}@{}", item.item, item.position);
         let field = sheet.fields.iter().find(|field| field.input_name() == name);
         let text = field.map_or(name.as_str(), |field| field.localized_text(&locale));
-        (text.to_owned(), item)
+        (name_result(&item, text, &report, locale.language), item)
     };
 
     let anomalies = if inspection.under_review || inspection.verdict() == Verdict::Referred {
@@ -123,7 +147,10 @@ pub(super) async fn show_result(
         Vec::new()
     };
 
-    let items = std::mem::take(&mut inspection.items);
+    let items = std::mem::take(&mut inspection.items)
+        .into_iter()
+        .map(with_text)
+        .collect();
     let vin = report.input_value("vin");
     // `again` holds the id of the inspection to repeat; empty starts a whole new one.
     let whole = VehicleKind {
@@ -139,7 +166,7 @@ pub(super) async fn show_result(
         again: inspection_form_url(&again, &[("vin", &vin)]),
         anew: inspection_form_url(&whole, &[("vin", &vin)]),
         anomalies,
-        items: items.into_iter().map(with_text).collect(),
+        items,
         inspection,
         report,
     }))

@@ -5,6 +5,7 @@ mod border;
 mod cases;
 mod charges;
 mod exporter;
+mod findings;
 mod integrator;
 mod lists;
 mod openid;

@@ -18,7 +18,7 @@ fn cases(call: &str) -> (u16, Value) {
         },
     });
     match call {
-        "GET /v1/cases/c-1" => (200, case),
+        "GET /v1/cases/c-1" | "GET /v1/cases/c-1?withFindings=true" => (200, case),
         call if call.starts_with("GET /v1/cases?") => (200, json!({ "cases": [case] })),
         _ => (200, json!({})),
     }
@@ -131,8 +131,12 @@ async fn entered_trip_date_is_merged_into_the_existing_trip() {
 async fn outage_gives_502_and_a_refusal_names_its_fields() {
     let gateway_response = |call: &str| {
         match call {
-            "GET /v1/cases/away" => return (503, json!({ "code": 14, "message": "away" })),
-            "GET /v1/cases/broken" => return (500, json!({ "code": 13, "message": "broken" })),
+            "GET /v1/cases/away?withFindings=true" => {
+                return (503, json!({ "code": 14, "message": "away" }));
+            }
+            "GET /v1/cases/broken?withFindings=true" => {
+                return (500, json!({ "code": 13, "message": "broken" }));
+            }
             _ => {}
         }
         let wrong = json!([{ "field": "case_id", "description": "is no UUID" }]);

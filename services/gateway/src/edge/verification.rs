@@ -12,6 +12,8 @@ use serde_json::Value;
 use tongguan_api::clearance::v1::export_clearance_client::ExportClearanceClient;
 use tongguan_api::clearance::v1::verify_certificate_request::Presented;
 use tongguan_api::clearance::v1::{self as pb, Side, Verdict, comparison};
+use tongguan_api::common::v1::CarFinding;
+use tongguan_language::findings::describe_finding;
 use tongguan_language::{Language, Message, message, text};
 use tongguan_rpc::{Body, Routes, wire};
 use tonic::metadata::MetadataMap;
@@ -216,6 +218,9 @@ fn render_verification_result(verification: &pb::Verification, language: Languag
         AdviceForBorderOfficer::for_verdict(verification.verdict(), verification.car_matches);
     let mut html = signal.render_banner(&explain_verdict(verification, language), language);
 
+    for finding in &verification.car_findings {
+        html += &render_finding(finding, language);
+    }
     if verification.simulated {
         html += &html_paragraph(text!(language, "gateway-verify-simulated"));
     }
@@ -257,6 +262,12 @@ fn render_verification_result(verification: &pb::Verification, language: Languag
         verification.certificate_id,
         verification.findings.join(", ")
     ))
+}
+
+fn render_finding(finding: &CarFinding, language: Language) -> String {
+    let day = tongguan_rpc::evidence::day_of_finding(finding);
+    let sentence = describe_finding(&finding.kind, &finding.source, &day, language);
+    format!("<p class='banner amber'>{}</p>", escape_html(&sentence))
 }
 
 /// Returns the verdict as a sentence. At the importing border, a used certificate names the day on which its car arrived

@@ -85,13 +85,13 @@ impl PeerClients {
         }
     }
 
-    /// Returns the inspection that a decision would use.
+    /// Returns the inspection and the findings that a decision would use.
     pub(crate) async fn find_inspection(
         &self,
         tenant: &Tenant,
         vin: Vin,
         timeout: Duration,
-    ) -> Result<Option<evidence::Inspection>, PeerError> {
+    ) -> Result<Option<evidence::InspectionHistory>, PeerError> {
         let mut inspections = self.find_inspections(tenant, &[vin], timeout).await?;
         Ok(inspections.remove(&vin))
     }

@@ -261,8 +261,7 @@ impl ReadinessService {
             call_unless_outage_simulated(effect, DataSource::Inspection, inspection),
         );
         collected.gathered.vehicle = collected.record_lookup_result(DataSource::Registry, vehicle);
-        collected.gathered.inspection =
-            collected.record_lookup_result(DataSource::Inspection, inspection);
+        collected.record_inspection_history(inspection);
 
         if listing.consent.is_none() {
             return collected.record_missing_consent();
@@ -378,6 +377,19 @@ impl CollectedEvidence {
 
         self.sources.push(state);
         record
+    }
+
+    /// Notes whether the car has an inspection, and keeps it and the findings as evidence.
+    fn record_inspection_history(
+        &mut self,
+        result: Result<Option<evidence::InspectionHistory>, impl Borrow<PeerError>>,
+    ) {
+        let inspection = result.map(|history| {
+            let history = history.unwrap_or_default();
+            self.gathered.findings = history.findings;
+            history.current
+        });
+        self.gathered.inspection = self.record_lookup_result(DataSource::Inspection, inspection);
     }
 
     /// Notes whether the maintenance lookup answered and how old its data is, and keeps the records as evidence.

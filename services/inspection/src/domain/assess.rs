@@ -34,7 +34,14 @@ pub(crate) struct Assessment {
 impl Assessment {
     /// True if the report leaves out nothing that the standard asks for.
     pub(crate) fn is_complete(&self) -> bool {
-        self.items.iter().all(|item| item.reason != NOT_REPORTED)
+        !self.items.iter().any(ItemResult::is_unanswered)
+    }
+}
+
+impl ItemResult {
+    /// True if the report leaves out this item, although the standard asks for it.
+    pub(crate) fn is_unanswered(&self) -> bool {
+        self.reason == NOT_REPORTED
     }
 }
 
@@ -149,7 +156,8 @@ fn judge_inspector_finding(
     let (verdict, reason) = match finding.found {
         FindingResult::Conforming => (ItemVerdict::Pass, ""),
         FindingResult::Nonconforming => {
-            let reason = if finding.note.is_empty() {
+            // A note must not make the defect look like a missing answer.
+            let reason = if finding.note.is_empty() || finding.note == NOT_REPORTED {
                 "found not in order"
             } else {
                 &finding.note

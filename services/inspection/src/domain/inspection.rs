@@ -64,6 +64,13 @@ pub(crate) struct Inspection {
     pub(crate) reason: String,
     /// True if an anomaly, such as a suspension of the body, puts the inspection under review.
     pub(crate) under_review: bool,
+    /// True if the report states a defect, although the car's holder did not order it and no authority admitted its body. It
+    /// does not count as the car's inspection.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) is_unordered: bool,
+    /// Why an authority dismissed the findings of this report; empty while they stand.
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    pub(crate) findings_dismissed_because: String,
     /// Increases by one with each change.
     pub(crate) version: i64,
     pub(crate) created_at: OffsetDateTime,

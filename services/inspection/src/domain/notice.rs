@@ -8,6 +8,7 @@ named_enum! {
         BatteryIdMissing "BATTERY_ID_MISSING",
         BodyIsStricter "BODY_IS_STRICTER",
         EvidenceNotStored "EVIDENCE_NOT_STORED",
+        NotOrderedByHolder "NOT_ORDERED_BY_HOLDER",
         NumberConverted "NUMBER_CONVERTED",
         RegistrationDiffers "REGISTRATION_DIFFERS",
         ShotsMissing "SHOTS_MISSING",

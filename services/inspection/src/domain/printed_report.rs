@@ -1,6 +1,9 @@
 //! The values of a printed inspection report, from what the body submitted and how it was judged.
 
+use tongguan_language::findings::{describe_finding, describe_unmet_item};
+use tongguan_language::{Language, text};
 use tongguan_papers::{Record, Text, Values};
+use tongguan_vocabulary::evidence::{CarFinding, summarise_findings};
 
 use super::catalogue::{Catalogue, LocalisedText};
 use super::form::localised_item_label;
@@ -27,11 +30,13 @@ impl From<&LocalisedText> for Text {
 }
 
 /// Collects the values that the template of the printed inspection report shows, except the body's name and the
-/// photographs. Brand, model and the client's name come from the `registered` vehicle.
+/// photographs. Brand, model, alerts and the client's name come from the `registered` vehicle. `findings` are those of all
+/// reports on the car.
 pub(crate) fn build_printable_record(
     inspection: &Inspection,
     catalogue: &Catalogue,
     registered: Option<&RegisteredVehicle>,
+    mut findings: Vec<CarFinding>,
 ) -> Record {
     let report = &inspection.report;
     let mut record = Record::default();
@@ -75,12 +80,19 @@ pub(crate) fn build_printable_record(
     );
 
     if let Some(registered) = registered {
+        findings.extend_from_slice(&registered.alerts);
         values.set("car.brand", registered.brand.as_str());
         values.set("car.model", registered.model.as_str());
         if !report.client.is_empty() && report.client == registered.exporter_code {
             values.set("exporter.name", registered.exporter_name.as_str());
         }
     }
+
+    let sentences: Vec<Text> = summarise_findings(findings)
+        .iter()
+        .map(finding_to_text)
+        .collect();
+    values.set("report.findings", Text::join(&sentences, "\n"));
 
     let rows = inspection
         .assessment
@@ -89,6 +101,16 @@ pub(crate) fn build_printable_record(
         .map(|result| build_result_row(inspection, catalogue, result));
     record.lists.insert("items", rows.collect());
     record
+}
+
+fn finding_to_text(finding: &CarFinding) -> Text {
+    let (kind, source) = (finding.kind.as_str(), finding.source.as_str());
+    let describe = |language| describe_finding(kind, source, &finding.day(), language);
+    Text::new(
+        &describe(Language::Chinese),
+        &describe(Language::English),
+        &describe(Language::Russian),
+    )
 }
 
 /// The caption for a kind of photograph, such as `front`. A kind that the catalogue does not know is its own caption.
@@ -110,10 +132,7 @@ fn find_reason_not_to_use(inspection: &Inspection) -> Option<&'static str> {
 
 /// Builds the row of the printed table for one item: name, value, limit, verdict and the inspector's note.
 fn build_result_row(inspection: &Inspection, catalogue: &Catalogue, result: &ItemResult) -> Values {
-    let name = match catalogue.item(&result.item) {
-        Some(item) => Text::from(&localised_item_label(item, &result.position)),
-        None => format!("{} {}", result.item, result.position).into(),
-    };
+    let name = name_result(inspection, catalogue, result);
     let verdict = match result.verdict {
         ItemVerdict::NotApplicable => "NOT_APPLICABLE",
         ItemVerdict::Recorded => "RECORDED",
@@ -148,6 +167,29 @@ fn build_result_row(inspection: &Inspection, catalogue: &Catalogue, result: &Ite
     row.set("item.verdict", verdict);
     row.set_optional("item.note", finding.map(|finding| &finding.note));
     row
+}
+
+/// The name of an item in the printed table. The checklist names the sound state, so an item that is not met states its defect.
+fn name_result(inspection: &Inspection, catalogue: &Catalogue, result: &ItemResult) -> Text {
+    let Some(item) = catalogue.item(&result.item) else {
+        return format!("{} {}", result.item, result.position).into();
+    };
+
+    let label = localised_item_label(item, &result.position);
+    let describe = |label: &str, language| {
+        if inspection.is_marked_not_met(result) {
+            describe_unmet_item(&result.item, label, language)
+        } else if result.is_unanswered() {
+            text!(language, "inspection-item-not-checked", item = label)
+        } else {
+            label.to_owned()
+        }
+    };
+    Text::new(
+        &describe(&label.zh, Language::Chinese),
+        &describe(&label.en, Language::English),
+        &describe(&label.ru, Language::Russian),
+    )
 }
 
 /// Rewrites a stored limit such as "at least 60 %" with signs, as "≥ 60 %", which need no translation.

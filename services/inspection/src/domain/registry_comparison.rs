@@ -1,7 +1,7 @@
 //! Compares the inspected vehicle with the registered one.
 
 use serde::{Deserialize, Serialize};
-use tongguan_vocabulary::evidence::{is_different_part_number, normalise_identifier};
+use tongguan_vocabulary::evidence::{CarFinding, is_different_part_number, normalise_identifier};
 use tongguan_vocabulary::{Odometer, PartialDate};
 
 use super::attestation::AttestedRegistration;
@@ -32,6 +32,8 @@ pub(crate) struct RegisteredVehicle {
     pub(crate) registration: AttestedRegistration,
     /// Odometer readings with their days.
     pub(crate) readings: Vec<(PartialDate, Odometer)>,
+    /// Theft, seizure and scrapping.
+    pub(crate) alerts: Vec<CarFinding>,
 }
 
 /// A field in which the inspected vehicle differs from the registered one.

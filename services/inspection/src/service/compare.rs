@@ -183,6 +183,23 @@ impl Service {
     }
 }
 
+/// Sets a report aside if it stands against a car whose holder did not order it, so that nobody can ban a rival's car.
+pub(super) fn compare_client_with_holder(
+    inspection: &mut Inspection,
+    registered: &RegisteredVehicle,
+) {
+    if !inspection.objects_without_order_of(&registered.exporter_code) {
+        return;
+    }
+
+    inspection.is_unordered = true;
+    let text = "the client is not the exporter that holds this car, so an officer decides on the defects, and this report \
+                does not count as the car's inspection; if the client is mistyped, supersede the report";
+    inspection
+        .notices
+        .push(Notice::new(NoticeCode::NotOrderedByHolder, text));
+}
+
 /// Explains a refused verdict: one violation for the claimed verdict, and one for each item that fails.
 fn describe_failed_items(assessment: &Assessment) -> Vec<Violation> {
     let failures = assessment

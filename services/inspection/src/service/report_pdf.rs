@@ -43,9 +43,10 @@ impl Service {
         let report = &inspection.report;
         let vin = report.vehicle.vin;
 
-        // An officer of an authority reads the inspections of other tenants.
-        let owners = self.store.find_owning_tenants(&[id]).await?;
-        let tenant = owners.first().unwrap_or(&reader.caller.tenant);
+        let tenant = &self.find_tenant_of_inspection(&reader.caller, id).await?;
+        let findings = self
+            .read_findings_for_inspection(&reader.caller, &inspection)
+            .await?;
 
         let (catalogue, _) =
             self.find_catalogue(&report.standard, &inspection.assessment.catalogue)?;
@@ -53,7 +54,8 @@ impl Service {
             .registry
             .find_vehicles(tenant, BTreeSet::from([vin]))
             .await?;
-        let mut record = build_printable_record(&inspection, catalogue, vehicles.get(&vin));
+        let mut record =
+            build_printable_record(&inspection, catalogue, vehicles.get(&vin), findings);
         record.photographs = self
             .read_photographs_for_pdf(tenant, &inspection, catalogue)
             .await?;

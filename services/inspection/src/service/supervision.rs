@@ -107,6 +107,21 @@ impl Service {
         Ok(self.tasks.run_to_completion(recording).await?)
     }
 
+    /// The tenant in which the caller finds this inspection: its owner for an authority, and else the caller's own.
+    pub(super) async fn find_tenant_of_inspection(
+        &self,
+        caller: &Caller,
+        id: Uuid,
+    ) -> Result<Tenant, Error> {
+        if !self.may_read_all_tenants(caller) {
+            return Ok(caller.tenant.clone());
+        }
+
+        let owners = self.store.find_owning_tenants(&[id]).await?;
+        let owner = owners.into_iter().find(|owner| !owner.is_sandbox());
+        Ok(owner.unwrap_or_else(|| caller.tenant.clone()))
+    }
+
     /// The tenant whose anomalies the caller lists. An authority that names an inspection sees those of its owner.
     pub(super) async fn resolve_tenant_for_anomaly_list(
         &self,
@@ -117,13 +132,7 @@ impl Service {
             return Ok(caller.tenant.clone());
         };
 
-        let owner = self
-            .store
-            .find_owning_tenants(&[id])
-            .await?
-            .into_iter()
-            .find(|owner| !owner.is_sandbox())
-            .unwrap_or_else(|| caller.tenant.clone());
+        let owner = self.find_tenant_of_inspection(caller, id).await?;
         self.log_officer_access_to_tenant(caller, "ListAnomalies", &owner, inspection)
             .await?;
         Ok(owner)

@@ -11,6 +11,7 @@ use tongguan_storage as storage;
 use tongguan_vocabulary::{PartialDate, Vin};
 use uuid::Uuid;
 
+use super::compare::compare_client_with_holder;
 use super::intake::SubmitRequest;
 use super::retest::{
     AssessmentFailure, AssessmentWithRetestDeadline, RepeatedInspection,
@@ -323,6 +324,7 @@ impl Service {
         }
         self.compare_vehicle_with_registry(&mut inspection, registered, &mut patterns)?;
         self.compare_claimed_with_computed_verdict(&mut inspection, &mut patterns)?;
+        compare_client_with_holder(&mut inspection, registered);
 
         // If the report needs a person's decision, put the anomaly that says why at the front of the list.
         patterns.splice(..0, explain_referral(&inspection));
@@ -399,6 +401,8 @@ impl Service {
             superseded_by: None,
             reason: String::new(),
             under_review: false,
+            is_unordered: false,
+            findings_dismissed_because: String::new(),
             version: 1,
             created_at: now,
             updated_at: now,

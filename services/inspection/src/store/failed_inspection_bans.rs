@@ -47,10 +47,10 @@ impl Store {
                               select f.tenant_id, f.vin, case when ( \
                                   select n.verdict in ('passed', 'passed_with_warnings') and not n.under_review \
                                   from inspections n \
-                                  where n.tenant_id = f.tenant_id and n.vin = f.vin and n.state = 'current' \
+                                  where n.tenant_id = f.tenant_id and n.vin = f.vin and n.state = 'current' and not n.unordered \
                                   order by n.performed desc, n.id desc limit 1 \
                               ) then 0 else f.failures end as failures \
-                              from (select tenant_id, vin, count(vin) as failures from inspections where verdict = 'failed'";
+                              from (select tenant_id, vin, count(vin) as failures from inspections where verdict = 'failed' and not unordered";
         const ONLY_UNREPORTED: &str = " group by tenant_id, vin) as f) as w \
                               left join failure_bars told on told.tenant_id = w.tenant_id and told.vin = w.vin \
                               where w.failures <> coalesce(told.failures, 0) \

@@ -38,6 +38,7 @@ fn date_as_text(date: Option<PartialDate>) -> Option<String> {
 /// An inspection as its table holds it.
 #[derive(sqlx::FromRow)]
 pub(super) struct InspectionRow {
+    pub(super) tenant_id: String,
     document: Option<Json<Inspection>>,
     packed: Option<Vec<u8>>,
     state: String,
@@ -46,13 +47,14 @@ pub(super) struct InspectionRow {
     reason: String,
     under_review: bool,
     version: i64,
+    findings_dismissed_because: String,
     updated_at: Instant,
 }
 
 /// Reads [`InspectionRow`]s; a condition follows.
 pub(super) const SELECT_INSPECTIONS: &str = "\
     select case when packed is null then document end as document, packed, state, verdict, superseded_by, reason, \
-        under_review, version, updated_at \
+        under_review, version, updated_at, findings_dismissed_because, tenant_id \
     from inspections \
     where ";
 
@@ -88,6 +90,7 @@ impl InspectionRow {
             superseded_by: self.superseded_by,
             reason: self.reason,
             under_review: self.under_review,
+            findings_dismissed_because: self.findings_dismissed_because,
             version: self.version,
             updated_at: self.updated_at.0,
             ..document
@@ -218,13 +221,21 @@ impl Store {
         tenant: &Tenant,
         vins: &[Vin],
     ) -> storage::Result<HashMap<Vin, Inspection>> {
+        const SELECT_NEWEST: &str = "\
+            select case when packed is null then document end as document, packed, state, verdict, superseded_by, reason, \
+                under_review, version, updated_at, findings_dismissed_because, tenant_id \
+            from ( \
+                select document, packed, state, verdict, superseded_by, reason, under_review, version, updated_at, \
+                    findings_dismissed_because, tenant_id, \
+                    row_number() over (partition by vin order by performed desc, id desc) as place \
+                from inspections \
+                where not unordered and tenant_id = ";
+
         let mut newest = HashMap::with_capacity(vins.len());
         for chunk in chunks(vins) {
             let rows: Vec<InspectionRow> = build_query!(
                 &self.db,
-                "select case when packed is null then document end as document, packed, state, verdict, superseded_by, reason, \
-                 under_review, version, updated_at from (select document, packed, state, verdict, superseded_by, reason, under_review, version, updated_at, \
-                 row_number() over (partition by vin order by performed desc, id desc) as place from inspections where tenant_id = ",
+                SELECT_NEWEST,
                 |query| {
                     query.push_bind(tenant.as_str());
                     query.push(" and state = 'current' and vin in (");
@@ -324,7 +335,7 @@ impl Store {
     }
 }
 
-/// Current inspections of a vehicle, the one that counts first.
+/// Current inspections of a vehicle without the unordered ones, the one that counts first.
 pub(super) async fn read_current_inspections(
     tx: &mut Tx,
     tenant: &Tenant,
@@ -336,7 +347,7 @@ pub(super) async fn read_current_inspections(
         |query| {
             query.push("tenant_id = ").push_bind(tenant.as_str());
             query.push(" and vin = ").push_bind(vin.as_str());
-            query.push(" and state = 'current' order by performed desc, id desc");
+            query.push(" and state = 'current' and not unordered order by performed desc, id desc");
         },
         |connection| query.build_query_as().fetch_all(&mut **connection).await
     )?;

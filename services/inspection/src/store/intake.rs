@@ -12,6 +12,7 @@ use uuid::Uuid;
 
 use super::anomalies::NewAnomaly;
 use super::anomaly_context::RelatedInspectionCache;
+use super::car_findings::events_for_other_tenants;
 use super::inspections::withdraw_or_supersede_inspection;
 use super::retests::lock_inspection_versions;
 use super::submission::{IdempotentResponse, JudgedReport, Submission};
@@ -211,6 +212,7 @@ async fn store_batch(
             &judged.thresholds,
         ));
         events.push(new_submitted_event(report));
+        events.extend(events_for_other_tenants(tx, context, inspection).await?);
 
         // A report under review differs from the one that was judged, so its outcome names the id to read from the table.
         let is_under_review = patterns.iter().any(|pattern| pattern.requires_review);
@@ -312,6 +314,7 @@ async fn supersede_replaced_inspection(
     .await?;
     let payload = json!({ "inspection": old, "superseded_by": inspection.id, "vin": inspection.report.vehicle.vin });
     events.push(new_event(context, old, "INSPECTION_SUPERSEDED", payload));
+    events.extend(events_for_other_tenants(tx, context, &replaced).await?);
     Ok(Some(replaced))
 }
 
@@ -323,7 +326,7 @@ async fn insert_inspections(
     const INSERT: &str = "\
         insert into inspections (tenant_id, id, body_id, report_number, vin, performed, inspector, started_at, \
             odometer_km, verdict, fingerprint, state, superseded_by, reason, under_review, version, document, packed, \
-            updated_at, usable_until) ";
+            updated_at, usable_until, unordered) ";
 
     let mut stored = HashSet::with_capacity(submissions.len());
     for chunk in chunks(submissions) {
@@ -356,7 +359,8 @@ async fn insert_inspections(
                         .push_bind(&judged.document.text)
                         .push_bind(judged.document.packed.as_deref())
                         .push_bind(Instant(submission.context.at))
-                        .push_bind(until.unwrap_or_else(|| NO_EXPIRY.to_owned()));
+                        .push_bind(until.unwrap_or_else(|| NO_EXPIRY.to_owned()))
+                        .push_bind(judged.inspection.is_unordered);
                 });
                 query.push(
                     " on conflict (tenant_id, body_id, report_number) do nothing returning id",

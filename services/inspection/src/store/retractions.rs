@@ -4,14 +4,15 @@ use std::collections::{BTreeSet, HashMap};
 
 use serde_json::json;
 use tongguan_storage::{
-    self as storage, IdempotentRequest, Tx, build_query, chunks, locking, transaction,
+    self as storage, IdempotentRequest, Tx, build_query, chunks, locking, outbox, transaction,
 };
 use tongguan_vocabulary::{PartialDate, Tenant, Vin};
 use uuid::Uuid;
 
 use super::anomalies::NewAnomaly;
+use super::car_findings::events_for_other_tenants;
 use super::inspections::{read_current_inspections, withdraw_or_supersede_inspection};
-use super::{ChangeContext, Store, anomalies, append_event, parse_column, reviews};
+use super::{ChangeContext, Store, anomalies, new_event, parse_column, reviews};
 use crate::domain::anomaly::{
     build_retracted_failures_pattern, build_reused_retracted_results_pattern,
 };
@@ -47,7 +48,7 @@ pub(super) async fn find_retracted_failures(
             "select id, vin, performed, state from inspections where tenant_id = ",
             |query| {
                 query.push_bind(tenant.as_str());
-                query.push(" and verdict = 'failed' and vin in (");
+                query.push(" and verdict = 'failed' and not unordered and vin in (");
                 storage::push_list(&mut query, chunk.iter().map(Vin::as_str));
                 query.push(" order by vin, id").push(lock);
             },
@@ -93,7 +94,9 @@ impl Store {
             flag_inspections_affected_by_retraction(tx, context, &withdrawn).await?;
 
             let payload = json!({ "inspection": id, "vin": withdrawn.report.vehicle.vin });
-            append_event(tx, context, id, "INSPECTION_WITHDRAWN", payload).await?;
+            let mut events = events_for_other_tenants(tx, context, &withdrawn).await?;
+            events.push(new_event(context, id, "INSPECTION_WITHDRAWN", payload));
+            outbox::append_all(tx, &events).await?;
             idempotency.store_response(tx, &withdrawn).await?;
             Ok::<_, Error>(withdrawn)
         })
@@ -109,7 +112,8 @@ pub(super) async fn flag_inspections_affected_by_retraction(
 ) -> storage::Result<()> {
     let report = &retracted.report;
     let current = read_current_inspections(tx, &context.tenant, report.vehicle.vin).await?;
-    let has_failed = |inspection: &Inspection| inspection.verdict == Verdict::Failed;
+    let has_failed =
+        |inspection: &Inspection| inspection.verdict == Verdict::Failed && !inspection.is_unordered;
 
     for (index, other) in current.iter().enumerate() {
         // The replacing report was checked when it was stored.

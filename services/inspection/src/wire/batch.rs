@@ -3,12 +3,13 @@
 use std::collections::HashMap;
 
 use tongguan_api::inspection::v1 as pb;
+use tongguan_rpc::evidence::encode_findings;
 use tongguan_rpc::{Invalid, Violations, problem};
 use tongguan_vocabulary::Vin;
 
 use crate::domain::inspection::Inspection;
 use crate::error::Error;
-use crate::service::SubmitRequest;
+use crate::service::{InspectionHistories, SubmitRequest};
 
 /// Most reports or VINs in one call.
 const MAX_BATCH_SIZE: usize = 500;
@@ -104,8 +105,13 @@ impl VinBatch {
     /// One result for each requested VIN, in order.
     pub(crate) fn encode_results(
         self,
-        mut inspections: HashMap<Vin, Inspection>,
+        histories: InspectionHistories,
     ) -> Vec<pb::BatchFindInspectionsResult> {
+        let InspectionHistories {
+            newest: mut inspections,
+            findings,
+        } = histories;
+
         // An inspection is copied only if the request names its VIN again further on.
         let last_indices: HashMap<Vin, usize> = self
             .0
@@ -120,7 +126,9 @@ impl VinBatch {
                 Ok(vin) => inspections.get(vin).cloned(),
                 Err(_) => None,
             };
+            let of_car = vin.as_ref().ok().and_then(|vin| findings.get(vin));
             pb::BatchFindInspectionsResult {
+                car_findings: encode_findings(of_car.cloned().unwrap_or_default()),
                 vin: text,
                 inspection: inspection.map(Into::into),
                 problem: vin.err().map(|invalid| problem(&invalid)),

@@ -131,6 +131,8 @@ impl From<Inspection> for pb::Inspection {
             confirmation_asked: inspection.confirmation_asked,
             confirms: encode_optional_id(inspection.confirms),
             issuing_body: inspection.issuing_body.map(encode_issuing_body),
+            car_findings: Vec::new(),
+            findings_dismissed_because: inspection.findings_dismissed_because,
         }
     }
 }

@@ -22,7 +22,7 @@ on_every_database! { tongguan_inspection::migrations();
     only_an_authority_approves_an_inspection_body_in_another_tenant,
 }
 
-async fn register_station(env: &TestEnv, tenant: &str) -> pb::InspectionBody {
+pub(crate) async fn register_station(env: &TestEnv, tenant: &str) -> pb::InspectionBody {
     let message = pb::RegisterBodyRequest {
         body: Some(sample_station()),
         ..Default::default()
@@ -35,7 +35,7 @@ async fn register_station(env: &TestEnv, tenant: &str) -> pb::InspectionBody {
     response.unwrap().into_inner()
 }
 
-async fn submit_in(
+pub(crate) async fn submit_in(
     env: &TestEnv,
     tenant: &str,
     report: pb::InspectionReport,

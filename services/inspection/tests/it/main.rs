@@ -7,6 +7,7 @@ mod bad_input;
 mod bodies;
 mod bucket;
 mod bulk;
+mod car_findings;
 mod corrections;
 mod drafts;
 mod evidence;

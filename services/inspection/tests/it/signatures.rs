@@ -24,14 +24,14 @@ on_every_database! { tongguan_inspection::migrations();
     all_invalid_keys_are_reported_together,
 }
 
-struct Signer(Ed25519KeyPair);
+pub(crate) struct Signer(Ed25519KeyPair);
 
 impl Signer {
-    fn new() -> Self {
+    pub(crate) fn new() -> Self {
         Self(Ed25519KeyPair::generate().unwrap())
     }
 
-    fn key(&self, id: &str) -> pb::BodyKey {
+    pub(crate) fn key(&self, id: &str) -> pb::BodyKey {
         let x = URL_SAFE_NO_PAD.encode(self.0.public_key().as_ref());
         pb::BodyKey {
             id: id.into(),
@@ -41,7 +41,7 @@ impl Signer {
         }
     }
 
-    fn sign(&self, kid: &str, canonical: &str) -> String {
+    pub(crate) fn sign(&self, kid: &str, canonical: &str) -> String {
         let header = format!(r#"{{"alg":"EdDSA","kid":"{kid}","typ":"tongguan-report+jws"}}"#);
         let header = URL_SAFE_NO_PAD.encode(header);
         let payload = URL_SAFE_NO_PAD.encode(canonical);
@@ -67,7 +67,7 @@ async fn register_body_with_keys(env: &TestEnv, keys: Vec<pb::BodyKey>) -> pb::I
         .into_inner()
 }
 
-async fn submit_signed(
+pub(crate) async fn submit_signed(
     env: &TestEnv,
     report: &pb::InspectionReport,
     signature: &str,

@@ -151,6 +151,9 @@ struct Verification {
     /// When the statement was signed, if the sources come from one.
     #[serde(skip_serializing_if = "Option::is_none")]
     sources_signed_at: Option<Timestamp>,
+    /// The issuer's current findings about the car; absent if it has none, or was not asked.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    car_findings: Vec<tongguan_api::common::v1::CarFinding>,
 }
 
 impl VerifyArgs {
@@ -249,6 +252,7 @@ impl VerifyArgs {
             report,
             issuer_says: issuer_answer.verdict,
             declaration: issuer_answer.declaration,
+            car_findings: issuer_answer.car_findings,
             root_key: trust.root_key,
             sources_signed_at: statement.as_ref().map(|statement| statement.issued_at),
             sources: issuer_answer

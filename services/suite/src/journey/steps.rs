@@ -273,6 +273,7 @@ impl Journey<'_> {
         loop {
             let request = clearance::GetCaseRequest {
                 case_id: case_id.to_owned(),
+                ..Default::default()
             };
             let case = client
                 .get_case(with_bearer(&self.actors.exporter_token, request))

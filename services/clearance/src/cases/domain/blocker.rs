@@ -42,6 +42,16 @@ named_enum! {
         Alarm "ALARM",
         /// The car shares an identifier with a banned car that has another VIN.
         BarredIdentifier "BARRED-IDENTIFIER",
+        /// A report states flood damage.
+        Flood "FLOOD",
+        /// A report states fire damage.
+        Fire "FIRE",
+        /// A report states damage to the structure.
+        StructuralDamage "STRUCTURAL-DAMAGE",
+        /// A report states a false VIN or engine number.
+        FalseIdentity "FALSE-IDENTITY",
+        /// One body found a defect, and another body passed the car afterwards.
+        PassedByOtherBody "PASSED-BY-OTHER-BODY",
     }
 }
 
@@ -57,6 +67,10 @@ pub enum BlockerOrigin {
     OtherTenant,
     /// The installation's register of export bans, whoever made the entry.
     Register,
+    /// A report that the car's holder did not order.
+    UnorderedReport,
+    /// The reports that count in the tenant of the case.
+    OwnReports,
 }
 
 /// Something from outside a case that keeps its car in China: a stop order of officers, a ban in the registry, or an alarm.
@@ -89,7 +103,10 @@ impl ExportBlocker {
         match self.origin {
             BlockerOrigin::Authority => self.kind != BlockerKind::RefusalProposed,
             BlockerOrigin::OwnTenant => self.is_stop,
-            BlockerOrigin::OtherTenant | BlockerOrigin::Register => false,
+            BlockerOrigin::OtherTenant
+            | BlockerOrigin::Register
+            | BlockerOrigin::UnorderedReport
+            | BlockerOrigin::OwnReports => false,
         }
     }
 
@@ -109,6 +126,8 @@ impl ExportBlocker {
             BlockerOrigin::OwnTenant => "IN-TENANT",
             BlockerOrigin::OtherTenant => "ELSEWHERE",
             BlockerOrigin::Register => "IN-REGISTER",
+            BlockerOrigin::UnorderedReport => "UNORDERED",
+            BlockerOrigin::OwnReports => "IN-REPORTS",
         };
 
         let source = self.describe_origin();
@@ -140,6 +159,13 @@ impl ExportBlocker {
             BlockerOrigin::Register => {
                 BilingualSentence::new("The register of bars shows that", "限制出口登记记录：")
             }
+            BlockerOrigin::UnorderedReport => BilingualSentence::new(
+                "A report that the car's holder did not order says that",
+                "非车辆持有人委托的报告称：",
+            ),
+            BlockerOrigin::OwnReports => {
+                BilingualSentence::new("The inspection reports show that", "检测报告显示：")
+            }
         }
     }
 
@@ -163,6 +189,19 @@ impl ExportBlocker {
             BlockerKind::Scrapped => ("this car is scrapped", "该车已报废"),
             BlockerKind::FailedInspection => ("this car failed an inspection", "该车检测不合格"),
             BlockerKind::Exported => ("this car has left China", "该车已出口"),
+            BlockerKind::Flood => ("this car has flood damage", "该车有泡水损伤"),
+            BlockerKind::Fire => ("this car has fire damage", "该车有火烧损伤"),
+            BlockerKind::StructuralDamage => {
+                ("the structure of this car is damaged", "该车有结构损伤")
+            }
+            BlockerKind::FalseIdentity => (
+                "the VIN or the engine number of this car is false",
+                "该车的车辆识别代号或发动机号不实",
+            ),
+            BlockerKind::PassedByOtherBody => (
+                "this car did not pass at one inspection body, and then passed at another",
+                "该车在一家检测机构未通过，后在另一家通过",
+            ),
             BlockerKind::SharedFile => (
                 "the file of the registration certificate or inspection report belongs to another car",
                 "登记证书或检测报告的文件属于另一车辆",
@@ -206,7 +245,16 @@ impl ExportBlocker {
                 "Attach this car's own file and submit again; otherwise an officer decides.",
                 "请上传本车的文件后重新提交；否则由人工决定。",
             ),
-            (BlockerOrigin::OtherTenant | BlockerOrigin::Register, _) => (
+            (BlockerOrigin::OwnReports, _) => (
+                "Have the first body test the car again and submit again; otherwise an officer decides.",
+                "请由原检测机构复检后重新提交；否则由人工决定。",
+            ),
+            (
+                BlockerOrigin::OtherTenant
+                | BlockerOrigin::Register
+                | BlockerOrigin::UnorderedReport,
+                _,
+            ) => (
                 "An authority's officer decides; in an installation without an authority, two officers of this tenant do.",
                 "须由主管机关审核人员决定；未设主管机关的，由本租户两名审核人员共同决定。",
             ),

@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 use time::Date;
 pub use tongguan_vocabulary::evidence::{
-    FactMap, GatheredEvidence, Inspection as InspectionEvidence,
+    CarFinding, FactMap, GatheredEvidence, Inspection as InspectionEvidence, InspectionHistory,
     Maintenance as MaintenanceEvidence, Notice, Prohibition, Reading, Transfer,
     Vehicle as VehicleEvidence,
 };

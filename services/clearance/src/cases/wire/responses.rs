@@ -93,6 +93,7 @@ impl From<Case> for pb::Case {
             r#override: case.override_proposal.map(Into::into),
             suspended_because: case.suspended_because.unwrap_or_default(),
             inspection_to_confirm: case.inspection_to_confirm,
+            car_findings: Vec::new(),
             certificate_end: end,
             reference: case.reference,
             corrections: case.corrections.into_iter().map(Into::into).collect(),

@@ -123,6 +123,11 @@ impl Reservation {
 }
 
 impl CertificateState {
+    /// True if a car may still leave under the certificate.
+    pub fn is_usable(&self) -> bool {
+        matches!(self, Self::Live | Self::Reserved { .. })
+    }
+
     /// Name of the state in the API.
     pub const fn as_str(&self) -> &'static str {
         match self {

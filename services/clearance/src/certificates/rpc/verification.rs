@@ -24,7 +24,10 @@ pub(crate) async fn verify_certificate(
     let sources = service
         .find_sources_of_verified_certificate(&verified)
         .await;
-    Ok(wire::encode_verification(verified, sources))
+    let findings = service
+        .find_findings_of_verified_certificate(&verified)
+        .await;
+    Ok(wire::encode_verification(verified, sources, findings))
 }
 
 pub(crate) async fn verify_manifest(

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use tongguan_access::Caller;
 use tongguan_certificate::Side;
 use tongguan_rpc::PeerError;
-use tongguan_vocabulary::evidence::{BanKind, BanOrigin, prohibition_name_by_number};
+use tongguan_vocabulary::evidence::FindingKind;
 use tongguan_vocabulary::{Country, Tenant, Vin};
 use uuid::Uuid;
 
@@ -209,18 +209,11 @@ fn differs_from_destination(destination: &str, country: Option<Country>) -> bool
     })
 }
 
-/// True if an authority or the car's own tenant reported it stolen. Another tenant's report does not count, or a rival could have
-/// a car seized abroad.
 fn is_reported_stolen(vehicle: &VehicleEvidence) -> bool {
-    let has_theft_ban = vehicle
-        .export_bans
+    vehicle
+        .alerts()
         .iter()
-        .any(|ban| ban.kind == BanKind::Stolen && ban.origin != BanOrigin::AnotherTenant);
-    let is_prohibited = vehicle.prohibitions.iter().any(|prohibition| {
-        prohibition_name_by_number(prohibition.number) == Some("obtained_by_crime")
-    });
-
-    has_theft_ban || is_prohibited
+        .any(|alert| alert.kind == FindingKind::Stolen)
 }
 
 #[cfg(test)]

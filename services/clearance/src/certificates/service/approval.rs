@@ -10,7 +10,6 @@ use crate::cases::domain::decision::ChangeAfterDecision;
 use crate::cases::domain::judgement::Approval;
 use crate::cases::domain::{Case, Event};
 use crate::cases::store::{AuditEvent, ChangeContext};
-use crate::certificates::domain::certificate::CertificateState;
 use crate::certificates::store::IssuedCertificate;
 use crate::error::Error;
 
@@ -25,11 +24,11 @@ impl Certificates {
         let tenant = &caller.tenant;
         let now = self.clock.now();
         let is_usable = |issued: &IssuedCertificate| {
-            let state = issued.state.clone().as_of(now, issued.expires_at);
-            matches!(
-                state,
-                CertificateState::Live | CertificateState::Reserved { .. }
-            )
+            issued
+                .state
+                .clone()
+                .as_of(now, issued.expires_at)
+                .is_usable()
         };
 
         let issued = self.store.find_certificate(tenant, id).await?;

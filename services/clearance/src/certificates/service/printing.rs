@@ -3,13 +3,15 @@
 use serde_json::Value;
 use tongguan_access::Caller;
 use tongguan_certificate::{Certificate, Condition, PrintDetails, Sources};
+use tongguan_vocabulary::Tenant;
 use uuid::Uuid;
 
 use super::Certificates;
 use crate::cases::domain::Decision;
 use crate::cases::domain::case::ExpiryLimit;
-use crate::cases::domain::evidence::RuleReason;
+use crate::cases::domain::evidence::{CarFinding, RuleReason};
 use crate::cases::domain::verdict::RuleEffect;
+use crate::cases::store::owning_tenant::RecordId;
 use crate::certificates::store::IssuedCertificate;
 use crate::error::Error;
 
@@ -29,6 +31,7 @@ impl Certificates {
 
         let details = PrintDetails {
             sources,
+            findings: self.read_findings_for_print(caller, issued).await?,
             ..self.read_print_details(caller, issued.case).await?
         };
         let certificate = Certificate::from_cose(&issued.cose)?;
@@ -45,6 +48,35 @@ impl Certificates {
             Vec::new()
         };
         Ok((html.unwrap_or_default(), pdf))
+    }
+
+    /// The current findings about the car. They are printed also for a caller who may see the certificate without its case.
+    async fn read_findings_for_print(
+        &self,
+        caller: &Caller,
+        issued: &IssuedCertificate,
+    ) -> Result<Vec<CarFinding>, Error> {
+        let caller = self
+            .callers
+            .switch_to_owning_tenant(caller, RecordId::Certificate(issued.id))
+            .await?;
+        Ok(self.read_findings(&caller.tenant, issued.case).await)
+    }
+
+    /// The current findings about the car of a case. If the case cannot be read, they say that nothing was checked.
+    pub(super) async fn read_findings(&self, tenant: &Tenant, case_id: Uuid) -> Vec<CarFinding> {
+        let case = self
+            .case_store
+            .find_case(tenant, case_id)
+            .await
+            .unwrap_or_else(|error| {
+                tracing::warn!(%error, "the findings about a certified car could not be read");
+                None
+            });
+        match case {
+            Some(case) => self.cases.read_findings(tenant, &case).await,
+            None => vec![CarFinding::not_checked()],
+        }
     }
 
     /// Collects the unsigned data that is printed beside a certificate: open conditions, odometer, the reason for its last day,

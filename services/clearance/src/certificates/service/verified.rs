@@ -17,6 +17,7 @@ use tongguan_storage as storage;
 use super::Certificates;
 use super::abroad::CertificateAlert;
 use super::requests::ManifestRequest;
+use crate::cases::domain::evidence::CarFinding;
 use crate::cases::service::callers::Callers;
 use crate::cases::store::CaseStore;
 use crate::certificates::domain::car::Arrival;
@@ -209,6 +210,19 @@ impl Verifications {
                 |error| tracing::warn!(%error, "the sources of a certificate could not be read"),
             )
             .ok()?
+    }
+
+    /// The current findings about the car of a verified certificate; none if its signature is not valid or it is not known.
+    pub(crate) async fn find_findings_of_verified_certificate(
+        &self,
+        verified: &Verification,
+    ) -> Vec<CarFinding> {
+        match (&verified.report.record, &verified.case) {
+            (Some(_), Some((tenant, case_id))) => {
+                self.certificates.read_findings(tenant, *case_id).await
+            }
+            _ => Vec::new(),
+        }
     }
 
     /// Verifies many texts on all cores, and keeps their order.

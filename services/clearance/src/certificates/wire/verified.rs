@@ -5,9 +5,11 @@ use std::collections::BTreeMap;
 use tongguan_api::clearance::v1 as pb;
 use tongguan_certificate::verify::Outcome as CheckOutcome;
 use tongguan_certificate::{Comparison, MatchResult, Report, SeenOnCar, Side, Sources, Verdict};
+use tongguan_rpc::evidence::encode_findings;
 use tongguan_rpc::{Invalid, Violations, wire};
 
 use super::alerts::{VerificationOutcome, encode_alerts};
+use crate::cases::domain::evidence::CarFinding;
 use crate::certificates::service::abroad::CertificateAlert;
 use crate::certificates::service::requests::{ArrivalRequest, ManifestRequest};
 use crate::certificates::service::verified::{
@@ -225,6 +227,7 @@ fn summarise_verification(verified: &Verification) -> VerificationOutcome {
 pub(crate) fn encode_verification(
     verified: Verification,
     sources: Option<Sources>,
+    car_findings: Vec<CarFinding>,
 ) -> pb::Verification {
     let outcome = summarise_verification(&verified);
     let report = verified.report;
@@ -239,6 +242,7 @@ pub(crate) fn encode_verification(
         alerts: encode_alerts(&verified.alerts),
         verdict: outcome.verdict.into(),
         findings: outcome.findings,
+        car_findings: encode_findings(car_findings),
         sources: sources.map(crate::cases::wire::sources::encode_sources),
         certificate_id: text_or_empty(verified.id),
         record_json: report

@@ -54,11 +54,7 @@ impl Papers {
                     case.submitted_on = Some(today);
                 }
 
-                let gathered = GatheredEvidence {
-                    vehicle,
-                    inspection,
-                    maintenance: None,
-                };
+                let gathered = GatheredEvidence::from_records(vehicle, inspection);
                 let entered_values = entered.remove(&case.id).unwrap_or_default();
                 let car =
                     values::collect_paper_values(&case, &car.trade, &gathered, &entered_values);

@@ -6,19 +6,21 @@ use time::Duration;
 use tongguan_access::Caller;
 use tongguan_certificate::{Digest, HexBytes};
 use tongguan_storage::Instant;
-use tongguan_vocabulary::{Clock, Ids};
+use tongguan_vocabulary::{Clock, Ids, Tenant};
 use uuid::Uuid;
 
 use super::store::{BuyerLink, BuyerLinkStore};
 use crate::cases::domain::Case;
-use crate::cases::domain::evidence::GatheredEvidence;
+use crate::cases::domain::evidence::{CarFinding, GatheredEvidence};
+use crate::cases::domain::findings::disclose_findings;
 use crate::cases::service::Cases;
+use crate::cases::service::judge::Judge;
 use crate::cases::service::parties::ensure_exporter_of_record;
 use crate::certificates::store::IssuedCertificate;
 use crate::error::Error;
-use crate::peers::{ChargeEstimate, PeerClients};
+use crate::peers::{ChargeEstimate, default_on_outage};
 use crate::trade::domain::Stage;
-use crate::trade::service::views::{default_on_outage, evidence_for_exporter};
+use crate::trade::service::views::evidence_for_exporter;
 use crate::trade::service::{Car, Trade};
 use crate::trade::store::lists::CarFilter;
 
@@ -45,6 +47,7 @@ pub(crate) struct BuyerView {
     pub(crate) gathered: GatheredEvidence,
     pub(crate) charges: Option<ChargeEstimate>,
     pub(crate) certificate: Option<IssuedCertificate>,
+    pub(crate) findings: Vec<CarFinding>,
     pub(crate) unreachable: Vec<&'static str>,
 }
 
@@ -53,7 +56,7 @@ pub(crate) struct BuyerLinks {
     pub(crate) store: BuyerLinkStore,
     pub(crate) cases: Arc<Cases>,
     pub(crate) trade: Arc<Trade>,
-    pub(crate) peers: PeerClients,
+    pub(crate) judge: Arc<Judge>,
     pub(crate) clock: Clock,
     pub(crate) ids: Ids,
 }
@@ -148,13 +151,16 @@ impl BuyerLinks {
             .trade
             .read_latest_certificates(std::slice::from_ref(&case))
             .await?;
+        let mut certificate = certificates.remove(&id);
 
-        let mut unreachable = Vec::new();
-        let vehicle = self.peers.get_vehicle(tenant, case.vin).await;
-        let vehicle = default_on_outage(vehicle, "registry", &mut unreachable);
-        let inspection = self.peers.find_inspection(tenant, case.vin).await;
-        let inspection = default_on_outage(inspection, "inspection", &mut unreachable);
-        let gathered = evidence_for_exporter(vehicle, inspection, &case.exporter.code);
+        let evidence = self.cases.read_available_evidence(tenant, case.vin).await;
+        let mut unreachable = evidence.unreachable;
+        let findings = disclose_findings(&case, &evidence.gathered, unreachable.is_empty());
+        let gathered = evidence_for_exporter(evidence.gathered, &case.exporter.code);
+        if let Some(issued) = &mut certificate {
+            self.show_suspension_if_due(tenant, &case, issued, &mut unreachable)
+                .await?;
+        }
 
         let charges = if link.without_charges {
             None
@@ -179,9 +185,41 @@ impl BuyerLinks {
             stage: staged.stage,
             gathered,
             charges,
-            certificate: certificates.remove(&id),
+            certificate,
+            findings,
             unreachable,
         })
+    }
+
+    /// Judges the car of a usable certificate, and shows the certificate as suspended if anything stands against the car. The
+    /// worker stores that a moment later.
+    async fn show_suspension_if_due(
+        &self,
+        tenant: &Tenant,
+        case: &Case,
+        issued: &mut IssuedCertificate,
+        unreachable: &mut Vec<&'static str>,
+    ) -> Result<(), Error> {
+        if !issued.state.is_usable() {
+            return Ok(());
+        }
+
+        let today = self.clock.today_in_china();
+        let judgement = match self.judge.judge_for_action(tenant, case, today).await {
+            Ok(judgement) => judgement,
+            Err(Error::Peer(outage)) => {
+                // The page says that it is incomplete. The other services were asked before.
+                if unreachable.is_empty() {
+                    default_on_outage::<()>(Err(outage), "destinations", unreachable);
+                }
+                return Ok(());
+            }
+            Err(error) => return Err(error),
+        };
+        if let Err(change) = judgement.approve(case) {
+            issued.state = issued.state.suspend(&change.reason, self.clock.now())?;
+        }
+        Ok(())
     }
 }
 

@@ -3,6 +3,7 @@
 use time::{Duration, OffsetDateTime};
 use tongguan_api::clearance::v1 as pb;
 use tongguan_language::Language;
+use tongguan_rpc::evidence::encode_findings;
 use tongguan_rpc::{Invalid, Violations, wire};
 use tongguan_vocabulary::evidence::{AdmittedBy, Reading};
 
@@ -99,6 +100,7 @@ impl From<BuyerView> for pb::BuyerView {
             exit_recorded_by_authority: case.by_authority.contains(&ExportStep::Exit),
             inspection: view.gathered.inspection.map(encode_inspection),
             odometer_history,
+            car_findings: encode_findings(view.findings),
             charges: view.charges.map(|estimate| estimate.0),
             certificate_state: certificate.state,
             certificate_qr_text: certificate.qr_text,

@@ -11,13 +11,15 @@ use uuid::Uuid;
 use super::{Car, Trade};
 use crate::cases::domain::decision::{DecisionInput, decide_case};
 use crate::cases::domain::evidence::{
-    GatheredEvidence, InspectionEvidence, MaintenanceEvidence, VehicleEvidence,
+    CarFinding, GatheredEvidence, InspectionEvidence, InspectionHistory, MaintenanceEvidence,
+    VehicleEvidence,
 };
+use crate::cases::domain::findings::disclose_findings;
 use crate::cases::domain::reconcile::reconcile_sources;
 use crate::cases::domain::{Case, checks, facts};
 use crate::certificates::store::IssuedCertificate;
 use crate::error::Error;
-use crate::peers::ChargeEstimate;
+use crate::peers::{ChargeEstimate, default_on_outage};
 use crate::trade::domain::tasks::{self, Assessment, Task, TaskListInput};
 use crate::trade::domain::{Stage, TradeData, belongs_to_other_exporter};
 use crate::trade::store::lists::CaseWithStage;
@@ -30,7 +32,7 @@ const MAX_VINS_PER_CALL: usize = 500;
 /// Selects the expensive parts of a [`CarView`].
 #[derive(Debug, Clone, Copy, Default)]
 pub(crate) struct ViewOptions {
-    /// All tasks, and the texts of their reasons.
+    /// All tasks, the texts of their reasons, and the findings about the car.
     pub(crate) with_tasks: bool,
     pub(crate) with_charges: bool,
 }
@@ -46,6 +48,7 @@ pub(crate) struct CarView {
     /// The latest certificate in its current state.
     pub(crate) certificate: Option<IssuedCertificate>,
     pub(crate) tasks: Vec<Task>,
+    pub(crate) findings: Vec<CarFinding>,
     pub(crate) charges: Option<ChargeEstimate>,
     /// True if the caller may enter facts and documents of this car.
     pub(crate) caller_prepares: bool,
@@ -74,7 +77,11 @@ impl Trade {
         let mut vehicles = BTreeMap::new();
         for chunk in vins.chunks(MAX_VINS_PER_CALL) {
             let found = self.peers.get_vehicles(tenant, chunk).await?;
-            vehicles.extend(index_answers_by_vin(chunk, found));
+            let registered = chunk
+                .iter()
+                .zip(found)
+                .filter_map(|(vin, vehicle)| Some((*vin, vehicle?)));
+            vehicles.extend(registered);
         }
         Ok(vehicles)
     }
@@ -85,12 +92,24 @@ impl Trade {
         tenant: &Tenant,
         vins: &[Vin],
     ) -> Result<BTreeMap<Vin, InspectionEvidence>, PeerError> {
-        let mut inspections = BTreeMap::new();
+        let histories = self.read_inspection_histories(tenant, vins).await?;
+        Ok(histories
+            .into_iter()
+            .filter_map(|(vin, history)| Some((vin, history.current?)))
+            .collect())
+    }
+
+    async fn read_inspection_histories(
+        &self,
+        tenant: &Tenant,
+        vins: &[Vin],
+    ) -> Result<BTreeMap<Vin, InspectionHistory>, PeerError> {
+        let mut histories = BTreeMap::new();
         for chunk in vins.chunks(MAX_VINS_PER_CALL) {
             let found = self.peers.find_inspections(tenant, chunk).await?;
-            inspections.extend(index_answers_by_vin(chunk, found));
+            histories.extend(chunk.iter().copied().zip(found));
         }
-        Ok(inspections)
+        Ok(histories)
     }
 
     /// The latest certificate of each of these cases that has one, in its current state.
@@ -116,7 +135,9 @@ impl Trade {
         listed: &[CaseWithStage],
         options: ViewOptions,
     ) -> Result<Vec<CarView>, Error> {
-        let records = self.read_car_records(&caller.tenant, listed).await?;
+        let records = self
+            .read_car_records(&caller.tenant, listed, options)
+            .await?;
 
         let mut views = Vec::with_capacity(records.len());
         for car in records {
@@ -135,20 +156,23 @@ impl Trade {
         &self,
         tenant: &Tenant,
         listed: &[CaseWithStage],
+        options: ViewOptions,
     ) -> Result<Vec<CarRecords>, Error> {
         let ids: Vec<Uuid> = listed.iter().map(|case| case.id).collect();
         let mut cars = self.read_cars(tenant, &ids).await?;
 
         // Inspections and compliance statuses are needed only for cases that can still be submitted, and certificates only for
-        // certified ones.
+        // certified ones. Findings come with the inspections.
         let mut vins = Vec::new();
-        let mut unsubmitted_vins = Vec::new();
+        let mut vins_to_look_up = Vec::new();
         let mut certified = Vec::new();
         let mut exporters = Vec::new();
         for Car { case, .. } in cars.values() {
             vins.push(case.vin);
+            if case.can_be_submitted() || options.with_tasks {
+                vins_to_look_up.push(case.vin);
+            }
             if case.can_be_submitted() {
-                unsubmitted_vins.push(case.vin);
                 exporters.push(case.exporter.code.as_str());
             }
             if case.certified_at.is_some() {
@@ -165,7 +189,7 @@ impl Trade {
         let mut certificates = self.read_latest_certificates(&certified).await?;
         let (vehicles, inspections) = futures::join!(
             self.read_vehicles(tenant, &vins),
-            self.read_inspections(tenant, &unsubmitted_vins)
+            self.read_inspection_histories(tenant, &vins_to_look_up)
         );
 
         let mut unreachable = Vec::new();
@@ -188,9 +212,10 @@ impl Trade {
             }
 
             let vehicle = vehicles.get(&current.vin).cloned();
-            let inspection = inspections.get(&current.vin).cloned();
+            let history = inspections.get(&current.vin).cloned().unwrap_or_default();
+            let gathered = GatheredEvidence::from_records(vehicle, history);
             records.push(CarRecords {
-                gathered: evidence_for_exporter(vehicle, inspection, &current.exporter.code),
+                gathered: evidence_for_exporter(gathered, &current.exporter.code),
                 car,
                 current,
                 stage: *stage,
@@ -209,9 +234,10 @@ impl Trade {
         options: ViewOptions,
     ) -> CarView {
         let mut unreachable = records.unreachable.clone();
+        let has_all_records = unreachable.is_empty();
 
         let mut assessment = None;
-        if records.current.can_be_submitted() && unreachable.is_empty() {
+        if records.current.can_be_submitted() && has_all_records {
             let assessed = self.assess_car(caller, &records, options.with_tasks).await;
             assessment = default_on_outage(assessed.map(Some), "destinations", &mut unreachable);
         }
@@ -241,13 +267,15 @@ impl Trade {
             today: self.clock.today_in_china(),
         });
 
-        let inspection_id = match gathered.inspection {
-            Some(inspection) => inspection.id,
-            None if case.can_be_submitted() => String::new(),
-            None => case
-                .inspection_id_of_decision()
-                .unwrap_or_default()
-                .to_owned(),
+        let findings = if options.with_tasks {
+            disclose_findings(&case, &gathered, has_all_records)
+        } else {
+            Vec::new()
+        };
+        let inspection_id = if case.can_be_submitted() {
+            gathered.inspection.map(|inspection| inspection.id)
+        } else {
+            case.inspection_id_of_decision().map(str::to_owned)
         };
         let is_own_car = caller.organisation.as_deref() == Some(case.exporter.code.as_str());
         CarView {
@@ -256,7 +284,8 @@ impl Trade {
             trade: car.trade,
             stage,
             vehicle: gathered.vehicle,
-            inspection_id,
+            inspection_id: inspection_id.unwrap_or_default(),
+            findings,
             certificate,
             tasks,
             charges,
@@ -354,44 +383,21 @@ impl Trade {
     }
 }
 
-/// Returns vehicle and inspection, or no evidence if the car belongs to another exporter of the tenant.
+/// Returns the evidence, or none if the car belongs to another exporter of the tenant. Findings belong to the car, and stay.
 pub(crate) fn evidence_for_exporter(
-    vehicle: Option<VehicleEvidence>,
-    inspection: Option<InspectionEvidence>,
+    gathered: GatheredEvidence,
     exporter: &str,
 ) -> GatheredEvidence {
-    let is_other_exporters_car = vehicle
+    let is_other_exporters_car = gathered
+        .vehicle
         .as_ref()
         .is_some_and(|vehicle| belongs_to_other_exporter(vehicle, exporter));
-    if is_other_exporters_car {
-        return GatheredEvidence::default();
+    if !is_other_exporters_car {
+        return gathered;
     }
 
     GatheredEvidence {
-        vehicle,
-        inspection,
-        maintenance: None,
+        findings: gathered.findings,
+        ..GatheredEvidence::default()
     }
-}
-
-/// Returns the peer's answer. If the call failed, adds the peer to `unreachable` and returns the default value.
-pub(crate) fn default_on_outage<T: Default>(
-    answer: Result<T, PeerError>,
-    peer: &'static str,
-    unreachable: &mut Vec<&'static str>,
-) -> T {
-    answer.unwrap_or_else(|error| {
-        tracing::warn!(%error, peer, "a car is shown without the answer of a peer");
-        if !unreachable.contains(&peer) {
-            unreachable.push(peer);
-        }
-        T::default()
-    })
-}
-
-fn index_answers_by_vin<T>(vins: &[Vin], answers: Vec<Option<T>>) -> BTreeMap<Vin, T> {
-    vins.iter()
-        .zip(answers)
-        .filter_map(|(vin, answer)| Some((*vin, answer?)))
-        .collect()
 }

@@ -1,6 +1,7 @@
 //! Encodes cars, their tasks, inspection orders and the results of calls about cars.
 
 use tongguan_api::clearance::v1 as pb;
+use tongguan_rpc::evidence::encode_findings;
 use tongguan_rpc::{convert_enum, wire};
 use tongguan_vocabulary::Clock;
 
@@ -145,6 +146,7 @@ pub(crate) fn encode_car(view: CarView, with_tasks: bool) -> pb::Car {
         case_state: encode_state(case.state).into(),
         next_step,
         tasks: all_tasks,
+        car_findings: encode_findings(view.findings),
         inspection_body: text_or_empty(terms.inspection.map(|request| request.body)),
         inspection_id: view.inspection_id,
         batch_id: text_or_empty(case.batch),

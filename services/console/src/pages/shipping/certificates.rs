@@ -262,7 +262,7 @@ pub(super) async fn show_certificate(
         CertificateCheck::default()
     };
 
-    let path = format!("/v1/cases/{}", certificate.case_id);
+    let path = format!("/v1/cases/{}?withFindings=true", certificate.case_id);
     let case: Case = default_if_refused(context.gateway.get_message(&path).await)?;
 
     let conditions = list_outstanding_documents(&context, &case).await;

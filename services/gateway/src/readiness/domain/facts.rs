@@ -239,6 +239,7 @@ mod tests {
         let mut facts =
             flat_facts(json!({"vehicle.damage": [], "vehicle.battery_soh_percent": 96}));
         let gathered = GatheredEvidence {
+            findings: Vec::new(),
             vehicle: None,
             inspection: Some(evidence::Inspection {
                 battery_soh_percent: Some(82.4),

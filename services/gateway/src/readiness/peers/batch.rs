@@ -75,13 +75,13 @@ impl PeerClients {
             .collect())
     }
 
-    /// Returns the inspections that decisions would use, for at most 500 VINs.
+    /// Returns the inspections and findings that decisions would use, for at most 500 VINs.
     pub(crate) async fn find_inspections(
         &self,
         tenant: &Tenant,
         vins: &[Vin],
         timeout: Duration,
-    ) -> Result<HashMap<Vin, evidence::Inspection>, PeerError> {
+    ) -> Result<HashMap<Vin, evidence::InspectionHistory>, PeerError> {
         if vins.is_empty() {
             return Ok(HashMap::new());
         }
@@ -104,11 +104,11 @@ impl PeerClients {
         Ok(vins
             .iter()
             .zip(response.results)
-            .filter_map(|(vin, result)| {
-                Some((
+            .map(|(vin, result)| {
+                (
                     *vin,
-                    tongguan_rpc::evidence::convert_inspection(result.inspection?),
-                ))
+                    tongguan_rpc::evidence::convert_inspection_history(result),
+                )
             })
             .collect())
     }

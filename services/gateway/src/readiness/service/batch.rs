@@ -216,8 +216,7 @@ impl ReadinessService {
                 collected.gathered.vehicle =
                     collected.record_lookup_result(DataSource::Registry, vehicle);
                 let inspection = find_record_by_vin(&inspections, vin);
-                collected.gathered.inspection =
-                    collected.record_lookup_result(DataSource::Inspection, inspection);
+                collected.record_inspection_history(inspection);
                 // Cars with a consent to look up their maintenance records are never in a batch.
                 collected.record_missing_consent();
             } else {

@@ -1,12 +1,35 @@
 //! Prints the result for an officer: the verdict, one sentence, the car, the age of the data, then the checks.
 
 use tongguan_certificate::{MatchResult, Reason, Report, Verdict};
+use tongguan_language::Language;
+use tongguan_language::findings::describe_finding;
 use unicode_width::UnicodeWidthStr;
 
 use super::Verification;
 use super::trust::ROOT_KEY_GIVEN;
 use crate::cli::{join_texts, output};
 use crate::report::pad_to_width;
+
+/// The findings about the car, or the note that they were not seen.
+fn describe_findings(verification: &Verification) -> Vec<String> {
+    if verification.issuer_says.is_none() && verification.report.record.is_some() {
+        return vec![
+            "findings NOT seen: only the issuer knows of damage or a theft. Verify online"
+                .to_owned(),
+        ];
+    }
+
+    verification
+        .car_findings
+        .iter()
+        .map(|finding| {
+            let day = tongguan_rpc::evidence::day_of_finding(finding);
+            let sentence =
+                describe_finding(&finding.kind, &finding.source, &day, Language::English);
+            format!("FINDING: {sentence}")
+        })
+        .collect()
+}
 
 /// Prints the verdict with its explanation, the comparison with the car, the age of the status, the sources, and each check.
 pub(super) fn print_verification(verification: &Verification, is_online: bool) {
@@ -20,6 +43,9 @@ pub(super) fn print_verification(verification: &Verification, is_online: bool) {
     }
 
     for line in tabulate_comparisons(report) {
+        output::print_line(&line);
+    }
+    for line in describe_findings(verification) {
         output::print_line(&line);
     }
     if let Some(line) = describe_export(verification) {

@@ -90,6 +90,8 @@ pub(super) struct IssuerAnswer {
     pub(super) live: Option<Live>,
     /// The export declaration for which the certificate was used.
     pub(super) declaration: Option<String>,
+    /// The current findings about the car.
+    pub(super) car_findings: Vec<tongguan_api::common::v1::CarFinding>,
     /// Who stands behind the facts; `None` if the issuer did not say.
     pub(super) sources: Option<Sources>,
     /// The issuer's objections; the first one led to the verdict.
@@ -207,6 +209,7 @@ impl IssuerClient {
                 .as_ref()
                 .and_then(super::sources::sources_from_response),
             declaration: response.export.map(|export| export.declaration_number),
+            car_findings: response.car_findings,
             objections,
             logged,
         }

@@ -25,7 +25,9 @@ pub(super) fn find_unclear_damage(values: &CaseValues<'_>) -> Option<Explanation
 /// Reports flood, fire or structural damage that the repair records show and the inspection report does not.
 pub(super) fn find_damage_missed_by_inspection(values: &CaseValues<'_>) -> Option<Explanation> {
     let records = repair_records(values)?;
-    let inspection = values.gathered?.inspection.as_ref()?;
+    let gathered = values
+        .gathered
+        .filter(|gathered| gathered.inspection.is_some())?;
 
     let kinds = [
         (records.flood, "flood", "泡水"),
@@ -33,7 +35,7 @@ pub(super) fn find_damage_missed_by_inspection(values: &CaseValues<'_>) -> Optio
         (records.structural, "structural", "结构损伤"),
     ];
     let (_, kind, kind_zh) = kinds.into_iter().find(|(is_on_record, kind, _)| {
-        *is_on_record && !inspection.damage.iter().any(|damage| damage == kind)
+        *is_on_record && !gathered.inspected_damage().any(|damage| damage == *kind)
     })?;
 
     Some(Explanation {

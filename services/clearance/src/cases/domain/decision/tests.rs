@@ -30,6 +30,7 @@ fn rule_reason(verdict: &str, effect: &str) -> RuleReason {
 /// Evidence of a vehicle and its inspection without any finding.
 fn complete_evidence() -> GatheredEvidence {
     GatheredEvidence {
+        findings: Vec::new(),
         vehicle: Some(VehicleEvidence::default()),
         inspection: Some(InspectionEvidence::default()),
         maintenance: None,

@@ -10,13 +10,13 @@ use super::Judge;
 use super::evidence_set::to_json;
 use super::judging::Purpose;
 use crate::cases::domain::authorities::find_ban_overridden_without_authority;
-use crate::cases::domain::blocker::BlockerKind;
+use crate::cases::domain::blocker::{BlockerKind, ExportBlocker};
 use crate::cases::domain::compliance::ComplianceStatus;
 use crate::cases::domain::decision::{ChangeAfterDecision, RulePackReference};
 use crate::cases::domain::evidence::GatheredEvidence;
 use crate::cases::domain::journal::StepKind;
 use crate::cases::domain::verdict::EvidenceOrigin;
-use crate::cases::domain::{Case, blocker, stop_order};
+use crate::cases::domain::{Case, blocker, findings, stop_order};
 use crate::error::Error;
 use crate::peers::ActiveRulePack;
 
@@ -29,11 +29,22 @@ pub(crate) type PackDigests = BTreeMap<String, String>;
 pub(crate) struct CurrentEvidence {
     pub(super) gathered: GatheredEvidence,
     pub(super) compliance: Option<ComplianceStatus>,
-    /// The blockers that no officer has waived, or a ban that officers had no right to lift.
-    pub(super) blocker: Option<ChangeAfterDecision>,
+    /// Stop orders, and the bans and alarms of the registry.
+    blockers: Vec<ExportBlocker>,
+    /// A ban that officers had no right to lift.
+    overridden_ban: Option<ChangeAfterDecision>,
 }
 
 impl CurrentEvidence {
+    /// The blockers that no officer has waived, or else a ban that officers had no right to lift.
+    pub(super) fn find_blocker(&self, case: &Case) -> Option<ChangeAfterDecision> {
+        let mut blockers = self.blockers.clone();
+        blockers.extend(findings::to_blockers(&self.gathered.findings));
+
+        let change = blocker::change_caused_by_blockers(case, blockers);
+        change.or_else(|| self.overridden_ban.clone())
+    }
+
     /// True if the vehicle, inspection, compliance status, application date and rule packs are still those with which the case
     /// was decided. Evaluating the rules again would then give the same decision.
     pub(super) fn matches_decision(&self, case: &Case, in_force: &PackDigests) -> bool {
@@ -70,7 +81,10 @@ impl CurrentEvidence {
             && case.compliance == self.compliance
             && decision.is_for_application_date(case.application_date())
             && matches_journal(StepKind::Registry, to_json(&self.gathered.vehicle))
-            && matches_journal(StepKind::Inspection, to_json(&self.gathered.inspection))
+            && matches_journal(
+                StepKind::Inspection,
+                to_json(&self.gathered.inspection_history()),
+            )
     }
 
     /// Returns the id of the inspection behind a certificate, if the inspection body has since been asked to confirm values in
@@ -131,8 +145,8 @@ impl Judge {
             });
 
             current.push(CurrentEvidence {
-                blocker: blocker::change_caused_by_blockers(case, blockers)
-                    .or_else(|| find_ban_overridden_without_authority(case, tenant, &authorities)),
+                blockers,
+                overridden_ban: find_ban_overridden_without_authority(case, tenant, &authorities),
                 gathered: GatheredEvidence {
                     vehicle,
                     ..GatheredEvidence::default()
@@ -153,8 +167,8 @@ impl Judge {
     ) -> Result<PackDigests, PeerError> {
         let vins: Vec<Vin> = cases.iter().map(|case| case.vin).collect();
         let inspections = self.peers.find_inspections(tenant, &vins).await?;
-        for (evidence, inspection) in current.iter_mut().zip(inspections) {
-            evidence.gathered.inspection = inspection;
+        for (evidence, history) in current.iter_mut().zip(inspections) {
+            evidence.gathered.set_inspection_history(history);
         }
 
         let bypass_cache = purpose != Purpose::Review;

@@ -16,7 +16,7 @@ use crate::cases::domain::decision::{
     self, Decision, DecisionInput, ENGINE, EvidenceReference, RulePackReference,
 };
 use crate::cases::domain::evidence::{
-    FactMap, GatheredEvidence, InspectionEvidence, MaintenanceEvidence, MarketVerdict,
+    FactMap, GatheredEvidence, InspectionHistory, MaintenanceEvidence, MarketVerdict,
     RulesEvaluation, VehicleEvidence,
 };
 use crate::cases::domain::journal::StepKind;
@@ -28,7 +28,7 @@ use crate::error::Error;
 /// The result of one step.
 pub(crate) enum StepOutput {
     Vehicle(Box<Option<VehicleEvidence>>),
-    Inspection(Box<Option<InspectionEvidence>>),
+    Inspection(Box<InspectionHistory>),
     Maintenance(Option<MaintenanceEvidence>),
     Reconciliation(Reconciliation),
     Rules(RulesEvaluation),
@@ -73,7 +73,7 @@ impl EvidenceSet {
     pub(crate) fn add_output(&mut self, output: StepOutput, case: &Case) {
         match output {
             StepOutput::Vehicle(vehicle) => self.gathered.vehicle = *vehicle,
-            StepOutput::Inspection(inspection) => self.gathered.inspection = *inspection,
+            StepOutput::Inspection(history) => self.gathered.set_inspection_history(*history),
             StepOutput::Maintenance(records) => self.gathered.maintenance = records,
             StepOutput::Reconciliation(reconciliation) => {
                 self.reconciliation = reconciliation;
@@ -87,7 +87,7 @@ impl EvidenceSet {
     pub(crate) fn output_json(&self, kind: StepKind) -> &str {
         self.json_cache.outputs[kind as usize].get_or_init(|| match kind {
             StepKind::Registry => to_json(&self.gathered.vehicle),
-            StepKind::Inspection => to_json(&self.gathered.inspection),
+            StepKind::Inspection => to_json(&self.gathered.inspection_history()),
             StepKind::Maintenance => to_json(&self.gathered.maintenance),
             StepKind::Reconciliation => to_json(&self.reconciliation),
             StepKind::Rules => to_json(&self.judgement),
@@ -318,7 +318,7 @@ mod tests {
             ..VehicleEvidence::default()
         };
         evidence.add_output(StepOutput::Vehicle(Box::new(Some(vehicle))), &case);
-        evidence.add_output(StepOutput::Inspection(Box::new(None)), &case);
+        evidence.add_output(StepOutput::Inspection(Box::default()), &case);
         let input = evidence.input_json(StepKind::Maintenance, &case);
         assert_eq!(input, to_json(&(&case.vin, &evidence.gathered)));
         let records = MaintenanceEvidence::unanswered("no_record");

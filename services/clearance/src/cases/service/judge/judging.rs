@@ -51,7 +51,7 @@ impl CurrentEvidence {
             tenant,
             case,
             gathered: &self.gathered,
-            blocker: self.blocker.as_ref(),
+            blocker: self.find_blocker(case).as_ref(),
             rules: None,
             day,
         })
@@ -140,7 +140,7 @@ impl Judge {
                 .read_latest_answer(context.tenant, case, StepKind::Inspection)
                 .await?
         {
-            current.gathered.inspection = *decided_on;
+            current.gathered.inspection = decided_on.current;
         }
 
         if context.purpose != Purpose::Declaration {
@@ -181,6 +181,7 @@ impl Judge {
         current: CurrentEvidence,
     ) -> Result<JudgedCase, Error> {
         let tenant = context.tenant;
+        let blocker = current.find_blocker(case);
         let gathered = current.gathered;
         let reconciliation = reconcile_sources(
             case,
@@ -212,7 +213,7 @@ impl Judge {
             tenant,
             case,
             gathered: &evidence.gathered,
-            blocker: current.blocker.as_ref(),
+            blocker: blocker.as_ref(),
             rules: Some(RulesResult {
                 reconciliation: &evidence.reconciliation,
                 facts: &evidence.facts,

@@ -16,7 +16,7 @@ use crate::cases::domain::decision::{self, DecisionInput};
 use crate::cases::domain::evidence::{FactMap, GatheredEvidence, RulesEvaluation};
 use crate::cases::domain::reconcile::Reconciliation;
 use crate::cases::domain::stop_order::{self, StopOrder};
-use crate::cases::domain::{Case, sandbox};
+use crate::cases::domain::{Case, findings, sandbox};
 use crate::cases::store::car_history::{FileOwner, vehicle_specific_files};
 use crate::error::Error;
 
@@ -238,7 +238,7 @@ impl Judge {
     }
 }
 
-/// Finds all blockers of a case: stop orders, registry entries, an odometer drop across tenants, and files used for another car.
+/// Finds all blockers of a case: stop orders, registry entries, findings, an odometer drop across tenants, and files used for another car.
 fn find_blockers(
     tenant: &Tenant,
     case: &Case,
@@ -251,6 +251,7 @@ fn find_blockers(
         case,
         gathered.vehicle.as_ref(),
     );
+    blockers.extend(findings::to_blockers(&gathered.findings));
 
     if let Some(readings) = gathered.odometer_drop_across_tenants() {
         let id = format!("odometer-{}", readings.before.odometer.to_km());

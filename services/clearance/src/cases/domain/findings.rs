@@ -1,0 +1,121 @@
+//! Findings about a car: those that ask an officer, and those that every reader is told.
+//!
+//! An established finding is a fact, which the rules judge. It is disclosed also where no rule minds it.
+
+use serde_json::Value;
+use tongguan_vocabulary::evidence::{DAMAGE_FACT, FindingKind, FindingSource, summarise_findings};
+
+use super::blocker::{BlockerKind, BlockerOrigin, ExportBlocker};
+use super::case::Case;
+use super::decision::Decision;
+use super::evidence::{CarFinding, GatheredEvidence};
+
+/// The facts that say what the repair records show.
+const RECORDED_DAMAGE: [(&str, FindingKind); 3] = [
+    ("maintenance.flood", FindingKind::Flood),
+    ("maintenance.fire", FindingKind::Fire),
+    (
+        "maintenance.structural_damage",
+        FindingKind::StructuralDamage,
+    ),
+];
+/// The reason that a total loss in the repair records adds to a decision.
+const RECORDED_TOTAL_LOSS: &str = "MAINTENANCE-TOTAL-LOSS";
+
+/// The findings on which an officer must decide: an unconfirmed one that adds something, and a pass by another body.
+pub fn to_blockers(findings: &[CarFinding]) -> impl Iterator<Item = ExportBlocker> {
+    let is_established = |kind| {
+        findings
+            .iter()
+            .any(|finding| finding.kind == kind && finding.is_established())
+    };
+
+    findings.iter().filter_map(move |finding| {
+        let origin = match (finding.kind, finding.source) {
+            (FindingKind::PassedByOtherBody, _) => BlockerOrigin::OwnReports,
+            // The rules cannot judge a finding of a later version.
+            (FindingKind::Other, _) => BlockerOrigin::Register,
+            (kind, _) if is_established(kind) => return None,
+            (_, FindingSource::UnorderedReport) => BlockerOrigin::UnorderedReport,
+            _ => BlockerOrigin::OtherTenant,
+        };
+        let kind = match finding.kind {
+            FindingKind::Flood => BlockerKind::Flood,
+            FindingKind::Fire => BlockerKind::Fire,
+            FindingKind::StructuralDamage => BlockerKind::StructuralDamage,
+            FindingKind::FalseIdentity => BlockerKind::FalseIdentity,
+            FindingKind::FailedInspection => BlockerKind::FailedInspection,
+            FindingKind::PassedByOtherBody => BlockerKind::PassedByOtherBody,
+            _ => BlockerKind::Alarm,
+        };
+        Some(ExportBlocker::new(
+            format!("finding-{}", finding.id),
+            kind,
+            origin,
+        ))
+    })
+}
+
+/// Everything that a reader must be told about the car of a case, one finding of each kind. `is_complete` is false if the
+/// registry or the inspection service did not answer: the damage that the decision knew then stands in.
+pub fn disclose_findings(
+    case: &Case,
+    gathered: &GatheredEvidence,
+    is_complete: bool,
+) -> Vec<CarFinding> {
+    let mut findings = gathered.findings.clone();
+    if let Some(vehicle) = &gathered.vehicle {
+        findings.extend(vehicle.alerts());
+    }
+
+    // An inspection service of an earlier release sends no findings.
+    let reported = gathered.inspection.iter().flat_map(|report| &report.damage);
+    let reported = reported.filter_map(|damage| FindingKind::of_damage(damage));
+    findings.extend(reported.map(|kind| CarFinding::new(kind, FindingSource::Inspection)));
+    findings.extend(damage_in_fact(
+        case.declared.get(DAMAGE_FACT),
+        FindingSource::Exporter,
+    ));
+
+    if let Some(decision) = &case.decision {
+        findings.extend(damage_in_repair_records(decision));
+        if !is_complete {
+            findings.extend(damage_in_fact(
+                decision.facts.get(DAMAGE_FACT),
+                FindingSource::Decision,
+            ));
+        }
+    }
+    if !is_complete {
+        findings.push(CarFinding::not_checked());
+    }
+    summarise_findings(findings)
+}
+
+/// The lasting damage in a value of the fact `vehicle.damage`, which is a list, or an object with the list under `has`.
+fn damage_in_fact(
+    damage: Option<&Value>,
+    source: FindingSource,
+) -> impl Iterator<Item = CarFinding> {
+    damage
+        .and_then(|damage| damage.get("has").unwrap_or(damage).as_array())
+        .into_iter()
+        .flatten()
+        .filter_map(|damage| FindingKind::of_damage(damage.as_str()?))
+        .map(move |kind| CarFinding::new(kind, source))
+}
+
+/// The damage that the repair records showed when the case was decided.
+fn damage_in_repair_records(decision: &Decision) -> impl Iterator<Item = CarFinding> {
+    let is_total_loss = decision
+        .reasons
+        .iter()
+        .any(|reason| reason.rule_id() == RECORDED_TOTAL_LOSS);
+
+    RECORDED_DAMAGE
+        .into_iter()
+        .filter(|(fact, _)| decision.facts.get(*fact) == Some(&Value::Bool(true)))
+        .map(|(_, kind)| kind)
+        .chain(is_total_loss.then_some(FindingKind::TotalLoss))
+        .map(|kind| CarFinding::new(kind, FindingSource::RepairRecords))
+}

@@ -1,0 +1,169 @@
+//! Derives the findings about a car from all its current reports.
+//!
+//! A later report removes no lasting finding. Only the body that made one takes it back, by withdrawing or superseding its
+//! report, and only an authority dismisses one.
+
+use std::cmp::Reverse;
+use std::collections::BTreeSet;
+
+use tongguan_vocabulary::Tenant;
+use tongguan_vocabulary::evidence::{AdmittedBy, CarFinding, FindingKind, FindingSource};
+
+use super::inspection::Inspection;
+use super::item_verdict::ItemResult;
+use super::report::{FindingResult, sha256_hex};
+use super::verdict::{ItemVerdict, Verdict};
+
+/// Length of a finding's id, in hexadecimal digits.
+const ID_DIGITS: usize = 16;
+
+/// A current inspection with all its details, and the tenant that has it.
+pub(crate) struct TenantInspection {
+    pub(crate) tenant: Tenant,
+    pub(crate) inspection: Inspection,
+}
+
+/// The findings about one car, as `reader` sees them. `reports` holds the latest test first. Of findings with the same kind and
+/// source, the one that was stored last is kept.
+pub(crate) fn derive_car_findings(
+    reader: &Tenant,
+    reports: &[TenantInspection],
+) -> Vec<CarFinding> {
+    let mut found: Vec<(FindingKind, FindingSource, &Inspection)> = Vec::new();
+    let mut counting = Vec::new();
+
+    for TenantInspection { tenant, inspection } in reports {
+        let is_own = tenant == reader;
+        let source = if inspection.is_by_admitted_body() || is_own && !inspection.is_unordered {
+            FindingSource::Inspection
+        } else if is_own {
+            FindingSource::UnorderedReport
+        } else {
+            FindingSource::OtherTenant
+        };
+        found.extend(
+            inspection
+                .lasting_findings()
+                .map(|kind| (kind, source, inspection)),
+        );
+
+        // Another tenant's failure stands in the register of bars.
+        if is_own && !inspection.is_unordered {
+            counting.push(inspection);
+        } else if is_own && inspection.verdict == Verdict::Failed {
+            found.push((FindingKind::FailedInspection, source, inspection));
+        }
+    }
+    found.extend(
+        find_defects_passed_by_other_body(&counting)
+            .into_iter()
+            .map(|inspection| {
+                (
+                    FindingKind::PassedByOtherBody,
+                    FindingSource::Inspection,
+                    inspection,
+                )
+            }),
+    );
+
+    found.retain(|(_, _, inspection)| inspection.findings_dismissed_because.is_empty());
+    found.sort_by_key(|&(kind, source, inspection)| (kind, source, Reverse(inspection.id)));
+    found.dedup_by_key(|&mut (kind, source, _)| (kind, source));
+    found
+        .into_iter()
+        .map(|(kind, source, inspection)| inspection.to_car_finding(kind, source))
+        .collect()
+}
+
+/// The reports with a defect that only another body has tested since. `reports` holds the one that counts first.
+fn find_defects_passed_by_other_body<'a>(reports: &[&'a Inspection]) -> Vec<&'a Inspection> {
+    let passing = reports
+        .split_first()
+        .filter(|(newest, _)| newest.verdict != Verdict::Failed);
+    let Some((newest, earlier)) = passing else {
+        return Vec::new();
+    };
+
+    // A body's own later pass ends the defects that it found.
+    let mut satisfied_bodies = BTreeSet::from([newest.report.body]);
+    let mut open = Vec::new();
+    for inspection in earlier {
+        if inspection.verdict.is_pass() {
+            satisfied_bodies.insert(inspection.report.body);
+        } else if inspection.has_open_defect()
+            && !satisfied_bodies.contains(&inspection.report.body)
+        {
+            open.push(*inspection);
+        }
+    }
+    open
+}
+
+impl Inspection {
+    /// The findings of this report that no repair ends: flood, fire, structural damage and a false identity.
+    pub(crate) fn lasting_findings(&self) -> impl Iterator<Item = FindingKind> {
+        self.assessment
+            .items
+            .iter()
+            .filter(|result| self.is_marked_not_met(result))
+            .filter_map(|result| FindingKind::of_unmet_item(&result.item))
+    }
+
+    /// True if the report gives the car a finding in every tenant.
+    pub(crate) fn has_lasting_finding(&self) -> bool {
+        self.lasting_findings().next().is_some()
+    }
+
+    /// True if the report stands against a car that another company than its client holds, and no authority admitted its body.
+    /// `holder` is the credit code of the exporter in the registry. If it or the client is not known, the report counts.
+    pub(crate) fn objects_without_order_of(&self, holder: &str) -> bool {
+        let client = &self.report.client;
+        let has_other_client = !holder.is_empty() && !client.is_empty() && client != holder;
+        let objects = self.verdict == Verdict::Failed || self.has_lasting_finding();
+        has_other_client && objects && !self.is_by_admitted_body()
+    }
+
+    /// True if the inspector marked this item of the checklist as not met, here or in the report that this one repeats.
+    pub(crate) fn is_marked_not_met(&self, result: &ItemResult) -> bool {
+        if result.verdict <= ItemVerdict::Pass {
+            return false;
+        }
+        if result.taken_from.is_some() {
+            return result.value.is_none() && !result.is_unanswered();
+        }
+        self.report.findings.iter().any(|finding| {
+            finding.item == result.item && finding.found == FindingResult::Nonconforming
+        })
+    }
+
+    /// True if the car failed, or was referred for something that the inspector saw or measured. A missing answer is no defect.
+    fn has_open_defect(&self) -> bool {
+        self.assessment
+            .items
+            .iter()
+            .any(|result| match result.verdict {
+                ItemVerdict::Fail => true,
+                ItemVerdict::Refer => result.value.is_some() || self.is_marked_not_met(result),
+                _ => false,
+            })
+    }
+
+    fn is_by_admitted_body(&self) -> bool {
+        self.issuing_body
+            .as_ref()
+            .is_some_and(|body| body.admitted_by == AdmittedBy::Authority)
+    }
+
+    fn to_car_finding(&self, kind: FindingKind, source: FindingSource) -> CarFinding {
+        // Other tenants see the id, so it must not name the report.
+        let mut id = sha256_hex(format!("{}/{}", self.id, kind.as_str()).as_bytes());
+        id.truncate(ID_DIGITS);
+
+        CarFinding {
+            kind,
+            source,
+            date: Some(self.report.date),
+            id,
+        }
+    }
+}

@@ -1,0 +1,112 @@
+//! Use cases of the findings about a car: read them, and let an authority dismiss wrong ones.
+
+use std::collections::HashMap;
+
+use tongguan_access::Caller;
+use tongguan_vocabulary::evidence::{CarFinding, summarise_findings};
+use tongguan_vocabulary::{Tenant, Vin};
+use tracing::instrument;
+use uuid::Uuid;
+
+use super::{CallerWithToken, Service};
+use crate::domain::car_findings::derive_car_findings;
+use crate::domain::inspection::Inspection;
+use crate::error::Error;
+
+/// A request to dismiss the findings of an inspection.
+pub(crate) struct DismissRequest {
+    pub(crate) request_id: String,
+    pub(crate) id: Uuid,
+    pub(crate) reason: String,
+}
+
+/// The inspection that counts for each car, and the findings about each. A car without either is left out.
+pub(crate) struct InspectionHistories {
+    pub(crate) newest: HashMap<Vin, Inspection>,
+    pub(crate) findings: HashMap<Vin, Vec<CarFinding>>,
+}
+
+impl Service {
+    /// The newest current inspection of each of these cars and the findings about it, as far as the reader may see them.
+    #[instrument(skip_all)]
+    pub(crate) async fn find_inspection_histories(
+        &self,
+        reader: &CallerWithToken,
+        vins: &[Vin],
+    ) -> Result<InspectionHistories, Error> {
+        let newest = self.find_newest_inspections(reader, vins).await?;
+
+        let mut findings = self.find_car_findings(&reader.caller.tenant, vins).await?;
+        if reader.restricted_to_organisation().is_some() {
+            findings.retain(|vin, _| newest.contains_key(vin));
+        }
+        Ok(InspectionHistories { newest, findings })
+    }
+
+    /// The findings about the car of an inspection that the reader may see, as the tenant of that inspection sees them.
+    pub(crate) async fn read_findings_for_inspection(
+        &self,
+        caller: &Caller,
+        inspection: &Inspection,
+    ) -> Result<Vec<CarFinding>, Error> {
+        let tenant = self
+            .find_tenant_of_inspection(caller, inspection.id)
+            .await?;
+        let vin = inspection.report.vehicle.vin;
+
+        let mut findings = self.find_car_findings(&tenant, &[vin]).await?;
+        Ok(summarise_findings(
+            findings.remove(&vin).unwrap_or_default(),
+        ))
+    }
+
+    async fn find_car_findings(
+        &self,
+        tenant: &Tenant,
+        vins: &[Vin],
+    ) -> Result<HashMap<Vin, Vec<CarFinding>>, Error> {
+        let reports = self
+            .store
+            .find_reports_on_cars_with_remarks(tenant, vins)
+            .await?;
+        Ok(reports
+            .into_iter()
+            .map(|(vin, reports)| (vin, derive_car_findings(tenant, &reports)))
+            .collect())
+    }
+
+    /// Dismisses the findings of an inspection in any tenant. Only an officer of an authority may do so.
+    #[instrument(skip_all)]
+    pub(crate) async fn dismiss_findings(
+        &self,
+        caller: &Caller,
+        request: DismissRequest,
+    ) -> Result<Inspection, Error> {
+        const METHOD: &str = "DismissFindings";
+
+        let DismissRequest {
+            request_id,
+            id,
+            reason,
+        } = request;
+        let mut context = self.new_change_context(caller);
+        if !context.by_authority {
+            return Err(Error::FindingsNeedAuthority);
+        }
+        let owner = self.find_tenant_of_inspection(caller, id).await?;
+        context.tenant = owner.clone();
+
+        let idempotency = self.idempotent_request(caller, METHOD, &request_id, &(id, &reason));
+        let store = self.store.clone();
+        let work = async move {
+            store
+                .dismiss_findings(&idempotency, &context, id, &reason)
+                .await
+        };
+        let inspection = self.tasks.run_to_completion(work).await?;
+
+        self.log_officer_access_to_tenant(caller, METHOD, &owner, Some(id))
+            .await?;
+        Ok(inspection)
+    }
+}
