@@ -60,7 +60,7 @@ const buildList = (cars) => {
 
 /** A scanned document. Its name is also its content, so that no two scans are the same file. */
 const buildScan = (name) => {
-  const pdf = `%PDF-1.4\n% ${name}\n1 0 obj\n<< /Type /Catalog >>\nendobj\ntrailer\n<< /Root 1 0 R >>\nstartxref\n0\n%%EOF\n`;
+  const pdf = `%PDF-1.4\n% ${name}\n1 0 obj\n<< /Type /Catalog >>\nendobj\n2 0 obj\n<< >>\nstream\nBT (A scan) Tj ET\nendstream\nendobj\ntrailer\n<< /Root 1 0 R >>\nstartxref\n0\n%%EOF\n`;
   return { name: `${name}.pdf`, mimeType: "application/pdf", buffer: Buffer.from(pdf) };
 };
 

@@ -1,6 +1,7 @@
 //! One judgement: whichever call asks, a car is judged by all its current evidence.
 
 mod disclosure;
+mod files;
 mod findings;
 mod later_steps;
 mod platform;

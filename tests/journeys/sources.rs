@@ -12,7 +12,7 @@ use crate::verified::{NOW, VerifierEnv, assert_output};
 /// A PDF that needs three messages.
 fn large_pdf_scan(title: &str) -> Vec<u8> {
     let padding = "0".repeat(2_500_000);
-    format!("%PDF-1.7\n1 0 obj << /Title ({title}) /Keywords ({padding}) >> endobj\nstartxref\n9\n%%EOF\n").into_bytes()
+    format!("%PDF-1.7\n1 0 obj << /Title ({title}) /Keywords ({padding}) >> endobj\n2 0 obj << >> stream\nBT (A scan) Tj ET\nendstream endobj\nstartxref\n9\n%%EOF\n").into_bytes()
 }
 
 fn curl(env: &VerifierEnv, role: Role, path: &str, arguments: &[&str]) -> Vec<u8> {
@@ -90,7 +90,7 @@ async fn officer_downloads_the_scans_stored_by_a_dossier_and_by_curl() {
     assert_output(
         env.verify_online(&issued.qr_text),
         0,
-        "document on file: first registration",
+        "file on record, not compared: first registration",
     );
     env.stop().await;
 }

@@ -3,6 +3,7 @@
 //! To add a type: add a variant with media type and signature, an early check to [`UploadStreamChecker`], and a full check to
 //! [`inspect`].
 
+mod content;
 mod heic;
 mod jpeg;
 mod mpf;
@@ -11,6 +12,8 @@ mod png;
 #[cfg(test)]
 mod tests;
 mod unpack;
+
+pub use content::{FileContent, classify_content};
 
 /// Maximum number of pixels of a picture. Phone cameras take up to 50 million; unpacked, that is 150 MB.
 const MAX_PIXELS: u64 = 50_000_000;

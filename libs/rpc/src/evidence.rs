@@ -540,6 +540,9 @@ fn convert_correction(mut correction: registry::Correction) -> Correction {
         actor: correction.actor,
         document: correction.document,
         unix_time: correction.time.map_or(0, |time| time.seconds),
+        microseconds: correction
+            .time
+            .map(|time| time.nanos.unsigned_abs() / 1_000),
         version: correction.version,
     }
 }

@@ -189,6 +189,10 @@ impl Platform {
 
     /// The lines of text of a PDF.
     pub(super) async fn read_pdf(&self, path: &str) -> Vec<String> {
+        extract_lines(&self.download_pdf(path).await)
+    }
+
+    pub(super) async fn download_pdf(&self, path: &str) -> Vec<u8> {
         let response = self.send(EXPORTER, Method::GET, path, Vec::new()).await;
         let content = response.bytes().await.unwrap();
         assert!(
@@ -196,7 +200,7 @@ impl Platform {
             "{}",
             String::from_utf8_lossy(&content)
         );
-        extract_lines(&content)
+        content.to_vec()
     }
 
     /// The path of the case, followed by a verb such as `:decide`.

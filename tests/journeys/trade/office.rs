@@ -244,8 +244,9 @@ impl Office {
 
     /// Stores a small PDF with this title, and returns its hash.
     pub(super) async fn upload(&self, title: &str) -> String {
-        let file =
-            format!("%PDF-1.7\n1 0 obj << /Title ({title}) >> endobj\nstartxref\n9\n%%EOF\n");
+        let file = format!(
+            "%PDF-1.7\n1 0 obj << /Title ({title}) >> endobj\n2 0 obj << >> stream\nBT (A scan) Tj ET\nendstream endobj\nstartxref\n9\n%%EOF\n"
+        );
         let sha256 = Digest::of(file.as_bytes()).to_string();
 
         let path = format!("/v1/documentFiles/{sha256}");

@@ -30,38 +30,67 @@ pub(super) fn check_document(bytes: &[u8]) -> Result<(), String> {
     check_header(bytes)?;
     check_trailer(bytes)?;
 
-    let mut offset = 0;
     let mut unpacked_bytes = 0;
-    let mut stream_count = 0;
-    loop {
-        // Each round checks the plain text up to the next stream, and then that stream.
-        let stream = find_next_stream(&bytes[offset..]);
-        let text_end = stream.map_or(bytes.len(), |stream| offset + stream.keyword);
-        let before_stream = &bytes[offset..text_end];
-        refuse_active_content(before_stream)?;
-        let Some(StreamStart {
-            keyword,
-            data_start,
-        }) = stream
-        else {
-            return Ok(());
-        };
-
-        stream_count += 1;
-        if stream_count > MAX_STREAMS {
+    let mut streams = Streams::of(bytes);
+    for (index, stream) in streams.by_ref().enumerate() {
+        let stream = stream?;
+        refuse_active_content(stream.text_before)?;
+        if index >= MAX_STREAMS {
             return Err(format!("the PDF has more than {MAX_STREAMS} streams"));
         }
-
-        let data = &bytes[offset + data_start..];
-        let length = find(data, b"endstream").ok_or("the PDF has a stream without an end")?;
-        // The stream's dictionary, which names its type and filters, lies between the last `obj` and the keyword `stream`.
-        let dictionary = &before_stream[rfind(&before_stream[..keyword], b" obj").unwrap_or(0)..];
         unpacked_bytes += check_stream(
-            &resolve_escapes(dictionary),
-            &data[..length],
+            &stream.dictionary,
+            stream.data,
             MAX_UNPACKED_BYTES - unpacked_bytes,
         )?;
-        offset += data_start + length + b"endstream".len();
+    }
+    refuse_active_content(streams.rest)
+}
+
+/// A stream of a PDF, such as the content of a page, a picture or a font.
+pub(super) struct Stream<'a> {
+    /// The plain text since the stream before.
+    text_before: &'a [u8],
+    /// Names the stream's type and filters; its escapes are resolved.
+    pub(super) dictionary: Vec<u8>,
+    pub(super) data: &'a [u8],
+}
+
+/// The streams of a PDF, in the order of the file.
+pub(super) struct Streams<'a> {
+    /// The bytes after the last stream that was read.
+    rest: &'a [u8],
+}
+
+impl<'a> Streams<'a> {
+    pub(super) fn of(bytes: &'a [u8]) -> Self {
+        Self { rest: bytes }
+    }
+}
+
+impl<'a> Iterator for Streams<'a> {
+    type Item = Result<Stream<'a>, String>;
+
+    fn next(&mut self) -> Option<Self::Item> {
+        let StreamStart {
+            keyword,
+            data_start,
+        } = find_next_stream(self.rest)?;
+        let text_before = &self.rest[..keyword];
+        let data = &self.rest[data_start..];
+        let Some(length) = find(data, b"endstream") else {
+            self.rest = &[];
+            return Some(Err("the PDF has a stream without an end".to_owned()));
+        };
+        self.rest = &data[length + b"endstream".len()..];
+
+        // The dictionary lies between the last `obj` and the keyword `stream`.
+        let dictionary = &text_before[rfind(text_before, b" obj").unwrap_or(0)..];
+        Some(Ok(Stream {
+            text_before,
+            dictionary: resolve_escapes(dictionary),
+            data: &data[..length],
+        }))
     }
 }
 
@@ -225,7 +254,7 @@ fn count_occurrences(text: &[u8], needle: &[u8]) -> usize {
         .count()
 }
 
-fn find(text: &[u8], needle: &[u8]) -> Option<usize> {
+pub(super) fn find(text: &[u8], needle: &[u8]) -> Option<usize> {
     text.windows(needle.len())
         .position(|window| window == needle)
 }

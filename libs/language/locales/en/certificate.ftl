@@ -71,7 +71,7 @@ certificate-fact-trip-arrival = date of arrival
 certificate-list-separator = {", "}
 certificate-step-licence = export licence
 certificate-warning-declared = The exporter's word only: { $facts }.
-certificate-warning-documented = The exporter's word, document on file: { $facts }.
+certificate-warning-documented = The exporter's word; file on record, not compared: { $facts }.
 certificate-warning-own-body = The exporter admitted the inspection body, or its report is unsigned.
 certificate-warning-records-not-looked-up = Maintenance records were not looked up.
 certificate-warning-own-officers = The exporter's own officers decided.
@@ -79,7 +79,7 @@ certificate-warning-own-officers = The exporter's own officers decided.
 ## The sources in full.
 
 certificate-sources-declared = The exporter's word only
-certificate-sources-documented = The exporter's word, document on file
+certificate-sources-documented = The exporter's word; file on record, not compared
 certificate-sources-unchecked = Not checked
 certificate-sources-attested = Attested
 certificate-sources-decision = Decision

@@ -69,7 +69,7 @@ certificate-fact-trip-arrival = дата прибытия
 certificate-list-separator = {", "}
 certificate-step-licence = экспортная лицензия
 certificate-warning-declared = Только со слов экспортёра: { $facts }.
-certificate-warning-documented = Со слов экспортёра, документ хранится: { $facts }.
+certificate-warning-documented = Со слов экспортёра; файл хранится, но не сверялся: { $facts }.
 certificate-warning-own-body = Орган осмотра допустил экспортёр, либо его отчёт не подписан.
 certificate-warning-records-not-looked-up = История обслуживания не проверялась.
 certificate-warning-own-officers = Решение приняли сотрудники самого экспортёра.
@@ -77,7 +77,7 @@ certificate-warning-own-officers = Решение приняли сотрудн�
 ## The sources in full.
 
 certificate-sources-declared = Только со слов экспортёра
-certificate-sources-documented = Со слов экспортёра, документ хранится
+certificate-sources-documented = Со слов экспортёра; файл хранится, но не сверялся
 certificate-sources-unchecked = Не проверено
 certificate-sources-attested = Подтверждено
 certificate-sources-decision = Решение

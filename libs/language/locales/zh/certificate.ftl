@@ -69,7 +69,7 @@ certificate-fact-trip-arrival = 到港日期
 certificate-list-separator = {"、"}
 certificate-step-licence = 出口许可证
 certificate-warning-declared = 仅为出口企业申报：{ $facts }.
-certificate-warning-documented = 出口企业申报，单证已存档：{ $facts }.
+certificate-warning-documented = 出口企业申报；文件已存档，未经核对：{ $facts }.
 certificate-warning-own-body = 检测机构由出口企业自行准入，或其报告未签名。
 certificate-warning-records-not-looked-up = 未查询维修记录。
 certificate-warning-own-officers = 由出口企业自己的人员决定。
@@ -77,7 +77,7 @@ certificate-warning-own-officers = 由出口企业自己的人员决定。
 ## The sources in full.
 
 certificate-sources-declared = 仅为出口企业申报
-certificate-sources-documented = 出口企业申报，单证已存档
+certificate-sources-documented = 出口企业申报；文件已存档，未经核对
 certificate-sources-unchecked = 未核查
 certificate-sources-attested = 已由第三方证实
 certificate-sources-decision = 决定

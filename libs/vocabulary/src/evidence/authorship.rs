@@ -49,6 +49,9 @@ pub struct Correction {
     pub document: String,
     /// Time of the change, in seconds since 1970.
     pub unix_time: i64,
+    /// The fraction of that second; `None` in evidence that an earlier release gathered.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub microseconds: Option<u32>,
     /// Version of the registry record that first had the new value.
     pub version: u64,
 }
@@ -60,6 +63,25 @@ impl Vehicle {
             .get(field)
             .copied()
             .unwrap_or(self.registered_by)
+    }
+
+    /// When the value of a field was last changed, in microseconds since 1970. Stating a value that was unknown is no change.
+    pub fn last_change_of(&self, field: &str) -> Option<i64> {
+        let had_other_value = self
+            .corrections_of(field)
+            .any(|correction| !correction.before.is_empty());
+        let latest = self
+            .corrections_of(field)
+            .last()
+            .filter(|_| had_other_value)?;
+
+        let fraction = latest.microseconds.unwrap_or_default();
+        Some(
+            latest
+                .unix_time
+                .saturating_mul(1_000_000)
+                .saturating_add(fraction.into()),
+        )
     }
 
     /// The corrections of a field, oldest first.

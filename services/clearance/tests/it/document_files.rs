@@ -29,7 +29,7 @@ on_every_database! { tongguan_clearance::migrations();
 }
 
 const SCAN: &[u8] =
-    b"%PDF-1.7\n1 0 obj << /Type /Catalog /Owner (Zhang San) >> endobj\nstartxref\n9\n%%EOF\n";
+    b"%PDF-1.7\n1 0 obj << /Type /Catalog /Owner (Zhang San) >> endobj\n2 0 obj << >> stream\nBT (A scan) Tj ET\nendstream endobj\nstartxref\n9\n%%EOF\n";
 const OPERATOR: TestCaller = TestCaller("root", Role::Operator, None);
 
 fn sha256_hex(bytes: &[u8]) -> String {

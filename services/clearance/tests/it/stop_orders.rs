@@ -114,7 +114,7 @@ impl TestEnv {
 
     /// Attaches a document that the case did not have, and stores its file.
     async fn attach_new_document(&self, case_id: &str) {
-        const SCAN: &[u8] = b"%PDF-1.7\n1 0 obj << /Type /Catalog >> endobj\nstartxref\n9\n%%EOF\n";
+        const SCAN: &[u8] = b"%PDF-1.7\n1 0 obj << /Type /Catalog >> endobj\n2 0 obj << >> stream\nBT (A scan) Tj ET\nendstream endobj\nstartxref\n9\n%%EOF\n";
         let sha256 = Digest::of(SCAN).to_string();
 
         self.upload_file(EXPORTER, sha256.clone(), SCAN)

@@ -478,6 +478,14 @@ impl Case {
             .last()
     }
 
+    /// True if this is the newest document with its code that was not replaced. Facts are read from that one.
+    pub fn is_newest_of_its_code(&self, document: &Document) -> bool {
+        self.current_documents()
+            .filter(|other| other.code == document.code)
+            .last()
+            .is_some_and(|newest| newest.id == document.id)
+    }
+
     /// The journal entry of a step of evidence gathering, if the step has got its answer since the latest submission.
     pub fn find_completed_step(&self, kind: super::journal::StepKind) -> Option<&JournalEntry> {
         use super::journal::StepOutcome::Unreachable;

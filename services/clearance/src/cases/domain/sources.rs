@@ -53,10 +53,19 @@ const COMPUTED_FACTS: [&str; 5] = [
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
 pub struct Provenance {
-    /// Indexes in [`Case::documents`] of the documents whose file was stored.
+    /// Indexes in [`Case::documents`] of the documents whose file was stored, and can show something.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[serde(rename = "on_file")]
     pub uploaded_documents: Vec<usize>,
+    /// When each of those files was uploaded, in microseconds since 1970. Empty if an earlier release gathered the evidence.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub upload_times: Vec<i64>,
+    /// Indexes of the documents whose file is blank.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub blank_files: Vec<usize>,
+    /// Indexes of the documents whose file is a paper as this program printed it.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub own_prints: Vec<usize>,
     /// True if an authority recorded the exporter's compliance status.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub standing_by_authority: bool,

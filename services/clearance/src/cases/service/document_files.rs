@@ -19,7 +19,9 @@ use super::callers::Callers;
 use super::parties::ensure_may_prepare_case;
 use crate::cases::archive::{self, DocumentArchive};
 use crate::cases::domain::Case;
-use crate::cases::store::document_files::{DocumentFile, DocumentFileStore, EncryptedFile, FileId};
+use crate::cases::store::document_files::{
+    DocumentFile, DocumentFileStore, EncryptedFile, FileId, content_to_column,
+};
 use crate::cases::store::owning_tenant::RecordId;
 use crate::config::Config;
 use crate::error::Error;
@@ -167,10 +169,10 @@ impl DocumentFiles {
         }
 
         let sha256 = id.sha256.clone();
-        let (media, key, ciphertext) = run_blocking(move || {
+        let (media, content, (key, ciphertext)) = run_blocking(move || {
             let media = validate_uploaded_file(&sha256, &bytes)?;
-            let (key, ciphertext) = archive::encrypt_file(&sha256, &bytes)?;
-            Ok((media, key, ciphertext))
+            let content = media::classify_content(&bytes, media);
+            Ok((media, content, archive::encrypt_file(&sha256, &bytes)?))
         })
         .await?;
 
@@ -182,6 +184,7 @@ impl DocumentFiles {
             stored_at: Instant(self.clock.now()),
             erased_at: None,
             object_name: None,
+            content: content_to_column(content).to_owned(),
         };
         let service = self.clone();
         let storing = async move {

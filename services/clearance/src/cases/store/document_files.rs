@@ -1,8 +1,9 @@
 //! Files of documents. A row holds the encrypted bytes or names them in the bucket; the vault holds the file's key.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use tongguan_certificate::Digest;
+use tongguan_files::media::FileContent;
 use tongguan_storage::vault::{self, AccessRecord, PersonalData, VaultAccess};
 use tongguan_storage::{
     self as storage, Database, Instant, Result, Tx, Vault, build_query, chunks, execute, on,
@@ -48,6 +49,17 @@ pub(crate) struct DocumentFile {
     pub(crate) erased_at: Option<Instant>,
     /// Name of the encrypted bytes in the bucket; `None` if the database holds them.
     pub(crate) object_name: Option<String>,
+    /// See [`content_to_column`].
+    pub(crate) content: String,
+}
+
+/// The value of the column `content`.
+pub(crate) const fn content_to_column(content: FileContent) -> &'static str {
+    match content {
+        FileContent::Blank => "blank",
+        FileContent::OwnPrint => "own_print",
+        FileContent::Unread => "",
+    }
 }
 
 /// The key of a file, and its encrypted bytes unless they are in the bucket.
@@ -78,10 +90,11 @@ impl DocumentFileStore {
         secret: &EncryptedFile,
     ) -> Result<DocumentFile> {
         const INSERT: &str = "
-            insert into document_files (tenant_id, sha256, exporter, media_type, size_bytes, stored_at, object_name, sealed)
-            values ($1, $2, $3, $4, $5, $6, $7, $8)
+            insert into document_files (tenant_id, sha256, exporter, media_type, size_bytes, stored_at, object_name, sealed, content)
+            values ($1, $2, $3, $4, $5, $6, $7, $8, $9)
             on conflict (tenant_id, sha256, exporter) do update
-            set stored_at = excluded.stored_at, erased_at = null, object_name = excluded.object_name, sealed = excluded.sealed
+            set stored_at = excluded.stored_at, erased_at = null, object_name = excluded.object_name, sealed = excluded.sealed,
+                content = excluded.content
             where document_files.erased_at is not null";
         const CHARGE_QUOTA: &str = "
             insert into unattached_files (tenant_id, exporter, sha256, size_bytes)
@@ -97,6 +110,7 @@ impl DocumentFileStore {
                 .bind(file.stored_at)
                 .bind(file.object_name.as_deref())
                 .bind(secret.sealed.as_deref())
+                .bind(&file.content)
                 .execute(&mut **connection))?;
             // No row is written if the file is stored already and was not erased. It then keeps its key and is not charged again.
             if inserted == 1 {
@@ -234,7 +248,7 @@ impl DocumentFileStore {
         hashes: BTreeSet<&str>,
     ) -> Result<Vec<DocumentFile>> {
         const READ: &str = "
-            select sha256, exporter, media_type, size_bytes, stored_at, erased_at, object_name
+            select sha256, exporter, media_type, size_bytes, stored_at, erased_at, object_name, content
             from document_files
             where tenant_id = ";
 
@@ -291,16 +305,16 @@ impl DocumentFileStore {
             .find_exporters_with_official_status(exporters_with_status)
             .await?;
 
-        let stored_files: BTreeSet<(&str, &str)> = files
+        let stored_files: BTreeMap<(&str, &str), &DocumentFile> = files
             .iter()
             .filter(|file| file.erased_at.is_none())
-            .map(|file| (file.exporter.as_str(), file.sha256.as_str()))
+            .map(|file| ((file.exporter.as_str(), file.sha256.as_str()), file))
             .collect();
         let mut attached_files: Vec<(&str, &str)> = Vec::new();
         for case in &cases {
             for document in &case.documents {
                 let file = (case.exporter.code.as_str(), document.sha256.as_str());
-                if stored_files.contains(&file) {
+                if stored_files.contains_key(&file) {
                     attached_files.push(file);
                 }
             }
@@ -309,19 +323,16 @@ impl DocumentFileStore {
 
         for case in cases {
             let exporter = case.exporter.code.as_str();
-            let on_file = case
-                .documents
-                .iter()
-                .enumerate()
-                .filter(|(_, document)| {
-                    stored_files.contains(&(exporter, document.sha256.as_str()))
-                })
-                .map(|(index, _)| index)
-                .collect();
-            case.provenance = Some(Provenance {
-                uploaded_documents: on_file,
+            let mut provenance = Provenance {
                 standing_by_authority: recorded_by_authority.contains(exporter),
-            });
+                ..Provenance::default()
+            };
+            for (index, document) in case.documents.iter().enumerate() {
+                if let Some(file) = stored_files.get(&(exporter, document.sha256.as_str())) {
+                    add_file_to_provenance(&mut provenance, index, file);
+                }
+            }
+            case.provenance = Some(provenance);
         }
         Ok(())
     }
@@ -353,6 +364,19 @@ impl DocumentFileStore {
     }
 }
 
+/// Notes the stored file of the document with this index.
+fn add_file_to_provenance(provenance: &mut Provenance, index: usize, file: &DocumentFile) {
+    if file.content == content_to_column(FileContent::Blank) {
+        provenance.blank_files.push(index);
+    } else if file.content == content_to_column(FileContent::OwnPrint) {
+        provenance.own_prints.push(index);
+    } else {
+        provenance.uploaded_documents.push(index);
+        let microseconds = file.stored_at.0.unix_timestamp_nanos() / 1_000;
+        provenance.upload_times.push(microseconds as i64);
+    }
+}
+
 async fn delete_unattached_files(
     tx: &mut Tx,
     tenant: &Tenant,
@@ -375,7 +399,7 @@ async fn delete_unattached_files(
 
 async fn find_file(tx: &mut Tx, id: &FileId) -> Result<Option<DocumentFile>> {
     const READ: &str = "
-        select sha256, exporter, media_type, size_bytes, stored_at, erased_at, object_name
+        select sha256, exporter, media_type, size_bytes, stored_at, erased_at, object_name, content
         from document_files
         where tenant_id = $1 and sha256 = $2 and exporter = $3";
 
@@ -387,7 +411,7 @@ async fn find_file(tx: &mut Tx, id: &FileId) -> Result<Option<DocumentFile>> {
         .await)
 }
 
-/// The hashes of those current documents of a case whose file is stored.
+/// The hashes of those current documents of a case whose file is stored, and is neither blank nor our own print.
 pub(crate) async fn read_stored_hashes(
     tx: &mut Tx,
     tenant: &Tenant,
@@ -399,7 +423,8 @@ pub(crate) async fn read_stored_hashes(
         where tenant_id = $1
           and exporter = $2
           and sha256 = $3
-          and erased_at is null";
+          and erased_at is null
+          and content = ''";
 
     let mut hashes = BTreeSet::new();
     for document in case.current_documents() {

@@ -106,6 +106,7 @@ fn add_after_sales_letter_facts(
         "ISSUER_NAME_DIFFERS",
         "ISSUER_NOT_LISTED",
         "NOT_SEALED",
+        "OWN_PRINT",
     ];
     // A fault makes the fact false. Without a fault it is true only if the issuer was compared with the registry, and otherwise
     // unknown.

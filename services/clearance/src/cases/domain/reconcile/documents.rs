@@ -56,6 +56,50 @@ impl Reconciler {
 
             self.record_faults_of_document(case, document, inspection);
         }
+
+        self.record_faults_of_files(case, letter_needed);
+    }
+
+    /// Records the files that document nothing. Our own print is known to lack its seal, so it cannot stand for a document that
+    /// the licence needs.
+    fn record_faults_of_files(&mut self, case: &Case, letter_needed: bool) {
+        let Some(provenance) = &case.provenance else {
+            return;
+        };
+        let current = |index: &usize| {
+            case.documents
+                .get(*index)
+                .filter(|document| case.is_newest_of_its_code(document))
+        };
+
+        for document in provenance.own_prints.iter().filter_map(current) {
+            let is_letter = document.kind == DocumentKind::AfterSalesConfirmation;
+            if REQUIRED_DOCUMENTS.contains(&document.kind) || is_letter && letter_needed {
+                let message = format!(
+                    "the file of {} is a paper as it was printed here, without a seal: have its issuer seal it, and attach that scan in its place",
+                    document.code
+                );
+                self.faults.push(DocumentFault::for_document(
+                    document,
+                    Blocking,
+                    "OWN_PRINT",
+                    message,
+                ));
+            }
+        }
+
+        for document in provenance.blank_files.iter().filter_map(current) {
+            let message = format!(
+                "the file of {} is blank and documents nothing: attach a readable scan in its place",
+                document.code
+            );
+            self.faults.push(DocumentFault::for_document(
+                document,
+                Warning,
+                "BLANK_FILE",
+                message,
+            ));
+        }
     }
 
     /// Records the faults of one document other than the after-sales letter: its dates, a missing seal or translation, or a

@@ -11,7 +11,7 @@ use crate::cases::domain::evidence::{
 use crate::cases::domain::reconcile::Reconciliation;
 
 /// Fields of the registry, each with the facts that follow from it alone.
-const REGISTRY_FIELDS: [(&str, &[&str]); 20] = [
+pub(super) const REGISTRY_FIELDS: [(&str, &[&str]); 20] = [
     (
         "first_registered",
         &["vehicle.first_registered", "vehicle.ever_registered"],

@@ -1,10 +1,13 @@
 //! The facts that a stored file shows. The service does not read the file: it knows what each kind of document shows.
+//!
+//! A file cannot show a value that was changed after its upload.
 
 use tongguan_vocabulary::evidence::vehicle_facts;
 
+use super::attested::REGISTRY_FIELDS;
 use crate::cases::domain::case::Case;
 use crate::cases::domain::document::{Document, DocumentKind, MAINTENANCE_PRINTOUT};
-use crate::cases::domain::evidence::GatheredEvidence;
+use crate::cases::domain::evidence::{GatheredEvidence, VehicleEvidence};
 use crate::cases::domain::reconcile::{Reconciliation, Severity};
 
 /// The facts of the registry that are printed on a registration certificate (机动车登记证书).
@@ -36,22 +39,57 @@ pub(super) fn documented_facts(
         return Vec::new();
     };
 
-    // Facts are read from the newest document of a kind, so the file of an older one does not show them.
-    provenance
-        .uploaded_documents
+    let mut facts = Vec::new();
+    for (position, index) in provenance.uploaded_documents.iter().enumerate() {
+        let document = case.documents.get(*index).filter(|document| {
+            case.is_newest_of_its_code(document) && !is_disputed(document, reconciliation)
+        });
+        let Some(document) = document else {
+            continue;
+        };
+
+        let mut shown = facts_shown_by_document(document, case, gathered);
+        // Earlier releases stored no times. Their decisions must still follow from their evidence.
+        if let Some(&uploaded_at) = provenance.upload_times.get(position) {
+            if document.kind == DocumentKind::RegistrationCertificate {
+                let vehicle = gathered.vehicle.as_ref();
+                shown.retain(|fact| {
+                    !vehicle.is_some_and(|vehicle| is_changed_since(vehicle, fact, uploaded_at))
+                });
+            } else if is_retyped(document, &case.documents[..*index]) {
+                shown.clear();
+            }
+        }
+        facts.extend(shown.into_iter().map(str::to_owned));
+    }
+    facts
+}
+
+/// True if the registry's value behind a fact was changed at this time, in microseconds since 1970, or later.
+fn is_changed_since(vehicle: &VehicleEvidence, fact: &str, time: i64) -> bool {
+    let field = match fact {
+        "exporter.is_owner" => Some("transfer"),
+        "vehicle.engine_number_present" => Some("engine_number"),
+        _ => REGISTRY_FIELDS
+            .into_iter()
+            .find(|(_, facts)| facts.contains(&fact))
+            .map(|(field, _)| field),
+    };
+    field
+        .and_then(|field| vehicle.last_change_of(field))
+        .is_some_and(|changed_at| changed_at >= time)
+}
+
+/// True if the same file was attached before with other content, seal or issuer.
+fn is_retyped(document: &Document, earlier: &[Document]) -> bool {
+    earlier
         .iter()
-        .filter_map(|index| case.documents.get(*index))
-        .filter(|document| {
-            let newest = case
-                .current_documents()
-                .filter(|other| other.code == document.code)
-                .last();
-            newest.is_some_and(|newest| newest.id == document.id)
+        .filter(|earlier| earlier.sha256 == document.sha256 && earlier.code == document.code)
+        .any(|earlier| {
+            earlier.statements != document.statements
+                || earlier.sealed != document.sealed
+                || earlier.issuer != document.issuer
         })
-        .filter(|document| !is_disputed(document, reconciliation))
-        .flat_map(|document| facts_shown_by_document(document, case, gathered))
-        .map(str::to_owned)
-        .collect()
 }
 
 /// True if the document is not acceptable, or says something else than the case or the registry.

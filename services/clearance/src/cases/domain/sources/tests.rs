@@ -6,7 +6,7 @@ use tongguan_vocabulary::evidence::{self, AttestedRegistration, Author, IssuingB
 
 use super::*;
 use crate::cases::domain::compliance::ComplianceStatus;
-use crate::cases::domain::document::{DocumentContent, DocumentKind};
+use crate::cases::domain::document::{Document, DocumentContent, DocumentKind};
 use crate::cases::domain::evidence::{InspectionEvidence, MaintenanceEvidence};
 use crate::cases::domain::facts;
 use crate::cases::domain::reconcile::reconcile_sources;
@@ -99,6 +99,68 @@ fn uploaded_certificate_supports_only_the_facts_it_shows() {
             .contains(&json!("first_registered"))
     );
     assert_eq!(facts[ATTESTED_FACT], json!([]));
+}
+
+#[test]
+fn file_documents_no_value_that_was_changed_after_its_upload() {
+    const CHANGED_AT: i64 = 1_772_400_000_000_500;
+
+    for (before, uploaded_at, expected) in [
+        ("2015-01-01", CHANGED_AT - 1, Level::Declared),
+        ("2015-01-01", CHANGED_AT + 1, Level::Documented),
+        ("", CHANGED_AT - 1, Level::Documented),
+    ] {
+        let (mut case, mut gathered) = honest_car();
+        let provenance = case.provenance.as_mut().unwrap();
+        provenance.uploaded_documents = vec![0];
+        provenance.upload_times = vec![uploaded_at];
+        gathered.vehicle.as_mut().unwrap().corrections =
+            vec![tongguan_vocabulary::evidence::Correction {
+                field: "first_registered".to_owned(),
+                before: before.to_owned(),
+                unix_time: 1_772_400_000,
+                microseconds: Some(500),
+                ..Default::default()
+            }];
+
+        let (_, sources) = derive_facts_and_sources(&case, &gathered);
+
+        assert_eq!(
+            sources.level_of(FIRST_REGISTERED),
+            expected,
+            "{before} {uploaded_at}"
+        );
+        assert_eq!(sources.level_of("vehicle.model"), Level::Documented);
+    }
+}
+
+#[test]
+fn file_documents_no_statement_that_was_retyped() {
+    for (first_statement, expected) in [(true, Level::Documented), (false, Level::Declared)] {
+        let (mut case, gathered) = honest_car();
+        let contract = |id, has_terms| {
+            let statements = DocumentContent {
+                after_sales_terms: Some(has_terms),
+                ..DocumentContent::default()
+            };
+            Document {
+                id: uuid::Uuid::from_u128(id),
+                ..test_document(DocumentKind::Contract, statements)
+            }
+        };
+        let replaced = Document {
+            replaced_by: Some(uuid::Uuid::from_u128(2)),
+            ..contract(1, first_statement)
+        };
+        case.documents = vec![replaced, contract(2, true)];
+        let provenance = case.provenance.as_mut().unwrap();
+        provenance.uploaded_documents = vec![0, 1];
+        provenance.upload_times = vec![1, 1];
+
+        let (_, sources) = derive_facts_and_sources(&case, &gathered);
+
+        assert_eq!(sources.level_of("trip.contract_after_sales"), expected);
+    }
 }
 
 #[test]

@@ -1,0 +1,85 @@
+//! A file documents a value only if it is neither blank nor one of our own prints.
+
+use reqwest::Method;
+use serde_json::{Value, json};
+use tongguan_certificate::Digest;
+
+use super::platform::{EXPORTER, Platform, TO_KAZAKHSTAN, names_rule, sample_car};
+
+/// A sample car that is young enough to need the maker's letter.
+const WITH_LETTER: &str = "17";
+const LETTER: &str = "KIND_AFTER_SALES_CONFIRMATION";
+const REGISTRATION: &str = "KIND_REGISTRATION_CERTIFICATE";
+
+/// A white picture of one pixel.
+const BLANK_PNG: &[u8] = b"\x89PNG\x0d\x0a\x1a\x0a\x00\x00\x00\x0dIHDR\x00\x00\x00\x01\x00\x00\x00\x01\x08\x00\x00\x00\x00\x3a\x7e\x9bU\
+    \x00\x00\x00\x0aIDATx\x9cc\xf8\x0f\x00\x01\x01\x01\x00\xb1\x38\xf6\x14\x00\x00\x00\x00IEND\xaeB\x60\x82";
+const SCAN: &[u8] =
+    b"%PDF-1.4\n1 0 obj << >> stream\nBT (Sealed) Tj ET\nendstream endobj\nstartxref\n9\n%%EOF\n";
+
+/// Starts a platform with a sample car that lacks its document of this kind. Returns that document too.
+async fn start_without_document(number: &str, kind: &str) -> (Platform, Value) {
+    let mut car = sample_car(number);
+    let documents = car["documents"].as_array_mut().unwrap();
+    let index = documents
+        .iter()
+        .position(|document| document["kind"] == kind);
+    let document = documents.remove(index.unwrap());
+    (Platform::with_car(car).await, document)
+}
+
+/// Uploads a file as this document, and submits the case again.
+async fn submit_with_file(platform: &Platform, mut document: Value, file: &[u8]) -> Value {
+    let sha256 = Digest::of(file).to_string();
+    let path = format!("/v1/documentFiles/{sha256}");
+    let upload = platform
+        .send(EXPORTER, Method::PUT, &path, file.to_vec())
+        .await;
+    assert_eq!(upload.status(), 200, "{:?}", upload.text().await);
+
+    document["sha256"] = json!(sha256);
+    let attachment = json!({ "document": document });
+    platform
+        .post(EXPORTER, &platform.case_path("/documents"), attachment)
+        .await;
+    platform.submit_again().await
+}
+
+fn documented_facts(case: &Value) -> String {
+    case["decision"]["sources"]["documented"].to_string()
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn own_draft_is_no_sealed_letter() {
+    let (platform, letter) = start_without_document(WITH_LETTER, LETTER).await;
+    let path = format!(
+        "/v1/papers/after-sales-confirmation?caseIds={}",
+        platform.case_id
+    );
+    let draft = platform.download_pdf(&path).await;
+
+    let with_draft = submit_with_file(&platform, letter.clone(), &draft).await;
+    let with_scan = submit_with_file(&platform, letter, SCAN).await;
+
+    assert_eq!(with_draft["state"], "CASE_STATE_NEEDS_INFORMATION");
+    assert!(names_rule(&with_draft, "DOC-OWN-PRINT"));
+    assert!(!documented_facts(&with_draft).contains("case.letter"));
+    assert_eq!(
+        with_scan["state"], "CASE_STATE_READY",
+        "{}",
+        with_scan["decision"]["reasons"]
+    );
+    assert!(documented_facts(&with_scan).contains("case.letter_by_manufacturer"));
+    platform.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn blank_picture_documents_nothing() {
+    let (platform, registration) = start_without_document(TO_KAZAKHSTAN, REGISTRATION).await;
+
+    let case = submit_with_file(&platform, registration, BLANK_PNG).await;
+
+    assert!(names_rule(&case, "DOC-BLANK-FILE"));
+    assert_eq!(documented_facts(&case), "null");
+    platform.stop().await;
+}
