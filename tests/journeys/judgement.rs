@@ -3,5 +3,6 @@
 mod disclosure;
 mod files;
 mod findings;
+mod fitting_inspection;
 mod later_steps;
 mod platform;

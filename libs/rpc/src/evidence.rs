@@ -156,12 +156,16 @@ pub fn convert_alerts(vehicle: &registry::Vehicle) -> Vec<CarFinding> {
 }
 
 fn convert_registry_reading(reading: registry::OdometerReading) -> Option<Reading> {
+    let odometer = parse_odometer(reading.odometer.as_ref()?).ok()?;
+    let source = enum_name(reading.source().as_str_name(), "SOURCE_");
     Some(Reading {
-        odometer: parse_odometer(reading.odometer.as_ref()?).ok()?,
-        date: convert_date(reading.date),
-        source: enum_name(reading.source().as_str_name(), "SOURCE_"),
-        document: reading.document,
         disputed: reading.disputed,
+        ..Reading::new(
+            odometer,
+            convert_date(reading.date),
+            source,
+            reading.document,
+        )
     })
 }
 
@@ -413,13 +417,12 @@ fn find_drop_in_analysis(analysis: &maintenance::OdometerAnalysis) -> Option<Odo
 
 /// Converts a reading that the maintenance service compared.
 fn convert_maintenance_reading(reading: &maintenance::Reading) -> Option<Reading> {
-    Some(Reading {
-        odometer: parse_odometer(reading.odometer.as_ref()?).ok()?,
-        date: convert_date(reading.date),
-        source: enum_name(reading.source().as_str_name(), "READING_SOURCE_"),
-        document: reading.document.clone(),
-        disputed: false,
-    })
+    Some(Reading::new(
+        parse_odometer(reading.odometer.as_ref()?).ok()?,
+        convert_date(reading.date),
+        enum_name(reading.source().as_str_name(), "READING_SOURCE_"),
+        reading.document.clone(),
+    ))
 }
 
 /// Builds a look-up of maintenance records from known evidence: plate, first registration, and all readings of registry and

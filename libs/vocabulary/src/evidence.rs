@@ -21,7 +21,7 @@ use std::collections::BTreeMap;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
-use crate::{Odometer, PartialDate};
+use crate::{Mileage, Odometer, PartialDate};
 
 pub use authorship::{Author, Correction};
 pub use codes::{
@@ -55,6 +55,37 @@ pub struct Reading {
     /// True if the registry refused the reading because the odometer value went down.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub disputed: bool,
+    /// True for a seller's round number. False in evidence that an earlier release gathered, whose decisions must still follow.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub rounded: bool,
+}
+
+impl Reading {
+    /// Creates an undisputed reading, and notes if it is a seller's round number.
+    pub fn new(
+        odometer: Odometer,
+        date: Option<PartialDate>,
+        source: String,
+        document: String,
+    ) -> Self {
+        Self {
+            rounded: source == "DECLARED" && Mileage::declared(odometer).step_km() > 0,
+            odometer,
+            date,
+            source,
+            document,
+            disputed: false,
+        }
+    }
+
+    /// The distances that the reading can stand for.
+    pub fn mileage(&self) -> Mileage {
+        if self.rounded {
+            Mileage::declared(self.odometer)
+        } else {
+            Mileage::exact(self.odometer)
+        }
+    }
 }
 
 /// A finding that a person should check.

@@ -32,7 +32,7 @@ pub use doubt::{Doubt, StatedIdentity};
 pub use invariant::{Invariant, InvariantViolation};
 pub use licence_period::{ApplicationPeriod, latest_licence_end_date};
 pub use make::{is_chinese, latin_and_chinese_names_of_make, latin_name_of_make};
-pub use odometer::{Odometer, OdometerUnit};
+pub use odometer::{Mileage, Odometer, OdometerUnit};
 pub use partial_date::{PartialDate, PartialDateError};
 pub use registration_words::{use_nature_from_name, vehicle_type_from_name};
 pub use storage_error_kind::StorageErrorKind;

@@ -12,7 +12,7 @@ use crate::api_date::{ApiDate, format_api_date};
 use crate::form::MultipartForm;
 use crate::locale::Locale;
 
-pub(crate) use kind::VehicleKind;
+pub(crate) use kind::{AXLES_ITEM, VehicleKind};
 
 /// Helpers with which the templates display an [`InspectionForm`].
 pub(crate) trait InspectionFormExt {

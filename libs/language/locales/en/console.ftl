@@ -319,6 +319,7 @@ console-as-registered = as registered
 console-inspect-kind = The registry does not know this VIN. Choose the kind of vehicle.
 console-inspect-offline = There is no network, and this form was never opened on this device. Choose another kind of vehicle.
 console-begin = Begin
+console-ask-axles = How many axles does this vehicle have? Count them on the vehicle: the form asks for the brakes and tyres of each.
 console-axles = Axles
 console-drafts = Not finished
 console-on-device = On this device, not sent yet

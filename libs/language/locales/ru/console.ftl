@@ -319,6 +319,7 @@ console-as-registered = как в реестре
 console-inspect-kind = Реестр не знает этот VIN. Выберите тип машины.
 console-inspect-offline = Сети нет, и эта форма ни разу не открывалась на этом устройстве. Выберите другой тип машины.
 console-begin = Начать
+console-ask-axles = Сколько осей у этой машины? Сосчитайте их на машине: тормоза и шины проверяются на каждой оси.
 console-axles = Оси
 console-drafts = Не закончены
 console-on-device = На этом устройстве, ещё не отправлены

@@ -319,6 +319,7 @@ console-as-registered = 以登记为准
 console-inspect-kind = 车辆登记系统中没有该车架号，请选择车辆类别。
 console-inspect-offline = 当前无网络，且本机从未打开过此表单，请选择其他车辆类别。
 console-begin = 开始
+console-ask-axles = 该车有几根车轴？请实车清点：每根轴的制动和轮胎都须检测。
 console-axles = 车轴数
 console-drafts = 未完成
 console-on-device = 保存在本机，尚未发送

@@ -112,13 +112,12 @@ impl Inspection {
 
     /// The reading that the inspector took.
     pub fn reading(&self) -> Option<Reading> {
-        Some(Reading {
-            odometer: self.odometer?,
-            date: self.date,
-            source: "INSPECTION".to_owned(),
-            document: self.report_number.clone(),
-            disputed: false,
-        })
+        Some(Reading::new(
+            self.odometer?,
+            self.date,
+            "INSPECTION".to_owned(),
+            self.report_number.clone(),
+        ))
     }
 }
 

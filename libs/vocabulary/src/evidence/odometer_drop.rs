@@ -36,14 +36,9 @@ fn is_from_official_source(reading: &Reading) -> bool {
     )
 }
 
-/// True if the later reading is lower than the earlier one by more than the tolerance.
+/// True if the later reading is lower than the earlier one by more than rounding and the tolerance.
 pub fn is_significantly_lower(later: &Reading, earlier: &Reading) -> bool {
-    let before = earlier.odometer.to_km();
-    later
-        .odometer
-        .to_km()
-        .saturating_add(reading_tolerance_km(before))
-        < before
+    earlier.mileage().drop_km_to(later.mileage()) > reading_tolerance_km(earlier.odometer.to_km())
 }
 
 /// Detects an odometer that went back: returns the newest reading with the highest older one that lies clearly above it. `None`
@@ -126,13 +121,12 @@ mod tests {
     use crate::evidence::Maintenance;
 
     fn reading(km: u32, date: &str, source: &str) -> Reading {
-        Reading {
-            odometer: Odometer::km(km),
-            date: date.parse().ok(),
-            source: source.to_owned(),
-            document: String::new(),
-            disputed: false,
-        }
+        Reading::new(
+            Odometer::km(km),
+            date.parse().ok(),
+            source.to_owned(),
+            String::new(),
+        )
     }
 
     #[test]
@@ -142,7 +136,7 @@ mod tests {
             &'static [(u32, &'static str, &'static str)],
             Option<(u32, u32)>,
         );
-        let table: [Row; 9] = [
+        let table: [Row; 10] = [
             (
                 "rising",
                 &[
@@ -208,6 +202,14 @@ mod tests {
                     (20_000, "2026-02-20", "DECLARED"),
                 ],
                 Some((50_000, 20_000)),
+            ),
+            (
+                "the seller rounded 4.56 to 5万",
+                &[
+                    (50_000, "2026-01-20", "DECLARED"),
+                    (45_600, "2026-02-10", "INSPECTION"),
+                ],
+                None,
             ),
             ("one reading", &[(50_000, "2026-02-10", "INSPECTION")], None),
         ];

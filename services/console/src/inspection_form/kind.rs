@@ -4,6 +4,9 @@ use tongguan_api::common::v1::{Fuel, Powertrain, VehicleCategory};
 use tongguan_api::inspection::v1::InspectedVehicle;
 use tongguan_api::registry::v1::VehicleDetails;
 
+/// The item of the checklist that only vehicles have whose number of axles must be stated.
+pub(crate) const AXLES_ITEM: &str = "vehicle.axles";
+
 /// Properties that decide which fields a form has.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub(crate) struct VehicleKind {
@@ -13,7 +16,7 @@ pub(crate) struct VehicleKind {
     pub(crate) drive: String,
     /// Fuel, such as `PETROL`; empty if there is none or if it is unknown.
     pub(crate) fuel: String,
-    /// Number of axles; empty for the usual number.
+    /// Number of axles; empty if it is not stated.
     pub(crate) axles: String,
     /// ID of the failed inspection that is repeated.
     pub(crate) again: String,

@@ -11,7 +11,9 @@ use super::anomalies::{AnomalyRow, list_anomalies_to_review};
 use super::inspector::{fetch_inspection_checklist, inspection_form_url, inspector_layout};
 use super::{Page, PageContext, validate_id};
 use crate::address::{self, Url};
-use crate::inspection_form::{FormFieldExt as _, InspectionReportExt as _, VehicleKind};
+use crate::inspection_form::{
+    AXLES_ITEM, FormFieldExt as _, InspectionReportExt as _, VehicleKind,
+};
 use crate::page::{Layout, render_page};
 
 /// A submitted report with its result.
@@ -130,8 +132,17 @@ pub(super) async fn show_result(
     let path = format!("/v1/inspections/{}", validate_id(&id)?);
     let mut inspection: Inspection = context.gateway.get_message(&path).await?;
     let report = inspection.report.take().unwrap_or_default();
-    let kind = report.vehicle_kind();
+    let mut kind = report.vehicle_kind();
     let sheet = fetch_inspection_checklist(&context, &kind).await?;
+
+    // If the axles of this report are in doubt, the next form asks for them.
+    if inspection
+        .items
+        .iter()
+        .any(|item| item.item == AXLES_ITEM && item.needs_attention())
+    {
+        kind.axles.clear();
+    }
 
     let locale = context.request.locale();
     let with_text = |item: ItemResult| {

@@ -22,8 +22,8 @@ use crate::api_date::parse_api_date;
 use crate::content::content_response;
 use crate::form::{self, File};
 use crate::inspection_form::{
-    FormFieldExt as _, FormShotExt as _, InspectionFormExt as _, InspectionReportExt as _,
-    VehicleKind, build_report,
+    AXLES_ITEM, FormFieldExt as _, FormShotExt as _, InspectionFormExt as _,
+    InspectionReportExt as _, VehicleKind, build_report,
 };
 use crate::page::{Layout, redirect_to, render_page};
 use crate::session::random_uuid;
@@ -78,6 +78,17 @@ struct InspectionFormPage {
     plate: Option<Result<VinPlateReading, String>>,
     /// True for the page that devices store for offline use; it does not name the user.
     offline: bool,
+}
+
+/// Asks for the number of axles, on which the form of a heavy vehicle depends.
+#[derive(Template)]
+#[template(path = "axles.html")]
+struct AxlesPage {
+    layout: Layout,
+    kind: VehicleKind,
+    vin: String,
+    /// Id of the draft to go on with; empty for a new report.
+    draft: String,
 }
 
 impl From<InspectionDraft> for DraftLink {
@@ -201,7 +212,7 @@ pub(super) async fn show_form(_: address::InspectionForm, context: PageContext) 
     let locale = &request.locale();
     let vin = request.vin();
     let offline = !request.field("offline").is_empty();
-    let kind = VehicleKind::from_fields(|name| request.field(name));
+    let mut kind = VehicleKind::from_fields(|name| request.field(name));
 
     if !vin.is_empty() && !home::is_vin(&vin) {
         return show_inspector_home(&context, text!(locale.language, "console-vin-invalid")).await;
@@ -216,8 +227,15 @@ pub(super) async fn show_form(_: address::InspectionForm, context: PageContext) 
     };
 
     // The checklist depends on the kind of vehicle. If the URL names none, take it from the registry or ask the user.
+    let registered_kind = VehicleKind::from(&vehicle);
+    if kind.axles.is_empty() {
+        kind.axles.clone_from(&registered_kind.axles);
+    }
     if kind.category.is_empty() {
-        let registered_kind = VehicleKind::from(&vehicle);
+        let registered_kind = VehicleKind {
+            axles: kind.axles,
+            ..registered_kind
+        };
         return if registered_kind.category.is_empty() {
             show_inspector_home(&context, text!(locale.language, "console-inspect-kind")).await
         } else {
@@ -236,6 +254,15 @@ pub(super) async fn show_form(_: address::InspectionForm, context: PageContext) 
     }
 
     let sheet = fetch_inspection_checklist(&context, &kind).await?;
+    if kind.axles.is_empty() && sheet.fields.iter().any(|field| field.item == AXLES_ITEM) {
+        return Ok(render_page(&AxlesPage {
+            layout: inspector_layout(&context, offline),
+            kind,
+            vin,
+            draft: request.field("draft").to_owned(),
+        }));
+    }
+
     let filled = draft.report.unwrap_or_default();
     // Turn each fault of the draft into the input's name, its label and a message in the user's language.
     let missing = draft.missing.into_iter().map(|violation| {

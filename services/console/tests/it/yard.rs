@@ -134,3 +134,30 @@ async fn report_under_review_names_its_reason_and_a_reviewer_decides() {
     assert_eq!(decided.header("location"), REPORT);
     assert_eq!(env.last_body(":resolve")["verdict"], "STATE_DISMISSED");
 }
+
+fn truck_without_axles(call: &str) -> (u16, Value) {
+    let answer = match call.split(['?', ' ']).nth(1).unwrap() {
+        "/v1/inspectionForm" => {
+            json!({ "fields": [{ "item": "vehicle.axles", "kind": "KIND_CHECKED" }] })
+        }
+        path if path.starts_with("/v1/vehicles/") => {
+            json!({ "details": { "category": "VEHICLE_CATEGORY_N3", "powertrain": "POWERTRAIN_ICE" } })
+        }
+        _ => json!({}),
+    };
+    (200, answer)
+}
+
+#[tokio::test]
+async fn form_of_a_heavy_vehicle_asks_for_its_axles_first() {
+    const FORM: &str = "/console/yard/form?vin=LSVTGD014N0000001";
+    let env = test_env(Config::default(), truck_without_axles);
+
+    let unstated = env.open(&format!("{FORM}&category=N3&drive=ICE")).await;
+    let chosen = env.open(&format!("{FORM}&axles=3")).await;
+    let stated = env.open(chosen.header("location")).await;
+
+    unstated.assert_shows(&["How many axles", r#"name="category" value="N3""#]);
+    assert!(!unstated.text.contains(r#"id="inspection""#));
+    stated.assert_shows(&[r#"id="inspection""#, r#"name="axles" value="3""#]);
+}

@@ -20,7 +20,9 @@ const NOT_STATED: &str = "no value is stated: where the instrument showed 0, sen
 /// Reason for an expected item that the report leaves out.
 const NOT_REPORTED: &str = "not reported";
 /// Reason to refer an assumed number of axles.
-const AXLES_ASSUMED: &str = "the number of axles is not stated, and 2 were measured: a vehicle of this category can have more";
+const AXLES_ASSUMED: &str = "the number of axles is not stated, and 2 were measured: a vehicle of this category can have more, so correct the report and state vehicle.axles";
+/// The item that asks for the axles. It applies only to categories that often have more than two.
+const AXLES_ITEM: &str = "vehicle.axles";
 
 /// The result of judging an inspection report: a verdict for each item, and one for the whole.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
@@ -35,6 +37,20 @@ impl Assessment {
     /// True if the report leaves out nothing that the standard asks for.
     pub(crate) fn is_complete(&self) -> bool {
         !self.items.iter().any(ItemResult::is_unanswered)
+    }
+
+    /// Refers the axles of a heavy vehicle to a person, although the inspector confirmed them. The caller found that nobody has
+    /// stated their number, so the inspector confirmed only our assumption.
+    pub(crate) fn refer_assumed_axles(&mut self) {
+        let confirmed = self
+            .items
+            .iter_mut()
+            .find(|result| result.item == AXLES_ITEM && result.verdict == ItemVerdict::Pass);
+        if let Some(result) = confirmed {
+            result.verdict = ItemVerdict::Refer;
+            AXLES_ASSUMED.clone_into(&mut result.reason);
+            self.verdict = overall_verdict(&self.items);
+        }
     }
 }
 
@@ -208,7 +224,7 @@ fn referral_reason_for_missing_vehicle_fact(
 ) -> Option<&'static str> {
     match item.id.as_str() {
         "vehicle.odometer" if vehicle.stated_odometer().is_none() => Some(NOT_STATED),
-        "vehicle.axles" if vehicle.axles_assumed => Some(AXLES_ASSUMED),
+        AXLES_ITEM if vehicle.axles_assumed => Some(AXLES_ASSUMED),
         _ => None,
     }
 }

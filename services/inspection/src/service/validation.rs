@@ -292,7 +292,7 @@ impl Service {
     fn compare_and_prepare_for_storage(
         &self,
         request: &SubmitRequest,
-        checked: CheckedReport,
+        mut checked: CheckedReport,
         registered: &RegisteredVehicle,
         stored: &ValidationContext,
     ) -> Result<JudgedReport, Error> {
@@ -301,6 +301,10 @@ impl Service {
         if first_registered.is_some_and(|date| report.test_date() < date.first()) {
             let text = "is before the first registration of the vehicle";
             return Err(Invalid(vec![to_report_violation(FieldError::new("date", text))]).into());
+        }
+
+        if report.vehicle.axles_assumed && registered.axles.is_none() {
+            checked.assessment.refer_assumed_axles();
         }
 
         let body = checked.body;

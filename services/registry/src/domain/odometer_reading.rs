@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 use time::Date;
-use tongguan_vocabulary::Odometer;
+use tongguan_vocabulary::{Mileage, Odometer};
 
 /// Source of an odometer reading.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
@@ -34,6 +34,18 @@ pub(crate) struct OdometerReading {
 }
 
 impl OdometerReading {
+    /// The kilometres by which a later reading lies below this one, beyond what a seller's rounding explains.
+    pub(super) fn drop_km_to(&self, later: &Self) -> u32 {
+        self.mileage().drop_km_to(later.mileage())
+    }
+
+    fn mileage(&self) -> Mileage {
+        match self.source {
+            ReadingSource::Declared => Mileage::declared(self.odometer),
+            _ => Mileage::exact(self.odometer),
+        }
+    }
+
     /// Returns true if both readings are from the same document, for example because the first one was mistyped.
     pub(super) fn is_from_same_document(&self, other: &Self) -> bool {
         self.date == other.date && self.source == other.source && self.document == other.document

@@ -100,10 +100,8 @@ impl OtherTenantRecords {
         let higher = self.highest_odometer_reading(vehicle)?;
         let newest = vehicle.readings_of_current_odometer().last()?;
 
-        let higher_km = higher.odometer.to_km();
-        let tolerance = reading_tolerance_km(higher_km);
-        let went_back = higher.date <= newest.date
-            && newest.odometer.to_km().saturating_add(tolerance) < higher_km;
+        let tolerance = reading_tolerance_km(higher.odometer.to_km());
+        let went_back = higher.date <= newest.date && higher.drop_km_to(newest) > tolerance;
 
         went_back.then(|| {
             let message = format!(

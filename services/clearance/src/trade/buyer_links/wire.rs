@@ -133,12 +133,15 @@ fn encode_odometer_history(gathered: &GatheredEvidence) -> Vec<pb::BuyerReading>
     if let Some(vehicle) = &gathered.vehicle {
         readings.extend_from_slice(&vehicle.readings);
     }
-    readings.extend(
-        gathered
-            .inspection
-            .as_ref()
-            .and_then(InspectionEvidence::reading),
-    );
+    // The seller's rounded number beside the inspector's would look like a rollback.
+    if let Some(inspected) = gathered
+        .inspection
+        .as_ref()
+        .and_then(InspectionEvidence::reading)
+    {
+        readings.retain(|reading| !reading.mileage().is_rounding_of(inspected.mileage()));
+        readings.push(inspected);
+    }
     readings.sort_by_key(|reading| reading.date);
 
     let mut history: Vec<pb::BuyerReading> = readings

@@ -21,7 +21,8 @@ pub(super) fn compute_mileage_figures(
     drop: Option<&MileageDrop>,
     verdict: Verdict,
 ) -> MileageFigures {
-    let highest = |positions: &[usize]| positions.iter().map(|index| points[*index].km).max();
+    let highest =
+        |positions: &[usize]| positions.iter().map(|index| points[*index].lowest_km).max();
     let trusted = highest(chain);
 
     match (drop, verdict) {

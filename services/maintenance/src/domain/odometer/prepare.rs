@@ -1,7 +1,7 @@
 //! Excludes values that are no odometer readings, adjusts rounded ones, and merges duplicates.
 
 use time::{Date, Duration};
-use tongguan_vocabulary::PartialDate;
+use tongguan_vocabulary::{Mileage, PartialDate};
 
 use super::typos::{ReadingWithNeighbours, expected_km_clamped};
 use super::{
@@ -16,6 +16,8 @@ pub(super) struct MileagePoint {
     pub(super) index: usize,
     pub(super) date: Date,
     pub(super) km: u32,
+    /// The least that the odometer showed. It is below `km` for a seller's round number.
+    pub(super) lowest_km: u32,
     /// Weight of the heaviest reading: reliability of the source times recency.
     pub(super) weight: f64,
     /// Who reported this value: one bit for each number of `ReadingSource::independence_group`.
@@ -82,6 +84,7 @@ pub(super) fn prepare_readings(timeline: &Timeline) -> PreparedReadings {
                 index,
                 date: reading.date,
                 km: odometer.to_km(),
+                lowest_km: declared_mileage(reading).map_or(odometer.to_km(), Mileage::lowest_km),
                 weight,
                 source_groups: source_group_bit(reading.source),
                 declared_only: reading.source == ReadingSource::Declared,
@@ -114,6 +117,16 @@ pub(super) fn prepare_readings(timeline: &Timeline) -> PreparedReadings {
         points,
         judged,
         other_car_count,
+    }
+}
+
+/// The distances that a seller's reading can stand for; `None` for any other source.
+fn declared_mileage(reading: &Reading) -> Option<Mileage> {
+    match (reading.source, reading.meter) {
+        (ReadingSource::Declared, OdometerValue::Shows(odometer)) => {
+            Some(Mileage::declared(odometer))
+        }
+        _ => None,
     }
 }
 
@@ -195,7 +208,10 @@ fn reading_weight(reading: &Reading, as_of: Date) -> f64 {
 /// If a rounded reading contradicts the exact readings before and after it, gives it the likeliest value that it can stand
 /// for. People round down or to the nearest number: with a step of 10,000, 50,000 can stand for 45,000 to 59,999.
 fn adjust_rounded_readings(points: &mut [MileagePoint], timeline: &Timeline) {
-    let rounded_to = |point: &MileagePoint| timeline.readings[point.index].rounded_to;
+    let rounded_to = |point: &MileagePoint| {
+        let reading = &timeline.readings[point.index];
+        declared_mileage(reading).map_or(reading.rounded_to, Mileage::step_km)
+    };
     for index in 0..points.len() {
         let MileagePoint { date, km, .. } = points[index];
         let rounding_step_km = rounded_to(&points[index]);
@@ -225,6 +241,9 @@ fn adjust_rounded_readings(points: &mut [MileagePoint], timeline: &Timeline) {
                 km + rounding_step_km - 1,
                 &context,
             );
+            if !points[index].declared_only {
+                points[index].lowest_km = points[index].km;
+            }
         }
     }
 }
@@ -283,6 +302,7 @@ fn merge_points(target: &mut MileagePoint, other: MileagePoint, judged: &mut [Ju
     target.source_groups |= other.source_groups;
     target.declared_only &= other.declared_only;
     target.replaced |= other.replaced;
+    target.lowest_km = target.lowest_km.max(other.lowest_km).min(target.km);
 
     if other.weight > target.weight {
         judged[target.index].usage = ReadingUsage::Folded;

@@ -26,7 +26,7 @@ impl Vehicle {
         let higher_before = earlier_readings
             .iter()
             .skip(last_explained.unwrap_or_default())
-            .filter(|earlier| earlier.odometer.to_km() > reading.odometer.to_km())
+            .filter(|earlier| earlier.drop_km_to(reading) > 0)
             .max_by_key(|earlier| earlier.odometer.to_km());
 
         if let Some(earlier) = higher_before
