@@ -67,6 +67,11 @@ impl Worker {
             return Ok(());
         };
 
+        // Officers may have settled this very reason while the car was judged. Their decision is the later one.
+        if is_same_reason && certificate_state.is_usable() && self.is_reinstated(claim).await? {
+            return Ok(());
+        }
+
         match certificate_state {
             CertificateState::Used { .. } if !is_same_reason => {
                 let record = |case: &mut Case| {
@@ -97,6 +102,14 @@ impl Worker {
             }
             _ => Ok(()),
         }
+    }
+
+    /// True if the stored case has no reason for a suspension any more.
+    async fn is_reinstated(&self, claim: &CaseClaim) -> Result<bool, Error> {
+        let stored = self.queue.load_claimed_cases(vec![claim.clone()]).await?;
+        Ok(stored
+            .iter()
+            .any(|(_, tracked)| tracked.case.suspended_because.is_none()))
     }
 
     /// Records the id of the inspection whose values its body is asked to confirm. An empty `inspection` records that the request

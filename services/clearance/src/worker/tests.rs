@@ -5,7 +5,7 @@ use std::sync::Arc;
 use time::Duration;
 use tongguan_access::{Access, generate_key};
 use tongguan_rpc::{Body, Channel, Tasks};
-use tongguan_storage::IdempotentRequest;
+use tongguan_storage::{IdempotentRequest, execute};
 use tongguan_testkit::noon;
 use tongguan_vocabulary::ClockAndIds;
 use tonic::Status;
@@ -13,6 +13,7 @@ use uuid::Uuid;
 
 use super::certify::CertifiableCase;
 use super::{Worker, expire_reservation_or_certificate};
+use crate::cases::domain::decision::ChangeAfterDecision;
 use crate::cases::domain::judgement::Approval;
 use crate::cases::domain::reconcile::tests::sample_case;
 use crate::cases::domain::{Case, Event, State};
@@ -129,6 +130,50 @@ async fn revoked_certificate_needs_no_inspection_confirmation() {
         .record_inspection_to_confirm(&claim, &tracked.case, "report-1")
         .await;
     assert!(matches!(noted, Err(Error::LeaseLost { .. })), "{noted:?}");
+}
+
+#[tokio::test]
+async fn late_review_does_not_undo_a_reinstatement() {
+    const INSERT: &str = "\
+        insert into certificates (tenant_id, id, case_id, state, live, version, body, to_be_signed, cose, status_index, \
+            created_at, updated_at) \
+        values ('acme', $1, $2, 'LIVE', 1, 1, $3, x'', x'', 0, 0, 0)";
+    let worker = idle_worker().await;
+    let reinstated = Case {
+        state: State::Certified,
+        certificate: Some(Uuid::nil()),
+        certificate_until: Some(noon()),
+        ..sample_case()
+    };
+    let (claim, _) = store_and_claim(&worker, &reinstated).await;
+    execute!(&worker.case_store.db, |pool| sqlx::query(INSERT)
+        .bind(Uuid::nil())
+        .bind(reinstated.id)
+        .bind(serde_json::to_string(&issued_certificate()).unwrap())
+        .execute(pool))
+    .unwrap();
+    let as_judged = Case {
+        suspended_because: Some("settled".to_owned()),
+        ..reinstated
+    };
+
+    for (reason, stays_usable) in [("settled", true), ("new", false)] {
+        let change = ChangeAfterDecision::from(reason.to_owned());
+        worker
+            .suspend_case(&claim, &as_judged, &change)
+            .await
+            .unwrap();
+
+        let issued = worker
+            .certificate_store
+            .find_certificate(&claim.tenant, Uuid::nil())
+            .await;
+        assert_eq!(
+            issued.unwrap().unwrap().state.is_usable(),
+            stays_usable,
+            "{reason}"
+        );
+    }
 }
 
 #[test]
