@@ -273,6 +273,7 @@ fn convert_inspection(inspection: inspection::Inspection) -> Inspection {
         confirms: inspection.confirms,
         body: inspection.issuing_body.map(convert_issuing_body),
         registration: report.registration.map(convert_attested_registration),
+        axles: Some(car.axles).filter(|axles| *axles > 0),
     }
 }
 

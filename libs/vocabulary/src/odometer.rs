@@ -68,13 +68,19 @@ impl Mileage {
         }
     }
 
-    /// A reading that a seller or an exporter stated. A round number counts as rounded to its last digit that is not 0.
+    /// A reading that a seller or an exporter stated. A round number counts as rounded to its last digit that is not 0, but to
+    /// 10,000 only from 100,000 on: a list's 1万 means 1.0万.
     pub fn declared(odometer: Odometer) -> Self {
-        const STEPS: [u32; 3] = [10_000, 1_000, 100];
+        let steps: &[u32] = match odometer.value {
+            0 => &[],
+            1..100_000 => &[1_000, 100],
+            _ => &[10_000, 1_000, 100],
+        };
 
-        let step = STEPS
-            .into_iter()
-            .find(|step| odometer.value > 0 && odometer.value.is_multiple_of(*step));
+        let step = steps
+            .iter()
+            .copied()
+            .find(|step| odometer.value.is_multiple_of(*step));
         let step = Odometer {
             value: step.unwrap_or_default(),
             ..odometer
@@ -139,6 +145,8 @@ mod tests {
             (declared(46_000), exact(45_000), 500),
             (exact(45_780), declared(45_000), 0),
             (exact(45_780), declared(44_000), 781),
+            (declared(10_000), exact(5_000), 4_500),
+            (declared(120_000), exact(117_300), 0),
             (declared(46_010), exact(45_780), 230),
             (exact(46_000), exact(45_780), 220),
             (declared(50_000), declared(46_000), 4_000),

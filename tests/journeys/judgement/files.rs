@@ -28,8 +28,8 @@ async fn start_without_document(number: &str, kind: &str) -> (Platform, Value) {
     (Platform::with_car(car).await, document)
 }
 
-/// Uploads a file as this document, and submits the case again.
-async fn submit_with_file(platform: &Platform, mut document: Value, file: &[u8]) -> Value {
+/// Uploads a file as this document.
+async fn attach_file(platform: &Platform, mut document: Value, file: &[u8]) {
     let sha256 = Digest::of(file).to_string();
     let path = format!("/v1/documentFiles/{sha256}");
     let upload = platform
@@ -42,6 +42,10 @@ async fn submit_with_file(platform: &Platform, mut document: Value, file: &[u8])
     platform
         .post(EXPORTER, &platform.case_path("/documents"), attachment)
         .await;
+}
+
+async fn submit_with_file(platform: &Platform, document: Value, file: &[u8]) -> Value {
+    attach_file(platform, document, file).await;
     platform.submit_again().await
 }
 
@@ -77,9 +81,37 @@ async fn own_draft_is_no_sealed_letter() {
 async fn blank_picture_documents_nothing() {
     let (platform, registration) = start_without_document(TO_KAZAKHSTAN, REGISTRATION).await;
 
-    let case = submit_with_file(&platform, registration, BLANK_PNG).await;
+    attach_file(&platform, registration, BLANK_PNG).await;
+    let car = platform
+        .get(EXPORTER, &format!("/v1/cars/{}", platform.case_id))
+        .await;
+    let case = platform.submit_again().await;
 
+    assert!(car["tasks"].to_string().contains("DOC-BLANK-FILE"), "{car}");
     assert!(names_rule(&case, "DOC-BLANK-FILE"));
     assert_eq!(documented_facts(&case), "null");
+    platform.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn blank_picture_is_no_new_document_for_a_correction() {
+    let mut car = sample_car(WITH_LETTER);
+    let documents = car["documents"].as_array_mut().unwrap();
+    documents.retain(|document| document["kind"] != LETTER);
+    let platform = Platform::with_car(car).await;
+    let earlier_day = json!({ "year": 2025, "month": 8, "day": 29 });
+    platform
+        .change_vehicle("firstRegistered", earlier_day.clone())
+        .await;
+    let mut report = platform.report_of_day(25);
+    report["registration"] = json!({ "firstRegistered": earlier_day });
+    platform.submit_report(report).await;
+    let extract = json!({ "kind": "KIND_OTHER", "code": "registration-extract" });
+
+    let with_blank = submit_with_file(&platform, extract.clone(), BLANK_PNG).await;
+    let with_scan = submit_with_file(&platform, extract, SCAN).await;
+
+    assert!(names_rule(&with_blank, "CORRECTION-UNCONFIRMED"));
+    assert!(names_rule(&with_scan, "CORRECTION-CONFIRMED"));
     platform.stop().await;
 }

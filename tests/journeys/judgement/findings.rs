@@ -4,8 +4,8 @@ use serde_json::{Value, json};
 
 use super::platform::{
     AUTHORITY, EXPORTER, INSPECTOR, OTHER_COMPANY, OWN_OFFICER, Person, Platform, TO_KAZAKHSTAN,
-    TO_SAUDI_ARABIA, mark_as_not_met, names_rule, refusal_of, sample_car, sample_car_with_defect,
-    text,
+    TO_SAUDI_ARABIA, list_findings, mark_as_not_met, names_rule, refusal_of, sample_car,
+    sample_car_with_defect, text,
 };
 
 const FLOOD_RULE: &str = "SA-COND-01";
@@ -161,5 +161,31 @@ async fn report_that_the_holder_did_not_order_asks_an_authority_and_bans_nothing
             "FAILED_INSPECTION UNORDERED_REPORT"
         ]
     );
+    platform.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn failure_in_an_unordered_report_holds_in_every_tenant_until_its_body_passes_the_car() {
+    let platform = Platform::with_car(sample_car(TO_KAZAKHSTAN)).await;
+    let stranger = Person {
+        tenant: "second",
+        ..OWN_OFFICER
+    };
+    let request = json!({ "vins": [platform.car["vehicle"]["vin"]] });
+    let mut failure = platform.report_of_day(25);
+    failure["client"] = json!(OTHER_COMPANY);
+    mark_as_not_met(&mut failure, "identity.appearance");
+
+    platform.submit_report(failure).await;
+    let elsewhere = platform
+        .post(stranger, "/v1/inspections:batchFind", request)
+        .await;
+    platform.submit_report(platform.report_of_day(26)).await;
+
+    assert_eq!(
+        list_findings(&elsewhere["results"][0]),
+        ["FAILED_INSPECTION OTHER_TENANT"]
+    );
+    assert_eq!(platform.findings().await, [""; 0]);
     platform.stop().await;
 }

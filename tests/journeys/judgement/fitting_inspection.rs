@@ -1,8 +1,8 @@
-//! The inspection fits the vehicle: its axles are stated, and its reading stands above a seller's round number.
+//! The inspection fits the vehicle: every axle is tested, and what the inspector read stands above the registry and above a seller's round number.
 
 use serde_json::{Value, json};
 
-use super::platform::{EXPORTER, Platform, TO_KAZAKHSTAN, sample_car, text};
+use super::platform::{EXPORTER, Platform, TO_KAZAKHSTAN, refusal_of, sample_car, text};
 
 const HEAVY_TRUCK: &str = "04";
 
@@ -74,4 +74,43 @@ async fn inspectors_reading_stands_above_the_rounded_mileage_of_a_list() {
         assert_eq!(view["odometerHistory"][0]["kilometres"], 45_780);
         platform.stop().await;
     }
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn second_report_cannot_leave_out_an_axle() {
+    let mut truck = sample_car(HEAVY_TRUCK);
+    truck["vehicle"]
+        .as_object_mut()
+        .unwrap()
+        .remove("axle_count");
+    let platform = Platform::with_car(truck).await;
+    let mut report = platform.report_of_day(25);
+    report["vehicle"]["axles"] = json!(2);
+    let measurements = report["measurements"].as_array_mut().unwrap();
+    measurements.retain(|measurement| !text(&measurement["position"]).starts_with("axle3"));
+
+    let inspection = platform.submit_report(report).await;
+
+    assert_eq!(inspection["verdict"], "VERDICT_REFERRED");
+    assert!(inspection["items"].to_string().contains("counts 3"));
+    platform.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn registry_that_contradicts_the_inspector_suspends_the_certificate() {
+    let mut car = sample_car(TO_KAZAKHSTAN);
+    let mut first_registered = car["vehicle"]["first_registered"].clone();
+    car["inspection"]["registration"] = json!({ "first_registered": first_registered });
+    let platform = Platform::with_car(car).await;
+
+    first_registered["year"] = json!(2023);
+    platform
+        .change_vehicle("firstRegistered", first_registered)
+        .await;
+
+    assert_ne!(refusal_of(&platform.reserve().await), "");
+    platform
+        .wait_for_suspension("CHECK-REGISTRY-UNLIKE-INSPECTION")
+        .await;
+    platform.stop().await;
 }

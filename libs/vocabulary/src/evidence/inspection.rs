@@ -59,6 +59,9 @@ pub struct Inspection {
     /// Values of the registration certificate that the inspector attests.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub registration: Option<AttestedRegistration>,
+    /// Number of axles that were tested; `None` in evidence that an earlier release gathered.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub axles: Option<u32>,
 }
 
 /// The body that issued a report, as it was registered at that time.
@@ -96,6 +99,41 @@ pub struct AttestedRegistration {
     pub use_nature: String,
     /// `LHD` or `RHD`; empty if not attested.
     pub steering: String,
+}
+
+impl AttestedRegistration {
+    /// The fields in which these values and those of the registry cannot both be true.
+    pub fn find_differences(&self, registered: &Self) -> Vec<&'static str> {
+        let dates_differ = |left: Option<PartialDate>, right: Option<PartialDate>| {
+            left.zip(right).is_some_and(|(left, right)| {
+                left.last() < right.first() || right.last() < left.first()
+            })
+        };
+        let texts_differ =
+            |left: &str, right: &str| !left.is_empty() && !right.is_empty() && left != right;
+
+        [
+            (
+                "first_registered",
+                dates_differ(self.first_registered, registered.first_registered),
+            ),
+            (
+                "manufactured",
+                dates_differ(self.manufactured, registered.manufactured),
+            ),
+            (
+                "use_nature",
+                texts_differ(&self.use_nature, &registered.use_nature),
+            ),
+            (
+                "steering",
+                texts_differ(&self.steering, &registered.steering),
+            ),
+        ]
+        .into_iter()
+        .filter_map(|(field, differs)| differs.then_some(field))
+        .collect()
+    }
 }
 
 impl Inspection {

@@ -204,10 +204,10 @@ mod tests {
                 Some((50_000, 20_000)),
             ),
             (
-                "the seller rounded 4.56 to 5万",
+                "the seller rounded 11.56 to 12万",
                 &[
-                    (50_000, "2026-01-20", "DECLARED"),
-                    (45_600, "2026-02-10", "INSPECTION"),
+                    (120_000, "2026-01-20", "DECLARED"),
+                    (115_600, "2026-02-10", "INSPECTION"),
                 ],
                 None,
             ),

@@ -360,7 +360,7 @@ async fn certificate_issued_before_the_checks_existed_stays_valid(db: Database) 
     let (_, decision) = read_case_and_decision(&db, &case_id).await;
     let mut decision = serde_json::to_value(&decision).unwrap();
     let checks = decision.as_object_mut().unwrap().remove("checks");
-    assert_eq!(checks, Some(3.into()));
+    assert_eq!(checks, Some(4.into()));
 
     on!(&db, |pool| sqlx::query(WRITE)
         .bind(Json(&decision))

@@ -135,7 +135,7 @@ pub(super) async fn show_result(
     let mut kind = report.vehicle_kind();
     let sheet = fetch_inspection_checklist(&context, &kind).await?;
 
-    // If the axles of this report are in doubt, the next form asks for them.
+    // If the axles of this report are in doubt, the next form takes them from the registry anew, or asks for them.
     if inspection
         .items
         .iter()

@@ -41,16 +41,32 @@ impl Assessment {
 
     /// Refers the axles of a heavy vehicle to a person, although the inspector confirmed them. The caller found that nobody has
     /// stated their number, so the inspector confirmed only our assumption.
-    pub(crate) fn refer_assumed_axles(&mut self) {
-        let confirmed = self
+    pub(crate) fn refer_assumed_axles(&mut self, catalogue: &Catalogue) {
+        let is_confirmed = self
+            .items
+            .iter()
+            .any(|result| result.item == AXLES_ITEM && result.verdict == ItemVerdict::Pass);
+        if is_confirmed {
+            self.refer_axles(catalogue, AXLES_ASSUMED);
+        }
+    }
+
+    /// Refers the number of axles to a person.
+    pub(crate) fn refer_axles(&mut self, catalogue: &Catalogue, reason: &str) {
+        let Some(item) = catalogue.item(AXLES_ITEM) else {
+            return;
+        };
+
+        let referral = ItemResult::new(item, "", ItemVerdict::Refer, reason);
+        match self
             .items
             .iter_mut()
-            .find(|result| result.item == AXLES_ITEM && result.verdict == ItemVerdict::Pass);
-        if let Some(result) = confirmed {
-            result.verdict = ItemVerdict::Refer;
-            AXLES_ASSUMED.clone_into(&mut result.reason);
-            self.verdict = overall_verdict(&self.items);
+            .find(|result| result.item == AXLES_ITEM)
+        {
+            Some(result) => *result = referral,
+            None => self.items.push(referral),
         }
+        self.verdict = overall_verdict(&self.items);
     }
 }
 

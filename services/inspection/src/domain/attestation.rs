@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 use tongguan_vocabulary::PartialDate;
-use tongguan_vocabulary::evidence::{AdmittedBy, IssuingBody};
+use tongguan_vocabulary::evidence::{self, AdmittedBy, IssuingBody};
 
 use super::inspection_body::InspectionBody;
 use super::notice::{Notice, NoticeCode};
@@ -29,27 +29,9 @@ impl AttestedRegistration {
     /// Returns a notice that names the attested values which contradict the registry; `None` if all agree. The report is
     /// not refused, because the inspector may be right.
     pub(crate) fn compare_with_registry(&self, registered: &Self) -> Option<Notice> {
-        let use_nature_differs = !self.use_nature.is_empty()
-            && !registered.use_nature.is_empty()
-            && self.use_nature != registered.use_nature;
-        let steering_differs = self
-            .steering
-            .zip(registered.steering)
-            .is_some_and(|(attested, stored)| attested != stored);
-
-        let mut fields = Vec::new();
-        if are_different_dates(self.first_registered, registered.first_registered) {
-            fields.push("first_registered");
-        }
-        if are_different_dates(self.manufactured, registered.manufactured) {
-            fields.push("manufactured");
-        }
-        if use_nature_differs {
-            fields.push("use_nature");
-        }
-        if steering_differs {
-            fields.push("steering");
-        }
+        let fields = self
+            .to_evidence()
+            .find_differences(&registered.to_evidence());
         if fields.is_empty() {
             return None;
         }
@@ -60,12 +42,20 @@ impl AttestedRegistration {
         );
         Some(Notice::new(NoticeCode::RegistrationDiffers, message))
     }
-}
 
-/// True if both dates are stated and cannot mean the same day.
-fn are_different_dates(left: Option<PartialDate>, right: Option<PartialDate>) -> bool {
-    left.zip(right)
-        .is_some_and(|(left, right)| left.last() < right.first() || right.last() < left.first())
+    fn to_evidence(&self) -> evidence::AttestedRegistration {
+        let steering = match self.steering {
+            Some(SteeringSide::Left) => "LHD",
+            Some(SteeringSide::Right) => "RHD",
+            None => "",
+        };
+        evidence::AttestedRegistration {
+            first_registered: self.first_registered,
+            manufactured: self.manufactured,
+            use_nature: self.use_nature.clone(),
+            steering: steering.to_owned(),
+        }
+    }
 }
 
 impl InspectionBody {

@@ -4,7 +4,7 @@
 //! report, and only an authority dismisses one.
 
 use std::cmp::Reverse;
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use tongguan_vocabulary::Tenant;
 use tongguan_vocabulary::evidence::{AdmittedBy, CarFinding, FindingKind, FindingSource};
@@ -23,56 +23,87 @@ pub(crate) struct TenantInspection {
     pub(crate) inspection: Inspection,
 }
 
+struct FindingInReport<'a> {
+    kind: FindingKind,
+    source: FindingSource,
+    inspection: &'a Inspection,
+}
+
+impl FindingInReport<'_> {
+    fn to_car_finding(&self) -> CarFinding {
+        // Other tenants see the id, so it must not name the report.
+        let mut id =
+            sha256_hex(format!("{}/{}", self.inspection.id, self.kind.as_str()).as_bytes());
+        id.truncate(ID_DIGITS);
+
+        CarFinding {
+            kind: self.kind,
+            source: self.source,
+            date: Some(self.inspection.report.date),
+            id,
+        }
+    }
+}
+
 /// The findings about one car, as `reader` sees them. `reports` holds the latest test first. Of findings with the same kind and
 /// source, the one that was stored last is kept.
 pub(crate) fn derive_car_findings(
     reader: &Tenant,
     reports: &[TenantInspection],
 ) -> Vec<CarFinding> {
-    let mut found: Vec<(FindingKind, FindingSource, &Inspection)> = Vec::new();
-    let mut counting = Vec::new();
-
+    let mut by_tenant: BTreeMap<&Tenant, Vec<&Inspection>> = BTreeMap::new();
     for TenantInspection { tenant, inspection } in reports {
-        let is_own = tenant == reader;
-        let source = if inspection.is_by_admitted_body() || is_own && !inspection.is_unordered {
-            FindingSource::Inspection
-        } else if is_own {
-            FindingSource::UnorderedReport
-        } else {
-            FindingSource::OtherTenant
-        };
-        found.extend(
-            inspection
-                .lasting_findings()
-                .map(|kind| (kind, source, inspection)),
-        );
+        by_tenant.entry(tenant).or_default().push(inspection);
+    }
 
-        // Another tenant's failure stands in the register of bars.
-        if is_own && !inspection.is_unordered {
-            counting.push(inspection);
-        } else if is_own && inspection.verdict == Verdict::Failed {
-            found.push((FindingKind::FailedInspection, source, inspection));
+    let mut found = Vec::new();
+    for (tenant, reports) in by_tenant {
+        for (kind, inspection) in find_in_reports_of_one_tenant(&reports) {
+            let source = inspection.to_finding_source(tenant == reader);
+            found.push(FindingInReport {
+                kind,
+                source,
+                inspection,
+            });
         }
     }
-    found.extend(
-        find_defects_passed_by_other_body(&counting)
-            .into_iter()
-            .map(|inspection| {
-                (
-                    FindingKind::PassedByOtherBody,
-                    FindingSource::Inspection,
-                    inspection,
-                )
-            }),
-    );
 
-    found.retain(|(_, _, inspection)| inspection.findings_dismissed_because.is_empty());
-    found.sort_by_key(|&(kind, source, inspection)| (kind, source, Reverse(inspection.id)));
-    found.dedup_by_key(|&mut (kind, source, _)| (kind, source));
+    found.retain(|finding| finding.inspection.findings_dismissed_because.is_empty());
+    found.sort_by_key(|finding| (finding.kind, finding.source, Reverse(finding.inspection.id)));
+    found.dedup_by_key(|finding| (finding.kind, finding.source));
+    found.iter().map(FindingInReport::to_car_finding).collect()
+}
+
+/// Each finding with the report that states it. `reports` holds the latest test first.
+fn find_in_reports_of_one_tenant<'a>(
+    reports: &[&'a Inspection],
+) -> Vec<(FindingKind, &'a Inspection)> {
+    let mut found = Vec::new();
+    let mut satisfied_bodies = BTreeSet::new();
+    for &inspection in reports {
+        found.extend(inspection.lasting_findings().map(|kind| (kind, inspection)));
+
+        // The failure of an ordered report stands in the register of bars instead.
+        let body = inspection.report.body;
+        if inspection.verdict.is_pass() {
+            satisfied_bodies.insert(body);
+        } else if inspection.is_unordered
+            && inspection.verdict == Verdict::Failed
+            && !satisfied_bodies.contains(&body)
+        {
+            found.push((FindingKind::FailedInspection, inspection));
+        }
+    }
+
+    let ordered: Vec<&Inspection> = reports
+        .iter()
+        .copied()
+        .filter(|inspection| !inspection.is_unordered)
+        .collect();
+    for inspection in find_defects_passed_by_other_body(&ordered) {
+        found.push((FindingKind::PassedByOtherBody, inspection));
+    }
     found
-        .into_iter()
-        .map(|(kind, source, inspection)| inspection.to_car_finding(kind, source))
-        .collect()
 }
 
 /// The reports with a defect that only another body has tested since. `reports` holds the one that counts first.
@@ -136,8 +167,13 @@ impl Inspection {
         })
     }
 
-    /// True if the car failed, or was referred for something that the inspector saw or measured. A missing answer is no defect.
+    /// True if the car failed, also by its body's verdict alone, or was referred for something that the inspector saw or measured.
+    /// A missing answer is no defect.
     fn has_open_defect(&self) -> bool {
+        if self.report.claimed == Some(Verdict::Failed) || !self.differences.is_empty() {
+            return true;
+        }
+
         self.assessment
             .items
             .iter()
@@ -154,16 +190,13 @@ impl Inspection {
             .is_some_and(|body| body.admitted_by == AdmittedBy::Authority)
     }
 
-    fn to_car_finding(&self, kind: FindingKind, source: FindingSource) -> CarFinding {
-        // Other tenants see the id, so it must not name the report.
-        let mut id = sha256_hex(format!("{}/{}", self.id, kind.as_str()).as_bytes());
-        id.truncate(ID_DIGITS);
-
-        CarFinding {
-            kind,
-            source,
-            date: Some(self.report.date),
-            id,
+    fn to_finding_source(&self, is_of_readers_tenant: bool) -> FindingSource {
+        if self.is_by_admitted_body() || is_of_readers_tenant && !self.is_unordered {
+            FindingSource::Inspection
+        } else if is_of_readers_tenant {
+            FindingSource::UnorderedReport
+        } else {
+            FindingSource::OtherTenant
         }
     }
 }

@@ -30,6 +30,7 @@ use crate::domain::picture::{HashedPhoto, PerceptualHash};
 use crate::domain::registry_comparison::RegisteredVehicle;
 use crate::domain::report::{Report, sha256_hex};
 use crate::domain::signature::{Signature, SignatureError, SignatureErrorCause, verify_signature};
+use crate::domain::vehicle::Category;
 use crate::domain::verdict::Verdict;
 use crate::error::Error;
 use crate::store::{JudgedReport, document};
@@ -42,7 +43,7 @@ struct ValidationContext {
     bodies: HashMap<Uuid, InspectionBody>,
     /// Inspections that the reports refer to.
     earlier: HashMap<Uuid, Inspection>,
-    /// Current inspections of each vehicle that is tested again, the newest first.
+    /// Current inspections of each vehicle that is tested again or can have more than two axles, the newest first.
     current: HashMap<Vin, Vec<Inspection>>,
     /// Evidence whose bytes are stored here: SHA-256 and perceptual hash.
     evidence: HashMap<String, Option<PerceptualHash>>,
@@ -119,9 +120,11 @@ impl Service {
             .filter_map(|request| Some(request.replaces.as_ref()?.0));
         let repeated_ids = reports().filter_map(|report| report.reinspection_of);
         let earlier_ids = sorted_unique(replaced_ids.chain(repeated_ids));
-        let retested_vins = sorted_unique(
+        let vins_with_history = sorted_unique(
             reports()
-                .filter(|report| report.reinspection_of.is_some())
+                .filter(|report| {
+                    report.reinspection_of.is_some() || report.vehicle.category != Category::M1
+                })
                 .map(|report| report.vehicle.vin),
         );
         let hashes = sorted_unique(
@@ -140,7 +143,7 @@ impl Service {
                 .collect(),
             current: self
                 .store
-                .find_current_inspections(tenant, &retested_vins)
+                .find_current_inspections(tenant, &vins_with_history)
                 .await?,
             evidence: self.store.find_stored_evidence(tenant, &hashes).await?,
         })
@@ -303,9 +306,7 @@ impl Service {
             return Err(Invalid(vec![to_report_violation(FieldError::new("date", text))]).into());
         }
 
-        if report.vehicle.axles_assumed && registered.axles.is_none() {
-            checked.assessment.refer_assumed_axles();
-        }
+        self.refer_doubtful_axles(request, registered, stored, &mut checked.assessment);
 
         let body = checked.body;
         let mut inspection = self.new_inspection(request, checked, stored);
@@ -359,6 +360,36 @@ impl Service {
             thresholds: self.config.anomalies.clone(),
             reason,
         })
+    }
+
+    /// Refers a report to a person if an axle may not have been tested: nobody stated their number, or another report counts more.
+    fn refer_doubtful_axles(
+        &self,
+        request: &SubmitRequest,
+        registered: &RegisteredVehicle,
+        stored: &ValidationContext,
+        assessment: &mut Assessment,
+    ) {
+        let vehicle = &request.report.vehicle;
+        let catalogue = self.catalogues.in_force_on(request.report.test_date());
+        if vehicle.axles_assumed && registered.axles.is_none() {
+            assessment.refer_assumed_axles(catalogue);
+        }
+
+        let replaced = request.replaces.as_ref().map(|(id, _)| *id);
+        let mut others = stored.current.get(&vehicle.vin).into_iter().flatten();
+        let with_more_axles = others.find(|other| {
+            Some(other.id) != replaced
+                && !other.is_unordered
+                && other.report.vehicle.axles > vehicle.axles
+        });
+        if let Some(other) = with_more_axles {
+            let reason = format!(
+                "this report tests {} axles, but that of {} counts {}: test every axle, or correct that report",
+                vehicle.axles, other.report.date, other.report.vehicle.axles
+            );
+            assessment.refer_axles(catalogue, &reason);
+        }
     }
 
     /// Builds the inspection to store from a report that passed its checks, with a new id.

@@ -10,6 +10,7 @@ use crate::test_env::{TestEnv, VIN, passing_report, sample_station};
 
 on_every_database! { tongguan_inspection::migrations();
     finding_reaches_other_tenants_but_no_sandbox,
+    failure_that_another_body_passed_is_shown_in_every_tenant,
     signed_finding_of_an_admitted_body_counts_in_every_tenant,
     dismissal_by_an_authority_ends_a_finding_and_tells_the_tenant,
 }
@@ -126,4 +127,40 @@ async fn dismissal_by_an_authority_ends_a_finding_and_tells_the_tenant(db: Datab
     );
     assert_eq!(stored.car_findings, []);
     assert_eq!(env.event_kinds().await.last().unwrap(), "FINDINGS_CHANGED");
+}
+
+async fn failure_that_another_body_passed_is_shown_in_every_tenant(db: Database) {
+    let env = TestEnv::start(db).await;
+    let strict_body = env.register_station().await;
+    let registration = pb::RegisterBodyRequest {
+        body: Some(pb::InspectionBody {
+            organisation: "91310000MA1K000002".into(),
+            ..sample_station()
+        }),
+        ..Default::default()
+    };
+    let other_body = env
+        .client
+        .clone()
+        .register_body(env.request(registration))
+        .await
+        .unwrap()
+        .into_inner();
+    // No item fails: the body fails the car by its own verdict.
+    let mut failure = passing_report(&strict_body, "R-1", VIN);
+    failure.set_claimed_verdict(pb::Verdict::Failed);
+
+    env.submit(failure).await.unwrap();
+    env.submit(passing_report(&other_body, "R-2", VIN))
+        .await
+        .unwrap();
+
+    assert_eq!(
+        findings_in(&env, "acme").await,
+        ["PASSED_BY_OTHER_BODY INSPECTION"]
+    );
+    assert_eq!(
+        findings_in(&env, "other").await,
+        ["PASSED_BY_OTHER_BODY OTHER_TENANT"]
+    );
 }

@@ -4,6 +4,7 @@
 //! Each contradiction becomes a reason of the decision, with all compared values.
 
 mod field;
+mod inspected;
 mod records;
 mod self_declared;
 mod table;
@@ -24,7 +25,7 @@ pub const RULE_ID_PREFIX: &str = "CHECK-";
 ///
 /// Increase it by one when you add checks. Each check names its first version, so that old decisions are replayed with their own
 /// checks.
-pub const VERSION: u32 = 3;
+pub const VERSION: u32 = 4;
 
 /// Code of the document that shows an exporter's filing.
 pub const FILING_APPROVAL: &str = "filing-approval";

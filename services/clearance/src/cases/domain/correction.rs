@@ -186,10 +186,20 @@ impl Case {
             .collect()
     }
 
-    /// Returns true if a current document of the case has a file whose SHA-256 is not among `known_files`.
+    /// Returns true if a current document of the case has a file whose SHA-256 is not among `known_files`. A blank file and our
+    /// own print do not count.
     pub fn has_file_other_than(&self, known_files: &BTreeSet<String>) -> bool {
-        self.current_documents()
-            .any(|document| !known_files.contains(&document.sha256))
+        let shows_nothing = |index| {
+            self.provenance.as_ref().is_some_and(|provenance| {
+                provenance.blank_files.contains(&index) || provenance.own_prints.contains(&index)
+            })
+        };
+
+        self.documents.iter().enumerate().any(|(index, document)| {
+            document.is_current()
+                && !known_files.contains(&document.sha256)
+                && !shows_nothing(index)
+        })
     }
 }
 
@@ -224,7 +234,7 @@ pub struct ChangedValues {
     pub avoid_ban: bool,
 }
 
-/// What the exporter gains by changed values.
+/// The exporter's gain from changed values.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Gain {
     /// Nothing.

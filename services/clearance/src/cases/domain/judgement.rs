@@ -38,7 +38,7 @@ pub(in crate::cases) struct JudgementInput<'a> {
     pub(in crate::cases) day: Date,
 }
 
-/// What the rules in force say about the current evidence.
+/// The result of the rules in force for the current evidence.
 #[derive(Clone, Copy)]
 pub(in crate::cases) struct RulesResult<'a> {
     pub(in crate::cases) reconciliation: &'a Reconciliation,
@@ -47,7 +47,7 @@ pub(in crate::cases) struct RulesResult<'a> {
     pub(in crate::cases) changed_values: &'a ChangedValues,
 }
 
-/// What stands against a car on one day, beyond the reasons that its decision knew.
+/// The objections to a car on one day, beyond the reasons that its decision knew.
 #[derive(Debug, Clone)]
 pub struct Judgement {
     stamp: CaseStamp,

@@ -39,7 +39,7 @@ impl Cases {
         }
     }
 
-    /// What a reader must be told about the car of a tenant's case.
+    /// The findings to disclose about the car of a tenant's case.
     pub(crate) async fn read_findings(&self, tenant: &Tenant, case: &Case) -> Vec<CarFinding> {
         let evidence = self.read_available_evidence(tenant, case.vin).await;
         disclose_findings(case, &evidence.gathered, evidence.unreachable.is_empty())

@@ -282,16 +282,41 @@ impl DocumentFileStore {
         .await
     }
 
-    /// Notes in each case which of its documents have a stored file, and whether an authority recorded its compliance status. The
-    /// cases are submitted, so their files no longer count as unattached.
+    /// Like [`Self::note_provenance`], for cases that are submitted: their files no longer count as unattached.
     pub(crate) async fn fill_provenance(
         &self,
         tenant: &Tenant,
-        cases: Vec<&mut Case>,
+        mut cases: Vec<&mut Case>,
     ) -> Result<()> {
+        let files = self.note_provenance(tenant, &mut cases).await?;
+
+        let attached: BTreeSet<(&str, &str)> = cases
+            .iter()
+            .flat_map(|case| {
+                let exporter = case.exporter.code.as_str();
+                case.documents
+                    .iter()
+                    .map(move |document| (exporter, document.sha256.as_str()))
+            })
+            .collect();
+        let attached_files: Vec<(&str, &str)> = files
+            .iter()
+            .map(|file| (file.exporter.as_str(), file.sha256.as_str()))
+            .filter(|file| attached.contains(file))
+            .collect();
+        self.release_upload_quota(tenant, &attached_files).await
+    }
+
+    /// Notes in each case which of its documents have a stored file, and whether an authority recorded its compliance status.
+    /// Returns the stored files with the hashes of those documents.
+    pub(crate) async fn note_provenance(
+        &self,
+        tenant: &Tenant,
+        cases: &mut [&mut Case],
+    ) -> Result<Vec<DocumentFile>> {
         let mut hashes = BTreeSet::new();
         let mut exporters_with_status = BTreeSet::new();
-        for case in &cases {
+        for case in cases.iter() {
             hashes.extend(
                 case.current_documents()
                     .map(|document| document.sha256.as_str()),
@@ -300,27 +325,16 @@ impl DocumentFileStore {
                 exporters_with_status.insert(case.exporter.code.as_str());
             }
         }
-        let files = self.find_files_by_hash(tenant, hashes).await?;
+        let mut files = self.find_files_by_hash(tenant, hashes).await?;
+        files.retain(|file| file.erased_at.is_none());
         let recorded_by_authority = self
             .find_exporters_with_official_status(exporters_with_status)
             .await?;
 
         let stored_files: BTreeMap<(&str, &str), &DocumentFile> = files
             .iter()
-            .filter(|file| file.erased_at.is_none())
             .map(|file| ((file.exporter.as_str(), file.sha256.as_str()), file))
             .collect();
-        let mut attached_files: Vec<(&str, &str)> = Vec::new();
-        for case in &cases {
-            for document in &case.documents {
-                let file = (case.exporter.code.as_str(), document.sha256.as_str());
-                if stored_files.contains_key(&file) {
-                    attached_files.push(file);
-                }
-            }
-        }
-        self.release_upload_quota(tenant, &attached_files).await?;
-
         for case in cases {
             let exporter = case.exporter.code.as_str();
             let mut provenance = Provenance {
@@ -334,7 +348,7 @@ impl DocumentFileStore {
             }
             case.provenance = Some(provenance);
         }
-        Ok(())
+        Ok(files)
     }
 
     /// Those of the exporters for which an authority recorded a compliance status. Such a compliance status has the empty realm.

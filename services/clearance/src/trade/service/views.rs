@@ -223,6 +223,16 @@ impl Trade {
                 unreachable: unreachable.clone(),
             });
         }
+
+        // The clerk learns of a blank file or an unsealed print before the case is submitted.
+        let mut in_preparation: Vec<&mut Case> = records
+            .iter_mut()
+            .map(|car| &mut car.current)
+            .filter(|case| case.can_be_submitted())
+            .collect();
+        self.file_store
+            .note_provenance(tenant, &mut in_preparation)
+            .await?;
         Ok(records)
     }
 

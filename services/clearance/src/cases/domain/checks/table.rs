@@ -11,6 +11,7 @@ use super::field::{
     MODEL_YEAR, ODOMETER, POWER, POWERTRAIN, REGISTERED_ABROAD, REPORT_END, SEATS, SUBMITTED,
     TRANSFER, VALUE, field,
 };
+use super::inspected::find_registry_unlike_inspection;
 use super::records::{find_damage_missed_by_inspection, find_total_loss, find_unclear_damage};
 use super::{
     CheckRule, ConsistencyCheck, ContradictionSeverity, Explanation, FILING_APPROVAL, Remedy,
@@ -109,6 +110,7 @@ pub(super) const CHECKS: &[ConsistencyCheck] = &[
     check("INSPECTED-IN-FUTURE", Impossible, Order(INSPECTED, SUBMITTED), Remedy::Inspection),
     check("INSPECTED-BEFORE-REGISTRATION", Doubtful, Order(FIRST_REGISTERED, INSPECTED), Remedy::Inspection),
     check("REPORT-ENDS-BEFORE-INSPECTION", Impossible, Order(INSPECTED, REPORT_END), Remedy::Inspection),
+    ConsistencyCheck { since: 4, ..check("REGISTRY-UNLIKE-INSPECTION", Doubtful, Custom(find_registry_unlike_inspection), Remedy::Registration) },
     check("BATTERY-HEALTH", Doubtful, Outside(BATTERY_HEALTH, [1.0, 100.0], VehicleSelector::All), Remedy::Inspection),
     check("METER-FILLER", Doubtful, Outside(ODOMETER, [1.0, 1_500_000.0], VehicleSelector::All), Remedy::Inspection),
     check("ODOMETER-WENT-BACK", Doubtful, Custom(find_odometer_rollback), Remedy::Document("odometer-explanation")),

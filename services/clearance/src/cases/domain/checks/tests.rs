@@ -110,6 +110,10 @@ type Change = fn(&mut Dossier);
 /// Each change to the ordinary car, with the checks that detect it.
 const TABLE: &[(Change, &[&str])] = &[
     (
+        |d| (d.vehicle.axle_count, d.inspection.axles) = (Some(3), Some(2)),
+        &["REGISTRY-UNLIKE-INSPECTION"],
+    ),
+    (
         |d| d.case.trip.arrival = "2026-03-19".parse().ok(),
         &["ARRIVAL-BEFORE-DEPARTURE", "ARRIVAL-BEFORE-LADING"],
     ),

@@ -28,7 +28,7 @@ pub(crate) enum Purpose {
     Declaration,
 }
 
-/// What all cars that are judged together share.
+/// The input that all cars of one review or call share.
 #[derive(Clone, Copy)]
 pub(super) struct JudgingContext<'a> {
     pub(super) tenant: &'a Tenant,

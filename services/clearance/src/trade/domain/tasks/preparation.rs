@@ -15,6 +15,8 @@ use crate::cases::domain::state_chart::State;
 use crate::cases::domain::text::is_foreign_language;
 use crate::cases::domain::verdict::{RuleEffect, RuleVerdict};
 
+/// The reason that warns of a blank file. It blocks nothing, so no missing document shows it.
+const BLANK_FILE_RULE: &str = "DOC-BLANK-FILE";
 /// The tasks that come before the decision.
 const KINDS: [TaskKind; 6] = [
     TaskKind::Vehicle,
@@ -273,11 +275,14 @@ fn documents_task(situation: TaskListInput<'_>, assessment: &Assessment) -> Task
         requirements.push(MissingItem::required_from_exporter(translation.code()));
     }
 
-    task_with_requirements(
-        TaskKind::Documents,
-        TaskAction::AttachDocuments,
-        requirements,
-    )
+    Task {
+        reasons: find_reasons(assessment, |reason| reason.rule_id() == BLANK_FILE_RULE),
+        ..task_with_requirements(
+            TaskKind::Documents,
+            TaskAction::AttachDocuments,
+            requirements,
+        )
+    }
 }
 
 /// Describes a document that the rules ask for: who must supply it, the fault of an attached one, and when it is no longer

@@ -1,0 +1,92 @@
+//! Compares the registry with what the inspector read and counted. The exporter can change the registry after the test.
+
+use serde_json::{Value, json};
+use tongguan_vocabulary::evidence::AttestedRegistration;
+
+use super::Explanation;
+use super::field::CaseValues;
+
+/// Reports the values of the registry that the inspection report contradicts.
+pub(super) fn find_registry_unlike_inspection(values: &CaseValues<'_>) -> Option<Explanation> {
+    let gathered = values.gathered?;
+    let (vehicle, inspection) = (gathered.vehicle.as_ref()?, gathered.inspection.as_ref()?);
+
+    let mut differences = Vec::new();
+    if let Some(attested) = &inspection.registration {
+        let registered = AttestedRegistration {
+            first_registered: vehicle.first_registered,
+            manufactured: vehicle.manufactured,
+            use_nature: vehicle.use_nature.clone(),
+            steering: vehicle.steering.clone(),
+        };
+        for field in attested.find_differences(&registered) {
+            differences.push(Difference {
+                field,
+                registered: json!(registered)[field].take(),
+                inspected: json!(attested)[field].take(),
+            });
+        }
+    }
+    if let Some((registered, tested)) = vehicle.axle_count.zip(inspection.axles)
+        && registered != tested
+    {
+        differences.push(Difference {
+            field: "axles",
+            registered: registered.into(),
+            inspected: tested.into(),
+        });
+    }
+    if differences.is_empty() {
+        return None;
+    }
+
+    let (en, zh): (Vec<_>, Vec<_>) = differences.iter().map(Difference::describe).unzip();
+    Some(Explanation {
+        facts: differences.iter().flat_map(Difference::to_facts).collect(),
+        en: en.join("; "),
+        zh: zh.join("；"),
+    })
+}
+
+struct Difference {
+    field: &'static str,
+    registered: Value,
+    inspected: Value,
+}
+
+impl Difference {
+    /// The difference in English and in Chinese.
+    fn describe(&self) -> (String, String) {
+        let (en, zh) = match self.field {
+            "first_registered" => ("the first registration", "初次登记日期"),
+            "manufactured" => ("the ex-factory date", "出厂日期"),
+            "use_nature" => ("the use", "使用性质"),
+            "steering" => ("the steering side", "方向盘位置"),
+            "axles" => ("the number of axles", "车轴数"),
+            field => (field, field),
+        };
+        let Self {
+            registered,
+            inspected,
+            ..
+        } = self;
+        (
+            format!(
+                "{en} is {registered} in the registry, but {inspected} in the inspection report"
+            ),
+            format!("{zh}登记为{registered}，检测报告却记载为{inspected}"),
+        )
+    }
+
+    fn to_facts(&self) -> [String; 2] {
+        let Self {
+            field,
+            registered,
+            inspected,
+        } = self;
+        [
+            format!("vehicle.{field} = {registered}"),
+            format!("inspection.{field} = {inspected}"),
+        ]
+    }
+}
