@@ -161,7 +161,7 @@ impl Stream<'_> {
 
         let mut commands = Vec::new();
         let outcome = decompress_with_limit(&[self.data], MAX_BLANK_PAGE_BYTES, |piece| {
-            commands.extend_from_slice(piece)
+            commands.extend_from_slice(piece);
         });
         matches!(outcome, DecompressionOutcome::Fits(_)) && !draws_something(&commands)
     }
