@@ -28,6 +28,9 @@ const GOOD_VALUES = {
   "ev.state_of_health": 90,
 };
 
+/** An electronic seal is a further revision of a PDF. The print alone documents nothing. */
+const SEAL = "\n999 0 obj\n<< >>\nstream\nBT (Seal) Tj ET\nendstream\nendobj\nstartxref\n0\n%%EOF\n";
+
 /** @param {Page} page @param {string} name */
 const section = (page, name) => page.locator(".top .sections").getByRole("link", { name, exact: true });
 /** @param {Page} page @param {string} name */
@@ -53,7 +56,7 @@ const confirmCodes = async (user) => {
 };
 
 /**
- * On the page of the papers of chosen cars: prints a paper, and uploads that print as its sealed scan.
+ * On the page of the papers of chosen cars: prints a paper, seals it, and uploads it.
  * @param {User} user
  * @param {string} kind
  * @param {Record<string, string>} fields What the issuer wrote into the paper, by label.
@@ -63,8 +66,9 @@ const sealPaper = async (user, kind, fields) => {
   await paper.waitFor();
   await user.look(`papers-${kind}`);
 
-  const buffer = await download(user, paper.getByRole("link", { name: /PDF/ }).first());
-  assert.equal(buffer.subarray(0, 4).toString(), "%PDF");
+  const print = await download(user, paper.getByRole("link", { name: /PDF/ }).first());
+  assert.equal(print.subarray(0, 4).toString(), "%PDF");
+  const buffer = Buffer.concat([print, Buffer.from(SEAL)]);
 
   const [chooser] = await Promise.all([user.page.waitForEvent("filechooser"), user.click(paper.locator("input[type=file]"))]);
   await chooser.setFiles({ name: "扫描件.pdf", mimeType: "application/pdf", buffer });
