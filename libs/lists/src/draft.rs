@@ -471,9 +471,7 @@ pub(crate) fn values_agree(first: &Value, second: &Value) -> bool {
             (first - second).abs() < 1.0
         }
         (Value::Number(first), Value::Number(second)) => are_near(*first, *second),
-        (Value::Date(first), Value::Date(second)) => {
-            first.first() <= second.last() && second.first() <= first.last()
-        }
+        (Value::Date(first), Value::Date(second)) => first.overlaps(*second),
         _ => match (first.kilometres(), second.kilometres()) {
             (Some(first), Some(second)) => are_near(first.into(), second.into()),
             _ => first == second,

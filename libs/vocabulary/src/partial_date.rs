@@ -95,6 +95,11 @@ impl PartialDate {
         self.fill_unknown_parts(12, 31)
     }
 
+    /// True if both dates can mean the same day.
+    pub fn overlaps(self, other: Self) -> bool {
+        self.first() <= other.last() && other.first() <= self.last()
+    }
+
     /// The exact day, if the date is known to the day.
     pub fn exact(self) -> Option<Date> {
         (self.day != 0).then(|| self.first())

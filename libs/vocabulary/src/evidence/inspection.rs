@@ -105,9 +105,8 @@ impl AttestedRegistration {
     /// The fields in which these values and those of the registry cannot both be true.
     pub fn find_differences(&self, registered: &Self) -> Vec<&'static str> {
         let dates_differ = |left: Option<PartialDate>, right: Option<PartialDate>| {
-            left.zip(right).is_some_and(|(left, right)| {
-                left.last() < right.first() || right.last() < left.first()
-            })
+            left.zip(right)
+                .is_some_and(|(left, right)| !left.overlaps(right))
         };
         let texts_differ =
             |left: &str, right: &str| !left.is_empty() && !right.is_empty() && left != right;

@@ -2,7 +2,6 @@
 //!
 //! A car that is sold from one tenant to another has the same VIN and identifiers in both, which raises no alarm.
 
-use tongguan_vocabulary::PartialDate;
 use tongguan_vocabulary::evidence::{normalise_identifier, reading_tolerance_km};
 
 use super::identifier::IdentifierKind;
@@ -201,10 +200,11 @@ impl Vehicle {
     fn contradicting_permanent_fields(&self, other: &Self) -> Vec<&'static str> {
         let mut fields = Vec::new();
 
-        if are_different_dates(
-            self.details.first_registered,
-            other.details.first_registered,
-        ) {
+        if !self
+            .details
+            .first_registered
+            .overlaps(other.details.first_registered)
+        {
             fields.push("first_registered");
         }
 
@@ -232,9 +232,4 @@ impl Vehicle {
             .map(|identifier| normalise_identifier(&identifier.value))
             .collect()
     }
-}
-
-/// True if two dates, which may lack the day or the month, cannot mean the same day.
-fn are_different_dates(left: PartialDate, right: PartialDate) -> bool {
-    left.last() < right.first() || right.last() < left.first()
 }
