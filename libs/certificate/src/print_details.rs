@@ -25,7 +25,7 @@ pub struct PrintDetails<'a> {
     pub verification_page: String,
     /// Who stands behind the facts of the decision.
     pub sources: Option<Sources>,
-    /// What is known against the car on the day of printing.
+    /// The findings about the car on the day of printing.
     pub findings: Vec<CarFinding>,
 }
 

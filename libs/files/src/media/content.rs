@@ -35,14 +35,14 @@ const OWN_MARKS: [&[u8]; 2] = [b"/Producer (Tongguan)", b"/TGCERT+"];
 /// Held while a picture is decoded, so that concurrent uploads need the memory of one.
 static DECODER: Mutex<()> = Mutex::new(());
 
-/// What can be said about the content of a file without reading it.
+/// The class of a file's content. Classifying a file reads none of its text.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum FileContent {
-    /// It shows nothing.
+    /// The file has no visible text, figure or picture.
     Blank,
-    /// This program wrote it, and nobody has added a seal or a signature.
+    /// This program wrote the file, and nobody has added a seal or a signature.
     OwnPrint,
-    /// It may show anything.
+    /// The file has other content, or cannot be decoded.
     Unread,
 }
 

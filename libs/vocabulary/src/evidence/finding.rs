@@ -8,7 +8,7 @@ use crate::PartialDate;
 /// One thing that a buyer or an officer must know about a car.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct CarFinding {
-    /// What was found.
+    /// The defect or alert.
     pub kind: FindingKind,
     /// Who says so.
     pub source: FindingSource,
@@ -18,7 +18,7 @@ pub struct CarFinding {
     pub id: String,
 }
 
-/// What was found.
+/// The kind of defect or alert.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "SCREAMING_SNAKE_CASE")]
 pub enum FindingKind {

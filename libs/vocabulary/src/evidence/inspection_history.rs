@@ -1,4 +1,4 @@
-//! What the inspection service knows about a car: the report that counts, and the findings of all reports.
+//! The inspection history of a car: the report that counts, and the findings of all reports.
 
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 

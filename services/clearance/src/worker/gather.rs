@@ -61,7 +61,7 @@ impl Worker {
             .map(|progress| &mut progress.update.tracked.case);
         if let Err(error) = self
             .file_store
-            .fill_provenance(tenant, cases.collect())
+            .note_provenance_and_release_quota(tenant, cases.collect())
             .await
         {
             tracing::warn!(%error, "the stored files of cases could not be read; they are tried again when their leases end");

@@ -283,7 +283,7 @@ impl DocumentFileStore {
     }
 
     /// Like [`Self::note_provenance`], for cases that are submitted: their files no longer count as unattached.
-    pub(crate) async fn fill_provenance(
+    pub(crate) async fn note_provenance_and_release_quota(
         &self,
         tenant: &Tenant,
         mut cases: Vec<&mut Case>,

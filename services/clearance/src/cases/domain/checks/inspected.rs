@@ -9,7 +9,8 @@ use super::field::CaseValues;
 /// Reports the values of the registry that the inspection report contradicts.
 pub(super) fn find_registry_unlike_inspection(values: &CaseValues<'_>) -> Option<Explanation> {
     let gathered = values.gathered?;
-    let (vehicle, inspection) = (gathered.vehicle.as_ref()?, gathered.inspection.as_ref()?);
+    let vehicle = gathered.vehicle.as_ref()?;
+    let inspection = gathered.inspection.as_ref()?;
 
     let mut differences = Vec::new();
     if let Some(attested) = &inspection.registration {
