@@ -51,12 +51,9 @@ impl Installation {
 
     async fn start(folder: TempFolder, urls: BTreeMap<Role, String>) -> Self {
         let database_url = async |role: Role| urls[&role].clone();
-        let roles = Box::pin(SplitSuite::start_with(
-            Settings::in_folder(&folder.0),
-            &[],
-            database_url,
-        ))
-        .await;
+        let mut settings = Settings::in_folder(&folder.0);
+        settings.gateway.service.webhook_private_addresses = true;
+        let roles = Box::pin(SplitSuite::start_with(settings, &[], database_url)).await;
 
         let config = tongguan_storage::Config {
             url: urls[&Role::Gateway].clone(),
@@ -219,7 +216,7 @@ fn inspection_body(code: &str) -> Value {
 macro_rules! on_both_databases {
     ($($scenario:ident),+ $(,)?) => {$(
         mod $scenario {
-            use super::Installation;
+            use crate::accounts::Installation;
 
             #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
             async fn sqlite() {
@@ -238,6 +235,9 @@ macro_rules! on_both_databases {
         }
     )+};
 }
+
+// After the macro, which it uses too.
+mod rights;
 
 on_both_databases!(
     set_up_link_works_only_once_and_marks_its_tenant_as_having_no_authority,

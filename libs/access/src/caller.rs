@@ -128,9 +128,16 @@ impl Caller {
             .then(|| organisation.unwrap_or(&self.subject))
     }
 
-    /// True if the caller may see the data of this party.
+    /// True if the caller's [party](Self::party) is an inspection body. A body may have any credit code, so that code never
+    /// makes it the exporter or the agent of a record.
+    pub fn is_inspection_body(&self) -> bool {
+        let trades = self.has_role(Role::Exporter) || self.has_role(Role::MarketplaceAgent);
+        self.party().is_some() && !trades
+    }
+
+    /// True if the caller may see the data of this exporter or agent.
     pub fn can_see_party(&self, party: &str) -> bool {
-        self.party().is_none_or(|own| own == party)
+        self.party().is_none_or(|own| own == party) && !self.is_inspection_body()
     }
 
     /// The tenant in the caller's token, also while the caller works on another tenant's data.

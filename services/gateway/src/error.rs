@@ -368,6 +368,9 @@ fn code_and_reason_for_account_error(refusal: &AccountError) -> (Code, ErrorReas
         AccountError::TooManyAccounts => (Code::FailedPrecondition, ErrorReason::TooManyAccounts),
         AccountError::BodyRegistered => (Code::AlreadyExists, ErrorReason::BodyRegistered),
         AccountError::BodyOfAuthority => (Code::PermissionDenied, ErrorReason::BodyOfAuthority),
+        AccountError::BodyOfAnotherCompany => {
+            (Code::PermissionDenied, ErrorReason::BodyOfAnotherCompany)
+        }
     }
 }
 

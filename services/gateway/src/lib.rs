@@ -16,6 +16,7 @@ mod paging;
 mod peers;
 mod readiness;
 mod retention;
+mod rights;
 mod sandbox;
 mod secret;
 mod store;

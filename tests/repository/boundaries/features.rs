@@ -30,10 +30,10 @@ pub(super) fn features_of(package: &str) -> Features {
 }
 
 const GATEWAY: Features = &[
-    ("accounts", &[]),
     ("audit", &[]),
     ("events", &[]),
     ("sandbox", &[]),
+    ("accounts", &["events", "sandbox"]),
     ("readiness", &["events", "sandbox"]),
     (
         "edge",

@@ -109,6 +109,8 @@ accounts-save-roles = Save roles
 accounts-reset = Create a link for a new password
 accounts-remove = Remove
 accounts-remove-hint = The person is signed out at once and cannot sign in again. What they did stays in the records.
+accounts-withdraw-links = Also withdraw the buyers' links that this person created
+accounts-hand-over-hint = After a new password or a removal, the person's invitations, keys and webhooks end. The buyers' links pass to you.
 accounts-remove-confirm = Yes, remove { $login }
 accounts-list-separator = { ", " }
 
@@ -145,6 +147,7 @@ refusal-role-not-grantable = You can give only roles that you have, and manage o
 refusal-too-many-accounts = There are 1,000 accounts or open invitations. Remove some first.
 refusal-body-registered = This inspection body is registered already. Ask for an invitation that names it.
 refusal-body-of-authority = An authority admitted this inspection body, so the exporter cannot give access in its name. Ask the operator of the installation.
+refusal-body-of-another-company = The platform or another company brought this inspection body in, so you cannot give access in its name. Ask whoever registered it.
 violation-login-characters = Use only letters, digits and . _ - @ +, without spaces.
 violation-past = { $value } is in the past. Use { $today } (today in China) or a later day.
 violation-body-is-company = This is the code of the company that invites you. Enter the code of the inspection body.

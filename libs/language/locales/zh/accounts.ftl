@@ -109,6 +109,8 @@ accounts-save-roles = 保存角色
 accounts-reset = 生成重置密码链接
 accounts-remove = 移除
 accounts-remove-hint = 对方将立即退出且无法再登录，其办理记录仍会保留。
+accounts-withdraw-links = 同时撤回此人创建的买家链接
+accounts-hand-over-hint = 重设密码或移除账号后，此人的邀请、密钥和 Webhook 随即失效，买家链接转由您负责。
 accounts-remove-confirm = 确认移除 { $login }
 accounts-list-separator = 、
 
@@ -145,6 +147,7 @@ refusal-role-not-grantable = 您只能授予自己拥有的角色，也只能管
 refusal-too-many-accounts = 账号或待接受的邀请已达 1000 个。请先移除一部分。
 refusal-body-registered = 该检测机构已登记。请邀请人选择该机构后重新生成邀请链接。
 refusal-body-of-authority = 该检测机构由主管部门登记，出口企业不能以其名义开通账号。请联系系统运营方。
+refusal-body-of-another-company = 该检测机构由平台或其他企业引入，您不能以其名义开通账号。请联系登记该机构的一方。
 violation-login-characters = 只能使用汉字、字母、数字和 . _ - @ +，不能有空格。
 violation-past = { $value } 已经过去，请填写 { $today }（中国当日）或更晚的日期。
 violation-body-is-company = 这是邀请方公司的代码。请填写检测机构自己的代码。

@@ -265,6 +265,13 @@ impl ExportTrade for TradeHandlers {
         buyer_links::withdraw_buyer_link(&self.buyer_links, request).await
     }
 
+    async fn hand_over_buyer_links(
+        &self,
+        request: Request<pb::HandOverBuyerLinksRequest>,
+    ) -> RpcResult<pb::HandOverBuyerLinksResponse> {
+        buyer_links::hand_over_buyer_links(&self.buyer_links, request).await
+    }
+
     async fn read_buyer_view(
         &self,
         request: Request<pb::ReadBuyerViewRequest>,

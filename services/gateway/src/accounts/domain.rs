@@ -6,6 +6,8 @@ use tongguan_access::{Caller, Grant, Role};
 use tongguan_vocabulary::Tenant;
 use uuid::Uuid;
 
+use crate::rights;
+
 /// Prefix of the secret of every session. It tells a session from a token or an API key.
 pub(crate) const SESSION_PREFIX: &str = "tgs_";
 pub(crate) const SESSION_LIFETIME: Duration = Duration::hours(12);
@@ -44,6 +46,9 @@ pub(crate) struct Membership {
     pub(crate) company: Organisation,
     /// The country of the person who invited. So a caller abroad cannot leave the rules for data abroad by an invitation.
     pub(crate) region: Option<String>,
+    /// True for an inspector whom an officer or the operator invited. A body that it registers works for the whole tenant.
+    #[serde(default)]
+    pub(crate) is_invited_by_officer: bool,
 }
 
 impl Membership {
@@ -51,9 +56,10 @@ impl Membership {
         self.roles.contains(&Role::InspectionBody)
     }
 
-    /// True if the caller's lists show this person.
+    /// True if the caller administers this person's company and region.
     pub(crate) fn is_visible_to(&self, caller: &Caller) -> bool {
-        self.tenant == caller.tenant && caller.can_see_party(&self.company.code)
+        self.tenant == caller.tenant
+            && rights::administers(caller, &self.company.code, self.region.as_deref())
     }
 }
 
@@ -76,6 +82,19 @@ impl Account {
         grant.organisation = (!code.is_empty()).then(|| code.clone());
         grant.region.clone_from(&membership.region);
         grant
+    }
+
+    /// The caller that this person is when signed in.
+    pub(crate) fn to_caller(&self) -> Caller {
+        let grant = self.to_token_grant();
+        let scopes = grant.roles.iter().flat_map(|role| role.scopes());
+
+        Caller {
+            scopes: scopes.copied().collect(),
+            organisation: grant.organisation,
+            roles: grant.roles,
+            ..Caller::new(self.membership.tenant.clone(), &self.login)
+        }
     }
 }
 
@@ -131,6 +150,39 @@ pub(crate) struct Invitation {
     pub(crate) expires_at: OffsetDateTime,
 }
 
+/// The fate of the buyers' links of a person whose account is removed or reset.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum LinkDisposal {
+    /// The administrator takes them over. Buyers have them, so they keep working.
+    HandOver,
+    Withdraw,
+}
+
+/// An inspection body that no authority admitted.
+pub(crate) struct TenantsBody {
+    pub(crate) organisation: Organisation,
+    /// Credit code of the company whose invitation registered the body. Empty for an officer's, and for those of release
+    /// 21ef3525.
+    pub(crate) invited_by: String,
+    pub(crate) registered_at: OffsetDateTime,
+}
+
+impl TenantsBody {
+    /// True if an invitation of this company registered the body. `first_inspector` is the first account that the body ever
+    /// had; it stands in if the body names no company.
+    pub(crate) fn is_invited_by(&self, company: &str, first_inspector: Option<&Account>) -> bool {
+        if !self.invited_by.is_empty() {
+            return self.invited_by == company;
+        }
+
+        // One call registers the body and creates that account.
+        first_inspector.is_some_and(|inspector| {
+            inspector.membership.company.code == company
+                && (inspector.created_at - self.registered_at).abs() < Duration::MINUTE
+        })
+    }
+}
+
 /// Why a request about an account is refused.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum AccountError {
@@ -175,6 +227,11 @@ pub enum AccountError {
         "an authority admitted this inspection body, so the exporter cannot give access in its name"
     )]
     BodyOfAuthority,
+    /// The caller's company did not bring this body in, so it must not control accounts in its name.
+    #[error(
+        "the platform or another company brought this inspection body in, so you cannot give access in its name; ask whoever registered it"
+    )]
+    BodyOfAnotherCompany,
 }
 
 /// Returns the form in which a login is stored and compared.

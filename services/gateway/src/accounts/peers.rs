@@ -2,19 +2,21 @@
 
 use std::time::Duration;
 
+use time::OffsetDateTime;
 use tongguan_access::{Access, Identity};
-use tongguan_api::clearance::v1::DeclareNoAuthorityRequest;
 use tongguan_api::clearance::v1::export_clearance_client::ExportClearanceClient;
+use tongguan_api::clearance::v1::export_trade_client::ExportTradeClient;
+use tongguan_api::clearance::v1::{DeclareNoAuthorityRequest, HandOverBuyerLinksRequest};
 use tongguan_api::inspection::v1::inspection_intake_client::InspectionIntakeClient;
 use tongguan_api::inspection::v1::{
     AdmittedBy, InspectionBody, ListBodiesRequest, RegisterBodyRequest,
 };
-use tongguan_rpc::{Channel, Invalid, PeerError};
+use tongguan_rpc::{Channel, Invalid, PeerError, wire};
 use tongguan_vocabulary::Tenant;
 use tonic::Code;
 
 use crate::Error;
-use crate::accounts::domain::{AccountError, Organisation};
+use crate::accounts::domain::{Account, AccountError, LinkDisposal, Organisation, TenantsBody};
 use crate::peers::{Peers, call_with_timeout};
 
 const TIMEOUT: Duration = Duration::from_secs(10);
@@ -53,6 +55,27 @@ impl AccountPeerClients {
         Ok(())
     }
 
+    /// Passes the buyers' links of a person to `successor`, and withdraws them if asked to.
+    pub(crate) async fn hand_over_buyer_links(
+        &self,
+        account: &Account,
+        successor: &str,
+        disposal: LinkDisposal,
+    ) -> Result<(), Error> {
+        let membership = &account.membership;
+        let message = HandOverBuyerLinksRequest {
+            exporter_code: membership.company.code.clone(),
+            person: account.login.clone(),
+            successor: successor.to_owned(),
+            withdraw: disposal == LinkDisposal::Withdraw,
+        };
+        let request = self.identity.request(&membership.tenant, message);
+
+        let mut client = ExportTradeClient::new(self.clearance.clone());
+        call_with_timeout("clearance", TIMEOUT, client.hand_over_buyer_links(request)).await?;
+        Ok(())
+    }
+
     /// Registers a body as admitted by the tenant itself.
     pub(crate) async fn register_inspection_body(
         &self,
@@ -87,7 +110,7 @@ impl AccountPeerClients {
         &self,
         tenant: &Tenant,
         credit_code: &str,
-    ) -> Result<Organisation, Error> {
+    ) -> Result<TenantsBody, Error> {
         let message = ListBodiesRequest {
             organisation: credit_code.to_owned(),
             ..ListBodiesRequest::default()
@@ -106,7 +129,13 @@ impl AccountPeerClients {
         if body.admitted_by() == AdmittedBy::Authority {
             return Err(AccountError::BodyOfAuthority.into());
         }
-        Ok(to_organisation(body))
+
+        let registered_at = body.create_time.as_ref().and_then(wire::instant);
+        Ok(TenantsBody {
+            registered_at: registered_at.unwrap_or(OffsetDateTime::UNIX_EPOCH),
+            invited_by: body.invited_by.clone(),
+            organisation: to_organisation(body),
+        })
     }
 }
 

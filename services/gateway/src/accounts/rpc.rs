@@ -88,7 +88,8 @@ impl Accounts for AccountHandlers {
     ) -> Result<Response<pb::Account>, Status> {
         let caller = caller(&request)?;
         let id = wire::parse_id("account", &request.get_ref().account)?;
-        let account = self.accounts.remove_account(&caller, id).await?;
+        let links = wire::parse_link_disposal(request.get_ref().withdraw_links);
+        let account = self.accounts.remove_account(&caller, id, links).await?;
         Ok(Response::new(wire::encode_account(account)))
     }
 
@@ -98,7 +99,11 @@ impl Accounts for AccountHandlers {
     ) -> Result<Response<pb::Invitation>, Status> {
         let caller = caller(&request)?;
         let id = wire::parse_id("account", &request.get_ref().account)?;
-        let (invitation, secret) = self.accounts.create_password_reset(&caller, id).await?;
+        let links = wire::parse_link_disposal(request.get_ref().withdraw_links);
+        let (invitation, secret) = self
+            .accounts
+            .create_password_reset(&caller, id, links)
+            .await?;
         Ok(Response::new(pb::Invitation {
             secret,
             ..wire::encode_invitation(invitation)
@@ -165,9 +170,10 @@ impl Accounts for AccountHandlers {
         let request = request.into_inner();
         let invitation = self.accounts.look_up_invitation(&request.secret).await?;
 
-        // The note is for administrators, not for the invited person.
+        // The note and the inviter's login are for administrators, not for the invited person.
         Ok(Response::new(pb::Invitation {
             note: String::new(),
+            created_by: String::new(),
             ..wire::encode_invitation(invitation)
         }))
     }

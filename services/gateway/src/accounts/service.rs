@@ -221,6 +221,7 @@ impl AccountService {
                 &new_hash,
                 reset_invitation,
                 &session.to_session_record(),
+                self.clock_and_ids.clock.now(),
             )
             .await?;
         Ok(session)
@@ -230,12 +231,18 @@ impl AccountService {
     async fn register_inspection_body(
         &self,
         invitation: &Invitation,
-        body: InspectionBodyDetails,
+        mut body: InspectionBodyDetails,
     ) -> Result<Organisation, Error> {
         let membership = &invitation.membership;
         if !body.organisation.is_empty() && body.organisation == membership.company.code {
             return Err(AccountError::BodyIsCompany.into());
         }
+
+        body.invited_by = if membership.is_invited_by_officer {
+            String::new()
+        } else {
+            membership.company.code.clone()
+        };
 
         // With this key an invitation registers one body at most, and a repeated request finds that body again.
         let idempotency_key = format!("invitation-{}", invitation.id);

@@ -1,6 +1,7 @@
 //! SQL of accounts.
 
 mod account_row;
+mod belongings;
 mod invitations;
 mod sessions;
 
@@ -14,6 +15,7 @@ use tongguan_vocabulary::Tenant;
 use uuid::Uuid;
 
 use self::account_row::AccountRow;
+use self::belongings::{end_keys_and_webhooks, loses_rights};
 use self::invitations::{consume_invitation, delete_invitations_made_by, delete_password_resets};
 use self::sessions::{delete_sessions_of, insert_session};
 use crate::Error;
@@ -98,6 +100,28 @@ impl AccountStore {
         Ok(rows.into_iter().map(Account::from).collect())
     }
 
+    /// Returns the first account that an inspection body ever had in a tenant, also if it was removed.
+    pub(crate) async fn find_first_inspector(
+        &self,
+        tenant: &Tenant,
+        body: &str,
+    ) -> Result<Option<Account>, Error> {
+        const SQL: &str = "select id, login, password_hash, membership, created_at
+            from accounts
+            where tenant_id = $1 and membership -> 'organisation' ->> 'code' = $2
+            order by created_at, id";
+
+        let rows: Vec<AccountRow> = on!(&self.db, |pool| sqlx::query_as(SQL)
+            .bind(tenant.as_str())
+            .bind(body)
+            .fetch_all(pool)
+            .await)?;
+        Ok(rows
+            .into_iter()
+            .map(Account::from)
+            .find(|account| account.membership.is_inspector()))
+    }
+
     /// Uses up an invitation, and stores its account with a first session.
     pub(crate) async fn create_account(
         &self,
@@ -142,13 +166,15 @@ impl AccountStore {
         })
     }
 
-    /// Replaces a password, ends all sessions of its account, and starts a new one. A reset uses up its invitation.
+    /// Replaces a password, ends all sessions of its account, and starts a new one. A reset uses up its invitation, and ends
+    /// what was created under the old password, which somebody else may have known.
     pub(crate) async fn replace_password(
         &self,
         account_with_old_hash: &AccountWithPassword,
         new_hash: &str,
         reset_invitation: Option<&Invitation>,
         session: &NewSession,
+        now: OffsetDateTime,
     ) -> Result<(), Error> {
         const UPDATE: &str = "update accounts set password_hash = $3
             where id = $1 and password_hash = $2 and removed_at is null";
@@ -158,6 +184,8 @@ impl AccountStore {
         transaction!(self.db, Error, |tx| {
             if let Some(invitation) = reset_invitation {
                 consume_invitation(tx, invitation).await?;
+                delete_invitations_made_by(tx, account).await?;
+                end_keys_and_webhooks(tx, account, now).await?;
             }
 
             let updated = execute!(&mut *tx, |connection| sqlx::query(UPDATE)
@@ -177,8 +205,13 @@ impl AccountStore {
     }
 
     /// Stores the changed roles or organisation of an account. Also revokes its password reset links and the invitations that
-    /// it created, because they were granted under the old rights.
-    pub(crate) async fn update_membership(&self, account: &Account) -> Result<(), Error> {
+    /// it created, because they were granted under the old rights. If it loses rights, its keys and webhooks end too.
+    pub(crate) async fn update_membership(
+        &self,
+        before: &Account,
+        account: &Account,
+        now: OffsetDateTime,
+    ) -> Result<(), Error> {
         const UPDATE: &str = "update accounts set membership = $2 where id = $1";
 
         transaction!(self.db, Error, |tx| {
@@ -187,12 +220,15 @@ impl AccountStore {
                 .bind(Json(&account.membership))
                 .execute(&mut **connection))?;
 
+            if loses_rights(before, account) {
+                end_keys_and_webhooks(tx, before, now).await?;
+            }
             delete_password_resets(tx, &account.login).await?;
-            delete_invitations_made_by(tx, account).await
+            delete_invitations_made_by(tx, before).await
         })
     }
 
-    /// Removes an account with its password, its sessions and its invitations.
+    /// Removes an account with its password, sessions, invitations, keys and webhooks.
     pub(crate) async fn remove_account(
         &self,
         account: &Account,
@@ -212,6 +248,7 @@ impl AccountStore {
 
             delete_password_resets(tx, &account.login).await?;
             delete_invitations_made_by(tx, account).await?;
+            end_keys_and_webhooks(tx, account, now).await?;
             delete_sessions_of(tx, account).await
         })
     }

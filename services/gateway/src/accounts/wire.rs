@@ -7,7 +7,9 @@ use tongguan_api::inspection::v1::InspectionBody;
 use tongguan_rpc::{Invalid, Violations, wire};
 use uuid::Uuid;
 
-use crate::accounts::domain::{Account, Invitation, InvitationKind, Organisation, normalise_login};
+use crate::accounts::domain::{
+    Account, Invitation, InvitationKind, LinkDisposal, Organisation, normalise_login,
+};
 use crate::accounts::service::{Credentials, InvitationRequest, Session};
 
 const MIN_LOGIN_CHARS: usize = 2;
@@ -111,6 +113,14 @@ pub(crate) fn parse_roles_request(
     let roles = parse_roles(&mut violations, &request.roles);
 
     Ok((violations.finish_with(id)?, roles))
+}
+
+pub(crate) fn parse_link_disposal(withdraw_links: bool) -> LinkDisposal {
+    if withdraw_links {
+        LinkDisposal::Withdraw
+    } else {
+        LinkDisposal::HandOver
+    }
 }
 
 pub(crate) fn parse_id(field: &str, text: &str) -> Result<Uuid, Invalid> {
@@ -259,6 +269,7 @@ pub(crate) fn encode_invitation(invitation: Invitation) -> pb::Invitation {
         note: invitation.note,
         login: invitation.login,
         expire_time: Some(wire::timestamp(invitation.expires_at)),
+        created_by: invitation.created_by,
         secret: String::new(),
     }
 }

@@ -7,6 +7,7 @@ use tongguan_vocabulary::{Tenant, Vin};
 use uuid::Uuid;
 
 use crate::hash_chain::sha256_of_lines;
+use crate::rights::is_outside_mainland_china;
 
 /// Maximum number of subjects in one entry; a batch of 1,000 VINs is a single call.
 pub(crate) const MAX_SUBJECTS: usize = 20;
@@ -51,11 +52,6 @@ impl AuditRecord {
             && self.code == 0
             && self.vin_fields + self.personal_fields > 0
     }
-}
-
-/// True if the caller's region is outside mainland China. Chinese law draws this border, so Hong Kong and Macao are abroad.
-pub(crate) fn is_outside_mainland_china(region: &str) -> bool {
-    !region.is_empty() && region != "CN"
 }
 
 /// Returns the name under which the log has a vehicle or a resource, however the caller wrote it: a VIN in capitals, and an id

@@ -22,8 +22,9 @@ use super::privacy::{
 };
 use super::size_limit::{CapturedRequest, SizeLimitedBody};
 use crate::Error;
-use crate::audit::domain::{AuditRecord, TenantAuditRecord, is_outside_mainland_china};
+use crate::audit::domain::{AuditRecord, TenantAuditRecord};
 use crate::audit::service::AuditRecorder;
+use crate::rights::is_outside_mainland_china;
 use crate::unix_micros::to_unix_micros;
 
 /// The name of an unknown method is the client's text, so the audit log keeps only this much of it.

@@ -18,6 +18,7 @@ use super::Protocol;
 use super::failure::{self, FailureSummary, JsonErrorStatus};
 use crate::audit::service::receive_batch;
 use crate::events::request_log::store::{LoggedRequest, RequestStore};
+use crate::rights::owner_key;
 
 pub(crate) const REQUEST_ID_HEADER: &str = "x-request-id";
 /// Calls that read the log are not logged. Otherwise a program that polls for a request would fill the log.
@@ -111,7 +112,7 @@ impl RequestLog {
         let message = message.chars().filter(|letter| *letter != '\0');
         let request = LoggedRequest {
             id: self.ids.next(),
-            exporter: caller.party().unwrap_or_default().to_owned(),
+            exporter: owner_key(&caller),
             request_id: id.chars().take(MAX_ID_CHARS).collect(),
             caller: caller.subject.clone(),
             method: method.to_owned(),

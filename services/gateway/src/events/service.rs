@@ -18,6 +18,7 @@ use crate::events::domain::{EventFeed, EventReader, FeedEvent, RetentionPolicy};
 use crate::events::metrics::FeedOutages;
 use crate::events::peers::FeedClients;
 use crate::events::store::{EventPage, EventStore};
+use crate::rights::owner_key;
 use crate::store::{read_resume_token, release_lease};
 
 /// Maximum number of events per transaction.
@@ -51,11 +52,15 @@ pub(crate) struct EventLog {
 
 /// Returns the reader that decides which events the caller sees: all of its tenant, or only those of its own organisation.
 pub(crate) fn event_reader_for(caller: &Caller) -> EventReader {
-    match caller.party().map(str::to_owned) {
-        None => EventReader::Tenant,
-        Some(party) if caller.has_role(Role::MarketplaceAgent) => EventReader::Agent(party),
-        Some(party) if caller.has_role(Role::Exporter) => EventReader::Exporter(party),
-        Some(party) => EventReader::Guest(party),
+    let owner = owner_key(caller);
+    if owner.is_empty() {
+        EventReader::Tenant
+    } else if caller.is_inspection_body() {
+        EventReader::Guest(owner)
+    } else if caller.has_role(Role::MarketplaceAgent) {
+        EventReader::Agent(owner)
+    } else {
+        EventReader::Exporter(owner)
     }
 }
 

@@ -8,7 +8,7 @@ mod deliveries;
 mod endpoints;
 mod metrics;
 
-pub(crate) use self::endpoints::ReencryptionCounts;
+pub(crate) use self::endpoints::{ReencryptionCounts, stop_endpoints_created_by};
 
 use serde_json::{Map, Value};
 use sqlx::types::Json;

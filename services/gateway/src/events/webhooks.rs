@@ -137,6 +137,7 @@ impl WebhookService {
             not_before: None,
             created: now,
             owner: event_reader_for(caller),
+            created_by: caller.subject.clone(),
         };
 
         self.store
@@ -333,7 +334,7 @@ impl WebhookService {
 
         let delivery = self
             .store
-            .insert_test_delivery(&request, tenant, &delivery)
+            .insert_test_delivery(&request, tenant, &delivery, &caller.subject)
             .await?;
         self.wake.notify_one();
         Ok(delivery)

@@ -25,6 +25,7 @@ use crate::readiness::domain::{AnswerOptions, CheckedRow, Job, JobUploadPart};
 use crate::readiness::service::{CheckedCar, ReadinessService};
 use crate::readiness::store::{JobStore, NewJob, RowToRetry};
 use crate::readiness::wire::jobs as wire;
+use crate::rights::owner_key;
 use crate::store::release_lease;
 
 /// Cars per round. A round must be far shorter than the lease.
@@ -86,7 +87,7 @@ impl JobService {
         };
         let new_job = NewJob {
             job: &job,
-            party: caller.party().unwrap_or_default(),
+            party: &owner_key(caller),
             list_details: None,
             cars: &submission.rows,
         };

@@ -27,6 +27,7 @@ use crate::events::store::EventStore;
 use crate::readiness::domain::{
     CheckedRow, Job, JobState, JobUploadPart, MAX_TRIES, ParsedListDetails,
 };
+use crate::rights::owner_key;
 use crate::store::parse_tenant;
 use crate::unix_micros::to_unix_micros;
 
@@ -410,8 +411,8 @@ impl JobStore {
         let row: Option<JobRow> = on!(&self.db, |pool| sqlx::query_as(SQL)
             .bind(caller.tenant.as_str())
             .bind(id)
-            .bind(caller.party().unwrap_or_default())
-            .bind(caller.own_exporter_code().is_none())
+            .bind(owner_key(caller))
+            .bind(caller.own_exporter_code().is_none() && !caller.is_inspection_body())
             .fetch_optional(pool)
             .await)?;
         Ok(row.map(Job::try_from).transpose()?)
@@ -435,7 +436,7 @@ impl JobStore {
         let rows: Vec<JobRow> = on!(&self.db, |pool| sqlx::query_as(SQL)
             .bind(caller.tenant.as_str())
             .bind(before.unwrap_or(Uuid::max()))
-            .bind(caller.party().unwrap_or_default())
+            .bind(owner_key(caller))
             .bind(i64::from(limit))
             .fetch_all(pool)
             .await)?;

@@ -105,8 +105,7 @@ impl ApiKeyExchange {
 }
 
 fn token_grant_for_api_key(key: &ApiKey) -> Grant {
-    let mut grant =
-        Grant::new(key.tenant.clone(), format!("key:{}", key.id)).lifetime(TOKEN_LIFETIME);
+    let mut grant = Grant::new(key.tenant.clone(), key.subject()).lifetime(TOKEN_LIFETIME);
     grant.roles = key
         .roles
         .iter()

@@ -12,6 +12,7 @@ use tongguan_vocabulary::{ClockAndIds, ClockOffset};
 
 use crate::Error;
 use crate::idempotency::IdempotencyKey;
+use crate::rights::manages_key;
 use crate::sandbox::domain::{ApiKey, derive_secret, format_api_key};
 use crate::sandbox::store::SandboxStore;
 use crate::secret::hash_secret;
@@ -140,6 +141,7 @@ impl SandboxService {
             organisation: caller.organisation.clone(),
             secret_sha256: hash_secret(&derive_secret(&self.master_key, id)),
             created: now,
+            created_by: caller.subject.clone(),
             revoked: None,
         };
         let key = self.store.create_api_key(&request, &key).await?;
@@ -157,7 +159,9 @@ impl SandboxService {
     }
 
     pub(crate) async fn list_api_keys(&self, caller: &Caller) -> Result<Vec<ApiKey>, Error> {
-        self.store.list_api_keys(&caller.tenant).await
+        let mut keys = self.store.list_api_keys(&caller.tenant).await?;
+        keys.retain(|key| manages_key(caller, key.organisation.as_deref()));
+        Ok(keys)
     }
 
     pub(crate) async fn revoke_api_key(
@@ -165,6 +169,11 @@ impl SandboxService {
         caller: &Caller,
         id: uuid::Uuid,
     ) -> Result<ApiKey, Error> {
+        let key = self.store.find_api_key(id).await?;
+        if !key.is_some_and(|key| manages_key(caller, key.organisation.as_deref())) {
+            return Err(Error::KeyNotFound(id));
+        }
+
         let now = self.clock_and_ids.clock.without_offset().now();
         self.store.revoke_api_key(&caller.tenant, id, now).await
     }

@@ -16,7 +16,7 @@ use crate::store::parse_tenant;
 macro_rules! select_keys {
     ($from:literal) => {
         concat!(
-            "select tenant_id, id, label, roles, organisation, secret_sha256, created_at, revoked_at ",
+            "select tenant_id, id, label, roles, organisation, secret_sha256, created_at, created_by, revoked_at ",
             $from
         )
     };
@@ -31,6 +31,7 @@ struct ApiKeyRow {
     organisation: Option<String>,
     secret_sha256: String,
     created_at: Instant,
+    created_by: String,
     revoked_at: Option<Instant>,
 }
 
@@ -46,6 +47,7 @@ impl TryFrom<ApiKeyRow> for ApiKey {
             organisation: row.organisation,
             secret_sha256: row.secret_sha256,
             created: row.created_at.0,
+            created_by: row.created_by,
             revoked: row.revoked_at.map(|at| at.0),
         })
     }
@@ -148,8 +150,8 @@ impl SandboxStore {
         const COUNT: &str =
             "select count(id) from api_keys where tenant_id = $1 and revoked_at is null";
         const INSERT: &str = "insert into api_keys (tenant_id, id, label, roles, organisation, secret_sha256, created_at,
-                revoked_at)
-            values ($1, $2, $3, $4, $5, $6, $7, null)";
+                created_by)
+            values ($1, $2, $3, $4, $5, $6, $7, $8)";
 
         transaction!(self.db, Error, |tx| {
             if let Some(id) = request.replay::<Uuid>(tx).await? {
@@ -172,6 +174,7 @@ impl SandboxStore {
                 .bind(&key.organisation)
                 .bind(&key.secret_sha256)
                 .bind(Instant(key.created))
+                .bind(&key.created_by)
                 .execute(&mut **connection))?;
             request.store_response(tx, &key.id).await?;
             Ok(key.clone())
@@ -200,21 +203,13 @@ impl SandboxStore {
         id: Uuid,
         now: OffsetDateTime,
     ) -> Result<ApiKey, Error> {
-        const REVOKE: &str = "update api_keys
-            set revoked_at = $3
-            where tenant_id = $1 and id = $2 and revoked_at is null";
-
         transaction!(self.db, Error, |tx| {
-            execute!(&mut *tx, |connection| sqlx::query(REVOKE)
-                .bind(tenant.as_str())
-                .bind(id)
-                .bind(Instant(now))
-                .execute(&mut **connection))?;
+            mark_key_revoked(tx, tenant, id, now).await?;
             read_api_key(tx, tenant, id).await
         })
     }
 
-    /// Returns a key by its id alone, because the key determines the tenant. Only the HTTP server may call this.
+    /// Returns a key by its id alone, because the key determines the tenant.
     pub(crate) async fn find_api_key(&self, id: Uuid) -> Result<Option<ApiKey>, Error> {
         const SQL: &str = select_keys!("from api_keys where id = $1");
 
@@ -224,6 +219,53 @@ impl SandboxStore {
             .await)?;
         Ok(row.map(ApiKey::try_from).transpose()?)
     }
+}
+
+/// Revokes the keys of an organisation that `creator` created, and those that were created with these keys. Returns the
+/// subjects of them all.
+pub(crate) async fn revoke_keys_created_by(
+    tx: &mut Tx,
+    tenant: &Tenant,
+    organisation: Option<&str>,
+    creator: &str,
+    now: OffsetDateTime,
+) -> Result<Vec<String>, Error> {
+    // Ids begin with their time, so a key comes after the key that created it.
+    const SQL: &str = select_keys!("from api_keys where tenant_id = $1 order by id");
+
+    let rows: Vec<ApiKeyRow> = on!(&mut *tx, |connection| sqlx::query_as(SQL)
+        .bind(tenant.as_str())
+        .fetch_all(&mut **connection)
+        .await)?;
+
+    let mut subjects = Vec::new();
+    for row in rows {
+        let key = ApiKey::try_from(row)?;
+        let is_creators = key.created_by == creator || subjects.contains(&key.created_by);
+        if is_creators && key.organisation.as_deref() == organisation {
+            mark_key_revoked(tx, tenant, key.id, now).await?;
+            subjects.push(key.subject());
+        }
+    }
+    Ok(subjects)
+}
+
+async fn mark_key_revoked(
+    tx: &mut Tx,
+    tenant: &Tenant,
+    id: Uuid,
+    now: OffsetDateTime,
+) -> Result<(), Error> {
+    const REVOKE: &str = "update api_keys
+        set revoked_at = $3
+        where tenant_id = $1 and id = $2 and revoked_at is null";
+
+    execute!(&mut *tx, |connection| sqlx::query(REVOKE)
+        .bind(tenant.as_str())
+        .bind(id)
+        .bind(Instant(now))
+        .execute(&mut **connection))?;
+    Ok(())
 }
 
 async fn read_api_key(tx: &mut Tx, tenant: &Tenant, id: Uuid) -> Result<ApiKey, Error> {

@@ -100,6 +100,7 @@ pub(crate) fn encode_api_key(key: ApiKey) -> pb::ApiKey {
         organisation: key.organisation.unwrap_or_default(),
         create_time: Some(wire::timestamp(key.created)),
         revoke_time: key.revoked.map(wire::timestamp),
+        created_by: key.created_by,
         secret: String::new(),
     }
 }

@@ -91,6 +91,9 @@ pub(crate) struct InspectionBody {
     /// True if an authority registered or admitted the body. Then only an authority changes it.
     #[serde(default, skip_serializing_if = "is_default")]
     pub(crate) admitted_by_authority: bool,
+    /// Credit code of the company whose invitation registered the body; empty if it works for the whole tenant.
+    #[serde(default, skip_serializing_if = "is_default")]
+    pub(crate) invited_by: String,
     /// Increases by one with each change.
     pub(crate) version: i64,
     pub(crate) created_at: OffsetDateTime,
@@ -111,6 +114,9 @@ pub(crate) struct NewInspectionBody {
     /// The tenant in which an authority admits the body; `None` for the caller's own.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub(crate) tenant: Option<Tenant>,
+    /// Like [`InspectionBody::invited_by`].
+    #[serde(skip_serializing_if = "is_default")]
+    pub(crate) invited_by: String,
 }
 
 fn is_default<T: Default + PartialEq>(value: &T) -> bool {
@@ -236,6 +242,7 @@ mod tests {
             keys: vec![],
             retest_days: 0,
             admitted_by_authority: false,
+            invited_by: String::new(),
             version: 1,
             created_at: datetime!(2025-01-01 0:00 UTC),
             updated_at: datetime!(2025-01-01 0:00 UTC),

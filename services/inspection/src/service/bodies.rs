@@ -50,6 +50,7 @@ impl Service {
             retest_days: new_body.retest_days,
             suspensions: Vec::new(),
             admitted_by_authority: context.by_authority,
+            invited_by: new_body.invited_by,
             version: 1,
             created_at: context.at,
             updated_at: context.at,

@@ -48,6 +48,9 @@ pub(crate) fn decode_new_inspection_body(
     let keys = decode_signing_keys(&mut violations, body.keys);
     let retest_days = decode_retest_days(&mut violations, body.retest_days);
     let tenant = violations.optional_parse("tenant", &message.tenant);
+    if !body.invited_by.is_empty() {
+        violations.credit_code("body.invited_by", &body.invited_by);
+    }
     violations.finish()?;
 
     let new_body = NewInspectionBody {
@@ -57,6 +60,7 @@ pub(crate) fn decode_new_inspection_body(
         keys,
         retest_days,
         tenant,
+        invited_by: body.invited_by,
     };
     Ok((key, new_body))
 }

@@ -45,6 +45,7 @@ impl From<InspectionBody> for pb::InspectionBody {
             keys: body.keys.into_iter().map(Into::into).collect(),
             retest_days: body.retest_days.into(),
             admitted_by: encode_admitted_by(body.admitted_by_authority),
+            invited_by: body.invited_by,
         }
     }
 }

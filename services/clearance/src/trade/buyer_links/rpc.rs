@@ -49,6 +49,17 @@ pub(crate) async fn withdraw_buyer_link(
     Ok(Response::new(wire::encode_link(link, now)))
 }
 
+pub(crate) async fn hand_over_buyer_links(
+    service: &BuyerLinks,
+    request: Request<pb::HandOverBuyerLinksRequest>,
+) -> RpcResult<pb::HandOverBuyerLinksResponse> {
+    let caller = caller(&request)?;
+    let handover = wire::decode_handover(request.into_inner())?;
+
+    service.hand_over_buyer_links(&caller, &handover).await?;
+    Ok(Response::new(pb::HandOverBuyerLinksResponse {}))
+}
+
 pub(crate) async fn read_buyer_view(
     service: &BuyerLinks,
     request: Request<pb::ReadBuyerViewRequest>,

@@ -9,7 +9,7 @@ use tongguan_storage::Instant;
 use tongguan_vocabulary::{Clock, Ids, Tenant};
 use uuid::Uuid;
 
-use super::store::{BuyerLink, BuyerLinkStore};
+use super::store::{BuyerLink, BuyerLinkStore, LinkHandover};
 use crate::cases::domain::Case;
 use crate::cases::domain::evidence::{CarFinding, GatheredEvidence};
 use crate::cases::domain::findings::disclose_findings;
@@ -87,6 +87,8 @@ impl BuyerLinks {
             created_at: Instant(now),
             expires_at: Instant(now + request.lifetime),
             withdrawn_at: None,
+            created_by: caller.subject.clone(),
+            handed_over_to: String::new(),
         };
         let secret = generate_secret()?;
         self.store
@@ -119,6 +121,19 @@ impl BuyerLinks {
         self.store.withdraw_buyer_link(&link, now).await?;
         link.withdrawn_at = link.withdrawn_at.or(Some(Instant(now)));
         Ok(link)
+    }
+
+    /// Passes on the links of a person whose account is removed or reset.
+    pub(crate) async fn hand_over_buyer_links(
+        &self,
+        caller: &Caller,
+        handover: &LinkHandover,
+    ) -> Result<(), Error> {
+        let now = self.clock.now();
+        self.store
+            .hand_over_buyer_links(&caller.tenant, handover, now)
+            .await?;
+        Ok(())
     }
 
     /// Collects what a buyer's link shows about its car. Fails if the secret belongs to no active link. If another service is

@@ -19,6 +19,10 @@ pub(crate) struct BuyerLink {
     pub(crate) created_at: Instant,
     pub(crate) expires_at: Instant,
     pub(crate) withdrawn_at: Option<Instant>,
+    /// The subject who created the link; empty if it is not known.
+    pub(crate) created_by: String,
+    /// The subject who took the link over from a removed or reset account; otherwise empty.
+    pub(crate) handed_over_to: String,
 }
 
 impl BuyerLink {
@@ -27,11 +31,22 @@ impl BuyerLink {
     }
 }
 
+/// A request to pass one person's links to another.
+pub(crate) struct LinkHandover {
+    /// Credit code of the person's company.
+    pub(crate) exporter: String,
+    pub(crate) person: String,
+    pub(crate) successor: String,
+    pub(crate) withdraws: bool,
+}
+
 /// A query for the links that meet a condition.
 macro_rules! select_links {
     ($condition:literal) => {
         concat!(
-            "select tenant_id, id, case_id, language, without_charges, created_at, expires_at, withdrawn_at from buyer_links where ",
+            "select tenant_id, id, case_id, language, without_charges, created_at, expires_at, withdrawn_at, created_by, handed_over_to
+             from buyer_links
+             where ",
             $condition
         )
     };
@@ -56,8 +71,8 @@ impl BuyerLinkStore {
         secret_sha256: &str,
     ) -> Result<()> {
         const INSERT: &str = "
-            insert into buyer_links (tenant_id, id, case_id, secret_sha256, language, created_at, expires_at, without_charges)
-            values ($1, $2, $3, $4, $5, $6, $7, $8)";
+            insert into buyer_links (tenant_id, id, case_id, secret_sha256, language, created_at, expires_at, without_charges, created_by)
+            values ($1, $2, $3, $4, $5, $6, $7, $8, $9)";
 
         storage::transaction!(self.db, storage::Error, |tx| {
             execute!(&mut *tx, |c| sqlx::query(INSERT)
@@ -69,6 +84,7 @@ impl BuyerLinkStore {
                 .bind(link.created_at)
                 .bind(link.expires_at)
                 .bind(link.without_charges)
+                .bind(link.created_by.as_str())
                 .execute(&mut **c))?;
             Ok(())
         })
@@ -90,6 +106,36 @@ impl BuyerLinkStore {
                 .bind(link.tenant_id.as_str())
                 .bind(link.id)
                 .bind(Instant(now))
+                .execute(&mut **c))?;
+            Ok(())
+        })
+    }
+
+    /// Passes the open links that a person created or took over to a successor. A withdrawal ends only those that the person
+    /// created, because nobody else ever saw their secrets.
+    pub(crate) async fn hand_over_buyer_links(
+        &self,
+        tenant: &Tenant,
+        handover: &LinkHandover,
+        now: OffsetDateTime,
+    ) -> Result<()> {
+        const UPDATE: &str = "
+            update buyer_links
+            set handed_over_to = $4, withdrawn_at = case when created_by = $3 then $5 end
+            where tenant_id = $1
+              and withdrawn_at is null
+              and $3 in (created_by, handed_over_to)
+              and exists (select 1
+                          from cases c
+                          where c.tenant_id = $1 and c.id = buyer_links.case_id and c.exporter = $2)";
+
+        storage::transaction!(self.db, storage::Error, |tx| {
+            execute!(&mut *tx, |c| sqlx::query(UPDATE)
+                .bind(tenant.as_str())
+                .bind(handover.exporter.as_str())
+                .bind(handover.person.as_str())
+                .bind(handover.successor.as_str())
+                .bind(handover.withdraws.then_some(Instant(now)))
                 .execute(&mut **c))?;
             Ok(())
         })

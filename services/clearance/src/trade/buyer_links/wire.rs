@@ -8,7 +8,7 @@ use tongguan_rpc::{Invalid, Violations, wire};
 use tongguan_vocabulary::evidence::{AdmittedBy, Reading};
 
 use super::service::{BuyerView, NewBuyerLink};
-use super::store::BuyerLink;
+use super::store::{BuyerLink, LinkHandover};
 use crate::cases::domain::evidence::{GatheredEvidence, InspectionEvidence};
 use crate::cases::domain::sources::ExportStep;
 use crate::trade::wire::cars::model_year_of;
@@ -18,6 +18,7 @@ use crate::wire::{decode_uuid, encode_day, encode_partial_date, text_or_empty};
 const DEFAULT_LANGUAGE: &str = "en";
 const DEFAULT_VALID_DAYS: u32 = 90;
 const MAX_VALID_DAYS: u32 = 365;
+const MAX_SUBJECT_CHARS: usize = 1_000;
 
 /// Decodes the code of an offered language; `None` if it is empty.
 fn decode_language(violations: &mut Violations, text: &str) -> Option<String> {
@@ -49,6 +50,20 @@ pub(crate) fn decode_new_link(
     })
 }
 
+pub(crate) fn decode_handover(
+    message: pb::HandOverBuyerLinksRequest,
+) -> Result<LinkHandover, Invalid> {
+    let mut violations = Violations::default();
+    let handover = LinkHandover {
+        person: violations.text("person", &message.person, MAX_SUBJECT_CHARS),
+        successor: violations.text("successor", &message.successor, MAX_SUBJECT_CHARS),
+        exporter: message.exporter_code,
+        withdraws: message.withdraw,
+    };
+    violations.finish()?;
+    Ok(handover)
+}
+
 pub(crate) fn decode_view_language(text: &str) -> Result<Option<String>, Invalid> {
     let mut violations = Violations::default();
     let language = decode_language(&mut violations, text);
@@ -68,6 +83,8 @@ pub(crate) fn encode_link(link: BuyerLink, now: OffsetDateTime) -> pb::BuyerLink
         create_time: Some(wire::timestamp(link.created_at.0)),
         expire_time: Some(wire::timestamp(link.expires_at.0)),
         withdraw_time: link.withdrawn_at.map(|at| wire::timestamp(at.0)),
+        created_by: link.created_by,
+        handed_over_to: link.handed_over_to,
     }
 }
 

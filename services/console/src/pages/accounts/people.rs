@@ -100,6 +100,7 @@ async fn send_account_action(context: &PageContext) -> Result<Option<Invitation>
     let request = &context.request;
     let gateway = &context.gateway;
     let id = validate_id(request.field("id"))?;
+    let withdraw_links = !request.field("withdraw_links").is_empty();
 
     let _done: Value = match request.field("action") {
         "invite-colleague" => {
@@ -120,7 +121,11 @@ async fn send_account_action(context: &PageContext) -> Result<Option<Invitation>
         }
         "reset" => {
             let path = format!("/v1/accounts/{id}:createPasswordReset");
-            return create_invitation(context, &path, &CreatePasswordResetRequest::default()).await;
+            let body = CreatePasswordResetRequest {
+                withdraw_links,
+                ..Default::default()
+            };
+            return create_invitation(context, &path, &body).await;
         }
         "roles" => {
             let path = format!("/v1/accounts/{id}:setRoles");
@@ -132,9 +137,11 @@ async fn send_account_action(context: &PageContext) -> Result<Option<Invitation>
         }
         "remove" => {
             let path = format!("/v1/accounts/{id}:remove");
-            gateway
-                .post(&path, &RemoveAccountRequest::default())
-                .await?
+            let body = RemoveAccountRequest {
+                withdraw_links,
+                ..Default::default()
+            };
+            gateway.post(&path, &body).await?
         }
         "revoke" => {
             let path = format!("/v1/invitations/{id}:revoke");
@@ -174,7 +181,11 @@ async fn load_page(context: &PageContext) -> Result<PeoplePage, ApiError> {
         .list_messages("/v1/inspectionBodies?pageSize=1000")
         .await;
     let mut bodies: Vec<InspectionBody> = default_if_refused(bodies)?;
-    bodies.retain(|body| body.admitted_by() != AdmittedBy::Authority);
+    bodies.retain(|body| {
+        let is_another_companys =
+            !body.invited_by.is_empty() && body.invited_by != context.user.organisation;
+        body.admitted_by() != AdmittedBy::Authority && !is_another_companys
+    });
 
     let grantable = &listed.grantable_roles;
     Ok(PeoplePage {

@@ -7,11 +7,11 @@ use uuid::Uuid;
 use super::{
     AccountService, new_invitation, new_password_reset_invitation, store_invitation_with_new_secret,
 };
-use crate::Error;
 use crate::accounts::domain::{
-    Account, AccountError, Invitation, InvitationKind, Membership, Organisation, ensure_grantable,
-    grantable_roles,
+    Account, AccountError, Invitation, InvitationKind, LinkDisposal, Membership, Organisation,
+    ensure_grantable, grantable_roles,
 };
+use crate::{Error, rights};
 
 /// The requested properties of an invitation.
 pub(crate) struct InvitationRequest {
@@ -55,10 +55,8 @@ impl AccountService {
         } else if request.inspection_body.is_empty() {
             (InvitationKind::Inspector, Organisation::default())
         } else {
-            let code = &request.inspection_body;
             let body = self
-                .peers
-                .find_self_registered_inspection_body(&caller.tenant, code)
+                .find_body_that_caller_staffs(caller, &request.inspection_body)
                 .await?;
             (InvitationKind::Inspector, body)
         };
@@ -69,6 +67,8 @@ impl AccountService {
             organisation,
             company,
             region: caller.region.clone(),
+            is_invited_by_officer: kind == InvitationKind::Inspector
+                && rights::supervises_bodies(caller),
         };
         let invitation = Invitation {
             note: request.note,
@@ -112,15 +112,23 @@ impl AccountService {
         }
         ensure_grantable(caller, &roles)?;
 
+        let before = account.clone();
         account.membership.roles = roles;
-        self.store.update_membership(&account).await?;
+        let now = self.clock_and_ids.clock.now();
+        self.store.update_membership(&before, &account, now).await?;
         Ok(account)
     }
 
     #[instrument(skip_all)]
-    pub(crate) async fn remove_account(&self, caller: &Caller, id: Uuid) -> Result<Account, Error> {
+    pub(crate) async fn remove_account(
+        &self,
+        caller: &Caller,
+        id: Uuid,
+        links: LinkDisposal,
+    ) -> Result<Account, Error> {
         let account = self.find_managed_account(caller, id).await?;
         ensure_not_own_account(caller, &account)?;
+        self.dispose_of_links(caller, &account, links).await?;
 
         let now = self.clock_and_ids.clock.now();
         self.store
@@ -135,16 +143,71 @@ impl AccountService {
         &self,
         caller: &Caller,
         id: Uuid,
+        links: LinkDisposal,
     ) -> Result<(Invitation, String), Error> {
         let account = self.find_managed_account(caller, id).await?;
-        self.ensure_not_inspector_of_official_body(&account.membership)
-            .await?;
+        // The administrator sees the link, so a reset gives access in the body's name as an invitation does.
+        if account.membership.is_inspector() {
+            let code = &account.membership.organisation.code;
+            self.find_body_that_caller_staffs(caller, code).await?;
+        }
+        self.dispose_of_links(caller, &account, links).await?;
 
         let invitation =
             new_password_reset_invitation(&self.clock_and_ids, account, &caller.subject);
         let secret =
             store_invitation_with_new_secret(&self.store, &self.clock_and_ids, &invitation).await?;
         Ok((invitation, secret))
+    }
+
+    /// Hands a person's buyers' links over to the caller, or withdraws them. An outage of clearance must not keep a dismissed
+    /// person signed in, so it fails only a withdrawal.
+    async fn dispose_of_links(
+        &self,
+        caller: &Caller,
+        account: &Account,
+        disposal: LinkDisposal,
+    ) -> Result<(), Error> {
+        // An inspector creates no links.
+        if account.membership.is_inspector() {
+            return Ok(());
+        }
+
+        let outcome = self
+            .peers
+            .hand_over_buyer_links(account, &caller.subject, disposal)
+            .await;
+        match outcome {
+            Err(error) if disposal == LinkDisposal::HandOver => {
+                tracing::warn!(%error, "buyers' links could not be handed over; they still name their creator");
+                Ok(())
+            }
+            outcome => outcome,
+        }
+    }
+
+    /// Returns an inspection body in whose name the caller may give access: one that its company invited, or for an officer
+    /// also one that no company invited.
+    async fn find_body_that_caller_staffs(
+        &self,
+        caller: &Caller,
+        code: &str,
+    ) -> Result<Organisation, Error> {
+        let tenant = &caller.tenant;
+        let body = self
+            .peers
+            .find_self_registered_inspection_body(tenant, code)
+            .await?;
+        let first_inspector = self.store.find_first_inspector(tenant, code).await?;
+
+        let company = caller.organisation.as_deref().unwrap_or_default();
+        let is_own = body.is_invited_by(company, first_inspector.as_ref());
+        let is_supervised = rights::supervises_bodies(caller)
+            && (body.invited_by.is_empty() || caller.has_role(Role::Operator));
+        if !is_own && !is_supervised {
+            return Err(AccountError::BodyOfAnotherCompany.into());
+        }
+        Ok(body.organisation)
     }
 
     /// Returns an account that the caller may manage: the caller can see it, and may grant every role that it has.

@@ -46,6 +46,7 @@ impl OperatorAccounts {
             organisation: Organisation::default(),
             company: Organisation::default(),
             region: None,
+            is_invited_by_officer: false,
         };
         let invitation = new_invitation(
             &self.clock_and_ids,

@@ -2,6 +2,7 @@
 
 use sqlx::types::Json;
 use time::OffsetDateTime;
+use tongguan_access::Role;
 use tongguan_storage::{self as storage, Instant, Tx, execute, on, transaction};
 use tongguan_vocabulary::Tenant;
 use uuid::Uuid;
@@ -155,16 +156,27 @@ pub(super) async fn consume_invitation(tx: &mut Tx, invitation: &Invitation) -> 
     Ok(())
 }
 
-/// Deletes the invitations that this person has made.
+/// Deletes the invitations that this person has made. Another company's token may have the same subject, so only the
+/// operator's reach beyond the own company.
 pub(super) async fn delete_invitations_made_by(
     tx: &mut Tx,
     account: &Account,
 ) -> Result<(), Error> {
-    const SQL: &str = "delete from invitations where tenant_id = $1 and created_by = $2";
+    const SQL: &str = "delete from invitations
+        where tenant_id = $1 and created_by = $2 and ($3 = '' or membership -> 'company' ->> 'code' = $3)";
+
+    let membership = &account.membership;
+    let is_operator = membership.roles.contains(&Role::Operator);
+    let company = if is_operator {
+        ""
+    } else {
+        &membership.company.code
+    };
 
     execute!(&mut *tx, |connection| sqlx::query(SQL)
-        .bind(account.membership.tenant.as_str())
+        .bind(membership.tenant.as_str())
         .bind(&account.login)
+        .bind(company)
         .execute(&mut **connection))?;
     Ok(())
 }

@@ -107,6 +107,8 @@ pub(crate) struct Endpoint {
     pub(crate) created: OffsetDateTime,
     /// The endpoint receives the events that its owner may read.
     pub(crate) owner: EventReader,
+    /// The subject who created the endpoint or took it over; empty if it is not known.
+    pub(crate) created_by: String,
 }
 
 impl SigningKey {

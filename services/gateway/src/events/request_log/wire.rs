@@ -9,6 +9,7 @@ use tongguan_rpc::{Violations, wire};
 use crate::Error;
 use crate::events::request_log::store::{LoggedRequest, RequestLogFilter};
 use crate::paging::PageRequest;
+use crate::rights::owner_key;
 
 const MAX_REQUEST_ID_CHARS: usize = 100;
 
@@ -31,7 +32,7 @@ pub(crate) fn parse_list_request(
     let page = PageRequest::parse(&query, &request.page_token, size, 1_000)?;
 
     let query = RequestLogFilter {
-        exporter: caller.party().unwrap_or_default().to_owned(),
+        exporter: owner_key(caller),
         request_id,
         failed: request.failed,
         before: page.after,

@@ -50,6 +50,16 @@ impl EventStore {
         let updated_delivery = delivery.clone().after_attempt(attempt, now);
         transaction!(self.db, Error, |tx| {
             let mut endpoint = lock_endpoint(tx, tenant, delivery.endpoint).await?;
+            // A receiver must not start a stopped endpoint again by answering late.
+            if endpoint.state == EndpointState::Failing
+                && deliveries::read_delivery(tx, tenant, delivery.id)
+                    .await?
+                    .state
+                    == DeliveryState::Dead
+            {
+                return Ok(());
+            }
+
             let log = attempt_log_with_new_attempt(tx, tenant, delivery, attempt, now).await?;
             let is_stored = deliveries::update_delivery_if_unchanged(
                 tx,

@@ -7,7 +7,7 @@ use tongguan_vocabulary::Tenant;
 use uuid::Uuid;
 
 use super::EventStore;
-use super::endpoints::unpause_and_lock_endpoint;
+use super::endpoints::{unpause_and_lock_endpoint, update_endpoint};
 use crate::Error;
 use crate::events::domain::{Delivery, DeliveryState, EndpointState, LoggedAttempt};
 use crate::store::parse_tenant;
@@ -122,15 +122,22 @@ impl EventStore {
         request: &IdempotentRequest,
         tenant: &Tenant,
         delivery: &Delivery,
+        sender: &str,
     ) -> Result<Delivery, Error> {
         transaction!(self.db, Error, |tx| {
             if let Some(id) = request.replay::<Uuid>(tx).await? {
                 return read_delivery(tx, tenant, id).await;
             }
 
-            let endpoint = unpause_and_lock_endpoint(tx, tenant, delivery.endpoint).await?;
+            let mut endpoint = unpause_and_lock_endpoint(tx, tenant, delivery.endpoint).await?;
             if endpoint.state == EndpointState::Deleted {
                 return Err(Error::EndpointNotFound(endpoint.id));
+            }
+
+            // A test event starts a stopped endpoint again, so its sender answers for the endpoint from now on.
+            if endpoint.state == EndpointState::Failing {
+                sender.clone_into(&mut endpoint.created_by);
+                update_endpoint(tx, tenant, &endpoint).await?;
             }
 
             insert_delivery(tx, tenant, delivery).await?;
@@ -281,7 +288,11 @@ impl EventStore {
     }
 }
 
-async fn read_delivery(tx: &mut Tx, tenant: &Tenant, id: Uuid) -> Result<Delivery, Error> {
+pub(super) async fn read_delivery(
+    tx: &mut Tx,
+    tenant: &Tenant,
+    id: Uuid,
+) -> Result<Delivery, Error> {
     const SQL: &str =
         select_deliveries!("from webhook_deliveries where tenant_id = $1 and id = $2");
 
@@ -399,6 +410,7 @@ mod tests {
             not_before: None,
             created: noon(),
             owner: crate::events::domain::EventReader::Tenant,
+            created_by: String::new(),
         };
 
         store
@@ -419,7 +431,7 @@ mod tests {
         };
         let send = async |number| {
             store
-                .insert_test_delivery(&request, &tenant, &message(number))
+                .insert_test_delivery(&request, &tenant, &message(number), "wang")
                 .await
                 .unwrap();
         };

@@ -18,7 +18,7 @@ macro_rules! select_endpoints {
     ($from:literal) => {
         concat!(
             "select id, url, kind_prefixes, note, state, sees_vins, signatures, signing_keys, delivered_through,
-                 failing_since, not_before, created_at, coalesce(exporter, '') as exporter, owner_kind ",
+                 failing_since, not_before, created_at, coalesce(exporter, '') as exporter, owner_kind, created_by ",
             $from
         )
     };
@@ -47,6 +47,7 @@ struct EndpointRow {
     created_at: Instant,
     exporter: String,
     owner_kind: Option<String>,
+    created_by: String,
 }
 
 impl TryFrom<EndpointRow> for Endpoint {
@@ -75,6 +76,7 @@ impl TryFrom<EndpointRow> for Endpoint {
             not_before: row.not_before.map(|at| at.0),
             created: row.created_at.0,
             owner: EventReader::from_stored_columns(row.owner_kind.as_deref(), row.exporter),
+            created_by: row.created_by,
         })
     }
 }
@@ -90,8 +92,8 @@ impl EventStore {
         const COUNT: &str =
             "select count(id) from webhook_endpoints where tenant_id = $1 and state <> 'deleted'";
         const INSERT: &str = "insert into webhook_endpoints (tenant_id, id, url, kind_prefixes, note, state, sees_vins,
-                signing_keys, delivered_through, failing_since, created_at, exporter, signatures, owner_kind)
-            values ($1, $2, $3, $4, $5, $6, $7, $8, 0, null, $9, $10, $11, $12)";
+                signing_keys, delivered_through, failing_since, created_at, exporter, signatures, owner_kind, created_by)
+            values ($1, $2, $3, $4, $5, $6, $7, $8, 0, null, $9, $10, $11, $12, $13)";
 
         transaction!(self.db, Error, |tx| {
             // Only the id is stored as the answer, because signing keys must not be copied there.
@@ -120,6 +122,7 @@ impl EventStore {
                 .bind(endpoint.owner.party_credit_code())
                 .bind(Json(&endpoint.signatures))
                 .bind(endpoint.owner.kind_name())
+                .bind(&endpoint.created_by)
                 .execute(&mut **connection))?;
             request.store_response(tx, &endpoint.id).await?;
             Ok(endpoint.clone())
@@ -310,6 +313,32 @@ impl EventStore {
     }
 }
 
+/// Stops the endpoints of `owner` that one of these subjects created. Their messages are kept, so that a colleague can take
+/// an endpoint over and lose nothing. An empty `owner` stands for the whole tenant.
+pub(crate) async fn stop_endpoints_created_by(
+    tx: &mut Tx,
+    tenant: &Tenant,
+    owner: &str,
+    creators: &[String],
+) -> Result<(), Error> {
+    const REASON: &str = "the account that created the endpoint was removed, reset or lost a role";
+
+    for listed in list_active_endpoints(tx, tenant).await? {
+        let is_owners = owner.is_empty() || listed.owner.party_credit_code() == owner;
+        if !is_owners || !creators.contains(&listed.created_by) {
+            continue;
+        }
+
+        let mut endpoint = lock_endpoint(tx, tenant, listed.id).await?;
+        if endpoint.state == EndpointState::Active {
+            endpoint.state = EndpointState::Failing;
+            update_endpoint(tx, tenant, &endpoint).await?;
+        }
+        dead_letter_pending_deliveries(tx, tenant, endpoint.id, REASON).await?;
+    }
+    Ok(())
+}
+
 /// Returns the tenant's endpoints, in the transaction that stores the events.
 pub(super) async fn list_active_endpoints(
     tx: &mut Tx,
@@ -374,7 +403,7 @@ pub(super) async fn unpause_and_lock_endpoint(
     update_and_read_endpoint(SQL, tx, tenant, id).await
 }
 
-/// Stores the parts of an endpoint that can change: its state, its keys and its delivery progress.
+/// Stores the parts of an endpoint that can change: its state, its keys, its delivery progress and its creator.
 pub(super) async fn update_endpoint(
     tx: &mut Tx,
     tenant: &Tenant,
@@ -382,7 +411,7 @@ pub(super) async fn update_endpoint(
 ) -> Result<(), storage::Error> {
     const SQL: &str = "update webhook_endpoints
         set state = $3, signing_keys = $4, delivered_through = $5, failing_since = $6, not_before = $7,
-            signatures = $8
+            signatures = $8, created_by = $9
         where tenant_id = $1 and id = $2";
 
     execute!(&mut *tx, |connection| sqlx::query(SQL)
@@ -394,6 +423,7 @@ pub(super) async fn update_endpoint(
         .bind(endpoint.failing_since.map(Instant))
         .bind(endpoint.not_before.map(Instant))
         .bind(Json(&endpoint.signatures))
+        .bind(&endpoint.created_by)
         .execute(&mut **connection))?;
     Ok(())
 }

@@ -261,6 +261,7 @@ pub(crate) fn encode_endpoint(endpoint: Endpoint, now: OffsetDateTime) -> pb::En
         delivered_through: endpoint.delivered_through,
         signatures: endpoint.signatures.into_iter().map(i32::from).collect(),
         secret: String::new(),
+        created_by: endpoint.created_by,
     }
 }
 

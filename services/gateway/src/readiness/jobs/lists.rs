@@ -12,6 +12,7 @@ use crate::readiness::domain::{Job, JobUploadPart, UploadedListInfo};
 use crate::readiness::store::NewJob;
 use crate::readiness::wire::lists::reading::ParsedList;
 use crate::readiness::wire::lists::{ListUpload, reading};
+use crate::rights::owner_key;
 
 /// Cars that one transaction stores. Other writers wait for it.
 const CARS_PER_PART: usize = 5_000;
@@ -78,7 +79,7 @@ impl JobService {
         };
         let new_job = NewJob {
             job: &job,
-            party: caller.party().unwrap_or_default(),
+            party: &owner_key(caller),
             list_details: Some(&list.details),
             cars: &first_part,
         };

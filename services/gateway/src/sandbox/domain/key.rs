@@ -26,10 +26,17 @@ pub(crate) struct ApiKey {
     pub(crate) organisation: Option<String>,
     pub(crate) secret_sha256: String,
     pub(crate) created: OffsetDateTime,
+    /// The subject who created the key; empty if it is not known.
+    pub(crate) created_by: String,
     pub(crate) revoked: Option<OffsetDateTime>,
 }
 
 impl ApiKey {
+    /// The subject in the tokens of this key.
+    pub(crate) fn subject(&self) -> String {
+        format!("key:{}", self.id)
+    }
+
     /// True if the secret is correct and the key is not revoked.
     pub(crate) fn accepts_secret(&self, secret: &str) -> bool {
         let comparison = verify_slices_are_equal(
@@ -82,6 +89,7 @@ mod tests {
             organisation: None,
             secret_sha256: hash_secret(&secret),
             created: OffsetDateTime::UNIX_EPOCH,
+            created_by: String::new(),
             revoked: None,
         };
         let text = format_api_key(key.id, &secret);

@@ -1,0 +1,45 @@
+//! Decides on whose accounts, events, webhooks, jobs and keys a caller acts. A scope only says which kind of call it may make.
+
+use tongguan_access::{Caller, Role};
+
+/// The owner under which the caller's jobs, webhooks and logged requests are stored, and by which it finds them and its events.
+/// Empty for a caller who acts for the whole tenant.
+pub(crate) fn owner_key(caller: &Caller) -> String {
+    match caller.party() {
+        None => String::new(),
+        // An invited body chooses its own credit code, so it must not share the key of an exporter with that code.
+        Some(code) if caller.is_inspection_body() => format!("body:{code}"),
+        Some(code) => code.to_owned(),
+    }
+}
+
+/// True if the caller administers the people of this company who work in this region.
+///
+/// Only the operator, and a token without an organisation, act in every company. An administrator abroad acts only in its own
+/// region, or a password reset would give it a session outside the rules for data abroad.
+pub(crate) fn administers(caller: &Caller, company: &str, region: Option<&str>) -> bool {
+    let is_own_company = caller.has_role(Role::Operator)
+        || caller
+            .organisation
+            .as_deref()
+            .is_none_or(|own| own == company);
+
+    let own_region = caller.region.as_deref();
+    let is_abroad = own_region.is_some_and(is_outside_mainland_china);
+    is_own_company && (!is_abroad || own_region == region)
+}
+
+/// True if the caller may register and change the inspection bodies of the whole tenant.
+pub(crate) fn supervises_bodies(caller: &Caller) -> bool {
+    caller.scopes.allows("inspection.supervise")
+}
+
+/// True if the caller sees and revokes an API key that acts for this organisation.
+pub(crate) fn manages_key(caller: &Caller, organisation: Option<&str>) -> bool {
+    caller.can_see_party(organisation.unwrap_or_default())
+}
+
+/// True if a region is outside mainland China. Chinese law draws this border, so Hong Kong and Macao are abroad.
+pub(crate) fn is_outside_mainland_china(region: &str) -> bool {
+    !region.is_empty() && region != "CN"
+}
