@@ -144,7 +144,14 @@ async fn assert_decision_replays(env: &DemoEnv, outcome: &Outcome) {
     let rules = route(env, "tongguan.destinations.v1.DestinationRules");
     let mut rules = DestinationRulesClient::new(rules);
 
-    for pack in decision.unwrap_or_default().packs {
+    // The decision about another exporter's car withholds its ids, because a replay would show the car's facts.
+    let mut packs = decision.unwrap_or_default().packs;
+    if outcome.name.ends_with("transferred-to-another") {
+        packs.retain(|pack| !pack.decision.is_empty());
+        assert_eq!(packs, []);
+    }
+
+    for pack in packs {
         let decision = pack.decision;
         let request = operator_request(env, ReplayDecisionRequest { decision });
         let replayed = rules.replay_decision(request).await.unwrap().into_inner();

@@ -65,6 +65,11 @@ pub(crate) async fn assert_readiness_uses_the_facts_of_each_decision(
         let Some(decision) = outcome.case.and_then(|case| case.decision) else {
             continue;
         };
+        // The decision about another exporter's car withholds its facts.
+        if dossier.name.ends_with("transferred-to-another") {
+            assert!(!decision.facts_json.contains("vehicle."));
+            continue;
+        }
         let actors = Actors::for_dossier(
             &env.started.suite,
             &"demo".parse().unwrap(),

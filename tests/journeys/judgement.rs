@@ -5,4 +5,3 @@ mod files;
 mod findings;
 mod fitting_inspection;
 mod later_steps;
-mod platform;

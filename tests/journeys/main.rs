@@ -17,11 +17,13 @@ mod judgement;
 mod list_words;
 #[path = "../../libs/papers/tests/it/pdf_text.rs"]
 mod pdf_text;
+mod platform;
 mod rates_update;
 mod readme;
 mod records;
 mod recovery;
 mod released;
+mod rights;
 mod sandbox;
 mod short;
 mod sources;

@@ -100,11 +100,6 @@ impl Caller {
         self.organisation.as_deref().filter(|_| is_single_exporter)
     }
 
-    /// True if the caller may see this exporter's data. If a tenant has several exporters, each sees only its own data.
-    pub fn can_see_exporter(&self, exporter: &str) -> bool {
-        self.own_exporter_code().is_none_or(|own| own == exporter)
-    }
-
     /// Returns the organisation to whose data this caller is restricted, as its unified social credit code (company number).
     /// `None` means no restriction within the tenant. With several roles, the first check below that matches decides.
     pub fn party(&self) -> Option<&str> {

@@ -46,6 +46,7 @@ use certificates::{issuer, keys};
 use papers::rpc::PapersHandlers;
 use rooms::Rooms;
 use trade::rpc::TradeHandlers;
+use worker::publish_mandates::run_mandate_publisher;
 use worker::publish_stop_orders::run_stop_order_publisher;
 use worker::queue_length::sample_queue_length;
 use worker::{follow, run_worker};
@@ -106,6 +107,10 @@ fn start_background_tasks(rooms: &Rooms, watch_interval: Duration, tasks: &Tasks
         tasks.spawn("clearance worker", run_worker(worker.clone()));
     }
     tasks.spawn("clearance stops", run_stop_order_publisher(worker.clone()));
+    tasks.spawn(
+        "clearance mandates",
+        run_mandate_publisher(rooms.cases.clone()),
+    );
 
     let first_tenant = Arc::new(Notify::new());
     let followers = follow::follow_peer_events(worker.clone(), Arc::clone(&first_tenant));

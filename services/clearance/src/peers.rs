@@ -2,6 +2,7 @@
 
 mod export_bans;
 mod level_facts;
+mod mandates;
 mod requests;
 mod responses;
 mod rule_texts;

@@ -108,6 +108,14 @@ methods! {
             rooms.cases.open_case(caller, cases::wire::decode_open_case(request)?).await?;
         attach_document(pb::AttachDocumentRequest) -> pb::Document =>
             rooms.cases.attach_document(caller, cases::wire::decode_attach_document(request)?).await?;
+        confirm_mandate(pb::ConfirmMandateRequest) -> pb::Case => {
+            let case = rooms.cases.confirm_mandate(caller, cases::wire::decode_confirm_mandate(request)?).await?;
+            rooms.cases.present_case(caller, case).await
+        };
+        revoke_mandate(pb::RevokeMandateRequest) -> pb::Case => {
+            let case = rooms.cases.revoke_mandate(caller, cases::wire::decode_revoke_mandate(request)?).await?;
+            rooms.cases.present_case(caller, case).await
+        };
         list_document_files(pb::ListDocumentFilesRequest) -> pb::ListDocumentFilesResponse => {
             let files = rooms.files.list_files(caller, decode_id("case_id", &request.case_id)?).await?;
             cases::wire::encode_file_list(files)
@@ -128,7 +136,7 @@ methods! {
         get_case(pb::GetCaseRequest) -> pb::Case => {
             let case = rooms.cases.get_case(caller, decode_id("case_id", &request.case_id)?).await?;
             let findings = if request.with_findings { rooms.cases.read_findings_as(caller, &case).await? } else { Vec::new() };
-            let case = rooms.cases.with_rule_texts(caller, case).await;
+            let case = rooms.cases.present_case(caller, case).await;
             pb::Case { car_findings: tongguan_rpc::evidence::encode_findings(findings), ..case.into() }
         };
         list_cases(pb::ListCasesRequest) -> pb::ListCasesResponse => {
@@ -137,28 +145,28 @@ methods! {
             let mut page = rooms.cases.list_cases(
                 caller, "ListCases", filter, matching_ids.as_deref(), &request.page_token, request.page_size,
             ).await?;
-            page.items = rooms.cases.cases_with_rule_texts(caller, page.items).await;
+            page.items = rooms.cases.present_cases(caller, page.items).await;
             page
         };
         decide_case(pb::DecideCaseRequest) -> pb::Case => {
             let case = rooms.officers.decide_case(caller, supervision::wire::decode_decide_case(request)?).await?;
-            rooms.cases.with_rule_texts(caller, case).await
+            rooms.cases.present_case(caller, case).await
         };
         override_decision(pb::OverrideDecisionRequest) -> pb::Case => {
             let case = rooms.officers.override_decision(caller, supervision::wire::decode_override(request)?).await?;
-            rooms.cases.with_rule_texts(caller, case).await
+            rooms.cases.present_case(caller, case).await
         };
         withdraw_case(pb::WithdrawCaseRequest) -> pb::Case => {
             let case = rooms.cases.withdraw_case(caller, cases::wire::decode_withdraw_case(request)?).await?;
-            rooms.cases.with_rule_texts(caller, case).await
+            rooms.cases.present_case(caller, case).await
         };
         record_exit(pb::RecordExitRequest) -> pb::Case => {
             let case = rooms.certificates.record_exit(caller, certificates::wire::decode_exit(request)?).await?;
-            rooms.cases.with_rule_texts(caller, case).await
+            rooms.cases.present_case(caller, case).await
         };
         record_deregistration(pb::RecordDeregistrationRequest) -> pb::Case => {
             let case = rooms.certificates.record_deregistration(caller, certificates::wire::decode_deregistration(request)?).await?;
-            rooms.cases.with_rule_texts(caller, case).await
+            rooms.cases.present_case(caller, case).await
         };
 
         create_licence_batch(pb::CreateLicenceBatchRequest) -> pb::LicenceBatch => {
@@ -182,7 +190,7 @@ methods! {
             licences::wire::encode_batch(batch, &rooms.licences.clock)
         };
         get_licence_batch(pb::GetLicenceBatchRequest) -> pb::LicenceBatch => {
-            let batch = rooms.licences.get_batch(caller, decode_id("batch_id", &request.batch_id)?).await?;
+            let batch = rooms.licences.get_visible_part_of_batch(caller, decode_id("batch_id", &request.batch_id)?).await?;
             licences::wire::encode_batch(batch, &rooms.licences.clock)
         };
         record_exporter_standing(pb::RecordExporterStandingRequest) -> pb::ExporterStanding =>

@@ -84,6 +84,7 @@ addresses! {
     Case(case) = "/console/cases/{case}";
     SubmitCase(case) = "/console/cases/{case}/submit";
     WithdrawCase(case) = "/console/cases/{case}/withdraw";
+    ChangeMandate(case) = "/console/cases/{case}/mandate";
     DecideCase(case) = "/console/cases/{case}/decide";
     OverrideDecision(case) = "/console/cases/{case}/override";
     CaseDocuments(case) = "/console/cases/{case}/papers";

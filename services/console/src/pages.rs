@@ -112,6 +112,7 @@ fn user_routes() -> Routes {
         .get(cases::show_case)
         .post(case_actions::submit_case)
         .post(case_actions::withdraw_case)
+        .post(case_actions::change_mandate)
         .post(case_actions::decide_case)
         .post(case_actions::override_decision)
         .post(case_actions::attach_document)

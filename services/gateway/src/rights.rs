@@ -1,6 +1,7 @@
 //! Decides on whose accounts, events, webhooks, jobs and keys a caller acts. A scope only says which kind of call it may make.
 
 use tongguan_access::{Caller, Role};
+use tongguan_vocabulary::evidence;
 
 /// The owner under which the caller's jobs, webhooks and logged requests are stored, and by which it finds them and its events.
 /// Empty for a caller who acts for the whole tenant.
@@ -37,6 +38,15 @@ pub(crate) fn supervises_bodies(caller: &Caller) -> bool {
 /// True if the caller sees and revokes an API key that acts for this organisation.
 pub(crate) fn manages_key(caller: &Caller, organisation: Option<&str>) -> bool {
     caller.can_see_party(organisation.unwrap_or_default())
+}
+
+/// True if the records of a vehicle count in a readiness check by this exporter, or by another kind of caller. An exporter may
+/// check a car that it could still buy.
+pub(crate) fn may_check_vehicle(exporter: Option<&str>, vehicle: &evidence::Vehicle) -> bool {
+    let transfer = vehicle.transfer.as_ref();
+    exporter
+        .zip(transfer)
+        .is_none_or(|(exporter, transfer)| transfer.exporter == exporter)
 }
 
 /// True if a region is outside mainland China. Chinese law draws this border, so Hong Kong and Macao are abroad.

@@ -154,6 +154,7 @@ impl Service {
             id: self.clock_and_ids.ids.next(),
             request: request.lookup,
             state: LookupState::Running,
+            party: caller.party().unwrap_or_default().to_owned(),
             outcome: None,
             failures: Vec::new(),
             attempts: 0,
@@ -222,7 +223,13 @@ impl Service {
         Ok((lookup, Some(result)))
     }
 
+    /// Cancels a lookup. Parties with the same consent share one, but only the party that started it ends it.
     pub(crate) async fn cancel_lookup(&self, caller: &Caller, id: Uuid) -> Result<Lookup, Error> {
+        let lookup = self.store.find_lookup(&caller.tenant, id).await?;
+        if !lookup.party.is_empty() && !caller.can_see_party(&lookup.party) {
+            return Err(Error::LookupNotFound(id));
+        }
+
         let now = self.clock_and_ids.clock.now();
         let event_id = self.clock_and_ids.ids.next();
         self.store

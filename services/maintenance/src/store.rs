@@ -80,6 +80,7 @@ struct LookupRow {
     tenant_id: String,
     id: Uuid,
     request: Json<LookupRequest>,
+    party: String,
     state: String,
     outcome: String,
     failures: Json<Vec<SourceResponse>>,
@@ -108,6 +109,7 @@ impl TryFrom<LookupRow> for ClaimedLookup {
             lookup: Lookup {
                 id: row.id,
                 request: row.request.0,
+                party: row.party,
                 state,
                 outcome: Outcome::from_name(&row.outcome),
                 failures: row.failures.0,

@@ -85,8 +85,11 @@ fn refusal_code_and_reason(refusal: &ChangeRefusal) -> (Code, ErrorReason) {
         ChangeRefusal::NoEncumbrance { .. } | ChangeRefusal::NothingToUndo => {
             return (Code::NotFound, ErrorReason::NotFound);
         }
-        ChangeRefusal::AnotherExporters { .. } => {
+        ChangeRefusal::AnotherExporters | ChangeRefusal::NotTheHolder => {
             return (Code::PermissionDenied, ErrorReason::NotExporterOfRecord);
+        }
+        ChangeRefusal::MandateMissing => {
+            return (Code::PermissionDenied, ErrorReason::MandateMissing);
         }
         ChangeRefusal::OfficersOnly { .. } => {
             return (Code::PermissionDenied, ErrorReason::ScopeMissing);

@@ -357,6 +357,16 @@ impl VehicleRegistry for GrpcHandlers {
         })
     }
 
+    async fn record_mandate(
+        &self,
+        request: Request<pb::RecordMandateRequest>,
+    ) -> RpcResult<pb::RecordMandateResponse> {
+        let caller = caller(&request)?;
+        let mandate = wire::decode_mandate(request.into_inner())?;
+        self.service.record_mandate(&caller, mandate).await?;
+        respond(pb::RecordMandateResponse {})
+    }
+
     async fn list_bars(&self, request: Request<pb::ListBarsRequest>) -> RpcResult<pb::VehicleBars> {
         let caller = caller(&request)?;
         let vin = wire::parse_vin(&request.get_ref().vin)?;

@@ -22,6 +22,7 @@ use crate::domain::{DecodedVin, ManufacturerEntry, ScrappingTable, VehicleChange
 use crate::error::Error;
 use crate::store::{ChangeContext, Store};
 
+pub(crate) use crate::store::CaseMandate;
 pub(crate) use bulk::{BatchRequest, BulkRegistrationResult, NewVehicle, RowResult};
 pub(crate) use callers::OfficerAccessPage;
 pub(crate) use owners::{ErasureRequest, OwnerAccessResult};

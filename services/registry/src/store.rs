@@ -8,6 +8,7 @@ mod duplicate_identifiers;
 mod export_bans;
 mod group_commit;
 mod identifier_hashes;
+mod mandates;
 mod officer_accesses;
 mod owners;
 mod read;
@@ -32,6 +33,7 @@ pub(crate) use conflict_flags::VehicleWithConflictFlags;
 pub(crate) use current_vehicles::VehicleBatchReader;
 pub(crate) use export_bans::{BanCommand, BanRequest};
 pub(crate) use group_commit::VehicleWriter;
+pub(crate) use mandates::CaseMandate;
 pub(crate) use officer_accesses::OfficerAccess;
 pub(crate) use owners::OwnerRecord;
 pub(crate) use registration::{

@@ -3,6 +3,7 @@
 mod details;
 mod enums;
 mod export_bans;
+mod mandates;
 mod owners;
 mod provenance;
 mod requests;
@@ -16,6 +17,7 @@ pub(crate) use export_bans::{
     decode_impose_ban_request, decode_lift_ban_request, decode_record_bans_request,
     encode_vehicle_bans,
 };
+pub(crate) use mandates::decode_mandate;
 pub(crate) use owners::{
     decode_erasure, decode_owner_reads_filter, decode_read_owner_request, encode_erasure_response,
     encode_vault_access,

@@ -5,11 +5,11 @@ use base64::engine::general_purpose::STANDARD;
 use reqwest::Method;
 use serde_json::json;
 
-use super::platform::{
+use crate::pdf_text::{contains_text, extract_lines};
+use crate::platform::{
     AUTHORITY, EXPORTER, Platform, TO_KAZAKHSTAN, list_findings, sample_car,
     sample_car_with_defect, text,
 };
-use crate::pdf_text::{contains_text, extract_lines};
 
 /// Asserts that the finding `code` reaches every reader, and that pages and papers state it with these words.
 async fn assert_disclosed(platform: &Platform, code: &str, words: &str) {

@@ -4,7 +4,7 @@ use reqwest::Method;
 use serde_json::{Value, json};
 use tongguan_certificate::Digest;
 
-use super::platform::{EXPORTER, Platform, TO_KAZAKHSTAN, names_rule, sample_car};
+use crate::platform::{EXPORTER, Platform, TO_KAZAKHSTAN, names_rule, sample_car};
 
 /// A sample car that is young enough to need the maker's letter.
 const WITH_LETTER: &str = "17";

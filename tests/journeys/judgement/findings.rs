@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use super::platform::{
+use crate::platform::{
     AUTHORITY, EXPORTER, INSPECTOR, OTHER_COMPANY, OWN_OFFICER, Person, Platform, TO_KAZAKHSTAN,
     TO_SAUDI_ARABIA, list_findings, mark_as_not_met, names_rule, refusal_of, sample_car,
     sample_car_with_defect, text,

@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use super::platform::{EXPORTER, Platform, TO_KAZAKHSTAN, refusal_of, sample_car, text};
+use crate::platform::{EXPORTER, Platform, TO_KAZAKHSTAN, refusal_of, sample_car, text};
 
 const HEAVY_TRUCK: &str = "04";
 

@@ -2,11 +2,11 @@
 
 use serde_json::json;
 
-use super::platform::{
+use crate::pdf_text::contains_text;
+use crate::platform::{
     AUTHORITY, EXPORTER, INSPECTOR, OWN_OFFICER, Platform, TO_KAZAKHSTAN, TO_SAUDI_ARABIA,
     refusal_of, sample_car, text, today,
 };
-use crate::pdf_text::contains_text;
 
 const FLOOD_RULE: &str = "SA-COND-01";
 

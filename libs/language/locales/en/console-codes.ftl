@@ -153,6 +153,9 @@ console-certificate-verdict-not-exported = The car did not clear Chinese customs
 
 console-case-event-opened = Opened
 console-case-event-document-attached = Paper attached
+console-case-event-mandate-proposed = An agent sent a mandate
+console-case-event-mandate-confirmed = Mandate confirmed
+console-case-event-mandate-revoked = Mandate revoked
 console-case-event-submitted = Submitted
 console-case-event-gathering = Evidence is gathered
 console-case-event-parked = Waits for a service

@@ -285,6 +285,12 @@ console-waits-for-second = Waits for a second person. Proposed by { $person }
 console-outcome-ready = It may leave
 console-outcome-refused = It may not leave
 console-withdraw = Withdraw the case
+console-mandates = Agents
+console-mandate-state-confirmed = Reads and prepares this case, and can change the vehicle's record.
+console-mandate-state-own-case = Opened this case and prepares it. Once the exporter confirms the mandate or submits the case, the agent also sees the company's data and can change the vehicle's record.
+console-mandate-state-waiting = Asks to work on this case, and sees nothing until the exporter confirms.
+console-confirm-mandate = Confirm the mandate
+console-revoke-mandate = Revoke
 console-history = What happened
 
 ## Overview

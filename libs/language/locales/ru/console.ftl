@@ -285,6 +285,12 @@ console-waits-for-second = Ждёт второго человека. Предл�
 console-outcome-ready = Можно вывезти
 console-outcome-refused = Нельзя вывезти
 console-withdraw = Отозвать дело
+console-mandates = Агенты
+console-mandate-state-confirmed = Читает и готовит это дело, может менять запись о машине.
+console-mandate-state-own-case = Открыл это дело и готовит его. Когда экспортёр подтвердит доверенность или подаст дело, агент увидит данные компании и сможет менять запись о машине.
+console-mandate-state-waiting = Просит доступ к делу и ничего не видит, пока экспортёр не подтвердит доверенность.
+console-confirm-mandate = Подтвердить доверенность
+console-revoke-mandate = Отозвать
 console-history = История
 
 ## Overview

@@ -153,6 +153,9 @@ console-certificate-verdict-not-exported = 该车未凭此证书办结中国海�
 
 console-case-event-opened = 建单
 console-case-event-document-attached = 添加单证
+console-case-event-mandate-proposed = 代理方提交委托书
+console-case-event-mandate-confirmed = 已确认委托
+console-case-event-mandate-revoked = 已撤销委托
 console-case-event-submitted = 提交
 console-case-event-gathering = 核验中
 console-case-event-parked = 等待服务恢复

@@ -285,6 +285,12 @@ console-waits-for-second = 等待第二人确认。提出人： { $person }
 console-outcome-ready = 可以出口
 console-outcome-refused = 不可以出口
 console-withdraw = 撤回出口业务
+console-mandates = 代理方
+console-mandate-state-confirmed = 可查看并准备本案材料，可修改车辆记录。
+console-mandate-state-own-case = 本案由其创建并准备。出口企业确认委托或提交本案后，代理方还可查看企业资料并修改车辆记录。
+console-mandate-state-waiting = 申请办理本案；出口企业确认前看不到任何内容。
+console-confirm-mandate = 确认委托
+console-revoke-mandate = 撤销
 console-history = 办理记录
 
 ## Overview

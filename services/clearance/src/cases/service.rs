@@ -6,10 +6,12 @@ mod compliance;
 pub(crate) mod document_files;
 mod findings;
 pub(crate) mod judge;
+mod mandates;
+mod misplaced_cases;
 pub(crate) mod no_authority;
 mod officer_accesses;
-pub(crate) mod parties;
 pub(crate) mod requests;
+pub(crate) mod rights;
 mod rule_texts;
 
 use std::sync::Arc;
@@ -22,9 +24,11 @@ use tongguan_storage::StreamWatch;
 use tongguan_vocabulary::{Clock, Country, Ids, Vin};
 use uuid::Uuid;
 
-use crate::cases::domain::case::{DeclaredFacts, Exporter, Trip};
+use crate::cases::domain::case::{
+    DeclaredFacts, Exporter, MAX_FACTS_OF_CAR, Trip, has_room_for_facts,
+};
 use crate::cases::domain::reconcile::{Reconciliation, reconcile_sources};
-use crate::cases::domain::{Case, Document, DocumentKind, Event, checks, facts, state_chart};
+use crate::cases::domain::{Case, Document, DocumentKind, Event, checks, facts};
 use crate::cases::store::events::EventRow;
 use crate::cases::store::list::CaseFilter;
 use crate::cases::store::owning_tenant::RecordId;
@@ -33,11 +37,11 @@ use crate::config::Config;
 use crate::error::Error;
 use crate::peers::PeerClients;
 use callers::Callers;
-use parties::{
-    agent_credit_code, ensure_exporter_of_record, ensure_may_prepare_case, ensure_visible,
-    visible_exporter,
-};
 use requests::{AttachDocumentRequest, OpenCaseRequest, WithdrawCaseRequest};
+use rights::{
+    agent_credit_code, ensure_exporter_of_record, ensure_may_prepare_for, ensure_visible,
+    needs_mandate, redact_reconciliation, visible_exporter,
+};
 
 const DEFAULT_PAGE_SIZE: u32 = 50;
 const MAX_PAGE_SIZE: u32 = 1_000;
@@ -79,10 +83,6 @@ enum AttachDocumentResponse {
 }
 
 impl AttachDocumentResponse {
-    fn from_case(case: Case) -> Self {
-        Self::Document(Box::new(case.documents.into_iter().next_back()))
-    }
-
     fn into_document(self) -> Option<Document> {
         match self {
             Self::Case(case) => case.documents.into_iter().next_back(),
@@ -98,6 +98,19 @@ fn without_documents_and_decision(case: Case) -> Case {
         decision: None,
         ..case
     }
+}
+
+/// Fails if the facts in this field of a request would give a car too many.
+pub(crate) fn ensure_room_for_facts(
+    field: &str,
+    stored: &DeclaredFacts,
+    added: &DeclaredFacts,
+) -> Result<(), Error> {
+    if has_room_for_facts(stored, added) {
+        return Ok(());
+    }
+    let description = format!("would give the car more than {MAX_FACTS_OF_CAR} facts");
+    Err(Error::invalid_field(field, description))
 }
 
 /// The use cases of a case, up to its submission, and the compliance status of its exporter.
@@ -133,10 +146,10 @@ impl Cases {
         } = request;
 
         let today = self.clock.today_in_china();
-        ensure_may_prepare_case(
+        ensure_may_prepare_for(
             caller,
             &opening.exporter.code,
-            opening.mandate.iter(),
+            opening.mandate.as_ref(),
             today,
         )?;
 
@@ -155,11 +168,14 @@ impl Cases {
             context.at,
         );
         case.reference = opening.reference;
-        let mandate = opening
-            .mandate
-            .map(|document| self.set_document_metadata(&context, document));
-        case.documents.extend(mandate);
-        case.update_agent_from_mandate();
+        if let Some(mandate) = opening.mandate {
+            let mandate = self.set_document_metadata(&context, mandate);
+            if needs_mandate(caller, &case.exporter.code) {
+                case.add_agents_own_mandate(mandate);
+            } else {
+                case.add_document(mandate);
+            }
+        }
 
         if validate_only {
             let exported = self
@@ -175,12 +191,18 @@ impl Cases {
             };
         }
 
+        self.withdraw_cases_of_other_exporters(caller, &case.exporter.code, &[vin])
+            .await?;
+
         let store = self.store.clone();
         let opened = self
             .tasks
             .run_to_completion(async move { store.open_case(&idempotency, &context, &case).await })
             .await?;
         self.tenant_added.notify_one();
+        if opened.mandate_for_vehicle().is_some() {
+            self.publish_mandates_now(&caller.tenant, opened.id).await;
+        }
         Ok(opened)
     }
 
@@ -221,47 +243,28 @@ impl Cases {
                 .idempotent_request(caller, "AttachDocument", &request_id, &hashed_fields);
         let document = self.set_document_metadata(&context, document);
 
+        let is_mandate_affected = document.kind == DocumentKind::Mandate || replaces.is_some();
+        let tenant = caller.tenant.clone();
+
         let caller = caller.clone();
         let store = self.store.clone();
         let today = self.clock.today_in_china();
         let attaching = async move {
             let change = |case: &mut Case| {
-                // An agent may attach a mandate to a case that it cannot see yet, because the mandate is what gives it access.
-                if document.kind != DocumentKind::Mandate || agent_credit_code(&caller).is_none() {
-                    ensure_visible(&caller, case)?;
-                }
-                let documents = case.documents.iter().chain([&document]);
-                ensure_may_prepare_case(&caller, &case.exporter.code, documents, today)?;
-                // Documents can change as long as the case can be submitted.
-                state_chart::next_state(case.state, case.history(), Event::Submit)?;
-
-                if let Some(replaced_id) = replaces {
-                    let replaced = case
-                        .documents
-                        .iter_mut()
-                        .find(|earlier| earlier.id == replaced_id && earlier.is_current())
-                        .ok_or(Error::DocumentNotFound { id: replaced_id })?;
-                    replaced.replaced_by = Some(document.id);
-                }
-                case.documents.push(document.clone());
-                case.update_agent_from_mandate();
-                Ok(AuditEvent::with_reason("DOCUMENT_ATTACHED", &document.code))
+                mandates::attach_or_propose(&caller, case, document.clone(), replaces, today)
             };
+            let to_response =
+                |_| AttachDocumentResponse::Document(Box::new(Some(document.clone())));
             store
-                .change_case_with_result(
-                    &idempotency,
-                    &context,
-                    id,
-                    "",
-                    &change,
-                    AttachDocumentResponse::from_case,
-                )
+                .change_case_with_result(&idempotency, &context, id, "", &change, to_response)
                 .await
         };
+        let response = self.tasks.run_to_completion(attaching).await?;
 
-        self.tasks
-            .run_to_completion(attaching)
-            .await?
+        if is_mandate_affected {
+            self.publish_mandates_now(&tenant, id).await;
+        }
+        response
             .into_document()
             .ok_or(Error::DocumentNotFound { id })
     }
@@ -305,6 +308,7 @@ impl Cases {
             .extend(contradictions.into_iter().map(Into::into));
 
         reconciliation.unreachable = unreachable;
+        redact_reconciliation(caller, &mut reconciliation);
         Ok(reconciliation)
     }
 
@@ -320,6 +324,7 @@ impl Cases {
                 .idempotent_request(caller, "SubmitCase", &request_id, &submission);
         let operation = self.ids.next();
         let today = self.clock.today_in_china();
+        let tenant = caller.tenant.clone();
 
         let store = self.store.clone();
         let caller = caller.clone();
@@ -332,6 +337,7 @@ impl Cases {
                 if let Some(trip) = &submission.trip {
                     case.trip = trip.clone();
                 }
+                ensure_room_for_facts("declared_facts", &case.declared, &submission.declared)?;
                 case.declared.extend(submission.declared.clone());
                 Ok(AuditEvent::new("SUBMITTED"))
             };
@@ -349,6 +355,9 @@ impl Cases {
 
         let case = self.tasks.run_to_completion(filing).await?;
         self.wake_worker.notify_one();
+        if case.mandate_history.is_opened_by_agent {
+            self.publish_mandates_now(&tenant, case.id).await;
+        }
         Ok(case)
     }
 

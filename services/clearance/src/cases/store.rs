@@ -15,6 +15,7 @@ pub(crate) mod events;
 pub(crate) mod exports;
 pub(crate) mod follow;
 pub(crate) mod list;
+pub(crate) mod mandates;
 mod no_authority;
 pub(crate) mod officer_accesses;
 pub(crate) mod owning_tenant;
@@ -35,8 +36,8 @@ use tongguan_storage::{Database, IdempotentRequest, Result, StorageFormat, on};
 use tongguan_vocabulary::{Tenant, Vin, day_in_china};
 use uuid::Uuid;
 
+use crate::cases::domain::Case;
 use crate::cases::domain::case::FilingOutcome;
-use crate::cases::domain::{Case, State};
 use crate::error::Error;
 use case::{AuditEntry, TrackedCase, lock_case};
 use case_write::CaseWrite;
@@ -241,6 +242,17 @@ impl CaseStore {
             .await
     }
 
+    /// Like [`CaseStore::change_case`], for a change that the service makes without a request.
+    pub(crate) async fn change_case_unasked(
+        &self,
+        context: &ChangeContext,
+        id: Uuid,
+        change: CaseChange<'_>,
+    ) -> Result<Case, Error> {
+        let no_key = IdempotentRequest::new(&context.tenant, "system", "", &[], context.at);
+        self.change_case(&no_key, context, id, change).await
+    }
+
     /// Like [`CaseStore::change_case`], but returns and stores for repeated requests only what `to_result` takes from the case.
     pub(crate) async fn change_case_with_result<T>(
         &self,
@@ -249,7 +261,7 @@ impl CaseStore {
         id: Uuid,
         etag: &str,
         change: CaseChange<'_>,
-        to_result: fn(Case) -> T,
+        to_result: impl Fn(Case) -> T + Send + Sync,
     ) -> Result<T, Error>
     where
         T: Serialize + DeserializeOwned + Send + Sync,
@@ -265,8 +277,9 @@ impl CaseStore {
                 });
             }
 
+            let round = tracked.case.round;
             let event = change(&mut tracked.case)?;
-            if tracked.case.state == State::Submitted {
+            if tracked.case.round > round {
                 // The vehicle may have left since the case was opened.
                 self.ensure_not_exported(tx, &context.tenant, tracked.case.vin)
                     .await?;
@@ -276,6 +289,38 @@ impl CaseStore {
             write_case(tx, self.format, context, &mut tracked, event, None).await?;
             to_result(tracked.case)
         })
+    }
+
+    /// Ids and VINs of the open cases of these vehicles that another exporter than this one has.
+    pub(crate) async fn find_open_cases_of_other_exporters(
+        &self,
+        tenant: &Tenant,
+        exporter: &str,
+        vins: &[Vin],
+    ) -> Result<Vec<(Uuid, Vin)>> {
+        #[derive(sqlx::FromRow)]
+        struct OpenCaseRow {
+            id: Uuid,
+            #[sqlx(try_from = "String")]
+            vin: Vin,
+        }
+
+        let mut cases = Vec::new();
+        for chunk in tongguan_storage::chunks(vins) {
+            let rows: Vec<OpenCaseRow> = tongguan_storage::build_query!(
+                &self.db,
+                "select id, vin from cases where open_case and tenant_id = ",
+                |query| {
+                    query.push_bind(tenant.as_str());
+                    query.push(" and exporter <> ").push_bind(exporter);
+                    query.push(" and vin in (");
+                    tongguan_storage::push_list(&mut query, chunk.iter().map(Vin::as_str));
+                },
+                |pool| query.build_query_as().fetch_all(pool).await
+            )?;
+            cases.extend(rows.into_iter().map(|row| (row.id, row.vin)));
+        }
+        Ok(cases)
     }
 
     pub(crate) async fn find_open_case(&self, tenant: &Tenant, vin: Vin) -> Result<Option<Uuid>> {

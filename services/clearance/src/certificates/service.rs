@@ -121,14 +121,12 @@ impl Certificates {
             .store
             .find_certificate(&caller.tenant, id)
             .await?
-            .filter(|issued| {
-                caller.can_see_exporter(issued.record["exporter"].as_str().unwrap_or_default())
-            })
             .ok_or(Error::CertificateNotFound { id })?;
 
-        if self
+        let exporter = issued.record["exporter"].as_str().unwrap_or_default();
+        if !self
             .callers
-            .is_hidden_from_agent(caller, vec![issued.case])
+            .may_read_record(caller, exporter, vec![issued.case])
             .await?
         {
             return Err(Error::CertificateNotFound { id });

@@ -17,7 +17,7 @@ use crate::cases::domain::case::{Licence, PermissionObstacle};
 use crate::cases::domain::{Case, Event, State, checks};
 use crate::cases::service::callers::Callers;
 use crate::cases::service::judge::Judge;
-use crate::cases::service::parties::ensure_exporter_of_record;
+use crate::cases::service::rights::{ensure_exporter_of_record, ensure_visible};
 use crate::cases::store::owning_tenant::RecordId;
 use crate::cases::store::{AuditEvent, CaseStore};
 use crate::error::Error;
@@ -160,6 +160,7 @@ impl Licences {
         let checked_cases: Vec<Uuid> =
             match self.store.find_batch(&context.tenant, batch_id).await? {
                 Some(batch) if batch.state == BatchState::Open => {
+                    ensure_own_batch(caller, &batch)?;
                     batch.lines.iter().map(|line| line.case).collect()
                 }
                 _ => Vec::new(),
@@ -452,20 +453,37 @@ impl Licences {
             .store
             .find_batch(&caller.tenant, id)
             .await?
-            .filter(|batch| caller.can_see_exporter(&batch.exporter))
             .ok_or(Error::BatchNotFound { id })?;
 
         let cases = batch.lines.iter().map(|line| line.case).collect();
-        if self.callers.is_hidden_from_agent(caller, cases).await? {
+        if !self
+            .callers
+            .may_read_record(caller, &batch.exporter, cases)
+            .await?
+        {
             return Err(Error::BatchNotFound { id });
         }
+        Ok(batch)
+    }
+
+    /// Like [`Licences::get_batch`]. An agent gets only the lines of the cases that it handles.
+    pub(crate) async fn get_visible_part_of_batch(
+        &self,
+        caller: &Caller,
+        id: Uuid,
+    ) -> Result<Batch, Error> {
+        let mut batch = self.get_batch(caller, id).await?;
+        batch.lines = self
+            .callers
+            .retain_visible_to_agent(caller, batch.lines, |line| line.case)
+            .await?;
         Ok(batch)
     }
 }
 
 /// Fails unless the caller is the batch's exporter of record. Other exporters in the same tenant get NotFound.
 fn ensure_own_batch(caller: &Caller, batch: &Batch) -> Result<(), Error> {
-    if !caller.can_see_exporter(&batch.exporter) {
+    if !caller.can_see_party(&batch.exporter) {
         return Err(Error::BatchNotFound { id: batch.id });
     }
     ensure_exporter_of_record(caller, &batch.exporter)
@@ -479,7 +497,7 @@ fn add_visible_cases_to_batch(
 ) -> Result<Option<AuditEvent>, Error> {
     if let Some(hidden) = cases
         .iter()
-        .find(|case| !caller.can_see_exporter(&case.exporter.code))
+        .find(|case| ensure_visible(caller, case).is_err())
     {
         return Err(Error::CaseNotFound { id: hidden.id });
     }

@@ -19,7 +19,7 @@ use crate::cases::domain::Case;
 use crate::cases::service::callers::Callers;
 use crate::cases::service::document_files::DocumentFiles;
 use crate::cases::service::judge::Judge;
-use crate::cases::service::parties::{ensure_may_prepare_case, ensure_visible};
+use crate::cases::service::rights::{ensure_may_prepare_case, ensure_visible};
 use crate::cases::store::CaseStore;
 use crate::cases::store::document_files::DocumentFileStore;
 use crate::cases::store::owning_tenant::RecordId;
@@ -116,7 +116,11 @@ impl Papers {
                 .position(|case| case.id == id)
                 .ok_or(Error::CaseNotFound { id })?;
             let case = found.swap_remove(index);
-            ensure_visible(&caller, &case)?;
+            // The error for a batch must not name a case that the caller cannot see.
+            ensure_visible(&caller, &case).map_err(|error| match &batch {
+                Some(batch) => Error::BatchNotFound { id: batch.id },
+                None => error,
+            })?;
             cases.push(case);
         }
 
@@ -136,12 +140,7 @@ impl Papers {
     fn ensure_may_prepare_all(&self, chosen: &SelectedCases) -> Result<(), Error> {
         let today = self.clock.today_in_china();
         for case in &chosen.cases {
-            ensure_may_prepare_case(
-                &chosen.caller,
-                &case.exporter.code,
-                case.documents.iter(),
-                today,
-            )?;
+            ensure_may_prepare_case(&chosen.caller, case, today)?;
         }
         Ok(())
     }

@@ -25,7 +25,7 @@ use crate::cases::domain::compliance::RecordedComplianceStatus;
 use crate::cases::domain::exit::DeregistrationScore;
 use crate::cases::service::Page;
 use crate::cases::service::callers::Callers;
-use crate::cases::service::parties::visible_exporter;
+use crate::cases::service::rights::{agent_credit_code, counted_exporter, visible_exporter};
 use crate::cases::store::CaseStore;
 use crate::cases::store::officer_accesses::{AuthorityStore, OfficerAccess};
 use crate::config::Config;
@@ -112,6 +112,16 @@ impl Supervision {
         })
     }
 
+    /// Like [`Self::supervision_scope`], for figures. They cannot be filtered by case, so an agent gets none that names a company.
+    pub(super) fn scope_of_figures<'a>(
+        &self,
+        caller: &'a Caller,
+        exporter: &'a str,
+        names_companies: bool,
+    ) -> Result<SupervisionScope<'a>, Error> {
+        self.supervision_scope(caller, counted_exporter(caller, exporter, names_companies)?)
+    }
+
     /// Cars that left in a month, by destination, make, powertrain and age.
     pub(crate) async fn list_export_figures(
         &self,
@@ -119,7 +129,7 @@ impl Supervision {
         query: &SupervisionQuery,
     ) -> Result<ExportFigures, Error> {
         const METHOD: &str = "ListExportFigures";
-        let scope = self.supervision_scope(caller, &query.exporter)?;
+        let scope = self.scope_of_figures(caller, &query.exporter, false)?;
         let today = self.clock.today_in_china();
         let (first, last) = query.month.unwrap_or_else(|| month_bounds(today));
         let first_day = first.to_string();
@@ -243,7 +253,7 @@ impl Supervision {
         query: &SupervisionQuery,
     ) -> Result<Page<ExporterRecord>, Error> {
         const METHOD: &str = "ListExporterRecords";
-        let scope = self.supervision_scope(caller, &query.exporter)?;
+        let scope = self.scope_of_figures(caller, &query.exporter, true)?;
         let tokens = page_token_for_query(caller, METHOD, scope, "");
         let offset = decode_offset(&tokens, &query.page_token)?;
 
@@ -362,7 +372,6 @@ impl Supervision {
         after: u64,
         page_size: i32,
     ) -> Result<OfficerAccessPage, Error> {
-        let exporter = visible_exporter(caller, "")?;
         let after = i64::try_from(after).unwrap_or(i64::MAX);
         let size = PageToken::clamp_size(page_size, 100, 1_000);
 
@@ -371,8 +380,27 @@ impl Supervision {
             .list_officer_accesses(&caller.tenant, after, size)
             .await?;
         let last_sequence = accesses.last().map_or(after, |(event, _)| event.seq);
-        accesses.retain(|(_, access)| {
-            exporter.is_empty() || access.exporter.is_empty() || access.exporter == exporter
+
+        // An access to the whole tenant concerns everybody. An agent also sees those to the cases that it handles.
+        let cases: Vec<Uuid> = accesses
+            .iter()
+            .flat_map(|(event, _)| event.aggregate.parse())
+            .collect();
+        let handled = match agent_credit_code(caller) {
+            Some(_) => {
+                self.callers
+                    .retain_visible_to_agent(caller, cases, |id| *id)
+                    .await?
+            }
+            None => Vec::new(),
+        };
+        accesses.retain(|(event, access)| {
+            access.exporter.is_empty()
+                || caller.can_see_party(&access.exporter)
+                || event
+                    .aggregate
+                    .parse()
+                    .is_ok_and(|id| handled.contains(&id))
         });
         Ok((accesses, last_sequence.unsigned_abs()))
     }

@@ -20,7 +20,7 @@ use uuid::Uuid;
 use crate::cases::domain::Case;
 use crate::cases::service::Cases;
 use crate::cases::service::callers::Callers;
-use crate::cases::service::parties::{ensure_exporter_of_record, ensure_visible};
+use crate::cases::service::rights::{ensure_exporter_of_record, ensure_visible, may_see_company};
 use crate::cases::store::CaseStore;
 use crate::cases::store::document_files::DocumentFileStore;
 use crate::certificates::service::Certificates;
@@ -159,6 +159,21 @@ impl Trade {
                 terms,
             };
             cars.insert(case.id, Car { case, trade });
+        }
+        Ok(cars)
+    }
+
+    /// Like [`Trade::read_cars`], without the parts that the caller may not see.
+    pub(crate) async fn read_cars_as(
+        &self,
+        caller: &Caller,
+        ids: &[Uuid],
+    ) -> Result<BTreeMap<Uuid, Car>, Error> {
+        let mut cars = self.read_cars(&caller.tenant, ids).await?;
+        for car in cars.values_mut() {
+            if !may_see_company(caller, &car.case) {
+                car.trade.company = None;
+            }
         }
         Ok(cars)
     }

@@ -1,7 +1,8 @@
 //! Mandates: an agent prepares cases only with a mandate, and cannot submit them even then.
 
 use tongguan_api::clearance::v1 as pb;
-use tongguan_storage::{Database, on};
+use tongguan_clearance::cases::domain::case::MandateHistory;
+use tongguan_storage::{Database, execute};
 use tongguan_testkit::on_every_database;
 use tonic::{Code, Status};
 use tonic_types::StatusExt as _;
@@ -20,7 +21,7 @@ on_every_database! { tongguan_clearance::migrations();
     the_exporter_needs_no_mandate_and_submits_what_its_agent_prepared,
     agent_sees_only_the_cases_and_events_of_its_mandates,
     agent_reads_a_certificate_only_of_a_case_that_it_handles,
-    case_of_an_earlier_release_stays_open_to_agents,
+    case_of_the_first_release_is_open_only_to_the_agent_of_its_mandate,
 }
 
 /// Returns the exporter's mandate for the agent, valid for one year.
@@ -249,6 +250,11 @@ async fn agent_sees_only_the_cases_and_events_of_its_mandates(db: Database) {
     attach_as_agent(&env, &exporters_case, sample_mandate())
         .await
         .unwrap();
+    assert_eq!(list_case_ids(&env, AGENT).await.len(), 1);
+
+    env.attach_document(&exporters_case, sample_mandate())
+        .await
+        .unwrap();
     assert_eq!(list_case_ids(&env, AGENT).await.len(), 2);
 }
 
@@ -287,21 +293,34 @@ async fn agent_reads_a_certificate_only_of_a_case_that_it_handles(db: Database) 
     }
 }
 
-async fn case_of_an_earlier_release_stays_open_to_agents(db: Database) {
+async fn case_of_the_first_release_is_open_only_to_the_agent_of_its_mandate(db: Database) {
     const STORE_AS_TEXT: &str = "update cases set body = $1, packed = null";
+    const QUEUE_AS_THE_MIGRATION_DOES: &str = "
+        insert into unpublished_mandates (tenant_id, case_id, revision)
+        select tenant_id, id, 0 from cases";
     let env = TestEnv::with_database(db.clone()).await;
-    let case_id = env.ready_case().await;
-    assert_eq!(list_case_ids(&env, AGENT).await, [""; 0]);
+    let rival = TestCaller("rival", AGENT.1, Some("91110105MA00BBBB2D"));
+    let case_id = env.prepared_case().await;
+    env.attach_document(&case_id, sample_mandate())
+        .await
+        .unwrap();
+    env.submit_case(&case_id).await;
+    env.wait_for_state(&case_id, pb::CaseState::Ready).await;
 
     let (mut case, _) = read_case_and_decision(&db, &case_id).await;
     case.agent = None;
+    case.mandate_history = MandateHistory::default();
     let body = sqlx::types::Json(&case);
-    on!(&db, |pool| sqlx::query(STORE_AS_TEXT)
+    execute!(&db, |pool| sqlx::query(STORE_AS_TEXT)
         .bind(body)
-        .execute(pool)
-        .await
-        .map(drop))
+        .execute(pool))
+    .unwrap();
+    assert_eq!(list_case_ids(&env, rival).await, [""; 0]);
+    execute!(&db, |pool| sqlx::query(QUEUE_AS_THE_MIGRATION_DOES)
+        .execute(pool))
     .unwrap();
 
+    env.wait_for_event(&case_id, "MANDATE_CONFIRMED").await;
     assert_eq!(list_case_ids(&env, AGENT).await, [case_id]);
+    assert_eq!(list_case_ids(&env, rival).await, [""; 0]);
 }

@@ -204,6 +204,12 @@ impl Service<http::Request<Body>> for FakePeer {
                     })
                     .await
                 }
+                "RecordMandate" => {
+                    respond_unary(request, move |_: registry::RecordMandateRequest| {
+                        Ok(registry::RecordMandateResponse {})
+                    })
+                    .await
+                }
                 "LookupHistory" => {
                     respond_unary(request, move |_: maintenance::LookupHistoryRequest| {
                         Ok(script.lock().unwrap().history.clone())

@@ -45,7 +45,8 @@ api_messages! {
 api_messages! {
     clearance: AttachDocumentRequest, AttachPaperScanRequest, BatchAddCarsRequest, BatchAttachScansRequest,
         BatchReportDeregistrationsRequest, BatchReportExitsRequest, BatchRequestInspectionsRequest, BatchSubmitCarsRequest,
-        BatchUpdateCarsRequest, CancelLicenceBatchRequest, CheckCertificateRequest, ConsumeCertificateRequest,
+        BatchUpdateCarsRequest, CancelLicenceBatchRequest, CheckCertificateRequest, ConfirmMandateRequest,
+        ConsumeCertificateRequest, RevokeMandateRequest,
         CreateBuyerLinkRequest, CreateContractRequest, DecideCaseRequest, FormLicenceBatchesRequest, OverrideDecisionRequest,
         PrintPaperRequest, ProposeCommodityCodesRequest, ReadBuyerViewRequest, RecordExitRequest, RecordLicenceRequest,
         ReleaseReservationRequest, ReportLicenceRequest, ReserveCertificateRequest, SaveCompanyRequest,

@@ -7,8 +7,9 @@ use serde_json::{Map, Value};
 use tongguan_api::clearance::v1::decision::Outcome;
 use tongguan_api::clearance::v1::document::{IssuerKind, Kind};
 use tongguan_api::clearance::v1::{
-    AttachDocumentRequest, DecideCaseRequest, Document, OverrideDecisionRequest, Statements,
-    SubmitCaseRequest, Trip, WithdrawCaseRequest,
+    AttachDocumentRequest, ConfirmMandateRequest, DecideCaseRequest, Document,
+    OverrideDecisionRequest, RevokeMandateRequest, Statements, SubmitCaseRequest, Trip,
+    WithdrawCaseRequest,
 };
 use tongguan_api::google::r#type::Date;
 use tongguan_certificate::Digest;
@@ -46,6 +47,33 @@ pub(super) async fn withdraw_case(
         ..Default::default()
     };
     change_case(&context, &case_id, "withdraw", request_to_json(&body)?).await
+}
+
+/// Confirms the mandate whose document the form names, or else revokes that of its agent.
+pub(super) async fn change_mandate(
+    address::ChangeMandate(case_id): address::ChangeMandate,
+    context: PageContext,
+) -> Page {
+    let document_id = context.request.field("confirm").to_owned();
+    if document_id.is_empty() {
+        let body = RevokeMandateRequest {
+            agent_code: context.request.field("agent").to_owned(),
+            ..Default::default()
+        };
+        return change_case(&context, &case_id, "revokeMandate", request_to_json(&body)?).await;
+    }
+
+    let body = ConfirmMandateRequest {
+        document_id,
+        ..Default::default()
+    };
+    change_case(
+        &context,
+        &case_id,
+        "confirmMandate",
+        request_to_json(&body)?,
+    )
+    .await
 }
 
 pub(super) async fn decide_case(

@@ -1,8 +1,9 @@
 //! Case pages: the list by state and deadline, and one case with its decision and events.
 
 use askama::Template;
+use tongguan_api::clearance::v1::case_mandate::State as MandateState;
 use tongguan_api::clearance::v1::{
-    Case, CaseEvent, Difference, MissingDocument, OverrideStep, decision::Outcome,
+    Case, CaseEvent, Difference, Document, MissingDocument, OverrideStep, decision::Outcome,
 };
 use tongguan_language::text;
 
@@ -10,6 +11,7 @@ use super::home::{MarketNameList, is_vin};
 use super::{Page, PageContext, validate_id};
 use crate::address::{self, Address as _, Url};
 use crate::api::{ApiError, ForwardCompatible};
+use crate::api_date::format_api_date;
 use crate::cases::CaseExt as _;
 use crate::documents::DocumentNames;
 use crate::missing_facts::MissingFacts;
@@ -72,6 +74,11 @@ impl CasesPage {
             ("page", &page.to_string()),
         ])
     }
+}
+
+fn last_day_of_mandate(document: &Document) -> Option<String> {
+    let terms = document.statements.as_ref()?.mandate.as_ref()?;
+    terms.valid_until.as_ref().map(format_api_date)
 }
 
 #[derive(Template)]

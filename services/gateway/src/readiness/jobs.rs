@@ -77,6 +77,7 @@ impl JobService {
         let row_count = submission.rows.len() as u64;
         let job = Job {
             packed: StorageFormat::read_from(database).await? >= StorageFormat::Packed,
+            exporter: caller.own_exporter_code().map(str::to_owned),
             ..Job::start(
                 self.clock_and_ids.ids.next(),
                 submission.markets,
@@ -259,16 +260,19 @@ impl JobService {
     ) -> Vec<CheckedRow> {
         let (row_numbers, listings): (Vec<u64>, Vec<Value>) = listings.unzip();
 
-        let answers = self.service.check_cars(
-            tenant.clone(),
-            listings
-                .into_iter()
-                .map(wire::parse_stored_json_listing)
-                .collect(),
-            job.markets.clone(),
-            Some(CAR_TIMEOUT),
-            AnswerOptions::FOR_JOBS,
-        );
+        let answers = self
+            .service
+            .for_exporter(job.exporter.as_deref())
+            .check_cars(
+                tenant.clone(),
+                listings
+                    .into_iter()
+                    .map(wire::parse_stored_json_listing)
+                    .collect(),
+                job.markets.clone(),
+                Some(CAR_TIMEOUT),
+                AnswerOptions::FOR_JOBS,
+            );
 
         let rows = answers
             .map(|CheckedCar { index, key, answer }| {

@@ -39,14 +39,20 @@ impl ExportReadiness for ReadinessHandlers {
         &self,
         request: Request<pb::CheckReadinessRequest>,
     ) -> Result<Response<pb::Readiness>, Status> {
-        let tenant = caller(&request)?.tenant.clone();
+        let caller = caller(&request)?;
+        let service = self.service.for_exporter(caller.own_exporter_code());
         let language = preferred_language(&request);
         let query = wire::parse_check_request(request.into_inner(), language)?;
 
         let options = query.options;
-        let readiness = self
-            .service
-            .check_car(&tenant, query.cars, &query.markets, query.wait, options)
+        let readiness = service
+            .check_car(
+                &caller.tenant,
+                query.cars,
+                &query.markets,
+                query.wait,
+                options,
+            )
             .await?;
 
         let mut response = wire::encode_readiness(readiness);
@@ -62,14 +68,19 @@ impl ExportReadiness for ReadinessHandlers {
         &self,
         request: Request<pb::StreamReadinessRequest>,
     ) -> Result<Response<Self::StreamReadinessStream>, Status> {
-        let tenant = caller(&request)?.tenant.clone();
+        let caller = caller(&request)?;
+        let service = self.service.for_exporter(caller.own_exporter_code());
         let language = preferred_language(&request);
         let query = wire::parse_stream_request(request.into_inner(), language)?;
 
         let options = query.options;
-        let answers =
-            self.service
-                .check_cars(tenant, query.cars, query.markets, query.wait, options);
+        let answers = service.check_cars(
+            caller.tenant.clone(),
+            query.cars,
+            query.markets,
+            query.wait,
+            options,
+        );
         let rows = answers.map(move |CheckedCar { index, key, answer }| {
             let mut row = wire::encode_readiness_row(index as u64, key, answer);
             if options.short {

@@ -5,6 +5,7 @@ mod batch;
 pub(crate) use batch::{JobRowResult, VerdictInputs};
 
 use std::borrow::Borrow;
+use std::sync::Arc;
 use std::time::Duration;
 
 use futures::StreamExt as _;
@@ -22,6 +23,7 @@ use crate::readiness::domain::{
     fact_value_to_text, keep_listed_prohibitions, merge_evidence_into_facts,
 };
 use crate::readiness::peers::{CarReadiness, Listing, MaintenanceHistory, PeerClients, RulesQuery};
+use crate::rights::may_check_vehicle;
 use crate::{Config, Error};
 
 /// The use cases of readiness checks. Cheap to clone.
@@ -32,6 +34,8 @@ pub(crate) struct ReadinessService {
     /// Time limit of a call, if the caller names none.
     pub(crate) default_timeout: Duration,
     parallel: usize,
+    /// Credit code of the exporter that asks; `None` for callers who read every car of the tenant by its VIN.
+    exporter: Option<Arc<str>>,
 }
 
 // Shares of a check's time budget. The registry and the inspections are asked in parallel.
@@ -66,7 +70,35 @@ impl ReadinessService {
             clock_and_ids,
             default_timeout: Duration::from_millis(config.readiness_wait_ms),
             parallel: config.readiness_parallel.max(1),
+            exporter: None,
         }
+    }
+
+    /// This service for one caller. The gateway reads cars with its own identity, so it must itself keep those of other
+    /// exporters from an exporter.
+    pub(crate) fn for_exporter(&self, exporter: Option<&str>) -> Self {
+        Self {
+            exporter: exporter.map(Arc::from),
+            ..self.clone()
+        }
+    }
+
+    /// Notes what the registry and the inspection service know about a car. Another exporter's car looks like an unknown one.
+    fn record_vehicle_and_inspection<E: Borrow<PeerError>>(
+        &self,
+        collected: &mut CollectedEvidence,
+        mut vehicle: Result<Option<evidence::Vehicle>, E>,
+        mut inspection: Result<Option<evidence::InspectionHistory>, E>,
+    ) {
+        if let Ok(Some(found)) = &vehicle
+            && !may_check_vehicle(self.exporter.as_deref(), found)
+        {
+            vehicle = Ok(None);
+            inspection = Ok(None);
+        }
+
+        collected.gathered.vehicle = collected.record_lookup_result(DataSource::Registry, vehicle);
+        collected.record_inspection_history(inspection);
     }
 
     /// How far the tenant's clock is ahead. Checks outside a call of the tenant must run under this shift.
@@ -213,7 +245,7 @@ impl ReadinessService {
         markets: Vec<String>,
         time_limit_per_car: Option<Duration>,
         options: AnswerOptions,
-    ) -> impl Stream<Item = CheckedCar> + Send + 'static {
+    ) -> impl Stream<Item = CheckedCar> + Send + use<> {
         let service = self.clone();
         let check_car =
             move |(index, (key, listing)): (usize, (String, Result<Listing, Error>))| {
@@ -260,8 +292,7 @@ impl ReadinessService {
             call_unless_outage_simulated(effect, DataSource::Registry, vehicle),
             call_unless_outage_simulated(effect, DataSource::Inspection, inspection),
         );
-        collected.gathered.vehicle = collected.record_lookup_result(DataSource::Registry, vehicle);
-        collected.record_inspection_history(inspection);
+        self.record_vehicle_and_inspection(collected, vehicle, inspection);
 
         if listing.consent.is_none() {
             return collected.record_missing_consent();

@@ -104,9 +104,10 @@ impl JobStore {
     ) -> Result<Job, Error> {
         const INSERT: &str = "insert into readiness_jobs (
                                   tenant_id, id, markets, state, open, row_count, done_count, refused_count,
-                                  created_at, updated_at, exporter, names_party, packed, list_origin, list_details
+                                  created_at, updated_at, exporter, names_party, packed, list_origin, list_details,
+                                  own_exporter
                               )
-                              values ($1, $2, $3, $4, $5, $6, 0, 0, $7, $8, $9, true, $10, $11, $12)";
+                              values ($1, $2, $3, $4, $5, $6, 0, 0, $7, $8, $9, true, $10, $11, $12, $13)";
 
         let job = new_job.job;
 
@@ -128,6 +129,7 @@ impl JobStore {
                 .bind(job.packed)
                 .bind(job.list.as_ref().map(Json))
                 .bind(new_job.list_details.map(Json))
+                .bind(&job.exporter)
                 .execute(&mut **connection))?;
             self.insert_job_rows(tx, tenant, job, 0, new_job.cars)
                 .await?;

@@ -115,6 +115,8 @@ pub(crate) struct Lookup {
     pub(crate) id: Uuid,
     pub(crate) request: LookupRequest,
     pub(crate) state: LookupState,
+    /// The organisation that started the lookup; empty if it is the whole tenant's.
+    pub(crate) party: String,
     /// Outcome, once the lookup succeeded.
     pub(crate) outcome: Option<Outcome>,
     /// Answers of the sources that failed in the last attempt.

@@ -17,7 +17,7 @@ macro_rules! select_lookups {
     ($from:literal) => {
         concat!(
             "select tenant_id, id, request, state, outcome, failures, attempts, next_attempt_at, deadline_at, created_at, \
-             updated_at, epoch ",
+             updated_at, epoch, party ",
             $from
         )
     };
@@ -75,8 +75,8 @@ pub(super) async fn insert_lookup(
 ) -> Result<(), storage::Error> {
     const SQL: &str = "
         insert into lookups (tenant_id, id, vin, purpose, consent, request, state, outcome, failures, attempts,
-            next_attempt_at, deadline_at, created_at, updated_at, owner, lease_until, epoch)
-        values ($1, $2, $3, $4, $5, $6, $7, '', $8, 0, $9, $10, $11, $11, '', $12, 0)";
+            next_attempt_at, deadline_at, created_at, updated_at, owner, lease_until, epoch, party)
+        values ($1, $2, $3, $4, $5, $6, $7, '', $8, 0, $9, $10, $11, $11, '', $12, 0, $13)";
 
     let request = &lookup.request;
     execute!(&mut *tx, |connection| sqlx::query(SQL)
@@ -92,6 +92,7 @@ pub(super) async fn insert_lookup(
         .bind(Instant(lookup.deadline_at))
         .bind(Instant(lookup.created_at))
         .bind(Instant(OffsetDateTime::UNIX_EPOCH))
+        .bind(&lookup.party)
         .execute(&mut **connection))?;
     Ok(())
 }

@@ -65,6 +65,7 @@ fn sample_response(id: u128, at: OffsetDateTime) -> SourceResponse {
 
 fn sample_lookup(id: u128) -> Lookup {
     Lookup {
+        party: String::new(),
         id: Uuid::from_u128(id),
         request: LookupRequest {
             vin: vin(),

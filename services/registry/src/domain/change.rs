@@ -127,10 +127,16 @@ pub enum ChangeRefusal {
     PlateTooLong { from: Date, until: Date },
     #[error("nothing to undo: the request must match the recorded transfer or deregistration")]
     NothingToUndo,
+    #[error("the vehicle is transferred to another exporter than the one in this token")]
+    AnotherExporters,
     #[error(
-        "the vehicle is transferred to exporter {exporter}, which this token does not represent"
+        "the vehicle belongs to another party; an exporter that bought it calls RecordTransferPendingExport first"
     )]
-    AnotherExporters { exporter: String },
+    NotTheHolder,
+    #[error(
+        "an agent changes another party's vehicle only with a valid mandate on its case: ask the exporter to attach or confirm one"
+    )]
+    MandateMissing,
     /// `of` is what keeps the vehicle in the country.
     #[error(
         "only an officer can cancel {of}: the token needs the scope {}",

@@ -8,8 +8,8 @@ use tongguan_storage::outbox;
 use tongguan_vocabulary::evidence::Author;
 use tongguan_vocabulary::{Tenant, Vin};
 
-use super::Service;
-use crate::domain::{Party, PartyRole, Permissions, SUPERVISE_SCOPE};
+use super::{CaseMandate, Service};
+use crate::domain::{AgentMandate, Party, PartyRole, Permissions, SUPERVISE_SCOPE};
 use crate::error::Error;
 use crate::store::OfficerAccess;
 
@@ -60,6 +60,8 @@ impl Service {
                 supervises: caller.scopes.allows(SUPERVISE_SCOPE),
                 author,
                 party: None,
+                may_buy: false,
+                mandates: Vec::new(),
             };
         }
 
@@ -68,7 +70,48 @@ impl Service {
             supervises: caller.scopes.allows(SUPERVISE_SCOPE),
             author,
             party: party_of(caller),
+            may_buy: caller.has_role(Role::Exporter),
+            mandates: Vec::new(),
         }
+    }
+
+    /// Like [`Self::permissions_of`], with an agent's mandates on these vehicles.
+    pub(super) async fn load_permissions(
+        &self,
+        caller: &Caller,
+        vins: &[Vin],
+    ) -> Result<Permissions, Error> {
+        let mut permissions = self.permissions_of(caller);
+        let party = permissions.party.as_ref();
+        let Some(agent) = party.filter(|party| party.role == PartyRole::Agent) else {
+            return Ok(permissions);
+        };
+
+        let today = self.today();
+        let stored = self.store.find_mandates(&caller.tenant, vins).await?;
+        permissions.mandates = stored
+            .into_iter()
+            .filter_map(|(vin, terms)| {
+                Some(AgentMandate {
+                    vin,
+                    status: terms.status_of(&agent.code, today)?,
+                    exporter: terms.exporter,
+                })
+            })
+            .collect();
+        Ok(permissions)
+    }
+
+    /// Stores the mandates of a case, for the clearance service.
+    pub(crate) async fn record_mandate(
+        &self,
+        caller: &Caller,
+        mandate: CaseMandate,
+    ) -> Result<(), Error> {
+        let store = self.store.clone();
+        let tenant = caller.tenant.clone();
+        let saving = async move { store.save_mandate(&tenant, &mandate).await };
+        Ok(self.tasks.run_to_completion(saving).await?)
     }
 
     /// True if the caller reads the vehicles of every tenant.

@@ -37,7 +37,7 @@ impl Service {
         vin: Vin,
         purpose: String,
     ) -> Result<OwnerAccessResult, Error> {
-        let permissions = self.permissions_of(caller);
+        let permissions = self.load_permissions(caller, &[vin]).await?;
         let vehicle = self
             .store
             .find_vehicle(&caller.tenant, vin)
@@ -48,6 +48,7 @@ impl Service {
         if !vehicle.is_visible_to(&permissions) {
             return Err(Error::VehicleNotFound(vin));
         }
+        vehicle.check_acts_for_holder(&permissions)?;
 
         let access = self.new_vault_access(caller, purpose, vin.as_str());
         let (person, owner) = self.store.read_owner(&caller.tenant, vin, &access).await?;

@@ -100,7 +100,7 @@ impl Service {
                 .ok_or(Error::VehicleNotFound(vin))?;
         }
 
-        let permissions = self.permissions_of(caller);
+        let permissions = self.load_permissions(caller, &[vin]).await?;
         let stored = self
             .store
             .find_vehicle(&tenant, vin)
@@ -125,7 +125,7 @@ impl Service {
         vins: &[Vin],
         only_listed: bool,
     ) -> Result<Vec<VinLookupResult>, Error> {
-        let permissions = self.permissions_of(caller);
+        let permissions = self.load_permissions(caller, vins).await?;
         let distinct: BTreeSet<Vin> = vins.iter().copied().collect();
 
         // Group the VINs by the tenant to read them from: for an authority the first that has each, else the caller's own.

@@ -26,6 +26,8 @@ pub(crate) struct VehicleView {
     pub(crate) tenants: Vec<Tenant>,
     /// Highest reading of another tenant; only for authorities and services.
     pub(crate) odometer_elsewhere: Option<OdometerReading>,
+    /// Credit code of the exporter that holds the vehicle; only for authorities and services.
+    pub(crate) holder: String,
 }
 
 /// A ban without what the caller must not know.
@@ -83,6 +85,8 @@ impl Service {
                 view.notices.extend(view.vehicle.banned_identifier_alarm());
             }
             if may_see_other_tenants_data {
+                let holder = view.vehicle.parties().exporter();
+                view.holder = holder.unwrap_or_default().to_owned();
                 let highest = other_tenants.highest_odometer_reading(&view.vehicle);
                 view.odometer_elsewhere = highest.map(|reading| OdometerReading {
                     document: String::new(),
@@ -184,6 +188,7 @@ impl Service {
             export_bans: bans,
             tenants: Vec::new(),
             odometer_elsewhere: None,
+            holder: String::new(),
             vehicle,
         }
     }

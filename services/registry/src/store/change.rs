@@ -237,14 +237,11 @@ async fn apply_change_to_tenant_record(
         .await?
         .ok_or(Error::VehicleNotFound(vin))?;
 
-    // An exporter that buys another exporter's car sees it only once it has recorded the transfer.
-    let is_purchase =
-        matches!(change, VehicleChange::TransferPendingExport(_)) && permissions.exporter.is_some();
-    // A hidden vehicle looks like a missing one, unless it was transferred to another exporter, which is said.
-    if !before.is_visible_to(permissions) && !is_purchase {
-        before.check_not_transferred_to_other_exporter(permissions)?;
+    if before.is_hidden_from_editor(permissions, change) {
         return Err(Error::VehicleNotFound(vin));
     }
+    // Checked before the etag, whose refusal names the vehicle's version.
+    before.check_may_change(permissions, change)?;
     if !command.etag.is_empty() && command.etag != before.etag() {
         return Err(Error::EtagMismatch {
             requested: command.etag.clone(),

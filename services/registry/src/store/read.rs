@@ -142,7 +142,11 @@ impl Store {
 
                 // The same rule as in `VehicleParties::is_listed_for_party`.
                 if let Some(party) = party {
-                    query.push(" and (party = ").push_bind(party.code.as_str());
+                    query.push(" and ((party = ").push_bind(party.code.as_str());
+                    query.push(" and (party_role = 'InspectionBody') = ");
+                    query
+                        .push_bind(party.role == PartyRole::InspectionBody)
+                        .push(")");
                     match party.role {
                         PartyRole::Exporter => {
                             query.push(" or exporter = ").push_bind(party.code.as_str());

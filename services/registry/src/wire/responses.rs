@@ -43,6 +43,7 @@ impl From<VehicleView> for pb::Vehicle {
                 .collect(),
             tenants: view.tenants.iter().map(ToString::to_string).collect(),
             odometer_elsewhere: view.odometer_elsewhere.map(Into::into),
+            holder: view.holder,
         }
     }
 }

@@ -69,10 +69,11 @@ async fn transferred_vehicle_is_closed_to_other_exporters(db: Database) {
     let officer = env.request_as(Role::LicenceOfficer, "", read);
     client.read_owner(officer).await.unwrap();
 
-    for (role, organisation) in [(Role::Exporter, OWN), (Role::MarketplaceAgent, OTHER)] {
-        let status = env.request_as(role, organisation, status_request(&["A"]));
-        client.record_status(status).await.unwrap();
-    }
+    let by_agent = env.request_as(Role::MarketplaceAgent, OTHER, status_request(&["A"]));
+    let refused = denial_reason(client.record_status(by_agent).await);
+    assert_eq!(refused, "MANDATE_MISSING");
+    let by_holder = env.request_as(Role::Exporter, OWN, status_request(&["A"]));
+    client.record_status(by_holder).await.unwrap();
 }
 
 async fn exporter_cannot_transfer_a_vehicle_to_another_exporter(db: Database) {

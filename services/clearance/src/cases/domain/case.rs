@@ -1,5 +1,6 @@
 //! The case of one vehicle and one destination: the aggregate that every write loads, changes and stores.
 
+mod agents;
 mod deregistration;
 mod expiry;
 mod steps;
@@ -21,12 +22,23 @@ use super::exit::VehicleExit;
 use super::journal::JournalEntry;
 use super::state_chart::{self, CaseHistory, Event, IllegalTransition, State};
 use super::verdict::EvidenceOrigin;
+pub use agents::{MandateHistory, MandateState};
 pub use expiry::ExpiryLimit;
 pub use steps::PermissionObstacle;
 pub use vehicle_summary::VehicleSummary;
 
 /// Facts declared by the exporter, by name.
 pub type DeclaredFacts = BTreeMap<String, Value>;
+
+/// Most facts of one car, over all calls.
+pub const MAX_FACTS_OF_CAR: usize = 500;
+
+/// True if a car with the `stored` facts has room for the `added` ones. A new value for a stored fact always fits.
+pub fn has_room_for_facts(stored: &DeclaredFacts, added: &DeclaredFacts) -> bool {
+    let new_names = added.keys().filter(|name| !stored.contains_key(*name));
+    let count = new_names.count();
+    count == 0 || stored.len() + count <= MAX_FACTS_OF_CAR
+}
 
 /// Kinds of exporters defined by No. 6 of 2024.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
@@ -142,9 +154,15 @@ pub struct Case {
     pub reference: String,
     /// Who exports.
     pub exporter: Exporter,
-    /// Credit code of the agent that the newest mandate names; empty if there is none. `None` if an older version stored the case.
+    /// Credit code of the agent that handles the case; empty if there is none. `None` if version 0.1.0 stored the case.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub agent: Option<String>,
+    /// How the agent got its mandate, and whose rights were revoked.
+    #[serde(default, skip_serializing_if = "MandateHistory::is_empty")]
+    pub mandate_history: MandateHistory,
+    /// Mandates that wait for the exporter's confirmation, one for each agent. They are no documents of the case yet.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub waiting_mandates: Vec<Document>,
     /// The exporter's recorded compliance status when the case was judged.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[serde(rename = "standing")]
@@ -300,6 +318,8 @@ impl Case {
             reference: String::new(),
             exporter,
             agent: Some(String::new()),
+            mandate_history: MandateHistory::default(),
+            waiting_mandates: Vec::new(),
             compliance: None,
             provenance: None,
             by_authority: std::collections::BTreeSet::new(),
@@ -434,6 +454,7 @@ impl Case {
     ) -> Result<(), IllegalTransition> {
         self.apply_event(Event::Submit)?;
         self.remember_submission();
+        self.confirm_mandate_in_force();
         self.operation = Some(operation);
         self.submitted_at = self.submitted_at.or(Some(now));
         self.submitted_on = Some(today);

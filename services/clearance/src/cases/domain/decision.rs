@@ -7,6 +7,7 @@ mod later_changes;
 #[cfg(test)]
 pub(crate) mod sample;
 mod summary;
+mod withheld;
 
 use serde::{Deserialize, Serialize};
 use serde_json::Value;

@@ -4,7 +4,6 @@
 use serde::{Deserialize, Serialize};
 use time::Date;
 
-use super::case::Case;
 use super::document::{Document, DocumentKind, IssuerKind};
 
 /// Actions that a mandate can allow.
@@ -28,6 +27,23 @@ pub struct Mandate {
     pub from: Option<Date>,
     /// Last day of validity.
     pub until: Option<Date>,
+}
+
+/// The first and the last day of a mandate; `None` if it names no last day. The document's own dates can shorten the stated
+/// period: the later start and the earlier end count.
+pub fn find_period(document: &Document) -> Option<(Option<Date>, Date)> {
+    let terms = document.statements.mandate.as_ref()?;
+    let until = terms.until?;
+
+    let last = document.valid_until.map_or(until, |last| last.min(until));
+    Some((terms.from.max(document.issued), last))
+}
+
+/// The credit code of the agent that a mandate names; empty for any other document.
+pub fn agent_of(document: &Document) -> &str {
+    let is_mandate = document.kind == DocumentKind::Mandate;
+    let terms = document.statements.mandate.as_ref().filter(|_| is_mandate);
+    terms.map_or("", |terms| &terms.agent)
 }
 
 /// Reasons why a document does not allow this agent to prepare cases for this exporter on `day`.
@@ -68,13 +84,10 @@ pub fn find_faults_of_mandate(
         problems.push("the mandate does not cover preparing a case".to_owned());
     }
 
-    let Some(until) = terms.until else {
+    let Some((first, last)) = find_period(document) else {
         problems.push("the mandate names no last day".to_owned());
         return problems;
     };
-    // The document's own dates can shorten the stated period: the later start and the earlier end count.
-    let first = terms.from.max(document.issued);
-    let last = document.valid_until.map_or(until, |last| last.min(until));
     if let Some(first) = first.filter(|first| day < *first) {
         problems.push(format!(
             "the mandate is not valid on {day}; it starts on {first}"
@@ -87,9 +100,9 @@ pub fn find_faults_of_mandate(
     problems
 }
 
-/// Reasons why these documents do not allow the agent to prepare cases. Only the newest mandate counts.
-pub fn find_mandate_problems<'a>(
-    documents: impl Iterator<Item = &'a Document>,
+/// Reasons why this mandate, or the lack of one, does not allow the agent to prepare cases.
+pub fn find_mandate_problems(
+    mandate: Option<&Document>,
     exporter: &str,
     agent: Option<&str>,
     day: Date,
@@ -99,33 +112,11 @@ pub fn find_mandate_problems<'a>(
             "the agent's token names no organisation, so no mandate can match it".to_owned(),
         ];
     };
-    match documents
-        .filter(|document| document.is_current() && document.kind == DocumentKind::Mandate)
-        .last()
-    {
+    match mandate.filter(|document| document.kind == DocumentKind::Mandate) {
         Some(document) => find_faults_of_mandate(document, exporter, agent, day),
         None => vec![format!(
             "no mandate of the exporter {exporter} names the agent {agent}"
         )],
-    }
-}
-
-impl Case {
-    /// Sets the case's agent to the one that its newest mandate names. Call it after the documents changed.
-    pub fn update_agent_from_mandate(&mut self) {
-        let newest_mandate = self
-            .current_documents()
-            .filter(|document| document.kind == DocumentKind::Mandate)
-            .last();
-        let agent = newest_mandate
-            .and_then(|document| document.statements.mandate.as_ref())
-            .map(|terms| terms.agent.clone());
-
-        // `None` marks a case of an older version, which every agent may see until it gets a mandate. An empty text means no
-        // agent.
-        if agent.is_some() || self.agent.is_some() {
-            self.agent = Some(agent.unwrap_or_default());
-        }
     }
 }
 
@@ -166,7 +157,7 @@ mod tests {
     #[test]
     fn stamped_valid_mandate_naming_both_parties_is_accepted() {
         assert!(problems_after(|_| {}).is_empty());
-        assert!(find_mandate_problems([valid_mandate()].iter(), "E", Some("A"), DAY).is_empty());
+        assert!(find_mandate_problems(Some(&valid_mandate()), "E", Some("A"), DAY).is_empty());
     }
 
     #[test]
@@ -212,12 +203,9 @@ mod tests {
             terms_of(p).from = Some(date!(2026 - 03 - 03));
         });
         assert_eq!(all.len(), 3, "{all:?}");
+        assert_eq!(find_mandate_problems(None, "E", Some("A"), DAY).len(), 1);
         assert_eq!(
-            find_mandate_problems([].iter(), "E", Some("A"), DAY).len(),
-            1
-        );
-        assert_eq!(
-            find_mandate_problems([valid_mandate()].iter(), "E", None, DAY).len(),
+            find_mandate_problems(Some(&valid_mandate()), "E", None, DAY).len(),
             1
         );
     }

@@ -101,7 +101,29 @@ pub struct Reconciliation {
     pub unreachable: Vec<String>,
 }
 
+impl Difference {
+    fn is_about_holder(&self) -> bool {
+        self.field == "exporter" && self.actual_source == "REGISTRY"
+    }
+}
+
 impl Reconciliation {
+    /// True if the registry shows the car as transferred to another exporter than the case's.
+    pub fn has_other_holder(&self) -> bool {
+        self.differences.iter().any(Difference::is_about_holder)
+    }
+
+    /// Leaves only the fact that another exporter holds the car, without its code.
+    pub fn withhold_vehicle_data(&mut self) {
+        self.agreed_fields.clear();
+        self.faults.clear();
+        self.differences.retain(Difference::is_about_holder);
+        for difference in &mut self.differences {
+            difference.actual.clear();
+            "the car is transferred to another exporter".clone_into(&mut difference.message);
+        }
+    }
+
     /// Returns true if no difference or fault is blocking.
     pub fn is_consistent(&self) -> bool {
         self.all_fields_agree()

@@ -8,7 +8,7 @@ use tongguan_api::clearance::v1 as pb;
 use tonic::{Response, Status};
 
 use crate::cases::service::Cases;
-use crate::cases::service::parties::can_see_case;
+use crate::cases::service::rights::Relation;
 use crate::cases::wire;
 use crate::rpc::{ResponseStream, RpcResult};
 use crate::wire::decode_id;
@@ -58,7 +58,7 @@ pub(crate) async fn watch_cases(
                 .into_iter()
                 .filter(|(_, event)| case_filter.is_none_or(|id| id == event.case_id))
                 .filter(|(_, event)| {
-                    can_see_case(&watcher, &event.exporter, event.agent.as_deref())
+                    Relation::to_parties(&watcher, &event.exporter, &event.agent).may_read()
                 })
                 .map(|(token, event)| Ok(wire::encode_event(event, token)))
                 .collect();

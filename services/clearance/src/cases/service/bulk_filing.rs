@@ -6,7 +6,7 @@ use tongguan_rpc::Invalid;
 use tongguan_vocabulary::{Country, Vin};
 
 use super::Cases;
-use super::parties::ensure_exporter_of_record;
+use super::rights::ensure_exporter_of_record;
 use crate::cases::domain::case::{DeclaredFacts, Exporter, FilingOutcome, Trip};
 use crate::cases::domain::{Case, Document};
 use crate::cases::store::case::{AuditEntry, TrackedCase};
@@ -69,12 +69,9 @@ impl Cases {
                 context.at,
             );
             case.reference = filing.reference;
-            case.documents = filing
-                .documents
-                .into_iter()
-                .map(|document| self.set_document_metadata(&context, document))
-                .collect();
-            case.update_agent_from_mandate();
+            for document in filing.documents {
+                case.add_document(self.set_document_metadata(&context, document));
+            }
 
             let opened = AuditEntry::new(&case, AuditEvent::new("OPENED"));
             case.submit(self.ids.next(), context.at, today)?;
@@ -84,6 +81,10 @@ impl Cases {
                 lines,
             });
         }
+
+        let vins: Vec<Vin> = parsed_vins.iter().flatten().copied().collect();
+        self.withdraw_cases_of_other_exporters(caller, &exporter.code, &vins)
+            .await?;
 
         let store = self.store.clone();
         let filing = async move { store.file_cases(&idempotency, &context, new_cases).await };

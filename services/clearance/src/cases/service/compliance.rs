@@ -3,8 +3,8 @@
 use tongguan_access::Caller;
 
 use super::Cases;
-use super::parties::ensure_exporter_of_record;
 use super::requests::RecordComplianceRequest;
+use super::rights::ensure_exporter_of_record;
 use crate::cases::domain::compliance::RecordedComplianceStatus;
 use crate::error::Error;
 

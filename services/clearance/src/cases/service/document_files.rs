@@ -16,7 +16,7 @@ use uuid::Uuid;
 
 use super::Cases;
 use super::callers::Callers;
-use super::parties::ensure_may_prepare_case;
+use super::rights::{ensure_may_prepare_case, ensure_may_read_files, may_see_company};
 use crate::cases::archive::{self, DocumentArchive};
 use crate::cases::domain::Case;
 use crate::cases::store::document_files::{
@@ -136,7 +136,7 @@ impl DocumentFiles {
         };
 
         let today = self.clock.today_in_china();
-        ensure_may_prepare_case(caller, &case.exporter.code, case.documents.iter(), today)?;
+        ensure_may_prepare_case(caller, case, today)?;
         Ok(case.exporter.code.clone())
     }
 
@@ -348,7 +348,12 @@ impl DocumentFiles {
                 exporter: file.exporter.clone(),
                 sha256: file.sha256.clone(),
             };
-            listed.push((file, self.store.list_file_accesses(&id).await?));
+            let mut accesses = self.store.list_file_accesses(&id).await?;
+            // An agent can name any hash in a case that it opened.
+            if !may_see_company(&caller, &case) {
+                accesses.retain(|access| access.about == case_id.to_string());
+            }
+            listed.push((file, accesses));
         }
         Ok(listed)
     }
@@ -395,21 +400,6 @@ impl DocumentFiles {
             about: case_id,
             at: self.clock.now(),
         }
-    }
-}
-
-/// Fails unless the caller is the exporter, an officer or the operator. A scan can name earlier owners, so others who see the
-/// case may not open its files.
-fn ensure_may_read_files(caller: &Caller, case: &Case) -> Result<(), Error> {
-    let is_exporter = match caller.organisation.as_deref() {
-        Some(organisation) => organisation == case.exporter.code,
-        None => caller.has_role(Role::Exporter),
-    };
-
-    if is_exporter || caller.is_officer() || caller.has_role(Role::Operator) {
-        Ok(())
-    } else {
-        Err(Error::FileClosed)
     }
 }
 

@@ -33,3 +33,16 @@ pub(crate) struct RecordComplianceRequest {
     pub(crate) status: ComplianceStatus,
     pub(crate) reason: String,
 }
+
+pub(crate) struct ConfirmMandateRequest {
+    pub(crate) request_id: String,
+    pub(crate) case_id: Uuid,
+    pub(crate) document_id: Uuid,
+}
+
+pub(crate) struct RevokeMandateRequest {
+    pub(crate) request_id: String,
+    pub(crate) case_id: Uuid,
+    /// Credit code of the agent.
+    pub(crate) agent: String,
+}

@@ -6,6 +6,7 @@ use tongguan_access::Caller;
 use tongguan_vocabulary::Tenant;
 
 use super::Cases;
+use super::rights::redact_case;
 use crate::cases::domain::Case;
 use crate::cases::domain::decision::Decision;
 use crate::cases::domain::evidence::{FactMap, RuleReason};
@@ -14,23 +15,20 @@ use crate::cases::domain::evidence::{FactMap, RuleReason};
 const MAX_CONCURRENT: usize = 8;
 
 impl Cases {
-    /// Adds the rule texts to a case's decision.
-    pub(crate) async fn with_rule_texts(&self, caller: &Caller, mut case: Case) -> Case {
+    /// Prepares a case for a response: adds the rule texts to its decision, and removes what the caller may not see.
+    pub(crate) async fn present_case(&self, caller: &Caller, mut case: Case) -> Case {
         if let Some(decision) = &mut case.decision {
             self.add_rule_texts(&caller.tenant, decision).await;
         }
+        redact_case(caller, &mut case);
         case
     }
 
-    /// Like [`Cases::with_rule_texts`], for many cases.
-    pub(crate) async fn cases_with_rule_texts(
-        &self,
-        caller: &Caller,
-        cases: Vec<Case>,
-    ) -> Vec<Case> {
+    /// Like [`Cases::present_case`], for many cases.
+    pub(crate) async fn present_cases(&self, caller: &Caller, cases: Vec<Case>) -> Vec<Case> {
         let mut lookups = Vec::with_capacity(cases.len());
         for case in cases {
-            lookups.push(self.with_rule_texts(caller, case).boxed());
+            lookups.push(self.present_case(caller, case).boxed());
         }
         futures::stream::iter(lookups)
             .buffered(MAX_CONCURRENT)

@@ -168,6 +168,7 @@ pub(crate) struct StoredValues {
     deregister_by: Option<Date>,
     inspection_to_confirm: String,
     pub(super) is_watched: bool,
+    mandate_revision: u32,
     parts: DocumentsAndDecision,
 }
 
@@ -205,6 +206,7 @@ impl TrackedCase {
             deregister_by: case.deregister_by,
             inspection_to_confirm: case.inspection_to_confirm.clone(),
             is_watched: NearlyNewCar::from_case(&case).is_some(),
+            mandate_revision: case.mandate_history.revision,
             parts,
         };
         Self { case, stored }
@@ -222,6 +224,10 @@ impl TrackedCase {
 
     pub(super) fn documents_changed(&self) -> bool {
         self.stored.parts.documents != document_ids(&self.case.documents)
+    }
+
+    pub(super) fn mandates_changed(&self) -> bool {
+        self.stored.mandate_revision != self.case.mandate_history.revision
     }
 
     pub(super) fn journal_changed(&self) -> bool {
@@ -256,6 +262,7 @@ impl TrackedCase {
         let mut new = Self::with_stored_parts(case, DocumentsAndDecision::default());
         new.stored.version = 0;
         new.stored.due = None;
+        new.stored.mandate_revision = 0;
         new
     }
 

@@ -1,5 +1,7 @@
 //! Encodes the bodies of cases for their columns.
 
+use std::num::NonZeroUsize;
+
 use serde::Serialize;
 use time::Date;
 use tongguan_storage::packed::to_json;
@@ -30,6 +32,9 @@ struct SqlVisibleFields<'a> {
     reference: &'a str,
     #[serde(skip_serializing_if = "Option::is_none")]
     agent: Option<&'a str>,
+    /// Their number; absent if there are none, as in the JSON of a case.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    waiting_mandates: Option<NonZeroUsize>,
     exporter: SqlVisibleExporter<'a>,
     vehicle: Option<SqlVisibleVehicle<'a>>,
 }
@@ -52,6 +57,7 @@ impl<'a> SqlVisibleFields<'a> {
             applied_on: case.applied_on,
             reference: &case.reference,
             agent: case.agent.as_deref(),
+            waiting_mandates: NonZeroUsize::new(case.waiting_mandates.len()),
             exporter: SqlVisibleExporter {
                 name: &case.exporter.name,
             },

@@ -19,8 +19,8 @@ pub(crate) struct EventRow {
     pub(crate) reason: String,
     pub(crate) recorded_at: Instant,
     pub(crate) exporter: String,
-    /// The agent who handles the case now, as in [`crate::cases::domain::Case::agent`].
-    pub(crate) agent: Option<String>,
+    /// The agent who handles the case now; empty if there is none.
+    pub(crate) agent: String,
     /// The certificate concerned; empty if there is none.
     #[sqlx(default)]
     pub(crate) certificate: String,
@@ -45,7 +45,7 @@ impl EventRow {
             self.actor.clear();
             self.reason.clear();
             self.reference.clear();
-            self.agent = Some(String::new());
+            self.agent.clear();
         }
     }
 }
@@ -88,7 +88,7 @@ impl CaseStore {
     ) -> Result<Vec<(i64, EventRow)>> {
         const READ: &str = "
             select e.case_id, e.version, e.kind, e.state, e.actor, e.reason, e.recorded_at, c.exporter,
-                   c.body ->> 'agent' as agent, coalesce(c.body ->> 'reference', '') as reference
+                   coalesce(c.body ->> 'agent', '') as agent, coalesce(c.body ->> 'reference', '') as reference
             from case_events e
             join cases c on c.tenant_id = e.tenant_id and c.id = e.case_id
             where (e.tenant_id, e.case_id, e.version) in (";

@@ -21,6 +21,8 @@ pub(crate) struct CaseFilter {
     pub(crate) agent: Option<String>,
     /// Only cases whose certificate rests on an inspection that must be confirmed.
     pub(crate) to_confirm: bool,
+    /// Only cases with an agent or a waiting mandate.
+    pub(crate) with_mandate: bool,
     /// Official number of the licence.
     pub(crate) licence: String,
     /// Number of the export declaration.
@@ -50,6 +52,9 @@ impl fmt::Debug for CaseFilter {
         filter.field("vin", &self.vin);
         if self.to_confirm {
             filter.field("to_confirm", &self.to_confirm);
+        }
+        if self.with_mandate {
+            filter.field("with_mandate", &self.with_mandate);
         }
         let numbers = [
             ("licence", &self.licence),
@@ -106,9 +111,13 @@ impl CaseStore {
                     }
                 }
                 if let Some(agent) = &filter.agent {
-                    query.push(" and (c.body ->> 'agent' is null or ");
-                    query.push_bind(agent.as_str());
-                    query.push(" in (c.body ->> 'agent', c.exporter))");
+                    query
+                        .push(" and ")
+                        .push_bind(agent.as_str())
+                        .push(IS_AGENT_OR_EXPORTER);
+                }
+                if filter.with_mandate {
+                    query.push(WITH_MANDATE);
                 }
                 if let Some(among) = among {
                     query.push(" and c.id in (");
@@ -154,6 +163,12 @@ impl CaseStore {
 /// Cases that wait for an officer. The text must match the index `cases_waiting`, or SQLite does not use it.
 pub(super) const WAITS_FOR_OFFICER: &str = "(c.state = 'NEEDS_INFORMATION' or c.state = 'READY' and c.body ->> 'applied_on' is not null) \
      and c.tenant_id not like 'sandbox-%'";
+
+/// Follows a credit code: the cases that this party handles or exports. The same rule as `Relation::to_parties`.
+pub(crate) const IS_AGENT_OR_EXPORTER: &str = " in (c.body ->> 'agent', c.exporter)";
+
+const WITH_MANDATE: &str =
+    " and (c.body ->> 'agent' <> '' or c.body ->> 'waiting_mandates' is not null)";
 
 /// Condition for cases whose certificates rest on an inspection that must be confirmed.
 const TO_CONFIRM: &str =

@@ -14,6 +14,7 @@ use crate::cases::service::bulk_filing::CaseFiling;
 use crate::cases::service::requests::{
     AttachDocumentRequest, OpenCaseRequest, WithdrawCaseRequest,
 };
+use crate::cases::service::requests::{ConfirmMandateRequest, RevokeMandateRequest};
 use crate::cases::service::{NewCaseData, SubmitCaseInput};
 use crate::cases::store::list::CaseFilter;
 use crate::wire::{decode_reason, decode_request_id, decode_uuid, text_or_empty};
@@ -326,6 +327,32 @@ pub(crate) fn decode_withdraw_case(
     })
 }
 
+pub(crate) fn decode_confirm_mandate(
+    message: pb::ConfirmMandateRequest,
+) -> Result<ConfirmMandateRequest, Invalid> {
+    let mut violations = Violations::default();
+    let request = ConfirmMandateRequest {
+        request_id: decode_request_id(&mut violations, message.request_id),
+        case_id: decode_uuid(&mut violations, "case_id", &message.case_id),
+        document_id: decode_uuid(&mut violations, "document_id", &message.document_id),
+    };
+    violations.finish()?;
+    Ok(request)
+}
+
+pub(crate) fn decode_revoke_mandate(
+    message: pb::RevokeMandateRequest,
+) -> Result<RevokeMandateRequest, Invalid> {
+    let mut violations = Violations::default();
+    let request = RevokeMandateRequest {
+        request_id: decode_request_id(&mut violations, message.request_id),
+        case_id: decode_uuid(&mut violations, "case_id", &message.case_id),
+        agent: violations.credit_code("agent_code", &message.agent_code),
+    };
+    violations.finish()?;
+    Ok(request)
+}
+
 pub(crate) fn decode_case_filter(message: &pb::ListCasesRequest) -> Result<CaseFilter, Invalid> {
     let mut violations = Violations::default();
     let state: Option<pb::CaseState> = violations.optional_enumeration("state", message.state);
@@ -345,6 +372,7 @@ pub(crate) fn decode_case_filter(message: &pb::ListCasesRequest) -> Result<CaseF
         vin: text_or_empty(vin),
         agent: None,
         to_confirm: message.inspection_to_confirm,
+        with_mandate: message.with_mandate,
         licence: violations.optional_text(
             "licence_number",
             &message.licence_number,

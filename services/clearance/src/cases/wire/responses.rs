@@ -9,11 +9,14 @@ use tongguan_rpc::wire;
 use tongguan_vocabulary::day_in_china;
 use uuid::Uuid;
 
+use crate::cases::domain::Document;
+use crate::cases::domain::case::MandateState;
 use crate::cases::domain::case::{
     Case, Exporter, FilingOutcome, OverrideProposal, RetryWait, Trip,
 };
 use crate::cases::domain::correction::Correction;
 use crate::cases::domain::journal::JournalEntry;
+use crate::cases::domain::mandate::agent_of;
 use crate::cases::domain::state_chart::{State, TRANSITIONS, Transition};
 use crate::cases::service::Page;
 use crate::cases::store::events::EventRow;
@@ -45,9 +48,23 @@ pub(crate) fn encode_state_chart() -> pb::StateChart {
     }
 }
 
+fn encode_mandate((state, document): (MandateState, &Document)) -> pb::CaseMandate {
+    let state = match state {
+        MandateState::Confirmed => pb::case_mandate::State::Confirmed,
+        MandateState::OwnCase => pb::case_mandate::State::OwnCase,
+        MandateState::Waiting => pb::case_mandate::State::Waiting,
+    };
+    pb::CaseMandate {
+        agent_code: agent_of(document).to_owned(),
+        state: state.into(),
+        document: Some(document.clone().into()),
+    }
+}
+
 impl From<Case> for pb::Case {
     fn from(case: Case) -> Self {
         let next = case.allowed_next_steps().map(encode_transition).collect();
+        let mandates = case.list_mandates().map(encode_mandate).collect();
         let end = case.certificate.and(case.certificate_until).map(|until| {
             // The certificate expires at midnight after its last day.
             let last = day_in_china(until - Duration::SECOND);
@@ -95,6 +112,7 @@ impl From<Case> for pb::Case {
             inspection_to_confirm: case.inspection_to_confirm,
             car_findings: Vec::new(),
             certificate_end: end,
+            mandates,
             reference: case.reference,
             corrections: case.corrections.into_iter().map(Into::into).collect(),
         }
@@ -103,13 +121,17 @@ impl From<Case> for pb::Case {
 
 /// A case in a list: without documents, steps and facts.
 fn encode_listed_case(mut case: Case) -> pb::Case {
+    let mandates = case.list_mandates().map(encode_mandate).collect();
     case.documents.clear();
     case.steps.clear();
     case.declared.clear();
     if let Some(decision) = &mut case.decision {
         decision.facts.clear();
     }
-    case.into()
+    pb::Case {
+        mandates,
+        ..case.into()
+    }
 }
 
 /// Encodes why a case is parked, as the problem "peer unavailable".
@@ -239,7 +261,7 @@ impl From<OverrideProposal> for pb::Override {
 
 pub(crate) fn encode_event(event: EventRow, resume_token: String) -> pb::CaseEvent {
     pb::CaseEvent {
-        agent: event.agent,
+        agent: Some(event.agent),
         case_id: event.case_id.to_string(),
         version: event.version.unsigned_abs(),
         kind: event.kind,

@@ -8,7 +8,7 @@ use tongguan_vocabulary::day_in_china;
 use super::Certificates;
 use super::requests::{DeregistrationRequest, ExitRequest};
 use crate::cases::domain::{Case, Event};
-use crate::cases::service::parties::{ensure_exporter_of_record, ensure_visible};
+use crate::cases::service::rights::{ensure_exporter_of_record, ensure_visible};
 use crate::cases::store::AuditEvent;
 use crate::cases::store::owning_tenant::RecordId;
 use crate::certificates::domain::certificate::CertificateState;

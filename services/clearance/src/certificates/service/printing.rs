@@ -87,7 +87,7 @@ impl Certificates {
         case: Uuid,
     ) -> Result<PrintDetails<'static>, Error> {
         let case = match self.cases.get_case(caller, case).await {
-            Ok(case) => Some(self.cases.with_rule_texts(caller, case).await),
+            Ok(case) => Some(self.cases.present_case(caller, case).await),
             // A caller may see a certificate without its case.
             Err(Error::CaseNotFound { .. }) => None,
             Err(error) => return Err(error),

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeMap;
 
+use tongguan_access::Caller;
 use tongguan_papers::{Car, Consignment};
 use tongguan_vocabulary::{Tenant, Vin};
 use uuid::Uuid;
@@ -12,6 +13,7 @@ use crate::cases::domain::evidence::GatheredEvidence;
 use crate::error::Error;
 use crate::licences::domain::{Batch, BatchState};
 use crate::papers::domain::{rules, values};
+use crate::trade::service::views::evidence_for_exporter;
 
 /// Most vehicles in one call of a peer.
 const MAX_VINS_PER_CALL: usize = 100;
@@ -30,14 +32,15 @@ impl Papers {
     /// inspection service is down, so that an outage never looks like a missing value.
     pub(super) async fn load_cars_for_papers(
         &self,
-        tenant: &Tenant,
+        caller: &Caller,
         ids: &[Uuid],
     ) -> Result<CarsForPapers, Error> {
+        let tenant = &caller.tenant;
         let today = self.clock.today_in_china();
         let mut described = CarsForPapers::new();
 
         for chunk in ids.chunks(MAX_VINS_PER_CALL) {
-            let cars = self.trade.read_cars(tenant, chunk).await?;
+            let cars = self.trade.read_cars_as(caller, chunk).await?;
             let mut entered = self.store.find_paper_values(tenant, chunk).await?;
             let vins: Vec<Vin> = cars.values().map(|car| car.case.vin).collect();
             let vehicles = self.peers.get_vehicles(tenant, &vins).await?;
@@ -54,7 +57,10 @@ impl Papers {
                     case.submitted_on = Some(today);
                 }
 
-                let gathered = GatheredEvidence::from_records(vehicle, inspection);
+                let gathered = evidence_for_exporter(
+                    GatheredEvidence::from_records(vehicle, inspection),
+                    &case.exporter.code,
+                );
                 let entered_values = entered.remove(&case.id).unwrap_or_default();
                 let car =
                     values::collect_paper_values(&case, &car.trade, &gathered, &entered_values);

@@ -5,7 +5,6 @@ use std::collections::BTreeSet;
 use tongguan_access::Caller;
 use tongguan_papers::{Change, Draft, Kind};
 use tongguan_rpc::Violations;
-use tongguan_vocabulary::Tenant;
 use tracing::instrument;
 use uuid::Uuid;
 
@@ -96,7 +95,7 @@ impl Papers {
     async fn build_paper_views(&self, chosen: &SelectedCases) -> Result<Vec<PaperView>, Error> {
         let tenant = &chosen.caller.tenant;
         let ids = chosen.ids();
-        let mut cars = self.load_cars_for_papers(tenant, &ids).await?;
+        let mut cars = self.load_cars_for_papers(&chosen.caller, &ids).await?;
         self.add_rule_checks(tenant, &mut cars).await?;
 
         let library = self.library.get()?;
@@ -118,7 +117,7 @@ impl Papers {
                     .await?;
                 if visible_ids.len() == stored.print.case_ids.len() {
                     let changes = self
-                        .find_changes_since_print(tenant, &stored.print, &mut cars)
+                        .find_changes_since_print(&chosen.caller, &stored.print, &mut cars)
                         .await?;
                     prints.push(PrintView { stored, changes });
                 }
@@ -136,10 +135,11 @@ impl Papers {
     /// lacks, and adds them to it.
     pub(super) async fn find_changes_since_print(
         &self,
-        tenant: &Tenant,
+        caller: &Caller,
         print: &PrintedPaper,
         cars: &mut CarsForPapers,
     ) -> Result<Vec<Change>, Error> {
+        let tenant = &caller.tenant;
         let Some(kind) = Kind::from_name(&print.kind) else {
             return Ok(Vec::new());
         };
@@ -157,7 +157,7 @@ impl Papers {
             .copied()
             .filter(|id| !cars.contains_key(id))
             .collect();
-        let mut further_cars = self.load_cars_for_papers(tenant, &further_ids).await?;
+        let mut further_cars = self.load_cars_for_papers(caller, &further_ids).await?;
         if kind == Kind::ConformityDeclaration {
             self.add_rule_checks(tenant, &mut further_cars).await?;
         }

@@ -63,7 +63,7 @@ impl Papers {
             .language
             .unwrap_or_else(|| language_of_destination(&chosen));
 
-        let mut cars = self.load_cars_for_papers(tenant, &ids).await?;
+        let mut cars = self.load_cars_for_papers(&chosen.caller, &ids).await?;
         if matches!(
             request.target,
             PrintTarget::Archive

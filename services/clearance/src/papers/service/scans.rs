@@ -59,7 +59,7 @@ impl Papers {
             .await?;
 
         let changes = self
-            .find_changes_since_print(tenant, print, &mut CarsForPapers::new())
+            .find_changes_since_print(caller, print, &mut CarsForPapers::new())
             .await?;
         if !changes.is_empty() {
             let problems = changes

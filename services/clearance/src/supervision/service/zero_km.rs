@@ -65,7 +65,11 @@ impl Supervision {
         group: ZeroKmGroup,
     ) -> Result<Page<ZeroKmCount>, Error> {
         const METHOD: &str = "ListZeroKmFigures";
-        let filter = self.build_zero_km_filter(caller, request)?;
+        let names_companies = matches!(group, ZeroKmGroup::Exporter | ZeroKmGroup::Seller);
+        let filter = ZeroKmFilter {
+            scope: self.scope_of_figures(caller, &request.list.exporter, names_companies)?,
+            ..self.build_zero_km_filter(caller, request)?
+        };
         let tokens = page_token_for_filter(caller, &format!("{METHOD} {group:?}"), filter);
         let offset = decode_offset(&tokens, &request.list.page_token)?;
 

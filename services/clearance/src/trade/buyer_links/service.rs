@@ -15,7 +15,7 @@ use crate::cases::domain::evidence::{CarFinding, GatheredEvidence};
 use crate::cases::domain::findings::disclose_findings;
 use crate::cases::service::Cases;
 use crate::cases::service::judge::Judge;
-use crate::cases::service::parties::ensure_exporter_of_record;
+use crate::cases::service::rights::ensure_exporter_of_record;
 use crate::certificates::store::IssuedCertificate;
 use crate::error::Error;
 use crate::peers::{ChargeEstimate, default_on_outage};
@@ -113,8 +113,12 @@ impl BuyerLinks {
         id: Uuid,
     ) -> Result<BuyerLink, Error> {
         let link = self.store.find_buyer_link(&caller.tenant, id).await?;
-        let mut link = link.ok_or(Error::TradeRecordNotFound { kind: "link" })?;
-        let case = self.cases.get_case(caller, link.case_id).await?;
+        let not_found = || Error::TradeRecordNotFound { kind: "link" };
+        let mut link = link.ok_or_else(not_found)?;
+        let case = match self.cases.get_case(caller, link.case_id).await {
+            Err(Error::CaseNotFound { .. }) => return Err(not_found()),
+            case => case?,
+        };
         ensure_exporter_of_record(caller, &case.exporter.code)?;
 
         let now = self.clock.now();

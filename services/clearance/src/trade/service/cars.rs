@@ -6,9 +6,11 @@ use tongguan_vocabulary::Vin;
 use uuid::Uuid;
 
 use super::{Car, CarResult, Trade};
+use crate::cases::domain::case::has_room_for_facts;
 use crate::cases::domain::evidence::VehicleEvidence;
 use crate::cases::domain::{Case, DeclaredFacts, Event, Trip, state_chart};
-use crate::cases::service::parties::ensure_exporter_of_record;
+use crate::cases::service::ensure_room_for_facts;
+use crate::cases::service::rights::ensure_exporter_of_record;
 use crate::cases::store::AuditEvent;
 use crate::error::Error;
 use crate::trade::domain::{
@@ -48,6 +50,9 @@ impl Trade {
         let vins: Vec<Vin> = cars.iter().flatten().map(|car| car.vin).collect();
         let vehicles = self.read_vehicles(tenant, &vins).await?;
         let inspections = self.read_inspections(tenant, &vins).await?;
+        self.cases
+            .withdraw_cases_of_other_exporters(caller, &company.code, &vins)
+            .await?;
 
         let mut results = Vec::with_capacity(cars.len());
         let mut drafts = Vec::with_capacity(cars.len());
@@ -207,9 +212,14 @@ impl Trade {
             ));
         }
 
+        ensure_room_for_facts("facts", &car.trade.terms.facts, &update.facts)?;
+
         let change = |terms: &mut CarTerms| {
             terms.price = update.price.or(terms.price);
-            terms.facts.extend(update.facts.clone());
+            // Checked again under the lock, because one request can name a car many times.
+            if has_room_for_facts(&terms.facts, &update.facts) {
+                terms.facts.extend(update.facts.clone());
+            }
             if !update.commodity_code.is_empty() {
                 terms.commodity_code.clone_from(&update.commodity_code);
             }

@@ -6,7 +6,7 @@ use uuid::Uuid;
 
 use super::{PageRequest, Trade};
 use crate::cases::service::Page;
-use crate::cases::service::parties::ensure_exporter_of_record;
+use crate::cases::service::rights::ensure_exporter_of_record;
 use crate::error::Error;
 use crate::trade::domain::{Company, Contract};
 

@@ -1,7 +1,7 @@
 //! Asks inspection bodies to inspect cars, and tracks which cars still wait for them.
 
 use time::Date;
-use tongguan_access::Caller;
+use tongguan_access::{Caller, Role};
 use tongguan_rpc::PageToken;
 use tongguan_vocabulary::{Tenant, Vin};
 use uuid::Uuid;
@@ -14,6 +14,7 @@ use crate::cases::domain::peer_events::AffectedCases;
 use crate::cases::service::Page;
 use crate::error::Error;
 use crate::trade::domain::{CarTerms, InspectionRequest};
+use crate::trade::store::lists::OrderReader;
 
 /// The exporter's request that a body inspect several cars.
 pub(crate) struct InspectionBooking {
@@ -158,9 +159,16 @@ impl Trade {
         let after = page.decode_start_after(&tokens)?;
         let size = page.clamped_size();
 
+        let reader = caller.party().map(|code| {
+            if caller.has_role(Role::InspectionBody) && !caller.has_role(Role::Exporter) {
+                OrderReader::Body(code)
+            } else {
+                OrderReader::Exporter(code)
+            }
+        });
         let rows = self
             .store
-            .list_inspection_orders(tenant, caller.party(), after, size + 1)
+            .list_inspection_orders(tenant, reader, after, size + 1)
             .await?;
         let (rows, next) = tokens.cut_page(rows, size, |last| last.case_id.to_string());
 

@@ -11,7 +11,7 @@ use uuid::Uuid;
 use super::views::{CarView, ViewOptions};
 use super::{PageRequest, Trade};
 use crate::cases::service::Page;
-use crate::cases::service::parties::{agent_credit_code, visible_exporter};
+use crate::cases::service::rights::{agent_credit_code, visible_exporter};
 use crate::cases::store::owning_tenant::RecordId;
 use crate::error::Error;
 use crate::licences::domain::{Batch, BatchState};

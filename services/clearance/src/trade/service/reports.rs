@@ -14,7 +14,7 @@ use super::{Car, CarResult, Trade};
 use crate::cases::domain::case::PermissionObstacle;
 use crate::cases::domain::exit::VehicleExit;
 use crate::cases::domain::{Case, DocumentKind, Event, State, state_chart};
-use crate::cases::service::parties::ensure_exporter_of_record;
+use crate::cases::service::rights::ensure_exporter_of_record;
 use crate::certificates::domain::certificate::{CertificateRefusal, CertificateState};
 use crate::certificates::service::CustomsInput;
 use crate::certificates::service::exits::check_event_date;

@@ -17,6 +17,7 @@ use crate::cases::domain::evidence::{
 use crate::cases::domain::findings::disclose_findings;
 use crate::cases::domain::reconcile::reconcile_sources;
 use crate::cases::domain::{Case, checks, facts};
+use crate::cases::service::rights::{may_see_company, redact_case};
 use crate::certificates::store::IssuedCertificate;
 use crate::error::Error;
 use crate::peers::{ChargeEstimate, default_on_outage};
@@ -135,9 +136,7 @@ impl Trade {
         listed: &[CaseWithStage],
         options: ViewOptions,
     ) -> Result<Vec<CarView>, Error> {
-        let records = self
-            .read_car_records(&caller.tenant, listed, options)
-            .await?;
+        let records = self.read_car_records(caller, listed, options).await?;
 
         let mut views = Vec::with_capacity(records.len());
         for car in records {
@@ -154,12 +153,16 @@ impl Trade {
     /// noted.
     async fn read_car_records(
         &self,
-        tenant: &Tenant,
+        caller: &Caller,
         listed: &[CaseWithStage],
         options: ViewOptions,
     ) -> Result<Vec<CarRecords>, Error> {
+        let tenant = &caller.tenant;
         let ids: Vec<Uuid> = listed.iter().map(|case| case.id).collect();
-        let mut cars = self.read_cars(tenant, &ids).await?;
+        let mut cars = self.read_cars_as(caller, &ids).await?;
+        for car in cars.values_mut() {
+            redact_case(caller, &mut car.case);
+        }
 
         // Inspections and compliance statuses are needed only for cases that can still be submitted, and certificates only for
         // certified ones. Findings come with the inspections.
@@ -205,7 +208,9 @@ impl Trade {
 
             let mut current = car.case.clone();
             if current.can_be_submitted() {
-                let recorded = compliance_statuses.get(&current.exporter.code);
+                let recorded = compliance_statuses
+                    .get(&current.exporter.code)
+                    .filter(|_| may_see_company(caller, &current));
                 current.compliance = recorded.map(|recorded| recorded.status.clone());
                 current.submitted_on = Some(today);
                 car.trade.fill_case(&mut current);
@@ -315,7 +320,7 @@ impl Trade {
         if tasks::is_decision_current(&records.car.case, case, &records.gathered) {
             let mut stored = records.car.case.clone();
             if with_texts {
-                stored = self.cases.with_rule_texts(caller, stored).await;
+                stored = self.cases.present_case(caller, stored).await;
             }
             if let Some(decision) = &stored.decision {
                 return Ok(Assessment::from_decision(

@@ -14,6 +14,7 @@ use uuid::Uuid;
 use super::TradeStore;
 use super::cars::TermsRow;
 use crate::cases::domain::State;
+use crate::cases::store::list::IS_AGENT_OR_EXPORTER;
 use crate::licences::domain::{Batch, BatchState};
 use crate::trade::domain::Stage;
 
@@ -84,9 +85,8 @@ macro_rules! push_cars {
             $query.push_bind($filter.exporter.as_str());
         }
         if let Some(agent) = &$filter.agent {
-            $query.push(" and (c.body ->> 'agent' is null or ");
-            $query.push_bind(agent.as_str());
-            $query.push(" in (c.body ->> 'agent', c.exporter))");
+            $query.push(" and ").push_bind(agent.as_str());
+            $query.push(IS_AGENT_OR_EXPORTER);
         }
         if let Some(contract) = $filter.contract {
             $query.push(" and (").push(HAS_TERMS).push_bind($tenant.as_str());
@@ -139,6 +139,13 @@ fn parse_stage(name: &str) -> Result<Stage> {
 struct BatchRow {
     body: Option<Json<Batch>>,
     packed: Option<Packed<Batch>>,
+}
+
+/// The party whose inspection orders are listed, by its credit code.
+#[derive(Clone, Copy)]
+pub(crate) enum OrderReader<'a> {
+    Body(&'a str),
+    Exporter(&'a str),
 }
 
 impl TradeStore {
@@ -207,7 +214,7 @@ impl TradeStore {
     pub(crate) async fn list_inspection_orders(
         &self,
         tenant: &Tenant,
-        party: Option<&str>,
+        reader: Option<OrderReader<'_>>,
         after: Option<Uuid>,
         limit: u32,
     ) -> Result<Vec<TermsRow>> {
@@ -227,10 +234,18 @@ impl TradeStore {
                     .push(HAS_CASE)
                     .push_bind(tenant.as_str());
                 query.push(" and state in ('DRAFT', 'NEEDS_INFORMATION', 'REFUSED'))) is true");
-                if let Some(party) = party {
-                    query.push(" and (inspection_body = ").push_bind(party);
-                    query.push(" or ").push(HAS_CASE).push_bind(tenant.as_str());
-                    query.push(" and exporter = ").push_bind(party).push("))");
+                match reader {
+                    Some(OrderReader::Body(code)) => {
+                        query.push(" and inspection_body = ").push_bind(code);
+                    }
+                    Some(OrderReader::Exporter(code)) => {
+                        query
+                            .push(" and ")
+                            .push(HAS_CASE)
+                            .push_bind(tenant.as_str());
+                        query.push(" and exporter = ").push_bind(code).push(")");
+                    }
+                    None => {}
                 }
                 if let Some(after) = after {
                     query.push(" and case_id > ").push_bind(after);

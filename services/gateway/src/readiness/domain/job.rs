@@ -97,6 +97,9 @@ pub(crate) struct Job {
     /// The car list from which the job was made.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) list: Option<UploadedListInfo>,
+    /// Credit code of the exporter that started the job; `None` if another kind of caller did.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(crate) exporter: Option<String>,
     pub(crate) created: OffsetDateTime,
     pub(crate) updated: OffsetDateTime,
 }
@@ -122,6 +125,7 @@ impl Job {
             incomplete: 0,
             retry_at: None,
             list: None,
+            exporter: None,
             created: now,
             updated: now,
         };

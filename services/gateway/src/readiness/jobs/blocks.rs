@@ -120,7 +120,7 @@ impl JobService {
         job: &Job,
         numbered_listings: Vec<(u64, Vec<u8>)>,
     ) -> impl Future<Output = Vec<CheckedRow<Vec<u8>>>> + use<> {
-        let service = self.service.clone();
+        let service = self.service.for_exporter(job.exporter.as_deref());
         let tasks = self.tasks.clone();
         let clock_offset = self.service.clock_offset(tenant);
         let tenant = tenant.clone();

@@ -75,6 +75,7 @@ impl JobService {
                 name,
                 language: list.language.code().to_owned(),
             }),
+            exporter: caller.own_exporter_code().map(str::to_owned),
             ..Job::start(id, markets, first_part.len() as u64, more_parts_follow, now)
         };
         let new_job = NewJob {

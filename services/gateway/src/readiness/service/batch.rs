@@ -213,10 +213,8 @@ impl ReadinessService {
             let mut collected = CollectedEvidence::from_listing(&listing, now);
             if let Some(vin) = listing.vin {
                 let vehicle = find_record_by_vin(&vehicles, vin);
-                collected.gathered.vehicle =
-                    collected.record_lookup_result(DataSource::Registry, vehicle);
                 let inspection = find_record_by_vin(&inspections, vin);
-                collected.record_inspection_history(inspection);
+                self.record_vehicle_and_inspection(&mut collected, vehicle, inspection);
                 // Cars with a consent to look up their maintenance records are never in a batch.
                 collected.record_missing_consent();
             } else {

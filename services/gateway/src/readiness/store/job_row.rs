@@ -14,7 +14,7 @@ macro_rules! select_jobs {
     ($conditions:literal) => {
         concat!(
             "select tenant_id, id, markets, state, open, packed, row_count, done_count, refused_count, incomplete_count,
-                    retry_at, list_origin, created_at, updated_at
+                    retry_at, list_origin, own_exporter, created_at, updated_at
              from readiness_jobs ",
             $conditions
         )
@@ -36,6 +36,7 @@ pub(super) struct JobRow {
     incomplete_count: i64,
     retry_at: Option<Instant>,
     list_origin: Option<Json<UploadedListInfo>>,
+    own_exporter: Option<String>,
     created_at: Instant,
     updated_at: Instant,
 }
@@ -63,6 +64,7 @@ impl TryFrom<JobRow> for Job {
             incomplete: row.incomplete_count as u64,
             retry_at: row.retry_at.map(|at| at.0),
             list: row.list_origin.map(|origin| origin.0),
+            exporter: row.own_exporter,
             created: row.created_at.0,
             updated: row.updated_at.0,
         })

@@ -1,44 +1,13 @@
-//! Checks a caller's permissions on a vehicle: after a transfer, only its exporter changes it; only officers lift restrictions.
+//! Applies a caller's change to a vehicle. Only officers lift restrictions, and few changes follow a deregistration.
 
 use time::OffsetDateTime;
 
 use super::{Vehicle, VehicleState};
 use crate::domain::change::{ChangeRefusal, VehicleChange};
-use crate::domain::permissions::{ChangeAuthor, Permissions, VehicleParties};
 use crate::domain::police_status;
+use crate::domain::rights::{ChangeAuthor, Permissions};
 
 impl Vehicle {
-    /// Refuses an exporter if the vehicle was transferred to another one.
-    pub(crate) fn check_not_transferred_to_other_exporter(
-        &self,
-        permissions: &Permissions,
-    ) -> Result<(), ChangeRefusal> {
-        match (&self.transfer, &permissions.exporter) {
-            (Some(transfer), Some(exporter)) if transfer.exporter != *exporter => {
-                Err(ChangeRefusal::AnotherExporters {
-                    exporter: transfer.exporter.clone(),
-                })
-            }
-            _ => Ok(()),
-        }
-    }
-
-    pub(crate) fn parties(&self) -> VehicleParties<'_> {
-        VehicleParties::new(self.transfer.as_ref(), &self.provenance)
-    }
-
-    /// True if the caller may read the vehicle by its VIN.
-    pub(crate) fn is_visible_to(&self, permissions: &Permissions) -> bool {
-        let party = permissions.party.as_ref();
-        party.is_none_or(|party| self.parties().is_accessible_by_vin_for(party))
-    }
-
-    /// True if the caller finds the vehicle in lists.
-    pub(crate) fn is_listed_for(&self, permissions: &Permissions) -> bool {
-        let party = permissions.party.as_ref();
-        party.is_none_or(|party| self.parties().is_listed_for_party(party))
-    }
-
     /// Applies a change if the editor may make it, and records who made it. Returns the next version and the name of its
     /// event.
     pub(crate) fn apply_change_if_permitted(
@@ -48,7 +17,7 @@ impl Vehicle {
         at: OffsetDateTime,
     ) -> Result<(Self, &'static str), ChangeRefusal> {
         let permissions = editor.permissions;
-        self.check_not_transferred_to_other_exporter(permissions)?;
+        self.check_may_change(permissions, change)?;
 
         let (mut after, event_kind) = if self.is_allowed_after_deregistration(change, permissions) {
             self.apply_even_if_deregistered(change, at)?
@@ -56,7 +25,7 @@ impl Vehicle {
             self.apply(change, at)?
         };
 
-        // Checked again on the result, so that an exporter cannot transfer a car to another exporter.
+        // An exporter cannot transfer a car to another exporter.
         after.check_not_transferred_to_other_exporter(permissions)?;
         if let Some(restriction) = self.find_lifted_restriction(&after)
             && !permissions.supervises

@@ -6,9 +6,9 @@ use time::Date;
 use super::Vehicle;
 use crate::domain::change::{ChangeRefusal, VehicleChange};
 use crate::domain::identifier::IdentifierKind;
-use crate::domain::permissions::{ChangeAuthor, Permissions};
 use crate::domain::police_status;
 use crate::domain::provenance::FieldCorrection;
+use crate::domain::rights::{ChangeAuthor, Permissions};
 
 /// Names of the fields that have an author but are not part of the certificate details.
 const STATUS: &str = "status_letters";

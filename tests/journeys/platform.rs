@@ -13,31 +13,47 @@ use crate::pdf_text::extract_lines;
 use crate::test_server::{CALL_TIMEOUT, TestServer};
 
 /// Sample cars that get a certificate. Saudi Arabia bans flooded cars, and Kazakhstan does not.
-pub(super) const TO_KAZAKHSTAN: &str = "01";
-pub(super) const TO_SAUDI_ARABIA: &str = "08";
+pub(crate) const TO_KAZAKHSTAN: &str = "01";
+pub(crate) const TO_SAUDI_ARABIA: &str = "08";
 
 /// Who calls.
-#[derive(Clone, Copy)]
-pub(super) struct Person {
-    pub(super) tenant: &'static str,
-    pub(super) name: &'static str,
-    pub(super) role: Role,
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) struct Person {
+    pub(crate) tenant: &'static str,
+    pub(crate) name: &'static str,
+    pub(crate) role: Role,
+    /// Credit code of the person's organisation. Empty for none; for an exporter, it then is that of the platform's car.
+    pub(crate) organisation: &'static str,
 }
 
-const fn person(tenant: &'static str, name: &'static str, role: Role) -> Person {
-    Person { tenant, name, role }
+pub(crate) const fn person(tenant: &'static str, name: &'static str, role: Role) -> Person {
+    Person {
+        tenant,
+        name,
+        role,
+        organisation: "",
+    }
 }
 
-pub(super) const EXPORTER: Person = person("demo", "wang", Role::Exporter);
-pub(super) const INSPECTOR: Person = person("demo", "zhao", Role::InspectionBody);
-pub(super) const OWN_OFFICER: Person = person("demo", "li", Role::LicenceOfficer);
-pub(super) const AUTHORITY: Person = person("commerce", "chen", Role::LicenceOfficer);
-pub(super) const CUSTOMS: Person = person("customs", "sun", Role::CustomsOfficer);
+impl Person {
+    pub(crate) const fn of(self, organisation: &'static str) -> Self {
+        Self {
+            organisation,
+            ..self
+        }
+    }
+}
+
+pub(crate) const EXPORTER: Person = person("demo", "wang", Role::Exporter);
+pub(crate) const INSPECTOR: Person = person("demo", "zhao", Role::InspectionBody);
+pub(crate) const OWN_OFFICER: Person = person("demo", "li", Role::LicenceOfficer);
+pub(crate) const AUTHORITY: Person = person("commerce", "chen", Role::LicenceOfficer);
+pub(crate) const CUSTOMS: Person = person("customs", "sun", Role::CustomsOfficer);
 
 /// The credit code of a company that is neither the exporter nor the body of a sample car.
-pub(super) const OTHER_COMPANY: &str = "91310000MA1K000001";
+pub(crate) const OTHER_COMPANY: &str = "91310000MA1K000001";
 
-pub(super) fn sample_car(number: &str) -> Value {
+pub(crate) fn sample_car(number: &str) -> Value {
     let samples = dossier::samples();
     let (_, text) = samples
         .iter()
@@ -50,17 +66,17 @@ fn to_dossier(car: &Value) -> Dossier {
     dossier::parse("car", &car.to_string()).unwrap()
 }
 
-pub(super) fn text(value: &Value) -> &str {
+pub(crate) fn text(value: &Value) -> &str {
     value.as_str().unwrap_or_default()
 }
 
 /// The reason of a refused call; empty if it succeeded.
-pub(super) fn refusal_of(response: &Value) -> &str {
+pub(crate) fn refusal_of(response: &Value) -> &str {
     text(&response["details"][0]["reason"])
 }
 
 /// The findings in a response, each as `KIND SOURCE`.
-pub(super) fn list_findings(response: &Value) -> Vec<String> {
+pub(crate) fn list_findings(response: &Value) -> Vec<String> {
     let findings = response["carFindings"].as_array().into_iter().flatten();
     findings
         .map(|finding| format!("{} {}", text(&finding["kind"]), text(&finding["source"])))
@@ -68,13 +84,13 @@ pub(super) fn list_findings(response: &Value) -> Vec<String> {
 }
 
 /// True if the decision of a case names this rule.
-pub(super) fn names_rule(case: &Value, rule: &str) -> bool {
+pub(crate) fn names_rule(case: &Value, rule: &str) -> bool {
     let reasons = case["decision"]["reasons"].as_array().unwrap();
     reasons.iter().any(|reason| reason["ruleId"] == rule)
 }
 
 /// A sample car whose first report marks this item as not met. Its attached report has no number, so it fits any later one.
-pub(super) fn sample_car_with_defect(number: &str, item: &str) -> Value {
+pub(crate) fn sample_car_with_defect(number: &str, item: &str) -> Value {
     let mut car = sample_car(number);
     mark_as_not_met(&mut car["inspection"], item);
     for document in car["documents"].as_array_mut().unwrap() {
@@ -86,18 +102,18 @@ pub(super) fn sample_car_with_defect(number: &str, item: &str) -> Value {
 }
 
 /// Marks an item of a report as not met, and leaves the verdict to the service.
-pub(super) fn mark_as_not_met(report: &mut Value, item: &str) {
+pub(crate) fn mark_as_not_met(report: &mut Value, item: &str) {
     let findings = report["findings"].as_array_mut().unwrap();
     let finding = findings.iter_mut().find(|finding| finding["item"] == item);
     finding.unwrap()["result"] = json!("RESULT_NONCONFORMING");
     report["claimed_verdict"] = json!("VERDICT_UNSPECIFIED");
 }
 
-pub(super) struct Platform {
-    pub(super) car: Value,
-    pub(super) case_id: String,
+pub(crate) struct Platform {
+    pub(crate) car: Value,
+    pub(crate) case_id: String,
     /// The car's first inspection.
-    pub(super) inspection: Value,
+    pub(crate) inspection: Value,
     server: TestServer,
     client: Client,
     folder: TempFolder,
@@ -105,7 +121,7 @@ pub(super) struct Platform {
 
 impl Platform {
     /// Starts a platform, and takes the car as far as it gets.
-    pub(super) async fn with_car(car: Value) -> Self {
+    pub(crate) async fn with_car(car: Value) -> Self {
         let folder = TempFolder::fresh();
         let settings = Settings::in_folder(&folder.0);
         let server = Box::pin(TestServer::start(settings, &[to_dossier(&car)])).await;
@@ -125,23 +141,23 @@ impl Platform {
     }
 
     /// Takes a car as far as it gets in a tenant. Returns the id of its case.
-    pub(super) async fn run(&self, tenant: &str, car: &Value) -> String {
+    pub(crate) async fn run(&self, tenant: &str, car: &Value) -> String {
         let TestServer { suite, clock, .. } = &self.server;
         let (tenant, dossier) = (tenant.parse().unwrap(), to_dossier(car));
         let outcome = Box::pin(demo_env::run_dossier(suite, &tenant, clock, &dossier)).await;
         outcome.unwrap().case.unwrap().case_id
     }
 
-    pub(super) fn advance_one_day(&self) {
+    pub(crate) fn advance_one_day(&self) {
         self.server.clock.advance(time::Duration::DAY);
     }
 
-    pub(super) async fn stop(self) {
+    pub(crate) async fn stop(self) {
         self.server.stop().await;
         self.folder.remove();
     }
 
-    pub(super) async fn send(
+    pub(crate) async fn send(
         &self,
         caller: Person,
         method: Method,
@@ -154,7 +170,9 @@ impl Platform {
         let mut grant = Grant::new(caller.tenant.parse().unwrap(), caller.name)
             .role(caller.role)
             .person();
-        if caller.role == Role::Exporter {
+        if !caller.organisation.is_empty() {
+            grant = grant.organisation(caller.organisation);
+        } else if caller.role == Role::Exporter {
             grant = grant.organisation(text(&self.car["exporter"]["code"]));
         }
         self.client
@@ -168,31 +186,31 @@ impl Platform {
     }
 
     /// Returns the response, also if it is a refusal.
-    pub(super) async fn get(&self, caller: Person, path: &str) -> Value {
+    pub(crate) async fn get(&self, caller: Person, path: &str) -> Value {
         let response = self.send(caller, Method::GET, path, Vec::new()).await;
         response.json().await.unwrap()
     }
 
     /// Returns the response, also if it is a refusal.
-    pub(super) async fn try_post(&self, caller: Person, path: &str, body: Value) -> Value {
+    pub(crate) async fn try_post(&self, caller: Person, path: &str, body: Value) -> Value {
         let response = self
             .send(caller, Method::POST, path, body.to_string().into())
             .await;
         response.json().await.unwrap()
     }
 
-    pub(super) async fn post(&self, caller: Person, path: &str, body: Value) -> Value {
+    pub(crate) async fn post(&self, caller: Person, path: &str, body: Value) -> Value {
         let response = self.try_post(caller, path, body).await;
         assert_eq!(refusal_of(&response), "", "{path}: {response}");
         response
     }
 
     /// The lines of text of a PDF.
-    pub(super) async fn read_pdf(&self, path: &str) -> Vec<String> {
+    pub(crate) async fn read_pdf(&self, path: &str) -> Vec<String> {
         extract_lines(&self.download_pdf(path).await)
     }
 
-    pub(super) async fn download_pdf(&self, path: &str) -> Vec<u8> {
+    pub(crate) async fn download_pdf(&self, path: &str) -> Vec<u8> {
         let response = self.send(EXPORTER, Method::GET, path, Vec::new()).await;
         let content = response.bytes().await.unwrap();
         assert!(
@@ -204,16 +222,16 @@ impl Platform {
     }
 
     /// The path of the case, followed by a verb such as `:decide`.
-    pub(super) fn case_path(&self, verb: &str) -> String {
+    pub(crate) fn case_path(&self, verb: &str) -> String {
         format!("/v1/cases/{}{verb}", self.case_id)
     }
 
-    pub(super) fn vehicle_path(&self, verb: &str) -> String {
+    pub(crate) fn vehicle_path(&self, verb: &str) -> String {
         format!("/v1/vehicles/{}{verb}", text(&self.car["vehicle"]["vin"]))
     }
 
     /// The exporter writes another value into a field of the registry.
-    pub(super) async fn change_vehicle(&self, field: &str, value: Value) {
+    pub(crate) async fn change_vehicle(&self, field: &str, value: Value) {
         let path = self.vehicle_path("");
         let etag = self.get(EXPORTER, &path).await["etag"].take();
 
@@ -224,23 +242,34 @@ impl Platform {
         assert_eq!(response.status(), 200, "{:?}", response.text().await);
     }
 
-    pub(super) async fn certificate_path(&self, verb: &str) -> String {
+    pub(crate) async fn certificate_path(&self, verb: &str) -> String {
         format!(
             "/v1/certificates/{}{verb}",
             text(&self.case().await["certificateId"])
         )
     }
 
-    pub(super) async fn case(&self) -> Value {
+    pub(crate) async fn case(&self) -> Value {
         self.get(EXPORTER, &self.case_path("")).await
     }
 
     /// Waits until the background worker has brought the case into this condition.
-    pub(super) async fn wait_for_case(&self, is_reached: impl Fn(&Value) -> bool) -> Value {
+    pub(crate) async fn wait_for_case(&self, is_reached: impl Fn(&Value) -> bool) -> Value {
+        self.wait_for(EXPORTER, &self.case_path(""), is_reached)
+            .await
+    }
+
+    /// Waits until the response to this path meets a condition.
+    pub(crate) async fn wait_for(
+        &self,
+        reader: Person,
+        path: &str,
+        is_reached: impl Fn(&Value) -> bool,
+    ) -> Value {
         let started_at = Instant::now();
         let mut ticks = tokio::time::interval(Duration::from_millis(20));
         loop {
-            let case = self.case().await;
+            let case = self.get(reader, path).await;
             if is_reached(&case) {
                 return case;
             }
@@ -255,13 +284,13 @@ impl Platform {
     }
 
     /// Waits until the case is suspended for a reason that contains these words.
-    pub(super) async fn wait_for_suspension(&self, words: &str) {
+    pub(crate) async fn wait_for_suspension(&self, words: &str) {
         self.wait_for_case(|case| text(&case["suspendedBecause"]).contains(words))
             .await;
     }
 
     /// A further report of the car's body, which passes the car on this day of February 2026.
-    pub(super) fn report_of_day(&self, day: u32) -> Value {
+    pub(crate) fn report_of_day(&self, day: u32) -> Value {
         let mut report = self.car["inspection"].clone();
         report["body"] = self.inspection["report"]["body"].clone();
         report["report_number"] = json!(format!("R-{day}"));
@@ -275,7 +304,7 @@ impl Platform {
     }
 
     /// Registers another body in the tenant of `officer`, and returns its passing report of this day of February 2026.
-    pub(super) async fn report_of_other_body(&self, officer: Person, day: u32) -> Value {
+    pub(crate) async fn report_of_other_body(&self, officer: Person, day: u32) -> Value {
         let mut body = self.car["inspection_body"].clone();
         body["organisation"] = json!(OTHER_COMPANY);
         let body = self
@@ -288,7 +317,7 @@ impl Platform {
     }
 
     /// The exporter submits the case again. Returns it once it is decided.
-    pub(super) async fn submit_again(&self) -> Value {
+    pub(crate) async fn submit_again(&self) -> Value {
         self.post(EXPORTER, &self.case_path(":submit"), json!({}))
             .await;
         let is_undecided = |case: &Value| {
@@ -298,7 +327,7 @@ impl Platform {
     }
 
     /// The findings that the car's page shows, each as `KIND SOURCE`.
-    pub(super) async fn findings(&self) -> Vec<String> {
+    pub(crate) async fn findings(&self) -> Vec<String> {
         list_findings(
             &self
                 .get(EXPORTER, &format!("/v1/cars/{}", self.case_id))
@@ -306,19 +335,19 @@ impl Platform {
         )
     }
 
-    pub(super) async fn submit_report(&self, report: Value) -> Value {
+    pub(crate) async fn submit_report(&self, report: Value) -> Value {
         self.post(INSPECTOR, "/v1/inspections", json!({ "report": report }))
             .await
     }
 
     /// The car's body reports on 25 February that this item is not met.
-    pub(super) async fn report_defect(&self, item: &str) -> Value {
+    pub(crate) async fn report_defect(&self, item: &str) -> Value {
         let mut report = self.report_of_day(25);
         mark_as_not_met(&mut report, item);
         self.submit_report(report).await
     }
 
-    pub(super) async fn withdraw_report(&self, caller: Person, inspection: &Value) -> Value {
+    pub(crate) async fn withdraw_report(&self, caller: Person, inspection: &Value) -> Value {
         let path = format!("/v1/inspections/{}:withdraw", text(&inspection["id"]));
         self.try_post(
             caller,
@@ -328,13 +357,13 @@ impl Platform {
         .await
     }
 
-    pub(super) async fn permit_alone(&self, officer: Person) -> Value {
+    pub(crate) async fn permit_alone(&self, officer: Person) -> Value {
         self.try_post(officer, &self.case_path(":decide"), permission())
             .await
     }
 
     /// This officer proposes the export, and a colleague confirms it.
-    pub(super) async fn permit_as_pair(&self, officer: Person) -> Value {
+    pub(crate) async fn permit_as_pair(&self, officer: Person) -> Value {
         let path = self.case_path(":override");
         self.try_post(officer, &path, permission()).await;
         self.try_post(
@@ -348,20 +377,20 @@ impl Platform {
         .await
     }
 
-    pub(super) async fn reserve(&self) -> Value {
+    pub(crate) async fn reserve(&self) -> Value {
         let movement = json!({ "movement": "940220260000000001" });
         self.try_post(CUSTOMS, &self.certificate_path(":reserve").await, movement)
             .await
     }
 
-    pub(super) async fn consume(&self, reservation: &Value) -> Value {
+    pub(crate) async fn consume(&self, reservation: &Value) -> Value {
         let request = json!({ "reservationId": reservation["reservationId"] });
         self.try_post(CUSTOMS, &self.certificate_path(":consume").await, request)
             .await
     }
 
     /// Customs uses the certificate, and records the exit.
-    pub(super) async fn export(&self) {
+    pub(crate) async fn export(&self) {
         self.consume(&self.reserve().await).await;
         let exit = json!({ "date": today(), "port": "霍尔果斯", "declarationNumber": "940220260000000001" });
         self.post(CUSTOMS, &self.case_path(":recordExit"), exit)
@@ -370,7 +399,7 @@ impl Platform {
 }
 
 /// The day of the platform's clock.
-pub(super) fn today() -> Value {
+pub(crate) fn today() -> Value {
     json!({ "year": 2026, "month": 3, "day": 2 })
 }
 
