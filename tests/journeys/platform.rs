@@ -53,6 +53,10 @@ pub(crate) const CUSTOMS: Person = person("customs", "sun", Role::CustomsOfficer
 /// The credit code of a company that is neither the exporter nor the body of a sample car.
 pub(crate) const OTHER_COMPANY: &str = "91310000MA1K000001";
 
+/// A white picture of one pixel.
+pub(crate) const BLANK_PNG: &[u8] = b"\x89PNG\x0d\x0a\x1a\x0a\x00\x00\x00\x0dIHDR\x00\x00\x00\x01\x00\x00\x00\x01\x08\x00\x00\x00\x00\x3a\x7e\x9bU\
+    \x00\x00\x00\x0aIDATx\x9cc\xf8\x0f\x00\x01\x01\x01\x00\xb1\x38\xf6\x14\x00\x00\x00\x00IEND\xaeB\x60\x82";
+
 pub(crate) fn sample_car(number: &str) -> Value {
     let samples = dossier::samples();
     let (_, text) = samples
@@ -142,10 +146,16 @@ impl Platform {
 
     /// Takes a car as far as it gets in a tenant. Returns the id of its case.
     pub(crate) async fn run(&self, tenant: &str, car: &Value) -> String {
+        self.try_run(tenant, car).await.unwrap()
+    }
+
+    /// As `run`, but returns the refusal if the car gets no case.
+    pub(crate) async fn try_run(&self, tenant: &str, car: &Value) -> Result<String, String> {
         let TestServer { suite, clock, .. } = &self.server;
         let (tenant, dossier) = (tenant.parse().unwrap(), to_dossier(car));
         let outcome = Box::pin(demo_env::run_dossier(suite, &tenant, clock, &dossier)).await;
-        outcome.unwrap().case.unwrap().case_id
+        let case = outcome.map_err(|error| error.to_string())?.case;
+        Ok(case.ok_or("the car has no case")?.case_id)
     }
 
     pub(crate) fn advance_one_day(&self) {
@@ -320,10 +330,16 @@ impl Platform {
     pub(crate) async fn submit_again(&self) -> Value {
         self.post(EXPORTER, &self.case_path(":submit"), json!({}))
             .await;
+        self.wait_for_decision(EXPORTER, &self.case_path("")).await
+    }
+
+    /// Waits until no submission of the case at this path is being decided.
+    pub(crate) async fn wait_for_decision(&self, reader: Person, path: &str) -> Value {
         let is_undecided = |case: &Value| {
             ["CASE_STATE_SUBMITTED", "CASE_STATE_GATHERING"].contains(&text(&case["state"]))
         };
-        self.wait_for_case(|case| !is_undecided(case)).await
+        self.wait_for(reader, path, |case| !is_undecided(case))
+            .await
     }
 
     /// The findings that the car's page shows, each as `KIND SOURCE`.

@@ -1,7 +1,9 @@
 //! Rights: nobody acts on what is not theirs, within a tenant or between tenants.
 
 mod clearance;
+mod inspection;
 mod mandates;
+mod other_tenants;
 mod parties;
 mod registry;
 mod table;

@@ -151,7 +151,7 @@ pub enum Error {
         vin: Vin,
     },
     /// The vehicle left China, or another case holds a certificate for it.
-    #[error("VIN {} has left China, or has a certificate under another case", .vin.as_str())]
+    #[error("VIN {} has left China, or has a certificate under another case; if that is wrong, ask an authority to revoke that certificate", .vin.as_str())]
     VehicleExported {
         /// The VIN.
         vin: Vin,

@@ -13,7 +13,7 @@ use tongguan_storage::Database;
 use tongguan_vocabulary::{Invariant, InvariantViolation};
 use uuid::Uuid;
 
-use crate::cases::domain::state_chart::TRANSITIONS;
+use crate::cases::domain::state_chart::{ANNULLABLE_STATES, State, TRANSITIONS};
 use crate::cases::store::CaseStore;
 use crate::certificates::store::log::LogStore;
 use crate::error::Error;
@@ -116,7 +116,10 @@ fn check_audit_trail_of_case(counts: &ChangeCounts) -> Vec<InvariantViolation> {
     for pair in lines.windows(2) {
         let (_, from) = &pair[0];
         let (_, to) = &pair[1];
+        let is_annulment = to == State::Invalidated.as_str()
+            && ANNULLABLE_STATES.iter().any(|state| state.as_str() == from);
         let is_legal = from == to
+            || is_annulment
             || TRANSITIONS
                 .iter()
                 .any(|transition| transition.from.as_str() == from && transition.to.as_str() == to);

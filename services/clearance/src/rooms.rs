@@ -69,7 +69,13 @@ impl Rooms {
     ) -> Result<Self, Error> {
         let ClockAndIds { clock, ids } = clock_and_ids;
         let stream_watch = StreamWatch::new(&database, STREAM);
+        let authorities: &[_] = if config.no_authority {
+            &[]
+        } else {
+            &config.authorities
+        };
         let case_store = CaseStore::new(database.clone())
+            .with_authorities(authorities)
             .with_real_issuer(!config.simulated)
             .detect_storage_format()
             .await?;

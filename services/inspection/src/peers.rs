@@ -195,6 +195,12 @@ fn decode_registered_vehicle(vehicle: pb::Vehicle) -> Result<RegisteredVehicle, 
     Ok(RegisteredVehicle {
         brand: details.brand,
         model: details.model,
+        // An older registry names no holder.
+        holder: if vehicle.holder.is_empty() {
+            transfer.exporter.clone()
+        } else {
+            vehicle.holder
+        },
         exporter_code: transfer.exporter,
         exporter_name: transfer.exporter_name,
         category: Category::try_from(details.category).ok(),

@@ -205,13 +205,13 @@ impl InspectionIntake for GrpcHandlers {
         &self,
         request: Request<pb::ReadEvidenceRequest>,
     ) -> RpcResult<Self::ReadEvidenceStream> {
-        let caller = caller(&request)?;
+        let reader = authenticated_reader(&request)?;
         let request = request.into_inner();
         let sha256 = wire::decode_sha256(&request.sha256)?;
 
         let file = self
             .service
-            .read_evidence(&caller, sha256, request.display)
+            .read_evidence(&reader, sha256, request.display)
             .await?;
         respond(wire::encode_file_stream(file))
     }
@@ -442,11 +442,11 @@ impl InspectionIntake for GrpcHandlers {
         &self,
         request: Request<pb::ReadVinPlateRequest>,
     ) -> RpcResult<pb::VinPlateReading> {
-        let caller = caller(&request)?;
+        let reader = authenticated_reader(&request)?;
         let (sha256, vin) = wire::decode_plate_request(&request.into_inner())?;
         respond(
             self.service
-                .read_vin_from_plate_photo(&caller, sha256, vin)
+                .read_vin_from_plate_photo(&reader, sha256, vin)
                 .await?,
         )
     }
@@ -469,13 +469,13 @@ impl InspectionIntake for GrpcHandlers {
         &self,
         request: Request<pb::ListInspectionVisitsRequest>,
     ) -> RpcResult<pb::ListInspectionVisitsResponse> {
-        let caller = caller(&request)?;
+        let reader = authenticated_reader(&request)?;
         let request = request.into_inner();
 
-        let accesses = self
+        let (accesses, next_after) = self
             .service
-            .list_officer_accesses(&caller, request.after, request.page_size)
+            .list_officer_accesses(&reader, request.after, request.page_size)
             .await?;
-        respond(wire::encode_officer_accesses(accesses, request.after))
+        respond(wire::encode_officer_accesses(accesses, next_after))
     }
 }

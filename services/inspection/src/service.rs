@@ -11,12 +11,12 @@ mod intake;
 mod referrals;
 mod report_pdf;
 mod retest;
+mod rights;
 mod subprocess;
 mod supervision;
 mod upload;
 mod validation;
 mod vin_plate;
-mod visibility;
 mod watch;
 
 use std::collections::HashMap;
@@ -25,7 +25,7 @@ use std::sync::Arc;
 
 use serde::Serialize;
 use tokio::sync::Semaphore;
-use tongguan_access::{Caller, Role};
+use tongguan_access::Caller;
 use tongguan_files::FileStore;
 use tongguan_rpc::{PageToken, Tasks};
 use tongguan_storage::{IdempotentRequest, StreamWatch};
@@ -36,7 +36,6 @@ use crate::config::Config;
 use crate::domain::anomaly::Anomaly;
 use crate::domain::catalogue::{Catalogue, CatalogueVersions, InspectionStandard};
 use crate::domain::inspection::Inspection;
-use crate::domain::inspection_body::InspectionBody;
 use crate::domain::review::ReviewState;
 use crate::error::Error;
 use crate::peers::{RegistryClient, VehicleAccessMode};
@@ -48,9 +47,10 @@ pub(crate) use drafts::DraftRow;
 pub(crate) use evidence::EvidenceFile;
 pub(crate) use form::{FormRequest, InspectionForm};
 pub(crate) use intake::SubmitRequest;
+pub(crate) use rights::CallerWithToken;
+use rights::check_caller_may_act_for_body;
 pub(crate) use upload::UploadHeader;
 pub(crate) use vin_plate::PlateReading;
-pub(crate) use visibility::CallerWithToken;
 pub(crate) use watch::POLL_INTERVAL;
 
 const DEFAULT_PAGE_SIZE: u32 = 50;
@@ -364,18 +364,6 @@ impl Service {
             self.clock_and_ids.clock.now(),
         )
     }
-}
-
-/// An inspection body may act only for the organisation in its token. Other roles, and tokens without an organisation, are
-/// limited only by their scopes.
-fn check_caller_may_act_for_body(caller: &Caller, body: &InspectionBody) -> Result<(), Error> {
-    let organisation = caller.organisation.as_ref();
-    let is_other_organisation =
-        organisation.is_some_and(|organisation| *organisation != body.organisation);
-    if caller.has_role(Role::InspectionBody) && is_other_organisation {
-        return Err(Error::NotTheBody);
-    }
-    Ok(())
 }
 
 /// Builds the codec for the page tokens of one filtered list. The VIN is passed separately because the filter's debug

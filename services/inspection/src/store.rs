@@ -36,7 +36,7 @@ use intake::ReportWriter;
 pub(crate) use anomalies::AnomalyFilter;
 pub(crate) use bodies::InspectionBodyChange;
 pub(crate) use drafts::{DraftRow, NewDraft, draft_idempotency_key};
-pub(crate) use evidence::StoredEvidence;
+pub(crate) use evidence::{EvidenceUse, StoredEvidence};
 pub(crate) use failed_inspection_bans::CarSelection;
 pub(crate) use inspections::InspectionFilter;
 pub(crate) use officer_accesses::ACCESS_STREAM;

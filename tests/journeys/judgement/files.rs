@@ -4,16 +4,13 @@ use reqwest::Method;
 use serde_json::{Value, json};
 use tongguan_certificate::Digest;
 
-use crate::platform::{EXPORTER, Platform, TO_KAZAKHSTAN, names_rule, sample_car};
+use crate::platform::{BLANK_PNG, EXPORTER, Platform, TO_KAZAKHSTAN, names_rule, sample_car};
 
 /// A sample car that is young enough to need the maker's letter.
 const WITH_LETTER: &str = "17";
 const LETTER: &str = "KIND_AFTER_SALES_CONFIRMATION";
 const REGISTRATION: &str = "KIND_REGISTRATION_CERTIFICATE";
 
-/// A white picture of one pixel.
-const BLANK_PNG: &[u8] = b"\x89PNG\x0d\x0a\x1a\x0a\x00\x00\x00\x0dIHDR\x00\x00\x00\x01\x00\x00\x00\x01\x08\x00\x00\x00\x00\x3a\x7e\x9bU\
-    \x00\x00\x00\x0aIDATx\x9cc\xf8\x0f\x00\x01\x01\x01\x00\xb1\x38\xf6\x14\x00\x00\x00\x00IEND\xaeB\x60\x82";
 const SCAN: &[u8] =
     b"%PDF-1.4\n1 0 obj << >> stream\nBT (Sealed) Tj ET\nendstream endobj\nstartxref\n9\n%%EOF\n";
 

@@ -4,7 +4,7 @@ use serde_json::{Value, json};
 use tongguan_access::Role;
 
 use crate::platform::{
-    EXPORTER, OWN_OFFICER, Person, Platform, TO_KAZAKHSTAN, person, sample_car, text,
+    EXPORTER, OTHER_COMPANY, OWN_OFFICER, Person, Platform, TO_KAZAKHSTAN, person, sample_car, text,
 };
 
 pub(super) const HOLDER_CODE: &str = "91654004MA8TGD002K";
@@ -22,6 +22,9 @@ pub(super) const BODY: Person =
 /// A body that was registered under the holder's own credit code.
 pub(super) const NAMESAKE_BODY: Person =
     person("demo", "feng", Role::InspectionBody).of(HOLDER_CODE);
+/// The body that the rival invited.
+pub(super) const RIVALS_BODY: Person =
+    person("demo", "chu", Role::InspectionBody).of(OTHER_COMPANY);
 pub(super) const OWN_CUSTOMS: Person = person("demo", "zheng", Role::CustomsOfficer);
 
 /// The people of another tenant, whose exporter claims the holder's credit code.
@@ -67,7 +70,11 @@ pub(super) fn mandate_for(agent: Person) -> Value {
 impl Platform {
     /// A platform on which the holder has a certified car and a company with a bank account.
     pub(super) async fn with_certified_car() -> Self {
-        let platform = Self::with_car(sample_car(TO_KAZAKHSTAN)).await;
+        Self::with_holders_car(sample_car(TO_KAZAKHSTAN)).await
+    }
+
+    pub(super) async fn with_holders_car(car: Value) -> Self {
+        let platform = Self::with_car(car).await;
 
         let mut company = platform.car["exporter"].clone();
         company["bankDetails"] = json!(BANK_ACCOUNT);
@@ -80,6 +87,16 @@ impl Platform {
 
     pub(super) fn vin(&self) -> &str {
         text(&self.car["vehicle"]["vin"])
+    }
+
+    /// Registers a body as the invitation of this company does. Returns the body's id.
+    pub(super) async fn invite_body(&self, invited: Person, company: &str) -> Value {
+        let mut body = self.car["inspection_body"].clone();
+        body["organisation"] = json!(invited.organisation);
+        body["invitedBy"] = json!(company);
+        self.post(OWN_OFFICER, "/v1/inspectionBodies", json!({ "body": body }))
+            .await["id"]
+            .take()
     }
 
     /// The agent attaches its own mandate to a case. Returns the document, or the refusal.

@@ -123,6 +123,7 @@ console-hold-finding-false-identity = the VIN or the engine number of this car i
 console-hold-finding-passed-by-other-body = this car did not pass at one inspection body, and then passed at another.
 console-hold-finding-exported = this car has left China.
 console-hold-finding-certified = this car has a certificate, or has left under one, on that tenant's word alone. A permission revokes that certificate.
+console-hold-finding-awarded = an authority has settled a dispute about this car in favour of that tenant.
 console-hold-finding-shared-file = the file of the registration certificate or inspection report belongs to another car.
 console-hold-finding-other-facts = this car has other facts, which stand against its export.
 console-hold-finding-alarm = an identifier or a reading of this car conflicts with another record.

@@ -427,6 +427,7 @@ console-hold-finding-false-identity = VIN или номер двигателя �
 console-hold-finding-passed-by-other-body = машина не прошла осмотр в одной организации, а затем прошла в другой.
 console-hold-finding-exported = машина уже вывезена из Китая.
 console-hold-finding-certified = у машины есть сертификат или она вывезена по нему, но только со слов того арендатора. Разрешение отзывает тот сертификат.
+console-hold-finding-awarded = государственный орган решил спор об этой машине в пользу того арендатора.
 console-hold-finding-shared-file = файл свидетельства о регистрации или отчёта об осмотре относится к другой машине.
 console-hold-finding-other-facts = о машине есть другие данные, которые препятствуют вывозу.
 console-hold-finding-alarm = номер или пробег машины противоречит другой записи.

@@ -141,6 +141,7 @@ console-hold-finding-false-identity = 该车的车辆识别代号或发动机号
 console-hold-finding-passed-by-other-body = 该车在一家检测机构未通过，后在另一家通过。
 console-hold-finding-exported = 该车已出口。
 console-hold-finding-certified = 该车已有证书或已凭证出境，但仅为该租户自行记录。核准本案即撤销该证书。
+console-hold-finding-awarded = 主管机关已就该车的争议作出有利于该租户的决定。
 console-hold-finding-shared-file = 登记证书或检测报告的文件属于另一车辆。
 console-hold-finding-other-facts = 该车曾以不利于出口的其他信息申报。
 console-hold-finding-alarm = 该车的识别号码或里程与其他记录冲突。

@@ -30,6 +30,7 @@ use crate::cases::domain::case::{
 use crate::cases::domain::reconcile::{Reconciliation, reconcile_sources};
 use crate::cases::domain::{Case, Document, DocumentKind, Event, checks, facts};
 use crate::cases::store::events::EventRow;
+use crate::cases::store::exports::ExportGate;
 use crate::cases::store::list::CaseFilter;
 use crate::cases::store::owning_tenant::RecordId;
 use crate::cases::store::{AuditEvent, CaseStore, ChangeContext};
@@ -180,7 +181,7 @@ impl Cases {
         if validate_only {
             let exported = self
                 .store
-                .find_exported_vehicles(&caller.tenant, &[vin])
+                .find_exported_vehicles(&caller.tenant, &[vin], ExportGate::Decision)
                 .await?;
             if exported.contains(&true) {
                 return Err(Error::VehicleExported { vin });

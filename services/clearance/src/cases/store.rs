@@ -28,6 +28,7 @@ pub(crate) mod work;
 pub(crate) mod write;
 
 use std::collections::BTreeSet;
+use std::sync::Arc;
 
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
@@ -38,6 +39,7 @@ use uuid::Uuid;
 
 use crate::cases::domain::Case;
 use crate::cases::domain::case::FilingOutcome;
+use crate::cases::store::exports::ExportGate;
 use crate::error::Error;
 use case::{AuditEntry, TrackedCase, lock_case};
 use case_write::CaseWrite;
@@ -131,6 +133,8 @@ pub(crate) struct CaseStore {
     pub(crate) db: Database,
     /// True if the issuer is real. Single certificates can still be simulated.
     is_real_issuer: bool,
+    /// The authorities that decide between two tenants that claim one car; empty if none works here.
+    authorities: Arc<[Tenant]>,
     /// The storage format of large records.
     pub(crate) format: StorageFormat,
 }
@@ -140,6 +144,7 @@ impl CaseStore {
         Self {
             db,
             is_real_issuer: false,
+            authorities: Arc::default(),
             format: StorageFormat::default(),
         }
     }
@@ -154,6 +159,13 @@ impl CaseStore {
     pub(crate) fn with_real_issuer(self, is_real_issuer: bool) -> Self {
         Self {
             is_real_issuer,
+            ..self
+        }
+    }
+
+    pub(crate) fn with_authorities(self, authorities: &[Tenant]) -> Self {
+        Self {
+            authorities: authorities.into(),
             ..self
         }
     }
@@ -195,7 +207,9 @@ impl CaseStore {
                 .iter()
                 .map(|new| (&context.tenant, new.tracked.case.vin))
                 .collect();
-            let is_exported = self.check_already_exported(tx, &vehicles).await?;
+            let is_exported = self
+                .check_already_exported(tx, &vehicles, ExportGate::Decision)
+                .await?;
 
             let mut writes: Vec<CaseWrite<'_>> = new_cases
                 .iter_mut()

@@ -246,7 +246,12 @@ pub fn revoke_certificate(
         && by_authority
         && revocation != RevocationReason::ClericalError
         && !is_stopped_by_authority;
-    if !only_adds_stop_order {
+    // An authority also takes back an export that the tenant recorded itself.
+    let may_annul = by_authority && !action.authorities.is_authority(&action.tenant);
+    let is_used = matches!(certificate_state, CertificateState::Used { .. });
+    if may_annul && is_used && case.annul_export() {
+        *certificate_state = CertificateState::annulled(&action.reason, action.at);
+    } else if !only_adds_stop_order {
         *certificate_state = certificate_state.revoke(&action.reason, action.at)?;
         case.apply_event(Event::Invalidate)?;
     }

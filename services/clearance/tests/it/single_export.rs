@@ -33,6 +33,15 @@ on_every_database! { tongguan_clearance::migrations();
     exporters_in_one_tenant_see_only_their_own_records,
 }
 
+/// Without an authority nobody decides between two tenants, so the first certificate refuses every other case.
+async fn start_without_authority(db: Database) -> TestEnv {
+    let config = Config {
+        no_authority: true,
+        ..TestEnv::config()
+    };
+    TestEnv::try_with_config(db, config).await.unwrap()
+}
+
 async fn batch_submission_day_becomes_the_application_date(db: Database) {
     let env = TestEnv::with_database(db).await;
     {
@@ -178,7 +187,7 @@ async fn only_one_of_two_concurrently_licensed_cases_is_certified(db: Database) 
 }
 
 async fn exported_car_cannot_get_a_second_case(db: Database) {
-    let mut env = TestEnv::with_database(db).await;
+    let mut env = start_without_authority(db).await;
     env.exited_case().await;
     let mut client = env.client.clone();
     for tenant in ["acme", "rival"] {
@@ -200,7 +209,7 @@ async fn exported_car_cannot_get_a_second_case(db: Database) {
 }
 
 async fn car_exported_meanwhile_blocks_case_and_batch_submission(db: Database) {
-    let mut env = TestEnv::with_database(db.clone()).await;
+    let mut env = start_without_authority(db.clone()).await;
     env.tenant = "slow";
     let case_id = env.prepared_case().await;
     env.tenant = "rival";
@@ -232,7 +241,7 @@ async fn car_exported_meanwhile_blocks_case_and_batch_submission(db: Database) {
 }
 
 async fn batch_submission_refused_for_an_exported_car_replays_consistently(db: Database) {
-    let env = TestEnv::with_database(db).await;
+    let env = start_without_authority(db).await;
     let (_, certificate_id) = env.certified_case().await;
     let file = || {
         let mut client = env.client.clone();
@@ -262,6 +271,7 @@ async fn simulated_export_does_not_block_a_real_certificate(db: Database) {
     for (tenant, simulated) in [("pilot", true), ("acme", false)] {
         let config = Config {
             simulated,
+            no_authority: true,
             ..folder.config()
         };
         let mut env = TestEnv::try_with_config(db.clone(), config).await.unwrap();

@@ -145,11 +145,15 @@ impl Inspection {
         self.lasting_findings().next().is_some()
     }
 
-    /// True if the report stands against a car that another company than its client holds, and no authority admitted its body.
-    /// `holder` is the credit code of the exporter in the registry. If it or the client is not known, the report counts.
-    pub(crate) fn objects_without_order_of(&self, holder: &str) -> bool {
-        let client = &self.report.client;
-        let has_other_client = !holder.is_empty() && !client.is_empty() && client != holder;
+    /// True if the report stands against a car whose holder did not order it, and no authority admitted its body. The holder did
+    /// not order a report that names another client, or whose body another company invited: such a body can name any client.
+    ///
+    /// Each party is given by its credit code. One that is not known is empty, and does not count as another company.
+    pub(crate) fn objects_without_order_of(&self, holder: &str, body_invited_by: &str) -> bool {
+        let is_other_company =
+            |code: &str| !holder.is_empty() && !code.is_empty() && code != holder;
+        let has_other_client =
+            is_other_company(&self.report.client) || is_other_company(body_invited_by);
         let objects = self.verdict == Verdict::Failed || self.has_lasting_finding();
         has_other_client && objects && !self.is_by_admitted_body()
     }

@@ -16,6 +16,8 @@ pub(crate) struct RegisteredVehicle {
     /// Credit code and name of the exporter to which the vehicle was transferred; empty if there is none.
     pub(crate) exporter_code: String,
     pub(crate) exporter_name: String,
+    /// Credit code of that exporter, or else of the one that registered the vehicle; empty if there is none.
+    pub(crate) holder: String,
     pub(crate) category: Option<Category>,
     pub(crate) powertrain: Option<Powertrain>,
     /// Engine or motor number; empty if unknown.

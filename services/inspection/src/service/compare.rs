@@ -186,15 +186,16 @@ impl Service {
 /// Sets a report aside if it stands against a car whose holder did not order it, so that nobody can ban a rival's car.
 pub(super) fn compare_client_with_holder(
     inspection: &mut Inspection,
+    body: &InspectionBody,
     registered: &RegisteredVehicle,
 ) {
-    if !inspection.objects_without_order_of(&registered.exporter_code) {
+    if !inspection.objects_without_order_of(&registered.holder, &body.invited_by) {
         return;
     }
 
     inspection.is_unordered = true;
-    let text = "the client is not the exporter that holds this car, so an officer decides on the defects, and this report \
-                does not count as the car's inspection; if the client is mistyped, supersede the report";
+    let text = "another company than the exporter that holds this car is the client or invited the body, so an officer decides on \
+                the defects, and this report does not count as the car's inspection; if the client is mistyped, supersede the report";
     inspection
         .notices
         .push(Notice::new(NoticeCode::NotOrderedByHolder, text));

@@ -6,11 +6,10 @@ use std::time::{Duration, Instant};
 use bytes::Bytes;
 use tokio::process::Command;
 use tokio::runtime::Handle;
-use tongguan_access::Caller;
 
-use super::Service;
 use super::subprocess::run_with_timeout;
 use super::upload::run_blocking_with_permit;
+use super::{CallerWithToken, Service};
 use crate::domain::evidence::MediaType;
 use crate::domain::picture::make_display_copy;
 use crate::error::Error;
@@ -27,30 +26,32 @@ pub(crate) struct EvidenceFile {
 }
 
 impl Service {
-    /// The media type of stored evidence.
+    /// The media type of stored evidence. A file that the reader may not open looks like a missing one.
     pub(super) async fn get_evidence_media_type(
         &self,
-        caller: &Caller,
+        reader: &CallerWithToken,
         sha256: &str,
     ) -> Result<MediaType, Error> {
-        let (media, _) = self
+        let stored = self
             .store
-            .find_evidence(&caller.tenant, sha256)
-            .await?
-            .ok_or_else(|| Error::EvidenceNotFound(sha256.to_owned()))?;
-        Ok(media)
+            .find_evidence(&reader.caller.tenant, sha256)
+            .await?;
+        match stored {
+            Some((media, _)) if self.may_read_evidence(reader, sha256).await? => Ok(media),
+            _ => Err(Error::EvidenceNotFound(sha256.to_owned())),
+        }
     }
 
     /// Reads a stored photograph or PDF. With `for_display`, a photograph is returned as a small upright JPEG, if it can be
     /// converted.
     pub(crate) async fn read_evidence(
         &self,
-        caller: &Caller,
+        reader: &CallerWithToken,
         sha256: String,
         for_display: bool,
     ) -> Result<EvidenceFile, Error> {
-        let media = self.get_evidence_media_type(caller, &sha256).await?;
-        let bytes = self.objects.get(&caller.tenant, &sha256).await?;
+        let media = self.get_evidence_media_type(reader, &sha256).await?;
+        let bytes = self.objects.get(&reader.caller.tenant, &sha256).await?;
         if !for_display || media == MediaType::Pdf {
             return Ok(EvidenceFile { media, bytes });
         }

@@ -138,15 +138,33 @@ impl Service {
         Ok(owner)
     }
 
-    /// Lists the log of officers who accessed the caller's tenant, starting after the entry with the number `after`.
+    /// Lists the log of officers who accessed the reader's inspections, starting after the entry with the number `after`. Also
+    /// returns the number after which the next page starts.
     pub(crate) async fn list_officer_accesses(
         &self,
-        caller: &Caller,
+        reader: &CallerWithToken,
         after: u64,
         page_size: i32,
-    ) -> Result<Vec<outbox::StoredEvent>, Error> {
-        let after = i64::try_from(after).unwrap_or(i64::MAX);
+    ) -> Result<(Vec<outbox::StoredEvent>, u64), Error> {
+        let tenant = &reader.caller.tenant;
+        let sequence = i64::try_from(after).unwrap_or(i64::MAX);
         let size = PageToken::clamp_size(page_size, DEFAULT_PAGE_SIZE, MAX_PAGE_SIZE);
-        Ok(outbox::read_after(&self.store.db, &caller.tenant, ACCESS_STREAM, after, size).await?)
+        let mut accesses =
+            outbox::read_after(&self.store.db, tenant, ACCESS_STREAM, sequence, size).await?;
+        let next_after = accesses
+            .last()
+            .map_or(after, |access| access.seq.unsigned_abs());
+
+        if reader.restricted_to_organisation().is_some() {
+            let ids: Vec<Uuid> = accesses
+                .iter()
+                .flat_map(|access| access.aggregate.parse())
+                .collect();
+            let visible = self.find_listed_inspections(reader, &ids).await?;
+            accesses.retain(|access| {
+                access.aggregate.is_empty() || visible.contains(&access.aggregate)
+            });
+        }
+        Ok((accesses, next_after))
     }
 }

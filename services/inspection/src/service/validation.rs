@@ -329,7 +329,7 @@ impl Service {
         }
         self.compare_vehicle_with_registry(&mut inspection, registered, &mut patterns)?;
         self.compare_claimed_with_computed_verdict(&mut inspection, &mut patterns)?;
-        compare_client_with_holder(&mut inspection, registered);
+        compare_client_with_holder(&mut inspection, body, registered);
 
         // If the report needs a person's decision, put the anomaly that says why at the front of the list.
         patterns.splice(..0, explain_referral(&inspection));

@@ -8,13 +8,12 @@ use std::time::{Duration, Instant};
 use image::GrayImage;
 use tokio::process::Command;
 use tokio::runtime::Handle;
-use tongguan_access::Caller;
 use tongguan_vocabulary::Vin;
 
-use super::Service;
 use super::evidence::convert_if_heic;
 use super::subprocess::run_with_timeout;
 use super::upload::{invalid_evidence_error, run_blocking_with_permit};
+use super::{CallerWithToken, Service};
 use crate::domain::evidence::MediaType;
 use crate::domain::picture::decode_and_rotate_upright;
 use crate::domain::vin_plate::lines::RENDERINGS;
@@ -35,13 +34,17 @@ impl Service {
     /// registered.
     pub(crate) async fn read_vin_from_plate_photo(
         &self,
-        caller: &Caller,
+        reader: &CallerWithToken,
         sha256: String,
         expected: Option<Vin>,
     ) -> Result<PlateReading, Error> {
-        let proposal = self.propose_vin_from_photo(caller, sha256).await?;
+        let proposal = self.propose_vin_from_photo(reader, sha256).await?;
         let registered = match (proposal.vin, expected) {
-            (Some(vin), None) => Some(self.find_registered_vehicle(caller, vin).await?.is_some()),
+            (Some(vin), None) => Some(
+                self.find_registered_vehicle(&reader.caller, vin)
+                    .await?
+                    .is_some(),
+            ),
             _ => None,
         };
         Ok(PlateReading {
@@ -54,7 +57,7 @@ impl Service {
     /// Runs OCR on an uploaded photograph, within the configured time and the caller's deadline, and proposes a VIN.
     async fn propose_vin_from_photo(
         &self,
-        caller: &Caller,
+        reader: &CallerWithToken,
         sha256: String,
     ) -> Result<VinProposal, Error> {
         let limit = Duration::from_millis(self.config.vin_reader_ms);
@@ -62,11 +65,11 @@ impl Service {
         let remaining = tongguan_rpc::remaining().map_or(limit, |remaining| remaining.mul_f32(0.9));
         let deadline = Instant::now() + limit.min(remaining);
 
-        let media = self.get_evidence_media_type(caller, &sha256).await?;
+        let media = self.get_evidence_media_type(reader, &sha256).await?;
         if media == MediaType::Pdf {
             return Err(invalid_evidence_error("a PDF is no photograph of a plate"));
         }
-        let bytes = self.objects.get(&caller.tenant, &sha256).await?;
+        let bytes = self.objects.get(&reader.caller.tenant, &sha256).await?;
 
         let ocr_program = self.config.vin_reader.clone();
         let converter = self.config.heic_converter.clone();

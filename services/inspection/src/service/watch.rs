@@ -1,14 +1,11 @@
 //! Reads events about inspections and bodies, in the order of commits.
 
-use std::collections::BTreeSet;
-
 use tongguan_rpc::PageToken;
 use tongguan_storage::outbox;
 use uuid::Uuid;
 
 use super::{CallerWithToken, Service};
 use crate::error::Error;
-use crate::peers::VehicleAccessMode;
 use crate::store::STREAM;
 
 /// How often the service looks for new events, for all watchers together.
@@ -63,16 +60,7 @@ impl Service {
             .iter()
             .flat_map(|event| event.aggregate.parse())
             .collect();
-        let inspections = self
-            .store
-            .find_inspections(&reader.caller.tenant, &subjects)
-            .await?;
-        let visible: BTreeSet<String> = self
-            .retain_visible_records(reader, inspections, VehicleAccessMode::InLists)
-            .await?
-            .iter()
-            .map(|inspection| inspection.id.to_string())
-            .collect();
+        let visible = self.find_listed_inspections(reader, &subjects).await?;
 
         events
             .retain(|event| event.kind.starts_with("BODY_") || visible.contains(&event.aggregate));

@@ -2,7 +2,9 @@
 
 use std::collections::HashMap;
 
-use tongguan_storage::{self as storage, Instant, Tx, build_query, chunks, execute, transaction};
+use tongguan_storage::{
+    self as storage, Instant, Tx, build_query, chunks, execute, on, transaction,
+};
 use tongguan_vocabulary::{Tenant, Vin};
 use uuid::Uuid;
 
@@ -23,7 +25,41 @@ pub(crate) struct StoredEvidence {
     pub(crate) already_stored: bool,
 }
 
+/// A report that shows a file.
+#[derive(sqlx::FromRow)]
+pub(crate) struct EvidenceUse {
+    pub(crate) inspection_id: Uuid,
+    pub(crate) body_id: Uuid,
+    #[sqlx(try_from = "String")]
+    pub(crate) vin: Vin,
+}
+
 impl Store {
+    /// The latest reports that show a file, of the body that showed it first. Any other body can name its hash.
+    pub(crate) async fn find_uses_by_first_body(
+        &self,
+        tenant: &Tenant,
+        sha256: &str,
+    ) -> storage::Result<Vec<EvidenceUse>> {
+        const READ: &str = "\
+            with uses as ( \
+                select u.inspection_id, i.body_id, u.vin \
+                from evidence_uses u \
+                join inspections i on i.tenant_id = u.tenant_id and i.id = u.inspection_id \
+                where u.tenant_id = $1 and u.sha256 = $2) \
+            select inspection_id, body_id, vin \
+            from uses \
+            where body_id = (select body_id from uses order by inspection_id limit 1) \
+            order by inspection_id desc \
+            limit 5000";
+
+        on!(&self.db, |pool| sqlx::query_as(READ)
+            .bind(tenant.as_str())
+            .bind(sha256)
+            .fetch_all(pool)
+            .await)
+    }
+
     /// Records an uploaded file and indexes its perceptual hash. Recording the same file again changes nothing.
     pub(crate) async fn record_evidence(
         &self,

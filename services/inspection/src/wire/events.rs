@@ -22,9 +22,8 @@ pub(crate) fn encode_event(event: StoredEvent, resume_token: String) -> pb::Insp
 /// Encodes a page of accesses; `after` is the number in the request.
 pub(crate) fn encode_officer_accesses(
     accesses: Vec<StoredEvent>,
-    after: u64,
+    next_after: u64,
 ) -> pb::ListInspectionVisitsResponse {
-    let last = accesses.last().map(|access| access.seq.unsigned_abs());
     let accesses = accesses.into_iter().map(|access| pb::InspectionVisit {
         number: access.seq.unsigned_abs(),
         office: payload_field_as_text(&access, "office"),
@@ -35,6 +34,6 @@ pub(crate) fn encode_officer_accesses(
     });
     pb::ListInspectionVisitsResponse {
         visits: accesses.collect(),
-        next_after: last.unwrap_or(after),
+        next_after,
     }
 }

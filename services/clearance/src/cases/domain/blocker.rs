@@ -34,6 +34,10 @@ named_enum! {
         FailedInspection "FAILED-INSPECTION",
         /// It has left China.
         Exported "EXPORTED",
+        /// It has a certificate in another tenant, or has left under one, and no authority recorded a step of that.
+        Certified "CERTIFIED",
+        /// An authority has permitted another tenant's case against such a certificate.
+        Awarded "AWARDED",
         /// Its registration certificate or inspection report was submitted for another car first.
         SharedFile "SHARED-FILE",
         /// It was submitted before with facts that stand against its export.
@@ -189,6 +193,14 @@ impl ExportBlocker {
             BlockerKind::Scrapped => ("this car is scrapped", "该车已报废"),
             BlockerKind::FailedInspection => ("this car failed an inspection", "该车检测不合格"),
             BlockerKind::Exported => ("this car has left China", "该车已出口"),
+            BlockerKind::Certified => (
+                "this car has a certificate, or has left under one, on that tenant's word alone. A permission revokes that certificate",
+                "该车已有证书或已凭证出境，但仅为该租户自行记录。核准本案即撤销该证书",
+            ),
+            BlockerKind::Awarded => (
+                "an authority has settled a dispute about this car in favour of that tenant",
+                "主管机关已就该车的争议作出有利于该租户的决定",
+            ),
             BlockerKind::Flood => ("this car has flood damage", "该车有泡水损伤"),
             BlockerKind::Fire => ("this car has fire damage", "该车有火烧损伤"),
             BlockerKind::StructuralDamage => {

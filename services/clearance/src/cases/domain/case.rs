@@ -2,6 +2,7 @@
 
 mod agents;
 mod deregistration;
+mod disputes;
 mod expiry;
 mod steps;
 mod vehicle_summary;

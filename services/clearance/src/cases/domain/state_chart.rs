@@ -225,6 +225,10 @@ pub const TRANSITIONS: &[Transition] = {
     ]
 };
 
+/// The states from which an authority takes back an export that a tenant recorded itself, to [`State::Invalidated`]. That corrects
+/// the record and is no step of a case, so the chart does not offer it.
+pub const ANNULLABLE_STATES: [State; 3] = [State::Reserved, State::Exited, State::Deregistered];
+
 /// History of a case that its state does not show.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct CaseHistory {

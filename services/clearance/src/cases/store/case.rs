@@ -295,6 +295,16 @@ impl AuditEntry {
     }
 }
 
+/// Like [`CaseStore::find_case`], within a transaction. Locks nothing.
+pub(super) async fn read_case(tx: &mut Tx, tenant: &Tenant, id: Uuid) -> Result<Option<Case>> {
+    let row: Option<CaseRow> = on!(&mut *tx, |connection| sqlx::query_as(SELECT_CASE)
+        .bind(tenant.as_str())
+        .bind(id)
+        .fetch_optional(&mut **connection)
+        .await)?;
+    Ok(row.map(CaseRow::into_case))
+}
+
 impl CaseStore {
     pub(crate) async fn find_case(&self, tenant: &Tenant, id: Uuid) -> Result<Option<Case>> {
         let row: Option<CaseRow> = on!(&self.db, |pool| sqlx::query_as(SELECT_CASE)

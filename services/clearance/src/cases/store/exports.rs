@@ -11,6 +11,7 @@ use tongguan_vocabulary::{Tenant, Vin};
 use uuid::Uuid;
 
 use super::CaseStore;
+use super::case::read_case;
 use crate::cases::domain::{Case, State, sandbox};
 use crate::error::Error;
 
@@ -40,6 +41,23 @@ pub(super) struct CertifiedCase {
     pub(super) certificate: Option<String>,
 }
 
+/// The step of a case that asks whether its car has left.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum ExportGate {
+    /// Opening or submitting it. Another tenant's own word does not stop that, if an authority can decide between the two.
+    Decision,
+    /// Applying for its licence, or issuing its certificate. Every other certificate stops that.
+    Certificate,
+}
+
+/// Another tenant's certified case that rests on that tenant's own word.
+#[derive(Debug, Clone, Copy)]
+pub(crate) struct DisputedExport {
+    pub(crate) vin: Vin,
+    pub(crate) case: Uuid,
+    pub(crate) certificate: Uuid,
+}
+
 /// A case about to be certified.
 #[derive(Debug, Clone, Copy)]
 pub(crate) struct PendingExport<'a> {
@@ -67,6 +85,7 @@ impl CaseStore {
         &self,
         tenant: &Tenant,
         vins: &[Vin],
+        gate: ExportGate,
     ) -> Result<Vec<bool>> {
         // Few vehicles have a certified case. The others need no transaction, which on SQLite waits for every writer.
         if !self.is_any_vehicle_certified(vins).await? {
@@ -75,8 +94,63 @@ impl CaseStore {
 
         let vehicles: Vec<(&Tenant, Vin)> = vins.iter().map(|vin| (tenant, *vin)).collect();
         storage::transaction!(self.db, storage::Error, |tx| {
-            self.check_already_exported(tx, &vehicles).await
+            self.check_already_exported(tx, &vehicles, gate).await
         })
+    }
+
+    /// The certificates that other tenants hold for these cars on their own word, if an authority works for this tenant.
+    pub(crate) async fn find_disputed_exports(
+        &self,
+        tenant: &Tenant,
+        vins: &[Vin],
+    ) -> Result<Vec<DisputedExport>> {
+        if !self.is_any_vehicle_certified(vins).await? {
+            return Ok(Vec::new());
+        }
+
+        storage::transaction!(self.db, storage::Error, |tx| {
+            let names: Vec<&str> = vins.iter().map(Vin::as_str).collect();
+
+            let mut disputed = Vec::new();
+            for case in read_certified_cases(tx, &names).await? {
+                if case.blocks_export_by(tenant)
+                    && self.has_effective_certificate(tx, &case).await?
+                    && self.is_open_to_dispute(tx, &case, tenant).await?
+                    && let Some(certificate) = case.certificate_id()?
+                {
+                    disputed.push(DisputedExport {
+                        vin: case.vin,
+                        case: case.id,
+                        certificate,
+                    });
+                }
+            }
+            Ok(disputed)
+        })
+    }
+
+    /// True if this case is another tenant's, rests on that tenant's own word, and an authority can decide for `claimant`.
+    async fn is_open_to_dispute(
+        &self,
+        tx: &mut Tx,
+        case: &CertifiedCase,
+        claimant: &Tenant,
+    ) -> Result<bool> {
+        const DECLARED_ABSENT: &str =
+            "select tenant_id from tenants_without_authority where tenant_id = $1";
+
+        let owner = &case.tenant_id;
+        if owner == claimant || self.authorities.is_empty() || self.authorities.contains(owner) {
+            return Ok(false);
+        }
+
+        let declared_absent: Option<String> =
+            on!(&mut *tx, |connection| sqlx::query_scalar(DECLARED_ABSENT)
+                .bind(claimant.as_str())
+                .fetch_optional(&mut **connection)
+                .await)?;
+        let stored = read_case(tx, owner, case.id).await?;
+        Ok(declared_absent.is_none() && stored.is_some_and(|case| case.rests_on_own_word()))
     }
 
     /// Returns true if any tenant has a certified case for one of these vehicles.
@@ -98,7 +172,7 @@ impl CaseStore {
         Ok(false)
     }
 
-    /// Fails if the vehicle may not leave: see [`CaseStore::find_exported_vehicles`].
+    /// Fails if a case for the vehicle may be neither opened nor submitted: see [`CaseStore::find_exported_vehicles`].
     pub(super) async fn ensure_not_exported(
         &self,
         tx: &mut Tx,
@@ -106,7 +180,7 @@ impl CaseStore {
         vin: Vin,
     ) -> Result<(), Error> {
         if self
-            .check_already_exported(tx, &[(tenant, vin)])
+            .check_already_exported(tx, &[(tenant, vin)], ExportGate::Decision)
             .await?
             .contains(&true)
         {
@@ -120,6 +194,7 @@ impl CaseStore {
         &self,
         tx: &mut Tx,
         vehicles: &[(&Tenant, Vin)],
+        gate: ExportGate,
     ) -> Result<Vec<bool>> {
         let mut is_blocked = vec![false; vehicles.len()];
         // A sandbox's magic VINs may leave any number of times. Querying them would return a row for each export.
@@ -129,31 +204,22 @@ impl CaseStore {
             .map(|(_, vin)| vin.as_str())
             .collect();
 
-        for chunk in chunks_for_bulk_insert(tx, &vins) {
-            let certified_cases: Vec<CertifiedCase> = build_query!(
-                &mut *tx,
-                SELECT_CERTIFIED,
-                |query| {
-                    let vins = Column::text(chunk.iter().copied());
-                    query.push_rows(vec![vins]).push(")");
-                },
-                |connection| query.build_query_as().fetch_all(&mut **connection).await
-            )?;
+        for case in read_certified_cases(tx, &vins).await? {
+            let is_blocked_by_case =
+                |(tenant, vin): &(&Tenant, Vin)| *vin == case.vin && case.blocks_export_by(tenant);
+            if !vehicles.iter().any(is_blocked_by_case)
+                || !self.has_effective_certificate(tx, &case).await?
+            {
+                continue;
+            }
 
-            for case in certified_cases {
-                let is_blocked_by_case = |(tenant, vin): &(&Tenant, Vin)| {
-                    *vin == case.vin && case.blocks_export_by(tenant)
-                };
-                if !vehicles.iter().any(is_blocked_by_case)
-                    || !self.has_effective_certificate(tx, &case).await?
+            for (index, vehicle) in vehicles.iter().enumerate() {
+                let (tenant, _) = vehicle;
+                if is_blocked_by_case(vehicle)
+                    && (gate == ExportGate::Certificate
+                        || !self.is_open_to_dispute(tx, &case, tenant).await?)
                 {
-                    continue;
-                }
-
-                for (index, vehicle) in vehicles.iter().enumerate() {
-                    if is_blocked_by_case(vehicle) {
-                        is_blocked[index] = true;
-                    }
+                    is_blocked[index] = true;
                 }
             }
         }
@@ -169,12 +235,10 @@ impl CaseStore {
             where tenant_id = $1 and id = $2";
 
         let ignores_simulated = self.is_real_issuer && !case.tenant_id.is_sandbox();
-        let Some(id) = case.certificate.as_ref().filter(|_| ignores_simulated) else {
+        let Some(id) = case.certificate_id()?.filter(|_| ignores_simulated) else {
             return Ok(true);
         };
 
-        let id = Uuid::try_parse(id)
-            .map_err(|error| storage::Error::corrupt("cases.body.certificate", error))?;
         let simulated: Option<Json<bool>> =
             on!(&mut *tx, |connection| sqlx::query_scalar(SIMULATED)
                 .bind(case.tenant_id.as_str())
@@ -280,7 +344,7 @@ impl CaseStore {
             .map(|export| (export.tenant, export.case.vin))
             .collect();
         let is_blocked = self
-            .check_already_exported(tx, &vehicles)
+            .check_already_exported(tx, &vehicles, ExportGate::Certificate)
             .await?
             .into_iter();
         let allowed: Vec<&PendingExport<'_>> = candidates
@@ -310,7 +374,29 @@ impl CaseStore {
     }
 }
 
+async fn read_certified_cases(tx: &mut Tx, vins: &[&str]) -> Result<Vec<CertifiedCase>> {
+    let mut cases = Vec::new();
+    for chunk in chunks_for_bulk_insert(tx, vins) {
+        let certified_cases: Vec<CertifiedCase> = build_query!(
+            &mut *tx,
+            SELECT_CERTIFIED,
+            |query| {
+                let vins = Column::text(chunk.iter().copied());
+                query.push_rows(vec![vins]).push(")");
+            },
+            |connection| query.build_query_as().fetch_all(&mut **connection).await
+        )?;
+        cases.extend(certified_cases);
+    }
+    Ok(cases)
+}
+
 impl CertifiedCase {
+    fn certificate_id(&self) -> Result<Option<Uuid>> {
+        let id = self.certificate.as_deref().map(Uuid::try_parse).transpose();
+        id.map_err(|error| storage::Error::corrupt("cases.body.certificate", error))
+    }
+
     /// True if this certified case prevents `tenant` from exporting the same vehicle. Another tenant's case does, unless either
     /// tenant is a sandbox. The tenant's own case does once the car has left.
     pub(super) fn blocks_export_by(&self, tenant: &Tenant) -> bool {

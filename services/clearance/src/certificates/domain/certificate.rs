@@ -245,6 +245,14 @@ impl CertificateState {
         }
     }
 
+    /// The state of a used certificate whose export an authority has taken back.
+    pub fn annulled(reason: &str, now: OffsetDateTime) -> Self {
+        Self::Revoked {
+            reason: reason.to_owned(),
+            at: now,
+        }
+    }
+
     /// Suspends the certificate and ends any reservation. A suspended certificate stays suspended, with the new reason.
     pub fn suspend(&self, reason: &str, now: OffsetDateTime) -> Result<Self, CertificateRefusal> {
         match self {

@@ -4,10 +4,10 @@ use tongguan_access::Caller;
 
 use super::Certificates;
 use super::requests::{CertificateActionRequest, CorrectDeclarationRequest};
-use crate::cases::domain::{Case, Event};
+use crate::cases::domain::{Case, Event, State};
 use crate::cases::store::AuditEvent;
 use crate::cases::store::owning_tenant::RecordId;
-use crate::certificates::domain::certificate::CertificateRefusal;
+use crate::certificates::domain::certificate::{CertificateRefusal, CertificateState};
 use crate::certificates::store::IssuedCertificate;
 use crate::error::Error;
 
@@ -55,7 +55,8 @@ impl Certificates {
         self.tasks.run_to_completion(corrected).await
     }
 
-    /// Undoes a mistaken use, so that the certificate is live again.
+    /// Undoes a mistaken use, so that the certificate is live again. If the tenant itself recorded the use and what followed, an
+    /// authority takes all of it back, and the certificate is revoked.
     pub(crate) async fn undo_certificate_use(
         &self,
         caller: &Caller,
@@ -78,8 +79,22 @@ impl Certificates {
 
         let store = self.store.clone();
         let is_authority = caller.is_authority_officer(&self.config.authorities);
+        let may_annul = is_authority && !self.config.authorities.contains(&caller.tenant);
         let undone = async move {
             let change = |issued: &mut IssuedCertificate, case: &mut Case| {
+                let event =
+                    AuditEvent::with_reason("USE_UNDONE", &reason).with_certificate(issued.id);
+
+                let is_past_use = case.state != State::Reserved || issued.arrival.is_some();
+                if may_annul
+                    && is_past_use
+                    && case.certificate == Some(issued.id)
+                    && case.annul_export()
+                {
+                    issued.state = CertificateState::annulled(&reason, context.at);
+                    return Ok(event);
+                }
+
                 if issued.arrival.is_some() {
                     return Err(CertificateRefusal::Presented.into());
                 }
@@ -93,7 +108,7 @@ impl Certificates {
                 if let Some(why) = &case.suspended_because {
                     issued.state = issued.state.suspend(why, context.at)?;
                 }
-                Ok(AuditEvent::with_reason("USE_UNDONE", &reason).with_certificate(issued.id))
+                Ok(event)
             };
             store
                 .undo_certificate_use(&idempotency, &context, id, &change)

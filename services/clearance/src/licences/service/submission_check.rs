@@ -9,6 +9,7 @@ use crate::cases::domain::evidence::VehicleEvidence;
 use crate::cases::domain::{Case, State};
 use crate::cases::service::judge::judging::Purpose;
 use crate::cases::service::judge::reevaluation::Reevaluation;
+use crate::cases::store::exports::ExportGate;
 use crate::error::Error;
 use crate::licences::domain::LicenceScheduleLine;
 
@@ -28,7 +29,7 @@ impl Licences {
         let vins: Vec<Vin> = cases.iter().map(|case| case.vin).collect();
         let exported = self
             .case_store
-            .find_exported_vehicles(tenant, &vins)
+            .find_exported_vehicles(tenant, &vins, ExportGate::Certificate)
             .await?;
 
         let mut problems = Vec::new();

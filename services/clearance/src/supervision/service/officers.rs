@@ -6,7 +6,7 @@ use tokio::sync::Notify;
 use tongguan_access::Caller;
 use tongguan_rpc::Tasks;
 use tongguan_storage::IdempotentRequest;
-use tongguan_vocabulary::{Clock, Ids};
+use tongguan_vocabulary::{Clock, Ids, Tenant};
 use uuid::Uuid;
 
 use crate::cases::domain::{Case, DecisionOutcome, State};
@@ -59,7 +59,7 @@ impl Officers {
     /// Records an officer's decision on a case that needs information, or whose certificate is suspended.
     pub(crate) async fn decide_case(
         &self,
-        caller: &Caller,
+        officer: &Caller,
         request: OfficerDecisionRequest,
     ) -> Result<Case, Error> {
         let OfficerDecisionRequest {
@@ -71,7 +71,7 @@ impl Officers {
 
         let caller = &self
             .callers
-            .switch_to_owning_tenant(caller, RecordId::Case(id))
+            .switch_to_owning_tenant(officer, RecordId::Case(id))
             .await?;
         let idempotency = self.callers.idempotent_request(
             caller,
@@ -80,22 +80,26 @@ impl Officers {
             &(id, is_ready, &reason),
         );
 
-        self.apply_officer_decision(
-            caller,
-            idempotency,
-            id,
-            is_ready,
-            reason,
-            officers::decide_as_single_officer,
-        )
-        .await
+        let case = self
+            .apply_officer_decision(
+                caller,
+                idempotency,
+                id,
+                is_ready,
+                reason,
+                officers::decide_as_single_officer,
+            )
+            .await?;
+        self.revoke_certificates_that_lost(officer, &caller.tenant, &case)
+            .await?;
+        Ok(case)
     }
 
     /// Takes one officer's part in overriding a case's decision, which needs two people: the first call proposes the outcome, and
     /// a second officer's call confirms it.
     pub(crate) async fn override_decision(
         &self,
-        caller: &Caller,
+        officer: &Caller,
         request: OfficerDecisionRequest,
     ) -> Result<Case, Error> {
         let OfficerDecisionRequest {
@@ -107,7 +111,7 @@ impl Officers {
 
         let caller = &self
             .callers
-            .switch_to_owning_tenant(caller, RecordId::Case(id))
+            .switch_to_owning_tenant(officer, RecordId::Case(id))
             .await?;
         if !caller.person {
             return Err(Error::PersonRequired);
@@ -120,15 +124,19 @@ impl Officers {
             &hashed_fields,
         );
 
-        self.apply_officer_decision(
-            caller,
-            idempotency,
-            id,
-            is_ready,
-            reason,
-            officers::override_decision,
-        )
-        .await
+        let case = self
+            .apply_officer_decision(
+                caller,
+                idempotency,
+                id,
+                is_ready,
+                reason,
+                officers::override_decision,
+            )
+            .await?;
+        self.revoke_certificates_that_lost(officer, &caller.tenant, &case)
+            .await?;
+        Ok(case)
     }
 
     /// Runs `procedure`, a single officer's decision or an override, on a case in one transaction, and wakes the worker.
@@ -181,6 +189,38 @@ impl Officers {
         self.wake_worker.notify_one();
         metrics::record_officer_decision(&case);
         Ok(case)
+    }
+
+    /// Revokes the certificates of other tenants against which an authority has just permitted this case, so that the car leaves
+    /// once. Until then the case gets no certificate. After a failure, the same request or `InvalidateCertificate` completes it.
+    async fn revoke_certificates_that_lost(
+        &self,
+        officer: &Caller,
+        tenant: &Tenant,
+        case: &Case,
+    ) -> Result<(), Error> {
+        if case.to_award_blocker().is_none() {
+            return Ok(());
+        }
+
+        let disputed = self
+            .case_store
+            .find_disputed_exports(tenant, &[case.vin])
+            .await?;
+        for export in disputed
+            .iter()
+            .filter(|export| case.has_won_against(export.case))
+        {
+            let request = CertificateActionRequest {
+                request_id: String::new(),
+                certificate_id: export.certificate,
+                reason: "an authority has permitted the export of this car by another exporter"
+                    .to_owned(),
+            };
+            // The certificate is wrong, not the car, so no stop follows.
+            self.invalidate_certificate(officer, request, true).await?;
+        }
+        Ok(())
     }
 
     /// Revokes a certificate permanently. Unless it corrects a clerical error, this also puts a stop order on the car, which

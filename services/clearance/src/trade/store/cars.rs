@@ -13,6 +13,7 @@ use super::TradeStore;
 use crate::cases::domain::Case;
 use crate::cases::store::case::{AuditEntry, TrackedCase};
 use crate::cases::store::case_write::CaseWrite;
+use crate::cases::store::exports::ExportGate;
 use crate::cases::store::write::insert_cases;
 use crate::cases::store::{AuditEvent, ChangeContext, follow};
 use crate::error::Error;
@@ -62,7 +63,7 @@ impl TradeStore {
         storage::transaction!(self.db, Error, |tx| {
             let is_exported = self
                 .case_store
-                .check_already_exported(tx, &vehicles)
+                .check_already_exported(tx, &vehicles, ExportGate::Decision)
                 .await?;
 
             let mut tracked_cases: Vec<TrackedCase> = cars

@@ -18,6 +18,7 @@ use crate::cases::domain::reconcile::Reconciliation;
 use crate::cases::domain::stop_order::{self, StopOrder};
 use crate::cases::domain::{Case, findings, sandbox};
 use crate::cases::store::car_history::{FileOwner, vehicle_specific_files};
+use crate::cases::store::exports::DisputedExport;
 use crate::error::Error;
 
 /// Extra evaluations for one submission. Further changes count as favourable without one.
@@ -29,6 +30,7 @@ pub(crate) struct CarHistories {
     /// By the SHA-256 of the file.
     file_owners: BTreeMap<String, FileOwner>,
     other_cases: BTreeMap<Tenant, Vec<Case>>,
+    disputed_exports: Vec<DisputedExport>,
 }
 
 /// Blockers and corrections that count against a case, apart from the rules.
@@ -52,12 +54,23 @@ impl Judge {
             .filter(|case| sandbox::forced_state(tenant, case.vin).is_none())
             .collect();
 
+        let other_cases = self
+            .store
+            .find_other_cases_of_vehicles(tenant, &real_cars)
+            .await?;
+        let vins_in_other_tenants: Vec<Vin> = other_cases
+            .iter()
+            .filter(|(owner, _)| *owner != tenant)
+            .flat_map(|(_, cases)| cases.iter().map(|case| case.vin))
+            .collect();
+
         Ok(CarHistories {
             stops: self.current_stop_orders(tenant, &real_cars).await?,
             file_owners: self.store.find_file_owners(tenant, &real_cars).await?,
-            other_cases: self
+            other_cases,
+            disputed_exports: self
                 .store
-                .find_other_cases_of_vehicles(tenant, &real_cars)
+                .find_disputed_exports(tenant, &vins_in_other_tenants)
                 .await?,
         })
     }
@@ -238,7 +251,8 @@ impl Judge {
     }
 }
 
-/// Finds all blockers of a case: stop orders, registry entries, findings, an odometer drop across tenants, and files used for another car.
+/// Finds all blockers of a case: stop orders, registry entries, findings, other tenants' claims to the car, an odometer drop
+/// across tenants, and files used for another car.
 fn find_blockers(
     tenant: &Tenant,
     case: &Case,
@@ -252,6 +266,23 @@ fn find_blockers(
         gathered.vehicle.as_ref(),
     );
     blockers.extend(findings::to_blockers(&gathered.findings));
+
+    let disputed = histories.disputed_exports.iter();
+    blockers.extend(
+        disputed
+            .filter(|export| export.vin == case.vin)
+            .map(|export| ExportBlocker::for_certified_case(export.case)),
+    );
+    let other_tenants_cases = histories
+        .other_cases
+        .iter()
+        .filter(|(owner, _)| *owner != tenant)
+        .flat_map(|(_, cases)| cases);
+    blockers.extend(
+        other_tenants_cases
+            .filter(|other| other.vin == case.vin)
+            .filter_map(Case::to_award_blocker),
+    );
 
     if let Some(readings) = gathered.odometer_drop_across_tenants() {
         let id = format!("odometer-{}", readings.before.odometer.to_km());

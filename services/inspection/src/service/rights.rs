@@ -1,4 +1,5 @@
-//! Which inspections a party of a tenant sees: a body its own, and an exporter or agent those of the vehicles that it may read.
+//! Decides on whose inspections a caller acts. A body reads and writes its own, and an exporter or agent reads those of the
+//! vehicles that it may read.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -11,8 +12,10 @@ use uuid::Uuid;
 use super::{Page, Service};
 use crate::domain::anomaly::Anomaly;
 use crate::domain::inspection::Inspection;
+use crate::domain::inspection_body::InspectionBody;
 use crate::error::Error;
 use crate::peers::{AuthorizationHeader, VehicleAccessMode};
+use crate::store::EvidenceUse;
 
 /// Rows that are read at once while a page lacks visible ones.
 const SCAN_ROWS: u32 = 200;
@@ -34,6 +37,21 @@ impl CallerWithToken {
             .party()
             .filter(|_| self.caller.organisation.is_some())
     }
+}
+
+/// An inspection body may act only for the organisation in its token. Other roles, and tokens without an organisation, are
+/// limited only by their scopes.
+pub(super) fn check_caller_may_act_for_body(
+    caller: &Caller,
+    body: &InspectionBody,
+) -> Result<(), Error> {
+    let organisation = caller.organisation.as_ref();
+    let is_other_organisation =
+        organisation.is_some_and(|organisation| *organisation != body.organisation);
+    if caller.has_role(Role::InspectionBody) && is_other_organisation {
+        return Err(Error::NotTheBody);
+    }
+    Ok(())
 }
 
 /// A record that concerns one inspection, with the keys that decide who may see it.
@@ -71,7 +89,66 @@ impl InspectionRecord for Anomaly {
     }
 }
 
+impl InspectionRecord for EvidenceUse {
+    fn id(&self) -> Uuid {
+        self.inspection_id
+    }
+
+    fn inspection_body_id(&self) -> Uuid {
+        self.body_id
+    }
+
+    fn vin(&self) -> Vin {
+        self.vin
+    }
+}
+
 impl Service {
+    /// True if the reader may open a stored photograph or document: it sees a report that shows the file. Inspectors also open
+    /// files that no report shows yet, which belong to their drafts.
+    pub(super) async fn may_read_evidence(
+        &self,
+        reader: &CallerWithToken,
+        sha256: &str,
+    ) -> Result<bool, Error> {
+        if reader.restricted_to_organisation().is_none() {
+            return Ok(true);
+        }
+
+        let caller = &reader.caller;
+        let uses = self
+            .store
+            .find_uses_by_first_body(&caller.tenant, sha256)
+            .await?;
+        if uses.is_empty() {
+            return Ok(caller.has_role(Role::InspectionBody));
+        }
+
+        let visible = self
+            .retain_visible_records(reader, uses, VehicleAccessMode::ByName)
+            .await?;
+        Ok(!visible.is_empty())
+    }
+
+    /// The ids of those of these inspections that the reader finds in its lists.
+    pub(super) async fn find_listed_inspections(
+        &self,
+        reader: &CallerWithToken,
+        ids: &[Uuid],
+    ) -> Result<BTreeSet<String>, Error> {
+        let inspections = self
+            .store
+            .find_inspections(&reader.caller.tenant, ids)
+            .await?;
+        let visible = self
+            .retain_visible_records(reader, inspections, VehicleAccessMode::InLists)
+            .await?;
+        Ok(visible
+            .iter()
+            .map(|inspection| inspection.id.to_string())
+            .collect())
+    }
+
     /// Removes the records that the reader may not see. An exporter or agent sees those of the vehicles that the registry
     /// shows it; an inspection body sees its own.
     pub(super) async fn retain_visible_records<T: InspectionRecord>(
