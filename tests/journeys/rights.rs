@@ -5,5 +5,6 @@ mod inspection;
 mod mandates;
 mod other_tenants;
 mod parties;
+mod random;
 mod registry;
 mod table;
