@@ -61,6 +61,11 @@ pub fn convert_vehicle(vehicle: registry::Vehicle) -> Vehicle {
 
     Vehicle {
         version: vehicle.version,
+        holder_before_transfer: if vehicle.transfer.is_none() {
+            vehicle.holder
+        } else {
+            String::new()
+        },
         export_bans: convert_export_bans(vehicle.bars),
         registered_by: convert_author(vehicle.registered_by),
         authors: convert_authors(vehicle.authors),

@@ -62,7 +62,7 @@ pub enum Error {
     /// The secret opens no link.
     #[error("the link is unknown, has expired, or was withdrawn")]
     BuyerLinkInvalid,
-    /// The registry has no such vehicle, or it was transferred to another exporter.
+    /// The registry has no such vehicle, or another exporter holds it.
     #[error("VIN {} is not registered for this exporter: register it first", .vin.as_str())]
     VehicleNotRegistered {
         /// The VIN.

@@ -41,12 +41,9 @@ pub(crate) fn manages_key(caller: &Caller, organisation: Option<&str>) -> bool {
 }
 
 /// True if the records of a vehicle count in a readiness check by this exporter, or by another kind of caller. An exporter may
-/// check a car that it could still buy.
+/// check a car that no exporter holds yet.
 pub(crate) fn may_check_vehicle(exporter: Option<&str>, vehicle: &evidence::Vehicle) -> bool {
-    let transfer = vehicle.transfer.as_ref();
-    exporter
-        .zip(transfer)
-        .is_none_or(|(exporter, transfer)| transfer.exporter == exporter)
+    exporter.is_none_or(|exporter| !vehicle.is_held_by_other_than(exporter))
 }
 
 /// True if a region is outside mainland China. Chinese law draws this border, so Hong Kong and Macao are abroad.

@@ -13,13 +13,16 @@ const VIN: &str = "LSVWY4180KN246094";
 const ENGINE: &str = "EA211SECOND7";
 
 impl Platform {
-    async fn register_second_car(&self) {
+    async fn register_second_car_without_transfer(&self) {
         let mut vehicle = self.car["vehicle"].clone();
         vehicle["vin"] = json!(VIN);
         vehicle["engine_number"] = json!(ENGINE);
         self.post(EXPORTER, "/v1/vehicles", json!({ "vehicle": vehicle }))
             .await;
+    }
 
+    async fn register_second_car(&self) {
+        self.register_second_car_without_transfer().await;
         let path = format!("/v1/vehicles/{VIN}:recordTransferPendingExport");
         self.post(EXPORTER, &path, json!({ "transfer": self.car["transfer"] }))
             .await;
@@ -167,8 +170,25 @@ async fn mandate_of_another_exporter_opens_neither_the_holders_case_nor_its_car(
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn rivals_case_neither_shows_nor_blocks_the_holders_car() {
-    let mut platform = Platform::with_certified_car().await;
+    let platform = Platform::with_certified_car().await;
     platform.register_second_car().await;
+
+    assert_rivals_case_neither_shows_nor_blocks_second_car(platform).await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn car_is_the_registering_exporters_before_its_transfer_too() {
+    let platform = Platform::with_certified_car().await;
+    platform.register_second_car_without_transfer().await;
+    let check = json!({ "listing": { "key": "1", "vin": VIN }, "markets": ["KZ"], "wait": "20s" });
+
+    let readiness = platform.post(RIVAL, "/v1/readiness:check", check).await;
+
+    assert!(!readiness.to_string().contains("2022-06-15"), "{readiness}");
+    assert_rivals_case_neither_shows_nor_blocks_second_car(platform).await;
+}
+
+async fn assert_rivals_case_neither_shows_nor_blocks_second_car(mut platform: Platform) {
     let case = platform
         .post(RIVAL, "/v1/cases", platform.case_request(VIN, RIVAL_CODE))
         .await;
@@ -202,6 +222,36 @@ async fn rivals_case_neither_shows_nor_blocks_the_holders_car() {
     }
     let displaced = platform.get(RIVAL, &platform.case_path("")).await;
     assert_eq!(displaced["state"], "CASE_STATE_WITHDRAWN");
+    platform.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn revocation_on_a_cars_new_case_outweighs_the_mandate_of_its_withdrawn_one() {
+    let platform = Platform::with_certified_car().await;
+    platform.register_second_car().await;
+    let mut request = platform.case_request(VIN, HOLDER_CODE);
+    request["mandate"] = mandate_for(AGENT);
+    let path_of = |case: Value, verb| format!("/v1/cases/{}:{verb}", text(&case["caseId"]));
+    let first = platform.post(EXPORTER, "/v1/cases", request.clone()).await;
+    platform
+        .post(
+            EXPORTER,
+            &path_of(first, "withdraw"),
+            json!({ "reason": "the buyer has cancelled" }),
+        )
+        .await;
+    let second = platform.post(EXPORTER, "/v1/cases", request).await;
+    assert_eq!(platform.try_changing_vehicle(AGENT, VIN).await, "");
+
+    let revocation = json!({ "agentCode": AGENT.organisation });
+    platform
+        .post(EXPORTER, &path_of(second, "revokeMandate"), revocation)
+        .await;
+
+    assert_eq!(
+        platform.try_changing_vehicle(AGENT, VIN).await,
+        "MANDATE_MISSING"
+    );
     platform.stop().await;
 }
 

@@ -155,6 +155,7 @@ console-case-event-opened = Opened
 console-case-event-document-attached = Paper attached
 console-case-event-mandate-proposed = An agent sent a mandate
 console-case-event-mandate-confirmed = Mandate confirmed
+console-case-event-mandate-kept = Earlier mandate kept
 console-case-event-mandate-revoked = Mandate revoked
 console-case-event-submitted = Submitted
 console-case-event-gathering = Evidence is gathered

@@ -155,6 +155,7 @@ console-case-event-opened = Открыто
 console-case-event-document-attached = Приложен документ
 console-case-event-mandate-proposed = Агент прислал доверенность
 console-case-event-mandate-confirmed = Доверенность подтверждена
+console-case-event-mandate-kept = Прежняя доверенность сохранена
 console-case-event-mandate-revoked = Доверенность отозвана
 console-case-event-submitted = Подано
 console-case-event-gathering = Собираются сведения

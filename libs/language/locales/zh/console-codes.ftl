@@ -155,6 +155,7 @@ console-case-event-opened = 建单
 console-case-event-document-attached = 添加单证
 console-case-event-mandate-proposed = 代理方提交委托书
 console-case-event-mandate-confirmed = 已确认委托
+console-case-event-mandate-kept = 已保留原有委托
 console-case-event-mandate-revoked = 已撤销委托
 console-case-event-submitted = 提交
 console-case-event-gathering = 核验中

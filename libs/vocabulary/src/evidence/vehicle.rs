@@ -107,6 +107,25 @@ pub struct Vehicle {
     /// Highest reading that another tenant recorded for the VIN.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub odometer_elsewhere: Option<Reading>,
+    /// Credit code of the exporter that registered the vehicle; empty once it is transferred, or if no exporter did.
+    #[serde(skip_serializing_if = "String::is_empty")]
+    pub holder_before_transfer: String,
+}
+
+impl Vehicle {
+    /// The exporter to which the vehicle is transferred, or else the one that registered it.
+    pub fn holder(&self) -> Option<&str> {
+        let holder = match &self.transfer {
+            Some(transfer) => &transfer.exporter,
+            None => &self.holder_before_transfer,
+        };
+        Some(holder.as_str()).filter(|code| !code.is_empty())
+    }
+
+    /// True if an exporter other than this one holds the vehicle.
+    pub fn is_held_by_other_than(&self, exporter: &str) -> bool {
+        self.holder().is_some_and(|holder| holder != exporter)
+    }
 }
 
 /// The annotation 转让待出口 (transfer pending export).

@@ -22,7 +22,8 @@ impl PeerClients {
         let request = registry::RecordMandateRequest {
             vin: case.vin.to_string(),
             case_id: case.id.to_string(),
-            revision: case.mandate_history.revision,
+            // An older replica that writes the case drops its mandate history, but keeps its version.
+            revision: u32::try_from(case.version).unwrap_or(u32::MAX),
             exporter_code: case.exporter.code.clone(),
             agent_code: mandate.map(agent_of).unwrap_or_default().to_owned(),
             valid_from: encode_day(first_day.flatten()),

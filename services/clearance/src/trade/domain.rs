@@ -302,14 +302,6 @@ pub fn search_text_of(vehicle: &VehicleEvidence) -> String {
     parts.map(normalise_text).join(" ")
 }
 
-/// True if the vehicle was transferred to another exporter than this one.
-pub fn belongs_to_other_exporter(vehicle: &VehicleEvidence, exporter: &str) -> bool {
-    vehicle
-        .transfer
-        .as_ref()
-        .is_some_and(|transfer| transfer.exporter != exporter)
-}
-
 /// Everything that was entered for one car outside its case.
 #[derive(Debug, Clone, Default)]
 pub struct TradeData {

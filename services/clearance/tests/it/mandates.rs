@@ -320,7 +320,7 @@ async fn case_of_the_first_release_is_open_only_to_the_agent_of_its_mandate(db: 
         .execute(pool))
     .unwrap();
 
-    env.wait_for_event(&case_id, "MANDATE_CONFIRMED").await;
+    env.wait_for_event(&case_id, "MANDATE_KEPT").await;
     assert_eq!(list_case_ids(&env, AGENT).await, [case_id]);
     assert_eq!(list_case_ids(&env, rival).await, [""; 0]);
 }

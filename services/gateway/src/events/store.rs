@@ -205,7 +205,7 @@ impl EventStore {
                     or exporter = $5
                     or agent = $5
                     or ($6 = 'exporter' and exporter = '')
-                    or ($6 = 'agent' and agent is null))
+                    or ($6 = 'agent' and agent is null and kind not like 'case.%'))
             order by sequence
             limit $4";
 

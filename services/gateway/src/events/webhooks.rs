@@ -289,7 +289,7 @@ impl WebhookService {
         let request = key.to_idempotent_request(caller, "ResendDelivery", now);
         let delivery = self
             .store
-            .reschedule_delivery(&request, tenant, delivery, now)
+            .reschedule_delivery(&request, tenant, delivery, &caller.subject, now)
             .await?;
 
         self.wake.notify_one();
@@ -310,7 +310,7 @@ impl WebhookService {
         let request = key.to_idempotent_request(caller, "RecoverSince", now);
         let scheduled = self
             .store
-            .reschedule_deliveries_since(&request, tenant, endpoint, since, now)
+            .reschedule_deliveries_since(&request, tenant, endpoint, since, &caller.subject, now)
             .await?;
 
         self.wake.notify_one();

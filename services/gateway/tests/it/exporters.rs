@@ -16,7 +16,7 @@ tongguan_testkit::on_every_database! {
     idempotency_keys_are_scoped_to_the_exporter,
     webhook_endpoints_and_jobs_without_a_recorded_owner_stay_visible_to_every_exporter,
     inspection_body_cannot_read_an_exporters_events_or_webhook_endpoints,
-    marketplace_agent_reads_its_own_events_and_those_without_a_recorded_agent,
+    marketplace_agent_reads_only_the_events_of_its_own_cases,
     marketplace_agent_sees_only_its_own_webhook_endpoints_and_those_without_a_recorded_owner,
 }
 
@@ -262,9 +262,7 @@ async fn inspection_body_cannot_read_an_exporters_events_or_webhook_endpoints(da
     }
 }
 
-async fn marketplace_agent_reads_its_own_events_and_those_without_a_recorded_agent(
-    database: Database,
-) {
+async fn marketplace_agent_reads_only_the_events_of_its_own_cases(database: Database) {
     let streams = FakeStreams::default();
     let env = webhook_env(
         streams.peers_with_events(9),
@@ -286,7 +284,7 @@ async fn marketplace_agent_reads_its_own_events_and_those_without_a_recorded_age
 
     let subjects = list_field(&env, &agent, "/v1/events", "events", "subject").await;
 
-    assert_eq!(subjects, ["cases/OLD", "cases/OWN"]);
+    assert_eq!(subjects, ["cases/OWN"]);
 }
 
 async fn marketplace_agent_sees_only_its_own_webhook_endpoints_and_those_without_a_recorded_owner(

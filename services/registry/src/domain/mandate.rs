@@ -15,10 +15,9 @@ pub(crate) struct MandateTerms {
 }
 
 /// An exporter's word on one agent.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum MandateStatus {
     Revoked,
-    /// Outweighs a revocation in another case of the vehicle.
     InForce,
 }
 

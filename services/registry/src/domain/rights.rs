@@ -23,7 +23,7 @@ pub(crate) struct Permissions {
     pub(crate) party: Option<Party>,
     /// True if the caller has the role of an exporter, and so may record that it bought a vehicle.
     pub(crate) may_buy: bool,
-    /// For an agent: its mandates on the vehicles of the request.
+    /// For an agent: its mandates on the vehicles of the request, that of the oldest case first.
     pub(crate) mandates: Vec<AgentMandate>,
 }
 
@@ -226,12 +226,12 @@ impl Vehicle {
             return Relation::Holder;
         }
 
+        // Of several cases that name the agent, the newest decides.
         let mandate = permissions
             .mandates
             .iter()
-            .filter(|mandate| mandate.vin == self.details.vin && holder == Some(&mandate.exporter))
-            .map(|mandate| mandate.status)
-            .max();
+            .rfind(|mandate| mandate.vin == self.details.vin && holder == Some(&mandate.exporter))
+            .map(|mandate| mandate.status);
         // An exporter that sold its car is not the buyer's agent.
         let is_creator = parties.is_registered_by(party)
             && parties.registrant_with_role(PartyRole::Exporter).is_none();

@@ -48,7 +48,7 @@ impl Store {
         })
     }
 
-    /// The mandates of all cases of these vehicles.
+    /// The mandates of all cases of these vehicles; for each vehicle, the oldest case first.
     pub(crate) async fn find_mandates(
         &self,
         tenant: &Tenant,
@@ -62,6 +62,7 @@ impl Store {
                 |query| {
                     query.push_bind(tenant.as_str()).push(" and vin in (");
                     push_list(&mut query, chunk.iter().map(Vin::as_str));
+                    query.push(" order by case_id");
                 },
                 |pool| query.build_query_as().fetch_all(pool).await
             )?;

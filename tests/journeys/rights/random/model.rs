@@ -121,8 +121,11 @@ impl Model {
     }
 
     pub(super) fn has_right(&self, step: Step, case_id: &str) -> bool {
-        self.parties_with_right(step.action, case_id)
-            .contains(&step.person)
+        let is_in_own_tenant = step.action == Action::OpenCase && step.person == OUTSIDER;
+        is_in_own_tenant
+            || self
+                .parties_with_right(step.action, case_id)
+                .contains(&step.person)
     }
 
     /// Notes what a call has changed.

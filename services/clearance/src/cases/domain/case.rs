@@ -174,6 +174,9 @@ pub struct Case {
     /// Steps of the export that an officer of an authority recorded.
     #[serde(default, skip_serializing_if = "std::collections::BTreeSet::is_empty")]
     pub by_authority: std::collections::BTreeSet<super::sources::ExportStep>,
+    /// True if an office outside the tenant recorded the car's arrival abroad.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub has_attested_arrival: bool,
     /// The planned trip.
     pub trip: Trip,
     /// Declared facts.
@@ -324,6 +327,7 @@ impl Case {
             compliance: None,
             provenance: None,
             by_authority: std::collections::BTreeSet::new(),
+            has_attested_arrival: false,
             trip,
             declared,
             state: State::Draft,

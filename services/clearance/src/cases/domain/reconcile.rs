@@ -108,7 +108,7 @@ impl Difference {
 }
 
 impl Reconciliation {
-    /// True if the registry shows the car as transferred to another exporter than the case's.
+    /// True if the registry shows that another exporter than the case's holds the car.
     pub fn has_other_holder(&self) -> bool {
         self.differences.iter().any(Difference::is_about_holder)
     }
@@ -120,7 +120,7 @@ impl Reconciliation {
         self.differences.retain(Difference::is_about_holder);
         for difference in &mut self.differences {
             difference.actual.clear();
-            "the car is transferred to another exporter".clone_into(&mut difference.message);
+            "another exporter holds the car".clone_into(&mut difference.message);
         }
     }
 
@@ -196,12 +196,14 @@ pub fn reconcile_sources(
         reconciler.compare_text("exporter", &exporter_code, inspected(&inspection.client));
     }
 
-    if let Some(transfer) = vehicle.and_then(|vehicle| vehicle.transfer.as_ref()) {
+    if let Some(holder) = vehicle.and_then(|vehicle| vehicle.holder()) {
         reconciler.compare_text(
             "exporter",
             &exporter_code,
-            ObservedValue::from_other_service("REGISTRY", &transfer.exporter),
+            ObservedValue::from_other_service("REGISTRY", holder),
         );
+    }
+    if let Some(transfer) = vehicle.and_then(|vehicle| vehicle.transfer.as_ref()) {
         reconciler.compare_text(
             "owner_name",
             &exporter_name,

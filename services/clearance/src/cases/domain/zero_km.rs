@@ -29,6 +29,12 @@ impl NearlyNewCar {
     /// Returns age and mileage if supervisors watch this car: it has hardly been driven, is young with an unknown mileage, or had
     /// its first registration changed. Otherwise `None`.
     pub fn from_case(case: &Case) -> Option<Self> {
+        // Anybody can submit a case for any VIN, and would read another exporter's seller and mileage in the list.
+        let decision = case.decision.as_ref();
+        if decision.is_some_and(|decision| decision.reconciliation.has_other_holder()) {
+            return None;
+        }
+
         let vehicle = case.vehicle.as_ref()?;
         let days = match (vehicle.first_registered, case.application_date()) {
             (Some(registered_on), Some(applied_on)) => {

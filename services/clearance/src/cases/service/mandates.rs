@@ -18,8 +18,6 @@ use crate::cases::store::AuditEvent;
 use crate::cases::store::mandates::UnpublishedMandate;
 use crate::error::Error;
 
-const CONFIRMED: &str = "MANDATE_CONFIRMED";
-
 /// Adds a document to a case, in place of the one that it `replaces`. An agent's mandate holds at once only on a case that the
 /// agent opened. On any other it waits for the exporter.
 pub(super) fn attach_or_propose(
@@ -98,18 +96,21 @@ impl Cases {
         let ConfirmMandateRequest {
             request_id,
             case_id,
-            document_id,
+            mandate,
         } = request;
-        let content = (case_id, document_id);
+        let content = (case_id, mandate);
         let idempotency =
             self.callers
                 .idempotent_request(caller, "ConfirmMandate", &request_id, &content);
 
         self.change_mandates(caller, idempotency, case_id, move |case| {
-            if !case.confirm_mandate(document_id) {
-                return Err(Error::DocumentNotFound { id: document_id });
+            if !case.confirm_mandate(mandate) {
+                return Err(Error::DocumentNotFound { id: mandate });
             }
-            Ok(AuditEvent::with_reason(CONFIRMED, case.agent_code()))
+            Ok(AuditEvent::with_reason(
+                "MANDATE_CONFIRMED",
+                case.agent_code(),
+            ))
         })
         .await
     }
@@ -210,7 +211,7 @@ impl Cases {
             if let Some(agent) = case.find_unrecorded_agent() {
                 case.appoint_agent(agent.to_owned());
             }
-            Ok(AuditEvent::with_reason(CONFIRMED, case.agent_code()))
+            Ok(AuditEvent::with_reason("MANDATE_KEPT", case.agent_code()))
         };
 
         let context = self.callers.system_context(tenant);

@@ -9,10 +9,10 @@ use crate::cases::domain::{Case, Event};
 use crate::cases::store::AuditEvent;
 use crate::error::Error;
 
-const REASON: &str = "the car is transferred to another exporter, who opened a case for it";
+const REASON: &str = "another exporter holds the car, and has opened a case for it";
 
 impl Cases {
-    /// Withdraws the open cases that other exporters have for cars which are transferred to the calling exporter. A case that
+    /// Withdraws the open cases that other exporters have for cars which the calling exporter holds. A case that
     /// can no longer be withdrawn stays.
     pub(crate) async fn withdraw_cases_of_other_exporters(
         &self,
@@ -31,8 +31,7 @@ impl Cases {
             .await?;
         for (id, vin) in open_cases {
             let vehicle = self.peers.get_vehicle(tenant, vin).await?;
-            let transfer = vehicle.and_then(|vehicle| vehicle.transfer);
-            if transfer.is_none_or(|transfer| transfer.exporter != exporter) {
+            if vehicle.is_none_or(|vehicle| vehicle.holder() != Some(exporter)) {
                 continue;
             }
 

@@ -37,7 +37,8 @@ pub(crate) struct RecordComplianceRequest {
 pub(crate) struct ConfirmMandateRequest {
     pub(crate) request_id: String,
     pub(crate) case_id: Uuid,
-    pub(crate) document_id: Uuid,
+    /// Id of the mandate's document.
+    pub(crate) mandate: Uuid,
 }
 
 pub(crate) struct RevokeMandateRequest {

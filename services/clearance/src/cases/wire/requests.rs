@@ -334,7 +334,7 @@ pub(crate) fn decode_confirm_mandate(
     let request = ConfirmMandateRequest {
         request_id: decode_request_id(&mut violations, message.request_id),
         case_id: decode_uuid(&mut violations, "case_id", &message.case_id),
-        document_id: decode_uuid(&mut violations, "document_id", &message.document_id),
+        mandate: decode_uuid(&mut violations, "document_id", &message.document_id),
     };
     violations.finish()?;
     Ok(request)

@@ -51,6 +51,7 @@ impl Verifications {
             .await?;
         ensure_not_stolen(&verified)?;
 
+        let is_attested = owner.tenant != caller.tenant;
         let caller = &owner;
         let store = self.store.clone();
         let context = self.callers.change_context(caller);
@@ -59,10 +60,11 @@ impl Verifications {
                 .idempotent_request(caller, "RecordArrival", &request_id, &(id, &seen));
         let country = caller.region.clone().unwrap_or_default();
         let arrived = async move {
-            let change = |issued: &mut IssuedCertificate, _: &mut Case| {
+            let change = |issued: &mut IssuedCertificate, case: &mut Case| {
                 if issued.arrival.is_some() {
                     return Err(CertificateRefusal::Presented.into());
                 }
+                case.has_attested_arrival = is_attested;
                 issued.arrival = Some(Arrival {
                     at: context.at,
                     country: country.clone(),

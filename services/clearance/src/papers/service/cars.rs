@@ -22,6 +22,8 @@ const MAX_VINS_PER_CALL: usize = 100;
 pub(super) struct CarForPapers {
     case: Case,
     car: Car,
+    /// True if another exporter holds the car, so that nothing about it may be printed.
+    is_withheld: bool,
 }
 
 /// The cars for papers, by the ids of their cases.
@@ -57,6 +59,9 @@ impl Papers {
                     case.submitted_on = Some(today);
                 }
 
+                let is_withheld = vehicle
+                    .as_ref()
+                    .is_some_and(|vehicle| vehicle.is_held_by_other_than(&case.exporter.code));
                 let gathered = evidence_for_exporter(
                     GatheredEvidence::from_records(vehicle, inspection),
                     &case.exporter.code,
@@ -64,7 +69,14 @@ impl Papers {
                 let entered_values = entered.remove(&case.id).unwrap_or_default();
                 let car =
                     values::collect_paper_values(&case, &car.trade, &gathered, &entered_values);
-                described.insert(case.id, CarForPapers { case, car });
+                described.insert(
+                    case.id,
+                    CarForPapers {
+                        case,
+                        car,
+                        is_withheld,
+                    },
+                );
             }
         }
         Ok(described)
@@ -77,7 +89,13 @@ impl Papers {
         cars: &mut CarsForPapers,
     ) -> Result<(), Error> {
         let today = self.clock.today_in_china();
-        let mut unchecked: Vec<&mut CarForPapers> = cars.values_mut().collect();
+        let (withheld, mut unchecked): (Vec<_>, Vec<_>) = cars
+            .values_mut()
+            .partition(|described| described.is_withheld);
+        for described in withheld {
+            described.car.rule_check =
+                tongguan_papers::RuleCheck::Unchecked("another exporter holds the car".to_owned());
+        }
 
         for chunk in unchecked.chunks_mut(MAX_VINS_PER_CALL) {
             let cases: Vec<&Case> = chunk.iter().map(|described| &described.case).collect();

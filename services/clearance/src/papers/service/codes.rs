@@ -9,7 +9,6 @@ use tracing::instrument;
 use super::Papers;
 use crate::cases::domain::evidence::VehicleEvidence;
 use crate::error::Error;
-use crate::trade::domain::belongs_to_other_exporter;
 
 pub(crate) struct CommodityCodeQuery {
     pub(crate) vin: Vin,
@@ -40,7 +39,7 @@ impl Papers {
         let is_visible = |vehicle: &VehicleEvidence| {
             caller
                 .own_exporter_code()
-                .is_none_or(|own| !belongs_to_other_exporter(vehicle, own))
+                .is_none_or(|own| !vehicle.is_held_by_other_than(own))
         };
         let mut proposals = Vec::with_capacity(queries.len());
         for (query, vehicle) in queries.iter().zip(vehicles) {

@@ -14,8 +14,7 @@ use crate::cases::service::rights::ensure_exporter_of_record;
 use crate::cases::store::AuditEvent;
 use crate::error::Error;
 use crate::trade::domain::{
-    CarTerms, Company, Contract, InspectionRequest, Price, TradeData, belongs_to_other_exporter,
-    search_text_of,
+    CarTerms, Company, Contract, InspectionRequest, Price, TradeData, search_text_of,
 };
 use crate::trade::store::cars::{NewCarRows, OpenCarOutcome};
 
@@ -103,7 +102,7 @@ impl Trade {
     ) -> Result<NewCarRows, Error> {
         let vin = car.vin;
         let vehicle = vehicle
-            .filter(|vehicle| !belongs_to_other_exporter(vehicle, &company.code))
+            .filter(|vehicle| !vehicle.is_held_by_other_than(&company.code))
             .ok_or(Error::VehicleNotRegistered { vin })?;
 
         let now = self.clock.now();

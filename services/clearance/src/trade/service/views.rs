@@ -22,7 +22,7 @@ use crate::certificates::store::IssuedCertificate;
 use crate::error::Error;
 use crate::peers::{ChargeEstimate, default_on_outage};
 use crate::trade::domain::tasks::{self, Assessment, Task, TaskListInput};
-use crate::trade::domain::{Stage, TradeData, belongs_to_other_exporter};
+use crate::trade::domain::{Stage, TradeData};
 use crate::trade::store::lists::CaseWithStage;
 
 /// Number of cars whose rules and charges are requested concurrently.
@@ -406,7 +406,7 @@ pub(crate) fn evidence_for_exporter(
     let is_other_exporters_car = gathered
         .vehicle
         .as_ref()
-        .is_some_and(|vehicle| belongs_to_other_exporter(vehicle, exporter));
+        .is_some_and(|vehicle| vehicle.is_held_by_other_than(exporter));
     if !is_other_exporters_car {
         return gathered;
     }

@@ -7,7 +7,7 @@ use tongguan_vocabulary::Tenant;
 use uuid::Uuid;
 
 use super::EventStore;
-use super::endpoints::{unpause_and_lock_endpoint, update_endpoint};
+use super::endpoints::prepare_endpoint_for_sender;
 use crate::Error;
 use crate::events::domain::{Delivery, DeliveryState, EndpointState, LoggedAttempt};
 use crate::store::parse_tenant;
@@ -129,15 +129,10 @@ impl EventStore {
                 return read_delivery(tx, tenant, id).await;
             }
 
-            let mut endpoint = unpause_and_lock_endpoint(tx, tenant, delivery.endpoint).await?;
+            let endpoint =
+                prepare_endpoint_for_sender(tx, tenant, delivery.endpoint, sender).await?;
             if endpoint.state == EndpointState::Deleted {
                 return Err(Error::EndpointNotFound(endpoint.id));
-            }
-
-            // A test event starts a stopped endpoint again, so its sender answers for the endpoint from now on.
-            if endpoint.state == EndpointState::Failing {
-                sender.clone_into(&mut endpoint.created_by);
-                update_endpoint(tx, tenant, &endpoint).await?;
             }
 
             insert_delivery(tx, tenant, delivery).await?;
@@ -152,6 +147,7 @@ impl EventStore {
         request: &IdempotentRequest,
         tenant: &Tenant,
         id: Uuid,
+        sender: &str,
         now: OffsetDateTime,
     ) -> Result<Delivery, Error> {
         transaction!(self.db, Error, |tx| {
@@ -161,7 +157,8 @@ impl EventStore {
                 return Ok(delivery);
             }
 
-            let endpoint = unpause_and_lock_endpoint(tx, tenant, delivery.endpoint).await?;
+            let endpoint =
+                prepare_endpoint_for_sender(tx, tenant, delivery.endpoint, sender).await?;
             if endpoint.state == EndpointState::Deleted {
                 return Err(Error::DeliveryNotFound(id));
             }
@@ -182,6 +179,7 @@ impl EventStore {
         tenant: &Tenant,
         endpoint: Uuid,
         since: OffsetDateTime,
+        sender: &str,
         now: OffsetDateTime,
     ) -> Result<u64, Error> {
         const SQL: &str = "update webhook_deliveries
@@ -196,7 +194,7 @@ impl EventStore {
                 return Ok(scheduled);
             }
 
-            let locked = unpause_and_lock_endpoint(tx, tenant, endpoint).await?;
+            let locked = prepare_endpoint_for_sender(tx, tenant, endpoint, sender).await?;
             if locked.state == EndpointState::Deleted {
                 return Err(Error::EndpointNotFound(endpoint));
             }

@@ -391,16 +391,23 @@ async fn update_and_read_endpoint(
     Ok(row.try_into()?)
 }
 
-/// Locks an endpoint and ends its pause, so that a message that a person requests is sent at once.
-pub(super) async fn unpause_and_lock_endpoint(
+/// Locks an endpoint and ends its pause, so that a message that a person requests is sent at once. That message can start a
+/// stopped endpoint again, so its sender answers for such an endpoint from now on.
+pub(super) async fn prepare_endpoint_for_sender(
     tx: &mut Tx,
     tenant: &Tenant,
     id: Uuid,
+    sender: &str,
 ) -> Result<Endpoint, Error> {
     const SQL: &str =
         "update webhook_endpoints set not_before = null where tenant_id = $1 and id = $2";
 
-    update_and_read_endpoint(SQL, tx, tenant, id).await
+    let mut endpoint = update_and_read_endpoint(SQL, tx, tenant, id).await?;
+    if endpoint.state == EndpointState::Failing {
+        sender.clone_into(&mut endpoint.created_by);
+        update_endpoint(tx, tenant, &endpoint).await?;
+    }
+    Ok(endpoint)
 }
 
 /// Stores the parts of an endpoint that can change: its state, its keys, its delivery progress and its creator.

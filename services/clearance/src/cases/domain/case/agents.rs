@@ -138,7 +138,7 @@ impl Case {
 
     /// Ends all rights of an agent on the case and its vehicle, and drops its waiting mandate.
     pub fn revoke_mandate(&mut self, agent: &str) {
-        if self.agent_code() == agent {
+        if self.agent_code() == agent || self.find_unrecorded_agent() == Some(agent) {
             self.appoint_agent(String::new());
         }
         self.waiting_mandates

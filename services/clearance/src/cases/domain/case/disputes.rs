@@ -20,25 +20,16 @@ impl ExportBlocker {
 }
 
 impl Case {
-    /// True if no authority recorded the licence, the use or the exit.
+    /// True if no authority recorded the licence, the use, the exit or the arrival.
     pub fn rests_on_own_word(&self) -> bool {
-        // Version 0.1.0 noted only that an authority acted on a case, not in which step.
-        let is_unknown = !self.offices.is_empty()
-            && self
-                .decision
-                .as_ref()
-                .is_none_or(|decision| decision.fact_sources.is_none());
-
-        !is_unknown
-            && !self.by_authority.contains(&ExportStep::Licence)
-            && !self.has_left_by_authority()
+        !self.by_authority.contains(&ExportStep::Licence) && !self.may_have_left_by_authority()
     }
 
     /// Takes back the use, the exit and the deregistration that the tenant recorded itself, and ends the case. Returns false, and
-    /// changes nothing, if the certificate is unused or an authority recorded the use or the exit.
+    /// changes nothing, if the certificate is unused or an authority recorded the use, the exit or the arrival.
     pub fn annul_export(&mut self) -> bool {
         let has_left = self.is_certificate_used && ANNULLABLE_STATES.contains(&self.state);
-        if !has_left || self.has_left_by_authority() {
+        if !has_left || self.may_have_left_by_authority() {
             return false;
         }
 
@@ -76,8 +67,17 @@ impl Case {
         matches!(self.state, State::Ready | State::Licensed) && decider == Some(Decider::Authority)
     }
 
-    fn has_left_by_authority(&self) -> bool {
-        self.by_authority.contains(&ExportStep::CustomsUse)
+    fn may_have_left_by_authority(&self) -> bool {
+        // Version 0.1.0 noted only that an authority acted on a case, not in which step.
+        let is_unknown = !self.offices.is_empty()
+            && self
+                .decision
+                .as_ref()
+                .is_none_or(|decision| decision.fact_sources.is_none());
+
+        is_unknown
+            || self.has_attested_arrival
+            || self.by_authority.contains(&ExportStep::CustomsUse)
             || self.by_authority.contains(&ExportStep::Exit)
     }
 }

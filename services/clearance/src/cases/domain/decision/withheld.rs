@@ -17,8 +17,8 @@ impl Decision {
 
         // This takes the place of the reason for the same difference, whose text names the holder.
         let explanation = BilingualSentence::new(
-            "This car is transferred to another exporter, so its data is not shown. Check the VIN.",
-            "该车已转让给其他出口企业，不显示其数据。请核对车辆识别代号。",
+            "Another exporter holds this car, so its data is not shown. Check the VIN, or record the transfer if you bought the car.",
+            "该车属于其他出口企业，不显示其数据。请核对车辆识别代号；如已购入，请先录入转让待出口登记。",
         );
         let id = "DOC-EXPORTER-DIFFERS".to_owned();
         self.reasons.insert(
