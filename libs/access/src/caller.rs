@@ -111,7 +111,7 @@ impl Caller {
         if self.has_role(Role::Exporter) {
             return organisation;
         }
-        if self.has_role(Role::Auditor) || self.has_role(Role::Integrator) {
+        if self.has_role(Role::Auditor) {
             return None;
         }
         if self.has_role(Role::MarketplaceAgent) {

@@ -118,6 +118,11 @@ pub enum Error {
     /// The creator of a key does not have this role, which the key should have.
     #[error("a key can only have roles of its creator, who does not have {0}")]
     RoleNotHeld(tongguan_access::Role),
+    /// A key with these roles would act in the whole tenant, and its creator acts only in its company.
+    #[error(
+        "a key with these roles alone acts for every company of the tenant: add the role exporter"
+    )]
+    KeyReachesBeyondCompany,
     /// The tenant has used up its quota, or the network has if the caller has no tenant.
     #[error("the quota for {class} calls is used up; retry in {} ms", .wait.as_millis())]
     QuotaExceeded {
@@ -235,6 +240,9 @@ impl Error {
             }
             Self::NotASandbox => (Code::PermissionDenied, ErrorReason::NotASandbox),
             Self::RoleNotHeld(_) => (Code::PermissionDenied, ErrorReason::ScopeMissing),
+            Self::KeyReachesBeyondCompany => {
+                (Code::PermissionDenied, ErrorReason::RoleNotGrantable)
+            }
             Self::ClockWentBack => (Code::FailedPrecondition, ErrorReason::ClockWentBack),
             Self::Job(_) => (Code::FailedPrecondition, ErrorReason::OperationDone),
             Self::JobRunning { .. } => (Code::Aborted, ErrorReason::JobRunning),
@@ -359,7 +367,7 @@ fn code_and_reason_for_account_error(refusal: &AccountError) -> (Code, ErrorReas
             (Code::NotFound, ErrorReason::NotFound)
         }
         AccountError::OwnAccount => (Code::FailedPrecondition, ErrorReason::OwnAccount),
-        AccountError::RoleNotGrantable(_) => {
+        AccountError::RoleNotGrantable(_) | AccountError::RolesReachBeyondCompany => {
             (Code::PermissionDenied, ErrorReason::RoleNotGrantable)
         }
         AccountError::InspectorRole | AccountError::BodyIsCompany => {

@@ -3,10 +3,34 @@
 use tongguan_access::{Caller, Role};
 use tongguan_vocabulary::evidence;
 
+/// The party to which the caller is limited in the gateway. An integrator that is no exporter looks after the events, webhooks,
+/// jobs and keys of the whole tenant. That gives its other roles nothing in the other services.
+fn party_in_gateway(caller: &Caller) -> Option<&str> {
+    let is_tenants_integrator =
+        caller.has_role(Role::Integrator) && !caller.has_role(Role::Exporter);
+    caller.party().filter(|_| !is_tenants_integrator)
+}
+
+/// True if a colleague or a key with only these roles would act in the whole tenant, where the caller is limited to its company.
+pub(crate) fn would_reach_beyond_company(caller: &Caller, roles: &[Role]) -> bool {
+    // This role alone gives access to no record, and `administers` limits it.
+    if roles.iter().all(|role| *role == Role::AccountAdmin) {
+        return false;
+    }
+
+    let colleague = Caller {
+        roles: roles.to_vec(),
+        ..caller.clone()
+    };
+    [Caller::party, party_in_gateway]
+        .into_iter()
+        .any(|party_of| party_of(caller).is_some() && party_of(&colleague).is_none())
+}
+
 /// The owner under which the caller's jobs, webhooks and logged requests are stored, and by which it finds them and its events.
 /// Empty for a caller who acts for the whole tenant.
 pub(crate) fn owner_key(caller: &Caller) -> String {
-    match caller.party() {
+    match party_in_gateway(caller) {
         None => String::new(),
         // An invited body chooses its own credit code, so it must not share the key of an exporter with that code.
         Some(code) if caller.is_inspection_body() => format!("body:{code}"),
@@ -37,7 +61,7 @@ pub(crate) fn supervises_bodies(caller: &Caller) -> bool {
 
 /// True if the caller sees and revokes an API key that acts for this organisation.
 pub(crate) fn manages_key(caller: &Caller, organisation: Option<&str>) -> bool {
-    caller.can_see_party(organisation.unwrap_or_default())
+    party_in_gateway(caller).is_none() || caller.can_see_party(organisation.unwrap_or_default())
 }
 
 /// True if the records of a vehicle count in a readiness check by this exporter, or by another kind of caller. An exporter may

@@ -18,7 +18,9 @@ on_both_databases!(
     only_the_company_that_invited_a_body_gives_access_in_its_name,
     invitations_keys_and_webhooks_end_with_their_creator,
     buyers_links_are_handed_over_or_withdrawn,
+    agent_with_the_role_of_an_integrator_reaches_webhooks_but_no_case,
     namesake_in_another_company_ends_nothing,
+    nobody_reaches_other_companies_by_giving_fewer_roles,
     body_with_an_exporters_code_sees_nothing_of_that_exporter,
 );
 
@@ -266,6 +268,14 @@ async fn invitations_keys_and_webhooks_end_with_their_creator(installation: &Ins
         installation.post(&boss, &path, json!({})).await.unwrap();
         let taken_over = installation.read_webhook(&boss, &webhook).await;
         assert_eq!(taken_over["createdBy"], "admin");
+
+        // So does one who sends its backlog again.
+        let id = text_of(&webhook_of_key["id"]);
+        let path = format!("/v1/webhooks/endpoints/{id}:recoverSince");
+        let since = json!({ "since": webhook_of_key["createTime"] });
+        installation.post(&boss, &path, since).await.unwrap();
+        let taken_over = installation.read_webhook(&boss, &webhook_of_key).await;
+        assert_eq!(taken_over["createdBy"], "admin");
     }
 
     let untouched = installation.read_webhook(&boss, &bosses_webhook).await;
@@ -300,6 +310,56 @@ async fn buyers_links_are_handed_over_or_withdrawn(installation: &Installation) 
         );
         assert_eq!(link["withdrawTime"].is_string(), withdraws, "{link}");
     }
+}
+
+async fn nobody_reaches_other_companies_by_giving_fewer_roles(installation: &Installation) {
+    let roles = [
+        Role::Exporter,
+        Role::Integrator,
+        Role::Auditor,
+        Role::AccountAdmin,
+    ];
+    let administrator = installation.mint(&grant("admin", &roles, RIVAL_CODE));
+
+    for (roles, refusal) in [
+        (json!(["integrator"]), "ROLE_NOT_GRANTABLE"),
+        (json!(["auditor", "account_admin"]), "ROLE_NOT_GRANTABLE"),
+        (json!(["integrator", "exporter"]), ""),
+    ] {
+        let invitation = installation
+            .post(&administrator, "/v1/invitations", json!({ "roles": roles }))
+            .await;
+        let request = json!({ "label": "test", "roles": roles });
+        let key = installation
+            .post(&administrator, "/v1/sandbox/apiKeys", request)
+            .await;
+
+        assert_eq!(
+            [refusal_of(&invitation), refusal_of(&key)],
+            [refusal; 2],
+            "{roles}"
+        );
+    }
+}
+
+async fn agent_with_the_role_of_an_integrator_reaches_webhooks_but_no_case(
+    installation: &Installation,
+) {
+    let own = installation.administrator_of(COMPANY_CODE);
+    let case = format!("/v1/cases/{}", installation.open_case(&own).await);
+    let webhook = installation.create_webhook(&own).await;
+    let roles = [Role::MarketplaceAgent, Role::Integrator];
+
+    let agent = installation.mint(&grant("agent", &roles, RIVAL_CODE));
+
+    assert_eq!(
+        refusal_of(&installation.get(&agent, &case).await),
+        "NOT_FOUND"
+    );
+    assert_eq!(
+        installation.read_webhook(&agent, &webhook).await["id"],
+        webhook["id"]
+    );
 }
 
 async fn namesake_in_another_company_ends_nothing(installation: &Installation) {

@@ -87,6 +87,10 @@ async fn question_needs_the_same_officers_after_the_certificate_as_before() {
         refusal_of(&platform.permit_alone(OWN_OFFICER).await),
         "RULE_PROHIBITS"
     );
+    assert_eq!(
+        refusal_of(&platform.permit_as_pair(OWN_OFFICER).await),
+        "AUTHORITY_REQUIRED"
+    );
     assert_eq!(refusal_of(&platform.permit_as_pair(AUTHORITY).await), "");
     assert_eq!(refusal_of(&platform.reserve().await), "");
     platform.stop().await;

@@ -189,3 +189,75 @@ async fn body_that_a_rival_invited_only_asks_an_authority_and_opens_no_photograp
     assert_eq!(refusal_of(&reinstated), "", "{reinstated}");
     platform.stop().await;
 }
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn pass_by_a_rivals_body_does_not_replace_the_holders_report() {
+    let platform = Platform::with_certified_car().await;
+    let mut report = platform.report_of_day(26);
+    report["body"] = platform.invite_body(RIVALS_BODY, RIVAL_CODE).await;
+    report["vehicle"]["odometer"]["value"] = json!(300_000);
+
+    platform
+        .post(RIVALS_BODY, "/v1/inspections", json!({ "report": report }))
+        .await;
+
+    let request = json!({ "vins": [platform.vin()] });
+    let found = platform
+        .post(EXPORTER, "/v1/inspections:batchFind", request)
+        .await;
+    assert_eq!(
+        found["results"][0]["inspection"]["id"], platform.inspection["id"],
+        "{found}"
+    );
+    let reservation = platform.reserve().await;
+    assert_eq!(
+        refusal_of(&reservation),
+        "",
+        "{}",
+        platform.case().await["suspendedBecause"]
+    );
+    platform.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn own_officers_do_not_waive_a_report_whose_body_an_authority_suspended() {
+    let mut platform = Platform::with_certified_car().await;
+    let body = text(&platform.inspection["report"]["body"]);
+    let suspension =
+        json!({ "suspension": { "from": day(2, 1), "reason": "its rollers are not calibrated" } });
+    platform
+        .post(
+            AUTHORITY,
+            &format!("/v1/inspectionBodies/{body}:suspend"),
+            suspension,
+        )
+        .await;
+    platform
+        .wait_for_suspension("INSPECTION-UNDER-REVIEW")
+        .await;
+
+    let reinstatement = platform.permit_as_pair(OWN_OFFICER).await;
+    let revocation = json!({ "reason": "the case is opened again", "clericalError": true });
+    platform
+        .post(
+            OWN_OFFICER,
+            &platform.certificate_path(":invalidate").await,
+            revocation,
+        )
+        .await;
+    platform.open_case_again().await;
+    platform.submit_again().await;
+    let permission = platform.permit_as_pair(OWN_OFFICER).await;
+
+    assert_eq!(
+        refusal_of(&reinstatement),
+        "AUTHORITY_REQUIRED",
+        "{reinstatement}"
+    );
+    assert_eq!(
+        refusal_of(&permission),
+        "AUTHORITY_REQUIRED",
+        "{permission}"
+    );
+    platform.stop().await;
+}

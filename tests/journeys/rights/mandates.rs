@@ -4,9 +4,9 @@ use reqwest::Method;
 use serde_json::{Map, Value, json};
 
 use super::parties::{
-    AGENT, BANK_ACCOUNT, HOLDER_CODE, OTHER_AGENT, RIVAL, RIVAL_CODE, mandate_for,
+    AGENT, BANK_ACCOUNT, HOLDER_CODE, OTHER_AGENT, RIVAL, RIVAL_CODE, day, mandate_for,
 };
-use crate::platform::{EXPORTER, Person, Platform, names_rule, refusal_of, text};
+use crate::platform::{EXPORTER, OWN_OFFICER, Person, Platform, names_rule, refusal_of, text};
 
 /// A second car of the holder.
 const VIN: &str = "LSVWY4180KN246094";
@@ -172,6 +172,19 @@ async fn mandate_of_another_exporter_opens_neither_the_holders_case_nor_its_car(
 async fn rivals_case_neither_shows_nor_blocks_the_holders_car() {
     let platform = Platform::with_certified_car().await;
     platform.register_second_car().await;
+    // Supervisors watch a car whose first registration was corrected.
+    let path = format!("/v1/vehicles/{VIN}");
+    let etag = platform.get(EXPORTER, &path).await["etag"].take();
+    let correction = json!({ "vehicle": { "firstRegistered": day(1, 5) }, "updateMask": "firstRegistered", "etag": etag });
+    let response = platform
+        .send(
+            EXPORTER,
+            Method::PATCH,
+            &path,
+            correction.to_string().into(),
+        )
+        .await;
+    assert_eq!(response.status(), 200);
 
     assert_rivals_case_neither_shows_nor_blocks_second_car(platform).await;
 }
@@ -202,6 +215,7 @@ async fn assert_rivals_case_neither_shows_nor_blocks_second_car(mut platform: Pl
             case["decision"].is_object()
         })
         .await;
+    let watched = platform.get(RIVAL, "/v1/supervision/zeroKmCars").await;
     let comparison = platform.get(RIVAL, &platform.case_path(":reconcile")).await;
     let car = platform
         .get(RIVAL, &format!("/v1/cars/{}", platform.case_id))
@@ -215,6 +229,7 @@ async fn assert_rivals_case_neither_shows_nor_blocks_second_car(mut platform: Pl
         .await;
 
     assert!(names_rule(&decided, "DOC-EXPORTER-DIFFERS"), "{decided}");
+    assert!(!watched.to_string().contains(VIN), "{watched}");
     for response in [decided, comparison, car].map(|response| response.to_string()) {
         for secret in [HOLDER_CODE, ENGINE, "2022-06-15", "SVW7147DRD"] {
             assert!(!response.contains(secret), "{secret} in {response}");
@@ -252,6 +267,52 @@ async fn revocation_on_a_cars_new_case_outweighs_the_mandate_of_its_withdrawn_on
         platform.try_changing_vehicle(AGENT, VIN).await,
         "MANDATE_MISSING"
     );
+    platform.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn revoked_agent_does_not_block_the_car_with_another_case() {
+    let platform = Platform::with_certified_car().await;
+    let mut request = platform.case_request(VIN, HOLDER_CODE);
+    request["mandate"] = mandate_for(AGENT);
+    let case = platform.post(AGENT, "/v1/cases", request.clone()).await;
+    let path = format!("/v1/cases/{}", text(&case["caseId"]));
+    platform
+        .post(
+            EXPORTER,
+            &format!("{path}:revokeMandate"),
+            json!({ "agentCode": AGENT.organisation }),
+        )
+        .await;
+    platform
+        .post(
+            EXPORTER,
+            &format!("{path}:withdraw"),
+            json!({ "reason": "we gave no mandate" }),
+        )
+        .await;
+
+    let by_agent = platform.try_post(AGENT, "/v1/cases", request.clone()).await;
+    let by_holder = platform.try_post(EXPORTER, "/v1/cases", request).await;
+
+    assert_eq!(refusal_of(&by_agent), "MANDATE_MISSING");
+    assert_eq!(by_holder["mandates"][0]["state"], "STATE_CONFIRMED");
+    platform.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn only_an_officer_transfers_an_exporters_car_to_another_exporter() {
+    let platform = Platform::with_certified_car().await;
+    platform.register_second_car_without_transfer().await;
+    let path = format!("/v1/vehicles/{VIN}:recordTransferPendingExport");
+    let mut request = json!({ "transfer": platform.car["transfer"] });
+    request["transfer"]["exporter"] = json!(RIVAL_CODE);
+
+    let by_buyer = platform.try_post(RIVAL, &path, request.clone()).await;
+    platform.post(OWN_OFFICER, &path, request).await;
+
+    assert_eq!(refusal_of(&by_buyer), "NOT_EXPORTER_OF_RECORD");
+    assert_eq!(platform.try_changing_vehicle(RIVAL, VIN).await, "");
     platform.stop().await;
 }
 

@@ -125,24 +125,12 @@ async fn export_on_a_tenants_own_word_asks_an_authority_whose_permission_revokes
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn tenant_that_lost_a_dispute_cannot_certify_the_car_again_on_its_own_word() {
     let mut platform = Platform::with_claim(Claim::Certified).await;
-    let documents = platform.car["documents"].clone();
     let path = platform.submit_as_owner().await;
     platform
         .post(AUTHORITY, &format!("{path}:decide"), permission())
         .await;
 
-    let request = platform.case_request(platform.vin(), HOLDER_CODE);
-    let case = platform.post(EXPORTER, "/v1/cases", request).await;
-    platform.case_id = text(&case["caseId"]).to_owned();
-    for document in documents.as_array().unwrap() {
-        platform
-            .post(
-                EXPORTER,
-                &platform.case_path("/documents"),
-                json!({ "document": document }),
-            )
-            .await;
-    }
+    platform.open_case_again().await;
     let held = platform.submit_again().await;
 
     assert!(names_rule(&held, "HOLD-AWARDED-ELSEWHERE"), "{held}");
@@ -215,5 +203,30 @@ async fn exit_that_an_authority_recorded_is_neither_disputed_nor_undone() {
     assert_eq!(refusal_of(&opened), "VEHICLE_EXPORTED");
     assert_eq!(refusal_of(&undone), "ILLEGAL_TRANSITION");
     assert_eq!(refusal_of(&revoked), "CERTIFICATE_USED");
+    platform.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn export_on_a_tenants_own_word_stays_once_customs_abroad_has_seen_the_car() {
+    let platform = Platform::with_claim(Claim::Exited).await;
+    let path = platform.certificate_path("").await;
+    let presented = json!({ "qrText": platform.get(EXPORTER, &path).await["qrText"] });
+    let customs_abroad = Person {
+        tenant: "customs-abroad",
+        ..CUSTOMS
+    };
+    platform
+        .post(customs_abroad, "/v1/certificates:recordArrival", presented)
+        .await;
+
+    let request = platform.case_request(platform.vin(), HOLDER_CODE);
+    let opened = platform.try_post(OWNER, "/v1/cases", request).await;
+    let reason = json!({ "reason": "this car never came to the border" });
+    let undone = platform
+        .try_post(CUSTOMS, &format!("{path}:undoUse"), reason)
+        .await;
+
+    assert_eq!(refusal_of(&opened), "VEHICLE_EXPORTED");
+    assert_eq!(refusal_of(&undone), "CERTIFICATE_USED");
     platform.stop().await;
 }

@@ -114,6 +114,22 @@ impl Platform {
             .await;
     }
 
+    /// The holder opens a new case for the platform's car, with the same documents.
+    pub(super) async fn open_case_again(&mut self) {
+        let request = self.case_request(self.vin(), HOLDER_CODE);
+        let case = self.post(EXPORTER, "/v1/cases", request).await;
+        self.case_id = text(&case["caseId"]).to_owned();
+
+        for document in self.car["documents"].as_array().unwrap() {
+            self.post(
+                EXPORTER,
+                &self.case_path("/documents"),
+                json!({ "document": document }),
+            )
+            .await;
+        }
+    }
+
     /// The request that opens a case for a VIN in the name of an exporter.
     pub(super) fn case_request(&self, vin: &str, exporter: &str) -> Value {
         let mut request = json!({

@@ -154,6 +154,9 @@ impl Cases {
             today,
         )?;
 
+        self.ensure_agent_is_not_revoked(caller, &opening.exporter.code, opening.vin)
+            .await?;
+
         let context = self.callers.change_context(caller);
         let idempotency =
             self.callers

@@ -337,6 +337,32 @@ impl CaseStore {
         Ok(cases)
     }
 
+    /// An exporter's newest case for a car, in any state.
+    pub(crate) async fn find_newest_case_of(
+        &self,
+        tenant: &Tenant,
+        exporter: &str,
+        vin: Vin,
+    ) -> Result<Option<Case>> {
+        const READ: &str = "
+            select id
+            from cases
+            where tenant_id = $1 and vin = $2 and exporter = $3
+            order by id desc
+            limit 1";
+
+        let id: Option<Uuid> = on!(&self.db, |pool| sqlx::query_scalar(READ)
+            .bind(tenant.as_str())
+            .bind(vin.as_str())
+            .bind(exporter)
+            .fetch_optional(pool)
+            .await)?;
+        match id {
+            Some(id) => self.find_case(tenant, id).await,
+            None => Ok(None),
+        }
+    }
+
     pub(crate) async fn find_open_case(&self, tenant: &Tenant, vin: Vin) -> Result<Option<Uuid>> {
         const READ: &str = "select id from cases where tenant_id = $1 and vin = $2 and open_case";
         on!(&self.db, |pool| sqlx::query_scalar(READ)

@@ -207,6 +207,11 @@ pub enum AccountError {
     /// The caller may not give this role, and so may not manage an account that has it.
     #[error("only an administrator who has the role {0} gives it, or manages an account with it")]
     RoleNotGrantable(Role),
+    /// The roles would act in the whole tenant, and the caller acts only in its company.
+    #[error(
+        "these roles alone act for every company of the tenant: add the role exporter, or ask the operator"
+    )]
+    RolesReachBeyondCompany,
     /// The caller tried to give an inspector other roles.
     #[error("an inspector has the role inspection_body alone, and a colleague never has it")]
     InspectorRole,
@@ -277,6 +282,9 @@ pub(crate) fn ensure_grantable(caller: &Caller, roles: &[Role]) -> Result<(), Ac
     let grantable = grantable_roles(caller);
     match roles.iter().find(|role| !grantable.contains(role)) {
         Some(role) => Err(AccountError::RoleNotGrantable(*role)),
+        None if rights::would_reach_beyond_company(caller, roles) => {
+            Err(AccountError::RolesReachBeyondCompany)
+        }
         None => Ok(()),
     }
 }

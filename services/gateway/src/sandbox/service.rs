@@ -12,7 +12,7 @@ use tongguan_vocabulary::{ClockAndIds, ClockOffset};
 
 use crate::Error;
 use crate::idempotency::IdempotencyKey;
-use crate::rights::manages_key;
+use crate::rights::{manages_key, would_reach_beyond_company};
 use crate::sandbox::domain::{ApiKey, derive_secret, format_api_key};
 use crate::sandbox::store::SandboxStore;
 use crate::secret::hash_secret;
@@ -128,6 +128,9 @@ impl SandboxService {
     ) -> Result<(ApiKey, String), Error> {
         if let Some(role) = roles.iter().find(|role| !caller.has_role(**role)) {
             return Err(Error::RoleNotHeld(*role));
+        }
+        if would_reach_beyond_company(caller, &roles) {
+            return Err(Error::KeyReachesBeyondCompany);
         }
 
         let now = self.clock_and_ids.clock.without_offset().now();

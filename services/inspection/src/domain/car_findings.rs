@@ -145,17 +145,33 @@ impl Inspection {
         self.lasting_findings().next().is_some()
     }
 
-    /// True if the report stands against a car whose holder did not order it, and no authority admitted its body. The holder did
-    /// not order a report that names another client, or whose body another company invited: such a body can name any client.
+    /// True if the car's holder did not order the report, and no authority admitted its body. The holder did not order a report
+    /// that names another client, or whose body another company invited: such a body can name any client.
     ///
     /// Each party is given by its credit code. One that is not known is empty, and does not count as another company.
-    pub(crate) fn objects_without_order_of(&self, holder: &str, body_invited_by: &str) -> bool {
+    pub(crate) fn lacks_order_of(&self, holder: &str, body_invited_by: &str) -> bool {
         let is_other_company =
             |code: &str| !holder.is_empty() && !code.is_empty() && code != holder;
         let has_other_client =
             is_other_company(&self.report.client) || is_other_company(body_invited_by);
-        let objects = self.verdict == Verdict::Failed || self.has_lasting_finding();
-        has_other_client && objects && !self.is_by_admitted_body()
+        has_other_client && !self.is_by_admitted_body()
+    }
+
+    /// True if the report fails the car, has a lasting finding, or would take the place of another body's valid pass.
+    pub(crate) fn could_harm_holder(&self, current: &[Self]) -> bool {
+        let is_displaced = |other: &Self| {
+            let is_valid = other
+                .report
+                .valid_until
+                .is_none_or(|until| self.report.test_date() <= until.last());
+            other.report.body != self.report.body
+                && other.verdict.is_pass()
+                && !other.is_unordered
+                && is_valid
+        };
+        self.verdict == Verdict::Failed
+            || self.has_lasting_finding()
+            || current.iter().any(is_displaced)
     }
 
     /// True if the inspector marked this item of the checklist as not met, here or in the report that this one repeats.

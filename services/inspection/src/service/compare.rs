@@ -183,19 +183,23 @@ impl Service {
     }
 }
 
-/// Sets a report aside if it stands against a car whose holder did not order it, so that nobody can ban a rival's car.
+/// Sets a report aside if it could harm a holder who did not order it, so that nobody bans a rival's car or rewrites its mileage.
+/// `current` are the car's other reports.
 pub(super) fn compare_client_with_holder(
     inspection: &mut Inspection,
     body: &InspectionBody,
     registered: &RegisteredVehicle,
+    current: &[Inspection],
 ) {
-    if !inspection.objects_without_order_of(&registered.holder, &body.invited_by) {
+    if !inspection.lacks_order_of(&registered.holder, &body.invited_by)
+        || !inspection.could_harm_holder(current)
+    {
         return;
     }
 
     inspection.is_unordered = true;
     let text = "another company than the exporter that holds this car is the client or invited the body, so an officer decides on \
-                the defects, and this report does not count as the car's inspection; if the client is mistyped, supersede the report";
+                any defects, and this report does not count as the car's inspection; if the client is mistyped, supersede the report";
     inspection
         .notices
         .push(Notice::new(NoticeCode::NotOrderedByHolder, text));

@@ -30,7 +30,6 @@ use crate::domain::picture::{HashedPhoto, PerceptualHash};
 use crate::domain::registry_comparison::RegisteredVehicle;
 use crate::domain::report::{Report, sha256_hex};
 use crate::domain::signature::{Signature, SignatureError, SignatureErrorCause, verify_signature};
-use crate::domain::vehicle::Category;
 use crate::domain::verdict::Verdict;
 use crate::error::Error;
 use crate::store::{JudgedReport, document};
@@ -43,7 +42,7 @@ struct ValidationContext {
     bodies: HashMap<Uuid, InspectionBody>,
     /// Inspections that the reports refer to.
     earlier: HashMap<Uuid, Inspection>,
-    /// Current inspections of each vehicle that is tested again or can have more than two axles, the newest first.
+    /// Current inspections of each vehicle, the newest first.
     current: HashMap<Vin, Vec<Inspection>>,
     /// Evidence whose bytes are stored here: SHA-256 and perceptual hash.
     evidence: HashMap<String, Option<PerceptualHash>>,
@@ -120,13 +119,7 @@ impl Service {
             .filter_map(|request| Some(request.replaces.as_ref()?.0));
         let repeated_ids = reports().filter_map(|report| report.reinspection_of);
         let earlier_ids = sorted_unique(replaced_ids.chain(repeated_ids));
-        let vins_with_history = sorted_unique(
-            reports()
-                .filter(|report| {
-                    report.reinspection_of.is_some() || report.vehicle.category != Category::M1
-                })
-                .map(|report| report.vehicle.vin),
-        );
+        let vins = sorted_unique(reports().map(|report| report.vehicle.vin));
         let hashes = sorted_unique(
             reports()
                 .flat_map(|report| &report.evidence)
@@ -141,10 +134,7 @@ impl Service {
                 .into_iter()
                 .map(|inspection| (inspection.id, inspection))
                 .collect(),
-            current: self
-                .store
-                .find_current_inspections(tenant, &vins_with_history)
-                .await?,
+            current: self.store.find_current_inspections(tenant, &vins).await?,
             evidence: self.store.find_stored_evidence(tenant, &hashes).await?,
         })
     }
@@ -329,7 +319,11 @@ impl Service {
         }
         self.compare_vehicle_with_registry(&mut inspection, registered, &mut patterns)?;
         self.compare_claimed_with_computed_verdict(&mut inspection, &mut patterns)?;
-        compare_client_with_holder(&mut inspection, body, registered);
+        let current = stored
+            .current
+            .get(&report.vehicle.vin)
+            .map_or(&[][..], Vec::as_slice);
+        compare_client_with_holder(&mut inspection, body, registered, current);
 
         // If the report needs a person's decision, put the anomaly that says why at the front of the list.
         patterns.splice(..0, explain_referral(&inspection));

@@ -354,7 +354,7 @@ async fn read_tests_by_inspector_and_day<'a>(
     Ok(tests)
 }
 
-/// The highest reading of each test day of these vehicles.
+/// The highest reading of each test day of these vehicles. A report that the holder did not order does not count.
 async fn read_odometer_readings(
     tx: &mut Tx,
     tenant: &Tenant,
@@ -370,7 +370,7 @@ async fn read_odometer_readings(
              row_number() over (partition by vin, performed order by odometer_km desc) as place from inspections where tenant_id = ",
             |query| {
                 query.push_bind(tenant.as_str());
-                query.push(" and state = 'current' and odometer_km is not null and vin in (");
+                query.push(" and state = 'current' and not unordered and odometer_km is not null and vin in (");
                 storage::push_list(&mut query, chunk.iter().map(Vin::as_str));
                 query.push(") as shown where place = 1");
             },

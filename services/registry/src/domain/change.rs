@@ -127,10 +127,12 @@ pub enum ChangeRefusal {
     PlateTooLong { from: Date, until: Date },
     #[error("nothing to undo: the request must match the recorded transfer or deregistration")]
     NothingToUndo,
-    #[error("the vehicle is transferred to another exporter than the one in this token")]
+    #[error(
+        "the vehicle is transferred to another exporter than the one in this token; an officer can undo a wrong transfer"
+    )]
     AnotherExporters,
     #[error(
-        "the vehicle belongs to another party; an exporter that bought it calls RecordTransferPendingExport first"
+        "the vehicle belongs to another party; if you bought it, call RecordTransferPendingExport, or ask an officer to call it if the seller is an exporter"
     )]
     NotTheHolder,
     #[error(

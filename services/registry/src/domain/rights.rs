@@ -168,9 +168,11 @@ impl Vehicle {
         };
 
         let is_open_to_others = match change {
-            // The buyer records the transfer, and only then holds the car.
+            // The buyer of a car that no exporter holds records the transfer, and only then holds the car.
             VehicleChange::TransferPendingExport(transfer) => {
-                permissions.may_buy && self.transfer.is_none() && transfer.exporter == party.code
+                permissions.may_buy
+                    && self.parties().exporter().is_none()
+                    && transfer.exporter == party.code
             }
             // A body whose token may write here reports what it read on the car.
             VehicleChange::Odometer { .. }

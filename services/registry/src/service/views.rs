@@ -2,7 +2,7 @@
 
 use time::OffsetDateTime;
 use tongguan_access::Caller;
-use tongguan_vocabulary::evidence::BanOrigin;
+use tongguan_vocabulary::evidence::{BanKind, BanOrigin};
 use tongguan_vocabulary::{Tenant, Vin, day_in_china};
 
 use super::Service;
@@ -132,7 +132,7 @@ impl Service {
     }
 
     /// Removes from bans who imposed them and why, unless the caller is an authority. Another tenant's ban also loses its
-    /// reference.
+    /// reference, and so does a stop for a caller who may not know the case that it names.
     pub(super) fn redact_export_bans(
         &self,
         caller: &Caller,
@@ -140,12 +140,19 @@ impl Service {
         bans: Vec<ExportBan>,
     ) -> Vec<ExportBanView> {
         let is_authority = self.may_read_all_tenants(caller);
+        let is_service = caller.may_call_as_peer_service("registry");
+        let sees_own_tenants_cases =
+            caller.party().is_none() || caller.own_exporter_code().is_some();
+
         let redact = |mut ban: ExportBan| {
             let origin = ban.origin_as_seen_by(tenant);
+            let names_case = matches!(ban.kind, BanKind::Refused | BanKind::Revoked);
+            let may_know_case =
+                is_service || (origin == BanOrigin::OwnTenant && sees_own_tenants_cases);
             if !is_authority {
                 ban.tenant.clear();
                 ban.reason.clear();
-                if origin == BanOrigin::AnotherTenant {
+                if origin == BanOrigin::AnotherTenant || (names_case && !may_know_case) {
                     ban.reference.clear();
                 }
             }

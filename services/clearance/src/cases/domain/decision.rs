@@ -182,7 +182,7 @@ impl Decision {
             || self.market_verdict == MarketOutcome::Prohibited
     }
 
-    /// Names what only an authority's officer may waive: an unmet Chinese rule, or the fact that China's rules did not judge the
+    /// Names what only an authority's officer may waive: an unmet legal requirement, or the fact that China's rules did not judge the
     /// case. `None` if there is no such matter.
     pub fn find_reason_needing_authority(&self) -> Option<String> {
         // The default outcome is the empty one, which means that there is no verdict.
@@ -212,16 +212,18 @@ impl Reason {
             && rule.verdict == RuleVerdict::Violated
             && rule.effect == RuleEffect::Require
             && rule.confidence == "high";
-        let is_missing_evidence =
-            [NO_VEHICLE, NO_INSPECTION, UNDER_REVIEW].contains(&self.rule_id());
 
         self.severity == ReasonSeverity::NeedsInformation
-            && (is_violated_requirement || is_missing_evidence)
+            && (is_violated_requirement || self.is_missing_evidence())
     }
 
-    /// True for an unmet legal requirement of the licence.
+    /// True for an unmet legal requirement of the licence. A registered car and a usable inspection are among them.
     pub(super) fn needs_authority(&self) -> bool {
-        self.is_chinese_law() && self.needs_two_officers()
+        (self.is_chinese_law() || self.is_missing_evidence()) && self.needs_two_officers()
+    }
+
+    fn is_missing_evidence(&self) -> bool {
+        [NO_VEHICLE, NO_INSPECTION, UNDER_REVIEW].contains(&self.rule_id())
     }
 
     fn is_chinese_law(&self) -> bool {

@@ -121,7 +121,7 @@ pub fn find_mandate_problems(
 }
 
 #[cfg(test)]
-mod tests {
+pub(crate) mod tests {
     use super::*;
     use crate::cases::domain::document::DocumentContent;
     use crate::cases::domain::reconcile::tests::test_document as document;
@@ -129,7 +129,7 @@ mod tests {
 
     const DAY: Date = date!(2026 - 03 - 02);
 
-    fn valid_mandate() -> Document {
+    pub(crate) fn valid_mandate() -> Document {
         let mandate = Mandate {
             exporter: "E".to_owned(),
             agent: "A".to_owned(),

@@ -3,7 +3,7 @@
 use time::Date;
 use tongguan_access::Caller;
 use tongguan_storage::IdempotentRequest;
-use tongguan_vocabulary::Tenant;
+use tongguan_vocabulary::{Tenant, Vin};
 use tracing::instrument;
 use uuid::Uuid;
 
@@ -86,6 +86,36 @@ fn propose_mandate(
 }
 
 impl Cases {
+    /// Refuses an agent whom the exporter revoked on the car's last case, or it could block the VIN again and again.
+    pub(super) async fn ensure_agent_is_not_revoked(
+        &self,
+        caller: &Caller,
+        exporter: &str,
+        vin: Vin,
+    ) -> Result<(), Error> {
+        let Some(agent) = caller
+            .organisation
+            .as_ref()
+            .filter(|_| needs_mandate(caller, exporter))
+        else {
+            return Ok(());
+        };
+
+        let last_case = self
+            .store
+            .find_newest_case_of(&caller.tenant, exporter, vin)
+            .await?;
+        if last_case.is_some_and(|case| case.mandate_history.revoked_agents.contains(agent)) {
+            let problem =
+                "the exporter has revoked your mandate for this car: let it open the case"
+                    .to_owned();
+            return Err(Error::MandateMissing {
+                problems: vec![problem],
+            });
+        }
+        Ok(())
+    }
+
     /// Confirms an agent's mandate, for the exporter.
     #[instrument(skip_all)]
     pub(crate) async fn confirm_mandate(

@@ -36,5 +36,5 @@ pub(super) fn loses_rights(before: &Account, after: &Account) -> bool {
     let (before, after) = (before.to_caller(), after.to_caller());
 
     let loses_role = before.roles.iter().any(|role| !after.has_role(*role));
-    loses_role || (before.party().is_none() && after.party().is_some())
+    loses_role || (owner_key(&before).is_empty() && !owner_key(&after).is_empty())
 }

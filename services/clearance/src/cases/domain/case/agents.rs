@@ -173,3 +173,22 @@ impl Case {
         self.agent = Some(agent);
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use crate::cases::domain::mandate::tests::valid_mandate;
+    use crate::cases::domain::reconcile::tests::sample_case;
+
+    #[test]
+    fn revocation_ends_a_mandate_whose_agent_the_case_has_not_noted_yet() {
+        let mut case = sample_case();
+        case.documents.push(valid_mandate());
+        case.agent = None;
+        let agent = case.find_unrecorded_agent().unwrap().to_owned();
+
+        case.revoke_mandate(&agent);
+
+        assert_eq!(case.find_unrecorded_agent(), None);
+        assert_eq!(case.mandate_history.revoked_agents, [agent]);
+    }
+}
