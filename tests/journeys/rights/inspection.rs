@@ -138,7 +138,7 @@ fn writing_rows(platform: &Platform, id: &str) -> Vec<Row> {
             &reason,
             &[BODY],
         ),
-        Row::post("UpdateBody", &body_path, &update, &[OWN_OFFICER, AUTHORITY]).as_patch(),
+        Row::post("UpdateBody", &body_path, &update, &[OWN_OFFICER, AUTHORITY]).sent_as_patch(),
         Row::post(
             "SuspendBody",
             format!("{body_path}:suspend"),

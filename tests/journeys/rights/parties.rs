@@ -118,7 +118,7 @@ impl Platform {
     pub(super) async fn open_case_again(&mut self) {
         let request = self.case_request(self.vin(), HOLDER_CODE);
         let case = self.post(EXPORTER, "/v1/cases", request).await;
-        self.case_id = text(&case["caseId"]).to_owned();
+        text(&case["caseId"]).clone_into(&mut self.case_id);
 
         for document in self.car["documents"].as_array().unwrap() {
             self.post(

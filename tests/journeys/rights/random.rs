@@ -3,6 +3,8 @@
 //! A long run: `TONGGUAN_TEST_STEPS=2000 TONGGUAN_TEST_SEED=5 cargo test --workspace --test journeys -- rights::random`.
 //! The background workers' timing can change what a seed plays, so the test prints each step.
 
+#![expect(clippy::print_stdout, reason = "a failed run shows its steps")]
+
 mod actions;
 mod calls;
 mod checks;

@@ -61,7 +61,7 @@ fn writing_rows(platform: &Platform, encumbrance: &str) -> Vec<Row> {
             "",
             json!({ "vehicle": { "colour": "B" }, "updateMask": "colour", "etag": "v1" }),
         )
-        .as_patch(),
+        .sent_as_patch(),
         write(
             "RecordTransferPendingExport",
             ":recordTransferPendingExport",

@@ -86,7 +86,7 @@ impl Row {
         }
     }
 
-    pub(super) fn as_patch(self) -> Self {
+    pub(super) fn sent_as_patch(self) -> Self {
         Self {
             method: Method::PATCH,
             ..self

@@ -59,7 +59,7 @@ impl Round {
         self.steps_played += 1;
 
         if step.action == Action::OpenCase && step.person == EXPORTER && exchange.is_accepted() {
-            self.platform.case_id = text(&exchange.response["caseId"]).to_owned();
+            text(&exchange.response["caseId"]).clone_into(&mut self.platform.case_id);
         }
         self.platform
             .wait_for_decision(EXPORTER, &self.platform.case_path(""))
