@@ -189,10 +189,13 @@ pub(super) struct Step {
 }
 
 impl Step {
-    /// Half of the steps press on towards a certificate. Of the others, half come from a party with the right.
+    /// Half of the steps press on towards a certificate or a mandate. Of the others, half come from a party with the right.
     pub(super) fn draw(random: &mut StdRng, model: &Model, case: &Value) -> Self {
         let report = random.random_range(0..model.reports.len());
-        let next_actions = actions_towards_certificate(case, report);
+        let mut next_actions = actions_towards_certificate(case, report);
+        if case["mandates"].to_string().contains("STATE_WAITING") {
+            next_actions.push(Action::ConfirmMandate);
+        }
         let presses_on = random.random() && !next_actions.is_empty();
         let action = if presses_on {
             *next_actions.choose(random).unwrap()

@@ -104,7 +104,7 @@ impl Model {
             Action::WithdrawReport(index) | Action::SupersedeWithPass(index) => {
                 vec![self.reports[index].body]
             }
-            Action::ProposeMandate => vec![AGENT, OTHER_AGENT],
+            Action::ProposeMandate => vec![AGENT, AGENT, OTHER_AGENT],
             Action::ConfirmMandate
             | Action::RevokeMandate
             | Action::OpenCase
