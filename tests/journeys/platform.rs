@@ -158,8 +158,8 @@ impl Platform {
         Ok(case.ok_or("the car has no case")?.case_id)
     }
 
-    pub(crate) fn advance_one_day(&self) {
-        self.server.clock.advance(time::Duration::DAY);
+    pub(crate) fn advance_days(&self, days: i64) {
+        self.server.clock.advance(time::Duration::days(days));
     }
 
     pub(crate) async fn stop(self) {

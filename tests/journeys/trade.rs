@@ -42,6 +42,7 @@ macro_rules! on_own_installation {
 }
 
 // After the macro, which it uses too.
+mod expiry;
 mod papers;
 
 on_own_installation!(

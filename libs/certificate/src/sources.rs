@@ -52,6 +52,12 @@ pub struct Sources {
     /// Whose officer ended a suspension although the evidence had changed; `None` if nobody did.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub reinstatement: Option<Recorder>,
+    /// True if use and exit were entered only after the certificate had expired. Only the issuer's live answer has this.
+    #[serde(
+        alias = "exitReportedAfterwards",
+        skip_serializing_if = "std::ops::Not::not"
+    )]
+    pub exit_reported_afterwards: bool,
 }
 
 impl Sources {

@@ -179,6 +179,12 @@ pub enum Error {
     /// The state chart does not allow the step.
     #[error(transparent)]
     Illegal(#[from] IllegalTransition),
+    /// Only an expired case is renewed.
+    #[error("the case is {state}, and only an expired case can be renewed")]
+    NotExpired {
+        /// The current state.
+        state: &'static str,
+    },
     /// The state of the batch does not allow the step.
     #[error("a batch in state {state} does not allow {step}")]
     BatchIllegal {
@@ -439,6 +445,7 @@ impl Error {
                 (Code::Aborted, ErrorReason::EtagMismatch)
             }
             Self::Illegal(_)
+            | Self::NotExpired { .. }
             | Self::BatchIllegal { .. }
             | Self::Objection(PermissionObstacle::EvidenceChanged { .. }) => {
                 (Code::FailedPrecondition, ErrorReason::IllegalTransition)
@@ -508,7 +515,9 @@ fn error_reason_of_refusal(refusal: &CertificateRefusal) -> ErrorReason {
     match refusal {
         CertificateRefusal::Reserved { .. } => ErrorReason::CertificateReserved,
         CertificateRefusal::Used | CertificateRefusal::Presented => ErrorReason::CertificateUsed,
-        CertificateRefusal::NotLive { .. } => ErrorReason::CertificateNotLive,
+        CertificateRefusal::NotLive { .. }
+        | CertificateRefusal::ExitAfterLastDay { .. }
+        | CertificateRefusal::ExpiredUnderObjection { .. } => ErrorReason::CertificateNotLive,
         CertificateRefusal::RecordedByAuthority => ErrorReason::RecordedByAuthority,
         CertificateRefusal::NotHeld => ErrorReason::ReservationNotHeld,
         CertificateRefusal::NotUsed => ErrorReason::CertificateNotUsed,
@@ -575,6 +584,15 @@ impl Failure for Error {
             }
             Self::Certificate(CertificateRefusal::NotLive { state }) => {
                 vec![("state", (*state).to_owned())]
+            }
+            Self::Certificate(CertificateRefusal::ExitAfterLastDay { last_day }) => {
+                vec![
+                    ("state", "EXPIRED".to_owned()),
+                    ("last_day", last_day.to_string()),
+                ]
+            }
+            Self::Certificate(CertificateRefusal::ExpiredUnderObjection { why }) => {
+                vec![("state", "EXPIRED".to_owned()), ("why", why.clone())]
             }
             Self::Certificate(CertificateRefusal::OtherCar { fields }) => {
                 vec![("fields", fields.clone())]

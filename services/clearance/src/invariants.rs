@@ -13,7 +13,9 @@ use tongguan_storage::Database;
 use tongguan_vocabulary::{Invariant, InvariantViolation};
 use uuid::Uuid;
 
-use crate::cases::domain::state_chart::{ANNULLABLE_STATES, State, TRANSITIONS};
+use crate::cases::domain::state_chart::{
+    ANNULLABLE_STATES, STATES_OF_LATE_EXIT, State, TRANSITIONS,
+};
 use crate::cases::store::CaseStore;
 use crate::certificates::store::log::LogStore;
 use crate::error::Error;
@@ -118,8 +120,13 @@ fn check_audit_trail_of_case(counts: &ChangeCounts) -> Vec<InvariantViolation> {
         let (_, to) = &pair[1];
         let is_annulment = to == State::Invalidated.as_str()
             && ANNULLABLE_STATES.iter().any(|state| state.as_str() == from);
+        let is_late_exit = to == State::Exited.as_str()
+            && STATES_OF_LATE_EXIT
+                .iter()
+                .any(|state| state.as_str() == from);
         let is_legal = from == to
             || is_annulment
+            || is_late_exit
             || TRANSITIONS
                 .iter()
                 .any(|transition| transition.from.as_str() == from && transition.to.as_str() == to);

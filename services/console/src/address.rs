@@ -71,6 +71,7 @@ addresses! {
     AttachScans = "/console/cars/scans/attach";
     Letter = "/console/cars/letter";
     SubmitCars = "/console/cars/submit";
+    ExpiredCars = "/console/cars/expired";
     Car(case) = "/console/cars/{case}";
     CarPrintout(case) = "/console/cars/{case}/printout";
     CarRegistration(case) = "/console/cars/{case}/vehicle";

@@ -70,7 +70,7 @@ async fn question_needs_the_same_officers_after_the_certificate_as_before() {
     let platform = Platform::with_car(sample_car(TO_KAZAKHSTAN)).await;
 
     // A newer pass is a question for any officer.
-    platform.advance_one_day();
+    platform.advance_days(1);
     let mut report = platform.report_of_day(25);
     report["date"] = json!({ "year": 2026, "month": 3, "day": 3 });
     let newer = platform.submit_report(report).await;

@@ -224,6 +224,7 @@ fn preparing_rows(records: &Records, vin: &str) -> Vec<Row> {
             &order,
         ),
         holder("BatchSubmitCars", "/v1/cars:batchSubmit".into(), &cases),
+        holder("BatchRenewCars", "/v1/cars:batchRenew".into(), &cases),
         holder(
             "FormLicenceBatches",
             "/v1/licenceBatches:form".into(),

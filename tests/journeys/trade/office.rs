@@ -25,6 +25,11 @@ pub(super) fn today() -> Value {
     json!({ "year": 2026, "month": 3, "day": 2 })
 }
 
+/// A day of the month of the test's clock.
+pub(super) fn march(day: u32) -> Value {
+    json!({ "year": 2026, "month": 3, "day": day })
+}
+
 /// The data of a sample dossier, with a VIN for which no maintenance records are simulated.
 fn sample_car(number: &str) -> Value {
     let (_, text) = dossier::samples()
@@ -127,6 +132,16 @@ impl Office {
             "afterSalesTerms": true,
             "inspectionBody": BODY,
         })
+    }
+
+    /// Gives the contract another departure and arrival.
+    pub(super) async fn move_trip(&self, departure: Value, arrival: Value) {
+        let mut terms = Self::contract_terms();
+        terms["departure"] = departure;
+        terms["arrival"] = arrival;
+
+        let path = format!("/v1/contracts/{}:update", self.contract_id);
+        self.post(&path, json!({ "contract": terms })).await;
     }
 
     pub(super) async fn save_company(&self, credit_state: &str) {

@@ -182,6 +182,11 @@ impl Sources {
     /// One line that lists the steps of the export (licence, reinstatement, customs clearance, exit) that `recorder` recorded.
     /// Its text is empty if there are none.
     fn describe_export_steps(&self, recorder: Recorder, language: Language) -> Line {
+        let exit = if self.exit_reported_afterwards {
+            message!("certificate-step-exit-afterwards")
+        } else {
+            message!("certificate-step-exit")
+        };
         let steps: Vec<&str> = [
             (self.licence, message!("certificate-step-licence")),
             (
@@ -189,7 +194,7 @@ impl Sources {
                 message!("certificate-step-reinstatement"),
             ),
             (self.customs_use, message!("certificate-step-customs-use")),
-            (self.exit, message!("certificate-step-exit")),
+            (self.exit, exit),
         ]
         .into_iter()
         .filter(|(author, _)| *author == Some(recorder))

@@ -37,7 +37,7 @@ pub enum Verdict {
     OtherCar,
     /// For the importing side: the car left China lawfully, and was not presented on arrival before.
     Exported,
-    /// For the importing side: the car did not clear Chinese customs.
+    /// For the importing side: no export from China is recorded.
     NotExported,
 }
 
@@ -117,7 +117,7 @@ reasons! {
     Used "used" Used;
     /// For the importing side: presented on arrival before.
     Presented "presented" Used;
-    /// For the importing side: Chinese customs did not clear the car.
+    /// For the importing side: no export from China is recorded.
     NotExported "not_exported" NotExported;
     /// Reserved by a customs office.
     Reserved "reserved" Reserved;

@@ -50,7 +50,7 @@ pub(super) fn assess_status(
     StatusAssessment {
         status: listed.and_then(|status| check_status_from_list(status, options.side)),
         freshness: Some(check_list_freshness(list, options.max_age, now)),
-        // Only a list that was issued after the certificate expired, and still shows it unused, proves that the car never left.
+        // Only a list that was issued after the certificate expired, and still shows it unused, says that no exit is on record.
         may_have_left: listed != Ok(Status::Valid) || list.issued_at() < record.expires_at,
     }
 }

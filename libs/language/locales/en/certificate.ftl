@@ -87,6 +87,7 @@ certificate-sources-other-facts = other facts ({ $count })
 certificate-sources-attestation = { $party } ({ $admission }): { $facts }
 certificate-step-customs-use = customs clearance
 certificate-step-exit = exit
+certificate-step-exit-afterwards = exit (entered after the certificate expired)
 certificate-step-reinstatement = end of a suspension
 certificate-recorder-exporter = Reported by the exporter
 certificate-recorder-unknown = Author not recorded

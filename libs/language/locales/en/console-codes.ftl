@@ -147,7 +147,7 @@ console-certificate-verdict-stale-status = The certificate is genuine. Its newes
 console-certificate-verdict-could-not-check = A service is away. Nothing is said about the certificate: check again.
 console-certificate-verdict-other-car = Genuine certificate, but for another car.
 console-certificate-verdict-exported = The car left China lawfully under this certificate.
-console-certificate-verdict-not-exported = The car did not clear Chinese customs under this certificate.
+console-certificate-verdict-not-exported = No exit from China is recorded under this certificate.
 
 ## Events of a case
 

@@ -341,6 +341,16 @@ exporter-task-action-await-certificate = The certificate is being issued
 exporter-task-action-resolve-suspension = The certificate is suspended
 exporter-task-action-enter-exit = Report the exit
 exporter-task-action-enter-deregistration = Report the deregistration
+exporter-task-action-settle-expiry = Expired: has the car left, or does it need a new licence?
+exporter-expiry-lead = If a car left by its certificate's last day, report that exit. If it is still in China, it starts again with its price, commodity code and documents.
+exporter-expiry-answer = Has it left?
+exporter-expiry-left = It has left
+exporter-expiry-renew = It needs a new licence
+exporter-done-renewal = Cars started again for a new licence: { $count }.
+exporter-certificate-last-day = Last day of the certificate
+exporter-closed-expired = Expired
+exporter-closed-withdrawn = Withdrawn
+exporter-closed-revoked = Certificate revoked
 
 ## The list of cars, and one car
 

@@ -131,7 +131,7 @@ shipping-certificate-state-reserved = Customs holds the certificate for a declar
 shipping-certificate-state-used = The car has cleared Chinese customs under this certificate.
 shipping-certificate-state-revoked = The certificate is revoked. The car cannot leave under it.
 shipping-certificate-state-superseded = A newer certificate has replaced this one.
-shipping-certificate-state-expired = The certificate has expired. The car cannot leave under it.
+shipping-certificate-state-expired = The certificate has expired. The car cannot leave under it, but an exit by its last day can still be entered.
 shipping-certificate-state-suspended = The certificate is suspended, because something that it rests on has changed. The car cannot leave until that is resolved.
 
 ## Exit and deregistration
@@ -241,3 +241,5 @@ shipping-papers-next-submit = The sealed papers are there. Submit the cars.
 shipping-batch-papers-hint = The licence application, its annex and the customs declaration are on the page of each licence batch.
 shipping-conditions = Documents that are still needed
 shipping-day-too-early = This day is too early. The exit cannot precede the certificate, nor the deregistration the exit.
+shipping-exit-day-by = The certificate covers an exit up to { $day }. A car that had not left by then needs a new licence.
+shipping-exit-afterwards = entered after the certificate expired

@@ -85,6 +85,7 @@ certificate-sources-other-facts = прочие сведения ({ $count })
 certificate-sources-attestation = { $party } ({ $admission }): { $facts }
 certificate-step-customs-use = выпуск таможней
 certificate-step-exit = вывоз
+certificate-step-exit-afterwards = вывоз (внесён после истечения срока сертификата)
 certificate-step-reinstatement = снятие приостановки
 certificate-recorder-exporter = Сообщил экспортёр
 certificate-recorder-unknown = Автор записи неизвестен

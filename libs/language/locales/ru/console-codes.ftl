@@ -147,7 +147,7 @@ console-certificate-verdict-stale-status = Сертификат подлинны
 console-certificate-verdict-could-not-check = Сервис недоступен. О сертификате ничего не сказано: проверьте снова.
 console-certificate-verdict-other-car = Сертификат подлинный, но на другую машину.
 console-certificate-verdict-exported = Машина законно покинула Китай по этому сертификату.
-console-certificate-verdict-not-exported = Машина не прошла китайскую таможню по этому сертификату.
+console-certificate-verdict-not-exported = Вывоз из Китая по этому сертификату не зарегистрирован.
 
 ## Events of a case
 

@@ -341,6 +341,16 @@ exporter-task-action-await-certificate = Выпускается сертифик
 exporter-task-action-resolve-suspension = Сертификат приостановлен
 exporter-task-action-enter-exit = Сообщить о вывозе
 exporter-task-action-enter-deregistration = Сообщить о снятии с учёта
+exporter-task-action-settle-expiry = Срок истёк: машина вывезена или нужна новая лицензия?
+exporter-expiry-lead = Если машину вывезли до конца срока сертификата, сообщите об этом вывозе. Если она ещё в Китае, оформление начнётся заново, а цена, код товара и документы сохранятся.
+exporter-expiry-answer = Машина вывезена?
+exporter-expiry-left = Машина вывезена
+exporter-expiry-renew = Нужна новая лицензия
+exporter-done-renewal = Оформление начато заново, машин: { $count }.
+exporter-certificate-last-day = Последний день сертификата
+exporter-closed-expired = Срок истёк
+exporter-closed-withdrawn = Отозвано экспортёром
+exporter-closed-revoked = Сертификат отозван
 
 ## The list of cars, and one car
 

@@ -131,7 +131,7 @@ shipping-certificate-state-reserved = Таможня удерживает сер
 shipping-certificate-state-used = Машина прошла китайскую таможню по этому сертификату.
 shipping-certificate-state-revoked = Сертификат отозван. Вывезти машину по нему нельзя.
 shipping-certificate-state-superseded = Этот сертификат заменён новым.
-shipping-certificate-state-expired = Срок сертификата истёк. Вывезти машину по нему нельзя.
+shipping-certificate-state-expired = Срок сертификата истёк. Вывезти машину по нему нельзя, но вывоз, состоявшийся в срок, ещё можно внести.
 shipping-certificate-state-suspended = Сертификат приостановлен: изменились сведения, на которых он основан. Пока это не улажено, вывезти машину нельзя.
 
 ## Exit and deregistration
@@ -241,3 +241,5 @@ shipping-papers-next-submit = Документы с печатью загруж�
 shipping-batch-papers-hint = Заявление на лицензию, приложение к нему и таможенная декларация – на странице каждой партии.
 shipping-conditions = Документы, которые ещё понадобятся
 shipping-day-too-early = Дата слишком ранняя: вывоз не может быть раньше выдачи сертификата, а снятие с учёта – раньше вывоза.
+shipping-exit-day-by = Сертификат покрывает вывоз по { $day } включительно. Машине, не вывезенной к этому дню, нужна новая лицензия.
+shipping-exit-afterwards = внесено после истечения срока сертификата

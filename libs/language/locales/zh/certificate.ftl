@@ -85,6 +85,7 @@ certificate-sources-other-facts = 其他事实 ({ $count })
 certificate-sources-attestation = { $party } ({ $admission })：{ $facts }
 certificate-step-customs-use = 海关放行
 certificate-step-exit = 离境
+certificate-step-exit-afterwards = 离境（证书到期后补报）
 certificate-step-reinstatement = 解除暂停
 certificate-recorder-exporter = 由出口企业报告
 certificate-recorder-unknown = 登记人不详

@@ -147,7 +147,7 @@ console-certificate-verdict-stale-status = 证书真实，但最新状态未知�
 console-certificate-verdict-could-not-check = 服务中断，无法判断证书，请重新核验。
 console-certificate-verdict-other-car = 证书真实，但属于另一辆车。
 console-certificate-verdict-exported = 该车已凭此证书合法离开中国。
-console-certificate-verdict-not-exported = 该车未凭此证书办结中国海关手续。
+console-certificate-verdict-not-exported = 此证书尚无从中国出境的记录。
 
 ## Events of a case
 

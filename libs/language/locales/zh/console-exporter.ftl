@@ -341,6 +341,16 @@ exporter-task-action-await-certificate = 正在签发证书
 exporter-task-action-resolve-suspension = 证书已暂停，待处理
 exporter-task-action-enter-exit = 报告出境
 exporter-task-action-enter-deregistration = 报告注销
+exporter-task-action-settle-expiry = 已到期：车辆已经出境，还是需要重新申领许可证？
+exporter-expiry-lead = 在证书有效期内已出境的，请补报出境。仍在国内的，可重新办理，单价、商品编码和单证均保留。
+exporter-expiry-answer = 是否已出境？
+exporter-expiry-left = 已出境，补报
+exporter-expiry-renew = 未出境，重新申领
+exporter-done-renewal = 已为 { $count } 辆车重新办理。
+exporter-certificate-last-day = 证书有效期至
+exporter-closed-expired = 已到期
+exporter-closed-withdrawn = 已撤回
+exporter-closed-revoked = 证书已撤销
 
 ## The list of cars, and one car
 

@@ -131,7 +131,7 @@ shipping-certificate-state-reserved = 海关已为报关单预留本证书。
 shipping-certificate-state-used = 车辆已凭本证书办结出口通关。
 shipping-certificate-state-revoked = 证书已撤销，不能凭此出境。
 shipping-certificate-state-superseded = 本证书已被新证书替代。
-shipping-certificate-state-expired = 证书已过期，不能凭此出境。
+shipping-certificate-state-expired = 证书已过期，不能凭此出境；有效期内已出境的仍可补报。
 shipping-certificate-state-suspended = 核验依据发生变化，证书已暂停。恢复之前车辆不能出境。
 
 ## Exit and deregistration
@@ -241,3 +241,5 @@ shipping-papers-next-submit = 盖章件已齐，下一步：提交核验。
 shipping-batch-papers-hint = 许可证申请表、附表和报关资料，组批后在各批次页面生成。
 shipping-conditions = 后续仍需的单证
 shipping-day-too-early = 日期过早：出境不能早于证书签发，注销不能早于出境。
+shipping-exit-day-by = 证书仅适用于{ $day }及以前的出境。届时尚未出境的车辆须重新申领许可证。
+shipping-exit-afterwards = 证书到期后补报

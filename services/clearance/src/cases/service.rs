@@ -154,13 +154,20 @@ impl Cases {
             today,
         )?;
 
-        self.ensure_agent_is_not_revoked(caller, &opening.exporter.code, opening.vin)
-            .await?;
-
         let context = self.callers.change_context(caller);
         let idempotency =
             self.callers
                 .idempotent_request(caller, "OpenCase", &request_id, &opening);
+
+        // A repeated request gets its first answer, also if the mandate was revoked since.
+        if let Err(refusal) = self
+            .ensure_agent_is_not_revoked(caller, &opening.exporter.code, opening.vin)
+            .await
+        {
+            let first_answer = self.store.find_stored_response(&idempotency).await?;
+            return first_answer.ok_or(refusal);
+        }
+
         let vin = opening.vin;
         let mut case = Case::open(
             self.ids.next(),

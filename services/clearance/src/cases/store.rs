@@ -33,7 +33,9 @@ use std::sync::Arc;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use time::OffsetDateTime;
-use tongguan_storage::{Database, IdempotentRequest, Result, StorageFormat, on};
+use tongguan_storage::{
+    Database, IdempotentRequest, Result, StorageFormat, build_query, chunks, on, push_list,
+};
 use tongguan_vocabulary::{Tenant, Vin, day_in_china};
 use uuid::Uuid;
 
@@ -320,15 +322,15 @@ impl CaseStore {
         }
 
         let mut cases = Vec::new();
-        for chunk in tongguan_storage::chunks(vins) {
-            let rows: Vec<OpenCaseRow> = tongguan_storage::build_query!(
+        for chunk in chunks(vins) {
+            let rows: Vec<OpenCaseRow> = build_query!(
                 &self.db,
                 "select id, vin from cases where open_case and tenant_id = ",
                 |query| {
                     query.push_bind(tenant.as_str());
                     query.push(" and exporter <> ").push_bind(exporter);
                     query.push(" and vin in (");
-                    tongguan_storage::push_list(&mut query, chunk.iter().map(Vin::as_str));
+                    push_list(&mut query, chunk.iter().map(Vin::as_str));
                 },
                 |pool| query.build_query_as().fetch_all(pool).await
             )?;
@@ -361,6 +363,49 @@ impl CaseStore {
             Some(id) => self.find_case(tenant, id).await,
             None => Ok(None),
         }
+    }
+
+    /// Those of these cases whose car has a later case in the tenant that was not withdrawn.
+    pub(crate) async fn find_succeeded_cases(
+        &self,
+        tenant: &Tenant,
+        ids: &[Uuid],
+    ) -> Result<BTreeSet<Uuid>> {
+        const READ: &str = "
+            select earlier.id
+            from cases earlier
+            where exists (select 1
+                          from cases later
+                          where later.tenant_id = earlier.tenant_id
+                            and later.vin = earlier.vin
+                            and later.id > earlier.id
+                            and later.state <> 'WITHDRAWN')
+              and earlier.tenant_id = ";
+
+        let mut succeeded = BTreeSet::new();
+        for chunk in chunks(ids) {
+            let found: Vec<Uuid> = build_query!(
+                &self.db,
+                READ,
+                |query| {
+                    query.push_bind(tenant.as_str());
+                    query.push(" and earlier.id in (");
+                    push_list(&mut query, chunk.iter().copied());
+                },
+                |pool| query.build_query_scalar().fetch_all(pool).await
+            )?;
+            succeeded.extend(found);
+        }
+        Ok(succeeded)
+    }
+
+    /// The response with which this request was answered before; `None` if the request is new.
+    pub(crate) async fn find_stored_response<T: serde::de::DeserializeOwned>(
+        &self,
+        idempotency: &IdempotentRequest,
+    ) -> Result<Option<T>, Error> {
+        let mut responses = IdempotentRequest::find_responses(&self.db, &[idempotency]).await?;
+        Ok(responses.pop().flatten().transpose()?)
     }
 
     pub(crate) async fn find_open_case(&self, tenant: &Tenant, vin: Vin) -> Result<Option<Uuid>> {

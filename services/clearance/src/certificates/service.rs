@@ -9,6 +9,7 @@ pub(crate) mod exits;
 pub(crate) mod find;
 pub(crate) mod import;
 pub(crate) mod issue;
+mod late_exit;
 mod printing;
 pub(crate) mod requests;
 mod sources;

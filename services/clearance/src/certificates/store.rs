@@ -5,6 +5,7 @@
 mod corrections;
 mod find;
 pub(crate) mod issue;
+mod late_exit;
 mod list_prefixes;
 pub(crate) mod log;
 mod lost_indexes;
@@ -226,15 +227,6 @@ impl CertificateStore {
             save_certificate(tx, self.format, context, &issued).await?;
             write_case(tx, self.format, context, &mut tracked, event, Some(claim)).await
         })
-    }
-
-    /// The certificate with which this request was answered before; `None` if the request is new.
-    pub(crate) async fn find_stored_response(
-        &self,
-        idempotency: &IdempotentRequest,
-    ) -> Result<Option<IssuedCertificate>, Error> {
-        let mut responses = IdempotentRequest::find_responses(&self.db, &[idempotency]).await?;
-        Ok(responses.pop().flatten().transpose()?)
     }
 
     pub(crate) async fn find_certificate(

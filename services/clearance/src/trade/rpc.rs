@@ -149,6 +149,17 @@ impl ExportTrade for TradeHandlers {
         Ok(Response::new(cars::encode_results(results)))
     }
 
+    async fn batch_renew_cars(
+        &self,
+        request: Request<pb::BatchRenewCarsRequest>,
+    ) -> RpcResult<pb::CarResults> {
+        let caller = caller(&request)?;
+        let ids = requests::decode_case_ids(&request.get_ref().case_ids)?;
+
+        let results = self.service.renew_cars(&caller, ids).await?;
+        Ok(Response::new(cars::encode_results(results)))
+    }
+
     async fn list_cars(
         &self,
         request: Request<pb::ListCarsRequest>,

@@ -44,6 +44,7 @@ api_messages! {
 // Requests.
 api_messages! {
     clearance: AttachDocumentRequest, AttachPaperScanRequest, BatchAddCarsRequest, BatchAttachScansRequest,
+        BatchRenewCarsRequest,
         BatchReportDeregistrationsRequest, BatchReportExitsRequest, BatchRequestInspectionsRequest, BatchSubmitCarsRequest,
         BatchUpdateCarsRequest, CancelLicenceBatchRequest, CheckCertificateRequest, ConfirmMandateRequest,
         ConsumeCertificateRequest, RevokeMandateRequest,

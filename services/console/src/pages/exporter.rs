@@ -6,6 +6,7 @@ mod company;
 mod contracts;
 pub(super) mod dashboard;
 mod details;
+mod expiry;
 mod form_page;
 mod inspection;
 mod outcome;
@@ -46,6 +47,8 @@ pub(super) fn add_routes(routes: Routes) -> Routes {
         .post(scans::attach_files)
         .get(submission::show_form)
         .post(submission::submit_cars)
+        .get(expiry::show_question)
+        .post(expiry::renew_cars)
         .get(car_page::show_car)
         .get(printout::show_form)
         .post(printout::attach_printout)

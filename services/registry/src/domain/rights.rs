@@ -228,7 +228,7 @@ impl Vehicle {
             return Relation::Holder;
         }
 
-        // Of several cases that name the agent, the newest decides.
+        // If several cases name the agent, the newest one counts.
         let mandate = permissions
             .mandates
             .iter()

@@ -34,7 +34,7 @@ named_enum! {
         FailedInspection "FAILED-INSPECTION",
         /// It has left China.
         Exported "EXPORTED",
-        /// It has a certificate in another tenant, or has left under one, and no authority recorded a step of that.
+        /// Another tenant has certified or exported it on that tenant's own word.
         Certified "CERTIFIED",
         /// An authority has permitted another tenant's case against such a certificate.
         Awarded "AWARDED",

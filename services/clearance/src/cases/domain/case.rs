@@ -216,6 +216,9 @@ pub struct Case {
     /// The exit.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub exit: Option<VehicleExit>,
+    /// True if the exit was entered only after the certificate had expired.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_exit_reported_afterwards: bool,
     /// Last day for the deregistration.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub deregister_by: Option<Date>,
@@ -343,6 +346,7 @@ impl Case {
             reserved_until: None,
             is_certificate_used: false,
             exit: None,
+            is_exit_reported_afterwards: false,
             deregister_by: None,
             deregistered: None,
             retry_wait: None,

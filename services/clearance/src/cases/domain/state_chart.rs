@@ -229,6 +229,10 @@ pub const TRANSITIONS: &[Transition] = {
 /// the record and is no step of a case, so the chart does not offer it.
 pub const ANNULLABLE_STATES: [State; 3] = [State::Reserved, State::Exited, State::Deregistered];
 
+/// The states from which an exit that is reported after its certificate expired leads to [`State::Exited`]. That too corrects the
+/// record. A case is still certified or reserved until the worker has seen the expiry.
+pub const STATES_OF_LATE_EXIT: [State; 3] = [State::Certified, State::Reserved, State::Expired];
+
 /// History of a case that its state does not show.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct CaseHistory {

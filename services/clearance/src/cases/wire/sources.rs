@@ -26,6 +26,7 @@ pub(crate) fn encode_sources(sources: Sources) -> pb::Sources {
         customs_use: encode_recorder(sources.customs_use).into(),
         exit: encode_recorder(sources.exit).into(),
         reinstatement: encode_recorder(sources.reinstatement).into(),
+        exit_reported_afterwards: sources.exit_reported_afterwards,
     }
 }
 

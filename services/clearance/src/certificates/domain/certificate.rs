@@ -1,7 +1,7 @@
 //! Life cycle of a certificate: live → reserved → used once; or revoked, superseded, expired.
 
 use serde::{Deserialize, Serialize};
-use time::OffsetDateTime;
+use time::{Date, OffsetDateTime};
 use uuid::Uuid;
 
 /// Customs' exclusive hold on a certificate while it clears the car under one export declaration (the movement).
@@ -80,6 +80,22 @@ pub enum CertificateRefusal {
     NotLive {
         /// Current state.
         state: &'static str,
+    },
+    /// The reported exit came after its last day.
+    #[error(
+        "the certificate's last day was {last_day}, and covers no later exit: the car needs a new licence"
+    )]
+    ExitAfterLastDay {
+        /// Last day of the certificate.
+        last_day: Date,
+    },
+    /// It has expired, and something stands against its car.
+    #[error(
+        "the certificate has expired, and only an authority's officer can record its use now, because {why}"
+    )]
+    ExpiredUnderObjection {
+        /// The objection, as one sentence.
+        why: String,
     },
     /// The given reservation does not hold the certificate now.
     #[error("the reservation does not hold this certificate now: reserve the certificate again")]
@@ -210,6 +226,21 @@ impl CertificateState {
         Ok(Self::Used { movement, at: now })
     }
 
+    /// Uses an expired certificate for a movement that took place at an earlier time.
+    pub fn consume_afterwards(
+        &self,
+        movement: &str,
+        at: OffsetDateTime,
+    ) -> Result<Self, CertificateRefusal> {
+        match self {
+            Self::Expired => Ok(Self::Used {
+                movement: movement.to_owned(),
+                at,
+            }),
+            other => Err(other.to_refusal()),
+        }
+    }
+
     /// Undoes a mistaken use.
     pub fn undo_use(&self) -> Result<Self, CertificateRefusal> {
         match self {
@@ -308,7 +339,8 @@ impl CertificateState {
             ],
             Self::Suspended { .. } => &["DecideCase", "InvalidateCertificate"],
             Self::Used { .. } => &["RecordExit", "CorrectDeclaration", "UndoUse"],
-            Self::Revoked { .. } | Self::Superseded { .. } | Self::Expired => &[],
+            Self::Expired => &["RecordExit"],
+            Self::Revoked { .. } | Self::Superseded { .. } => &[],
         }
     }
 }

@@ -48,7 +48,7 @@ impl Certificates {
         let old = self.get_certificate(caller, id).await?;
         if let Err(refusal) = old.state.supersede(id) {
             // A repeated request finds the old certificate superseded, and its own answer stored.
-            let stored = self.store.find_stored_response(&idempotency).await?;
+            let stored = self.case_store.find_stored_response(&idempotency).await?;
             return stored.ok_or_else(|| refusal.into());
         }
         let mut case = self.cases.get_case(caller, old.case).await?;

@@ -16,7 +16,7 @@ use crate::certificates::store::IssuedCertificate;
 use crate::error::Error;
 
 impl Certificates {
-    /// Records that a car left China under its used certificate, and restarts the deregistration deadline from that day. A
+    /// Records that a car left China under its used or expired certificate, and restarts the deregistration deadline from that day. A
     /// request to record a return is always refused.
     pub(crate) async fn record_exit(
         &self,
@@ -41,6 +41,15 @@ impl Certificates {
             &request_id,
             &(case_id, &exit, is_return),
         );
+
+        if !is_return
+            && let Some(case) = self.case_store.find_case(&caller.tenant, case_id).await?
+            && let Some(certificate_id) = case.expired_certificate(context.at)
+        {
+            return self
+                .record_late_exit(caller, idempotency, &case, certificate_id, exit)
+                .await;
+        }
 
         let store = self.store.clone();
         let reminder_days = self.config.deregistration_reminder_days.clone();

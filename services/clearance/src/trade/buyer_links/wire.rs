@@ -114,6 +114,7 @@ impl From<BuyerView> for pb::BuyerView {
             planned_arrival: encode_partial_date(case.trip.arrival),
             exited: encode_day(exit.map(|exit| exit.date)),
             exit_port: text_or_empty(exit.map(|exit| &exit.port)),
+            exit_reported_afterwards: case.is_exit_reported_afterwards,
             exit_recorded_by_authority: case.by_authority.contains(&ExportStep::Exit),
             inspection: view.gathered.inspection.map(encode_inspection),
             odometer_history,

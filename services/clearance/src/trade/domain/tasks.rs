@@ -120,6 +120,10 @@ pub enum TaskAction {
     EnterExit,
     /// Enter the deregistration.
     EnterDeregistration,
+    /// Say whether the car of an expired case has left, or needs a new licence.
+    SettleExpiry,
+    /// Change the departure or the arrival.
+    ChangeTrip,
 }
 
 /// A fact or a document that a task lacks.
@@ -332,23 +336,23 @@ pub struct TaskListInput<'a> {
     pub certificate: Option<&'a CertificateState>,
     /// True if no authority works on the installation, so that the exporter reports licence and exit.
     pub reports_own_steps: bool,
+    /// True if the case has expired, and the car has a later one.
+    pub has_successor: bool,
     /// The day in China.
     pub today: Date,
 }
 
-/// All tasks of a car, in order; none if its case ended without an export.
+/// All tasks of a car, in order; none if its case is known to have ended without an export.
 pub fn list_tasks(situation: TaskListInput<'_>) -> Vec<Task> {
-    let case = situation.case;
-    if matches!(
-        case.state,
-        State::Withdrawn | State::Invalidated | State::Expired
-    ) {
-        return Vec::new();
+    match situation.case.state {
+        State::Expired if !situation.has_successor => progress::list_tasks_after_expiry(situation),
+        State::Withdrawn | State::Invalidated | State::Expired => Vec::new(),
+        _ => {
+            let mut tasks = preparation::list_preparation_tasks(situation);
+            tasks.extend(progress::list_tasks_after_decision(situation));
+            tasks
+        }
     }
-
-    let mut tasks = preparation::list_preparation_tasks(situation);
-    tasks.extend(progress::list_tasks_after_decision(situation));
-    tasks
 }
 
 /// The task to look at first: a blocked one, else the exporter's own, else one that waits.

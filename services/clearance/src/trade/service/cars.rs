@@ -8,7 +8,7 @@ use uuid::Uuid;
 use super::{Car, CarResult, Trade};
 use crate::cases::domain::case::has_room_for_facts;
 use crate::cases::domain::evidence::VehicleEvidence;
-use crate::cases::domain::{Case, DeclaredFacts, Event, Trip, state_chart};
+use crate::cases::domain::{Case, DeclaredFacts, Event, State, Trip, state_chart};
 use crate::cases::service::ensure_room_for_facts;
 use crate::cases::service::rights::ensure_exporter_of_record;
 use crate::cases::store::AuditEvent;
@@ -170,6 +170,62 @@ impl Trade {
             vin: Some(vin),
             outcome: Ok(()),
         })
+    }
+
+    /// Opens a new draft for each car whose case has expired, with the terms and documents of that case. Returns one result per
+    /// car, with the id of its new case.
+    pub(crate) async fn renew_cars(
+        &self,
+        caller: &Caller,
+        ids: Vec<Uuid>,
+    ) -> Result<Vec<CarResult>, Error> {
+        let cars = self.read_requested_cars(caller, &ids).await?;
+
+        let mut results = Vec::with_capacity(ids.len());
+        for id in ids {
+            let renewed = match cars.get_as_exporter(id) {
+                Ok(car) => self.renew_car(caller, car).await,
+                Err(error) => Err(error),
+            };
+            results.push(CarResult {
+                case_id: Some(renewed.as_ref().copied().unwrap_or(id)),
+                ..cars.build_result(id, renewed.map(drop))
+            });
+        }
+        Ok(results)
+    }
+
+    /// Returns the id of the car's new case. One that its exporter has opened already counts, so that a request can be repeated.
+    async fn renew_car(&self, caller: &Caller, car: &Car) -> Result<Uuid, Error> {
+        if car.case.state != State::Expired {
+            return Err(Error::NotExpired {
+                state: car.case.state.as_str(),
+            });
+        }
+
+        let mut case = car.case.renew(|| self.ids.next(), self.clock.now());
+        car.trade.fill_case(&mut case);
+        let (id, vin) = (case.id, case.vin);
+        let drafts = [NewCarRows {
+            case,
+            terms: car.trade.terms.clone(),
+            awaits_inspection: false,
+        }];
+
+        let store = self.store.clone();
+        let context = self.callers.change_context(caller);
+        let opening = async move { store.open_cars(&context, &drafts).await };
+        match self.tasks.run_to_completion(opening).await?.pop() {
+            Some(OpenCarOutcome::Opened) => Ok(id),
+            Some(OpenCarOutcome::AlreadyOpen) => self
+                .case_store
+                .find_newest_case_of(&caller.tenant, &car.case.exporter.code, vin)
+                .await?
+                .filter(|newest| newest.state.is_open())
+                .map(|newest| newest.id)
+                .ok_or(Error::CaseOpen { vin }),
+            Some(OpenCarOutcome::Exported) | None => Err(Error::VehicleExported { vin }),
+        }
     }
 
     /// Changes price, commodity code or facts of several cars, and returns one result per car. One failure does not stop the

@@ -219,7 +219,9 @@ impl Trade {
             return Ok(());
         }
 
-        if !case.is_certificate_used {
+        // An expired certificate is used together with the exit.
+        let has_expired = case.expired_certificate(self.clock.now()).is_some();
+        if !case.is_certificate_used && !has_expired {
             // The exporter cannot undo the use of a certificate, so a wrong date must be refused before it is used.
             let certified = case.certified_at;
             let first_day = certified.map(|at| (day_in_china(at), "it was certified"));

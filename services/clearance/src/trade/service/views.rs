@@ -16,7 +16,7 @@ use crate::cases::domain::evidence::{
 };
 use crate::cases::domain::findings::disclose_findings;
 use crate::cases::domain::reconcile::reconcile_sources;
-use crate::cases::domain::{Case, checks, facts};
+use crate::cases::domain::{Case, State, checks, facts};
 use crate::cases::service::rights::{may_see_company, redact_case};
 use crate::certificates::store::IssuedCertificate;
 use crate::error::Error;
@@ -65,6 +65,8 @@ struct CarRecords {
     stage: Stage,
     gathered: GatheredEvidence,
     certificate: Option<IssuedCertificate>,
+    /// True if the case has expired, and the car has a later one.
+    has_successor: bool,
     unreachable: Vec<&'static str>,
 }
 
@@ -170,6 +172,7 @@ impl Trade {
         let mut vins_to_look_up = Vec::new();
         let mut certified = Vec::new();
         let mut exporters = Vec::new();
+        let mut expired = Vec::new();
         for Car { case, .. } in cars.values() {
             vins.push(case.vin);
             if case.can_be_submitted() || options.with_tasks {
@@ -181,6 +184,9 @@ impl Trade {
             if case.certified_at.is_some() {
                 certified.push(case.clone());
             }
+            if case.state == State::Expired {
+                expired.push(case.id);
+            }
         }
         exporters.sort_unstable();
         exporters.dedup();
@@ -190,6 +196,10 @@ impl Trade {
             .find_compliance_statuses(tenant, &exporters)
             .await?;
         let mut certificates = self.read_latest_certificates(&certified).await?;
+        let succeeded = self
+            .case_store
+            .find_succeeded_cases(tenant, &expired)
+            .await?;
         let (vehicles, inspections) = futures::join!(
             self.read_vehicles(tenant, &vins),
             self.read_inspection_histories(tenant, &vins_to_look_up)
@@ -225,6 +235,7 @@ impl Trade {
                 current,
                 stage: *stage,
                 certificate: certificates.remove(id),
+                has_successor: succeeded.contains(id),
                 unreachable: unreachable.clone(),
             });
         }
@@ -271,6 +282,7 @@ impl Trade {
             stage,
             gathered,
             certificate,
+            has_successor,
             ..
         } = records;
         let tasks = tasks::list_tasks(TaskListInput {
@@ -279,6 +291,7 @@ impl Trade {
             assessment: assessment.as_ref(),
             certificate: certificate.as_ref().map(|issued| &issued.state),
             reports_own_steps: self.reports_own_steps(&caller.tenant),
+            has_successor,
             today: self.clock.today_in_china(),
         });
 

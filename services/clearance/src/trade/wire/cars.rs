@@ -35,7 +35,7 @@ convert_enum!(TaskParty, pb::TaskParty {
 convert_enum!(TaskAction, pb::TaskAction {
     RegisterVehicle CompleteVehicle RecordPoliceStatus RecordTransfer RequestInspection Inspect ReviewInspection StateFacts
     AttachDocuments Submit AwaitCheck Decide ResolveObstacle FormBatch ApplyForLicence EnterLicence AwaitCertificate
-    ResolveSuspension EnterExit EnterDeregistration
+    ResolveSuspension EnterExit EnterDeregistration SettleExpiry ChangeTrip
 });
 
 pub(crate) fn encode_results(results: Vec<CarResult>) -> pb::CarResults {

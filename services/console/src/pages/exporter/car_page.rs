@@ -13,7 +13,7 @@ use super::outcome::describe_saved_cars;
 use super::scan_names::{INSPECTION_REPORT, LETTER};
 use super::selection::CarExt as _;
 use super::steps::{
-    Step, StepButton, is_in_progress, label_stage, stage_css_class, url_with_selected_cars,
+    Step, StepButton, is_in_progress, label_stage_of_car, stage_css_class, url_with_selected_cars,
 };
 use super::vehicle_form::find_field_label;
 use crate::address::{self, Url};
@@ -68,7 +68,7 @@ pub(super) async fn show_car(address::Car(case_id): address::Car, context: PageC
         notice: describe_saved_cars(&context),
         name: car.localized_name(&context.request.locale()),
         destination: context.market_name(&car.destination).await,
-        stage: label_stage(car.stage(), language),
+        stage: label_stage_of_car(&car, language),
         stage_class: stage_css_class(&car),
         next_step: next_step.map(|task| Step::new(task, &context)),
         button: button.map(StepButton::primary),
@@ -302,6 +302,10 @@ fn summarize_car(car: &Car, context: &PageContext) -> Vec<(&'static str, String)
         (
             text!(language, "console-licence"),
             car.licence_number.clone(),
+        ),
+        (
+            text!(language, "exporter-certificate-last-day"),
+            locale.format_day(car.certificate_last_day.as_ref()),
         ),
     ];
     summary.retain(|(_, value)| !value.is_empty());

@@ -8,7 +8,8 @@ use super::contracts::{fetch_contracts, label_contracts};
 use super::outcome::describe_saved_cars;
 use super::selection::CarExt as _;
 use super::steps::{
-    Step, StepGroup, group_by_next_step, is_in_progress, label_stage, stage_css_class,
+    Step, StepGroup, group_by_next_step, is_in_progress, label_stage, label_stage_of_car,
+    stage_css_class,
 };
 use crate::address::{self, Address as _, Url};
 use crate::page::{Layout, render_page};
@@ -117,7 +118,7 @@ fn build_row(car: &Car, markets: &MarketNameList, context: &PageContext) -> CarR
         vin: car.vin.clone(),
         destination: market_name_or_code(markets, &car.destination).to_owned(),
         contract: car.contract_number.clone(),
-        stage: label_stage(car.stage(), context.request.language),
+        stage: label_stage_of_car(car, context.request.language),
         stage_class: stage_css_class(car),
         step: (car.next_step.as_ref())
             .map(|task| Step::new(task, context))

@@ -7,15 +7,19 @@ use tongguan_language::text;
 
 use super::cars::{StageTab, list_stage_tabs};
 use super::form_page::Link;
+use super::selection::MAX_CARS;
 use super::steps::{StepGroup, group_by_next_step};
 use super::{company, contracts, inspection};
 use crate::address;
 use crate::api::ApiError;
+use crate::api_date::ApiDate;
 use crate::locale::Locale;
 use crate::pages::PageContext;
 
 /// Number of cars of each stage whose next steps are shown.
 const CARS_PER_STAGE: u32 = 50;
+/// How long the start page asks about an expired car. A car that was not sold after all never gets an answer.
+const EXPIRY_REMINDER_DAYS: i32 = 90;
 /// The stages in which somebody still has to act.
 const OPEN_STAGES: [Stage; 6] = [
     Stage::Preparation,
@@ -53,7 +57,7 @@ impl Dashboard {
     pub(crate) async fn fetch(context: &PageContext) -> Result<Self, ApiError> {
         let language = context.request.language;
         let overview: ListCarsResponse = context.gateway.get_message("/v1/cars?pageSize=1").await?;
-        let has_cars = !overview.cars.is_empty();
+        let has_cars = overview.counts.iter().any(|count| count.cars > 0);
 
         let open_counts: Vec<_> = overview
             .counts
@@ -64,7 +68,14 @@ impl Dashboard {
             .iter()
             .map(|count| fetch_cars_in_stage(context, count.stage()))
             .collect();
-        let cars_by_stage = try_join_all(requests).await?;
+        let mut cars_by_stage = try_join_all(requests).await?;
+        if overview
+            .counts
+            .iter()
+            .any(|count| count.stage() == Stage::Closed && count.cars > 0)
+        {
+            cars_by_stage.push(fetch_recently_expired_cars(context).await?);
+        }
 
         // A group has cars of one stage, so that its link names at most one page of cars.
         let mut groups: Vec<StepGroup> = cars_by_stage
@@ -102,6 +113,22 @@ async fn fetch_cars_in_stage(context: &PageContext, stage: Stage) -> Result<Vec<
         stage.as_str_name()
     );
     let response: ListCarsResponse = context.gateway.get_message(&path).await?;
+    Ok(response.cars)
+}
+
+async fn fetch_recently_expired_cars(context: &PageContext) -> Result<Vec<Car>, ApiError> {
+    let path = format!("/v1/cars?caseState=CASE_STATE_EXPIRED&pageSize={MAX_CARS}");
+    let mut response: ListCarsResponse = context.gateway.get_message(&path).await?;
+
+    let today = ApiDate::parse(&context.user.today).and_then(ApiDate::julian_day);
+    response.cars.retain(|car| {
+        let last_day = car
+            .certificate_last_day
+            .and_then(|day| ApiDate::from(day).julian_day());
+        today
+            .zip(last_day)
+            .is_none_or(|(today, last_day)| today - last_day <= EXPIRY_REMINDER_DAYS)
+    });
     Ok(response.cars)
 }
 

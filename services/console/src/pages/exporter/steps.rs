@@ -77,6 +77,16 @@ pub(super) fn label_stage(stage: Stage, language: Language) -> String {
     label_code("exporter", stage.as_str_name(), language)
 }
 
+/// The stage of a car in words. For a closed car they say why it was closed.
+pub(super) fn label_stage_of_car(car: &Car, language: Language) -> String {
+    match car.case_state() {
+        CaseState::Expired => text!(language, "exporter-closed-expired").to_owned(),
+        CaseState::Withdrawn => text!(language, "exporter-closed-withdrawn").to_owned(),
+        CaseState::Invalidated => text!(language, "exporter-closed-revoked").to_owned(),
+        _ => label_stage(car.stage(), language),
+    }
+}
+
 /// Style class for the colour of a car's stage. A car that is stopped is never green.
 pub(super) fn stage_css_class(car: &Car) -> &'static str {
     let is_stopped = car.next_step.as_ref().is_some_and(|step| {
@@ -89,6 +99,7 @@ pub(super) fn stage_css_class(car: &Car) -> &'static str {
         Stage::Preparation | Stage::LicenceApplication => "todo",
         Stage::Inspection | Stage::DeregistrationDue => "waiting",
         Stage::Licensed | Stage::Exited | Stage::Done => "done",
+        Stage::Closed if car.next_step.is_some() => "todo",
         Stage::Closed | Stage::Unspecified => "",
     }
 }
@@ -151,15 +162,17 @@ impl StepButton {
             TaskAction::EnterLicence => Some(address::Licences.into()),
             TaskAction::EnterExit => for_all(address::Exits.into()),
             TaskAction::EnterDeregistration => for_all(address::Deregistrations.into()),
+            TaskAction::SettleExpiry => for_all(address::ExpiredCars.into()),
             _ => return None,
         };
 
+        let language = context.request.language;
+        let label = match task.action() {
+            TaskAction::SettleExpiry => text!(language, "exporter-expiry-answer").to_owned(),
+            action => label_code("exporter", action.as_str_name(), language),
+        };
         Some(Self {
-            label: label_code(
-                "exporter",
-                task.action().as_str_name(),
-                context.request.language,
-            ),
+            label,
             url,
             case_ids: cars.iter().map(|car| car.case_id.clone()).collect(),
             is_primary: false,

@@ -142,7 +142,11 @@ fn list_milestones(view: &BuyerView, locale: &Locale) -> Vec<Milestone> {
             text!(language, "certificate-recorder-exporter")
         };
         let day = locale.format_day(view.exited.as_ref());
-        format!("{day} · {} · {recorder}", view.exit_port)
+        let mut parts = vec![day.as_str(), &view.exit_port, recorder];
+        if view.exit_reported_afterwards {
+            parts.push(text!(language, "shipping-exit-afterwards"));
+        }
+        parts.join(" · ")
     } else {
         planned(locale.format_day(view.planned_departure.as_ref()))
     };

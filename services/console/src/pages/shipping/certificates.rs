@@ -233,6 +233,11 @@ impl CertificatePage {
             )
     }
 
+    /// True if the car may have left before the certificate expired.
+    fn has_expired(&self) -> bool {
+        self.certificate.state() == State::Expired
+    }
+
     fn awaits_deregistration(&self) -> bool {
         self.case.state() == CaseState::Exited
     }

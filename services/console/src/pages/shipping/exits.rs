@@ -16,7 +16,7 @@ use super::step_page::{BulkStep, refuse_future_day};
 use super::{find_company, post_change_without_key, with_success_notice};
 use crate::address;
 use crate::api::ApiError;
-use crate::api_date::parse_api_date;
+use crate::api_date::{ApiDate, parse_api_date};
 use crate::controls::{Control, Form};
 use crate::page::redirect_to;
 use crate::pages::{Page, PageContext, validate_id};
@@ -41,10 +41,23 @@ fn can_leave(car: &Car) -> bool {
         )
 }
 
+/// True if the car can leave, or may have left before its certificate expired.
+fn can_report_exit(car: &Car) -> bool {
+    can_leave(car) || car.certificate_state() == State::Expired
+}
+
+/// The last day on which all those cars could leave whose certificates have expired; `None` if none has.
+fn last_day_of_expired_certificates(cars: &[Car]) -> Option<ApiDate> {
+    cars.iter()
+        .filter(|car| car.certificate_state() == State::Expired)
+        .filter_map(|car| car.certificate_last_day.map(ApiDate::from))
+        .min()
+}
+
 /// Why a car's exit from China cannot be reported; `None` if it can.
 fn reason_exit_cannot_be_reported(car: &Car, language: Language) -> Option<&'static str> {
     match car.case_state() {
-        _ if can_leave(car) => None,
+        _ if can_report_exit(car) => None,
         CaseState::Exited | CaseState::Deregistered => {
             Some(text!(language, "shipping-already-left"))
         }
@@ -55,7 +68,7 @@ fn reason_exit_cannot_be_reported(car: &Car, language: Language) -> Option<&'sta
 /// The cars of each licence, by the id of its batch. One declaration clears one licence.
 fn group_by_licence(cars: &[Car]) -> BTreeMap<&str, Vec<&Car>> {
     let mut groups: BTreeMap<&str, Vec<&Car>> = BTreeMap::new();
-    for car in cars.iter().filter(|car| can_leave(car)) {
+    for car in cars.iter().filter(|car| can_report_exit(car)) {
         groups.entry(&car.batch_id).or_default().push(car);
     }
     groups
@@ -87,9 +100,14 @@ fn build_form(context: &PageContext, cars: &[Car]) -> Form {
     } else {
         port.with_hint(text!(language, "shipping-port-hint"))
     };
-    let day = Control::date("date", text!(language, "shipping-exit-day"))
-        .required()
-        .with_value(&context.user.today);
+    let day = Control::date("date", text!(language, "shipping-exit-day")).required();
+    let day = match last_day_of_expired_certificates(cars) {
+        Some(last_day) => {
+            let last_day = context.request.locale().format_date(&last_day.to_string());
+            day.with_hint(&text!(language, "shipping-exit-day-by", day = last_day))
+        }
+        None => day.with_value(&context.user.today),
+    };
 
     Form::new(language)
         .section(

@@ -157,7 +157,14 @@ fn explain_problem(problem: &Problem, locale: &Locale) -> String {
         [violation] if violation.field == "date" && !locale.is_english() => {
             text!(locale.language, "shipping-day-too-early").to_owned()
         }
-        _ => locale.describe_problem(problem),
+        _ => match problem.metadata.get("last_day") {
+            Some(day) => text!(
+                locale.language,
+                "shipping-exit-day-by",
+                day = locale.format_date(day)
+            ),
+            None => locale.describe_problem(problem),
+        },
     }
 }
 

@@ -142,7 +142,7 @@ fn explain_reason(reason: Reason) -> Option<&'static str> {
         Reason::Exported => {
             "Genuine: the car left China lawfully, and was not presented on arrival before."
         }
-        Reason::NotExported => "Genuine, but the car did not clear Chinese customs under it.",
+        Reason::NotExported => "Genuine, but no exit from China is recorded under it.",
         Reason::Presented => "Genuine, but it was presented on arrival before.",
         Reason::Used => {
             "Used: a car left China under it. Where that car arrives, verify with --side import."

@@ -20,7 +20,7 @@ pub struct MandateHistory {
     pub is_unconfirmed: bool,
     /// Agents whose rights the exporter has revoked, the latest last.
     pub revoked_agents: Vec<String>,
-    /// Rises with each change that the registry must learn.
+    /// Marks a change that the registry must learn. The registry orders changes by the version of the case.
     pub revision: u32,
 }
 

@@ -36,6 +36,7 @@ impl Case {
         self.state = State::Invalidated;
         self.certificate = None;
         self.exit = None;
+        self.is_exit_reported_afterwards = false;
         self.deregistered = None;
         self.inspection_to_confirm.clear();
         self.clear_deregistration_deadline();

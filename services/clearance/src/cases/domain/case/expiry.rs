@@ -1,9 +1,14 @@
-//! Expiry of a certificate: the earliest of several limits.
+//! Expiry of a certificate, at the earliest of several limits, and what can follow it.
 
 use serde::{Deserialize, Serialize};
-use time::Date;
+use time::{Date, Duration, OffsetDateTime};
+use tongguan_vocabulary::day_in_china;
+use uuid::Uuid;
 
-use super::Case;
+use super::{Case, Trip};
+use crate::cases::domain::document::{Document, DocumentKind};
+use crate::cases::domain::exit::VehicleExit;
+use crate::cases::domain::state_chart::{STATES_OF_LATE_EXIT, State};
 
 /// The limit that sets the last day of a certificate.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
@@ -64,6 +69,71 @@ impl Case {
             .into_iter()
             .filter_map(|(day, limit)| Some((day?, limit)))
             .min_by_key(|(day, _)| *day)
+    }
+
+    /// Last day of the latest certificate, which expires at the midnight after it.
+    pub fn certificate_last_day(&self) -> Option<Date> {
+        let expires_at = self.certificate_until?;
+        Some(day_in_china(expires_at - Duration::SECOND))
+    }
+
+    /// The certificate that had expired unused by `now`; `None` if the case has no such certificate.
+    pub fn expired_certificate(&self, now: OffsetDateTime) -> Option<Uuid> {
+        let has_expired = STATES_OF_LATE_EXIT.contains(&self.state)
+            && !self.is_certificate_used
+            && self.certificate_until.is_some_and(|until| until <= now);
+        self.certificate.filter(|_| has_expired)
+    }
+
+    /// Records that the car left while its certificate, which has expired since, was valid.
+    pub fn record_late_exit(
+        &mut self,
+        exit: VehicleExit,
+        reminder_days: &[u16],
+        now: OffsetDateTime,
+    ) {
+        self.state = State::Exited;
+        self.reserved_until = None;
+        self.is_certificate_used = true;
+        self.is_exit_reported_afterwards = true;
+        self.set_deregistration_deadline(exit.date, reminder_days, now);
+        self.exit = Some(exit);
+    }
+
+    /// A new draft for the car of this case, with its facts and documents. The days of the trip that did not take place stay
+    /// behind, and so does an agent's mandate.
+    #[must_use]
+    pub fn renew(&self, mut next_id: impl FnMut() -> Uuid, now: OffsetDateTime) -> Self {
+        let trip = Trip {
+            contract_date: self.trip.contract_date,
+            entry_mode: self.trip.entry_mode.clone(),
+            commodity_code: self.trip.commodity_code.clone(),
+            value_usd: self.trip.value_usd,
+            ..Trip::default()
+        };
+        let draft = Self::open(
+            next_id(),
+            self.vin,
+            self.destination,
+            self.exporter.clone(),
+            trip,
+            self.declared.clone(),
+            now,
+        );
+
+        let documents = self
+            .current_documents()
+            .filter(|document| document.kind != DocumentKind::Mandate)
+            .map(|document| Document {
+                id: next_id(),
+                ..document.clone()
+            })
+            .collect();
+        Self {
+            reference: self.reference.clone(),
+            documents,
+            ..draft
+        }
     }
 }
 

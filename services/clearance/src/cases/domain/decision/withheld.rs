@@ -17,8 +17,8 @@ impl Decision {
 
         // This takes the place of the reason for the same difference, whose text names the holder.
         let explanation = BilingualSentence::new(
-            "Another exporter holds this car, so its data is not shown. Check the VIN, or record the transfer if you bought the car.",
-            "该车属于其他出口企业，不显示其数据。请核对车辆识别代号；如已购入，请先录入转让待出口登记。",
+            "Another exporter holds this car, so its data is not shown. Check the VIN. If you bought the car, ask an officer to record the transfer.",
+            "该车属于其他出口企业，不显示其数据。请核对车辆识别代号；如已购入，请联系审核人员录入转让待出口登记。",
         );
         let id = "DOC-EXPORTER-DIFFERS".to_owned();
         self.reasons.insert(

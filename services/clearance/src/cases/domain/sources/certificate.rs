@@ -76,6 +76,7 @@ pub fn certificate_sources(
         customs_use: (is_current && case.is_certificate_used)
             .then(|| recorder(ExportStep::CustomsUse)),
         exit: (is_current && case.exit.is_some()).then(|| recorder(ExportStep::Exit)),
+        exit_reported_afterwards: is_current && case.is_exit_reported_afterwards,
         ..decision.sources()
     };
 

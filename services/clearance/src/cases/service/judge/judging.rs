@@ -94,6 +94,32 @@ impl Judge {
             .judgement)
     }
 
+    /// Describes the evidence that bans a car which is said to have left on `exit_day`. The rules are not asked, because their
+    /// changes up to the certificate's expiry have suspended it, and later ones do not reach back.
+    pub(crate) async fn find_ban_of_exported_car(
+        &self,
+        tenant: &Tenant,
+        case: &Case,
+        exit_day: Date,
+    ) -> Result<Option<String>, Error> {
+        let exported = Case {
+            is_certificate_used: true,
+            ..case.clone()
+        };
+        let (mut current, _) = self
+            .read_current_evidence(tenant, &[&exported], Purpose::Action)
+            .await?;
+        let mut evidence = current.pop().ok_or(Error::CaseNotFound { id: case.id })?;
+
+        // The deregistration that follows an export does not stand against it.
+        if let Some(vehicle) = &mut evidence.gathered.vehicle {
+            vehicle.deregistered.take_if(|day| day.last() >= exit_day);
+        }
+        Ok(evidence
+            .judge_without_rules(tenant, &exported, exit_day)
+            .find_ban())
+    }
+
     /// Judges the cars of complete cases for their declarations of conformity. Returns the judgements in order.
     pub(crate) async fn judge_for_declarations(
         &self,

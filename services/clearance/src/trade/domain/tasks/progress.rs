@@ -1,8 +1,5 @@
 //! The tasks after the decision: licence, exit and deregistration.
 
-use time::{Date, Duration};
-use tongguan_vocabulary::day_in_china;
-
 use super::{
     Task, TaskAction, TaskKind, TaskListInput, TaskParty, application_period, last_day_to_ship,
 };
@@ -100,15 +97,27 @@ fn exit_task(situation: TaskListInput<'_>) -> Task {
         return Task::not_yet(KIND);
     }
 
-    let task = if situation.reports_own_steps {
-        Task::to_do(KIND, TaskAction::EnterExit)
-    } else {
-        Task::waiting(KIND, TaskAction::EnterExit, TaskParty::Customs)
-    };
-    task.due_on(
+    enter_exit_task(situation).due_on(
         case.certificate_last_day()
             .filter(|_| !case.is_certificate_used),
     )
+}
+
+fn enter_exit_task(situation: TaskListInput<'_>) -> Task {
+    if situation.reports_own_steps {
+        Task::to_do(TaskKind::Exit, TaskAction::EnterExit)
+    } else {
+        Task::waiting(TaskKind::Exit, TaskAction::EnterExit, TaskParty::Customs)
+    }
+}
+
+/// The tasks of an expired case: the car has left in time, or needs a new licence.
+pub(super) fn list_tasks_after_expiry(situation: TaskListInput<'_>) -> Vec<Task> {
+    let mut tasks = vec![Task::to_do(TaskKind::Licence, TaskAction::SettleExpiry)];
+    if situation.case.certificate.is_some() {
+        tasks.push(enter_exit_task(situation));
+    }
+    tasks
 }
 
 fn deregistration_task(case: &Case) -> Task {
@@ -122,16 +131,9 @@ fn deregistration_task(case: &Case) -> Task {
     }
 }
 
-impl Case {
-    /// Last day of the latest certificate, which expires at the midnight after it.
-    pub fn certificate_last_day(&self) -> Option<Date> {
-        let expires_at = self.certificate_until?;
-        Some(day_in_china(expires_at - Duration::SECOND))
-    }
-}
-
 #[cfg(test)]
 mod tests {
+    use time::Date;
     use time::macros::date;
 
     use super::*;
@@ -149,6 +151,7 @@ mod tests {
             assessment: None,
             certificate: None,
             reports_own_steps: true,
+            has_successor: false,
             today: date!(2026 - 12 - 14),
         })
     }

@@ -1,0 +1,111 @@
+//! An exit that took place while the certificate was valid, and is reported after its expiry. A licence ends on 31 December, so
+//! this is the usual way of a car that leaves in the last days of a year.
+
+use tongguan_access::Caller;
+use tongguan_storage::IdempotentRequest;
+use tongguan_vocabulary::day_in_china;
+use uuid::Uuid;
+
+use super::Certificates;
+use super::exits::check_event_date;
+use crate::cases::domain::Case;
+use crate::cases::domain::calendar::start_of_day_in_china;
+use crate::cases::domain::case::PermissionObstacle;
+use crate::cases::domain::exit::VehicleExit;
+use crate::cases::domain::judgement::StaleJudgement;
+use crate::certificates::domain::certificate::CertificateRefusal;
+use crate::certificates::store::IssuedCertificate;
+use crate::error::Error;
+
+impl Certificates {
+    /// Uses the expired certificate of a case for an exit on one of its days. `caller` must already act within the owning tenant.
+    #[tracing::instrument(skip_all)]
+    pub(super) async fn record_late_exit(
+        &self,
+        caller: &Caller,
+        idempotency: IdempotentRequest,
+        case: &Case,
+        certificate_id: Uuid,
+        exit: VehicleExit,
+    ) -> Result<Case, Error> {
+        self.issuer.ensure_signing_not_blocked()?;
+
+        let certified_on = case
+            .certified_at
+            .map(|at| (day_in_china(at), "it was certified"));
+        check_event_date(exit.date, certified_on, self.clock.today_in_china())?;
+        if let Some(last_day) = case.certificate_last_day().filter(|day| *day < exit.date) {
+            return Err(CertificateRefusal::ExitAfterLastDay { last_day }.into());
+        }
+
+        let is_authority = caller.is_authority_officer(&self.config.authorities);
+        if !is_authority {
+            self.ensure_own_word_suffices(caller, case, &exit).await?;
+        }
+
+        let store = self.store.clone();
+        let context = self.callers.change_context(caller);
+        let reminder_days = self.config.deregistration_reminder_days.clone();
+        let is_real_issuer = !self.issuer.simulated;
+        let recording = async move {
+            let change = |issued: &mut IssuedCertificate, case: &mut Case| {
+                let cleared_at = start_of_day_in_china(exit.date).max(issued.issued_at);
+                issued.state = issued
+                    .state
+                    .consume_afterwards(&exit.declaration, cleared_at)?;
+                if case.expired_certificate(context.at) != Some(issued.id) {
+                    return Err(StaleJudgement.into());
+                }
+
+                issued
+                    .border
+                    .record_reservation_or_use(&issued.car, is_authority)?;
+                if !is_authority {
+                    issued.car.accept_differences_for_use("")?;
+                }
+                case.record_late_exit(exit.clone(), &reminder_days, context.at);
+                Ok(())
+            };
+            store
+                .record_late_exit(
+                    &idempotency,
+                    &context,
+                    certificate_id,
+                    is_real_issuer,
+                    &change,
+                )
+                .await
+        };
+
+        let case = self.tasks.run_to_completion(recording).await?;
+        self.wake_worker.notify_one();
+        Ok(case)
+    }
+
+    /// Fails if an authority works for the tenant, or if anything stands against the car. Otherwise an earlier day would be a way
+    /// around a suspension.
+    async fn ensure_own_word_suffices(
+        &self,
+        caller: &Caller,
+        case: &Case,
+        exit: &VehicleExit,
+    ) -> Result<(), Error> {
+        let tenant = &caller.tenant;
+        if self.callers.authorities().has_authority_for(tenant) {
+            let matter = "recording an exit after the certificate has expired".to_owned();
+            return Err(PermissionObstacle::AuthorityRequired { matter }.into());
+        }
+
+        let objection = match &case.suspended_because {
+            Some(suspension) => Some(suspension.clone()),
+            None => {
+                self.judge
+                    .find_ban_of_exported_car(tenant, case, exit.date)
+                    .await?
+            }
+        };
+        objection.map_or(Ok(()), |why| {
+            Err(CertificateRefusal::ExpiredUnderObjection { why }.into())
+        })
+    }
+}
