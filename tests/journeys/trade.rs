@@ -44,6 +44,7 @@ macro_rules! on_own_installation {
 // After the macro, which it uses too.
 mod expiry;
 mod papers;
+mod trips;
 
 on_own_installation!(
     honest_cars_go_the_whole_way_without_an_officer,

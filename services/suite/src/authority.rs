@@ -27,6 +27,7 @@ pub fn simulated_licence_request(
         .map(day_in_china);
 
     clearance::RecordLicenceRequest {
+        submit_open_batch: false,
         request_id: format!("{batch_serial}-licence"),
         batch_id: batch.batch_id.clone(),
         licence_number: format!("SIMULATED-{batch_serial}"),

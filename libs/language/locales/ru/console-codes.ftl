@@ -173,6 +173,7 @@ console-case-event-certificate-amended = Сертификат заменён
 console-case-event-certificate-suspended = Сертификат приостановлен
 console-case-event-certificate-reinstated = Сертификат снова действует
 console-case-event-decided-again = Решено заново
+console-case-event-trip-changed = План перевозки изменён
 console-case-event-decided-by-officer = Решено сотрудником
 console-case-event-override-proposed = Первый предложил решить вопреки правилам
 console-case-event-overridden = Двое решили вопреки правилам

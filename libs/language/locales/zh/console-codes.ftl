@@ -173,6 +173,7 @@ console-case-event-certificate-amended = 证书已更换
 console-case-event-certificate-suspended = 证书已暂停
 console-case-event-certificate-reinstated = 证书恢复有效
 console-case-event-decided-again = 重新核验
+console-case-event-trip-changed = 行程已变更
 console-case-event-decided-by-officer = 审核人员已决定
 console-case-event-override-proposed = 第一人提出改判
 console-case-event-overridden = 双人改判

@@ -313,7 +313,10 @@ impl Cases {
             submitted_on: case.submitted_on.or(Some(today)),
             ..case
         };
-        let contradictions = checks::find_contradictions(checks::VERSION, &case, &gathered, &facts);
+        let mut contradictions =
+            checks::find_contradictions(checks::VERSION, &case, &gathered, &facts);
+        // A car that only waits for the day of its application has no faulty papers.
+        contradictions.retain(|contradiction| contradiction.remedy != checks::Remedy::Wait);
         reconciliation
             .differences
             .extend(contradictions.into_iter().map(Into::into));

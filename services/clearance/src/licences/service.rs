@@ -22,11 +22,42 @@ use crate::cases::store::owning_tenant::RecordId;
 use crate::cases::store::{AuditEvent, CaseStore};
 use crate::error::Error;
 use crate::licences::domain::{Batch, BatchState, LicenceScheduleLine, RecordedLicence};
-use crate::licences::store::LicenceStore;
+use crate::licences::store::{BatchChange, LicenceStore};
 use crate::peers::PeerClients;
 use requests::{
     AddToBatchRequest, CancelBatchRequest, LicenceInput, NewBatch, RecordLicenceRequest,
 };
+
+/// The submission of a batch whose cases were judged for its day.
+struct CheckedSubmission {
+    caller: Caller,
+    day: Date,
+    case_ids: Vec<Uuid>,
+    problems: Vec<String>,
+}
+
+impl CheckedSubmission {
+    fn submit(&self, batch: &mut Batch, cases: &mut [Case]) -> Result<Option<AuditEvent>, Error> {
+        ensure_own_batch(&self.caller, batch)?;
+        ensure_state(batch, BatchState::Open, "SubmitLicenceBatch")?;
+
+        let mut problems = Vec::from_iter(batch.find_submission_problem(&self.case_ids));
+        problems.extend(find_unready_cases(batch, cases));
+        problems.extend(self.problems.iter().cloned());
+        if !problems.is_empty() {
+            return Err(Error::BatchRule { problems });
+        }
+
+        for case in cases.iter_mut() {
+            case.applied_on = Some(self.day);
+        }
+        batch.state = BatchState::Submitted;
+        Ok(Some(AuditEvent::with_reason(
+            "BATCH_SUBMITTED",
+            &batch.id.to_string(),
+        )))
+    }
+}
 
 /// The use cases of licence batches.
 pub(crate) struct Licences {
@@ -156,50 +187,61 @@ impl Licences {
             self.callers
                 .idempotent_request(caller, "SubmitLicenceBatch", &request_id, &batch_id);
 
-        let today = self.clock.today_in_china();
-        let checked_cases: Vec<Uuid> =
-            match self.store.find_batch(&context.tenant, batch_id).await? {
-                Some(batch) if batch.state == BatchState::Open => {
-                    ensure_own_batch(caller, &batch)?;
-                    batch.lines.iter().map(|line| line.case).collect()
-                }
-                _ => Vec::new(),
-            };
-        // The submission is the application for the licence, so cases decided for another date must be ready today.
-        let date_problems = self
-            .find_submission_problems(&context.tenant, &checked_cases, today)
-            .await?;
+        let submission = self.check_submission(caller, batch_id).await?;
 
         let store = self.store.clone();
-        let caller = caller.clone();
         let submitting = async move {
-            let change = |batch: &mut Batch, cases: &mut [Case]| {
-                ensure_own_batch(&caller, batch)?;
-                ensure_state(batch, BatchState::Open, "SubmitLicenceBatch")?;
-
-                let mut problems: Vec<String> = batch
-                    .find_submission_problem(&checked_cases)
-                    .into_iter()
-                    .collect();
-                problems.extend(find_unready_cases(batch, cases));
-                problems.extend(date_problems.iter().cloned());
-                if !problems.is_empty() {
-                    return Err(Error::BatchRule { problems });
-                }
-
-                for case in cases.iter_mut() {
-                    case.applied_on = Some(today);
-                }
-                batch.state = BatchState::Submitted;
-                let event = AuditEvent::with_reason("BATCH_SUBMITTED", &batch.id.to_string());
-                Ok(Some(event))
-            };
+            let submit = |batch: &mut Batch, cases: &mut [Case]| submission.submit(batch, cases);
             store
-                .change_batch(&idempotency, &context, batch_id, &[], &change)
+                .change_batch(&idempotency, &context, batch_id, &[], &submit)
                 .await
         };
 
         self.tasks.run_to_completion(submitting).await
+    }
+
+    /// Judges the cases of an open batch for today. The submission is the application for the licence, so cases that were decided
+    /// for another date must be ready now.
+    async fn check_submission(
+        &self,
+        caller: &Caller,
+        batch_id: Uuid,
+    ) -> Result<CheckedSubmission, Error> {
+        let tenant = &caller.tenant;
+        let day = self.clock.today_in_china();
+        let case_ids: Vec<Uuid> = match self.store.find_batch(tenant, batch_id).await? {
+            Some(batch) if batch.state == BatchState::Open => {
+                ensure_own_batch(caller, &batch)?;
+                batch.lines.iter().map(|line| line.case).collect()
+            }
+            _ => Vec::new(),
+        };
+
+        Ok(CheckedSubmission {
+            problems: self
+                .find_submission_problems(tenant, &case_ids, day)
+                .await?,
+            caller: caller.clone(),
+            day,
+            case_ids,
+        })
+    }
+
+    /// Copies the current trips of a batch's cases into its lines, on which its warnings rest.
+    pub(crate) async fn update_shipments(&self, caller: &Caller, id: Uuid) -> Result<(), Error> {
+        let context = self.callers.change_context(caller);
+        let idempotency = self
+            .callers
+            .idempotent_request(caller, "UpdateContract", "", &());
+
+        let update = |batch: &mut Batch, cases: &mut [Case]| {
+            batch.update_shipments(cases);
+            Ok(None)
+        };
+        self.store
+            .change_batch(&idempotency, &context, id, &[], &update)
+            .await?;
+        Ok(())
     }
 
     /// Records the official licence. Its cases become LICENSED, and the worker certifies them.
@@ -212,8 +254,15 @@ impl Licences {
             request_id,
             batch_id: id,
             record,
+            submits_open_batch,
         } = request;
 
+        // Only the exporter submits, so this is checked in the caller's own tenant.
+        let submission = if submits_open_batch && caller.require_scope("clearance.submit").is_ok() {
+            Some(self.check_submission(caller, id).await?)
+        } else {
+            None
+        };
         let caller = &self
             .callers
             .switch_to_owning_tenant(caller, RecordId::Batch(id))
@@ -225,7 +274,7 @@ impl Licences {
 
         let today = self.clock.today_in_china();
         let schedule = self
-            .find_schedule_of_submitted_batch(&context.tenant, id)
+            .find_schedule_awaiting_licence(&context.tenant, id)
             .await?;
         let date_problems = if record.issued < today {
             self.find_problems_on_day_of_issue(&context.tenant, &schedule, record.issued)
@@ -242,7 +291,13 @@ impl Licences {
 
         let store = self.store.clone();
         let recorded = async move {
-            let change = |batch: &mut Batch, cases: &mut [Case]| {
+            let submit = |batch: &mut Batch, cases: &mut [Case]| match &submission {
+                Some(submission) if batch.state == BatchState::Open => {
+                    submission.submit(batch, cases)
+                }
+                _ => Ok(None),
+            };
+            let license = |batch: &mut Batch, cases: &mut [Case]| {
                 ensure_state(batch, BatchState::Submitted, "RecordLicence")?;
                 if let Some(objection) = &objection {
                     return Err(objection.clone().into());
@@ -294,8 +349,14 @@ impl Licences {
                 batch.licence = Some(licence);
                 Ok(Some(AuditEvent::with_reason("LICENSED", &record.number)))
             };
+            let with_submission: [BatchChange<'_>; 2] = [&submit, &license];
+            let steps = if submission.is_some() {
+                &with_submission[..]
+            } else {
+                &with_submission[1..]
+            };
             store
-                .change_batch(&idempotency, &context, id, &[], &change)
+                .change_batch_in_steps(&idempotency, &context, id, &[], steps)
                 .await
         };
 
@@ -358,15 +419,15 @@ impl Licences {
         Ok((!is_confirmed).then_some(PermissionObstacle::SecondRecordingRequired { matter }))
     }
 
-    /// Reads the licence schedule of a batch. Returns no lines unless the batch is SUBMITTED.
-    async fn find_schedule_of_submitted_batch(
+    /// Reads the licence schedule of a batch. Returns no lines if the batch is licensed or cancelled.
+    async fn find_schedule_awaiting_licence(
         &self,
         tenant: &Tenant,
         batch_id: Uuid,
     ) -> Result<Vec<LicenceScheduleLine>, Error> {
         let batch = self.store.find_batch(tenant, batch_id).await?;
         Ok(batch
-            .filter(|batch| batch.state == BatchState::Submitted)
+            .filter(|batch| matches!(batch.state, BatchState::Open | BatchState::Submitted))
             .map(|batch| batch.lines)
             .unwrap_or_default())
     }
@@ -387,7 +448,7 @@ impl Licences {
 
         let was_submitted_after_issue = |case: &Case| {
             case.applied_on
-                .is_some_and(|applied_on| applied_on > issued_on)
+                .is_none_or(|applied_on| applied_on > issued_on)
         };
         if !cases.iter().any(was_submitted_after_issue) {
             return Ok(Vec::new());
@@ -539,7 +600,7 @@ fn find_unready_cases(batch: &Batch, cases: &[Case]) -> Vec<String> {
 fn check_licence_covers_trip(case: &Case, licence: &RecordedLicence) -> Option<String> {
     let contradiction = checks::check_licence_covers_departure(&case.trip, licence.valid_until)?;
     Some(format!(
-        "case {}: {}; cancel the batch, and open the case anew with a departure that fits",
+        "case {}: {}; give its contract a departure that fits, or cancel the batch and apply later",
         case.id, contradiction.en
     ))
 }

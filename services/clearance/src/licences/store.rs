@@ -99,11 +99,26 @@ impl LicenceStore {
         cases: &[Uuid],
         change: BatchChange<'_>,
     ) -> Result<Batch, Error> {
+        self.change_batch_in_steps(idempotency, context, id, cases, &[change])
+            .await
+    }
+
+    /// Like [`LicenceStore::change_batch`], for several changes with an event each. If one fails, none is stored.
+    pub(crate) async fn change_batch_in_steps(
+        &self,
+        idempotency: &IdempotentRequest,
+        context: &ChangeContext,
+        id: Uuid,
+        cases: &[Uuid],
+        changes: &[BatchChange<'_>],
+    ) -> Result<Batch, Error> {
         let changed = answer_once!("batch", self.db, idempotency, |tx| {
             let mut batch = read_batch(tx, &context.tenant, id, true)
                 .await?
                 .ok_or(Error::BatchNotFound { id })?;
-            apply_batch_change(tx, self.format, context, &mut batch, cases, change).await?;
+            for change in changes {
+                apply_batch_change(tx, self.format, context, &mut batch, cases, *change).await?;
+            }
             save_batch(tx, self.format, context, &mut batch).await?;
             batch
         });

@@ -104,6 +104,7 @@ pub(crate) fn decode_record_licence(
         simulated: message.simulated,
     });
     Ok(RecordLicenceRequest {
+        submits_open_batch: message.submit_open_batch,
         request_id,
         batch_id: id,
         record: violations.finish_with(record)?,

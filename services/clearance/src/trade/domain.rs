@@ -16,10 +16,22 @@ use uuid::Uuid;
 use crate::cases::domain::case::{Case, DeclaredFacts, Exporter, ExporterKind, Trip};
 use crate::cases::domain::evidence::VehicleEvidence;
 use crate::cases::domain::named_enum::named_enum;
+use crate::cases::domain::state_chart::State;
 use crate::cases::domain::text::normalise_text;
 
 /// From this many days before its deadline, a deregistration counts as due.
 pub const DEREGISTRATION_NOTICE_DAYS: i64 = 30;
+
+/// The states between submission and licence. In them a case follows the trip of its contract without a new submission.
+pub const STATES_THAT_FOLLOW_TRIP: [State; 4] = [
+    State::Submitted,
+    State::Gathering,
+    State::Parked,
+    State::Ready,
+];
+
+/// Facts of the group `trip` that describe the sale, not the way.
+const PRICE_FACTS: [&str; 3] = ["trip.price", "trip.currency", "trip.incoterm"];
 
 named_enum! {
     /// Stage of a car on its way out of China.
@@ -341,6 +353,41 @@ impl TradeData {
                 .clone_from(&self.terms.commodity_code);
         }
         merge_facts(&mut case.declared, &self.terms.facts);
+    }
+
+    /// Gives a submitted case the days and the route of its contract, and marks it to be judged again. Returns false, and changes
+    /// nothing, if the case has them already or is past its licence.
+    pub fn update_trip(&self, case: &mut Case) -> bool {
+        if !STATES_THAT_FOLLOW_TRIP.contains(&case.state) {
+            return false;
+        }
+
+        let mut filled = case.clone();
+        self.fill_case(&mut filled);
+        let trip = Trip {
+            contract_date: case.trip.contract_date,
+            commodity_code: case.trip.commodity_code.clone(),
+            value_usd: case.trip.value_usd,
+            ..filled.trip
+        };
+
+        let is_about_way = |name: &str| name.starts_with("trip.") && !PRICE_FACTS.contains(&name);
+        let mut declared = case.declared.clone();
+        declared.retain(|name, _| !is_about_way(name));
+        declared.extend(
+            filled
+                .declared
+                .into_iter()
+                .filter(|(name, _)| is_about_way(name)),
+        );
+
+        if trip == case.trip && declared == case.declared {
+            return false;
+        }
+        case.trip = trip;
+        case.declared = declared;
+        case.has_unjudged_trip = true;
+        true
     }
 }
 

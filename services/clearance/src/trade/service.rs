@@ -6,6 +6,7 @@ pub(crate) mod inspections;
 pub(crate) mod lists;
 pub(crate) mod reports;
 pub(crate) mod scans;
+mod trips;
 pub(crate) mod views;
 
 use std::collections::{BTreeMap, BTreeSet};

@@ -177,7 +177,8 @@ impl Worker {
         self.change_case(claim, &reopen).await
     }
 
-    /// Stores the result of a re-evaluation that confirmed the decision. If people decided, only the vehicle data is updated.
+    /// Stores the result of a re-evaluation that confirmed the decision. If people decided, only the vehicle data and the last day
+    /// to ship are updated.
     pub(super) async fn store_updated_decision(
         &self,
         claim: &CaseClaim,
@@ -197,12 +198,16 @@ impl Worker {
 
         let vehicle = evidence.vehicle_summary();
         let decision = tracked.case.decision.as_ref();
-        let (outputs, event) = if decision.is_some_and(|decision| decision.decided_by != ENGINE) {
-            (Vec::new(), AuditEvent::new("VEHICLE_CHANGED"))
-        } else {
+        let (outputs, event) = if decision.is_none_or(|decision| decision.decided_by == ENGINE) {
             self.rebuild_decision(&claim.tenant, &mut tracked.case, *evidence)
+        } else if tracked.case.has_unjudged_trip {
+            self.update_last_day_to_ship(&claim.tenant, &mut tracked.case, *evidence);
+            (Vec::new(), AuditEvent::new("DECIDED_AGAIN"))
+        } else {
+            (Vec::new(), AuditEvent::new("VEHICLE_CHANGED"))
         };
         tracked.case.vehicle = vehicle;
+        tracked.case.has_unjudged_trip = false;
 
         let mut updates = [CaseUpdate {
             claim: claim.clone(),
@@ -219,6 +224,15 @@ impl Worker {
             return Err(Error::LeaseLost { id: claim.id });
         }
         Ok(tracked.mark_as_stored())
+    }
+
+    /// A longer voyage must begin earlier, also under a decision that people made. Their last day is never extended.
+    fn update_last_day_to_ship(&self, tenant: &Tenant, case: &mut Case, evidence: EvidenceSet) {
+        let for_new_trip = self.judge.build_decision(tenant, case, evidence);
+        let last_day = for_new_trip.and_then(|decision| decision.ship_by);
+        if let Some(decision) = &mut case.decision {
+            decision.ship_by = decision.ship_by.into_iter().chain(last_day).min();
+        }
     }
 
     /// Replaces the decision of a case by one under the rule packs now in force, and journals its steps. Returns the step outputs

@@ -179,6 +179,9 @@ pub struct Case {
     pub has_attested_arrival: bool,
     /// The planned trip.
     pub trip: Trip,
+    /// True from a change of the trip until the case has been judged for it.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub has_unjudged_trip: bool,
     /// Declared facts.
     pub declared: DeclaredFacts,
     /// Current state.
@@ -332,6 +335,7 @@ impl Case {
             by_authority: std::collections::BTreeSet::new(),
             has_attested_arrival: false,
             trip,
+            has_unjudged_trip: false,
             declared,
             state: State::Draft,
             documents: Vec::new(),
@@ -420,6 +424,7 @@ impl Case {
 
         match event {
             Event::Submit => {
+                self.has_unjudged_trip = false;
                 self.applied_on = None;
                 self.accepted_change = None;
                 self.settled_questions.clear();

@@ -46,6 +46,8 @@ pub enum ContradictionSeverity {
 pub enum Remedy {
     /// The exporter corrects the trip.
     Trip,
+    /// Nothing is wrong: the exporter applies later, or ships earlier.
+    Wait,
     /// The registration certificate is read again and the registry corrected.
     Registration,
     /// The inspection body corrects its report, or tests again.
@@ -145,6 +147,15 @@ pub fn find_impossible_dates(trip: &Trip) -> Vec<Contradiction> {
     contradictions
         .retain(|contradiction| contradiction.severity == ContradictionSeverity::Impossible);
     contradictions
+}
+
+/// True if this is the id of a reason that the days of a trip cannot be right.
+pub fn is_impossible_trip(rule_id: &str) -> bool {
+    table::CHECKS.iter().any(|check| {
+        check.remedy == Remedy::Trip
+            && check.severity == ContradictionSeverity::Impossible
+            && rule_id.strip_prefix(RULE_ID_PREFIX) == Some(check.id)
+    })
 }
 
 /// Returns a contradiction if the licence, and with it the certificate, ends before the planned departure.
@@ -375,6 +386,11 @@ impl Remedy {
                 "exporter",
                 "correct the trip and submit again",
                 "请更正行程后重新提交",
+            ),
+            Self::Wait => (
+                "exporter",
+                "apply for the licence later, or ship earlier",
+                "请推迟申领许可证，或提前发运",
             ),
             Self::Registration => (
                 "exporter",

@@ -85,6 +85,18 @@ pub enum BatchWarning {
 }
 
 impl Batch {
+    /// Copies the trips of these cases into their lines. The cases need no documents.
+    pub fn update_shipments(&mut self, cases: &[Case]) {
+        for line in &mut self.lines {
+            if let Some(case) = cases.iter().find(|case| case.id == line.case) {
+                line.shipment = Shipment {
+                    contract: std::mem::take(&mut line.shipment.contract),
+                    ..Shipment::from_case(case)
+                };
+            }
+        }
+    }
+
     /// Finds what could make the authority refuse the licence application, or make the licence end before a car departs. Empty
     /// once the batch is licensed or cancelled.
     pub fn find_warnings(&self, today: Date) -> Vec<BatchWarning> {

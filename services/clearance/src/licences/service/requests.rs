@@ -34,6 +34,8 @@ pub(crate) struct RecordLicenceRequest {
     pub(crate) request_id: String,
     pub(crate) batch_id: Uuid,
     pub(crate) record: LicenceInput,
+    /// True if an open batch is submitted together with its licence.
+    pub(crate) submits_open_batch: bool,
 }
 
 pub(crate) struct CancelBatchRequest {

@@ -15,7 +15,7 @@ use crate::licences::domain::LicenceScheduleLine;
 
 impl Licences {
     /// Reasons why these cases cannot be submitted on this date. A vehicle may have left meanwhile. The rules are evaluated again
-    /// for cases decided for another date, or whose exporter's compliance status changed.
+    /// for cases decided for another date or trip, or whose exporter's compliance status changed.
     pub(crate) async fn find_submission_problems(
         &self,
         tenant: &Tenant,
@@ -49,7 +49,9 @@ impl Licences {
             .into_iter()
             .zip(compliance_statuses)
             .filter(|(case, compliance)| {
-                case.application_date() != Some(day) || case.compliance != *compliance
+                case.application_date() != Some(day)
+                    || case.has_unjudged_trip
+                    || case.compliance != *compliance
             })
             .map(|(case, _)| case.id)
             .collect();

@@ -50,7 +50,7 @@ pub enum TaskState {
     Blocked,
     /// The exporter can do it now.
     ToDo,
-    /// Another party must act.
+    /// Another party must act, or a day must come.
     Waiting,
     /// An earlier task must be done first.
     NotYet,
@@ -282,6 +282,7 @@ pub fn is_decision_current(stored: &Case, current: &Case, gathered: &GatheredEvi
     let inspection = gathered.inspection.as_ref();
 
     let has_same_terms = stored.exporter == current.exporter
+        && !stored.has_unjudged_trip
         && stored.trip == current.trip
         && stored.declared == current.declared
         && stored.compliance == current.compliance;

@@ -104,7 +104,7 @@ impl Trade {
         })
     }
 
-    /// Stores a new version of a contract. Fails if a non-empty `etag` is outdated.
+    /// Stores a new version of a contract, and gives its submitted cars the new trip. Fails if a non-empty `etag` is outdated.
     pub(crate) async fn update_contract(
         &self,
         caller: &Caller,
@@ -144,6 +144,8 @@ impl Trade {
                 now: contract.version.to_string(),
             });
         }
+
+        self.update_trips(caller, contract.id).await?;
         Ok(ContractView {
             contract,
             car_count,

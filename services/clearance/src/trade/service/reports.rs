@@ -128,7 +128,7 @@ impl Trade {
         Err(PermissionObstacle::AuthorityRequired { matter }.into())
     }
 
-    /// Records a licence on the exporter's word, submitting the batch first if it is still open.
+    /// Records a licence on the exporter's word. A batch that is still open is submitted with it.
     pub(crate) async fn report_licence(
         &self,
         caller: &Caller,
@@ -169,15 +169,11 @@ impl Trade {
             return Err(PermissionObstacle::SecondRecordingRequired { matter }.into());
         }
 
-        if batch.state == BatchState::Open {
-            self.licences
-                .submit_batch(caller, (String::new(), batch_id))
-                .await?;
-        }
         let request = RecordLicenceRequest {
             request_id,
             batch_id,
             record,
+            submits_open_batch: true,
         };
         self.licences.record_licence(caller, request).await
     }

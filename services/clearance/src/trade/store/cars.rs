@@ -11,10 +11,11 @@ use uuid::Uuid;
 
 use super::TradeStore;
 use crate::cases::domain::Case;
-use crate::cases::store::case::{AuditEntry, TrackedCase};
+use crate::cases::domain::peer_events::AffectedCases;
+use crate::cases::store::case::{AuditEntry, TrackedCase, lock_cases};
 use crate::cases::store::case_write::CaseWrite;
 use crate::cases::store::exports::ExportGate;
-use crate::cases::store::write::insert_cases;
+use crate::cases::store::write::{insert_cases, write_cases};
 use crate::cases::store::{AuditEvent, ChangeContext, follow};
 use crate::error::Error;
 use crate::trade::domain::CarTerms;
@@ -95,6 +96,39 @@ impl TradeStore {
                 }
             }
             Ok(results)
+        })
+    }
+
+    /// Changes the trips of cases, and asks the worker to judge them again. `change` returns false for a case that it leaves alone.
+    pub(crate) async fn change_trips(
+        &self,
+        context: &ChangeContext,
+        ids: &[Uuid],
+        change: &(dyn Fn(&mut Case) -> bool + Send + Sync),
+    ) -> Result<(), Error> {
+        let tenant = &context.tenant;
+
+        storage::transaction!(self.db, Error, |tx| {
+            let mut changed = lock_cases(tx, tenant, ids, &[]).await?;
+            changed.retain_mut(|tracked| change(&mut tracked.case));
+
+            let lines: Vec<AuditEntry> = changed
+                .iter()
+                .map(|tracked| AuditEntry::new(&tracked.case, AuditEvent::new("TRIP_CHANGED")))
+                .collect();
+            let vehicles: Vec<AffectedCases> = changed
+                .iter()
+                .map(|tracked| AffectedCases::Vin(tracked.case.vin.to_string()))
+                .collect();
+            let mut writes: Vec<CaseWrite<'_>> = changed
+                .iter_mut()
+                .zip(&lines)
+                .map(|(tracked, line)| CaseWrite::new(tenant, tracked, std::slice::from_ref(line)))
+                .collect();
+
+            write_cases(tx, self.format, context, &mut writes).await?;
+            follow::mark_for_reevaluation(tx, tenant, &vehicles).await?;
+            Ok(())
         })
     }
 

@@ -68,7 +68,7 @@ pub(super) async fn show_car(address::Car(case_id): address::Car, context: PageC
         notice: describe_saved_cars(&context),
         name: car.localized_name(&context.request.locale()),
         destination: context.market_name(&car.destination).await,
-        stage: label_stage_of_car(&car, language),
+        stage: label_stage_of_car(&car, &context.request.locale()),
         stage_class: stage_css_class(&car),
         next_step: next_step.map(|task| Step::new(task, &context)),
         button: button.map(StepButton::primary),
@@ -257,6 +257,14 @@ fn list_task_links(car: &Car, task: &Task, context: &PageContext) -> Vec<Link> {
         _ => {}
     }
 
+    // A car that waits for its day, or that the destination refuses, may go with other days.
+    let may_depend_on_trip = task.not_before.is_some()
+        || task.kind() == TaskKind::Decision && task.state() == TaskState::Blocked;
+    add_link(
+        is_exporter && may_depend_on_trip && !car.contract_id.is_empty(),
+        address::Contract(&car.contract_id).into(),
+        text!(language, "exporter-task-action-change-trip"),
+    );
     add_link(
         !task.reasons.is_empty(),
         address::Case(&car.case_id).into(),

@@ -118,7 +118,7 @@ fn build_row(car: &Car, markets: &MarketNameList, context: &PageContext) -> CarR
         vin: car.vin.clone(),
         destination: market_name_or_code(markets, &car.destination).to_owned(),
         contract: car.contract_number.clone(),
-        stage: label_stage_of_car(car, context.request.language),
+        stage: label_stage_of_car(car, &context.request.locale()),
         stage_class: stage_css_class(car),
         step: (car.next_step.as_ref())
             .map(|task| Step::new(task, context))

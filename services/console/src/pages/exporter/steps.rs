@@ -8,7 +8,9 @@ use super::form_page::{Link, label_code};
 use super::selection::CarExt as _;
 use crate::address::{self, Url};
 use crate::api_date::format_api_date;
+use crate::locale::Locale;
 use crate::pages::PageContext;
+use crate::pages::shipping::first_day_to_apply;
 
 /// A task in words: what is to do, by whom, and by when.
 #[derive(Default)]
@@ -77,8 +79,17 @@ pub(super) fn label_stage(stage: Stage, language: Language) -> String {
     label_code("exporter", stage.as_str_name(), language)
 }
 
-/// The stage of a car in words. For a closed car they say why it was closed.
-pub(super) fn label_stage_of_car(car: &Car, language: Language) -> String {
+/// The stage of a car in words. They say for which day it waits, or why it was closed.
+pub(super) fn label_stage_of_car(car: &Car, locale: &Locale) -> String {
+    let language = locale.language;
+    if let Some(day) = first_day_to_apply(car) {
+        return text!(
+            language,
+            "exporter-waits-until",
+            day = locale.format_day(Some(day))
+        );
+    }
+
     match car.case_state() {
         CaseState::Expired => text!(language, "exporter-closed-expired").to_owned(),
         CaseState::Withdrawn => text!(language, "exporter-closed-withdrawn").to_owned(),
@@ -95,6 +106,7 @@ pub(super) fn stage_css_class(car: &Car) -> &'static str {
 
     match car.stage() {
         _ if is_stopped => "blocked",
+        _ if first_day_to_apply(car).is_some() => "waiting",
         Stage::Refused => "blocked",
         Stage::Preparation | Stage::LicenceApplication => "todo",
         Stage::Inspection | Stage::DeregistrationDue => "waiting",
@@ -144,6 +156,8 @@ impl StepButton {
 
         let for_all = |page: Url| Some(url_with_selected_cars(page, cars));
         let is_one_batch = cars.iter().all(|car| car.batch_id == first.batch_id);
+        let is_one_contract = !first.contract_id.is_empty()
+            && cars.iter().all(|car| car.contract_id == first.contract_id);
         let url = match task.action() {
             TaskAction::Submit => None,
             TaskAction::RegisterVehicle | TaskAction::CompleteVehicle => {
@@ -163,6 +177,9 @@ impl StepButton {
             TaskAction::EnterExit => for_all(address::Exits.into()),
             TaskAction::EnterDeregistration => for_all(address::Deregistrations.into()),
             TaskAction::SettleExpiry => for_all(address::ExpiredCars.into()),
+            TaskAction::ChangeTrip if is_one_contract => {
+                Some(address::Contract(&first.contract_id).into())
+            }
             _ => return None,
         };
 

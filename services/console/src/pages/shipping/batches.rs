@@ -13,8 +13,8 @@ use tongguan_language::{Language, text};
 use super::licence_recorder::{LicenceRecorder, fetch_licence_recorder_role};
 use super::papers::{PaperList, PaperScope};
 use super::selection::{
-    CarRow, case_ids, fetch_selected_cars, fetch_selected_or_eligible_cars, format_car_name,
-    list_failures,
+    CarRow, case_ids, fetch_selected_cars, fetch_selected_or_eligible_cars, first_day_to_apply,
+    format_car_name, list_failures,
 };
 use super::step_page::BulkStep;
 use super::{post_change_without_key, success_notice_from_query, with_success_notice};
@@ -137,8 +137,13 @@ pub(super) async fn show_new_batches(_: address::NewBatches, context: PageContex
     let rows = cars
         .iter()
         .map(|car| {
-            CarRow::new(car, &locale)
-                .exclude_if_blocked(reason_car_cannot_join_batch(car, locale.language))
+            let mut row = CarRow::new(car, &locale);
+            if let Some(day) = first_day_to_apply(car) {
+                let day = locale.format_day(Some(day));
+                row.is_ticked = false;
+                row.problem = text!(locale.language, "exporter-waits-until", day = day);
+            }
+            row.exclude_if_blocked(reason_car_cannot_join_batch(car, locale.language))
         })
         .collect();
     batch_creation_step(locale.language).show(&context, Form::new(locale.language), rows)

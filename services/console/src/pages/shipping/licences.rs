@@ -4,9 +4,7 @@ use askama::Template;
 use http::StatusCode;
 use serde_json::Value;
 use tongguan_api::clearance::v1::licence_batch::State;
-use tongguan_api::clearance::v1::{
-    LicenceBatch, RecordLicenceRequest, ReportLicenceRequest, SubmitLicenceBatchRequest,
-};
+use tongguan_api::clearance::v1::{LicenceBatch, RecordLicenceRequest, ReportLicenceRequest};
 use tongguan_language::text;
 
 use super::batches::{awaits_licence, batch_title, list_warnings};
@@ -211,7 +209,7 @@ pub(super) async fn enter_licences(_: address::Licences, context: PageContext) -
     waiting.show(&context, form, notice)
 }
 
-/// Sends the licence of one batch. An officer records it, and first submits a batch that is still open; an exporter reports it.
+/// Sends the licence of one batch. An officer records it, and with it submits a batch that is still open; an exporter reports it.
 async fn send_licence(
     context: &PageContext,
     recorder: LicenceRecorder,
@@ -226,17 +224,13 @@ async fn send_licence(
         return Ok(());
     }
 
-    if batch.state() == State::Open {
-        let _batch: Value = context
-            .post_idempotent_change(&path("submit"), &SubmitLicenceBatchRequest::default())
-            .await?;
-    }
     let record = RecordLicenceRequest {
         licence_number: licence.licence_number,
         issuer: licence.issuer,
         issued: licence.issued,
         valid_until: licence.valid_until,
         quantity: licence.quantity,
+        submit_open_batch: batch.state() == State::Open,
         ..Default::default()
     };
     let _batch: Value = context

@@ -3,6 +3,7 @@
 use tongguan_answer::words::make_name;
 use tongguan_api::clearance::v1::{Car, CarResult, Stage};
 use tongguan_api::common::v1::Problem;
+use tongguan_api::google::r#type::Date;
 use tongguan_language::text;
 
 use crate::api::{ApiError, refusal_error};
@@ -26,6 +27,8 @@ pub(super) struct CarRow {
     pub(super) licence_number: String,
     /// False if the car cannot take the step.
     pub(super) is_eligible: bool,
+    /// False if the car can take the step, but should not yet.
+    pub(super) is_ticked: bool,
     /// Why the car cannot take the step, or why the step failed; empty if there is no such reason.
     pub(super) problem: String,
 }
@@ -41,6 +44,7 @@ impl CarRow {
             commodity_code: car.commodity_code.clone(),
             licence_number: car.licence_number.clone(),
             is_eligible: true,
+            is_ticked: true,
             problem: String::new(),
         }
     }
@@ -53,6 +57,11 @@ impl CarRow {
         }
         self
     }
+}
+
+/// The day for which a car waits before its licence can be applied for; `None` if it need not wait.
+pub(in crate::pages) fn first_day_to_apply(car: &Car) -> Option<&Date> {
+    car.next_step.as_ref()?.not_before.as_ref()
 }
 
 /// Make, model and year, as far as they are known. The year is 0 if unknown.

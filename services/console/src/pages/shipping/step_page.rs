@@ -39,6 +39,13 @@ impl StepPage {
         self.rows.iter().any(|row| row.is_eligible)
     }
 
+    fn count_ticked_cars(&self) -> usize {
+        self.rows
+            .iter()
+            .filter(|row| row.is_eligible && row.is_ticked)
+            .count()
+    }
+
     fn is_full(&self) -> bool {
         self.rows.len() >= MAX_CARS
     }

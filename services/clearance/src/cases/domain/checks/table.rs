@@ -69,7 +69,7 @@ pub(super) const CHECKS: &[ConsistencyCheck] = &[
     // Documents that must last until the vehicle leaves.
     check("REPORT-ENDS-BEFORE-DEPARTURE", Doubtful, Order(DEPARTURE, REPORT_END), Remedy::Inspection),
     check(SHORT_LICENCE, Doubtful, Order(DEPARTURE, LICENCE_END), Remedy::Trip),
-    check("LICENCE-CANNOT-LAST", Unusual, Order(DEPARTURE, LONGEST_LICENCE), Remedy::Trip),
+    check("LICENCE-CANNOT-LAST", Unusual, Order(DEPARTURE, LONGEST_LICENCE), Remedy::Wait),
     // History of the vehicle.
     check("FIRST-REGISTERED-IN-FUTURE", Impossible, Order(FIRST_REGISTERED, SUBMITTED), Remedy::Registration),
     check("REGISTERED-BEFORE-MANUFACTURE", Impossible, Order(MANUFACTURED, FIRST_REGISTERED), Remedy::Registration),

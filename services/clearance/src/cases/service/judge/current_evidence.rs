@@ -45,7 +45,7 @@ impl CurrentEvidence {
         change.or_else(|| self.overridden_ban.clone())
     }
 
-    /// True if the vehicle, inspection, compliance status, application date and rule packs are still those with which the case
+    /// True if the vehicle, inspection, compliance status, trip, application date and rule packs are still those with which the case
     /// was decided. Evaluating the rules again would then give the same decision.
     pub(super) fn matches_decision(&self, case: &Case, in_force: &PackDigests) -> bool {
         let Some(decision) = &case.decision else {
@@ -78,6 +78,7 @@ impl CurrentEvidence {
 
         has_same_report_end
             && has_same_packs
+            && !case.has_unjudged_trip
             && case.compliance == self.compliance
             && decision.is_for_application_date(case.application_date())
             && matches_journal(StepKind::Registry, to_json(&self.gathered.vehicle))

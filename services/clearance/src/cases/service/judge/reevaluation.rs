@@ -28,7 +28,7 @@ pub(crate) enum Reevaluation {
 /// A case against whose car nothing stands.
 pub(crate) struct ApprovedCase {
     pub(crate) approval: Approval,
-    /// The evidence for an updated decision, if packs, application date, compliance status or vehicle data changed.
+    /// The evidence for an updated decision, if packs, trip, application date, compliance status or vehicle data changed.
     pub(crate) update: Option<Box<EvidenceSet>>,
     /// The inspection whose body must still confirm values; empty if there is none.
     pub(crate) inspection_to_confirm: String,
@@ -127,5 +127,5 @@ fn is_outdated(case: &Case, evidence: &EvidenceSet) -> bool {
                 || evidence.rule_pack_references() != decision.packs
                 || !decision.is_for_application_date(case.application_date()))
     });
-    needs_new_decision || evidence.vehicle_summary() != case.vehicle
+    needs_new_decision || case.has_unjudged_trip || evidence.vehicle_summary() != case.vehicle
 }

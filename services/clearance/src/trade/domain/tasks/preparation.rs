@@ -7,6 +7,7 @@ use super::{
     Assessment, MissingItem, Task, TaskAction, TaskKind, TaskListInput, TaskParty, TaskState,
     application_period,
 };
+use crate::cases::domain::checks;
 use crate::cases::domain::decision::{DecisionOutcome, Reason, ReasonSeverity, RequestedDocument};
 use crate::cases::domain::document::DocumentKind;
 use crate::cases::domain::evidence::{InspectionEvidence, MissingFact, VehicleEvidence};
@@ -382,7 +383,12 @@ fn decision_task(earlier_tasks: &[Task], assessment: &Assessment) -> Task {
     let reasons = find_reasons(assessment, |reason| {
         reason.severity == ReasonSeverity::NeedsInformation
     });
-    let task = if reasons.iter().any(is_for_exporter_to_correct) {
+    let task = if reasons
+        .iter()
+        .any(|reason| checks::is_impossible_trip(reason.rule_id()))
+    {
+        Task::to_do(KIND, TaskAction::ChangeTrip)
+    } else if reasons.iter().any(is_for_exporter_to_correct) {
         Task::to_do(KIND, TaskAction::ResolveObstacle)
     } else if assessment.is_decided {
         Task::waiting(KIND, TaskAction::Decide, TaskParty::Officer)

@@ -1,7 +1,8 @@
 //! The tasks after the decision: licence, exit and deregistration.
 
 use super::{
-    Task, TaskAction, TaskKind, TaskListInput, TaskParty, application_period, last_day_to_ship,
+    Task, TaskAction, TaskKind, TaskListInput, TaskParty, TaskState, application_period,
+    last_day_to_ship,
 };
 use crate::cases::domain::case::Case;
 use crate::cases::domain::decision::ReasonSeverity;
@@ -46,6 +47,9 @@ fn application_task(situation: TaskListInput<'_>, action: TaskAction) -> Task {
     if let Some(period) = application_period(situation) {
         task.set_due_for_application(period);
         task.not_before = period.not_before;
+        if period.not_before.is_some() {
+            task.state = TaskState::Waiting;
+        }
     }
     task
 }
@@ -161,6 +165,8 @@ mod tests {
         let this_year = licence_task_in_december(date!(2026 - 12 - 31));
         let next_year = licence_task_in_december(date!(2027 - 02 - 15));
 
+        assert_eq!(this_year.state, TaskState::ToDo);
+        assert_eq!(next_year.state, TaskState::Waiting);
         assert_eq!(this_year.not_before, None);
         assert_eq!(this_year.due, Some(date!(2026 - 12 - 28)));
         assert_eq!(next_year.not_before, Some(date!(2027 - 01 - 01)));
