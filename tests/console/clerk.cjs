@@ -1,13 +1,12 @@
 // What an export clerk does in the browser from the set-up to the submission, in Chinese. Each step takes a user of `exporter.cjs`.
 "use strict";
 const { assert } = require("./common.cjs");
-const { awaitWorkerResult } = require("./waiting.cjs");
+const { CHINA_OFFSET_MS, awaitWorkerResult } = require("./waiting.cjs");
 
 const COMPANY = { name: "新疆示例汽车出口有限公司", code: "91654004MA8TGD002K" };
 const BODY = { name: "霍尔果斯示例机动车检测有限公司", code: "91654004MA8TGD012L" };
 const PASSWORD = "correct horse battery";
 const DAY_MS = 86_400_000;
-const CHINA_OFFSET_MS = 8 * 3_600_000;
 
 /** The day in China that is this many days from today, as YYYY-MM-DD. */
 const dayIn = (days) => new Date(Date.now() + CHINA_OFFSET_MS + days * DAY_MS).toISOString().slice(0, 10);

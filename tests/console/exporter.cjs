@@ -9,7 +9,7 @@ const { chromium } = require("playwright-core");
 const clerk = require("./clerk.cjs");
 const shipping = require("./shipping.cjs");
 const { assert, check, folder, sound, widths } = require("./common.cjs");
-const { TIMEOUT_MS } = require("./waiting.cjs");
+const { TIMEOUT_MS, awaitNewYearIfNear } = require("./waiting.cjs");
 
 /** What fifty cars under one contract may cost the clerk. */
 const BUDGET = { clicks: 100, fields: 40 };
@@ -76,6 +76,7 @@ const openUser = async (browser, viewport, inspectPage) => {
 
 /** Runs `work` with a clerk and an inspector on a new installation. If it fails, the error says what the clerk saw. */
 const onNewInstallation = async (browser, viewport, inspectPage, work) => {
+  await awaitNewYearIfNear();
   const { program, printedLink } = await startProgram();
   const user = await openUser(browser, viewport, inspectPage);
   const inspector = await openUser(browser, viewport, inspectPage);

@@ -1,11 +1,14 @@
 // Waits for what a service's worker does after the request that asked for it.
 "use strict";
+const { setTimeout } = require("node:timers/promises");
 const { errors } = require("playwright-core");
 
 /** Long enough that a busy machine is not taken for an outage. */
 const TIMEOUT_MS = 60_000;
 const RELOAD_INTERVAL_MS = 2_000;
 const SHORT_RELOAD_INTERVAL_MS = 200;
+const LONGEST_EXPORT_MS = 15 * 60_000;
+const CHINA_OFFSET_MS = 8 * 3_600_000;
 
 /**
  * Waits until the page shows `target` and no work in progress, so that it cannot reload itself during the next step.
@@ -47,4 +50,11 @@ const reloadUntilShown = async (page, target) => {
   }
 };
 
-module.exports = { TIMEOUT_MS, awaitWorkerResult, reloadUntilShown };
+/** Waits for the new year in China if it begins before an export can end: every licence and certificate ends with its year. */
+const awaitNewYearIfNear = async () => {
+  const year = new Date(Date.now() + CHINA_OFFSET_MS).getUTCFullYear();
+  const remaining = Date.UTC(year + 1, 0, 1) - CHINA_OFFSET_MS - Date.now();
+  if (remaining < LONGEST_EXPORT_MS) await setTimeout(remaining + 1_000);
+};
+
+module.exports = { CHINA_OFFSET_MS, TIMEOUT_MS, awaitNewYearIfNear, awaitWorkerResult, reloadUntilShown };

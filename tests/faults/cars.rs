@@ -15,7 +15,7 @@ use tongguan::load::fleet::Fleet;
 use tongguan_api::clearance::v1::Trip;
 use tongguan_certificate::Verdict;
 use tongguan_rpc::wire;
-use tongguan_vocabulary::{Clock, Tenant};
+use tongguan_vocabulary::{Clock, Tenant, day_in_china};
 
 use crate::border::CustomsClient;
 use crate::ledger::CallLedger;
@@ -212,6 +212,19 @@ fn move_export_to_today(mut car: Dossier, offset: Duration) -> Dossier {
     shift_message_dates(&mut car.documents, offset);
     leave_this_year(&mut car.trip);
     car
+}
+
+/// Waits for the new year if it begins before a test can end. The processes follow the system clock, and every licence and
+/// certificate ends with its year.
+pub(crate) async fn wait_for_new_year_if_near() {
+    const LONGEST_TEST: Duration = Duration::minutes(15);
+
+    let clock = Clock::system();
+    let year_of_end = day_in_china(clock.now() + LONGEST_TEST).year();
+    let mut ticks = tokio::time::interval(std::time::Duration::from_secs(1));
+    while clock.today_in_china().year() < year_of_end {
+        ticks.tick().await;
+    }
 }
 
 /// Moves the departure to 31 December at the latest: a licence of this year ends then, and must cover the departure.

@@ -11,6 +11,7 @@ use tongguan::Role;
 use tongguan_api::registry::v1 as registry;
 use tongguan_api::registry::v1::vehicle_registry_client::VehicleRegistryClient;
 use tongguan_rpc::Channel;
+use tongguan_testkit::read_number;
 
 use crate::cars::{Callers, CarResult};
 use crate::cluster::PostgresCluster;
@@ -32,11 +33,6 @@ pub(crate) struct KillSchedule {
 impl KillSchedule {
     /// Returns a schedule with `kills` kills, or with the number from the environment.
     fn from_environment(kills: u64) -> Self {
-        #[expect(
-            clippy::disallowed_methods,
-            reason = "an environment variable sets the length of the long test"
-        )]
-        let read_number = |name: &str| std::env::var(name).ok()?.parse().ok();
         let schedule = Self {
             seed: read_number("TONGGUAN_TEST_SEED").unwrap_or(8),
             ..Self::with_kills(read_number("TONGGUAN_TEST_KILLS").unwrap_or(kills))

@@ -76,6 +76,8 @@ impl Deployment {
         variables: &[(&str, &str)],
         database: impl AsyncFn(Role) -> Option<String>,
     ) -> Self {
+        crate::cars::wait_for_new_year_if_near().await;
+
         let records = Tasks::new();
         let files = Fleet::from_samples().unwrap().simulator_config();
         let simulator = simulate(files, &records).await.unwrap();

@@ -18,6 +18,7 @@ mod cluster;
 mod collector;
 mod crash;
 mod databases;
+mod days;
 mod deployment;
 mod doctor;
 mod external_systems;

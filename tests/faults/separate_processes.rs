@@ -21,7 +21,7 @@ use tongguan_testkit::databases::postgres_url;
 use tongguan_vocabulary::Clock;
 use tonic::codegen::Service as _;
 
-use crate::cars::leave_this_year;
+use crate::cars::{leave_this_year, wait_for_new_year_if_near};
 use crate::split_suite::{SplitSuite, connect_with_tls};
 use crate::test_network::TestNetwork;
 
@@ -29,7 +29,9 @@ use crate::test_network::TestNetwork;
 const OWNER: [&str; 3] = ["欧阳金丝雀", "110101199003070011", "+8617000000000"];
 
 /// Loads a sample and moves all its dates by the days that have passed since the sample's own date.
-fn sample_dated_today(name: &str) -> Dossier {
+async fn sample_dated_today(name: &str) -> Dossier {
+    wait_for_new_year_if_near().await;
+
     let samples = dossier::samples();
     let (_, text) = samples
         .iter()
@@ -262,7 +264,10 @@ async fn trigger_remaining_metrics(split_suite: &mut SplitSuite, vin: &str) {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn six_processes_clear_a_car_and_telemetry_has_no_personal_data() {
-    let dossiers = ["01-", "36-"].map(sample_dated_today);
+    let dossiers = [
+        sample_dated_today("01-").await,
+        sample_dated_today("36-").await,
+    ];
     let mut split_suite =
         SplitSuite::start(&TestNetwork::Loopback, &dossiers, "1.0", async || None).await;
     let [dossier, refused] = &dossiers;
@@ -322,7 +327,7 @@ async fn six_processes_clear_a_car_and_telemetry_has_no_personal_data() {
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "needs a PostgreSQL cluster: tests/run all starts one"]
 async fn certificate_issuance_is_traced_even_with_a_sample_rate_of_zero() {
-    let dossier = sample_dated_today("01-");
+    let dossier = sample_dated_today("01-").await;
     let dossiers = std::slice::from_ref(&dossier);
     let split_suite = SplitSuite::start(&TestNetwork::Loopback, dossiers, "0.0", async || {
         Some(postgres_url().await)
@@ -354,7 +359,7 @@ async fn certificate_issuance_is_traced_even_with_a_sample_rate_of_zero() {
 #[ignore = "needs network namespaces: tests/run all asks whether the machine makes them"]
 async fn six_processes_in_six_network_namespaces_clear_a_car() {
     let network = TestNetwork::create_namespaces();
-    let dossiers = [sample_dated_today("01-")];
+    let dossiers = [sample_dated_today("01-").await];
     let split_suite = SplitSuite::start(&network, &dossiers, "0.0", async || None).await;
 
     assert!(clear_car(&split_suite, &dossiers[0]).await.is_some());

@@ -42,6 +42,7 @@ macro_rules! on_own_installation {
 }
 
 // After the macro, which it uses too.
+mod advice;
 mod expiry;
 mod papers;
 mod trips;

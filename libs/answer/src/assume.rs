@@ -2,6 +2,7 @@
 
 mod history;
 mod open_powertrain;
+mod trip;
 mod unread;
 
 use time::Date;
@@ -9,25 +10,11 @@ use tongguan_api::common::v1::Need;
 use tongguan_rules::{Fact, Facts, Slot, ValueError, day};
 
 use crate::VinFacts;
-use crate::dates::{add_days, parse_day};
+use crate::dates::parse_day;
 use crate::emission::china_stage_required_at_registration;
 pub(crate) use history::known_set_members;
+pub(crate) use trip::{AssumedArrival, DEPARTURE_EVENTS, DESTINATION_EVENTS, stated_departure};
 
-/// Assumed days from the licence application to the arrival, for the licence and the transport, if no trip is planned.
-const USUAL_TRIP_DAYS: i64 = 45;
-/// Number of these days that the transport takes.
-const TRANSPORT_DAYS: i64 = 20;
-/// Steps of the trip before the transport.
-pub(crate) const DEPARTURE_EVENTS: [Fact; 3] = [Fact::Loading, Fact::BillOfLading, Fact::Departure];
-/// Steps of the trip at the destination.
-pub(crate) const DESTINATION_EVENTS: [Fact; 6] = [
-    Fact::Entry,
-    Fact::Declaration,
-    Fact::Clearance,
-    Fact::InspectionAtDestination,
-    Fact::RegistrationAtDestination,
-    Fact::RecordedAtCustoms,
-];
 /// Body types that are always passenger cars.
 const PASSENGER_BODIES: [&str; 7] = [
     "sedan",
@@ -58,6 +45,8 @@ pub(crate) struct CarWithAssumptions {
     /// Facts about the car's condition that nobody stated and that are taken to be good.
     pub(crate) conditions: Vec<Fact>,
     pub(crate) remarks: Vec<Need>,
+    /// `None` if the arrival is stated.
+    pub(crate) assumed_arrival: Option<AssumedArrival>,
     /// Unknown facts that a column of the listing may state. They are never assumed.
     unread: Vec<Fact>,
 }
@@ -162,55 +151,6 @@ impl CarWithAssumptions {
     fn exact_date(&self, fact: Fact) -> Option<Date> {
         let slot = self.facts.slot(fact);
         slot.is_exact().then(|| day::to_date(slot.lo)).flatten()
-    }
-
-    /// Fills in the dates of the trip that nobody stated: the licence application is today, and the car arrives after the
-    /// usual time. The departure and the steps at the destination are dated from that arrival.
-    fn assume_trip_dates(&mut self, today: Date) {
-        // The gateway fills in "today" and "CN" before it calls. They are forgotten and assumed again, so that the answer
-        // lists them as assumptions for every caller.
-        if self.exact_date(Fact::ApplicationDate) == Some(today) {
-            self.facts.forget(Fact::ApplicationDate);
-        }
-        if self.facts.text(Fact::DispatchCountry) == Some("CN") {
-            self.facts.forget(Fact::DispatchCountry);
-        }
-        self.assume_text(Fact::ApplicationDate, &today.to_string());
-        self.assume_text(Fact::DispatchCountry, "CN");
-
-        let application = self.exact_date(Fact::ApplicationDate).unwrap_or(today);
-        let shipment = DEPARTURE_EVENTS
-            .into_iter()
-            .filter_map(|event| day::to_date(self.known_range(event)?.hi))
-            .max();
-        // While application and shipment are still ahead, a document that exists already was issued in time.
-        if application >= today && shipment.is_none_or(|shipment| shipment >= today) {
-            self.facts.accept_undated_documents();
-        }
-
-        let usual_arrival = match shipment {
-            Some(shipment) => add_days(shipment, TRANSPORT_DAYS).max(today),
-            None => add_days(application.max(today), USUAL_TRIP_DAYS),
-        };
-        self.assume_text(Fact::Arrival, &usual_arrival.to_string());
-
-        // These dates follow from the arrival, so the answer mentions only the arrival.
-        let arrival = self.facts.slot(Fact::Arrival);
-        // The usual transport time before the arrival, but not before the application or after the arrival.
-        let departure_for = |arrival| {
-            day::add_days(arrival, -TRANSPORT_DAYS)
-                .max(day::from_date(application))
-                .min(arrival)
-        };
-        for event in DEPARTURE_EVENTS {
-            self.infer_range_silently(event, departure_for(arrival.lo), departure_for(arrival.hi));
-        }
-        for event in DESTINATION_EVENTS {
-            self.infer_range_silently(event, arrival.lo, arrival.hi);
-        }
-
-        // "-" stands for no particular region. A region with rules of its own must be asked for by name.
-        self.infer_silently_if_unknown(Fact::Region, |facts| facts.set_text(Fact::Region, "-"));
     }
 
     /// Assumes that a company imports the car for sale, because nobody has bought it yet.

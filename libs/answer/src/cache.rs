@@ -8,7 +8,7 @@ use time::Date;
 use tongguan_api::common::v1::{MarketAnswer, Need};
 use tongguan_rules::{Fact, Facts, Fingerprint, Pack, Slot};
 
-use crate::assume::CarWithAssumptions;
+use crate::assume::{AssumedArrival, CarWithAssumptions};
 use crate::leaving::{FACTS_READ_BESIDE_EXPORT_RULES, judge_export_from_china};
 use crate::market::{FACTS_READ_BESIDE_MARKET_RULES, judge_market};
 
@@ -42,6 +42,7 @@ struct MarketKey {
     car: CarKey,
     conditions: Vec<Fact>,
     is_importer_assumed: bool,
+    assumed_arrival: Option<AssumedArrival>,
     today: Date,
 }
 
@@ -71,6 +72,7 @@ impl AnswerCache {
             car: car_key,
             conditions: car.conditions.clone(),
             is_importer_assumed: car.is_importer_assumed(),
+            assumed_arrival: car.assumed_arrival,
             today,
         };
         self.markets.get_or_compute(key, judge)

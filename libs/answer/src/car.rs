@@ -1,10 +1,11 @@
 //! Answers the three questions about one car together, in codes and dates.
 
+mod export;
 mod private_buyer;
 
 use time::Date;
 use tongguan_api::common::v1::{Answer, Buyer, CarAnswer, MarketAnswer};
-use tongguan_rules::{Fact, FactSet, Facts, Pack, day};
+use tongguan_rules::{Fact, FactSet, Facts, Pack};
 use tongguan_vocabulary::{add_months, parse_day};
 
 use crate::VinFacts;
@@ -15,10 +16,8 @@ use crate::codes::{
     ASSESSED_VALUE_UNUSED, CHECK_COLUMN, IMPLIED_BY_REGISTRATION, NO_EXPORT, need_from_code,
     remark_with_value,
 };
-use crate::last_licence::add_last_day_to_leave;
-use crate::leaving::{facts_at_application, judge_export_from_china};
+use crate::early_arrival::read_early_arrival;
 use crate::market::{add_uncertain_step, can_change_answer, judge_market};
-use crate::notice::find_review_notice;
 
 /// The rules by which cars are judged on one day.
 pub struct CarJudge<'a> {
@@ -74,9 +73,16 @@ pub fn judge_car_with_charges<'a>(
 impl CarJudge<'_> {
     /// Judges a car for each market and for the export from China, and lists the assumptions that mattered.
     pub fn judge(&self, facts: &Facts, vin: VinFacts<'_>) -> CarAnswer {
-        let car = assume_facts(facts, vin, self.today);
+        let mut car = assume_facts(facts, vin, self.today);
+        // China comes first, because its rules may not allow the assumed day of the application.
+        let (leaving_china, exporter_steps) = self
+            .china_export_pack
+            .map(|pack| self.judge_export(pack, &mut car, facts))
+            .unzip();
 
         let mut answer = CarAnswer {
+            leaving_china,
+            exporter_steps: exporter_steps.unwrap_or_default(),
             markets: self
                 .markets
                 .iter()
@@ -86,7 +92,6 @@ impl CarJudge<'_> {
             assumed: self.list_deciding_assumptions(&car),
             ..CarAnswer::default()
         };
-        self.add_export_answer(&mut answer, &car, facts);
         add_export_ban_remarks(&mut answer.markets, answer.leaving_china.as_ref());
 
         if let Some(tariffs) = self.tariffs {
@@ -102,6 +107,7 @@ impl CarJudge<'_> {
             None => answer.set_only_buyer(Buyer::Company),
         }
         self.mark_far_deadlines(&mut answer);
+        replace_unused_arrival(&mut answer, &car);
         answer
     }
 
@@ -152,30 +158,6 @@ impl CarJudge<'_> {
         answer
     }
 
-    /// Adds whether the car may leave China for the first market, and the exporter's steps.
-    fn add_export_answer(&self, answer: &mut CarAnswer, car: &CarWithAssumptions, stated: &Facts) {
-        let Some(pack) = self.china_export_pack else {
-            return;
-        };
-
-        let destination = self.markets.first().map_or("", |pack| &pack.market);
-        let facts = facts_at_application(car, destination);
-        let (mut leaving_china, mut steps) = match self.cache {
-            Some(cache) => cache.judge_export_from_china(pack, &facts),
-            None => judge_export_from_china(pack, &facts),
-        };
-        leaving_china.notice = find_review_notice(pack, &leaving_china, self.today, |rule| {
-            pack.may_apply(rule, &facts)
-        });
-
-        // The cache cannot tell a stated departure from an assumed one, so this comes after it.
-        let application_year = day::year(facts.slot(Fact::ApplicationDate).lo);
-        add_last_day_to_leave(&mut leaving_china, &mut steps, stated, application_year);
-        adjust_to_stated_facts(&mut leaving_china, car);
-        answer.leaving_china = Some(leaving_china);
-        answer.exporter_steps = steps;
-    }
-
     /// The assumptions that are worth mentioning. One is not if no rule reads its fact, or if it only changes a fee.
     fn list_deciding_assumptions(&self, car: &CarWithAssumptions) -> Vec<String> {
         let packs = self.markets.iter().chain(&self.china_export_pack);
@@ -198,6 +180,41 @@ impl CarJudge<'_> {
             .collect()
     }
 
+    fn read_charge_inputs<'a>(
+        &self,
+        car: &'a CarWithAssumptions,
+        stated: &Facts,
+        tariffs: &'a dyn Tariffs,
+    ) -> ChargeInputs<'a> {
+        ChargeInputs::read(
+            car,
+            stated,
+            tariffs.exchange_rates(),
+            self.today,
+            self.markets.len(),
+        )
+    }
+
+    /// Adds the charges of one market unless it refuses the car. `inputs` are those of the usual trip; a car that must arrive early
+    /// pays the charges of that day.
+    fn add_market_charges(
+        &self,
+        answer: &mut MarketAnswer,
+        pack: &Pack,
+        car: &CarWithAssumptions,
+        stated: &Facts,
+        inputs: &ChargeInputs<'_>,
+        tariffs: &dyn Tariffs,
+    ) {
+        if let Some(day) = read_early_arrival(answer) {
+            let early_car = car.arriving_on(day);
+            let inputs = self.read_charge_inputs(&early_car, stated, tariffs);
+            add_charge_summary(answer, pack, &inputs, tariffs);
+        } else if answer.answer() != Answer::No {
+            add_charge_summary(answer, pack, inputs, tariffs);
+        }
+    }
+
     /// Adds the charges of each market that may admit the car.
     fn add_charges(
         &self,
@@ -206,20 +223,12 @@ impl CarJudge<'_> {
         stated: &Facts,
         tariffs: &dyn Tariffs,
     ) {
-        let inputs = ChargeInputs::read(
-            car,
-            stated,
-            tariffs.exchange_rates(),
-            self.today,
-            self.markets.len(),
-        );
+        let inputs = self.read_charge_inputs(car, stated, tariffs);
         if inputs.has_unused_assessed_value(&self.markets, tariffs) {
             answer.remarks.push(need_from_code(ASSESSED_VALUE_UNUSED));
         }
         for (pack, market_answer) in self.markets.iter().zip(&mut answer.markets) {
-            if market_answer.answer() != Answer::No {
-                add_charge_summary(market_answer, pack, &inputs, tariffs);
-            }
+            self.add_market_charges(market_answer, pack, car, stated, &inputs, tariffs);
         }
 
         let has_amounts = answer
@@ -245,6 +254,31 @@ impl CarJudge<'_> {
                 answer.assumed.push(format_assumption(&car.facts, *fact));
             }
         }
+    }
+}
+
+/// If every answer is for the same early arrival, that day is the assumption.
+fn replace_unused_arrival(answer: &mut CarAnswer, car: &CarWithAssumptions) {
+    let mut days = answer
+        .markets
+        .iter()
+        .chain(&answer.private_buyer)
+        .map(read_early_arrival);
+    let Some(day) = days
+        .next()
+        .flatten()
+        .filter(|first| days.all(|day| day == Some(*first)))
+    else {
+        return;
+    };
+
+    let early = format_assumption(&car.arriving_on(day).facts, Fact::Arrival);
+    if let Some(assumption) = answer
+        .assumed
+        .iter_mut()
+        .find(|code| is_assumption_about(code, Fact::Arrival))
+    {
+        *assumption = early;
     }
 }
 

@@ -23,6 +23,13 @@ pub(crate) const UNREAD_FACT: &str = "unread-fact";
 pub(crate) const POWER_WITHOUT_UNIT: &str = "power-without-unit";
 pub(crate) const ASSESSED_VALUE_UNUSED: &str = "assessed-value-unused";
 pub(crate) const PRIVATE_IMPORT: &str = "importer.kind";
+pub(crate) const COMPANY_IMPORT: &str = "company-import";
+/// Its value is the last day of arrival, which lies before the assumed one.
+pub(crate) const EARLY_ARRIVAL: &str = "early-arrival";
+/// Its value is the first day to apply for the licence.
+pub(crate) const APPLY_FROM: &str = "apply-from";
+/// Its value is the last day to apply, which is too early for the stated departure.
+pub(crate) const DEPARTS_TOO_LATE: &str = "departs-too-late";
 pub(crate) const EMISSION_DOUBTFUL: &str = "emission-doubtful";
 pub(crate) const EMISSION_UNLIKELY: &str = "emission-unlikely";
 pub(crate) const EASIER_IF_LATER: &str = "easier-if-later";

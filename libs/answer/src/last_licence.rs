@@ -1,44 +1,54 @@
-//! Holds the trip against the last export licence that a car can get before China's rules bar it.
+//! Holds the trip against the days on which China's rules allow the application for a licence.
 
+use time::Date;
 use tongguan_api::common::v1::{MarketAnswer, Need};
-use tongguan_rules::{Fact, Facts, day};
-use tongguan_vocabulary::latest_licence_end_date;
+use tongguan_rules::{Fact, Facts};
+use tongguan_vocabulary::{ExportLimits, latest_licence_end_date, licence_due_day};
 
+use crate::assume::stated_departure;
 use crate::codes::{LEAVE_BY, remark_with_value};
 use crate::dates::parse_day;
 use crate::market::add_uncertain_step;
 
 /// The warning that offers an application from 1 January.
 const YEAR_END_RULE: &str = "CN-LIC-8";
-/// The events that show until when the licence must last, the most exact first.
-const EXPORT_EVENTS: [Fact; 4] = [
-    Fact::ExportClearance,
-    Fact::Departure,
-    Fact::BillOfLading,
-    Fact::Loading,
-];
 
-/// Says by when the car must leave, if its stated departure is later than any licence lasts. The same step replaces the advice
-/// to apply in January, if that is too late. `stated` has no assumptions; `application_year` may be one.
-pub(crate) fn add_last_day_to_leave(
+/// The last day on which the authority takes the application that China's answer allows; `None` if it sets no such limit.
+pub(crate) fn last_day_to_apply(answer: &MarketAnswer, today: Date) -> Option<Date> {
+    let limits = ExportLimits {
+        apply_by: parse_day(&answer.until)
+            .filter(|_| answer.until_event == Fact::ApplicationDate.name()),
+        ..ExportLimits::default()
+    };
+    limits.last_day_to_apply(today)
+}
+
+/// False if a licence that is applied for on this day ends before the stated departure, however long the authority takes. In the
+/// last days of December it may issue the licence in January.
+pub(crate) fn may_last_until_departure(application: Date, stated: &Facts) -> bool {
+    let latest_end = latest_licence_end_date(licence_due_day(application));
+    stated_departure(stated).is_none_or(|departure| departure <= latest_end)
+}
+
+/// Moves the last day to apply to a working day. Says by when the car must leave, if its stated departure is later than that
+/// day's licence lasts. The same step replaces the advice to apply in January, if that is too late. `stated` has no assumptions;
+/// `application_year` may be one.
+pub(crate) fn add_last_days(
     answer: &mut MarketAnswer,
     exporter_steps: &mut [Need],
     stated: &Facts,
     application_year: i64,
+    today: Date,
 ) {
-    if answer.until_event != Fact::ApplicationDate.name() {
-        return;
-    }
-    let Some(licence_end) = parse_day(&answer.until).map(latest_licence_end_date) else {
+    let Some(last_day) = last_day_to_apply(answer, today) else {
         return;
     };
+    answer.until = last_day.to_string();
+
+    let licence_end = latest_licence_end_date(last_day);
     let leave_by = remark_with_value(LEAVE_BY, &licence_end.to_string());
 
-    let leaves_too_late = EXPORT_EVENTS
-        .into_iter()
-        .find(|event| stated.is_known(*event))
-        .is_some_and(|event| stated.slot(event).lo > day::from_date(licence_end));
-    if leaves_too_late {
+    if stated_departure(stated).is_some_and(|departure| departure > licence_end) {
         add_uncertain_step(answer, &leave_by.code);
     }
 
@@ -81,7 +91,8 @@ mod tests {
             };
             let mut steps = [need_from_code(YEAR_END_RULE)];
 
-            add_last_day_to_leave(&mut answer, &mut steps, &stated, 2026);
+            let today = time::macros::date!(2026 - 12 - 01);
+            add_last_days(&mut answer, &mut steps, &stated, 2026, today);
 
             let codes: Vec<&str> = answer.needs.iter().map(|need| &*need.code).collect();
             assert_eq!(codes.concat(), needs, "{until} {departure:?}");

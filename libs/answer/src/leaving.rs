@@ -339,6 +339,7 @@ mod tests {
 
         for (departure, steps) in [("2026-12-31", ""), ("2027-01-01", "BY-1")] {
             let mut facts = Facts::new();
+            facts.set_text(Fact::ApplicationDate, "2026-12-02").unwrap();
             facts.set_text(Fact::Departure, departure).unwrap();
 
             let judged = judge_car(Some(&pack), [], &facts, VinFacts::default(), today);

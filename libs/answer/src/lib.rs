@@ -11,6 +11,7 @@ mod charges;
 mod codes;
 mod dates;
 mod deadline;
+mod early_arrival;
 mod emission;
 mod evaluation;
 mod fit;

@@ -5,8 +5,11 @@ use tongguan_api::common::v1::{Answer, MarketAnswer, Outlook};
 use tongguan_rules::{Fact, Facts, Otherwise, Pack, Rule, Status};
 
 use crate::assume::CarWithAssumptions;
-use crate::codes::{CONFIRMATION, EMISSION_CERTIFICATE, NO_RULES, PRIVATE_IMPORT, need_from_code};
+use crate::codes::{
+    COMPANY_IMPORT, CONFIRMATION, EMISSION_CERTIFICATE, NO_RULES, PRIVATE_IMPORT, need_from_code,
+};
 use crate::deadline::add_deadline;
+use crate::early_arrival::{add_early_arrival, find_last_possible_arrival};
 use crate::evaluation::with_usual_documents;
 use crate::judgement::{empty_answer, is_permitted, judge_facts};
 use crate::notice::find_rule_change_or_review_notice;
@@ -16,8 +19,8 @@ use crate::vague_date::judge_each_possible_month;
 const MAX_NEEDS: usize = 5;
 
 /// The facts that [`judge_market`] reads itself, besides those of the rules. A cached answer depends on them.
-pub(crate) const FACTS_READ_BESIDE_MARKET_RULES: [Fact; 2] =
-    [Fact::EmissionChina, Fact::EmissionEuro];
+pub(crate) const FACTS_READ_BESIDE_MARKET_RULES: [Fact; 3] =
+    [Fact::EmissionChina, Fact::EmissionEuro, Fact::ImporterKind];
 
 /// Judges a car with the usual documents for a market, and adds a notice if a rule behind the answer changes soon.
 pub(crate) fn judge_market(pack: &Pack, car: &CarWithAssumptions, today: Date) -> MarketAnswer {
@@ -29,7 +32,7 @@ pub(crate) fn judge_market(pack: &Pack, car: &CarWithAssumptions, today: Date) -
 }
 
 /// Judges whether a market admits the car. A market without rules only gives a question for its authority.
-/// If the importer is only assumed and a company may not import the car, a remark says if a private person may.
+/// If the car is refused on its usual trip, remarks say whether an earlier arrival or the other kind of importer would help.
 fn judge_admission(pack: &Pack, car: &CarWithAssumptions) -> MarketAnswer {
     if pack.rules.is_empty() {
         // Missing data is not permission: somebody must ask the country's authority.
@@ -40,19 +43,39 @@ fn judge_admission(pack: &Pack, car: &CarWithAssumptions) -> MarketAnswer {
         };
     }
 
+    let usual = judge_trip(pack, car);
+    if usual.answer() != Answer::No {
+        return usual;
+    }
+
+    let mut answer = match find_last_possible_arrival(pack, car) {
+        Some(last_day) => {
+            let mut early = judge_trip(pack, &car.arriving_on(last_day));
+            if early.answer() != Answer::No {
+                add_early_arrival(&mut early, car, last_day, &usual.rule);
+            }
+            early
+        }
+        None => usual,
+    };
+
+    let is_private = car.facts.word(Fact::ImporterKind) == Some("individual");
+    if car.is_importer_assumed() && admits_importer(pack, car, "individual", "personal") {
+        answer.remarks.push(need_from_code(PRIVATE_IMPORT));
+    } else if is_private && admits_importer(pack, car, "company", "commercial") {
+        answer.remarks.push(need_from_code(COMPANY_IMPORT));
+    }
+    answer
+}
+
+/// Judges the car for the days of its trip as they are.
+fn judge_trip(pack: &Pack, car: &CarWithAssumptions) -> MarketAnswer {
     let facts = with_usual_documents(car.facts.with_destination(&pack.market).into_owned());
     let judgement = judge_each_possible_month(pack, &facts);
     let mut answer = add_deadline(judgement, pack, &facts, |later| judge_facts(pack, later));
+
     truncate_to_most_relevant_steps(&mut answer, pack);
-
-    if answer.answer() != Answer::No {
-        add_assumed_conditions(&mut answer, pack, &facts, car);
-        return answer;
-    }
-
-    if car.is_importer_assumed() && admits_private_import(pack, &facts) {
-        answer.remarks.push(need_from_code(PRIVATE_IMPORT));
-    }
+    add_assumed_conditions(&mut answer, pack, &facts, car);
     answer
 }
 
@@ -83,17 +106,16 @@ fn requires_step(rule: &Rule, step_code: &str) -> bool {
         || (step_code == EMISSION_CERTIFICATE && rule.reads_fact(Fact::EmissionEuro))
 }
 
-/// Whether the market would admit the car if some private person imported it for personal use.
-fn admits_private_import(pack: &Pack, facts: &Facts) -> bool {
-    let mut private = facts.clone();
-
-    if private.set_text(Fact::ImporterKind, "individual").is_err()
-        || private.set_text(Fact::Purpose, "personal").is_err()
+/// Whether the market would admit the car if some importer of this kind imported it for this purpose.
+fn admits_importer(pack: &Pack, car: &CarWithAssumptions, kind: &str, purpose: &str) -> bool {
+    let mut facts = with_usual_documents(car.facts.with_destination(&pack.market).into_owned());
+    if facts.set_text(Fact::ImporterKind, kind).is_err()
+        || facts.set_text(Fact::Purpose, purpose).is_err()
     {
         return false;
     }
 
-    let answer = judge_facts(pack, &private).answer;
+    let answer = judge_facts(pack, &facts).answer;
     let is_about_importer =
         |code: &str| Fact::from_name(code).is_some_and(|fact| fact.group() == "importer");
     let depends_only_on_importer = answer.answer() == Answer::NeedFact

@@ -3,15 +3,16 @@
 use tongguan_api::common::v1::Need;
 use tongguan_language::text;
 use tongguan_rules::Fact;
+use tongguan_vocabulary::latest_licence_end_date;
 
 use crate::charges::describe_overdue_tariff;
 use crate::codes::{
-    ASSESSED_VALUE_UNUSED, EASIER_IF_EARLIER, EASIER_IF_LATER, EMISSION_DOUBTFUL,
-    EMISSION_UNLIKELY, FUTURE_REGISTRATION, IMPLIED_BY_REGISTRATION, NO_EXPORT, NOT_REGISTERED,
-    POWER_WITHOUT_UNIT, PRIVATE_IMPORT, TARIFF_OVERDUE, UNREAD_COLUMN, UNREAD_FACT,
-    VIN_PLACEHOLDER,
+    APPLY_FROM, ASSESSED_VALUE_UNUSED, COMPANY_IMPORT, DEPARTS_TOO_LATE, EARLY_ARRIVAL,
+    EASIER_IF_EARLIER, EASIER_IF_LATER, EMISSION_DOUBTFUL, EMISSION_UNLIKELY, FUTURE_REGISTRATION,
+    IMPLIED_BY_REGISTRATION, NO_EXPORT, NOT_REGISTERED, POWER_WITHOUT_UNIT, PRIVATE_IMPORT,
+    TARIFF_OVERDUE, UNREAD_COLUMN, UNREAD_FACT, VIN_PLACEHOLDER,
 };
-use crate::dates::{format_month, parse_day};
+use crate::dates::{format_day, format_month, parse_day};
 use crate::{Language, words};
 
 /// Puts a remark into words, and removes the value from its code.
@@ -32,6 +33,18 @@ pub(crate) fn render_remark(remark: &mut Need, language: Language) {
         POWER_WITHOUT_UNIT => text!(language, "answer-remark-power-without-unit", power = value),
         ASSESSED_VALUE_UNUSED => text!(language, "answer-remark-assessed-value-unused").to_owned(),
         PRIVATE_IMPORT => text!(language, "answer-remark-private-import").to_owned(),
+        COMPANY_IMPORT => text!(language, "answer-remark-company-import").to_owned(),
+        EARLY_ARRIVAL => text!(
+            language,
+            "answer-remark-early-arrival",
+            day = format_day(value, language)
+        ),
+        APPLY_FROM => text!(
+            language,
+            "answer-remark-apply-from",
+            day = format_day(value, language)
+        ),
+        DEPARTS_TOO_LATE => describe_late_departure(value, language).unwrap_or_default(),
         EMISSION_DOUBTFUL => text!(language, "answer-remark-emission-doubtful", stage = value),
         EMISSION_UNLIKELY => text!(language, "answer-remark-emission-unlikely", stage = value),
         NO_EXPORT => text!(language, "answer-remark-no-export").to_owned(),
@@ -44,6 +57,18 @@ pub(crate) fn render_remark(remark: &mut Need, language: Language) {
         _ => return,
     };
     name.clone_into(&mut remark.code);
+}
+
+/// The remark that the car can leave only before its stated departure.
+fn describe_late_departure(last_day_to_apply: &str, language: Language) -> Option<String> {
+    let licence_end = latest_licence_end_date(parse_day(last_day_to_apply)?);
+
+    Some(text!(
+        language,
+        "answer-remark-departs-too-late",
+        apply = format_day(last_day_to_apply, language),
+        leave = format_day(&licence_end.to_string(), language)
+    ))
 }
 
 /// The remark that a column may state a fact, but was not read. `fact_and_heading` has a space after the name of the fact.

@@ -8,7 +8,9 @@ use crate::Language;
 use crate::charges::format_estimate;
 use crate::codes::{LEAVE_BY, NOT_REGISTERED, TARIFF_OVERDUE};
 use crate::notice::split_off_overdue_review;
-use crate::view::{MarketView, describe_main_assumptions, find_private_answer, list_caveats};
+use crate::view::{
+    ADVICE, MarketView, describe_main_assumptions, find_private_answer, list_caveats,
+};
 use crate::words::{join_need_texts, source_kind_name};
 
 /// The charges of an answer, line by line.
@@ -132,7 +134,7 @@ fn explain_market(
     let remarks = answer
         .remarks
         .iter()
-        .filter(|remark| remark.code != TARIFF_OVERDUE);
+        .filter(|remark| remark.code != TARIFF_OVERDUE && !ADVICE.contains(&remark.code.as_str()));
     lines.extend(remarks.map(|remark| remark.what.clone()));
     if !answer.conditions.is_empty() {
         lines.push(text!(

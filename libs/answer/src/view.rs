@@ -7,6 +7,7 @@ mod reason;
 use tongguan_api::common::v1::{CarAnswer, MarketAnswer};
 use tongguan_language::{Language, text};
 
+pub(crate) use self::buyer::ADVICE;
 pub use self::buyer::BuyerView;
 pub(crate) use self::footnotes::describe_main_assumptions;
 pub use self::footnotes::list_caveats;

@@ -22,6 +22,8 @@ use crate::wire::{enum_name, parse_odometer, partial_date};
 
 /// The maximum number of readings in one look-up.
 const MAX_READINGS: usize = 200;
+/// Number of the prohibited situation of a car that is due for scrapping, or within a year of it.
+const SCRAPPING_SITUATION: u32 = 1;
 
 fn convert_date(date: Option<Date>) -> Option<PartialDate> {
     date.and_then(|date| partial_date(&date).ok())
@@ -44,6 +46,25 @@ pub fn ship_by(verdict: &destinations::MarketVerdict) -> Option<PartialDate> {
     convert_date(verdict.ship_by).filter(|_| gets_worse)
 }
 
+/// The registry reports the last year of a service life as of today, but the day of the licence application decides. The rules
+/// judge that from the end of the service life, unless that day is vague or the police have the car on record as due for scrapping.
+fn is_service_life_left_to_rules(
+    scrapping: &registry::Scrapping,
+    status_letters: &[String],
+) -> bool {
+    let exact_day = |date| convert_date(date).and_then(PartialDate::exact);
+    let is_exact = exact_day(scrapping.export_closed_from)
+        .zip(exact_day(scrapping.limit))
+        .is_some_and(|(closed_from, limit)| {
+            tongguan_vocabulary::add_months(limit, -12) == closed_from
+        });
+
+    is_exact
+        && !status_letters
+            .iter()
+            .any(|letter| matches!(letter.as_str(), "M" | "P"))
+}
+
 /// Converts the registry's vehicle message into the evidence that rules read. Leaves out lifted encumbrances and invalid
 /// odometer readings.
 pub fn convert_vehicle(vehicle: registry::Vehicle) -> Vehicle {
@@ -53,6 +74,7 @@ pub fn convert_vehicle(vehicle: registry::Vehicle) -> Vehicle {
         .iter()
         .filter(|encumbrance| encumbrance.lifted.is_none());
     let scrapping = vehicle.scrapping.unwrap_or_default();
+    let is_left_to_rules = is_service_life_left_to_rules(&scrapping, &vehicle.status_letters);
     let last_plate = vehicle
         .identities
         .iter()
@@ -126,6 +148,7 @@ pub fn convert_vehicle(vehicle: registry::Vehicle) -> Vehicle {
         prohibitions: vehicle
             .prohibitions
             .into_iter()
+            .filter(|situation| !(is_left_to_rules && situation.number == SCRAPPING_SITUATION))
             .map(|situation| Prohibition {
                 number: situation.number,
                 code: situation.code,

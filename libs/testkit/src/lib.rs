@@ -20,6 +20,15 @@ pub fn noon() -> OffsetDateTime {
     datetime!(2026-03-02 04:00:00 UTC)
 }
 
+/// The number in an environment variable, such as a test's seed; `None` if it holds none.
+#[expect(
+    clippy::disallowed_methods,
+    reason = "environment variables set the seed and the length of a long test"
+)]
+pub fn read_number<T: std::str::FromStr>(variable: &str) -> Option<T> {
+    std::env::var(variable).ok()?.parse().ok()
+}
+
 /// Runs each test on SQLite in memory and on PostgreSQL: `on_every_database! { migrations(); one, two }`.
 ///
 /// Each name is an `async fn(Database)` next to the macro call. The PostgreSQL tests are ignored by default, because they need

@@ -30,7 +30,9 @@ pub use clock_offset::{ClockOffset, WithClockOffset};
 pub use country::{CN_EXPORT, Country, CountryError};
 pub use doubt::{Doubt, StatedIdentity};
 pub use invariant::{Invariant, InvariantViolation};
-pub use licence_period::{ApplicationPeriod, latest_licence_end_date};
+pub use licence_period::{
+    ApplicationPeriod, ExportLimits, latest_licence_end_date, licence_due_day,
+};
 pub use make::{is_chinese, latin_and_chinese_names_of_make, latin_name_of_make};
 pub use odometer::{Mileage, Odometer, OdometerUnit};
 pub use partial_date::{PartialDate, PartialDateError};

@@ -61,6 +61,11 @@ pub(crate) fn end_of_working_days(start: Date, count: usize) -> Date {
         .unwrap_or(start)
 }
 
+/// The last working day up to and including `end`.
+pub(crate) fn last_working_day(end: Date) -> Date {
+    latest_start_of_working_days(end, 0)
+}
+
 /// The last working day on which a period of `count` working days can start, so that it ends by `end`.
 pub(crate) fn latest_start_of_working_days(end: Date, count: usize) -> Date {
     std::iter::successors(Some(end), |day| day.previous_day())

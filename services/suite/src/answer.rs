@@ -18,7 +18,7 @@ use tongguan_destinations::Catalogue;
 use tongguan_language::Language;
 use tongguan_rpc::wire;
 use tongguan_rules::{Facts, Pack};
-use tongguan_vocabulary::{ApplicationPeriod, day_in_china};
+use tongguan_vocabulary::{ApplicationPeriod, ExportLimits, day_in_china};
 
 pub use self::deciding_rules::RuleReference;
 use crate::journey::Refusal;
@@ -105,6 +105,8 @@ pub enum StepKind {
     Rule(RuleReference),
     /// Apply for the export licence from this day on, because an earlier one would end before the departure.
     ApplyFrom(Date),
+    /// Apply, and clear the car for export by this day, on which the last licence that it can get ends.
+    LeaveBy(Date),
     /// A step that needs no further data.
     Action(Action),
     /// The text of a decision's reason.
@@ -321,7 +323,9 @@ impl CaseAnswer {
                 catalogue,
                 context.refused_report,
             ),
-            CarStatus::Refused => refused::steps_for_refused_case(case, &decision, inputs.as_ref()),
+            CarStatus::Refused => {
+                refused::steps_for_refused_case(case, &decision, inputs.as_ref(), today)
+            }
             CarStatus::Waits => vec![Step::from_action(Action::Wait, "")],
             CarStatus::Certified => vec![Step::from_action(Action::ApplyAndShip, "exporter")],
             CarStatus::Ready => {
@@ -448,6 +452,8 @@ fn next_step_to_licence(
         StepKind::Action(Action::StateCommodityCode)
     } else if let Some(refusal) = refusal {
         StepKind::Refused(refusal.clone())
+    } else if let Some(last_day) = application.and_then(|period| period.leave_by) {
+        StepKind::LeaveBy(last_day)
     } else if let Some(first_day) = application.and_then(|period| period.not_before) {
         StepKind::ApplyFrom(first_day)
     } else {
@@ -462,9 +468,14 @@ pub(crate) fn plan_application(case: &clearance::Case, today: Date) -> Option<Ap
         .as_ref()
         .and_then(|trip| trip.departure)
         .and_then(|date| wire::partial_date(&date).ok());
-    let ship_by = case.decision.as_ref().and_then(|decision| decision.ship_by);
+    let decision = case.decision.as_ref();
 
-    ApplicationPeriod::plan(today, departure, to_exact_day(ship_by))
+    let limits = ExportLimits {
+        departure,
+        ship_by: to_exact_day(decision.and_then(|decision| decision.ship_by)),
+        apply_by: to_exact_day(decision.and_then(|decision| decision.apply_by)),
+    };
+    ApplicationPeriod::plan(today, limits)
 }
 
 /// Maps the many states of a case to the few statuses that an exporter is shown.

@@ -13,6 +13,7 @@ mod model;
 use rand::rngs::StdRng;
 use rand::{Rng, SeedableRng};
 use serde_json::Value;
+use tongguan_testkit::read_number;
 
 use self::actions::Step;
 use self::model::{INVITED_BODY, Model};
@@ -93,18 +94,10 @@ fn holders_car(sample: &str) -> Value {
     serde_json::from_str(&renamed).unwrap()
 }
 
-#[expect(
-    clippy::disallowed_methods,
-    reason = "an environment variable sets the length of the long run"
-)]
-fn read_number(variable: &str) -> Option<u64> {
-    std::env::var(variable).ok()?.parse().ok()
-}
-
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn no_sequence_of_calls_certifies_a_banned_car_erases_a_finding_or_exceeds_a_right() {
     let seed = read_number("TONGGUAN_TEST_SEED").unwrap_or(8);
-    let steps = read_number("TONGGUAN_TEST_STEPS").unwrap_or(125);
+    let steps: u64 = read_number("TONGGUAN_TEST_STEPS").unwrap_or(125);
     let mut random = StdRng::seed_from_u64(seed);
     let samples = [TO_SAUDI_ARABIA, TO_KAZAKHSTAN].into_iter().cycle();
     let mut accepted = 0;

@@ -145,7 +145,11 @@ impl Office {
     }
 
     pub(super) async fn save_company(&self, credit_state: &str) {
-        let mut company = petrol_car()["exporter"].take();
+        self.save_exporter(petrol_car()["exporter"].take(), credit_state)
+            .await;
+    }
+
+    pub(super) async fn save_exporter(&self, mut company: Value, credit_state: &str) {
         company["creditState"] = json!(credit_state);
         company["unrectifiedViolations"] = json!(false);
         company["appraisers"] = json!(5);
@@ -304,10 +308,14 @@ impl Office {
 
     /// Takes the electric car as far as its submission. Returns the id of its case.
     pub(super) async fn prepare_electric_car(&self) -> String {
-        let car = electric_car();
-        let id = self.take_on(&car).await;
-        self.enter_data(&id, &car).await;
-        self.inspect(&car).await;
+        self.prepare(&electric_car()).await
+    }
+
+    /// Takes a car as far as its submission. Returns the id of its case.
+    pub(super) async fn prepare(&self, car: &Value) -> String {
+        let id = self.take_on(car).await;
+        self.enter_data(&id, car).await;
+        self.inspect(car).await;
         self.attach(&id, &["registration-certificate"]).await;
         self.attach_shared_documents().await;
         id

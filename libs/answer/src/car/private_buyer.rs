@@ -1,12 +1,12 @@
 //! Judges a car again for a private buyer, if a company was only assumed as its importer.
 
-use tongguan_api::common::v1::{Amount, Answer, CarAnswer, MarketAnswer};
+use tongguan_api::common::v1::{Amount, CarAnswer, MarketAnswer};
 use tongguan_charges::Tariff;
 use tongguan_rules::{Fact, Facts, Pack};
 
 use super::{CarJudge, add_export_ban_remarks};
 use crate::assume::CarWithAssumptions;
-use crate::charges::{ChargeInputs, add_charge_summary};
+use crate::codes::COMPANY_IMPORT;
 
 impl CarJudge<'_> {
     /// The answers for a private buyer that differ from those for a company.
@@ -16,15 +16,9 @@ impl CarJudge<'_> {
         private_car: &CarWithAssumptions,
         stated: &Facts,
     ) -> Vec<MarketAnswer> {
-        let inputs = self.tariffs.map(|tariffs| {
-            ChargeInputs::read(
-                private_car,
-                stated,
-                tariffs.exchange_rates(),
-                self.today,
-                self.markets.len(),
-            )
-        });
+        let inputs = self
+            .tariffs
+            .map(|tariffs| self.read_charge_inputs(private_car, stated, tariffs));
         let charges = self.tariffs.zip(inputs.as_ref());
 
         let mut answers = Vec::new();
@@ -41,10 +35,12 @@ impl CarJudge<'_> {
             }
 
             let mut private = self.judge_market(pack, private_car);
-            if let Some((tariffs, inputs)) = charges
-                && private.answer() != Answer::No
-            {
-                add_charge_summary(&mut private, pack, inputs, tariffs);
+            // The company has an answer of its own.
+            private
+                .remarks
+                .retain(|remark| remark.code != COMPANY_IMPORT);
+            if let Some((tariffs, inputs)) = charges {
+                self.add_market_charges(&mut private, pack, private_car, stated, inputs, tariffs);
             }
             if differ_for_buyer(&private, company) {
                 answers.push(private);

@@ -23,6 +23,7 @@ use super::wording::{
 use super::{COMMON_TARIFF, Tariffs, to_api_amount, to_api_money, to_api_total};
 use crate::assume::{assume_facts, format_assumption};
 use crate::dates::parse_day;
+use crate::early_arrival::{find_last_possible_arrival, is_refused};
 use crate::render::describe_assumptions;
 use crate::{VinFacts, words};
 
@@ -53,24 +54,38 @@ pub fn estimate_charges<'a>(
     let language = request.language;
     let car = assume_facts(request.facts, request.vin, request.today);
     let markets: Vec<&Pack> = markets.into_iter().collect();
-    let inputs = ChargeInputs::read(
-        &car,
-        request.facts,
-        tariffs.exchange_rates(),
-        request.today,
-        markets.len(),
-    );
-    let estimator = ChargeEstimator {
-        inputs: &inputs,
-        tariffs,
-        language,
-        is_importer_assumed: car.assumptions.contains(&Fact::ImporterKind),
+    let read_inputs = |car| {
+        ChargeInputs::read(
+            car,
+            request.facts,
+            tariffs.exchange_rates(),
+            request.today,
+            markets.len(),
+        )
     };
+    let inputs = read_inputs(&car);
 
-    let mut estimates: Vec<_> = markets
-        .into_iter()
-        .map(|market| estimator.estimate_market(market))
+    // A car that a market admits only if it arrives early pays the charges of that day.
+    let early_cars: Vec<_> = markets
+        .iter()
+        .map(|market| {
+            let last_day =
+                is_refused(market, &car).then(|| find_last_possible_arrival(market, &car))??;
+            Some(car.arriving_on(last_day))
+        })
         .collect();
+
+    let mut estimates = Vec::with_capacity(markets.len());
+    for (market, early_car) in markets.iter().zip(&early_cars) {
+        let early_inputs = early_car.as_ref().map(read_inputs);
+        let estimator = ChargeEstimator {
+            inputs: early_inputs.as_ref().unwrap_or(&inputs),
+            tariffs,
+            language,
+            is_importer_assumed: car.is_importer_assumed(),
+        };
+        estimates.push(estimator.estimate_market(market));
+    }
     if request.sort_by_total {
         estimates
             .sort_by_cached_key(|estimate| rank_by_charges(estimate.total.as_ref(), &inputs.rates));

@@ -7,7 +7,11 @@ use tongguan_vocabulary::CN_EXPORT;
 
 use super::reason::describe_reason;
 use crate::charges::{format_amount, format_figure};
+use crate::codes::{APPLY_FROM, COMPANY_IMPORT, DEPARTS_TOO_LATE, EARLY_ARRIVAL};
 use crate::verdict::Verdict;
+
+/// The remarks that say on which days, or for which importer, the car can go.
+pub(crate) const ADVICE: [&str; 4] = [APPLY_FROM, DEPARTS_TOO_LATE, EARLY_ARRIVAL, COMPANY_IMPORT];
 
 /// The answer for one kind of buyer. A text is empty where there is nothing to say.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -46,6 +50,13 @@ impl BuyerView {
 
         let reason = describe_reason(car, market, language);
         let mut notes = vec![reason.clone()];
+        if verdict != Verdict::HeldInChina {
+            let advice = market
+                .remarks
+                .iter()
+                .filter(|remark| ADVICE.contains(&remark.code.as_str()));
+            notes.extend(advice.map(|remark| remark.what.clone()));
+        }
         notes.extend(
             charges
                 .into_iter()

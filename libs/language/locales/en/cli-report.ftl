@@ -53,6 +53,7 @@ cli-rule-still-open = { $count ->
 
 cli-step-apply-on = apply on { $day }: then no { $document } is needed
 cli-step-apply-from = apply from { $day }: an earlier export licence would end before the departure
+cli-step-leave-by = apply, and clear the car for export by { $day }: its last possible licence ends then, so move the departure
 cli-step-apply-earlier = (to apply earlier, get the { $document } from the { $who })
 cli-step-correct-report = correct the inspection report: { $refusal }
 cli-step-change = change the { $fact } to { $value }

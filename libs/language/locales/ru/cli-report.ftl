@@ -53,6 +53,7 @@ cli-rule-still-open = { $count ->
 
 cli-step-apply-on = подать заявку { $day }, тогда не нужно { $document }
 cli-step-apply-from = подать заявку начиная с { $day }: лицензия, выданная раньше, закончится до отправки
+cli-step-leave-by = подать заявку и оформить вывоз не позднее { $day }: тогда закончится последняя возможная лицензия, поэтому перенесите отправку
 cli-step-apply-earlier = (если раньше, нужно: { $document }; даёт { $who })
 cli-step-correct-report = исправить отчёт об осмотре: { $refusal }
 cli-step-change = изменить: { $fact } на { $value }

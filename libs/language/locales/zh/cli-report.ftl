@@ -53,6 +53,7 @@ cli-rule-still-open = { $count ->
 
 cli-step-apply-on = { $day }再申请，即不需要{ $document }
 cli-step-apply-from = 自{ $day }起申请出口许可证：此前签发的许可证在启运前即失效
+cli-step-leave-by = 申领许可证，并在{ $day }前（含当日）办结出口放行：最晚可申领的许可证于当日失效，请提前启运
 cli-step-apply-earlier = （必须提前申请：由{ $who }出具{ $document }）
 cli-step-correct-report = 更正检测报告：{ $refusal }
 cli-step-change = 将{ $fact }改为{ $value }

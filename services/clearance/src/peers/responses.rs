@@ -11,6 +11,17 @@ use crate::cases::domain::evidence::{
     MarketVerdict, MissingFact, NeededDocument, RuleReason, RulesEvaluation,
 };
 
+/// The last day of the application after which the car is refused or needs a person. One more document is no reason to hurry.
+fn find_last_day_to_apply(verdict: &destinations::MarketVerdict) -> Option<time::Date> {
+    use destinations::Outcome::{Prohibited, Undetermined};
+
+    let last = verdict.last_days.iter().find(|last| {
+        last.event == "trip.application_date"
+            && matches!(last.outcome_after(), Prohibited | Undetermined)
+    })?;
+    tongguan_rpc::wire::partial_date(&last.day?).ok()?.exact()
+}
+
 /// Converts one market's verdict from the rules service's message into the type that a decision stores.
 pub(super) fn decode_verdict(mut verdict: destinations::MarketVerdict) -> MarketVerdict {
     let pack = verdict.pack.take().unwrap_or_default();
@@ -20,6 +31,7 @@ pub(super) fn decode_verdict(mut verdict: destinations::MarketVerdict) -> Market
     MarketVerdict {
         outcome: enum_name(verdict.outcome().as_str_name(), "OUTCOME_").into(),
         ship_by: evidence::ship_by(&verdict).and_then(PartialDate::exact),
+        apply_by: find_last_day_to_apply(&verdict),
         ship_by_event: verdict.ship_by_event,
         market: verdict.market,
         reasons: verdict.reasons.into_iter().map(decode_reason).collect(),

@@ -273,7 +273,9 @@ proptest::proptest! {
             };
             let after = short_answer(&parse_facts(&stated), listing.known);
             for (before, after) in before.markets.iter().zip(&after.markets) {
-                if is_permitted(before).is_some() {
+                // Such an answer names its own day of arrival.
+                let arrives_early = before.remarks.iter().any(|remark| remark.code.starts_with("early-arrival"));
+                if is_permitted(before).is_some() && !(arrives_early && name == "trip.arrival") {
                     proptest::prop_assert_eq!(
                         is_permitted(before), is_permitted(after),
                         "{} with {} in {}: {:?}, then {:?}", before.market, stated[name], listing.facts, before, after

@@ -1,10 +1,11 @@
 //! Changes that would make a refused car eligible, as the rules name them.
 
 use serde_json::Value;
+use time::Date;
 use tongguan_api::clearance::v1 as clearance;
 use tongguan_api::clearance::v1::reason::Weight;
 use tongguan_rules::{Outcome, Pack, Remedy, RemedyStep, find_remedies};
-use tongguan_vocabulary::CN_EXPORT;
+use tongguan_vocabulary::{CN_EXPORT, parse_day};
 
 use super::{Action, DecisionInputs, RuleText, Step, StepKind};
 
@@ -13,11 +14,13 @@ pub(super) fn steps_for_refused_case(
     case: &clearance::Case,
     decision: &clearance::Decision,
     inputs: Option<&DecisionInputs<'_>>,
+    today: Option<Date>,
 ) -> Vec<Step> {
     // The rules' own cures come first. The search changes one fact at a time, so it fails where two facts record the same
     // obstacle.
     let remedy = inputs.and_then(|inputs| {
-        remedies_stated_by_rules(decision, inputs).or_else(|| search_remedy(case, decision, inputs))
+        remedies_stated_by_rules(decision, inputs)
+            .or_else(|| search_remedy(case, decision, inputs, today))
     });
 
     match remedy {
@@ -71,6 +74,7 @@ fn search_remedy(
     case: &clearance::Case,
     decision: &clearance::Decision,
     inputs: &DecisionInputs<'_>,
+    today: Option<Date>,
 ) -> Option<Vec<Step>> {
     let facts = inputs.facts.with_destination(&case.destination);
     let mut steps = Vec::new();
@@ -86,13 +90,23 @@ fn search_remedy(
         }
 
         let remedies = find_remedies(pack, &facts);
-        let remedy = remedies
-            .iter()
-            .find(|remedy| remedy.outcome < Outcome::Prohibited)?;
+        let remedy = remedies.iter().find(|remedy| {
+            remedy.outcome < Outcome::Prohibited && !needs_past_day(remedy, today)
+        })?;
         steps.extend(remedy_steps_before_licence(pack, remedy).map(step_from_remedy_step));
     }
 
     (!steps.is_empty()).then_some(steps)
+}
+
+/// True if a remedy moves a step of the trip to a day that has passed.
+fn needs_past_day(remedy: &Remedy, today: Option<Date>) -> bool {
+    remedy
+        .steps
+        .iter()
+        .filter(|step| step.what.starts_with("trip."))
+        .filter_map(|step| parse_day(step.to.as_ref()?.as_str()?))
+        .any(|day| today.is_some_and(|today| day < today))
 }
 
 /// A value of a fact as text.

@@ -8,9 +8,11 @@ mod remote_charges;
 mod result_file;
 mod verdicts;
 
+use std::ops::RangeInclusive;
 use std::path::{Path, PathBuf};
 
 use clap::Args;
+use time::Date;
 use tongguan_answer::{
     AnswerOrder, CarAnswer, Estimates, format_for_terminal, format_with_explanation, is_refused,
     shorten_to_size_limit, uses_old_rates, words,
@@ -18,7 +20,7 @@ use tongguan_answer::{
 use tongguan_destinations::Catalogue;
 use tongguan_language::{Language, text};
 use tongguan_rules::{Fact, Facts};
-use tongguan_vocabulary::{CN_EXPORT, Clock, Vin};
+use tongguan_vocabulary::{CN_EXPORT, Clock, Vin, parse_day};
 
 use self::charges::ChargeArgs;
 pub(super) use self::list::{CarFacts, read_car_facts};
@@ -41,6 +43,9 @@ pub(super) struct CheckArgs {
     /// Each car of a list is also checked for its own destination, so a list with destinations needs no --to.
     #[arg(long, value_delimiter = ',', value_parser = super::rules::market_parser())]
     to: Vec<String>,
+    /// With a file: answer as on this day, such as 2027-01-04; by default today in China.
+    #[arg(long, value_name = "DAY", value_parser = parse_day_option)]
+    on: Option<Date>,
     /// With a VIN: JSON file with facts that the suite does not know, such as {"trip.arrival": "2027-06-01"}.
     #[arg(long, value_name = "FILE")]
     facts: Option<PathBuf>,
@@ -71,13 +76,21 @@ pub(super) struct CheckArgs {
     bundle_args: super::rules::BundleArgs,
 }
 
+fn parse_day_option(text: &str) -> Result<Date, String> {
+    const YEARS: RangeInclusive<i32> = 2000..=2099;
+
+    parse_day(text)
+        .filter(|day| YEARS.contains(&day.year()))
+        .ok_or_else(|| "is not a day of this century; use YYYY-MM-DD".to_owned())
+}
+
 impl CheckArgs {
     /// Checks a car list or a file of facts in this process, or a VIN at a running suite, whichever the argument is.
     pub(super) fn run(self, settings: &Settings) -> Result<(), CommandError> {
         let catalogue = &self.charge_args.catalogue_with_given_rates(
             &self.bundle_args.load_catalogue()?,
             super::rates::read_saved_rates(&settings.rates_folder(), self.language_args.language()),
-            Clock::system().today_in_china(),
+            self.today(),
         )?;
         let path = Path::new(&self.car);
 
@@ -102,8 +115,19 @@ impl CheckArgs {
             ));
         }
 
+        if self.on.is_some() {
+            return Err(CommandError::Input(
+                "a running suite answers for its own day; with a VIN, state the planned days with --facts instead of --on".to_owned(),
+            ));
+        }
+
         let server = super::server_url(self.server.clone(), settings);
         super::block_on_new_runtime(self.check_vin(&server, settings, &vin))
+    }
+
+    /// The day on which the question is asked.
+    fn today(&self) -> Date {
+        self.on.unwrap_or_else(|| Clock::system().today_in_china())
     }
 
     /// Fails if no market is named, or if an option is given that only a car list can use.
@@ -131,7 +155,7 @@ impl CheckArgs {
         let facts = facts_file::read_facts_file(path, language)?;
         let markets = self.requested_markets(catalogue);
 
-        let today = Clock::system().today_in_china();
+        let today = self.today();
         let mut answer = catalogue.unabridged_answer(&facts, None, &markets, today, language);
         let mut verdicts = verdicts::evaluate_markets(catalogue, &facts, &markets);
         self.sort_markets(&mut answer);

@@ -46,7 +46,7 @@ impl Journey<'_> {
             .poll_until_case_leaves_states(&case_id, &UNDECIDED)
             .await?;
         let licensed = match case.state() {
-            CaseState::Ready if self.is_too_early_to_apply(&case) => false,
+            CaseState::Ready if self.departs_after_todays_licence(&case) => false,
             CaseState::Ready => self.license_cases(&[&case.case_id]).await?,
             // A retried journey continues here.
             state => state == CaseState::Licensed,
@@ -65,9 +65,9 @@ impl Journey<'_> {
     }
 
     /// True if a licence of today would end before the car departs.
-    fn is_too_early_to_apply(&self, case: &clearance::Case) -> bool {
+    fn departs_after_todays_licence(&self, case: &clearance::Case) -> bool {
         plan_application(case, self.actors.clock.today_in_china())
-            .is_some_and(|period| period.not_before.is_some())
+            .is_some_and(|period| period.not_before.or(period.leave_by).is_some())
     }
 
     /// Registers the car with its readings, encumbrances and transfer; false if the car is refused.

@@ -178,6 +178,12 @@ impl ReportFormatter<'_> {
             let day = self.format_day(first_day);
             warnings.push(text!(language, "cli-step-apply-from", day = day));
         }
+        if let Some(last_day) = period.leave_by
+            && car.answer.status == CarStatus::Missing
+        {
+            let day = self.format_day(last_day);
+            warnings.push(text!(language, "cli-step-leave-by", day = day));
+        }
         if let Some(issue_day) = period.late_issue {
             let day = self.format_day(issue_day);
             warnings.push(text!(language, "cli-deadline-late-licence", day = day));

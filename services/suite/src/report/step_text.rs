@@ -134,6 +134,13 @@ impl ReportFormatter<'_> {
                     day = self.format_day(*first_day)
                 )
             }
+            StepKind::LeaveBy(last_day) => {
+                text!(
+                    language,
+                    "cli-step-leave-by",
+                    day = self.format_day(*last_day)
+                )
+            }
             StepKind::Action(action) => action_message(*action).text(language).to_owned(),
             StepKind::Refused(refusal) => self.describe_refusal(refusal),
             StepKind::RefusedReport(refusal) => {

@@ -7,7 +7,7 @@ use tongguan_language::Language;
 use tongguan_vocabulary::CN_EXPORT;
 
 use super::{AnsweredCase, DetailOptions, ReportFormatter};
-use crate::answer::{CarContext, CaseAnswer};
+use crate::answer::{CarContext, CaseAnswer, StepKind};
 use crate::journey::{Outcome, Refusal, state_name};
 
 fn catalogue() -> &'static Catalogue {
@@ -364,6 +364,36 @@ fn car_that_departs_in_the_new_year_applies_from_1_january() {
     assert!(text.contains("next apply from 1 January 2027"), "{text}");
     assert!(text.contains("exporter 11 January 2027"), "{text}");
     assert!(!text.contains("three working days"), "{text}");
+}
+
+#[test]
+fn next_step_keeps_to_the_last_day_on_which_the_rules_allow_the_application() {
+    let day = |text| tongguan_vocabulary::parse_day(text).unwrap();
+
+    for (apply_by, step, last_day) in [
+        (
+            "2027-01-05",
+            StepKind::ApplyFrom(day("2027-01-01")),
+            "2027-01-05",
+        ),
+        (
+            "2026-12-31",
+            StepKind::LeaveBy(day("2026-12-31")),
+            "2026-12-28",
+        ),
+    ] {
+        let decision = json!({ "applyBy": date_json(apply_by) });
+        let mut case = case_to_kazakhstan("CASE_STATE_READY", "2020-01-01", decision);
+        case.update_time = serde_json::from_value(json!("2026-12-28T04:00:00Z")).unwrap();
+        case.documents.clear();
+        let trip = json!({ "departure": date_json("2027-01-20"), "commodityCode": "8703801010" });
+        case.trip = serde_json::from_value(trip).unwrap();
+
+        let outcome = sample_outcome(case);
+        let next = answered_case(1, &outcome).answer.steps.remove(0);
+
+        assert_eq!((next.kind, next.by), (step, Some(day(last_day))));
+    }
 }
 
 #[test]

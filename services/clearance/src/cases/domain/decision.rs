@@ -117,6 +117,9 @@ pub struct Decision {
     pub missing_documents: Vec<RequestedDocument>,
     /// Last shipping day on which the outcome still holds.
     pub ship_by: Option<Date>,
+    /// Last day on which the rules allow the application for the licence.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub apply_by: Option<Date>,
     /// Rule packs used: China's first, then the market's.
     pub packs: Vec<RulePackReference>,
     /// Ids under which the rules service recorded its evaluations; empty in decisions made before these ids were stored.
@@ -261,6 +264,8 @@ pub struct DecisionResult {
     pub missing_documents: Vec<RequestedDocument>,
     /// Last shipping day.
     pub ship_by: Option<Date>,
+    /// Last day on which the rules allow the application for the licence.
+    pub apply_by: Option<Date>,
 }
 
 /// Decides whether a car may leave: combines the evidence, the consistency checks, the verdicts of China's and the destination's

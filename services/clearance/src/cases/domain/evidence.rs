@@ -30,6 +30,9 @@ pub struct MarketVerdict {
     pub ship_by: Option<Date>,
     /// The event of the trip that this day refers to, such as `trip.arrival`.
     pub ship_by_event: String,
+    /// Last day on which the pack allows the application for the licence.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub apply_by: Option<Date>,
     /// Version of the pack.
     pub version: String,
     /// SHA-256 of the pack, hex.

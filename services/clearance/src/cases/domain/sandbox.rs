@@ -102,6 +102,7 @@ mod tests {
             missing_facts: Vec::new(),
             missing_documents: Vec::new(),
             ship_by: None,
+            apply_by: None,
         };
         let refused = "000SANDB1R0000017".parse().unwrap();
         let forced = apply_forced_outcome(&"sandbox-a".parse().unwrap(), refused, result);

@@ -41,6 +41,7 @@ impl From<Decision> for pb::Decision {
                 })
                 .collect(),
             ship_by: encode_day(decision.ship_by),
+            apply_by: encode_day(decision.apply_by),
             packs: decision
                 .packs
                 .into_iter()

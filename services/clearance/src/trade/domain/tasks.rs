@@ -6,7 +6,7 @@ mod preparation;
 mod progress;
 
 use time::Date;
-use tongguan_vocabulary::{ApplicationPeriod, PartialDate};
+use tongguan_vocabulary::{ApplicationPeriod, ExportLimits, PartialDate};
 
 use super::TradeData;
 use crate::cases::domain::after_sales_letter;
@@ -266,6 +266,7 @@ impl Assessment {
                 missing_facts: decision.missing_facts.clone(),
                 missing_documents: decision.missing_documents.clone(),
                 ship_by: decision.ship_by,
+                apply_by: decision.apply_by,
             },
             is_decided: true,
         }
@@ -364,26 +365,32 @@ pub fn most_urgent_task(tasks: &[Task]) -> Option<&Task> {
         .min_by_key(|task| task.state)
 }
 
-/// When to apply for the licence; `None` if the car has no last day to ship.
+/// When to apply for the licence; `None` if nothing limits the days.
 fn application_period(situation: TaskListInput<'_>) -> Option<ApplicationPeriod> {
-    let departure = situation.case.trip.departure;
-    ApplicationPeriod::plan(situation.today, departure, ship_by(situation))
+    ApplicationPeriod::plan(situation.today, export_limits(situation))
 }
 
 /// Last day to leave China: the planned departure, or an earlier limit of the destination.
 fn last_day_to_ship(situation: TaskListInput<'_>) -> Option<Date> {
-    let planned = situation.case.trip.departure.map(PartialDate::last);
-    planned.into_iter().chain(ship_by(situation)).min()
+    let limits = export_limits(situation);
+    limits
+        .departure
+        .map(PartialDate::last)
+        .into_iter()
+        .chain(limits.ship_by)
+        .min()
 }
 
-/// The last day on which the car can leave and still be admitted at the destination.
-fn ship_by(situation: TaskListInput<'_>) -> Option<Date> {
-    match situation.assessment {
-        Some(assessment) => assessment.result.ship_by,
-        None => situation
-            .case
-            .decision
-            .as_ref()
-            .and_then(|decision| decision.ship_by),
+/// The planned departure, with the last days of the current assessment, or else of the stored decision.
+fn export_limits(situation: TaskListInput<'_>) -> ExportLimits {
+    let (ship_by, apply_by) = match (situation.assessment, &situation.case.decision) {
+        (Some(Assessment { result, .. }), _) => (result.ship_by, result.apply_by),
+        (None, Some(decision)) => (decision.ship_by, decision.apply_by),
+        (None, None) => (None, None),
+    };
+    ExportLimits {
+        departure: situation.case.trip.departure,
+        ship_by,
+        apply_by,
     }
 }

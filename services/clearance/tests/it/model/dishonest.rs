@@ -148,6 +148,7 @@ fn decide_submitted_case(
     case.blockers = stop_order::blockers_for_case(stop_orders, tenant, case);
 
     let mut result = DecisionResult {
+        apply_by: None,
         outcome: by_rules,
         reasons: Vec::new(),
         missing_facts: Vec::new(),

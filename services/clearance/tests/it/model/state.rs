@@ -397,6 +397,7 @@ impl ModelState {
 
 pub(super) fn sample_decision(outcome: DecisionOutcome) -> Decision {
     Decision {
+        apply_by: None,
         checks: 0,
         id: Uuid::nil(),
         outcome,

@@ -6,7 +6,7 @@ use tongguan_api::clearance::v1::licence_batch::State;
 use tongguan_api::clearance::v1::{
     CancelLicenceBatchRequest, Car, CaseState, FormLicenceBatchesRequest,
     FormLicenceBatchesResponse, LicenceBatch, ListLicenceBatchesResponse, Stage,
-    SubmitLicenceBatchRequest,
+    SubmitLicenceBatchRequest, TaskAction,
 };
 use tongguan_language::{Language, text};
 
@@ -120,6 +120,12 @@ fn batch_creation_step(language: Language) -> BulkStep {
 fn reason_car_cannot_join_batch(car: &Car, language: Language) -> Option<&'static str> {
     if !car.batch_id.is_empty() {
         Some(text!(language, "shipping-already-in-batch"))
+    } else if car
+        .next_step
+        .as_ref()
+        .is_some_and(|step| step.action() == TaskAction::ChangeTrip)
+    {
+        Some(text!(language, "exporter-task-action-change-trip"))
     } else if car.case_state() == CaseState::Ready {
         None
     } else {

@@ -100,7 +100,7 @@ impl CheckArgs {
         let options = self
             .list_args
             .to_read_options(self.language_args.explicit_language())?;
-        let today = Clock::system().today_in_china();
+        let today = self.today();
 
         // The whole list is read first, so that a damaged file is refused before any answer is printed.
         let mut list = open_list(path, &options)?;

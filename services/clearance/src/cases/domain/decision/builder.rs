@@ -25,6 +25,7 @@ pub(super) struct DecisionBuilder {
     facts: BTreeMap<String, MissingFact>,
     documents: BTreeMap<String, RequestedDocument>,
     ship_by: Option<Date>,
+    apply_by: Option<Date>,
 }
 
 impl DecisionBuilder {
@@ -205,6 +206,7 @@ impl DecisionBuilder {
             }
         }
 
+        self.apply_by = self.apply_by.into_iter().chain(verdict.apply_by).min();
         // China's pack is evaluated for the application date, so only the market's pack limits the shipping date.
         if verdict.market != CN_EXPORT {
             self.ship_by = verdict.ship_by.map(|last_day| {
@@ -343,6 +345,7 @@ impl DecisionBuilder {
             missing_facts: self.facts.into_values().collect(),
             missing_documents: self.documents.into_values().collect(),
             ship_by: self.ship_by,
+            apply_by: self.apply_by,
         }
     }
 }

@@ -16,6 +16,7 @@ pub(crate) fn sample_decision(outcome: DecisionOutcome) -> Decision {
         missing_facts: Vec::new(),
         missing_documents: Vec::new(),
         ship_by: None,
+        apply_by: None,
         packs: Vec::new(),
         evaluations: Vec::new(),
         engine: String::new(),

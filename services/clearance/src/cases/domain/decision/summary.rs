@@ -19,6 +19,7 @@ struct StoredDecision {
     id: Uuid,
     outcome: DecisionOutcome,
     ship_by: Option<Date>,
+    apply_by: Option<Date>,
     packs: Vec<RulePackReference>,
     engine: String,
     #[serde(default)]
@@ -65,6 +66,7 @@ impl From<StoredDecision> for DecisionSummary {
             missing_facts: Vec::new(),
             missing_documents: Vec::new(),
             ship_by: row.ship_by,
+            apply_by: row.apply_by,
             packs: row.packs,
             evaluations: Vec::new(),
             engine: row.engine,

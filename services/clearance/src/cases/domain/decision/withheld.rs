@@ -34,6 +34,7 @@ impl Decision {
         // With these ids, the rules service would replay the decision and show its facts.
         self.evaluations.clear();
         self.ship_by = None;
+        self.apply_by = None;
         self.reconciliation.withhold_vehicle_data();
     }
 }

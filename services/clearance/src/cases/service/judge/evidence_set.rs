@@ -228,6 +228,7 @@ impl Judge {
             missing_facts: result.missing_facts,
             missing_documents: result.missing_documents,
             ship_by: result.ship_by,
+            apply_by: result.apply_by,
             engine: verdicts
                 .first()
                 .map(|verdict| verdict.engine.clone())

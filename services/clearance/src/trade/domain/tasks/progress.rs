@@ -1,11 +1,13 @@
 //! The tasks after the decision: licence, exit and deregistration.
 
+use tongguan_language::{Language, text};
+
 use super::{
-    Task, TaskAction, TaskKind, TaskListInput, TaskParty, TaskState, application_period,
+    Task, TaskAction, TaskKind, TaskListInput, TaskParty, application_period, export_limits,
     last_day_to_ship,
 };
 use crate::cases::domain::case::Case;
-use crate::cases::domain::decision::ReasonSeverity;
+use crate::cases::domain::decision::{Reason, ReasonSeverity};
 use crate::cases::domain::reason::BilingualSentence;
 use crate::cases::domain::state_chart::State;
 use crate::certificates::domain::certificate::CertificateState;
@@ -43,15 +45,41 @@ fn licence_task(situation: TaskListInput<'_>) -> Task {
 
 /// A step of the application, with the days on which it gives a licence for the departure.
 fn application_task(situation: TaskListInput<'_>, action: TaskAction) -> Task {
-    let mut task = Task::to_do(TaskKind::Licence, action);
-    if let Some(period) = application_period(situation) {
-        task.set_due_for_application(period);
-        task.not_before = period.not_before;
-        if period.not_before.is_some() {
-            task.state = TaskState::Waiting;
-        }
+    const KIND: TaskKind = TaskKind::Licence;
+    let Some(period) = application_period(situation) else {
+        return Task::to_do(KIND, action);
+    };
+
+    let missed_day = export_limits(situation)
+        .apply_by
+        .filter(|day| *day < situation.today);
+    if let Some(day) = missed_day {
+        let reason = build_reason("APPLY-BY", |language| {
+            text!(language, "licence-apply-by-passed", day = day.to_string())
+        });
+        return Task::blocked(KIND, TaskAction::ResolveObstacle, vec![reason]);
     }
+
+    let mut task = match (period.leave_by, period.not_before) {
+        (Some(day), _) => Task {
+            reasons: vec![build_reason("LEAVE-BY", |language| {
+                text!(language, "licence-leave-by", day = day.to_string())
+            })],
+            ..Task::to_do(KIND, TaskAction::ChangeTrip)
+        },
+        (None, Some(_)) => Task::waiting(KIND, action, TaskParty::Exporter),
+        (None, None) => Task::to_do(KIND, action),
+    };
+    task.not_before = period.not_before;
+    task.set_due_for_application(period);
     task
+}
+
+fn build_reason(id: &str, text: impl Fn(Language) -> String) -> Reason {
+    let sentence = BilingualSentence::new(&text(Language::English), &text(Language::Chinese));
+    let mut reason = sentence.into_reason(id.to_owned(), ReasonSeverity::NeedsInformation);
+    reason.rule.ru = text(Language::Russian);
+    reason
 }
 
 /// The licence task of a certified case: done, unless the certificate is suspended.
@@ -143,6 +171,7 @@ mod tests {
     use super::*;
     use crate::cases::domain::reconcile::tests::sample_case;
     use crate::trade::domain::TradeData;
+    use crate::trade::domain::tasks::TaskState;
 
     fn licence_task_in_december(departure: Date) -> Task {
         let mut case = sample_case();
