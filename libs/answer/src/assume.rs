@@ -8,6 +8,7 @@ mod unread;
 use time::Date;
 use tongguan_api::common::v1::Need;
 use tongguan_rules::{Fact, Facts, Slot, ValueError, day};
+use tongguan_vocabulary::find_type_code;
 
 use crate::VinFacts;
 use crate::dates::parse_day;
@@ -65,6 +66,7 @@ pub(crate) fn assume_facts(facts: &Facts, vin: VinFacts<'_>, today: Date) -> Car
 
     car.assume_trip_dates(today);
     car.assume_commercial_importer();
+    car.read_type_code_from_model();
     car.assume_category();
     car.limit_open_powertrain();
     car.assume_powertrain();
@@ -151,6 +153,16 @@ impl CarWithAssumptions {
     fn exact_date(&self, fact: Fact) -> Option<Date> {
         let slot = self.facts.slot(fact);
         slot.is_exact().then(|| day::to_date(slot.lo)).flatten()
+    }
+
+    /// A model such as `FAW CA4250P66` states its type code, by which bans name trucks.
+    fn read_type_code_from_model(&mut self) {
+        let model = self.facts.text(Fact::Model);
+        if let Some(code) = model.and_then(find_type_code).map(str::to_owned) {
+            self.infer_silently_if_unknown(Fact::TypeCode, |facts| {
+                facts.set_text(Fact::TypeCode, &code)
+            });
+        }
     }
 
     /// Assumes that a company imports the car for sale, because nobody has bought it yet.

@@ -2,7 +2,7 @@
 
 use tongguan_api::common::v1::Need;
 
-/// Code of a written confirmation by the destination's authority, needed if the sources of a rule differ.
+/// Code of a written confirmation by the destination's authority, needed if a rule itself is in doubt.
 pub(crate) const CONFIRMATION: &str = "authority-confirmation";
 /// Code of the missing rules of a country for which no rules were collected yet.
 pub(crate) const NO_RULES: &str = "import-rules";

@@ -139,7 +139,11 @@ fn set_outlook(
     if let Some(doubtful) = evaluation.doubtful_rules().next() {
         worsen_outlook(answer, Outlook::Doubtful, &doubtful.rule.id);
         answer.sources_conflict = evaluation.doubtful_rules().any(|open| {
-            open.value() == Value::Undetermined && open.because() != ValueReason::NotExpressible
+            open.value() == Value::Undetermined
+                && !matches!(
+                    open.because(),
+                    ValueReason::NotExpressible | ValueReason::ExpiredWithoutSuccessor
+                )
         });
     }
 

@@ -15,6 +15,8 @@ use crate::{Language, VinFacts, words};
 
 /// Number of days after the arrival in which a rule change still matters, because ships may be late.
 const DELAY_MARGIN_DAYS: i64 = 31;
+/// Stands for the category of an age limit that only counts a new calendar year.
+const CALENDAR_AGE: &str = "calendar_age";
 
 /// The last day on which a rule change can still affect the car: its arrival, plus a margin for delay.
 fn last_day_a_rule_change_matters(facts: &Facts) -> day::PackedDay {
@@ -236,9 +238,18 @@ pub(crate) fn describe_notice(notice: &RuleNotice, pack: &Pack, language: Langua
         return describe_overdue_review(notice, language);
     }
 
-    let category = pack
-        .rule(&notice.rule)
-        .map_or("unknown", |rule| &rule.category);
+    let change_day = parse_day(&notice.changes_on).map(day::from_date);
+    let category = match pack.rule(&notice.rule) {
+        None => "unknown",
+        // The limit stays, and the car's age in calendar years rises.
+        Some(rule)
+            if rule.category == "age"
+                && change_day.is_some_and(|day| !rule.begins_or_ends_on(day)) =>
+        {
+            CALENDAR_AGE
+        }
+        Some(rule) => &rule.category,
+    };
     describe_rule_change(
         notice,
         &words::market_name(pack, language),
@@ -250,7 +261,7 @@ pub(crate) fn describe_notice(notice: &RuleNotice, pack: &Pack, language: Langua
 /// Splits the reason of a rendered answer into the deciding rule and the sentence of its notice.
 pub(crate) fn split_off_notice(answer: &MarketAnswer, language: Language) -> (&str, &str) {
     /// The categories that the sentence tells apart. A rendered answer does not have that of its notice.
-    const CATEGORIES: [&str; 4] = ["unknown", "age", "emissions", "other"];
+    const CATEGORIES: [&str; 5] = ["unknown", CALENDAR_AGE, "age", "emissions", "other"];
 
     let Some(change) = answer
         .notice
@@ -280,10 +291,18 @@ fn describe_rule_change(
     category: &str,
     language: Language,
 ) -> String {
+    let day = crate::dates::format_day(&notice.changes_on, language);
+    if category == CALENDAR_AGE {
+        return text!(
+            language,
+            "answer-notice-age-rises",
+            market = market,
+            day = day
+        );
+    }
+
     // The last letter of the name lets a translation choose its grammatical form.
     let last_letter: String = market.chars().last().into_iter().collect();
-    let day = crate::dates::format_day(&notice.changes_on, language);
-
     text!(
         language,
         "answer-notice-rule-changes",
@@ -319,7 +338,7 @@ mod tests {
     }
 
     #[test]
-    fn imminent_change_of_age_limit_is_announced_in_each_language() {
+    fn new_calendar_year_of_an_age_limit_is_announced_in_each_language() {
         let pack =
             kenya_pack("require: 'year(vehicle.first_registered) >= year(trip.arrival) - 7'");
         let today = date!(2026 - 12 - 22);
@@ -327,12 +346,15 @@ mod tests {
         for (language, expected) in [
             (
                 Language::English,
-                "Kenya's age limit changes on 1 January 2027.",
+                "Kenya counts calendar years, so the vehicle is a year older from 1 January 2027.",
             ),
-            (Language::Chinese, "肯尼亚的车龄限制自2027年1月1日起变化。"),
+            (
+                Language::Chinese,
+                "肯尼亚按日历年计算车龄，自2027年1月1日起车龄增加一年。",
+            ),
             (
                 Language::Russian,
-                "Кения: ограничение возраста меняется 1 января 2027 г.",
+                "Кения: возраст считают по календарным годам, машина станет на год старше 1 января 2027 г.",
             ),
         ] {
             // Only the car of 2019 passes the old limit and fails the new one.

@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use tongguan_language::text;
+use tongguan_vocabulary::is_manufacturer_type_code;
 use tongguan_vocabulary::latin_and_chinese_names_of_make;
 
 use crate::defaults::ListDefault;
@@ -14,7 +15,6 @@ use crate::phrases::normalise_case;
 use crate::row::{CarRow, Cell, CellFault, ValueSource};
 use crate::title;
 use crate::value::Value;
-use crate::vehicle_class::is_manufacturer_type_code;
 
 impl RowDraft<'_> {
     /// Finishes a row: adds the defaults of the file, then the values that follow from the row itself, then the caller's

@@ -5,13 +5,14 @@ use std::fmt;
 use serde_json::{Map, Value as Json, json};
 use tongguan_language::{Language, text};
 use tongguan_rules::{Fact, Facts};
-use tongguan_vocabulary::{Doubt, PartialDate, StatedIdentity, evidence, is_placeholder_vin};
+use tongguan_vocabulary::{
+    Doubt, PartialDate, StatedIdentity, evidence, find_type_code, is_placeholder_vin,
+};
 
 use crate::fields::find_field;
 use crate::row::{CarRow, Cell, CellFault, ValueSource};
 use crate::value::{SetMembers, Value};
 use crate::value_json::{registry_code_to_fact_word, value_to_fact_json};
-use crate::vehicle_class::find_type_code;
 use crate::wording::{describe_refused_value, describe_value, field_label, in_quotes};
 
 /// Maximum length of a key in characters, as the API allows.

@@ -2,7 +2,7 @@
 
 use tongguan_language::text;
 use tongguan_vocabulary::evidence::body_type_from_code;
-use tongguan_vocabulary::vehicle_type_from_name;
+use tongguan_vocabulary::{is_manufacturer_type_code, vehicle_type_from_name};
 
 use crate::descriptions::{is_passenger_body, read_body_or_category};
 use crate::draft::RowDraft;
@@ -183,26 +183,6 @@ fn category_by_mass(body: &str, mass: f64) -> Option<&'static str> {
         .iter()
         .find(|(_, limit)| mass <= *limit)
         .map(|(category, _)| *category)
-}
-
-/// True for a type code such as BYD6470MT6HEV2, whose letters are no words.
-pub(crate) fn is_manufacturer_type_code(model: &str) -> bool {
-    let digits = model.trim_start_matches(|letter: char| letter.is_ascii_uppercase());
-    let has_number = digits.bytes().take_while(u8::is_ascii_digit).count() >= 4;
-    has_number && digits.len() < model.len() && model.is_ascii() && !model.contains(' ')
-}
-
-/// The first word of a model or a title that has the shape of a Chinese type code: two to four letters for the maker, then at
-/// least four digits. A name that runs into its model year, such as JH62021 or MY2021, is none.
-pub(crate) fn find_type_code(text: &str) -> Option<&str> {
-    text.split(|character: char| !character.is_ascii_alphanumeric() && character != '-')
-        .find(|word| {
-            let maker_letters = word.bytes().take_while(u8::is_ascii_uppercase).count();
-            let ends_with_year = word[maker_letters..]
-                .parse::<u32>()
-                .is_ok_and(|number| (1_990..2_040).contains(&(number % 10_000)));
-            (2..=4).contains(&maker_letters) && is_manufacturer_type_code(word) && !ends_with_year
-        })
 }
 
 /// True for the type code of a passenger car. By GB 9417, the digit after the maker's letters is the class: 7 is a saloon, and 6

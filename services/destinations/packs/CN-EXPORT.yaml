@@ -32,7 +32,7 @@
 #   zero-kilometre cars, a statistical notion ........... ZKM-1
 market: CN-EXPORT
 name: { en: "Export from China", zh: "中国出口" }
-version: 2026.12.7
+version: 2026.12.8
 as_of: 2026-12-21
 measured_at: trip.application_date
 documents:
@@ -977,9 +977,9 @@ rules:
     require: 'none_of(registry.status, ["M","P"]) && none_of(registry.prohibited, ["scrap_limit"])'
     otherwise: prohibit
     text:
-      en: "Barred: at the mandatory scrapping standard."
-      zh: "禁止：已达强制报废标准。"
-      ru: "Вывоз запрещён: машина подлежит обязательной утилизации."
+      en: "Barred: at the mandatory scrapping standard, or by the registry's count within a year of it."
+      zh: "禁止：已达强制报废标准，或按登记记录距报废年限一年以内。"
+      ru: "Вывоз запрещён: машина подлежит обязательной утилизации или, по данным реестра, до неё остался год или меньше."
     source:
       kind: legal_text
       instrument: "机动车登记规定 (edition of 17 December 2021), art. 29(4) and 15(7); Announcement No. 6 of 2024, section 6"

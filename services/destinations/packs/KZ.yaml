@@ -2,7 +2,7 @@
 market: KZ
 name: { en: "Kazakhstan", zh: "哈萨克斯坦" }
 extends: [EAEU]
-version: 2026.12.5
+version: 2026.12.6
 as_of: 2026-12-21
 measured_at: trip.arrival
 rules:
@@ -129,6 +129,7 @@ rules:
     category: age
     effective: { from: 2026-09-28 }
     applies: 'importer.kind == "individual" && importer.purpose == "personal" && vehicle.category == "M1"'
+    exempt: 'trip.customs_route == "goods_declaration"'
     require: 'years(vehicle.manufactured, trip.arrival) <= 5'
     otherwise: not_registrable
     text:
@@ -144,14 +145,16 @@ rules:
       confidence: medium
       assumed:
         - "reports give 26, 27 or 28 September 2026 as the first day; the last is taken"
-        - "the age is taken on arrival, the earliest day on which the passport can be issued"
-        - "a person who imports for own use files a passenger declaration; the rule for a goods declaration is not known"
+        - "the age is taken on arrival, the earliest day on which the passport can be issued; for later days see KZ-AGE-05"
+        - "a person who imports for own use files a passenger declaration, unless a goods declaration is stated; for that see KZ-AGE-06"
     examples:
       - { given: { importer.kind: individual, importer.purpose: personal, vehicle.category: M1, vehicle.manufactured: 2022-02-10, trip.arrival: 2027-02-10 }, expect: satisfied }
       - { given: { importer.kind: individual, importer.purpose: personal, vehicle.category: M1, vehicle.manufactured: 2022-02-09, trip.arrival: 2027-02-10 }, expect: violated }
       - { given: { importer.kind: individual, importer.purpose: personal, vehicle.category: M1, vehicle.manufactured: 2020-03, trip.arrival: 2027-02-10 }, expect: violated }
       - { given: { importer.kind: company, vehicle.category: M1, vehicle.manufactured: 2020-03, trip.arrival: 2027-02-10 }, expect: not_applicable }
       - { given: { importer.kind: individual, importer.purpose: personal, vehicle.category: M1, trip.arrival: 2027-02-10 }, expect: unknown }
+      - { given: { importer.kind: individual, importer.purpose: personal, vehicle.category: M1, vehicle.manufactured: 2020-05, trip.arrival: 2027-02-11, trip.customs_route: passenger_declaration }, expect: violated }
+      - { given: { importer.kind: individual, importer.purpose: personal, vehicle.category: M1, vehicle.manufactured: 2020-05, trip.arrival: 2027-02-11, trip.customs_route: goods_declaration }, expect: not_applicable, note: "KZ-AGE-06 decides" }
   - id: KZ-AGE-03
     category: age
     applies: 'vehicle.category in ["M2","M3"]'
@@ -201,6 +204,56 @@ rules:
       - { given: { importer.kind: individual, importer.purpose: personal, vehicle.category: N1, vehicle.manufactured: 2023-03, trip.arrival: 2027-02-10 }, expect: satisfied }
       - { given: { importer.kind: individual, importer.purpose: personal, vehicle.category: N1, vehicle.manufactured: 2020-03, trip.arrival: 2027-02-10 }, expect: violated }
       - { given: { importer.kind: company, vehicle.category: N1, vehicle.manufactured: 2020-03, trip.arrival: 2027-02-10 }, expect: not_applicable }
+  - id: KZ-AGE-05
+    category: age
+    measured_at: trip.arrival
+    effective: { from: 2026-09-28 }
+    applies: 'importer.kind == "individual" && importer.purpose == "personal" && vehicle.category in ["M1","M2","N1","N2","L"] && years(vehicle.manufactured, trip.arrival) <= 5 && (years(vehicle.manufactured, trip.declaration) > 5 || years(vehicle.manufactured, trip.registration_at_destination) > 5)'
+    require: false
+    otherwise: refer
+    if_unknown: ignore
+    text:
+      en: "The vehicle turns 5 years old between its arrival and its registration, so a private person may get no electronic passport for it. The source does not say on which day the age is taken. Ask the authority, or have it declared and registered earlier."
+      zh: "车辆在到达后、注册前车龄将超过5年，个人可能无法取得电子护照。来源未说明车龄按哪一天计算。请向主管机关确认，或提前申报和注册。"
+      ru: "Машине исполнится 5 лет между прибытием и регистрацией, поэтому физлицу могут не оформить ЭПТС. Источник не говорит, на какой день считают возраст. Уточните в ведомстве или задекларируйте и зарегистрируйте её раньше."
+    source:
+      kind: secondary
+      instrument: "Rules for electronic vehicle passports, as amended by order No. 474 of 23 September 2026"
+      title: "a digest of 15 October 2026 that cites the order"
+      url: "https://github.com/aslantuk-bit/kz-auto-import/blob/e712d0f94fcdc814b230d1859396d3e5ad93fa03/sources/raw/D_registration_notes.md"
+      read: 2026-12-29
+      confidence: medium
+      assumed:
+        - "the passport is issued between the declaration and the registration"
+    examples:
+      - { given: { importer.kind: individual, importer.purpose: personal, vehicle.category: M1, vehicle.manufactured: 2022-01-25, trip.arrival: 2027-01-24, trip.declaration: 2027-02-01 }, expect: violated }
+      - { given: { importer.kind: individual, importer.purpose: personal, vehicle.category: M1, vehicle.manufactured: 2022-01-25, trip.arrival: 2027-01-20, trip.declaration: 2027-01-22, trip.registration_at_destination: 2027-01-26 }, expect: violated }
+      - { given: { importer.kind: individual, importer.purpose: personal, vehicle.category: M1, vehicle.manufactured: 2022-01-25, trip.arrival: 2027-01-20, trip.declaration: 2027-01-22, trip.registration_at_destination: 2027-01-25 }, expect: not_applicable }
+      - { given: { importer.kind: individual, importer.purpose: personal, vehicle.category: M1, vehicle.manufactured: 2022-01-25, trip.arrival: 2027-01-26, trip.declaration: 2027-02-01 }, expect: not_applicable, note: "KZ-AGE-02 decides" }
+      - { given: { importer.kind: individual, importer.purpose: personal, vehicle.category: M1, vehicle.manufactured: 2022-01-25, trip.arrival: 2027-01-24 }, expect: unknown }
+  - id: KZ-AGE-06
+    category: age
+    effective: { from: 2026-09-28 }
+    applies: 'importer.kind == "individual" && importer.purpose == "personal" && vehicle.category == "M1" && trip.customs_route == "goods_declaration"'
+    require: 'years(vehicle.manufactured, trip.arrival) <= 5'
+    otherwise: refer
+    if_unknown: ignore
+    text:
+      en: "It is not known whether a private person who files a goods declaration gets an electronic passport for a car over 5 years old. The source states the limit for passenger declarations only, so ask the authority."
+      zh: "个人以货物申报方式进口车龄超过5年的乘用车能否取得电子护照，尚不明确。来源所述限制仅针对旅客申报，请向主管机关确认。"
+      ru: "Неизвестно, оформят ли физлицу ЭПТС на легковую машину старше 5 лет по декларации на товары. Источник называет этот предел только для пассажирской декларации: уточните в ведомстве."
+    source:
+      kind: secondary
+      instrument: "Rules for electronic vehicle passports, as amended by order No. 474 of 23 September 2026"
+      title: "a digest of 15 October 2026 that cites the order"
+      url: "https://github.com/aslantuk-bit/kz-auto-import/blob/e712d0f94fcdc814b230d1859396d3e5ad93fa03/sources/raw/D_registration_notes.md"
+      read: 2026-12-29
+      confidence: medium
+    examples:
+      - { given: { importer.kind: individual, importer.purpose: personal, vehicle.category: M1, vehicle.manufactured: 2020-05, trip.arrival: 2027-02-11, trip.customs_route: goods_declaration }, expect: violated }
+      - { given: { importer.kind: individual, importer.purpose: personal, vehicle.category: M1, vehicle.manufactured: 2023-05, trip.arrival: 2027-02-11, trip.customs_route: goods_declaration }, expect: satisfied }
+      - { given: { importer.kind: individual, importer.purpose: personal, vehicle.category: M1, vehicle.manufactured: 2020-05, trip.arrival: 2027-02-11, trip.customs_route: passenger_declaration }, expect: not_applicable }
+      - { given: { importer.kind: individual, importer.purpose: personal, vehicle.category: M1, trip.arrival: 2027-02-11, trip.customs_route: goods_declaration }, expect: unknown }
   - id: KZ-FEE-01
     category: fee
     effective: { from: 2026-01-01 }

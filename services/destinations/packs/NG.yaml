@@ -2,7 +2,7 @@
 market: NG
 name: { en: "Nigeria", zh: "尼日利亚" }
 extends: [XW]
-version: 2026.12.5
+version: 2026.12.6
 as_of: 2026-12-21
 measured_at: trip.arrival
 documents:
@@ -12,15 +12,16 @@ rules:
   - id: NG-AGE-1
     category: age
     effective: { from: 2023-04-20 }
+    applies: 'vehicle.category == "M1"'
     exempt: 'importer.purpose == "personal"'
     require: 'calendar_years(vehicle.manufactured, trip.arrival) <= 12'
     alternatives:
       - 'calendar_years(vehicle.manufactured, trip.arrival) <= 15'
     otherwise: prohibit
     text:
-      en: "Used vehicles more than 12 years from the year of manufacture stand on the import prohibition list for trade. The government's trade portal says 15 years: for cars of 13 to 15 years ask the authority."
-      zh: "贸易进口的二手车自出厂年份起超过12年的列入禁止进口目录。政府贸易门户网站写15年：13至15年的车辆须向主管机关核实。"
-      ru: "Для торговли запрещён ввоз подержанных машин старше 12 лет по году выпуска. Торговый портал правительства называет 15 лет: о машинах от 13 до 15 лет спросите у ведомства."
+      en: "Used passenger cars more than 12 years from the year of manufacture stand on the import prohibition list for trade. The government's trade portal says 15 years: for cars of 13 to 15 years ask the authority."
+      zh: "贸易进口的二手乘用车自出厂年份起超过12年的列入禁止进口目录。政府贸易门户网站写15年：13至15年的车辆须向主管机关核实。"
+      ru: "Для торговли запрещён ввоз подержанных легковых машин старше 12 лет по году выпуска. Торговый портал правительства называет 15 лет: о машинах от 13 до 15 лет спросите у ведомства."
     source:
       kind: secondary
       instrument: "2023 Fiscal Policy Measures circular of 20 Apr 2023 (import prohibition list, trade); earlier NCS circular Jun 2022"
@@ -30,21 +31,26 @@ rules:
         - "https://www.legit.ng/business-economy/maritime/1512971-used-vehicle-expensive-customs-switches-age-limit-importers/"
       read: 2026-12-21
       confidence: high
+      assumed:
+        - "the ban covers only tariff heading 8703, taken as category M1; the heading was read in a third party's copy of the list, not at https://customs.gov.ng/ProhibitionList/import.php"
       conflicts:
         - "the National Trade Information Portal states 15 years from manufacture; it may be out of date"
     overrides: [XW-AGE-1, XW-AGE-2]
     notes:
       - "some web pages of 2025 print 10 years; no instrument was found behind them"
     examples:
-      - { given: { importer.purpose: commercial, trip.arrival: 2026-06-01, vehicle.manufactured: 2014 }, expect: satisfied }
-      - { given: { importer.purpose: commercial, trip.arrival: 2026-06-01, vehicle.manufactured: 2013 }, expect: undetermined, note: "13 years, on which the sources disagree" }
-      - { given: { importer.purpose: commercial, trip.arrival: 2026-06-01, vehicle.manufactured: 2011 }, expect: undetermined }
-      - { given: { importer.purpose: commercial, trip.arrival: 2026-06-01, vehicle.manufactured: 2010 }, expect: violated, note: over both limits }
-      - { given: { importer.purpose: personal, trip.arrival: 2026-06-01 }, expect: not_applicable }
-      - { given: { importer.purpose: commercial, trip.arrival: 2026-06-01 }, expect: unknown }
+      - { given: { vehicle.category: M1, importer.purpose: commercial, trip.arrival: 2026-06-01, vehicle.manufactured: 2014 }, expect: satisfied }
+      - { given: { vehicle.category: M1, importer.purpose: commercial, trip.arrival: 2026-06-01, vehicle.manufactured: 2013 }, expect: undetermined, note: "13 years, on which the sources disagree" }
+      - { given: { vehicle.category: M1, importer.purpose: commercial, trip.arrival: 2026-06-01, vehicle.manufactured: 2011 }, expect: undetermined }
+      - { given: { vehicle.category: M1, importer.purpose: commercial, trip.arrival: 2026-06-01, vehicle.manufactured: 2010 }, expect: violated, note: over both limits }
+      - { given: { vehicle.category: M1, importer.purpose: personal, trip.arrival: 2026-06-01 }, expect: not_applicable }
+      - { given: { vehicle.category: M1, importer.purpose: commercial, trip.arrival: 2026-06-01 }, expect: unknown }
+      - { given: { vehicle.category: O4, importer.purpose: commercial, trip.arrival: 2027-02-11, vehicle.manufactured: 2010-04 }, expect: not_applicable, note: "a trailer is outside heading 8703" }
+      - { given: { vehicle.category: N3, importer.purpose: commercial, trip.arrival: 2027-02-11, vehicle.manufactured: 2014-04 }, expect: not_applicable, note: "NG-AGE-3 decides" }
+      - { given: { vehicle.category: M3, importer.purpose: commercial, trip.arrival: 2027-02-11, vehicle.manufactured: 2010-04 }, expect: not_applicable, note: "NG-AGE-4 decides" }
   - id: NG-AGE-2
     category: age
-    applies: 'importer.purpose == "personal"'
+    applies: 'vehicle.category == "M1" && importer.purpose == "personal"'
     require: 'calendar_years(vehicle.manufactured, trip.arrival) <= 12'
     otherwise: refer
     text:
@@ -59,10 +65,65 @@ rules:
       read: 2026-11-23
       confidence: low
     examples:
-      - { given: { importer.purpose: personal, trip.arrival: 2026-06-01, vehicle.manufactured: 2018 }, expect: satisfied }
-      - { given: { importer.purpose: personal, trip.arrival: 2026-06-01, vehicle.manufactured: 2010 }, expect: violated }
-      - { given: { importer.purpose: commercial, trip.arrival: 2026-06-01 }, expect: not_applicable }
-      - { given: { importer.purpose: personal, trip.arrival: 2026-06-01 }, expect: unknown }
+      - { given: { vehicle.category: M1, importer.purpose: personal, trip.arrival: 2026-06-01, vehicle.manufactured: 2018 }, expect: satisfied }
+      - { given: { vehicle.category: M1, importer.purpose: personal, trip.arrival: 2026-06-01, vehicle.manufactured: 2010 }, expect: violated }
+      - { given: { vehicle.category: M1, importer.purpose: commercial, trip.arrival: 2026-06-01 }, expect: not_applicable }
+      - { given: { vehicle.category: M1, importer.purpose: personal, trip.arrival: 2026-06-01 }, expect: unknown }
+      - { given: { vehicle.category: O4, importer.purpose: personal, trip.arrival: 2027-02-11, vehicle.manufactured: 2010 }, expect: not_applicable }
+  - id: NG-AGE-3
+    category: age
+    applies: 'vehicle.category in ["N1","N2","N3"]'
+    require: 'calendar_years(vehicle.manufactured, trip.arrival) <= 15'
+    otherwise: refer
+    text:
+      en: "Ask the Nigerian customs whether a goods vehicle over 15 years old may enter. That limit was reported in 2008, and no instrument was found behind it. The age ban of the import prohibition list names passenger cars only."
+      zh: "车龄超过15年的货车能否进口须向尼日利亚海关核实。该限制见于2008年的报道，未查到法规依据。禁止进口目录的车龄禁令仅列乘用车。"
+      ru: "Спросите таможню Нигерии, можно ли ввезти грузовик старше 15 лет. О таком пределе сообщали в 2008 году, но сам акт не найден. Запрет по возрасту в перечне запрещённых товаров называет только легковые машины."
+    source:
+      kind: secondary
+      instrument: "Announcement of the minister of trade and commerce, 2008"
+      title: "a blog post of 7 April 2008, after a newspaper"
+      url: "https://www.loomnie.com/2008/04/07/age-limit-for-imported-buses-and-trucks"
+      read: 2026-12-29
+      confidence: low
+      assumed:
+        - "the age counts by the year of manufacture, as for cars"
+        - "pickups, vans and tractor units count as trucks"
+    notes:
+      - "a report of September 2008 speaks only of moves towards this limit (https://www.nairaland.com/nigeria/topic-176256.0.html)"
+      - "a report of January 2011 says that commercial vehicles had no age limit (http://allafrica.com/stories/201101210886.html)"
+    examples:
+      - { given: { vehicle.category: N3, vehicle.manufactured: 2014-04, trip.arrival: 2027-02-11 }, expect: satisfied, note: "over the limit for cars" }
+      - { given: { vehicle.category: N1, vehicle.manufactured: 2012, trip.arrival: 2027-02-11 }, expect: satisfied }
+      - { given: { vehicle.category: N2, vehicle.manufactured: 2011, trip.arrival: 2027-02-11 }, expect: violated }
+      - { given: { vehicle.category: O4, vehicle.manufactured: 2010-04, trip.arrival: 2027-02-11 }, expect: not_applicable }
+      - { given: { vehicle.category: N3, trip.arrival: 2027-02-11 }, expect: unknown }
+  - id: NG-AGE-4
+    category: age
+    applies: 'vehicle.category in ["M2","M3"]'
+    require: 'calendar_years(vehicle.manufactured, trip.arrival) <= 10'
+    otherwise: refer
+    text:
+      en: "Ask the Nigerian customs whether a bus over 10 years old may enter. That limit was reported in 2008, and no instrument was found behind it. The age ban of the import prohibition list names passenger cars only."
+      zh: "车龄超过10年的客车能否进口须向尼日利亚海关核实。该限制见于2008年的报道，未查到法规依据。禁止进口目录的车龄禁令仅列乘用车。"
+      ru: "Спросите таможню Нигерии, можно ли ввезти автобус старше 10 лет. О таком пределе сообщали в 2008 году, но сам акт не найден. Запрет по возрасту в перечне запрещённых товаров называет только легковые машины."
+    source:
+      kind: secondary
+      instrument: "Announcement of the minister of trade and commerce, 2008"
+      title: "a blog post of 7 April 2008, after a newspaper"
+      url: "https://www.loomnie.com/2008/04/07/age-limit-for-imported-buses-and-trucks"
+      read: 2026-12-29
+      confidence: low
+      assumed:
+        - "the age counts by the year of manufacture, as for cars"
+    notes:
+      - "a report of September 2008 speaks only of moves towards this limit (https://www.nairaland.com/nigeria/topic-176256.0.html)"
+      - "a report of January 2011 says that commercial vehicles had no age limit (http://allafrica.com/stories/201101210886.html)"
+    examples:
+      - { given: { vehicle.category: M3, vehicle.manufactured: 2017, trip.arrival: 2027-02-11 }, expect: satisfied }
+      - { given: { vehicle.category: M2, vehicle.manufactured: 2016, trip.arrival: 2027-02-11 }, expect: violated }
+      - { given: { vehicle.category: N3, vehicle.manufactured: 2016, trip.arrival: 2027-02-11 }, expect: not_applicable }
+      - { given: { vehicle.category: M3, trip.arrival: 2027-02-11 }, expect: unknown }
   - id: NG-STEER-1
     category: steering
     applies: '!(vehicle.category in ["O1","O2","O3","O4"])'

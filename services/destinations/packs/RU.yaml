@@ -2,7 +2,7 @@
 market: RU
 name: { en: "Russia", zh: "俄罗斯" }
 extends: [EAEU]
-version: 2026.12.7
+version: 2026.12.8
 as_of: 2026-12-21
 measured_at: trip.arrival
 documents:
@@ -147,9 +147,9 @@ rules:
     otherwise: require
     if_unknown: ignore
     text:
-      en: "Natural persons who import for themselves need no ERA-GLONASS device until 31 December 2027. What follows is not known, and a decree could end the relief earlier."
-      zh: "自然人自用进口至2027年12月31日免装ERA-GLONASS。其后规定未知，政府令也可能提前终止该放宽。"
-      ru: "Физлица, которые ввозят машину для себя, до 31 декабря 2027 года освобождены от установки ЭРА-ГЛОНАСС. Что будет потом, неизвестно, и постановление может отменить льготу раньше."
+      en: "The relief of private importers from the ERA-GLONASS device ends on 31 December 2027, and what follows is not known. A decree could end it earlier."
+      zh: "自然人自用进口免装ERA-GLONASS的放宽至2027年12月31日止，其后规定未知。政府令也可能提前终止该放宽。"
+      ru: "Освобождение физлиц от установки ЭРА-ГЛОНАСС заканчивается 31 декабря 2027 года, и что будет потом, неизвестно. Оно касается машин для себя. Постановление может отменить льготу раньше."
     source:
       kind: secondary
       instrument: "TR CU 018/2011; draft decree (project 163381) to end the relief on 1 April 2026, not adopted by 17 October 2026"
@@ -162,6 +162,7 @@ rules:
       - { given: { vehicle.category: M1, importer.kind: individual, importer.purpose: personal, trip.arrival: 2028-01-01, vehicle.equipment: [abs] }, expect: undetermined, note: after the relief }
       - { given: { vehicle.category: M1, importer.kind: individual, importer.purpose: personal, trip.arrival: 2027-12 }, expect: satisfied }
       - { given: { vehicle.category: M1, importer.kind: company, trip.arrival: 2027-02-01, vehicle.equipment: [abs] }, expect: not_applicable }
+      - { given: { vehicle.category: M1, importer.kind: individual, importer.purpose: personal, trip.arrival: 2028-02-20 }, expect: undetermined, note: "the relief has ended; no sources conflict" }
   - id: RU-EMI-01
     category: emissions
     effective: { from: 2023-06-01 }
@@ -455,13 +456,16 @@ rules:
   - id: RU-BAN-01
     category: ban
     effective: { from: 2025-07-30 }
-    applies: 'vehicle.category in ["N2","N3"]'
-    require: '!starts_with(vehicle.type_code, ["DFH4180","DFH5200B","BJ4189","M4L","H5","CA4250","CA4180","JH6-B 8x4","ZZHS"]) || any_of(documents, ["eaeu-epts"])'
+    applies: 'vehicle.category in ["N2","N3"] && (starts_with(vehicle.type_code, ["DFH4180","DFH5200B","BJ4189","M4L","H5","CA4250","CA4180","JH6-B 8x4","ZZHS"]) || starts_with(vehicle.model, ["DFH4180","DFH5200B","BJ4189","CA4250","CA4180","JH6-B 8x4","ZZHS"]) || vehicle.make == "Foton" && starts_with(vehicle.model, ["M4L","H5"]))'
+    require: 'any_of(documents, ["eaeu-epts"])'
+    alternatives:
+      - 'false'
     otherwise: prohibit
+    if_unknown: ignore
     text:
-      en: "The Dongfeng, Foton, FAW and Sitrak truck types named by Rosstandart in July 2025 may not be imported or registered until defects are cured, unless they already have an electronic passport."
-      zh: "俄标准局2025年7月点名的东风、福田、一汽和汕德卡货车型号，在缺陷消除前不得进口或注册，已有电子护照的除外。"
-      ru: "Названные Росстандартом грузовики Dongfeng, Foton, FAW и Sitrak нельзя ввезти и зарегистрировать. Запрет июля 2025 года действует, пока не устранены дефекты. Исключение: машины, у которых уже есть ЭПТС."
+      en: "The Dongfeng, Foton, FAW and Sitrak truck types named by Rosstandart in July 2025 may not be imported or registered until defects are cured. If the truck already has an electronic passport, ask Rosstandart: the ban is reported to cover it until it is registered."
+      zh: "俄标准局2025年7月点名的东风、福田、一汽和汕德卡货车型号，在缺陷消除前不得进口或注册。已有电子护照的请向俄标准局核实：据报道，尚未注册的同样受限。"
+      ru: "Названные Росстандартом грузовики Dongfeng, Foton, FAW и Sitrak нельзя ввезти и зарегистрировать. Запрет июля 2025 года действует, пока не устранены дефекты. Если ЭПТС уже есть, спросите Росстандарт: по сообщениям, запрет касается и таких машин, пока они не поставлены на учёт."
     source:
       kind: secondary
       instrument: "Rosstandart orders, July 2025"
@@ -470,12 +474,97 @@ rules:
       confirmed_by:
         - "https://www.amic.ru/news/v-rossii-zapretili-prodavat-kitayskie-gruzovikov-chetyreh-marok-566088"
         - "https://moscow24.net/article/38748/ru"
-      read: 2026-11-23
+      read: 2026-12-29
       confidence: high
+    notes:
+      - "Chinese papers state the type code as the model, so both are read; where the code is not known, RU-BAN-04 asks for it"
     overrides: [EAEU-BAN-01]
     examples:
-      - { given: { vehicle.category: N3, trip.arrival: 2026-03-01, vehicle.type_code: ZZ4256 }, expect: satisfied }
-      - { given: { vehicle.category: N3, trip.arrival: 2026-03-01, vehicle.type_code: CA4180 }, expect: violated }
-      - { given: { vehicle.category: N3, trip.arrival: 2026-03-01, vehicle.type_code: CA4250P66K25T1A1E5 }, expect: violated, note: the certificate adds the letters of the variant }
-      - { given: { vehicle.category: M1, trip.arrival: 2026-03-01 }, expect: not_applicable }
-      - { given: { vehicle.category: N3, trip.arrival: 2026-03-01 }, expect: unknown }
+      - { given: { vehicle.category: N3, trip.arrival: 2027-02-11, vehicle.type_code: CA4180 }, expect: violated }
+      - { given: { vehicle.category: N3, trip.arrival: 2027-02-11, vehicle.type_code: CA4250P66K25T1A1E5 }, expect: violated, note: the certificate adds the letters of the variant }
+      - { given: { vehicle.category: N3, trip.arrival: 2027-02-11, vehicle.model: CA4250P66K25T1A1E6 }, expect: violated, note: the code is stated as the model }
+      - { given: { vehicle.category: N3, trip.arrival: 2027-02-11, vehicle.type_code: CA4180, documents: [eaeu-epts] }, expect: undetermined }
+      - { given: { vehicle.category: N3, trip.arrival: 2027-02-11, vehicle.make: Chenglong, vehicle.model: H5, vehicle.type_code: LZ4250H5DB }, expect: not_applicable, note: only Foton's H5 is named }
+      - { given: { vehicle.category: M1, trip.arrival: 2027-02-11 }, expect: not_applicable }
+      - { given: { vehicle.category: N3, trip.arrival: 2027-02-11 }, expect: unknown }
+  - id: RU-BAN-02
+    category: ban
+    effective: { from: 2025-07-30 }
+    applies: 'vehicle.category in ["N2","N3"] && (starts_with(vehicle.make, ["Sitrak"]) || starts_with(vehicle.model, ["Sitrak"])) || vehicle.category == "N3" && (starts_with(vehicle.make, ["Sinotruk","Howo","CNHTC"]) || starts_with(vehicle.type_code, ["ZZ"]) || starts_with(vehicle.model, ["ZZ"]))'
+    require: false
+    otherwise: refer
+    if_unknown: ignore
+    text:
+      en: "A Sitrak or a heavy Howo may belong to the type ZZHS, whose import Rosstandart stopped in July 2025. Chinese papers do not show that type name. A programme to cure the faults was agreed in autumn 2025, but no end of the ban was found: ask Rosstandart before the purchase."
+      zh: "汕德卡或豪沃重型货车可能属于俄标准局2025年7月禁止进口的ZZHS型。中国证件不显示该型式名称。整改方案已于2025年秋获批，但未查到禁令解除，购车前请向俄标准局核实。"
+      ru: "Sitrak или тяжёлый Howo может относиться к типу ZZHS, ввоз которого Росстандарт остановил в июле 2025 года. В китайских документах это обозначение не указывают. Осенью 2025 года согласована программа устранения нарушений, но отмена запрета не найдена: до покупки спросите Росстандарт."
+    source:
+      kind: secondary
+      instrument: "Rosstandart orders, July 2025; programmes agreed in September and October 2025"
+      title: "Gazeta.ru 17 Oct 2025"
+      url: "https://www.gazeta.ru/auto/news/2025/10/17/26977976.shtml"
+      confirmed_by:
+        - "https://www.zr.ru/content/news/972913-s-kitajskikh-gruzovikov-snimut/"
+      read: 2026-12-29
+      confidence: medium
+      assumed:
+        - "no source says which Chinese type codes ZZHS covers; every Sitrak, and every other Sinotruk (code ZZ) over 12 tonnes, is taken to be in question"
+    examples:
+      - { given: { vehicle.category: N3, trip.arrival: 2027-02-11, vehicle.type_code: ZZ4256V324HF1B }, expect: violated }
+      - { given: { vehicle.category: N3, trip.arrival: 2027-02-11, vehicle.model: ZZ3316N306ME1 }, expect: violated }
+      - { given: { vehicle.category: N3, trip.arrival: 2027-02-11, vehicle.make: SITRAK, vehicle.model: C7H }, expect: violated }
+      - { given: { vehicle.category: N2, trip.arrival: 2027-02-11, vehicle.make: Sinotruk, vehicle.model: ZZ1047 }, expect: not_applicable }
+      - { given: { vehicle.category: N3, trip.arrival: 2027-02-11 }, expect: unknown }
+  - id: RU-BAN-03
+    category: ban
+    effective: { from: 2025-02-01 }
+    applies: 'vehicle.category in ["N2","N3"] && (starts_with(vehicle.type_code, ["SX3258"]) || starts_with(vehicle.model, ["SX3258"]))'
+    require: false
+    otherwise: refer
+    if_unknown: ignore
+    text:
+      en: "Rosstandart suspended the type approval and all sales of the Shacman SX3258 in February 2025. In January 2026 it expected to lift this soon, but no such decision was found: ask Rosstandart before the purchase."
+      zh: "俄标准局已于2025年2月暂停陕汽SX3258的型式批准和全部销售。2026年1月该局称有望近期解除，但未查到相关决定，购车前请向俄标准局核实。"
+      ru: "В феврале 2025 года Росстандарт приостановил ОТТС и продажи Shacman SX3258. В январе 2026 года ведомство ожидало скорой отмены ограничений, но такое решение не найдено: до покупки спросите Росстандарт."
+    source:
+      kind: secondary
+      instrument: "Rosstandart decision, February 2025"
+      title: "Prime 8 Jan 2026, quoting the head of Rosstandart"
+      url: "https://1prime.ru/20260108/shalaev-866297843.html"
+      read: 2026-12-29
+      confidence: medium
+      assumed:
+        - "the source gives only the month of the decision; its first day is taken"
+    examples:
+      - { given: { vehicle.category: N3, trip.arrival: 2027-02-11, vehicle.type_code: SX3258DT384 }, expect: violated }
+      - { given: { vehicle.category: N3, trip.arrival: 2027-02-11, vehicle.model: sx3258dr384 }, expect: violated }
+      - { given: { vehicle.category: N3, trip.arrival: 2027-02-11, vehicle.model: X3000, vehicle.type_code: SX4250XC4Q }, expect: not_applicable }
+      - { given: { vehicle.category: N3, trip.arrival: 2027-02-11 }, expect: unknown }
+  - id: RU-BAN-04
+    category: ban
+    effective: { from: 2025-02-01 }
+    applies: 'vehicle.category in ["N2","N3"]'
+    exempt: '!starts_with(vehicle.make, ["Dongfeng","Dong Feng","DF","Foton","Beiqi","Auman","Aumark","FAW","Jiefang","Jie Fang","Sinotruk","Sino Truk","Sitrak","Howo","CNHTC","China","Shacman","Shaan","Shanqi"]) || starts_with(vehicle.make, ["Sitrak"]) || vehicle.category == "N3" && starts_with(vehicle.make, ["Sinotruk","Howo","CNHTC"]) || starts_with(vehicle.model, ["BJ1","BJ3","BJ4","BJ5","CA1","CA3","CA4","CA5","DFH","DFL","EQ1","EQ3","EQ4","EQ5","SX1","SX3","SX4","SX5","ZZ"])'
+    require: 'starts_with(vehicle.type_code, ["CA"]) || !starts_with(vehicle.type_code, ["CA"])'
+    otherwise: refer
+    text:
+      en: "The truck's make or type code is needed, because Russia has stopped some types of Dongfeng, Foton, FAW, Sitrak, Howo and Shacman. For these makes only the type code on the registration certificate decides."
+      zh: "须提供货车的品牌或车辆型号，因俄罗斯已叫停东风、福田、一汽、汕德卡、豪沃和陕汽的部分型号。上述品牌须以登记证书上的车辆型号判断。"
+      ru: "Нужна марка или код типа грузовика: в России остановлены некоторые типы Dongfeng, Foton, FAW, Sitrak, Howo и Shacman. Для этих марок решает только код типа из свидетельства о регистрации."
+    source:
+      kind: secondary
+      instrument: "Rosstandart orders, February and July 2025"
+      title: "Amitel 30 Jul 2025, with the list of types"
+      url: "https://www.amic.ru/news/v-rossii-zapretili-prodavat-kitayskie-gruzovikov-chetyreh-marok-566088"
+      read: 2026-12-29
+      confidence: medium
+    notes:
+      - "the requirement holds for every stated type code; RU-BAN-01 to RU-BAN-03 judge the code"
+      - "the code is not needed for another make, where RU-BAN-02 doubts the make anyway, or where the model is itself a type code of these makers"
+    examples:
+      - { given: { vehicle.category: N3, trip.arrival: 2027-02-11, vehicle.make: Shacman, vehicle.type_code: SX4250XC4Q }, expect: satisfied }
+      - { given: { vehicle.category: N2, trip.arrival: 2027-02-11, vehicle.make: Isuzu }, expect: not_applicable }
+      - { given: { vehicle.category: N3, trip.arrival: 2027-02-11, vehicle.model: SX4250XC4Q }, expect: not_applicable }
+      - { given: { vehicle.category: N3, trip.arrival: 2027-02-11, vehicle.make: Sitrak, vehicle.model: C7H }, expect: not_applicable, note: "RU-BAN-02 decides" }
+      - { given: { vehicle.category: N3, trip.arrival: 2027-02-11, vehicle.make: FAW Jiefang, vehicle.model: J6P }, expect: unknown }
+      - { given: { vehicle.category: N3, trip.arrival: 2027-02-11 }, expect: unknown }

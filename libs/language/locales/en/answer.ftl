@@ -101,6 +101,7 @@ answer-condition-runs = runs by itself
 answer-notice-review-overdue = This rests on a rule that had to be checked again by { $day }; it may have changed.
 answer-notice-reviews-overdue = Rules behind this answer ({ $markets }) had to be checked again, the first by { $day }; they may have changed.
 answer-notice-china = China
+answer-notice-age-rises = { $market } counts calendar years, so the vehicle is a year older from { $day }.
 # $ending is the last letter of the name of the market, for the possessive. $category is that of the rule.
 answer-notice-rule-changes = { $market }{ $ending ->
     [s] '
@@ -217,7 +218,7 @@ answer-step-transfer = transfer registration to the exporter, where the police e
 answer-step-inspection = export inspection
 answer-step-maintenance-record = maintenance record
 answer-step-licence = export licence with its papers
-answer-step-authority-confirmation = written confirmation of the authority there, because the sources differ
+answer-step-authority-confirmation = written confirmation of the authority there
 answer-step-check-column = check the column that was not understood
 answer-leave-by = clear the car for export by { $day }, when the last licence that it can get ends
 answer-step-check-damage = have the damage examined: the car may fail the export inspection

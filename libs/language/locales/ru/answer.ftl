@@ -101,6 +101,7 @@ answer-condition-runs = на ходу
 answer-notice-review-overdue = Основано на правиле, которое нужно было перепроверить до { $day }; оно могло измениться.
 answer-notice-reviews-overdue = Правила, на которых основан ответ ({ $markets }), нужно было перепроверить начиная с { $day }; они могли измениться.
 answer-notice-china = Китай
+answer-notice-age-rises = { $market }: возраст считают по календарным годам, машина станет на год старше { $day }
 answer-notice-rule-changes = { $market }: { $category ->
     [unknown] правила ввоза меняются
     [age] ограничение возраста меняется
@@ -213,7 +214,7 @@ answer-step-transfer = перерегистрация на экспортёра
 answer-step-inspection = экспортный осмотр
 answer-step-maintenance-record = история обслуживания
 answer-step-licence = экспортная лицензия
-answer-step-authority-confirmation = письменное подтверждение органа власти: источники расходятся
+answer-step-authority-confirmation = письменное подтверждение органа власти
 answer-step-check-column = проверить нераспознанный столбец
 answer-leave-by = оформить вывоз не позднее { $day }: в этот день заканчивается последняя лицензия, которую можно получить на машину
 answer-step-check-damage = проверить повреждения: машина может не пройти экспортный осмотр

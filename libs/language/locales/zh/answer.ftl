@@ -101,6 +101,7 @@ answer-condition-runs = 可自行行驶
 answer-notice-review-overdue = 所依据的规则应在{ $day }前复核，可能已有变化。
 answer-notice-reviews-overdue = 所依据的规则（{ $markets }）自{ $day }起陆续到期未复核，可能已有变化。
 answer-notice-china = 中国
+answer-notice-age-rises = { $market }按日历年计算车龄，自{ $day }起车龄增加一年。
 answer-notice-rule-changes = { $market }的{ $category ->
     [unknown] 进口规则
     [age] 车龄限制
@@ -187,7 +188,7 @@ answer-step-transfer = 转让登记至出口企业（车管所查验车辆）
 answer-step-inspection = 出口检测
 answer-step-maintenance-record = 维修记录查询
 answer-step-licence = 出口许可证及申请材料
-answer-step-authority-confirmation = 目的国主管部门书面确认（资料来源不一致）
+answer-step-authority-confirmation = 目的国主管部门书面确认
 answer-step-check-column = 核实未能识别的列
 answer-leave-by = 须在{ $day }前（含当日）办结出口放行，该车最晚可申领的许可证于当日失效
 answer-step-check-damage = 先行检查损伤：可能通不过出口检测

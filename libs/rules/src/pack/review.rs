@@ -39,6 +39,12 @@ impl Rule {
         .filter(|day| *day > after)
         .min()
     }
+
+    /// True if the rule begins on this day, or ended on the day before.
+    pub fn begins_or_ends_on(&self, change: day::PackedDay) -> bool {
+        let ReviewSchedule { from, to, .. } = self.review_schedule;
+        change == from || day::add_days(change, -1) == to
+    }
 }
 
 impl Pack {

@@ -12,6 +12,7 @@ mod cached_answers;
 mod charge_summaries;
 mod charges;
 mod codes;
+mod commercial_vehicles;
 mod days;
 mod garbage;
 mod in_force;
