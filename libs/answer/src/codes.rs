@@ -28,6 +28,10 @@ pub(crate) const COMPANY_IMPORT: &str = "company-import";
 pub(crate) const EARLY_ARRIVAL: &str = "early-arrival";
 /// Its value is the first day to apply for the licence.
 pub(crate) const APPLY_FROM: &str = "apply-from";
+/// Its value is the last day to apply that leaves the authority its working days.
+pub(crate) const APPLY_BY: &str = "apply-by";
+/// Its value is the day by which the licence is due, which lies after the last day to leave.
+pub(crate) const LATE_LICENCE: &str = "late-licence";
 /// Its value is the last day to apply, which is too early for the stated departure.
 pub(crate) const DEPARTS_TOO_LATE: &str = "departs-too-late";
 pub(crate) const EMISSION_DOUBTFUL: &str = "emission-doubtful";

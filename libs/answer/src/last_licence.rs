@@ -3,11 +3,14 @@
 use time::Date;
 use tongguan_api::common::v1::{MarketAnswer, Need};
 use tongguan_rules::{Fact, Facts};
-use tongguan_vocabulary::{ExportLimits, latest_licence_end_date, licence_due_day};
+use tongguan_vocabulary::{
+    ApplicationPeriod, ExportLimits, latest_licence_end_date, licence_due_day,
+};
 
 use crate::assume::stated_departure;
-use crate::codes::{LEAVE_BY, remark_with_value};
+use crate::codes::{APPLY_BY, LATE_LICENCE, LEAVE_BY, remark_with_value};
 use crate::dates::parse_day;
+use crate::judgement::is_permitted;
 use crate::market::add_uncertain_step;
 
 /// The warning that offers an application from 1 January.
@@ -58,6 +61,33 @@ pub(crate) fn add_last_days(
             .find(|step| step.code == YEAR_END_RULE)
     {
         *step = leave_by;
+    }
+}
+
+/// Says by when to apply so that the licence is there for a stated departure, unless the answer's own last day says that.
+pub(crate) fn add_application_period(answer: &mut MarketAnswer, stated: &Facts, today: Date) {
+    let Some(departure) =
+        stated_departure(stated).filter(|day| *day >= today && is_permitted(answer))
+    else {
+        return;
+    };
+    let limits = ExportLimits {
+        departure: Some(departure.into()),
+        ship_by: None,
+        apply_by: last_day_to_apply(answer, today),
+    };
+    let Some(period) = ApplicationPeriod::plan(today, limits) else {
+        return;
+    };
+
+    if let Some(issue_day) = period.late_issue {
+        answer
+            .remarks
+            .push(remark_with_value(LATE_LICENCE, &issue_day.to_string()));
+    } else if limits.apply_by != Some(period.last_day) {
+        answer
+            .remarks
+            .push(remark_with_value(APPLY_BY, &period.last_day.to_string()));
     }
 }
 

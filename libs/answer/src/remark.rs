@@ -7,10 +7,10 @@ use tongguan_vocabulary::latest_licence_end_date;
 
 use crate::charges::describe_overdue_tariff;
 use crate::codes::{
-    APPLY_FROM, ASSESSED_VALUE_UNUSED, COMPANY_IMPORT, DEPARTS_TOO_LATE, EARLY_ARRIVAL,
+    APPLY_BY, APPLY_FROM, ASSESSED_VALUE_UNUSED, COMPANY_IMPORT, DEPARTS_TOO_LATE, EARLY_ARRIVAL,
     EASIER_IF_EARLIER, EASIER_IF_LATER, EMISSION_DOUBTFUL, EMISSION_UNLIKELY, FUTURE_REGISTRATION,
-    IMPLIED_BY_REGISTRATION, NO_EXPORT, NOT_REGISTERED, POWER_WITHOUT_UNIT, PRIVATE_IMPORT,
-    TARIFF_OVERDUE, UNREAD_COLUMN, UNREAD_FACT, VIN_PLACEHOLDER,
+    IMPLIED_BY_REGISTRATION, LATE_LICENCE, NO_EXPORT, NOT_REGISTERED, POWER_WITHOUT_UNIT,
+    PRIVATE_IMPORT, TARIFF_OVERDUE, UNREAD_COLUMN, UNREAD_FACT, VIN_PLACEHOLDER,
 };
 use crate::dates::{format_day, format_month, parse_day};
 use crate::{Language, words};
@@ -42,6 +42,16 @@ pub(crate) fn render_remark(remark: &mut Need, language: Language) {
         APPLY_FROM => text!(
             language,
             "answer-remark-apply-from",
+            day = format_day(value, language)
+        ),
+        APPLY_BY => text!(
+            language,
+            "answer-remark-apply-by",
+            day = format_day(value, language)
+        ),
+        LATE_LICENCE => text!(
+            language,
+            "answer-remark-late-licence",
             day = format_day(value, language)
         ),
         DEPARTS_TOO_LATE => describe_late_departure(value, language).unwrap_or_default(),

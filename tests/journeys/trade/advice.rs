@@ -10,7 +10,7 @@ use time::{Date, Duration};
 use tongguan_testkit::read_number;
 use tongguan_vocabulary::{add_months, licence_due_day};
 
-use super::office::{Office, electric_car, text};
+use super::office::{CLERK, Office, electric_car, refusal_of, text};
 use super::{TempFolder, own_installation};
 
 /// Which end of a period the clerk chooses.
@@ -65,6 +65,19 @@ impl Office {
             .advance(day - self.server.clock.today_in_china());
     }
 
+    /// Returns the ids of the case and of its batch.
+    async fn put_taxi_into_batch(&self, taxi: Taxi) -> (String, String) {
+        self.advance_to(taxi.today);
+        self.depart_on(taxi.departure).await;
+        let car = taxi.to_car();
+        self.save_exporter(car["exporter"].clone(), "CREDIT_STATE_CLEAN")
+            .await;
+
+        let id = self.prepare(&car).await;
+        let batch = self.submit_and_batch(&id).await;
+        (id, batch)
+    }
+
     async fn depart_on(&self, day: Date) {
         self.move_trip(to_json(day), to_json(day + Duration::days(6)))
             .await;
@@ -72,18 +85,12 @@ impl Office {
 }
 
 /// Takes a taxi to its deregistration, and returns the first advice that it got once it was READY.
+#[expect(clippy::print_stdout, reason = "a failed run must name its taxi")]
 async fn follow_advice(taxi: Taxi, choice: Choice) -> Value {
     println!("{taxi:?} {choice:?}");
     let folder = TempFolder::fresh();
     let office = Office::open(own_installation(&folder)).await;
-    office.advance_to(taxi.today);
-    office.depart_on(taxi.departure).await;
-    let car = taxi.to_car();
-    office
-        .save_exporter(car["exporter"].clone(), "CREDIT_STATE_CLEAN")
-        .await;
-    let id = office.prepare(&car).await;
-    let batch = office.submit_and_batch(&id).await;
+    let (id, batch) = office.put_taxi_into_batch(taxi).await;
 
     let first_advice = office.car(&id).await["nextStep"].take();
     let mut advice = first_advice.clone();
@@ -166,6 +173,33 @@ async fn taxi_that_is_barred_on_new_years_day_applies_today_and_leaves_in_decemb
     assert_eq!(advice["action"], "TASK_ACTION_CHANGE_TRIP");
     assert_eq!(to_day(&advice["due"]), Some(taxi.today));
     assert!(text(&advice["reasons"][0]["textEn"]).contains("2026-12-31"));
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn licence_that_was_issued_in_time_is_entered_after_the_last_day_to_apply() {
+    let folder = TempFolder::fresh();
+    let office = Office::open(own_installation(&folder)).await;
+    let taxi = Taxi {
+        today: date!(2026 - 12 - 28),
+        barred_from: date!(2027 - 01 - 06),
+        departure: date!(2027 - 01 - 20),
+    };
+    let (id, batch) = office.put_taxi_into_batch(taxi).await;
+    office.advance_to(date!(2027 - 01 - 07));
+
+    let path = format!("/v1/licenceBatches/{batch}:reportLicence");
+    let issued_on = |day| json!({ "licenceNumber": "27-65-100001", "issued": to_json(day) });
+    let too_late = office
+        .post_as(CLERK, &path, issued_on(taxi.barred_from))
+        .await;
+    office.post(&path, issued_on(date!(2027 - 01 - 05))).await;
+
+    assert_eq!(refusal_of(&too_late), "BATCH_RULE");
+    office
+        .wait_for(&id, "caseState", "CASE_STATE_CERTIFIED")
+        .await;
+    office.server.stop().await;
+    folder.remove();
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

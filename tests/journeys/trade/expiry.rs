@@ -6,7 +6,7 @@ use tongguan::Settings;
 use tongguan_access::Role;
 
 use super::office::{
-    CLERK, EXPORTER, Office, electric_car, march, refusal_of, task, text, today, vin_of,
+    CLERK, EXPORTER, INSPECTOR, Office, electric_car, march, refusal_of, task, text, today, vin_of,
 };
 use super::{TempFolder, own_installation, own_installation_on_postgres};
 use crate::platform::{self, CUSTOMS, Platform, TO_KAZAKHSTAN, person, sample_car};
@@ -149,6 +149,8 @@ async fn deregistration_after_the_exit_does_not_stop_a_late_report() {
     let office = Office::open(own_installation(&folder)).await;
     let id = office.certify_until_20_march().await;
     office.wait_for_expiry(&id).await;
+    // By then the inspection report has ended too.
+    office.server.clock.advance(Duration::days(60));
     let path = format!("/v1/vehicles/{}:deregister", vin_of(&electric_car()));
     office
         .post(
@@ -178,6 +180,34 @@ async fn late_report_is_no_way_around_a_theft() {
     assert_eq!(problem["reason"], "ERROR_REASON_CERTIFICATE_NOT_LIVE");
     assert!(
         text(&problem["metadata"]["why"]).contains("police status C"),
+        "{problem}"
+    );
+    office.server.stop().await;
+    folder.remove();
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn late_report_is_no_way_around_a_withdrawn_inspection() {
+    let folder = TempFolder::fresh();
+    let office = Office::open(own_installation(&folder)).await;
+    let id = office.certify_until_20_march().await;
+    let expired = office.wait_for_expiry(&id).await;
+    let path = format!(
+        "/v1/inspections/{}:withdraw",
+        text(&expired["inspectionId"])
+    );
+    office
+        .post_as(
+            INSPECTOR,
+            &path,
+            json!({ "reason": "another car was on the bench" }),
+        )
+        .await;
+
+    let problem = office.report_exit_on(&id, 20).await;
+
+    assert!(
+        text(&problem["metadata"]["why"]).contains("was withdrawn"),
         "{problem}"
     );
     office.server.stop().await;

@@ -2,8 +2,9 @@
 
 use serde_json::{Value, json};
 use tongguan::Settings;
+use tongguan_access::Role;
 
-use super::office::{CLERK, Office, march, refusal_of, task, today};
+use super::office::{CLERK, EXPORTER, Office, march, refusal_of, task, today};
 use super::{TempFolder, own_installation, own_installation_on_postgres};
 
 on_own_installation!(car_that_ships_earlier_keeps_its_batch_and_gets_its_licence);
@@ -88,6 +89,36 @@ async fn car_waits_for_the_first_day_whose_licence_lasts_until_its_departure() {
     );
     let compared = office.get(&format!("/v1/cases/{id}:reconcile")).await;
     assert!(!compared.to_string().contains("licence"), "{compared}");
+    office.server.stop().await;
+    folder.remove();
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn officers_permission_for_one_trip_does_not_cover_another() {
+    let folder = TempFolder::fresh();
+    let office = Office::open(own_installation(&folder)).await;
+    let id = office.prepare_electric_car().await;
+    let arrival_in = |month: u32| json!({ "year": 2026, "month": month, "day": 1 });
+    office.move_trip(march(20), arrival_in(10)).await;
+    office
+        .post("/v1/cars:batchSubmit", json!({ "caseIds": [id] }))
+        .await;
+    office
+        .wait_for(&id, "caseState", "CASE_STATE_NEEDS_INFORMATION")
+        .await;
+    let permission =
+        json!({ "outcome": "OUTCOME_READY", "reason": "the car is exhibited on its way" });
+    let path = format!("/v1/cases/{id}:decide");
+    let decided = office
+        .post_as((Role::LicenceOfficer, EXPORTER), &path, permission)
+        .await;
+    assert_eq!(decided["state"], "CASE_STATE_READY", "{decided}");
+
+    office.move_trip(march(20), arrival_in(12)).await;
+
+    office
+        .wait_for(&id, "caseState", "CASE_STATE_NEEDS_INFORMATION")
+        .await;
     office.server.stop().await;
     folder.remove();
 }

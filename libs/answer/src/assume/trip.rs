@@ -86,16 +86,25 @@ impl CarWithAssumptions {
             self.facts.accept_undated_documents();
         }
 
-        let usual = match shipment {
+        let first_departure = stated_departure(&self.facts);
+        let usual = match shipment.max(first_departure) {
             Some(shipment) => add_days(shipment, TRANSPORT_DAYS).max(today),
             None => add_days(application.max(today), USUAL_TRIP_DAYS),
         };
         self.assume_text(Fact::Arrival, &usual.to_string());
 
         if self.assumptions.contains(&Fact::Arrival) {
-            let leaves = shipment.unwrap_or_else(|| licence_due_day(application).max(today));
+            let first_possible_day = |event| day::to_date(self.known_range(event)?.lo);
+            let leaves = EXPORT_EVENTS
+                .into_iter()
+                .filter_map(first_possible_day)
+                .max()
+                .unwrap_or_else(|| licence_due_day(application).max(today));
+            let earliest = add_days(leaves, 1).max(today);
+
             self.assumed_arrival = Some(AssumedArrival {
-                earliest: add_days(leaves, 1).max(today),
+                earliest: first_possible_day(Fact::Entry)
+                    .map_or(earliest, |entry| entry.max(earliest)),
                 without_delay: add_days(leaves, TRANSPORT_DAYS),
                 usual,
                 inferred_events: DEPARTURE_EVENTS
@@ -144,9 +153,9 @@ impl CarWithAssumptions {
         car
     }
 
-    /// The day of the application, if it is only assumed and lies after `today`.
-    pub(crate) fn postponed_application(&self, today: Date) -> Option<Date> {
+    /// The day of the application, if it is only assumed.
+    pub(crate) fn assumed_application(&self) -> Option<Date> {
         self.exact_date(Fact::ApplicationDate)
-            .filter(|day| *day > today && self.assumptions.contains(&Fact::ApplicationDate))
+            .filter(|_| self.assumptions.contains(&Fact::ApplicationDate))
     }
 }

@@ -8,7 +8,9 @@ use super::{CarJudge, adjust_to_stated_facts};
 use crate::assume::CarWithAssumptions;
 use crate::codes::{APPLY_FROM, DEPARTS_TOO_LATE, remark_with_value};
 use crate::deadline::set_exact_date;
-use crate::last_licence::{add_last_days, last_day_to_apply, may_last_until_departure};
+use crate::last_licence::{
+    add_application_period, add_last_days, last_day_to_apply, may_last_until_departure,
+};
 use crate::leaving::{facts_at_application, judge_export_from_china};
 use crate::notice::find_review_notice;
 
@@ -24,10 +26,11 @@ impl CarJudge<'_> {
         car: &mut CarWithAssumptions,
         stated: &Facts,
     ) -> ExportAnswer {
-        let (mut answer, mut steps) = match car.postponed_application(self.today) {
-            Some(first_day) => self.judge_postponed_application(pack, car, stated, first_day),
-            None => self.judge_application(pack, car),
-        };
+        let (mut answer, mut steps) =
+            match car.assumed_application().filter(|day| *day > self.today) {
+                Some(first_day) => self.judge_postponed_application(pack, car, stated, first_day),
+                None => self.judge_application(pack, car),
+            };
 
         // The cache cannot tell a stated departure from an assumed one, so this comes after it.
         let application_year = day::year(car.facts.slot(Fact::ApplicationDate).lo);
@@ -38,6 +41,9 @@ impl CarJudge<'_> {
             application_year,
             self.today,
         );
+        if car.assumed_application().is_some() {
+            add_application_period(&mut answer, stated, self.today);
+        }
         adjust_to_stated_facts(&mut answer, car);
         (answer, steps)
     }

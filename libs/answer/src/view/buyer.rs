@@ -7,11 +7,20 @@ use tongguan_vocabulary::CN_EXPORT;
 
 use super::reason::describe_reason;
 use crate::charges::{format_amount, format_figure};
-use crate::codes::{APPLY_FROM, COMPANY_IMPORT, DEPARTS_TOO_LATE, EARLY_ARRIVAL};
+use crate::codes::{
+    APPLY_BY, APPLY_FROM, COMPANY_IMPORT, DEPARTS_TOO_LATE, EARLY_ARRIVAL, LATE_LICENCE,
+};
 use crate::verdict::Verdict;
 
 /// The remarks that say on which days, or for which importer, the car can go.
-pub(crate) const ADVICE: [&str; 4] = [APPLY_FROM, DEPARTS_TOO_LATE, EARLY_ARRIVAL, COMPANY_IMPORT];
+pub(crate) const ADVICE: [&str; 6] = [
+    APPLY_FROM,
+    APPLY_BY,
+    LATE_LICENCE,
+    DEPARTS_TOO_LATE,
+    EARLY_ARRIVAL,
+    COMPANY_IMPORT,
+];
 
 /// The answer for one kind of buyer. A text is empty where there is nothing to say.
 #[derive(Debug, Clone, PartialEq, Eq)]

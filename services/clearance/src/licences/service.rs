@@ -187,7 +187,8 @@ impl Licences {
             self.callers
                 .idempotent_request(caller, "SubmitLicenceBatch", &request_id, &batch_id);
 
-        let submission = self.check_submission(caller, batch_id).await?;
+        let today = self.clock.today_in_china();
+        let submission = self.check_submission(caller, batch_id, today).await?;
 
         let store = self.store.clone();
         let submitting = async move {
@@ -200,15 +201,15 @@ impl Licences {
         self.tasks.run_to_completion(submitting).await
     }
 
-    /// Judges the cases of an open batch for today. The submission is the application for the licence, so cases that were decided
-    /// for another date must be ready now.
+    /// Judges the cases of an open batch for the day of its submission. That is the application for the licence, so cases that were
+    /// decided for another date must be ready then.
     async fn check_submission(
         &self,
         caller: &Caller,
         batch_id: Uuid,
+        day: Date,
     ) -> Result<CheckedSubmission, Error> {
         let tenant = &caller.tenant;
-        let day = self.clock.today_in_china();
         let case_ids: Vec<Uuid> = match self.store.find_batch(tenant, batch_id).await? {
             Some(batch) if batch.state == BatchState::Open => {
                 ensure_own_batch(caller, &batch)?;
@@ -225,6 +226,21 @@ impl Licences {
             day,
             case_ids,
         })
+    }
+
+    /// A licence shows that its application was made by its day of issue. That day counts if the cars may no longer apply today.
+    async fn check_submission_with_licence(
+        &self,
+        caller: &Caller,
+        batch_id: Uuid,
+        issued_on: Date,
+    ) -> Result<CheckedSubmission, Error> {
+        let today = self.clock.today_in_china();
+        let submission = self.check_submission(caller, batch_id, today).await?;
+        if submission.problems.is_empty() || issued_on >= today {
+            return Ok(submission);
+        }
+        self.check_submission(caller, batch_id, issued_on).await
     }
 
     /// Copies the current trips of a batch's cases into its lines, on which its warnings rest.
@@ -259,7 +275,10 @@ impl Licences {
 
         // Only the exporter submits, so this is checked in the caller's own tenant.
         let submission = if submits_open_batch && caller.require_scope("clearance.submit").is_ok() {
-            Some(self.check_submission(caller, id).await?)
+            Some(
+                self.check_submission_with_licence(caller, id, record.issued)
+                    .await?,
+            )
         } else {
             None
         };

@@ -240,6 +240,8 @@ impl Worker {
         let CaseUpdate { tracked, lines, .. } = &mut progress.update;
         tracked.case.apply_event(event)?;
         tracked.case.decision = Some(decision);
+        // A stored answer may be for an earlier trip.
+        tracked.case.has_unjudged_trip &= !progress.is_evidence_fresh;
         lines.push(AuditEntry::new(&tracked.case, AuditEvent::new(kind)));
         // If no stored answer was reused, the decision has seen every change up to the claim, and needs no re-evaluation for
         // them.

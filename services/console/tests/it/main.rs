@@ -4,6 +4,7 @@
 mod border;
 mod cases;
 mod charges;
+mod days;
 mod exporter;
 mod findings;
 mod integrator;

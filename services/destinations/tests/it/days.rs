@@ -92,6 +92,25 @@ fn last_day_to_apply_is_a_working_day() {
 }
 
 #[test]
+fn stated_departure_gets_the_last_day_that_leaves_the_authority_its_working_days() {
+    for (car, advice) in [
+        (taxi("2020-02-20", "2027-01-20"), "Apply by 15 January 2027"),
+        (
+            taxi("2020-01-01", "2027-01-20"),
+            "Apply by 28 December 2026",
+        ),
+        (
+            taxi("2020-02-20", "2027-01-02"),
+            "may come too late: it takes up to three working days, until 6 January 2027",
+        ),
+    ] {
+        let text = text_for(&car, "KG");
+
+        assert!(text.contains(advice), "{text}");
+    }
+}
+
+#[test]
 fn assumed_arrival_refuses_no_car_that_can_arrive_sooner() {
     let car = with(saloon("2022-01-25"), "importer.kind", "individual");
 
@@ -126,6 +145,22 @@ fn early_arrival_is_doubtful_if_tight_and_refused_if_impossible_or_not_planned()
 
     for (car, verdict) in [
         (private_car("2022-01-08"), Verdict::Doubtful),
+        (
+            with(private_car("2022-01-25"), "trip.departure", "2027-01"),
+            Verdict::MayGo,
+        ),
+        (
+            with(private_car("2022-01-25"), "trip.entry", "2027-02-20"),
+            Verdict::MayNotGo,
+        ),
+        (
+            with(
+                private_car("2022-01-25"),
+                "trip.export_clearance",
+                "2027-02-20",
+            ),
+            Verdict::MayNotGo,
+        ),
         (private_car("2021-12-30"), Verdict::MayNotGo),
         (
             with(private_car("2022-01-25"), "trip.arrival", "2027-02-11"),

@@ -136,9 +136,14 @@ fn find_new_reasons(
     // More severe reasons sort first.
     let known_reasons = decision.map_or(&[][..], |decision| &decision.reasons);
     let was_known = |reason: &Reason| {
-        known_reasons
-            .iter()
-            .any(|known| known.rule_id() == reason.rule_id() && known.severity <= reason.severity)
+        known_reasons.iter().any(|known| {
+            // Officers answered a question about the trip only for the days that they saw.
+            let is_same_question =
+                !input.case.has_unjudged_trip || cited_trip(known).eq(cited_trip(reason));
+            known.rule_id() == reason.rule_id()
+                && known.severity <= reason.severity
+                && is_same_question
+        })
     };
     let mut objections: Vec<Objection> = result
         .reasons
@@ -166,6 +171,15 @@ fn find_new_reasons(
         ));
     }
     objections
+}
+
+/// The values of the planned trip that a reason cites, each as `name = value`.
+fn cited_trip(reason: &Reason) -> impl Iterator<Item = &String> {
+    reason
+        .rule
+        .facts
+        .iter()
+        .filter(|fact| fact.starts_with("trip.") && !fact.starts_with("trip.application_date"))
 }
 
 /// Objects if new evidence or new rules have moved the last day to ship of a certified car before `day`. The last day that the

@@ -100,7 +100,7 @@ impl Certificates {
             Some(suspension) => Some(suspension.clone()),
             None => {
                 self.judge
-                    .find_ban_of_exported_car(tenant, case, exit.date)
+                    .find_objection_to_exported_car(tenant, case, exit.date)
                     .await?
             }
         };

@@ -100,8 +100,8 @@ impl Case {
         self.exit = Some(exit);
     }
 
-    /// A new draft for the car of this case, with its facts and documents. The days of the trip that did not take place stay
-    /// behind, and so does an agent's mandate.
+    /// A new draft for the car of this case, with its facts and documents. It gets neither the days of this case's `trip` nor an
+    /// agent's mandate.
     #[must_use]
     pub fn renew(&self, mut next_id: impl FnMut() -> Uuid, now: OffsetDateTime) -> Self {
         let trip = Trip {

@@ -94,9 +94,9 @@ impl Judge {
             .judgement)
     }
 
-    /// Describes the evidence that bans a car which is said to have left on `exit_day`. The rules are not asked, because their
+    /// Describes the evidence that stands against a car which is said to have left on `exit_day`. The rules are not asked, because their
     /// changes up to the certificate's expiry have suspended it, and later ones do not reach back.
-    pub(crate) async fn find_ban_of_exported_car(
+    pub(crate) async fn find_objection_to_exported_car(
         &self,
         tenant: &Tenant,
         case: &Case,
@@ -115,9 +115,11 @@ impl Judge {
         if let Some(vehicle) = &mut evidence.gathered.vehicle {
             vehicle.deregistered.take_if(|day| day.last() >= exit_day);
         }
-        Ok(evidence
-            .judge_without_rules(tenant, &exported, exit_day)
-            .find_ban())
+        let judgement = evidence.judge_without_rules(tenant, &exported, exit_day);
+        Ok(judgement
+            .approve(&exported)
+            .err()
+            .map(|change| change.reason))
     }
 
     /// Judges the cars of complete cases for their declarations of conformity. Returns the judgements in order.
