@@ -1,6 +1,8 @@
 //! The codes of steps and remarks that no rule pack defines. The code of a remark is a name, or `name = value`.
 
+use time::Date;
 use tongguan_api::common::v1::Need;
+use tongguan_vocabulary::parse_day;
 
 /// Code of a written confirmation by the destination's authority, needed if a rule itself is in doubt.
 pub(crate) const CONFIRMATION: &str = "authority-confirmation";
@@ -56,4 +58,9 @@ pub(crate) fn need_from_code(code: &str) -> Need {
 /// Creates a remark that carries a value, encoded in its code as `name = value` until it is rendered.
 pub(crate) fn remark_with_value(remark_code: &str, value: &str) -> Need {
     need_from_code(&format!("{remark_code} = {value}"))
+}
+
+/// The day in an item with this code that is not rendered yet; `None` for another item.
+pub(crate) fn read_day(item: &Need, code: &str) -> Option<Date> {
+    parse_day(item.code.strip_prefix(code)?.strip_prefix(" = ")?)
 }

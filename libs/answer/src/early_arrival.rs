@@ -5,8 +5,8 @@ use tongguan_api::common::v1::{Answer, MarketAnswer, Outlook};
 use tongguan_rules::Pack;
 
 use crate::assume::CarWithAssumptions;
-use crate::codes::{EARLY_ARRIVAL, remark_with_value};
-use crate::dates::{add_days, parse_day};
+use crate::codes::{EARLY_ARRIVAL, read_day, remark_with_value};
+use crate::dates::add_days;
 use crate::evaluation::with_usual_documents;
 use crate::judgement::{is_permitted, judge_facts};
 
@@ -63,12 +63,8 @@ pub(crate) fn add_early_arrival(
 
 /// The day of an early arrival, from an answer that is not rendered yet.
 pub(crate) fn read_early_arrival(answer: &MarketAnswer) -> Option<Date> {
-    answer.remarks.iter().find_map(|remark| {
-        parse_day(
-            remark
-                .code
-                .strip_prefix(EARLY_ARRIVAL)?
-                .strip_prefix(" = ")?,
-        )
-    })
+    answer
+        .remarks
+        .iter()
+        .find_map(|remark| read_day(remark, EARLY_ARRIVAL))
 }

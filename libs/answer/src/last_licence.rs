@@ -8,7 +8,7 @@ use tongguan_vocabulary::{
 };
 
 use crate::assume::stated_departure;
-use crate::codes::{APPLY_BY, LATE_LICENCE, LEAVE_BY, remark_with_value};
+use crate::codes::{APPLY_BY, LATE_LICENCE, LEAVE_BY, read_day, remark_with_value};
 use crate::dates::parse_day;
 use crate::judgement::is_permitted;
 use crate::market::add_uncertain_step;
@@ -64,13 +64,21 @@ pub(crate) fn add_last_days(
     }
 }
 
-/// Says by when to apply so that the licence is there for a stated departure, unless the answer's own last day says that.
-pub(crate) fn add_application_period(answer: &mut MarketAnswer, stated: &Facts, today: Date) {
-    let Some(departure) =
-        stated_departure(stated).filter(|day| *day >= today && is_permitted(answer))
-    else {
+/// Says by when to apply so that the licence is there for a stated departure or the last day to leave, unless the answer's own last day says that.
+pub(crate) fn add_application_period(
+    answer: &mut MarketAnswer,
+    exporter_steps: &[Need],
+    stated: &Facts,
+    today: Date,
+) {
+    let leave_by = exporter_steps
+        .iter()
+        .find_map(|step| read_day(step, LEAVE_BY));
+    let departure = stated_departure(stated).or(leave_by);
+    let Some(departure) = departure.filter(|day| *day >= today && is_permitted(answer)) else {
         return;
     };
+
     let limits = ExportLimits {
         departure: Some(departure.into()),
         ship_by: None,

@@ -101,7 +101,9 @@ const show = (report, words) => {
   if (title) title.textContent = `${{ release: "✓", ask: "?", stop: "✕" }[next]} ${words[next]}`;
   if (age) age.textContent = `${words.status}: ${element("status").textContent}`;
   const good = ["VALID", "EXPORTED"].includes(report.verdict);
-  if (text) text.textContent = `${word("verdicts", report.verdict)} ${good && next === "ask" ? words.compare : ""}`;
+  // A status list knows that the car has left, though not whether it has arrived. That is no outage.
+  const verdict = report.reason === "exported_or_presented" ? "EXPORTED_OR_PRESENTED" : report.verdict;
+  if (text) text.textContent = `${word("verdicts", verdict)} ${good && next === "ask" ? words.compare : ""}`;
   simulated?.toggleAttribute("hidden", !report.record?.simulated);
   answer.hidden = false;
   const rows = Object.entries(SIGNED).flatMap(([field, claim]) => {

@@ -203,6 +203,48 @@ async fn licence_that_was_issued_in_time_is_entered_after_the_last_day_to_apply(
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn taxi_that_missed_its_train_sees_its_last_day_at_every_step() {
+    let folder = TempFolder::fresh();
+    let office = Office::open(own_installation(&folder)).await;
+    let taxi = Taxi {
+        today: date!(2026 - 12 - 28),
+        barred_from: date!(2027 - 01 - 06),
+        departure: date!(2026 - 12 - 31),
+    };
+    let (id, batch) = office.put_taxi_into_batch(taxi).await;
+    let licence = json!({ "licenceNumber": "26-65-100001", "issued": to_json(taxi.today) });
+    office
+        .post(
+            &format!("/v1/licenceBatches/{batch}:reportLicence"),
+            licence,
+        )
+        .await;
+    office
+        .wait_for(&id, "caseState", "CASE_STATE_CERTIFIED")
+        .await;
+
+    office.depart_on(date!(2027 - 01 - 02)).await;
+    let exit = office.car(&id).await["nextStep"].take();
+    assert_eq!(exit["reasons"][0]["ruleId"], "DEPARTS-AFTER-CERTIFICATE");
+
+    office.advance_to(date!(2027 - 01 - 04));
+    let expired = office
+        .wait_for(&id, "caseState", "CASE_STATE_EXPIRED")
+        .await;
+    let renewed = office
+        .post("/v1/cars:batchRenew", json!({ "caseIds": [id] }))
+        .await;
+    let draft = office.car(&text(&renewed["results"][0]["caseId"])).await;
+
+    assert_eq!(draft["nextStep"]["action"], "TASK_ACTION_CHANGE_TRIP");
+    for car in [expired, draft] {
+        assert_eq!(to_day(&car["nextStep"]["due"]), Some(date!(2027 - 01 - 05)));
+    }
+    office.server.stop().await;
+    folder.remove();
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn every_step_succeeds_on_the_first_and_the_last_day_that_is_named() {
     let mut random = StdRng::seed_from_u64(read_number("TONGGUAN_TEST_SEED").unwrap_or(81));
 

@@ -91,7 +91,7 @@ async fn exit_within_the_certificates_life_is_reported_after_its_expiry(settings
 
     let verified = office.verify_on_arrival(&expired["certificateId"]).await;
     assert_eq!(verified["verdict"], "VERDICT_EXPORTED");
-    assert_eq!(verified["export"]["clearTime"], "2026-03-19T16:00:00Z");
+    assert_eq!(verified["export"]["clearTime"], "2026-03-20T04:00:00Z");
     assert_eq!(verified["sources"]["exit"], "RECORDER_EXPORTER");
     assert_eq!(verified["sources"]["exitReportedAfterwards"], true);
 

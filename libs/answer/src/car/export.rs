@@ -42,7 +42,7 @@ impl CarJudge<'_> {
             self.today,
         );
         if car.assumed_application().is_some() {
-            add_application_period(&mut answer, stated, self.today);
+            add_application_period(&mut answer, &steps, stated, self.today);
         }
         adjust_to_stated_facts(&mut answer, car);
         (answer, steps)

@@ -148,6 +148,7 @@ console-verify-title = Is this certificate good?
 console-verify-public = Anybody may check a certificate, without signing in.
 console-verify-here = Check on this device, also without network
 console-verify-here-hint = Signature, log, validity and status are checked in this browser. Once opened, the page also works without network.
+console-exported-or-presented = The car has left China under this certificate. Only the online check says whether it was presented on arrival before.
 console-large-code = Now photograph the large code of the certificate
 console-offline = There is no network. The certificate is checked against the keys and the status list that this device keeps.
 console-needs-script = This page needs JavaScript. The console can check for you:

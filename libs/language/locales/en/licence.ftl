@@ -1,8 +1,10 @@
 # Warnings about a licence batch.
 
 licence-ends-before-departure = A licence issued today ends on { $day } at the latest, before these vehicles depart: { $vins }. It lasts six months and never past 31 December. Ship earlier, or apply later: for a departure in the new year, from 1 January.
-licence-leave-by = The last licence that this car can get ends on { $day }, before its departure. Move the departure to that day or earlier.
-licence-apply-by-passed = The rules allowed the application for this car only until { $day }.
+licence-leave-by = The last licence that this car can count on ends on { $day }, before its departure. Move the departure to that day or earlier.
+licence-apply-by-passed = The rules allowed the application for this car only until { $day }. If you applied by then, enter the licence. Otherwise cancel the batch, and withdraw the case.
+licence-departure-passed = The contract's departure, { $day }, has passed. Give the contract a new one.
+licence-departs-after-certificate = The contract's departure lies after { $day }, the certificate's last day. Ship the car by then, or start it again for a new licence once the certificate has expired.
 licence-several-contracts = A licence names one contract, but the vehicles have these: { $values }. Cancel the batch and form one for each contract.
 licence-several-districts = A licence names one customs district, but the vehicles have these: { $values }. Cancel the batch and form one for each district.
 licence-several-modes = A licence names one mode of transport, but the vehicles have these: { $values }. Unless they cross China's border by the same mode, cancel the batch and form one for each mode.

@@ -148,6 +148,7 @@ console-verify-title = 这份证书有效吗？
 console-verify-public = 任何人无需登录即可核验证书。
 console-verify-here = 在本机核验，无网络也可使用
 console-verify-here-hint = 签名、日志、有效期和状态均在本浏览器中核验。打开过一次后，无网络也可使用。
+console-exported-or-presented = 该车已凭此证书离开中国。证书是否已在抵达时出示过，须联网核验。
 console-large-code = 请拍摄证书上的大二维码
 console-offline = 当前无网络，将使用本机保存的密钥和状态列表核验。
 console-needs-script = 本页需要 JavaScript。也可由控制台核验：

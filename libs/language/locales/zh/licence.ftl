@@ -1,8 +1,10 @@
 # Warnings about a licence batch.
 
 licence-ends-before-departure = 今日签发的许可证最迟于{ $day }失效，早于以下车辆的启运日期：{ $vins }。许可证有效期为6个月，且不跨越12月31日。请提前发运或推迟申领；次年启运的，请自1月1日起申领。
-licence-leave-by = 该车最晚可申领的许可证于{ $day }失效，早于启运日期。请将启运日期改至当日或之前。
-licence-apply-by-passed = 按规定，该车申领许可证的期限已于{ $day }届满。
+licence-leave-by = 该车有把握取得的最后一张许可证于{ $day }失效，早于启运日期。请将启运日期改至当日或之前。
+licence-apply-by-passed = 按规定，该车申领许可证的期限已于{ $day }届满。如已按期申领，请录入许可证；否则请取消批次并撤回该业务。
+licence-departure-passed = 合同的启运日期{ $day }已过，请在合同中填写新的启运日期。
+licence-departs-after-certificate = 合同的启运日期晚于证书有效期（{ $day }）。请在此之前发运，或待证书到期后重新申领许可证。
 licence-several-contracts = 一份许可证只对应一份合同，而本批车辆的合同号为：{ $values }。请取消本批次，按合同分别组批。
 licence-several-districts = 一份许可证只对应一个关区，而本批车辆的关区为：{ $values }。请取消本批次，按关区分别组批。
 licence-several-modes = 一份许可证只对应一种运输方式，而本批车辆的方式为：{ $values }。如出境运输方式不同，请取消本批次，按运输方式分别组批。

@@ -100,6 +100,10 @@ fn stated_departure_gets_the_last_day_that_leaves_the_authority_its_working_days
             "Apply by 28 December 2026",
         ),
         (
+            with(saloon("2020-01-01"), "vehicle.use_nature", "taxi"),
+            "Apply by 28 December 2026",
+        ),
+        (
             taxi("2020-02-20", "2027-01-02"),
             "may come too late: it takes up to three working days, until 6 January 2027",
         ),

@@ -49,7 +49,9 @@ impl Certificates {
         let is_real_issuer = !self.issuer.simulated;
         let recording = async move {
             let change = |issued: &mut IssuedCertificate, case: &mut Case| {
-                let cleared_at = start_of_day_in_china(exit.date).max(issued.issued_at);
+                // Only the day is known. At noon in China it is the same day in UTC.
+                let noon = start_of_day_in_china(exit.date) + time::Duration::hours(12);
+                let cleared_at = noon.max(issued.issued_at).min(context.at);
                 issued.state = issued
                     .state
                     .consume_afterwards(&exit.declaration, cleared_at)?;

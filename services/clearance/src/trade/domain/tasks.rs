@@ -381,7 +381,7 @@ fn last_day_to_ship(situation: TaskListInput<'_>) -> Option<Date> {
         .min()
 }
 
-/// The planned departure, with the last days of the current assessment, or else of the stored decision.
+/// The planned departure unless it has passed, with the last days of the current assessment, or else of the stored decision.
 fn export_limits(situation: TaskListInput<'_>) -> ExportLimits {
     let (ship_by, apply_by) = match (situation.assessment, &situation.case.decision) {
         (Some(Assessment { result, .. }), _) => (result.ship_by, result.apply_by),
@@ -389,7 +389,11 @@ fn export_limits(situation: TaskListInput<'_>) -> ExportLimits {
         (None, None) => (None, None),
     };
     ExportLimits {
-        departure: situation.case.trip.departure,
+        departure: situation
+            .case
+            .trip
+            .departure
+            .filter(|departure| departure.last() >= situation.today),
         ship_by,
         apply_by,
     }

@@ -120,17 +120,21 @@ fn batch_creation_step(language: Language) -> BulkStep {
 fn reason_car_cannot_join_batch(car: &Car, language: Language) -> Option<&'static str> {
     if !car.batch_id.is_empty() {
         Some(text!(language, "shipping-already-in-batch"))
-    } else if car
-        .next_step
-        .as_ref()
-        .is_some_and(|step| step.action() == TaskAction::ChangeTrip)
-    {
-        Some(text!(language, "exporter-task-action-change-trip"))
     } else if car.case_state() == CaseState::Ready {
         None
     } else {
         Some(text!(language, "shipping-not-ready"))
     }
+}
+
+/// Why a licence of today would not fit the car's trip, if so.
+fn reason_to_postpone_batch(car: &Car, locale: &Locale) -> Option<String> {
+    if car.next_step.as_ref()?.action() == TaskAction::ChangeTrip {
+        return Some(text!(locale.language, "exporter-task-action-change-trip").to_owned());
+    }
+
+    let day = locale.format_day(Some(first_day_to_apply(car)?));
+    Some(text!(locale.language, "exporter-waits-until", day = day))
 }
 
 /// Shows the cars that can be grouped into batches for a licence application, and why others cannot.
@@ -144,10 +148,9 @@ pub(super) async fn show_new_batches(_: address::NewBatches, context: PageContex
         .iter()
         .map(|car| {
             let mut row = CarRow::new(car, &locale);
-            if let Some(day) = first_day_to_apply(car) {
-                let day = locale.format_day(Some(day));
+            if let Some(reason) = reason_to_postpone_batch(car, &locale) {
                 row.is_ticked = false;
-                row.problem = text!(locale.language, "exporter-waits-until", day = day);
+                row.problem = reason;
             }
             row.exclude_if_blocked(reason_car_cannot_join_batch(car, locale.language))
         })

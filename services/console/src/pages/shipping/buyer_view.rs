@@ -5,7 +5,7 @@ use axum::body::Body;
 use http::{Response, StatusCode};
 use tongguan_api::clearance::v1::certificate::State;
 use tongguan_api::clearance::v1::{BuyerInspection, BuyerView, ReadBuyerViewRequest, Stage};
-use tongguan_language::{Language, Message, text};
+use tongguan_language::{Language, Message, message, text};
 
 use super::certificates::{CertificateStateLabel, draw_qr_code};
 use super::selection::format_car_name;
@@ -87,7 +87,11 @@ pub(crate) async fn show_buyer_view(
     reader.language = view.language.parse().unwrap_or(request.language);
 
     let state = view.certificate_state();
-    let whereabouts = Message::for_code("shipping-buyer", view.stage().as_str_name());
+    // The exit of a car whose certificate has expired may still be reported.
+    let whereabouts = match state {
+        State::Expired => Some(message!("shipping-buyer-certificate-expired")),
+        _ => Message::for_code("shipping-buyer", view.stage().as_str_name()),
+    };
     render_page(&BuyerPage {
         car_name: format_car_name(&view.brand, &view.model, view.model_year, &reader),
         whereabouts: whereabouts.map_or("", |message| message.text(reader.language)),
@@ -164,7 +168,9 @@ fn list_milestones(view: &BuyerView, locale: &Locale) -> Vec<Milestone> {
         Milestone {
             label: text!(language, "shipping-milestone-licence"),
             detail: String::new(),
-            is_reached: has_left || view.stage() == Stage::Licensed,
+            is_reached: has_left
+                || view.stage() == Stage::Licensed
+                || view.certificate_state() == State::Expired,
         },
         Milestone {
             label: text!(language, "shipping-milestone-exit"),

@@ -2,7 +2,7 @@
 
 use tongguan_answer::words::make_name;
 use tongguan_api::clearance::v1::{Car, CarResult, Stage};
-use tongguan_api::common::v1::Problem;
+use tongguan_api::common::v1::{ErrorReason, Problem};
 use tongguan_api::google::r#type::Date;
 use tongguan_language::text;
 
@@ -165,6 +165,9 @@ fn explain_problem(problem: &Problem, locale: &Locale) -> String {
     match problem.field_violations.as_slice() {
         [violation] if violation.field == "date" && !locale.is_english() => {
             text!(locale.language, "shipping-day-too-early").to_owned()
+        }
+        _ if problem.reason() == ErrorReason::CaseOpen => {
+            text!(locale.language, "shipping-newer-case-open").to_owned()
         }
         _ => match problem.metadata.get("last_day") {
             Some(day) => text!(

@@ -38,7 +38,8 @@ fn licence_task(situation: TaskListInput<'_>) -> Task {
         State::Certified | State::Reserved | State::Exited | State::Deregistered => {
             return certificate_task(situation);
         }
-        _ => return Task::not_yet(KIND),
+        // The clerk learns of days that cannot work before the papers are made.
+        _ => return change_trip_task(situation).unwrap_or_else(|| Task::not_yet(KIND)),
     };
     task.due_on(last_day_to_ship(situation))
 }
@@ -46,9 +47,6 @@ fn licence_task(situation: TaskListInput<'_>) -> Task {
 /// A step of the application, with the days on which it gives a licence for the departure.
 fn application_task(situation: TaskListInput<'_>, action: TaskAction) -> Task {
     const KIND: TaskKind = TaskKind::Licence;
-    let Some(period) = application_period(situation) else {
-        return Task::to_do(KIND, action);
-    };
 
     let missed_day = export_limits(situation)
         .apply_by
@@ -59,20 +57,46 @@ fn application_task(situation: TaskListInput<'_>, action: TaskAction) -> Task {
         });
         return Task::blocked(KIND, TaskAction::ResolveObstacle, vec![reason]);
     }
+    if let Some(task) = change_trip_task(situation) {
+        return task;
+    }
 
-    let mut task = match (period.leave_by, period.not_before) {
-        (Some(day), _) => Task {
-            reasons: vec![build_reason("LEAVE-BY", |language| {
-                text!(language, "licence-leave-by", day = day.to_string())
-            })],
-            ..Task::to_do(KIND, TaskAction::ChangeTrip)
-        },
-        (None, Some(_)) => Task::waiting(KIND, action, TaskParty::Exporter),
-        (None, None) => Task::to_do(KIND, action),
-    };
-    task.not_before = period.not_before;
-    task.set_due_for_application(period);
+    let mut task = Task::to_do(KIND, action);
+    if let Some(period) = application_period(situation) {
+        if period.not_before.is_some() {
+            task = Task::waiting(KIND, action, TaskParty::Exporter);
+        }
+        task.not_before = period.not_before;
+        task.set_due_for_application(period);
+    }
     task
+}
+
+/// The task to change a departure that has passed, or that no licence of this car can reach.
+fn change_trip_task(situation: TaskListInput<'_>) -> Option<Task> {
+    let period = application_period(situation);
+    let contract = situation.trade.contract.as_ref();
+    let passed_departure = contract
+        .and_then(|contract| contract.departure)
+        .filter(|day| *day < situation.today);
+
+    let reason = if let Some(day) = passed_departure {
+        build_reason("DEPARTURE-PASSED", |language| {
+            text!(language, "licence-departure-passed", day = day.to_string())
+        })
+    } else {
+        let day = period?.leave_by?;
+        build_reason("LEAVE-BY", |language| {
+            text!(language, "licence-leave-by", day = day.to_string())
+        })
+    };
+
+    let mut task = Task::to_do(TaskKind::Licence, TaskAction::ChangeTrip);
+    task.reasons.push(reason);
+    if let Some(period) = period {
+        task.set_due_for_application(period);
+    }
+    Some(task)
 }
 
 fn build_reason(id: &str, text: impl Fn(Language) -> String) -> Reason {
@@ -129,10 +153,28 @@ fn exit_task(situation: TaskListInput<'_>) -> Task {
         return Task::not_yet(KIND);
     }
 
-    enter_exit_task(situation).due_on(
-        case.certificate_last_day()
-            .filter(|_| !case.is_certificate_used),
-    )
+    let last_day = case
+        .certificate_last_day()
+        .filter(|_| !case.is_certificate_used);
+    let mut task = enter_exit_task(situation).due_on(last_day);
+
+    // A licensed case no longer follows its contract.
+    let departure = situation
+        .trade
+        .contract
+        .as_ref()
+        .and_then(|contract| contract.departure);
+    if let Some(day) = last_day.filter(|day| departure.is_some_and(|departure| departure > *day)) {
+        task.reasons
+            .push(build_reason("DEPARTS-AFTER-CERTIFICATE", |language| {
+                text!(
+                    language,
+                    "licence-departs-after-certificate",
+                    day = day.to_string()
+                )
+            }));
+    }
+    task
 }
 
 fn enter_exit_task(situation: TaskListInput<'_>) -> Task {
@@ -145,7 +187,11 @@ fn enter_exit_task(situation: TaskListInput<'_>) -> Task {
 
 /// The tasks of an expired case: the car has left in time, or needs a new licence.
 pub(super) fn list_tasks_after_expiry(situation: TaskListInput<'_>) -> Vec<Task> {
-    let mut tasks = vec![Task::to_do(TaskKind::Licence, TaskAction::SettleExpiry)];
+    // A car that is still in China may have few days left to apply again.
+    let last_day = export_limits(situation)
+        .last_day_to_apply(situation.today)
+        .filter(|day| *day >= situation.today);
+    let mut tasks = vec![Task::to_do(TaskKind::Licence, TaskAction::SettleExpiry).due_on(last_day)];
     if situation.case.certificate.is_some() {
         tasks.push(enter_exit_task(situation));
     }
