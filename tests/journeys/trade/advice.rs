@@ -29,6 +29,12 @@ struct Taxi {
     departure: Date,
 }
 
+const BARRED_FROM_6_JANUARY: Taxi = Taxi {
+    today: date!(2026 - 12 - 28),
+    barred_from: date!(2027 - 01 - 06),
+    departure: date!(2027 - 01 - 20),
+};
+
 fn to_json(day: Date) -> Value {
     json!({ "year": day.year(), "month": u8::from(day.month()), "day": day.day() })
 }
@@ -148,11 +154,7 @@ async fn follow_advice(taxi: Taxi, choice: Choice) -> Value {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn taxi_that_is_barred_in_january_applies_before_that_day() {
-    let taxi = Taxi {
-        today: date!(2026 - 12 - 28),
-        barred_from: date!(2027 - 01 - 06),
-        departure: date!(2027 - 01 - 20),
-    };
+    let taxi = BARRED_FROM_6_JANUARY;
 
     let advice = Box::pin(follow_advice(taxi, Choice::LastDay)).await;
 
@@ -179,11 +181,7 @@ async fn taxi_that_is_barred_on_new_years_day_applies_today_and_leaves_in_decemb
 async fn licence_that_was_issued_in_time_is_entered_after_the_last_day_to_apply() {
     let folder = TempFolder::fresh();
     let office = Office::open(own_installation(&folder)).await;
-    let taxi = Taxi {
-        today: date!(2026 - 12 - 28),
-        barred_from: date!(2027 - 01 - 06),
-        departure: date!(2027 - 01 - 20),
-    };
+    let taxi = BARRED_FROM_6_JANUARY;
     let (id, batch) = office.put_taxi_into_batch(taxi).await;
     office.advance_to(date!(2027 - 01 - 07));
 

@@ -28,37 +28,6 @@ use requests::{
     AddToBatchRequest, CancelBatchRequest, LicenceInput, NewBatch, RecordLicenceRequest,
 };
 
-/// The submission of a batch whose cases were judged for its day.
-struct CheckedSubmission {
-    caller: Caller,
-    day: Date,
-    case_ids: Vec<Uuid>,
-    problems: Vec<String>,
-}
-
-impl CheckedSubmission {
-    fn submit(&self, batch: &mut Batch, cases: &mut [Case]) -> Result<Option<AuditEvent>, Error> {
-        ensure_own_batch(&self.caller, batch)?;
-        ensure_state(batch, BatchState::Open, "SubmitLicenceBatch")?;
-
-        let mut problems = Vec::from_iter(batch.find_submission_problem(&self.case_ids));
-        problems.extend(find_unready_cases(batch, cases));
-        problems.extend(self.problems.iter().cloned());
-        if !problems.is_empty() {
-            return Err(Error::BatchRule { problems });
-        }
-
-        for case in cases.iter_mut() {
-            case.applied_on = Some(self.day);
-        }
-        batch.state = BatchState::Submitted;
-        Ok(Some(AuditEvent::with_reason(
-            "BATCH_SUBMITTED",
-            &batch.id.to_string(),
-        )))
-    }
-}
-
 /// The use cases of licence batches.
 pub(crate) struct Licences {
     pub(crate) store: LicenceStore,
@@ -199,48 +168,6 @@ impl Licences {
         };
 
         self.tasks.run_to_completion(submitting).await
-    }
-
-    /// Judges the cases of an open batch for the day of its submission. That is the application for the licence, so cases that were
-    /// decided for another date must be ready then.
-    async fn check_submission(
-        &self,
-        caller: &Caller,
-        batch_id: Uuid,
-        day: Date,
-    ) -> Result<CheckedSubmission, Error> {
-        let tenant = &caller.tenant;
-        let case_ids: Vec<Uuid> = match self.store.find_batch(tenant, batch_id).await? {
-            Some(batch) if batch.state == BatchState::Open => {
-                ensure_own_batch(caller, &batch)?;
-                batch.lines.iter().map(|line| line.case).collect()
-            }
-            _ => Vec::new(),
-        };
-
-        Ok(CheckedSubmission {
-            problems: self
-                .find_submission_problems(tenant, &case_ids, day)
-                .await?,
-            caller: caller.clone(),
-            day,
-            case_ids,
-        })
-    }
-
-    /// A licence shows that its application was made by its day of issue. That day counts if the cars may no longer apply today.
-    async fn check_submission_with_licence(
-        &self,
-        caller: &Caller,
-        batch_id: Uuid,
-        issued_on: Date,
-    ) -> Result<CheckedSubmission, Error> {
-        let today = self.clock.today_in_china();
-        let submission = self.check_submission(caller, batch_id, today).await?;
-        if submission.problems.is_empty() || issued_on >= today {
-            return Ok(submission);
-        }
-        self.check_submission(caller, batch_id, issued_on).await
     }
 
     /// Copies the current trips of a batch's cases into its lines, on which its warnings rest.

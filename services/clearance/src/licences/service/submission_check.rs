@@ -1,19 +1,98 @@
 //! Checks the cases of a batch once more, before it is submitted or licensed.
 
 use time::Date;
+use tongguan_access::Caller;
 use tongguan_vocabulary::{Tenant, Vin};
 use uuid::Uuid;
 
-use super::Licences;
+use super::{Licences, ensure_own_batch, ensure_state, find_unready_cases};
 use crate::cases::domain::evidence::VehicleEvidence;
 use crate::cases::domain::{Case, State};
 use crate::cases::service::judge::judging::Purpose;
 use crate::cases::service::judge::reevaluation::Reevaluation;
+use crate::cases::store::AuditEvent;
 use crate::cases::store::exports::ExportGate;
 use crate::error::Error;
-use crate::licences::domain::LicenceScheduleLine;
+use crate::licences::domain::{Batch, BatchState, LicenceScheduleLine};
+
+/// The submission of a batch whose cases were judged for its day.
+pub(super) struct CheckedSubmission {
+    caller: Caller,
+    day: Date,
+    case_ids: Vec<Uuid>,
+    problems: Vec<String>,
+}
+
+impl CheckedSubmission {
+    pub(super) fn submit(
+        &self,
+        batch: &mut Batch,
+        cases: &mut [Case],
+    ) -> Result<Option<AuditEvent>, Error> {
+        ensure_own_batch(&self.caller, batch)?;
+        ensure_state(batch, BatchState::Open, "SubmitLicenceBatch")?;
+
+        let mut problems = Vec::from_iter(batch.find_submission_problem(&self.case_ids));
+        problems.extend(find_unready_cases(batch, cases));
+        problems.extend(self.problems.iter().cloned());
+        if !problems.is_empty() {
+            return Err(Error::BatchRule { problems });
+        }
+
+        for case in cases.iter_mut() {
+            case.applied_on = Some(self.day);
+        }
+        batch.state = BatchState::Submitted;
+        Ok(Some(AuditEvent::with_reason(
+            "BATCH_SUBMITTED",
+            &batch.id.to_string(),
+        )))
+    }
+}
 
 impl Licences {
+    /// Judges the cases of an open batch for the day of its submission. That is the application for the licence, so cases that were
+    /// decided for another date must be ready then.
+    pub(super) async fn check_submission(
+        &self,
+        caller: &Caller,
+        batch_id: Uuid,
+        day: Date,
+    ) -> Result<CheckedSubmission, Error> {
+        let tenant = &caller.tenant;
+        let case_ids: Vec<Uuid> = match self.store.find_batch(tenant, batch_id).await? {
+            Some(batch) if batch.state == BatchState::Open => {
+                ensure_own_batch(caller, &batch)?;
+                batch.lines.iter().map(|line| line.case).collect()
+            }
+            _ => Vec::new(),
+        };
+
+        Ok(CheckedSubmission {
+            problems: self
+                .find_submission_problems(tenant, &case_ids, day)
+                .await?,
+            caller: caller.clone(),
+            day,
+            case_ids,
+        })
+    }
+
+    /// A licence shows that its application was made by its day of issue. That day counts if the cars may no longer apply today.
+    pub(super) async fn check_submission_with_licence(
+        &self,
+        caller: &Caller,
+        batch_id: Uuid,
+        issued_on: Date,
+    ) -> Result<CheckedSubmission, Error> {
+        let today = self.clock.today_in_china();
+        let submission = self.check_submission(caller, batch_id, today).await?;
+        if submission.problems.is_empty() || issued_on >= today {
+            return Ok(submission);
+        }
+        self.check_submission(caller, batch_id, issued_on).await
+    }
+
     /// Reasons why these cases cannot be submitted on this date. A vehicle may have left meanwhile. The rules are evaluated again
     /// for cases decided for another date or trip, or whose exporter's compliance status changed.
     pub(crate) async fn find_submission_problems(
