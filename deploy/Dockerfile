@@ -4,8 +4,8 @@
 # The stage `backup` is the same program beside PostgreSQL's client, for `tongguan backup` and `tongguan restore`.
 # The stage `photos` is the same program beside the tools with which inspection reads VIN plates and converts HEIC.
 
-# The major version of your PostgreSQL server: pg_dump refuses a newer server.
-ARG POSTGRES_VERSION=17
+# The major version of your PostgreSQL server; by default that of the chart's production profile. pg_dump refuses a newer server.
+ARG POSTGRES_VERSION=18
 
 FROM rust:1.95.0-slim-bookworm AS build
 RUN apt-get update && apt-get install -y --no-install-recommends gcc libc6-dev && rm -rf /var/lib/apt/lists/*

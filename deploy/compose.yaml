@@ -198,7 +198,7 @@ services:
   backup:
     <<: *role
     image: tongguan:backup
-    build: {context: .., dockerfile: deploy/Dockerfile, target: backup}
+    build: {context: .., dockerfile: deploy/Dockerfile, target: backup, args: {POSTGRES_VERSION: "17"}}
     profiles: [backup]
     restart: "no"
     healthcheck: {disable: true}

@@ -131,7 +131,7 @@ images() {
         sed '1,/^RUN cargo build/{/^ARG /!d}' deploy/Dockerfile >"$work/Dockerfile" || return 1
     local build=(podman build --build-context "build=$built" --file "$work/Dockerfile")
     "${build[@]}" --tag localhost/tongguan:latest "$built/empty" &&
-        "${build[@]}" --tag localhost/tongguan:backup --target backup "$built/empty"
+        "${build[@]}" --tag localhost/tongguan:backup --target backup --build-arg POSTGRES_VERSION=17 "$built/empty"
 }
 
 compose() ( # installation, then a command of compose

@@ -75,13 +75,17 @@ import_postgres() {
     import docker.io/library/postgres:17 '{"Env": ["PATH='"$postgres_path"'"]}' "$dir/postgres.tar" "$state/users.tar"
 }
 
-add_volumes() { # each can be claimed once
+add_volumes() { # each can be claimed once, and binds only for a pod, as the volumes of clouds do
+    inside kubectl create -f - >/dev/null <<END
+{"apiVersion": "storage.k8s.io/v1", "kind": "StorageClass", "provisioner": "kubernetes.io/no-provisioner", "volumeBindingMode": "WaitForFirstConsumer",
+ "metadata": {"name": "local", "annotations": {"storageclass.kubernetes.io/is-default-class": "true"}}}
+END
     local number
     for number in {1..12}; do
         mkdir "$state/volumes/$number"
         cat <<END
 {"apiVersion": "v1", "kind": "PersistentVolume", "metadata": {"name": "local-$number"}, "spec": {"capacity": {"storage": "100Gi"},
- "accessModes": ["ReadWriteOnce"], "local": {"path": "$state/volumes/$number"},
+ "storageClassName": "local", "accessModes": ["ReadWriteOnce"], "local": {"path": "$state/volumes/$number"},
  "nodeAffinity": {"required": {"nodeSelectorTerms": [{"matchExpressions": [{"key": "kubernetes.io/hostname", "operator": "Exists"}]}]}}}}
 END
     done | inside kubectl create -f - >/dev/null

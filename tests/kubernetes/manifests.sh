@@ -3,7 +3,8 @@
 #
 #   manifests.sh FOLDER
 #
-# Fails if the overlays are not those of the chart, if an object has no namespace, or if the chart accepts values that cannot work.
+# Fails if the overlays are not those of the chart, if an object has no namespace, if the chart accepts values that cannot work, or if
+# the backup image does not fit a PostgreSQL that we start.
 set -euo pipefail
 folder=$(realpath "$1")
 cd "$(dirname "${BASH_SOURCE[0]}")/../.."
@@ -34,13 +35,42 @@ expect_refusal() { # values, a part of the message
     [[ $message == *"$2"* ]] || { echo "the refusal of $1 does not say $2: $message"; return 1; }
 }
 
+find_version() { # file, and what stands before the major version of PostgreSQL
+    grep -oP -m 1 "$2\K[0-9]+" "$1" || { echo "$1 names no version of PostgreSQL after $2" >&2; return 1; }
+}
+
+expect_that() { # message, then the arguments of `test`
+    test "${@:2}" || { echo "$1: ${*:2}"; return 1; }
+}
+
+check_backup_image_fits() {
+    local tools production trial compose_tools compose
+    tools=$(find_version deploy/Dockerfile '^ARG POSTGRES_VERSION=')
+    production=$(find_version "$folder/chart-production.yaml" 'imageName: ".*:')
+    trial=$(find_version "$folder/chart-trial.yaml" 'image: "postgres:')
+    compose_tools=$(find_version deploy/compose.yaml 'POSTGRES_VERSION: "')
+    compose=$(find_version deploy/compose.yaml 'image: postgres:')
+
+    expect_that 'the backup image does not fit the production profile' "$tools" -eq "$production"
+    expect_that 'the backup image of Compose does not fit its server' "$compose_tools" -eq "$compose"
+    expect_that "pg_dump refuses the trial's server" "$trial" -le "$tools"
+    # From version 17 on, pg_restore sets transaction_timeout, which older servers lack.
+    expect_that "pg_restore fails on the trial's server" "$trial" -ge 17
+}
+
 deploy/kubernetes/render.sh --check
 
 awk '/^```$/ { is_inside = 0 } is_inside { print } /^```yaml$/ { is_inside = 1 }' docs/kubernetes.md >"$folder/manual.values"
 render_profile trial -f "$CHART/trial.yaml" --set backup.enabled=true,backup.restore=true
 render_profile production -f "$CHART/production.yaml" -f "$folder/manual.values" \
     --set monitoring.prometheusOperator=true,monitoring.dashboards=true,backup.enabled=true
+render_profile recovery -f "$CHART/production.yaml" --set backup.restore=true,database.cloudNativePG.recoverFrom=nightly
 render_profile rules-alone --set "$ONLY_RULES,roles.gateway.enabled=false,tls.mode=existing"
+
+check_backup_image_fits
+expect_that 'a recovery leaves deployments' "$(grep -c '^kind: Deployment' "$folder/chart-recovery.yaml")" -eq 0
+expect_that 'no job binds the volume of backups' "$(grep -c 'name: tongguan-bind-backups' "$folder/chart-production.yaml")" -eq 1
+expect_that 'no policy admits the load balancer' "$(grep -c 'gateway-name: tongguan' "$folder/chart-production.yaml")" -eq 1
 
 cp -r deploy/kubernetes "$folder/"
 render_own_overlay small '../../identities, ../../mtls'

@@ -4,19 +4,25 @@
 #   tests/kubernetes/run.sh                                       starts the cluster, runs all steps, and removes the cluster
 #   tests/kubernetes/cluster.sh run tests/kubernetes/run.sh STEP…  runs steps in a cluster that is up
 #
-# TONGGUAN_BIN is the program. TONGGUAN_TEST_OLD is the program of release 732d9e0. Exits with 77 if the machine cannot run the cluster.
+# TONGGUAN_BIN is the program. TONGGUAN_TEST_OLD is the program of release 732d9e0; without it, the upgrade from that release is left out.
+# Exits with 77 if the machine cannot run the cluster.
 set -euo pipefail
 self=$(realpath "${BASH_SOURCE[0]}")
 here=${self%/*}
 repository=$(realpath "$here/../..")
 
-readonly STEPS=(images trial metrics scale restart kill_pod database_outage restore remove one_service remove upgrade overlay)
+readonly STEPS=(images trial load_balancer metrics scale restart kill_pod database_outage restore fixed_values remove one_service remove
+    install upgrade snapshot overlay)
 readonly IMAGE=localhost/tongguan
 TAG=new
 
 if (($# == 0)); then
-    [[ -x ${TONGGUAN_BIN:-} && -x ${TONGGUAN_TEST_OLD:-} ]] || { echo 'TONGGUAN_BIN and TONGGUAN_TEST_OLD must name programs'; exit 2; }
-    TONGGUAN_BIN=$(realpath "$TONGGUAN_BIN") TONGGUAN_TEST_OLD=$(realpath "$TONGGUAN_TEST_OLD")
+    [[ -x ${TONGGUAN_BIN:-} ]] || { echo 'TONGGUAN_BIN must name a program'; exit 2; }
+    TONGGUAN_BIN=$(realpath "$TONGGUAN_BIN")
+    if [[ -n ${TONGGUAN_TEST_OLD:-} ]]; then
+        [[ -x $TONGGUAN_TEST_OLD ]] || { echo 'TONGGUAN_TEST_OLD names no program'; exit 2; }
+        TONGGUAN_TEST_OLD=$(realpath "$TONGGUAN_TEST_OLD")
+    fi
     "$here/cluster.sh" down # what a run that was killed has left
     trap '"$here/cluster.sh" down' EXIT
     trap 'exit 143' INT TERM HUP
@@ -77,6 +83,8 @@ within() { # seconds, then a command that must succeed by then; its last output 
 in_gateway() { kube exec deploy/tongguan-gateway -- tongguan "$@"; }
 gateway_url() { echo "http://$(kube get service tongguan-gateway -o jsonpath='{.spec.clusterIP}'):7070"; }
 pod_addresses() { kube get pods -l "app.kubernetes.io/component=$1" -o jsonpath='{.items[*].status.podIP}'; }
+reaches() { kubectl exec -n "$1" "$2" -- nc -w 2 "$3" "$4" </dev/null; } # namespace, pod, host, port
+upgrade() { helm upgrade tongguan deploy/helm/tongguan -n tongguan --wait --reset-then-reuse-values "$@"; }
 exporter_token() { in_gateway token --role exporter --tenant acme --organisation 91310000MA1FL0AB1X "$@"; }
 call() { curl -sS -m 20 -H "authorization: Bearer $1" "$(gateway_url)$2" "${@:3}"; } # token, path, options of curl
 
@@ -109,7 +117,7 @@ finish_load() { # what happened meanwhile
 step_images() {
     "$here/cluster.sh" image "$IMAGE:new" "$TONGGUAN_BIN"
     "$here/cluster.sh" backup "$IMAGE:new-backup" "$TONGGUAN_BIN"
-    "$here/cluster.sh" image "$IMAGE:old" "$TONGGUAN_TEST_OLD"
+    "$here/cluster.sh" image "$IMAGE:old" "${TONGGUAN_TEST_OLD:-$TONGGUAN_BIN}"
 }
 
 step_trial() {
@@ -123,8 +131,26 @@ step_trial() {
     [[ $(kube get pods -o jsonpath='{.items[*].spec.volumes[*].secret.secretName}' | grep -o tongguan-keys | wc -l) == 1 ]]
 
     # A pod of another namespace reaches the gateway, and no other role.
-    kubectl exec probe -- nc -w 2 tongguan-gateway.tongguan 7070 </dev/null
-    if kubectl exec probe -- nc -w 2 tongguan-registry.tongguan 7070 </dev/null; then return 1; fi
+    reaches default probe tongguan-gateway.tongguan 7070
+    if reaches default probe tongguan-registry.tongguan 7070; then return 1; fi
+}
+
+step_load_balancer() { # a pod with the label that Istio gives to the load balancer of our Gateway
+    kube run balancer --image localhost/busybox:1 --labels gateway.networking.k8s.io/gateway-name=tongguan \
+        --command -- nc -ll -p 8443 -e cat
+    kube wait pod/balancer --for=condition=Ready
+    local address
+    address=$(kube get pod balancer -o jsonpath='{.status.podIP}')
+    sleep 3 # until the policies know the pod
+    if reaches default probe "$address" 8443; then return 1; fi
+
+    helm template tongguan deploy/helm/tongguan -n tongguan --set public.enabled=true --show-only templates/public.yaml |
+        awk 'BEGIN { RS = "\n---\n" } /\nkind: NetworkPolicy\n/' | kubectl create -f -
+
+    within 20 reaches default probe "$address" 8443
+    reaches tongguan balancer tongguan-gateway 7070
+    if reaches tongguan balancer tongguan-registry 7070; then return 1; fi
+    kube delete pod balancer --now
 }
 
 step_metrics() {
@@ -190,18 +216,49 @@ step_database_outage() {
 
 count_cases() { call "$(in_gateway token --role auditor --tenant "$1")" /v1/cases --fail | python3 -c 'import json, sys; print(len(json.load(sys.stdin).get("cases", [])))'; }
 
+has_two_replicas_of_each_role() {
+    [[ $(kube get deployments -o jsonpath='{.items[*].status.readyReplicas}') == '2 2 2 2 2 2' ]]
+}
+
+start_autoscalers() { # without metrics they still keep the minimum, and so take over the number of replicas
+    upgrade --set defaults.autoscaling.enabled=true,defaults.autoscaling.minReplicas=2,defaults.autoscaling.maxReplicas=3
+    within 120 has_two_replicas_of_each_role
+}
+
+lose_database() {
+    kube delete persistentvolumeclaim data-tongguan-postgres-0 --wait=false
+    kube delete pod tongguan-postgres-0 --now
+    within 180 kube exec tongguan-postgres-0 -- pg_isready --host=127.0.0.1
+    [[ $(kube exec tongguan-postgres-0 -- psql -d clearance -Atc "select count(*) from pg_tables where schemaname = 'public'") == 0 ]]
+}
+
 step_restore() {
+    start_autoscalers
     manual 'Back up and restore' 1
     manual 'Back up and restore' 2
     tar -tf backups.tar | grep issuer.p8
 
     certify sandbox-lost
+    lose_database
     manual 'Back up and restore' 3
     manual 'Back up and restore' 4
 
+    within 120 has_two_replicas_of_each_role
     within 60 answers_everywhere
     [[ $(count_cases acme) == 1 && $(count_cases sandbox-lost) == 0 ]]
     certify sandbox-restored
+}
+
+step_fixed_values() {
+    local value
+    for value in gatewayServiceType=Headless database.single.size=6Gi; do
+        if upgrade --set "$value"; then return 1; fi
+    done
+
+    manual Upgrade 3
+    upgrade --set gatewayServiceType=Headless,database.single.size=6Gi
+    [[ $(kube get service tongguan-gateway -o jsonpath='{.spec.clusterIP}') == None ]]
+    within 60 answers_everywhere "http://$(pod_addresses gateway | cut -d ' ' -f 1):7070"
 }
 
 step_remove() { # without the time in which stopping pods still serve
@@ -239,29 +296,67 @@ start_own_postgres() {
     within 60 psql "$DATABASE_ADMIN?connect_timeout=2" -c 'select 1'
 }
 
-step_upgrade() {
+step_install() {
     start_own_postgres
     manual Secrets
     cat >my-values.yaml <<'END'
 identities: false
 defaults: {replicas: 1, resources: {requests: {cpu: 50m}}}
 tls: {gateway: false}
+backup: {enabled: true}
 settings: {TONGGUAN_DATA__SIMULATE_NATIONAL_RECORDS: true}
 END
-    TAG=old
-    manual Install
+    TAG=old manual Install
     certify acme
+}
 
-    TAG=new
+step_upgrade() {
     start_load 0
     manual Upgrade 1
     within 120 no_pod_is_stopping
-    finish_load 'upgraded from 732d9e0'
+    if [[ -n ${TONGGUAN_TEST_OLD:-} ]]; then
+        finish_load 'upgraded from 732d9e0'
+    else
+        finish_load 'upgraded to another tag of the same program'
+        note 'LEFT OUT: the migration from release 732d9e0, and its pods beside the new ones; TONGGUAN_TEST_OLD names no program'
+    fi
 
     manual Upgrade 2
     [[ $(count_cases acme) == 1 ]]
     certify sandbox-upgraded
     kube exec deploy/tongguan-clearance -- tongguan log fsck
+}
+
+# CloudNativePG is not to be had. Its kinds exist without a schema, a loop declares each cluster ready, and the roles keep their database.
+imitate_cloudnative_pg() {
+    local kind
+    for kind in Cluster Database ScheduledBackup; do
+        kubectl create -f - <<END
+{"apiVersion": "apiextensions.k8s.io/v1", "kind": "CustomResourceDefinition", "metadata": {"name": "${kind,,}s.postgresql.cnpg.io"},
+ "spec": {"group": "postgresql.cnpg.io", "scope": "Namespaced", "names": {"kind": "$kind", "plural": "${kind,,}s"}, "versions": [{"name": "v1",
+  "served": true, "storage": true, "schema": {"openAPIV3Schema": {"type": "object", "x-kubernetes-preserve-unknown-fields": true}}}]}}
+END
+    done
+    kubectl wait customresourcedefinitions --all --for=condition=Established
+    kube create secret generic tongguan-ca --from-literal ca.crt=unused
+
+    while sleep 2; do
+        kube patch cluster tongguan --type merge -p '{"status": {"conditions": [{"type": "Ready", "status": "True"}]}}' &>/dev/null || true
+    done &
+}
+
+step_snapshot() {
+    imitate_cloudnative_pg
+    upgrade --set 'database.mode=cloudNativePG,backup.enabled=false,networkPolicy.egressPorts={5432}'
+    start_autoscalers
+
+    SNAPSHOT=nightly manual 'Start from a snapshot'
+    stop_jobs
+
+    [[ $(kube get cluster tongguan -o jsonpath='{.spec.bootstrap.recovery.backup.name}') == nightly ]]
+    within 120 has_two_replicas_of_each_role
+    within 60 answers_everywhere
+    certify sandbox-snapshot
 }
 
 step_overlay() { # on the secrets and the databases of the step before

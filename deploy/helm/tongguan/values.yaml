@@ -67,6 +67,8 @@ database:
     # A secret with the server's authority as `ca.crt`. Pods have it as /database/ca.crt.
     authoritySecret: ""
   cloudNativePG:
+    # The backup image has the tools of this major version. With a newer one, build it again: see docs/kubernetes.md.
+    image: ghcr.io/cloudnative-pg/postgresql:18.1-system-trixie
     instances: 3
     size: 100Gi
     walSize: 20Gi
@@ -84,7 +86,9 @@ database:
       requests: {cpu: "1", memory: 2Gi}
       limits: {memory: 4Gi}
   single:
+    # The stored data opens only with the major version that wrote it.
     image: postgres:17
+    # Kubernetes refuses to change these two in an upgrade: see "Upgrade" in docs/kubernetes.md.
     size: 5Gi
     storageClass: ""
     resources:
@@ -111,6 +115,7 @@ tls:
   gateway: true
 
 # Headless, ClusterIP, NodePort or LoadBalancer. The services of the other roles are headless, so that callers see every replica.
+# Kubernetes refuses a change from or to Headless in an upgrade: see "Upgrade" in docs/kubernetes.md.
 gatewayServiceType: ClusterIP
 
 # The gateway on the internet, behind a load balancer of the Gateway API 1.5 that passes TLS through.
@@ -148,5 +153,5 @@ backup:
   imageTag: ""
   schedule: "0 2 * * *"
   volume: {size: 100Gi, storageClass: "", accessMode: ReadWriteOnce}
-  # True stops all roles, and starts the pod tongguan-restore.
+  # True stops all roles. If `enabled` is true as well, it starts the pod tongguan-restore.
   restore: false

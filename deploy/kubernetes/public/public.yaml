@@ -1,5 +1,20 @@
 # Made by deploy/kubernetes/render.sh from the Helm chart. Do not edit.
 ---
+# Istio and others run the load balancer in this namespace. Only its controller knows the ports that it needs.
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: tongguan-load-balancer
+  namespace: tongguan
+  labels:
+    app.kubernetes.io/part-of: tongguan
+spec:
+  podSelector:
+    matchLabels: {gateway.networking.k8s.io/gateway-name: tongguan}
+  policyTypes: [Ingress, Egress]
+  ingress: [{}]
+  egress: [{}]
+---
 apiVersion: cert-manager.io/v1
 kind: Certificate
 metadata:

@@ -12,9 +12,7 @@ kind: Deployment
 metadata:
   {{- include "tongguan.metadata" (list $root (printf "tongguan-%s" $role)) | nindent 2 }}
 spec:
-  {{- if $values.backup.restore }}
-  replicas: 0
-  {{- else if not $options.autoscaling.enabled }}
+  {{- if not $options.autoscaling.enabled }}
   replicas: {{ $options.replicas }}
   {{- end }}
   revisionHistoryLimit: 3

@@ -22,9 +22,6 @@
 {{- if and .Values.public.enabled (not .Values.roles.gateway.enabled) -}}
   {{- $problems = append $problems "public.enabled needs roles.gateway.enabled=true" -}}
 {{- end -}}
-{{- if and .Values.backup.restore (not .Values.backup.enabled) -}}
-  {{- $problems = append $problems "backup.restore needs backup.enabled=true" -}}
-{{- end -}}
 {{- if $problems -}}
   {{- fail (printf "\n%s" (join "\n" $problems)) -}}
 {{- end -}}

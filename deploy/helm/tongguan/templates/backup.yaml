@@ -35,6 +35,30 @@ volumeMounts:
 {{ include "tongguan.databaseVolume" . }}
 {{- end }}
 
+{{- /* A pod that mounts the volume of backups where a backup would, and ends at once. */}}
+{{- define "tongguan.volumeBinder" -}}
+metadata:
+  labels:
+    {{- include "tongguan.podLabels" "backup" | nindent 4 }}
+spec:
+  restartPolicy: Never
+  automountServiceAccountToken: false
+  {{- include "tongguan.podDefaults" . | nindent 2 }}
+  {{- include "tongguan.placement" .Values.defaults | nindent 2 }}
+  {{- include "tongguan.besideEvidence" . | nindent 2 }}
+  containers:
+    - name: tongguan
+      {{- include "tongguan.image" (list $ "") | nindent 6 }}
+      args: [--version]
+      {{- include "tongguan.jobResources" . | nindent 6 }}
+      {{- include "tongguan.containerSecurity" . | nindent 6 }}
+      volumeMounts:
+        - {name: backups, mountPath: /backups}
+  volumes:
+    - name: backups
+      persistentVolumeClaim: {claimName: tongguan-backups}
+{{- end }}
+
 {{- if .Values.backup.enabled }}
 {{ include "tongguan.claim" (list $ "tongguan-backups" .Values.backup.volume) }}
 ---
@@ -101,5 +125,16 @@ spec:
       {{- include "tongguan.backupContainer" . | trim | nindent 6 }}
   volumes:
     {{- include "tongguan.backupVolumes" . | trim | nindent 4 }}
+{{- else }}
+{{- /* Most storage classes bind a volume for its first pod, and `helm --wait` waits for that. A job cannot change, so its name does. */}}
+{{- $pod := include "tongguan.volumeBinder" . }}
+---
+apiVersion: batch/v1
+kind: Job
+metadata:
+  {{- include "tongguan.metadata" (list $ (printf "tongguan-bind-backups-%s" (sha256sum $pod | trunc 8))) | nindent 2 }}
+spec:
+  template:
+    {{- $pod | nindent 4 }}
 {{- end }}
 {{- end }}

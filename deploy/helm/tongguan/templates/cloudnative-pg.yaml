@@ -11,6 +11,7 @@ metadata:
     helm.sh/resource-policy: keep
 spec:
   instances: {{ $options.instances }}
+  imageName: {{ $options.image | quote }}
   primaryUpdateStrategy: unsupervised
   {{- with $options.recoverFrom }}
   bootstrap:

@@ -34,4 +34,18 @@ spec:
   hostnames: [{{ $host }}]
   rules:
     - backendRefs: [{name: tongguan-gateway, port: 7070}]
+{{- if .Values.networkPolicy.enabled }}
+---
+# Istio and others run the load balancer in this namespace. Only its controller knows the ports that it needs.
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  {{- include "tongguan.metadata" (list $ "tongguan-load-balancer") | nindent 2 }}
+spec:
+  podSelector:
+    matchLabels: {gateway.networking.k8s.io/gateway-name: tongguan}
+  policyTypes: [Ingress, Egress]
+  ingress: [{}]
+  egress: [{}]
+{{- end }}
 {{- end }}

@@ -11,8 +11,11 @@ metadata:
   annotations: {{ toJson . }}
   {{- end }}
 automountServiceAccountToken: false
+{{- /* A restore removes the deployment. An autoscaler owns the number of replicas, and never raises it from 0. */}}
+{{- if not $.Values.backup.restore }}
 ---
 {{ include "tongguan.deployment" (list $ $role $options) }}
+{{- end }}
 ---
 apiVersion: v1
 kind: Service
