@@ -28,8 +28,12 @@ const main = async () => {
   page.on("pageerror", (error) => wrong.push(String(error)));
 
   await check("the link signs in once", async () => {
+    const preview = await fetch(link, { redirect: "manual" });
+    assert.deepEqual([preview.status, preview.headers.get("set-cookie")], [200, null]);
     await page.goto(link);
-    assert.equal(page.url(), `${origin}/console`);
+    await sound(page, "sign-in-link");
+    await page.click("#link-form button");
+    await page.waitForURL(`${origin}/console`);
     const cookie = (await browser.cookies()).find((one) => one.name === "tongguan_session");
     assert.ok(cookie?.httpOnly && cookie.sameSite === "Lax");
     const again = await fetch(link, { redirect: "manual" });

@@ -1,4 +1,4 @@
-//! Calls every route of the OpenAPI document in every content coding, over HTTP/1.1 and HTTP/2.
+//! Calls every route of the OpenAPI document in every content coding, over HTTP/1.1 and HTTP/2, and every GET as HEAD.
 
 use std::collections::BTreeSet;
 use std::io::Read;
@@ -140,6 +140,27 @@ impl Client {
             self.connections.spawn(connection);
             sender.send_request(request).await.unwrap()
         }
+    }
+
+    /// Checks that HEAD has the status and the type that this GET has, no body, and no length of 0.
+    async fn assert_head_matches(&mut self, get: &Call, response: &Response<Incoming>) {
+        let head = Call {
+            method: "HEAD".to_owned(),
+            ..get.clone()
+        };
+        let (head, body) = self.send(&head).await.into_parts();
+
+        let path = &get.path;
+        assert_eq!(head.status, response.status(), "HEAD {path}");
+        let content_type = head.headers.get(header::CONTENT_TYPE);
+        assert_eq!(
+            content_type,
+            response.headers().get(header::CONTENT_TYPE),
+            "HEAD {path}"
+        );
+        let length = head.headers.get(header::CONTENT_LENGTH);
+        assert!(length.is_none_or(|length| length != "0"), "HEAD {path}");
+        assert_eq!(body.collect().await.unwrap().to_bytes(), "", "HEAD {path}");
     }
 
     /// Returns the id of the first item of a collection, if it can be listed.
@@ -373,6 +394,12 @@ async fn every_route_responds_completely_in_every_content_encoding_and_http_vers
 
                 let response = client.send(&call).await;
 
+                // HEAD on evidence tells the progress of an upload.
+                if method == "get" && coding == "identity" && operations["head"].is_null() {
+                    server.clock.advance(time::Duration::milliseconds(100));
+                    client.assert_head_matches(&call, &response).await;
+                }
+
                 let status = response.status();
                 assert!(!status.is_server_error(), "{context}: {status}");
                 assert_ne!(status, 429, "{context}");
@@ -414,6 +441,44 @@ async fn every_route_responds_completely_in_every_content_encoding_and_http_vers
                 assert!(covered, "{route} gave no content in {coding}");
             }
         }
+    }
+    server.stop().await;
+    folder.remove();
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn head_on_papers_records_no_print() {
+    let folder = TempFolder::fresh();
+    let dossiers = sample_dossiers();
+    let server = TestServer::start(Settings::in_folder(&folder.0), &dossiers[..1]);
+    let server = Box::pin(server).await.unwrap();
+    server.certify(&dossiers[0]).await;
+    let mut client = Client {
+        address: server.address.clone(),
+        token: server.token_of(Role::Exporter, &dossiers[0].exporter.code),
+        connections: JoinSet::new(),
+    };
+    let cases = client.json("GET", "/v1/cases", Vec::new()).await;
+    let query = format!("caseIds={}", cases["cases"][0]["caseId"].as_str().unwrap());
+
+    for (method, has_prints) in [("HEAD", false), ("GET", true)] {
+        let download = Call {
+            method: method.to_owned(),
+            path: format!("/v1/papers.zip?{query}"),
+            body: Vec::new(),
+            coding: "identity",
+            http2: false,
+        };
+        assert_eq!(client.send(&download).await.status(), 200);
+
+        let papers = client
+            .json("GET", &format!("/v1/papers?{query}"), Vec::new())
+            .await;
+        assert_eq!(
+            papers.to_string().contains("printNumber"),
+            has_prints,
+            "{papers}"
+        );
     }
     server.stop().await;
     folder.remove();

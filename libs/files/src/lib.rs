@@ -3,8 +3,10 @@
 //! [`media`] checks that a file is what it claims to be. [`FileStore`] stores it in a folder or an S3-compatible bucket.
 
 mod bucket;
+mod form_part;
 pub mod media;
 mod objects;
 
 pub use bucket::{Addressing, Bucket};
+pub use form_part::FormPart;
 pub use objects::{FileStore, StoreError};

@@ -89,9 +89,11 @@ impl Language {
 /// Reads one element of an `Accept-Language` header, such as `ru;q=0.7`.
 fn parse_language_range(range: &str) -> Option<(Language, f32)> {
     let (tag, parameters) = range.split_once(';').unwrap_or((range, ""));
-    let weight = match parameters.trim().strip_prefix("q=") {
-        Some(weight) => weight.parse().ok()?,
-        None => 1.0,
+    let weight = match parameters.split_once('=') {
+        Some((name, weight)) if name.trim().eq_ignore_ascii_case("q") => {
+            weight.trim().parse().ok()?
+        }
+        _ => 1.0,
     };
 
     Some((tag.trim().parse().ok()?, weight))
@@ -127,6 +129,7 @@ mod tests {
             ("zh-CN,zh;q=0.9,en;q=0.8", Some(Language::Chinese)),
             ("kk, ru;q=0.7, en;q=0.3", Some(Language::Russian)),
             ("en;q=0, ru;q=0.1", Some(Language::Russian)),
+            ("en;Q=0.1, ru; q = 0.9", Some(Language::Russian)),
             ("fr, *;q=0.5", None),
             ("zh;q=nonsense", None),
             ("", None),

@@ -8,6 +8,7 @@ mod deadline;
 pub mod evidence;
 mod failure;
 mod guard;
+mod head;
 mod log_throttle;
 mod malformed;
 mod metrics;
@@ -30,6 +31,7 @@ pub use channel::{
 };
 pub use deadline::remaining;
 pub use failure::{Failure, problem, reason_name, status, storage_error_code};
+pub use head::into_head_response;
 pub use log_throttle::LogThrottle;
 pub use not_installed::not_installed;
 pub use page::{PageToken, PageTokenError};

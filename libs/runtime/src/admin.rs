@@ -8,7 +8,7 @@ use bytes::Bytes;
 use futures::future::BoxFuture;
 use http::{HeaderValue, Method, Request, Response, StatusCode, header};
 use http_body_util::{BodyExt, Full, LengthLimitError, Limited};
-use tongguan_rpc::{Body, Channel, Routes};
+use tongguan_rpc::{Body, Channel, Routes, into_head_response};
 use tongguan_telemetry::{LogFilter, PROMETHEUS_CONTENT_TYPE, prometheus_text};
 use tower::Service;
 
@@ -82,9 +82,8 @@ impl AdminService {
                 self.get_or_set_log_filter(request).await
             }
             (&Method::GET, "/metrics") => metrics_response(),
-            (_, "/livez" | "/readyz" | "/metrics" | "/log-filter") => {
-                text_response(StatusCode::METHOD_NOT_ALLOWED, "no such method here")
-            }
+            (_, "/livez" | "/readyz" | "/metrics") => method_not_allowed("GET, HEAD"),
+            (_, "/log-filter") => method_not_allowed("GET, HEAD, PUT"),
             _ => text_response(
                 StatusCode::NOT_FOUND,
                 "not found; this port serves /livez, /readyz, /metrics, /log-filter, gRPC health and reflection",
@@ -131,11 +130,18 @@ impl Service<Request<Body>> for AdminService {
         Poll::Ready(Ok(()))
     }
 
-    fn call(&mut self, request: Request<Body>) -> Self::Future {
+    fn call(&mut self, mut request: Request<Body>) -> Self::Future {
         if request.uri().path().starts_with("/grpc.") {
             return self.routes.call(request);
         }
+
         let admin = self.clone();
+        if request.method() == Method::HEAD {
+            *request.method_mut() = Method::GET;
+            return Box::pin(
+                async move { Ok(into_head_response(admin.serve_http(request).await)) },
+            );
+        }
         Box::pin(async move { Ok(admin.serve_http(request).await) })
     }
 }
@@ -170,6 +176,13 @@ fn metrics_response() -> Response<Body> {
     response
         .headers_mut()
         .insert(header::CONTENT_TYPE, content_type);
+    response
+}
+
+fn method_not_allowed(allowed: &'static str) -> Response<Body> {
+    let mut response = text_response(StatusCode::METHOD_NOT_ALLOWED, "no such method here");
+    let allowed = HeaderValue::from_static(allowed);
+    response.headers_mut().insert(header::ALLOW, allowed);
     response
 }
 

@@ -154,13 +154,13 @@ fn parse_fields(text: &[u8]) -> Vec<(String, String)> {
     form_urlencoded::parse(text).into_owned().collect()
 }
 
+/// Finds a cookie. Other applications of the same host can set cookies with any bytes, so each one is decoded by itself.
 fn cookie<'a>(headers: &'a HeaderMap, name: &str) -> Option<&'a str> {
     headers
         .get_all(header::COOKIE)
         .into_iter()
-        .filter_map(|line| line.to_str().ok())
-        .flat_map(|line| line.split(';'))
-        .filter_map(|cookie| cookie.trim().split_once('='))
+        .flat_map(|line| line.as_bytes().split(|byte| *byte == b';'))
+        .filter_map(|cookie| str::from_utf8(cookie.trim_ascii()).ok()?.split_once('='))
         .find_map(|(cookie_name, value)| (cookie_name == name).then_some(value))
 }
 

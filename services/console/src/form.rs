@@ -3,8 +3,9 @@
 use axum::body::Body;
 use bytes::Bytes;
 use futures::TryStreamExt as _;
-use http::header;
+use http::{HeaderValue, header};
 use multer::{Constraints, Multipart, SizeLimit};
+use tongguan_files::FormPart;
 use tongguan_files::media::len_without_jpeg_trailer;
 use tongguan_language::text;
 
@@ -61,9 +62,12 @@ impl MultipartForm {
 
 /// True if the request contains a form with files.
 pub(crate) fn has_files(request: &BrowserRequest) -> bool {
-    let content_type = request.headers.get(header::CONTENT_TYPE);
-    content_type
-        .is_some_and(|content_type| content_type.as_bytes().starts_with(b"multipart/form-data"))
+    multipart_boundary(request).is_some()
+}
+
+fn multipart_boundary(request: &BrowserRequest) -> Option<String> {
+    let content_type = request.headers.get(header::CONTENT_TYPE)?.to_str().ok()?;
+    multer::parse_boundary(content_type).ok()
 }
 
 /// Reads a `multipart/form-data` body of at most `max_bytes` into fields and files. Leaves out empty files.
@@ -73,12 +77,8 @@ pub(crate) async fn read_multipart(
     max_bytes: u64,
 ) -> Result<MultipartForm, ApiError> {
     let locale = &request.locale();
-    let content_type = request.headers.get(header::CONTENT_TYPE);
-    let content_type = content_type
-        .and_then(|content_type| content_type.to_str().ok())
-        .unwrap_or_default();
-    let boundary = multer::parse_boundary(content_type)
-        .map_err(|_| refusal_error(400, text!(locale.language, "console-too-large")))?;
+    let boundary = multipart_boundary(request)
+        .ok_or_else(|| refusal_error(400, text!(locale.language, "console-too-large")))?;
 
     let chunks = body.into_data_stream().map_err(std::io::Error::other);
     let limit = SizeLimit::new().whole_stream(max_bytes);
@@ -88,8 +88,10 @@ pub(crate) async fn read_multipart(
     let mut form = MultipartForm::default();
     let too_large = |_| refusal_error(413, text!(locale.language, "console-too-large"));
     while let Some(part) = parts.next_field().await.map_err(too_large)? {
-        let field = part.name().unwrap_or_default().to_owned();
-        if let Some(name) = part.file_name().map(str::to_owned) {
+        let disposition = part.headers().get(header::CONTENT_DISPOSITION);
+        let FormPart { field, file_name } =
+            FormPart::from_content_disposition(disposition.map_or(&[], HeaderValue::as_bytes));
+        if let Some(name) = file_name {
             let content_type = part.content_type().map(ToString::to_string);
 
             // Phones append notes or a short film to a JPEG, which the API refuses.

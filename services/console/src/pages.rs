@@ -86,7 +86,8 @@ fn public_routes() -> Routes {
         .all_but_post(sign_in::show_sign_in_page)
         .post(sign_in::handle_sign_in_form)
         .post(sign_in::sign_out)
-        .get_with_effect(sign_in::sign_in_with_link)
+        .get(sign_in::show_sign_in_link)
+        .post(sign_in::sign_in_with_link)
         .get_with_effect(sign_in::provider::redirect_to_provider)
         .get_with_effect(sign_in::provider::handle_provider_callback);
     accounts::add_public_routes(routes)

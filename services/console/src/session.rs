@@ -19,7 +19,7 @@ const NONCE_BYTES: usize = 12;
 /// Prefix of the secret of a session that the gateway keeps.
 const ACCOUNT_SESSION_PREFIX: &str = "tgs_";
 
-/// Creates the token of the user who opens a link.
+/// Creates the token of the user who signs in with a link.
 pub type Mint = Arc<dyn Fn() -> String + Send + Sync>;
 
 /// Encrypts and authenticates the data in cookies.
@@ -108,13 +108,21 @@ pub(crate) fn random_uuid() -> Result<String, Error> {
 pub struct Links(Arc<Mutex<HashMap<String, (Instant, Mint)>>>);
 
 impl Links {
-    /// Creates a link and returns its path. `mint` creates the user's token when the link is opened.
+    /// Creates a link and returns its path. `mint` creates the user's token when the link is used.
     pub fn add(&self, mint: Mint) -> Result<String, Error> {
         let code = random_secret()?;
         let mut links = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         let path = address::SignInLink(&code).to_string();
         links.insert(code, (Instant::now(), mint));
         Ok(path)
+    }
+
+    /// True if the link is neither used nor expired.
+    pub(crate) fn is_open(&self, code: &str) -> bool {
+        let links = self.0.lock().unwrap_or_else(PoisonError::into_inner);
+        links
+            .get(code)
+            .is_some_and(|(created_at, _)| created_at.elapsed() < LINK_LIFETIME)
     }
 
     /// Returns the token of an unused link, and removes the link.

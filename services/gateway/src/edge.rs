@@ -16,6 +16,7 @@ pub(crate) mod failure;
 pub(crate) mod file_routes;
 mod grpc_gzip;
 mod grpc_standard;
+mod head;
 mod http_cache;
 pub(crate) mod job_listing;
 pub(crate) mod list_jobs;
@@ -46,7 +47,9 @@ use futures::future::BoxFuture;
 use http::request::Parts;
 use http::{HeaderMap, HeaderValue, Method, Request, Response, StatusCode, header};
 use tongguan_access::{Access, Caller};
-use tongguan_rpc::{Body, Routes, Tasks, proxy_span, record_proxy_response, tag_trace};
+use tongguan_rpc::{
+    Body, Routes, Tasks, into_head_response, proxy_span, record_proxy_response, tag_trace,
+};
 use tongguan_storage::Database;
 use tongguan_vocabulary::{Clock, Ids};
 use tower::Service;
@@ -229,11 +232,9 @@ impl Server {
             localize::localize_response(&mut response, language);
         }
 
+        response = compress::compress_response(accept_encoding, response).await;
         if is_head {
-            // HTTP/2 would send the body of an error, and the client would take it for a protocol error.
-            *response.body_mut() = Body::empty();
-        } else {
-            response = compress::compress_response(accept_encoding, response).await;
+            response = into_head_response(response);
         }
 
         if let Some(origin) = origin {
@@ -285,6 +286,7 @@ impl Server {
         let pending_entry = self
             .request_log
             .begin_entry(protocol, &parts, caller.as_ref());
+        head::route_head_as_get(&mut parts);
         let response = self.serve_within_quota(protocol, parts, body, caller).await;
         if let Some(pending_entry) = pending_entry {
             self.request_log.finish_entry(pending_entry, &response);

@@ -103,6 +103,13 @@ async fn process_is_ready_when_its_roles_are_and_stops_when_asked() {
         );
 
         let (mut plain, _) = client(admin).await;
+        let mut head = get(admin, "/readyz");
+        *head.method_mut() = http::Method::HEAD;
+        let head = soon(plain.send_request(head)).await.unwrap();
+        assert_eq!(head.status(), StatusCode::OK);
+        assert_eq!(head.headers()["content-length"], "6");
+        assert_eq!(head.into_body().collect().await.unwrap().to_bytes(), "");
+
         assert_eq!(
             soon(plain.send_request(get(admin, "/readyz")))
                 .await

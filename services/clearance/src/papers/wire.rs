@@ -51,6 +51,7 @@ pub(crate) fn decode_print_request(
         selection,
         target,
         language,
+        validate_only: request.validate_only,
     }))
 }
 

@@ -34,6 +34,12 @@ struct SignInPage {
     problem: String,
 }
 
+#[derive(Template)]
+#[template(path = "sign_in_link.html")]
+struct SignInLinkPage {
+    layout: Layout,
+}
+
 pub(super) async fn show_sign_in_page(_: address::SignIn, public: PublicContext) -> Response<Body> {
     render_sign_in_page(&public.console, &public.request, "")
 }
@@ -142,6 +148,20 @@ async fn sign_in_with_token(console: &ConsoleState, request: &BrowserRequest) ->
     }
 }
 
+/// Shows the button of a link that works once. Chat programs and mail scanners open links too, so opening it uses up nothing.
+pub(super) async fn show_sign_in_link(
+    address::SignInLink(code): address::SignInLink,
+    PublicContext { console, request }: PublicContext,
+) -> Response<Body> {
+    if !console.links.is_open(&code) {
+        return render_used_link(&console, &request);
+    }
+
+    render_page(&SignInLinkPage {
+        layout: Layout::new(&request, None, ""),
+    })
+}
+
 /// Signs a user in with a link that works once.
 pub(super) async fn sign_in_with_link(
     address::SignInLink(code): address::SignInLink,
@@ -149,14 +169,18 @@ pub(super) async fn sign_in_with_link(
 ) -> Response<Body> {
     match console.links.take(&code) {
         Some(token) => start_session(&console, &request, &token, address::Home.into()).await,
-        // A signed-in user may open the old link again.
-        None if !request.token.is_empty() => redirect_to(address::Home),
-        None => render_sign_in_page(
-            &console,
-            &request,
-            text!(request.language, "console-link-used"),
-        ),
+        None => render_used_link(&console, &request),
     }
+}
+
+fn render_used_link(console: &ConsoleState, request: &BrowserRequest) -> Response<Body> {
+    // A signed-in user may open the old link again.
+    if !request.token.is_empty() {
+        return redirect_to(address::Home);
+    }
+
+    let problem = text!(request.language, "console-link-used");
+    render_sign_in_page(console, request, problem)
 }
 
 /// Ends the session on the server or at the identity provider, and in the browser.

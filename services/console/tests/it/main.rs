@@ -147,7 +147,8 @@ impl TestEnv {
         }
     }
 
-    /// Sends a form of the type `multipart/form-data`, with texts and files by field name.
+    /// Sends a form of the type `multipart/form-data`, with texts and files by field name. Its capitals and its `filename*` are
+    /// allowed, though no browser sends them.
     pub(crate) async fn send_form(
         &self,
         request: http::request::Builder,
@@ -156,13 +157,15 @@ impl TestEnv {
     ) -> BrowserResponse {
         let part = |(name, content): &(&str, &str), file: &str| {
             format!(
-                "--part\r\ncontent-disposition: form-data; name=\"{name}\"{file}\r\n\r\n{content}\r\n"
+                "--part\r\ncontent-disposition: form-data; Name=\"{name}\"{file}\r\n\r\n{content}\r\n"
             )
         };
         let texts = texts.iter().map(|text| part(text, ""));
-        let files = files.iter().map(|file| part(file, "; filename=\"file\""));
+        let files = files
+            .iter()
+            .map(|file| part(file, "; filename*=UTF-8''file"));
         let body = texts.chain(files).collect::<String>() + "--part--\r\n";
-        let request = request.header("content-type", "multipart/form-data; boundary=part");
+        let request = request.header("content-type", "Multipart/Form-Data; Boundary=part");
         self.send(request, &body).await
     }
 
@@ -198,6 +201,6 @@ impl TestEnv {
     /// Signs in with a token, and returns the session's cookie.
     pub(crate) async fn signed_in_with(&self, token: &'static str) -> String {
         let path = self.links.add(Arc::new(move || token.to_owned())).unwrap();
-        self.send(Request::get(path), "").await.cookie()
+        self.send(Request::post(path), "").await.cookie()
     }
 }

@@ -13,11 +13,11 @@ fn quiet_gateway() -> TestEnv {
 }
 
 #[tokio::test]
-async fn only_get_uses_up_a_sign_in_link_and_receives_its_session() {
+async fn only_a_click_uses_up_a_sign_in_link_and_receives_its_session() {
     let env = quiet_gateway();
     let link = env.links.add(Arc::new(|| "good".to_owned())).unwrap();
 
-    for (method, status) in [("HEAD", 200), ("OPTIONS", 405), ("PUT", 405)] {
+    for (method, status) in [("HEAD", 200), ("GET", 200), ("OPTIONS", 405), ("PUT", 405)] {
         let preview = env
             .send(Request::builder().method(method).uri(&link), "")
             .await;
@@ -27,7 +27,7 @@ async fn only_get_uses_up_a_sign_in_link_and_receives_its_session() {
             "{method}"
         );
     }
-    let opened = env.send(Request::get(&link), "").await;
+    let opened = env.send(Request::post(&link), "").await;
 
     assert_eq!(
         (opened.status, opened.header("location")),

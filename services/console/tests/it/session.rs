@@ -13,15 +13,32 @@ async fn link_signs_in_once_with_an_http_only_cookie() {
         .links
         .add(std::sync::Arc::new(|| "good".to_owned()))
         .unwrap();
-    let first = env.send(Request::get(&path), "").await;
+    let first = env.send(Request::post(&path), "").await;
     assert_eq!((first.status, first.header("location")), (303, "/console"));
     let cookie = first.header("set-cookie");
     for part in ["HttpOnly", "SameSite=Lax", "Path=/"] {
         assert!(cookie.contains(part), "{cookie}");
     }
     assert!(!cookie.contains("good"), "the token can be read: {cookie}");
-    let again = env.send(Request::get(&path), "").await;
+    let again = env.send(Request::post(&path), "").await;
     assert_eq!((again.status, again.header("set-cookie")), (403, ""));
+}
+
+#[tokio::test]
+async fn cookies_of_other_applications_do_not_end_the_session() {
+    let env = test_env(Config::default(), |_| (200, json!({})));
+    let session = env.signed_in().await;
+    let cookies = [
+        "city=北京; ".as_bytes(),
+        b"gbk=\xb1\xb1; flag; ",
+        session.as_bytes(),
+    ];
+
+    let request = Request::get("/console/manifest").header("cookie", cookies.concat());
+    let page = env.send(request, "").await;
+
+    assert_eq!(page.status, 200);
+    page.assert_shows(&["li.wei"]);
 }
 
 #[tokio::test]
@@ -68,7 +85,7 @@ async fn token_that_is_too_large_for_a_cookie_is_explained() {
     for (size, status) in [(3_000, 303), (3_100, 403)] {
         let mint = move || "a".repeat(size);
         let path = env.links.add(std::sync::Arc::new(mint)).unwrap();
-        let answer = env.send(Request::get(path), "").await;
+        let answer = env.send(Request::post(path), "").await;
         assert_eq!(answer.status, status);
         assert_eq!(answer.header("set-cookie").is_empty(), status == 403);
         assert_eq!(answer.text.contains("larger than 3 kB"), status == 403);

@@ -50,7 +50,7 @@ pub(crate) fn bad_request(message: &str) -> Response<Body> {
     )
 }
 
-/// Returns the response for a path that only takes the HTTP methods in `allow`.
+/// Returns the response for a path that only takes the HTTP methods in `allow`, and HEAD with GET.
 pub(crate) fn method_not_allowed(message: &str, allow: &str) -> Response<Body> {
     let mut response = error_response(
         StatusCode::METHOD_NOT_ALLOWED,
@@ -58,7 +58,8 @@ pub(crate) fn method_not_allowed(message: &str, allow: &str) -> Response<Body> {
         ErrorReason::NotImplemented,
         message,
     );
-    set_header(response.headers_mut(), header::ALLOW, allow.to_owned());
+    let allow = allow.replace("GET", "GET, HEAD");
+    set_header(response.headers_mut(), header::ALLOW, allow);
     response
 }
 

@@ -23,6 +23,11 @@ pub(super) fn is_file_route(parts: &Parts) -> bool {
         || parts.method == Method::POST && path == reports::PATH
 }
 
+/// True for the files of evidence, whose HEAD tells how much of an upload has arrived.
+pub(super) fn answers_head_itself(path: &str) -> bool {
+    evidence::is_evidence_path(path)
+}
+
 /// Answers a request for which [`is_file_route`] returns true.
 pub(super) async fn serve_file_route(
     routes: &Routes,

@@ -27,7 +27,7 @@ pub(crate) fn serve_public_page(
         return None;
     }
 
-    let mut response = match parts.uri.path() {
+    let response = match parts.uri.path() {
         "/" => verification::empty_form_page(parts),
         "/version" => page_response("application/json", version.to_json()),
         "/template.xlsx" => car_list_template_response(),
@@ -40,10 +40,6 @@ pub(crate) fn serve_public_page(
         }
         _ => documentation(&parts.uri)?,
     };
-
-    if parts.method == Method::HEAD {
-        *response.body_mut() = Body::empty();
-    }
     Some(response)
 }
 

@@ -15,7 +15,7 @@ const CLEARANCE: &str = "tongguan.clearance.v1.ExportClearance";
 
 /// Returns the number of the list that a request asks for.
 pub(super) fn requested_status_list_number(parts: &Parts) -> Option<u32> {
-    let is_read = parts.method == Method::GET || parts.method == Method::HEAD;
+    let is_read = parts.method == Method::GET;
     let number = parts.uri.path().strip_prefix(PATH_PREFIX)?;
     number.parse().ok().filter(|_| is_read)
 }

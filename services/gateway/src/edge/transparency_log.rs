@@ -17,7 +17,7 @@ const CLEARANCE: &str = "tongguan.clearance.v1.ExportClearance";
 
 /// Returns the file of the log that a request asks for.
 pub(crate) fn requested_log_file(parts: &Parts) -> Option<String> {
-    let is_read = parts.method == Method::GET || parts.method == Method::HEAD;
+    let is_read = parts.method == Method::GET;
     let path = parts.uri.path().strip_prefix(LOG_PATH_PREFIX)?;
     let is_log_file = path == "checkpoint" || path.starts_with("tile/");
     (is_read && is_log_file).then(|| path.to_owned())
@@ -89,7 +89,7 @@ mod tests {
         );
         let checkpoint = "/.well-known/tongguan/log/checkpoint";
         assert_eq!(
-            file_for(Method::HEAD, checkpoint).as_deref(),
+            file_for(Method::GET, checkpoint).as_deref(),
             Some("checkpoint")
         );
         assert_eq!(file_for(Method::POST, checkpoint), None);

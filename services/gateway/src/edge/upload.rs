@@ -6,8 +6,9 @@ use std::io::{self, Read};
 use bytes::Bytes;
 use flate2::read::{DeflateDecoder, MultiGzDecoder, ZlibDecoder};
 use http::request::Parts;
-use http::{HeaderMap, header};
+use http::{HeaderMap, HeaderValue, header};
 use http_body_util::Full;
+use tongguan_files::FormPart;
 use tongguan_rpc::Body;
 
 use super::rest::read_body;
@@ -193,13 +194,14 @@ async fn read_multipart_form(
     let mut files = 0;
     let mut field_bytes = 0;
     while let Some(field) = form.next_field().await.map_err(unreadable)? {
-        let name = field.name().unwrap_or_default().to_owned();
-        if field.file_name().is_some() || name == "file" {
+        let disposition = field.headers().get(header::CONTENT_DISPOSITION);
+        let FormPart {
+            field: name,
+            file_name,
+        } = FormPart::from_content_disposition(disposition.map_or(&[], HeaderValue::as_bytes));
+        if file_name.is_some() || name == "file" {
             files += 1;
-            field
-                .file_name()
-                .unwrap_or_default()
-                .clone_into(&mut file.name);
+            file.name = file_name.unwrap_or_default();
             file.bytes = field.bytes().await.map_err(unreadable)?;
             continue;
         }

@@ -246,7 +246,7 @@ async fn unknown_path_wrong_verb_and_large_body_get_their_http_status() {
     let request = Request::put("/v1/vehicles").body(text_body("{}")).unwrap();
     let response = env.send(request).await;
     assert_eq!(response.status(), 405);
-    assert_eq!(response.headers()["allow"], "POST, GET");
+    assert_eq!(response.headers()["allow"], "POST, GET, HEAD");
 
     let (status, error) = env.json("POST", "/v1/vehicles", &"x".repeat(3 << 20)).await;
     assert_eq!(status, 413);

@@ -108,6 +108,24 @@ async fn multipart_upload_takes_file_name_and_markets_from_the_form() {
 }
 
 #[tokio::test]
+async fn multipart_upload_is_read_with_capitals_and_a_file_name_in_gbk() {
+    let env = test_env(healthy_fakes()).await;
+    let form: [&[u8]; 4] = [
+        b"--b\r\nContent-Disposition: Form-Data; Name=markets\r\n\r\nKE\r\n",
+        b"--b\r\nContent-Disposition: Form-Data; Name=list; FileName=\"\xb3\xb5.csv\"\r\n\r\n",
+        LIST.as_bytes(),
+        b"\r\n--b--\r\n",
+    ];
+
+    let content_type = ("content-type", "Multipart/Form-Data; Boundary=b");
+    let (status, job) = upload_list(&env, "", content_type, form.concat()).await;
+
+    assert_eq!(status, 200, "{job}");
+    assert_eq!(job["markets"], json!(["KE"]));
+    assert_eq!(job["list"]["name"], "车.csv");
+}
+
+#[tokio::test]
 async fn feed_in_xml_is_uploaded_with_its_own_content_type() {
     let env = test_env(healthy_fakes()).await;
     let feed = "<cars><car><make>Toyota</make></car><car><make>Kia</make></car></cars>";

@@ -27,6 +27,8 @@ pub(crate) struct PrintRequest {
     pub(crate) target: PrintTarget,
     /// `None` lets the destination decide.
     pub(crate) language: Option<SecondLanguage>,
+    /// True records no print, and so returns the file without its content.
+    pub(crate) validate_only: bool,
 }
 
 /// One paper, or an archive of all.
@@ -38,6 +40,13 @@ pub(crate) enum PrintTarget {
     },
     /// Every paper that is ready, in every format.
     Archive,
+}
+
+/// What all papers of one request share.
+#[derive(Clone, Copy)]
+struct PrintRun {
+    language: SecondLanguage,
+    validate_only: bool,
 }
 
 pub(crate) struct PaperFile {
@@ -59,9 +68,12 @@ impl Papers {
         let chosen = self.load_selected_cases(caller, &request.selection).await?;
         let tenant = &chosen.caller.tenant;
         let ids = chosen.ids();
-        let language = request
-            .language
-            .unwrap_or_else(|| language_of_destination(&chosen));
+        let run = PrintRun {
+            language: request
+                .language
+                .unwrap_or_else(|| language_of_destination(&chosen)),
+            validate_only: request.validate_only,
+        };
 
         let mut cars = self.load_cars_for_papers(&chosen.caller, &ids).await?;
         if matches!(
@@ -77,7 +89,7 @@ impl Papers {
         let consignment = self.build_consignment(tenant, &cars, &ids, chosen.batch.as_ref());
         let library = self.library.get()?;
 
-        match request.target {
+        let mut file = match request.target {
             PrintTarget::Paper {
                 kind,
                 format,
@@ -96,18 +108,24 @@ impl Papers {
                 ensure_ready(&draft)?;
 
                 let mut files = self
-                    .render_and_record_paper(&chosen, draft, vec![format], language)
+                    .render_and_record_paper(&chosen, draft, vec![format], run)
                     .await?;
                 files
                     .pop()
-                    .ok_or(Error::Papers(tongguan_papers::Error::NotReady))
+                    .ok_or(Error::Papers(tongguan_papers::Error::NotReady))?
             }
             PrintTarget::Archive => {
                 let drafts =
                     run_blocking(move || Ok(library.draft_all_papers(&consignment))).await?;
-                self.render_archive(&chosen, drafts, language).await
+                self.render_archive(&chosen, drafts, run).await?
             }
+        };
+
+        // Nobody may hold a paper whose print is not on record.
+        if run.validate_only {
+            file.content.clear();
         }
+        Ok(file)
     }
 
     /// Renders every ready paper in every format, and zips them with a list of the papers that are not ready.
@@ -115,7 +133,7 @@ impl Papers {
         &self,
         chosen: &SelectedCases,
         drafts: Vec<Draft>,
-        language: SecondLanguage,
+        run: PrintRun,
     ) -> Result<PaperFile, Error> {
         let (ready, unready): (Vec<Draft>, Vec<Draft>) =
             drafts.into_iter().partition(Draft::is_ready);
@@ -124,7 +142,7 @@ impl Papers {
         for draft in ready {
             let formats = draft.formats().to_vec();
             for file in self
-                .render_and_record_paper(chosen, draft, formats, language)
+                .render_and_record_paper(chosen, draft, formats, run)
                 .await?
             {
                 archived.push(ArchivedFile {
@@ -151,7 +169,7 @@ impl Papers {
         chosen: &SelectedCases,
         draft: Draft,
         formats: Vec<Format>,
-        language: SecondLanguage,
+        run: PrintRun,
     ) -> Result<Vec<PaperFile>, Error> {
         let caller = &chosen.caller;
         let mut print = build_print_record(chosen, &draft, self.clock.today_in_china());
@@ -163,7 +181,7 @@ impl Papers {
         let imprint = PrintOptions {
             number: print.number.clone(),
             date: print.date,
-            language,
+            language: run.language,
         };
         let files: Vec<PaperFile> = run_blocking(move || {
             formats
@@ -173,7 +191,8 @@ impl Papers {
         })
         .await?;
 
-        if caller.require_scope("clearance.write").is_ok()
+        if !run.validate_only
+            && caller.require_scope("clearance.write").is_ok()
             && self.ensure_may_prepare_all(chosen).is_ok()
         {
             let store = self.store.clone();

@@ -61,7 +61,7 @@ pub(super) async fn serve_evidence(routes: &Routes, parts: Parts, body: Body) ->
         (&Method::GET, Some(sha256)) => download_file(client, &parts, sha256).await,
         _ => {
             let message = "use POST for /v1/evidence, and PUT, HEAD or GET for /v1/evidence/<SHA-256 of the file>";
-            return failure::method_not_allowed(message, "GET, HEAD, POST, PUT");
+            return failure::method_not_allowed(message, "GET, POST, PUT");
         }
     };
     failure::unwrap_or_error_response(result)
@@ -101,6 +101,7 @@ impl UploadRange {
             });
         };
 
+        let range = range.to_ascii_lowercase();
         let (span, size) = range.strip_prefix("bytes ")?.split_once('/')?;
         let (offset, _) = span.split_once('-')?;
         Some(Self {
@@ -330,7 +331,7 @@ mod tests {
 
         headers.insert(
             "content-range",
-            HeaderValue::from_static("bytes 500-999/1000"),
+            HeaderValue::from_static("Bytes 500-999/1000"),
         );
         assert_eq!(
             UploadRange::from_headers(&headers).unwrap(),

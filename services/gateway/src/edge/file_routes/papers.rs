@@ -9,7 +9,8 @@
 use bytes::Bytes;
 use http::request::Parts;
 use http::{HeaderValue, Method, Response, header};
-use http_body_util::Full;
+use http_body::Frame;
+use http_body_util::{Full, StreamBody};
 use serde_json::{Value, json};
 use tongguan_api::clearance::v1 as pb;
 use tongguan_api::clearance::v1::export_papers_client::ExportPapersClient;
@@ -20,6 +21,7 @@ use tongguan_rpc::{Body, Channel, Routes};
 use tonic::Status;
 
 use super::super::failure::{self, error_response_schema};
+use super::super::head::was_sent_as_head;
 use super::document_files::{query_parameter, stream_file_response};
 use super::evidence::{file_response, grpc_request_with_file_timeout};
 
@@ -89,6 +91,7 @@ pub(super) async fn serve_paper_download(
                 format: format.to_owned(),
                 language: query_parameter(parts, &["language"]),
                 manufacturer: query_parameter(parts, &["manufacturer"]),
+                validate_only: was_sent_as_head(parts),
             };
             download_paper(routes, parts, request).await
         }
@@ -109,15 +112,20 @@ async fn download_paper(
     let channel = channel_for_service(routes, export_papers_server::SERVICE_NAME)?;
     let mut client = ExportPapersClient::new(channel).max_decoding_message_size(MAX_FILE_BYTES);
 
+    let has_content = !request.validate_only;
     let file = client
         .print_paper(grpc_request_with_file_timeout(parts, request))
         .await?
         .into_inner();
-    Ok(attachment_response(
-        &file.file_name,
-        file.media_type,
-        file.content,
-    ))
+
+    let mut response = attachment_response(&file.file_name, file.media_type, file.content);
+    if !has_content {
+        // A stream has no known length, so the response does not claim that the file is empty.
+        response.headers_mut().remove(header::CONTENT_LENGTH);
+        let nothing = futures::stream::empty::<Result<Frame<Bytes>, Status>>();
+        *response.body_mut() = Body::new(StreamBody::new(nothing));
+    }
+    Ok(response)
 }
 
 async fn download_scan(

@@ -252,6 +252,7 @@ impl PaperWriter {
                 format: format.clone(),
                 language: String::new(),
                 manufacturer: paper.manufacturer.clone(),
+                validate_only: false,
             };
             let file = self
                 .papers
