@@ -114,7 +114,7 @@ const main = async () => {
     const answers = async (seen, word) => {
       await page.setInputFiles("#file", file);
       await page.fill("#vin", seen);
-      await page.click("button[value=EXPORT]");
+      await page.click("button[value=export]");
       await page.locator("#answer h1", { hasText: word }).waitFor();
     };
     await page.goto(`${origin}/console/verify?certificate=1`);
@@ -131,6 +131,8 @@ const main = async () => {
       await browser.setOffline(false);
     }
   });
+
+  await require("./fallback.cjs")(launch);
 
   await check("a case is answered, licensed with others and certified", async () => {
     await photograph(browser, "LVVTGD400N0000040");

@@ -1,4 +1,5 @@
 // The verification page: checks a certificate in the browser itself, also without network once the page was opened.
+// Where the browser lacks something for that, or cannot run this script, the form goes to the server.
 
 import { comparer } from "./names.js";
 import { read } from "./reader.js";
@@ -125,24 +126,29 @@ const show = (report, words) => {
   answer.scrollIntoView();
 };
 
-/** Says whether there is network. */
-const online = () => {
-  element("offline").hidden = navigator.onLine;
+/** True if this browser has all that a check needs. Without TLS it has no `crypto.subtle`; Chrome has Ed25519 from version 137. */
+const detectSupport = async () => {
+  try {
+    const basePoint = Uint8Array.from({ length: 32 }, (_, index) => (index ? 0x66 : 0x58));
+    await crypto.subtle.importKey("raw", basePoint, "Ed25519", false, ["verify"]);
+    localStorage.getItem(PINNED);
+    return "DecompressionStream" in window;
+  } catch {
+    return false;
+  }
 };
 
-const form = element("check");
-let trust = trusted();
-trust.catch((error) => console.warn(error));
-form.addEventListener("submit", async (event) => {
-  event.preventDefault();
-  if (!(form instanceof HTMLFormElement)) return;
-  const side = event.submitter?.getAttribute("value") === "IMPORT" ? "IMPORT" : "EXPORT";
-  const seen = Object.fromEntries(["vin", "colour", "engine_tail"].map((field) => [field, String(new FormData(form).get(field) ?? "")]));
+/** Checks what the form presents, and shows the answer. @param {HTMLFormElement} form @param {import("./verify.js").Side} side */
+const checkOnDevice = async (form, side) => {
+  const fields = new FormData(form);
+  /** @param {string} name */
+  const typed = (name) => String(fields.get(name) ?? "");
+  const seen = { vin: typed("vin"), colour: typed("colour"), engine_tail: typed("engine") };
   /** @type {import("./verify.js").Report} */
   let report = { verdict: "COULD_NOT_CHECK", reason: "trust_unavailable", record: null, comparisons: [] };
   try {
     const earlier = trust;
-    trust = trusted().catch(() => earlier);
+    trust = trusted().catch((error) => earlier ?? Promise.reject(error));
     const [{ bundle, statuses, names, clock }, shownCode] = [await trust, await presented()];
     if (!shownCode) {
       element("unread").hidden = false;
@@ -155,8 +161,40 @@ form.addEventListener("submit", async (event) => {
   }
   show(report, form.dataset);
   if (signal(report) === "release") form.reset(); // The next car has another VIN.
+};
+
+/** Says whether there is network. */
+const online = () => {
+  element("offline").hidden = navigator.onLine;
+};
+
+const prepareDevice = () => {
+  element("on-device").hidden = false;
+  trust = trusted();
+  trust.catch((error) => console.warn(error));
+  online();
+  addEventListener("online", online);
+  addEventListener("offline", online);
+  navigator.serviceWorker?.register("/console/worker.js", { scope: "/console/verify" }).catch((error) => console.warn(error));
+};
+
+/** @param {SubmitEvent} event */
+const onSubmit = async (event) => {
+  event.preventDefault();
+  if (!(form instanceof HTMLFormElement)) return;
+  if (await isSupported) await checkOnDevice(form, event.submitter?.getAttribute("value") === "import" ? "IMPORT" : "EXPORT");
+  // A form cannot be sent again while its event is dispatched.
+  else setTimeout(() => event.submitter?.click());
+};
+
+/** @type {Promise<Trust> | null} */
+let trust = null;
+const form = element("check");
+form.addEventListener("submit", onSubmit);
+
+const isSupported = detectSupport();
+isSupported.then((supported) => {
+  if (supported) return prepareDevice();
+  element("by-server").hidden = false;
+  form.removeEventListener("submit", onSubmit);
 });
-online();
-addEventListener("online", online);
-addEventListener("offline", online);
-navigator.serviceWorker?.register("/console/worker.js", { scope: "/console/verify" }).catch((error) => console.warn(error));

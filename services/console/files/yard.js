@@ -110,10 +110,16 @@ const fill = (form, draft) => {
   }
 };
 
+/** A random UUID (version 4). Without TLS, browsers have no `crypto.randomUUID`. */
+const randomUuid = () => {
+  const digits = [...crypto.getRandomValues(new Uint8Array(30))].map((byte) => (byte & 15).toString(16)).join("");
+  return digits.replace(/^(.{8})(.{4})(.{3})(.{3})/, "$1-$2-4$3-8$4-");
+};
+
 /** The page with the form of one car. @param {HTMLFormElement} form */
 const inspect = async (form) => {
   const blank = form.dataset.blank !== undefined;
-  const id = here.searchParams.get("draft") ?? (blank ? crypto.randomUUID() : (form.getAttribute("action")?.split("/").pop() ?? ""));
+  const id = here.searchParams.get("draft") ?? (blank ? randomUuid() : (form.getAttribute("action")?.split("/").pop() ?? ""));
   here.searchParams.set("draft", id);
   here.searchParams.delete("plate");
   history.replaceState(null, "", here);

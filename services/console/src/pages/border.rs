@@ -37,14 +37,16 @@ struct BorderPage {
     problem: &'static str,
     found: Option<VerificationResult>,
     seen: SeenOnCar,
+    /// True if the form came from the page that checks on the device, in a browser that cannot do that.
+    is_fallback: bool,
 }
 
 /// Values that the officer read on the car, as typed.
 #[derive(Default)]
-struct SeenOnCar {
-    vin: String,
-    colour: String,
-    engine: String,
+pub(super) struct SeenOnCar {
+    pub(super) vin: String,
+    pub(super) colour: String,
+    pub(super) engine: String,
     arriving: bool,
 }
 
@@ -129,7 +131,7 @@ impl VerificationResult {
 /// The form without a result.
 pub(super) async fn show_verification_form(_: address::Border, public: PublicContext) -> Page {
     let request = &public.request;
-    let user = public.identify_user().await?;
+    let user = identify_user_unless_signed_out(&public).await?;
 
     Ok(render_page(&BorderPage {
         layout: Layout::new(request, user, "border"),
@@ -139,6 +141,7 @@ pub(super) async fn show_verification_form(_: address::Border, public: PublicCon
             vin: request.field("vin").to_owned(),
             ..SeenOnCar::default()
         },
+        is_fallback: false,
     }))
 }
 
@@ -149,7 +152,7 @@ pub(super) async fn handle_verification_form(
     body: Body,
 ) -> Page {
     let request = &public.request;
-    let user = public.identify_user().await?;
+    let user = identify_user_unless_signed_out(&public).await?;
     let locale = &request.locale();
     let upload =
         crate::pictures::read_form_within_memory_limit(request, body, MAX_FORM_BYTES).await?;
@@ -163,7 +166,8 @@ pub(super) async fn handle_verification_form(
 
     let (problem, found, seen) = match read_presented_certificate(form).await {
         Ok(presented) => {
-            let gateway = public.gateway();
+            let token = user.as_ref().map_or("", |_| &request.token);
+            let gateway = public.console.api.client_for(request, token);
             let found = verify_certificate(&gateway, user.as_ref(), presented, &seen).await?;
             // The form is now for the next car, which has another VIN.
             ("", Some(found), SeenOnCar::default())
@@ -183,7 +187,16 @@ pub(super) async fn handle_verification_form(
         problem,
         found,
         seen,
+        is_fallback: !form.field("fallback").is_empty(),
     }))
+}
+
+/// Anybody may verify, so a session that has ended counts as none.
+async fn identify_user_unless_signed_out(public: &PublicContext) -> Result<Option<User>, ApiError> {
+    match public.identify_user().await {
+        Err(ApiError::Unauthenticated) => Ok(None),
+        result => result,
+    }
 }
 
 /// Reads the certificate from the uploaded file, or else from the pasted text of the QR code.

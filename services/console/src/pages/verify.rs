@@ -1,4 +1,4 @@
-//! Page that verifies certificates in the browser, and the data that it needs.
+//! Page that verifies certificates in the browser, and the data that it needs. A browser that cannot sends the form to the border page.
 
 use askama::Template;
 use axum::body::Body;
@@ -6,6 +6,7 @@ use http::Response;
 use tongguan_api::clearance::v1::verify_certificate_request::Presented;
 use tongguan_language::text;
 
+use super::border::SeenOnCar;
 use super::{Page, PublicContext};
 use crate::address;
 use crate::api::refusal_error;
@@ -24,6 +25,7 @@ struct VerifyPage {
     layout: Layout,
     /// ID of the certificate, from the second QR code on its printed page.
     certificate: String,
+    seen: SeenOnCar,
 }
 
 pub(super) async fn show_verify_page(
@@ -33,6 +35,7 @@ pub(super) async fn show_verify_page(
     render_page(&VerifyPage {
         layout: Layout::new(&request, None, "verify"),
         certificate: request.field("certificate").to_owned(),
+        seen: SeenOnCar::default(),
     })
 }
 

@@ -91,3 +91,21 @@ async fn offline_verification_says_that_it_cannot_show_the_sources_of_facts() {
         "{page}"
     );
 }
+
+#[tokio::test]
+async fn certificate_is_verified_for_a_browser_whose_session_has_ended() {
+    let env = test_env(Config::default(), gateway_response);
+    let cookie = env.signed_in_with("expired").await;
+
+    let form = Request::post("/console/border").header("cookie", cookie);
+    let texts = [("text", "TG1:ABC"), ("vin", VIN), ("fallback", "yes")];
+    let page = env.send_form(form, &texts, &[]).await;
+
+    page.assert_shows(&["RELEASE", "The server made this check"]);
+    let calls = env.calls.lock().unwrap();
+    let (call, bearer, _) = calls.last().unwrap();
+    assert_eq!(
+        (call.as_str(), bearer.as_str()),
+        ("POST /v1/certificates:verify", "")
+    );
+}
