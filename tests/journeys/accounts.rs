@@ -236,7 +236,8 @@ macro_rules! on_both_databases {
     )+};
 }
 
-// After the macro, which it uses too.
+// After the macro, which they use too.
+mod policy;
 mod rights;
 
 on_both_databases!(

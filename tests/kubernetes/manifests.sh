@@ -70,6 +70,7 @@ render_profile rules-alone --set "$ONLY_RULES,roles.gateway.enabled=false,tls.mo
 check_backup_image_fits
 expect_that 'a recovery leaves deployments' "$(grep -c '^kind: Deployment' "$folder/chart-recovery.yaml")" -eq 0
 expect_that 'no job binds the volume of backups' "$(grep -c 'name: tongguan-bind-backups' "$folder/chart-production.yaml")" -eq 1
+expect_that 'production lacks a rule for signing in' "$(grep -c '__SIGN_IN__' "$folder/chart-production.yaml")" -eq 3
 expect_that 'no policy admits the load balancer' "$(grep -c 'gateway-name: tongguan' "$folder/chart-production.yaml")" -eq 1
 
 cp -r deploy/kubernetes "$folder/"

@@ -347,7 +347,7 @@ END
 
 step_snapshot() {
     imitate_cloudnative_pg
-    upgrade --set 'database.mode=cloudNativePG,backup.enabled=false,networkPolicy.egressPorts={5432}'
+    upgrade --set 'strictSignIn=true,database.mode=cloudNativePG,backup.enabled=false,networkPolicy.egressPorts={5432}'
     start_autoscalers
 
     SNAPSHOT=nightly manual 'Start from a snapshot'
@@ -357,6 +357,7 @@ step_snapshot() {
     within 120 has_two_replicas_of_each_role
     within 60 answers_everywhere
     certify sandbox-snapshot
+    curl -fsS "$(gateway_url)/v1/signInPolicy" | grep '"strictPasswords":true,"idleMinutes":60,"strictHttps":true'
 }
 
 step_overlay() { # on the secrets and the databases of the step before

@@ -50,6 +50,9 @@ settings: {}
 # Set it to false only while processes of version 0.1.0 run.
 identities: true
 
+# True turns on the gateway's rules for passwords, sessions and cookies (docs/security.md). `settings` can change each of them.
+strictSignIn: false
+
 secrets:
   # True lets a job create the secrets before the installation. Otherwise run `tongguan secrets` first.
   create: false

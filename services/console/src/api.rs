@@ -12,6 +12,7 @@ use serde::Deserialize;
 use serde::de::DeserializeOwned;
 use serde_json::Value;
 use tongguan_api::common::v1::FieldViolation;
+use tongguan_api::gateway::v1::SignInPolicy;
 use tongguan_rpc::{Body, Channel};
 use tower::ServiceExt as _;
 
@@ -212,6 +213,14 @@ impl GatewayClient {
     pub(crate) async fn get_message<M: ApiMessage>(&self, path: &str) -> Result<M, ApiError> {
         let ForwardCompatible(message) = self.get(path).await?;
         Ok(message)
+    }
+
+    /// Reads the rules for passwords, sessions and cookies. A gateway of an earlier release has none.
+    pub(crate) async fn read_sign_in_policy(&self) -> Result<SignInPolicy, ApiError> {
+        match self.get_message("/v1/signInPolicy").await {
+            Err(ApiError::Refused(refusal)) if refusal.status == 404 => Ok(SignInPolicy::default()),
+            response => response,
+        }
     }
 
     /// Reads the first page of a list of generated messages.
@@ -572,6 +581,7 @@ mod tests {
             origin: String::new(),
             headers: HeaderMap::new(),
             peer: None,
+            https_mode: crate::strict_https::HttpsMode::Lenient,
         };
         let log = Log::default();
         let _guard = tracing::subscriber::set_default(log.clone());

@@ -8,10 +8,13 @@ use http_body_util::{BodyExt as _, Limited};
 
 use crate::address::safe_redirect_target;
 use crate::locale::{Language, Locale};
+use crate::strict_https::HttpsMode;
 use crate::{ConsoleState, Peer};
 
 /// The cookie that holds the session.
 pub(crate) const SESSION_COOKIE: &str = "tongguan_session";
+/// Browsers accept a cookie with this prefix only over HTTPS and from its own host, never from a neighbouring subdomain.
+pub(crate) const HOST_PREFIX: &str = "__Host-";
 /// The cookie that remembers the chosen language.
 pub(crate) const LANGUAGE_COOKIE: &str = "tongguan_language";
 
@@ -25,6 +28,7 @@ const LOCAL_HOSTS: [&str; 3] = ["://127.", "://localhost", "://[::1]"];
 const MAX_FORM_BYTES: usize = 64 << 10;
 
 /// A parsed request of a browser.
+#[derive(Clone)]
 pub(crate) struct BrowserRequest {
     pub(crate) method: Method,
     pub(crate) path: String,
@@ -40,12 +44,13 @@ pub(crate) struct BrowserRequest {
     pub(crate) headers: HeaderMap,
     /// Address of the browser.
     pub(crate) peer: Option<Peer>,
+    pub(crate) https_mode: HttpsMode,
 }
 
 impl BrowserRequest {
     /// Reads the query, the session token and the language from a request's head. A language in the cookie takes precedence
     /// over `Accept-Language`.
-    pub(crate) fn new(console: &ConsoleState, parts: &Parts) -> Self {
+    pub(crate) async fn new(console: &ConsoleState, parts: &Parts) -> Self {
         let query = parts.uri.query().unwrap_or_default();
         let headers = parts.headers.clone();
         let cookie_language =
@@ -54,26 +59,37 @@ impl BrowserRequest {
             .get(header::ACCEPT_LANGUAGE)
             .and_then(|tags| Language::from_accept_language(tags.to_str().ok()?));
 
-        let token = cookie(&headers, SESSION_COOKIE)
-            .and_then(|value| console.sealer.decode_session(value))
-            .unwrap_or_default();
-
         let return_path = match query {
             _ if parts.method == Method::POST => referring_page(&headers),
             "" => parts.uri.path().to_owned(),
             query => format!("{}?{query}", parts.uri.path()),
         };
 
-        Self {
+        let mut request = Self {
             method: parts.method.clone(),
             path: parts.uri.path().to_owned(),
             return_path,
             fields: parse_fields(query.as_bytes()),
             language: cookie_language.or(header_language).unwrap_or_default(),
-            token,
+            token: String::new(),
             origin: public_origin(console, parts),
             peer: parts.extensions.get().cloned(),
             headers,
+            https_mode: HttpsMode::Lenient,
+        };
+
+        request.load_https_mode(console).await;
+        request.token = request
+            .host_cookie(SESSION_COOKIE)
+            .and_then(|value| console.sealer.decode_session(value))
+            .unwrap_or_default();
+        request
+    }
+
+    pub(crate) async fn load_https_mode(&mut self, console: &ConsoleState) {
+        if self.is_https() {
+            let gateway = console.api.client_for(self, "");
+            self.https_mode = console.https_mode.load(&gateway).await;
         }
     }
 
@@ -112,6 +128,15 @@ impl BrowserRequest {
     /// A cookie's value.
     pub(crate) fn cookie(&self, name: &str) -> Option<&str> {
         cookie(&self.headers, name)
+    }
+
+    /// The value of a cookie that [`crate::page::set_host_cookie`] has set.
+    pub(crate) fn host_cookie(&self, name: &str) -> Option<&str> {
+        let without_prefix = self
+            .cookie(name)
+            .filter(|_| self.https_mode != HttpsMode::Strict);
+        self.cookie(&format!("{HOST_PREFIX}{name}"))
+            .or(without_prefix)
     }
 
     /// True if the browser uses HTTPS; cookies are then marked `Secure`.

@@ -36,6 +36,7 @@ mod routes;
 mod rules;
 mod scan;
 mod session;
+mod strict_https;
 mod url_encoding;
 mod user;
 mod world_map;
@@ -92,6 +93,7 @@ pub(crate) struct ConsoleState {
     names: pages::MarketNameCache,
     /// True if the port uses TLS.
     tls: bool,
+    https_mode: strict_https::HttpsModeCache,
 }
 
 impl Console {
@@ -106,6 +108,7 @@ impl Console {
             list_cache: ListCache::default(),
             names: pages::MarketNameCache::default(),
             tls,
+            https_mode: strict_https::HttpsModeCache::default(),
             config,
         };
         Ok(Self(pages::router(Arc::new(state))))

@@ -49,12 +49,26 @@ pub(crate) async fn read_browser_request(
     request: Request,
     next: Next,
 ) -> Response {
-    let (mut parts, mut body) = request.into_parts();
+    let (mut parts, body) = request.into_parts();
     if let Some(SentUri(uri)) = parts.extensions.remove() {
         parts.uri = uri;
     }
-    let mut request = BrowserRequest::new(&console, &parts);
+    let request = BrowserRequest::new(&console, &parts).await;
+    let https_mode = request.https_mode;
 
+    let mut response =
+        check_and_handle(console, request, Request::from_parts(parts, body), next).await;
+    https_mode.add_hsts(response.headers_mut());
+    response
+}
+
+async fn check_and_handle(
+    console: Arc<ConsoleState>,
+    mut request: BrowserRequest,
+    http_request: Request,
+    next: Next,
+) -> Response {
+    let (mut parts, mut body) = http_request.into_parts();
     if request.is_cross_site_request() {
         let message = text!(request.language, "console-cross-site-form");
         return render_error(&request, None, refusal_error(403, message));

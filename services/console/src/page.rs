@@ -7,11 +7,12 @@ use tongguan_language::text;
 
 use crate::address::{self, Address as _, Url};
 use crate::api::{ApiError, ApiRefusal};
-use crate::browser_request::{BrowserRequest, SESSION_COOKIE};
+use crate::browser_request::{BrowserRequest, HOST_PREFIX, SESSION_COOKIE};
 use crate::content::content_response;
 use crate::locale::Locale;
 use crate::navigation::{self, Section};
 use crate::session::random_secret;
+use crate::strict_https::HttpsMode;
 use crate::user::User;
 
 /// Data for the layout around every page.
@@ -103,6 +104,27 @@ pub(crate) fn set_cookie(
     set_cookie_for_path(response, request, "/", name, value, lifetime_hours);
 }
 
+/// Like [`set_cookie`], for a cookie that signs somebody in. It has [`HOST_PREFIX`] if browsers are held to HTTPS.
+pub(crate) fn set_host_cookie(
+    response: &mut Response<Body>,
+    request: &BrowserRequest,
+    name: &str,
+    value: &str,
+    lifetime_hours: u32,
+) {
+    let prefixed = format!("{HOST_PREFIX}{name}");
+    let (name, other_name) = match request.https_mode {
+        HttpsMode::Lenient => (name, prefixed.as_str()),
+        HttpsMode::Transition | HttpsMode::Strict => (prefixed.as_str(), name),
+    };
+
+    set_cookie(response, request, name, value, lifetime_hours);
+    // The policy has changed since the browser got that cookie, which would otherwise outlast a sign-out.
+    if request.cookie(other_name).is_some() {
+        set_cookie(response, request, other_name, "", 0);
+    }
+}
+
 /// Like [`set_cookie`], for a cookie that the browser sends only to this path.
 pub(crate) fn set_cookie_for_path(
     response: &mut Response<Body>,
@@ -136,7 +158,7 @@ pub(crate) fn render_error(
         ApiError::Unauthenticated => {
             let mut response =
                 redirect_to(address::SignIn.with_query(&[("next", &request.return_path)]));
-            set_cookie(&mut response, request, SESSION_COOKIE, "", 0);
+            set_host_cookie(&mut response, request, SESSION_COOKIE, "", 0);
             return response;
         }
         ApiError::Unavailable => (

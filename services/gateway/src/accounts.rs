@@ -5,6 +5,7 @@
 
 pub(crate) mod domain;
 pub(crate) mod peers;
+pub(crate) mod policy;
 pub(crate) mod rpc;
 pub(crate) mod service;
 pub(crate) mod session_exchange;

@@ -2,6 +2,7 @@
 
 mod nats;
 mod quotas;
+mod sign_in;
 
 use std::path::PathBuf;
 
@@ -9,6 +10,7 @@ use serde::{Deserialize, Serialize};
 
 pub use nats::NatsConfig;
 pub use quotas::{ParseQuotaMultiplierError, Quota, Quotas, TenantQuotaMultiplier};
+pub use sign_in::SignInConfig;
 
 /// Settings of the gateway; the defaults work.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -60,6 +62,8 @@ pub struct Config {
     pub nats: NatsConfig,
     /// Quotas of each tenant.
     pub quotas: Quotas,
+    /// Rules for passwords, sessions and cookies.
+    pub sign_in: SignInConfig,
 }
 
 impl Config {
@@ -92,6 +96,7 @@ impl Default for Config {
             export_assessment_threshold: 1_000_000,
             nats: NatsConfig::default(),
             quotas: Quotas::default(),
+            sign_in: SignInConfig::default(),
         }
     }
 }

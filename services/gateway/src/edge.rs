@@ -170,6 +170,7 @@ pub(crate) fn build_server(
         ),
         session_exchange: SessionExchange::new(
             AccountStore::new(database),
+            config.sign_in,
             access.clone(),
             clock.clone(),
         ),

@@ -24,9 +24,11 @@ mod unix_micros;
 mod version;
 
 pub use accounts::domain::AccountError;
+pub use accounts::policy::SignInPolicy;
 pub use accounts::service::OperatorAccounts;
 pub use config::{
-    Config, NatsConfig, ParseQuotaMultiplierError, Quota, Quotas, TenantQuotaMultiplier,
+    Config, NatsConfig, ParseQuotaMultiplierError, Quota, Quotas, SignInConfig,
+    TenantQuotaMultiplier,
 };
 pub use edge::{HttpApi, HttpDependencies, ReadinessProbe};
 pub use error::Error;
@@ -190,6 +192,7 @@ pub fn serve<'a>(
             store: AccountStore::new(database),
             peers: account_peers,
             passwords: Argon2Hasher::default(),
+            sign_in_config: config.sign_in,
             clock_and_ids: clock_and_ids.clone(),
         };
 

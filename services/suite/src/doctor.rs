@@ -6,6 +6,7 @@ mod network;
 mod privileges;
 mod programs;
 pub(crate) mod rules;
+mod sign_in;
 pub(crate) mod tls;
 
 use std::time::{Duration, Instant};
@@ -126,11 +127,24 @@ async fn check_role(settings: &Settings, role: Role, clock: &Clock) -> Vec<Findi
         findings.extend(external_systems::check_document_bucket(settings).await);
     }
     if role == Role::Gateway {
+        findings.extend(sign_in::check_sign_in_policy(settings).await);
         for address in &settings.gateway.service.nats.servers {
             findings.push(external_systems::check_nats_broker(settings, address).await);
         }
     }
     findings
+}
+
+/// Connects to a role's database without creating it. `None` if that fails; [`check_database`] reports why.
+async fn connect_to_existing_database(
+    settings: &Settings,
+    role: Role,
+) -> Option<storage::Database> {
+    let config = settings.database(role);
+    if config.missing_sqlite_file().is_some() {
+        return None;
+    }
+    storage::connect(&config).await.ok()
 }
 
 /// Checks whether a source of real maintenance records is configured, and says what happens without one.

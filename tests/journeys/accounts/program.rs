@@ -225,3 +225,41 @@ fn server_with_a_public_url_prints_no_set_up_link_but_the_set_up_command_does() 
     drop(program);
     folder.remove();
 }
+
+#[tokio::test]
+async fn set_up_in_the_console_turns_on_what_doctor_recommends() {
+    let folder = TempFolder::fresh();
+    let program = Program::start(&folder.0, &[]);
+    let run_doctor = || {
+        let (_, output) = run_to_end(tongguan_command(&folder.0).args(["doctor", "gateway"]));
+        let finding = output
+            .lines()
+            .find(|line| line.contains("passwords and sessions"));
+        finding.unwrap().to_owned()
+    };
+    assert!(
+        run_doctor()
+            .ends_with("set strict_passwords = true, idle_minutes = 60, strict_https = true")
+    );
+
+    let set_up = program.link.path();
+    for (password, advice) in [
+        ("1234567890", "内容过短，请至少填写 15"),
+        ("123456789012345", "容易被猜到"),
+    ] {
+        let mut form = set_up_form(COMPANY_CODE);
+        form[2].1 = password;
+        form[3].1 = password;
+
+        let refused = program.submit("", set_up, &form).await;
+
+        assert_eq!(refused.status(), 400);
+        let page = refused.text().await.unwrap();
+        assert!(page.contains(advice), "{page}");
+    }
+    cookie_of(&program.submit("", set_up, &set_up_form(COMPANY_CODE)).await);
+
+    assert!(run_doctor().starts_with("ok"), "{}", run_doctor());
+    drop(program);
+    folder.remove();
+}

@@ -53,7 +53,7 @@ const LIBRARIES: [(&str, &[&str], &[&str]); 17] = [
         &["answer", "language", "rules", "vocabulary"],
         &["tokio", "tonic", "sqlx", "reqwest", "hyper"],
     ),
-    // Checks and stores uploaded files, for inspection and clearance.
+    // Reads the names of uploaded files, checks them and stores them.
     ("files", &["vocabulary"], &["tonic", "sqlx"]),
     // Writes the papers of an export, for inspection and clearance.
     (
@@ -175,6 +175,7 @@ fn check_package(package: &Package) -> Vec<Violation> {
                         | ("clearance" | "console", "certificate")
                         // The console's forms offer the values that a fact can have, and it cuts off what phones append to a JPEG.
                         | ("console", "rules" | "files")
+                        | ("gateway", "files")
                         | ("inspection" | "clearance", "files" | "papers")
                         // Car lists are uploaded through the gateway.
                         | ("gateway", "lists")

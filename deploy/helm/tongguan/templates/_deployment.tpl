@@ -154,6 +154,13 @@ spec:
 {{ include "tongguan.sealingKey" (list "TONGGUAN_GATEWAY__SERVICE__WEBHOOK" "tongguan-gateway-webhooks") }}
 - name: TONGGUAN_CONSOLE__SESSION_KEY
   valueFrom: {secretKeyRef: {name: tongguan-console, key: key, optional: true}}
+{{- /* Not in the config map: during an upgrade, older pods read that too, and refuse a setting that they do not know. */}}
+{{- range $name, $value := dict "STRICT_PASSWORDS" "true" "IDLE_MINUTES" "60" "STRICT_HTTPS" "true" }}
+{{- $variable := printf "TONGGUAN_GATEWAY__SERVICE__SIGN_IN__%s" $name }}
+{{- if and $values.strictSignIn (not (hasKey $values.settings $variable)) }}
+- {name: {{ $variable }}, value: {{ quote $value }}}
+{{- end }}
+{{- end }}
 {{- if ne $values.tls.mode "none" }}
 {{- /* The gateway asks callers for tokens, not for certificates. */}}
 - {name: TONGGUAN_SERVER__TLS__CLIENT_AUTHORITIES, value: ""}

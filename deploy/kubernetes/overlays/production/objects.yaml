@@ -971,6 +971,9 @@ spec:
               valueFrom: {secretKeyRef: {name: tongguan-gateway-webhooks, key: old, optional: true}}
             - name: TONGGUAN_CONSOLE__SESSION_KEY
               valueFrom: {secretKeyRef: {name: tongguan-console, key: key, optional: true}}
+            - {name: TONGGUAN_GATEWAY__SERVICE__SIGN_IN__IDLE_MINUTES, value: "60"}
+            - {name: TONGGUAN_GATEWAY__SERVICE__SIGN_IN__STRICT_HTTPS, value: "true"}
+            - {name: TONGGUAN_GATEWAY__SERVICE__SIGN_IN__STRICT_PASSWORDS, value: "true"}
             - {name: TONGGUAN_SERVER__TLS__CLIENT_AUTHORITIES, value: ""}
           ports:
             - {name: grpc, containerPort: 7070}

@@ -32,7 +32,7 @@ api_messages! {
     clearance: AttachPaperScanResponse, BuyerLink, BuyerView, Car, CarResults, Company, FormLicenceBatchesResponse, InspectionOrder,
         ListCarsResponse, ListLicenceBatchesResponse, ListPapersResponse, PaperFile, ProposeCommodityCodesResponse;
     destinations: EstimateChargesResponse, Market, Rule;
-    gateway: Invitation, ListAccountsResponse, Session,
+    gateway: Invitation, ListAccountsResponse, Session, SignInPolicy,
         ApiKey, Attempt, Endpoint, ListDeliveriesResponse, ListEventsResponse, ListRequestsResponse, Listing, MagicVin,
         Readiness, ReadinessJob, ReadinessRow;
     inspection: Anomaly, Inspection, InspectionBody, InspectionDraft, InspectionForm, VinPlateReading;

@@ -13,8 +13,8 @@ use super::accounts::request_session;
 use crate::ConsoleState;
 use crate::address::{self, Url, safe_redirect_target};
 use crate::api::ApiError;
-use crate::browser_request::{BrowserRequest, SESSION_COOKIE};
-use crate::page::{Layout, redirect_to, render_error, render_page, set_cookie};
+use crate::browser_request::{BrowserRequest, HOST_PREFIX, SESSION_COOKIE};
+use crate::page::{Layout, redirect_to, render_error, render_page, set_host_cookie};
 use crate::pages::PublicContext;
 use crate::session::is_account_session;
 use crate::user::User;
@@ -71,7 +71,7 @@ pub(super) async fn start_session(
     next: Url,
 ) -> Response<Body> {
     let cookie = console.sealer.encode_session(token);
-    if SESSION_COOKIE.len() + cookie.len() > MAX_COOKIE_BYTES {
+    if HOST_PREFIX.len() + SESSION_COOKIE.len() + cookie.len() > MAX_COOKIE_BYTES {
         return render_sign_in_page(
             console,
             request,
@@ -85,7 +85,7 @@ pub(super) async fn start_session(
     }
 
     let mut response = redirect_to(next);
-    set_cookie(
+    set_host_cookie(
         &mut response,
         request,
         SESSION_COOKIE,
@@ -200,7 +200,7 @@ pub(super) async fn sign_out(
         provider::sign_out(&console, &request).await
     };
 
-    set_cookie(&mut response, &request, SESSION_COOKIE, "", 0);
+    set_host_cookie(&mut response, &request, SESSION_COOKIE, "", 0);
     response
 }
 

@@ -149,3 +149,76 @@ async fn cross_site_post_is_refused() {
         .filter(|(call, ..)| call == "POST /v1/licenceBatches/b-1:submit");
     assert_eq!(sent.count(), 2);
 }
+
+fn strict_console(public_url: &str) -> crate::TestEnv {
+    let config = Config {
+        public_url: public_url.to_owned(),
+        ..Config::default()
+    };
+    test_env(config, |call| match call {
+        "GET /v1/signInPolicy" => (200, json!({ "strictHttps": true })),
+        _ => (200, json!({})),
+    })
+}
+
+#[tokio::test]
+async fn strict_policy_adds_hsts_and_the_cookie_prefix_only_over_https() {
+    for (url, name, hsts) in [
+        (
+            "https://console.example",
+            "__Host-tongguan_session=",
+            "max-age=31536000",
+        ),
+        ("http://console.example", "tongguan_session=", ""),
+    ] {
+        let env = strict_console(url);
+
+        let signed_in = env
+            .send(Request::post("/console/sign-in"), "token=good")
+            .await;
+        let page = env.open("/console/manifest").await;
+
+        assert!(
+            signed_in.cookie().starts_with(name),
+            "{}",
+            signed_in.cookie()
+        );
+        assert_eq!(signed_in.header("strict-transport-security"), hsts);
+        assert_eq!(
+            (page.status, page.header("strict-transport-security")),
+            (200, hsts)
+        );
+    }
+}
+
+#[tokio::test(start_paused = true)]
+async fn cookie_without_the_prefix_counts_only_while_its_session_can_be_from_before() {
+    let env = strict_console("https://console.example");
+    let prefixed = env.signed_in().await;
+    let earlier = prefixed.trim_start_matches("__Host-");
+    let open_with = async |cookie: &str| {
+        let request = Request::get("/console/manifest").header("cookie", cookie);
+        env.send(request, "").await.status
+    };
+    assert_eq!(open_with(earlier).await, 200);
+
+    tokio::time::advance(std::time::Duration::from_hours(12)).await;
+
+    assert_eq!(open_with(earlier).await, 303);
+    assert_eq!(open_with(&prefixed).await, 200);
+}
+
+#[tokio::test]
+async fn sign_out_deletes_the_cookie_under_both_names() {
+    let env = strict_console("https://console.example");
+    let earlier = env.signed_in().await.replace("__Host-", "");
+
+    let request = Request::post("/console/sign-out").header("cookie", earlier);
+    let signed_out = env.send(request, "").await;
+
+    let cookies = signed_out.headers.get_all("set-cookie").iter();
+    let deleted: Vec<&str> = cookies
+        .filter_map(|cookie| Some(cookie.to_str().ok()?.split_once("=;")?.0))
+        .collect();
+    assert_eq!(deleted, ["__Host-tongguan_session", "tongguan_session"]);
+}

@@ -4,6 +4,7 @@ use serde::{Deserialize, Serialize};
 use time::{Duration, OffsetDateTime};
 use tongguan_access::{Caller, Grant, Role};
 use tongguan_vocabulary::Tenant;
+use unicode_normalization::UnicodeNormalization as _;
 use uuid::Uuid;
 
 use crate::rights;
@@ -242,6 +243,12 @@ pub enum AccountError {
 /// Returns the form in which a login is stored and compared.
 pub(crate) fn normalise_login(login: &str) -> String {
     login.trim().to_lowercase()
+}
+
+/// Returns the form in which a password is hashed (NFKC). Keyboards send "й" as one character or as two, and Chinese input methods
+/// send digits in two widths.
+pub(crate) fn normalise_password(password: &str) -> String {
+    password.nfkc().collect()
 }
 
 /// Returns the roles that the caller may give to colleagues: those it holds itself, or all if it is an operator, so that nobody

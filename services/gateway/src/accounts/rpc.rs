@@ -19,12 +19,26 @@ impl Accounts for AccountHandlers {
         request: Request<pb::SetUpRequest>,
     ) -> Result<Response<pb::Session>, Status> {
         let request = request.into_inner();
-        let (company, credentials) = wire::parse_set_up_request(&request)?;
+        let policy = self.accounts.policy_after_set_up(request.strict_sign_in);
+        let (company, credentials) = wire::parse_set_up_request(&request, policy)?;
         let session = self
             .accounts
-            .create_first_account(&request.secret, company, credentials)
+            .create_first_account(
+                &request.secret,
+                company,
+                credentials,
+                request.strict_sign_in,
+            )
             .await?;
         Ok(Response::new(wire::encode_session(session)))
+    }
+
+    async fn get_sign_in_policy(
+        &self,
+        _: Request<pb::GetSignInPolicyRequest>,
+    ) -> Result<Response<pb::SignInPolicy>, Status> {
+        let policy = self.accounts.load_policy().await?;
+        Ok(Response::new(wire::encode_sign_in_policy(policy)))
     }
 
     async fn sign_in(
@@ -48,11 +62,12 @@ impl Accounts for AccountHandlers {
         &self,
         request: Request<pb::ChangePasswordRequest>,
     ) -> Result<Response<pb::Session>, Status> {
+        let policy = self.accounts.load_policy().await?;
         let (credentials, new_password) =
-            wire::parse_change_password_request(request.into_inner())?;
+            wire::parse_change_password_request(request.into_inner(), policy)?;
         let session = self
             .accounts
-            .change_password(credentials, new_password)
+            .change_password(credentials, new_password, policy)
             .await?;
         Ok(Response::new(wire::encode_session(session)))
     }
@@ -115,10 +130,11 @@ impl Accounts for AccountHandlers {
         request: Request<pb::ResetPasswordRequest>,
     ) -> Result<Response<pb::Session>, Status> {
         let request = request.into_inner();
-        let password = wire::parse_new_password_from_reset_request(&request)?;
+        let policy = self.accounts.load_policy().await?;
+        let password = wire::parse_new_password_from_reset_request(&request, policy)?;
         let session = self
             .accounts
-            .reset_password(&request.secret, password)
+            .reset_password(&request.secret, password, policy)
             .await?;
         Ok(Response::new(wire::encode_session(session)))
     }
@@ -183,15 +199,17 @@ impl Accounts for AccountHandlers {
         request: Request<pb::AcceptInvitationRequest>,
     ) -> Result<Response<pb::Session>, Status> {
         let request = request.into_inner();
+        let policy = self.accounts.load_policy().await?;
         let credentials = wire::parse_accept_invitation_request(
             &request,
+            policy,
             self.accounts.clock_and_ids.clock.today_in_china(),
         )?;
         let body = request.body.unwrap_or_default();
 
         let session = self
             .accounts
-            .accept_invitation(&request.secret, credentials, body)
+            .accept_invitation(&request.secret, credentials, body, policy)
             .await?;
         Ok(Response::new(wire::encode_session(session)))
     }

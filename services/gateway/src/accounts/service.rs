@@ -6,13 +6,13 @@ mod passwords;
 
 use aws_lc_rs::rand;
 use time::OffsetDateTime;
+use tongguan_rpc::Violations;
 use tongguan_vocabulary::ClockAndIds;
 use tracing::instrument;
 
 pub(crate) use self::administration::InvitationRequest;
 pub use self::operator::OperatorAccounts;
 pub(crate) use self::passwords::Argon2Hasher;
-use crate::Error;
 use crate::accounts::domain::{
     Account, AccountError, Invitation, InvitationKind, MAX_ATTEMPTS, Membership, Organisation,
     SESSION_LIFETIME, SESSION_PREFIX,
@@ -20,6 +20,7 @@ use crate::accounts::domain::{
 use crate::accounts::peers::{AccountPeerClients, InspectionBodyDetails};
 use crate::accounts::store::{AccountStore, AccountWithPassword, NewSession};
 use crate::secret::hash_secret;
+use crate::{Error, SignInConfig, SignInPolicy};
 
 /// Number of random bytes in the secret of a session or an invitation.
 const SECRET_BYTES: usize = 20;
@@ -30,6 +31,7 @@ pub(crate) struct AccountService {
     pub(crate) store: AccountStore,
     pub(crate) peers: AccountPeerClients,
     pub(crate) passwords: Argon2Hasher,
+    pub(crate) sign_in_config: SignInConfig,
     pub(crate) clock_and_ids: ClockAndIds,
 }
 
@@ -51,12 +53,22 @@ impl Session {
     fn to_session_record(&self) -> NewSession {
         NewSession {
             secret_sha256: hash_secret(&self.secret),
+            started_at: self.expires_at - SESSION_LIFETIME,
             expires_at: self.expires_at,
         }
     }
 }
 
 impl AccountService {
+    pub(crate) async fn load_policy(&self) -> Result<SignInPolicy, Error> {
+        self.store.load_sign_in_policy(self.sign_in_config).await
+    }
+
+    /// The policy that a set-up would put in force.
+    pub(crate) fn policy_after_set_up(&self, is_strict: bool) -> SignInPolicy {
+        SignInPolicy::new(self.sign_in_config, is_strict)
+    }
+
     /// Returns the open invitation with this secret.
     pub(crate) async fn look_up_invitation(&self, secret: &str) -> Result<Invitation, Error> {
         let now = self.clock_and_ids.clock.now();
@@ -74,11 +86,21 @@ impl AccountService {
         set_up_secret: &str,
         company: Organisation,
         credentials: Credentials,
+        is_strict: bool,
     ) -> Result<Session, Error> {
         let invitation = self.look_up_invitation(set_up_secret).await?;
         if invitation.kind != InvitationKind::SetUp || self.store.has_accounts().await? {
             return Err(AccountError::InvitationInvalid.into());
         }
+
+        let policy = self.policy_after_set_up(is_strict);
+        self.ensure_hard_to_guess(
+            "password",
+            &credentials.password,
+            &credentials.login,
+            policy,
+        )
+        .await?;
 
         // The clearance service is called before the invitation is used up, so that the link still works if this call fails.
         let tenant = &invitation.membership.tenant;
@@ -89,7 +111,7 @@ impl AccountService {
             company,
             ..invitation.membership.clone()
         };
-        self.create_account(&invitation, membership, credentials)
+        self.create_account(&invitation, membership, credentials, is_strict)
             .await
     }
 
@@ -101,6 +123,7 @@ impl AccountService {
         secret: &str,
         credentials: Credentials,
         inspection_body: InspectionBodyDetails,
+        policy: SignInPolicy,
     ) -> Result<Session, Error> {
         let invitation = self.look_up_invitation(secret).await?;
         // The secret of a set-up or of a password reset is not accepted here.
@@ -112,10 +135,17 @@ impl AccountService {
             return Err(AccountError::InvitationInvalid.into());
         }
 
-        // Checked before the inspection body is registered, or a taken login would leave that body without an inspector.
+        // Checked before the inspection body is registered, or a refusal would leave that body without an inspector.
         if self.store.is_login_taken(&credentials.login).await? {
             return Err(AccountError::LoginTaken.into());
         }
+        self.ensure_hard_to_guess(
+            "password",
+            &credentials.password,
+            &credentials.login,
+            policy,
+        )
+        .await?;
 
         let mut membership = invitation.membership.clone();
         // An empty code means that the inspection body is not registered yet.
@@ -128,7 +158,8 @@ impl AccountService {
                 .await?;
         }
 
-        self.create_account(&invitation, membership, credentials)
+        let is_strict_set_up = false;
+        self.create_account(&invitation, membership, credentials, is_strict_set_up)
             .await
     }
 
@@ -157,8 +188,16 @@ impl AccountService {
         &self,
         credentials: Credentials,
         new_password: String,
+        policy: SignInPolicy,
     ) -> Result<Session, Error> {
         let verified = self.verify_credentials(credentials).await?;
+        self.ensure_hard_to_guess(
+            "new_password",
+            &new_password,
+            &verified.account.login,
+            policy,
+        )
+        .await?;
         self.replace_password(&verified, new_password, None).await
     }
 
@@ -168,6 +207,7 @@ impl AccountService {
         &self,
         reset_secret: &str,
         new_password: String,
+        policy: SignInPolicy,
     ) -> Result<Session, Error> {
         let invitation = self.look_up_invitation(reset_secret).await?;
         if invitation.kind != InvitationKind::PasswordReset {
@@ -176,8 +216,29 @@ impl AccountService {
 
         let current = self.store.find_account_by_login(&invitation.login).await?;
         let current = current.ok_or(AccountError::InvitationInvalid)?;
+        self.ensure_hard_to_guess("password", &new_password, &invitation.login, policy)
+            .await?;
         self.replace_password(&current, new_password, Some(&invitation))
             .await
+    }
+
+    /// Refuses a new password that is easy to guess, if the policy is strict. A rating takes time, so it comes after the check of
+    /// the link or of the current password.
+    async fn ensure_hard_to_guess(
+        &self,
+        field: &str,
+        password: &str,
+        login: &str,
+        policy: SignInPolicy,
+    ) -> Result<(), Error> {
+        let is_refused =
+            policy.strict_passwords && self.passwords.is_easy_to_guess(password, login).await?;
+
+        let mut violations = Violations::default();
+        violations.check(!is_refused, field, || {
+            "is easy to guess: it is common, follows a pattern, or repeats the login; use several unrelated words".to_owned()
+        });
+        Ok(violations.finish()?)
     }
 
     /// Returns the account whose password this is. The attempt is counted first, so that parallel guesses cannot pass the limit.
@@ -194,7 +255,7 @@ impl AccountService {
 
         let Some(stored) = self.store.find_account_by_login(&login).await? else {
             // An unknown login takes as long as a wrong password.
-            self.passwords.hash(password).await?;
+            self.passwords.imitate_verification(password).await?;
             return Err(AccountError::WrongPassword.into());
         };
 
@@ -273,6 +334,7 @@ impl AccountService {
         invitation: &Invitation,
         membership: Membership,
         Credentials { login, password }: Credentials,
+        is_strict_set_up: bool,
     ) -> Result<Session, Error> {
         let new_account = AccountWithPassword {
             password_hash: self.passwords.hash(password).await?,
@@ -286,7 +348,12 @@ impl AccountService {
 
         let session = self.new_session(&new_account.account)?;
         self.store
-            .create_account(invitation, &new_account, &session.to_session_record())
+            .create_account(
+                invitation,
+                &new_account,
+                &session.to_session_record(),
+                is_strict_set_up,
+            )
             .await?;
         Ok(session)
     }

@@ -12,18 +12,21 @@ use tongguan_access::Access;
 use tongguan_vocabulary::Clock;
 use uuid::Uuid;
 
-use crate::Error;
 use crate::accounts::domain::{Account, Membership, SESSION_PREFIX};
 use crate::accounts::store::AccountStore;
 use crate::secret::hash_secret;
+use crate::{Error, SignInConfig};
 
 /// Lifetime of the token for a session. The token never leaves the installation.
 const TOKEN_LIFETIME: Duration = Duration::from_mins(5);
 /// How long a token is used for new calls; the rest of its lifetime covers the longest call.
 const REUSE_PERIOD: Duration = Duration::from_mins(1);
+/// How old the stored time of a session's last call may be. A page makes many calls, and only the first one writes.
+const USE_RECORD_INTERVAL: Duration = Duration::from_secs(20);
 
 pub(crate) struct SessionExchange {
     store: AccountStore,
+    config: SignInConfig,
     access: Access,
     clock: Clock,
     /// The token of each account that was active within [`REUSE_PERIOD`].
@@ -37,9 +40,15 @@ struct CachedToken {
 }
 
 impl SessionExchange {
-    pub(crate) fn new(store: AccountStore, access: Access, clock: Clock) -> Self {
+    pub(crate) fn new(
+        store: AccountStore,
+        config: SignInConfig,
+        access: Access,
+        clock: Clock,
+    ) -> Self {
         Self {
             store,
+            config,
             access,
             clock,
             tokens: Mutex::default(),
@@ -55,7 +64,7 @@ impl SessionExchange {
         };
 
         let now = self.clock.now();
-        let Some(account) = self.store.find_session_account(&secret_sha256, now).await? else {
+        let Some(account) = self.use_session(&secret_sha256, now).await? else {
             return Ok(());
         };
 
@@ -63,6 +72,36 @@ impl SessionExchange {
         parts.headers.insert(AUTHORIZATION, token);
         parts.extensions.insert(account);
         Ok(())
+    }
+
+    /// Returns the account of a session, and notes the call. Ends a session that was idle for too long.
+    async fn use_session(
+        &self,
+        secret_sha256: &str,
+        now: OffsetDateTime,
+    ) -> Result<Option<Account>, Error> {
+        let Some(session) = self.store.find_session(secret_sha256, now).await? else {
+            return Ok(None);
+        };
+
+        if let Some(last_used_at) = session.last_used_at {
+            let idle_time = now - last_used_at;
+            if idle_time < USE_RECORD_INTERVAL {
+                return Ok(Some(session.account));
+            }
+
+            let policy = self.store.load_sign_in_policy(self.config).await?;
+            if policy
+                .idle_timeout()
+                .is_some_and(|timeout| idle_time >= timeout)
+            {
+                self.store.delete_session(secret_sha256).await?;
+                return Ok(None);
+            }
+        }
+
+        self.store.record_session_use(secret_sha256, now).await?;
+        Ok(Some(session.account))
     }
 
     /// Returns the `Authorization` header with a short-lived token for an account. A cached token is reused unless the

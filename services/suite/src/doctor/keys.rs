@@ -139,12 +139,9 @@ pub(super) async fn check_encryption_key(settings: &Settings, role: Role) -> Opt
 /// Reports no unreadable database, because another check does this.
 pub(super) async fn check_certificate_keys(settings: &Settings) -> Vec<Finding> {
     let part = "certificate issuer's keys";
-    let config = settings.database(Role::Clearance);
     let mut findings = Vec::new();
     let mut witness_findings = Vec::new();
-    if config.missing_sqlite_file().is_none()
-        && let Ok(database) = storage::connect(&config).await
-    {
+    if let Some(database) = super::connect_to_existing_database(settings, Role::Clearance).await {
         let report = fsck::check_keys_and_witnesses(&settings.clearance.service, database).await;
         if let Ok(Some(report)) = &report {
             witness_findings = findings_for_witnesses(report);

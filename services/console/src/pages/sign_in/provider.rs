@@ -12,7 +12,7 @@ use crate::browser_request::BrowserRequest;
 use crate::openid::{AuthorizationResponse, PendingSignIn, SignInError};
 use crate::page::{
     Layout, redirect_to, redirect_to_any_site, render_error, render_page, set_cookie,
-    set_cookie_for_path,
+    set_cookie_for_path, set_host_cookie,
 };
 use crate::pages::PublicContext;
 use crate::pages::accounts::NoticePage;
@@ -52,7 +52,7 @@ pub(in crate::pages) async fn redirect_to_provider(
                 .unwrap_or_default();
 
             let mut response = redirect_to_any_site(&address);
-            set_cookie(&mut response, &request, PENDING_SIGN_IN_COOKIE, &sealed, 1);
+            set_host_cookie(&mut response, &request, PENDING_SIGN_IN_COOKIE, &sealed, 1);
             response
         }
         Err(error) => render_failure(&console, &request, &error),
@@ -69,7 +69,7 @@ pub(in crate::pages) async fn handle_provider_callback(
     };
 
     let pending = request
-        .cookie(PENDING_SIGN_IN_COOKIE)
+        .host_cookie(PENDING_SIGN_IN_COOKIE)
         .and_then(|sealed| console.sealer.open(PENDING_SIGN_IN_COOKIE, sealed))
         .and_then(|json| serde_json::from_str::<PendingSignIn>(&json).ok());
     let Some(pending) = pending else {
@@ -115,7 +115,7 @@ pub(in crate::pages) async fn handle_provider_callback(
         );
         set_cookie(&mut response, &request, SIGNED_OUT_COOKIE, "", 0);
     }
-    set_cookie(&mut response, &request, PENDING_SIGN_IN_COOKIE, "", 0);
+    set_host_cookie(&mut response, &request, PENDING_SIGN_IN_COOKIE, "", 0);
     response
 }
 

@@ -12,7 +12,22 @@ use crate::secret::hash_secret;
 /// A session as it is stored.
 pub(crate) struct NewSession {
     pub(crate) secret_sha256: String,
+    pub(crate) started_at: OffsetDateTime,
     pub(crate) expires_at: OffsetDateTime,
+}
+
+/// A session that has not expired.
+pub(crate) struct OpenSession {
+    pub(crate) account: Account,
+    /// `None` if an earlier version started the session, until its next call.
+    pub(crate) last_used_at: Option<OffsetDateTime>,
+}
+
+#[derive(sqlx::FromRow)]
+struct SessionRow {
+    #[sqlx(flatten)]
+    account: AccountRow,
+    last_used_at: Option<Instant>,
 }
 
 /// The recent attempts to sign in with one login.
@@ -79,23 +94,40 @@ impl AccountStore {
         })
     }
 
-    /// Returns the account of a session that has not ended.
-    pub(crate) async fn find_session_account(
+    pub(crate) async fn find_session(
         &self,
         secret_sha256: &str,
         now: OffsetDateTime,
-    ) -> Result<Option<Account>, Error> {
-        const SQL: &str = "select a.id, a.login, a.password_hash, a.membership, a.created_at
+    ) -> Result<Option<OpenSession>, Error> {
+        const SQL: &str =
+            "select a.id, a.login, a.password_hash, a.membership, a.created_at, s.last_used_at
             from sessions s
             join accounts a on a.id = s.account_id
             where s.secret_sha256 = $1 and s.expires_at > $2 and a.removed_at is null";
 
-        let row: Option<AccountRow> = on!(&self.db, |pool| sqlx::query_as(SQL)
+        let row: Option<SessionRow> = on!(&self.db, |pool| sqlx::query_as(SQL)
             .bind(secret_sha256)
             .bind(Instant(now))
             .fetch_optional(pool)
             .await)?;
-        Ok(row.map(Account::from))
+        Ok(row.map(|row| OpenSession {
+            account: row.account.into(),
+            last_used_at: row.last_used_at.map(|instant| instant.0),
+        }))
+    }
+
+    pub(crate) async fn record_session_use(
+        &self,
+        secret_sha256: &str,
+        now: OffsetDateTime,
+    ) -> Result<(), Error> {
+        const SQL: &str = "update sessions set last_used_at = $2 where secret_sha256 = $1";
+
+        execute!(&self.db, |pool| sqlx::query(SQL)
+            .bind(secret_sha256)
+            .bind(Instant(now))
+            .execute(pool))?;
+        Ok(())
     }
 
     pub(crate) async fn delete_session(&self, secret_sha256: &str) -> Result<(), Error> {
@@ -114,14 +146,14 @@ pub(super) async fn insert_session(
     account: &Account,
     session: &NewSession,
 ) -> Result<(), Error> {
-    const INSERT: &str =
-        "insert into sessions (secret_sha256, account_id, expires_at) values ($1, $2, $3)";
+    const INSERT: &str = "insert into sessions (secret_sha256, account_id, expires_at, last_used_at) values ($1, $2, $3, $4)";
     const DELETE_ATTEMPTS: &str = "delete from sign_in_attempts where login_sha256 = $1";
 
     execute!(&mut *tx, |connection| sqlx::query(INSERT)
         .bind(&session.secret_sha256)
         .bind(account.id)
         .bind(Instant(session.expires_at))
+        .bind(Instant(session.started_at))
         .execute(&mut **connection))?;
 
     execute!(&mut *tx, |connection| sqlx::query(DELETE_ATTEMPTS)

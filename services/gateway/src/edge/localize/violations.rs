@@ -44,6 +44,7 @@ const MESSAGE_PATTERNS: &[(&str, Message)] = &[
     ("is not a unified social credit code{}", message!("violation-credit-code")),
     ("{value} is not a two-letter country code{}", message!("violation-country", value)),
     ("may have only letters, digits and . _ - @ +", message!("violation-login-characters")),
+    ("is easy to guess{}", message!("violation-password-guessable")),
     ("a company cannot be its own inspection body{}", message!("violation-body-is-company")),
     ("is not a price{}", message!("violation-price")),
     ("cannot change while the contract has cars", message!("violation-contract-has-cars")),
