@@ -40,6 +40,14 @@ const main = async () => {
     assert.equal(again.status, 403);
   });
 
+  await check("the demo serves its metrics", async () => {
+    const admin = /health on ([0-9.:]+)/.exec(fs.readFileSync(path.join(folder, "suite.log"), "utf8"))?.[1];
+    const metrics = await fetch(`http://${admin}/metrics`);
+    assert.equal(metrics.status, 200);
+    assert.match(await metrics.text(), /^rpc_server_call_duration_seconds_count.*SubmitCase/m);
+    assert.equal((await fetch(`http://${admin}/metrics`, { method: "HEAD" })).status, 200);
+  });
+
   await check("the first page is small", async () => {
     const urls = await page.evaluate(() => [location.href, ...performance.getEntriesByType("resource").map((one) => one.name)]);
     let bytes = 0;

@@ -9,6 +9,7 @@ use tokio::task::JoinSet;
 use tokio::time::MissedTickBehavior;
 use tongguan_maintenance::simulator;
 use tongguan_rpc::wire;
+use tongguan_telemetry::LogFilter;
 use tongguan_vocabulary::{Clock, ClockAndIds, Ids, Tenant, TenantError};
 
 use crate::dossier::Dossier;
@@ -80,10 +81,10 @@ impl DemoEnv {
     }
 
     /// Serves until a stop signal. The clock goes on from the dossiers' day, when their certificates are valid.
-    pub async fn serve(self) -> Result<(), StartError> {
+    pub async fn serve(self, log_filter: Option<LogFilter>) -> Result<(), StartError> {
         let mut background = JoinSet::new();
         background.spawn(advance_in_real_time(self.clock));
-        self.started.serve(None).await
+        self.started.serve(log_filter).await
     }
 
     /// Ends the background work.

@@ -12,6 +12,7 @@ pub(crate) mod tls;
 use std::time::{Duration, Instant};
 
 use serde::Serialize;
+use tongguan_clearance::restored::is_issuing_suspended;
 use tongguan_storage::{self as storage, ServerVerification, examine};
 use tongguan_vocabulary::Clock;
 
@@ -119,6 +120,7 @@ async fn check_role(settings: &Settings, role: Role, clock: &Clock) -> Vec<Findi
     findings.extend(check_encryption_key(settings, role).await);
 
     if role == Role::Clearance {
+        findings.extend(check_restored_copy(settings).await);
         findings.extend(check_certificate_keys(settings).await);
         findings.extend(keys::check_document_key(settings));
         for witness in &settings.clearance.service.witnesses {
@@ -133,6 +135,16 @@ async fn check_role(settings: &Settings, role: Role, clock: &Clock) -> Vec<Findi
         }
     }
     findings
+}
+
+/// Reports a restored copy that still waits to be told that its original is stopped.
+async fn check_restored_copy(settings: &Settings) -> Option<Finding> {
+    let database = connect_to_existing_database(settings, Role::Clearance).await?;
+    let is_suspended = is_issuing_suspended(database).await.ok()?;
+
+    let message = "this is a restored copy, and it issues no certificates, because the original may still do so: stop the original, then \
+                   run tongguan restore --original-is-stopped";
+    is_suspended.then(|| Finding::problem("issue of certificates", message))
 }
 
 /// Connects to a role's database without creating it. `None` if that fails; [`check_database`] reports why.

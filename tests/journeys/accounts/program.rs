@@ -263,3 +263,20 @@ async fn set_up_in_the_console_turns_on_what_doctor_recommends() {
     drop(program);
     folder.remove();
 }
+
+#[tokio::test]
+async fn start_names_the_port_of_the_simulator() {
+    let folder = TempFolder::fresh();
+
+    let program = Program::start(&folder.0, &[]);
+
+    let mut lines = program.welcome.lines();
+    let records = lines
+        .find_map(|line| line.trim().strip_prefix("records "))
+        .unwrap();
+    let (address, description) = records.split_once(' ').unwrap();
+    assert!(description.contains("模拟"), "{description}");
+    tokio::net::TcpStream::connect(address).await.unwrap();
+    drop(program);
+    folder.remove();
+}

@@ -24,6 +24,11 @@ pub async fn resume_issuing(database: Database) -> Result<bool, Error> {
     Ok(LogStore::new(database).resume_issuing().await?)
 }
 
+/// True from [`suspend_issuing`] until [`resume_issuing`].
+pub async fn is_issuing_suspended(database: Database) -> Result<bool, Error> {
+    Ok(LogStore::new(database).is_issuing_suspended().await?)
+}
+
 /// Closes the current status list and the next one, and gives the log a new key. Indexes without a certificate on these lists now
 /// count as revoked. The trust bundle lists the new log key beside the former one.
 ///

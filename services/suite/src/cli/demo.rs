@@ -8,10 +8,11 @@ use serde::Serialize;
 use time::format_description::well_known::Rfc3339;
 use tongguan_language::text;
 use tongguan_runtime::config::Layers;
+use tongguan_telemetry::LogFilter;
 
 use super::clear::ensure_all_answered;
 use super::report_args::ReportArgs;
-use super::serve::{console, welcome};
+use super::serve::{console, run_with_telemetry, welcome};
 use super::{CommandError, files, load_settings, output, succeed_if};
 use crate::demo_env::{DemoEnv, compare_with_expectation};
 use crate::dossier::{self, Dossier};
@@ -53,6 +54,24 @@ struct CheckedOutcome {
 
 impl DemoArgs {
     pub(super) async fn run(self, layers: &Layers) -> Result<(), CommandError> {
+        if !self.stay {
+            return self.play(layers, None).await;
+        }
+
+        // A demo that stays has metrics as any server has, the sample cars included. Log lines would tear its report apart.
+        let telemetry = tongguan_telemetry::Config {
+            log: "off".to_owned(),
+            ..Default::default()
+        };
+        let work = async |log_filter| self.play(layers, Some(log_filter)).await;
+        run_with_telemetry(&telemetry, "tongguan", work).await
+    }
+
+    async fn play(
+        &self,
+        layers: &Layers,
+        log_filter: Option<LogFilter>,
+    ) -> Result<(), CommandError> {
         let started_at = Instant::now();
         let dossiers: Vec<Dossier> = dossier::samples()
             .into_iter()
@@ -75,7 +94,7 @@ impl DemoArgs {
 
         if self.stay {
             self.print_welcome(&env, &dossiers[0]);
-            Box::pin(env.serve()).await?;
+            Box::pin(env.serve(log_filter)).await?;
         } else {
             env.stop().await;
         }
@@ -275,7 +294,7 @@ mod tests {
         let address = format!("http://{}", env.started.process.address());
         let shutdown = env.started.process.shutdown.clone();
         let mut serving = JoinSet::new();
-        serving.spawn(env.serve());
+        serving.spawn(env.serve(None));
 
         let (token, verify) = commands.split_once("\n  verify ").unwrap();
         let token = token.trim_start_matches("  token ").trim_start();

@@ -200,6 +200,7 @@ mod tests {
     use super::*;
     use crate::compose::migrations;
     use crate::demo_env::DemoEnv;
+    use crate::doctor::examine_all;
     use crate::dossier;
 
     /// Backs up one role, and restores it with other settings.
@@ -245,6 +246,33 @@ mod tests {
         let examined = examine::examine_database(&database, &migrations(Role::Registry)).await;
         assert_eq!(examined.unwrap().pending, [0; 0]);
         std::fs::remove_dir_all(new.data.folder).unwrap();
+    }
+
+    #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+    async fn doctor_reports_a_restored_copy_until_it_may_issue_certificates() {
+        let [old, new] = two_installations();
+        let (name, text) = dossier::samples()[0];
+        let car = dossier::parse(name, text).unwrap();
+        let env = Box::pin(DemoEnv::set_up(old.clone(), &[car]))
+            .await
+            .unwrap();
+        env.stop().await;
+        let is_reported = async || {
+            let findings = examine_all(&new, &[Role::Clearance], &Clock::system()).await;
+            findings.iter().any(|finding| {
+                finding.severity == Severity::Wrong
+                    && finding.message.contains("--original-is-stopped")
+            })
+        };
+
+        back_up_and_restore(&old, Role::Clearance, new.clone())
+            .await
+            .unwrap();
+        assert!(is_reported().await);
+
+        allow_issuing(&new).await.unwrap();
+        assert!(!is_reported().await);
+        std::fs::remove_dir_all(&new.data.folder).unwrap();
     }
 
     #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

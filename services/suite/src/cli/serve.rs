@@ -161,7 +161,7 @@ async fn serve_witness(settings: Settings) -> Result<(), CommandError> {
 }
 
 /// Runs the work of a server with telemetry, and then delivers the queued data. If both fail, the error is the work's.
-async fn run_with_telemetry(
+pub(super) async fn run_with_telemetry(
     config: &tongguan_telemetry::Config,
     name: &str,
     work: impl AsyncFnOnce(LogFilter) -> Result<(), CommandError>,
