@@ -36,7 +36,7 @@ module.exports = async (launch) => {
   });
   await check("the verification page does so too", async () => {
     await scanned(page, "/console/verify");
-    await page.click("button[value=export]");
+    await page.click("button[value=EXPORT]");
     await page.locator("#answer h1", { hasText: "RELEASE" }).waitFor();
   });
   await allowed.close();

@@ -18,7 +18,7 @@ const expectServerToVerify = async (page, site) => {
 
     await page.setInputFiles("#file", picture);
     await page.fill("#vin", seen);
-    await page.click("button[value=export]");
+    await page.click("button[value=EXPORT]");
 
     await page.waitForURL(`${site}/console/border`);
     assert.match(await page.textContent(".signal h1"), word);
@@ -39,6 +39,7 @@ module.exports = async (launch) => {
   await check("without Ed25519, the server verifies and the page says so", async () => {
     const page = await browser.newPage();
     await page.addInitScript(removeEd25519);
+    await page.setViewportSize({ width: 360, height: 640 });
     await expectServerToVerify(page, origin);
     await sound(page, "verify-by-server-answer");
     await page.goto(`${origin}/console/verify`);

@@ -122,7 +122,7 @@ const main = async () => {
     const answers = async (seen, word) => {
       await page.setInputFiles("#file", file);
       await page.fill("#vin", seen);
-      await page.click("button[value=export]");
+      await page.click("button[value=EXPORT]");
       await page.locator("#answer h1", { hasText: word }).waitFor();
     };
     await page.goto(`${origin}/console/verify?certificate=1`);

@@ -348,7 +348,9 @@ END
 step_snapshot() {
     imitate_cloudnative_pg
     upgrade --set 'strictSignIn=true,database.mode=cloudNativePG,backup.enabled=false,networkPolicy.egressPorts={5432}'
+    kube patch cluster tongguan --type merge -p '{"spec": {"imageName": "mirror.example/postgresql:17.7"}}'
     start_autoscalers
+    [[ $(kube get cluster tongguan -o jsonpath='{.spec.imageName}') == *:17.7 ]]
 
     SNAPSHOT=nightly manual 'Start from a snapshot'
     stop_jobs

@@ -70,8 +70,9 @@ database:
     # A secret with the server's authority as `ca.crt`. Pods have it as /database/ca.crt.
     authoritySecret: ""
   cloudNativePG:
-    # The backup image has the tools of this major version. With a newer one, build it again: see docs/kubernetes.md.
-    image: ghcr.io/cloudnative-pg/postgresql:18.1-system-trixie
+    # Empty gives a new cluster PostgreSQL 18.1, which the backup image fits, and leaves a running one its image.
+    # For another major version, build the backup image again: see docs/kubernetes.md.
+    image: ""
     instances: 3
     size: 100Gi
     walSize: 20Gi

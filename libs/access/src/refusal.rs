@@ -18,7 +18,7 @@ pub enum Refusal {
     NoToken,
     /// The token is not three parts of base64url JSON, or too long.
     #[error(
-        "the token is not a signed JSON Web Token of at most 6 KiB: send the issuer's token complete and without quotes"
+        "the token is not a signed JSON Web Token of at most 6 KiB: send the issuer's token complete and without quotes; if you sent a session's secret or an API key, it has ended"
     )]
     Malformed,
     /// The token is well-formed but can not be used here.

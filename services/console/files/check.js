@@ -74,7 +74,7 @@ const trusted = async () => {
 /** What the person presents; null where no code can be read. @returns {Promise<Uint8Array | null>} */
 const presented = async () => {
   const inputs = ["camera", "file"].map(element);
-  const file = inputs.flatMap((input) => (input instanceof HTMLInputElement ? [...(input.files ?? [])] : []))[0];
+  const file = inputs.flatMap((input) => (input instanceof HTMLInputElement ? [...(input.files ?? [])] : [])).at(-1);
   const text = element("text");
   if (!file) {
     const typed = text instanceof HTMLTextAreaElement ? text.value.replace(/[\r\n]/g, "").trim() : "";
@@ -143,7 +143,7 @@ const checkOnDevice = async (form, side) => {
   const fields = new FormData(form);
   /** @param {string} name */
   const typed = (name) => String(fields.get(name) ?? "");
-  const seen = { vin: typed("vin"), colour: typed("colour"), engine_tail: typed("engine") };
+  const seen = { vin: typed("vin"), colour: typed("colour"), engine_tail: typed("engine_tail") };
   /** @type {import("./verify.js").Report} */
   let report = { verdict: "COULD_NOT_CHECK", reason: "trust_unavailable", record: null, comparisons: [] };
   try {
@@ -182,7 +182,7 @@ const prepareDevice = () => {
 const onSubmit = async (event) => {
   event.preventDefault();
   if (!(form instanceof HTMLFormElement)) return;
-  if (await isSupported) await checkOnDevice(form, event.submitter?.getAttribute("value") === "import" ? "IMPORT" : "EXPORT");
+  if (await isSupported) await checkOnDevice(form, event.submitter?.getAttribute("value") === "IMPORT" ? "IMPORT" : "EXPORT");
   // A form cannot be sent again while its event is dispatched.
   else setTimeout(() => event.submitter?.click());
 };

@@ -2,7 +2,7 @@
 
 use askama::Template;
 use axum::body::Body;
-use http::{HeaderValue, Response, StatusCode, header};
+use http::{HeaderValue, Method, Response, StatusCode, header};
 use tongguan_language::text;
 
 use crate::address::{self, Address as _, Url};
@@ -156,8 +156,13 @@ pub(crate) fn render_error(
     let locale = &request.locale();
     let (status, title, refusal) = match error {
         ApiError::Unauthenticated => {
-            let mut response =
-                redirect_to(address::SignIn.with_query(&[("next", &request.return_path)]));
+            let mut query = vec![("next", request.return_path.as_str())];
+            if !request.token.is_empty() {
+                let is_form = request.method == Method::POST;
+                query.push(("ended", if is_form { "form" } else { "page" }));
+            }
+
+            let mut response = redirect_to(address::SignIn.with_query(&query));
             set_host_cookie(&mut response, request, SESSION_COOKIE, "", 0);
             return response;
         }

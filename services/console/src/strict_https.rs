@@ -42,7 +42,8 @@ pub(crate) struct HttpsModeCache(Mutex<CachedPolicy>);
 
 #[derive(Default)]
 struct CachedPolicy {
-    requested_at: Option<Instant>,
+    /// `None` until the gateway has answered.
+    refresh_at: Option<Instant>,
     strict_since: Option<Instant>,
 }
 
@@ -55,6 +56,7 @@ impl HttpsModeCache {
             let mut cached = self.lock();
             let since = cached.strict_since.unwrap_or_else(Instant::now);
             cached.strict_since = policy.strict_https.then_some(since);
+            cached.refresh_at = Some(Instant::now() + POLICY_LIFETIME);
         }
 
         match self.lock().strict_since {
@@ -66,19 +68,20 @@ impl HttpsModeCache {
 
     /// Makes the next request ask the gateway.
     pub(crate) fn invalidate(&self) {
-        self.lock().requested_at = None;
+        self.lock().refresh_at = None;
     }
 
-    /// True for the one request that is to ask the gateway again.
+    /// True if this request is to ask the gateway: every request until there is an answer, and then one at a time.
     fn claim_refresh(&self) -> bool {
-        let mut cached = self.lock();
-        let is_due = cached
-            .requested_at
-            .is_none_or(|time| time.elapsed() >= POLICY_LIFETIME);
-        if is_due {
-            cached.requested_at = Some(Instant::now());
+        let now = Instant::now();
+        match &mut self.lock().refresh_at {
+            None => true,
+            Some(time) if *time <= now => {
+                *time = now + POLICY_LIFETIME;
+                true
+            }
+            Some(_) => false,
         }
-        is_due
     }
 
     fn lock(&self) -> MutexGuard<'_, CachedPolicy> {

@@ -7,7 +7,13 @@ use super::{
     ApiResult, COMPANY_CODE, COMPANY_NAME, Installation, NEW_PASSWORD, PASSWORD, Person, text_of,
 };
 
-const WEAK_PASSWORDS: [&str; 3] = ["1234567890", "kq7#Lm2!xZp9$w", "123456789012345"];
+const WEAK_PASSWORDS: [&str; 5] = [
+    "1234567890",
+    "kq7#Lm2!xZp9$w",
+    "123456789012345",
+    COMPANY_CODE,
+    COMPANY_NAME,
+];
 
 on_both_databases!(
     strict_set_up_refuses_weak_passwords_wherever_one_is_chosen,
@@ -58,7 +64,8 @@ async fn strict_set_up_refuses_weak_passwords_wherever_one_is_chosen(installatio
             "newPassword",
         ),
     ] {
-        for password in WEAK_PASSWORDS {
+        // More often than a login may be tried.
+        for password in WEAK_PASSWORDS.repeat(4) {
             request[field] = password.into();
             let refusal = installation.post("", path, request.clone()).await;
             assert_eq!(refusal.unwrap_err(), "INVALID_FIELDS", "{path}: {password}");

@@ -175,10 +175,9 @@ fn check_package(package: &Package) -> Vec<Violation> {
                         | ("clearance" | "console", "certificate")
                         // The console's forms offer the values that a fact can have, and it cuts off what phones append to a JPEG.
                         | ("console", "rules" | "files")
-                        | ("gateway", "files")
                         | ("inspection" | "clearance", "files" | "papers")
                         // Car lists are uploaded through the gateway.
-                        | ("gateway", "lists")
+                        | ("gateway", "files" | "lists")
                 )
         }
         (_, library) => LIBRARIES

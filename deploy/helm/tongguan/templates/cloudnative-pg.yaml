@@ -11,7 +11,9 @@ metadata:
     helm.sh/resource-policy: keep
 spec:
   instances: {{ $options.instances }}
-  imageName: {{ $options.image | quote }}
+  {{- /* Another image makes the operator upgrade the stored data, so only a value may change that of a running cluster. */}}
+  {{- $runningImage := lookup "postgresql.cnpg.io/v1" "Cluster" .Release.Namespace "tongguan" | dig "spec" "imageName" "" }}
+  imageName: {{ coalesce $options.image $runningImage "ghcr.io/cloudnative-pg/postgresql:18.1-system-trixie" | quote }}
   primaryUpdateStrategy: unsupervised
   {{- with $options.recoverFrom }}
   bootstrap:

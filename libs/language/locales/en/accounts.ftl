@@ -150,6 +150,6 @@ refusal-body-registered = This inspection body is registered already. Ask for an
 refusal-body-of-authority = An authority admitted this inspection body, so the exporter cannot give access in its name. Ask the operator of the installation.
 refusal-body-of-another-company = The platform or another company brought this inspection body in, so you cannot give access in its name. Ask whoever registered it.
 violation-login-characters = Use only letters, digits and . _ - @ +, without spaces.
-violation-password-guessable = This password is easy to guess: it is common, follows a pattern, or repeats the login. Use several unrelated words.
+violation-password-guessable = This password is easy to guess: it is common, follows a pattern, or repeats the login or the company. Use several unrelated words.
 violation-past = { $value } is in the past. Use { $today } (today in China) or a later day.
 violation-body-is-company = This is the code of the company that invites you. Enter the code of the inspection body.

@@ -150,6 +150,6 @@ refusal-body-registered = 该检测机构已登记。请邀请人选择该机构
 refusal-body-of-authority = 该检测机构由主管部门登记，出口企业不能以其名义开通账号。请联系系统运营方。
 refusal-body-of-another-company = 该检测机构由平台或其他企业引入，您不能以其名义开通账号。请联系登记该机构的一方。
 violation-login-characters = 只能使用汉字、字母、数字和 . _ - @ +，不能有空格。
-violation-password-guessable = 此密码容易被猜到：过于常见、有规律，或与登录名重复。请使用几个互不相关的词。
+violation-password-guessable = 此密码容易被猜到：过于常见、有规律，或与登录名、公司信息重复。请使用几个互不相关的词。
 violation-past = { $value } 已经过去，请填写 { $today }（中国当日）或更晚的日期。
 violation-body-is-company = 这是邀请方公司的代码。请填写检测机构自己的代码。

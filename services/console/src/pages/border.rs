@@ -131,7 +131,7 @@ impl VerificationResult {
 /// The form without a result.
 pub(super) async fn show_verification_form(_: address::Border, public: PublicContext) -> Page {
     let request = &public.request;
-    let user = identify_user_unless_signed_out(&public).await?;
+    let user = public.identify_user().await?;
 
     Ok(render_page(&BorderPage {
         layout: Layout::new(request, user, "border"),
@@ -152,16 +152,24 @@ pub(super) async fn handle_verification_form(
     body: Body,
 ) -> Page {
     let request = &public.request;
-    let user = identify_user_unless_signed_out(&public).await?;
     let locale = &request.locale();
     let upload =
         crate::pictures::read_form_within_memory_limit(request, body, MAX_FORM_BYTES).await?;
     let form = &upload.form;
+
+    // The page that checks on the device knows no sessions, so one that has ended does not stop its fallback. On the border page,
+    // an officer must sign in again: the alerts depend on the officer's country.
+    let is_fallback = !form.field("fallback").is_empty();
+    let user = match public.identify_user().await {
+        Err(ApiError::Unauthenticated) if is_fallback => None,
+        result => result?,
+    };
+
     let seen = SeenOnCar {
         vin: form.field("vin").to_uppercase(),
         colour: form.field("colour").to_owned(),
-        engine: form.field("engine").to_owned(),
-        arriving: form.field("side") == "import",
+        engine: form.field(engine_field(is_fallback)).to_owned(),
+        arriving: form.field("side").eq_ignore_ascii_case("import"),
     };
 
     let (problem, found, seen) = match read_presented_certificate(form).await {
@@ -187,15 +195,17 @@ pub(super) async fn handle_verification_form(
         problem,
         found,
         seen,
-        is_fallback: !form.field("fallback").is_empty(),
+        is_fallback,
     }))
 }
 
-/// Anybody may verify, so a session that has ended counts as none.
-async fn identify_user_unless_signed_out(public: &PublicContext) -> Result<Option<User>, ApiError> {
-    match public.identify_user().await {
-        Err(ApiError::Unauthenticated) => Ok(None),
-        result => result,
+/// Name of the form's field for the engine number. The page that checks on the device has its own, which an older script in a
+/// phone's cache relies on.
+pub(super) fn engine_field(is_on_device_page: bool) -> &'static str {
+    if is_on_device_page {
+        "engine_tail"
+    } else {
+        "engine"
     }
 }
 

@@ -32,6 +32,8 @@ struct SignInPage {
     next: Url,
     login: String,
     problem: String,
+    /// Why the person must sign in again; may be empty.
+    notice: &'static str,
 }
 
 #[derive(Template)]
@@ -56,6 +58,11 @@ pub(crate) fn render_sign_in_page(
         next: safe_redirect_target(request.field("next")),
         login: request.field("login").to_owned(),
         problem: problem.to_owned(),
+        notice: match request.field("ended") {
+            "form" => text!(request.language, "console-session-ended-unsaved"),
+            "page" => text!(request.language, "console-session-ended"),
+            _ => "",
+        },
     });
     if !problem.is_empty() {
         *response.status_mut() = StatusCode::FORBIDDEN;

@@ -93,19 +93,42 @@ async fn offline_verification_says_that_it_cannot_show_the_sources_of_facts() {
 }
 
 #[tokio::test]
-async fn certificate_is_verified_for_a_browser_whose_session_has_ended() {
+async fn fallback_verifies_an_arrival_for_a_browser_whose_session_has_ended() {
     let env = test_env(Config::default(), gateway_response);
     let cookie = env.signed_in_with("expired").await;
 
     let form = Request::post("/console/border").header("cookie", cookie);
-    let texts = [("text", "TG1:ABC"), ("vin", VIN), ("fallback", "yes")];
+    let texts = [
+        ("text", "TG1:ABC"),
+        ("vin", VIN),
+        ("fallback", "yes"),
+        ("side", "IMPORT"),
+        ("engine_tail", "123456"),
+    ];
     let page = env.send_form(form, &texts, &[]).await;
 
     page.assert_shows(&["RELEASE", "The server made this check"]);
     let calls = env.calls.lock().unwrap();
-    let (call, bearer, _) = calls.last().unwrap();
+    let (call, bearer, body) = calls.last().unwrap();
+    assert_eq!(
+        (&body["side"], &body["seen"]["engineTail"]),
+        (&json!("SIDE_IMPORT"), &json!("123456"))
+    );
     assert_eq!(
         (call.as_str(), bearer.as_str()),
         ("POST /v1/certificates:verify", "")
     );
+}
+
+#[tokio::test]
+async fn officer_whose_session_has_ended_signs_in_again_instead_of_checking_without_alerts() {
+    let env = test_env(Config::default(), gateway_response);
+    let cookie = env.signed_in_with("expired").await;
+
+    let form = Request::post("/console/border").header("cookie", cookie);
+    let page = env
+        .send_form(form, &[("text", "TG1:ABC"), ("vin", VIN)], &[])
+        .await;
+
+    assert!(page.header("location").starts_with("/console/sign-in"));
 }

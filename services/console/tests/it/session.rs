@@ -1,5 +1,7 @@
 //! Signing in and out, and the refusal of changes that another site sends.
 
+use std::sync::atomic::{AtomicBool, Ordering};
+
 use http::Request;
 use serde_json::json;
 use tongguan_console::Config;
@@ -221,4 +223,44 @@ async fn sign_out_deletes_the_cookie_under_both_names() {
         .filter_map(|cookie| Some(cookie.to_str().ok()?.split_once("=;")?.0))
         .collect();
     assert_eq!(deleted, ["__Host-tongguan_session", "tongguan_session"]);
+}
+
+#[tokio::test]
+async fn console_that_started_during_an_outage_is_strict_as_soon_as_the_gateway_answers() {
+    static IS_AWAY: AtomicBool = AtomicBool::new(true);
+    let config = Config {
+        public_url: "https://console.example".to_owned(),
+        ..Config::default()
+    };
+    let env = test_env(config, |_| {
+        if IS_AWAY.load(Ordering::Relaxed) {
+            (503, json!({}))
+        } else {
+            (200, json!({ "strictHttps": true }))
+        }
+    });
+    assert_eq!(
+        env.send(Request::get("/console/sign-in"), "").await.status,
+        200
+    );
+
+    IS_AWAY.store(false, Ordering::Relaxed);
+
+    assert!(env.signed_in().await.starts_with("__Host-"));
+}
+
+#[tokio::test]
+async fn sign_in_page_says_that_the_session_ended_and_that_a_form_was_not_saved() {
+    let env = test_env(Config::default(), |_| (200, json!({})));
+    let cookie = env.signed_in_with("expired").await;
+
+    for (method, notice) in [("GET", "Your session has ended"), ("POST", "was not saved")] {
+        let request = Request::builder().method(method).uri("/console/manifest");
+        let redirect = env.send(request.header("cookie", &cookie), "").await;
+
+        let page = env
+            .send(Request::get(redirect.header("location")), "")
+            .await;
+        page.assert_shows(&[notice]);
+    }
 }

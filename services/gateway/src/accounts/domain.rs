@@ -57,6 +57,22 @@ impl Membership {
         self.roles.contains(&Role::InspectionBody)
     }
 
+    /// What a stranger knows about the person with this login, and would try as a password.
+    pub(crate) fn list_known_words(&self, login: &str) -> Vec<String> {
+        let (company, organisation) = (&self.company, &self.organisation);
+        [
+            login,
+            &company.name,
+            &company.code,
+            &organisation.name,
+            &organisation.code,
+        ]
+        .into_iter()
+        .filter(|word| !word.is_empty())
+        .map(normalise_password)
+        .collect()
+    }
+
     /// True if the caller administers this person's company and region.
     pub(crate) fn is_visible_to(&self, caller: &Caller) -> bool {
         self.tenant == caller.tenant

@@ -93,24 +93,20 @@ impl AccountService {
             return Err(AccountError::InvitationInvalid.into());
         }
 
-        let policy = self.policy_after_set_up(is_strict);
-        self.ensure_hard_to_guess(
-            "password",
-            &credentials.password,
-            &credentials.login,
-            policy,
-        )
-        .await?;
-
-        // The clearance service is called before the invitation is used up, so that the link still works if this call fails.
-        let tenant = &invitation.membership.tenant;
-        self.peers.declare_tenant_has_no_authority(tenant).await?;
-
         let membership = Membership {
             organisation: company.clone(),
             company,
             ..invitation.membership.clone()
         };
+        let policy = self.policy_after_set_up(is_strict);
+        let known_words = membership.list_known_words(&credentials.login);
+        self.ensure_hard_to_guess("password", &credentials.password, known_words, policy)
+            .await?;
+
+        // The clearance service is called before the invitation is used up, so that the link still works if this call fails.
+        let tenant = &invitation.membership.tenant;
+        self.peers.declare_tenant_has_no_authority(tenant).await?;
+
         self.create_account(&invitation, membership, credentials, is_strict)
             .await
     }
@@ -139,13 +135,9 @@ impl AccountService {
         if self.store.is_login_taken(&credentials.login).await? {
             return Err(AccountError::LoginTaken.into());
         }
-        self.ensure_hard_to_guess(
-            "password",
-            &credentials.password,
-            &credentials.login,
-            policy,
-        )
-        .await?;
+        let known_words = invitation.membership.list_known_words(&credentials.login);
+        self.ensure_hard_to_guess("password", &credentials.password, known_words, policy)
+            .await?;
 
         let mut membership = invitation.membership.clone();
         // An empty code means that the inspection body is not registered yet.
@@ -191,13 +183,14 @@ impl AccountService {
         policy: SignInPolicy,
     ) -> Result<Session, Error> {
         let verified = self.verify_credentials(credentials).await?;
-        self.ensure_hard_to_guess(
-            "new_password",
-            &new_password,
-            &verified.account.login,
-            policy,
-        )
-        .await?;
+        let account = &verified.account;
+
+        // A few refused choices must not use up the attempts of a person who knows the current password.
+        self.store.reset_sign_in_attempts(&account.login).await?;
+        let known_words = account.membership.list_known_words(&account.login);
+        self.ensure_hard_to_guess("new_password", &new_password, known_words, policy)
+            .await?;
+
         self.replace_password(&verified, new_password, None).await
     }
 
@@ -216,27 +209,33 @@ impl AccountService {
 
         let current = self.store.find_account_by_login(&invitation.login).await?;
         let current = current.ok_or(AccountError::InvitationInvalid)?;
-        self.ensure_hard_to_guess("password", &new_password, &invitation.login, policy)
+        let known_words = current
+            .account
+            .membership
+            .list_known_words(&invitation.login);
+        self.ensure_hard_to_guess("password", &new_password, known_words, policy)
             .await?;
         self.replace_password(&current, new_password, Some(&invitation))
             .await
     }
 
-    /// Refuses a new password that is easy to guess, if the policy is strict. A rating takes time, so it comes after the check of
-    /// the link or of the current password.
+    /// Refuses a new password that is easy to guess, if the policy is strict.
     async fn ensure_hard_to_guess(
         &self,
         field: &str,
         password: &str,
-        login: &str,
+        known_words: Vec<String>,
         policy: SignInPolicy,
     ) -> Result<(), Error> {
-        let is_refused =
-            policy.strict_passwords && self.passwords.is_easy_to_guess(password, login).await?;
+        let is_refused = policy.strict_passwords
+            && self
+                .passwords
+                .is_easy_to_guess(password, known_words)
+                .await?;
 
         let mut violations = Violations::default();
         violations.check(!is_refused, field, || {
-            "is easy to guess: it is common, follows a pattern, or repeats the login; use several unrelated words".to_owned()
+            "is easy to guess: it is common, follows a pattern, or repeats the login or the company; use several unrelated words".to_owned()
         });
         Ok(violations.finish()?)
     }

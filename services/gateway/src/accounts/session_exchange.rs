@@ -8,6 +8,7 @@ use http::header::AUTHORIZATION;
 use http::request::Parts;
 use http::{HeaderMap, HeaderValue};
 use time::OffsetDateTime;
+use tokio::time::timeout;
 use tongguan_access::Access;
 use tongguan_vocabulary::Clock;
 use uuid::Uuid;
@@ -23,6 +24,7 @@ const TOKEN_LIFETIME: Duration = Duration::from_mins(5);
 const REUSE_PERIOD: Duration = Duration::from_mins(1);
 /// How old the stored time of a session's last call may be. A page makes many calls, and only the first one writes.
 const USE_RECORD_INTERVAL: Duration = Duration::from_secs(20);
+const USE_RECORD_TIMEOUT: Duration = Duration::from_secs(1);
 
 pub(crate) struct SessionExchange {
     store: AccountStore,
@@ -93,14 +95,20 @@ impl SessionExchange {
             let policy = self.store.load_sign_in_policy(self.config).await?;
             if policy
                 .idle_timeout()
-                .is_some_and(|timeout| idle_time >= timeout)
+                .is_some_and(|limit| idle_time >= limit)
             {
                 self.store.delete_session(secret_sha256).await?;
                 return Ok(None);
             }
         }
 
-        self.store.record_session_use(secret_sha256, now).await?;
+        // A database that takes no writes must not stop reads. The next call tries again.
+        let recording = self.store.record_session_use(secret_sha256, now);
+        match timeout(USE_RECORD_TIMEOUT, recording).await {
+            Ok(Ok(())) => {}
+            Ok(Err(error)) => tracing::warn!(%error, "the use of a session was not recorded"),
+            Err(_) => tracing::warn!("the use of a session was not recorded in time"),
+        }
         Ok(Some(session.account))
     }
 

@@ -17,7 +17,7 @@ pub(super) fn route_head_as_get(parts: &mut Parts) {
     }
 }
 
-/// True if the client gets no content, so a route must not record that it delivered any.
+/// True if the client gets no content, so a route must not record a print.
 pub(super) fn was_sent_as_head(parts: &Parts) -> bool {
     parts.extensions.get::<SentAsHead>().is_some()
 }

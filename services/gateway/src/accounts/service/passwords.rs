@@ -16,13 +16,14 @@ const SALT_BYTES: usize = 16;
 /// Maximum number of hashes that are computed at once. Anybody can ask for one, and each takes memory and a core.
 const MAX_PARALLEL_HASHES: usize = 2;
 
-/// What people here type first, and zxcvbn's English lists lack: the product, favourites in pinyin, and the Russian keyboard.
-const LOCAL_WORDS: [&str; 9] = [
+/// What people here type first, and zxcvbn's English lists lack: the product, Chinese favourites, and the Russian keyboard.
+const LOCAL_WORDS: [&str; 10] = [
     "tongguan",
     "通关",
     "woaini",
     "1314",
     "mima",
+    "一二三四五六七八九十",
     "пароль",
     "йцукенгшщзхъ",
     "фывапролджэ",
@@ -82,21 +83,24 @@ impl Argon2Hasher {
         Ok(())
     }
 
-    /// True if fewer than 10^10 guesses would find the password, for somebody who knows the login.
+    /// True if fewer than 10^10 guesses would find the password, for somebody who tries these words first.
     pub(crate) async fn is_easy_to_guess(
         &self,
         password: &str,
-        login: &str,
+        known_words: Vec<String>,
     ) -> Result<bool, Error> {
         let password: String = normalise_password(password)
             .chars()
             .take(MAX_RATED_CHARS)
             .collect();
-        let login = login.to_owned();
 
         self.run_blocking(move || {
-            let known_words = [&[login.as_str()], &LOCAL_WORDS[..]].concat();
-            zxcvbn(&password, &known_words).score() < Score::Four
+            let words: Vec<&str> = known_words
+                .iter()
+                .map(String::as_str)
+                .chain(LOCAL_WORDS)
+                .collect();
+            zxcvbn(&password, &words).score() < Score::Four
         })
         .await
     }
@@ -175,6 +179,7 @@ mod tests {
             ("Tongguan@2026123", true),
             ("йцукенгшщзхъ123", true),
             ("密码密码密码密码密码密码密码密码", true),
+            ("一二三四五六七八九十一二三四五", true),
             ("zhang.wei@acme.example", true),
             ("Zhang.Wei@acme.example1", true),
             ("a long passphrase", false),
@@ -182,7 +187,8 @@ mod tests {
             ("霍尔果斯的雪比去年来得早一些呢", false),
             ("синий чайник едет в İzmir ß", false),
         ] {
-            let rating = hasher.is_easy_to_guess(password, "zhang.wei@acme.example");
+            let rating =
+                hasher.is_easy_to_guess(password, vec!["zhang.wei@acme.example".to_owned()]);
 
             assert_eq!(rating.await.unwrap(), is_easy, "{password}");
         }

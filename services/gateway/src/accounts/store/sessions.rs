@@ -9,6 +9,8 @@ use crate::Error;
 use crate::accounts::domain::{ATTEMPT_WINDOW, Account, AccountError};
 use crate::secret::hash_secret;
 
+const DELETE_ATTEMPTS: &str = "delete from sign_in_attempts where login_sha256 = $1";
+
 /// A session as it is stored.
 pub(crate) struct NewSession {
     pub(crate) secret_sha256: String,
@@ -65,6 +67,13 @@ impl AccountStore {
                 .await)?;
             Ok(attempts)
         })
+    }
+
+    pub(crate) async fn reset_sign_in_attempts(&self, login: &str) -> Result<(), Error> {
+        execute!(&self.db, |pool| sqlx::query(DELETE_ATTEMPTS)
+            .bind(hash_secret(login))
+            .execute(pool))?;
+        Ok(())
     }
 
     /// Starts a session, unless the password was changed or the account removed while the password was verified.
@@ -147,7 +156,6 @@ pub(super) async fn insert_session(
     session: &NewSession,
 ) -> Result<(), Error> {
     const INSERT: &str = "insert into sessions (secret_sha256, account_id, expires_at, last_used_at) values ($1, $2, $3, $4)";
-    const DELETE_ATTEMPTS: &str = "delete from sign_in_attempts where login_sha256 = $1";
 
     execute!(&mut *tx, |connection| sqlx::query(INSERT)
         .bind(&session.secret_sha256)
