@@ -20,6 +20,7 @@ mod list_words;
 #[path = "../../libs/papers/tests/it/pdf_text.rs"]
 mod pdf_text;
 mod platform;
+mod prices;
 mod rates_update;
 mod readme;
 mod records;

@@ -11,7 +11,7 @@ use tongguan_vocabulary::{add_months, parse_day};
 use crate::VinFacts;
 use crate::assume::{CarWithAssumptions, assume_facts, format_assumption, is_assumption_about};
 use crate::cache::AnswerCache;
-use crate::charges::{ChargeInputs, Tariffs, add_charge_summary};
+use crate::charges::{ChargeInputs, Pricing, Tariffs, add_charge_summary};
 use crate::codes::{
     ASSESSED_VALUE_UNUSED, CHECK_COLUMN, IMPLIED_BY_REGISTRATION, NO_EXPORT, need_from_code,
     remark_with_value,
@@ -29,6 +29,8 @@ pub struct CarJudge<'a> {
     pub today: Date,
     /// Without tariffs, answers have no charges.
     pub tariffs: Option<&'a dyn Tariffs>,
+    /// With a cost sheet and tariffs, answers have prices.
+    pub pricing: Option<&'a Pricing>,
     /// Makes judging many cars faster, and changes no answer.
     pub cache: Option<&'a AnswerCache>,
 }
@@ -46,6 +48,7 @@ pub fn judge_car<'a>(
         markets: markets.into_iter().collect(),
         today,
         tariffs: None,
+        pricing: None,
         cache: None,
     };
     judge.judge(facts, vin)
@@ -65,6 +68,7 @@ pub fn judge_car_with_charges<'a>(
         markets: markets.into_iter().collect(),
         today,
         tariffs: Some(tariffs),
+        pricing: None,
         cache: None,
     };
     judge.judge(facts, vin)
@@ -181,7 +185,7 @@ impl CarJudge<'_> {
     }
 
     fn read_charge_inputs<'a>(
-        &self,
+        &'a self,
         car: &'a CarWithAssumptions,
         stated: &Facts,
         tariffs: &'a dyn Tariffs,
@@ -192,6 +196,7 @@ impl CarJudge<'_> {
             tariffs.exchange_rates(),
             self.today,
             self.markets.len(),
+            self.pricing,
         )
     }
 

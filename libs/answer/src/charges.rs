@@ -4,19 +4,21 @@ mod detail;
 mod disclaimer;
 mod facts;
 mod likely;
+mod price;
 mod summary;
 mod terminal;
 mod wording;
 
 use time::Date;
 use tongguan_api::common::v1 as api;
-use tongguan_charges::{Amount, Currency, EstimateBasis, Rates};
+use tongguan_charges::{Amount, Currency, EstimateBasis, Money, Rates};
 use tongguan_rules::Pack;
 
 pub use detail::{ChargeRequest, describe_rate_table, estimate_charges};
 pub(crate) use disclaimer::format_charge_disclaimer;
 pub use disclaimer::uses_old_rates;
 pub(crate) use facts::ChargeInputs;
+pub use price::{PriceView, Pricing};
 pub(crate) use summary::{add_charge_summary, render_summary};
 pub(crate) use terminal::format_estimate;
 pub(crate) use wording::describe_overdue_tariff;
@@ -55,6 +57,14 @@ fn to_api_amount(amount: Amount, currency: Option<Currency>) -> api::Amount {
 /// Converts a sum of money to the API's message; `None` for "zero or more", which says nothing.
 fn to_api_money(amount: Amount, currency: Currency) -> Option<api::Amount> {
     (amount.high.is_some() || !amount.low.is_zero()).then(|| to_api_amount(amount, Some(currency)))
+}
+
+/// The sum of money in the API's message; of a range, its lower end.
+fn parse_money(amount: &api::Amount) -> Option<Money> {
+    Some(Money {
+        amount: amount.value.parse().ok()?,
+        currency: amount.currency.parse().ok()?,
+    })
 }
 
 /// The basis and the total of an estimate for the API. A range that says only "zero or more" counts as not known.

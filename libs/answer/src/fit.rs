@@ -9,6 +9,7 @@ use crate::charges::format_figure;
 use crate::codes::{CHECK_COLUMN, DEADLINE, EMISSION_DOUBTFUL, EMISSION_UNLIKELY, UNREAD_COLUMN};
 use crate::leaving::EXPORTER_STEPS;
 use crate::notice::split_off_overdue_review;
+use crate::view::has_price;
 use crate::words::find_fact_label;
 
 /// Maximum size of the answer as JSON, in bytes. With its listing's key and VIN it stays below 2,300.
@@ -42,8 +43,9 @@ const OPTIONAL_CHARGE_STEPS: [fn(&mut ChargeSummary); 5] = [
 /// Removes the least important parts of an answer for a single market, until its JSON fits 2,300 bytes with a key and a VIN.
 ///
 /// The private buyer's answer, the line and the likely total are optional: they get only the room that the other fields leave.
+/// An answer with a price stays whole, because the price rests on all of them.
 pub fn shorten_to_size_limit(answer: &mut CarAnswer) {
-    if answer.markets.len() != 1 || fits(answer) {
+    if answer.markets.len() != 1 || has_price(answer) || fits(answer) {
         return;
     }
 

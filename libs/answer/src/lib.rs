@@ -38,8 +38,8 @@ pub use assume::with_usual_trip;
 pub use cache::AnswerCache;
 pub use car::{CarJudge, judge_car, judge_car_with_charges};
 pub use charges::{
-    ChargeRequest, Tariffs, basis_label, describe_rate_table, estimate_charges, format_amount,
-    format_figure, uses_old_rates,
+    ChargeRequest, PriceView, Pricing, Tariffs, basis_label, describe_rate_table, estimate_charges,
+    format_amount, format_figure, uses_old_rates,
 };
 pub use codes::NO_EXPORT;
 pub use dates::format_day;
@@ -53,14 +53,18 @@ pub use outage::{unavailable_answer, withhold_unless_refused};
 pub use render::render_answer;
 pub use sentence::describe_rule;
 pub use summary::{is_definite_answer, is_refused};
-pub use terminal::{Estimates, format_for_terminal, format_with_explanation};
+pub use terminal::{Estimates, format_for_seller, format_for_terminal, format_with_explanation};
 pub use tongguan_api::common::v1::{
-    Answer, Buyer, CarAnswer, ChargeSummary, MarketAnswer, Need, Outlook, RuleNotice,
+    Amount, Answer, Buyer, CarAnswer, ChargeSummary, CostStage, LandedPrice, MarketAnswer, Need,
+    Outlook, RuleNotice,
 };
 pub use tongguan_api::destinations::v1::EstimateChargesResponse;
 pub use tongguan_language::{Language, UnknownLanguage};
 pub use verdict::{AnswerOrder, AnswerRank, Verdict};
-pub use view::{BuyerView, MarketView, find_private_answer, list_caveats};
+pub use view::{
+    BuyerView, MarketView, PricedBuyer, describe_price_gap, describe_price_terms,
+    find_private_answer, list_caveats, list_priced_buyers,
+};
 pub use vin::{VinFacts, vin_model_year};
 
 #[cfg(test)]

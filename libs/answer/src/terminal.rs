@@ -9,7 +9,8 @@ use crate::charges::format_estimate;
 use crate::codes::{LEAVE_BY, NOT_REGISTERED, TARIFF_OVERDUE};
 use crate::notice::split_off_overdue_review;
 use crate::view::{
-    ADVICE, MarketView, describe_main_assumptions, find_private_answer, list_caveats,
+    ADVICE, MarketView, describe_main_assumptions, describe_price, describe_seller_costs,
+    find_private_answer, list_caveats,
 };
 use crate::words::{join_need_texts, source_kind_name};
 
@@ -95,12 +96,30 @@ pub fn format_with_explanation(
     finish_with_caveats(lines, answer, language)
 }
 
+/// The purchase price and all costs of each market, under a warning that they are not for the buyer. Empty in a buyer's view.
+pub fn format_for_seller(answer: &CarAnswer, language: Language) -> String {
+    let mut lines = Vec::new();
+
+    for market in &answer.markets {
+        let costs = describe_seller_costs(answer, market, language);
+        if !costs.is_empty() {
+            lines.push(text!(language, "costs-seller-only", market = &market.name));
+            lines.extend(costs.iter().map(|line| indent(line)));
+        }
+    }
+    lines.into_iter().map(|line| line + "\n").collect()
+}
+
 fn format_view(answer: &CarAnswer, market: &MarketAnswer, language: Language) -> Vec<String> {
     let view = MarketView::new(answer, market, language);
-    match view.note().as_str() {
-        "" => vec![view.headline()],
-        note => vec![view.headline(), indent(note)],
-    }
+    let note = Some(view.note()).filter(|note| !note.is_empty());
+    let details = note
+        .into_iter()
+        .chain(describe_price(answer, market, language));
+
+    std::iter::once(view.headline())
+        .chain(details.map(|line| indent(&line)))
+        .collect()
 }
 
 /// The indented lines that explain one answer: its rule, last day, remarks, conditions, steps and charges.

@@ -2,6 +2,7 @@
 
 mod buyer;
 mod footnotes;
+mod price;
 mod reason;
 
 use tongguan_api::common::v1::{CarAnswer, MarketAnswer};
@@ -11,6 +12,8 @@ pub(crate) use self::buyer::ADVICE;
 pub use self::buyer::BuyerView;
 pub(crate) use self::footnotes::describe_main_assumptions;
 pub use self::footnotes::list_caveats;
+pub use self::price::{PricedBuyer, describe_price_gap, describe_price_terms, list_priced_buyers};
+pub(crate) use self::price::{describe_price, describe_seller_costs, has_price};
 
 /// The answer for one market, or for leaving China, as a buyer reads it.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -175,6 +178,7 @@ pub(crate) fn write_lines(car: &mut CarAnswer, language: Language) {
     for index in 0..car.markets.len() {
         let market = &car.markets[index];
         let mut parts = vec![MarketView::new(car, market, language).line()];
+        parts.extend(describe_price(car, market, language));
         parts.extend(footnotes::describe_excluded_charges(market, language));
         car.markets[index].line = parts.join(" · ");
     }

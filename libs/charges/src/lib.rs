@@ -3,6 +3,8 @@
 //! A [`Tariff`] is data: tables, formulas and lines, each with its source. No rate stands in Rust. Every figure is computed as a
 //! range, so a missing fact or a conflict of sources widens the [`Estimate`] and is named in it; it never counts as zero.
 //! An estimate is a pure function of the tariff, the [`Car`] and the exchange [`Rates`].
+//!
+//! A seller's [`CostSheet`] turns a purchase price into an [`Offer`], whose sale price is the base of the charges.
 
 mod advice;
 mod bank_files;
@@ -12,6 +14,7 @@ mod car;
 mod car_fact;
 mod causes;
 mod compile;
+mod cost_sheet;
 mod estimate;
 mod evaluate;
 mod examples;
@@ -19,6 +22,7 @@ mod file;
 mod formula;
 mod likely;
 mod money;
+mod offer;
 mod quantity;
 mod rates;
 mod reference_rates;
@@ -32,10 +36,12 @@ pub use bank_files::BankFileError;
 pub use calculation::Calculation;
 pub use car::{Car, Powertrain};
 pub use car_fact::CarFact;
+pub use cost_sheet::{Cost, CostBase, CostLine, CostSheet, CostStage, Route, RouteTerms};
 pub use estimate::{ChargeRow, Estimate, EstimateBasis, NoEstimateReason};
 pub use file::{Confidence, Source, SourceKind, Text, Unit};
 pub use likely::{Assumption, Circumstance, LikelyTotal, OtherTotal};
 pub use money::{Amount, Currency, CurrencyError, Money};
+pub use offer::{Delivery, Offer, PriceError, PricedLine};
 pub use rates::{RateError, RateJump, RateTable, Rates};
 pub use rust_decimal::Decimal;
 pub use tariff::{CustomsRoute, Tariff, TariffProblem};

@@ -6,9 +6,12 @@
 //!
 //! The reader has four stages, each a folder that imports only from earlier ones: `formats`, `values`, `columns` and `cars`.
 //! Headings and words are data: `fields.rs`, `fact_fields.rs` and `words.rs` in `values` have one line for each field and code.
+//!
+//! [`parse_cost_sheet`] reads a seller's cost sheet with the same formats and values.
 
 mod cars;
 mod columns;
+mod costs;
 mod error;
 mod formats;
 mod limits;
@@ -30,6 +33,7 @@ pub use columns::feed::is_json_list;
 pub use columns::field_of_heading;
 pub use columns::options::Options;
 pub use columns::plan::ReadPlan;
+pub use costs::{CostSheetError, MAX_COST_SHEET_BYTES, cost_sheet_to_text, parse_cost_sheet};
 pub use error::ListError;
 pub use formats::json::to_strict_json;
 pub use limits::{MAX_BYTES, MAX_ROWS, MAX_UNPACKED};

@@ -5,7 +5,7 @@ use std::collections::HashMap;
 
 use rust_xlsxwriter::{Workbook, Worksheet, XlsxError};
 use tongguan_answer::{
-    AnswerOrder, AnswerRank, CarAnswer, MarketAnswer, Verdict, list_caveats, words,
+    AnswerOrder, AnswerRank, CarAnswer, MarketAnswer, PriceView, Verdict, list_caveats, words,
 };
 use tongguan_language::{Language, text};
 
@@ -13,6 +13,7 @@ use super::MAX_USER_COLUMNS;
 use super::cells::{heading_format, sanitise_cell_text, write_user_cell, write_verdict};
 use super::charges::{CHARGE_COLUMNS, charge_column_titles_and_widths, write_charges};
 use super::overview::write_overview;
+use super::prices::write_prices;
 
 /// A list of cars with their answers.
 #[derive(Debug, Clone, Default, PartialEq)]
@@ -23,6 +24,8 @@ pub struct AnsweredList {
     pub notes: Vec<String>,
     /// The cars, in the order of the file.
     pub cars: Vec<AnsweredCar>,
+    /// Who will read the workbook, if the cars were priced with a cost sheet.
+    pub price_view: Option<PriceView>,
 }
 
 /// A row of a list with its answer.
@@ -55,10 +58,18 @@ impl AnsweredCar {
 }
 
 /// Writes the workbook of answers. Cars may have different markets; each market of any car gets its columns.
+///
+/// A buyer's workbook has only the prices, because the user's own cells and the notes on them have the purchase price.
 pub fn answers_workbook(list: &AnsweredList, language: Language) -> Result<Vec<u8>, XlsxError> {
-    let writer = AnswersWriter::new(list, language);
-
     let mut workbook = Workbook::new();
+    if list.price_view.is_some() {
+        write_prices(workbook.add_worksheet(), list, language)?;
+    }
+    if list.price_view == Some(PriceView::Buyer) {
+        return workbook.save_to_buffer();
+    }
+
+    let writer = AnswersWriter::new(list, language);
     writer.write_cars(workbook.add_worksheet())?;
     writer.write_summary(workbook.add_worksheet())?;
     if !list.notes.is_empty() {
@@ -450,6 +461,7 @@ mod tests {
             headings: vec!["Title".to_owned()],
             notes: vec!["the column Price is not read".to_owned()],
             cars,
+            price_view: None,
         };
         let bytes = answers_workbook(&list, Language::English).unwrap();
 

@@ -4,6 +4,7 @@ mod answers;
 mod cells;
 mod charges;
 mod overview;
+mod prices;
 
 use std::collections::BTreeMap;
 

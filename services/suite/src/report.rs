@@ -6,6 +6,7 @@ mod decision_text;
 mod list_report;
 mod listing_report;
 mod listing_table;
+mod price_table;
 mod step_text;
 #[cfg(test)]
 mod tests;

@@ -47,10 +47,10 @@ const LIBRARIES: [(&str, &[&str], &[&str]); 18] = [
         &["api", "charges", "language", "rules", "vocabulary"],
         &["tokio", "tonic", "sqlx", "reqwest", "hyper"],
     ),
-    // Reads car lists for the command line and the gateway.
+    // Reads car lists and cost sheets.
     (
         "lists",
-        &["language", "rules", "vocabulary"],
+        &["charges", "language", "rules", "vocabulary"],
         &["tokio", "tonic", "sqlx", "reqwest", "hyper"],
     ),
     // Writes the answers for a car list as a workbook.

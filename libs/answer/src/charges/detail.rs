@@ -16,11 +16,12 @@ use tongguan_rules::{Fact, Facts, Pack};
 use super::disclaimer::describe_disclaimer;
 use super::facts::{ChargeInputs, range_of_rounded_displacement, to_schema_fact};
 use super::likely::render_likely_details;
+use super::price::price_car;
 use super::summary::{find_applicable_levy_rules, rank_by_charges, summarize_estimate};
 use super::wording::{
     charge_label, describe_calculation, describe_overdue_tariff, describe_total, format_amount,
 };
-use super::{COMMON_TARIFF, Tariffs, to_api_amount, to_api_money, to_api_total};
+use super::{COMMON_TARIFF, Pricing, Tariffs, to_api_amount, to_api_money, to_api_total};
 use crate::assume::{assume_facts, format_assumption};
 use crate::dates::parse_day;
 use crate::early_arrival::{find_last_possible_arrival, is_refused};
@@ -43,6 +44,8 @@ pub struct ChargeRequest<'a> {
     pub language: Language,
     /// Whether the markets are sorted from the lowest total to the highest.
     pub sort_by_total: bool,
+    /// With a cost sheet, each estimate has a price, and its charges follow the sale price.
+    pub pricing: Option<&'a Pricing>,
 }
 
 /// Estimates a car's charges in each market, line by line.
@@ -61,6 +64,7 @@ pub fn estimate_charges<'a>(
             tariffs.exchange_rates(),
             request.today,
             markets.len(),
+            request.pricing,
         )
     };
     let inputs = read_inputs(&car);
@@ -84,7 +88,9 @@ pub fn estimate_charges<'a>(
             language,
             is_importer_assumed: car.is_importer_assumed(),
         };
-        estimates.push(estimator.estimate_market(market));
+        let mut estimate = estimator.estimate_market(market);
+        estimate.price = price_car(&market.market, estimate.likely.as_ref(), estimator.inputs);
+        estimates.push(estimate);
     }
     if request.sort_by_total {
         estimates
@@ -102,9 +108,11 @@ pub fn estimate_charges<'a>(
     let details = estimates
         .iter()
         .filter_map(|estimate| estimate.likely_details.as_ref());
+    let prices = estimates.iter().flat_map(|estimate| &estimate.price);
     let rates_day = tables
         .map(|table| table.day.as_str())
         .chain(details.map(|details| details.cny_rates_day.as_str()))
+        .chain(prices.map(|price| price.rates_day.as_str()))
         .filter(|day| !day.is_empty())
         .min();
     let is_old = rates_day

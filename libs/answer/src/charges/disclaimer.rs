@@ -1,6 +1,6 @@
 //! The disclaimer below the amounts. It calls them estimates, and names the day of the exchange rates.
 
-use tongguan_api::common::v1::{CarAnswer, ChargeSummary};
+use tongguan_api::common::v1::{CarAnswer, ChargeSummary, LandedPrice, MarketAnswer};
 use tongguan_language::{Language, text};
 
 use crate::{Verdict, format_day};
@@ -11,10 +11,12 @@ pub(crate) fn format_charge_disclaimer<'a>(
     language: Language,
 ) -> Option<String> {
     let summaries = || answers.clone().flat_map(list_summaries);
+    let prices = || answers.clone().flat_map(list_prices);
 
-    let has_amount = summaries().any(|summary| {
-        summary.total.is_some() || summary.largest.iter().any(|charge| charge.amount.is_some())
-    });
+    let has_amount = prices().any(|price| price.fob.is_some())
+        || summaries().any(|summary| {
+            summary.total.is_some() || summary.largest.iter().any(|charge| charge.amount.is_some())
+        });
     let rates_day = summaries()
         .flat_map(|summary| {
             let details = summary.likely_details.as_ref();
@@ -23,6 +25,7 @@ pub(crate) fn format_charge_disclaimer<'a>(
                 details.map_or("", |details| &details.cny_rates_day),
             ]
         })
+        .chain(prices().map(|price| price.rates_day.as_str()))
         .filter(|day| !day.is_empty())
         .min();
 
@@ -33,15 +36,23 @@ pub(crate) fn format_charge_disclaimer<'a>(
 /// True if an amount of the answer rests on exchange rates that were old when the car was judged.
 pub fn uses_old_rates(answer: &CarAnswer) -> bool {
     list_summaries(answer).any(|summary| summary.old_exchange_rates)
+        || list_prices(answer).any(|price| price.old_exchange_rates)
 }
 
 fn list_summaries(answer: &CarAnswer) -> impl Iterator<Item = &ChargeSummary> {
+    list_open_markets(answer).flat_map(|market| &market.charges)
+}
+
+fn list_prices(answer: &CarAnswer) -> impl Iterator<Item = &LandedPrice> {
+    list_open_markets(answer).flat_map(|market| &market.price)
+}
+
+fn list_open_markets(answer: &CarAnswer) -> impl Iterator<Item = &MarketAnswer> {
     answer
         .markets
         .iter()
         .chain(&answer.private_buyer)
         .filter(|market| !Verdict::of(market).is_refusal())
-        .filter_map(|market| market.charges.as_ref())
 }
 
 pub(super) fn describe_disclaimer(

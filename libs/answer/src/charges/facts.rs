@@ -9,7 +9,7 @@ use tongguan_charges::{
 };
 use tongguan_rules::{Fact, Facts, Kind, Pack, day};
 
-use super::Tariffs;
+use super::{Pricing, Tariffs};
 
 use crate::assume::{CarWithAssumptions, known_set_members};
 use crate::dates::add_days;
@@ -30,6 +30,8 @@ pub(crate) struct ChargeInputs<'a> {
     is_single_market: bool,
     pub(super) rates: Cow<'a, Rates>,
     pub(super) today: Date,
+    /// With a cost sheet, the charges follow the sale price.
+    pub(super) pricing: Option<&'a Pricing>,
 }
 
 impl<'a> ChargeInputs<'a> {
@@ -41,6 +43,7 @@ impl<'a> ChargeInputs<'a> {
         loaded_rates: &'a Rates,
         today: Date,
         market_count: usize,
+        pricing: Option<&'a Pricing>,
     ) -> Self {
         let facts = &car.facts;
 
@@ -55,6 +58,7 @@ impl<'a> ChargeInputs<'a> {
             is_single_market: market_count == 1,
             rates: with_stated_rates(facts, loaded_rates, today),
             today,
+            pricing,
         }
     }
 
@@ -68,6 +72,15 @@ impl<'a> ChargeInputs<'a> {
 
     pub(crate) fn declared_on(&self) -> Date {
         self.car.declared_on
+    }
+
+    /// The car with the price and the freight of its listing.
+    pub(super) fn listed_car(&self) -> &Car {
+        &self.car
+    }
+
+    pub(super) fn price_includes_freight(&self) -> bool {
+        price_includes_freight(self.facts)
     }
 
     /// True for a truck, a bus or a trailer.
@@ -126,22 +139,33 @@ impl<'a> ChargeInputs<'a> {
         is_stated && !markets.iter().any(counts_for)
     }
 
-    /// The car with the list price and the customs value that count for a market, whose own currency is `local`.
+    /// The car with the prices and the customs value that count for a market, whose own currency is `local`.
     pub(super) fn car_for_market(&self, market: &str, local: Option<Currency>) -> Cow<'_, Car> {
         let currency = self.assessed_currency_in(market, local);
         let read_assessed = |fact| read_money(self.facts, fact, currency?);
         let list_price = read_assessed(Fact::ListPrice);
         let customs_value = read_assessed(Fact::CustomsValue);
 
-        if list_price.or(customs_value).is_none() {
-            return Cow::Borrowed(&self.car);
+        let mut car = Cow::Borrowed(&self.car);
+        if list_price.or(customs_value).is_some() {
+            car.to_mut().list_price = list_price;
+            car.to_mut().customs_value = customs_value;
         }
-        Cow::Owned(Car {
-            list_price,
-            customs_value,
-            ..self.car.clone()
-        })
+
+        // Without an offer the price is unknown: charges on the purchase price would reveal it to the buyer.
+        if let Some(pricing) = self.pricing {
+            let offer = pricing.make_offer(market, self).ok();
+            car.to_mut().price = offer.as_ref().map(|offer| offer.fob);
+            car.to_mut().freight = offer.and_then(|offer| offer.freight);
+        }
+        car
     }
+}
+
+fn price_includes_freight(facts: &Facts) -> bool {
+    facts
+        .word(Fact::Incoterm)
+        .is_some_and(|term| FREIGHT_PAID.contains(&term))
 }
 
 /// The rates among the facts, followed by the loaded ones.
@@ -218,10 +242,7 @@ fn read_car(facts: &Facts, today: Date) -> Car {
 
     let mut price = read_money(facts, Fact::Price, currency);
     let mut freight = read_money(facts, Fact::Freight, currency);
-    let price_includes_freight = facts
-        .word(Fact::Incoterm)
-        .is_some_and(|term| FREIGHT_PAID.contains(&term));
-    if price_includes_freight {
+    if price_includes_freight(facts) {
         let included_freight = freight.get_or_insert(Money {
             amount: Decimal::ZERO,
             currency,

@@ -1,16 +1,15 @@
 //! The charges in the short answer: one total and its largest line.
 
 use tongguan_api::common::v1::{self as api, Charge, ChargeBasis, ChargeSummary, MarketAnswer};
-use tongguan_charges::{
-    Car, CarFact, Currency, Decimal, Estimate, Money, RateTable, Rates, Tariff,
-};
+use tongguan_charges::{Car, CarFact, Currency, Decimal, Estimate, RateTable, Rates, Tariff};
 use tongguan_language::{Language, text};
 use tongguan_rules::{Fact, Facts, Otherwise, Pack, Rule, decide};
 
 use super::facts::{ChargeInputs, to_schema_fact};
 use super::likely::{add_likely_total, ask_for_facts, render_likely_details};
+use super::price::price_car;
 use super::wording::{charge_label, describe_total, format_amount};
-use super::{Tariffs, to_api_money, to_api_total};
+use super::{Tariffs, parse_money, to_api_money, to_api_total};
 use crate::codes::{TARIFF_OVERDUE, remark_with_value};
 
 /// The most charges that a summary names without an amount.
@@ -18,7 +17,7 @@ const MAX_NAMED_CHARGES: usize = 3;
 /// The facts that describe a vehicle's drive.
 const DRIVE_FACTS: [Fact; 4] = [Fact::Powertrain, Fact::Fuel, Fact::EngineCc, Fact::PowerKw];
 
-/// Adds a vehicle's charges to the answer of a market, with a remark if their tariff is overdue for review.
+/// Adds a vehicle's charges and its price to the answer of a market, with a remark if the tariff is overdue for review.
 pub(crate) fn add_charge_summary(
     answer: &mut MarketAnswer,
     market: &Pack,
@@ -42,6 +41,12 @@ pub(crate) fn add_charge_summary(
     } else {
         answer.charges = summarize_without_amounts(market, inputs, tariff.is_some());
     }
+
+    let likely = answer
+        .charges
+        .as_ref()
+        .and_then(|charges| charges.likely.as_ref());
+    answer.price = price_car(&market.market, likely, inputs);
 }
 
 /// Warns that charges are not estimated, and names those that the market's rules mention. `None` for a passenger car in a
@@ -221,13 +226,7 @@ pub(super) fn rank_by_charges(
     total: Option<&api::Amount>,
     rates: &Rates,
 ) -> (bool, bool, Option<Decimal>) {
-    let in_yuan = total.and_then(|total| {
-        let money = Money {
-            amount: total.value.parse().ok()?,
-            currency: total.currency.parse().ok()?,
-        };
-        rates.convert(money, Currency::CNY)
-    });
+    let in_yuan = total.and_then(|total| rates.convert(parse_money(total)?, Currency::CNY));
     let is_lower_limit = total.is_none_or(|total| total.at_least);
 
     (in_yuan.is_none(), is_lower_limit, in_yuan)

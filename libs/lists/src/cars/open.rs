@@ -1,7 +1,6 @@
 //! Detects the format of a file, and finds the first of its cars.
 
 use std::collections::{BTreeMap, HashMap, VecDeque};
-use std::io::Read as _;
 use std::path::Path;
 use std::sync::Arc;
 
@@ -22,15 +21,13 @@ use crate::error::ListError;
 use crate::formats::file_format::FileFormat;
 use crate::formats::input::{ListSource, TextStatistics};
 use crate::formats::record_reader::RecordReader;
-use crate::formats::records::{HEAD_RECORDS, Record};
+use crate::formats::records::{DELIMITERS, HEAD_RECORDS, Record};
 use crate::formats::workbook::{self, Comments, Sheet};
 use crate::limits::{MAX_COLUMNS, MAX_ROWS};
 use crate::notes::ListNotes;
 
 /// Number of cars that are read in advance to detect the order of day and month and the decimal mark.
 const SAMPLE_CARS: usize = 1_000;
-/// Separators of cells, the most common first.
-const DELIMITERS: [u8; 4] = [b',', b';', b'\t', b'|'];
 
 impl List {
     /// Opens the list of a file.
@@ -639,13 +636,5 @@ fn read_list_defaults(
 
 /// Reads a text file in any encoding that lists may have.
 pub fn read_text(path: &Path) -> Result<String, ListError> {
-    let input = ListSource::Path(path.to_owned());
-    input.check_size()?;
-    let statistics = input.detect_encoding_and_count_lines(is_known_heading)?;
-
-    let mut text = String::new();
-    input
-        .open_decoded(statistics.encoding)?
-        .read_to_string(&mut text)?;
-    Ok(text)
+    ListSource::Path(path.to_owned()).read_text(is_known_heading)
 }

@@ -70,6 +70,17 @@ impl ListSource {
             .build(self.open()?))
     }
 
+    /// The whole text, in whichever encoding it is saved.
+    pub(crate) fn read_text(&self, is_heading: fn(&str) -> bool) -> Result<String, ListError> {
+        self.check_size()?;
+        let statistics = self.detect_encoding_and_count_lines(is_heading)?;
+
+        let mut text = String::new();
+        self.open_decoded(statistics.encoding)?
+            .read_to_string(&mut text)?;
+        Ok(text)
+    }
+
     /// Reads the whole text once to detect its encoding and to count its lines. Fails for UTF-8 with a few invalid bytes.
     pub(crate) fn detect_encoding_and_count_lines(
         &self,

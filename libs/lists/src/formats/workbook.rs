@@ -54,6 +54,11 @@ pub(crate) fn read_sheets(input: &ListSource, format: FileFormat) -> Result<Vec<
         .unwrap_or_else(|_| Err(damaged_workbook_error("it is damaged")))
 }
 
+/// True if a compressed workbook has more than `max_bytes` when it is unpacked.
+pub(crate) fn unpacks_to_more_than(input: &ListSource, max_bytes: u64) -> bool {
+    matches!(Package::open(input, max_bytes), Err(ListError::Unpacked))
+}
+
 fn convert_sheets(input: &ListSource, format: FileFormat) -> Result<Vec<Sheet>, ListError> {
     if format == FileFormat::Ole {
         return read_xls(input);

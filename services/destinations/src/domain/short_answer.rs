@@ -2,7 +2,7 @@
 
 use time::Date;
 use tongguan_answer::{
-    CarAnswer, Language, VinFacts, judge_car_with_charges, render_answer, shorten_to_size_limit,
+    CarAnswer, CarJudge, Language, Pricing, VinFacts, render_answer, shorten_to_size_limit,
 };
 use tongguan_rules::{Facts, Pack};
 use tongguan_vocabulary::{CN_EXPORT, Vin};
@@ -35,7 +35,24 @@ impl Catalogue {
         today: Date,
         language: Language,
     ) -> CarAnswer {
-        let answer = self.short_answer_in_codes(facts, vin, markets, today);
+        self.priced_answer(facts, vin, markets, today, language, None)
+    }
+
+    /// Like [`Self::unabridged_answer`], with the prices of a cost sheet if there is one.
+    pub fn priced_answer(
+        &self,
+        facts: &Facts,
+        vin: Option<&Vin>,
+        markets: &[String],
+        today: Date,
+        language: Language,
+        pricing: Option<&Pricing>,
+    ) -> CarAnswer {
+        let judge = CarJudge {
+            pricing,
+            ..self.build_judge(markets, today)
+        };
+        let answer = judge.judge(facts, VinFacts::from_vin(vin, facts, today));
 
         render_answer(answer, language, |market, _| self.find_pack(market))
     }
@@ -48,17 +65,19 @@ impl Catalogue {
         markets: &[String],
         today: Date,
     ) -> CarAnswer {
-        let vin_facts = VinFacts::from_vin(vin, facts, today);
-        let china = self.find_pack(CN_EXPORT);
+        self.build_judge(markets, today)
+            .judge(facts, VinFacts::from_vin(vin, facts, today))
+    }
 
-        judge_car_with_charges(
-            china,
-            self.destination_packs(markets),
-            facts,
-            vin_facts,
+    fn build_judge<'a>(&'a self, markets: &'a [String], today: Date) -> CarJudge<'a> {
+        CarJudge {
+            china_export_pack: self.find_pack(CN_EXPORT),
+            markets: self.destination_packs(markets).collect(),
             today,
-            self,
-        )
+            tariffs: Some(self),
+            pricing: None,
+            cache: None,
+        }
     }
 
     /// The packs of the requested markets, without China's export rules and unknown codes.

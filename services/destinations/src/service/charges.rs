@@ -71,6 +71,7 @@ impl Service {
             today: self.world.clock.today_in_china(),
             language: request.language,
             sort_by_total: request.sort_by_total,
+            pricing: None,
         };
 
         Ok(estimate_charges(markets, &tariffs, charge_request))

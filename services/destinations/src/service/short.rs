@@ -124,6 +124,7 @@ impl Service {
             markets: markets.collect(),
             today,
             tariffs: self.config.charges_in_answers.then_some(tariffs),
+            pricing: None,
             cache: Some(&self.recent_answers),
         };
         let mut answer = judge.judge(facts, vin_facts);

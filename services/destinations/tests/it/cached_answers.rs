@@ -17,6 +17,7 @@ fn assert_same_answer(cache: &AnswerCache, facts: &Facts, vin: VinFacts<'_>) {
         markets: MARKETS.map(find_pack).into(),
         today: TODAY,
         tariffs: None,
+        pricing: None,
         cache: None,
     };
     let fresh_answer = judge.judge(facts, vin);

@@ -39,6 +39,7 @@ fn estimate_in(market: &str, changes: &Value) -> ChargeEstimate {
         today: TODAY,
         language: Language::English,
         sort_by_total: false,
+        pricing: None,
     };
 
     estimate_charges(

@@ -23,6 +23,7 @@ mod matrix;
 mod missing;
 mod mutations;
 mod packs;
+mod prices;
 mod publishing;
 mod released;
 mod scheduled;

@@ -198,6 +198,7 @@ pub(super) async fn serve_results_workbook(
         headings: list.headings,
         notes,
         cars,
+        price_view: None,
     };
     let write_workbook = move || {
         let _permit = permit;

@@ -1,8 +1,10 @@
 //! `tongguan check`: checks whether a car may go to a market, from a file here or from a VIN at a running suite.
 
 mod charges;
+mod costs;
 mod facts_file;
 mod list;
+mod local;
 mod remote;
 mod remote_charges;
 mod result_file;
@@ -14,8 +16,8 @@ use std::path::{Path, PathBuf};
 use clap::Args;
 use time::Date;
 use tongguan_answer::{
-    AnswerOrder, CarAnswer, Estimates, format_for_terminal, format_with_explanation, is_refused,
-    shorten_to_size_limit, uses_old_rates, words,
+    AnswerOrder, CarAnswer, Estimates, format_for_seller, format_for_terminal,
+    format_with_explanation, is_refused, shorten_to_size_limit, uses_old_rates, words,
 };
 use tongguan_destinations::Catalogue;
 use tongguan_language::{Language, text};
@@ -23,7 +25,9 @@ use tongguan_rules::{Fact, Facts};
 use tongguan_vocabulary::{CN_EXPORT, Clock, Vin, parse_day};
 
 use self::charges::ChargeArgs;
+use self::costs::CostArgs;
 pub(super) use self::list::{CarFacts, read_car_facts};
+use self::local::LocalJudge;
 use self::result_file::WorkbookArgs;
 use self::verdicts::MarketVerdict;
 use super::language::LanguageArgs;
@@ -71,6 +75,8 @@ pub(super) struct CheckArgs {
     #[command(flatten)]
     charge_args: ChargeArgs,
     #[command(flatten)]
+    cost_args: CostArgs,
+    #[command(flatten)]
     list_args: ListArgs,
     #[command(flatten)]
     bundle_args: super::rules::BundleArgs,
@@ -92,15 +98,23 @@ impl CheckArgs {
             super::rates::read_saved_rates(&settings.rates_folder(), self.language_args.language()),
             self.today(),
         )?;
+        let language = self.language_args.language();
+        let pricing = self.cost_args.read_pricing(language)?;
         let path = Path::new(&self.car);
 
         if path.is_file() {
             super::rules::ensure_markets_have_rules(catalogue, &self.requested_markets(catalogue))?;
+            let judge = LocalJudge {
+                catalogue,
+                pricing,
+                today: self.today(),
+                language,
+            };
             if is_car_list(path) {
-                return self.check_list(path, catalogue);
+                return self.check_list(path, &judge);
             }
             self.validate_single_car_options()?;
-            return self.check_facts_file(path, catalogue);
+            return self.check_facts_file(path, &judge);
         }
 
         let car = &self.car;
@@ -115,6 +129,11 @@ impl CheckArgs {
             ));
         }
 
+        if pricing.is_some() {
+            return Err(CommandError::Input(
+                "--costs needs a file of cars".to_owned(),
+            ));
+        }
         if self.on.is_some() {
             return Err(CommandError::Input(
                 "a running suite answers for its own day; with a VIN, state the planned days with --facts instead of --on".to_owned(),
@@ -150,21 +169,22 @@ impl CheckArgs {
     }
 
     /// Checks the car of a file of facts with the packs of this binary.
-    fn check_facts_file(&self, path: &Path, catalogue: &Catalogue) -> Result<(), CommandError> {
-        let language = self.language_args.language();
+    fn check_facts_file(&self, path: &Path, judge: &LocalJudge<'_>) -> Result<(), CommandError> {
+        let LocalJudge {
+            catalogue,
+            language,
+            ..
+        } = *judge;
         let facts = facts_file::read_facts_file(path, language)?;
         let markets = self.requested_markets(catalogue);
 
-        let today = self.today();
-        let mut answer = catalogue.unabridged_answer(&facts, None, &markets, today, language);
+        let mut answer = judge.answer(&facts, None, &markets);
         let mut verdicts = verdicts::evaluate_markets(catalogue, &facts, &markets);
         self.sort_markets(&mut answer);
         if self.charge_args.order().is_some() {
             verdicts::sort_in_order_of_answer(&mut verdicts, &answer);
         }
-        let estimate = || {
-            charges::estimate_charges_per_market(catalogue, &facts, None, &answer, today, language)
-        };
+        let estimate = || judge.estimate(&facts, None, &answer);
 
         if self.json {
             let estimates = estimate();
@@ -221,6 +241,7 @@ impl CheckArgs {
         } else {
             format_for_terminal(answer, language)
         });
+        output::print(&format_for_seller(answer, language));
     }
 
     /// The hints are for the seller alone, so they are no part of the answer.
@@ -230,6 +251,9 @@ impl CheckArgs {
 
         if !self.why {
             hints.push(text!(language, "cli-check-see-why"));
+        }
+        if self.cost_args.is_for_buyer() {
+            hints.push(text!(language, "costs-see-seller"));
         }
         if answers.into_iter().any(uses_old_rates) && !self.charge_args.has_rate_files() {
             hints.push(text!(language, "cli-rates-update-hint"));

@@ -34,6 +34,7 @@ impl ReportFormatter<'_> {
         } else {
             self.tabulate_markets(shown)
         };
+        text += &self.tabulate_prices(shown);
         text += &self.wrap_paragraphs(&list_caveats(cars.iter().map(|car| car.answer), language));
 
         if cars.len() > shown.len() {

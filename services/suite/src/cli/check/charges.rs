@@ -5,15 +5,11 @@ use std::path::PathBuf;
 use clap::{Args, ValueEnum};
 use serde_json::{Value, json};
 use time::Date;
-use tongguan_answer::{
-    AnswerOrder, CarAnswer, ChargeRequest, Estimates, MarketAnswer, VinFacts, estimate_charges,
-};
+use tongguan_answer::{AnswerOrder, MarketAnswer};
 use tongguan_api::destinations::v1::ChargeEstimate;
 use tongguan_charges::Rates;
 use tongguan_destinations::Catalogue;
-use tongguan_language::Language;
 use tongguan_rules::{Fact, Facts};
-use tongguan_vocabulary::Vin;
 
 use crate::cli::CommandError;
 use crate::cli::rates::read_rate_file;
@@ -93,47 +89,6 @@ impl ChargeArgs {
     }
 }
 
-/// Estimates each line of the charges, for the markets in which the answer has any.
-pub(super) fn estimate_charges_per_market(
-    catalogue: &Catalogue,
-    facts: &Facts,
-    vin: Option<&Vin>,
-    answer: &CarAnswer,
-    today: Date,
-    language: Language,
-) -> Estimates {
-    let estimate = |facts: &Facts, markets: &[MarketAnswer]| {
-        if markets_with_charges(markets).next().is_none() {
-            return Vec::new();
-        }
-
-        // All markets are asked for, because their number decides whether an assessed value counts.
-        let packs = answer
-            .markets
-            .iter()
-            .filter_map(|market| catalogue.find(&market.market))
-            .map(AsRef::as_ref);
-        let request = ChargeRequest {
-            facts,
-            vin: VinFacts::from_vin(vin, facts, today),
-            today,
-            language,
-            sort_by_total: false,
-        };
-
-        let mut estimates = estimate_charges(packs, catalogue, request).estimates;
-        estimates.retain(|estimate| {
-            markets_with_charges(markets).any(|market| market.market == estimate.market)
-        });
-        estimates
-    };
-
-    Estimates {
-        main: estimate(facts, &answer.markets),
-        private: estimate(&with_private_importer(facts), &answer.private_buyer),
-    }
-}
-
 pub(super) fn with_private_importer(facts: &Facts) -> Facts {
     let mut private = facts.clone();
     let _always_valid = private.set_text(Fact::ImporterKind, "individual");
@@ -160,8 +115,10 @@ pub(super) fn add_estimates_to_json(market_objects: &mut [Value], estimates: &[C
 mod tests {
     use time::macros::date;
     use tongguan_answer::format_with_explanation;
+    use tongguan_language::Language;
 
     use super::*;
+    use crate::cli::check::local::LocalJudge;
 
     const TODAY: Date = date!(2026 - 10 - 01);
 
@@ -188,10 +145,16 @@ mod tests {
             .unwrap();
         let markets: Vec<String> = markets.iter().map(ToString::to_string).collect();
 
-        let mut answer = catalogue.unabridged_answer(&facts, None, &markets, TODAY, language);
+        let judge = LocalJudge {
+            catalogue: &catalogue,
+            pricing: None,
+            today: TODAY,
+            language,
+        };
+
+        let mut answer = judge.answer(&facts, None, &markets);
         AnswerOrder::Charges.sort_markets(&mut answer);
-        let estimates =
-            estimate_charges_per_market(&catalogue, &facts, None, &answer, TODAY, language);
+        let estimates = judge.estimate(&facts, None, &answer);
         format_with_explanation(&answer, &estimates, language)
     }
 

@@ -5,13 +5,13 @@ use std::path::Path;
 use serde_json::{Value, json};
 use time::Date;
 use tongguan_answer::{CarAnswer, Estimates, is_refused, shorten_to_size_limit};
-use tongguan_destinations::Catalogue;
 use tongguan_language::{Language, text};
-use tongguan_lists::{List, ListError, Listing, Options, ReadPlan};
+use tongguan_lists::{DerivedFact, List, ListError, Listing, Options, ReadPlan};
 use tongguan_results::{AnsweredCar, AnsweredList, answers_workbook};
 use tongguan_rules::Facts;
 use tongguan_vocabulary::{Clock, Vin};
 
+use super::local::LocalJudge;
 use super::{CheckArgs, CommandError, charges, succeed_if, verdicts};
 use crate::cli::list_args::{describe_list_error, describe_proposals};
 use crate::cli::row_messages::RowMessages;
@@ -76,9 +76,8 @@ struct ListingWithCells {
 /// The state of one run over a list.
 struct ListCheckRun<'a> {
     check: &'a CheckArgs,
-    catalogue: &'a Catalogue,
+    judge: &'a LocalJudge<'a>,
     markets: Vec<String>,
-    today: Date,
     language: Language,
     /// True if each car is printed with its full answer.
     prints_cars: bool,
@@ -93,17 +92,20 @@ impl CheckArgs {
     pub(super) fn check_list(
         &self,
         path: &Path,
-        catalogue: &Catalogue,
+        judge: &LocalJudge<'_>,
     ) -> Result<(), CommandError> {
         self.result_args.validate_output_path(path)?;
+        if let Some(cost_sheet) = self.cost_args.path() {
+            self.result_args.validate_output_path(cost_sheet)?;
+        }
         let options = self
             .list_args
             .to_read_options(Some(self.language_args.language()))?;
-        let today = self.today();
 
         // The whole list is read first, so that a damaged file is refused before any answer is printed.
         let mut list = open_list(path, &options)?;
-        let cars = read_listings_with_cells(&mut list, today).map_err(list_error_mapper(path))?;
+        let cars =
+            read_listings_with_cells(&mut list, judge.today).map_err(list_error_mapper(path))?;
         if cars.is_empty() {
             return Err(CommandError::file_error_mapper(path)("the list has no car"));
         }
@@ -114,9 +116,8 @@ impl CheckArgs {
         let total = cars.len();
         let mut run = ListCheckRun {
             check: self,
-            catalogue,
-            markets: self.requested_markets(catalogue),
-            today,
+            judge,
+            markets: self.requested_markets(judge.catalogue),
             language: self.language_args.language(),
             prints_cars: !self.json && (self.all || self.why || total == 1),
             answered: 0,
@@ -130,6 +131,7 @@ impl CheckArgs {
             headings: list.headings().to_vec(),
             notes: list.notes(),
             cars,
+            price_view: self.cost_args.view(),
         };
         run.print_notes(path, &list, &answers.notes);
         if !self.json && total > 1 {
@@ -153,15 +155,24 @@ impl CheckArgs {
     /// Writes the workbook. If the user did not ask for it by name, a failure does not change the exit code.
     fn write_workbook(&self, list: &Path, answers: &AnsweredList) -> Result<(), CommandError> {
         let language = self.language_args.language();
+        let is_for_buyer = self.cost_args.is_for_buyer();
+        let name_suffix = if is_for_buyer { "prices" } else { "answers" };
         let written = answers_workbook(answers, language)
             .map_err(std::io::Error::other)
-            .and_then(|workbook| self.result_args.write_workbook(list, &workbook));
+            .and_then(|workbook| {
+                self.result_args
+                    .write_workbook(list, name_suffix, &workbook)
+            });
 
         match written {
             Ok(_) if self.json => {}
             Ok(path) => {
                 let path = path.display().to_string();
-                output::print_line(&text!(language, "cli-check-workbook-written", path = path));
+                output::print_line(&if is_for_buyer {
+                    text!(language, "costs-buyer-workbook-written", path = path)
+                } else {
+                    text!(language, "cli-check-workbook-written", path = path)
+                });
             }
             Err(error) => {
                 let message = format!(
@@ -253,17 +264,11 @@ impl ListCheckRun<'_> {
 
         let markets = self.markets_for_listing(listing);
         let vin: Option<Vin> = listing.vin.parse().ok();
-        let answer = self.catalogue.unabridged_answer(
-            &facts,
-            vin.as_ref(),
-            &markets,
-            self.today,
-            self.language,
-        );
+        let answer = self.judge.answer(&facts, vin.as_ref(), &markets);
 
         self.has_prohibited_car = self.has_prohibited_car
             || is_refused(&answer)
-            || verdicts::is_prohibited_by_any_pack(self.catalogue, &facts, &markets);
+            || verdicts::is_prohibited_by_any_pack(self.judge.catalogue, &facts, &markets);
 
         // Only the printed copy is sorted. The returned answer keeps the order of the request, which the workbook's columns
         // follow.
@@ -283,14 +288,7 @@ impl ListCheckRun<'_> {
 
     fn estimate_charges(&self, listing: &Listing, facts: &Facts, answer: &CarAnswer) -> Estimates {
         let vin: Option<Vin> = listing.vin.parse().ok();
-        charges::estimate_charges_per_market(
-            self.catalogue,
-            facts,
-            vin.as_ref(),
-            answer,
-            self.today,
-            self.language,
-        )
+        self.judge.estimate(facts, vin.as_ref(), answer)
     }
 
     /// The requested markets, followed by the car's own destination. A destination without rules is left out and noted.
@@ -298,7 +296,7 @@ impl ListCheckRun<'_> {
         let mut markets = self.markets.clone();
 
         match &listing.destination {
-            Some(destination) if self.catalogue.find(destination).is_none() => {
+            Some(destination) if self.judge.catalogue.find(destination).is_none() => {
                 let note = text!(self.language, "cli-check-no-rules", market = destination);
                 self.notes.add(listing.line, &note);
             }
@@ -324,7 +322,7 @@ impl ListCheckRun<'_> {
         } else {
             &self.markets
         };
-        let verdicts = verdicts::evaluate_markets(self.catalogue, facts, markets);
+        let verdicts = verdicts::evaluate_markets(self.judge.catalogue, facts, markets);
         let mut answers = verdicts::verdicts_to_json(&verdicts, answer);
         // The answer has the summary of the charges. All their lines would multiply the output of a long list.
         if self.check.why {
@@ -334,22 +332,16 @@ impl ListCheckRun<'_> {
             );
         }
 
-        let notes = to_strings(&listing.notes);
-        let derived: Vec<Value> = listing
-            .derived
-            .iter()
-            .map(|derived| {
-                json!({
-                    "fact": derived.fact, "value": derived.value, "column": derived.column,
-                    "explanation": derived.explanation,
-                })
-            })
-            .collect();
-        let car = json!({
+        let mut car = json!({
             "line": listing.line, "vin": listing.vin, "key": listing.key, "name": listing.name,
             "answers": answers, "answer": answer,
-            "facts": listing.facts, "derived": derived, "notes": notes,
         });
+        // What was read from the cells includes the purchase price.
+        if !self.check.cost_args.is_for_buyer() {
+            car["facts"] = json!(listing.facts);
+            car["derived"] = listing.derived.iter().map(derived_fact_to_json).collect();
+            car["notes"] = json!(to_strings(&listing.notes));
+        }
 
         let separator = if self.answered == 0 { "" } else { "," };
         let indented = format!("\n{car:#}").replace('\n', "\n  ");
@@ -376,7 +368,7 @@ impl ListCheckRun<'_> {
             self.estimate_charges(listing, facts, answer)
         });
 
-        if self.check.why && !listing.derived.is_empty() {
+        if self.check.why && !self.check.cost_args.is_for_buyer() && !listing.derived.is_empty() {
             output::print_line(text!(self.language, "cli-check-derived"));
             for derived in &listing.derived {
                 output::print_line(&format!("  - {derived}"));
@@ -436,7 +428,7 @@ impl ListCheckRun<'_> {
         let formatter = ReportFormatter {
             language: self.language,
             columns: output::terminal_width(),
-            catalogue: self.catalogue,
+            catalogue: self.judge.catalogue,
         };
 
         output::print(&formatter.summarise_listings(&listings, cars.len() - listings.len()));
@@ -444,6 +436,13 @@ impl ListCheckRun<'_> {
             output::print_line(&formatter.tabulate_listings(&listings));
         }
     }
+}
+
+fn derived_fact_to_json(derived: &DerivedFact) -> Value {
+    json!({
+        "fact": derived.fact, "value": derived.value, "column": derived.column,
+        "explanation": derived.explanation,
+    })
 }
 
 /// The user's own reference for the car; `None` if the reader fell back on the VIN or the line.

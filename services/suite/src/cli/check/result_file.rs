@@ -16,6 +16,8 @@ const MAX_NAMES: u32 = 1_000;
 pub(super) struct WorkbookArgs {
     /// With a list: workbook (.xlsx) for your rows with their answers; by default LIST-answers.xlsx in the current folder.
     ///
+    /// With --costs and without --seller, it has only the prices, and is called LIST-prices.xlsx.
+    ///
     /// An existing file is kept: the default name gets a number, and a file that you name needs --overwrite. With --json, a
     /// workbook is written only if you name it.
     #[arg(long, value_name = "FILE")]
@@ -40,7 +42,7 @@ impl WorkbookArgs {
     }
 
     /// Refuses a named file that cannot be written, so that the user learns it before a long list is checked.
-    pub(super) fn validate_output_path(&self, list_file: &Path) -> Result<(), CommandError> {
+    pub(super) fn validate_output_path(&self, input_file: &Path) -> Result<(), CommandError> {
         let Some(result) = &self.result else {
             return Ok(());
         };
@@ -52,8 +54,8 @@ impl WorkbookArgs {
             "its folder does not exist"
         } else if !result.exists() {
             return Ok(());
-        } else if fs::canonicalize(result).ok() == fs::canonicalize(list_file).ok() {
-            "--result would overwrite your car list: name another file"
+        } else if fs::canonicalize(result).ok() == fs::canonicalize(input_file).ok() {
+            "--result would overwrite a file that is being read: name another file"
         } else if self.overwrite {
             return Ok(());
         } else {
@@ -62,10 +64,15 @@ impl WorkbookArgs {
         Err(CommandError::file_error_mapper(result)(problem))
     }
 
-    /// Writes the workbook and returns its path.
-    pub(super) fn write_workbook(&self, list_file: &Path, workbook: &[u8]) -> io::Result<PathBuf> {
+    /// Writes the workbook and returns its path. Its default name is that of the list with `name_suffix`.
+    pub(super) fn write_workbook(
+        &self,
+        list_file: &Path,
+        name_suffix: &str,
+        workbook: &[u8],
+    ) -> io::Result<PathBuf> {
         let Some(result) = &self.result else {
-            return write_under_free_name(Path::new(""), list_file, workbook);
+            return write_under_free_name(Path::new(""), list_file, name_suffix, workbook);
         };
 
         if self.overwrite {
@@ -78,13 +85,18 @@ impl WorkbookArgs {
 }
 
 /// Writes `cars-answers.xlsx` for the list `cars.csv`, or `cars-answers-2.xlsx` if that file exists.
-fn write_under_free_name(folder: &Path, list_file: &Path, workbook: &[u8]) -> io::Result<PathBuf> {
+fn write_under_free_name(
+    folder: &Path,
+    list_file: &Path,
+    name_suffix: &str,
+    workbook: &[u8],
+) -> io::Result<PathBuf> {
     let stem = list_file.file_stem().unwrap_or_default().to_string_lossy();
 
     for number in 1..=MAX_NAMES {
         let path = folder.join(match number {
-            1 => format!("{stem}-answers.xlsx"),
-            _ => format!("{stem}-answers-{number}.xlsx"),
+            1 => format!("{stem}-{name_suffix}.xlsx"),
+            _ => format!("{stem}-{name_suffix}-{number}.xlsx"),
         });
         match write_new_file(&path, workbook) {
             Ok(()) => return Ok(path),
@@ -111,8 +123,8 @@ mod tests {
         fs::create_dir(&folder).unwrap();
         let list = Path::new("stock/cars.csv");
 
-        let first = write_under_free_name(&folder, list, b"first").unwrap();
-        let second = write_under_free_name(&folder, list, b"second").unwrap();
+        let first = write_under_free_name(&folder, list, "answers", b"first").unwrap();
+        let second = write_under_free_name(&folder, list, "answers", b"second").unwrap();
 
         assert_eq!(fs::read(&first).unwrap(), b"first");
         assert_eq!(first, folder.join("cars-answers.xlsx"));

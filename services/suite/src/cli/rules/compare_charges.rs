@@ -76,6 +76,7 @@ fn describe_charges(catalogue: &Catalogue, market: &Pack, car: &CarFacts) -> Str
         today,
         language: Language::English,
         sort_by_total: false,
+        pricing: None,
     };
     let estimate = estimate_charges([market], catalogue, request)
         .estimates

@@ -1,0 +1,171 @@
+//! Groups the rows of a cost sheet into routes, and finds the faults that only several rows have together.
+
+use std::collections::{BTreeSet, HashMap};
+
+use tongguan_charges::{Cost, CostBase, CostLine, CostStage, Decimal, Route, RouteTerms};
+use tongguan_language::text;
+
+use super::faults::Faults;
+use super::rows::{Row, RowMarket, Stated};
+use super::words::{BASES, names_margin};
+
+/// One route for each market that a row names, or else a single route for any market.
+pub(super) fn build_routes(rows: &[Row<'_>], faults: &mut Faults) -> Vec<Route> {
+    let markets: BTreeSet<&str> = rows
+        .iter()
+        .filter_map(|row| match &row.market {
+            RowMarket::Only(market) => Some(market.as_str()),
+            _ => None,
+        })
+        .collect();
+
+    if markets.is_empty() {
+        return vec![build_route(None, rows, faults)];
+    }
+    if markets.len() > 1 {
+        require_markets_after_china(rows, faults);
+    }
+    markets
+        .into_iter()
+        .map(|market| build_route(Some(market), rows, faults))
+        .collect()
+}
+
+/// People leave a cell empty for "as above". One route's freight must not be added to every route that way.
+fn require_markets_after_china(rows: &[Row<'_>], faults: &mut Faults) {
+    let unstated = rows.iter().filter(|row| row.market == RowMarket::Unstated);
+
+    for (cell, line) in unstated.flat_map(|row| &row.line) {
+        if line.stage != CostStage::China {
+            faults.add_for_cell(*cell, text!(faults.language, "costs-fault-which-market"));
+        }
+    }
+}
+
+fn build_route(market: Option<&str>, all_rows: &[Row<'_>], faults: &mut Faults) -> Route {
+    let rows: Vec<&Row<'_>> = all_rows
+        .iter()
+        .filter(|row| match &row.market {
+            RowMarket::Only(code) => Some(code.as_str()) == market,
+            RowMarket::All | RowMarket::Unstated => true,
+        })
+        .collect();
+    let lines: Vec<&Stated<'_, CostLine>> = rows.iter().flat_map(|row| &row.line).collect();
+
+    let route = Route {
+        market: market.map(str::to_owned),
+        lines: lines.iter().map(|(_, line)| line.clone()).collect(),
+        terms: read_terms(&rows, faults),
+    };
+
+    check_repeated_lines(&lines, faults);
+    check_shares_of_own_total(&route, &lines, faults);
+    // A faulty line may be the hidden one that keeps the secret.
+    if rows.iter().all(|row| !row.has_faulty_cost) {
+        check_secrecy(&route, &lines, faults);
+    }
+    route
+}
+
+fn read_terms(rows: &[&Row<'_>], faults: &mut Faults) -> RouteTerms {
+    let mut notes: Vec<&str> = Vec::new();
+    for (_, note) in rows.iter().flat_map(|row| &row.note) {
+        if !notes.contains(&note.as_str()) {
+            notes.push(note);
+        }
+    }
+
+    RouteTerms {
+        fob_place: read_term(rows.iter().flat_map(|row| &row.fob_place), faults)
+            .unwrap_or_default(),
+        door_place: read_term(rows.iter().flat_map(|row| &row.door_place), faults)
+            .unwrap_or_default(),
+        currency: read_term(rows.iter().flat_map(|row| &row.quote_currency), faults),
+        valid_until: rows.iter().filter_map(|row| row.valid_until).min(),
+        note: notes.join(" · "),
+    }
+}
+
+/// The one value that the rows of a route state for a term.
+fn read_term<'a, T: Clone + PartialEq + 'a>(
+    mut statements: impl Iterator<Item = &'a Stated<'a, T>>,
+    faults: &mut Faults,
+) -> Option<T> {
+    let (first_cell, first) = statements.next()?;
+
+    for (cell, _) in statements.filter(|(_, value)| value != first) {
+        let reason = text!(
+            faults.language,
+            "costs-fault-other-term",
+            line = first_cell.line
+        );
+        faults.add_for_cell(*cell, &reason);
+    }
+    Some(first.clone())
+}
+
+fn check_repeated_lines(lines: &[&Stated<'_, CostLine>], faults: &mut Faults) {
+    let mut first_lines = HashMap::new();
+
+    for (cell, line) in lines {
+        let key = (line.stage, line.name.to_lowercase());
+        let first = *first_lines.entry(key).or_insert(cell.line);
+        if first != cell.line {
+            let reason = text!(faults.language, "costs-fault-repeated-item", line = first);
+            faults.add_for_cell(*cell, &reason);
+        }
+    }
+}
+
+fn check_shares_of_own_total(route: &Route, lines: &[&Stated<'_, CostLine>], faults: &mut Faults) {
+    let language = faults.language;
+
+    for (stage, total) in [
+        (CostStage::China, CostBase::Fob),
+        (CostStage::Freight, CostBase::Cif),
+    ] {
+        let last_share = lines.iter().rfind(|(_, line)| {
+            line.stage == stage && matches!(line.cost, Cost::Share { base, .. } if base == total)
+        });
+        if let Some((cell, _)) = last_share
+            && route.sum_percentages(stage, total) >= Decimal::ONE_HUNDRED
+        {
+            let base = BASES.list(language, |base| base == total);
+            faults.add(
+                cell.line,
+                text!(language, "costs-fault-whole-price", base = base),
+            );
+        }
+    }
+}
+
+/// Refuses a route whose prices would give the buyer the purchase price or the margin by a subtraction.
+fn check_secrecy(route: &Route, lines: &[&Stated<'_, CostLine>], faults: &mut Faults) {
+    let language = faults.language;
+    let counted_lines_at = |stage| route.lines_at(stage).filter(|line| !is_zero(line));
+
+    let first_shown_in_china = lines
+        .iter()
+        .find(|(_, line)| line.stage == CostStage::China && line.is_shown);
+    if let Some((cell, _)) = first_shown_in_china
+        && counted_lines_at(CostStage::China).all(|line| line.is_shown)
+    {
+        faults.add(cell.line, text!(language, "costs-fault-all-shown"));
+    }
+
+    for (cell, line) in lines {
+        if line.stage != CostStage::China
+            && names_margin(&line.name)
+            && counted_lines_at(line.stage).all(|other| names_margin(&other.name))
+        {
+            faults.add_for_cell(*cell, text!(language, "costs-fault-lone-margin"));
+        }
+    }
+}
+
+fn is_zero(line: &CostLine) -> bool {
+    match line.cost {
+        Cost::Fixed(money) => money.amount.is_zero(),
+        Cost::Share { percent, .. } => percent.is_zero(),
+    }
+}

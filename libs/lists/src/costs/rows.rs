@@ -1,0 +1,286 @@
+//! Reads each row of a cost sheet by itself.
+
+use time::Date;
+use tongguan_charges::{Cost, CostBase, CostLine, CostStage, Currency, Decimal, Money};
+use tongguan_language::{Language, text};
+
+use super::amount::{WrittenAmount, WrittenCurrency, parse_amount, parse_currency};
+use super::faults::{Faults, SheetCell};
+use super::table::Table;
+use super::words::{ALL_MARKETS, BASES, Column, STAGES, names_margin};
+use crate::formats::records::Record;
+use crate::values::fields::find_field;
+use crate::values::kind::FieldKind;
+use crate::values::value::{Value, parse_yes_or_no, read_value};
+
+const MAX_NAME_CHARS: usize = 80;
+const MAX_NOTE_CHARS: usize = 300;
+
+/// The routes to which a row belongs.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(super) enum RowMarket {
+    /// The cell is empty.
+    Unstated,
+    All,
+    Only(String),
+}
+
+/// A value with the cell that states it.
+pub(super) type Stated<'a, T> = (SheetCell<'a>, T);
+
+/// One row: a cost, terms of its route, or both.
+pub(super) struct Row<'a> {
+    pub(super) market: RowMarket,
+    /// The cost, with the cell of its name. `None` if the row has none, or a faulty one.
+    pub(super) line: Option<Stated<'a, CostLine>>,
+    pub(super) has_faulty_cost: bool,
+    pub(super) fob_place: Option<Stated<'a, String>>,
+    pub(super) door_place: Option<Stated<'a, String>>,
+    pub(super) quote_currency: Option<Stated<'a, Currency>>,
+    pub(super) note: Option<Stated<'a, String>>,
+    pub(super) valid_until: Option<Date>,
+}
+
+/// Reads every row and reports its faults. A row whose market is not known is left out.
+pub(super) fn read_rows<'a>(table: &'a Table, faults: &mut Faults) -> Vec<Row<'a>> {
+    if table.records.is_empty() {
+        let fault = text!(faults.language, "costs-fault-no-lines");
+        faults.add(table.first_line(), fault);
+    }
+
+    table
+        .records
+        .iter()
+        .filter_map(|record| {
+            RowReader {
+                table,
+                record,
+                language: faults.language,
+                faults,
+            }
+            .read_row()
+        })
+        .collect()
+}
+
+struct RowReader<'a, 'f> {
+    table: &'a Table,
+    record: &'a Record,
+    language: Language,
+    faults: &'f mut Faults,
+}
+
+impl<'a> RowReader<'a, '_> {
+    fn read_row(mut self) -> Option<Row<'a>> {
+        let market = match self.cell(Column::Market) {
+            Some(cell) => self
+                .faults
+                .check(cell, parse_market(cell.text, self.language)),
+            None => Some(RowMarket::Unstated),
+        };
+
+        let has_cost = [Column::Item, Column::Stage, Column::Amount]
+            .into_iter()
+            .any(|column| self.cell(column).is_some());
+        let line = has_cost.then(|| self.read_cost_line()).flatten();
+
+        let row = Row {
+            market: RowMarket::Unstated,
+            has_faulty_cost: has_cost && line.is_none(),
+            line,
+            fob_place: self.read(Column::FobPlace, parse_name),
+            door_place: self.read(Column::DoorPlace, parse_name),
+            quote_currency: self.read(Column::QuoteCurrency, parse_currency),
+            note: self.read(Column::BuyerNote, parse_note),
+            valid_until: self.read(Column::ValidUntil, parse_day).map(|(_, day)| day),
+        };
+        Some(Row {
+            market: market?,
+            ..row
+        })
+    }
+
+    fn cell(&self, column: Column) -> Option<SheetCell<'a>> {
+        self.table.filled_cell(self.record, column)
+    }
+
+    /// The value of a cell; `None` if it is empty or faulty.
+    fn read<T>(
+        &mut self,
+        column: Column,
+        parse: impl FnOnce(&str, Language) -> Result<T, String>,
+    ) -> Option<Stated<'a, T>> {
+        let cell = self.cell(column)?;
+        let value = self.faults.check(cell, parse(cell.text, self.language))?;
+        Some((cell, value))
+    }
+
+    /// Like [`Self::read`], and an empty cell is a fault.
+    fn require<T>(
+        &mut self,
+        column: Column,
+        parse: impl FnOnce(&str, Language) -> Result<T, String>,
+    ) -> Option<Stated<'a, T>> {
+        let cell = self.table.cell(self.record, column)?;
+        if cell.text.is_empty() {
+            let fault = text!(self.language, "costs-fault-empty", column = cell.heading);
+            self.faults.add(cell.line, fault);
+        }
+        self.read(column, parse)
+    }
+
+    /// Reads every cell of the cost before it gives up, so that all their faults are reported.
+    fn read_cost_line(&mut self) -> Option<Stated<'a, CostLine>> {
+        let name = self.require(Column::Item, parse_name);
+        let stage = self
+            .require(Column::Stage, |text, language| STAGES.parse(text, language))
+            .map(|(_, stage)| stage);
+        let cost = self.read_cost(stage);
+        let is_shown = self.read(Column::BuyerSees, parse_flag);
+
+        let (name_cell, name) = name?;
+        let is_margin = names_margin(&name);
+        let line = CostLine {
+            is_shown: match is_shown {
+                Some((_, is_shown)) => is_shown,
+                None => stage? != CostStage::China && !is_margin,
+            },
+            name,
+            stage: stage?,
+            cost: cost?,
+        };
+
+        let follows_purchase = matches!(
+            line.cost,
+            Cost::Share {
+                base: CostBase::Purchase | CostBase::Cost,
+                ..
+            }
+        );
+        let reason = match line.is_shown {
+            true if is_margin => text!(self.language, "costs-fault-shown-margin"),
+            true if follows_purchase => text!(self.language, "costs-fault-shown-share"),
+            _ => return Some((name_cell, line)),
+        };
+        self.faults.add_for_cell(name_cell, reason);
+        None
+    }
+
+    fn read_cost(&mut self, stage: Option<CostStage>) -> Option<Cost> {
+        // Some sheets have the sign of a share in the column of currencies.
+        let counts_percent = self
+            .cell(Column::Currency)
+            .is_some_and(|cell| matches!(cell.text, "%" | "％"));
+        let amount = self.require(Column::Amount, |text, language| {
+            parse_amount(text, counts_percent, language)
+        });
+        let base = self.read(Column::Base, |text, language| BASES.parse(text, language));
+        let currency = if counts_percent {
+            None
+        } else {
+            self.read(Column::Currency, parse_currency)
+        };
+
+        match amount? {
+            (cell, WrittenAmount::Percent(percent)) => self.read_share(cell, percent, base, stage?),
+            (cell, WrittenAmount::Sum(amount, written)) => {
+                self.read_fixed_cost(cell, amount, written, currency.map(|(_, code)| code))
+            }
+        }
+    }
+
+    fn read_share(
+        &mut self,
+        amount_cell: SheetCell<'_>,
+        percent: Decimal,
+        base: Option<Stated<'_, CostBase>>,
+        stage: CostStage,
+    ) -> Option<Cost> {
+        let language = self.language;
+        let choices = BASES.list(language, |base| stage.bases().contains(&base));
+
+        match base {
+            Some((_, base)) if stage.bases().contains(&base) => {
+                return Some(Cost::Share { percent, base });
+            }
+            Some((cell, _)) => {
+                let reason = text!(language, "costs-fault-wrong-base", choices = choices);
+                self.faults.add_for_cell(cell, &reason);
+            }
+            None if self.cell(Column::Base).is_none() => {
+                let reason = text!(language, "costs-fault-no-base", choices = choices);
+                self.faults.add_for_cell(amount_cell, &reason);
+            }
+            // The base has a fault of its own.
+            None => {}
+        }
+        None
+    }
+
+    fn read_fixed_cost(
+        &mut self,
+        amount_cell: SheetCell<'_>,
+        amount: Decimal,
+        written: Option<WrittenCurrency>,
+        of_line: Option<Currency>,
+    ) -> Option<Cost> {
+        let language = self.language;
+        let currency = match (written, of_line) {
+            _ if self.cell(Column::Base).is_some() => {
+                Err(text!(language, "costs-fault-no-percent").to_owned())
+            }
+            (Some(written), Some(currency)) if !written.can_mean(currency) => Err(text!(
+                language,
+                "costs-fault-other-currency",
+                currency = currency.as_str()
+            )),
+            (_, Some(currency)) => Ok(currency),
+            // The currency has a fault of its own.
+            (_, None) if self.cell(Column::Currency).is_some() => return None,
+            (Some(written), None) => Ok(written.currency),
+            (None, None) => Err(text!(language, "costs-fault-no-currency").to_owned()),
+        };
+
+        let currency = self.faults.check(amount_cell, currency)?;
+        Some(Cost::Fixed(Money { amount, currency }))
+    }
+}
+
+fn parse_market(text: &str, language: Language) -> Result<RowMarket, String> {
+    if text == "*" || ALL_MARKETS.find(text).is_some() {
+        return Ok(RowMarket::All);
+    }
+
+    let countries = find_field("destination").map_or(FieldKind::Capitals, |field| field.kind);
+    Ok(match read_value(countries, text, language)? {
+        Some(Value::Text(code)) => RowMarket::Only(code),
+        _ => RowMarket::Unstated,
+    })
+}
+
+fn parse_name(text: &str, language: Language) -> Result<String, String> {
+    parse_text(text, MAX_NAME_CHARS, language)
+}
+
+fn parse_note(text: &str, language: Language) -> Result<String, String> {
+    parse_text(text, MAX_NOTE_CHARS, language)
+}
+
+/// A text for one line of an answer.
+fn parse_text(text: &str, max_chars: usize, language: Language) -> Result<String, String> {
+    if text.chars().count() > max_chars {
+        return Err(text!(language, "costs-fault-too-long", count = max_chars));
+    }
+    Ok(text.replace(char::is_control, " "))
+}
+
+fn parse_flag(text: &str, language: Language) -> Result<bool, String> {
+    parse_yes_or_no(text).ok_or_else(|| text!(language, "lists-cell-no-yes-or-no").to_owned())
+}
+
+fn parse_day(text: &str, language: Language) -> Result<Date, String> {
+    match read_value(FieldKind::Date, text, language)? {
+        Some(Value::Date(date)) if date.first() == date.last() => Ok(date.last()),
+        _ => Err(text!(language, "costs-fault-no-day").to_owned()),
+    }
+}

@@ -1,0 +1,173 @@
+//! Cost sheets as sellers save them, and their faults.
+
+use rust_xlsxwriter::{Format, Workbook};
+use tongguan_charges::{Cost, CostBase, CostSheet, Decimal};
+use tongguan_lists::{Language, MAX_COST_SHEET_BYTES, cost_sheet_to_text, parse_cost_sheet};
+
+const ENGLISH: &str = "\
+Market,Item,Stage,Amount,Currency,Of,Buyer sees
+all,A,China,\"12,000\",CNY,,no
+KZ,B,freight,0.35%,,CIF,yes
+RU,C,destination,-1500.50,USD,,yes";
+
+fn read(file: &[u8]) -> Result<CostSheet, Vec<String>> {
+    cost_sheet_to_text(file, Language::English)
+        .and_then(|text| parse_cost_sheet(&text, Language::English))
+        .map_err(|error| error.faults)
+}
+
+/// Asserts that the sheet has exactly these faults, each given by its line and a part of its text.
+fn assert_faults(sheet: &[u8], expected: &[(u64, &str)]) {
+    let faults = read(sheet).unwrap_err();
+
+    assert_eq!(faults.len(), expected.len(), "{faults:#?}");
+    for (line, part) in expected {
+        let is_expected =
+            |fault: &String| fault.starts_with(&format!("line {line}: ")) && fault.contains(part);
+        assert!(faults.iter().any(is_expected), "{line} {part}: {faults:#?}");
+    }
+}
+
+#[test]
+fn each_route_has_its_own_lines_and_those_for_all() {
+    let sheet = read(ENGLISH.as_bytes()).unwrap();
+
+    let lines_of = |market| &sheet.find_route(market).unwrap().lines;
+    let names = ["KZ", "RU"].map(|market| {
+        let names = lines_of(market).iter().map(|line| line.name.as_str());
+        names.collect::<String>()
+    });
+    assert_eq!(names, ["AB", "AC"]);
+    assert_eq!(
+        lines_of("KZ")[1].cost,
+        Cost::Share {
+            percent: Decimal::new(35, 2),
+            base: CostBase::Cif
+        }
+    );
+    assert_eq!(sheet.find_route("AE"), None);
+}
+
+#[test]
+fn chinese_and_russian_sheets_in_old_encodings_mean_the_same() {
+    let chinese = "霍尔果斯线路成本表\n序号,目的国,项目,阶段,金额,基数,买家可见,备注\n\
+        1,全部,A,国内,1.2万元,,否,别告诉客户\n2,哈萨克斯坦,B,运输,0.35％,到岸价,是\n3,俄罗斯,C,目的国,-1500.5美元,,是";
+    let russian = "Страна;Статья;Этап;Сумма;Валюта;База;Видит покупатель\n\
+        все;A;Китай;12 000;юань;;нет\nКазахстан;B;перевозка;0,35;%;CIF;да\nРоссия;C;назначение;-1 500,50;USD;;да";
+
+    for (text, encoding) in [
+        (chinese, encoding_rs::GBK),
+        (russian, encoding_rs::WINDOWS_1251),
+    ] {
+        assert_eq!(read(&encoding.encode(text).0), read(ENGLISH.as_bytes()));
+    }
+}
+
+#[test]
+fn workbook_keeps_its_percentages_and_the_numbers_of_its_rows() {
+    let build = |base: &str| {
+        let mut workbook = Workbook::new();
+        workbook.add_worksheet().write(0, 0, "Contacts").unwrap();
+        let sheet = workbook.add_worksheet();
+        sheet
+            .write_row(2, 0, ["Item", "Stage", "Amount", "Of"])
+            .unwrap();
+        sheet
+            .write_row(6, 0, ["cargo\ninsurance", "freight", "", base])
+            .unwrap();
+        let percent = Format::new().set_num_format("0.00%");
+        sheet.write_with_format(6, 2, 0.0035, &percent).unwrap();
+        workbook.save_to_buffer().unwrap()
+    };
+
+    let typed = "Item,Stage,Amount,Of\ncargo insurance,freight,0.35%,CIF";
+    assert_eq!(
+        read(&build("CIF")).unwrap(),
+        read(typed.as_bytes()).unwrap()
+    );
+    assert_faults(&build("purchase"), &[(7, "allowed: FOB, CIF")]);
+}
+
+#[test]
+fn all_faults_are_reported_at_once_with_their_lines() {
+    let sheet = "\
+# prices of October
+Market,Item,Stage,Amount,Currency,Of,Buyer seen,To,Valid until
+KZ,papers,Chian,lots,UDS,,,Almaty,2026-10
+Atlantis,,China,100,CNY
+
+KZ,margin,China,8%,,,,Astana
+KZ,fee,China,8,CNY,FOB
+KZ,ship,freight,$600,EUR
+KZ,ferry,freight,600
+KZ,broker,destination,100,KZT
+KZ,Broker,destination,200,KZT
+,parking,destination,50,USD
+RU,agent,China,100%,,FOB,,,,stray";
+
+    assert_faults(
+        sheet.as_bytes(),
+        &[
+            (2, "\"Buyer seen\" is not known"),
+            (3, "allowed: China, freight, destination"),
+            (3, "is no number"),
+            (3, "is no currency"),
+            (3, "is no day"),
+            (4, "Atlantis"),
+            (4, "Item is empty"),
+            (6, "share of nothing"),
+            (6, "differs from line 3"),
+            (7, "write it like 8%"),
+            (8, "is not in EUR"),
+            (9, "has no currency"),
+            (11, "already in line 10"),
+            (12, "names no market"),
+            (13, "100% or more"),
+            (13, "under no heading"),
+        ],
+    );
+}
+
+#[test]
+fn sheet_that_would_reveal_purchase_price_or_margin_is_refused() {
+    for (rows, fault) in [
+        (
+            "毛利,China,5000 CNY,,yes\npapers,China,900 CNY",
+            "is a margin",
+        ),
+        (
+            "rebate,China,-13%,purchase,yes\npapers,China,900 CNY",
+            "could work that out",
+        ),
+        (
+            "papers,China,900 CNY,,yes\nmargin,China,0 CNY",
+            "every cost in China",
+        ),
+        (
+            "mark-up,destination,300 USD\npapers,China,900 CNY",
+            "only cost of its stage",
+        ),
+    ] {
+        let sheet = format!("Item,Stage,Amount,Of,Buyer sees\n{rows}");
+
+        assert_faults(sheet.as_bytes(), &[(2, fault)]);
+    }
+}
+
+#[test]
+fn file_that_is_no_cost_sheet_or_too_large_gets_one_message() {
+    let many_rows = format!("Item,Stage,Amount\n{}", "a,China,1 CNY\n".repeat(400));
+
+    for (file, fault) in [
+        (b"".to_vec(), "is empty"),
+        (b"VIN,Price\n1,2".to_vec(), "no line of headings"),
+        (b"Item,Stage,Amount".to_vec(), "no costs"),
+        (b"%PDF-1.7".to_vec(), "a PDF file"),
+        (many_rows.into_bytes(), "300 rows"),
+        (vec![b'a'; MAX_COST_SHEET_BYTES + 1], "256 KB"),
+    ] {
+        let faults = read(&file).unwrap_err();
+
+        assert!(faults.len() == 1 && faults[0].contains(fault), "{faults:?}");
+    }
+}

@@ -1,0 +1,244 @@
+//! The price to the door, worked out by hand. All costs and exchange rates are invented.
+
+use serde_json::{Value, json};
+use time::Date;
+use time::macros::date;
+use tongguan_answer::{
+    Amount, CarAnswer, LandedPrice, Language, PriceView, Pricing, format_for_seller,
+    format_for_terminal,
+};
+use tongguan_api::common::v1::PriceGap;
+use tongguan_destinations::embedded_catalogue;
+use tongguan_lists::parse_cost_sheet;
+use tongguan_rules::Facts;
+
+const TODAY: Date = date!(2026 - 10 - 01);
+
+const TO_DUBAI: &str = "\
+Market,Item,Stage,Amount,Currency,Of,From,To,Valid until
+AE,papers,China,3500,CNY,,Nansha,Dubai,2026-10-10
+AE,margin,China,10%,,purchase
+AE,sea freight,freight,1000,USD
+AE,insurance,freight,1%,,FOB
+AE,broker,destination,2000,AED
+AE,handling,destination,2%,,charges";
+
+/// The answer about a saloon of 178 hp that cost 70,000 yuan, with changed facts. Null removes a fact.
+fn price_saloon(sheet: &str, view: PriceView, markets: &[&str], changes: &Value) -> CarAnswer {
+    let mut stated = json!({
+        "vehicle.fuel": "petrol", "vehicle.engine_cc": 1987, "vehicle.power_hp": 178, "vehicle.manufactured": "2023-03-10",
+        "vehicle.first_registered": "2023-05-10", "trip.price": 70_000, "trip.currency": "CNY", "trip.arrival": "2026-12-01",
+        "trip.exchange_rates": "USD/CNY=7 USD/AED=3.67 USD/SAR=3.75 CNY/RUB=11.5 EUR/RUB=100",
+    });
+    let facts = stated.as_object_mut().unwrap();
+    facts.extend(changes.as_object().unwrap().clone());
+    facts.retain(|_, value| !value.is_null());
+
+    let pricing = Pricing {
+        sheet: parse_cost_sheet(sheet, Language::English).unwrap(),
+        view,
+    };
+    let markets: Vec<String> = markets.iter().map(ToString::to_string).collect();
+    embedded_catalogue().as_ref().unwrap().priced_answer(
+        &Facts::from_json(&stated).unwrap(),
+        None,
+        &markets,
+        TODAY,
+        Language::English,
+        Some(&pricing),
+    )
+}
+
+fn first_price(answer: &CarAnswer) -> &LandedPrice {
+    answer.markets[0].price.as_ref().unwrap()
+}
+
+/// FOB, CIF, the likely charges and the landed price of the first market; empty where there is none.
+fn list_sums(answer: &CarAnswer) -> [String; 4] {
+    let price = first_price(answer);
+    let charges = answer.markets[0].charges.clone().unwrap_or_default();
+    let format = |amount: &Amount| format!("{} {}", amount.value, amount.currency);
+
+    [&price.fob, &price.cif, &charges.likely, &price.landed]
+        .map(|amount| amount.as_ref().map(format).unwrap_or_default())
+}
+
+#[test]
+fn price_to_dubai_has_duty_and_vat_on_the_sale_price() {
+    let answer = price_saloon(TO_DUBAI, PriceView::Buyer, &["AE"], &json!({}));
+
+    // FOB: (70,000 + 3,500 + 7,000) / 7. CIF: + 1,000 + 115, which is 46,297 AED.
+    // Duty: 5 % of that, 2,315. VAT: 5 % of both, 2,431. Then 2,000 + 95 at the destination.
+    assert_eq!(
+        list_sums(&answer),
+        ["11500 USD", "12615 USD", "4746 AED", "53138 AED"]
+    );
+}
+
+#[test]
+fn price_to_russia_solves_a_margin_of_fob_and_an_insurance_of_cif() {
+    let sheet = "\
+Item,Stage,Amount,Of,Quote in
+transport,China,6000元,,CNY
+margin,China,20%,FOB
+carrier,freight,$500
+insurance,freight,0.5%,CIF
+broker,destination,90 000 руб";
+    let private = json!({ "trip.price": 130_000, "importer.kind": "individual" });
+
+    let answer = price_saloon(sheet, PriceView::Buyer, &["RU"], &private);
+
+    // FOB: 136,000 / 0.8. CIF: (170,000 + 3,500) / 0.995, which is 2,005,278 RUB.
+    // Charges: 1,987 cc × 2.7 EUR = 536,490, the recycling fee of 1,492,800, and the customs fee of 13,541.
+    assert_eq!(
+        list_sums(&answer),
+        ["170000 CNY", "174372 CNY", "2042831 RUB", "4138109 RUB"]
+    );
+}
+
+#[test]
+fn price_to_saudi_arabia_takes_off_a_rebate_before_the_margin() {
+    let sheet = "\
+Item,Stage,Amount,Currency,Of
+margin,China,10%,,cost
+transport,China,1400,CNY
+tax rebate,China,-5%,,purchase
+broker,destination,200,USD";
+    let in_dollars = json!({ "trip.price": 20_000, "trip.freight": 1_380, "trip.currency": "USD" });
+
+    let answer = price_saloon(sheet, PriceView::Buyer, &["SA"], &in_dollars);
+
+    // FOB: (20,000 + 200 − 1,000) × 1.1. With the listing's own freight, CIF is 84,375 SAR.
+    // Duty: 5 % of that, 4,219. VAT: 15 % of both, 13,289. Fee: 0.15 %, 127. Then 750 for the broker.
+    assert_eq!(
+        list_sums(&answer),
+        ["21120 USD", "22500 USD", "17635 SAR", "102760 SAR"]
+    );
+}
+
+#[test]
+fn buyer_gets_the_same_answer_for_any_purchase_price_behind_one_sale_price() {
+    let sheet_with = |margin: u32| {
+        format!(
+            "Market,Item,Stage,Amount,Currency,Buyer sees\n\
+             AE,inspection,China,700,CNY,yes\nAE,margin,China,{margin},CNY\nAE,ship,freight,1000,USD"
+        )
+    };
+    // The sheet has no route to the other markets, whose charges follow the price too.
+    let markets = ["AE", "SA", "KZ", "RU"];
+
+    let [cheap, dear] = [(60_000, 17_000), (70_000, 7_000)].map(|(purchase, margin)| {
+        let changes = json!({ "trip.price": purchase });
+        price_saloon(&sheet_with(margin), PriceView::Buyer, &markets, &changes)
+    });
+
+    assert_eq!(cheap, dear);
+    let text = format_for_terminal(&dear, Language::English);
+    assert!(
+        text.contains("FOB: 11,100 USD (including inspection 700 CNY)"),
+        "{text}"
+    );
+    assert_eq!(text.matches("no route to this market").count(), 3, "{text}");
+}
+
+#[test]
+fn stage_with_a_hidden_line_shows_only_its_sum() {
+    let sheet = "\
+Item,Stage,Amount,Currency,Buyer sees
+ship,freight,1000,USD,yes
+our share,freight,150,USD,no
+broker,destination,2000,AED,yes";
+
+    let answer = price_saloon(sheet, PriceView::Buyer, &["AE"], &json!({}));
+
+    let price = first_price(&answer);
+    let names: Vec<&str> = price.lines.iter().map(|line| line.name.as_str()).collect();
+    assert_eq!(names, ["broker"]);
+    assert_eq!(price.freight.as_ref().unwrap().value, "1150");
+}
+
+#[test]
+fn text_to_send_is_the_buyers_even_in_the_sellers_view() {
+    let [buyer, seller] = [PriceView::Buyer, PriceView::Seller]
+        .map(|view| price_saloon(TO_DUBAI, view, &["AE"], &json!({})));
+
+    let text = format_for_terminal(&seller, Language::English);
+    assert_eq!(text, format_for_terminal(&buyer, Language::English));
+    assert_eq!(seller.markets[0].line, buyer.markets[0].line);
+    for part in [
+        "FOB Nansha: 11,500 USD",
+        "to the door, Dubai: about 53,100 AED",
+        "valid until 10 October 2026",
+    ] {
+        assert!(text.contains(part), "{part} is missing in\n{text}");
+    }
+
+    assert_eq!(format_for_seller(&buyer, Language::English), "");
+    let costs = format_for_seller(&seller, Language::English);
+    assert!(
+        costs.contains("purchase price: 70,000 CNY") && costs.contains("margin 7,000 CNY"),
+        "{costs}"
+    );
+}
+
+#[test]
+fn missing_part_gives_no_landed_price_and_is_named() {
+    let no_change = json!({});
+    let only_margin = "Item,Stage,Amount\nmargin,China,7000 CNY";
+    let with_freight = "Item,Stage,Amount\nship,freight,1000 USD";
+    let expired = TO_DUBAI.replace("2026-10-10", "2026-09-30");
+    let unquoted = "Item,Stage,Amount,Currency\nship,freight,1000,VUV";
+    let negative = "Item,Stage,Amount\nrebate,China,-80000 CNY";
+
+    for (sheet, market, changes, gap, has_fob) in [
+        (only_margin, "AE", &no_change, PriceGap::Freight, true),
+        (
+            with_freight,
+            "RU",
+            &json!({ "vehicle.power_hp": null }),
+            PriceGap::Charges,
+            true,
+        ),
+        (&expired, "AE", &no_change, PriceGap::Expired, false),
+        (
+            TO_DUBAI,
+            "AE",
+            &json!({ "trip.price": null }),
+            PriceGap::PurchasePrice,
+            false,
+        ),
+        (
+            TO_DUBAI,
+            "AE",
+            &json!({ "trip.incoterm": "CIF" }),
+            PriceGap::Incoterm,
+            false,
+        ),
+        (unquoted, "AE", &no_change, PriceGap::ExchangeRate, false),
+        (negative, "AE", &no_change, PriceGap::ImpossibleSum, false),
+    ] {
+        let answer = price_saloon(sheet, PriceView::Buyer, &[market], changes);
+
+        let price = first_price(&answer);
+        assert_eq!((price.gap(), price.fob.is_some()), (gap, has_fob));
+        assert_eq!(price.landed, None, "{gap:?}");
+        assert!(answer.markets[0].line.contains("no price"), "{gap:?}");
+    }
+}
+
+#[test]
+fn each_kind_of_buyer_has_a_price_and_a_refused_car_has_none() {
+    let sheet = "Item,Stage,Amount\nship,freight,1000 USD";
+    let old =
+        json!({ "vehicle.manufactured": "2012-03-10", "vehicle.first_registered": "2012-05-10" });
+
+    let answer = price_saloon(sheet, PriceView::Buyer, &["RU", "SA"], &old);
+
+    let text = format_for_terminal(&answer, Language::English);
+    assert_eq!(text.matches("FOB: 10,000 USD").count(), 1, "{text}");
+    assert!(
+        text.contains("private buyer: to the door") && text.contains("company: to the door"),
+        "{text}"
+    );
+    assert_eq!(answer.markets[1].price, None);
+}

@@ -1,0 +1,110 @@
+//! The prices of the first cars of a list as a table, with one line for each car and market.
+
+use tongguan_answer::{
+    Amount, PricedBuyer, describe_price_gap, describe_price_terms, format_amount, format_figure,
+    list_priced_buyers,
+};
+use tongguan_language::text;
+
+use super::columns::{Overflow, format_table};
+use super::{AnsweredListing, ReportFormatter};
+
+impl ReportFormatter<'_> {
+    /// The table, followed by the terms of each route. Empty if no car was priced.
+    pub(super) fn tabulate_prices(&self, cars: &[AnsweredListing<'_>]) -> String {
+        let language = self.language;
+        let mut markets = Vec::new();
+        for car in cars {
+            for market in &car.answer.markets {
+                let buyers = list_priced_buyers(car.answer, market, language);
+                if !buyers.is_empty() {
+                    markets.push((car.line, buyers));
+                }
+            }
+        }
+        if markets.is_empty() {
+            return String::new();
+        }
+
+        let buyers = || markets.iter().flat_map(|(_, buyers)| buyers);
+        let is_for_seller = buyers().any(|buyer| buyer.price.seller.is_some());
+        let mut rows = vec![self.list_price_titles(is_for_seller)];
+        for (line, buyers) in &markets {
+            rows.push(self.list_price_cells(*line, buyers, is_for_seller));
+        }
+
+        let mut terms = Vec::new();
+        for buyer in buyers() {
+            let own_terms = describe_price_terms(buyer.price, language)
+                .map(|own_terms| format!("{}: {own_terms}", buyer.answer.market));
+            terms.extend(own_terms.filter(|own_terms| !terms.contains(own_terms)));
+        }
+
+        let table = format_table(&rows, rows[0].len() - 1, self.page_width(), Overflow::Wrap);
+        format!("\n{table}{}", self.wrap_paragraphs(&terms))
+    }
+
+    fn list_price_titles(&self, is_for_seller: bool) -> Vec<String> {
+        let language = self.language;
+        let mut titles = vec![text!(language, "cli-check-heading-line"), ""];
+        if is_for_seller {
+            titles.push(text!(language, "costs-purchase"));
+        }
+        titles.extend([
+            text!(language, "costs-fob"),
+            text!(language, "costs-cif"),
+            text!(language, "costs-landed"),
+        ]);
+        titles.into_iter().map(str::to_owned).collect()
+    }
+
+    /// The cells of one car in one market. Its buyers differ only in the price to the door.
+    fn list_price_cells(
+        &self,
+        line: u64,
+        buyers: &[PricedBuyer<'_>],
+        is_for_seller: bool,
+    ) -> Vec<String> {
+        let language = self.language;
+        let PricedBuyer { answer, price, .. } = buyers[0];
+        let format = |amount: Option<&Amount>| {
+            amount
+                .map(|amount| format_amount(amount, language))
+                .unwrap_or_default()
+        };
+
+        let mut cells = vec![line.to_string(), answer.market.clone()];
+        if is_for_seller {
+            let seller = price.seller.as_ref();
+            cells.push(format(seller.and_then(|seller| seller.purchase.as_ref())));
+        }
+        cells.extend([format(price.fob.as_ref()), format(price.cif.as_ref())]);
+        cells.push(self.describe_landed_prices(buyers));
+        cells
+    }
+
+    /// One price if two buyers pay the same, and otherwise each with its buyer.
+    fn describe_landed_prices(&self, buyers: &[PricedBuyer<'_>]) -> String {
+        let language = self.language;
+        let describe = |buyer: &PricedBuyer<'_>| match &buyer.price.landed {
+            Some(landed) => format!("≈ {}", format_figure(landed, language)),
+            None => describe_price_gap(buyer.price, language).unwrap_or_default(),
+        };
+
+        match buyers {
+            [all] if all.name.is_empty() => describe(all),
+            [private, company] if describe(private) == describe(company) => describe(company),
+            _ => {
+                let each = buyers.iter().map(|buyer| {
+                    text!(
+                        language,
+                        "answer-with-details",
+                        step = describe(buyer),
+                        details = buyer.name
+                    )
+                });
+                each.collect::<Vec<_>>().join(" / ")
+            }
+        }
+    }
+}
