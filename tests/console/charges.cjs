@@ -69,6 +69,35 @@ module.exports = async (page) => {
     await sound(page, "charges-list", false);
   });
 
+  await check("charges of a list follow the sale price of an uploaded cost sheet", async () => {
+    const sheet = (stage) => ({
+      name: "costs.csv",
+      mimeType: "text/csv",
+      buffer: Buffer.from(`Item,Stage,Amount,Quote in\nmargin,China,7654 CNY,CNY\ncarrier,${stage},4000 CNY`),
+    });
+    await page.goto(`${origin}/console`);
+    await page.setInputFiles("#list", { name: "priced.csv", mimeType: "text/csv", buffer: Buffer.from(list) });
+    await page.setInputFiles("#costs", sheet("by sea"));
+    await page.click("form[action^='/console/lists'] button");
+    await page.click("form[action$='/prices'] button");
+    assert.match(await page.textContent("[role=alert]"), /line 3: Stage/);
+
+    await page.setInputFiles("#costs", sheet("freight"));
+    await page.click("#upload button");
+    await page.locator(".priced-markets").first().waitFor({ timeout: 60_000 });
+    const shown = await page.textContent("main");
+    assert.match(shown, /FOB: 105,654 CNY/);
+    assert.match(shown, /to the door: about [0-9.]+ million RUB/);
+    assert.doesNotMatch(shown, /98,000|7,654/);
+
+    const [download] = await Promise.all([page.waitForEvent("download"), page.click("button[value=buyer]")]);
+    assert.equal(download.suggestedFilename(), "tongguan-prices.xlsx");
+    for (const [width, size] of Object.entries(widths)) {
+      await page.setViewportSize(size);
+      await sound(page, `prices-${width}`, false);
+    }
+  });
+
   await check("a market counts its rules by the kinds of their sources", async () => {
     await page.goto(`${origin}/console/markets/RU`);
     const counts = await page.locator(".figures dd").allTextContents();

@@ -3,9 +3,13 @@
 use std::path::{Path, PathBuf};
 
 use calamine::{Reader as _, Xlsx};
+use reqwest::StatusCode;
+use serde_json::{Value, json};
+use tongguan::Settings;
+use tongguan_access::Role;
 use tongguan_vocabulary::Ids;
 
-use crate::test_server::{run_to_end, tongguan_command};
+use crate::test_server::{TestServer, run_to_end, tongguan_command};
 
 const EXAMPLE_SHEET: &str = include_str!("../../docs/costs.csv");
 /// With the example sheet, A1 sells for (87,654 + 3,000 + 7,012 + 2,000) / 7 = 14,238 USD.
@@ -127,4 +131,170 @@ fn faulty_sheet_stops_the_check_before_any_answer() {
         "{output}"
     );
     assert!(!output.contains("may go"), "{output}");
+}
+
+/// A running suite, called over REST by an exporter.
+struct SellerApi {
+    server: TestServer,
+    folder: SellerFolder,
+}
+
+impl SellerApi {
+    async fn start() -> Self {
+        let folder = SellerFolder::create(EXAMPLE_SHEET);
+        let settings = Settings::in_folder(&folder.0.join("suite"));
+        let server = Box::pin(TestServer::start(settings, &[])).await.unwrap();
+        Self { server, folder }
+    }
+
+    async fn post(&self, path: &str, body: String) -> (StatusCode, Vec<u8>) {
+        let request = reqwest::Client::new()
+            .post(format!("{}/v1/{path}", self.server.address))
+            .bearer_auth(self.server.token(Role::Exporter))
+            .header("accept", "application/x-ndjson")
+            .body(body);
+        let response = request.send().await.unwrap();
+        (response.status(), response.bytes().await.unwrap().into())
+    }
+
+    async fn post_json(&self, path: &str, body: &Value) -> String {
+        let (status, response) = self.post(path, body.to_string()).await;
+        let response = String::from_utf8(response).unwrap();
+        assert_eq!(status, StatusCode::OK, "{response}");
+        response
+    }
+}
+
+fn first_line_as_json(text: &str) -> Value {
+    serde_json::from_str(text.lines().next().unwrap()).unwrap()
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn every_call_and_the_command_line_give_one_car_the_same_price() {
+    let api = SellerApi::start().await;
+    let facts = json!({
+        "vehicle.fuel": "petrol", "vehicle.first_registered": "2023-10", "trip.price": 87_654,
+        "trip.exchange_rates": "USD/CNY=7 USD/AED=3.67",
+    });
+    let costs = json!({ "text": EXAMPLE_SHEET });
+    let check = json!({ "listing": { "facts": facts }, "markets": ["AE"], "costs": costs });
+    let stream = json!({ "listings": [{ "facts": facts }], "markets": ["AE"], "costs": costs });
+    let estimate = json!({ "facts": facts, "markets": ["AE"], "costs": costs });
+
+    // The gateway caches an answer that is asked for twice, and must not give it to a request with a sheet.
+    for _ in 0..2 {
+        let plain = json!({ "listing": { "facts": facts }, "markets": ["AE"] });
+        assert!(
+            !api.post_json("readiness:check", &plain)
+                .await
+                .contains("landed")
+        );
+    }
+    for (path, request, pointer) in [
+        ("readiness:check", check, "/answer/markets/0/price"),
+        (
+            "readiness:stream",
+            stream,
+            "/readiness/answer/markets/0/price",
+        ),
+        ("charges:estimate", estimate, "/estimates/0/price"),
+    ] {
+        let response = api.post_json(path, &request).await;
+
+        assert_is_for_buyer(&response);
+        // 15,384 USD are 56,459 AED; duty 2,823, VAT 2,964, broker 2,500.
+        let json: Value = serde_json::from_str(&response).unwrap();
+        assert_eq!(
+            json.pointer(pointer).unwrap()["landed"]["value"],
+            "64746",
+            "{path}"
+        );
+    }
+
+    std::fs::write(api.folder.0.join("facts.json"), facts.to_string()).unwrap();
+    let mut command = tongguan_command(&api.folder.0);
+    command
+        .args(["check", "LSVTGD014N0000001", "--to", "AE", "--why"])
+        .args(["--facts", "facts.json", "--costs", "costs.csv"])
+        .args(["--server", &api.server.address])
+        .args(["--token", &api.server.token(Role::Exporter)])
+        .env("LC_ALL", "C");
+    let (_, output) = tokio::task::block_in_place(|| run_to_end(&mut command));
+    assert_is_for_buyer(&output);
+    assert!(
+        output.contains("about 64,700 AED") && output.contains("duty: 2,823 AED"),
+        "{output}"
+    );
+    api.server.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn job_is_priced_when_it_is_read_and_keeps_no_price() {
+    let api = SellerApi::start().await;
+    let (_, started) = api.post("lists:check?markets=AE", LIST.to_owned()).await;
+    let started: Value = serde_json::from_slice(&started).unwrap();
+    let job = started["name"].as_str().unwrap();
+
+    let rows_path = format!("{job}:price");
+    let for_buyer = json!({ "costs": { "text": EXAMPLE_SHEET } });
+    let for_seller = json!({ "costs": { "text": EXAMPLE_SHEET, "seller": true } });
+    let buyer_rows = api.post_json(&rows_path, &for_buyer).await;
+    let seller_rows = api.post_json(&rows_path, &for_seller).await;
+    let second_row = json!({ "costs": { "text": EXAMPLE_SHEET }, "firstRow": 1 });
+    let second_row = first_line_as_json(&api.post_json(&rows_path, &second_row).await);
+
+    assert_is_for_buyer(&buyer_rows);
+    let seller_price =
+        &first_line_as_json(&seller_rows)["readiness"]["answer"]["markets"][0]["price"];
+    assert_eq!(seller_price["seller"]["purchase"]["value"], "87654");
+    assert_eq!(
+        [&second_row["row"], &second_row["readiness"]["key"]],
+        ["1", "A2"]
+    );
+
+    let workbook_path = format!("{job}/prices.xlsx");
+    let (_, workbook) = api.post(&workbook_path, EXAMPLE_SHEET.to_owned()).await;
+    assert_is_for_buyer(&workbook_to_text(workbook));
+    let seller_path = format!("{workbook_path}?seller=true");
+    let (_, workbook) = api.post(&seller_path, EXAMPLE_SHEET.to_owned()).await;
+    assert!(workbook_to_text(workbook).contains("|87654|3000|7012|2000|"));
+
+    let stored = reqwest::Client::new()
+        .get(format!(
+            "{}/v1/{job}/results?short=true",
+            api.server.address
+        ))
+        .bearer_auth(api.server.token(Role::Exporter));
+    let stored = stored.send().await.unwrap().text().await.unwrap();
+    assert!(
+        stored.contains("A1") && !stored.contains("14238"),
+        "{stored}"
+    );
+    api.server.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn api_reports_each_fault_of_a_sheet_in_the_language_of_the_request() {
+    let api = SellerApi::start().await;
+    let costs = json!({ "text": "Item,Stage,Amount\nship,sea,5 USD\nbroker,destination,five" });
+    let facts = json!({ "trip.price": 70_000 });
+
+    for (path, mut request) in [
+        ("readiness:check", json!({ "listing": { "facts": facts } })),
+        ("charges:estimate", json!({ "facts": facts })),
+    ] {
+        request["markets"] = json!(["AE"]);
+        request["language"] = json!("ru");
+        request["costs"] = costs.clone();
+
+        let (status, refusal) = api.post(path, request.to_string()).await;
+
+        let refusal = String::from_utf8(refusal).unwrap();
+        assert_eq!(status, StatusCode::BAD_REQUEST, "{refusal}");
+        assert!(
+            refusal.contains("строка 2: ") && refusal.contains("строка 3: "),
+            "{refusal}"
+        );
+    }
+    api.server.stop().await;
 }

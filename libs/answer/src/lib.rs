@@ -62,7 +62,7 @@ pub use tongguan_api::destinations::v1::EstimateChargesResponse;
 pub use tongguan_language::{Language, UnknownLanguage};
 pub use verdict::{AnswerOrder, AnswerRank, Verdict};
 pub use view::{
-    BuyerView, MarketView, PricedBuyer, describe_price_gap, describe_price_terms,
+    BuyerView, MarketView, PricedBuyer, describe_price, describe_price_gap, describe_price_terms,
     find_private_answer, list_caveats, list_priced_buyers,
 };
 pub use vin::{VinFacts, vin_model_year};

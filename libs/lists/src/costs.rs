@@ -1,6 +1,6 @@
 //! Reads a seller's cost sheet: a small table with one cost in each row.
 //!
-//! [`cost_sheet_to_text`] turns any file into CSV, and [`parse_cost_sheet`] reads that text and reports all its faults at once.
+//! Any file is first turned into CSV. [`parse_cost_sheet`] reads that text and reports all its faults at once.
 
 mod amount;
 mod faults;
@@ -10,12 +10,49 @@ mod table;
 mod words;
 
 use tongguan_charges::CostSheet;
-use tongguan_language::Language;
+use tongguan_language::{Language, text};
 
 pub use self::faults::CostSheetError;
 use self::faults::Faults;
-use self::table::Table;
-pub use self::table::{MAX_COST_SHEET_BYTES, cost_sheet_to_text};
+pub use self::table::MAX_COST_SHEET_BYTES;
+use self::table::{Table, cost_sheet_to_text};
+
+/// A cost sheet without faults.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct CheckedCostSheet {
+    /// The sheet as CSV, which is quicker to read again than a workbook.
+    pub text: String,
+    /// Its routes.
+    pub sheet: CostSheet,
+}
+
+impl CheckedCostSheet {
+    /// Reads a workbook, or CSV in any encoding.
+    pub fn from_file(file: &[u8], language: Language) -> Result<Self, CostSheetError> {
+        Self::from_text(cost_sheet_to_text(file, language)?, language)
+    }
+
+    /// Reads the sheet of a request, which has either a text or a file.
+    pub fn from_request(
+        text: String,
+        file: &[u8],
+        language: Language,
+    ) -> Result<Self, CostSheetError> {
+        match (text.is_empty(), file.is_empty()) {
+            (false, true) => Self::from_text(text, language),
+            (true, false) => Self::from_file(file, language),
+            _ => Err(CostSheetError::of_file(text!(
+                language,
+                "costs-fault-text-or-file"
+            ))),
+        }
+    }
+
+    fn from_text(text: String, language: Language) -> Result<Self, CostSheetError> {
+        let sheet = parse_cost_sheet(&text, language)?;
+        Ok(Self { text, sheet })
+    }
+}
 
 /// Reads a cost sheet in CSV. Its faults are described in `language`.
 pub fn parse_cost_sheet(text: &str, language: Language) -> Result<CostSheet, CostSheetError> {

@@ -33,7 +33,7 @@ pub use columns::feed::is_json_list;
 pub use columns::field_of_heading;
 pub use columns::options::Options;
 pub use columns::plan::ReadPlan;
-pub use costs::{CostSheetError, MAX_COST_SHEET_BYTES, cost_sheet_to_text, parse_cost_sheet};
+pub use costs::{CheckedCostSheet, CostSheetError, MAX_COST_SHEET_BYTES, parse_cost_sheet};
 pub use error::ListError;
 pub use formats::json::to_strict_json;
 pub use limits::{MAX_BYTES, MAX_ROWS, MAX_UNPACKED};

@@ -39,6 +39,17 @@ fn join_field_names(violations: &[Violation]) -> String {
     names.join(", ")
 }
 
+impl Invalid {
+    /// Several faults of one field, such as those of a file.
+    pub fn of_field(field: &str, descriptions: Vec<String>) -> Self {
+        let to_violation = |description| Violation {
+            field: field.to_owned(),
+            description,
+        };
+        Self(descriptions.into_iter().map(to_violation).collect())
+    }
+}
+
 impl Violations {
     /// Notes that `field` is wrong.
     pub fn add(&mut self, field: impl Into<String>, description: impl Into<String>) {

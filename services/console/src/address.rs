@@ -54,6 +54,8 @@ addresses! {
     RetryList(job) = "/console/lists/{job}/retry";
     CancelList(job) = "/console/lists/{job}/cancel";
     ListWorkbook(job) = "/console/lists/{job}/answers.xlsx";
+    ListPrices(job) = "/console/lists/{job}/prices";
+    ExampleCosts = "/console/costs.csv";
     ListedCar(job, row) = "/console/lists/{job}/cars/{row}";
     TakeOn(job) = "/console/lists/{job}/take-on";
 }

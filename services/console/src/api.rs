@@ -356,18 +356,22 @@ impl GatewayClient {
         path: &str,
         mut on_message: impl FnMut(T) -> bool + Send,
     ) -> Result<(), ApiError> {
-        self.read_raw_lines(path, |line| Ok(on_message(parse_body(line)?)))
-            .await
+        self.read_raw_lines(Method::GET, path, Bytes::new(), |line| {
+            Ok(on_message(parse_body(line)?))
+        })
+        .await
     }
 
     /// Requests a stream of JSON lines, and passes each line's bytes to `on_line` until that returns false.
     async fn read_raw_lines(
         &self,
+        method: Method,
         path: &str,
+        body: Bytes,
         mut on_line: impl FnMut(&[u8]) -> Result<bool, ApiError> + Send,
     ) -> Result<(), ApiError> {
         let response = self
-            .send(Method::GET, path, Bytes::new(), "application/x-ndjson")
+            .send(method, path, body, "application/x-ndjson")
             .await?;
         let mut chunks = response.into_body().into_data_stream();
 
@@ -399,13 +403,31 @@ impl GatewayClient {
         path: &str,
         mut on_message: impl FnMut(M) -> bool + Send,
     ) -> Result<(), ApiError> {
-        self.read_raw_lines(path, |line| {
+        self.read_raw_lines(Method::GET, path, Bytes::new(), |line| {
             // The generated mapping is faster than reflection, but refuses what a newer gateway adds.
             let message = serde_json::from_slice(line)
                 .or_else(|_| parse_body(line).map(|ForwardCompatible(message)| message))?;
             Ok(on_message(message))
         })
         .await
+    }
+
+    /// Sends a POST request, and collects its short stream of generated messages.
+    pub(crate) async fn post_for_messages<M: ApiMessage + Send>(
+        &self,
+        path: &str,
+        request: &impl ApiMessage,
+    ) -> Result<Vec<M>, ApiError> {
+        let body = Bytes::from(request_to_json(request)?.to_string());
+
+        let mut messages = Vec::new();
+        self.read_raw_lines(Method::POST, path, body, |line| {
+            let ForwardCompatible(message) = parse_body(line)?;
+            messages.push(message);
+            Ok(true)
+        })
+        .await?;
+        Ok(messages)
     }
 
     async fn send(

@@ -89,7 +89,7 @@ fn describe_problem(problem: Problem, language: Language) -> String {
 impl ListedCar {
     /// Converts one result row of a list's checking job into a car for the table. Older jobs have no source row; their key
     /// holds line, VIN and name.
-    fn from_row(line: ReadinessRow, language: Language) -> Self {
+    pub(crate) fn from_row(line: ReadinessRow, language: Language) -> Self {
         let readiness = line.readiness.unwrap_or_default();
         let key = readiness.key;
         let mut car = Self {

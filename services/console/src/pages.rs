@@ -23,6 +23,7 @@ mod manifest;
 mod market;
 mod odometer;
 mod overview;
+mod prices;
 mod requests;
 mod shipping;
 mod sign_in;
@@ -108,6 +109,9 @@ fn user_routes() -> Routes {
         .post(list::retry_job)
         .post(list::cancel_job)
         .get(list::download_workbook)
+        .get(prices::ask_for_cost_sheet)
+        .post(prices::receive_cost_sheet)
+        .get(prices::download_example)
         .get(car::show_listed_car)
         // Cases
         .get(overview::show_overview)

@@ -1,5 +1,6 @@
 //! gRPC handlers: decode the request, call the service, encode the answer.
 
+mod costs;
 mod matrix;
 
 use std::pin::Pin;
@@ -29,12 +30,18 @@ impl DestinationRules for GrpcHandlers {
         request: Request<pb::EvaluateRequest>,
     ) -> Result<Response<pb::EvaluateResponse>, Status> {
         let caller = caller(&request)?;
-        let request = request.into_inner();
+        let mut request = request.into_inner();
         let detail = wire::detail_level(&request);
+        let pricing = match &mut request.short {
+            Some(short) => {
+                costs::read_pricing("short.costs", short.costs.take(), &short.language).await?
+            }
+            None => None,
+        };
 
         let evaluation = self
             .service
-            .evaluate(&caller, wire::decode_evaluate_request(request)?)
+            .evaluate(&caller, wire::decode_evaluate_request(request, pricing)?)
             .await?;
 
         let verdicts = evaluation
@@ -71,7 +78,9 @@ impl DestinationRules for GrpcHandlers {
         request: Request<pb::EstimateChargesRequest>,
     ) -> Result<Response<pb::EstimateChargesResponse>, Status> {
         caller(&request)?;
-        let request = wire::decode_estimate_request(request.into_inner())?;
+        let mut request = request.into_inner();
+        let pricing = costs::read_pricing("costs", request.costs.take(), &request.language).await?;
+        let request = wire::decode_estimate_request(request, pricing)?;
 
         Ok(Response::new(self.service.estimate_charges(request).await?))
     }

@@ -15,7 +15,9 @@ pub(crate) use packs::{
 };
 pub(crate) use rows::{encode_matrix_row, encode_outcomes_only_row, encode_short_answer_row};
 
-use tongguan_answer::Language;
+use std::sync::Arc;
+
+use tongguan_answer::{Language, Pricing};
 use tongguan_api::common::v1::CarAnswer;
 use tongguan_api::destinations::v1 as pb;
 use tongguan_rpc::{Invalid, Violations, wire};
@@ -57,6 +59,7 @@ pub(crate) fn detail_level(request: &pb::EvaluateRequest) -> DetailLevel {
 /// once.
 pub(crate) fn decode_evaluate_request(
     request: pb::EvaluateRequest,
+    pricing: Option<Arc<Pricing>>,
 ) -> Result<EvaluationRequest, Invalid> {
     let mut violations = Violations::default();
     let detail = detail_level(&request);
@@ -70,7 +73,7 @@ pub(crate) fn decode_evaluate_request(
     );
     let short = request
         .short
-        .map(|short| decode_short_answer_options(&mut violations, short));
+        .map(|short| decode_short_answer_options(&mut violations, short, pricing));
     let case = violations.optional_parse("case_id", &request.case_id);
 
     let evaluation = facts.map(|facts| EvaluationRequest {
@@ -101,6 +104,7 @@ pub(crate) fn decode_evaluate_request(
 fn decode_short_answer_options(
     violations: &mut Violations,
     short: pb::ShortQuestion,
+    pricing: Option<Arc<Pricing>>,
 ) -> ShortAnswerOptions {
     let language = violations.optional_parse("short.language", &short.language);
     ShortAnswerOptions {
@@ -109,6 +113,7 @@ fn decode_short_answer_options(
         wmi: violations.optional_text("short.wmi", &short.wmi, MAX_WMI_CHARS),
         only: short.only,
         unabridged: short.unabridged,
+        pricing,
     }
 }
 
@@ -166,6 +171,7 @@ pub(crate) fn check_batch_and_inherit_markets(
 /// Decodes one vehicle and the data of its VIN, for a short answer in codes.
 pub(crate) fn decode_vehicle_for_short_answer(
     item: pb::MatrixItem,
+    pricing: Option<Arc<Pricing>>,
 ) -> (DecodedVehicle, ShortAnswerOptions) {
     let mut violations = Violations::default();
     let options = ShortAnswerOptions {
@@ -174,6 +180,7 @@ pub(crate) fn decode_vehicle_for_short_answer(
         wmi: violations.optional_text("wmi", &item.wmi, MAX_WMI_CHARS),
         only: true,
         unabridged: false,
+        pricing,
     };
     (decode_key_and_facts(violations, item), options)
 }

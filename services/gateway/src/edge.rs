@@ -19,6 +19,7 @@ mod grpc_standard;
 mod head;
 mod http_cache;
 pub(crate) mod job_listing;
+pub(crate) mod job_workbooks;
 pub(crate) mod list_jobs;
 pub(crate) mod lists;
 mod localize;
@@ -321,7 +322,7 @@ impl Server {
         // Checking an uploaded list and building a workbook are no API methods, but cost as much as a bulk call.
         let class = match QuotaClass::for_method(method, caller.as_deref()) {
             QuotaClass::Read if list_jobs::is_list_check_request(&parts) => QuotaClass::Bulk,
-            QuotaClass::Read if list_jobs::job_id_in_workbook_path(&parts).is_some() => {
+            QuotaClass::Read if job_workbooks::job_id_in_workbook_path(&parts).is_some() => {
                 QuotaClass::Bulk
             }
             class => class,
@@ -430,9 +431,9 @@ impl Server {
                 .await,
             );
         }
-        if list_jobs::job_id_in_workbook_path(&parts).is_some() {
+        if job_workbooks::job_id_in_workbook_path(&parts).is_some() {
             return unwrap_or_error_response(
-                Box::pin(list_jobs::serve_results_workbook(routes, &parts)).await,
+                Box::pin(job_workbooks::serve_workbook(access, routes, parts, body)).await,
             );
         }
         if verification::is_verification_form_post(&parts) {
@@ -466,6 +467,7 @@ impl Server {
         if protocol != Protocol::Http
             || lists::is_list_read_request(parts)
             || list_jobs::is_list_check_request(parts)
+            || job_workbooks::is_price_workbook_request(parts)
         {
             return Ok(body);
         }

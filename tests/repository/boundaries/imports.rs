@@ -176,7 +176,8 @@ fn check_package(package: &Package) -> Vec<Violation> {
             BELOW_SERVICES.contains(&name)
                 || matches!(
                     (service, name),
-                    ("destinations", "charges" | "rules")
+                    // Requests for prices carry a cost sheet.
+                    ("destinations", "charges" | "lists" | "rules")
                         // The console decodes photographs of codes, as the command line does.
                         | ("clearance" | "console", "certificate")
                         // The console's forms offer the values that a fact can have, and it cuts off what phones append to a JPEG.

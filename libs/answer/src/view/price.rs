@@ -54,11 +54,7 @@ pub(crate) fn has_price(car: &CarAnswer) -> bool {
 }
 
 /// The lines of a market's price that a buyer may read. They never use the seller's part.
-pub(crate) fn describe_price(
-    car: &CarAnswer,
-    market: &MarketAnswer,
-    language: Language,
-) -> Vec<String> {
+pub fn describe_price(car: &CarAnswer, market: &MarketAnswer, language: Language) -> Vec<String> {
     merge_buyers(car, market, language, |price| {
         let describe_sum = |label: &str, sum: Option<&Amount>, stage| {
             let parts = list_lines(&price.lines, stage, language).map(|lines| match stage {

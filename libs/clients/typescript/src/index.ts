@@ -18,10 +18,10 @@ import { InspectionIntake } from "../generated/tongguan/inspection/v1/inspection
 import { InspectionPapers } from "../generated/tongguan/inspection/v1/papers_pb.js";
 import { MaintenanceLookup } from "../generated/tongguan/maintenance/v1/maintenance_pb.js";
 import { VehicleRegistry } from "../generated/tongguan/registry/v1/registry_pb.js";
-import { type CheckedList, checkList, type ListOptions } from "./lists.js";
+import { type CheckedList, checkList, type Costs, type ListOptions } from "./lists.js";
 import { attachScan, type Outlet } from "./papers.js";
 
-export type { CheckedList, ListOptions, Outlet };
+export type { CheckedList, Costs, ListOptions, Outlet };
 
 /** The clients of every service. */
 export interface Tongguan {

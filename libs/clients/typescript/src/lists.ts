@@ -29,13 +29,21 @@ export interface ListOptions {
   readonly requestId?: string;
 }
 
+/** A seller's cost sheet: a workbook or CSV as `file`, or CSV as `text`. */
+export interface Costs {
+  readonly file?: Uint8Array;
+  readonly text?: string;
+  /** If true, prices also show purchase price and margin, which a buyer must not see. */
+  readonly seller?: boolean;
+}
+
 /** A finished job. `job.list` has the reader's notes and proposals. */
 export interface CheckedList {
   readonly job: ReadinessJob;
-  /** The short answer of each row. `readiness.key` is your key; an unreadable row has a `problem`. */
-  rows(): AsyncIterable<ReadinessRow>;
-  /** The workbook of answers. */
-  workbook(): Promise<Uint8Array>;
+  /** The short answer of each row. `readiness.key` is your key; an unreadable row has a `problem`. With `costs`, markets have a `price`. */
+  rows(costs?: Costs): AsyncIterable<ReadinessRow>;
+  /** The workbook of answers, or with `costs` that of prices, which is for the buyer unless `costs.seller`. */
+  workbook(costs?: Costs): Promise<Uint8Array>;
 }
 
 /** What `checkList` needs of a connection. */
@@ -80,10 +88,20 @@ export async function checkList(connection: Connection, file: Uint8Array, option
 
   return {
     job,
-    rows: () => readiness.readReadinessResults({ job: job.name, short: true }),
-    async workbook(): Promise<Uint8Array> {
-      const url = `${baseUrl.replace(/\/+$/, "")}/v1/${job.name}/results.xlsx`;
-      const response = await fetch(url, { headers: { authorization: `Bearer ${token?.trim() ?? ""}` } });
+    rows: (costs) =>
+      costs === undefined
+        ? readiness.readReadinessResults({ job: job.name, short: true })
+        : readiness.priceReadinessResults({ job: job.name, costs }),
+    async workbook(costs?: Costs): Promise<Uint8Array> {
+      const url = `${baseUrl.replace(/\/+$/, "")}/v1/${job.name}`;
+      const headers = { authorization: `Bearer ${token?.trim() ?? ""}` };
+      const response = await (costs === undefined
+        ? fetch(`${url}/results.xlsx`, { headers })
+        : fetch(`${url}/prices.xlsx?seller=${costs.seller ?? false}`, {
+            method: "POST",
+            headers,
+            body: costs.file === undefined ? (costs.text ?? "") : new Uint8Array(costs.file),
+          }));
       if (!response.ok) throw new Error(`the workbook was refused (${response.status}): ${await response.text()}`);
       return new Uint8Array(await response.arrayBuffer());
     },

@@ -24,7 +24,10 @@ const MAX_COLUMNS: usize = 40;
 const REQUIRED_COLUMNS: [Column; 3] = [Column::Item, Column::Stage, Column::Amount];
 
 /// The text of a cost sheet that is saved as a workbook, or as CSV in any encoding. Every row keeps its number.
-pub fn cost_sheet_to_text(file: &[u8], language: Language) -> Result<String, CostSheetError> {
+pub(super) fn cost_sheet_to_text(
+    file: &[u8],
+    language: Language,
+) -> Result<String, CostSheetError> {
     if file.len() > MAX_COST_SHEET_BYTES {
         return Err(too_large_error(language));
     }

@@ -2,7 +2,7 @@
 
 use rust_xlsxwriter::{Format, Workbook};
 use tongguan_charges::{Cost, CostBase, CostSheet, Decimal};
-use tongguan_lists::{Language, MAX_COST_SHEET_BYTES, cost_sheet_to_text, parse_cost_sheet};
+use tongguan_lists::{CheckedCostSheet, Language, MAX_COST_SHEET_BYTES};
 
 const ENGLISH: &str = "\
 Market,Item,Stage,Amount,Currency,Of,Buyer sees
@@ -11,8 +11,8 @@ KZ,B,freight,0.35%,,CIF,yes
 RU,C,destination,-1500.50,USD,,yes";
 
 fn read(file: &[u8]) -> Result<CostSheet, Vec<String>> {
-    cost_sheet_to_text(file, Language::English)
-        .and_then(|text| parse_cost_sheet(&text, Language::English))
+    CheckedCostSheet::from_file(file, Language::English)
+        .map(|checked| checked.sheet)
         .map_err(|error| error.faults)
 }
 

@@ -58,9 +58,9 @@ api_messages! {
     destinations: EstimateChargesRequest;
     gateway: AcceptInvitationRequest, CancelReadinessJobRequest, ChangePasswordRequest, CheckReadinessRequest,
         CorrectCompanyCodeRequest, CreateApiKeyRequest, CreateEndpointRequest, CreateInvitationRequest, CreatePasswordResetRequest,
-        LookUpInvitationRequest, RemoveAccountRequest, ResendDeliveryRequest, ResetPasswordRequest, RetryReadinessJobRequest,
-        RevokeApiKeyRequest, RevokeInvitationRequest, RotateSecretRequest, SendTestEventRequest, SetAccountRolesRequest,
-        SetUpRequest, SignInRequest, SignOutRequest;
+        LookUpInvitationRequest, PriceReadinessResultsRequest, RemoveAccountRequest, ResendDeliveryRequest, ResetPasswordRequest,
+        RetryReadinessJobRequest, RevokeApiKeyRequest, RevokeInvitationRequest, RotateSecretRequest, SendTestEventRequest,
+        SetAccountRolesRequest, SetUpRequest, SignInRequest, SignOutRequest;
     inspection: ReadVinPlateRequest, ResolveAnomalyRequest, SaveInspectionDraftRequest, SubmitInspectionDraftRequest;
     maintenance: AnalyseOdometerRequest, LookupHistoryRequest;
     registry: BatchGetVehiclesRequest, BatchRegisterVehiclesRequest, DeregisterVehicleRequest, RecordEncumbranceRequest,

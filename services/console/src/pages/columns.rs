@@ -12,6 +12,7 @@ use tongguan_language::{Message, text};
 
 use super::PageContext;
 use super::list_settings::ListSettings;
+use super::prices::CostSheetFile;
 use crate::address;
 use crate::api::ApiError;
 use crate::form::{File, MultipartForm};
@@ -75,6 +76,7 @@ struct ColumnsPage<'a> {
     content: String,
     markets: &'a [String],
     settings: &'a ListSettings,
+    costs: &'a CostSheetFile,
 }
 
 /// A list that was read and whose job has started.
@@ -85,6 +87,7 @@ pub(super) struct UploadedList<'a> {
     pub(super) file: &'a File,
     pub(super) markets: &'a [String],
     pub(super) settings: &'a ListSettings,
+    pub(super) costs: &'a CostSheetFile,
 }
 
 /// Shows how each column of an uploaded list was understood, with an example, so that the user can correct it. A small file is
@@ -142,6 +145,7 @@ pub(super) async fn show_columns(
         },
         markets: read.markets,
         settings: read.settings,
+        costs: read.costs,
     }))
 }
 

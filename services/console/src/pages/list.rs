@@ -20,9 +20,11 @@ use crate::recent_lists;
 use crate::url_encoding::percent_encode;
 
 /// Cars per page.
-const PAGE_SIZE: usize = 100;
+pub(super) const PAGE_SIZE: usize = 100;
 /// Maximum number of cars that the pages of a list show. The workbook has all of them.
 const MAX_CARS: usize = 50_000;
+pub(super) const WORKBOOK_TYPE: &str =
+    "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet";
 
 #[derive(Template)]
 #[template(path = "list.html")]
@@ -199,9 +201,8 @@ pub(super) async fn download_workbook(
     let path = format!("/v1/readinessJobs/{job}/results.xlsx?language={language}");
 
     let workbook = context.gateway.get_file(&path).await?;
-    let media_type = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet";
     Ok(download_response(
-        media_type,
+        WORKBOOK_TYPE,
         "tongguan-answers.xlsx",
         workbook,
     ))

@@ -10,6 +10,7 @@ use tongguan_language::text;
 use super::columns::{self, UploadedList};
 use super::home::MAX_MARKETS_PER_REQUEST;
 use super::list_settings::ListSettings;
+use super::prices::{self, CostSheetFile};
 use super::{Page, PageContext, validate_id};
 use crate::address;
 use crate::api::{ApiError, ApiRefusal, ForwardCompatible, refusal_error};
@@ -33,6 +34,7 @@ struct UploadResultPage {
     proposals: Vec<ListOption>,
     markets: Vec<String>,
     settings: ListSettings,
+    costs: CostSheetFile,
 }
 
 impl UploadResultPage {
@@ -48,13 +50,14 @@ impl UploadResultPage {
 /// gateway's notes if it has any, or else the answers.
 pub(super) async fn receive_list(_: address::Lists, context: PageContext, body: Body) -> Page {
     let locale = &context.request.locale();
-    let form = form::read_multipart(&context.request, body, form::MAX_UPLOAD_BYTES).await?;
+    let mut form = form::read_multipart(&context.request, body, form::MAX_UPLOAD_BYTES).await?;
+    let costs = CostSheetFile::take_from(&mut form, locale.language)?;
 
     let corrections = columns::read_column_corrections(&form);
     let is_confirmed =
         corrections.is_empty() && form.files.is_empty() && form.field("again").is_empty();
     if is_confirmed && !form.field("job").is_empty() {
-        return Ok(redirect_to(address::List(validate_id(form.field("job"))?)));
+        return show_results(&context, validate_id(form.field("job"))?, &costs).await;
     }
 
     let carried_file = columns::decode_embedded_list_file(&form);
@@ -74,6 +77,7 @@ pub(super) async fn receive_list(_: address::Lists, context: PageContext, body: 
         proposals: Vec::new(),
         markets: form.all("market").map(str::to_owned).collect(),
         settings: ListSettings::from_form(&form),
+        costs,
     };
     for correction in &corrections {
         page.settings.add_option(correction);
@@ -103,7 +107,7 @@ pub(super) async fn receive_list(_: address::Lists, context: PageContext, body: 
     let is_corrected = !earlier_job.is_empty() && form.field("again").is_empty();
 
     let mut response = if is_corrected {
-        redirect_to(address::List(&page.job))
+        show_results(&context, &page.job, &page.costs).await?
     } else if !form.field("confirm").is_empty() {
         let read_list = UploadedList {
             job: &page.job,
@@ -112,10 +116,11 @@ pub(super) async fn receive_list(_: address::Lists, context: PageContext, body: 
             file,
             markets: &page.markets,
             settings: &page.settings,
+            costs: &page.costs,
         };
         columns::show_columns(&context, read_list).await?
     } else if file_report.notes.is_empty() && file_report.proposals.is_empty() {
-        redirect_to(address::List(&page.job))
+        show_results(&context, &page.job, &page.costs).await?
     } else {
         page.layout = page.layout.returning_to(address::List(&page.job));
         page.notes = file_report.notes;
@@ -130,6 +135,14 @@ pub(super) async fn receive_list(_: address::Lists, context: PageContext, body: 
     };
     recent_lists::add_to_cookie(&context, &mut response, list, earlier_job);
     Ok(response)
+}
+
+/// Leads to the answers of a job, or shows its prices if the user chose a cost sheet.
+async fn show_results(context: &PageContext, job: &str, costs: &CostSheetFile) -> Page {
+    if costs.is_empty() {
+        return Ok(redirect_to(address::List(job)));
+    }
+    prices::show_prices(context, job, costs.clone(), 0).await
 }
 
 /// Sends the file to the gateway. The same form, sent twice, starts one job.

@@ -6,6 +6,7 @@ use tongguan_access::Caller;
 use tongguan_api::destinations::v1 as pb;
 use tonic::Status;
 
+use super::costs::read_pricing;
 use crate::error::Error;
 use crate::service::Service;
 use crate::wire;
@@ -82,12 +83,13 @@ async fn evaluate_short_answers(
 ) -> Result<Vec<pb::MatrixRow>, Error> {
     let schedule = service.pack_schedule().await?;
     let packs = Service::select_packs(schedule.packs_in_force(), &batch.markets)?;
+    let pricing = read_pricing("costs", batch.costs, "").await?;
 
     let mut rows = Vec::with_capacity(batch.items.len());
     for ((key, facts), options) in batch
         .items
         .into_iter()
-        .map(wire::decode_vehicle_for_short_answer)
+        .map(|item| wire::decode_vehicle_for_short_answer(item, pricing.clone()))
     {
         rows.push(match facts {
             Ok(facts) => wire::encode_short_answer_row(

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use time::Date;
 use tongguan_access::Caller;
 use tongguan_answer::{
-    ChargeRequest, EstimateChargesResponse, Language, Tariffs, VinFacts, estimate_charges,
+    ChargeRequest, EstimateChargesResponse, Language, Pricing, Tariffs, VinFacts, estimate_charges,
 };
 use tongguan_charges::{RateTable, Rates};
 use tongguan_rpc::Violations;
@@ -24,6 +24,7 @@ pub(crate) struct EstimateRequest {
     pub(crate) language: Language,
     pub(crate) sort_by_total: bool,
     pub(crate) tariff_digests: Vec<String>,
+    pub(crate) pricing: Option<Arc<Pricing>>,
 }
 
 /// The tariffs of a schedule, except for those whose version the caller chose.
@@ -71,7 +72,7 @@ impl Service {
             today: self.world.clock.today_in_china(),
             language: request.language,
             sort_by_total: request.sort_by_total,
-            pricing: None,
+            pricing: request.pricing.as_deref(),
         };
 
         Ok(estimate_charges(markets, &tariffs, charge_request))

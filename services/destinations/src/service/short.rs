@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use tongguan_answer::{
-    Answer, CarAnswer, CarJudge, Language, MarketAnswer, RuleNotice, Tariffs, VinFacts,
+    Answer, CarAnswer, CarJudge, Language, MarketAnswer, Pricing, RuleNotice, Tariffs, VinFacts,
     is_change_imminent, new_version_changes_answer, refresh_notice, render_answer,
     shorten_to_size_limit, with_usual_trip,
 };
@@ -27,6 +27,8 @@ pub(crate) struct ShortAnswerOptions {
     pub(crate) only: bool,
     /// True if the answer for a single market may have any size.
     pub(crate) unabridged: bool,
+    /// The seller's cost sheet, for prices.
+    pub(crate) pricing: Option<Arc<Pricing>>,
 }
 
 /// Data to store for each car in a long list. [`Service::evaluate`] can compute the verdicts again from these packs.
@@ -119,12 +121,13 @@ impl Service {
             wmi: &options.wmi,
         };
         let tariffs: &dyn Tariffs = schedule;
+        let wants_charges = self.config.charges_in_answers || options.pricing.is_some();
         let judge = CarJudge {
             china_export_pack: china,
             markets: markets.collect(),
             today,
-            tariffs: self.config.charges_in_answers.then_some(tariffs),
-            pricing: None,
+            tariffs: wants_charges.then_some(tariffs),
+            pricing: options.pricing.as_deref(),
             cache: Some(&self.recent_answers),
         };
         let mut answer = judge.judge(facts, vin_facts);

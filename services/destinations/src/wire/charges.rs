@@ -1,6 +1,8 @@
 //! Decodes requests about charges and exchange rates.
 
-use tongguan_answer::Language;
+use std::sync::Arc;
+
+use tongguan_answer::{Language, Pricing};
 use tongguan_api::destinations::v1 as pb;
 use tongguan_charges::RateTable;
 use tongguan_rpc::{Invalid, Violations};
@@ -14,6 +16,7 @@ const MAX_REQUEST_ID_CHARS: usize = 64;
 /// Validates a request to estimate charges. The language defaults to English.
 pub(crate) fn decode_estimate_request(
     request: pb::EstimateChargesRequest,
+    pricing: Option<Arc<Pricing>>,
 ) -> Result<EstimateRequest, Invalid> {
     let mut violations = Violations::default();
     let facts = decode_facts(&mut violations, "facts", request.facts);
@@ -32,6 +35,7 @@ pub(crate) fn decode_estimate_request(
         language: language.unwrap_or(Language::English),
         sort_by_total: request.sort_by_total,
         tariff_digests: request.tariff_digests,
+        pricing,
     }))
 }
 

@@ -10,7 +10,7 @@ use serde_json::{Value, json};
 
 use crate::edge::catalogue::catalogue;
 use crate::edge::text::join_paragraph_lines;
-use crate::edge::{caller, file_routes, job_listing, list_jobs, lists};
+use crate::edge::{caller, file_routes, job_listing, job_workbooks, list_jobs, lists};
 
 pub(crate) use events::event_schema_at_path;
 
@@ -32,7 +32,8 @@ fn build_document() -> Value {
         job_listing::openapi_path_item(),
     );
     paths.insert(lists::PATH.to_owned(), lists::openapi_path_item());
-    paths.extend(list_jobs::openapi_paths());
+    paths.extend([list_jobs::openapi_path()]);
+    paths.extend(job_workbooks::openapi_paths());
     paths.extend(file_routes::openapi_paths());
 
     json!({

@@ -10,6 +10,7 @@ use std::time::Duration;
 use time::OffsetDateTime;
 use tongguan_access::Identity;
 use tongguan_answer::CarAnswer;
+use tongguan_api::common::v1::CostSheet;
 use tongguan_api::destinations::v1 as destinations;
 use tongguan_api::destinations::v1::destination_rules_client::DestinationRulesClient;
 use tongguan_api::maintenance::v1 as maintenance;
@@ -128,10 +129,14 @@ impl PeerClients {
     pub(crate) async fn evaluate_rules(
         &self,
         query: RulesQuery,
+        costs: Option<&CostSheet>,
         timeout: Duration,
     ) -> Result<RulesAnswer, PeerError> {
-        // With the tag of a cached answer, the rules send nothing unless their packs have changed.
-        let cached = self.verdict_cache.find(&query).await;
+        // With the tag of a cached answer, the rules send nothing unless their packs have changed. Prices are never cached.
+        let cached = match costs {
+            Some(_) => None,
+            None => self.verdict_cache.find(&query).await,
+        };
         let message = destinations::EvaluateRequest {
             facts: Some(object(&query.facts)),
             markets: markets_with_china_export_first(&query.markets),
@@ -146,6 +151,7 @@ impl PeerClients {
                 wmi: query.wmi.clone(),
                 only: query.options.short,
                 unabridged: query.options.unabridged,
+                costs: costs.cloned(),
             }),
             unless_packs: cached
                 .as_ref()
@@ -170,6 +176,9 @@ impl PeerClients {
             });
         }
 
+        if costs.is_some() {
+            return Ok(RulesAnswer::from_response(response));
+        }
         Ok(self
             .verdict_cache
             .convert_and_cache_if_repeated(query, response)

@@ -1,6 +1,7 @@
 //! The gRPC handlers of readiness checks and jobs: decode → service → encode.
 
 mod lists;
+mod prices;
 mod results;
 
 use std::pin::Pin;
@@ -40,11 +41,16 @@ impl ExportReadiness for ReadinessHandlers {
         request: Request<pb::CheckReadinessRequest>,
     ) -> Result<Response<pb::Readiness>, Status> {
         let caller = caller(&request)?;
-        let service = self.service.for_exporter(caller.own_exporter_code());
         let language = preferred_language(&request);
-        let query = wire::parse_check_request(request.into_inner(), language)?;
+        let mut request = request.into_inner();
+        let costs = request.costs.take();
+        let query = wire::parse_check_request(request, language)?;
 
         let options = query.options;
+        let service = self
+            .service
+            .for_exporter(caller.own_exporter_code())
+            .with_costs(prices::check_cost_sheet(costs, options.language).await?);
         let readiness = service
             .check_car(
                 &caller.tenant,
@@ -69,11 +75,16 @@ impl ExportReadiness for ReadinessHandlers {
         request: Request<pb::StreamReadinessRequest>,
     ) -> Result<Response<Self::StreamReadinessStream>, Status> {
         let caller = caller(&request)?;
-        let service = self.service.for_exporter(caller.own_exporter_code());
         let language = preferred_language(&request);
-        let query = wire::parse_stream_request(request.into_inner(), language)?;
+        let mut request = request.into_inner();
+        let costs = request.costs.take();
+        let query = wire::parse_stream_request(request, language)?;
 
         let options = query.options;
+        let service = self
+            .service
+            .for_exporter(caller.own_exporter_code())
+            .with_costs(prices::check_cost_sheet(costs, options.language).await?);
         let answers = service.check_cars(
             caller.tenant.clone(),
             query.cars,
@@ -190,6 +201,33 @@ impl ExportReadiness for ReadinessHandlers {
         }
         let reader = self.jobs.open_result_reader(&caller, options.job).await?;
         Ok(Response::new(results::stream_results(reader, options)))
+    }
+
+    type PriceReadinessResultsStream = ResponseStream<pb::ReadinessRow>;
+
+    async fn price_readiness_results(
+        &self,
+        request: Request<pb::PriceReadinessResultsRequest>,
+    ) -> Result<Response<Self::PriceReadinessResultsStream>, Status> {
+        let caller = caller(&request)?;
+        let (mut options, costs) = wire::jobs::parse_price_request(request.into_inner())?;
+
+        let reader = self.jobs.open_result_reader(&caller, options.job).await?;
+        options.language = Some(
+            options
+                .language
+                .or(reader.list_language())
+                .unwrap_or_default(),
+        );
+        let costs = prices::check_cost_sheet(Some(costs), options.language).await?;
+
+        self.jobs
+            .wait_until_uploaded_list_is_checked(&caller, options.job)
+            .await?;
+        Ok(Response::new(results::stream_results(
+            reader.with_costs(costs),
+            options,
+        )))
     }
 
     async fn retry_readiness_job(

@@ -14,6 +14,7 @@ use time::OffsetDateTime;
 use tongguan_answer::{
     force_permitted_until, unavailable_answer, vin_model_year, withhold_unless_refused,
 };
+use tongguan_api::common::v1::CostSheet;
 use tongguan_rpc::PeerError;
 use tongguan_vocabulary::{ClockAndIds, ClockOffset, Tenant, Vin, day_in_china, evidence};
 
@@ -36,6 +37,8 @@ pub(crate) struct ReadinessService {
     parallel: usize,
     /// Credit code of the exporter that asks; `None` for callers who read every car of the tenant by its VIN.
     exporter: Option<Arc<str>>,
+    /// The cost sheet of the request, as text. With it, answers have prices.
+    costs: Option<Arc<CostSheet>>,
 }
 
 // Shares of a check's time budget. The registry and the inspections are asked in parallel.
@@ -71,6 +74,7 @@ impl ReadinessService {
             default_timeout: Duration::from_millis(config.readiness_wait_ms),
             parallel: config.readiness_parallel.max(1),
             exporter: None,
+            costs: None,
         }
     }
 
@@ -80,6 +84,14 @@ impl ReadinessService {
         Self {
             exporter: exporter.map(Arc::from),
             ..self.clone()
+        }
+    }
+
+    /// This service for a request with a cost sheet, if it has one.
+    pub(crate) fn with_costs(self, costs: Option<CostSheet>) -> Self {
+        Self {
+            costs: costs.map(Arc::new),
+            ..self
         }
     }
 
@@ -157,7 +169,7 @@ impl ReadinessService {
             }
             _ => match self
                 .peers
-                .evaluate_rules(query, budget.mul_f64(RULES_SHARE))
+                .evaluate_rules(query, self.costs.as_deref(), budget.mul_f64(RULES_SHARE))
                 .await
             {
                 Ok(evaluation) => Some(evaluation),

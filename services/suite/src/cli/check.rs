@@ -98,15 +98,14 @@ impl CheckArgs {
             super::rates::read_saved_rates(&settings.rates_folder(), self.language_args.language()),
             self.today(),
         )?;
-        let language = self.language_args.language();
-        let pricing = self.cost_args.read_pricing(language)?;
         let path = Path::new(&self.car);
 
         if path.is_file() {
             super::rules::ensure_markets_have_rules(catalogue, &self.requested_markets(catalogue))?;
+            let language = self.language_args.language();
             let judge = LocalJudge {
                 catalogue,
-                pricing,
+                pricing: self.cost_args.read_pricing(language)?,
                 today: self.today(),
                 language,
             };
@@ -129,11 +128,6 @@ impl CheckArgs {
             ));
         }
 
-        if pricing.is_some() {
-            return Err(CommandError::Input(
-                "--costs needs a file of cars".to_owned(),
-            ));
-        }
         if self.on.is_some() {
             return Err(CommandError::Input(
                 "a running suite answers for its own day; with a VIN, state the planned days with --facts instead of --on".to_owned(),

@@ -19,12 +19,22 @@ from tongguan.errors import TongguanError, Violation
 from tongguan.gateway.v1 import accounts_pb2_grpc, events_pb2_grpc, readiness_pb2_grpc, sandbox_pb2_grpc
 from tongguan.inspection.v1 import inspection_pb2_grpc
 from tongguan.inspection.v1 import papers_pb2_grpc as inspection_papers_pb2_grpc
-from tongguan.lists import CheckedList, check_list
+from tongguan.lists import CheckedList, check_list, read_cost_sheet
 from tongguan.maintenance.v1 import maintenance_pb2_grpc
 from tongguan.papers import attach_scan, save_paper
 from tongguan.registry.v1 import registry_pb2_grpc
 
-__all__ = ["CheckedList", "Client", "TongguanError", "Violation", "attach_scan", "check_list", "connect", "save_paper"]
+__all__ = [
+    "CheckedList",
+    "Client",
+    "TongguanError",
+    "Violation",
+    "attach_scan",
+    "check_list",
+    "connect",
+    "read_cost_sheet",
+    "save_paper",
+]
 
 _OPTIONS = [
     ("grpc.max_receive_message_length", -1),  # the server's own limits hold

@@ -9,6 +9,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import TYPE_CHECKING
 
+from tongguan.common.v1.answer_pb2 import CostSheet
 from tongguan.gateway.v1 import readiness_pb2 as pb
 
 if TYPE_CHECKING:
@@ -28,21 +29,47 @@ class CheckedList:
     client: Client
     job: pb.ReadinessJob
 
-    def rows(self) -> Iterator[pb.ReadinessRow]:
-        """Returns the short answer of each row. `readiness.key` is your key; an unreadable row has a `problem`."""
+    def rows(self, *, costs: CostSheet | None = None) -> Iterator[pb.ReadinessRow]:
+        """Returns the short answer of each row. `readiness.key` is your key; an unreadable row has a `problem`.
+
+        With `costs`, each market that may admit a car has a `price`.
+        """
+        if costs is not None:
+            priced = pb.PriceReadinessResultsRequest(job=self.job.name, costs=costs)
+            return iter(self.client.readiness.PriceReadinessResults(priced))
+
         request = pb.ReadReadinessResultsRequest(job=self.job.name, short=True)
         return iter(self.client.readiness.ReadReadinessResults(request))
 
-    def save(self, path: str | Path, *, context: ssl.SSLContext | None = None) -> None:
-        """Writes the workbook of answers. It comes over HTTP, so your own authorities go into `context`."""
+    def save(self, path: str | Path, *, costs: CostSheet | None = None, context: ssl.SSLContext | None = None) -> None:
+        """Writes the workbook of answers, or with `costs` that of prices, which is for the buyer unless `costs.seller`.
+
+        It comes over HTTP, so your own authorities go into `context`.
+        """
         if self.client.url is None:
             message = "a workbook needs the server's address: create the client with tongguan.connect"
             raise ValueError(message)
 
-        request = urllib.request.Request(f"{self.client.url}/v1/{self.job.name}/results.xlsx")
+        url = f"{self.client.url}/v1/{self.job.name}"
+        if costs is None:
+            request = urllib.request.Request(f"{url}/results.xlsx")
+        else:
+            # A faulty sheet raises TongguanError with all its faults, which an HTTP error would not show.
+            first_row = pb.PriceReadinessResultsRequest(job=self.job.name, costs=costs, max_rows=1)
+            list(self.client.readiness.PriceReadinessResults(first_row))
+            request = urllib.request.Request(
+                f"{url}/prices.xlsx?seller={str(costs.seller).lower()}",
+                data=costs.file or costs.text.encode(),
+                headers={"Content-Type": "application/octet-stream"},
+            )
         request.add_unredirected_header("Authorization", f"Bearer {self.client.token}")
         with urllib.request.urlopen(request, timeout=_DOWNLOAD_SECONDS, context=context) as response:
             Path(path).write_bytes(response.read())
+
+
+def read_cost_sheet(path: str | Path, *, seller: bool = False) -> CostSheet:
+    """Returns a workbook or CSV file as the `costs` of a request. With `seller`, prices show what a buyer must not see."""
+    return CostSheet(file=Path(path).read_bytes(), seller=seller)
 
 
 def check_list(

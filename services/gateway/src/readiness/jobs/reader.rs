@@ -6,6 +6,7 @@ use serde_json::Value;
 use tokio::time::Instant;
 use tongguan_access::Caller;
 use tongguan_answer::CarAnswer;
+use tongguan_api::common::v1::CostSheet;
 use tongguan_language::Language;
 use tongguan_vocabulary::Tenant;
 use uuid::Uuid;
@@ -30,6 +31,8 @@ pub(crate) struct JobResultReader {
     jobs: JobService,
     tenant: Tenant,
     job: Job,
+    /// With a cost sheet, the cars are checked again instead of being read with their stored answers.
+    costs: Option<CostSheet>,
 }
 
 /// The stored answer for one car.
@@ -80,11 +83,54 @@ impl JobService {
             job: self.get_job(caller, id).await?,
             jobs: self.clone(),
             tenant: caller.tenant.clone(),
+            costs: None,
         })
     }
 }
 
 impl JobResultReader {
+    pub(crate) fn with_costs(self, costs: Option<CostSheet>) -> Self {
+        Self { costs, ..self }
+    }
+
+    pub(crate) fn costs(&self) -> Option<&CostSheet> {
+        self.costs.as_ref()
+    }
+
+    /// Checks consecutive cars again with the cost sheet, and returns the results as if they had been stored.
+    pub(crate) async fn price_cars(
+        &self,
+        first_row: u64,
+        stored: Vec<StoredResult>,
+    ) -> Result<Vec<StoredResult>, Error> {
+        let encoded_listings: Vec<Vec<u8>> = stored
+            .into_iter()
+            .map(|result| match result {
+                StoredResult::Packed { listing, .. } => Ok(listing),
+                StoredResult::Json { listing, .. } => storage_format::listing_from_json(&listing),
+            })
+            .collect::<Result<_, _>>()?;
+        let listings = encoded_listings
+            .iter()
+            .map(|listing| storage_format::decode_listing(listing))
+            .collect();
+
+        let results = self
+            .jobs
+            .service
+            .for_exporter(self.job.exporter.as_deref())
+            .with_costs(self.costs.clone())
+            .check_job_rows(&self.tenant, listings, &self.job.markets)
+            .await;
+
+        let rows = (first_row..).zip(encoded_listings).zip(results);
+        let priced = rows.map(|((row, listing), result)| StoredResult::Packed {
+            listing,
+            answer: storage_format::encode_result_for_storage(row, result).answer,
+        });
+        Ok(priced.collect())
+    }
+
     /// The language of the job's list, if it was made from one.
     pub(crate) fn list_language(&self) -> Option<Language> {
         self.job.list.as_ref()?.language.parse().ok()

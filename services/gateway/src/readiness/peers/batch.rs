@@ -5,6 +5,7 @@ use std::time::Duration;
 
 use futures::TryFutureExt as _;
 use futures::future::join_all;
+use tongguan_api::common::v1::CostSheet;
 use tongguan_api::destinations::v1 as destinations;
 use tongguan_api::inspection::v1 as inspection;
 use tongguan_api::inspection::v1::inspection_intake_client::InspectionIntakeClient;
@@ -120,6 +121,7 @@ impl PeerClients {
         tenant: &Tenant,
         cars: Vec<CarToEvaluate>,
         markets: &[String],
+        costs: Option<&CostSheet>,
         timeout: Duration,
     ) -> Result<Vec<Option<BatchRuleResult>>, PeerError> {
         let count = cars.len();
@@ -130,6 +132,7 @@ impl PeerClients {
                 items: items.by_ref().take(CARS_PER_MESSAGE).collect(),
                 markets: markets_with_china_export_first(markets),
                 short: true,
+                costs: costs.cloned(),
                 ..Default::default()
             });
         }

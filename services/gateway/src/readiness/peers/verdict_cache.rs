@@ -43,6 +43,17 @@ pub(crate) struct RulesAnswer {
     pub(crate) short: Option<CarAnswer>,
 }
 
+impl RulesAnswer {
+    pub(super) fn from_response(response: destinations::EvaluateResponse) -> Self {
+        let verdicts = response.verdicts.into_iter();
+
+        Self {
+            verdicts: verdicts.map(conversion::verdict_from_proto).collect(),
+            short: response.answer,
+        }
+    }
+}
+
 /// An answer, with the tag of its rule packs.
 pub(super) struct CachedRulesAnswer {
     pub(super) packs_tag: String,
@@ -95,7 +106,7 @@ impl VerdictCache {
     pub(super) async fn convert_and_cache_if_repeated(
         &self,
         query: RulesQuery,
-        response: destinations::EvaluateResponse,
+        mut response: destinations::EvaluateResponse,
     ) -> RulesAnswer {
         let hash = self.hasher.hash_one(&query);
         let is_repeated = self.seen.get(&hash).await.is_some();
@@ -106,15 +117,8 @@ impl VerdictCache {
             0
         };
 
-        let verdicts = response
-            .verdicts
-            .into_iter()
-            .map(conversion::verdict_from_proto)
-            .collect();
-        let rules_answer = RulesAnswer {
-            verdicts,
-            short: response.answer,
-        };
+        let packs_tag = std::mem::take(&mut response.packs_tag);
+        let rules_answer = RulesAnswer::from_response(response);
 
         if !is_repeated {
             self.seen.insert(hash, ()).await;
@@ -122,7 +126,7 @@ impl VerdictCache {
         }
 
         let answer = CachedRulesAnswer {
-            packs_tag: response.packs_tag,
+            packs_tag,
             rules_answer: rules_answer.clone(),
             bytes,
         };

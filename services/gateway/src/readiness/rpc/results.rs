@@ -5,6 +5,7 @@ use tongguan_api::gateway::v1 as pb;
 use tonic::Status;
 
 use super::ResponseStream;
+use super::prices::hide_list_from_buyer;
 use crate::Error;
 use crate::readiness::jobs::{JobResultReader, StoredResult};
 use crate::readiness::wire::jobs::{ResultOptions, storage_format};
@@ -14,6 +15,8 @@ use crate::readiness::wire::{jobs as wire, replace_oversized_row_with_error};
 const PAGE_SIZE: usize = 128;
 /// Answers for single markets that get their sentences in one call. With 5 kB for both buyers, the response stays below 4 MiB.
 const MAX_MARKETS_PER_PAGE: usize = 768;
+/// The same with prices, whose lines may be as long as the rest of an answer.
+const MAX_PRICED_MARKETS_PER_PAGE: usize = MAX_MARKETS_PER_PAGE / 2;
 /// Rows whose verdicts are computed in parallel.
 const PARALLEL_ROWS: usize = 8;
 
@@ -63,11 +66,19 @@ impl ResultCursor {
         }
 
         // Cars with many markets get smaller pages, so that the translated answers fit into one gRPC message.
-        let page_size = PAGE_SIZE.min(MAX_MARKETS_PER_PAGE / self.reader.max_markets_per_car());
+        let costs = self.reader.costs();
+        let max_markets = match costs {
+            Some(_) => MAX_PRICED_MARKETS_PER_PAGE,
+            None => MAX_MARKETS_PER_PAGE,
+        };
+        let page_size = PAGE_SIZE.min(max_markets / self.reader.max_markets_per_car());
         let size = self.remaining.min(page_size as u64) as usize;
-        let page: Vec<StoredResult> = self.buffered.by_ref().take(size).collect();
+        let mut page: Vec<StoredResult> = self.buffered.by_ref().take(size).collect();
         if page.is_empty() {
             return Ok(Vec::new());
+        }
+        if costs.is_some() {
+            page = self.reader.price_cars(self.next_row, page).await?;
         }
         self.next_row += page.len() as u64;
         self.remaining -= page.len() as u64;
@@ -95,6 +106,9 @@ impl ResultCursor {
         }
         if options.short {
             rows.iter_mut().for_each(wire::shorten_row);
+        }
+        if costs.is_some_and(|costs| !costs.seller) {
+            rows.iter_mut().for_each(hide_list_from_buyer);
         }
 
         Ok(rows

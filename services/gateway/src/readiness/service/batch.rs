@@ -175,7 +175,7 @@ impl ReadinessService {
         let (cars, items) = self.gather_batch_evidence(tenant, listings).await;
         let judged = self
             .peers
-            .evaluate_cars_for_markets(tenant, items, markets, BATCH_TIMEOUT)
+            .evaluate_cars_for_markets(tenant, items, markets, self.costs.as_deref(), BATCH_TIMEOUT)
             .await;
 
         let cars = cars.into_iter();

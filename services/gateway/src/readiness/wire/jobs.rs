@@ -13,6 +13,7 @@ use tongguan_access::Caller;
 use tongguan_answer::{
     Answer, CarAnswer, MarketAnswer, NO_EXPORT, Outlook, drop_view, shorten_charges_to,
 };
+use tongguan_api::common::v1::CostSheet;
 use tongguan_api::common::v1::Operation;
 use tongguan_api::gateway::v1 as pb;
 use tongguan_language::Language;
@@ -233,6 +234,29 @@ pub(crate) fn parse_results_request(
         unabridged: request.unabridged,
         cells: request.cells,
         language,
+    }))
+}
+
+/// Validates a request for prices. Only the seller gets the cells.
+pub(crate) fn parse_price_request(
+    request: pb::PriceReadinessResultsRequest,
+) -> Result<(ResultOptions, CostSheet), Invalid> {
+    let mut violations = Violations::default();
+    let job = parse_job_name(&mut violations, &request.job);
+    let language = violations.optional_parse("language", &request.language);
+    let costs = violations.required("costs", request.costs);
+
+    violations.finish_with(job.zip(costs).map(|(job, costs)| {
+        let options = ResultOptions {
+            job,
+            first_row: request.first_row,
+            max_rows: Some(request.max_rows).filter(|rows| *rows > 0),
+            short: true,
+            unabridged: true,
+            cells: costs.seller,
+            language,
+        };
+        (options, costs)
     }))
 }
 

@@ -6,8 +6,9 @@ use std::path::{Path, PathBuf};
 
 use clap::Args;
 use tongguan_answer::{PriceView, Pricing};
+use tongguan_api::common::v1::CostSheet;
 use tongguan_language::Language;
-use tongguan_lists::{CostSheetError, MAX_COST_SHEET_BYTES, cost_sheet_to_text, parse_cost_sheet};
+use tongguan_lists::{CheckedCostSheet, CostSheetError, MAX_COST_SHEET_BYTES};
 
 use crate::cli::{CommandError, join_texts};
 
@@ -40,30 +41,45 @@ impl CostArgs {
         self.view() == Some(PriceView::Buyer)
     }
 
-    /// Reads the cost sheet. The error has every fault, each on a line of its own.
+    /// The cost sheet for answers in this process.
     pub(super) fn read_pricing(&self, language: Language) -> Result<Option<Pricing>, CommandError> {
-        let Some((path, view)) = self.path().zip(self.view()) else {
+        Ok(self.read_sheet(language)?.map(|checked| Pricing {
+            sheet: checked.sheet,
+            view: PriceView::of(self.seller),
+        }))
+    }
+
+    /// The cost sheet for a request to a running suite.
+    pub(super) fn read_for_request(
+        &self,
+        language: Language,
+    ) -> Result<Option<CostSheet>, CommandError> {
+        Ok(self.read_sheet(language)?.map(|checked| CostSheet {
+            text: checked.text,
+            seller: self.seller,
+            ..CostSheet::default()
+        }))
+    }
+
+    /// The error has every fault of the sheet, each on a line of its own.
+    fn read_sheet(&self, language: Language) -> Result<Option<CheckedCostSheet>, CommandError> {
+        let Some(path) = self.path() else {
             return Ok(None);
         };
 
-        let text = read_text(path, language)?;
-        let sheet = parse_cost_sheet(&text, language).map_err(sheet_error_mapper(path))?;
-        Ok(Some(Pricing { sheet, view }))
+        // One byte more than the limit is enough to refuse a file.
+        let mut bytes = Vec::new();
+        File::open(path)
+            .and_then(|file| {
+                file.take(MAX_COST_SHEET_BYTES as u64 + 1)
+                    .read_to_end(&mut bytes)
+            })
+            .map_err(CommandError::file_error_mapper(path))?;
+
+        CheckedCostSheet::from_file(&bytes, language)
+            .map(Some)
+            .map_err(sheet_error_mapper(path))
     }
-}
-
-/// The cost sheet as CSV.
-pub(super) fn read_text(path: &Path, language: Language) -> Result<String, CommandError> {
-    // One byte more than the limit is enough to refuse a file.
-    let mut bytes = Vec::new();
-    File::open(path)
-        .and_then(|file| {
-            file.take(MAX_COST_SHEET_BYTES as u64 + 1)
-                .read_to_end(&mut bytes)
-        })
-        .map_err(CommandError::file_error_mapper(path))?;
-
-    cost_sheet_to_text(&bytes, language).map_err(sheet_error_mapper(path))
 }
 
 fn sheet_error_mapper(path: &Path) -> impl Fn(CostSheetError) -> CommandError {

@@ -52,6 +52,10 @@ impl CheckArgs {
             ));
         }
 
+        let costs = self
+            .cost_args
+            .read_for_request(self.language_args.language())?;
+
         let channel = crate::cli::open_channel(server, settings)?;
         let markets = if self.wants_all_markets() {
             self.fetch_markets(server, channel.clone()).await?
@@ -82,6 +86,7 @@ impl CheckArgs {
                 language: self.language_args.language().code().to_owned(),
                 short: false,
                 unabridged: !self.json,
+                costs: costs.clone(),
             })?;
             let response = client
                 .check_readiness(request)
@@ -105,13 +110,19 @@ impl CheckArgs {
             let facts = self.parse_extra_facts(listing.facts);
             if self.why || self.json {
                 estimates.main = self
-                    .fetch_charge_estimates(&channel, vin, &facts, &answer.markets)
+                    .fetch_charge_estimates(&channel, vin, &facts, costs.as_ref(), &answer.markets)
                     .await?;
             }
             if self.why {
                 let private_facts = charges::with_private_importer(&facts);
                 estimates.private = self
-                    .fetch_charge_estimates(&channel, vin, &private_facts, &answer.private_buyer)
+                    .fetch_charge_estimates(
+                        &channel,
+                        vin,
+                        &private_facts,
+                        costs.as_ref(),
+                        &answer.private_buyer,
+                    )
                     .await?;
             }
         }

@@ -2,6 +2,7 @@
 
 use pbjson_types::Struct;
 use tongguan_answer::{MarketAnswer, VinFacts};
+use tongguan_api::common::v1::CostSheet;
 use tongguan_api::destinations::v1::destination_rules_client::DestinationRulesClient;
 use tongguan_api::destinations::v1::{ChargeEstimate, EstimateChargesRequest};
 use tongguan_api::registry::v1::GetVehicleRequest;
@@ -23,6 +24,7 @@ impl CheckArgs {
         channel: &Channel,
         vin: &Vin,
         stated_facts: &Facts,
+        costs: Option<&CostSheet>,
         answers: &[MarketAnswer],
     ) -> Result<Vec<ChargeEstimate>, CommandError> {
         let language = self.language_args.language();
@@ -40,6 +42,7 @@ impl CheckArgs {
             facts: serde_json::from_value::<Struct>(facts.to_json()).ok(),
             markets,
             language: language.code().to_owned(),
+            costs: costs.cloned(),
             ..EstimateChargesRequest::default()
         })?;
         let response = DestinationRulesClient::new(channel.clone())

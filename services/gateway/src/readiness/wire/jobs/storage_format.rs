@@ -65,6 +65,13 @@ pub(crate) fn listing_to_json(listing: &[u8]) -> Value {
     })
 }
 
+/// Converts a car from the JSON in which other jobs store it.
+pub(crate) fn listing_from_json(listing: &str) -> Result<Vec<u8>, Error> {
+    let listing: pb::Listing = serde_json::from_str(listing)
+        .map_err(|error| Storage::corrupt("readiness_rows.listing", error))?;
+    Ok(listing.encode_to_vec())
+}
+
 pub(crate) fn encode_result_for_storage(
     row_number: u64,
     result: JobRowResult,
