@@ -7,7 +7,8 @@
 //! The reader has four stages, each a folder that imports only from earlier ones: `formats`, `values`, `columns` and `cars`.
 //! Headings and words are data: `fields.rs`, `fact_fields.rs` and `words.rs` in `values` have one line for each field and code.
 //!
-//! [`parse_cost_sheet`] reads a seller's cost sheet with the same formats and values.
+//! [`parse_cost_sheet`] reads a seller's cost sheet with the same formats and values. A [`ModelCatalogue`] learns from one list
+//! what another leaves out.
 
 mod cars;
 mod columns;
@@ -15,6 +16,7 @@ mod costs;
 mod error;
 mod formats;
 mod limits;
+mod models;
 mod notes;
 mod proposed_setting;
 mod quotes;
@@ -37,6 +39,7 @@ pub use costs::{CheckedCostSheet, CostSheetError, MAX_COST_SHEET_BYTES, parse_co
 pub use error::ListError;
 pub use formats::json::to_strict_json;
 pub use limits::{MAX_BYTES, MAX_ROWS, MAX_UNPACKED};
+pub use models::{AssumedModel, ModelCatalogue};
 pub use proposed_setting::{ProposedSetting, SettingFormat};
 pub use template::template_workbook;
 pub use tongguan_language::Language;

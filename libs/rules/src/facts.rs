@@ -258,11 +258,11 @@ impl Facts {
         Ok(())
     }
 
-    /// Sets a date, a whole number or a code to a range, both ends included, packed as in [`Slot`].
+    /// Sets a date, a number or a code to a range, both ends included, packed as in [`Slot`].
     /// Only for derived facts, which are never recorded: a record contains the facts as they were stated.
     pub fn set_between(&mut self, fact: Fact, first: i64, last: i64) -> Result<(), ValueError> {
         match fact.kind() {
-            Kind::Date | Kind::Int(..) | Kind::Code(_) if first <= last => {
+            Kind::Date | Kind::Int(..) | Kind::Number(..) | Kind::Code(_) if first <= last => {
                 self.set_slot(
                     fact,
                     Slot {

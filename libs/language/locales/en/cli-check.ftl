@@ -23,3 +23,5 @@ cli-check-workbook-written = Your list with all answers: { $path }
 cli-check-no-rules = no answer for its destination, because there are no rules for { $market }
 cli-check-derived = Derived:
 cli-check-more-messages = more such messages, shown by --all: { $count }
+cli-check-catalogue-used = rows with power or displacement: { $rows }; cars that got assumed values from them: { $filled } of { $cars }
+cli-check-catalogue-empty = no row has a title or a model, together with a power or a displacement

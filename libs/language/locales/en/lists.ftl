@@ -200,6 +200,10 @@ lists-column-next-step = Next step
 lists-column-who = Who
 lists-column-deadline = By when
 lists-column-earliest-deadline = Earliest deadline
+lists-model-assumed = as this model in the catalogue: { $values }
+lists-model-power = { $kw } kW ({ $hp } hp)
+lists-model-engine = { $cc } cc
+lists-model-battery = a battery of { $kwh } kWh
 lists-answer-condition = Provided that: { $condition }
 lists-answer-remark = Remark: { $remark }
 

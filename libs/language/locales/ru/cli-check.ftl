@@ -23,3 +23,5 @@ cli-check-workbook-written = Ваш список со всеми ответам�
 cli-check-no-rules = нет ответа, потому что нет правил для страны назначения { $market }
 cli-check-derived = Выведено:
 cli-check-more-messages = ещё таких сообщений (см. --all): { $count }
+cli-check-catalogue-used = строк с мощностью или объёмом: { $rows }; автомобилей с допущениями из них: { $filled } из { $cars }
+cli-check-catalogue-empty = ни в одной строке нет названия или модели вместе с мощностью или объёмом двигателя

@@ -227,6 +227,10 @@ lists-column-next-step = Следующий шаг
 lists-column-who = Кто
 lists-column-deadline = До какого дня
 lists-column-earliest-deadline = Ближайший срок
+lists-model-assumed = как у этой модели в каталоге: { $values }
+lists-model-power = { $kw } кВт ({ $hp } л. с.)
+lists-model-engine = { $cc } см³
+lists-model-battery = батарея { $kwh } кВт·ч
 lists-answer-condition = При условии: { $condition }
 lists-answer-remark = Примечание: { $remark }
 

@@ -5,6 +5,7 @@ mod cost_sheets;
 mod feeds;
 mod listings;
 mod lists;
+mod models;
 mod nothing_vanishes;
 mod pasted;
 mod plain;

@@ -5,6 +5,7 @@ mod costs;
 mod facts_file;
 mod list;
 mod local;
+mod models;
 mod remote;
 mod remote_charges;
 mod result_file;
@@ -21,6 +22,7 @@ use tongguan_answer::{
 };
 use tongguan_destinations::Catalogue;
 use tongguan_language::{Language, text};
+use tongguan_lists::ModelCatalogue;
 use tongguan_rules::{Fact, Facts};
 use tongguan_vocabulary::{CN_EXPORT, Clock, Vin, parse_day};
 
@@ -50,6 +52,11 @@ pub(super) struct CheckArgs {
     /// With a file: answer as on this day, such as 2027-01-04; by default today in China.
     #[arg(long, value_name = "DAY", value_parser = parse_day_option)]
     on: Option<Date>,
+    /// With a file: any car list that has power and displacement. A car that lacks them gets those of the rows with its title.
+    ///
+    /// They are stated as assumptions, and yield to any given fact.
+    #[arg(long = "catalogue", visible_alias = "catalog", value_name = "FILE")]
+    model_list: Option<PathBuf>,
     /// With a VIN: JSON file with facts that the suite does not know, such as {"trip.arrival": "2027-06-01"}.
     #[arg(long, value_name = "FILE")]
     facts: Option<PathBuf>,
@@ -106,6 +113,7 @@ impl CheckArgs {
             let judge = LocalJudge {
                 catalogue,
                 pricing: self.cost_args.read_pricing(language)?,
+                models: self.read_models()?,
                 today: self.today(),
                 language,
             };
@@ -128,6 +136,12 @@ impl CheckArgs {
             ));
         }
 
+        if self.model_list.is_some() {
+            return Err(CommandError::Input(
+                "--catalogue needs a file of cars; with a VIN, state power and displacement with --facts".to_owned(),
+            ));
+        }
+
         if self.on.is_some() {
             return Err(CommandError::Input(
                 "a running suite answers for its own day; with a VIN, state the planned days with --facts instead of --on".to_owned(),
@@ -141,6 +155,28 @@ impl CheckArgs {
     /// The day on which the question is asked.
     fn today(&self) -> Date {
         self.on.unwrap_or_else(|| Clock::system().today_in_china())
+    }
+
+    /// The models of `--catalogue`; none without that option.
+    fn read_models(&self) -> Result<ModelCatalogue, CommandError> {
+        let Some(path) = &self.model_list else {
+            return Ok(ModelCatalogue::default());
+        };
+        models::read_model_catalogue(path, self.today(), self.language_args.language())
+    }
+
+    /// Says how many cars the catalogue helped, because a title that differs gets nothing.
+    fn report_use_of_models(&self, models: &ModelCatalogue, filled: usize, cars: usize) {
+        if let Some(path) = &self.model_list {
+            let counts = text!(
+                self.language_args.language(),
+                "cli-check-catalogue-used",
+                rows = models.rows(),
+                filled = filled,
+                cars = cars
+            );
+            output::print_notice(&format!("{}: {counts}", path.display()));
+        }
     }
 
     /// Fails if no market is named, or if an option is given that only a car list can use.
@@ -172,13 +208,22 @@ impl CheckArgs {
         let facts = facts_file::read_facts_file(path, language)?;
         let markets = self.requested_markets(catalogue);
 
-        let mut answer = judge.answer(&facts, None, &markets);
+        let title = join_texts(
+            [Fact::Make, Fact::Model]
+                .iter()
+                .filter_map(|fact| facts.text(*fact)),
+            " ",
+        );
+        let car = judge.complete(&title, &facts, None);
+        self.report_use_of_models(&judge.models, car.assumption.iter().len(), 1);
+
+        let mut answer = judge.answer(&car, &markets);
         let mut verdicts = verdicts::evaluate_markets(catalogue, &facts, &markets);
         self.sort_markets(&mut answer);
         if self.charge_args.order().is_some() {
             verdicts::sort_in_order_of_answer(&mut verdicts, &answer);
         }
-        let estimate = || judge.estimate(&facts, None, &answer);
+        let estimate = || judge.estimate(&car, &answer);
 
         if self.json {
             let estimates = estimate();

@@ -116,6 +116,7 @@ mod tests {
     use time::macros::date;
     use tongguan_answer::format_with_explanation;
     use tongguan_language::Language;
+    use tongguan_lists::ModelCatalogue;
 
     use super::*;
     use crate::cli::check::local::LocalJudge;
@@ -147,14 +148,16 @@ mod tests {
 
         let judge = LocalJudge {
             catalogue: &catalogue,
+            models: ModelCatalogue::default(),
             pricing: None,
             today: TODAY,
             language,
         };
 
-        let mut answer = judge.answer(&facts, None, &markets);
+        let car = judge.complete("", &facts, None);
+        let mut answer = judge.answer(&car, &markets);
         AnswerOrder::Charges.sort_markets(&mut answer);
-        let estimates = judge.estimate(&facts, None, &answer);
+        let estimates = judge.estimate(&car, &answer);
         format_with_explanation(&answer, &estimates, language)
     }
 

@@ -4,14 +4,14 @@ use std::path::Path;
 
 use serde_json::{Value, json};
 use time::Date;
-use tongguan_answer::{CarAnswer, Estimates, is_refused, shorten_to_size_limit};
+use tongguan_answer::{CarAnswer, is_refused, shorten_to_size_limit};
 use tongguan_language::{Language, text};
 use tongguan_lists::{DerivedFact, List, ListError, Listing, Options, ReadPlan};
 use tongguan_results::{AnsweredCar, AnsweredList, answers_workbook};
 use tongguan_rules::Facts;
-use tongguan_vocabulary::{Clock, Vin};
+use tongguan_vocabulary::Clock;
 
-use super::local::LocalJudge;
+use super::local::{CompletedCar, LocalJudge};
 use super::{CheckArgs, CommandError, charges, succeed_if, verdicts};
 use crate::cli::list_args::{describe_list_error, describe_proposals};
 use crate::cli::row_messages::RowMessages;
@@ -49,17 +49,17 @@ pub(in crate::cli) fn read_car_facts(path: &Path) -> Result<Vec<CarFacts>, Comma
     Ok(cars)
 }
 
-fn open_list(path: &Path, options: &Options) -> Result<List, CommandError> {
+pub(super) fn open_list(path: &Path, options: &Options) -> Result<List, CommandError> {
     List::open_with(path, ReadPlan::LISTINGS, options).map_err(list_error_mapper(path))
 }
 
 /// Returns a function for `map_err` that reports an unreadable list with the options that would make it readable.
-fn list_error_mapper(path: &Path) -> impl Fn(ListError) -> CommandError {
+pub(super) fn list_error_mapper(path: &Path) -> impl Fn(ListError) -> CommandError {
     move |error| CommandError::Input(describe_list_error(path, &error))
 }
 
 /// The facts of a listing as they are stated, or why the listing gets no answer.
-fn parse_listing_facts(listing: &Listing) -> Result<Facts, String> {
+pub(super) fn parse_listing_facts(listing: &Listing) -> Result<Facts, String> {
     if !listing.faults.is_empty() {
         return Err(join_texts(&listing.faults, "; "));
     }
@@ -82,6 +82,8 @@ struct ListCheckRun<'a> {
     /// True if each car is printed with its full answer.
     prints_cars: bool,
     answered: usize,
+    /// The number of cars that got values from the catalogue of models.
+    completed: usize,
     has_prohibited_car: bool,
     notes: RowMessages,
     errors: RowMessages,
@@ -95,8 +97,13 @@ impl CheckArgs {
         judge: &LocalJudge<'_>,
     ) -> Result<(), CommandError> {
         self.result_args.validate_output_path(path)?;
-        if let Some(cost_sheet) = self.cost_args.path() {
-            self.result_args.validate_output_path(cost_sheet)?;
+        for other_input in self
+            .cost_args
+            .path()
+            .into_iter()
+            .chain(self.model_list.as_deref())
+        {
+            self.result_args.validate_output_path(other_input)?;
         }
         let options = self
             .list_args
@@ -121,6 +128,7 @@ impl CheckArgs {
             language: self.language_args.language(),
             prints_cars: !self.json && (self.all || self.why || total == 1),
             answered: 0,
+            completed: 0,
             has_prohibited_car: false,
             notes: RowMessages::default(),
             errors: RowMessages::default(),
@@ -134,6 +142,7 @@ impl CheckArgs {
             price_view: self.cost_args.view(),
         };
         run.print_notes(path, &list, &answers.notes);
+        self.report_use_of_models(&judge.models, run.completed, total);
         if !self.json && total > 1 {
             run.print_summary(&names, &answers.cars);
         }
@@ -263,8 +272,11 @@ impl ListCheckRun<'_> {
             .inspect_err(|reason| self.errors.add(listing.line, reason))?;
 
         let markets = self.markets_for_listing(listing);
-        let vin: Option<Vin> = listing.vin.parse().ok();
-        let answer = self.judge.answer(&facts, vin.as_ref(), &markets);
+        let car = self
+            .judge
+            .complete(&listing.name, &facts, listing.vin.parse().ok());
+        let answer = self.judge.answer(&car, &markets);
+        self.completed += usize::from(car.assumption.is_some());
 
         self.has_prohibited_car = self.has_prohibited_car
             || is_refused(&answer)
@@ -277,18 +289,13 @@ impl ListCheckRun<'_> {
             self.check.sort_markets(&mut shown);
             if self.check.json {
                 shorten_to_size_limit(&mut shown);
-                self.print_car_as_json(listing, &facts, &markets, &shown);
+                self.print_car_as_json(listing, &facts, &car, &markets, &shown);
             } else {
-                self.print_car_as_text(listing, &facts, &shown);
+                self.print_car_as_text(listing, &car, &shown);
             }
         }
         self.answered += 1;
         Ok(answer)
-    }
-
-    fn estimate_charges(&self, listing: &Listing, facts: &Facts, answer: &CarAnswer) -> Estimates {
-        let vin: Option<Vin> = listing.vin.parse().ok();
-        self.judge.estimate(facts, vin.as_ref(), answer)
     }
 
     /// The requested markets, followed by the car's own destination. A destination without rules is left out and noted.
@@ -312,7 +319,8 @@ impl ListCheckRun<'_> {
     fn print_car_as_json(
         &self,
         listing: &Listing,
-        facts: &Facts,
+        stated_facts: &Facts,
+        car: &CompletedCar,
         markets: &[String],
         answer: &CarAnswer,
     ) {
@@ -322,34 +330,31 @@ impl ListCheckRun<'_> {
         } else {
             &self.markets
         };
-        let verdicts = verdicts::evaluate_markets(self.judge.catalogue, facts, markets);
+        let verdicts = verdicts::evaluate_markets(self.judge.catalogue, stated_facts, markets);
         let mut answers = verdicts::verdicts_to_json(&verdicts, answer);
         // The answer has the summary of the charges. All their lines would multiply the output of a long list.
         if self.check.why {
-            charges::add_estimates_to_json(
-                &mut answers,
-                &self.estimate_charges(listing, facts, answer).main,
-            );
+            charges::add_estimates_to_json(&mut answers, &self.judge.estimate(car, answer).main);
         }
 
-        let mut car = json!({
+        let mut object = json!({
             "line": listing.line, "vin": listing.vin, "key": listing.key, "name": listing.name,
             "answers": answers, "answer": answer,
         });
         // What was read from the cells includes the purchase price.
         if !self.check.cost_args.is_for_buyer() {
-            car["facts"] = json!(listing.facts);
-            car["derived"] = listing.derived.iter().map(derived_fact_to_json).collect();
-            car["notes"] = json!(to_strings(&listing.notes));
+            object["facts"] = json!(listing.facts);
+            object["derived"] = listing.derived.iter().map(derived_fact_to_json).collect();
+            object["notes"] = json!(to_strings(&listing.notes));
         }
 
         let separator = if self.answered == 0 { "" } else { "," };
-        let indented = format!("\n{car:#}").replace('\n', "\n  ");
+        let indented = format!("\n{object:#}").replace('\n', "\n  ");
         output::print(&format!("{separator}{indented}"));
     }
 
     /// Prints the answer about one car; with `--why` also the facts that were derived from its cells.
-    fn print_car_as_text(&self, listing: &Listing, facts: &Facts, answer: &CarAnswer) {
+    fn print_car_as_text(&self, listing: &Listing, car: &CompletedCar, answer: &CarAnswer) {
         let line = format!(
             "{} {}",
             text!(self.language, "cli-check-heading-line"),
@@ -364,9 +369,8 @@ impl ListCheckRun<'_> {
         let name = join_texts(parts.iter().filter(|part| !part.is_empty()), " · ")
             .replace(char::is_control, " ");
 
-        self.check.print_answer(&name, answer, || {
-            self.estimate_charges(listing, facts, answer)
-        });
+        self.check
+            .print_answer(&name, answer, || self.judge.estimate(car, answer));
 
         if self.check.why && !self.check.cost_args.is_for_buyer() && !listing.derived.is_empty() {
             output::print_line(text!(self.language, "cli-check-derived"));

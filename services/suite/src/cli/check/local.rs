@@ -6,6 +6,7 @@ use tongguan_answer::{
 };
 use tongguan_destinations::Catalogue;
 use tongguan_language::Language;
+use tongguan_lists::ModelCatalogue;
 use tongguan_rules::Facts;
 use tongguan_vocabulary::Vin;
 
@@ -14,25 +15,54 @@ use super::charges::{markets_with_charges, with_private_importer};
 /// Everything beside the car that an answer depends on.
 pub(super) struct LocalJudge<'a> {
     pub(super) catalogue: &'a Catalogue,
+    pub(super) models: ModelCatalogue,
     pub(super) pricing: Option<Pricing>,
     pub(super) today: Date,
     pub(super) language: Language,
 }
 
+/// A car as it is judged.
+pub(super) struct CompletedCar {
+    /// The stated facts, and those of its model.
+    facts: Facts,
+    vin: Option<Vin>,
+    /// The facts of its model in words; `None` if the catalogue added nothing.
+    pub(super) assumption: Option<String>,
+}
+
 impl LocalJudge<'_> {
-    pub(super) fn answer(&self, facts: &Facts, vin: Option<&Vin>, markets: &[String]) -> CarAnswer {
-        let pricing = self.pricing.as_ref();
-        self.catalogue
-            .priced_answer(facts, vin, markets, self.today, self.language, pricing)
+    /// Fills the gaps of a car from the catalogue of models.
+    pub(super) fn complete(&self, name: &str, stated: &Facts, vin: Option<Vin>) -> CompletedCar {
+        let (facts, assumption) = match self.models.fill_gaps(name, stated, self.language) {
+            Some(model) => (model.facts, Some(model.assumption)),
+            None => (stated.clone(), None),
+        };
+        CompletedCar {
+            facts,
+            vin,
+            assumption,
+        }
+    }
+
+    pub(super) fn answer(&self, car: &CompletedCar, markets: &[String]) -> CarAnswer {
+        let mut answer = self.catalogue.priced_answer(
+            &car.facts,
+            car.vin.as_ref(),
+            markets,
+            self.today,
+            self.language,
+            self.pricing.as_ref(),
+        );
+
+        if let Some(assumption) = &car.assumption {
+            answer.assumed.insert(0, assumption.clone());
+            answer.main_assumptions.insert(0, assumption.clone());
+        }
+        answer
     }
 
     /// Estimates each line of the charges, for the markets in which the answer has any.
-    pub(super) fn estimate(
-        &self,
-        facts: &Facts,
-        vin: Option<&Vin>,
-        answer: &CarAnswer,
-    ) -> Estimates {
+    pub(super) fn estimate(&self, car: &CompletedCar, answer: &CarAnswer) -> Estimates {
         let estimate = |facts: &Facts, markets: &[MarketAnswer]| {
             if markets_with_charges(markets).next().is_none() {
                 return Vec::new();
@@ -46,7 +76,7 @@ impl LocalJudge<'_> {
                 .map(AsRef::as_ref);
             let request = ChargeRequest {
                 facts,
-                vin: VinFacts::from_vin(vin, facts, self.today),
+                vin: VinFacts::from_vin(car.vin.as_ref(), facts, self.today),
                 today: self.today,
                 language: self.language,
                 sort_by_total: false,
@@ -61,8 +91,8 @@ impl LocalJudge<'_> {
         };
 
         Estimates {
-            main: estimate(facts, &answer.markets),
-            private: estimate(&with_private_importer(facts), &answer.private_buyer),
+            main: estimate(&car.facts, &answer.markets),
+            private: estimate(&with_private_importer(&car.facts), &answer.private_buyer),
         }
     }
 }

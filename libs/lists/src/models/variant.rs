@@ -1,0 +1,145 @@
+//! What one row says about its model, and whether that fits another listing.
+
+use tongguan_rules::{Fact, Facts, Slot, day};
+
+use super::name::ModelName;
+
+/// The drive of one car. Numbers are as [`Slot`] packs them.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub(super) struct Variant {
+    make: Option<String>,
+    year: Option<Year>,
+    drive: Option<Drive>,
+    pub(super) fuel: Option<Slot>,
+    pub(super) powertrain: Option<Slot>,
+    pub(super) displacement: Option<Displacement>,
+    pub(super) power: Option<Slot>,
+    pub(super) power_30min: Option<Slot>,
+    pub(super) battery: Option<Slot>,
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum Year {
+    Model(i64),
+    /// The year of manufacture or of the first registration.
+    Age(i64),
+}
+
+/// The kinds of drive that all sites tell apart. Many list a mild hybrid as a petrol car.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+enum Drive {
+    Engine,
+    /// A hybrid or a new-energy vehicle of no stated kind.
+    Electrified,
+    Powertrain(&'static str),
+}
+
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) struct Displacement {
+    cc: i64,
+    /// True for a size class such as 2.0 L.
+    pub(super) is_rounded: bool,
+}
+
+impl Variant {
+    pub(super) fn read(name: &ModelName, stated: &Facts) -> Self {
+        let mut facts = stated.clone();
+        facts.derive_implied_facts();
+        let read = |fact| facts.is_known(fact).then(|| facts.slot(fact));
+        let is_true = |fact| facts.slot(fact).lo == 1;
+
+        let age = read(Fact::Manufactured).or_else(|| read(Fact::FirstRegistered));
+        let drive = match facts.word(Fact::Powertrain) {
+            Some("ICE" | "MHEV") => Some(Drive::Engine),
+            Some(code) => Some(Drive::Powertrain(code)),
+            None => (is_true(Fact::UnspecifiedHybrid) || is_true(Fact::UnspecifiedNewEnergy))
+                .then_some(Drive::Electrified),
+        };
+
+        Self {
+            make: name
+                .make
+                .or_else(|| facts.text(Fact::Make))
+                .map(str::to_lowercase),
+            year: read(Fact::ModelYear)
+                .map(|year| Year::Model(year.lo))
+                .or(age.map(|days| Year::Age(day::year(days.lo)))),
+            drive,
+            fuel: read(Fact::Fuel),
+            powertrain: read(Fact::Powertrain),
+            // Sites write 0 for a value that they lack.
+            displacement: read(Fact::EngineCc)
+                .filter(|cc| cc.lo > 0)
+                .map(|cc| Displacement {
+                    cc: cc.lo,
+                    is_rounded: is_true(Fact::EngineCcRounded),
+                }),
+            power: read(Fact::PowerKw).filter(|power| power.lo > 0),
+            power_30min: read(Fact::Power30MinKw).filter(|power| power.lo > 0),
+            battery: read(Fact::BatteryKwh).filter(|capacity| capacity.lo > 0),
+        }
+    }
+
+    /// False if anything that both state differs.
+    pub(super) fn can_describe(&self, listed: &Self) -> bool {
+        agree(self.make.as_ref(), listed.make.as_ref(), |own, other| {
+            own == other
+        }) && agree(self.year, listed.year, Year::fits)
+            && agree(self.drive, listed.drive, Drive::fits)
+            && agree(self.fuel, listed.fuel, |own, other| own == other)
+            && agree(self.displacement, listed.displacement, Displacement::fits)
+            && agree(self.power, listed.power, is_same_power)
+    }
+}
+
+/// True unless both values are known and do not fit.
+fn agree<T>(own: Option<T>, other: Option<T>, fits: impl FnOnce(T, T) -> bool) -> bool {
+    own.zip(other).is_none_or(|(own, other)| fits(own, other))
+}
+
+/// Sites round between kilowatts and horsepower, which moves a power by up to 2 %.
+fn is_same_power(own: Slot, other: Slot) -> bool {
+    (own.lo - other.lo).abs() * 50 <= own.lo
+}
+
+impl Year {
+    /// Without both model years, cars that are a year apart count as the same generation.
+    fn fits(self, other: Self) -> bool {
+        match (self, other) {
+            (Self::Model(own), Self::Model(other)) => own == other,
+            (Self::Model(own) | Self::Age(own), Self::Model(other) | Self::Age(other)) => {
+                (own - other).abs() <= 1
+            }
+        }
+    }
+}
+
+impl Drive {
+    fn fits(self, other: Self) -> bool {
+        match (self, other) {
+            (Self::Electrified, drive) | (drive, Self::Electrified) => drive != Self::Engine,
+            _ => self == other,
+        }
+    }
+}
+
+impl Displacement {
+    /// The cc that the size can mean.
+    pub(super) fn range(self) -> Slot {
+        let (below, above) = if self.is_rounded { (50, 49) } else { (0, 0) };
+        Slot {
+            lo: self.cc - below,
+            hi: self.cc + above,
+        }
+    }
+
+    /// Makers round generously: they call 1,332 cc both 1.3 and 1.4 litres.
+    fn fits(self, other: Self) -> bool {
+        let tolerance = if self.is_rounded || other.is_rounded {
+            99
+        } else {
+            10
+        };
+        (self.cc - other.cc).abs() <= tolerance
+    }
+}

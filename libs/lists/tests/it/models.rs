@@ -1,0 +1,104 @@
+//! What a catalogue of models gives a listing. All models are invented.
+
+use serde_json::Value;
+use tongguan_lists::{Language, List, Listing, ModelCatalogue, ReadPlan};
+use tongguan_rules::Facts;
+
+const HEADINGS: &str = "Title,Fuel,Power (hp),Engine (cc),First registered";
+const CATALOGUE: &str = "\
+奥迪Z4 2021款 2.0T 豪华型,汽油,190,1984
+奥迪Z4 2021款 2.0T 豪华型,汽油,190,1984
+奥迪Z4 2019款 2.0T 豪华型,汽油,150,1984
+远行 2020款 舒适版 国V,汽油,116,1498
+远行 2020款 舒适版 国VI,汽油,113,1498
+远行 2022款 尊贵版,汽油,150,1395
+远行 2022款 尊贵版,纯电动,204,
+Toyota Wayfarer,petrol,140,1798,2012-05
+Toyota Wayfarer,petrol,178,1987,2022-05";
+
+fn read_cars(rows: &str) -> Vec<(String, Facts)> {
+    let list = List::read(format!("{HEADINGS}\n{rows}").as_bytes(), ReadPlan::LISTINGS).unwrap();
+
+    list.map(|row| {
+        let listing = Listing::from_row(&row.unwrap(), "2026-12-01".parse().unwrap());
+        (
+            listing.name,
+            Facts::from_json(&Value::Object(listing.facts)).unwrap(),
+        )
+    })
+    .collect()
+}
+
+/// The values that the catalogue gives the car of this row; empty if it gives none.
+fn assume(row: &str) -> String {
+    let mut catalogue = ModelCatalogue::default();
+    for (title, facts) in read_cars(CATALOGUE) {
+        catalogue.add(&title, &facts);
+    }
+
+    let (title, facts) = read_cars(row).remove(0);
+    let assumed = catalogue.fill_gaps(&title, &facts, Language::English);
+    assumed
+        .map(|model| {
+            model
+                .assumption
+                .replace("as this model in the catalogue: ", "")
+        })
+        .unwrap_or_default()
+}
+
+#[test]
+fn same_series_year_and_trim_give_power_and_exact_displacement() {
+    for title in [
+        "奥迪Z4 2021款 2.0T 豪华型",
+        "奥迪 奥迪z4  2021款 2.0t 豪华型(进口) 国VI",
+    ] {
+        assert_eq!(
+            assume(&format!("{title},汽油")),
+            "139.7 kW (190 hp), 1984 cc"
+        );
+    }
+}
+
+#[test]
+fn another_year_trim_or_make_gives_nothing() {
+    for title in [
+        "奥迪Z4 2020款 2.0T 豪华型",
+        "奥迪Z4 2021款 2.0T 运动型",
+        "宝马Z4 2021款 2.0T 豪华型",
+        "奥迪",
+    ] {
+        assert_eq!(assume(&format!("{title},汽油")), "", "{title}");
+    }
+}
+
+#[test]
+fn rows_that_disagree_give_a_range_unless_the_title_tells_them_apart() {
+    assert_eq!(
+        assume("远行 2020款 舒适版,汽油"),
+        "83.1 to 85.3 kW (113 to 116 hp), 1498 cc"
+    );
+    assert_eq!(
+        assume("远行 2020款 舒适版 国VI,汽油"),
+        "83.1 kW (113 hp), 1498 cc"
+    );
+}
+
+#[test]
+fn stated_facts_stay_and_choose_among_the_rows() {
+    assert_eq!(assume("远行 2022款 尊贵版,纯电动"), "150 kW (204 hp)");
+    assert_eq!(assume("远行 2022款 尊贵版,汽油,150"), "1395 cc");
+    assert_eq!(assume("远行 2022款 尊贵版,汽油,150,1395"), "");
+    // A car with another engine is not this model.
+    assert_eq!(assume("远行 2022款 尊贵版,汽油,,1798"), "");
+    assert_eq!(assume("远行 2022款 尊贵版,柴油"), "");
+}
+
+#[test]
+fn title_without_a_model_year_takes_only_cars_of_its_age() {
+    assert_eq!(
+        assume("Toyota Wayfarer,petrol,,,2023-01"),
+        "130.9 kW (178 hp), 1987 cc"
+    );
+    assert_eq!(assume("Toyota Wayfarer,petrol,,,2017-01"), "");
+}
