@@ -15,7 +15,7 @@ const EXAMPLE_SHEET: &str = include_str!("../../docs/costs.csv");
 /// With the example sheet, A1 sells for (87,654 + 3,000 + 7,012 + 2,000) / 7 = 14,238 USD.
 const LIST: &str = "\
 Stock no,Title,Fuel,First registered,Engine (cc),Power (hp),Price (10k CNY),Exchange rates
-A1,Toyota Camry 2.0,petrol,2023-10,1987,178,8.7654,USD/CNY=7 USD/AED=3.67
+A1,Toyota Camry 2.0 8.7654万,petrol,2023-10,1987,178,8.7654,USD/CNY=7 USD/AED=3.67
 A2,Haval H6,petrol,2023-09,1499,169,,USD/CNY=7 USD/AED=3.67";
 /// The purchase price and the margin of A1, as they might be written.
 const SECRETS: [&str; 5] = ["87654", "87,654", "8.7654", "7012", "7,012"];
@@ -117,6 +117,28 @@ fn seller_sees_every_line_in_terminal_and_workbook() {
     let workbook = read_workbook(&folder.0.join("cars-answers.xlsx"));
     assert!(workbook.contains("|FOB: margin, CNY|"), "{workbook}");
     assert!(workbook.contains("|87654|3000|7012|2000|"), "{workbook}");
+}
+
+/// The same cars, with an asking price beside the purchase price.
+fn list_with_both_prices() -> String {
+    LIST.replace("Price (10k CNY)", "售价(万),采购价(万)")
+        .replace(",178,", ",178,13.5,")
+        .replace(",169,", ",169,9,")
+}
+
+#[test]
+fn column_of_the_purchase_price_counts_instead_of_the_asking_price() {
+    let folder = SellerFolder::create(EXAMPLE_SHEET);
+    std::fs::write(folder.0.join("cars.csv"), list_with_both_prices()).unwrap();
+
+    let (_, output) = folder.check(&["--seller"]);
+
+    let row = output.lines().find(|line| line.contains("14,238 USD"));
+    let cells = row.map(|row| row.split_whitespace().collect::<Vec<_>>().join(" "));
+    assert!(
+        cells.is_some_and(|cells| cells.contains("87,654 CNY 12,012 CNY")),
+        "{output}"
+    );
 }
 
 #[test]
@@ -269,6 +291,29 @@ async fn job_is_priced_when_it_is_read_and_keeps_no_price() {
     assert!(
         stored.contains("A1") && !stored.contains("14238"),
         "{stored}"
+    );
+    api.server.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn job_that_left_its_purchase_price_unread_is_not_priced() {
+    let api = SellerApi::start().await;
+    let (_, started) = api
+        .post(
+            "lists:check?markets=AE&language=en",
+            list_with_both_prices(),
+        )
+        .await;
+    let started: Value = serde_json::from_slice(&started).unwrap();
+
+    let path = format!("{}/prices.xlsx", started["name"].as_str().unwrap());
+    let (status, refusal) = api.post(&path, EXAMPLE_SHEET.to_owned()).await;
+
+    assert_eq!(status, StatusCode::BAD_REQUEST);
+    assert!(
+        String::from_utf8(refusal)
+            .unwrap()
+            .contains("column 采购价(万)=price")
     );
     api.server.stop().await;
 }

@@ -54,26 +54,6 @@ pub fn judge_car<'a>(
     judge.judge(facts, vin)
 }
 
-/// Like [`judge_car`], and adds the charges of each market that may admit the car.
-pub fn judge_car_with_charges<'a>(
-    china_export_pack: Option<&'a Pack>,
-    markets: impl IntoIterator<Item = &'a Pack>,
-    facts: &Facts,
-    vin: VinFacts<'_>,
-    today: Date,
-    tariffs: &'a dyn Tariffs,
-) -> CarAnswer {
-    let judge = CarJudge {
-        china_export_pack,
-        markets: markets.into_iter().collect(),
-        today,
-        tariffs: Some(tariffs),
-        pricing: None,
-        cache: None,
-    };
-    judge.judge(facts, vin)
-}
-
 impl CarJudge<'_> {
     /// Judges a car for each market and for the export from China, and lists the assumptions that mattered.
     pub fn judge(&self, facts: &Facts, vin: VinFacts<'_>) -> CarAnswer {

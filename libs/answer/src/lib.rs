@@ -36,7 +36,7 @@ pub mod words;
 
 pub use assume::with_usual_trip;
 pub use cache::AnswerCache;
-pub use car::{CarJudge, judge_car, judge_car_with_charges};
+pub use car::{CarJudge, judge_car};
 pub use charges::{
     ChargeRequest, PriceView, Pricing, Tariffs, basis_label, describe_rate_table, estimate_charges,
     format_amount, format_figure, uses_old_rates,

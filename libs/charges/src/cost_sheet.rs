@@ -84,6 +84,8 @@ pub struct CostLine {
     pub cost: Cost,
     /// True if the seller lets the buyer see it.
     pub is_shown: bool,
+    /// True for an insurance, which does not say what the carrier takes.
+    pub is_insurance: bool,
 }
 
 /// The part of a route in which a cost arises.
@@ -120,6 +122,16 @@ pub enum Cost {
         /// The price.
         base: CostBase,
     },
+}
+
+impl Cost {
+    /// The sum or the percentage.
+    pub const fn number(self) -> Decimal {
+        match self {
+            Self::Fixed(money) => money.amount,
+            Self::Share { percent, .. } => percent,
+        }
+    }
 }
 
 /// A price of which a line can be a share.

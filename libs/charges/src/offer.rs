@@ -64,7 +64,7 @@ pub struct Delivery<'a> {
 }
 
 impl Route {
-    /// Prices a car up to the border. The freight of the listing counts only if the route has none.
+    /// Prices a car up to the border. The freight of the listing counts only if the route has none but insurance.
     pub fn make_offer(
         &self,
         purchase: Money,
@@ -86,29 +86,49 @@ impl Route {
             return Err(PriceError::ImpossibleSum);
         }
 
-        let mut shipping = StageSum::begin(self, CostStage::Freight, fob, &mut converter)?;
-        shipping.add_shares(CostBase::Fob, fob.amount);
-        shipping.add_shares_of_own_total(CostBase::Cif)?;
-        let stated_freight = if shipping.lines.is_empty() {
-            listed_freight
-        } else {
-            Some(shipping.costs())
-        };
-        let freight = stated_freight
-            .map(|freight| converter.convert(freight, currency))
-            .transpose()?;
+        let shipping = self.price_shipping(fob, listed_freight, &mut converter)?;
+        let freight = shipping.as_ref().map(|shipping| Money {
+            amount: shipping.total().amount - fob.amount,
+            currency,
+        });
         if freight.is_some_and(|freight| freight.amount < Decimal::ZERO) {
             return Err(PriceError::ImpossibleSum);
         }
 
+        let mut lines = china.lines;
+        lines.extend(shipping.into_iter().flat_map(|shipping| shipping.lines));
         Ok(Offer {
             route: self,
             purchase,
             fob,
             freight,
-            lines: [china.lines, shipping.lines].concat(),
+            lines,
             rates_day: converter.oldest_day,
         })
+    }
+
+    /// The stage from FOB to CIF; `None` if nobody stated what the carrier takes.
+    fn price_shipping(
+        &self,
+        fob: Money,
+        listed_freight: Option<Money>,
+        converter: &mut Converter<'_>,
+    ) -> Result<Option<StageSum<'_>>, PriceError> {
+        let mut price_before = fob;
+        if self
+            .lines_at(CostStage::Freight)
+            .all(|line| line.is_insurance)
+        {
+            let Some(freight) = listed_freight else {
+                return Ok(None);
+            };
+            price_before.amount += converter.convert(freight, fob.currency)?.amount;
+        }
+
+        let mut shipping = StageSum::begin(self, CostStage::Freight, price_before, converter)?;
+        shipping.add_shares(CostBase::Fob, fob.amount);
+        shipping.add_shares_of_own_total(CostBase::Cif)?;
+        Ok(Some(shipping))
     }
 }
 

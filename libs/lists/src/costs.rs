@@ -56,9 +56,10 @@ impl CheckedCostSheet {
 
 /// Reads a cost sheet in CSV. Its faults are described in `language`.
 pub fn parse_cost_sheet(text: &str, language: Language) -> Result<CostSheet, CostSheetError> {
-    let table = Table::read(text, language)?;
+    let mut table = Table::read(text, language)?;
     let mut faults = Faults::new(language);
 
+    table.remove_comments(&mut faults);
     table.check_headings(&mut faults);
     let rows = rows::read_rows(&table, &mut faults);
     let routes = routes::build_routes(&rows, &mut faults);

@@ -36,7 +36,7 @@ pub struct AssumedModel {
 impl ModelCatalogue {
     /// Learns from one car. A car without a title, or with neither power nor displacement, teaches nothing.
     pub fn add(&mut self, title: &str, facts: &Facts) {
-        let Some(name) = ModelName::parse(title) else {
+        let Some(name) = ModelName::parse(title, facts) else {
             return;
         };
         let variant = Variant::read(&name, facts);
@@ -68,7 +68,7 @@ impl ModelCatalogue {
         stated: &Facts,
         language: Language,
     ) -> Option<AssumedModel> {
-        let name = ModelName::parse(title)?;
+        let name = ModelName::parse(title, stated)?;
         let listed = Variant::read(&name, stated);
 
         [self.by_title.get(&name.title), self.by_core.get(&name.core)]
@@ -96,25 +96,26 @@ fn assume_model(
         filled: Vec::new(),
     };
 
-    gaps.fill(Fact::Fuel, find_agreed(variants, |variant| variant.fuel));
+    let is_agreed = |span: &Slot| span.is_exact();
+    gaps.fill(
+        Fact::Fuel,
+        find_span(variants, |variant| variant.fuel).filter(is_agreed),
+    );
     gaps.fill(
         Fact::Powertrain,
-        find_agreed(variants, |variant| variant.powertrain),
+        find_span(variants, |variant| variant.powertrain).filter(is_agreed),
     );
     if listed.power.is_none() && !stated.is_known(Fact::PowerWithoutUnit) {
-        gaps.fill(
-            Fact::PowerKw,
-            find_span(variants.iter().filter_map(|variant| variant.power)),
-        );
+        gaps.fill(Fact::PowerKw, find_span(variants, |variant| variant.power));
     }
     gaps.fill_displacement(listed.displacement, variants);
     gaps.fill(
         Fact::Power30MinKw,
-        find_span(variants.iter().filter_map(|variant| variant.power_30min)),
+        find_span(variants, |variant| variant.power_30min),
     );
     gaps.fill(
         Fact::BatteryKwh,
-        find_span(variants.iter().filter_map(|variant| variant.battery)),
+        find_span(variants, |variant| variant.battery),
     );
 
     (!gaps.filled.is_empty()).then(|| AssumedModel {
@@ -144,12 +145,12 @@ impl Gaps {
 
     /// An exact displacement also replaces the size class of a title, such as 2.0T.
     fn fill_displacement(&mut self, listed: Option<Displacement>, variants: &[&Variant]) {
-        let known = || variants.iter().filter_map(|variant| variant.displacement);
-        let exact = find_span(
-            known()
+        let exact = find_span(variants, |variant| {
+            variant
+                .displacement
                 .filter(|size| !size.is_rounded)
-                .map(Displacement::range),
-        );
+                .map(Displacement::to_slot)
+        });
 
         match (listed, exact) {
             (Some(listed), Some(_)) if listed.is_rounded => {
@@ -159,20 +160,35 @@ impl Gaps {
             }
             (Some(_), _) => {}
             (None, Some(_)) => self.fill(Fact::EngineCc, exact),
-            (None, None) => self.fill(Fact::EngineCc, find_span(known().map(Displacement::range))),
+            (None, None) => {
+                // A size class has a meaning only as a single number.
+                let class = find_span(variants, |variant| {
+                    variant.displacement.map(Displacement::to_slot)
+                });
+                self.fill(Fact::EngineCc, class.filter(|class| class.is_exact()));
+                if self.filled.contains(&Fact::EngineCc) {
+                    let _is_a_flag = self.facts.set_flag(Fact::EngineCcRounded, true);
+                }
+            }
         }
     }
 }
 
-/// The code that all variants state, if they agree.
-fn find_agreed(variants: &[&Variant], read: impl Fn(&Variant) -> Option<Slot>) -> Option<Slot> {
-    find_span(variants.iter().filter_map(|variant| read(variant))).filter(|span| span.is_exact())
-}
+/// The smallest range that holds a value of all variants. `None` if one lacks the value and is a different car from all that
+/// have it.
+fn find_span(variants: &[&Variant], read: impl Fn(&Variant) -> Option<Slot>) -> Option<Slot> {
+    let (stating, silent): (Vec<&Variant>, Vec<&Variant>) =
+        variants.iter().partition(|variant| read(variant).is_some());
+    let is_described = |variant: &&Variant| stating.iter().any(|other| other.can_describe(variant));
+    if !silent.iter().all(is_described) {
+        return None;
+    }
 
-/// The smallest range that holds all these values.
-fn find_span(values: impl Iterator<Item = Slot>) -> Option<Slot> {
-    values.reduce(|span, value| Slot {
-        lo: span.lo.min(value.lo),
-        hi: span.hi.max(value.hi),
-    })
+    stating
+        .into_iter()
+        .filter_map(read)
+        .reduce(|span, value| Slot {
+            lo: span.lo.min(value.lo),
+            hi: span.hi.max(value.hi),
+        })
 }

@@ -66,15 +66,23 @@ impl BuyerView {
                 .filter(|remark| ADVICE.contains(&remark.code.as_str()));
             notes.extend(advice.map(|remark| remark.what.clone()));
         }
+        // Without a sale price the charges ask for one, but the price's own line says what is missing.
+        let is_unpriced = market
+            .price
+            .as_ref()
+            .is_some_and(|price| price.fob.is_none());
         notes.extend(
             charges
                 .into_iter()
+                .filter(|charges| !is_unpriced || charges.likely.is_some())
                 .flat_map(|charges| list_charge_notes(charges, language)),
         );
         notes.retain(|note| !note.is_empty());
 
         let is_unestimated = match charges {
-            Some(charges) => details.is_none() && describe_figure(charges, language).is_none(),
+            Some(charges) => {
+                (details.is_none() || is_unpriced) && describe_figure(charges, language).is_none()
+            }
             None => verdict <= Verdict::Unlikely && market.market != CN_EXPORT,
         };
 

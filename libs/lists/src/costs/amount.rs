@@ -3,6 +3,7 @@
 use tongguan_charges::{Currency, Decimal};
 use tongguan_language::{Language, text};
 
+use crate::values::cell_error::CellError;
 use crate::values::money::{currencies_sharing, find_currency, to_currency_code};
 use crate::values::number::parse_number;
 use crate::values::phrases::normalise_case;
@@ -78,10 +79,15 @@ fn parse_signed(text: &str, quantity: Quantity, language: Language) -> Result<De
     let text = text.trim();
     let magnitude = text.strip_prefix(['-', '−', '–']);
 
-    let parsed = parse_number(magnitude.unwrap_or(text), quantity, None, false)
-        .map_err(|error| error.describe(language))?;
+    let no_amount = || text!(language, "costs-fault-no-amount").to_owned();
+    let parsed = parse_number(magnitude.unwrap_or(text), quantity, None, false).map_err(
+        |error| match error {
+            CellError::NoNumber { .. } | CellError::UnknownUnit { .. } => no_amount(),
+            other => other.describe(language),
+        },
+    )?;
     let number = Decimal::try_from(parsed.value)
-        .map_err(|_| text!(language, "lists-cell-no-number"))?
+        .map_err(|_| no_amount())?
         .round_dp(quantity.decimals.unsigned_abs());
     Ok(if magnitude.is_some() { -number } else { number })
 }

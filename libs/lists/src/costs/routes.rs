@@ -23,7 +23,7 @@ pub(super) fn build_routes(rows: &[Row<'_>], faults: &mut Faults) -> Vec<Route> 
         return vec![build_route(None, rows, faults)];
     }
     if markets.len() > 1 {
-        require_markets_after_china(rows, faults);
+        require_markets(rows, faults);
     }
     markets
         .into_iter()
@@ -31,14 +31,15 @@ pub(super) fn build_routes(rows: &[Row<'_>], faults: &mut Faults) -> Vec<Route> 
         .collect()
 }
 
-/// People leave a cell empty for "as above". One route's freight must not be added to every route that way.
-fn require_markets_after_china(rows: &[Row<'_>], faults: &mut Faults) {
-    let unstated = rows.iter().filter(|row| row.market == RowMarket::Unstated);
+/// Below a named market, people leave the cell empty for "as above". One route's cost must not reach every route that way.
+fn require_markets(rows: &[Row<'_>], faults: &mut Faults) {
+    let unstated = rows
+        .iter()
+        .skip_while(|row| !matches!(row.market, RowMarket::Only(_)))
+        .filter(|row| row.market == RowMarket::Unstated);
 
-    for (cell, line) in unstated.flat_map(|row| &row.line) {
-        if line.stage != CostStage::China {
-            faults.add_for_cell(*cell, text!(faults.language, "costs-fault-which-market"));
-        }
+    for (cell, _) in unstated.flat_map(|row| &row.line) {
+        faults.add_for_cell(*cell, text!(faults.language, "costs-fault-which-market"));
     }
 }
 
@@ -63,6 +64,18 @@ fn build_route(market: Option<&str>, all_rows: &[Row<'_>], faults: &mut Faults) 
     // A faulty line may be the hidden one that keeps the secret.
     if rows.iter().all(|row| !row.has_faulty_cost) {
         check_secrecy(&route, &lines, faults);
+
+        let own_row = rows
+            .iter()
+            .find(|row| matches!(row.market, RowMarket::Only(_)));
+        if let Some(row) = own_row.or(rows.first())
+            && route.lines_at(CostStage::China).next().is_none()
+        {
+            faults.add(
+                row.number,
+                text!(faults.language, "costs-fault-nothing-in-china"),
+            );
+        }
     }
     route
 }
@@ -142,7 +155,12 @@ fn check_shares_of_own_total(route: &Route, lines: &[&Stated<'_, CostLine>], fau
 /// Refuses a route whose prices would give the buyer the purchase price or the margin by a subtraction.
 fn check_secrecy(route: &Route, lines: &[&Stated<'_, CostLine>], faults: &mut Faults) {
     let language = faults.language;
-    let counted_lines_at = |stage| route.lines_at(stage).filter(|line| !is_zero(line));
+    let counted_lines_at = |stage| {
+        route
+            .lines_at(stage)
+            .filter(|line| !line.cost.number().is_zero())
+    };
+    let is_margin = |line: &CostLine| names_margin(&line.name);
 
     let first_shown_in_china = lines
         .iter()
@@ -155,17 +173,10 @@ fn check_secrecy(route: &Route, lines: &[&Stated<'_, CostLine>], faults: &mut Fa
 
     for (cell, line) in lines {
         if line.stage != CostStage::China
-            && names_margin(&line.name)
-            && counted_lines_at(line.stage).all(|other| names_margin(&other.name))
+            && is_margin(line)
+            && counted_lines_at(line.stage).all(is_margin)
         {
             faults.add_for_cell(*cell, text!(language, "costs-fault-lone-margin"));
         }
-    }
-}
-
-fn is_zero(line: &CostLine) -> bool {
-    match line.cost {
-        Cost::Fixed(money) => money.amount.is_zero(),
-        Cost::Share { percent, .. } => percent.is_zero(),
     }
 }

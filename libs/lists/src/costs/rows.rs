@@ -7,7 +7,7 @@ use tongguan_language::{Language, text};
 use super::amount::{WrittenAmount, WrittenCurrency, parse_amount, parse_currency};
 use super::faults::{Faults, SheetCell};
 use super::table::Table;
-use super::words::{ALL_MARKETS, BASES, Column, STAGES, names_margin};
+use super::words::{ALL_MARKETS, BASES, Column, ItemKind, STAGES};
 use crate::formats::records::Record;
 use crate::values::fields::find_field;
 use crate::values::kind::FieldKind;
@@ -30,6 +30,8 @@ pub(super) type Stated<'a, T> = (SheetCell<'a>, T);
 
 /// One row: a cost, terms of its route, or both.
 pub(super) struct Row<'a> {
+    /// Its line in the file.
+    pub(super) number: u64,
     pub(super) market: RowMarket,
     /// The cost, with the cell of its name. `None` if the row has none, or a faulty one.
     pub(super) line: Option<Stated<'a, CostLine>>,
@@ -85,6 +87,7 @@ impl<'a> RowReader<'a, '_> {
         let line = has_cost.then(|| self.read_cost_line()).flatten();
 
         let row = Row {
+            number: self.record.line,
             market: RowMarket::Unstated,
             has_faulty_cost: has_cost && line.is_none(),
             line,
@@ -139,31 +142,25 @@ impl<'a> RowReader<'a, '_> {
         let is_shown = self.read(Column::BuyerSees, parse_flag);
 
         let (name_cell, name) = name?;
-        let is_margin = names_margin(&name);
+        let kind = ItemKind::of(&name);
+        if kind == ItemKind::Total {
+            self.faults
+                .add_for_cell(name_cell, text!(self.language, "costs-fault-total"));
+            return None;
+        }
+
         let line = CostLine {
-            is_shown: match is_shown {
-                Some((_, is_shown)) => is_shown,
-                None => stage? != CostStage::China && !is_margin,
-            },
             name,
             stage: stage?,
             cost: cost?,
+            is_shown: is_shown.is_some_and(|(_, is_shown)| is_shown),
+            is_insurance: kind == ItemKind::Insurance,
         };
-
-        let follows_purchase = matches!(
-            line.cost,
-            Cost::Share {
-                base: CostBase::Purchase | CostBase::Cost,
-                ..
-            }
-        );
-        let reason = match line.is_shown {
-            true if is_margin => text!(self.language, "costs-fault-shown-margin"),
-            true if follows_purchase => text!(self.language, "costs-fault-shown-share"),
-            _ => return Some((name_cell, line)),
-        };
-        self.faults.add_for_cell(name_cell, reason);
-        None
+        if let Some(reason) = find_mistake(&line, kind, self.language) {
+            self.faults.add_for_cell(name_cell, reason);
+            return None;
+        }
+        Some((name_cell, line))
     }
 
     fn read_cost(&mut self, stage: Option<CostStage>) -> Option<Cost> {
@@ -229,6 +226,9 @@ impl<'a> RowReader<'a, '_> {
             _ if self.cell(Column::Base).is_some() => {
                 Err(text!(language, "costs-fault-no-percent").to_owned())
             }
+            _ if !amount.is_zero() && amount.abs() < Decimal::ONE => {
+                Err(text!(language, "costs-fault-fraction").to_owned())
+            }
             (Some(written), Some(currency)) if !written.can_mean(currency) => Err(text!(
                 language,
                 "costs-fault-other-currency",
@@ -244,6 +244,29 @@ impl<'a> RowReader<'a, '_> {
         let currency = self.faults.check(amount_cell, currency)?;
         Some(Cost::Fixed(Money { amount, currency }))
     }
+}
+
+/// Why a line that can be read would give a wrong price, or would reveal the purchase price or the margin.
+fn find_mistake(line: &CostLine, kind: ItemKind, language: Language) -> Option<&'static str> {
+    let follows_purchase = matches!(
+        line.cost,
+        Cost::Share {
+            base: CostBase::Purchase | CostBase::Cost,
+            ..
+        }
+    );
+
+    Some(match kind {
+        ItemKind::Margin if line.is_shown => text!(language, "costs-fault-shown-margin"),
+        _ if line.is_shown && follows_purchase => text!(language, "costs-fault-shown-share"),
+        ItemKind::Rebate if line.cost.number() > Decimal::ZERO => {
+            text!(language, "costs-fault-positive-rebate")
+        }
+        ItemKind::StateCharge if line.stage == CostStage::Destination => {
+            text!(language, "costs-fault-state-charge")
+        }
+        _ => return None,
+    })
 }
 
 fn parse_market(text: &str, language: Language) -> Result<RowMarket, String> {

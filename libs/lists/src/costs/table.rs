@@ -4,7 +4,7 @@ use encoding_rs::UTF_8;
 use tongguan_language::{Language, text};
 
 use super::faults::{CostSheetError, Faults, SheetCell};
-use super::words::{COLUMNS, Column};
+use super::words::{COLUMNS, Column, STAGES};
 use crate::error::ListError;
 use crate::formats::file_format::FileFormat;
 use crate::formats::input::ListSource;
@@ -76,7 +76,7 @@ fn write_csv(records: &[Record]) -> Option<String> {
             .map(|cell| cell.replace(char::is_control, " ").replace('"', "\"\""))
             .collect();
         text += &"\n".repeat(record.line.saturating_sub(line) as usize);
-        text += &format!("\"{}\"", cells.join("\",\""));
+        text.extend(["\"", &cells.join("\",\""), "\""]);
         line = record.line;
 
         if text.len() > MAX_COST_SHEET_BYTES {
@@ -86,16 +86,13 @@ fn write_csv(records: &[Record]) -> Option<String> {
     Some(text)
 }
 
-/// Reads one record more than a sheet may have. A row that begins with `#` is a comment.
+/// Reads one record more than a sheet may have.
 fn read_records(mut reader: RecordReader) -> Result<Vec<Record>, ListError> {
     let mut records = Vec::new();
     while records.len() <= MAX_ROWS
         && let Some(record) = reader.next_record()?
     {
-        let is_comment = record.get(0).starts_with('#') && count_required_headings(&record) < 2;
-        if !is_comment {
-            records.push(record);
-        }
+        records.push(record);
     }
     Ok(records)
 }
@@ -154,6 +151,28 @@ impl Table {
 
         let fault = text!(language, "costs-fault-no-headings");
         Err(CostSheetError::of_file(fault))
+    }
+
+    /// Removes the rows that begin with `#`. One that has a stage is a cost: numbered, switched off, or with a failed formula.
+    pub(super) fn remove_comments(&mut self, faults: &mut Faults) {
+        let is_first_column_read = self.columns[0].is_some_and(|column| column != Column::Remark);
+
+        self.records.retain(|record| {
+            if !record.get(0).starts_with('#') {
+                return true;
+            }
+
+            let mut cells = record.cells().take(MAX_COLUMNS);
+            let is_cost = cells.any(|cell| STAGES.find(cell).is_some());
+            if is_cost && is_first_column_read {
+                let reason = text!(faults.language, "costs-fault-commented-cost");
+                faults.add(
+                    record.line,
+                    format!("{} {reason}", faults.quote(record.get(0))),
+                );
+            }
+            is_cost && !is_first_column_read
+        });
     }
 
     /// The line of the headings.

@@ -48,12 +48,12 @@ pub(super) const COLUMNS: Vocabulary<Column> = Vocabulary(&[
 pub(super) const STAGES: Vocabulary<CostStage> = Vocabulary(&[
     (CostStage::China, ["China|in China|origin", "国内|中国|境内", "Китай|в Китае"]),
     (CostStage::Freight, ["freight|shipping|transport", "运输|运费|国际运输", "перевозка|фрахт|доставка"]),
-    (CostStage::Destination, ["destination|at the destination", "目的国|目的地|境外", "назначение|страна назначения|в стране назначения"]),
+    (CostStage::Destination, ["destination|at the destination", "目的国|目的地|境外|国外", "назначение|страна назначения|в стране назначения"]),
 ]);
 
 #[rustfmt::skip]
 pub(super) const BASES: Vocabulary<CostBase> = Vocabulary(&[
-    (CostBase::Purchase, ["purchase|purchase price|car|car price", "采购价|车价|收购价|进价", "закупка|закупочная цена"]),
+    (CostBase::Purchase, ["purchase|purchase price|car|car price", "采购价|车价|收购价|收车价|进价", "закупка|закупочная цена"]),
     (CostBase::Cost, ["cost|costs", "成本|总成本", "себестоимость"]),
     (CostBase::Fob, ["FOB|FOB price|sale price", "FOB|FOB价|离岸价|售价", "FOB|цена продажи"]),
     (CostBase::Cif, ["CIF|CIF price", "CIF|CIF价|到岸价", "CIF"]),
@@ -99,21 +99,52 @@ impl<T: Copy + PartialEq> Vocabulary<T> {
     }
 }
 
+/// What the name of a line says about it.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum ItemKind {
+    Margin,
+    Rebate,
+    Insurance,
+    /// The sum of other rows.
+    Total,
+    /// A duty or a tax that the estimate of the charges has.
+    StateCharge,
+    Other,
+}
+
+impl ItemKind {
+    pub(super) fn of(name: &str) -> Self {
+        #[rustfmt::skip]
+        const WHOLE_NAMES: Vocabulary<ItemKind> = Vocabulary(&[
+            (ItemKind::Total, ["total|subtotal|sum", "合计|小计|总计|总额", "итого|всего"]),
+            (ItemKind::StateCharge, [
+                "duty|customs duty|import duty|VAT|import VAT|excise|recycling fee",
+                "关税|进口关税|增值税|进口增值税|消费税|报废税|回收费|进口税费",
+                "пошлина|таможенная пошлина|НДС|акциз|утильсбор|утилизационный сбор",
+            ]),
+            (ItemKind::Rebate, [
+                "rebate|tax rebate|VAT rebate|export rebate|export tax rebate|tax refund|VAT refund",
+                "退税|出口退税|增值税退税",
+                "возврат НДС|возврат налога",
+            ]),
+            (ItemKind::Insurance, [
+                "insurance|cargo insurance|marine insurance|transport insurance",
+                "保险|保险费|保费|运输保险|货运险|海运保险",
+                "страховка|страхование|страхование груза",
+            ]),
+        ]);
+
+        if names_margin(name) {
+            return Self::Margin;
+        }
+        WHOLE_NAMES.find(name).unwrap_or(Self::Other)
+    }
+}
+
 /// True if the name of a line says that it is the seller's profit.
 pub(super) fn names_margin(name: &str) -> bool {
-    const WORDS: [&str; 10] = [
-        "margin",
-        "profit",
-        "markup",
-        "利润",
-        "毛利",
-        "加价",
-        "差价",
-        "марж",
-        "наценк",
-        "прибыл",
-    ];
+    const WORDS: &str = "margin|profit|markup|利润|毛利|加价|差价|марж|наценк|прибыл";
 
-    let name = normalize(name);
-    WORDS.iter().any(|word| name.contains(word))
+    let letters = normalize(name);
+    WORDS.split('|').any(|word| letters.contains(word))
 }

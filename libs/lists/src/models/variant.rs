@@ -124,13 +124,8 @@ impl Drive {
 }
 
 impl Displacement {
-    /// The cc that the size can mean.
-    pub(super) fn range(self) -> Slot {
-        let (below, above) = if self.is_rounded { (50, 49) } else { (0, 0) };
-        Slot {
-            lo: self.cc - below,
-            hi: self.cc + above,
-        }
+    pub(super) fn to_slot(self) -> Slot {
+        Slot::exact(self.cc)
     }
 
     /// Makers round generously: they call 1,332 cc both 1.3 and 1.4 litres.

@@ -75,12 +75,13 @@ fn workbook_keeps_its_percentages_and_the_numbers_of_its_rows() {
         sheet
             .write_row(6, 0, ["cargo\ninsurance", "freight", "", base])
             .unwrap();
+        sheet.write_row(7, 0, ["margin", "China", "0 CNY"]).unwrap();
         let percent = Format::new().set_num_format("0.00%");
         sheet.write_with_format(6, 2, 0.0035, &percent).unwrap();
         workbook.save_to_buffer().unwrap()
     };
 
-    let typed = "Item,Stage,Amount,Of\ncargo insurance,freight,0.35%,CIF";
+    let typed = "Item,Stage,Amount,Of\ncargo insurance,freight,0.35%,CIF\nmargin,China,0 CNY";
     assert_eq!(
         read(&build("CIF")).unwrap(),
         read(typed.as_bytes()).unwrap()
@@ -103,14 +104,19 @@ KZ,ferry,freight,600
 KZ,broker,destination,100,KZT
 KZ,Broker,destination,200,KZT
 ,parking,destination,50,USD
-RU,agent,China,100%,,FOB,,,,stray";
+RU,agent,China,100%,,FOB,,,,stray
+RU,合计,China,8000,CNY
+RU,tax rebate,China,13%,,purchase
+RU,Duty,destination,15%,,CIF
+RU,profit,China,0.08,CNY
+#N/A,parking,destination,50,USD";
 
     assert_faults(
         sheet.as_bytes(),
         &[
             (2, "\"Buyer seen\" is not known"),
             (3, "allowed: China, freight, destination"),
-            (3, "is no number"),
+            (3, "is no amount"),
             (3, "is no currency"),
             (3, "is no day"),
             (4, "Atlantis"),
@@ -124,6 +130,11 @@ RU,agent,China,100%,,FOB,,,,stray";
             (12, "names no market"),
             (13, "100% or more"),
             (13, "under no heading"),
+            (14, "is a total"),
+            (15, "with a minus"),
+            (16, "state charge"),
+            (17, "less than one unit"),
+            (18, "begins with #"),
         ],
     );
 }
@@ -147,6 +158,7 @@ fn sheet_that_would_reveal_purchase_price_or_margin_is_refused() {
             "mark-up,destination,300 USD\npapers,China,900 CNY",
             "only cost of its stage",
         ),
+        ("ship,freight,900 USD", "no cost in China"),
     ] {
         let sheet = format!("Item,Stage,Amount,Of,Buyer sees\n{rows}");
 
@@ -164,6 +176,10 @@ fn file_that_is_no_cost_sheet_or_too_large_gets_one_message() {
         (b"Item,Stage,Amount".to_vec(), "no costs"),
         (b"%PDF-1.7".to_vec(), "a PDF file"),
         (many_rows.into_bytes(), "300 rows"),
+        (
+            format!("Item,Stage,Amount{}", "\n#".repeat(100_000)).into_bytes(),
+            "300 rows",
+        ),
         (vec![b'a'; MAX_COST_SHEET_BYTES + 1], "256 KB"),
     ] {
         let faults = read(&file).unwrap_err();

@@ -13,11 +13,15 @@ const CATALOGUE: &str = "\
 远行 2020款 舒适版 国VI,汽油,113,1498
 远行 2022款 尊贵版,汽油,150,1395
 远行 2022款 尊贵版,纯电动,204,
+远行 2023款 Pro+,纯电动,480,
+Honda Roamer,petrol,190,1498
+Honda Roamer,hybrid,,1993
+Honda Stroller,petrol,150,2.0L
 Toyota Wayfarer,petrol,140,1798,2012-05
 Toyota Wayfarer,petrol,178,1987,2022-05";
 
-fn read_cars(rows: &str) -> Vec<(String, Facts)> {
-    let list = List::read(format!("{HEADINGS}\n{rows}").as_bytes(), ReadPlan::LISTINGS).unwrap();
+fn read_cars(text: &str) -> Vec<(String, Facts)> {
+    let list = List::read(text.as_bytes(), ReadPlan::LISTINGS).unwrap();
 
     list.map(|row| {
         let listing = Listing::from_row(&row.unwrap(), "2026-12-01".parse().unwrap());
@@ -31,12 +35,16 @@ fn read_cars(rows: &str) -> Vec<(String, Facts)> {
 
 /// The values that the catalogue gives the car of this row; empty if it gives none.
 fn assume(row: &str) -> String {
+    assume_from(HEADINGS, CATALOGUE, row)
+}
+
+fn assume_from(headings: &str, catalogue_rows: &str, row: &str) -> String {
     let mut catalogue = ModelCatalogue::default();
-    for (title, facts) in read_cars(CATALOGUE) {
+    for (title, facts) in read_cars(&format!("{headings}\n{catalogue_rows}")) {
         catalogue.add(&title, &facts);
     }
 
-    let (title, facts) = read_cars(row).remove(0);
+    let (title, facts) = read_cars(&format!("{headings}\n{row}")).remove(0);
     let assumed = catalogue.fill_gaps(&title, &facts, Language::English);
     assumed
         .map(|model| {
@@ -67,8 +75,9 @@ fn another_year_trim_or_make_gives_nothing() {
         "奥迪Z4 2021款 2.0T 运动型",
         "宝马Z4 2021款 2.0T 豪华型",
         "奥迪",
+        "远行 2023款 Pro",
     ] {
-        assert_eq!(assume(&format!("{title},汽油")), "", "{title}");
+        assert_eq!(assume(title), "", "{title}");
     }
 }
 
@@ -101,4 +110,41 @@ fn title_without_a_model_year_takes_only_cars_of_its_age() {
         "130.9 kW (178 hp), 1987 cc"
     );
     assert_eq!(assume("Toyota Wayfarer,petrol,,,2017-01"), "");
+}
+
+#[test]
+fn other_engine_without_a_power_leaves_power_and_drive_open() {
+    let assumed = assume("Honda Roamer");
+
+    assert!(assumed.ends_with("1498 to 1993 cc"), "{assumed}");
+    assert!(
+        !assumed.contains("kW") && !assumed.contains("combustion"),
+        "{assumed}"
+    );
+}
+
+#[test]
+fn size_class_of_the_catalogue_stays_a_size_class() {
+    assert_eq!(assume("Honda Stroller,petrol,150"), "2000 cc");
+}
+
+#[test]
+fn series_and_trim_in_two_columns_must_both_match() {
+    for (headings, model, same, other) in [
+        (
+            "Make,Model,Trim,Power (kW)",
+            "Toyota,Wayfarer,Luxury,300",
+            "Toyota,Wayfarer,Luxury",
+            "Toyota,Rambler,Luxury",
+        ),
+        (
+            "品牌,车系,车型,最大功率(kW)",
+            "丰田,远行,2021款 豪华版,300",
+            "丰田,远行,2021款 豪华版",
+            "丰田,远行,2021款 精英版",
+        ),
+    ] {
+        assert_eq!(assume_from(headings, model, same), "300 kW (408 hp)");
+        assert_eq!(assume_from(headings, model, other), "");
+    }
 }

@@ -117,6 +117,20 @@ broker,destination,200,USD";
 }
 
 #[test]
+fn insurance_of_the_sheet_is_added_to_the_freight_of_the_listing() {
+    let sheet = "Item,Stage,Amount,Of\nmargin,China,0 CNY\ninsurance,freight,1%,FOB";
+
+    let answer = price_saloon(
+        sheet,
+        PriceView::Buyer,
+        &["AE"],
+        &json!({ "trip.freight": 7_000 }),
+    );
+
+    assert_eq!(list_sums(&answer)[..2], ["10000 USD", "11100 USD"]);
+}
+
+#[test]
 fn buyer_gets_the_same_answer_for_any_purchase_price_behind_one_sale_price() {
     let sheet_with = |margin: u32| {
         format!(
@@ -133,6 +147,7 @@ fn buyer_gets_the_same_answer_for_any_purchase_price_behind_one_sale_price() {
     });
 
     assert_eq!(cheap, dear);
+    assert!(!dear.markets[1].line.contains("depend on"), "{dear:?}");
     let text = format_for_terminal(&dear, Language::English);
     assert!(
         text.contains("FOB: 11,100 USD (including inspection 700 CNY)"),
@@ -145,6 +160,7 @@ fn buyer_gets_the_same_answer_for_any_purchase_price_behind_one_sale_price() {
 fn stage_with_a_hidden_line_shows_only_its_sum() {
     let sheet = "\
 Item,Stage,Amount,Currency,Buyer sees
+margin,China,0,CNY
 ship,freight,1000,USD,yes
 our share,freight,150,USD,no
 broker,destination,2000,AED,yes";
@@ -184,14 +200,14 @@ fn text_to_send_is_the_buyers_even_in_the_sellers_view() {
 #[test]
 fn missing_part_gives_no_landed_price_and_is_named() {
     let no_change = json!({});
-    let only_margin = "Item,Stage,Amount\nmargin,China,7000 CNY";
-    let with_freight = "Item,Stage,Amount\nship,freight,1000 USD";
+    let only_insurance = "Item,Stage,Amount\nmargin,China,7000 CNY\ninsurance,freight,50 USD";
+    let with_freight = "Item,Stage,Amount\nmargin,China,0 CNY\nship,freight,1000 USD";
     let expired = TO_DUBAI.replace("2026-10-10", "2026-09-30");
-    let unquoted = "Item,Stage,Amount,Currency\nship,freight,1000,VUV";
+    let unquoted = "Item,Stage,Amount,Currency\nmargin,China,0,CNY\nship,freight,1000,VUV";
     let negative = "Item,Stage,Amount\nrebate,China,-80000 CNY";
 
     for (sheet, market, changes, gap, has_fob) in [
-        (only_margin, "AE", &no_change, PriceGap::Freight, true),
+        (only_insurance, "AE", &no_change, PriceGap::Freight, true),
         (
             with_freight,
             "RU",
@@ -228,7 +244,7 @@ fn missing_part_gives_no_landed_price_and_is_named() {
 
 #[test]
 fn each_kind_of_buyer_has_a_price_and_a_refused_car_has_none() {
-    let sheet = "Item,Stage,Amount\nship,freight,1000 USD";
+    let sheet = "Item,Stage,Amount\nmargin,China,0 CNY\nship,freight,1000 USD";
     let old =
         json!({ "vehicle.manufactured": "2012-03-10", "vehicle.first_registered": "2012-05-10" });
 

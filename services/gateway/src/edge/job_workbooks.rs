@@ -169,7 +169,7 @@ async fn receive_request(
                 request.max_rows = violations.parse(name, value).unwrap_or_default();
             }
             ("seller", Some(costs)) => {
-                costs.seller = violations.parse(name, value).unwrap_or_default()
+                costs.seller = violations.parse(name, value).unwrap_or_default();
             }
             (unknown, costs) => violations.add(
                 truncate_text(unknown, MAX_QUOTED_NAME_LENGTH),

@@ -213,13 +213,13 @@ impl ExportReadiness for ReadinessHandlers {
         let (mut options, costs) = wire::jobs::parse_price_request(request.into_inner())?;
 
         let reader = self.jobs.open_result_reader(&caller, options.job).await?;
-        options.language = Some(
-            options
-                .language
-                .or(reader.list_language())
-                .unwrap_or_default(),
-        );
+        let language = options
+            .language
+            .or(reader.list_language())
+            .unwrap_or_default();
+        options.language = Some(language);
         let costs = prices::check_cost_sheet(Some(costs), options.language).await?;
+        prices::check_purchase_price_is_read(&reader.read_list_details().await?, language)?;
 
         self.jobs
             .wait_until_uploaded_list_is_checked(&caller, options.job)

@@ -166,17 +166,21 @@ impl CheckArgs {
     }
 
     /// Says how many cars the catalogue helped, because a title that differs gets nothing.
-    fn report_use_of_models(&self, models: &ModelCatalogue, filled: usize, cars: usize) {
-        if let Some(path) = &self.model_list {
-            let counts = text!(
-                self.language_args.language(),
-                "cli-check-catalogue-used",
-                rows = models.rows(),
-                filled = filled,
-                cars = cars
-            );
-            output::print_notice(&format!("{}: {counts}", path.display()));
-        }
+    fn describe_use_of_models(
+        &self,
+        models: &ModelCatalogue,
+        filled: usize,
+        cars: usize,
+    ) -> Option<String> {
+        let path = self.model_list.as_ref()?;
+        let counts = text!(
+            self.language_args.language(),
+            "cli-check-catalogue-used",
+            rows = models.rows(),
+            filled = filled,
+            cars = cars
+        );
+        Some(format!("{}: {counts}", path.display()))
     }
 
     /// Fails if no market is named, or if an option is given that only a car list can use.
@@ -215,7 +219,10 @@ impl CheckArgs {
             " ",
         );
         let car = judge.complete(&title, &facts, None);
-        self.report_use_of_models(&judge.models, car.assumption.iter().len(), 1);
+        let filled = usize::from(car.assumption.is_some());
+        if let Some(counts) = self.describe_use_of_models(&judge.models, filled, 1) {
+            output::print_notice(&counts);
+        }
 
         let mut answer = judge.answer(&car, &markets);
         let mut verdicts = verdicts::evaluate_markets(catalogue, &facts, &markets);

@@ -8,7 +8,7 @@ use futures::{StreamExt as _, TryStreamExt as _};
 use prost::Message as _;
 use time::Date;
 use tongguan_access::Role as Actor;
-use tongguan_answer::{Answer, CarAnswer, VinFacts, judge_car_with_charges};
+use tongguan_answer::{Answer, CarAnswer, CarJudge, VinFacts};
 use tongguan_api::destinations::v1::LoadExchangeRatesRequest;
 use tongguan_api::destinations::v1::destination_rules_client::DestinationRulesClient;
 use tongguan_api::gateway::v1 as pb;
@@ -368,21 +368,21 @@ fn measure_cpu_per_answer(
         })
         .collect();
 
+    let judge = CarJudge {
+        china_export_pack: china,
+        markets: packs,
+        today,
+        tariffs: Some(&catalogue),
+        pricing: None,
+        cache: None,
+    };
     let answer_all_cars = || {
         for (facts, vin) in &cars {
             let vin_facts = VinFacts {
                 vin_model_year: None,
                 wmi: vin.get(..3).unwrap_or_default(),
             };
-            let markets = packs.iter().copied();
-            let answer = judge_car_with_charges(
-                china,
-                markets,
-                black_box(facts),
-                vin_facts,
-                today,
-                &catalogue,
-            );
+            let answer = judge.judge(black_box(facts), vin_facts);
 
             let sent = answer.encode_to_vec();
             let received = CarAnswer::decode(sent.as_slice()).unwrap_or_default();

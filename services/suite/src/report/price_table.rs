@@ -4,6 +4,8 @@ use tongguan_answer::{
     Amount, PricedBuyer, describe_price_gap, describe_price_terms, format_amount, format_figure,
     list_priced_buyers,
 };
+use tongguan_api::common::v1::{CostStage, SellerCosts};
+use tongguan_charges::Decimal;
 use tongguan_language::text;
 
 use super::columns::{Overflow, format_table};
@@ -49,6 +51,7 @@ impl ReportFormatter<'_> {
         let mut titles = vec![text!(language, "cli-check-heading-line"), ""];
         if is_for_seller {
             titles.push(text!(language, "costs-purchase"));
+            titles.push(text!(language, "costs-in-china"));
         }
         titles.extend([
             text!(language, "costs-fob"),
@@ -77,6 +80,7 @@ impl ReportFormatter<'_> {
         if is_for_seller {
             let seller = price.seller.as_ref();
             cells.push(format(seller.and_then(|seller| seller.purchase.as_ref())));
+            cells.push(format(seller.and_then(sum_costs_in_china).as_ref()));
         }
         cells.extend([format(price.fob.as_ref()), format(price.cif.as_ref())]);
         cells.push(self.describe_landed_prices(buyers));
@@ -107,4 +111,19 @@ impl ReportFormatter<'_> {
             }
         }
     }
+}
+
+/// What lies between the purchase price and FOB, in the currency of the purchase.
+fn sum_costs_in_china(seller: &SellerCosts) -> Option<Amount> {
+    let sum: Decimal = seller
+        .lines
+        .iter()
+        .filter(|line| line.stage() == CostStage::China)
+        .filter_map(|line| line.amount.as_ref()?.value.parse::<Decimal>().ok())
+        .sum();
+
+    Some(Amount {
+        value: sum.to_string(),
+        ..seller.purchase.clone()?
+    })
 }

@@ -13,7 +13,7 @@ use uuid::Uuid;
 
 use super::{CARS_PER_ROUND, JobService};
 use crate::Error;
-use crate::readiness::domain::{Job, JobState, SourceLookup};
+use crate::readiness::domain::{Job, JobState, ParsedListDetails, SourceLookup};
 use crate::readiness::peers::Verdict;
 use crate::readiness::service::VerdictInputs;
 use crate::readiness::wire::MAX_OWN_MARKETS;
@@ -129,6 +129,14 @@ impl JobResultReader {
             answer: storage_format::encode_result_for_storage(row, result).answer,
         });
         Ok(priced.collect())
+    }
+
+    /// The headings and columns of the job's list; empty if it was not made from one.
+    pub(crate) async fn read_list_details(&self) -> Result<ParsedListDetails, Error> {
+        let store = &self.jobs.store;
+        store
+            .read_uploaded_list_details(&self.tenant, &self.job)
+            .await
     }
 
     /// The language of the job's list, if it was made from one.

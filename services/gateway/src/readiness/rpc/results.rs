@@ -5,7 +5,7 @@ use tongguan_api::gateway::v1 as pb;
 use tonic::Status;
 
 use super::ResponseStream;
-use super::prices::hide_list_from_buyer;
+use super::prices::hide_purchase_price;
 use crate::Error;
 use crate::readiness::jobs::{JobResultReader, StoredResult};
 use crate::readiness::wire::jobs::{ResultOptions, storage_format};
@@ -15,8 +15,9 @@ use crate::readiness::wire::{jobs as wire, replace_oversized_row_with_error};
 const PAGE_SIZE: usize = 128;
 /// Answers for single markets that get their sentences in one call. With 5 kB for both buyers, the response stays below 4 MiB.
 const MAX_MARKETS_PER_PAGE: usize = 768;
-/// The same with prices, whose lines may be as long as the rest of an answer.
-const MAX_PRICED_MARKETS_PER_PAGE: usize = MAX_MARKETS_PER_PAGE / 2;
+/// The size of such an answer, and what each byte of a cost sheet can add to it: both buyers have each line up to three times.
+const BYTES_PER_MARKET: usize = 5_000;
+const BYTES_PER_BYTE_OF_SHEET: usize = 12;
 /// Rows whose verdicts are computed in parallel.
 const PARALLEL_ROWS: usize = 8;
 
@@ -67,11 +68,10 @@ impl ResultCursor {
 
         // Cars with many markets get smaller pages, so that the translated answers fit into one gRPC message.
         let costs = self.reader.costs();
-        let max_markets = match costs {
-            Some(_) => MAX_PRICED_MARKETS_PER_PAGE,
-            None => MAX_MARKETS_PER_PAGE,
-        };
-        let page_size = PAGE_SIZE.min(max_markets / self.reader.max_markets_per_car());
+        let price_bytes = costs.map_or(0, |costs| costs.text.len() * BYTES_PER_BYTE_OF_SHEET);
+        let max_markets =
+            MAX_MARKETS_PER_PAGE * BYTES_PER_MARKET / (BYTES_PER_MARKET + price_bytes);
+        let page_size = (max_markets / self.reader.max_markets_per_car()).clamp(1, PAGE_SIZE);
         let size = self.remaining.min(page_size as u64) as usize;
         let mut page: Vec<StoredResult> = self.buffered.by_ref().take(size).collect();
         if page.is_empty() {
@@ -107,8 +107,10 @@ impl ResultCursor {
         if options.short {
             rows.iter_mut().for_each(wire::shorten_row);
         }
-        if costs.is_some_and(|costs| !costs.seller) {
-            rows.iter_mut().for_each(hide_list_from_buyer);
+        if let Some(costs) = costs {
+            for row in &mut rows {
+                hide_purchase_price(row, costs.seller);
+            }
         }
 
         Ok(rows

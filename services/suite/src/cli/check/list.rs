@@ -6,7 +6,9 @@ use serde_json::{Value, json};
 use time::Date;
 use tongguan_answer::{CarAnswer, is_refused, shorten_to_size_limit};
 use tongguan_language::{Language, text};
-use tongguan_lists::{DerivedFact, List, ListError, Listing, Options, ReadPlan};
+use tongguan_lists::{
+    DerivedFact, List, ListError, Listing, Options, ReadPlan, remove_prices_from_title,
+};
 use tongguan_results::{AnsweredCar, AnsweredList, answers_workbook};
 use tongguan_rules::Facts;
 use tongguan_vocabulary::Clock;
@@ -111,6 +113,11 @@ impl CheckArgs {
 
         // The whole list is read first, so that a damaged file is refused before any answer is printed.
         let mut list = open_list(path, &options)?;
+        if judge.pricing.is_some()
+            && let Some(options) = options.with_purchase_price_of(&list)
+        {
+            list = open_list(path, &options)?;
+        }
         let cars =
             read_listings_with_cells(&mut list, judge.today).map_err(list_error_mapper(path))?;
         if cars.is_empty() {
@@ -142,9 +149,14 @@ impl CheckArgs {
             price_view: self.cost_args.view(),
         };
         run.print_notes(path, &list, &answers.notes);
-        self.report_use_of_models(&judge.models, run.completed, total);
         if !self.json && total > 1 {
             run.print_summary(&names, &answers.cars);
+        }
+        // The table does not name assumptions, so the count belongs to it.
+        match self.describe_use_of_models(&judge.models, run.completed, total) {
+            Some(counts) if self.json || run.prints_cars => output::print_notice(&counts),
+            Some(counts) => output::print_line(&counts),
+            None => {}
         }
         self.print_hints(answers.cars.iter().flat_map(|car| &car.answer));
         if self.result_args.wants_workbook(self.json) {
@@ -232,7 +244,10 @@ impl ListCheckRun<'_> {
         }
         let mut names = Vec::new();
         let mut answers = Vec::new();
-        for ListingWithCells { listing, cells } in cars {
+        for ListingWithCells { mut listing, cells } in cars {
+            if self.judge.pricing.is_some() {
+                listing.name = remove_prices_from_title(&listing.name);
+            }
             let answer = self.answer_car(&listing);
             progress_bar.inc(1);
 
