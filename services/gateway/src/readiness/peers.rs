@@ -10,7 +10,6 @@ use std::time::Duration;
 use time::OffsetDateTime;
 use tongguan_access::Identity;
 use tongguan_answer::CarAnswer;
-use tongguan_api::common::v1::CostSheet;
 use tongguan_api::destinations::v1 as destinations;
 use tongguan_api::destinations::v1::destination_rules_client::DestinationRulesClient;
 use tongguan_api::maintenance::v1 as maintenance;
@@ -39,6 +38,9 @@ pub(crate) type Verdict = domain::MarketVerdict<destinations::MarketVerdict>;
 pub(crate) type Listing = domain::CarListing<maintenance::Consent>;
 /// The answer for one car, with the full verdicts of the rules.
 pub(crate) type CarReadiness = domain::Readiness<destinations::MarketVerdict>;
+
+/// A seller's cost sheet, as the rules accept it.
+pub(crate) type CostSheet = tongguan_api::common::v1::CostSheet;
 
 /// The maintenance records of a car, and the time at which they were fetched.
 pub(crate) type MaintenanceHistory = (evidence::Maintenance, Option<OffsetDateTime>);

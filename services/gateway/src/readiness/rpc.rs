@@ -1,7 +1,6 @@
 //! The gRPC handlers of readiness checks and jobs: decode → service → encode.
 
 mod lists;
-mod prices;
 mod results;
 
 use std::pin::Pin;
@@ -18,7 +17,7 @@ use tonic::{Request, Response, Status, Streaming};
 use crate::Error;
 use crate::readiness::jobs::JobService;
 use crate::readiness::service::{CheckedCar, ReadinessService};
-use crate::readiness::wire;
+use crate::readiness::wire::{self, prices};
 
 type ResponseStream<T> = Pin<Box<dyn Stream<Item = Result<T, Status>> + Send>>;
 

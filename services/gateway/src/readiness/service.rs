@@ -14,7 +14,6 @@ use time::OffsetDateTime;
 use tongguan_answer::{
     force_permitted_until, unavailable_answer, vin_model_year, withhold_unless_refused,
 };
-use tongguan_api::common::v1::CostSheet;
 use tongguan_rpc::PeerError;
 use tongguan_vocabulary::{ClockAndIds, ClockOffset, Tenant, Vin, day_in_china, evidence};
 
@@ -23,7 +22,9 @@ use crate::readiness::domain::{
     MarketReadiness, ReadinessOutcome, ShippingDeadline, SourceLookup, effect_of_magic_vin,
     fact_value_to_text, keep_listed_prohibitions, merge_evidence_into_facts,
 };
-use crate::readiness::peers::{CarReadiness, Listing, MaintenanceHistory, PeerClients, RulesQuery};
+use crate::readiness::peers::{
+    CarReadiness, CostSheet, Listing, MaintenanceHistory, PeerClients, RulesQuery,
+};
 use crate::rights::may_check_vehicle;
 use crate::{Config, Error};
 

@@ -2,6 +2,7 @@
 
 pub(crate) mod jobs;
 pub(crate) mod lists;
+pub(crate) mod prices;
 
 use std::time::Duration;
 

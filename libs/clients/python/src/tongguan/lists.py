@@ -68,7 +68,7 @@ class CheckedList:
 
 
 def read_cost_sheet(path: str | Path, *, seller: bool = False) -> CostSheet:
-    """Returns a workbook or CSV file as the `costs` of a request. With `seller`, prices show what a buyer must not see."""
+    """Returns a workbook or CSV file as the `costs` of a request. With `seller`, prices are not for a buyer."""
     return CostSheet(file=Path(path).read_bytes(), seller=seller)
 
 

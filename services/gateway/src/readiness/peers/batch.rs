@@ -5,7 +5,6 @@ use std::time::Duration;
 
 use futures::TryFutureExt as _;
 use futures::future::join_all;
-use tongguan_api::common::v1::CostSheet;
 use tongguan_api::destinations::v1 as destinations;
 use tongguan_api::inspection::v1 as inspection;
 use tongguan_api::inspection::v1::inspection_intake_client::InspectionIntakeClient;
@@ -18,7 +17,8 @@ use tonic::Response;
 
 use super::short_answers::{BatchRuleResult, fetch_short_answers};
 use super::{
-    MAX_RESPONSE_BYTES, PeerClients, Verdict, conversion, markets_with_china_export_first,
+    CostSheet, MAX_RESPONSE_BYTES, PeerClients, Verdict, conversion,
+    markets_with_china_export_first,
 };
 use crate::peers::call_with_timeout;
 use crate::readiness::domain::Facts;

@@ -5,10 +5,10 @@ use tongguan_api::gateway::v1 as pb;
 use tonic::Status;
 
 use super::ResponseStream;
-use super::prices::hide_purchase_price;
 use crate::Error;
 use crate::readiness::jobs::{JobResultReader, StoredResult};
 use crate::readiness::wire::jobs::{ResultOptions, storage_format};
+use crate::readiness::wire::prices::hide_purchase_price;
 use crate::readiness::wire::{jobs as wire, replace_oversized_row_with_error};
 
 /// Maximum number of rows per page; one call gets the sentences for all of them.

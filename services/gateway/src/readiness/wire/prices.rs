@@ -11,7 +11,7 @@ use crate::readiness::domain::ParsedListDetails;
 
 /// Refuses a faulty sheet before any car is checked, and returns a good one as text. It may be a workbook, so it is read on
 /// another thread.
-pub(super) async fn check_cost_sheet(
+pub(crate) async fn check_cost_sheet(
     costs: Option<CostSheet>,
     language: Option<Language>,
 ) -> Result<Option<CostSheet>, Error> {
@@ -33,7 +33,7 @@ pub(super) async fn check_cost_sheet(
 }
 
 /// Refuses to add costs to another price of a list that also has the purchase price.
-pub(super) fn check_purchase_price_is_read(
+pub(crate) fn check_purchase_price_is_read(
     list: &ParsedListDetails,
     language: Language,
 ) -> Result<(), Invalid> {
@@ -48,7 +48,7 @@ pub(super) fn check_purchase_price_is_read(
 
 /// Removes every text that may quote the seller's list, which has the purchase price. Even the seller gets the title without
 /// a price, because the text to send begins with it.
-pub(super) fn hide_purchase_price(row: &mut pb::ReadinessRow, is_for_seller: bool) {
+pub(crate) fn hide_purchase_price(row: &mut pb::ReadinessRow, is_for_seller: bool) {
     if let Some(source) = &mut row.source {
         source.name = remove_prices_from_title(&source.name);
     }
