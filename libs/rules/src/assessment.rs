@@ -1,5 +1,7 @@
 //! The open rules of a verdict, borrowed from the pack and without texts. For callers that evaluate one car many times.
 
+use tongguan_facts::Fact;
+
 use crate::decide::{
     Outcome, RuleJudgement, Value, ValueReason, fails_requirement, is_plainly_satisfied,
     judge_rule, outcome_of_worst_effect,
@@ -8,7 +10,6 @@ use crate::facts::Facts;
 use crate::joint_bans::find_joint_bans;
 use crate::lang::eval::FactSet;
 use crate::pack::{Pack, Rule, RuleEffect};
-use crate::schema::Fact;
 use crate::verdict::for_each_missing_document;
 
 /// The outcome and the open rules of a [`Verdict`](crate::Verdict).

@@ -1,12 +1,13 @@
 //! Moves a plan to other days, and visits only the days on which its decision may change.
 
+use tongguan_facts::Fact;
+
 use crate::day;
 use crate::decide::{Decision, decide_rules};
 use crate::events::VOYAGE;
 use crate::facts::Facts;
 use crate::lang::monotonicity::{BoundOrderings, MonotoneTests};
 use crate::pack::Pack;
-use crate::schema::Fact;
 use crate::slot::Slot;
 use crate::varying_rules::ALL_RULES;
 

@@ -1,6 +1,6 @@
 //! The trip events that rules use as reference dates, in chronological order.
 
-use crate::schema::Fact;
+use tongguan_facts::Fact;
 
 /// Events before the voyage. Moving one of them moves no other event.
 const BEFORE_VOYAGE: &[Fact] = &[
@@ -40,7 +40,7 @@ pub(crate) fn is_trip_event(fact: Fact) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::schema::{FACTS, Kind};
+    use tongguan_facts::{FACTS, Kind};
 
     #[test]
     fn every_date_of_a_trip_is_an_event() {

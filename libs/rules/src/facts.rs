@@ -7,19 +7,20 @@ mod show;
 pub use document::Document;
 pub use json::FactError;
 pub use show::FactDisplay;
+pub(crate) use show::format_name_and_value;
 
 use std::borrow::Cow;
 use std::collections::HashMap;
 use std::sync::{Arc, LazyLock};
 
 use tongguan_charges::{Currency, CurrencyError, RateError, Rates};
+use tongguan_facts::{FACTS, Fact, Kind};
 use tongguan_vocabulary::{PartialDate, latin_name_of_make};
 
 use crate::day;
 use crate::emission::Stage;
 use crate::events::VOYAGE;
 use crate::nearest::did_you_mean_hint;
-use crate::schema::{FACTS, Fact, Kind};
 use crate::slot::{Slot, hash_text_to_id};
 
 /// The facts of one vehicle, one trip and its people, each known, partly known or unknown.

@@ -4,6 +4,8 @@
 //! both rules unknown for a car of 12 years whose importer is unknown. So the search divides the possible values of a missing
 //! fact into cases, and judges the bans in each. A refusal is always proved; a search that runs too long leaves the rules unknown.
 
+use tongguan_facts::{Fact, Kind};
+
 use crate::day;
 use crate::decide::{Value, judge_rule};
 use crate::facts::Facts;
@@ -11,7 +13,6 @@ use crate::lang::code::Op;
 use crate::lang::eval::FactSet;
 use crate::lang::leaf::{evaluate_leaf_test, facts_read_by};
 use crate::pack::{ExecutableRule, Program, RuleEffect};
-use crate::schema::{Fact, Kind};
 use crate::slot::Slot;
 
 /// Maximum number of cases that one search judges.

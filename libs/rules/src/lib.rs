@@ -35,7 +35,6 @@ mod pack;
 mod problem;
 mod remedies;
 mod replay;
-mod schema;
 mod ship_by;
 mod slot;
 mod varying_rules;
@@ -46,7 +45,7 @@ pub use assessment::{Assessment, NeededDocument, OpenRule, assess};
 pub use bilingual::Bilingual;
 pub use decide::{Decision, Outcome, Value, ValueReason, decide, decide_outcome, decide_rules};
 pub use diff::{Diff, FieldChange, RuleChange, diff};
-pub use emission::{Family, Stage, StageError};
+pub use emission::{Stage, StageError};
 pub use facts::{Document, FactDisplay, FactError, Facts, ValueError};
 pub use kleene::Kleene;
 pub use lang::eval::FactSet;
@@ -62,11 +61,11 @@ pub use pack::{
 pub use problem::Problem;
 pub use remedies::{Remedy, RemedyStep, find_remedies};
 pub use replay::{Record, ReplayError};
-pub use schema::{FACTS, Fact, FactDef, Kind, words};
 pub use ship_by::{
     HORIZON_DAYS, LastDays, ShippingDeadline, earliest_deadline, find_last_days, ship_by,
 };
 pub use slot::{Slot, hash_text_to_id};
+pub use tongguan_facts::{FACTS, Fact, FactDef, Family, Kind, words};
 pub use varying_rules::{ALL_RULES, PeriodDecider};
 pub use verdict::{
     DetailLevel, ExpectedResult, MissingDocument, MissingFact, RuleVerdict, Verdict, evaluate,

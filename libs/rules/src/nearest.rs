@@ -1,5 +1,7 @@
 //! Finds the known name that is nearest to a mistyped name.
 
+use tongguan_facts::{EMISSION_STANDARD, FACTS};
+
 /// Maximum number of letters that are compared.
 const MAX_COMPARED_LETTERS: usize = 64;
 
@@ -33,6 +35,12 @@ pub(crate) fn did_you_mean_hint<'a>(
     nearest_name(word, candidates)
         .map(|name| format!("; did you mean {name:?}?"))
         .unwrap_or_default()
+}
+
+/// Suggests the nearest name that [`Facts`](crate::Facts) can read instead of an unknown one.
+pub(crate) fn suggest_fact_name(unknown: &str) -> String {
+    let names = FACTS.iter().map(|definition| definition.name);
+    did_you_mean_hint(unknown, names.chain(["documents", EMISSION_STANDARD]))
 }
 
 #[cfg(test)]

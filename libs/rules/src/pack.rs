@@ -17,6 +17,7 @@ use std::sync::Arc;
 
 use serde::Serialize;
 use tongguan_charges::Tariff;
+use tongguan_facts::Fact;
 
 pub use compile::RuleEffect;
 pub use documents::{COMMON, DocumentDef};
@@ -41,7 +42,6 @@ use crate::lang::code::CompiledExpressions;
 use crate::lang::eval::FactSet;
 use crate::lang::fingerprint::{Fingerprint, FingerprintRecipe};
 use crate::problem::Problem;
-use crate::schema::Fact;
 use crate::slot::hash_text_to_id;
 use crate::yaml;
 

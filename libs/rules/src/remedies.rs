@@ -1,15 +1,16 @@
 //! Finds the fewest documents, changes or days that would make a vehicle eligible.
 
 use serde::Serialize;
+use tongguan_facts::Fact;
 
 use crate::bilingual::Bilingual;
 use crate::date_search::{ShiftDirection, search_decision_changes};
 use crate::day;
 use crate::decide::{Outcome, decide};
 use crate::events::VOYAGE;
+use crate::facts::format_name_and_value;
 use crate::facts::{Document, Facts};
 use crate::pack::{Pack, Rule};
-use crate::schema::Fact;
 use crate::ship_by::HORIZON_DAYS;
 use crate::slot::Slot;
 
@@ -266,7 +267,7 @@ fn find_cure_candidates(pack: &Pack, facts: &Facts) -> Vec<RemedyCandidate> {
 fn describe_change(fact: Fact, slot: Slot) -> Option<Bilingual> {
     let mut facts = Facts::new();
     facts.set_slot(fact, slot);
-    Some(fact.format_name_and_value(&facts.describe(fact)?))
+    Some(format_name_and_value(fact, &facts.describe(fact)?))
 }
 
 /// Finds the smallest move of one trip date, later or earlier, that improves the outcome and is at least as good as the

@@ -9,6 +9,7 @@
 use std::cell::LazyCell;
 
 use serde::Serialize;
+use tongguan_facts::Fact;
 
 use crate::date_search::{ShiftDirection, find_first_harmful_delay, search_decision_changes};
 use crate::day;
@@ -17,7 +18,6 @@ use crate::events::all_trip_events;
 use crate::facts::Facts;
 use crate::lang::eval::FactSet;
 use crate::pack::{Pack, RuleEffect};
-use crate::schema::Fact;
 use crate::slot::Slot;
 
 /// How far ahead [`ship_by`] looks, in days: five years.

@@ -11,8 +11,9 @@
 //! | country, text | 63 bits of a hash of the folded text |
 //! | stage | the ordinal of [`Stage`](crate::Stage) |
 
+use tongguan_facts::Kind;
+
 use crate::day;
-use crate::schema::Kind;
 
 /// An interval of integers; for sets, a lower and an upper bound of bits.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]

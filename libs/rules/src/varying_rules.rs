@@ -2,12 +2,13 @@
 //!
 //! A selection of rules is a bit mask, as in a [`Decision`]: bit `n` stands for rule `n` of the pack.
 
+use tongguan_facts::Fact;
+
 use crate::decide::{Decision, Tally, is_plainly_satisfied};
 use crate::facts::Facts;
 use crate::lang::code::Op;
 use crate::lang::eval::FactSet;
 use crate::pack::{Program, select_rules};
-use crate::schema::Fact;
 
 /// The selection of every rule.
 pub const ALL_RULES: u128 = u128::MAX;

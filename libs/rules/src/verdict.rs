@@ -3,12 +3,13 @@
 use std::borrow::Cow;
 
 use serde::Serialize;
+use tongguan_facts::{FACTS, Fact};
 
 use crate::bilingual::Bilingual;
 use crate::decide::{Outcome, RuleJudgement, Value, ValueReason, decide, judge_rule};
+use crate::facts::format_name_and_value;
 use crate::facts::{FactDisplay, Facts};
 use crate::pack::{Confidence, DocumentDef, DoubtReason, Pack, Rule, RuleEffect, Status};
-use crate::schema::{FACTS, Fact};
 
 /// The answer for one vehicle, one trip and one market.
 #[derive(Debug, Clone, PartialEq, Serialize)]
@@ -410,7 +411,7 @@ impl<'a> FactTextCache<'a> {
                 .facts
                 .describe(fact)
                 .unwrap_or_else(|| Bilingual::new("not known", "未知"));
-            (self.facts.show(fact), fact.format_name_and_value(&value))
+            (self.facts.show(fact), format_name_and_value(fact, &value))
         })
     }
 }

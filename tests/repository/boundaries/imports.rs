@@ -23,7 +23,8 @@ const SERVICES: [&str; 7] = [
 ];
 
 /// For each library: the workspace's crates that it may import, and the frameworks that it must not use.
-const LIBRARIES: [(&str, &[&str], &[&str]); 18] = [
+const LIBRARIES: [(&str, &[&str], &[&str]); 19] = [
+    ("facts", &[], &["tokio", "tonic", "sqlx"]),
     ("language", &[], &["tokio", "tonic", "sqlx"]),
     (
         "charges",
@@ -171,6 +172,8 @@ fn check_package(package: &Package) -> Vec<Violation> {
 
     let allowed = |name: &str| match (group, crate_name) {
         ("", "tests") => true,
+        // Every crate may name a fact.
+        _ if name == "facts" => true,
         ("services", "suite") => name != "testkit",
         ("services", service) => {
             BELOW_SERVICES.contains(&name)

@@ -1,10 +1,11 @@
 //! Reads facts from flat or nested JSON and reports all errors at once.
 
 use serde_json::{Map, Value};
+use tongguan_facts::{EMISSION_STANDARD, FACTS, Fact, Kind};
 
 use super::{Document, Facts, ValueError};
 use crate::emission::Stage;
-use crate::schema::{EMISSION_STANDARD, FACTS, Fact, Kind};
+use crate::nearest::suggest_fact_name;
 
 /// A fact that was refused.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
@@ -85,7 +86,7 @@ impl Facts {
                     .map_err(|error| vec![error.to_string()]),
                 None => Err(vec![format!(
                     "is not a fact of the schema{}",
-                    Fact::did_you_mean_hint_for(path)
+                    suggest_fact_name(path)
                 )]),
             },
         }

@@ -5,12 +5,13 @@ use std::sync::LazyLock;
 use serde::ser::SerializeMap;
 use serde::{Serialize, Serializer};
 use serde_json::{Value, json};
+use tongguan_facts::words::word_names;
+use tongguan_facts::{FACTS, Fact, Kind};
 
 use super::{Document, Facts};
 use crate::bilingual::Bilingual;
 use crate::day;
 use crate::emission::Stage;
-use crate::schema::{FACTS, Fact, Kind, word_names};
 use crate::slot::Slot;
 
 /// A fact in readable form.
@@ -77,15 +78,13 @@ impl Facts {
     }
 }
 
-impl Fact {
-    /// The name of the fact with this value, such as `seats: 5`.
-    pub(crate) fn format_name_and_value(self, value: &Bilingual) -> Bilingual {
-        let definition = self.def();
-        Bilingual::new(
-            format!("{}: {}", definition.en, value.en),
-            format!("{}：{}", definition.zh, value.zh),
-        )
-    }
+/// The name of a fact with its value, such as `seats: 5`.
+pub(crate) fn format_name_and_value(fact: Fact, value: &Bilingual) -> Bilingual {
+    let definition = fact.def();
+    Bilingual::new(
+        format!("{}: {}", definition.en, value.en),
+        format!("{}：{}", definition.zh, value.zh),
+    )
 }
 
 /// All keys of the canonical form, sorted. The key `documents` belongs to no fact.

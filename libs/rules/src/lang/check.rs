@@ -10,6 +10,7 @@ mod values;
 use std::collections::BTreeSet;
 
 use cel::common::ast::{CallExpr, Expr, IdedExpr, LiteralValue, operators as op};
+use tongguan_facts::{Fact, Kind};
 
 use super::code::{CompiledExpressions, DocumentId, NumberNode, NumberRef, Op, Relation};
 use super::eval::FactSet;
@@ -18,7 +19,7 @@ use super::scope::PackDeclarations;
 use super::types::{CheckedValue, ValueType};
 use crate::events::is_trip_event;
 use crate::nearest::did_you_mean_hint;
-use crate::schema::{Fact, Kind};
+use crate::nearest::suggest_fact_name;
 use crate::slot::hash_text_to_id;
 
 /// The inputs of a compiled expression.
@@ -320,7 +321,7 @@ impl ExpressionCompiler<'_> {
         let Some(fact) = Fact::from_name(&name) else {
             return self.report_error(
                 node,
-                format!("unknown fact {name}{}", Fact::did_you_mean_hint_for(&name)),
+                format!("unknown fact {name}{}", suggest_fact_name(&name)),
             );
         };
 

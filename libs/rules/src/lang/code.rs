@@ -3,7 +3,7 @@
 //! A predicate is a sequence of [`Op`]s in prefix order, so its operands follow it in memory. `And` and `Or` contain their whole
 //! length, so that the rest can be skipped. Lengths are relative, so that a finished predicate can be moved into another.
 
-use crate::schema::Fact;
+use tongguan_facts::Fact;
 
 /// How two numbers are compared.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]

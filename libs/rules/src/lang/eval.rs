@@ -2,6 +2,8 @@
 //!
 //! Nothing here allocates, loops over input or can fail: the compiler has limited the depth.
 
+use tongguan_facts::{FACTS, Fact, Kind};
+
 use super::code::{
     CompiledExpressions, DatePart, DateShiftUnit, DocumentId, NumberNode, NumberRef, Op,
     OpPosition, TimeUnit,
@@ -10,7 +12,6 @@ use super::leaf::{compare_intervals, evaluate_leaf_test, facts_read_by, is_in_li
 use crate::day;
 use crate::facts::Facts;
 use crate::kleene::Kleene;
-use crate::schema::{FACTS, Fact, Kind};
 use crate::slot::Slot;
 
 /// A set of facts as bits.

@@ -2,12 +2,13 @@
 
 use std::collections::HashSet;
 
+use tongguan_facts::{Fact, Kind};
+
 use super::code::{CompiledExpressions, NumberNode, NumberRef, Op};
 use super::eval::FactSet;
 use super::leaf::{evaluate_leaf_test, facts_read_by};
 use crate::events::all_trip_events;
 use crate::facts::Facts;
-use crate::schema::{Fact, Kind};
 use crate::slot::Slot;
 
 /// Everything that the [admission rules](crate::Program::admission_rules) of one pack can tell about a car and its trip.

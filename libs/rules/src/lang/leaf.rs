@@ -1,10 +1,11 @@
 //! Tests that read only facts: the leaves of every predicate.
 
+use tongguan_facts::Fact;
+
 use super::code::{CompiledExpressions, EquivalentStage, Op, Quantifier, Relation, TimeUnit};
 use crate::day;
 use crate::facts::Facts;
 use crate::kleene::Kleene;
-use crate::schema::Fact;
 use crate::slot::Slot;
 
 /// Evaluates a test that reads its facts directly, such as `vehicle.seats <= 9`. The result is `Unknown` if the facts are

@@ -5,6 +5,8 @@
 
 use std::cmp::Ordering;
 
+use tongguan_facts::Fact;
+
 use super::code::{CompiledExpressions, NumberNode, NumberRef, Op};
 use super::eval::{Evaluator, FactSet};
 use super::leaf::time_between;
@@ -12,7 +14,6 @@ use super::valid_documents::{event_and_earlier_steps, event_and_later_steps};
 use crate::day::interval;
 use crate::facts::{Document, Facts};
 use crate::pack::Program;
-use crate::schema::Fact;
 use crate::slot::Slot;
 
 /// The direction in which a number changes as the dates move forward.

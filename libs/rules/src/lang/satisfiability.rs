@@ -4,11 +4,12 @@
 //! different quantities as independent, and arithmetic as a test that can go either way. So "impossible" is always right, while
 //! "possible" can be wrong.
 
+use tongguan_facts::{Fact, Kind};
+
 use super::branch::{Branch, BranchBuilder, RulePart, SATISFIED, VIOLATED};
 use super::code::{CompiledExpressions, NumberNode, Op, Quantifier, TimeUnit};
 use super::leaf::{compare_intervals, is_in_list};
 use crate::kleene::Kleene;
-use crate::schema::{Fact, Kind};
 use crate::slot::Slot;
 
 /// The search gives up after this many steps, and answers "possible".

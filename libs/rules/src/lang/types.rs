@@ -1,7 +1,8 @@
 //! The types of expressions while they are checked.
 
+use tongguan_facts::{Fact, Kind};
+
 use crate::emission::Stage;
-use crate::schema::{Fact, Kind};
 
 use super::code::NumberRef;
 

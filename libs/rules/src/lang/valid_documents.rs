@@ -1,10 +1,11 @@
 //! Selects the documents that count: available, issued before the event that they must precede, and still valid when needed.
 
+use tongguan_facts::Fact;
+
 use super::code::{CompiledExpressions, DocumentId};
 use crate::day;
 use crate::events::VOYAGE;
 use crate::facts::{Document, Facts};
-use crate::schema::Fact;
 use crate::slot::Slot;
 
 impl CompiledExpressions {

@@ -3,11 +3,11 @@
 use std::ops::Range;
 
 use serde::Serialize;
+use tongguan_facts::Fact;
 
 use crate::lang::branch::{BranchBuilder, BranchIndex, RulePart, SATISFIED, SLOW, VIOLATED};
 use crate::lang::code::{Op, Quantifier, append_to_table};
 use crate::lang::eval::FactSet;
-use crate::schema::Fact;
 
 /// The effect of a rule on the verdict. The greatest effect of all rules decides.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]

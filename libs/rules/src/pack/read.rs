@@ -7,6 +7,8 @@ mod tariff;
 
 use std::sync::Arc;
 
+use tongguan_facts::Fact;
+
 use self::rules::{ParsedRule, RuleReader};
 use super::layers::Layers;
 use super::rule::Rule;
@@ -18,7 +20,6 @@ use crate::lang::eval::FactSet;
 use crate::lang::scope::PackDeclarations;
 use crate::nearest::did_you_mean_hint;
 use crate::problem::Problem;
-use crate::schema::Fact;
 use crate::slot::hash_text_to_id;
 use crate::yaml::{self, Node, ProblemList, YamlFields};
 use crate::{Stage, day};

@@ -3,11 +3,11 @@
 use std::fmt;
 
 use serde::Serialize;
+use tongguan_facts::Fact;
 
 use super::review_schedule::ReviewSchedule;
 use crate::bilingual::Bilingual;
 use crate::lang::eval::FactSet;
-use crate::schema::Fact;
 use crate::slot::Slot;
 
 macro_rules! words {

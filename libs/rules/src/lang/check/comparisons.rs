@@ -1,6 +1,7 @@
 //! Compiles comparisons of numbers, dates, codes, makes and emission stages.
 
 use cel::common::ast::IdedExpr;
+use tongguan_facts::Fact;
 use tongguan_vocabulary::latin_name_of_make;
 
 use super::{ExpressionCompiler, Operands, negate_if, parse_relation};
@@ -10,7 +11,6 @@ use crate::lang::code::{
     NumberNode, NumberRef, Op, PassingRange, Relation, TimeUnit, append_to_table,
 };
 use crate::lang::types::{CheckedValue, ValueType};
-use crate::schema::Fact;
 use crate::slot::hash_text_to_id;
 
 impl ExpressionCompiler<'_> {

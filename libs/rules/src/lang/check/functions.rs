@@ -1,6 +1,7 @@
 //! Compiles calls of the functions that give a value: dates, ages, stages and extremes.
 
 use cel::common::ast::{CallExpr, IdedExpr};
+use tongguan_facts::Fact;
 use tongguan_vocabulary::PartialDate;
 
 use super::{ExpressionCompiler, Operands, dotted_name};
@@ -10,7 +11,6 @@ use crate::events::VOYAGE;
 use crate::lang::code::{DatePart, DateShiftUnit, NumberNode, NumberRef, TimeUnit};
 use crate::lang::eval::FactSet;
 use crate::lang::types::{CheckedValue, ValueType};
-use crate::schema::Fact;
 
 impl ExpressionCompiler<'_> {
     /// Compiles a call to one of [`super::VALUE_FUNCTIONS`].

@@ -1,11 +1,11 @@
 //! Compiles `in`, and the functions that test sets, documents and prefixes.
 
 use cel::common::ast::{CallExpr, Expr, IdedExpr, LiteralValue};
+use tongguan_facts::{Fact, Kind};
 
 use super::{ExpressionCompiler, negate_if};
 use crate::lang::code::{NumberNode, Op, Quantifier, append_to_table};
 use crate::lang::types::{CheckedValue, ValueType};
-use crate::schema::{Fact, Kind};
 
 impl ExpressionCompiler<'_> {
     /// Compiles `item in collection`.

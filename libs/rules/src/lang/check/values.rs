@@ -1,12 +1,12 @@
 //! Compiles facts, literals and arithmetic, and converts two values to one type.
 
 use cel::common::ast::{CallExpr, Expr, IdedExpr, LiteralValue, operators as op};
+use tongguan_facts::{EMISSION_STANDARD, Fact, Kind};
 
 use super::{ExpressionCompiler, Operands, PREDICATE_FUNCTIONS, VALUE_FUNCTIONS, dotted_name};
 use crate::facts::{find_word_index, is_country_code};
 use crate::lang::code::{NumberNode, NumberRef};
 use crate::lang::types::{CheckedValue, ValueType};
-use crate::schema::{EMISSION_STANDARD, Fact, Kind};
 use crate::slot::hash_text_to_id;
 
 impl ExpressionCompiler<'_> {

@@ -1,11 +1,12 @@
 //! Reads the documents that a pack declares, and its additions to the common documents.
 
+use tongguan_facts::Fact;
+use tongguan_facts::words::{WHEN, WHO};
+
 use super::parts::{read_allowed_word, read_bilingual, read_date_fact_name};
 use crate::events::is_trip_event;
 use crate::lang::code::{DocumentId, NumberNode};
 use crate::pack::DocumentDef;
-use crate::schema::Fact;
-use crate::schema::words::{WHEN, WHO};
 use crate::slot::hash_text_to_id;
 use crate::yaml::{Node, ProblemList, YamlFields};
 

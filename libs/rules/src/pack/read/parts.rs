@@ -4,12 +4,12 @@ use std::fmt::Write;
 
 use aws_lc_rs::digest::{SHA256, digest as hash};
 use serde_json::Value;
+use tongguan_facts::{FACTS, Fact, Kind};
 use tongguan_vocabulary::PartialDate;
 
 use crate::bilingual::Bilingual;
 use crate::nearest::did_you_mean_hint;
 use crate::pack::LayerRef;
-use crate::schema::{FACTS, Fact, Kind};
 use crate::yaml::{Node, NodeContent, ProblemList, YamlFields};
 
 /// Reads `{ en: …, zh: … }`; both are required.

@@ -6,6 +6,8 @@ mod sections;
 
 use std::ops::Range;
 
+use tongguan_facts::Fact;
+
 use self::effects::{EffectPolicy, read_effect_policy};
 use self::expressions::{CompiledClause, RuleExpressions};
 use super::parts::{read_allowed_word, read_date_fact_name, read_rule_text};
@@ -17,7 +19,6 @@ use crate::pack::ReviewSchedule;
 use crate::pack::compile::{ExecutableRule, RuleEffect};
 use crate::pack::examples::RuleExample;
 use crate::pack::rule::{DoubtReason, EffectivePeriod, Otherwise, Rule, Source, Status};
-use crate::schema::Fact;
 use crate::slot::hash_text_to_id;
 use crate::yaml::{Node, ProblemList, YamlFields};
 
@@ -426,8 +427,8 @@ fn collect_doubts(
 mod tests {
     use super::*;
     use crate::pack::Otherwise;
-    use crate::schema::words::{WHEN, WHO};
     use serde_json::{Value, json};
+    use tongguan_facts::words::{WHEN, WHO};
 
     #[test]
     fn json_schema_matches_the_reader() {

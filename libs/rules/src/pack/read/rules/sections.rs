@@ -1,5 +1,8 @@
 //! Reads the sections of a rule that are data: its period, its source, its cure and its examples.
 
+use tongguan_facts::words::WHO;
+use tongguan_facts::{FACTS, Fact};
+
 use super::RuleReader;
 use crate::facts::Facts;
 use crate::nearest::did_you_mean_hint;
@@ -10,8 +13,6 @@ use crate::pack::read::parts::{
 use crate::pack::rule::{
     Change, Confidence, Cure, DoubtReason, EffectivePeriod, Source, SourceKind, SourceStage,
 };
-use crate::schema::words::WHO;
-use crate::schema::{FACTS, Fact};
 use crate::yaml::{Node, NodeContent, ProblemList, YamlFields};
 
 impl RuleReader<'_> {

@@ -9,12 +9,11 @@ use super::words::{
     PROHIBITION, PURPOSE, SOURCED_FACT, SPECIFICATION, STANDARD, STATUS_LETTER, STEERING,
     TITLE_BRAND, USE_NATURE,
 };
-use super::{FactDef, Kind};
-use crate::emission::Family;
+use super::{FactDef, Family, Kind};
 
 macro_rules! facts {
     ($($fact:ident $name:literal $kind:expr, $en:literal, $zh:literal;)*) => {
-        /// A fact of the schema; its number is its slot in [`Facts`](crate::Facts).
+        /// A fact of the schema; its number is its position in [`FACTS`].
         #[derive(Debug, Clone, Copy, PartialEq, Eq, Hash, PartialOrd, Ord)]
         #[repr(u8)]
         pub enum Fact {

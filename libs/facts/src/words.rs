@@ -69,7 +69,7 @@ mod tests {
     use std::collections::BTreeSet;
 
     use super::*;
-    use crate::schema::FACTS;
+    use crate::FACTS;
 
     #[test]
     fn every_lower_case_word_has_english_and_chinese_names() {

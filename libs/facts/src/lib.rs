@@ -1,19 +1,20 @@
 //! The fact schema: every fact a rule may read, with its type, its range and its name in two languages.
 //!
-//! All facts are in the table [`FACTS`] in `schema/table.rs`; the words of code facts are in `schema/words.rs`. To add a fact,
+//! All facts are in the table [`FACTS`] in `table.rs`; the words of code facts are in `words.rs`. To add a fact,
 //! add a line to the table: the loader, the JSON reader, the checker and the error messages all use it.
+//!
+//! This crate depends on nothing, so that every other one can name a fact by [`Fact`]. Stored maps stay keyed by [`Fact::name`],
+//! because their JSON is hashed in the order of the names.
 
+mod family;
 mod table;
 pub mod words;
 
+pub use family::Family;
 pub use table::{FACTS, Fact};
-pub(crate) use words::word_names;
-
-use crate::emission::Family;
-use crate::nearest::did_you_mean_hint;
 
 /// A name that stands for several facts, one per emission family.
-pub(crate) const EMISSION_STANDARD: &str = "vehicle.emission_standard";
+pub const EMISSION_STANDARD: &str = "vehicle.emission_standard";
 
 /// The type of a fact.
 #[derive(Debug, Clone, Copy, PartialEq)]
@@ -80,12 +81,12 @@ pub struct FactDef {
 
 impl Fact {
     /// The table line of this fact.
-    pub fn def(self) -> &'static FactDef {
+    pub const fn def(self) -> &'static FactDef {
         &FACTS[self as usize]
     }
 
     /// Its dotted name.
-    pub fn name(self) -> &'static str {
+    pub const fn name(self) -> &'static str {
         self.def().name
     }
 
@@ -98,12 +99,6 @@ impl Fact {
     /// Its type.
     pub fn kind(self) -> Kind {
         self.def().kind
-    }
-
-    /// Suggests the nearest name that [`Facts`](crate::Facts) can read instead of an unknown one.
-    pub(crate) fn did_you_mean_hint_for(unknown: &str) -> String {
-        let names = FACTS.iter().map(|definition| definition.name);
-        did_you_mean_hint(unknown, names.chain(["documents", EMISSION_STANDARD]))
     }
 
     /// The fact with this dotted name.
