@@ -33,7 +33,7 @@ pub use contradicted::{is_different_part_number, normalise_identifier};
 pub use damage::{DAMAGE_FACT, merge_damage};
 pub use declared_history::DeclaredHistory;
 pub use export_ban::{BanKind, BanOrigin, ExportBan};
-pub use facts::{facts_from_evidence, merge_declared_facts};
+pub use facts::{FactCollector, facts_from_evidence, merge_declared_facts};
 pub use finding::{CarFinding, FindingKind, FindingSource, summarise_findings};
 pub use inspection::{AdmittedBy, AttestedRegistration, Inspection, IssuingBody, inspection_facts};
 pub use inspection_history::InspectionHistory;

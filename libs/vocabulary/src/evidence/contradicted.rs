@@ -1,13 +1,14 @@
 //! Corrects facts from meters, inspections and declarations that other evidence contradicts.
 
 use serde_json::Value;
+use tongguan_facts::Fact;
 
 use super::{FactMap, GatheredEvidence, Inspection};
 use crate::{PartialDate, half_width};
 
-const ODOMETER: &str = "vehicle.odometer_km";
-const BATTERY: &str = "vehicle.battery_soh_percent";
-const PASSED: &str = "inspection.passed";
+const ODOMETER: &str = Fact::OdometerKm.name();
+const BATTERY: &str = Fact::BatterySoh.name();
+const PASSED: &str = Fact::InspectionPassed.name();
 
 /// Corrects facts that other evidence contradicts, also declared ones. Raises the odometer to the lowest distance that repair
 /// records allow, drops the health of a battery that was replaced, and drops a pass whose report has expired.
@@ -58,7 +59,7 @@ pub fn is_different_part_number(installed: &str, inspected: &str) -> bool {
 /// only a month or a year, so the earliest day of application is compared with the latest day of validity.
 fn is_report_expired(inspection: &Inspection, facts: &FactMap) -> bool {
     let applied = facts
-        .get("trip.application_date")
+        .get(Fact::ApplicationDate.name())
         .and_then(Value::as_str)
         .and_then(|day| day.parse::<PartialDate>().ok());
     applied

@@ -1,11 +1,12 @@
 //! Merges damage shown by the evidence into the declared damage, so that a declared "none" never hides a record.
 
 use serde_json::{Value, json};
+use tongguan_facts::Fact;
 
 use super::{FactMap, GatheredEvidence};
 
 /// Name of the fact that holds damage.
-pub const DAMAGE_FACT: &str = "vehicle.damage";
+pub const DAMAGE_FACT: &str = Fact::Damage.name();
 
 /// Merges the damage that repair records and the inspection show into the fact `vehicle.damage`.
 pub(super) fn add_damage(facts: &mut FactMap, gathered: &GatheredEvidence) {

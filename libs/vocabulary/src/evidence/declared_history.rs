@@ -2,13 +2,14 @@
 
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
+use tongguan_facts::Fact;
 
 use super::FactMap;
 use super::damage::{DAMAGE_FACT, merge_damage};
 
-const PREVIOUS_USE_FACT: &str = "vehicle.previous_use";
-const ODOMETER_TAMPERED_FACT: &str = "vehicle.odometer_tampered";
-const UNREAD_COLUMN_FACT: &str = "vehicle.unread_column";
+const PREVIOUS_USE_FACT: &str = Fact::PreviousUse.name();
+const ODOMETER_TAMPERED_FACT: &str = Fact::OdometerTampered.name();
+const UNREAD_COLUMN_FACT: &str = Fact::UnreadColumn.name();
 
 /// Damage, former uses and doubts that the holder declares. It rules nothing out.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]

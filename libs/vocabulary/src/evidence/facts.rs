@@ -2,6 +2,7 @@
 //! Unknown values are left out, because an unknown value is not a pass.
 
 use serde_json::{Value, json};
+use tongguan_facts::Fact;
 
 use super::codes::body_type_from_code;
 use super::{
@@ -56,7 +57,7 @@ pub fn merge_declared_facts(facts: &mut FactMap, declared: &FactMap, gathered: &
         .map_or("", |vehicle| body_type_from_code(&vehicle.vehicle_type));
     if !body.is_empty() {
         facts
-            .entry("vehicle.body".to_owned())
+            .entry(Fact::Body.name().to_owned())
             .or_insert_with(|| body.into());
     }
 }
@@ -64,7 +65,7 @@ pub fn merge_declared_facts(facts: &mut FactMap, declared: &FactMap, gathered: &
 /// Adds a legal ground that forbids export, such as `inspection_failed`, to the fact `registry.prohibited`. That fact is a
 /// list, or an object with the list under `has`. Does nothing if there is no data from the registry.
 fn add_export_prohibition(facts: &mut FactMap, situation: &str) {
-    let list = match facts.get_mut("registry.prohibited") {
+    let list = match facts.get_mut(Fact::Prohibitions.name()) {
         Some(Value::Object(bounds)) => bounds.get_mut("has"),
         plain_list => plain_list,
     };
@@ -76,29 +77,33 @@ fn add_export_prohibition(facts: &mut FactMap, situation: &str) {
     }
 }
 
-/// Facts of one kind of evidence, while they are collected.
-#[derive(Default)]
-pub(super) struct FactCollector(pub(super) FactMap);
+/// Facts while they are collected. An unknown value is left out.
+#[derive(Debug, Default)]
+pub struct FactCollector(pub FactMap);
 
 impl FactCollector {
-    pub(super) fn set(&mut self, name: &str, value: impl Into<Value>) {
-        self.0.insert(name.to_owned(), value.into());
+    /// Sets a fact.
+    pub fn set(&mut self, fact: Fact, value: impl Into<Value>) {
+        self.0.insert(fact.name().to_owned(), value.into());
     }
 
-    pub(super) fn set_optional<T: Into<Value>>(&mut self, name: &str, value: Option<T>) {
+    /// Sets a fact if its value is known.
+    pub fn set_optional<T: Into<Value>>(&mut self, fact: Fact, value: Option<T>) {
         if let Some(value) = value {
-            self.set(name, value);
+            self.set(fact, value);
         }
     }
 
-    pub(super) fn set_text(&mut self, name: &str, value: &str) {
+    /// Sets a fact unless its text is empty.
+    pub fn set_text(&mut self, fact: Fact, value: &str) {
         if !value.is_empty() {
-            self.set(name, value);
+            self.set(fact, value);
         }
     }
 
-    pub(super) fn set_date(&mut self, name: &str, value: Option<PartialDate>) {
-        self.set_optional(name, value.map(|date| date.to_string()));
+    /// Sets a date if it is known.
+    pub fn set_date(&mut self, fact: Fact, value: Option<PartialDate>) {
+        self.set_optional(fact, value.map(|date| date.to_string()));
     }
 }
 

@@ -1,6 +1,7 @@
 //! An inspection of a vehicle, and the facts that it states.
 
 use serde::{Deserialize, Serialize};
+use tongguan_facts::Fact;
 
 use super::codes::inspection_standard_id;
 use super::facts::FactCollector;
@@ -170,25 +171,19 @@ pub fn inspection_facts(inspection: &Inspection) -> FactMap {
         "FAILED" => Some(false),
         _ => None,
     };
-    facts.set_optional("inspection.passed", passed);
+    facts.set_optional(Fact::InspectionPassed, passed);
     facts.set(
-        "inspection.standard",
+        Fact::InspectionStandard,
         inspection_standard_id(&inspection.standard),
     );
-    facts.set_date("inspection.performed", inspection.date);
+    facts.set_date(Fact::InspectionPerformed, inspection.date);
 
     // While the report is under review, the accreditation of its inspection body counts as unknown.
     let accredited = (!inspection.under_review).then_some(inspection.accredited);
-    facts.set_optional("inspection.body_accredited", accredited);
+    facts.set_optional(Fact::BodyAccredited, accredited);
 
-    facts.set_optional(
-        "vehicle.battery_soh_percent",
-        inspection.battery_soh_percent,
-    );
-    facts.set_optional(
-        "vehicle.odometer_km",
-        inspection.odometer.map(Odometer::to_km),
-    );
+    facts.set_optional(Fact::BatterySoh, inspection.battery_soh_percent);
+    facts.set_optional(Fact::OdometerKm, inspection.odometer.map(Odometer::to_km));
     facts.0
 }
 

@@ -1,6 +1,7 @@
 //! The maintenance history of a vehicle, and the facts that it states.
 
 use serde::{Deserialize, Serialize};
+use tongguan_facts::Fact;
 
 use super::facts::FactCollector;
 use super::{FactMap, Notice, OdometerDrop};
@@ -63,24 +64,21 @@ pub fn maintenance_facts(maintenance: &Maintenance) -> FactMap {
     let mut facts = FactCollector::default();
     let is_expired = maintenance.freshness == "expired";
     if !is_expired {
-        facts.set_text("maintenance.outcome", &maintenance.outcome);
-        facts.set_text(
-            "maintenance.odometer_verdict",
-            &maintenance.odometer_verdict,
-        );
-        facts.set_optional("maintenance.minimum_true_km", maintenance.minimum_true_km);
+        facts.set_text(Fact::LookupOutcome, &maintenance.outcome);
+        facts.set_text(Fact::OdometerVerdict, &maintenance.odometer_verdict);
+        facts.set_optional(Fact::MinimumTrueKm, maintenance.minimum_true_km);
     }
 
     // If a history was found, a missing sign of damage means `false`. Otherwise the fact stays unknown.
     let has_history =
         !is_expired && matches!(maintenance.outcome.as_str(), "found" | "found_partial");
-    for (name, is_damaged) in [
-        ("maintenance.structural_damage", maintenance.structural),
-        ("maintenance.flood", maintenance.flood),
-        ("maintenance.fire", maintenance.fire),
+    for (fact, is_damaged) in [
+        (Fact::StructuralDamage, maintenance.structural),
+        (Fact::FloodOnRecord, maintenance.flood),
+        (Fact::FireOnRecord, maintenance.fire),
     ] {
         if is_damaged || has_history {
-            facts.set(name, is_damaged);
+            facts.set(fact, is_damaged);
         }
     }
     facts.0

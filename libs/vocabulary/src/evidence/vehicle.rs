@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 use serde_json::json;
+use tongguan_facts::{EMISSION_STANDARD, Fact};
 
 use super::codes::{colour_from_code, prohibition_name_by_number, vehicle_use_from_code};
 use super::facts::FactCollector;
@@ -175,52 +176,43 @@ pub fn vehicle_facts(vin: Vin, vehicle: &Vehicle) -> FactMap {
 
 /// Adds the facts that identify a vehicle: category, use, make, origin, colour, steering side and dates.
 fn add_identity_facts(facts: &mut FactCollector, vin: Vin, vehicle: &Vehicle) {
-    facts.set_text("vehicle.category", &vehicle.category);
-    facts.set_text(
-        "vehicle.use_nature",
-        vehicle_use_from_code(&vehicle.use_nature),
-    );
-    facts.set_optional("vehicle.make", latin_name_of_make(&vehicle.brand));
-    facts.set_text("vehicle.model", &vehicle.model);
+    facts.set_text(Fact::Category, &vehicle.category);
+    facts.set_text(Fact::UseNature, vehicle_use_from_code(&vehicle.use_nature));
+    facts.set_optional(Fact::Make, latin_name_of_make(&vehicle.brand));
+    facts.set_text(Fact::Model, &vehicle.model);
 
-    facts.set("vehicle.wmi", vin.wmi());
+    facts.set(Fact::Wmi, vin.wmi());
     // A VIN that begins with L was assigned in China.
     if !vehicle.imported && vin.as_str().starts_with('L') {
-        facts.set("vehicle.origin_country", "CN");
+        facts.set(Fact::OriginCountry, "CN");
     }
-    facts.set("vehicle.last_registration_country", "CN");
+    facts.set(Fact::LastRegistrationCountry, "CN");
 
-    facts.set_text("vehicle.colour", colour_from_code(&vehicle.colour));
-    facts.set_text("vehicle.steering", &vehicle.steering);
-    facts.set_date("vehicle.manufactured", vehicle.manufactured);
-    facts.set_date("vehicle.first_registered", vehicle.first_registered);
-    facts.set_optional(
-        "vehicle.ever_registered",
-        vehicle.first_registered.map(|_| true),
-    );
-    facts.set_optional("vehicle.title_model_year", vehicle.model_year);
-    facts.set_optional("vehicle.model_year", vehicle.model_year);
+    facts.set_text(Fact::Colour, colour_from_code(&vehicle.colour));
+    facts.set_text(Fact::Steering, &vehicle.steering);
+    facts.set_date(Fact::Manufactured, vehicle.manufactured);
+    facts.set_date(Fact::FirstRegistered, vehicle.first_registered);
+    facts.set_optional(Fact::EverRegistered, vehicle.first_registered.map(|_| true));
+    facts.set_optional(Fact::TitleModelYear, vehicle.model_year);
+    facts.set_optional(Fact::ModelYear, vehicle.model_year);
 }
 
 /// Adds the technical facts of a vehicle: seats, masses, engine, fuel, emission stage and odometer.
 fn add_technical_facts(facts: &mut FactCollector, vehicle: &Vehicle) {
-    facts.set_optional("vehicle.seats", vehicle.seats);
-    facts.set_optional("vehicle.axles", vehicle.axle_count);
-    facts.set_optional("vehicle.gross_mass_kg", vehicle.gross_mass_kg);
-    facts.set_optional("vehicle.curb_mass_kg", vehicle.curb_mass_kg);
-    facts.set_optional("vehicle.engine_cc", vehicle.engine_cc);
-    facts.set_optional("vehicle.power_kw", vehicle.power_kw);
+    facts.set_optional(Fact::Seats, vehicle.seats);
+    facts.set_optional(Fact::Axles, vehicle.axle_count);
+    facts.set_optional(Fact::GrossMassKg, vehicle.gross_mass_kg);
+    facts.set_optional(Fact::CurbMassKg, vehicle.curb_mass_kg);
+    facts.set_optional(Fact::EngineCc, vehicle.engine_cc);
+    facts.set_optional(Fact::PowerKw, vehicle.power_kw);
 
     // A trailer has no engine, and the fact schema has no value for that.
     if vehicle.powertrain != "NONE" {
-        facts.set_text("vehicle.powertrain", &vehicle.powertrain);
-        facts.set(
-            "vehicle.engine_number_present",
-            !vehicle.engine_number.is_empty(),
-        );
+        facts.set_text(Fact::Powertrain, &vehicle.powertrain);
+        facts.set(Fact::EngineNumberPresent, !vehicle.engine_number.is_empty());
     }
     facts.set_text(
-        "vehicle.fuel",
+        Fact::Fuel,
         if vehicle.powertrain == "BEV" {
             "electric"
         } else {
@@ -230,10 +222,8 @@ fn add_technical_facts(facts: &mut FactCollector, vehicle: &Vehicle) {
 
     // Each emission family has its own fact, so a declared stage of another family is kept.
     if let Some((family, _)) = vehicle.emission_stage.split_once('.') {
-        facts.set_text(
-            &format!("vehicle.emission_standard.{family}"),
-            &vehicle.emission_stage,
-        );
+        let name = format!("{EMISSION_STANDARD}.{family}");
+        facts.0.insert(name, vehicle.emission_stage.as_str().into());
     }
 
     // A 0 in the registry may stand for a reading without a number, so it gives no fact.
@@ -243,7 +233,7 @@ fn add_technical_facts(facts: &mut FactCollector, vehicle: &Vehicle) {
         .rfind(|reading| !reading.disputed)
         .filter(|reading| reading.odometer.value > 0);
     facts.set_optional(
-        "vehicle.odometer_km",
+        Fact::OdometerKm,
         newest.map(|reading| reading.odometer.to_km()),
     );
 }
@@ -258,23 +248,23 @@ fn add_legal_facts(facts: &mut FactCollector, vehicle: &Vehicle) {
             .any(|encumbrance| encumbrance == kind)
     };
     facts.set(
-        "registry.encumbered",
+        Fact::Encumbered,
         has_encumbrance("MORTGAGE") || has_encumbrance("PLEDGE"),
     );
     facts.set(
-        "registry.customs_supervision",
+        Fact::CustomsSupervision,
         has_encumbrance("CUSTOMS_SUPERVISION"),
     );
     facts.set_date(
-        "registry.transfer_pending_export",
+        Fact::TransferPendingExport,
         vehicle.transfer.as_ref().and_then(|transfer| transfer.date),
     );
 
-    facts.set_optional("registry.scrap_limit_applies", vehicle.scrap_limited);
-    facts.set_date("registry.scrap_limit_date", vehicle.scrap_limit);
-    facts.set("registry.deregistered", vehicle.deregistered.is_some());
-    facts.set_date("registry.deregistration_date", vehicle.deregistered);
-    facts.set("registry.modified", vehicle.modified);
+    facts.set_optional(Fact::ScrapLimitApplies, vehicle.scrap_limited);
+    facts.set_date(Fact::ScrapLimitDate, vehicle.scrap_limit);
+    facts.set(Fact::Deregistered, vehicle.deregistered.is_some());
+    facts.set_date(Fact::DeregistrationDate, vehicle.deregistered);
+    facts.set(Fact::Modified, vehicle.modified);
 
     let mut situations: Vec<&str> = vehicle
         .prohibitions
@@ -285,18 +275,15 @@ fn add_legal_facts(facts: &mut FactCollector, vehicle: &Vehicle) {
     situations.dedup();
 
     if vehicle.status_known {
-        facts.set("registry.status", json!(vehicle.status_letters));
-        facts.set("registry.prohibited", json!(situations));
+        facts.set(Fact::StatusLetters, json!(vehicle.status_letters));
+        facts.set(Fact::Prohibitions, json!(situations));
         // The police status letter C means stolen.
         facts.set(
-            "vehicle.stolen",
+            Fact::Stolen,
             vehicle.status_letters.iter().any(|letter| letter == "C"),
         );
     } else {
         // The police status was never read: the found situations count, but no situation is ruled out.
-        facts.set(
-            "registry.prohibited",
-            json!({ "has": situations, "not": [] }),
-        );
+        facts.set(Fact::Prohibitions, json!({ "has": situations, "not": [] }));
     }
 }
