@@ -8,6 +8,7 @@ use serde_json::{Map, Value};
 use tongguan_api::gateway::v1 as gateway;
 use tongguan_api::google::r#type::Date;
 use tongguan_api::registry::v1 as pb;
+use tongguan_facts::Fact;
 use tongguan_vocabulary::evidence::DeclaredHistory;
 
 use crate::evidence::encode_history;
@@ -67,7 +68,7 @@ impl ListedVehicle {
 
 /// The mortgage that the facts of a row state. A list does not say since when, so it counts from `today`.
 pub fn stated_mortgage(facts: &Map<String, Value>, today: Option<Date>) -> Option<pb::Encumbrance> {
-    let is_encumbered = facts.get("registry.encumbered") == Some(&Value::Bool(true));
+    let is_encumbered = facts.get(Fact::Encumbered.name()) == Some(&Value::Bool(true));
 
     is_encumbered.then(|| pb::Encumbrance {
         kind: pb::encumbrance::Kind::Mortgage.into(),
