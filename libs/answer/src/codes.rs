@@ -2,6 +2,7 @@
 
 use time::Date;
 use tongguan_api::common::v1::Need;
+use tongguan_rules::Fact;
 use tongguan_vocabulary::parse_day;
 
 /// Code of a written confirmation by the destination's authority, needed if a rule itself is in doubt.
@@ -24,7 +25,7 @@ pub(crate) const UNREAD_COLUMN: &str = "unread-column";
 pub(crate) const UNREAD_FACT: &str = "unread-fact";
 pub(crate) const POWER_WITHOUT_UNIT: &str = "power-without-unit";
 pub(crate) const ASSESSED_VALUE_UNUSED: &str = "assessed-value-unused";
-pub(crate) const PRIVATE_IMPORT: &str = "importer.kind";
+pub(crate) const PRIVATE_IMPORT: &str = Fact::ImporterKind.name();
 pub(crate) const COMPANY_IMPORT: &str = "company-import";
 /// Its value is the last day of arrival, which lies before the assumed one.
 pub(crate) const EARLY_ARRIVAL: &str = "early-arrival";

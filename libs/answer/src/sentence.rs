@@ -1,7 +1,7 @@
 //! Describes a rule in one sentence: its own text, or a sentence built from its requirement if the pack lacks the language.
 
 use tongguan_language::{Message, message, text};
-use tongguan_rules::{Pack, Rule};
+use tongguan_rules::{Fact, Pack, Rule};
 
 use crate::Language;
 use crate::words;
@@ -177,9 +177,9 @@ fn describe_age_limit(requirement: &str, language: Language) -> Option<String> {
         _ => return None,
     };
 
-    let start = if arguments.starts_with("vehicle.manufactured") {
+    let start = if arguments.starts_with(Fact::Manufactured.name()) {
         "manufacture"
-    } else if arguments.starts_with("vehicle.first_registered") {
+    } else if arguments.starts_with(Fact::FirstRegistered.name()) {
         "registration"
     } else {
         return None;
