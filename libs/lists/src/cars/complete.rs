@@ -4,6 +4,7 @@
 use std::sync::Arc;
 
 use tongguan_language::text;
+use tongguan_rules::Fact;
 use tongguan_vocabulary::is_manufacturer_type_code;
 use tongguan_vocabulary::latin_and_chinese_names_of_make;
 
@@ -317,7 +318,8 @@ impl RowDraft<'_> {
 
     /// True if the value cannot be right beside those of the row, as a displacement for a battery car.
     fn conflicts_with_row(&self, cell: &Cell) -> bool {
-        let is_unregistered = self.row.get("vehicle.ever_registered") == Some(&Value::Truth(false));
+        let is_unregistered =
+            self.row.get(Fact::EverRegistered.name()) == Some(&Value::Truth(false));
 
         match (&*cell.field, &cell.value) {
             ("engine_cc" | "fuel", _) => self.is_battery_car(),
@@ -329,7 +331,9 @@ impl RowDraft<'_> {
             _ if *cell == Cell::commercial_use_of_unknown_kind() => {
                 self.has_value_for("use_nature")
             }
-            ("vehicle.ever_registered", _) => self.has_value_for("first_registered"),
+            (field, _) if field == Fact::EverRegistered.name() => {
+                self.has_value_for("first_registered")
+            }
             _ => false,
         }
     }
@@ -376,7 +380,7 @@ impl RowDraft<'_> {
                 && make != brand
             {
                 self.add_derived_value(
-                    Cell::code("vehicle.make", make),
+                    Cell::code(Fact::Make.name(), make),
                     &self.row.heading("brand"),
                     &brand,
                 );

@@ -9,6 +9,7 @@ use crate::formats::records::Record;
 use crate::notes::ListNotes;
 use crate::proposed_setting::ProposedSetting;
 use crate::values::cell::Cell;
+use crate::values::class_words::BODY;
 use crate::values::fields::is_vehicle_field;
 use crate::values::title;
 use crate::values::value::find_code_for_text;
@@ -57,7 +58,7 @@ impl RowDraft<'_> {
 
         let field = &*column.field;
         let describes_car = field != "vin"
-            && (is_vehicle_field(field) || matches!(field, "odometer" | "year" | "vehicle.body"));
+            && (is_vehicle_field(field) || matches!(field, "odometer" | "year" | BODY));
         // No other cells of a column can tell the unit of this number.
         let lacks_unit = matches!(field, "odometer" | "power_kw")
             && column.format.unit.is_none()

@@ -7,6 +7,7 @@ mod unread;
 use std::sync::Arc;
 
 use tongguan_language::text;
+use tongguan_rules::Fact;
 use tongguan_vocabulary::is_placeholder_vin;
 
 pub(crate) use self::amounts::StatedAmount;
@@ -502,7 +503,7 @@ impl<'a> RowDraft<'a> {
     pub(crate) fn has_value_for(&self, name: &str) -> bool {
         let fact = find_field(name).map_or("", |field| field.fact);
         // The registry's vehicle type implies the body.
-        let is_body = name == "vehicle.body" && self.row.get("vehicle_type").is_some();
+        let is_body = name == Fact::Body.name() && self.row.get("vehicle_type").is_some();
         is_body || self.row.get(name).is_some() || self.row.get(fact).is_some()
     }
 }

@@ -2,6 +2,8 @@
 
 use std::sync::Arc;
 
+use tongguan_rules::Fact;
+
 use crate::cars::row::CarRow;
 use crate::values::mentions::{
     self, MentionPolarity, Restriction, RestrictionMention, RestrictionQuestion, TextTopic,
@@ -12,7 +14,7 @@ use crate::values::words::{NO_RESTRICTION_WORDS, SALE_STATES};
 use crate::values::written::is_blank_value;
 
 /// The fact that names the columns which were not understood.
-pub(crate) const UNREAD_COLUMN: &str = "vehicle.unread_column";
+pub(crate) const UNREAD_COLUMN: &str = Fact::UnreadColumn.name();
 /// Maximum length of a text fact in characters.
 const MAX_FACT_LENGTH: usize = 200;
 
@@ -234,9 +236,9 @@ impl StatedRestrictions {
     }
 }
 
-const STATUS: &str = "registry.status";
-const DAMAGE: &str = "vehicle.damage";
-const PREVIOUS_USE: &str = "vehicle.previous_use";
+const STATUS: &str = Fact::StatusLetters.name();
+const DAMAGE: &str = Fact::Damage.name();
+const PREVIOUS_USE: &str = Fact::PreviousUse.name();
 
 /// The facts that state a restriction.
 struct RestrictionFacts {
@@ -266,11 +268,11 @@ impl RestrictionFacts {
 
         match restriction {
             Restriction::Stolen => Self {
-                flag: Some("vehicle.stolen"),
+                flag: Some(Fact::Stolen.name()),
                 ..in_set(STATUS, &["C"])
             },
-            Restriction::Mortgaged => as_flag("registry.encumbered"),
-            Restriction::FalseOdometer => as_flag("vehicle.odometer_tampered"),
+            Restriction::Mortgaged => as_flag(Fact::Encumbered.name()),
+            Restriction::FalseOdometer => as_flag(Fact::OdometerTampered.name()),
             Restriction::Seized => in_set(STATUS, &["K", "L"]),
             Restriction::CustomsSupervision => in_set(STATUS, &["H"]),
             Restriction::Scrapped => in_set(STATUS, &["M", "P"]),
@@ -309,7 +311,7 @@ fn synchronise_police_status_fields(row: &mut CarRow) {
     const STOLEN: &str = "C";
 
     let mut status = stated_set_members(row, STATUS);
-    if row.get("vehicle.stolen") == Some(&Value::Truth(true)) {
+    if row.get(Fact::Stolen.name()) == Some(&Value::Truth(true)) {
         status.include(STOLEN);
     }
     if let Some(Value::Text(letters)) = row.get("police_status") {
@@ -323,7 +325,7 @@ fn synchronise_police_status_fields(row: &mut CarRow) {
     if !status.has.is_empty() {
         row.set("police_status", Value::Text(status.has.concat()));
         if status.has.contains(&STOLEN) {
-            row.set("vehicle.stolen", Value::Truth(true));
+            row.set(Fact::Stolen.name(), Value::Truth(true));
         }
         row.set(STATUS, Value::Members(status));
     }

@@ -246,7 +246,7 @@ pub(crate) fn cell_to_facts(cell: &Cell) -> Vec<(String, Json)> {
     match (name, &cell.value) {
         // The schema has no word for a trailer.
         ("powertrain", Value::Text(code)) if code == "NONE" => Vec::new(),
-        ("odometer", reading) => single("vehicle.odometer_km", json!(reading.kilometres())),
+        ("odometer", reading) => single(Fact::OdometerKm.name(), json!(reading.kilometres())),
         ("emission_stage" | "vehicle.emission_standard", Value::Text(stage)) => {
             let family = stage.split('.').next().unwrap_or_default();
             single(&format!("vehicle.emission_standard.{family}"), json!(stage))
@@ -254,14 +254,17 @@ pub(crate) fn cell_to_facts(cell: &Cell) -> Vec<(String, Json)> {
         ("police_status", Value::Text(letters)) => {
             let status = Value::Members(SetMembers::from_police_status(letters));
             vec![
-                ("registry.status".to_owned(), value_to_fact_json(&status)),
+                (
+                    Fact::StatusLetters.name().to_owned(),
+                    value_to_fact_json(&status),
+                ),
                 // C is the police status of a stolen vehicle.
-                ("vehicle.stolen".to_owned(), json!(letters.contains('C'))),
+                (Fact::Stolen.name().to_owned(), json!(letters.contains('C'))),
             ]
         }
         ("commodity_code", Value::Text(code)) => {
             // The first four digits of a customs code are its heading, and the first six its subheading.
-            let parts = [("vehicle.hs_heading", 4), ("vehicle.hs_subheading", 6)];
+            let parts = [(Fact::HsHeading.name(), 4), (Fact::HsSubheading.name(), 6)];
             let part = |(name, length): (&str, usize)| {
                 let number: u32 = code.get(..length)?.parse().ok()?;
                 Some((name.to_owned(), json!(number)))

@@ -183,7 +183,7 @@ impl FactWordingConverter<'_> {
         self.implied.extend(row_facts.facts);
         if let Some(destination) = row.text("destination") {
             self.implied
-                .insert("trip.destination".to_owned(), json!(destination));
+                .insert(Fact::Destination.name().to_owned(), json!(destination));
         }
         self.faults
             .extend(row.faults.into_iter().chain(row_facts.refused));

@@ -28,6 +28,7 @@ use crate::formats::records::Record;
 use crate::formats::xml;
 use crate::limits::MAX_ROWS;
 use crate::notes::ListNotes;
+use crate::values::class_words::BODY;
 use crate::values::fields::HeadingConfidence;
 use crate::values::spelling::normalize;
 
@@ -523,7 +524,7 @@ fn find_path_column(
     // These fields could also describe something else, as `seller.name` or `photo.id` do.
     let is_specific_to_cars = !matches!(
         &*by_path_end.field,
-        "title" | "key" | "year" | "destination" | "brand" | "vehicle.body"
+        "title" | "key" | "year" | "destination" | "brand" | BODY
     );
     let is_clear = by_path_end.confidence > HeadingConfidence::Guess
         && is_specific_to_cars

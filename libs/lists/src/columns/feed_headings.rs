@@ -1,5 +1,7 @@
 //! Headings that programs write, for tables that were exported from a feed or by a scraper.
 
+use tongguan_rules::Fact;
+
 /// The headings by field. The marks are those of `fields.rs`.
 #[rustfmt::skip]
 pub(crate) const FEED_HEADINGS: [(&str, &str); 15] = [
@@ -15,7 +17,7 @@ pub(crate) const FEED_HEADINGS: [(&str, &str); 15] = [
     ("manufactured", "~YearOfMade"),
     ("first_registered", "dateVehicleFirstRegistered|~first_registration_year|~first_registration_month_year"),
     ("odometer", "mileageFromOdometer|mileageFromOdometer.value|Kilometrage=km|?Haul=km|?run=km"),
-    ("vehicle.body", "?sFrameType"),
-    ("trip.price", "~offers.price|~price.value|~price.amount|~二手车价格|~二手车价|~二手价|~二手车售价|~车辆价格|~车辆售价|~车主报价|~Current price|~Used price|~Цена автомобиля"),
-    ("trip.currency", "priceCurrency|offers.priceCurrency|currency_code|currencyId|sCurrency"),
+    (Fact::Body.name(), "?sFrameType"),
+    (Fact::Price.name(), "~offers.price|~price.value|~price.amount|~二手车价格|~二手车价|~二手价|~二手车售价|~车辆价格|~车辆售价|~车主报价|~Current price|~Used price|~Цена автомобиля"),
+    (Fact::Currency.name(), "priceCurrency|offers.priceCurrency|currency_code|currencyId|sCurrency"),
 ];

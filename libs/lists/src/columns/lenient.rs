@@ -5,6 +5,7 @@ use tongguan_rules::{Fact, Facts};
 use crate::columns::Column;
 use crate::values::cell::Cell;
 use crate::values::cell_error::CellError;
+use crate::values::class_words::BODY;
 use crate::values::fields::find_field;
 use crate::values::kind::FieldKind;
 use crate::values::phrases::normalise_case;
@@ -113,15 +114,13 @@ fn read_descriptive_cell(column: &Column, text: &str) -> Option<Vec<Cell>> {
         "colour" | "fuel" if OTHER.contains(&normalize(text)) => return Some(Vec::new()),
         "fuel" | "powertrain" => title::read_engine_description(text, TextLocation::DriveColumn),
         "engine_cc" | "power_kw" => add_leading_value(column, text, read_engine_column(text)),
-        "vehicle_type" | "category" | "vehicle.body" if class_words::names_any_vehicle(text) => {
+        "vehicle_type" | "category" | BODY if class_words::names_any_vehicle(text) => {
             return Some(Vec::new());
         }
-        "vehicle_type" | "category" | "vehicle.body" => {
-            class_words::read_class_cell(&text.replace('_', " "))
-        }
+        "vehicle_type" | "category" | BODY => class_words::read_class_cell(&text.replace('_', " ")),
         "emission_stage" => read_emission_column(column, text),
         "first_registered" if descriptions::says_car_is_unregistered(text) => {
-            vec![Cell::new("vehicle.ever_registered", Value::Truth(false))]
+            vec![Cell::new(Fact::EverRegistered.name(), Value::Truth(false))]
         }
         _ if matches!(column.kind, FieldKind::Date) => {
             return parse_as_column(column, &strip_date_labels(text)?);

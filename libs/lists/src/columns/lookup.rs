@@ -2,6 +2,8 @@
 
 use std::sync::Arc;
 
+use tongguan_rules::Fact;
+
 use super::Column;
 use crate::columns::heading::{self, HeadingMatch};
 use crate::columns::options::Options;
@@ -127,7 +129,7 @@ fn column_for_fact_name(index: usize, heading: &str) -> Option<Column> {
     let kind = fact_kind(name)?;
 
     // These two facts have values that the list field lacks, such as "silver" and "electric", so they are read as facts.
-    let has_own_words = matches!(name, "vehicle.colour" | "vehicle.fuel");
+    let has_own_words = matches!(Fact::from_name(name), Some(Fact::Colour | Fact::Fuel));
     let mut column = match list_field_for_fact(name).filter(|_| !has_own_words) {
         Some(field) => Column::new(index, heading, field.name, field.kind),
         None => Column::new(index, heading, name, kind),
@@ -200,8 +202,8 @@ pub fn field_of_heading(heading: &str) -> Option<&'static str> {
         .find(|field| field.name == &*column.field)?;
 
     Some(match field.name {
-        "odometer" => "vehicle.odometer_km",
-        "destination" => "trip.destination",
+        "odometer" => Fact::OdometerKm.name(),
+        "destination" => Fact::Destination.name(),
         name if field.fact.is_empty() => name,
         _ => field.fact,
     })

@@ -1,6 +1,7 @@
 //! Applies the caller's settings to the columns, and proposes settings that the file lacks.
 
 use tongguan_language::{Language, text};
+use tongguan_rules::Fact;
 
 use super::{Column, ColumnLookup, Columns};
 use crate::columns::options::ColumnUnit;
@@ -156,7 +157,7 @@ impl Columns {
         {
             proposals.push(ProposedSetting::use_as_key(heading, language));
         }
-        if lacks(&["category", "vehicle_type", "vehicle.body"])
+        if lacks(&["category", "vehicle_type", Fact::Body.name()])
             && !proposals::names_commercial_vehicles(records)
         {
             proposals.push(ProposedSetting::default_to_passenger_cars(language));

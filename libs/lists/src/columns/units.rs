@@ -7,6 +7,7 @@
 use std::ops::RangeInclusive;
 
 use tongguan_language::{Language, text};
+use tongguan_rules::Fact;
 
 use super::{Column, Columns, FIT_SAMPLE};
 use crate::columns::heading::{self};
@@ -31,19 +32,22 @@ const TOLERANCE: f64 = 0.025;
 /// A column that counts ten thousands of kilometres stays below this number.
 const MAX_TEN_THOUSANDS_OF_DISTANCE: f64 = 100.0;
 
+// The fields that are named like their facts.
+const POWER_30_MIN: &str = Fact::Power30MinKw.name();
+const POWER_HP: &str = Fact::PowerHp.name();
+const PAYLOAD: &str = Fact::PayloadKg.name();
+const VEHICLE_LENGTH: &str = Fact::LengthMm.name();
+const GROUND_CLEARANCE: &str = Fact::GroundClearanceMm.name();
+
 /// The units that a bare number of a field can have, the API's first, and the values that vehicles have in the API's unit.
 /// A displacement is judged cell by cell, because litres and cubic centimetres never overlap.
 fn possible_units(field: &str) -> Option<(&'static [&'static str], RangeInclusive<f64>)> {
     Some(match field {
-        "power_kw" | "motor_power_kw" | "vehicle.power_30min_kw" => {
-            (&["kw", "hp", "w"], 3.0..=1_500.0)
-        }
+        "power_kw" | "motor_power_kw" | POWER_30_MIN => (&["kw", "hp", "w"], 3.0..=1_500.0),
         "odometer" => (&["km", "miles", "万公里", "thousandkm"], 0.0..=5_000_000.0),
-        "gross_mass_kg" | "curb_mass_kg" | "vehicle.payload_kg" => {
-            (&["kg", "t", "lb"], 100.0..=100_000.0)
-        }
-        "vehicle.length_mm" => (&["mm", "cm", "m"], 2_000.0..=19_000.0),
-        "vehicle.ground_clearance_mm" => (&["mm", "cm"], 60.0..=590.0),
+        "gross_mass_kg" | "curb_mass_kg" | PAYLOAD => (&["kg", "t", "lb"], 100.0..=100_000.0),
+        VEHICLE_LENGTH => (&["mm", "cm", "m"], 2_000.0..=19_000.0),
+        GROUND_CLEARANCE => (&["mm", "cm"], 60.0..=590.0),
         _ => return None,
     })
 }
@@ -234,7 +238,7 @@ impl Columns {
             .filter(|other| other.index != column.index)
         {
             let factor = match &*other.field {
-                "vehicle.power_hp" if &*column.field == "power_kw" => Some(HORSEPOWER),
+                POWER_HP if &*column.field == "power_kw" => Some(HORSEPOWER),
                 field if field == &*column.field => other.format.unit.map(|unit| unit.factor),
                 "title" | "model" | "engine_cc" | "remarks" => None,
                 _ => continue,
@@ -270,7 +274,7 @@ impl Column {
 
         if self.kind.quantity() == Some(POWER) && self.format.unit.is_none() {
             let is_usually_kw = heading::heading_has_stem(&self.heading, "额定|净功率")
-                || &*self.field == "vehicle.power_30min_kw";
+                || &*self.field == POWER_30_MIN;
             let kilowatts = POWER.find_unit("kw").filter(|_| is_usually_kw);
             self.format.bare_unit = kilowatts.map_or(BareUnit::Open, by_convention);
         } else if &*self.field == PRICE

@@ -4,6 +4,7 @@ use std::collections::HashSet;
 use std::sync::Arc;
 
 use tongguan_language::{Language, text};
+use tongguan_rules::Fact;
 
 use super::{ColumnLookup, Columns};
 use crate::columns::column_guess::{ColumnGuess, guess_column};
@@ -86,7 +87,7 @@ impl Columns {
         let equivalent = match field {
             PRICE => EXPORT_VALUE,
             "fuel" => "powertrain",
-            "power_kw" => "vehicle.power_hp",
+            "power_kw" => Fact::PowerHp.name(),
             other => other,
         };
         self.column_for_field(field)

@@ -2,6 +2,8 @@
 
 use std::sync::Arc;
 
+use tongguan_rules::Fact;
+
 use crate::values::value::{SetMembers, Value};
 
 /// A value and the field that it belongs to.
@@ -31,6 +33,6 @@ impl Cell {
     pub(crate) fn commercial_use_of_unknown_kind() -> Self {
         let mut uses = SetMembers::default();
         uses.exclude("private");
-        Self::new("vehicle.previous_use", Value::Members(uses))
+        Self::new(Fact::PreviousUse.name(), Value::Members(uses))
     }
 }

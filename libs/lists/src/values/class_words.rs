@@ -1,5 +1,6 @@
 //! Reads the kind of a vehicle from its words.
 
+use tongguan_rules::Fact;
 use tongguan_vocabulary::evidence::body_type_from_code;
 use tongguan_vocabulary::vehicle_type_from_name;
 
@@ -7,7 +8,7 @@ use crate::values::cell::Cell;
 use crate::values::descriptions::read_body_or_category;
 use crate::values::spelling::normalize;
 
-pub(crate) const BODY: &str = "vehicle.body";
+pub(crate) const BODY: &str = Fact::Body.name();
 /// True for the section of a site that holds cars and trucks alike, such as `CAR_TRUCK`.
 pub(crate) fn names_any_vehicle(text: &str) -> bool {
     const SECTIONS: [&str; 5] = [

@@ -4,6 +4,8 @@
 
 use std::sync::LazyLock;
 
+use tongguan_rules::Fact;
+
 use crate::values::cell::Cell;
 use crate::values::phrases::{PhraseMatcher, is_non_chinese_letter};
 use crate::values::value::Value;
@@ -90,7 +92,7 @@ pub(crate) fn read_body_or_category(text: &str) -> Option<Cell> {
         });
 
     match body {
-        Some(body) => Some(Cell::code("vehicle.body", body)),
+        Some(body) => Some(Cell::code(Fact::Body.name(), body)),
         None => (!bodies.is_empty()).then(|| Cell::code("category", "M1")),
     }
 }
@@ -141,7 +143,7 @@ pub(crate) fn read_emission_stages(text: &str) -> Vec<Cell> {
         .enumerate()
         .map(|(index, stage)| match index {
             0 => Cell::code("emission_stage", stage),
-            _ => Cell::code("vehicle.emission_standard.euro", stage),
+            _ => Cell::code(Fact::EmissionEuro.name(), stage),
         })
         .collect()
 }

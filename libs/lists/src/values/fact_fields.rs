@@ -34,7 +34,7 @@ pub(crate) static ALL_FIELDS: LazyLock<Vec<Field>> = LazyLock::new(|| {
         template: PlaceInTemplate::Absent,
         zh: def.zh,
         en: def.en,
-        ru: find_extra_headings(def.name).map_or("", |wording| wording[3]),
+        ru: find_extra_headings(def.fact).map_or("", |[_, _, russian]| russian),
     });
     let listed = FIELDS.iter().chain(LISTING_FIELDS).copied();
     listed.chain(facts).collect()
@@ -43,70 +43,69 @@ pub(crate) static ALL_FIELDS: LazyLock<Vec<Field>> = LazyLock::new(|| {
 /// The headings of facts beyond their names in the schema: Chinese, English, Russian. They include the questions of answers.
 /// The marks are those of `fields.rs`.
 #[rustfmt::skip]
-const WORDINGS: &[[&str; 4]] = &[
-    ["vehicle.body", "车身形式|车身类型|车身型式|级别|车辆级别|车型级别|?车身结构|?车型分类|?车型类别|?类型|?车身", "Body type|Body style|Body|?Class|?Vehicle class|?Segment|?Type|?Car type", "Тип кузова|?Кузов|?Класс|?Класс автомобиля|?Тип"],
-    ["vehicle.category", "车辆类别或车身形式", "vehicle category or body type", "категория или тип кузова"],
-    ["vehicle.make", "品牌（拉丁字母）", "make (in Latin letters)", "марка (латинскими буквами)"],
-    ["vehicle.manufactured", "出厂年月（见车辆铭牌）", "month of manufacture (on the nameplate)", "месяц выпуска (на заводской табличке)"],
-    ["vehicle.first_registered", "初次登记年月（见登记证书）", "month of first registration (on the registration certificate)", "месяц первой регистрации"],
-    ["vehicle.damage", "是否有事故、泡水、火烧", "accident, flood or fire damage", "были ли авария, затопление, пожар|повреждения"],
-    ["vehicle.previous_use", "曾用性质，如出租、租赁", "former use, such as taxi or rental|former use|previous use", "прежнее использование, например такси или прокат|прежнее использование"],
-    ["vehicle.use_nature", "使用性质（见登记证书）", "use nature (on the registration certificate)", "вид использования (в свидетельстве)"],
-    ["vehicle.emission_standard.euro", "欧洲排放等级（见厂家证书）|欧标|欧洲排放标准", "Euro emission class (in the maker's certificate)|Euro class|Euro standard|Euro norm|Euro status|?Euro", "экологический класс Евро (в сертификате изготовителя)|класс Евро|?Евро"],
-    ["vehicle.emission_standard.china", "国标排放|中国排放标准", "China emission stage", "экологический класс Китая"],
-    ["vehicle.fuel_km_per_litre", "每升燃油行驶公里数（见油耗标识）", "fuel economy in km per litre (on the fuel label)", "расход топлива, км на литр"],
-    ["vehicle.powertrain", "动力类型：燃油、混动或纯电", "powertrain: petrol, hybrid or electric", "тип двигателя: бензин, гибрид или электро"],
-    ["vehicle.container_chassis", "是否为集装箱半挂车", "whether the semi-trailer is built for containers|container chassis", "является ли полуприцеп контейнеровозом"],
-    ["vehicle.unspecified_hybrid", "", "", "гибрид неуказанного типа"],
-    ["vehicle.unspecified_new_energy", "", "", "электромобиль или подключаемый гибрид"],
-    ["vehicle.battery_soh_percent", "电池健康|电池健康状态", "battery state of health, %|battery health|SOH", "состояние батареи, %|состояние батареи"],
-    ["vehicle.battery_kwh", "?电池能量", "?battery size", "ёмкость батареи|?ёмкость аккумулятора"],
-    ["vehicle.range_km", "?纯电续航|?纯电续航里程|?续航", "?range", "запас хода"],
-    ["vehicle.seats", "", "number of seats", "число мест"],
-    ["vehicle.odometer_km", "行驶里程（公里）=km", "odometer reading, km=km", "пробег, км=km"],
-    ["vehicle.origin_country", "?产地|?原产国", "?country of origin|?made in", "страна изготовления|?страна производства|?страна сборки"],
-    ["vehicle.equipment", "", "", "оборудование"],
-    ["vehicle.airbags", "", "", "число подушек безопасности"],
-    ["vehicle.specifications", "", "", "для какого рынка одобрена"],
-    ["vehicle.title_brand", "", "", "отметки о повреждениях в документах"],
-    ["vehicle.last_modified", "", "", "дата последней переделки"],
-    ["vehicle.length_mm", "?长度", "", "длина, мм|?длина"],
-    ["vehicle.doors", "", "?number of doors", "количество дверей|?двери|?дверей"],
-    ["vehicle.owners", "", "?number of owners", "число владельцев|?владельцы|?владельцев|?владельцев по ПТС"],
-    ["vehicle.ground_clearance_mm", "?最小离地间隙", "", "клиренс|дорожный просвет"],
-    ["vehicle.ever_registered", "是否上牌", "", "был зарегистрирован|стоял на учёте"],
-    ["vehicle.power_hp", "", "", "максимальная мощность в л. с."],
-    ["vehicle.power_30min_kw", "30分钟功率|30分钟最大功率|最大30分钟功率|三十分钟功率|电机30分钟功率", "30-minute power|30 min power|Max 30-minute power", "30-минутная мощность|Максимальная 30-минутная мощность|Тридцатиминутная мощность"],
-    ["vehicle.engine_cc_rounded", "", "", "объём округлён до десятой доли литра"],
-    ["trip.price", "~价格|~报价|~售价|~单价|~车价|~现价|~销售价|~销售价格|~批发价|成交价|发票价|发票金额|合同价|出口价|出口价格|出口报价|FOB价=usd|FOB价格=usd|FOB报价=usd|离岸价=usd|CIF价=usd", "~Price|~Asking price|~Sale price|~Selling price|~Unit price|Invoice price|Invoice value|Export price|FOB=usd|FOB price=usd|Price FOB=usd|CIF=usd|CIF price=usd|CFR=usd|CFR price=usd", "~Цена|~Стоимость|~Цена продажи|Цена по инвойсу|Цена FOB=usd"],
-    ["trip.currency", "币种|货币|价格和运费的币种", "Currency", "Валюта|валюта цены и фрахта"],
-    ["trip.freight", "运费|海运费|国际运费|运保费|运费和保险费", "Freight|Freight cost|Shipping cost|freight and insurance", "Фрахт|Стоимость доставки|фрахт и страховка"],
-    ["trip.list_price", "官方新车价", "authority's new price|CRSP", "цена нового по данным ведомства"],
-    ["trip.customs_value", "海关核定完税价格|完税价格", "assessed customs value|Customs value", "таможенная стоимость"],
-    ["trip.quota_open", "", "", "квота страны не исчерпана"],
-    ["trip.customs_route", "", "", "таможенная процедура"],
-    ["trip.exchange_rates", "", "", "?курсы валют"],
-    ["trip.exchange_rates_date", "", "", "дата курсов валют"],
-    ["importer.status", "", "", "статус импортёра"],
+const WORDINGS: &[(Fact, [&str; 3])] = &[
+    (Fact::Body, ["车身形式|车身类型|车身型式|级别|车辆级别|车型级别|?车身结构|?车型分类|?车型类别|?类型|?车身", "Body type|Body style|Body|?Class|?Vehicle class|?Segment|?Type|?Car type", "Тип кузова|?Кузов|?Класс|?Класс автомобиля|?Тип"]),
+    (Fact::Category, ["车辆类别或车身形式", "vehicle category or body type", "категория или тип кузова"]),
+    (Fact::Make, ["品牌（拉丁字母）", "make (in Latin letters)", "марка (латинскими буквами)"]),
+    (Fact::Manufactured, ["出厂年月（见车辆铭牌）", "month of manufacture (on the nameplate)", "месяц выпуска (на заводской табличке)"]),
+    (Fact::FirstRegistered, ["初次登记年月（见登记证书）", "month of first registration (on the registration certificate)", "месяц первой регистрации"]),
+    (Fact::Damage, ["是否有事故、泡水、火烧", "accident, flood or fire damage", "были ли авария, затопление, пожар|повреждения"]),
+    (Fact::PreviousUse, ["曾用性质，如出租、租赁", "former use, such as taxi or rental|former use|previous use", "прежнее использование, например такси или прокат|прежнее использование"]),
+    (Fact::UseNature, ["使用性质（见登记证书）", "use nature (on the registration certificate)", "вид использования (в свидетельстве)"]),
+    (Fact::EmissionEuro, ["欧洲排放等级（见厂家证书）|欧标|欧洲排放标准", "Euro emission class (in the maker's certificate)|Euro class|Euro standard|Euro norm|Euro status|?Euro", "экологический класс Евро (в сертификате изготовителя)|класс Евро|?Евро"]),
+    (Fact::EmissionChina, ["国标排放|中国排放标准", "China emission stage", "экологический класс Китая"]),
+    (Fact::FuelKmPerLitre, ["每升燃油行驶公里数（见油耗标识）", "fuel economy in km per litre (on the fuel label)", "расход топлива, км на литр"]),
+    (Fact::Powertrain, ["动力类型：燃油、混动或纯电", "powertrain: petrol, hybrid or electric", "тип двигателя: бензин, гибрид или электро"]),
+    (Fact::ContainerChassis, ["是否为集装箱半挂车", "whether the semi-trailer is built for containers|container chassis", "является ли полуприцеп контейнеровозом"]),
+    (Fact::UnspecifiedHybrid, ["", "", "гибрид неуказанного типа"]),
+    (Fact::UnspecifiedNewEnergy, ["", "", "электромобиль или подключаемый гибрид"]),
+    (Fact::BatterySoh, ["电池健康|电池健康状态", "battery state of health, %|battery health|SOH", "состояние батареи, %|состояние батареи"]),
+    (Fact::BatteryKwh, ["?电池能量", "?battery size", "ёмкость батареи|?ёмкость аккумулятора"]),
+    (Fact::RangeKm, ["?纯电续航|?纯电续航里程|?续航", "?range", "запас хода"]),
+    (Fact::Seats, ["", "number of seats", "число мест"]),
+    (Fact::OdometerKm, ["行驶里程（公里）=km", "odometer reading, km=km", "пробег, км=km"]),
+    (Fact::OriginCountry, ["?产地|?原产国", "?country of origin|?made in", "страна изготовления|?страна производства|?страна сборки"]),
+    (Fact::Equipment, ["", "", "оборудование"]),
+    (Fact::Airbags, ["", "", "число подушек безопасности"]),
+    (Fact::Specifications, ["", "", "для какого рынка одобрена"]),
+    (Fact::TitleBrand, ["", "", "отметки о повреждениях в документах"]),
+    (Fact::LastModified, ["", "", "дата последней переделки"]),
+    (Fact::LengthMm, ["?长度", "", "длина, мм|?длина"]),
+    (Fact::Doors, ["", "?number of doors", "количество дверей|?двери|?дверей"]),
+    (Fact::Owners, ["", "?number of owners", "число владельцев|?владельцы|?владельцев|?владельцев по ПТС"]),
+    (Fact::GroundClearanceMm, ["?最小离地间隙", "", "клиренс|дорожный просвет"]),
+    (Fact::EverRegistered, ["是否上牌", "", "был зарегистрирован|стоял на учёте"]),
+    (Fact::PowerHp, ["", "", "максимальная мощность в л. с."]),
+    (Fact::Power30MinKw, ["30分钟功率|30分钟最大功率|最大30分钟功率|三十分钟功率|电机30分钟功率", "30-minute power|30 min power|Max 30-minute power", "30-минутная мощность|Максимальная 30-минутная мощность|Тридцатиминутная мощность"]),
+    (Fact::EngineCcRounded, ["", "", "объём округлён до десятой доли литра"]),
+    (Fact::Price, ["~价格|~报价|~售价|~单价|~车价|~现价|~销售价|~销售价格|~批发价|成交价|发票价|发票金额|合同价|出口价|出口价格|出口报价|FOB价=usd|FOB价格=usd|FOB报价=usd|离岸价=usd|CIF价=usd", "~Price|~Asking price|~Sale price|~Selling price|~Unit price|Invoice price|Invoice value|Export price|FOB=usd|FOB price=usd|Price FOB=usd|CIF=usd|CIF price=usd|CFR=usd|CFR price=usd", "~Цена|~Стоимость|~Цена продажи|Цена по инвойсу|Цена FOB=usd"]),
+    (Fact::Currency, ["币种|货币|价格和运费的币种", "Currency", "Валюта|валюта цены и фрахта"]),
+    (Fact::Freight, ["运费|海运费|国际运费|运保费|运费和保险费", "Freight|Freight cost|Shipping cost|freight and insurance", "Фрахт|Стоимость доставки|фрахт и страховка"]),
+    (Fact::ListPrice, ["官方新车价", "authority's new price|CRSP", "цена нового по данным ведомства"]),
+    (Fact::CustomsValue, ["海关核定完税价格|完税价格", "assessed customs value|Customs value", "таможенная стоимость"]),
+    (Fact::QuotaOpen, ["", "", "квота страны не исчерпана"]),
+    (Fact::CustomsRoute, ["", "", "таможенная процедура"]),
+    (Fact::ExchangeRates, ["", "", "?курсы валют"]),
+    (Fact::ExchangeRatesDate, ["", "", "дата курсов валют"]),
+    (Fact::ImporterStatus, ["", "", "статус импортёра"]),
 ];
 
-/// The row of [`WORDINGS`] for a fact: its name, then its Chinese, English and Russian headings.
-fn find_extra_headings(fact_name: &str) -> Option<&'static [&'static str; 4]> {
-    WORDINGS.iter().find(|wording| wording[0] == fact_name)
+/// The Chinese, English and Russian headings that [`WORDINGS`] has for a fact.
+fn find_extra_headings(fact: Fact) -> Option<[&'static str; 3]> {
+    let (_, headings) = WORDINGS.iter().find(|(listed, _)| *listed == fact)?;
+    Some(*headings)
 }
 
 /// All column headings that name a fact: those in `WORDINGS`, its labels in the schema, and each of these without its hint
 /// in brackets.
 pub(crate) fn fact_headings(fact: Fact) -> Vec<HeadingName> {
     let definition = fact.def();
-    let extra_headings = find_extra_headings(definition.name)
-        .into_iter()
-        .flat_map(|wording| {
-            let names = wording[1..].iter().flat_map(|names| names.split('|'));
-            names
-                .filter(|name| !name.is_empty())
-                .map(HeadingName::parse)
-        });
+    let extra_headings = find_extra_headings(fact).into_iter().flat_map(|wording| {
+        let names = wording.into_iter().flat_map(|names| names.split('|'));
+        names
+            .filter(|name| !name.is_empty())
+            .map(HeadingName::parse)
+    });
 
     // Schema labels are common words, so they are only guesses. But a column that can bar the export must never be
     // skipped.
@@ -148,13 +147,13 @@ pub(crate) fn fact_headings(fact: Fact) -> Vec<HeadingName> {
 /// The list field that states the same as a rule fact, such as `odometer` for `vehicle.odometer_km`; `None` if there is
 /// none.
 pub(crate) fn list_field_for_fact(fact_name: &str) -> Option<&'static Field> {
-    let name = match fact_name {
+    let name = match Fact::from_name(fact_name) {
+        None if fact_name == "vehicle.emission_standard" => "emission_stage",
         // The registry's vehicle type implies the body, but is not the same thing.
-        "" | "vehicle.body" => return None,
-        "vehicle.odometer_km" => "odometer",
-        "vehicle.emission_standard" => "emission_stage",
-        "trip.destination" => "destination",
-        _ => return FIELDS.iter().find(|field| field.fact == fact_name),
+        None | Some(Fact::Body) => return None,
+        Some(Fact::OdometerKm) => "odometer",
+        Some(Fact::Destination) => "destination",
+        Some(_) => return FIELDS.iter().find(|field| field.fact == fact_name),
     };
     crate::values::fields::find_field(name)
 }

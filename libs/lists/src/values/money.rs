@@ -2,15 +2,17 @@
 
 use std::sync::LazyLock;
 
+use tongguan_rules::Fact;
+
 use crate::values::phrases::{PhraseMatcher, is_non_chinese_letter, normalise_case};
 
-pub(crate) const PRICE: &str = "trip.price";
-pub(crate) const FREIGHT: &str = "trip.freight";
-pub(crate) const CURRENCY: &str = "trip.currency";
+pub(crate) const PRICE: &str = Fact::Price.name();
+pub(crate) const FREIGHT: &str = Fact::Freight.name();
+pub(crate) const CURRENCY: &str = Fact::Currency.name();
 /// The price in US dollars that is declared for the export.
 pub(crate) const EXPORT_VALUE: &str = "value_usd";
-pub(crate) const CUSTOMS_VALUE: &str = "trip.customs_value";
-pub(crate) const LIST_PRICE: &str = "trip.list_price";
+pub(crate) const CUSTOMS_VALUE: &str = Fact::CustomsValue.name();
+pub(crate) const LIST_PRICE: &str = Fact::ListPrice.name();
 /// No car costs less in any currency. A smaller price counts ten thousands or thousands.
 pub(crate) const MIN_PRICE: f64 = 500.0;
 

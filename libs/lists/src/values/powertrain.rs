@@ -4,6 +4,8 @@
 
 use std::sync::LazyLock;
 
+use tongguan_rules::Fact;
+
 use crate::values::cell::Cell;
 use crate::values::phrases::PhraseMatcher;
 use crate::values::value::Value;
@@ -16,11 +18,11 @@ pub(crate) struct PowertrainGroup {
 }
 
 pub(crate) const HYBRID: PowertrainGroup = PowertrainGroup {
-    flag: "vehicle.unspecified_hybrid",
+    flag: Fact::UnspecifiedHybrid.name(),
     kinds: ["MHEV", "HEV", "PHEV", "EREV"],
 };
 pub(crate) const NEW_ENERGY: PowertrainGroup = PowertrainGroup {
-    flag: "vehicle.unspecified_new_energy",
+    flag: Fact::UnspecifiedNewEnergy.name(),
     kinds: ["PHEV", "EREV", "BEV", "FCEV"],
 };
 

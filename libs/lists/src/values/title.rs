@@ -1,5 +1,6 @@
 //! Reads the title of a listing, such as `大众 朗逸 2019款 1.5L 自动舒适版 国VI` or `Kia Rio 1.6 AT, 2019, 85 000 км`.
 
+use tongguan_rules::Fact;
 use tongguan_vocabulary::PartialDate;
 
 use crate::values::cell::Cell;
@@ -94,7 +95,7 @@ pub(crate) fn parse_title_of_make(title: &str, make: &str) -> Vec<Cell> {
         cells.push(Cell::new("seats", Value::Number(seats)));
     }
     if descriptions::says_car_is_unregistered(&text) {
-        cells.push(Cell::new("vehicle.ever_registered", Value::Truth(false)));
+        cells.push(Cell::new(Fact::EverRegistered.name(), Value::Truth(false)));
     }
 
     if !OTHER_SUBJECTS.iter().any(|word| text.contains(word)) {

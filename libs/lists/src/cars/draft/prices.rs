@@ -211,7 +211,7 @@ impl RowDraft<'_> {
             .into_iter()
             .find(|term| heading_has_stem(heading, &term.to_lowercase()))
         {
-            self.add_derived_value(Cell::code("trip.incoterm", term), heading, term);
+            self.add_derived_value(Cell::code(Fact::Incoterm.name(), term), heading, term);
         }
     }
 

@@ -30,18 +30,22 @@ const DECIDING_FACTS: [(Fact, &[&str]); 7] = [
     (Fact::Steering, &["steering"]),
     (
         Fact::FirstRegistered,
-        &["first_registered", "vehicle.ever_registered"],
+        &["first_registered", Fact::EverRegistered.name()],
     ),
     (Fact::Manufactured, &["manufactured"]),
     (
         Fact::Category,
-        &["category", "vehicle_type", "vehicle.body"],
+        &["category", "vehicle_type", Fact::Body.name()],
     ),
-    (Fact::Powertrain, &["powertrain", "fuel", "vehicle.fuel"]),
+    (Fact::Powertrain, &["powertrain", "fuel", Fact::Fuel.name()]),
     (Fact::Price, &[PRICE, "value_usd"]),
     (
         Fact::PowerKw,
-        &["power_kw", "vehicle.power_hp", "vehicle.power_without_unit"],
+        &[
+            "power_kw",
+            Fact::PowerHp.name(),
+            Fact::PowerWithoutUnit.name(),
+        ],
     ),
 ];
 
@@ -150,7 +154,7 @@ impl RowDraft<'_> {
         let motor_power = self.row.get(MOTOR_POWER_WITHOUT_UNIT).cloned();
         self.row.remove(MOTOR_POWER_WITHOUT_UNIT);
 
-        if self.has_value_for("power_kw") || self.has_value_for("vehicle.power_hp") {
+        if self.has_value_for("power_kw") || self.has_value_for(Fact::PowerHp.name()) {
             self.row.remove(fact);
         } else if let Some(power) = motor_power
             && self.row.text("powertrain") == Some("BEV")

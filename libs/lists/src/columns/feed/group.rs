@@ -9,6 +9,7 @@ use crate::columns::ColumnLookup;
 use crate::columns::options::Options;
 use crate::columns::plan::ReadPlan;
 use crate::formats::flatten::json_to_cell_text;
+use crate::values::class_words::BODY;
 use crate::values::descriptions::find_steering_mention;
 use crate::values::fields::{HeadingConfidence, can_block_export, is_vehicle_field};
 use crate::values::mentions::{TextTopic, find_hint_at_restriction, find_mentions};
@@ -120,7 +121,7 @@ impl GroupValue {
 
         let describes_cars = |field: &str| {
             field != "vin" && is_vehicle_field(field)
-                || matches!(field, "year" | "vehicle.body" | "destination")
+                || matches!(field, "year" | BODY | "destination")
         };
         match field.as_deref() {
             _ if is_unit_or_steering(name) => Some(value(name.to_owned(), false)),
