@@ -55,7 +55,6 @@ enum RequiredPlace {
     CompleteCar,
     Evidence,
     RuleFacts,
-    FactSchema,
     Attestation,
     Supplier,
     Label,
@@ -73,7 +72,6 @@ impl RequiredPlace {
             Self::CompleteCar => "give it a value in `complete_car` of this test",
             Self::Evidence => "copy it in `convert_vehicle` of libs/rpc/src/evidence.rs",
             Self::RuleFacts => "state its fact in libs/vocabulary/src/evidence/vehicle.rs",
-            Self::FactSchema => "add its fact to libs/rules/src/schema/table.rs",
             Self::Attestation => {
                 "add it to services/clearance/src/cases/domain/sources/attested.rs"
             }
@@ -178,13 +176,12 @@ fn steps_lacking(name: &str, json_name: &str) -> Vec<RequiredPlace> {
         return vec![RequiredPlace::RuleFacts];
     }
 
-    let is_attested = |fact: &String| ATTESTED_FACTS.contains(&format!("\"{fact}\""));
+    let is_attested = |name: &String| {
+        Fact::from_name(name)
+            .is_some_and(|fact| ATTESTED_FACTS.contains(&format!("Fact::{fact:?}.name()")))
+    };
     let supplier = format!("|RegisterVehicle|vehicle.{json_name}");
     places_lacking_field([
-        (
-            RequiredPlace::FactSchema,
-            facts.iter().all(|fact| Fact::from_name(fact).is_some()),
-        ),
         (RequiredPlace::Attestation, facts.iter().any(is_attested)),
         (
             RequiredPlace::Supplier,

@@ -2,6 +2,7 @@
 
 use time::{Duration, OffsetDateTime};
 use tongguan_api::clearance::v1 as pb;
+use tongguan_facts::Fact;
 use tongguan_language::Language;
 use tongguan_language::headline::HeadlineKind;
 use tongguan_papers::Kind;
@@ -181,7 +182,7 @@ fn encode_file(file: BuyerFile) -> pb::BuyerFile {
 
 /// True if the decision had this very date, and a party other than the exporter attested it.
 fn is_first_registration_attested(case: &Case, date: Option<PartialDate>) -> bool {
-    const FACT: &str = "vehicle.first_registered";
+    const FACT: &str = Fact::FirstRegistered.name();
 
     let (Some(decision), Some(date)) = (&case.decision, date) else {
         return false;

@@ -1,6 +1,7 @@
 //! Converts the responses of the destination rules to domain types.
 
 use tongguan_api::destinations::v1 as destinations;
+use tongguan_facts::Fact;
 use tongguan_rpc::evidence;
 use tongguan_rpc::wire::enum_name;
 use tongguan_vocabulary::PartialDate;
@@ -16,7 +17,7 @@ fn find_last_day_to_apply(verdict: &destinations::MarketVerdict) -> Option<time:
     use destinations::Outcome::{Prohibited, Undetermined};
 
     let last = verdict.last_days.iter().find(|last| {
-        last.event == "trip.application_date"
+        last.event == Fact::ApplicationDate.name()
             && matches!(last.outcome_after(), Prohibited | Undetermined)
     })?;
     tongguan_rpc::wire::partial_date(&last.day?).ok()?.exact()

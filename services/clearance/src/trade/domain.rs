@@ -12,6 +12,7 @@ use std::str::FromStr;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use time::{Date, OffsetDateTime};
+use tongguan_facts::Fact;
 use tongguan_vocabulary::{Country, PartialDate, latin_and_chinese_names_of_make};
 use uuid::Uuid;
 
@@ -34,7 +35,11 @@ pub const STATES_THAT_FOLLOW_TRIP: [State; 4] = [
 ];
 
 /// Facts of the group `trip` that describe the sale, not the way.
-const PRICE_FACTS: [&str; 3] = ["trip.price", "trip.currency", "trip.incoterm"];
+const PRICE_FACTS: [&str; 3] = [
+    Fact::Price.name(),
+    Fact::Currency.name(),
+    Fact::Incoterm.name(),
+];
 
 named_enum! {
     /// Stage of a car on its way out of China.
@@ -110,12 +115,12 @@ impl Company {
 
     fn to_declared_facts(&self) -> DeclaredFacts {
         collect_declared_facts([
-            ("exporter.credit_state", text_or_null(&self.credit_state)),
+            (Fact::CreditState.name(), text_or_null(&self.credit_state)),
             (
-                "exporter.unrectified_violations",
+                Fact::UnrectifiedViolations.name(),
                 self.unrectified_violations.into(),
             ),
-            ("exporter.appraisers", self.appraisers.into()),
+            (Fact::Appraisers.name(), self.appraisers.into()),
         ])
     }
 }
@@ -213,10 +218,12 @@ impl Contract {
         trip.contract_date = Some(self.date.into());
         trip.departure = self.departure.map(PartialDate::from);
         trip.arrival = self.arrival.map(PartialDate::from);
-        trip.declaration = trip.arrival.filter(|_| !is_stated("trip.declaration"));
+        trip.declaration = trip
+            .arrival
+            .filter(|_| !is_stated(Fact::Declaration.name()));
         trip.customs_office.clone_from(&self.customs_office);
         trip.entry_mode = match self.transport_mode.as_str() {
-            _ if is_stated("trip.entry_mode") => String::new(),
+            _ if is_stated(Fact::EntryMode.name()) => String::new(),
             "road" => "land".to_owned(),
             mode => mode.to_owned(),
         };
@@ -224,10 +231,10 @@ impl Contract {
 
     fn buyer_and_price_term_facts(&self) -> DeclaredFacts {
         collect_declared_facts([
-            ("importer.kind", text_or_null(&self.buyer.kind)),
-            ("importer.purpose", text_or_null(&self.buyer.purpose)),
-            ("trip.incoterm", text_or_null(&self.incoterm)),
-            ("trip.currency", text_or_null(&self.currency)),
+            (Fact::ImporterKind.name(), text_or_null(&self.buyer.kind)),
+            (Fact::Purpose.name(), text_or_null(&self.buyer.purpose)),
+            (Fact::Incoterm.name(), text_or_null(&self.incoterm)),
+            (Fact::Currency.name(), text_or_null(&self.currency)),
         ])
     }
 }
@@ -371,7 +378,8 @@ impl TradeData {
 
             if let Some(price) = self.terms.price {
                 let amount = price.hundredths as f64 / 100.0;
-                case.declared.insert("trip.price".to_owned(), amount.into());
+                case.declared
+                    .insert(Fact::Price.name().to_owned(), amount.into());
                 if contract.currency == "USD" {
                     case.trip.value_usd = price.hundredths / 100;
                 }

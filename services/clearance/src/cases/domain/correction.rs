@@ -10,6 +10,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
+use tongguan_facts::Fact;
 use uuid::Uuid;
 
 use super::case::Case;
@@ -24,7 +25,7 @@ use super::verdict::EvidenceOrigin;
 /// Submissions that one case remembers. The first ones stay; the last slot holds the latest.
 const MAX_SUBMISSIONS: usize = 16;
 
-const FIRST_REGISTERED: &str = "vehicle.first_registered";
+const FIRST_REGISTERED: &str = Fact::FirstRegistered.name();
 
 /// The exporter's facts and documents on which an earlier decision of a case rested. Later submissions are compared with it.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]

@@ -4,6 +4,9 @@
 
 mod builder;
 mod later_changes;
+
+use tongguan_facts::Fact;
+
 #[cfg(test)]
 pub(crate) mod sample;
 mod summary;
@@ -164,13 +167,13 @@ pub struct Decision {
 impl Decision {
     /// Returns true if the decision was made for this application date.
     pub fn is_for_application_date(&self, day: Option<Date>) -> bool {
-        let decided = self.facts.get("trip.application_date");
+        let decided = self.facts.get(Fact::ApplicationDate.name());
         decided.and_then(Value::as_str) == day.map(|day| day.to_string()).as_deref()
     }
 
     /// Returns true if a rule prohibits the export, or the registry shows a prohibited situation.
     pub fn has_legal_ban(&self) -> bool {
-        let situations = self.facts.get("registry.prohibited");
+        let situations = self.facts.get(Fact::Prohibitions.name());
         // The fact is either a list of situations, or an object that lists the known ones under `has`.
         let has_situation = situations
             .and_then(|situations| situations.get("has").unwrap_or(situations).as_array())

@@ -6,10 +6,9 @@
 
 mod documents;
 
-use serde_json::Value;
-use time::Date;
+use tongguan_facts::Fact;
 use tongguan_vocabulary::PartialDate;
-use tongguan_vocabulary::evidence;
+use tongguan_vocabulary::evidence::{self, FactCollector};
 
 use super::case::{Case, ExporterKind};
 use super::compliance::ComplianceStatus;
@@ -25,7 +24,7 @@ pub fn build_facts(
     gathered: &GatheredEvidence,
     reconciliation: &Reconciliation,
 ) -> FactMap {
-    let mut facts = FactsBuilder(evidence::facts_from_evidence(case.vin, gathered));
+    let mut facts = FactCollector(evidence::facts_from_evidence(case.vin, gathered));
     add_trip_facts(&mut facts, case);
     add_exporter_facts(&mut facts, case, gathered.vehicle.as_ref());
     if let Some(compliance) = &case.compliance {
@@ -37,7 +36,7 @@ pub fn build_facts(
         if gathered.vehicle.is_some() {
             // Prohibited situation 5 compares the car with its certificate, so the inspector's readings of the car decide.
             facts.set(
-                "registry.certificate_matches",
+                Fact::CertificateMatches,
                 !reconciliation.has_inspection_mismatch(),
             );
         }
@@ -50,79 +49,54 @@ pub fn build_facts(
     facts
 }
 
-struct FactsBuilder(FactMap);
-
-impl FactsBuilder {
-    fn set(&mut self, name: &str, value: impl Into<Value>) {
-        self.0.insert(name.to_owned(), value.into());
-    }
-
-    fn set_optional<T: Into<Value>>(&mut self, name: &str, value: Option<T>) {
-        if let Some(value) = value {
-            self.set(name, value);
-        }
-    }
-
-    fn set_text_unless_empty(&mut self, name: &str, value: &str) {
-        if !value.is_empty() {
-            self.set(name, value);
-        }
-    }
-
-    fn set_date(&mut self, name: &str, value: Option<PartialDate>) {
-        self.set_optional(name, value.map(|date| date.to_string()));
-    }
-
-    fn set_exact_date(&mut self, name: &str, value: Option<Date>) {
-        self.set_date(name, value.map(PartialDate::from));
-    }
-}
-
 /// Adds the facts about the planned trip: destination, mode of entry, dates, and whether the contract has after-sales terms.
-fn add_trip_facts(facts: &mut FactsBuilder, case: &Case) {
+fn add_trip_facts(facts: &mut FactCollector, case: &Case) {
     let trip = &case.trip;
-    facts.set("trip.destination", case.destination.as_str());
-    facts.set("trip.dispatch_country", "CN");
+    facts.set(Fact::Destination, case.destination.as_str());
+    facts.set(Fact::DispatchCountry, "CN");
     // Applications prepared by this service always declare the goods as used (旧).
-    facts.set("trip.goods_stated_used", true);
-    facts.set_text_unless_empty("trip.entry_mode", &trip.entry_mode);
+    facts.set(Fact::GoodsStatedUsed, true);
+    facts.set_text(Fact::EntryMode, &trip.entry_mode);
 
-    facts.set_exact_date("trip.application_date", case.application_date());
-    facts.set_date("trip.contract_date", trip.contract_date);
-    facts.set_date("trip.bill_of_lading", trip.bill_of_lading);
-    facts.set_date("trip.departure", trip.departure);
-    facts.set_date("trip.arrival", trip.arrival);
-    facts.set_date("trip.declaration", trip.declaration);
     facts.set_date(
-        "trip.registration_at_destination",
+        Fact::ApplicationDate,
+        case.application_date().map(PartialDate::from),
+    );
+    facts.set_date(Fact::ContractDate, trip.contract_date);
+    facts.set_date(Fact::BillOfLading, trip.bill_of_lading);
+    facts.set_date(Fact::Departure, trip.departure);
+    facts.set_date(Fact::Arrival, trip.arrival);
+    facts.set_date(Fact::Declaration, trip.declaration);
+    facts.set_date(
+        Fact::RegistrationAtDestination,
         trip.registration_at_destination,
     );
 
     let contract = case.latest_document(DocumentKind::Contract);
     facts.set_optional(
-        "trip.contract_after_sales",
+        Fact::ContractAfterSales,
         contract.map(|contract| contract.statements.after_sales_terms == Some(true)),
     );
 }
 
 /// Adds the exporter's compliance status as officers recorded it.
-fn add_compliance_facts(facts: &mut FactsBuilder, compliance: &ComplianceStatus) {
-    facts.set("exporter.credit_state", compliance.credit.as_str());
+fn add_compliance_facts(facts: &mut FactCollector, compliance: &ComplianceStatus) {
+    facts.set(Fact::CreditState, compliance.credit.as_str());
     let violations = compliance.unrectified_violations;
-    facts.set_optional("exporter.unrectified_violations", violations);
-    facts.set_optional("exporter.appraisers", compliance.appraisers);
+    facts.set_optional(Fact::UnrectifiedViolations, violations);
+    facts.set_optional(Fact::Appraisers, compliance.appraisers);
 }
 
 /// Adds the facts about the exporter: its kind, whether its filing (its yearly registration as an exporter) is valid on the
 /// application date, and whether it owns the car.
-fn add_exporter_facts(facts: &mut FactsBuilder, case: &Case, vehicle: Option<&VehicleEvidence>) {
+fn add_exporter_facts(facts: &mut FactCollector, case: &Case, vehicle: Option<&VehicleEvidence>) {
     let kind = match case.exporter.kind {
         ExporterKind::Producer => "producer",
         ExporterKind::Trading => "trading",
     };
-    facts.set("exporter.kind", kind);
+    facts.set(Fact::ExporterKind, kind);
     // Only the exporter of record can file a case, so the applicant is the exporter (谁出口谁申领).
-    facts.set("exporter.is_applicant", true);
+    facts.set(Fact::ExporterIsApplicant, true);
 
     let transfer = vehicle.and_then(|vehicle| vehicle.transfer.as_ref());
     let end_in_registry = transfer
@@ -139,13 +113,13 @@ fn add_exporter_facts(facts: &mut FactsBuilder, case: &Case, vehicle: Option<&Ve
         .max_by_key(|filing_end| filing_end.last());
     let filing_end = official_end.map(PartialDate::from).or(latest_unofficial);
 
-    facts.set_date("exporter.filing_expires", filing_end);
+    facts.set_date(Fact::FilingExpires, filing_end);
     if let (Some(filing_end), Some(applied_on)) = (filing_end, case.application_date()) {
         // If the application falls within an inexact end date, the fact stays unknown.
         if applied_on <= filing_end.first() {
-            facts.set("exporter.filed", true);
+            facts.set(Fact::ExporterFiled, true);
         } else if applied_on > filing_end.last() {
-            facts.set("exporter.filed", false);
+            facts.set(Fact::ExporterFiled, false);
         }
     }
 
@@ -156,13 +130,13 @@ fn add_exporter_facts(facts: &mut FactsBuilder, case: &Case, vehicle: Option<&Ve
         .map(|name| normalise_text(name) == normalise_text(&case.exporter.name));
     let is_owner_in_registry = transfer.map(|transfer| transfer.exporter == case.exporter.code);
     facts.set_optional(
-        "exporter.is_owner",
+        Fact::OwnerIsExporter,
         is_owner_in_registry.or(is_owner_on_certificate),
     );
 }
 
 /// Adds inspection facts that only the case knows: whether the exporter is the client, and whether the report is sealed.
-fn add_inspection_facts(facts: &mut FactsBuilder, case: &Case, inspection: &InspectionEvidence) {
+fn add_inspection_facts(facts: &mut FactCollector, case: &Case, inspection: &InspectionEvidence) {
     let report = case.latest_document(DocumentKind::InspectionReport);
     let is_client_the_exporter = if inspection.client.is_empty() {
         report
@@ -172,12 +146,14 @@ fn add_inspection_facts(facts: &mut FactsBuilder, case: &Case, inspection: &Insp
     } else {
         Some(inspection.client == case.exporter.code)
     };
-    facts.set_optional("inspection.client_is_exporter", is_client_the_exporter);
-    facts.set_optional("inspection.sealed", report.map(|report| report.sealed));
+    facts.set_optional(Fact::ReportClientIsExporter, is_client_the_exporter);
+    facts.set_optional(Fact::ReportSealed, report.map(|report| report.sealed));
 }
 
 #[cfg(test)]
 mod tests {
+    use serde_json::Value;
+    use time::Date;
     use time::macros::date;
 
     use super::*;

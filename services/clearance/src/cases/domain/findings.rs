@@ -3,6 +3,7 @@
 //! An established finding is a fact, which the rules judge. It is disclosed also where no rule minds it.
 
 use serde_json::Value;
+use tongguan_facts::Fact;
 use tongguan_vocabulary::evidence::{DAMAGE_FACT, FindingKind, FindingSource, summarise_findings};
 
 use super::blocker::{BlockerKind, BlockerOrigin, ExportBlocker};
@@ -12,12 +13,9 @@ use super::evidence::{CarFinding, GatheredEvidence};
 
 /// The facts that say what the repair records show.
 const RECORDED_DAMAGE: [(&str, FindingKind); 3] = [
-    ("maintenance.flood", FindingKind::Flood),
-    ("maintenance.fire", FindingKind::Fire),
-    (
-        "maintenance.structural_damage",
-        FindingKind::StructuralDamage,
-    ),
+    (Fact::FloodOnRecord.name(), FindingKind::Flood),
+    (Fact::FireOnRecord.name(), FindingKind::Fire),
+    (Fact::StructuralDamage.name(), FindingKind::StructuralDamage),
 ];
 /// The reason that a total loss in the repair records adds to a decision.
 const RECORDED_TOTAL_LOSS: &str = "MAINTENANCE-TOTAL-LOSS";

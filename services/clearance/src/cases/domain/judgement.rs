@@ -9,6 +9,7 @@ mod objection;
 mod tests;
 
 use time::Date;
+use tongguan_facts::Fact;
 use tongguan_vocabulary::Tenant;
 
 use super::case::{Case, VehicleSummary};
@@ -179,7 +180,7 @@ fn cited_trip(reason: &Reason) -> impl Iterator<Item = &String> {
         .rule
         .facts
         .iter()
-        .filter(|fact| fact.starts_with("trip.") && !fact.starts_with("trip.application_date"))
+        .filter(|fact| fact.starts_with("trip.") && !fact.starts_with(Fact::ApplicationDate.name()))
 }
 
 /// Objects if new evidence or new rules have moved the last day to ship of a certified car before `day`. The last day that the

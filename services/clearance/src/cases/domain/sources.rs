@@ -15,6 +15,7 @@ use tongguan_certificate::sources::{
     AdmittedBy, Attestation, DecidedBy, Party, RECORDS_NOT_LOOKED_UP,
 };
 pub use tongguan_certificate::sources::{Level, Sources};
+use tongguan_facts::Fact;
 
 use super::case::Case;
 use super::decision::{Decider, Decision, ENGINE, Reason};
@@ -25,27 +26,27 @@ pub use certificate::{ExportStep, certificate_sources};
 pub use headline::certificate_headline;
 
 /// The fact that tells the rules which facts are documented or attested.
-pub const DOCUMENTED_FACT: &str = "case.documented";
+pub const DOCUMENTED_FACT: &str = Fact::Documented.name();
 /// The fact that tells the rules which facts are attested.
-pub const ATTESTED_FACT: &str = "case.attested";
+pub const ATTESTED_FACT: &str = Fact::Attested.name();
 
 /// The words by which a rule asks for a level, each with its fact.
 const RULE_WORDS: [(&str, &str); 8] = [
-    ("first_registered", "vehicle.first_registered"),
-    ("manufactured", "vehicle.manufactured"),
-    ("use_nature", "vehicle.use_nature"),
-    ("steering", "vehicle.steering"),
-    ("odometer", "vehicle.odometer_km"),
-    ("battery_health", "vehicle.battery_soh_percent"),
-    ("police_status", "registry.status"),
-    ("ownership", "exporter.is_owner"),
+    ("first_registered", Fact::FirstRegistered.name()),
+    ("manufactured", Fact::Manufactured.name()),
+    ("use_nature", Fact::UseNature.name()),
+    ("steering", Fact::Steering.name()),
+    ("odometer", Fact::OdometerKm.name()),
+    ("battery_health", Fact::BatterySoh.name()),
+    ("police_status", Fact::StatusLetters.name()),
+    ("ownership", Fact::OwnerIsExporter.name()),
 ];
 
 /// Facts that the service computes from other facts. They have no source of their own.
 const COMPUTED_FACTS: [&str; 5] = [
     "documents",
-    "case.reconciled",
-    "case.schedule_complete",
+    Fact::Reconciled.name(),
+    Fact::ScheduleComplete.name(),
     DOCUMENTED_FACT,
     ATTESTED_FACT,
 ];

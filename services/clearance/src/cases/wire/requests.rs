@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use pbjson_types::value::Kind;
 use pbjson_types::{Struct, Value};
 use tongguan_api::clearance::v1 as pb;
+use tongguan_facts::Fact;
 use tongguan_rpc::{Invalid, Violations, wire};
 
 use super::documents;
@@ -166,8 +167,8 @@ pub(crate) fn decode_declared_facts(
             .any(|prefix| name.starts_with(prefix))
             || name == "documents";
         let is_exempt = matches!(
-            name.as_str(),
-            "registry.in_miit_announcement" | "registry.ccc_valid" | "registry.scrap_mileage_km"
+            Fact::from_name(name),
+            Some(Fact::InMiitAnnouncement | Fact::CccValid | Fact::ScrapMileageKm)
         );
         violations.check(
             !is_established || is_exempt,

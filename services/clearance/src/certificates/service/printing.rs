@@ -3,6 +3,7 @@
 use serde_json::Value;
 use tongguan_access::Caller;
 use tongguan_certificate::{Certificate, PrintDetails};
+use tongguan_facts::Fact;
 use tongguan_vocabulary::Tenant;
 use uuid::Uuid;
 
@@ -98,7 +99,7 @@ impl Certificates {
 
         let limit = case.as_ref().and_then(|case| case.certificate_limit);
         let decision = case.as_ref().and_then(|case| case.decision.as_ref());
-        let odometer = decision.and_then(|decision| decision.facts.get("vehicle.odometer_km"));
+        let odometer = decision.and_then(|decision| decision.facts.get(Fact::OdometerKm.name()));
         Ok(PrintDetails {
             odometer_km: odometer.and_then(Value::as_f64).map(|km| km as u64),
             last_day_set_by: limit.map(ExpiryLimit::printed_label).unwrap_or_default(),

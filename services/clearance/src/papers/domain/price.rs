@@ -3,6 +3,7 @@
 use std::fmt;
 
 use serde_json::Value;
+use tongguan_facts::Fact;
 use tongguan_papers::{Conflict, Values};
 
 use super::entered::{CURRENCY, EnteredValues, PRICE, is_same_value};
@@ -85,7 +86,7 @@ fn contract_currency(trade: &TradeData) -> Option<String> {
 }
 
 fn declared_currency(case: &Case) -> Option<String> {
-    let currency = case.declared.get("trip.currency")?.as_str()?.trim();
+    let currency = case.declared.get(Fact::Currency.name())?.as_str()?.trim();
     (!currency.is_empty()).then(|| currency.to_ascii_uppercase())
 }
 
@@ -97,7 +98,7 @@ fn price_under_contract(trade: &TradeData) -> Option<CarPrice> {
 }
 
 fn declared_price(case: &Case) -> Option<CarPrice> {
-    let amount = match case.declared.get("trip.price")? {
+    let amount = match case.declared.get(Fact::Price.name())? {
         Value::String(text) => text.clone(),
         number => number.as_f64().filter(|number| *number > 0.0)?.to_string(),
     };

@@ -1,5 +1,6 @@
 //! Collects the values that papers print about a car, from the record to which each belongs.
 
+use tongguan_facts::Fact;
 use tongguan_papers::{Car, Conflict, RuleCheck, Values};
 use tongguan_vocabulary::{Odometer, PartialDate, find_type_code, latin_name_of_make};
 
@@ -16,10 +17,10 @@ const GENERAL_TRADE: &str = "一般贸易";
 
 /// Each value that a case can declare as a fact, and the name of that fact.
 const DECLARED_VALUES: [(&str, &str); 4] = [
-    ("contract.incoterm", "trip.incoterm"),
-    ("car.battery_kwh", "vehicle.battery_kwh"),
-    ("car.payload_kg", "vehicle.payload_kg"),
-    ("car.origin_country", "vehicle.origin_country"),
+    ("contract.incoterm", Fact::Incoterm.name()),
+    ("car.battery_kwh", Fact::BatteryKwh.name()),
+    ("car.payload_kg", Fact::PayloadKg.name()),
+    ("car.origin_country", Fact::OriginCountry.name()),
 ];
 
 /// Each field of the registry that a sales title can suggest, with a value of the papers that rests on it.

@@ -6,6 +6,7 @@ mod preparation;
 mod progress;
 
 use time::Date;
+use tongguan_facts::Fact;
 use tongguan_vocabulary::{ApplicationPeriod, ExportLimits, PartialDate};
 
 use super::TradeData;
@@ -293,7 +294,7 @@ pub fn is_decision_current(stored: &Case, current: &Case, gathered: &GatheredEvi
 
     // A review changes the result of an inspection, but not its id.
     let passed_now = inspection.and_then(preparation::has_passed);
-    let passed_then = decision.facts.get("inspection.passed");
+    let passed_then = decision.facts.get(Fact::InspectionPassed.name());
     let has_same_inspection = inspection.map(|inspection| inspection.id.as_str())
         == stored.inspection_id_of_decision()
         && passed_now == passed_then.and_then(serde_json::Value::as_bool);

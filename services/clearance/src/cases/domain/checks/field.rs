@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 
 use serde_json::Value;
 use time::Date;
+use tongguan_facts::Fact;
 use tongguan_vocabulary::{Odometer, PartialDate, latest_licence_end_date};
 
 use crate::cases::domain::case::{Case, Trip};
@@ -22,20 +23,24 @@ pub(super) const fn field(name: &'static str, en: &'static str, zh: &'static str
 }
 
 // The trip.
-pub(super) const CONTRACT: CheckedField = field("trip.contract_date", "contract date", "合同日期");
+pub(super) const CONTRACT: CheckedField =
+    field(Fact::ContractDate.name(), "contract date", "合同日期");
 pub(super) const APPLICATION: CheckedField = field(
-    "trip.application_date",
+    Fact::ApplicationDate.name(),
     "licence application",
     "许可证申请日",
 );
 pub(super) const BILL_OF_LADING: CheckedField =
-    field("trip.bill_of_lading", "bill of lading", "提单日期");
-pub(super) const DEPARTURE: CheckedField = field("trip.departure", "departure", "启运日期");
-pub(super) const ARRIVAL: CheckedField = field("trip.arrival", "arrival", "到达日期");
-pub(super) const DECLARATION: CheckedField =
-    field("trip.declaration", "import declaration", "进口申报日期");
+    field(Fact::BillOfLading.name(), "bill of lading", "提单日期");
+pub(super) const DEPARTURE: CheckedField = field(Fact::Departure.name(), "departure", "启运日期");
+pub(super) const ARRIVAL: CheckedField = field(Fact::Arrival.name(), "arrival", "到达日期");
+pub(super) const DECLARATION: CheckedField = field(
+    Fact::Declaration.name(),
+    "import declaration",
+    "进口申报日期",
+);
 pub(super) const REGISTERED_ABROAD: CheckedField = field(
-    "trip.registration_at_destination",
+    Fact::RegistrationAtDestination.name(),
     "registration at the destination",
     "目的地登记日期",
 );
@@ -60,43 +65,42 @@ pub(super) const LONGEST_LICENCE: CheckedField = field(
 // The vehicle.
 pub(super) const SUBMITTED: CheckedField = field("case.submitted", "day of submission", "提交日期");
 pub(super) const MANUFACTURED: CheckedField =
-    field("vehicle.manufactured", "manufacture", "出厂日期");
+    field(Fact::Manufactured.name(), "manufacture", "出厂日期");
 pub(super) const FIRST_REGISTERED: CheckedField = field(
-    "vehicle.first_registered",
+    Fact::FirstRegistered.name(),
     "first registration",
     "初次登记日期",
 );
-pub(super) const MODEL_YEAR: CheckedField = field("vehicle.model_year", "model year", "车型年份");
+pub(super) const MODEL_YEAR: CheckedField = field(Fact::ModelYear.name(), "model year", "车型年份");
 pub(super) const TRANSFER: CheckedField = field(
-    "registry.transfer_pending_export",
+    Fact::TransferPendingExport.name(),
     "transfer pending export",
     "转让待出口日期",
 );
-pub(super) const CATEGORY: CheckedField = field("vehicle.category", "category", "车辆类别");
-pub(super) const POWERTRAIN: CheckedField = field("vehicle.powertrain", "powertrain", "动力类型");
-pub(super) const EMISSION_STAGE: CheckedField = field(
-    "vehicle.emission_standard.china",
-    "emission stage",
-    "排放阶段",
-);
-pub(super) const SEATS: CheckedField = field("vehicle.seats", "number of seats", "座位数");
+pub(super) const CATEGORY: CheckedField = field(Fact::Category.name(), "category", "车辆类别");
+pub(super) const POWERTRAIN: CheckedField =
+    field(Fact::Powertrain.name(), "powertrain", "动力类型");
+pub(super) const EMISSION_STAGE: CheckedField =
+    field(Fact::EmissionChina.name(), "emission stage", "排放阶段");
+pub(super) const SEATS: CheckedField = field(Fact::Seats.name(), "number of seats", "座位数");
 pub(super) const DISPLACEMENT: CheckedField =
-    field("vehicle.engine_cc", "displacement in cm³", "排量（毫升）");
+    field(Fact::EngineCc.name(), "displacement in cm³", "排量（毫升）");
 pub(super) const FUEL: CheckedField = field("registry.fuel", "fuel", "燃料种类");
-pub(super) const POWER: CheckedField = field("vehicle.power_kw", "power in kW", "功率（千瓦）");
+pub(super) const POWER: CheckedField = field(Fact::PowerKw.name(), "power in kW", "功率（千瓦）");
 pub(super) const GROSS_MASS: CheckedField = field(
-    "vehicle.gross_mass_kg",
+    Fact::GrossMassKg.name(),
     "gross mass in kg",
     "总质量（千克）",
 );
 pub(super) const CURB_MASS: CheckedField = field(
-    "vehicle.curb_mass_kg",
+    Fact::CurbMassKg.name(),
     "curb mass in kg",
     "整备质量（千克）",
 );
 
 // The inspection.
-pub(super) const INSPECTED: CheckedField = field("inspection.performed", "inspection", "检测日期");
+pub(super) const INSPECTED: CheckedField =
+    field(Fact::InspectionPerformed.name(), "inspection", "检测日期");
 pub(super) const REPORT_END: CheckedField = field(
     "inspection.valid_until",
     "last day of the inspection report",
@@ -108,7 +112,7 @@ pub(super) const ODOMETER: CheckedField = field(
     "检测时里程（公里）",
 );
 pub(super) const BATTERY_HEALTH: CheckedField = field(
-    "vehicle.battery_soh_percent",
+    Fact::BatterySoh.name(),
     "battery health in percent",
     "电池健康度（%）",
 );

@@ -1,16 +1,13 @@
 //! Checks for values that only the exporter vouches for, although other evidence says otherwise or a third party must.
 
 use time::Duration;
+use tongguan_facts::Fact;
 
 use super::field::{APPLICATION, CaseValues, CheckedField, EMISSION_STAGE, field};
 use super::{Explanation, FILING_APPROVAL};
 use crate::cases::domain::document::{Document, DocumentKind};
 
-const EURO_STAGE: CheckedField = field(
-    "vehicle.emission_standard.euro",
-    "Euro stage",
-    "欧盟排放阶段",
-);
+const EURO_STAGE: CheckedField = field(Fact::EmissionEuro.name(), "Euro stage", "欧盟排放阶段");
 
 /// A filing lasts one year. A renewal may be approved some weeks before the old filing ends.
 const MAX_FILING: Duration = Duration::days(366 + 90);

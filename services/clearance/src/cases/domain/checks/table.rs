@@ -2,6 +2,7 @@
 //!
 //! Values that are already refused on input are checked here only if older data can contain them.
 
+use tongguan_facts::Fact;
 use tongguan_vocabulary::evidence::Reading;
 
 use super::field::{
@@ -199,8 +200,8 @@ impl QuotedOdometerReading {
 /// Reports that maintenance records exist, but do not show whether the odometer is plausible. Trailers are skipped, because they
 /// have no odometer.
 fn find_missing_odometer_verdict(values: &CaseValues<'_>) -> Option<Explanation> {
-    const OUTCOME: CheckedField = field("maintenance.outcome", "", "");
-    const VERDICT: CheckedField = field("maintenance.odometer_verdict", "", "");
+    const OUTCOME: CheckedField = field(Fact::LookupOutcome.name(), "", "");
+    const VERDICT: CheckedField = field(Fact::OdometerVerdict.name(), "", "");
     let has_records = matches!(values.text_of(&OUTCOME)?, "found" | "found_partial");
     // A trailer has no powertrain, and so no odometer.
     let has_meter = values.text_of(&POWERTRAIN).is_some();

@@ -5,6 +5,7 @@
 use std::collections::BTreeMap;
 
 use serde_json::{Value, json};
+use tongguan_facts::Fact;
 use tongguan_vocabulary::PartialDate;
 
 use super::{CurrentSubmission, EarlierSubmission, FIRST_REGISTERED};
@@ -13,7 +14,7 @@ use crate::cases::domain::checks::FILING_APPROVAL;
 use crate::cases::domain::document::{Document, DocumentKind};
 use crate::cases::domain::evidence::{FactMap, GatheredEvidence};
 
-const PROHIBITED: &str = "registry.prohibited";
+const PROHIBITED: &str = Fact::Prohibitions.name();
 
 /// Prohibited situations that no ordinary event ends.
 const LASTING_SITUATIONS: [&str; 4] = [
@@ -26,10 +27,10 @@ const LASTING_SITUATIONS: [&str; 4] = [
 /// Facts from which the registry works out the end of a car's service life.
 const SERVICE_LIFE_INPUTS: [&str; 5] = [
     FIRST_REGISTERED,
-    "vehicle.manufactured",
-    "vehicle.use_nature",
-    "vehicle.category",
-    "vehicle.body",
+    Fact::Manufactured.name(),
+    Fact::UseNature.name(),
+    Fact::Category.name(),
+    Fact::Body.name(),
 ];
 
 /// What a fact is about. It is compared only with submissions that share this subject.
@@ -44,18 +45,20 @@ pub(super) enum FactSubject {
 /// Says whether a fact that the exporter states is about the car, the exporter or the sale, which determines the earlier
 /// submissions to compare it with. `None` for a fact whose changes are not tracked.
 pub(super) fn subject_of_tracked_fact(name: &str) -> Option<FactSubject> {
-    match name {
+    match Fact::from_name(name) {
         // These change in the ordinary course of an export.
-        "vehicle.odometer_km" | "importer.holds_documents" => None,
-        PROHIBITED | "registry.modified" | "registry.ccc_valid" => Some(FactSubject::Car),
-        "registry.transfer_pending_export"
-        | "registry.in_miit_announcement"
-        | "exporter.kind"
-        | "exporter.filed"
-        | "exporter.credit_state"
-        | "exporter.unrectified_violations"
-        | "exporter.appraisers" => Some(FactSubject::Exporter),
-        "trip.contract_date" => Some(FactSubject::Sale),
+        Some(Fact::OdometerKm | Fact::HoldsDocuments) => None,
+        Some(Fact::Prohibitions | Fact::Modified | Fact::CccValid) => Some(FactSubject::Car),
+        Some(
+            Fact::TransferPendingExport
+            | Fact::InMiitAnnouncement
+            | Fact::ExporterKind
+            | Fact::ExporterFiled
+            | Fact::CreditState
+            | Fact::UnrectifiedViolations
+            | Fact::Appraisers,
+        ) => Some(FactSubject::Exporter),
+        Some(Fact::ContractDate) => Some(FactSubject::Sale),
         _ if name.starts_with("vehicle.") || name.starts_with("registry.scrap_") => {
             Some(FactSubject::Car)
         }
@@ -120,19 +123,19 @@ fn is_backed_by_other_source(name: &str, current: CurrentSubmission<'_>) -> bool
     let compliance = case.compliance.as_ref();
     let inspection = current.gathered.inspection.as_ref();
 
-    match name {
-        "vehicle.battery_soh_percent" => {
+    match Fact::from_name(name) {
+        Some(Fact::BatterySoh) => {
             inspection.is_some_and(|inspection| inspection.battery_soh_percent.is_some())
         }
-        "exporter.credit_state" => compliance.is_some(),
-        "exporter.unrectified_violations" => {
+        Some(Fact::CreditState) => compliance.is_some(),
+        Some(Fact::UnrectifiedViolations) => {
             compliance.is_some_and(|compliance| compliance.unrectified_violations.is_some())
         }
-        "exporter.appraisers" => {
+        Some(Fact::Appraisers) => {
             compliance.is_some_and(|compliance| compliance.appraisers.is_some())
         }
         // The exporter's filing is renewed every year, so an officer's record or the approval document explains a new value.
-        "exporter.filed" => {
+        Some(Fact::ExporterFiled) => {
             compliance.is_some_and(|compliance| compliance.filing_valid_until.is_some())
                 || case
                     .current_documents()
@@ -287,11 +290,13 @@ fn is_attested_by_inspector(name: &str, current: CurrentSubmission<'_>) -> bool 
 
     let same_date = |seen: Option<PartialDate>, stated| seen.is_some() && seen == stated;
     let same_text = |seen: &str, stated: &str| !seen.is_empty() && seen == stated;
-    match name {
-        FIRST_REGISTERED => same_date(attested.first_registered, vehicle.first_registered),
-        "vehicle.manufactured" => same_date(attested.manufactured, vehicle.manufactured),
-        "vehicle.use_nature" => same_text(&attested.use_nature, &vehicle.use_nature),
-        "vehicle.steering" => same_text(&attested.steering, &vehicle.steering),
+    match Fact::from_name(name) {
+        Some(Fact::FirstRegistered) => {
+            same_date(attested.first_registered, vehicle.first_registered)
+        }
+        Some(Fact::Manufactured) => same_date(attested.manufactured, vehicle.manufactured),
+        Some(Fact::UseNature) => same_text(&attested.use_nature, &vehicle.use_nature),
+        Some(Fact::Steering) => same_text(&attested.steering, &vehicle.steering),
         _ => false,
     }
 }
@@ -301,10 +306,10 @@ pub(super) fn find_last_editor_in_registry(
     name: &str,
     gathered: &GatheredEvidence,
 ) -> Option<String> {
-    let field = match name {
-        "vehicle.stolen" => "status_letters",
-        "vehicle.emission_standard.china" => "emission_stage",
-        "registry.transfer_pending_export" => "transfer",
+    let field = match Fact::from_name(name) {
+        Some(Fact::Stolen) => "status_letters",
+        Some(Fact::EmissionChina) => "emission_stage",
+        Some(Fact::TransferPendingExport) => "transfer",
         _ => name.split_once('.')?.1,
     };
     let latest = gathered.vehicle.as_ref()?.corrections_of(field).last()?;

@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use time::{Date, Duration};
+use tongguan_facts::Fact;
 use tongguan_vocabulary::{CN_EXPORT, PartialDate};
 
 use super::{
@@ -224,11 +225,11 @@ impl DecisionBuilder {
         facts: &FactMap,
     ) -> Date {
         let date_of_fact = |name: &str| facts.get(name)?.as_str()?.parse::<PartialDate>().ok();
-        if event.is_empty() || event == "trip.departure" {
+        if event.is_empty() || event == Fact::Departure.name() {
             return event_deadline;
         }
 
-        let transit_time = match (date_of_fact("trip.departure"), date_of_fact(event)) {
+        let transit_time = match (date_of_fact(Fact::Departure.name()), date_of_fact(event)) {
             (Some(departure), Some(event_day)) => {
                 Some((event_day.last() - departure.first()).max(Duration::ZERO))
             }

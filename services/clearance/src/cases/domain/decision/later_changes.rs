@@ -1,5 +1,6 @@
 //! Late changes of evidence that invalidate a decision automatically.
 
+use tongguan_facts::Fact;
 use tongguan_vocabulary::evidence::prohibition_name_by_number;
 
 use super::{Decision, DecisionOutcome, EvidenceReference};
@@ -61,7 +62,7 @@ pub(in crate::cases::domain) fn find_change_after_decision(
     // Two people may have decided despite a known situation, so only new situations count.
     let known_situations = decision
         .facts
-        .get("registry.prohibited")
+        .get(Fact::Prohibitions.name())
         .and_then(|situations| situations.get("has").unwrap_or(situations).as_array())
         .cloned()
         .unwrap_or_default();
@@ -123,7 +124,7 @@ fn find_inspection_change(
     };
 
     // A request to confirm values matters only if the report counted as passed. Otherwise an officer accepted it despite them.
-    let had_passed = decision.facts.get("inspection.passed") == Some(&true.into());
+    let had_passed = decision.facts.get(Fact::InspectionPassed.name()) == Some(&true.into());
     if had_passed && current.awaits_confirmation_of(&decided_on.id) {
         return Some(format!(
             "the body is asked to confirm values that inspection report {} may not state",

@@ -3,6 +3,7 @@
 use serde::Deserialize;
 use serde_json::Value;
 use time::{Date, OffsetDateTime};
+use tongguan_facts::Fact;
 use uuid::Uuid;
 
 use super::{Decider, Decision, DecisionOutcome, EvidenceReference, RulePackReference};
@@ -53,9 +54,9 @@ struct FactsForReevaluation {
 impl From<StoredDecision> for DecisionSummary {
     fn from(row: StoredDecision) -> Self {
         let facts = [
-            ("trip.application_date", row.facts.applied),
-            ("registry.prohibited", row.facts.prohibited),
-            ("inspection.passed", row.facts.passed),
+            (Fact::ApplicationDate.name(), row.facts.applied),
+            (Fact::Prohibitions.name(), row.facts.prohibited),
+            (Fact::InspectionPassed.name(), row.facts.passed),
         ];
         let to_fact = |(name, value): (&str, Option<Value>)| Some((name.to_owned(), value?));
 

@@ -1,9 +1,11 @@
 //! A decision about another exporter's car, as the exporter that submitted the case may read it.
 
+use tongguan_facts::Fact;
+
 use super::Decision;
 use crate::cases::domain::reason::{BilingualSentence, ReasonSeverity};
 
-const IS_OWNER: &str = "exporter.is_owner";
+const IS_OWNER: &str = Fact::OwnerIsExporter.name();
 
 impl Decision {
     /// Removes everything that was read about the car, and says why.

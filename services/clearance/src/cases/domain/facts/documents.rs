@@ -1,9 +1,10 @@
 //! Derives facts from the documents of a case.
 
 use serde_json::{Value, json};
+use tongguan_facts::Fact;
+use tongguan_vocabulary::evidence::FactCollector;
 use tongguan_vocabulary::{PartialDate, day_in_china};
 
-use super::FactsBuilder;
 use crate::cases::domain::case::Case;
 use crate::cases::domain::document::{Document, DocumentKind};
 use crate::cases::domain::evidence::VehicleEvidence;
@@ -12,7 +13,7 @@ use crate::cases::domain::text::is_foreign_language;
 
 /// Adds the list of acceptable documents, and the facts that follow from them, such as whether they agree with the registry.
 pub(super) fn add_document_facts(
-    facts: &mut FactsBuilder,
+    facts: &mut FactCollector,
     case: &Case,
     vehicle: Option<&VehicleEvidence>,
     reconciliation: &Reconciliation,
@@ -39,15 +40,17 @@ pub(super) fn add_document_facts(
     {
         descriptions.push(json!({ "code": "foreign-contract" }));
     }
-    facts.set("documents", descriptions);
+    facts
+        .0
+        .insert("documents".to_owned(), (descriptions).into());
 
-    facts.set("case.reconciled", reconciliation.all_fields_agree());
+    facts.set(Fact::Reconciled, reconciliation.all_fields_agree());
     let is_exact = |date: Option<PartialDate>| date.is_some_and(|date| date.exact().is_some());
     if let Some(vehicle) = vehicle {
         let transfer = vehicle.transfer.as_ref().and_then(|transfer| transfer.date);
         let has_names = !vehicle.brand.is_empty() && !vehicle.model.is_empty();
         facts.set(
-            "case.schedule_complete",
+            Fact::ScheduleComplete,
             has_names && is_exact(vehicle.first_registered) && is_exact(transfer),
         );
     }
@@ -59,15 +62,15 @@ pub(super) fn add_document_facts(
     };
     // A missing certificate is unknown, not "incomplete", which would prohibit the export.
     facts.set_optional(
-        "registry.certificates_complete",
+        Fact::CertificatesComplete,
         has_acceptable(DocumentKind::RegistrationCertificate).then_some(true),
     );
     facts.set(
-        "inspection.body_declared",
+        Fact::BodyDeclared,
         has_acceptable(DocumentKind::InspectionBodyDeclaration),
     );
     facts.set(
-        "registry.modification_proved",
+        Fact::ModificationProved,
         has_acceptable(DocumentKind::ModificationProof),
     );
 
@@ -79,7 +82,7 @@ pub(super) fn add_document_facts(
 /// Adds two facts about the manufacturer's after-sales letter, derived from its faults: whether it covers this car, and whether
 /// the manufacturer issued it.
 fn add_after_sales_letter_facts(
-    facts: &mut FactsBuilder,
+    facts: &mut FactCollector,
     letter: &Document,
     reconciliation: &Reconciliation,
 ) {
@@ -90,7 +93,7 @@ fn add_after_sales_letter_facts(
             .any(|fault| fault.document == Some(letter.id) && codes.contains(&fault.fault.as_str()))
     };
     facts.set(
-        "case.letter_names_vin",
+        Fact::LetterNamesVin,
         has_none_of(&[
             "VIN_NOT_LISTED",
             "DESTINATION_MISSING",
@@ -113,7 +116,7 @@ fn add_after_sales_letter_facts(
     let was_issuer_compared = has_none_of(&["ISSUER_NOT_COMPARED"]);
     let by_manufacturer = has_none_of(&issuer_faults);
     facts.set_optional(
-        "case.letter_by_manufacturer",
+        Fact::LetterByManufacturer,
         (was_issuer_compared || !by_manufacturer).then_some(by_manufacturer),
     );
 }

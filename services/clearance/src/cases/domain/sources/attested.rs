@@ -1,6 +1,7 @@
 //! The facts that a party other than the exporter stated or compared.
 
 use tongguan_certificate::sources::{AdmittedBy, Attestation, Party};
+use tongguan_facts::Fact;
 use tongguan_vocabulary::evidence::{self, Author, IssuingBody, normalise_identifier};
 
 use super::build_attestation;
@@ -14,36 +15,36 @@ use crate::cases::domain::reconcile::Reconciliation;
 pub(super) const REGISTRY_FIELDS: [(&str, &[&str]); 20] = [
     (
         "first_registered",
-        &["vehicle.first_registered", "vehicle.ever_registered"],
+        &[Fact::FirstRegistered.name(), Fact::EverRegistered.name()],
     ),
-    ("manufactured", &["vehicle.manufactured"]),
+    ("manufactured", &[Fact::Manufactured.name()]),
     (
         "model_year",
-        &["vehicle.model_year", "vehicle.title_model_year"],
+        &[Fact::ModelYear.name(), Fact::TitleModelYear.name()],
     ),
-    ("use_nature", &["vehicle.use_nature"]),
-    ("steering", &["vehicle.steering"]),
-    ("category", &["vehicle.category"]),
-    ("brand", &["vehicle.make"]),
-    ("model", &["vehicle.model"]),
-    ("colour", &["vehicle.colour"]),
-    ("seats", &["vehicle.seats"]),
-    ("axle_count", &["vehicle.axles"]),
-    ("gross_mass_kg", &["vehicle.gross_mass_kg"]),
-    ("curb_mass_kg", &["vehicle.curb_mass_kg"]),
-    ("engine_cc", &["vehicle.engine_cc"]),
-    ("power_kw", &["vehicle.power_kw"]),
-    ("powertrain", &["vehicle.powertrain"]),
-    ("fuel", &["vehicle.fuel"]),
+    ("use_nature", &[Fact::UseNature.name()]),
+    ("steering", &[Fact::Steering.name()]),
+    ("category", &[Fact::Category.name()]),
+    ("brand", &[Fact::Make.name()]),
+    ("model", &[Fact::Model.name()]),
+    ("colour", &[Fact::Colour.name()]),
+    ("seats", &[Fact::Seats.name()]),
+    ("axle_count", &[Fact::Axles.name()]),
+    ("gross_mass_kg", &[Fact::GrossMassKg.name()]),
+    ("curb_mass_kg", &[Fact::CurbMassKg.name()]),
+    ("engine_cc", &[Fact::EngineCc.name()]),
+    ("power_kw", &[Fact::PowerKw.name()]),
+    ("powertrain", &[Fact::Powertrain.name()]),
+    ("fuel", &[Fact::Fuel.name()]),
     (
         "emission_stage",
-        &[
-            "vehicle.emission_standard.china",
-            "vehicle.emission_standard.euro",
-        ],
+        &[Fact::EmissionChina.name(), Fact::EmissionEuro.name()],
     ),
-    ("status_letters", &["registry.status", "vehicle.stolen"]),
-    ("transfer", &["registry.transfer_pending_export"]),
+    (
+        "status_letters",
+        &[Fact::StatusLetters.name(), Fact::Stolen.name()],
+    ),
+    ("transfer", &[Fact::TransferPendingExport.name()]),
 ];
 
 /// Fields of a reconciliation, each with the registry's field that the documents are compared with.
@@ -124,7 +125,7 @@ pub(super) fn independently_confirmed_fields(
 /// Attributes the `maintenance.` facts to the register of repair records. `None` unless that register was read; its answer that
 /// the car has no records counts too.
 pub(super) fn attested_by_repair_records(facts: &FactMap, simulated: bool) -> Option<Attestation> {
-    let outcome = facts.get("maintenance.outcome")?.as_str()?;
+    let outcome = facts.get(Fact::LookupOutcome.name())?.as_str()?;
     if !matches!(outcome, "found" | "found_partial" | "no_record") {
         return None;
     }
@@ -186,7 +187,7 @@ fn registry_facts_written_by(
         .collect();
 
     if vehicle.transfer.is_some() && vehicle.author_of("transfer") == author {
-        names.push("exporter.is_owner".to_owned());
+        names.push(Fact::OwnerIsExporter.name().to_owned());
     }
     names
 }
@@ -205,15 +206,15 @@ fn attested_compliance_facts(case: &Case) -> Vec<String> {
         return Vec::new();
     };
 
-    let mut fact_names = vec!["exporter.credit_state".to_owned()];
+    let mut fact_names = vec![Fact::CreditState.name().to_owned()];
     if compliance.unrectified_violations.is_some() {
-        fact_names.push("exporter.unrectified_violations".to_owned());
+        fact_names.push(Fact::UnrectifiedViolations.name().to_owned());
     }
     if compliance.appraisers.is_some() {
-        fact_names.push("exporter.appraisers".to_owned());
+        fact_names.push(Fact::Appraisers.name().to_owned());
     }
     if compliance.filing_valid_until.is_some() {
-        fact_names.push("exporter.filing_expires".to_owned());
+        fact_names.push(Fact::FilingExpires.name().to_owned());
     }
     fact_names
 }
@@ -246,18 +247,18 @@ fn attested_by_inspection_body(
         .into_iter()
         .filter(|(name, value)| facts.get(name) == Some(value))
         .map(|(name, _)| name)
-        .filter(|name| name != "inspection.body_accredited" || admitted_by == AdmittedBy::Authority)
+        .filter(|name| name != Fact::BodyAccredited.name() || admitted_by == AdmittedBy::Authority)
         .collect();
 
     // Damage that the inspector found is not the exporter's word, whatever the exporter declared besides.
     if !inspection.damage.is_empty() {
-        fact_names.push("vehicle.damage".to_owned());
+        fact_names.push(Fact::Damage.name().to_owned());
     }
 
     if let Some(vehicle) = &gathered.vehicle {
         let confirmed_fields = fields_confirmed_by_inspector(vehicle, inspection);
         if confirmed_fields.contains(&"engine_number") {
-            fact_names.push("registry.certificate_matches".to_owned());
+            fact_names.push(Fact::CertificateMatches.name().to_owned());
         }
         for (field, field_facts) in REGISTRY_FIELDS {
             if confirmed_fields.contains(&field) {

@@ -4,6 +4,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use tongguan_certificate::Record;
 use tongguan_certificate::sources::{Recorder, Sources};
+use tongguan_facts::Fact;
 
 use crate::cases::domain::case::Case;
 use crate::cases::domain::evidence::FactMap;
@@ -97,12 +98,12 @@ pub(super) fn facts_changed_since_decision(facts: &FactMap, record: &Record) -> 
 
     [
         (
-            "vehicle.first_registered",
+            Fact::FirstRegistered.name(),
             Value::from(car.first_registration.to_string()),
         ),
-        ("vehicle.model_year", Value::from(car.model_year)),
-        ("vehicle.model", Value::from(car.model.as_str())),
-        ("vehicle.colour", Value::from(colour)),
+        (Fact::ModelYear.name(), Value::from(car.model_year)),
+        (Fact::Model.name(), Value::from(car.model.as_str())),
+        (Fact::Colour.name(), Value::from(colour)),
     ]
     .into_iter()
     .filter(|(name, signed)| facts.get(*name).is_some_and(|decided| decided != signed))

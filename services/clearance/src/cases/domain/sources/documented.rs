@@ -2,6 +2,7 @@
 //!
 //! A file cannot show a value that was changed after its upload.
 
+use tongguan_facts::Fact;
 use tongguan_vocabulary::evidence::vehicle_facts;
 
 use super::attested::REGISTRY_FIELDS;
@@ -12,20 +13,20 @@ use crate::cases::domain::reconcile::{Reconciliation, Severity};
 
 /// The facts of the registry that are printed on a registration certificate (机动车登记证书).
 const ON_REGISTRATION_CERTIFICATE: [&str; 14] = [
-    "registry.transfer_pending_export",
-    "vehicle.colour",
-    "vehicle.engine_cc",
-    "vehicle.engine_number_present",
-    "vehicle.ever_registered",
-    "vehicle.first_registered",
-    "vehicle.fuel",
-    "vehicle.gross_mass_kg",
-    "vehicle.make",
-    "vehicle.manufactured",
-    "vehicle.model",
-    "vehicle.power_kw",
-    "vehicle.seats",
-    "vehicle.use_nature",
+    Fact::TransferPendingExport.name(),
+    Fact::Colour.name(),
+    Fact::EngineCc.name(),
+    Fact::EngineNumberPresent.name(),
+    Fact::EverRegistered.name(),
+    Fact::FirstRegistered.name(),
+    Fact::Fuel.name(),
+    Fact::GrossMassKg.name(),
+    Fact::Make.name(),
+    Fact::Manufactured.name(),
+    Fact::Model.name(),
+    Fact::PowerKw.name(),
+    Fact::Seats.name(),
+    Fact::UseNature.name(),
 ];
 
 /// The names of the facts that the case's uploaded files show. Only the newest document of each kind counts, and only if nothing
@@ -67,9 +68,9 @@ pub(super) fn documented_facts(
 
 /// True if the registry's value behind a fact was changed at this time, in microseconds since 1970, or later.
 fn is_changed_since(vehicle: &VehicleEvidence, fact: &str, time: i64) -> bool {
-    let field = match fact {
-        "exporter.is_owner" => Some("transfer"),
-        "vehicle.engine_number_present" => Some("engine_number"),
+    let field = match Fact::from_name(fact) {
+        Some(Fact::OwnerIsExporter) => Some("transfer"),
+        Some(Fact::EngineNumberPresent) => Some("engine_number"),
         _ => REGISTRY_FIELDS
             .into_iter()
             .find(|(_, facts)| facts.contains(&fact))
@@ -116,18 +117,24 @@ fn facts_shown_by_document(
             ON_REGISTRATION_CERTIFICATE
                 .into_iter()
                 .filter(|name| registered.contains_key(*name))
-                .chain(["exporter.is_owner", "registry.certificates_complete"])
+                .chain([
+                    Fact::OwnerIsExporter.name(),
+                    Fact::CertificatesComplete.name(),
+                ])
                 .collect()
         }
-        DocumentKind::Contract => vec!["trip.contract_after_sales"],
-        DocumentKind::InspectionReport => vec!["inspection.sealed"],
-        DocumentKind::InspectionBodyDeclaration => vec!["inspection.body_declared"],
-        DocumentKind::ModificationProof => vec!["registry.modification_proved"],
+        DocumentKind::Contract => vec![Fact::ContractAfterSales.name()],
+        DocumentKind::InspectionReport => vec![Fact::ReportSealed.name()],
+        DocumentKind::InspectionBodyDeclaration => vec![Fact::BodyDeclared.name()],
+        DocumentKind::ModificationProof => vec![Fact::ModificationProved.name()],
         DocumentKind::AfterSalesConfirmation => {
-            vec!["case.letter_by_manufacturer", "case.letter_names_vin"]
+            vec![
+                Fact::LetterByManufacturer.name(),
+                Fact::LetterNamesVin.name(),
+            ]
         }
         DocumentKind::Other if document.code == MAINTENANCE_PRINTOUT => {
-            vec!["maintenance.outcome", "maintenance.odometer_verdict"]
+            vec![Fact::LookupOutcome.name(), Fact::OdometerVerdict.name()]
         }
         DocumentKind::DestinationStandardDeclaration
         | DocumentKind::Mandate

@@ -1,6 +1,7 @@
 //! The tasks up to the decision: vehicle, police status, transfer, inspection, facts and documents.
 
 use time::Duration;
+use tongguan_facts::Fact;
 use tongguan_vocabulary::PartialDate;
 
 use super::{
@@ -32,19 +33,19 @@ const KINDS: [TaskKind; 6] = [
 const DERIVED_FACTS: [&str; 9] = [
     "case.",
     "documents",
-    "exporter.filed",
+    Fact::ExporterFiled.name(),
     "exporter.is_",
     "inspection.",
     "maintenance.",
     "registry.",
-    "trip.contract_after_sales",
-    "vehicle.stolen",
+    Fact::ContractAfterSales.name(),
+    Fact::Stolen.name(),
 ];
 /// Facts of the registry that the exporter may declare.
 const DECLARABLE_REGISTRY_FACTS: [&str; 2] =
-    ["registry.ccc_valid", "registry.in_miit_announcement"];
+    [Fact::CccValid.name(), Fact::InMiitAnnouncement.name()];
 /// Facts that an inspection brings.
-const INSPECTED_FACTS: [&str; 2] = ["vehicle.battery_soh_percent", "vehicle.odometer_km"];
+const INSPECTED_FACTS: [&str; 2] = [Fact::BatterySoh.name(), Fact::OdometerKm.name()];
 
 /// Reasons that go away when the exporter attaches the right file.
 const WRONG_FILE_REASONS: [&str; 2] = ["HOLD-SHARED-FILE-IN-TENANT", "CHECK-ONE-FILE-FOR-MANY"];
@@ -115,9 +116,9 @@ fn vehicle_task(vehicle: &VehicleEvidence, assessment: &Assessment) -> Task {
     let first_registered = vehicle.first_registered.and_then(PartialDate::exact);
 
     let requirements: Vec<MissingItem> = [
-        ("vehicle.make", vehicle.brand.is_empty()),
-        ("vehicle.model", vehicle.model.is_empty()),
-        ("vehicle.first_registered", first_registered.is_none()),
+        (Fact::Make.name(), vehicle.brand.is_empty()),
+        (Fact::Model.name(), vehicle.model.is_empty()),
+        (Fact::FirstRegistered.name(), first_registered.is_none()),
         (
             "vehicle.manufacturer",
             needs_confirmation && vehicle.manufacturer.is_empty(),
@@ -140,7 +141,8 @@ fn police_status_task(vehicle: &VehicleEvidence, assessment: &Assessment) -> Tas
 
     let is_normal = vehicle.status_letters.iter().all(|letter| letter == "A");
     let bans = find_reasons(assessment, |reason| {
-        reason.severity == ReasonSeverity::Refuses && reason_cites_fact(reason, "registry.status")
+        reason.severity == ReasonSeverity::Refuses
+            && reason_cites_fact(reason, Fact::StatusLetters.name())
     });
     if is_normal || bans.is_empty() {
         Task::done(KIND)
@@ -160,7 +162,7 @@ fn transfer_task(vehicle: &VehicleEvidence) -> Task {
 /// Whether an inspection passed; `None` while a person must check it.
 pub(super) fn has_passed(inspection: &InspectionEvidence) -> Option<bool> {
     let facts = tongguan_vocabulary::evidence::inspection_facts(inspection);
-    facts.get("inspection.passed")?.as_bool()
+    facts.get(Fact::InspectionPassed.name())?.as_bool()
 }
 
 /// The task to get a valid, passed inspection. It waits while the inspection body or a reviewer must act, and is blocked by a
@@ -191,7 +193,7 @@ fn inspection_task(situation: TaskListInput<'_>, assessment: &Assessment) -> Tas
         Some(false) => {
             let bans = find_reasons(assessment, |reason| {
                 reason.severity == ReasonSeverity::Refuses
-                    && reason_cites_fact(reason, "inspection.passed")
+                    && reason_cites_fact(reason, Fact::InspectionPassed.name())
             });
             Task::blocked(KIND, TaskAction::RequestInspection, bans)
         }
