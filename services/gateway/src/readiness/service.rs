@@ -14,6 +14,7 @@ use time::OffsetDateTime;
 use tongguan_answer::{
     force_permitted_until, unavailable_answer, vin_model_year, withhold_unless_refused,
 };
+use tongguan_facts::Fact;
 use tongguan_rpc::PeerError;
 use tongguan_vocabulary::{ClockAndIds, ClockOffset, Tenant, Vin, day_in_china, evidence};
 
@@ -231,7 +232,7 @@ impl ReadinessService {
             Some(MagicVinEffect::PermittedForDays(days)) => {
                 let last_day = ShippingDeadline {
                     day: (self.today_in_china() + time::Duration::days(days)).into(),
-                    event: "trip.arrival".to_owned(),
+                    event: Fact::Arrival.name().to_owned(),
                 };
 
                 let answer = std::mem::take(&mut readiness.answer);
@@ -339,8 +340,12 @@ impl ReadinessService {
         let today = self.clock_and_ids.clock.today_in_china().to_string();
         let scope = "the suite is about export from China";
         for (name, value, reason) in [
-            ("trip.application_date", today.as_str(), "today in China"),
-            ("trip.dispatch_country", "CN", scope),
+            (
+                Fact::ApplicationDate.name(),
+                today.as_str(),
+                "today in China",
+            ),
+            (Fact::DispatchCountry.name(), "CN", scope),
         ] {
             if !collected.facts.contains_key(name) {
                 collected.facts.insert(name.to_owned(), value.into());
@@ -484,7 +489,7 @@ fn model_year_from_vin(vin: Option<Vin>, facts: &Facts, now: OffsetDateTime) -> 
 
     let find_model_year = || {
         // The year alone may be a number.
-        let first_registered = fact_value_to_text(facts.get("vehicle.first_registered")?);
+        let first_registered = fact_value_to_text(facts.get(Fact::FirstRegistered.name())?);
         let registration_year: i32 = first_registered.get(..YEAR_DIGITS)?.parse().ok()?;
         let year = vin_model_year(&vin?, Some(registration_year), day_in_china(now))?;
         u32::try_from(year).ok()

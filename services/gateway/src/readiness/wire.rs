@@ -11,6 +11,7 @@ use serde_json::{Map, Value};
 use tongguan_api::destinations::v1 as destinations;
 use tongguan_api::gateway::v1 as pb;
 use tongguan_api::gateway::v1::source_state;
+use tongguan_facts::Fact;
 use tongguan_language::Language;
 use tongguan_rpc::{Invalid, Violations, convert_enum, wire};
 
@@ -152,7 +153,7 @@ fn parse_listing(violations: &mut Violations, field_prefix: &str, listing: pb::L
 
     let mut facts = parse_facts(violations, &field("facts"), listing.facts);
     if is_placeholder {
-        facts.insert("vehicle.vin_placeholder".to_owned(), true.into());
+        facts.insert(Fact::VinPlaceholder.name().to_owned(), true.into());
     }
 
     Listing {

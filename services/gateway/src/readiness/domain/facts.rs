@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use serde_json::Value;
+use tongguan_facts::Fact;
 use tongguan_vocabulary::evidence::{self, GatheredEvidence};
 use tongguan_vocabulary::{Vin, latin_name_of_make};
 
@@ -88,14 +89,14 @@ pub(crate) fn merge_evidence_into_facts(
     facts.extend(evidence::facts_from_evidence(vin, gathered));
 
     // Damage is merged from several sources, so it is compared only after the merge.
-    let listed = facts.get("vehicle.damage").cloned();
+    let listed = facts.get(Fact::Damage.name()).cloned();
     evidence::merge_declared_facts(facts, &Facts::new(), gathered);
-    if let Some((listed, recorded)) = listed.zip(facts.get("vehicle.damage"))
+    if let Some((listed, recorded)) = listed.zip(facts.get(Fact::Damage.name()))
         && listed != *recorded
     {
         let inspected = gathered.inspection.as_ref();
         contradictions.push(FactContradiction {
-            fact: "vehicle.damage".to_owned(),
+            fact: Fact::Damage.name().to_owned(),
             listed: fact_value_to_text(&listed),
             known: fact_value_to_text(recorded),
             source: match inspected {
@@ -150,7 +151,7 @@ fn fact_values_agree(fact_name: &str, listed: &Value, recorded: &Value) -> bool 
             .strip_prefix(&year.to_string())
             .is_some_and(|rest| rest.is_empty() || rest.starts_with('-')),
         // A listing may name the make in Chinese; the registry has its Latin name.
-        (Value::String(listed), Value::String(recorded)) if fact_name == "vehicle.make" => {
+        (Value::String(listed), Value::String(recorded)) if fact_name == Fact::Make.name() => {
             latin_name_of_make(listed).is_some_and(|listed| listed.eq_ignore_ascii_case(recorded))
         }
         (Value::String(listed), Value::String(recorded)) => {

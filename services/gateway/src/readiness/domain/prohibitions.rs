@@ -3,21 +3,22 @@
 //! A register can be out of date, and nobody gains by calling their own car stolen.
 
 use serde_json::Value;
+use tongguan_facts::Fact;
 
 use super::Facts;
 
 /// Facts that bar a car if they are true.
 const PROHIBITING_FLAGS: [&str; 6] = [
-    "vehicle.stolen",
-    "registry.encumbered",
-    "registry.customs_supervision",
-    "registry.deregistered",
-    "maintenance.flood",
-    "maintenance.fire",
+    Fact::Stolen.name(),
+    Fact::Encumbered.name(),
+    Fact::CustomsSupervision.name(),
+    Fact::Deregistered.name(),
+    Fact::FloodOnRecord.name(),
+    Fact::FireOnRecord.name(),
 ];
 
 /// Sets whose words can bar a car. The listed damage is never replaced, so it is not among them.
-const PROHIBITING_SETS: [&str; 2] = ["registry.status", "registry.prohibited"];
+const PROHIBITING_SETS: [&str; 2] = [Fact::StatusLetters.name(), Fact::Prohibitions.name()];
 
 /// The police status letter of a car without any entry.
 const NORMAL_STATUS: &str = "A";

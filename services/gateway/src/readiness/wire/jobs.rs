@@ -16,6 +16,7 @@ use tongguan_answer::{
 use tongguan_api::common::v1::CostSheet;
 use tongguan_api::common::v1::Operation;
 use tongguan_api::gateway::v1 as pb;
+use tongguan_facts::Fact;
 use tongguan_language::Language;
 use tongguan_rpc::{Invalid, Violations, wire};
 use uuid::Uuid;
@@ -384,7 +385,7 @@ fn minimise_market_answer(market: &mut MarketAnswer) {
     if market.outlook() == Outlook::Routine {
         market.set_outlook(Outlook::Unspecified);
     }
-    if market.until_event == "trip.arrival" {
+    if market.until_event == Fact::Arrival.name() {
         market.until_event.clear();
     }
 
