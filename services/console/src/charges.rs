@@ -6,6 +6,7 @@ use tongguan_api::destinations::v1::{
     ChargeEstimate, ChargeLine, EstimateChargesRequest, EstimateChargesResponse, Source,
 };
 use tongguan_api::registry::v1::VehicleDetails;
+use tongguan_rules::Fact;
 
 use crate::answers::CarAnswerExt as _;
 use crate::api::{GatewayClient, to_struct};
@@ -97,7 +98,7 @@ pub(crate) fn merge_registry_facts(
 
     // A VIN's year code repeats every 30 years. The latest candidate counts that is at most one year after the first
     // registration.
-    let first_registered = value_to_text(facts.get("vehicle.first_registered"));
+    let first_registered = value_to_text(facts.get(Fact::FirstRegistered.name()));
     let model_year = first_registered
         .get(..4)
         .and_then(|year| year.parse::<u32>().ok())
@@ -108,7 +109,7 @@ pub(crate) fn merge_registry_facts(
                 .max()
         });
     if let Some(year) = model_year {
-        facts.entry("vehicle.model_year").or_insert(json!(year));
+        facts.entry(Fact::ModelYear.name()).or_insert(json!(year));
     }
     facts
 }
@@ -140,24 +141,27 @@ fn registry_facts(details: &VehicleDetails) -> [(&'static str, Value); 11] {
     };
 
     [
-        ("vehicle.category", json!(category)),
-        ("vehicle.body", json!(body)),
-        ("vehicle.gross_mass_kg", json!(details.gross_mass_kg)),
-        ("vehicle.powertrain", json!(has_drive.then_some(kind.drive))),
-        ("vehicle.fuel", json!(fuel)),
-        ("vehicle.steering", json!(steering)),
-        ("vehicle.engine_cc", json!(details.engine_cc)),
-        ("vehicle.power_kw", json!(details.power_kw)),
+        (Fact::Category.name(), json!(category)),
+        (Fact::Body.name(), json!(body)),
+        (Fact::GrossMassKg.name(), json!(details.gross_mass_kg)),
         (
-            "vehicle.model_year",
+            Fact::Powertrain.name(),
+            json!(has_drive.then_some(kind.drive)),
+        ),
+        (Fact::Fuel.name(), json!(fuel)),
+        (Fact::Steering.name(), json!(steering)),
+        (Fact::EngineCc.name(), json!(details.engine_cc)),
+        (Fact::PowerKw.name(), json!(details.power_kw)),
+        (
+            Fact::ModelYear.name(),
             json!((details.model_year > 0).then_some(details.model_year)),
         ),
         (
-            "vehicle.manufactured",
+            Fact::Manufactured.name(),
             json!(details.manufactured.as_ref().map(format_api_date)),
         ),
         (
-            "vehicle.first_registered",
+            Fact::FirstRegistered.name(),
             json!(details.first_registered.as_ref().map(format_api_date)),
         ),
     ]

@@ -2,6 +2,7 @@
 
 use serde_json::{Map, Value, json};
 use tongguan_api::common::v1::{Answer, CarAnswer};
+use tongguan_rules::Fact;
 
 use crate::browser_request::BrowserRequest;
 use crate::locale::Locale;
@@ -23,25 +24,25 @@ enum Input {
 
 /// Form field, fact of the API, and input type.
 const FACTS: [(&str, &str, Input); 19] = [
-    ("first", "vehicle.first_registered", Input::Month),
-    ("made", "vehicle.manufactured", Input::Month),
-    ("year", "vehicle.model_year", Input::Number),
-    ("category", "vehicle.category", Input::Choice),
-    ("power", "vehicle.powertrain", Input::Choice),
-    ("fuel", "vehicle.fuel", Input::Choice),
-    ("euro", "vehicle.emission_standard.euro", Input::Choice),
-    ("km", "vehicle.odometer_km", Input::Number),
-    ("sound", "vehicle.damage", Input::None),
-    ("private", "vehicle.previous_use", Input::None),
-    ("china", "vehicle.origin_country", Input::Tick("CN")),
-    ("price", "trip.price", Input::Decimal),
-    ("currency", "trip.currency", Input::Choice),
-    ("hp", "vehicle.power_hp", Input::Decimal),
-    ("kw30", "vehicle.power_30min_kw", Input::Decimal),
-    ("cc", "vehicle.engine_cc", Input::Number),
-    ("kwh", "vehicle.battery_kwh", Input::Decimal),
-    ("importer", "importer.kind", Input::Choice),
-    ("rates", "trip.exchange_rates", Input::Text),
+    ("first", Fact::FirstRegistered.name(), Input::Month),
+    ("made", Fact::Manufactured.name(), Input::Month),
+    ("year", Fact::ModelYear.name(), Input::Number),
+    ("category", Fact::Category.name(), Input::Choice),
+    ("power", Fact::Powertrain.name(), Input::Choice),
+    ("fuel", Fact::Fuel.name(), Input::Choice),
+    ("euro", Fact::EmissionEuro.name(), Input::Choice),
+    ("km", Fact::OdometerKm.name(), Input::Number),
+    ("sound", Fact::Damage.name(), Input::None),
+    ("private", Fact::PreviousUse.name(), Input::None),
+    ("china", Fact::OriginCountry.name(), Input::Tick("CN")),
+    ("price", Fact::Price.name(), Input::Decimal),
+    ("currency", Fact::Currency.name(), Input::Choice),
+    ("hp", Fact::PowerHp.name(), Input::Decimal),
+    ("kw30", Fact::Power30MinKw.name(), Input::Decimal),
+    ("cc", Fact::EngineCc.name(), Input::Number),
+    ("kwh", Fact::BatteryKwh.name(), Input::Decimal),
+    ("importer", Fact::ImporterKind.name(), Input::Choice),
+    ("rates", Fact::ExchangeRates.name(), Input::Text),
 ];
 
 /// A form field as the page shows it.
@@ -81,7 +82,7 @@ pub(crate) fn add_entered_facts(request: &BrowserRequest, facts: &mut Map<String
     // The rules prefer kilowatts to horsepower, so a kilowatt value from an uploaded list would override what the user
     // entered.
     if !request.field("hp").is_empty() {
-        facts.remove("vehicle.power_kw");
+        facts.remove(Fact::PowerKw.name());
     }
 }
 

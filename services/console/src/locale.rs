@@ -20,6 +20,7 @@ use tongguan_api::destinations::v1::Text;
 use tongguan_api::google::r#type::Date as ProtoDate;
 pub(crate) use tongguan_language::Language;
 use tongguan_language::{Message, text};
+use tongguan_rules::Fact;
 
 use crate::api_date::format_api_date;
 
@@ -113,7 +114,7 @@ impl Locale {
         let mut note = note.replace("trip.exchange_rates = ", &rates);
 
         let importer = self.car_fact_label("importer");
-        for (code, name) in self.fact_choices("importer.kind") {
+        for (code, name) in self.fact_choices(Fact::ImporterKind.name()) {
             let words = format!("{importer} = {name}");
             note = note.replace(&format!("importer.kind = {code}"), &words);
         }

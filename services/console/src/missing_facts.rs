@@ -14,9 +14,9 @@ use crate::locale::Locale;
 const EVIDENCE_GROUPS: [&str; 5] = ["registry", "inspection", "maintenance", "case", "documents"];
 /// Facts of the registry that an exporter may declare all the same.
 const DECLARABLE_REGISTRY_FACTS: [&str; 3] = [
-    "registry.in_miit_announcement",
-    "registry.ccc_valid",
-    "registry.scrap_mileage_km",
+    Fact::InMiitAnnouncement.name(),
+    Fact::CccValid.name(),
+    Fact::ScrapMileageKm.name(),
 ];
 
 /// The value of the checkbox that says that a set has no members.
@@ -63,7 +63,7 @@ impl FactField {
             Some(Kind::Set(_)) => "checkboxes",
             _ if !choices.is_empty() => "select",
             // The nameplate of a car states the month.
-            _ if name == "vehicle.manufactured" => "month",
+            _ if name == Fact::Manufactured.name() => "month",
             Some(Kind::Date) => "date",
             Some(Kind::Int(..) | Kind::Number(..)) => "number",
             _ => "text",

@@ -1,5 +1,7 @@
 //! The options of select lists and radio buttons.
 
+use tongguan_rules::Fact;
+
 use super::Locale;
 
 /// The value that an option sends, and its label.
@@ -154,34 +156,34 @@ const INSPECTED_POWERTRAINS: ChoiceCodes = ChoiceCodes {
 };
 
 /// Facts of the schema that are true or false, and that a rule may need.
-const BOOLEAN_FACTS: [&str; 9] = [
-    "vehicle.roadworthy",
-    "vehicle.runs",
-    "vehicle.vin_intact",
-    "vehicle.original_condition",
-    "vehicle.converted_steering",
-    "vehicle.ever_registered",
-    "vehicle.circulation_restricted",
-    "trip.contract_after_sales",
-    "importer.first_owner",
+const BOOLEAN_FACTS: [Fact; 9] = [
+    Fact::Roadworthy,
+    Fact::Runs,
+    Fact::VinIntact,
+    Fact::OriginalCondition,
+    Fact::ConvertedSteering,
+    Fact::EverRegistered,
+    Fact::CirculationRestricted,
+    Fact::ContractAfterSales,
+    Fact::FirstOwner,
 ];
 
 impl Locale {
     /// Choices for a fact of the schema; empty if the user types the value.
     pub(crate) fn fact_choices(&self, fact: &str) -> Vec<Choice> {
-        match fact {
-            "vehicle.category" => self.label_codes(CATEGORIES),
-            "vehicle.powertrain" => self.label_codes(POWERTRAINS),
-            "vehicle.fuel" => self.label_codes(FUELS),
-            "vehicle.emission_standard.euro" => self.label_codes(EURO),
-            "vehicle.steering" => self.label_codes(STEERING),
-            "vehicle.damage" => self.label_codes(DAMAGE),
-            "vehicle.title_brand" => self.label_codes(TITLE_BRANDS),
-            "vehicle.previous_use" => self.label_codes(PREVIOUS_USES),
-            "trip.currency" => self.label_codes(CURRENCIES),
-            "importer.kind" => self.label_codes(IMPORTERS),
-            "importer.purpose" => self.label_codes(PURPOSES),
-            fact if BOOLEAN_FACTS.contains(&fact) => self.label_codes(YES_OR_NO),
+        match Fact::from_name(fact) {
+            Some(Fact::Category) => self.label_codes(CATEGORIES),
+            Some(Fact::Powertrain) => self.label_codes(POWERTRAINS),
+            Some(Fact::Fuel) => self.label_codes(FUELS),
+            Some(Fact::EmissionEuro) => self.label_codes(EURO),
+            Some(Fact::Steering) => self.label_codes(STEERING),
+            Some(Fact::Damage) => self.label_codes(DAMAGE),
+            Some(Fact::TitleBrand) => self.label_codes(TITLE_BRANDS),
+            Some(Fact::PreviousUse) => self.label_codes(PREVIOUS_USES),
+            Some(Fact::Currency) => self.label_codes(CURRENCIES),
+            Some(Fact::ImporterKind) => self.label_codes(IMPORTERS),
+            Some(Fact::Purpose) => self.label_codes(PURPOSES),
+            Some(fact) if BOOLEAN_FACTS.contains(&fact) => self.label_codes(YES_OR_NO),
             _ => Vec::new(),
         }
     }

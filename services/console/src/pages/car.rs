@@ -13,6 +13,7 @@ use tongguan_api::gateway::v1::{ListRow, Listing};
 use tongguan_api::registry::v1::decode_vin_response::CheckDigit;
 use tongguan_api::registry::v1::{DecodeVinResponse, Vehicle, VehicleDetails};
 use tongguan_language::text;
+use tongguan_rules::Fact;
 
 use super::home::fetch_short_answer;
 use super::{Page, PageContext, home, validate_id};
@@ -161,12 +162,12 @@ async fn show_car(context: &PageContext, mut listing: Listing) -> Page {
     let day = match chosen.parse() {
         Ok(weeks) => arrival_day(today, weeks),
         // A list can state the day.
-        Err(_) => match value_to_text(car_facts.get("trip.arrival")) {
+        Err(_) => match value_to_text(car_facts.get(Fact::Arrival.name())) {
             listed if listed.is_empty() => arrival_day(today, USUAL_WEEKS),
             listed => listed,
         },
     };
-    car_facts.insert("trip.arrival".to_owned(), json!(day));
+    car_facts.insert(Fact::Arrival.name().to_owned(), json!(day));
 
     let names = context
         .console
@@ -192,7 +193,7 @@ async fn show_car(context: &PageContext, mut listing: Listing) -> Page {
     }
     let charges = Charges::fetch(&context.gateway, &answer, charge_facts, request.language).await;
 
-    let destination = value_to_text(car_facts.get("trip.destination"));
+    let destination = value_to_text(car_facts.get(Fact::Destination.name()));
     let exit_answer = answer.exit_answer();
     let groups = AnswerKind::ALL.map(|kind| {
         let markets_with_answer = answer
@@ -318,8 +319,8 @@ fn car_title(
     let parts = match source.name.as_str() {
         "" => vec![
             listing.vin.clone(),
-            fact("vehicle.make"),
-            fact("vehicle.model"),
+            fact(Fact::Make.name()),
+            fact(Fact::Model.name()),
         ],
         name => vec![listing.vin.clone(), name.to_owned()],
     };
@@ -362,7 +363,7 @@ fn place_markets_on_map(markets: &[MarketAnswer], destination: &str) -> Vec<MapT
             Some(world_map::TilePosition { column, row })
         })?;
 
-        let limits_arrival = market.until_event == "trip.arrival";
+        let limits_arrival = market.until_event == Fact::Arrival.name();
         Some(MapTile {
             x: position.column * TILE_WIDTH + 2,
             y: position.row * TILE_HEIGHT + 2,

@@ -14,6 +14,7 @@ use tongguan_api::clearance::v1::{
 use tongguan_api::google::r#type::Date;
 use tongguan_certificate::Digest;
 use tongguan_language::text;
+use tongguan_rules::Fact;
 
 use super::{Page, PageContext, validate_id};
 use crate::address;
@@ -154,14 +155,14 @@ async fn build_submission(context: &PageContext, case_id: &str) -> Result<Value,
 
 /// The field of the trip in which the API takes this fact; `None` for a fact that is declared.
 fn trip_date_of_fact<'a>(trip: &'a mut Trip, fact: &str) -> Option<&'a mut Option<Date>> {
-    Some(match fact {
-        "trip.application_date" => &mut trip.application_date,
-        "trip.contract_date" => &mut trip.contract_date,
-        "trip.bill_of_lading" => &mut trip.bill_of_lading,
-        "trip.departure" => &mut trip.departure,
-        "trip.arrival" => &mut trip.arrival,
-        "trip.declaration" => &mut trip.declaration,
-        "trip.registration_at_destination" => &mut trip.registration_at_destination,
+    Some(match Fact::from_name(fact)? {
+        Fact::ApplicationDate => &mut trip.application_date,
+        Fact::ContractDate => &mut trip.contract_date,
+        Fact::BillOfLading => &mut trip.bill_of_lading,
+        Fact::Departure => &mut trip.departure,
+        Fact::Arrival => &mut trip.arrival,
+        Fact::Declaration => &mut trip.declaration,
+        Fact::RegistrationAtDestination => &mut trip.registration_at_destination,
         _ => return None,
     })
 }

@@ -14,6 +14,7 @@ use tongguan_api::common::v1::CarAnswer;
 use tongguan_api::destinations::v1::Market;
 use tongguan_api::gateway::v1::{CheckReadinessRequest, Listing, Readiness};
 use tongguan_language::text;
+use tongguan_rules::Fact;
 
 use super::exporter::dashboard::Dashboard;
 use super::list_settings::ListSettings;
@@ -218,7 +219,7 @@ impl MarketNameCache {
         let codes = fetch_market_codes(gateway).await?;
         // Rule packs name their markets in only two languages, but answers do in all. So a dummy car is checked, just for the
         // names.
-        let facts = Map::from_iter([("vehicle.category".to_owned(), "M1".into())]);
+        let facts = Map::from_iter([(Fact::Category.name().to_owned(), "M1".into())]);
         let car = Listing {
             facts: Some(to_struct(facts)),
             ..Default::default()

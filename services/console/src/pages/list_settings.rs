@@ -1,6 +1,7 @@
 //! Settings for reading the columns of an uploaded list.
 
 use tongguan_api::gateway::v1::ListOption;
+use tongguan_rules::Fact;
 
 use crate::form::MultipartForm;
 
@@ -25,8 +26,8 @@ impl ListSettings {
         };
 
         for (field, fact) in [
-            ("importer", "importer.kind"),
-            ("rates", "trip.exchange_rates"),
+            ("importer", Fact::ImporterKind.name()),
+            ("rates", Fact::ExchangeRates.name()),
         ] {
             let value = form.field(field);
             if !value.is_empty() {

@@ -9,6 +9,7 @@ use tongguan_api::clearance::v1::{
     Contract, CreateContractRequest, ListContractsResponse, UpdateContractRequest,
 };
 use tongguan_language::{Language, text};
+use tongguan_rules::Fact;
 
 use super::company::{fetch_company, link_to_company};
 use super::form_page::{FormPage, Link, label_choices, redirect_target_after_save};
@@ -32,7 +33,7 @@ const PAYMENTS: [&str; 4] = ["remittance", "letter_of_credit", "collection", "ot
 const TRANSPORT_MODES: [&str; 4] = ["road", "rail", "sea", "air"];
 const LANGUAGES: [&str; 6] = ["zh", "en", "ru", "ar", "fr", "es"];
 
-const RATES_FACT: &str = "trip.exchange_rates";
+const RATES_FACT: &str = Fact::ExchangeRates.name();
 const RATES_CONTROL: &str = "fact:trip.exchange_rates";
 
 struct ContractRow {
@@ -413,13 +414,13 @@ fn list_buyer_controls(context: &PageContext, markets: &MarketNameList) -> Vec<C
         Control::select(
             "contract.buyer.kind",
             text!(language, "exporter-contract-buyer-kind"),
-            locale.fact_choices("importer.kind"),
+            locale.fact_choices(Fact::ImporterKind.name()),
         )
         .required(),
         Control::select(
             "contract.buyer.purpose",
             text!(language, "exporter-contract-purpose"),
-            locale.fact_choices("importer.purpose"),
+            locale.fact_choices(Fact::Purpose.name()),
         )
         .required(),
     ]

@@ -12,6 +12,7 @@ use tongguan_api::clearance::v1::{
 use tongguan_language::headline::Headline;
 use tongguan_language::user_text::quote;
 use tongguan_language::{Language, Message, message, text};
+use tongguan_rules::Fact;
 use tongguan_vocabulary::latin_name_of_make;
 
 use super::buyer_files::FileRow;
@@ -284,7 +285,7 @@ fn summarize_inspection(inspection: &BuyerInspection, locale: &Locale) -> Inspec
     let damage: Vec<String> = inspection
         .damage
         .iter()
-        .map(|word| crate::missing_facts::fact_value_label("vehicle.damage", word, locale))
+        .map(|word| crate::missing_facts::fact_value_label(Fact::Damage.name(), word, locale))
         .collect();
 
     let mut values = vec![

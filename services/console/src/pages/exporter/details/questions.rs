@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use tongguan_answer::words::find_fact_label;
 use tongguan_api::clearance::v1::{Car, TaskKind};
 use tongguan_language::{Language, text};
-use tongguan_rules::Kind;
+use tongguan_rules::{Fact, Kind};
 
 use super::proposed_codes::ProposedCodes;
 use crate::controls::{Control, Form, GridColumn, GridRow, Input};
@@ -29,18 +29,18 @@ pub(super) const COMPANY_FACT_PREFIX: &str = "exporter.";
 const COMMODITY_CODE_FACT: &str = "trip.commodity_code";
 /// Facts that come from the vehicle data, the contract or the inspection, and are corrected there.
 const FACTS_OF_OTHER_PAGES: [&str; 12] = [
-    "vehicle.category",
-    "vehicle.use_nature",
-    "vehicle.make",
-    "vehicle.model",
-    "vehicle.first_registered",
-    "vehicle.ever_registered",
-    "vehicle.powertrain",
-    "vehicle.stolen",
-    "vehicle.odometer_km",
-    "vehicle.battery_soh_percent",
-    "importer.kind",
-    "importer.purpose",
+    Fact::Category.name(),
+    Fact::UseNature.name(),
+    Fact::Make.name(),
+    Fact::Model.name(),
+    Fact::FirstRegistered.name(),
+    Fact::EverRegistered.name(),
+    Fact::Powertrain.name(),
+    Fact::Stolen.name(),
+    Fact::OdometerKm.name(),
+    Fact::BatterySoh.name(),
+    Fact::ImporterKind.name(),
+    Fact::Purpose.name(),
 ];
 /// Police status letters of GA/T 24.
 const STATUS_LETTERS: [&str; 16] = [
@@ -337,7 +337,7 @@ fn build_fact_control(fact: &str, markets: &[(String, String)], context: &PageCo
         Some(Kind::Set(_)) => Input::Checkboxes,
         _ if !choices.is_empty() => Input::Select,
         // The nameplate of a car states the month.
-        _ if fact == "vehicle.manufactured" => Input::Month,
+        _ if fact == Fact::Manufactured.name() => Input::Month,
         Some(Kind::Date) => Input::Date,
         Some(Kind::Int(..)) => Input::Integer,
         Some(Kind::Number(..)) => Input::Decimal,

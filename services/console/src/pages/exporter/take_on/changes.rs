@@ -12,6 +12,7 @@ use tongguan_rpc::evidence::encode_history;
 use tongguan_rpc::listed::comparison::{
     self, Difference, HISTORY_FIELD, MORTGAGE_FIELD, ODOMETER_FIELD, RegistryUpdate, STATUS_FIELD,
 };
+use tongguan_rules::Fact;
 use tongguan_vocabulary::GUESSED_FIELDS;
 
 use super::listed_car::ListedCar;
@@ -127,7 +128,7 @@ fn describe_difference(
             describe_letters(&new),
         ),
         MORTGAGE_FIELD => (
-            label_fact("registry.encumbered", locale),
+            label_fact(Fact::Encumbered.name(), locale),
             old,
             describe_fact("", &json!(true), locale),
         ),

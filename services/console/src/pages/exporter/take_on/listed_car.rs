@@ -10,6 +10,7 @@ use tongguan_api::common::v1::Powertrain;
 use tongguan_api::gateway::v1::{Listing, ReadinessJob};
 use tongguan_api::registry::v1::{KnownFacts, VehicleDetails};
 use tongguan_rpc::listed::ListedVehicle;
+use tongguan_rules::Fact;
 use tongguan_vocabulary::has_type_code;
 
 use crate::api::{ApiError, to_struct};
@@ -145,14 +146,14 @@ impl ListedCar {
         let is_hybrid = matches!(powertrain, Hev | Phev | Erev);
         let is_new_energy = matches!(powertrain, Phev | Erev | Bev | Fcev);
 
-        (states("vehicle.unspecified_hybrid") && !is_hybrid)
-            || (states("vehicle.unspecified_new_energy") && !is_new_energy)
+        (states(Fact::UnspecifiedHybrid.name()) && !is_hybrid)
+            || (states(Fact::UnspecifiedNewEnergy.name()) && !is_new_energy)
     }
 
     /// Mileage, police status, mortgage, history and transfer, as far as the row states them.
     pub(super) fn to_known_facts(&self, company: &Company) -> KnownFacts {
         let transfer_day = self
-            .text_fact("registry.transfer_pending_export")
+            .text_fact(Fact::TransferPendingExport.name())
             .and_then(parse_api_date)
             .filter(|_| company.filing_valid_until.is_some());
 
@@ -181,11 +182,11 @@ impl ListedCar {
     /// the car is in the registry alone, so that it is corrected in one place.
     pub(super) fn facts_of_car(&self) -> Map<String, Value> {
         let history = &self.vehicle.history;
-        let is_in_history = |name: &str| match name {
-            "vehicle.damage" => !history.damage.is_empty(),
-            "vehicle.previous_use" => !history.previous_uses.is_empty(),
-            "vehicle.odometer_tampered" => history.odometer_tampered,
-            name => name == "vehicle.unread_column",
+        let is_in_history = |name: &str| match Fact::from_name(name) {
+            Some(Fact::Damage) => !history.damage.is_empty(),
+            Some(Fact::PreviousUse) => !history.previous_uses.is_empty(),
+            Some(Fact::OdometerTampered) => history.odometer_tampered,
+            fact => fact == Some(Fact::UnreadColumn),
         };
 
         let mut facts = self.facts.clone();
@@ -201,8 +202,8 @@ impl ListedCar {
 
     /// The export price in dollars, and the list's own price, which is in yuan unless the list names a currency.
     fn prices(&self) -> impl Iterator<Item = ListedPrice> {
-        let own_price = self.facts.get("trip.price").and_then(Value::as_f64);
-        let own_currency = self.text_fact("trip.currency").unwrap_or("CNY");
+        let own_price = self.facts.get(Fact::Price.name()).and_then(Value::as_f64);
+        let own_currency = self.text_fact(Fact::Currency.name()).unwrap_or("CNY");
 
         [
             (self.price_usd.parse().ok(), "USD"),
