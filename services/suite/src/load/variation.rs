@@ -7,6 +7,7 @@ use std::hash::{BuildHasher, BuildHasherDefault, DefaultHasher};
 use time::Duration;
 use tongguan_api::google::r#type::Date;
 use tongguan_rpc::wire;
+use tongguan_rules::Fact;
 
 use super::calendar::{move_date, move_dates_in_json};
 use crate::dossier::Dossier;
@@ -83,7 +84,7 @@ fn arrive_later(car: &mut Dossier, later_by: Duration) {
         }
     }
 
-    if let Some(clearance) = car.facts.get_mut("trip.clearance") {
+    if let Some(clearance) = car.facts.get_mut(Fact::Clearance.name()) {
         move_dates_in_json(clearance, later_by);
     }
 }

@@ -3,45 +3,46 @@
 use serde_json::Value;
 use tongguan_language::{Language, text};
 use tongguan_lists::Listing;
+use tongguan_rules::Fact;
 
 use crate::dossier::Dossier;
 
 /// Facts that a case takes from the vehicle, its odometer readings, its police status, the exporter, the papers or the trip of the dossier.
 const DOSSIER_FACTS: [&str; 34] = [
-    "vehicle.make",
-    "vehicle.model",
-    "vehicle.model_year",
-    "vehicle.category",
-    "vehicle.body",
-    "vehicle.container_chassis",
-    "vehicle.use_nature",
-    "vehicle.colour",
-    "vehicle.powertrain",
-    "vehicle.fuel",
-    "vehicle.steering",
-    "vehicle.engine_cc",
-    "vehicle.power_kw",
-    "vehicle.gross_mass_kg",
-    "vehicle.curb_mass_kg",
-    "vehicle.seats",
-    "vehicle.axles",
-    "vehicle.manufactured",
-    "vehicle.first_registered",
-    "vehicle.ever_registered",
-    "vehicle.odometer_km",
-    "vehicle.stolen",
-    "vehicle.hs_heading",
-    "vehicle.hs_subheading",
-    "exporter.kind",
-    "exporter.filing_expires",
-    "trip.contract_after_sales",
-    "trip.contract_date",
-    "trip.departure",
-    "trip.arrival",
-    "trip.entry_mode",
-    "trip.bill_of_lading",
-    "trip.declaration",
-    "trip.registration_at_destination",
+    Fact::Make.name(),
+    Fact::Model.name(),
+    Fact::ModelYear.name(),
+    Fact::Category.name(),
+    Fact::Body.name(),
+    Fact::ContainerChassis.name(),
+    Fact::UseNature.name(),
+    Fact::Colour.name(),
+    Fact::Powertrain.name(),
+    Fact::Fuel.name(),
+    Fact::Steering.name(),
+    Fact::EngineCc.name(),
+    Fact::PowerKw.name(),
+    Fact::GrossMassKg.name(),
+    Fact::CurbMassKg.name(),
+    Fact::Seats.name(),
+    Fact::Axles.name(),
+    Fact::Manufactured.name(),
+    Fact::FirstRegistered.name(),
+    Fact::EverRegistered.name(),
+    Fact::OdometerKm.name(),
+    Fact::Stolen.name(),
+    Fact::HsHeading.name(),
+    Fact::HsSubheading.name(),
+    Fact::ExporterKind.name(),
+    Fact::FilingExpires.name(),
+    Fact::ContractAfterSales.name(),
+    Fact::ContractDate.name(),
+    Fact::Departure.name(),
+    Fact::Arrival.name(),
+    Fact::EntryMode.name(),
+    Fact::BillOfLading.name(),
+    Fact::Declaration.name(),
+    Fact::RegistrationAtDestination.name(),
 ];
 
 /// Prefixes of the facts that the services establish, and that nobody can declare.
@@ -49,19 +50,19 @@ const EVIDENCE_PREFIXES: [&str; 4] = ["registry.", "case.", "inspection.", "main
 
 /// Facts with one of these prefixes that an exporter may declare all the same.
 const DECLARABLE_FACTS: [&str; 3] = [
-    "registry.in_miit_announcement",
-    "registry.ccc_valid",
-    "registry.scrap_mileage_km",
+    Fact::InMiitAnnouncement.name(),
+    Fact::CccValid.name(),
+    Fact::ScrapMileageKm.name(),
 ];
 
 /// Facts that can bar a car, and for which a dossier has no field.
 const UNDECLARABLE_RESTRICTIONS: [&str; 6] = [
-    "registry.prohibited",
-    "registry.customs_supervision",
-    "registry.deregistered",
-    "maintenance.flood",
-    "maintenance.fire",
-    "maintenance.structural_damage",
+    Fact::Prohibitions.name(),
+    Fact::CustomsSupervision.name(),
+    Fact::Deregistered.name(),
+    Fact::FloodOnRecord.name(),
+    Fact::FireOnRecord.name(),
+    Fact::StructuralDamage.name(),
 ];
 
 /// True for a yes, and for a set that has a member.
@@ -77,7 +78,7 @@ pub(super) fn add_declared_facts(
     listing: &Listing,
     language: Language,
 ) -> Result<(), String> {
-    if let Some(Value::String(column)) = listing.facts.get("vehicle.unread_column") {
+    if let Some(Value::String(column)) = listing.facts.get(Fact::UnreadColumn.name()) {
         let quoted_column = format!("{column:?}");
         return Err(text!(
             language,
@@ -111,14 +112,14 @@ fn is_declared_by_exporter(
 ) -> bool {
     // These can bar a car, so they count even if the list reader derived them from other columns.
     if matches!(
-        name,
-        "vehicle.damage" | "vehicle.previous_use" | "vehicle.odometer_tampered"
+        Fact::from_name(name),
+        Some(Fact::Damage | Fact::PreviousUse | Fact::OdometerTampered)
     ) {
         return true;
     }
 
     // The vehicle type of a pickup is that of any light truck.
-    if name == "vehicle.body" && value == "pickup" {
+    if name == Fact::Body.name() && value == "pickup" {
         return true;
     }
 

@@ -10,6 +10,7 @@ use tongguan_language::{Language, text};
 use tongguan_lists::{CarRow, CellFault, List, Options, ReadPlan, api};
 use tongguan_rpc::listed::{ListedVehicle, stated_mortgage};
 use tongguan_rpc::wire;
+use tongguan_rules::Fact;
 use tongguan_vocabulary::evidence::DeclaredHistory;
 use tongguan_vocabulary::{Clock, PartialDate};
 
@@ -19,16 +20,16 @@ use crate::cli::list_args::{describe_list_error, describe_proposals, fault_preve
 
 /// Fields besides those of the vehicle that reach the registry, or that only name the car.
 const REGISTERED_FIELDS: [&str; 16] = [
-    "vehicle.damage",
-    "vehicle.previous_use",
-    "vehicle.odometer_tampered",
-    "vehicle.unread_column",
+    Fact::Damage.name(),
+    Fact::PreviousUse.name(),
+    Fact::OdometerTampered.name(),
+    Fact::UnreadColumn.name(),
     "odometer",
     "odometer_date",
     "police_status",
-    "vehicle.stolen",
-    "registry.status",
-    "registry.encumbered",
+    Fact::Stolen.name(),
+    Fact::StatusLetters.name(),
+    Fact::Encumbered.name(),
     "transfer_date",
     "exporter_code",
     "exporter_name",
