@@ -6,10 +6,12 @@
 //! This crate depends on nothing, so that every other one can name a fact by [`Fact`]. Stored maps stay keyed by [`Fact::name`],
 //! because their JSON is hashed in the order of the names.
 
+mod declarable;
 mod family;
 mod table;
 pub mod words;
 
+pub use declarable::is_declarable;
 pub use family::Family;
 pub use table::{FACTS, Fact};
 

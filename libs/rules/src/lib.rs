@@ -65,7 +65,7 @@ pub use ship_by::{
     HORIZON_DAYS, LastDays, ShippingDeadline, earliest_deadline, find_last_days, ship_by,
 };
 pub use slot::{Slot, hash_text_to_id};
-pub use tongguan_facts::{FACTS, Fact, FactDef, Family, Kind, words};
+pub use tongguan_facts::{FACTS, Fact, FactDef, Family, Kind, is_declarable, words};
 pub use varying_rules::{ALL_RULES, PeriodDecider};
 pub use verdict::{
     DetailLevel, ExpectedResult, MissingDocument, MissingFact, RuleVerdict, Verdict, evaluate,

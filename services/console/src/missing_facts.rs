@@ -5,19 +5,10 @@ use tongguan_answer::words::find_fact_label;
 use tongguan_api::clearance::v1::Decision;
 use tongguan_language::text;
 use tongguan_rules::words::word_names;
-use tongguan_rules::{Fact, Kind};
+use tongguan_rules::{Fact, Kind, is_declarable};
 
 use crate::cases::DecisionExt as _;
 use crate::locale::Locale;
-
-/// Groups of facts that are established by evidence.
-const EVIDENCE_GROUPS: [&str; 5] = ["registry", "inspection", "maintenance", "case", "documents"];
-/// Facts of the registry that an exporter may declare all the same.
-const DECLARABLE_REGISTRY_FACTS: [&str; 3] = [
-    Fact::InMiitAnnouncement.name(),
-    Fact::CccValid.name(),
-    Fact::ScrapMileageKm.name(),
-];
 
 /// The value of the checkbox that says that a set has no members.
 const EMPTY_SET: &str = "none";
@@ -48,11 +39,6 @@ pub(crate) fn list_fact_fields(decision: &Decision, locale: &Locale) -> Vec<Fact
         .chain(unreadable)
         .filter(|field| is_declarable(&field.name))
         .collect()
-}
-
-fn is_declarable(name: &str) -> bool {
-    let group = name.split('.').next().unwrap_or_default();
-    DECLARABLE_REGISTRY_FACTS.contains(&name) || !EVIDENCE_GROUPS.contains(&group)
 }
 
 impl FactField {

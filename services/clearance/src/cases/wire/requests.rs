@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use pbjson_types::value::Kind;
 use pbjson_types::{Struct, Value};
 use tongguan_api::clearance::v1 as pb;
-use tongguan_facts::Fact;
+use tongguan_facts::is_declarable;
 use tongguan_rpc::{Invalid, Violations, wire};
 
 use super::documents;
@@ -162,16 +162,8 @@ pub(crate) fn decode_declared_facts(
 
     // Callers cannot declare facts that the service establishes itself.
     for name in flat.keys() {
-        let is_established = ["registry.", "case.", "inspection.", "maintenance."]
-            .iter()
-            .any(|prefix| name.starts_with(prefix))
-            || name == "documents";
-        let is_exempt = matches!(
-            Fact::from_name(name),
-            Some(Fact::InMiitAnnouncement | Fact::CccValid | Fact::ScrapMileageKm)
-        );
         violations.check(
-            !is_established || is_exempt,
+            is_declarable(name),
             &format!("declared_facts.{name}"),
             || "is established by evidence and cannot be declared".to_owned(),
         );

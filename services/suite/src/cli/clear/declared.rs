@@ -3,7 +3,7 @@
 use serde_json::Value;
 use tongguan_language::{Language, text};
 use tongguan_lists::Listing;
-use tongguan_rules::Fact;
+use tongguan_rules::{Fact, is_declarable};
 
 use crate::dossier::Dossier;
 
@@ -43,16 +43,6 @@ const DOSSIER_FACTS: [&str; 34] = [
     Fact::BillOfLading.name(),
     Fact::Declaration.name(),
     Fact::RegistrationAtDestination.name(),
-];
-
-/// Prefixes of the facts that the services establish, and that nobody can declare.
-const EVIDENCE_PREFIXES: [&str; 4] = ["registry.", "case.", "inspection.", "maintenance."];
-
-/// Facts with one of these prefixes that an exporter may declare all the same.
-const DECLARABLE_FACTS: [&str; 3] = [
-    Fact::InMiitAnnouncement.name(),
-    Fact::CccValid.name(),
-    Fact::ScrapMileageKm.name(),
 ];
 
 /// Facts that can bar a car, and for which a dossier has no field.
@@ -131,10 +121,7 @@ fn is_declared_by_exporter(
     // The emission stage is recognised by its value instead of a fact's name.
     let is_in_dossier =
         DOSSIER_FACTS.contains(&name) || *value == dossier.vehicle.emission_stage.as_str();
-    let is_evidence = EVIDENCE_PREFIXES
-        .iter()
-        .any(|prefix| name.starts_with(prefix))
-        && !DECLARABLE_FACTS.contains(&name);
 
-    !is_derived && !is_in_dossier && !is_evidence
+    // Listed documents go on too, so that the service refuses them instead of their being lost.
+    !is_derived && !is_in_dossier && (is_declarable(name) || name == "documents")
 }

@@ -1,7 +1,7 @@
 //! The tasks up to the decision: vehicle, police status, transfer, inspection, facts and documents.
 
 use time::Duration;
-use tongguan_facts::Fact;
+use tongguan_facts::{Fact, is_declarable};
 use tongguan_vocabulary::PartialDate;
 
 use super::{
@@ -30,20 +30,12 @@ const KINDS: [TaskKind; 6] = [
 ];
 
 /// Facts that start like this follow from other tasks, and nobody types them.
-const DERIVED_FACTS: [&str; 9] = [
-    "case.",
-    "documents",
+const DERIVED_FACTS: [&str; 4] = [
     Fact::ExporterFiled.name(),
     "exporter.is_",
-    "inspection.",
-    "maintenance.",
-    "registry.",
     Fact::ContractAfterSales.name(),
     Fact::Stolen.name(),
 ];
-/// Facts of the registry that the exporter may declare.
-const DECLARABLE_REGISTRY_FACTS: [&str; 2] =
-    [Fact::CccValid.name(), Fact::InMiitAnnouncement.name()];
 /// Facts that an inspection brings.
 const INSPECTED_FACTS: [&str; 2] = [Fact::BatterySoh.name(), Fact::OdometerKm.name()];
 
@@ -229,7 +221,7 @@ fn facts_task(situation: TaskListInput<'_>, assessment: &Assessment) -> Task {
 
 fn can_exporter_declare(fact: &str) -> bool {
     let is_derived = DERIVED_FACTS.iter().any(|prefix| fact.starts_with(prefix));
-    !is_derived || DECLARABLE_REGISTRY_FACTS.contains(&fact)
+    !is_derived && is_declarable(fact)
 }
 
 /// Describes a fact that the rules lack: who must supply it, and whether the car can become READY without it.
