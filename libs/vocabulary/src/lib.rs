@@ -15,6 +15,7 @@ mod odometer;
 mod official_numbers;
 mod partial_date;
 mod registration_words;
+mod scan_names;
 mod storage_error_kind;
 mod tenant;
 mod type_code;
@@ -41,7 +42,10 @@ pub use official_numbers::{
     is_credit_code, is_declaration_number, is_deregistration_number, is_licence_number,
 };
 pub use partial_date::{PartialDate, PartialDateError};
-pub use registration_words::{use_nature_from_name, vehicle_type_from_name};
+pub use registration_words::{
+    use_nature_from_name, vehicle_type_from_name, vehicle_type_from_trade_word,
+};
+pub use scan_names::UsualDocument;
 pub use storage_error_kind::StorageErrorKind;
 pub use tenant::{Tenant, TenantError};
 pub use type_code::{

@@ -126,6 +126,19 @@ pub fn vehicle_type_from_name(name: &str) -> Option<&'static str> {
     TYPE_CODES_BY_NAME.get(&name).map(String::as_str)
 }
 
+/// The usual code for a word of the trade in lower case, if the vehicle has at most nine seats: `K32` for `suv`. The English
+/// words are those of the fact `vehicle.body`.
+pub fn vehicle_type_from_trade_word(word: &str) -> Option<&'static str> {
+    Some(match word {
+        "sedan" | "hatchback" | "轿车" => "K33",
+        "suv" => "K32",
+        "mpv" => "K31",
+        "面包车" => "K39",
+        "pickup" | "皮卡" | "多用途货车" => "H31",
+        _ => return None,
+    })
+}
+
 /// The use natures by their names on a registration paper.
 const USE_NATURES: [(&str, &str); 22] = [
     ("非营运", "A"),

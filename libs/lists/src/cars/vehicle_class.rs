@@ -2,7 +2,7 @@
 
 use tongguan_language::text;
 use tongguan_vocabulary::evidence::body_type_from_code;
-use tongguan_vocabulary::is_manufacturer_type_code;
+use tongguan_vocabulary::{is_manufacturer_type_code, vehicle_type_from_trade_word};
 
 use crate::cars::draft::RowDraft;
 use crate::values::cell::Cell;
@@ -31,15 +31,13 @@ impl RowDraft<'_> {
 
         let is_heavy = self.gross_mass_kg().is_some_and(|mass| mass >= 12_000.0);
         let code = match self.row.text(BODY) {
-            Some("sedan" | "hatchback") => "K33",
-            Some("suv") => "K32",
-            Some("mpv") => "K31",
-            Some("pickup") => "H31",
-            Some("dump_truck") if is_heavy => "H17",
-            Some("tractor_unit") if is_heavy => "Q11",
-            _ => return,
+            Some("dump_truck") if is_heavy => Some("H17"),
+            Some("tractor_unit") if is_heavy => Some("Q11"),
+            body => body.and_then(vehicle_type_from_trade_word),
         };
-        self.derive_value_from_field(Cell::code("vehicle_type", code), BODY, "");
+        if let Some(code) = code {
+            self.derive_value_from_field(Cell::code("vehicle_type", code), BODY, "");
+        }
     }
 
     /// Sets the category if the row states none, and its vehicle type, body, mass or model code shows one.

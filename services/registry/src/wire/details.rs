@@ -10,6 +10,7 @@ use tongguan_rpc::Violations;
 use tongguan_rpc::wire::{self, enum_name};
 use tongguan_vocabulary::{
     GUESSABLE_FIELDS, GUESSED_FIELDS, StatedIdentity, use_nature_from_name, vehicle_type_from_name,
+    vehicle_type_from_trade_word,
 };
 
 use super::decode_with_path_prefix;
@@ -52,15 +53,10 @@ pub(crate) fn decode_new_details(
 pub(crate) fn with_code_for_trade_word(mut vehicle: pb::VehicleDetails) -> pb::VehicleDetails {
     const MAX_CAR_SEATS: u32 = 9;
 
-    let code = match vehicle.vehicle_type.trim().to_ascii_lowercase().as_str() {
-        "sedan" | "hatchback" | "轿车" => "K33",
-        "suv" => "K32",
-        "mpv" => "K31",
-        "面包车" => "K39",
-        "pickup" | "皮卡" | "多用途货车" => "H31",
-        _ => return vehicle,
-    };
-    if vehicle.seats.is_none_or(|seats| seats <= MAX_CAR_SEATS) {
+    let word = vehicle.vehicle_type.trim().to_ascii_lowercase();
+    if let Some(code) = vehicle_type_from_trade_word(&word)
+        && vehicle.seats.is_none_or(|seats| seats <= MAX_CAR_SEATS)
+    {
         code.clone_into(&mut vehicle.vehicle_type);
     }
     vehicle

@@ -1,6 +1,7 @@
 //! Finds out from the name of a scan which document it is, and to which cars it belongs.
 
 use tongguan_api::clearance::v1::Car;
+use tongguan_vocabulary::UsualDocument;
 
 /// Code of the manufacturer's after-sales confirmation.
 pub(super) const LETTER: &str = "after-sales-confirmation";
@@ -8,47 +9,6 @@ pub(super) const INSPECTION_REPORT: &str = "inspection-report";
 /// Number of characters at the end of a VIN by which clerks usually name a car.
 const VIN_TAIL: usize = 6;
 const VIN_LENGTH: usize = 17;
-
-/// Codes of documents with the words that name them, in lower case and without spaces. The first line that matches counts.
-const NAMES: [(&str, &[&str]); 9] = [
-    (
-        "contract-translation",
-        &["译本", "译文", "翻译", "translation", "перевод"],
-    ),
-    (LETTER, &["确认书", "售后", "aftersales", "послепродаж"]),
-    (
-        "inspection-body-declaration",
-        &[
-            "机构声明",
-            "机构自我声明",
-            "检测声明",
-            "机构承诺",
-            "bodydeclaration",
-            "декларацияоргана",
-        ],
-    ),
-    (
-        "exporter-declaration",
-        &["声明", "承诺书", "准入标准", "declaration", "декларация"],
-    ),
-    (
-        INSPECTION_REPORT,
-        &["检测报告", "检验报告", "检测", "inspection", "осмотр"],
-    ),
-    (
-        "registration-certificate",
-        &["登记证", "绿本", "registration", "регистрац"],
-    ),
-    (
-        "modification-proof",
-        &["改装", "modification", "переоборуд"],
-    ),
-    ("commercial-invoice", &["发票", "invoice", "инвойс"]),
-    (
-        "sales-contract",
-        &["合同", "contract", "контракт", "договор"],
-    ),
-];
 
 /// Documents of which one can cover several cars.
 const SHARED_DOCUMENTS: [&str; 6] = [
@@ -81,7 +41,7 @@ pub(super) fn guess_document_from_file_name<'a>(
 
     let by_full_name = known
         .iter()
-        .filter(|(code, _)| NAMES.iter().all(|(usual_code, _)| usual_code != code))
+        .filter(|(code, _)| !UsualDocument::can_be_guessed(code))
         .find(|(code, title)| {
             name.contains(&normalise_name(code)) || name.contains(&normalise_name(title))
         });
@@ -89,10 +49,7 @@ pub(super) fn guess_document_from_file_name<'a>(
         return Some(code);
     }
 
-    NAMES
-        .iter()
-        .find(|(_, words)| words.iter().any(|word| name.contains(word)))
-        .map(|(code, _)| *code)
+    UsualDocument::guess_from_name(&name).map(|document| document.code)
 }
 
 /// Guesses from a scan's file name which cars it belongs to: by a VIN, the end of a VIN, a plate or a contract number. Without

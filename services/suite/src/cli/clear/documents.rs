@@ -6,39 +6,8 @@ use std::path::Path;
 use serde_json::{Value, json};
 use tongguan_certificate::Digest;
 use tongguan_lists::{CarRow, api};
+use tongguan_vocabulary::UsualDocument;
 
-/// Kinds of documents with their file names, in lower case and without extension. Any other name is a document's code in the
-/// rules of a market, such as `eaeu-emission-test.pdf`.
-const FILE_NAMES_BY_KIND: [(&str, &[&str]); 10] = [
-    ("KIND_CONTRACT", &["合同", "contract", "sales-contract"]),
-    (
-        "KIND_CONTRACT_TRANSLATION",
-        &["合同译文", "contract-translation"],
-    ),
-    (
-        "KIND_REGISTRATION_CERTIFICATE",
-        &["登记证书", "registration-certificate"],
-    ),
-    ("KIND_INSPECTION_REPORT", &["检测报告", "inspection-report"]),
-    (
-        "KIND_INSPECTION_BODY_DECLARATION",
-        &["检测机构声明", "机构声明", "inspection-body-declaration"],
-    ),
-    (
-        "KIND_DESTINATION_STANDARD_DECLARATION",
-        &["目的国标准声明", "声明", "exporter-declaration"],
-    ),
-    (
-        "KIND_AFTER_SALES_CONFIRMATION",
-        &["售后服务确认书", "after-sales-confirmation"],
-    ),
-    (
-        "KIND_MODIFICATION_PROOF",
-        &["改装证明", "modification-proof"],
-    ),
-    ("KIND_MANDATE", &["委托书", "exporter-mandate"]),
-    ("KIND_INVOICE", &["发票", "commercial-invoice"]),
-];
 /// File with the inspection body's report as data: `inspection_body` and `inspection` of a dossier.
 const INSPECTION_FILE: &str = "inspection.json";
 /// Maximum number of files in a folder.
@@ -106,10 +75,8 @@ fn document_json_from_file(file_name: &str, bytes: &[u8], row: &CarRow) -> Optio
     let (stem, extension) = file_name.rsplit_once('.')?;
     let stem = stem.trim().to_lowercase();
 
-    let kind = FILE_NAMES_BY_KIND
-        .iter()
-        .find(|(_, names)| names.contains(&stem.as_str()))
-        .map_or("KIND_OTHER", |(kind, _)| kind);
+    // Any other name is a document's code in the rules of a market, such as `eaeu-emission-test.pdf`.
+    let kind = UsualDocument::find_by_name(&stem).map_or("KIND_OTHER", |document| document.kind);
     let is_code = stem
         .bytes()
         .all(|byte| byte.is_ascii_alphanumeric() || byte == b'-');
