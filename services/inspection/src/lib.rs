@@ -59,19 +59,25 @@ pub fn serve<'a>(
 
         let service = service::Service::new(
             config,
-            store,
+            &store,
             stream_watch,
-            registry,
-            clock_and_ids,
+            &registry,
+            &clock_and_ids,
             tasks.clone(),
         )?;
         tasks.spawn(
             "inspection referrals",
-            service.clone().scan_periodically_for_ambiguous_zeros(),
+            service
+                .referrals
+                .clone()
+                .scan_periodically_for_ambiguous_zeros(),
         );
         tasks.spawn(
             "inspection bars",
-            service.clone().sync_failed_inspection_bans_periodically(),
+            service
+                .failure_bans
+                .clone()
+                .sync_failed_inspection_bans_periodically(),
         );
 
         Ok(route_grpc_services(&service, access, max_message_bytes))

@@ -49,7 +49,12 @@ impl GrpcHandlers {
             Vec::new()
         } else {
             match wire::draft_to_submission(&draft, String::new(), true) {
-                Ok(report) => self.service.find_errors_by_dry_run(caller, report).await,
+                Ok(report) => {
+                    self.service
+                        .drafts
+                        .find_errors_by_dry_run(caller, report)
+                        .await
+                }
                 Err(Error::Invalid(Invalid(violations))) => violations,
                 Err(error) => return Err(error),
             }
@@ -68,6 +73,7 @@ impl InspectionIntake for GrpcHandlers {
         let (request_id, new_body) = wire::decode_new_inspection_body(request.into_inner())?;
         respond(
             self.service
+                .bodies
                 .register_inspection_body(&caller, &request_id, new_body)
                 .await?,
         )
@@ -79,7 +85,12 @@ impl InspectionIntake for GrpcHandlers {
     ) -> RpcResult<pb::InspectionBody> {
         let caller = caller(&request)?;
         let change = wire::decode_inspection_body_update(request.into_inner())?;
-        respond(self.service.change_inspection_body(&caller, change).await?)
+        respond(
+            self.service
+                .bodies
+                .change_inspection_body(&caller, change)
+                .await?,
+        )
     }
 
     async fn suspend_body(
@@ -88,7 +99,12 @@ impl InspectionIntake for GrpcHandlers {
     ) -> RpcResult<pb::InspectionBody> {
         let caller = caller(&request)?;
         let change = wire::decode_suspension(request.into_inner())?;
-        respond(self.service.change_inspection_body(&caller, change).await?)
+        respond(
+            self.service
+                .bodies
+                .change_inspection_body(&caller, change)
+                .await?,
+        )
     }
 
     async fn get_body(
@@ -99,6 +115,7 @@ impl InspectionIntake for GrpcHandlers {
         let id = wire::decode_id(&request.into_inner().id)?;
         respond(
             self.service
+                .bodies
                 .get_visible_inspection_body(&caller, id)
                 .await?,
         )
@@ -113,6 +130,7 @@ impl InspectionIntake for GrpcHandlers {
 
         let (bodies, next_page_token) = self
             .service
+            .bodies
             .list_inspection_bodies(
                 &caller,
                 &request.organisation,
@@ -134,8 +152,9 @@ impl InspectionIntake for GrpcHandlers {
         let category = wire::decode_catalogue_request(&request)?;
         let (catalogue, standard) = self
             .service
+            .standards
             .find_catalogue(&request.standard, &request.version)?;
-        let versions = self.service.catalogue_versions();
+        let versions = self.service.standards.catalogue_versions();
         respond(wire::encode_catalogue(
             catalogue, standard, versions, category,
         ))
@@ -147,7 +166,7 @@ impl InspectionIntake for GrpcHandlers {
     ) -> RpcResult<pb::Inspection> {
         let caller = caller(&request)?;
         let (report, canonical_report) = wire::decode_submission(request.into_inner())?;
-        let inspection = self.service.submit_report(&caller, report).await?;
+        let inspection = self.service.intake.submit_report(&caller, report).await?;
         respond(wire::encode_with_canonical_report(
             inspection,
             canonical_report,
@@ -160,7 +179,7 @@ impl InspectionIntake for GrpcHandlers {
     ) -> RpcResult<pb::BatchSubmitInspectionsResponse> {
         let caller = caller(&request)?;
         let (reports, batch) = wire::decode_report_batch(request.into_inner())?;
-        let results = self.service.submit_reports(&caller, reports).await?;
+        let results = self.service.intake.submit_reports(&caller, reports).await?;
         respond(pb::BatchSubmitInspectionsResponse {
             results: batch.encode_results(results),
         })
@@ -173,16 +192,17 @@ impl InspectionIntake for GrpcHandlers {
         let caller = caller(&request)?;
         let mut messages = request.into_inner();
         let header = wire::decode_upload_header(messages.message().await?)?;
-        let mut upload = self.service.begin_upload(&caller, header).await?;
+        let mut upload = self.service.evidence.begin_upload(&caller, header).await?;
 
         while let Some(message) = messages.message().await? {
             upload.append(&wire::decode_chunk(message)?)?;
             self.service
+                .evidence
                 .save_upload_part(&caller, &mut upload, false)
                 .await?;
         }
 
-        respond(self.service.finish_upload(&caller, upload).await?)
+        respond(self.service.evidence.finish_upload(&caller, upload).await?)
     }
 
     async fn get_evidence_upload(
@@ -191,7 +211,11 @@ impl InspectionIntake for GrpcHandlers {
     ) -> RpcResult<pb::EvidenceUpload> {
         let caller = caller(&request)?;
         let sha256 = wire::decode_sha256(&request.into_inner().sha256)?;
-        let progress = self.service.upload_progress(&caller, &sha256).await?;
+        let progress = self
+            .service
+            .evidence
+            .upload_progress(&caller, &sha256)
+            .await?;
         respond(pb::EvidenceUpload {
             sha256,
             received: progress.received_bytes,
@@ -211,6 +235,7 @@ impl InspectionIntake for GrpcHandlers {
 
         let file = self
             .service
+            .evidence
             .read_evidence(&reader, sha256, request.display)
             .await?;
         respond(wire::encode_file_stream(file))
@@ -222,9 +247,14 @@ impl InspectionIntake for GrpcHandlers {
     ) -> RpcResult<pb::Inspection> {
         let reader = authenticated_reader(&request)?;
         let id = wire::decode_id(&request.into_inner().id)?;
-        let inspection = self.service.get_visible_inspection(&reader, id).await?;
+        let inspection = self
+            .service
+            .supervision
+            .get_visible_inspection(&reader, id)
+            .await?;
         let findings = self
             .service
+            .findings
             .read_findings_for_inspection(&reader.caller, &inspection)
             .await?;
         respond(pb::Inspection {
@@ -241,6 +271,7 @@ impl InspectionIntake for GrpcHandlers {
         let vins = wire::decode_vin_batch(request.into_inner())?;
         let histories = self
             .service
+            .findings
             .find_inspection_histories(&reader, &vins.valid_vins())
             .await?;
         respond(pb::BatchFindInspectionsResponse {
@@ -258,6 +289,7 @@ impl InspectionIntake for GrpcHandlers {
 
         let (inspections, next_page_token) = self
             .service
+            .inspections
             .list_inspections(&reader, &filter, &request.page_token, request.page_size)
             .await?;
         respond(pb::ListInspectionsResponse {
@@ -274,6 +306,7 @@ impl InspectionIntake for GrpcHandlers {
         let withdrawal = wire::decode_withdrawal(&request.into_inner())?;
         respond(
             self.service
+                .inspections
                 .withdraw_inspection(&caller, withdrawal)
                 .await?,
         )
@@ -285,7 +318,12 @@ impl InspectionIntake for GrpcHandlers {
     ) -> RpcResult<pb::Inspection> {
         let caller = caller(&request)?;
         let dismissal = wire::decode_dismissal(&request.into_inner())?;
-        respond(self.service.dismiss_findings(&caller, dismissal).await?)
+        respond(
+            self.service
+                .findings
+                .dismiss_findings(&caller, dismissal)
+                .await?,
+        )
     }
 
     async fn supersede_inspection(
@@ -294,7 +332,7 @@ impl InspectionIntake for GrpcHandlers {
     ) -> RpcResult<pb::Inspection> {
         let caller = caller(&request)?;
         let report = wire::decode_correction(request.into_inner())?;
-        respond(self.service.submit_report(&caller, report).await?)
+        respond(self.service.intake.submit_report(&caller, report).await?)
     }
 
     async fn resolve_anomaly(
@@ -303,7 +341,12 @@ impl InspectionIntake for GrpcHandlers {
     ) -> RpcResult<pb::Anomaly> {
         let caller = caller(&request)?;
         let review = wire::decode_review(&request.into_inner())?;
-        respond(self.service.resolve_anomaly(&caller, review).await?)
+        respond(
+            self.service
+                .anomalies
+                .resolve_anomaly(&caller, review)
+                .await?,
+        )
     }
 
     type WatchInspectionsStream = BoxStream<'static, Result<pb::InspectionEvent, Status>>;
@@ -315,7 +358,10 @@ impl InspectionIntake for GrpcHandlers {
         let reader = authenticated_reader(&request)?;
         let resume_token = request.into_inner().resume_token;
         // Refuses an invalid token before the stream begins.
-        self.service.read_events(&reader, &resume_token).await?;
+        self.service
+            .events
+            .read_events(&reader, &resume_token)
+            .await?;
 
         let wakeups = self.service.stream_watch.subscribe(&reader.caller.tenant);
         let service = self.service.clone();
@@ -324,6 +370,7 @@ impl InspectionIntake for GrpcHandlers {
             let reader = reader.clone();
             async move {
                 service
+                    .events
                     .read_events(&reader, &resume_token)
                     .await
                     .map_err(Status::from)
@@ -347,6 +394,7 @@ impl InspectionIntake for GrpcHandlers {
 
         let (anomalies, next_page_token) = self
             .service
+            .anomalies
             .list_anomalies(&reader, &filter, &request.page_token, request.page_size)
             .await?;
         respond(pb::ListAnomaliesResponse {
@@ -361,7 +409,7 @@ impl InspectionIntake for GrpcHandlers {
     ) -> RpcResult<pb::InspectionForm> {
         let caller = caller(&request)?;
         let form_request = wire::decode_form_request(request.into_inner())?;
-        respond(self.service.build_form(&caller, form_request).await?)
+        respond(self.service.forms.build_form(&caller, form_request).await?)
     }
 
     async fn save_inspection_draft(
@@ -370,7 +418,7 @@ impl InspectionIntake for GrpcHandlers {
     ) -> RpcResult<pb::InspectionDraft> {
         let caller = caller(&request)?;
         let draft = wire::decode_draft(request.into_inner())?;
-        let stored_draft = self.service.save_draft(&caller, draft).await?;
+        let stored_draft = self.service.drafts.save_draft(&caller, draft).await?;
         respond(
             self.validate_and_encode_draft(&caller, stored_draft)
                 .await?,
@@ -383,7 +431,7 @@ impl InspectionIntake for GrpcHandlers {
     ) -> RpcResult<pb::InspectionDraft> {
         let caller = caller(&request)?;
         let id = wire::decode_id(&request.into_inner().id)?;
-        let stored_draft = self.service.read_draft(&caller, id).await?;
+        let stored_draft = self.service.drafts.read_draft(&caller, id).await?;
         respond(
             self.validate_and_encode_draft(&caller, stored_draft)
                 .await?,
@@ -400,6 +448,7 @@ impl InspectionIntake for GrpcHandlers {
 
         let (drafts, next_page_token) = self
             .service
+            .drafts
             .list_drafts(&caller, body, &request.page_token, request.page_size)
             .await?;
         respond(pb::ListInspectionDraftsResponse {
@@ -420,10 +469,11 @@ impl InspectionIntake for GrpcHandlers {
         let id = wire::decode_id(&request.id)?;
 
         // A draft that was submitted before returns its inspection, even if the draft has expired since.
-        let draft = match self.service.read_draft(&caller, id).await {
+        let draft = match self.service.drafts.read_draft(&caller, id).await {
             Err(Error::DraftNotFound(_)) => {
                 return respond(
                     self.service
+                        .drafts
                         .get_inspection_created_from_draft(&caller, id)
                         .await?,
                 );
@@ -431,11 +481,21 @@ impl InspectionIntake for GrpcHandlers {
             draft => draft?,
         };
         if let Some(inspection_id) = draft.inspection_id {
-            return respond(self.service.get_inspection(&caller, inspection_id).await?);
+            return respond(
+                self.service
+                    .inspections
+                    .get_inspection(&caller, inspection_id)
+                    .await?,
+            );
         }
 
         let report = wire::draft_to_submission(&draft, request.signature, false)?;
-        respond(self.service.submit_draft(&caller, id, report).await?)
+        respond(
+            self.service
+                .drafts
+                .submit_draft(&caller, id, report)
+                .await?,
+        )
     }
 
     async fn read_vin_plate(
@@ -446,6 +506,7 @@ impl InspectionIntake for GrpcHandlers {
         let (sha256, vin) = wire::decode_plate_request(&request.into_inner())?;
         respond(
             self.service
+                .plates
                 .read_vin_from_plate_photo(&reader, sha256, vin)
                 .await?,
         )
@@ -459,9 +520,10 @@ impl InspectionIntake for GrpcHandlers {
         let (vin, ids) = wire::decode_comparison_request(&request.into_inner())?;
         let inspections = self
             .service
+            .forms
             .find_inspections_to_compare(&reader, vin, &ids)
             .await?;
-        let catalogue = self.service.current_catalogue();
+        let catalogue = self.service.forms.current_catalogue();
         respond(wire::encode_comparison(vin, inspections, catalogue))
     }
 
@@ -474,6 +536,7 @@ impl InspectionIntake for GrpcHandlers {
 
         let (accesses, next_after) = self
             .service
+            .supervision
             .list_officer_accesses(&reader, request.after, request.page_size)
             .await?;
         respond(wire::encode_officer_accesses(accesses, next_after))

@@ -1,13 +1,18 @@
-//! Use cases of the inspection intake.
+//! Use cases of the inspection intake. Each feature has a small service of its own, with only what it uses.
 
+mod anomalies;
 mod bodies;
+mod callers;
 mod car_findings;
+mod catalogues;
 mod compare;
 mod drafts;
 mod evidence;
 mod failed_inspection_bans;
 mod form;
+mod inspections;
 mod intake;
+mod paging;
 mod referrals;
 mod report_pdf;
 mod retest;
@@ -19,33 +24,46 @@ mod validation;
 mod vin_plate;
 mod watch;
 
-use std::collections::HashMap;
-use std::fmt::Debug;
 use std::sync::Arc;
 
-use serde::Serialize;
 use tokio::sync::Semaphore;
-use tongguan_access::Caller;
 use tongguan_files::FileStore;
-use tongguan_rpc::{PageToken, Tasks};
-use tongguan_storage::{IdempotentRequest, StreamWatch};
-use tongguan_vocabulary::{ClockAndIds, Vin};
-use uuid::Uuid;
+use tongguan_papers::ConfiguredLibrary;
+use tongguan_rpc::Tasks;
+use tongguan_storage::StreamWatch;
+use tongguan_vocabulary::ClockAndIds;
 
+use self::anomalies::Anomalies;
+use self::bodies::Bodies;
+use self::callers::Callers;
+use self::car_findings::Findings;
+use self::catalogues::Standards;
+use self::drafts::Drafts;
+use self::evidence::EvidenceFiles;
+use self::failed_inspection_bans::FailureBans;
+use self::form::Forms;
+use self::inspections::Inspections;
+use self::intake::Intake;
+use self::referrals::Referrals;
+use self::report_pdf::ReportPrinter;
+use self::rights::Rights;
+use self::supervision::Supervision;
+use self::validation::ReportValidator;
+use self::vin_plate::PlateReader;
+use self::watch::Events;
 use crate::config::Config;
-use crate::domain::anomaly::Anomaly;
-use crate::domain::catalogue::{Catalogue, CatalogueVersions, InspectionStandard};
-use crate::domain::inspection::Inspection;
-use crate::domain::review::ReviewState;
+use crate::domain::catalogue::CatalogueVersions;
 use crate::error::Error;
-use crate::peers::{RegistryClient, VehicleAccessMode};
-use crate::store::{AnomalyFilter, ChangeContext, InspectionFilter, Store};
+use crate::peers::RegistryClient;
+use crate::store::Store;
 
+pub(crate) use anomalies::ReviewRequest;
 pub(crate) use bodies::InspectionBodyChangeRequest;
 pub(crate) use car_findings::{DismissRequest, InspectionHistories};
 pub(crate) use drafts::DraftRow;
 pub(crate) use evidence::EvidenceFile;
 pub(crate) use form::{FormRequest, InspectionForm};
+pub(crate) use inspections::WithdrawRequest;
 pub(crate) use intake::SubmitRequest;
 pub(crate) use rights::CallerWithToken;
 use rights::check_caller_may_act_for_body;
@@ -53,334 +71,189 @@ pub(crate) use upload::UploadHeader;
 pub(crate) use vin_plate::PlateReading;
 pub(crate) use watch::POLL_INTERVAL;
 
-const DEFAULT_PAGE_SIZE: u32 = 50;
-const MAX_PAGE_SIZE: u32 = 1_000;
-
-/// A page of a list, with the token of the next page.
-type Page<T> = (Vec<T>, String);
-
-/// A request to withdraw an inspection.
-pub(crate) struct WithdrawRequest {
-    pub(crate) request_id: String,
-    pub(crate) id: Uuid,
-    pub(crate) reason: String,
-}
-
-/// A request to review an anomaly.
-pub(crate) struct ReviewRequest {
-    pub(crate) request_id: String,
-    pub(crate) id: Uuid,
-    /// The new state of the anomaly.
-    pub(crate) verdict: ReviewState,
-    pub(crate) reason: String,
-}
-
-/// The service of the inspection intake.
+/// The features that the handlers and the background tasks call.
 #[derive(Clone)]
 pub(crate) struct Service {
-    store: Store,
+    pub(crate) standards: Arc<Standards>,
+    pub(crate) failure_bans: Arc<FailureBans>,
+    pub(crate) supervision: Arc<Supervision>,
+    pub(crate) bodies: Arc<Bodies>,
+    pub(crate) inspections: Arc<Inspections>,
+    pub(crate) anomalies: Arc<Anomalies>,
+    pub(crate) findings: Arc<Findings>,
+    pub(crate) intake: Arc<Intake>,
+    pub(crate) drafts: Arc<Drafts>,
+    pub(crate) forms: Arc<Forms>,
+    pub(crate) evidence: Arc<EvidenceFiles>,
+    pub(crate) plates: Arc<PlateReader>,
+    pub(crate) printer: Arc<ReportPrinter>,
+    pub(crate) referrals: Arc<Referrals>,
+    pub(crate) events: Arc<Events>,
     /// Wakes the watchers of events.
     pub(crate) stream_watch: StreamWatch,
-    objects: FileStore,
-    upload_permits: Arc<Semaphore>,
-    picture_permits: Arc<Semaphore>,
-    registry: RegistryClient,
-    ban_sync: Arc<failed_inspection_bans::FailureBanSync>,
-    catalogues: Arc<CatalogueVersions>,
-    papers: tongguan_papers::ConfiguredLibrary,
-    config: Arc<Config>,
-    clock_and_ids: ClockAndIds,
     pub(crate) tasks: Tasks,
 }
 
 impl Service {
+    /// Builds each feature after those that it calls.
     pub(crate) fn new(
         config: Config,
-        store: Store,
+        store: &Store,
         stream_watch: StreamWatch,
-        registry: RegistryClient,
-        clock_and_ids: ClockAndIds,
+        registry: &RegistryClient,
+        clock_and_ids: &ClockAndIds,
         tasks: Tasks,
     ) -> Result<Self, Error> {
-        let catalogues = CatalogueVersions::bundled().map_err(Error::Catalogue)?;
-        Ok(Self {
-            store,
-            stream_watch,
-            objects: FileStore::new(&config.evidence_bucket, &config.evidence_folder)?,
-            picture_permits: Arc::new(Semaphore::new(upload::MAX_CONCURRENT_PICTURES)),
-            upload_permits: Arc::new(Semaphore::new(config.max_uploads)),
-            registry,
+        let catalogues = Arc::new(CatalogueVersions::bundled().map_err(Error::Catalogue)?);
+        let objects = FileStore::new(&config.evidence_bucket, &config.evidence_folder)?;
+        let papers = ConfiguredLibrary::read(&config.papers_folder).map_err(Error::PapersFolder)?;
+        let picture_permits = Arc::new(Semaphore::new(upload::MAX_CONCURRENT_PICTURES));
+        let config = Arc::new(config);
+
+        let callers = Arc::new(Callers {
+            config: config.clone(),
+            clock_and_ids: clock_and_ids.clone(),
+        });
+        let standards = Arc::new(Standards {
+            catalogues: catalogues.clone(),
+        });
+        let rights = Arc::new(Rights {
+            store: store.clone(),
+            registry: registry.clone(),
+        });
+        let failure_bans = Arc::new(FailureBans {
+            store: store.clone(),
+            registry: registry.clone(),
             ban_sync: Arc::default(),
-            catalogues: Arc::new(catalogues),
-            papers: tongguan_papers::ConfiguredLibrary::read(&config.papers_folder)
-                .map_err(Error::PapersFolder)?,
-            config: Arc::new(config),
-            clock_and_ids,
+            tasks: tasks.clone(),
+        });
+        let supervision = Arc::new(Supervision {
+            store: store.clone(),
+            config: config.clone(),
+            tasks: tasks.clone(),
+            callers: callers.clone(),
+            rights: rights.clone(),
+        });
+        let bodies = Arc::new(Bodies {
+            store: store.clone(),
+            clock_and_ids: clock_and_ids.clone(),
+            tasks: tasks.clone(),
+            callers: callers.clone(),
+            supervision: supervision.clone(),
+        });
+        let inspections = Arc::new(Inspections {
+            store: store.clone(),
+            tasks: tasks.clone(),
+            callers: callers.clone(),
+            rights: rights.clone(),
+            failure_bans: failure_bans.clone(),
+            supervision: supervision.clone(),
+            bodies: bodies.clone(),
+        });
+        let anomalies = Arc::new(Anomalies {
+            store: store.clone(),
+            tasks: tasks.clone(),
+            callers: callers.clone(),
+            rights: rights.clone(),
+            failure_bans: failure_bans.clone(),
+            supervision: supervision.clone(),
+        });
+        let findings = Arc::new(Findings {
+            store: store.clone(),
+            tasks: tasks.clone(),
+            callers: callers.clone(),
+            supervision: supervision.clone(),
+            inspections: inspections.clone(),
+        });
+        let validator = Arc::new(ReportValidator {
+            store: store.clone(),
+            registry: registry.clone(),
+            catalogues: catalogues.clone(),
+            config: config.clone(),
+            clock_and_ids: clock_and_ids.clone(),
+        });
+        let intake = Arc::new(Intake {
+            store: store.clone(),
+            callers: callers.clone(),
+            failure_bans: failure_bans.clone(),
+            validator: validator.clone(),
+        });
+        let drafts = Arc::new(Drafts {
+            store: store.clone(),
+            tasks: tasks.clone(),
+            callers: callers.clone(),
+            bodies: bodies.clone(),
+            inspections: inspections.clone(),
+            intake: intake.clone(),
+        });
+        let forms = Arc::new(Forms {
+            store: store.clone(),
+            registry: registry.clone(),
+            catalogues: catalogues.clone(),
+            clock_and_ids: clock_and_ids.clone(),
+            standards: standards.clone(),
+            rights: rights.clone(),
+            supervision: supervision.clone(),
+            bodies: bodies.clone(),
+            inspections: inspections.clone(),
+        });
+        let evidence = Arc::new(EvidenceFiles {
+            store: store.clone(),
+            objects: objects.clone(),
+            upload_permits: Arc::new(Semaphore::new(config.max_uploads)),
+            picture_permits: picture_permits.clone(),
+            config: config.clone(),
+            tasks: tasks.clone(),
+            callers: callers.clone(),
+            rights: rights.clone(),
+        });
+        let plates = Arc::new(PlateReader {
+            objects: objects.clone(),
+            picture_permits: picture_permits.clone(),
+            config: config.clone(),
+            forms: forms.clone(),
+            evidence: evidence.clone(),
+        });
+        let printer = Arc::new(ReportPrinter {
+            store: store.clone(),
+            objects: objects.clone(),
+            picture_permits: picture_permits.clone(),
+            registry: registry.clone(),
+            papers,
+            config: config.clone(),
+            standards: standards.clone(),
+            supervision: supervision.clone(),
+            findings: findings.clone(),
+        });
+        let referrals = Arc::new(Referrals {
+            store: store.clone(),
+            catalogues: catalogues.clone(),
+            clock_and_ids: clock_and_ids.clone(),
+            tasks: tasks.clone(),
+        });
+        let events = Arc::new(Events {
+            store: store.clone(),
+            rights: rights.clone(),
+        });
+
+        Ok(Self {
+            standards,
+            failure_bans,
+            supervision,
+            bodies,
+            inspections,
+            anomalies,
+            findings,
+            intake,
+            drafts,
+            forms,
+            evidence,
+            plates,
+            printer,
+            referrals,
+            events,
+            stream_watch,
             tasks,
         })
     }
-
-    /// Finds a catalogue version and one of its standards by name. An empty `version` means the latest.
-    pub(crate) fn find_catalogue(
-        &self,
-        standard: &str,
-        version: &str,
-    ) -> Result<(&Catalogue, &InspectionStandard), Error> {
-        self.catalogues
-            .find_version(version)
-            .and_then(|catalogue| Some((catalogue, catalogue.standard(standard)?)))
-            .ok_or_else(|| self.catalogue_not_found_error(standard, version))
-    }
-
-    /// Builds the error for an unknown standard or version; it lists those that exist.
-    fn catalogue_not_found_error(&self, standard: &str, version: &str) -> Error {
-        let available: Vec<String> = self
-            .catalogues
-            .all_versions()
-            .map(|catalogue| {
-                let standards: Vec<_> = catalogue
-                    .standards
-                    .iter()
-                    .map(|standard| standard.id.as_str())
-                    .collect();
-                format!(
-                    "{} in version {}",
-                    standards.join(" and "),
-                    catalogue.version
-                )
-            })
-            .collect();
-
-        Error::CatalogueNotFound {
-            standard: standard.to_owned(),
-            version: version.to_owned(),
-            known: available.join("; "),
-        }
-    }
-
-    /// Names of all versions of the catalogue, replaced versions first.
-    pub(crate) fn catalogue_versions(&self) -> Vec<String> {
-        self.catalogues
-            .all_versions()
-            .map(|catalogue| catalogue.version.clone())
-            .collect()
-    }
-
-    /// An inspection of the caller's own tenant.
-    pub(crate) async fn get_inspection(
-        &self,
-        caller: &Caller,
-        id: Uuid,
-    ) -> Result<Inspection, Error> {
-        self.store
-            .find_inspections(&caller.tenant, &[id])
-            .await?
-            .pop()
-            .ok_or(Error::InspectionNotFound(id))
-    }
-
-    /// The newest current inspection of each of these vehicles, as far as the reader may see it.
-    async fn find_newest_inspections(
-        &self,
-        reader: &CallerWithToken,
-        vins: &[Vin],
-    ) -> Result<HashMap<Vin, Inspection>, Error> {
-        let newest = self
-            .store
-            .find_newest_inspections(&reader.caller.tenant, vins)
-            .await?;
-        if reader.restricted_to_organisation().is_none() {
-            return Ok(newest);
-        }
-
-        let visible = self
-            .retain_visible_records(
-                reader,
-                newest.into_values().collect(),
-                VehicleAccessMode::ByName,
-            )
-            .await?;
-        Ok(visible
-            .into_iter()
-            .map(|inspection| (inspection.report.vehicle.vin, inspection))
-            .collect())
-    }
-
-    /// Lists inspections, the latest first.
-    pub(crate) async fn list_inspections(
-        &self,
-        reader: &CallerWithToken,
-        filter: &InspectionFilter,
-        page_token: &str,
-        page_size: i32,
-    ) -> Result<Page<Inspection>, Error> {
-        const METHOD: &str = "ListInspections";
-
-        let caller = &*reader.caller;
-        let tokens = page_token_codec_for_filter(caller, METHOD, filter, filter.vin);
-        let before = decode_page_token(&tokens, page_token)?;
-        let size = PageToken::clamp_size(page_size, DEFAULT_PAGE_SIZE, MAX_PAGE_SIZE);
-
-        let tenant = self.tenant_restriction_for(caller);
-        let read_before =
-            |before, limit| self.store.list_inspections(tenant, filter, before, limit);
-        let visibility = VehicleAccessMode::for_list(filter.vin.is_some());
-        let page = self
-            .read_page_of_visible_records(reader, &tokens, before, size, visibility, read_before)
-            .await?;
-        self.log_officer_read_of_inspections(caller, METHOD, &page.0)
-            .await?;
-        Ok(page)
-    }
-
-    /// Withdraws a current inspection.
-    pub(crate) async fn withdraw_inspection(
-        &self,
-        caller: &Caller,
-        request: WithdrawRequest,
-    ) -> Result<Inspection, Error> {
-        let WithdrawRequest {
-            request_id,
-            id,
-            reason,
-        } = request;
-
-        let inspection = self.get_inspection(caller, id).await?;
-        let body = self
-            .get_own_inspection_body(caller, inspection.report.body)
-            .await?;
-        check_caller_may_act_for_body(caller, &body)?;
-
-        let context = self.new_change_context(caller);
-        let idempotency =
-            self.idempotent_request(caller, "WithdrawInspection", &request_id, &(id, &reason));
-        let store = self.store.clone();
-        let work = async move {
-            store
-                .withdraw_inspection(&idempotency, &context, id, &reason)
-                .await
-        };
-        let withdrawn = self.tasks.run_to_completion(work).await?;
-
-        let vin = withdrawn.report.vehicle.vin;
-        self.sync_failed_inspection_bans(&caller.tenant, &[vin])
-            .await;
-        Ok(withdrawn)
-    }
-
-    /// Lists anomalies, the latest first.
-    pub(crate) async fn list_anomalies(
-        &self,
-        reader: &CallerWithToken,
-        filter: &AnomalyFilter,
-        page_token: &str,
-        page_size: i32,
-    ) -> Result<Page<Anomaly>, Error> {
-        let caller = &*reader.caller;
-        let tokens = page_token_codec_for_filter(caller, "ListAnomalies", filter, filter.vin);
-        let before = decode_page_token(&tokens, page_token)?;
-        let size = PageToken::clamp_size(page_size, DEFAULT_PAGE_SIZE, MAX_PAGE_SIZE);
-
-        let tenant = self
-            .resolve_tenant_for_anomaly_list(caller, filter.inspection)
-            .await?;
-        let read_before = |before, limit| self.store.list_anomalies(&tenant, filter, before, limit);
-        let visibility =
-            VehicleAccessMode::for_list(filter.vin.is_some() || filter.inspection.is_some());
-        self.read_page_of_visible_records(reader, &tokens, before, size, visibility, read_before)
-            .await
-    }
-
-    /// Records a reviewer's decision on an anomaly, and updates the vehicle's export ban to match.
-    pub(crate) async fn resolve_anomaly(
-        &self,
-        caller: &Caller,
-        request: ReviewRequest,
-    ) -> Result<Anomaly, Error> {
-        const METHOD: &str = "ResolveAnomaly";
-
-        let ReviewRequest {
-            request_id,
-            id,
-            verdict,
-            reason,
-        } = request;
-        let idempotency =
-            self.idempotent_request(caller, METHOD, &request_id, &(id, verdict, &reason));
-        let mut context = self.new_change_context(caller);
-        // An authority reviews the anomalies of every tenant, so the change is made in the tenant that owns this one.
-        if context.by_authority {
-            let owner = self.store.tenant_of_anomaly(id).await?;
-            context.tenant = owner.ok_or(Error::AnomalyNotFound(id))?;
-        }
-
-        let tenant = context.tenant.clone();
-        let store = self.store.clone();
-        let work = async move {
-            store
-                .review_anomaly(&idempotency, &context, id, verdict, &reason)
-                .await
-        };
-        let anomaly = self.tasks.run_to_completion(work).await?;
-
-        self.sync_failed_inspection_bans(&tenant, &[anomaly.vin])
-            .await;
-        self.log_officer_access_to_tenant(caller, METHOD, &tenant, Some(anomaly.inspection))
-            .await?;
-        Ok(anomaly)
-    }
-
-    /// Records who makes a change, in which tenant, and when.
-    fn new_change_context(&self, caller: &Caller) -> ChangeContext {
-        ChangeContext {
-            tenant: caller.tenant.clone(),
-            actor: caller.subject.clone(),
-            by_authority: caller.is_authority_officer(&self.config.authorities),
-            at: self.clock_and_ids.clock.now(),
-            ids: self.clock_and_ids.ids.clone(),
-        }
-    }
-
-    /// Builds the idempotency key of a request, with a fingerprint of its `body` to detect a key that is reused for other
-    /// content.
-    fn idempotent_request(
-        &self,
-        caller: &Caller,
-        method: &'static str,
-        request_id: &str,
-        body: &impl Serialize,
-    ) -> IdempotentRequest {
-        // Only a request with a key is compared with an earlier one.
-        let canonical = if request_id.is_empty() {
-            Vec::new()
-        } else {
-            serde_json::to_vec(body).unwrap_or_default()
-        };
-        IdempotentRequest::new(
-            &caller.tenant,
-            method,
-            request_id,
-            &canonical,
-            self.clock_and_ids.clock.now(),
-        )
-    }
-}
-
-/// Builds the codec for the page tokens of one filtered list. The VIN is passed separately because the filter's debug
-/// output masks it: two VINs of one maker would share their tokens.
-fn page_token_codec_for_filter(
-    caller: &Caller,
-    method: &str,
-    filter: &impl Debug,
-    vin: Option<Vin>,
-) -> PageToken {
-    let filter = format!("{filter:?}");
-    let vin = vin.map(|vin| vin.to_string()).unwrap_or_default();
-    PageToken::for_query(&[caller.tenant.as_str(), method, &filter, &vin])
-}
-
-/// The last id of the page before; `None` for the first page.
-fn decode_page_token(tokens: &PageToken, token: &str) -> Result<Option<Uuid>, Error> {
-    let key = tokens.decode(token)?;
-    Ok(key.and_then(|key| key.parse().ok()))
 }

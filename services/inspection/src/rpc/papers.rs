@@ -17,7 +17,7 @@ impl InspectionPapers for GrpcHandlers {
         let reader = authenticated_reader(&request)?;
         let id = wire::decode_id(&request.into_inner().id)?;
 
-        let file = self.service.render_report_pdf(&reader, id).await?;
+        let file = self.service.printer.render_report_pdf(&reader, id).await?;
         Ok(Response::new(pb::InspectionReportFile {
             file_name: file.name,
             media_type: Format::Pdf.media_type().to_owned(),

@@ -1,14 +1,18 @@
 //! Inspection bodies: a tenant registers its own, and an authority admits and suspends them in every tenant.
 
+use std::sync::Arc;
+
 use tongguan_access::Caller;
-use tongguan_rpc::PageToken;
-use tongguan_vocabulary::Tenant;
+use tongguan_rpc::{PageToken, Tasks};
+use tongguan_vocabulary::{ClockAndIds, Tenant};
 use uuid::Uuid;
 
-use super::{Page, Service, decode_page_token};
+use super::callers::Callers;
+use super::paging::{Page, decode_page_token};
+use super::supervision::Supervision;
 use crate::domain::inspection_body::{InspectionBody, NewInspectionBody};
 use crate::error::Error;
-use crate::store::InspectionBodyChange;
+use crate::store::{InspectionBodyChange, Store};
 
 const DEFAULT_PAGE_SIZE: u32 = 50;
 const MAX_PAGE_SIZE: u32 = 1_000;
@@ -22,7 +26,16 @@ pub(crate) struct InspectionBodyChangeRequest {
     pub(crate) change: InspectionBodyChange,
 }
 
-impl Service {
+/// The use cases of inspection bodies.
+pub(crate) struct Bodies {
+    pub(super) store: Store,
+    pub(super) clock_and_ids: ClockAndIds,
+    pub(super) tasks: Tasks,
+    pub(super) callers: Arc<Callers>,
+    pub(super) supervision: Arc<Supervision>,
+}
+
+impl Bodies {
     /// Registers a body in the caller's tenant. An authority may name another tenant.
     pub(crate) async fn register_inspection_body(
         &self,
@@ -32,8 +45,10 @@ impl Service {
     ) -> Result<InspectionBody, Error> {
         const METHOD: &str = "RegisterBody";
 
-        let idempotency = self.idempotent_request(caller, METHOD, request_id, &new_body);
-        let mut context = self.new_change_context(caller);
+        let idempotency = self
+            .callers
+            .idempotent_request(caller, METHOD, request_id, &new_body);
+        let mut context = self.callers.new_change_context(caller);
         if let Some(tenant) = new_body.tenant.filter(|tenant| *tenant != caller.tenant) {
             if !context.by_authority || tenant.is_sandbox() {
                 return Err(Error::NotAnAuthority);
@@ -65,7 +80,8 @@ impl Service {
         };
         let registered = self.tasks.run_to_completion(work).await?;
 
-        self.log_officer_access_to_tenant(caller, METHOD, &tenant, None)
+        self.supervision
+            .log_officer_access_to_tenant(caller, METHOD, &tenant, None)
             .await?;
         Ok(registered)
     }
@@ -87,19 +103,25 @@ impl Service {
                 let method = "UpdateBody";
                 (
                     method,
-                    self.idempotent_request(caller, method, &request_id, &(id, &etag, &change)),
+                    self.callers.idempotent_request(
+                        caller,
+                        method,
+                        &request_id,
+                        &(id, &etag, &change),
+                    ),
                 )
             }
             InspectionBodyChange::Suspend(suspension) => {
                 let method = "SuspendBody";
                 (
                     method,
-                    self.idempotent_request(caller, method, &request_id, &(id, suspension)),
+                    self.callers
+                        .idempotent_request(caller, method, &request_id, &(id, suspension)),
                 )
             }
         };
 
-        let mut context = self.new_change_context(caller);
+        let mut context = self.callers.new_change_context(caller);
         // An authority changes the bodies of every tenant, so the change is made in the tenant that owns this one.
         if context.by_authority {
             context.tenant = self.tenant_of_inspection_body(id).await?;
@@ -114,7 +136,8 @@ impl Service {
         };
         let changed = self.tasks.run_to_completion(work).await?;
 
-        self.log_officer_access_to_tenant(caller, method, &tenant, None)
+        self.supervision
+            .log_officer_access_to_tenant(caller, method, &tenant, None)
             .await?;
         Ok(changed)
     }
@@ -139,7 +162,7 @@ impl Service {
         caller: &Caller,
         id: Uuid,
     ) -> Result<InspectionBody, Error> {
-        if self.tenant_restriction_for(caller).is_some() {
+        if self.supervision.tenant_restriction_for(caller).is_some() {
             return self.get_own_inspection_body(caller, id).await;
         }
 
@@ -167,7 +190,7 @@ impl Service {
         let bodies = self
             .store
             .list_inspection_bodies(
-                self.tenant_restriction_for(caller),
+                self.supervision.tenant_restriction_for(caller),
                 organisation,
                 after,
                 size + 1,

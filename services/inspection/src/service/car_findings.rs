@@ -1,17 +1,23 @@
 //! Use cases of the findings about a car: read them, and let an authority dismiss wrong ones.
 
 use std::collections::HashMap;
+use std::sync::Arc;
 
 use tongguan_access::Caller;
+use tongguan_rpc::Tasks;
 use tongguan_vocabulary::evidence::{CarFinding, summarise_findings};
 use tongguan_vocabulary::{Tenant, Vin};
 use tracing::instrument;
 use uuid::Uuid;
 
-use super::{CallerWithToken, Service};
+use super::CallerWithToken;
+use super::callers::Callers;
+use super::inspections::Inspections;
+use super::supervision::Supervision;
 use crate::domain::car_findings::derive_car_findings;
 use crate::domain::inspection::Inspection;
 use crate::error::Error;
+use crate::store::Store;
 
 /// A request to dismiss the findings of an inspection.
 pub(crate) struct DismissRequest {
@@ -26,7 +32,16 @@ pub(crate) struct InspectionHistories {
     pub(crate) findings: HashMap<Vin, Vec<CarFinding>>,
 }
 
-impl Service {
+/// The use cases of the findings about a car.
+pub(crate) struct Findings {
+    pub(super) store: Store,
+    pub(super) tasks: Tasks,
+    pub(super) callers: Arc<Callers>,
+    pub(super) supervision: Arc<Supervision>,
+    pub(super) inspections: Arc<Inspections>,
+}
+
+impl Findings {
     /// The newest current inspection of each of these cars and the findings about it, as far as the reader may see them.
     #[instrument(skip_all)]
     pub(crate) async fn find_inspection_histories(
@@ -34,7 +49,10 @@ impl Service {
         reader: &CallerWithToken,
         vins: &[Vin],
     ) -> Result<InspectionHistories, Error> {
-        let newest = self.find_newest_inspections(reader, vins).await?;
+        let newest = self
+            .inspections
+            .find_newest_inspections(reader, vins)
+            .await?;
 
         let mut findings = self.find_car_findings(&reader.caller.tenant, vins).await?;
         if reader.restricted_to_organisation().is_some() {
@@ -50,6 +68,7 @@ impl Service {
         inspection: &Inspection,
     ) -> Result<Vec<CarFinding>, Error> {
         let tenant = self
+            .supervision
             .find_tenant_of_inspection(caller, inspection.id)
             .await?;
         let vin = inspection.report.vehicle.vin;
@@ -89,14 +108,19 @@ impl Service {
             id,
             reason,
         } = request;
-        let mut context = self.new_change_context(caller);
+        let mut context = self.callers.new_change_context(caller);
         if !context.by_authority {
             return Err(Error::FindingsNeedAuthority);
         }
-        let owner = self.find_tenant_of_inspection(caller, id).await?;
+        let owner = self
+            .supervision
+            .find_tenant_of_inspection(caller, id)
+            .await?;
         context.tenant = owner.clone();
 
-        let idempotency = self.idempotent_request(caller, METHOD, &request_id, &(id, &reason));
+        let idempotency =
+            self.callers
+                .idempotent_request(caller, METHOD, &request_id, &(id, &reason));
         let store = self.store.clone();
         let work = async move {
             store
@@ -105,7 +129,8 @@ impl Service {
         };
         let inspection = self.tasks.run_to_completion(work).await?;
 
-        self.log_officer_access_to_tenant(caller, METHOD, &owner, Some(id))
+        self.supervision
+            .log_officer_access_to_tenant(caller, METHOD, &owner, Some(id))
             .await?;
         Ok(inspection)
     }

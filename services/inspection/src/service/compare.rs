@@ -2,7 +2,7 @@
 
 use tongguan_rpc::Violation;
 
-use super::Service;
+use super::validation::ReportValidator;
 use crate::config::MismatchPolicy;
 use crate::domain::anomaly::{AnomalyKind, SuspiciousPattern};
 use crate::domain::assess::Assessment;
@@ -17,7 +17,7 @@ use crate::error::Error;
 /// The shot with the pages of the report; it does not show the vehicle.
 const REPORT_PAGES_SHOT: &str = "report";
 
-impl Service {
+impl ReportValidator {
     /// Lists what a report lacks without being invalid: uploaded files, required photographs, and the battery's id. A
     /// partial retest is not a complete inspection, and needs no full set of photographs.
     pub(super) fn collect_completeness_notices(

@@ -1,20 +1,37 @@
 //! Drafts: reports that inspectors fill in without a network and send later.
 
+use std::sync::Arc;
+
 use tongguan_access::{Caller, Role};
-use tongguan_rpc::{Failure as _, PageToken, Violation};
+use tongguan_rpc::{Failure as _, PageToken, Tasks, Violation};
 use tongguan_storage as storage;
 use uuid::Uuid;
 
-use super::{Page, Service, SubmitRequest, check_caller_may_act_for_body, decode_page_token};
+use super::bodies::Bodies;
+use super::callers::Callers;
+use super::inspections::Inspections;
+use super::intake::Intake;
+use super::paging::{Page, decode_page_token};
+use super::{SubmitRequest, check_caller_may_act_for_body};
 use crate::domain::inspection::Inspection;
 use crate::error::Error;
 pub(crate) use crate::store::DraftRow;
-use crate::store::NewDraft;
+use crate::store::{NewDraft, Store};
 
 const DEFAULT_PAGE_SIZE: u32 = 50;
 const MAX_PAGE_SIZE: u32 = 200;
 
-impl Service {
+/// The use cases of drafts.
+pub(crate) struct Drafts {
+    pub(super) store: Store,
+    pub(super) tasks: Tasks,
+    pub(super) callers: Arc<Callers>,
+    pub(super) bodies: Arc<Bodies>,
+    pub(super) inspections: Arc<Inspections>,
+    pub(super) intake: Arc<Intake>,
+}
+
+impl Drafts {
     /// Stores a draft and returns it as stored. The caller must be allowed to act for its inspection body.
     pub(crate) async fn save_draft(
         &self,
@@ -23,19 +40,25 @@ impl Service {
     ) -> Result<DraftRow, Error> {
         check_caller_may_act_for_body(
             caller,
-            &self.get_own_inspection_body(caller, draft.body).await?,
+            &self
+                .bodies
+                .get_own_inspection_body(caller, draft.body)
+                .await?,
         )?;
         // A draft with this id may exist, and must not be taken over from another body.
         if let Some(stored) = self.store.find_draft(&caller.tenant, draft.id).await? {
             check_caller_may_act_for_body(
                 caller,
-                &self.get_own_inspection_body(caller, stored.body_id).await?,
+                &self
+                    .bodies
+                    .get_own_inspection_body(caller, stored.body_id)
+                    .await?,
             )?;
         }
 
         let id = draft.id;
         let store = self.store.clone();
-        let context = self.new_change_context(caller);
+        let context = self.callers.new_change_context(caller);
         let work = async move { store.save_draft(&context, &draft).await };
         self.tasks.run_to_completion(work).await?;
 
@@ -49,7 +72,10 @@ impl Service {
             .find_draft(&caller.tenant, id)
             .await?
             .ok_or(Error::DraftNotFound(id))?;
-        let body = self.get_own_inspection_body(caller, draft.body_id).await?;
+        let body = self
+            .bodies
+            .get_own_inspection_body(caller, draft.body_id)
+            .await?;
         check_caller_may_act_for_body(caller, &body).map_err(|_| Error::DraftNotFound(id))?;
         Ok(draft)
     }
@@ -101,7 +127,7 @@ impl Service {
         id: Uuid,
         report: SubmitRequest,
     ) -> Result<Inspection, Error> {
-        let inspection = match self.submit_report(caller, report).await {
+        let inspection = match self.intake.submit_report(caller, report).await {
             // The draft was already submitted with other content. That inspection stays valid, and is returned.
             Err(Error::Storage(storage::Error::KeyReused)) => {
                 self.get_inspection_created_from_draft(caller, id).await?
@@ -111,7 +137,7 @@ impl Service {
 
         let inspection_id = inspection.id;
         let store = self.store.clone();
-        let context = self.new_change_context(caller);
+        let context = self.callers.new_change_context(caller);
         let work = async move {
             store
                 .mark_draft_submitted(&context, id, inspection_id)
@@ -134,10 +160,12 @@ impl Service {
             .find_inspection_created_from_draft(&caller.tenant, draft_id)
             .await?;
         let inspection = self
+            .inspections
             .get_inspection(caller, id.ok_or_else(not_found)?)
             .await?;
 
         let body = self
+            .bodies
             .get_own_inspection_body(caller, inspection.report.body)
             .await?;
         check_caller_may_act_for_body(caller, &body).map_err(|_| not_found())?;
@@ -151,7 +179,7 @@ impl Service {
         caller: &Caller,
         report: SubmitRequest,
     ) -> Vec<Violation> {
-        let Err(error) = self.submit_report(caller, report).await else {
+        let Err(error) = self.intake.submit_report(caller, report).await else {
             return Vec::new();
         };
         // This error names the items that fail. The inspector learns them only after the report is submitted.

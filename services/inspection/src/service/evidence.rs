@@ -1,18 +1,26 @@
 //! Shows evidence to reviewers: the original bytes, or a copy for display.
 
 use std::process::Stdio;
+use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use bytes::Bytes;
 use tokio::process::Command;
 use tokio::runtime::Handle;
+use tokio::sync::Semaphore;
+use tongguan_files::FileStore;
+use tongguan_rpc::Tasks;
 
+use super::CallerWithToken;
+use super::callers::Callers;
+use super::rights::Rights;
 use super::subprocess::run_with_timeout;
 use super::upload::run_blocking_with_permit;
-use super::{CallerWithToken, Service};
+use crate::config::Config;
 use crate::domain::evidence::MediaType;
 use crate::domain::picture::make_display_copy;
 use crate::error::Error;
+use crate::store::Store;
 
 /// Time limit for the conversion of one photograph. Only a few run at the same time, and uploads wait for them.
 const CONVERSION_TIMEOUT: Duration = Duration::from_secs(30);
@@ -25,7 +33,19 @@ pub(crate) struct EvidenceFile {
     pub(crate) bytes: Bytes,
 }
 
-impl Service {
+/// Stores the files of evidence, and shows them.
+pub(crate) struct EvidenceFiles {
+    pub(super) store: Store,
+    pub(super) objects: FileStore,
+    pub(super) upload_permits: Arc<Semaphore>,
+    pub(super) picture_permits: Arc<Semaphore>,
+    pub(super) config: Arc<Config>,
+    pub(super) tasks: Tasks,
+    pub(super) callers: Arc<Callers>,
+    pub(super) rights: Arc<Rights>,
+}
+
+impl EvidenceFiles {
     /// The media type of stored evidence. A file that the reader may not open looks like a missing one.
     pub(super) async fn get_evidence_media_type(
         &self,
@@ -37,7 +57,7 @@ impl Service {
             .find_evidence(&reader.caller.tenant, sha256)
             .await?;
         match stored {
-            Some((media, _)) if self.may_read_evidence(reader, sha256).await? => Ok(media),
+            Some((media, _)) if self.rights.may_read_evidence(reader, sha256).await? => Ok(media),
             _ => Err(Error::EvidenceNotFound(sha256.to_owned())),
         }
     }

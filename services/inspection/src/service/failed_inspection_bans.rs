@@ -1,14 +1,16 @@
 //! Enters failed inspections in the registry's register of bans, and lifts the ban when the car passes.
 
+use std::sync::Arc;
 use std::time::Duration;
 
 use tokio::sync::{Mutex, Notify};
+use tongguan_rpc::Tasks;
 use tongguan_storage::{self as storage, chunks};
 use tongguan_vocabulary::{Tenant, Vin};
 
-use super::Service;
 use crate::error::Error;
-use crate::store::CarSelection;
+use crate::peers::RegistryClient;
+use crate::store::{CarSelection, Store};
 
 /// Pause between two searches of all cars. They find bans that an earlier release or a crash left unreported.
 const SWEEP_INTERVAL: Duration = Duration::from_mins(10);
@@ -23,7 +25,15 @@ pub(super) struct FailureBanSync {
     retry: Notify,
 }
 
-impl Service {
+/// Keeps the registry's bans for failed inspections up to date.
+pub(crate) struct FailureBans {
+    pub(super) store: Store,
+    pub(super) registry: RegistryClient,
+    pub(super) ban_sync: Arc<FailureBanSync>,
+    pub(super) tasks: Tasks,
+}
+
+impl FailureBans {
     /// Imposes or lifts the export ban "failed inspection" in the registry, after the inspections of these vehicles
     /// changed. The change is already stored, so an error only leaves the work to the background task.
     pub(super) async fn sync_failed_inspection_bans(&self, tenant: &Tenant, vins: &[Vin]) {
@@ -40,7 +50,7 @@ impl Service {
     }
 
     /// Sends the registry every ban that it has not received yet, at intervals, until the process stops.
-    pub(crate) async fn sync_failed_inspection_bans_periodically(self) {
+    pub(crate) async fn sync_failed_inspection_bans_periodically(self: Arc<Self>) {
         let stopping = self.tasks.stopping();
         let sweeps = async {
             while !stopping.is_cancelled() {

@@ -1,26 +1,32 @@
 //! Builds the inspection form for a vehicle, and finds the reports of a vehicle for comparison.
 
 use std::collections::BTreeSet;
+use std::sync::Arc;
 
 use time::Date;
 use tongguan_access::Caller;
 use tongguan_rpc::{Invalid, Violation};
-use tongguan_vocabulary::Vin;
+use tongguan_vocabulary::{ClockAndIds, Vin};
 use uuid::Uuid;
 
-use super::{CallerWithToken, Service, check_caller_may_act_for_body};
+use super::bodies::Bodies;
+use super::catalogues::Standards;
+use super::inspections::Inspections;
+use super::rights::Rights;
+use super::supervision::Supervision;
+use super::{CallerWithToken, check_caller_may_act_for_body};
 use crate::domain::assess::retest::{
     EarlierInspectionResults, find_newest_inspection_after, partial_retest_deadline,
 };
-use crate::domain::catalogue::{Catalogue, InspectionStandard};
+use crate::domain::catalogue::{Catalogue, CatalogueVersions, InspectionStandard};
 use crate::domain::condition::VehicleFacts;
 use crate::domain::form::{FormField, build_form_fields};
 use crate::domain::inspection::Inspection;
 use crate::domain::registry_comparison::RegisteredVehicle;
 use crate::domain::vehicle::{Category, Fuel, Powertrain};
 use crate::error::Error;
-use crate::peers::VehicleAccessMode;
-use crate::store::InspectionFilter;
+use crate::peers::{RegistryClient, VehicleAccessMode};
+use crate::store::{InspectionFilter, Store};
 
 /// Most reports in one comparison.
 const MAX_COMPARED: u32 = 10;
@@ -50,7 +56,20 @@ pub(crate) struct InspectionForm<'a> {
     pub(crate) retest: Option<Result<Date, String>>,
 }
 
-impl Service {
+/// Builds the form that an inspector fills in.
+pub(crate) struct Forms {
+    pub(super) store: Store,
+    pub(super) registry: RegistryClient,
+    pub(super) catalogues: Arc<CatalogueVersions>,
+    pub(super) clock_and_ids: ClockAndIds,
+    pub(super) standards: Arc<Standards>,
+    pub(super) rights: Arc<Rights>,
+    pub(super) supervision: Arc<Supervision>,
+    pub(super) bodies: Arc<Bodies>,
+    pub(super) inspections: Arc<Inspections>,
+}
+
+impl Forms {
     /// Builds the inspection form for a vehicle. For a retest within the allowed period, the form has only the items that
     /// must be tested again.
     pub(crate) async fn build_form(
@@ -64,7 +83,7 @@ impl Service {
         let catalogue = self.catalogues.in_force_on(day);
 
         let first_inspection = match request.reinspection_of {
-            Some(id) => Some(self.get_inspection(caller, id).await?),
+            Some(id) => Some(self.inspections.get_inspection(caller, id).await?),
             None => None,
         };
         let registered = match request.vin {
@@ -93,8 +112,10 @@ impl Service {
         } else {
             catalogue.standard(&request.standard)
         };
-        let standard =
-            standard.ok_or_else(|| self.catalogue_not_found_error(&request.standard, ""))?;
+        let standard = standard.ok_or_else(|| {
+            self.standards
+                .catalogue_not_found_error(&request.standard, "")
+        })?;
 
         let powertrain = category
             .is_trailer()
@@ -151,6 +172,7 @@ impl Service {
         day: Date,
     ) -> Result<Result<Date, String>, Error> {
         let body = self
+            .bodies
             .get_own_inspection_body(caller, first.report.body)
             .await?;
 
@@ -212,16 +234,17 @@ impl Service {
                 vin: Some(vin),
                 ..InspectionFilter::default()
             };
-            let tenant = self.tenant_restriction_for(caller);
+            let tenant = self.supervision.tenant_restriction_for(caller);
             self.store
                 .list_inspections(tenant, &filter, None, MAX_COMPARED)
                 .await?
         } else {
             self.store
-                .find_inspections(self.tenant_restriction_for(caller), ids)
+                .find_inspections(self.supervision.tenant_restriction_for(caller), ids)
                 .await?
         };
         let mut inspections = self
+            .rights
             .retain_visible_records(reader, stored, VehicleAccessMode::ByName)
             .await?;
 
@@ -234,7 +257,8 @@ impl Service {
             return Err(Error::InspectionNotFound(*id));
         }
 
-        self.log_officer_read_of_inspections(caller, "CompareInspections", &inspections)
+        self.supervision
+            .log_officer_read_of_inspections(caller, "CompareInspections", &inspections)
             .await?;
         inspections.sort_by_key(|inspection| (inspection.report.test_date(), inspection.id));
         Ok(inspections)

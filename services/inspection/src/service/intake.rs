@@ -1,17 +1,21 @@
 //! Takes in reports, alone or by the hundred: judges them, then stores them in one commit.
 
+use std::sync::Arc;
+
 use tongguan_access::Caller;
 use tongguan_rpc::Violation;
 use tongguan_storage::IdempotentRequest;
 use tongguan_vocabulary::Vin;
 use uuid::Uuid;
 
-use super::Service;
+use super::callers::Callers;
+use super::failed_inspection_bans::FailureBans;
+use super::validation::ReportValidator;
 use crate::domain::inspection::Inspection;
 use crate::domain::notice::Notice;
 use crate::domain::report::Report;
 use crate::error::Error;
-use crate::store::{JudgedReport, Submission};
+use crate::store::{JudgedReport, Store, Submission};
 
 /// Most attempts to judge a report if its body or other inspections of the vehicle change meanwhile.
 const MAX_ATTEMPTS: usize = 3;
@@ -39,7 +43,15 @@ pub(crate) struct SubmitRequest {
     pub(crate) replaces: Option<(Uuid, String)>,
 }
 
-impl Service {
+/// Stores judged reports.
+pub(crate) struct Intake {
+    pub(super) store: Store,
+    pub(super) callers: Arc<Callers>,
+    pub(super) failure_bans: Arc<FailureBans>,
+    pub(super) validator: Arc<ReportValidator>,
+}
+
+impl Intake {
     /// Judges and stores a report.
     pub(crate) async fn submit_report(
         &self,
@@ -77,7 +89,10 @@ impl Service {
                 .filter(|index| results[*index].is_none())
                 .collect();
             let pending_reports: Vec<_> = pending.iter().map(|index| &reports[*index]).collect();
-            let judgements = self.judge_reports(caller, &pending_reports).await?;
+            let judgements = self
+                .validator
+                .judge_reports(caller, &pending_reports)
+                .await?;
 
             let mut indices = Vec::with_capacity(pending.len());
             let mut submissions = Vec::with_capacity(pending.len());
@@ -91,7 +106,7 @@ impl Service {
                         indices.push(index);
                         submissions.push(Submission {
                             idempotency: idempotency[index].clone(),
-                            context: self.new_change_context(caller),
+                            context: self.callers.new_change_context(caller),
                             judged,
                         });
                     }
@@ -131,7 +146,8 @@ impl Service {
             .flatten()
             .map(|inspection| inspection.report.vehicle.vin)
             .collect();
-        self.sync_failed_inspection_bans(&caller.tenant, &vins)
+        self.failure_bans
+            .sync_failed_inspection_bans(&caller.tenant, &vins)
             .await;
 
         for inspection in outcomes.iter().flatten() {
@@ -149,7 +165,9 @@ impl Service {
         request: &SubmitRequest,
     ) -> IdempotentRequest {
         if request.validate_only {
-            return self.idempotent_request(caller, "SubmitInspection", "", &());
+            return self
+                .callers
+                .idempotent_request(caller, "SubmitInspection", "", &());
         }
 
         // Releases before 2026.12 could not mark a 0 as measured. The marks are left out, so that a request repeated
@@ -158,7 +176,7 @@ impl Service {
         let report = without_zeros.as_ref().unwrap_or(&request.report);
 
         match &request.replaces {
-            None => self.idempotent_request(
+            None => self.callers.idempotent_request(
                 caller,
                 "SubmitInspection",
                 &request.request_id,
@@ -166,7 +184,7 @@ impl Service {
             ),
             Some((id, reason)) => {
                 let content = (id, report, &request.jws, reason);
-                self.idempotent_request(
+                self.callers.idempotent_request(
                     caller,
                     "SupersedeInspection",
                     &request.request_id,

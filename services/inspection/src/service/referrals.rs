@@ -3,18 +3,20 @@
 //! Each report is read once, in small steps beside the daily work. If one process stops, another continues. The search never
 //! ends, because processes of the version before may still store such reports while replicas are replaced.
 
+use std::sync::Arc;
 use std::time::Duration;
 
+use tongguan_rpc::Tasks;
 use tongguan_storage::lease::{self, Lease};
-use tongguan_vocabulary::Tenant;
+use tongguan_vocabulary::{ClockAndIds, Tenant};
 use uuid::Uuid;
 
-use super::Service;
 use crate::domain::anomaly::{SuspiciousPattern, detect_zeros_that_may_be_missing_values};
+use crate::domain::catalogue::CatalogueVersions;
 use crate::domain::inspection::Inspection;
 use crate::domain::review::SYSTEM_REVIEWER;
 use crate::error::Error;
-use crate::store::ChangeContext;
+use crate::store::{ChangeContext, Store};
 
 const LEASE_NAME: &str = "inspection/referrals";
 /// How long the lease holds without renewal.
@@ -26,9 +28,17 @@ const SCAN_INTERVAL: Duration = Duration::from_mins(10);
 /// Ids are created before reports are stored, so a round starts this long before the end of the last one.
 const OVERLAP_MS: u128 = 120_000;
 
-impl Service {
+/// Refers stored reports with ambiguous zeros to a person.
+pub(crate) struct Referrals {
+    pub(super) store: Store,
+    pub(super) catalogues: Arc<CatalogueVersions>,
+    pub(super) clock_and_ids: ClockAndIds,
+    pub(super) tasks: Tasks,
+}
+
+impl Referrals {
     /// Searches stored reports for zeros that may stand for missing values, at intervals, until the process stops.
-    pub(crate) async fn scan_periodically_for_ambiguous_zeros(self) {
+    pub(crate) async fn scan_periodically_for_ambiguous_zeros(self: Arc<Self>) {
         let stopping = self.tasks.stopping();
         let owner = self.clock_and_ids.ids.next().to_string();
         let rounds = async {

@@ -1,22 +1,33 @@
 //! Writes the printable report of an inspection.
 
 use std::collections::BTreeSet;
+use std::sync::Arc;
 use std::time::Duration;
 
-use tongguan_papers::{Draft, Format, Jpeg, Kind, Photograph, PrintOptions, SecondLanguage};
+use tokio::sync::Semaphore;
+use tongguan_files::FileStore;
+use tongguan_papers::{
+    ConfiguredLibrary, Draft, Format, Jpeg, Kind, Photograph, PrintOptions, SecondLanguage,
+};
 use tongguan_vocabulary::Tenant;
 use tracing::instrument;
 use uuid::Uuid;
 
+use super::CallerWithToken;
+use super::car_findings::Findings;
+use super::catalogues::Standards;
 use super::evidence::convert_if_heic;
+use super::supervision::Supervision;
 use super::upload::run_blocking_with_permit;
-use super::{CallerWithToken, Service};
+use crate::config::Config;
 use crate::domain::catalogue::Catalogue;
 use crate::domain::evidence::MediaType;
 use crate::domain::inspection::Inspection;
 use crate::domain::picture::make_print_copy;
 use crate::domain::printed_report::{build_printable_record, photo_caption};
 use crate::error::Error;
+use crate::peers::RegistryClient;
+use crate::store::Store;
 
 /// Further photographs are named by their hash, so that the file stays below the 4 MiB that clients accept.
 const MAX_PRINTED_PHOTOGRAPHS: usize = 16;
@@ -31,7 +42,20 @@ pub(crate) struct ReportPdf {
     pub(crate) content: Vec<u8>,
 }
 
-impl Service {
+/// Prints reports.
+pub(crate) struct ReportPrinter {
+    pub(super) store: Store,
+    pub(super) objects: FileStore,
+    pub(super) picture_permits: Arc<Semaphore>,
+    pub(super) registry: RegistryClient,
+    pub(super) papers: ConfiguredLibrary,
+    pub(super) config: Arc<Config>,
+    pub(super) standards: Arc<Standards>,
+    pub(super) supervision: Arc<Supervision>,
+    pub(super) findings: Arc<Findings>,
+}
+
+impl ReportPrinter {
     /// Renders an inspection that the reader may see as a PDF, with its photographs.
     #[instrument(skip_all)]
     pub(crate) async fn render_report_pdf(
@@ -39,17 +63,22 @@ impl Service {
         reader: &CallerWithToken,
         id: Uuid,
     ) -> Result<ReportPdf, Error> {
-        let inspection = self.get_visible_inspection(reader, id).await?;
+        let inspection = self.supervision.get_visible_inspection(reader, id).await?;
         let report = &inspection.report;
         let vin = report.vehicle.vin;
 
-        let tenant = &self.find_tenant_of_inspection(&reader.caller, id).await?;
+        let tenant = &self
+            .supervision
+            .find_tenant_of_inspection(&reader.caller, id)
+            .await?;
         let findings = self
+            .findings
             .read_findings_for_inspection(&reader.caller, &inspection)
             .await?;
 
-        let (catalogue, _) =
-            self.find_catalogue(&report.standard, &inspection.assessment.catalogue)?;
+        let (catalogue, _) = self
+            .standards
+            .find_catalogue(&report.standard, &inspection.assessment.catalogue)?;
         let vehicles = self
             .registry
             .find_vehicles(tenant, BTreeSet::from([vin]))

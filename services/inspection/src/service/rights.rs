@@ -9,13 +9,13 @@ use tongguan_rpc::PageToken;
 use tongguan_vocabulary::Vin;
 use uuid::Uuid;
 
-use super::{Page, Service};
+use super::paging::Page;
 use crate::domain::anomaly::Anomaly;
 use crate::domain::inspection::Inspection;
 use crate::domain::inspection_body::InspectionBody;
 use crate::error::Error;
-use crate::peers::{AuthorizationHeader, VehicleAccessMode};
-use crate::store::EvidenceUse;
+use crate::peers::{AuthorizationHeader, RegistryClient, VehicleAccessMode};
+use crate::store::{EvidenceUse, Store};
 
 /// Rows that are read at once while a page lacks visible ones.
 const SCAN_ROWS: u32 = 200;
@@ -103,7 +103,13 @@ impl InspectionRecord for EvidenceUse {
     }
 }
 
-impl Service {
+/// Decides which records a caller may see.
+pub(crate) struct Rights {
+    pub(super) store: Store,
+    pub(super) registry: RegistryClient,
+}
+
+impl Rights {
     /// True if the reader may open a stored photograph or document: it sees a report that shows the file. Inspectors also open
     /// files that no report shows yet, which belong to their drafts.
     pub(super) async fn may_read_evidence(

@@ -1,18 +1,22 @@
 //! Officers of authorities see the inspections of all exporters, and each exporter sees who looked.
 
 use std::collections::BTreeSet;
+use std::sync::Arc;
 
 use tongguan_access::{Caller, Role};
-use tongguan_rpc::PageToken;
+use tongguan_rpc::{PageToken, Tasks};
 use tongguan_storage::outbox;
 use tongguan_vocabulary::Tenant;
 use uuid::Uuid;
 
-use super::{CallerWithToken, Service};
+use super::CallerWithToken;
+use super::callers::Callers;
+use super::rights::Rights;
+use crate::config::Config;
 use crate::domain::inspection::Inspection;
 use crate::error::Error;
 use crate::peers::VehicleAccessMode;
-use crate::store::ACCESS_STREAM;
+use crate::store::{ACCESS_STREAM, Store};
 
 const DEFAULT_PAGE_SIZE: u32 = 100;
 const MAX_PAGE_SIZE: u32 = 1_000;
@@ -20,7 +24,16 @@ const MAX_PAGE_SIZE: u32 = 1_000;
 /// The method that shows one inspection; other methods show lists.
 const GET_INSPECTION: &str = "GetInspection";
 
-impl Service {
+/// Lets officers read across tenants, and logs that they did.
+pub(crate) struct Supervision {
+    pub(super) store: Store,
+    pub(super) config: Arc<Config>,
+    pub(super) tasks: Tasks,
+    pub(super) callers: Arc<Callers>,
+    pub(super) rights: Arc<Rights>,
+}
+
+impl Supervision {
     /// True for an officer or auditor of a configured authority, outside sandboxes.
     fn may_read_all_tenants(&self, caller: &Caller) -> bool {
         let roles = [Role::LicenceOfficer, Role::CustomsOfficer, Role::Auditor];
@@ -46,6 +59,7 @@ impl Service {
             .find_inspections(self.tenant_restriction_for(caller), &[id])
             .await?;
         let mut inspections = self
+            .rights
             .retain_visible_records(reader, stored, VehicleAccessMode::ByName)
             .await?;
 
@@ -75,7 +89,7 @@ impl Service {
         // The log names the inspection only if a single one was opened, not for a list.
         let inspection = ids.first().copied().filter(|_| method == GET_INSPECTION);
         let store = self.store.clone();
-        let context = self.new_change_context(caller);
+        let context = self.callers.new_change_context(caller);
         let recording = async move {
             store
                 .record_officer_access(&context, method, inspection, &owners)
@@ -98,7 +112,7 @@ impl Service {
 
         let owners = BTreeSet::from([owner.clone()]);
         let store = self.store.clone();
-        let context = self.new_change_context(caller);
+        let context = self.callers.new_change_context(caller);
         let recording = async move {
             store
                 .record_officer_access(&context, method, inspection, &owners)
@@ -160,7 +174,7 @@ impl Service {
                 .iter()
                 .flat_map(|access| access.aggregate.parse())
                 .collect();
-            let visible = self.find_listed_inspections(reader, &ids).await?;
+            let visible = self.rights.find_listed_inspections(reader, &ids).await?;
             accesses.retain(|access| {
                 access.aggregate.is_empty() || visible.contains(&access.aggregate)
             });

@@ -6,7 +6,7 @@ use bytes::Bytes;
 use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 use tongguan_access::Caller;
 
-use super::Service;
+use super::evidence::EvidenceFiles;
 use crate::domain::evidence::{MediaType, UploadStreamChecker, inspect};
 use crate::domain::picture::PerceptualHash;
 use crate::domain::report::sha256_hex;
@@ -112,7 +112,7 @@ impl EvidenceUpload {
     }
 }
 
-impl Service {
+impl EvidenceFiles {
     /// Starts or resumes an upload; refuses a file that is too long before any byte arrives.
     pub(crate) async fn begin_upload(
         &self,
@@ -189,7 +189,7 @@ impl Service {
             return Ok(());
         }
 
-        let context = self.new_change_context(caller);
+        let context = self.callers.new_change_context(caller);
         self.store
             .save_upload_part(&context, &upload.expected_sha256, saved_bytes as u64, part)
             .await?;
@@ -253,7 +253,7 @@ impl Service {
         caller: &Caller,
         upload: EvidenceUpload,
     ) -> Result<StoredEvidence, Error> {
-        let context = self.new_change_context(caller);
+        let context = self.callers.new_change_context(caller);
         let objects = self.objects.clone();
         let store = self.store.clone();
         let pictures = self.picture_permits.clone();

@@ -8,22 +8,22 @@ use time::{Date, Duration};
 use tongguan_access::Caller;
 use tongguan_rpc::{Invalid, Violation};
 use tongguan_storage as storage;
-use tongguan_vocabulary::{PartialDate, Vin};
+use tongguan_vocabulary::{ClockAndIds, PartialDate, Vin};
 use uuid::Uuid;
 
+use super::check_caller_may_act_for_body;
 use super::compare::compare_client_with_holder;
 use super::intake::SubmitRequest;
 use super::retest::{
     AssessmentFailure, AssessmentWithRetestDeadline, RepeatedInspection,
     assess_with_earlier_results, versions_that_retest_depends_on,
 };
-use super::{Service, check_caller_may_act_for_body};
-use crate::config::SignaturePolicy;
+use crate::config::{Config, SignaturePolicy};
 use crate::domain::FieldError;
 use crate::domain::anomaly::{build_reused_retracted_results_pattern, explain_referral};
 use crate::domain::assess::Assessment;
 use crate::domain::assess::retest::find_newest_inspection_after;
-use crate::domain::catalogue::InspectionStandard;
+use crate::domain::catalogue::{CatalogueVersions, InspectionStandard};
 use crate::domain::inspection::{Inspection, InspectionState};
 use crate::domain::inspection_body::InspectionBody;
 use crate::domain::picture::{HashedPhoto, PerceptualHash};
@@ -32,7 +32,8 @@ use crate::domain::report::{Report, sha256_hex};
 use crate::domain::signature::{Signature, SignatureError, SignatureErrorCause, verify_signature};
 use crate::domain::verdict::Verdict;
 use crate::error::Error;
-use crate::store::{JudgedReport, document};
+use crate::peers::RegistryClient;
+use crate::store::{JudgedReport, Store, document};
 
 /// How far the clock of a body may be ahead of ours.
 const MAX_CLOCK_SKEW: Duration = Duration::minutes(5);
@@ -58,7 +59,16 @@ struct CheckedReport<'a> {
     signature: Option<Signature>,
 }
 
-impl Service {
+/// Checks and judges reports before they are stored.
+pub(crate) struct ReportValidator {
+    pub(super) store: Store,
+    pub(super) registry: RegistryClient,
+    pub(super) catalogues: Arc<CatalogueVersions>,
+    pub(super) config: Arc<Config>,
+    pub(super) clock_and_ids: ClockAndIds,
+}
+
+impl ReportValidator {
     /// Validates and judges each report on its own, without storing it. The outer error is a failure of the database or the
     /// registry.
     pub(super) async fn judge_reports(

@@ -3,17 +3,22 @@
 use std::fs::File;
 use std::io;
 use std::process::Stdio;
+use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use image::GrayImage;
 use tokio::process::Command;
 use tokio::runtime::Handle;
+use tokio::sync::Semaphore;
+use tongguan_files::FileStore;
 use tongguan_vocabulary::Vin;
 
-use super::evidence::convert_if_heic;
+use super::CallerWithToken;
+use super::evidence::{EvidenceFiles, convert_if_heic};
+use super::form::Forms;
 use super::subprocess::run_with_timeout;
 use super::upload::{invalid_evidence_error, run_blocking_with_permit};
-use super::{CallerWithToken, Service};
+use crate::config::Config;
 use crate::domain::evidence::MediaType;
 use crate::domain::picture::decode_and_rotate_upright;
 use crate::domain::vin_plate::lines::RENDERINGS;
@@ -29,7 +34,16 @@ pub(crate) struct PlateReading {
     pub(crate) registered: Option<bool>,
 }
 
-impl Service {
+/// Reads VIN plates.
+pub(crate) struct PlateReader {
+    pub(super) objects: FileStore,
+    pub(super) picture_permits: Arc<Semaphore>,
+    pub(super) config: Arc<Config>,
+    pub(super) forms: Arc<Forms>,
+    pub(super) evidence: Arc<EvidenceFiles>,
+}
+
+impl PlateReader {
     /// Reads the VIN from an uploaded photograph of a plate. Without an `expected` VIN, also checks whether the result is
     /// registered.
     pub(crate) async fn read_vin_from_plate_photo(
@@ -41,7 +55,8 @@ impl Service {
         let proposal = self.propose_vin_from_photo(reader, sha256).await?;
         let registered = match (proposal.vin, expected) {
             (Some(vin), None) => Some(
-                self.find_registered_vehicle(&reader.caller, vin)
+                self.forms
+                    .find_registered_vehicle(&reader.caller, vin)
                     .await?
                     .is_some(),
             ),
@@ -65,7 +80,10 @@ impl Service {
         let remaining = tongguan_rpc::remaining().map_or(limit, |remaining| remaining.mul_f32(0.9));
         let deadline = Instant::now() + limit.min(remaining);
 
-        let media = self.get_evidence_media_type(reader, &sha256).await?;
+        let media = self
+            .evidence
+            .get_evidence_media_type(reader, &sha256)
+            .await?;
         if media == MediaType::Pdf {
             return Err(invalid_evidence_error("a PDF is no photograph of a plate"));
         }

@@ -1,19 +1,28 @@
 //! Reads events about inspections and bodies, in the order of commits.
 
+use std::sync::Arc;
+
 use tongguan_rpc::PageToken;
 use tongguan_storage::outbox;
 use uuid::Uuid;
 
-use super::{CallerWithToken, Service};
+use super::CallerWithToken;
+use super::rights::Rights;
 use crate::error::Error;
-use crate::store::STREAM;
+use crate::store::{STREAM, Store};
 
 /// How often the service looks for new events, for all watchers together.
 pub(crate) const POLL_INTERVAL: std::time::Duration = std::time::Duration::from_millis(250);
 /// Events read at once.
 const PAGE_SIZE: u32 = 256;
 
-impl Service {
+/// Reads the events that a caller may see.
+pub(crate) struct Events {
+    pub(super) store: Store,
+    pub(super) rights: Arc<Rights>,
+}
+
+impl Events {
     /// Reads the next events that the reader may see after `resume_token`, each with the token that resumes after it. Empty
     /// only if the reader has seen all.
     pub(crate) async fn read_events(
@@ -60,7 +69,10 @@ impl Service {
             .iter()
             .flat_map(|event| event.aggregate.parse())
             .collect();
-        let visible = self.find_listed_inspections(reader, &subjects).await?;
+        let visible = self
+            .rights
+            .find_listed_inspections(reader, &subjects)
+            .await?;
 
         events
             .retain(|event| event.kind.starts_with("BODY_") || visible.contains(&event.aggregate));
