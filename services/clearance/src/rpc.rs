@@ -13,6 +13,7 @@ use tongguan_api::common::v1::Operation;
 use tonic::{Request, Response, Status};
 
 use crate::cases::rpc::{document_files, watch};
+use crate::cases::store::owning_tenant::RecordId;
 use crate::certificates::rpc::verification;
 use crate::rooms::Rooms;
 use crate::wire::decode_id;
@@ -23,10 +24,13 @@ pub(crate) type RpcResult<T> = Result<Response<T>, Status>;
 
 /// Implements the server from two lists of methods: those of a known caller, and those that need no token. Each method has an
 /// expression for its response, which can use the names between the bars.
+///
+/// `of Case(case_id)` lets an authority's officer call the method for any exporter: the caller then acts in the tenant that owns the
+/// record which this field of the request names. Without it, a caller finds only the records of its own tenant.
 macro_rules! methods {
     (
         |$rooms:ident, $caller:ident, $request:ident| {
-            $($method:ident($input:ty) -> $output:ty => $response:expr;)+
+            $($method:ident($input:ty) $(of $record:ident($id_field:ident))? -> $output:ty => $response:expr;)+
         }
         |$public_rooms:ident, $public_request:ident| {
             $($public_method:ident($public_input:ty) -> $public_output:ty => $public_response:expr;)+
@@ -85,6 +89,11 @@ macro_rules! methods {
                     let $rooms = self;
                     let $caller = &caller(&request)?;
                     let $request = request.into_inner();
+                    $(
+                        // The request's decoder reports a malformed id, together with the other invalid fields.
+                        let record = RecordId::$record($request.$id_field.parse().unwrap_or_default());
+                        let $caller = &self.callers.switch_to_owning_tenant($caller, record).await?;
+                    )?
                     let response = $response;
                     Ok(Response::new(response.into()))
                 }
@@ -118,7 +127,7 @@ methods! {
             let case = rooms.cases.revoke_mandate(caller, cases::wire::decode_revoke_mandate(request)?).await?;
             rooms.cases.present_case(caller, case).await
         };
-        list_document_files(pb::ListDocumentFilesRequest) -> pb::ListDocumentFilesResponse => {
+        list_document_files(pb::ListDocumentFilesRequest) of Case(case_id) -> pb::ListDocumentFilesResponse => {
             let files = rooms.files.list_files(caller, decode_id("case_id", &request.case_id)?).await?;
             cases::wire::encode_file_list(files)
         };
@@ -126,7 +135,7 @@ methods! {
             let (id, reason) = cases::wire::decode_erasure(&caller.tenant, &request)?;
             rooms.files.erase_file(caller, id, reason).await?
         };
-        reconcile_documents(pb::ReconcileDocumentsRequest) -> pb::Reconciliation =>
+        reconcile_documents(pb::ReconcileDocumentsRequest) of Case(case_id) -> pb::Reconciliation =>
             rooms.cases.reconcile_case(caller, decode_id("case_id", &request.case_id)?).await?;
         submit_case(pb::SubmitCaseRequest) -> Operation =>
             cases::wire::encode_operation(&rooms.cases.submit_case(caller, cases::wire::decode_submit_case(request)?).await?);
@@ -135,9 +144,9 @@ methods! {
             let (vins, filings): (Vec<String>, Vec<_>) = filings.into_iter().unzip();
             cases::wire::encode_filing_results(vins, rooms.cases.file_cases(caller, &request_id, exporter, filings).await?)
         };
-        get_case(pb::GetCaseRequest) -> pb::Case => {
+        get_case(pb::GetCaseRequest) of Case(case_id) -> pb::Case => {
             let case = rooms.cases.get_case(caller, decode_id("case_id", &request.case_id)?).await?;
-            let findings = if request.with_findings { rooms.cases.read_findings_as(caller, &case).await? } else { Vec::new() };
+            let findings = if request.with_findings { rooms.cases.read_findings(&caller.tenant, &case).await } else { Vec::new() };
             let case = rooms.cases.present_case(caller, case).await;
             pb::Case { car_findings: tongguan_rpc::evidence::encode_findings(findings), ..case.into() }
         };
@@ -162,7 +171,7 @@ methods! {
             let case = rooms.cases.withdraw_case(caller, cases::wire::decode_withdraw_case(request)?).await?;
             rooms.cases.present_case(caller, case).await
         };
-        record_exit(pb::RecordExitRequest) -> pb::Case => {
+        record_exit(pb::RecordExitRequest) of Case(case_id) -> pb::Case => {
             let case = rooms.certificates.record_exit(caller, certificates::wire::decode_exit(request)?).await?;
             licences::wire::encode_case_with_warnings(rooms.cases.present_case(caller, case).await)
         };
@@ -183,7 +192,7 @@ methods! {
             let batch = rooms.licences.submit_batch(caller, licences::wire::decode_submit_batch(request)?).await?;
             licences::wire::encode_batch(batch, &rooms.licences.clock)
         };
-        record_licence(pb::RecordLicenceRequest) -> pb::LicenceBatch => {
+        record_licence(pb::RecordLicenceRequest) of Batch(batch_id) -> pb::LicenceBatch => {
             let batch = rooms.licences.record_licence(caller, licences::wire::decode_record_licence(request)?).await?;
             licences::wire::encode_batch(batch, &rooms.licences.clock)
         };
@@ -191,7 +200,7 @@ methods! {
             let batch = rooms.licences.cancel_batch(caller, licences::wire::decode_cancel_batch(request)?).await?;
             licences::wire::encode_batch(batch, &rooms.licences.clock)
         };
-        get_licence_batch(pb::GetLicenceBatchRequest) -> pb::LicenceBatch => {
+        get_licence_batch(pb::GetLicenceBatchRequest) of Batch(batch_id) -> pb::LicenceBatch => {
             let batch = rooms.licences.get_visible_part_of_batch(caller, decode_id("batch_id", &request.batch_id)?).await?;
             licences::wire::encode_batch(batch, &rooms.licences.clock)
         };
@@ -200,35 +209,35 @@ methods! {
         get_exporter_standing(pb::GetExporterStandingRequest) -> pb::ExporterStanding =>
             rooms.cases.get_compliance_status(caller, cases::wire::decode_exporter_code(&request)?).await?;
 
-        get_certificate(pb::GetCertificateRequest) -> pb::Certificate =>
+        get_certificate(pb::GetCertificateRequest) of Certificate(certificate_id) -> pb::Certificate =>
             certificates::rpc::get_certificate(&rooms.certificates, caller, request).await?;
         list_certificates(pb::ListCertificatesRequest) -> pb::ListCertificatesResponse => {
             let filter = certificates::wire::decode_certificate_filter(&request)?;
             rooms.certificates.find_certificates(caller, filter, &request.page_token, request.page_size).await?
         };
-        check_certificate(pb::CheckCertificateRequest) -> pb::CertificateCheck => {
+        check_certificate(pb::CheckCertificateRequest) of Certificate(certificate_id) -> pb::CertificateCheck => {
             let result = rooms.certificates.check_certificate(caller, certificates::wire::decode_check_request(request)?).await?;
             let mut checked = certificates::wire::encode_check_result(result);
             checked.next.retain(|rpc| certificates::rpc::is_method_allowed(caller, rpc));
             checked
         };
-        reserve_certificate(pb::ReserveCertificateRequest) -> pb::Reservation =>
+        reserve_certificate(pb::ReserveCertificateRequest) of Certificate(certificate_id) -> pb::Reservation =>
             rooms.certificates.reserve_certificate(caller, certificates::wire::decode_reserve_request(request)?).await?;
-        consume_certificate(pb::ConsumeCertificateRequest) -> pb::Certificate =>
+        consume_certificate(pb::ConsumeCertificateRequest) of Certificate(certificate_id) -> pb::Certificate =>
             rooms.certificates.consume_certificate(caller, certificates::wire::decode_consume_request(request)?).await?;
-        release_reservation(pb::ReleaseReservationRequest) -> pb::Certificate =>
+        release_reservation(pb::ReleaseReservationRequest) of Certificate(certificate_id) -> pb::Certificate =>
             rooms.certificates.release_reservation(caller, certificates::wire::decode_release_request(request)?).await?;
-        amend_certificate(pb::AmendCertificateRequest) -> pb::Certificate =>
+        amend_certificate(pb::AmendCertificateRequest) of Certificate(certificate_id) -> pb::Certificate =>
             rooms.certificates.amend_certificate(caller, certificates::wire::decode_amend_request(request)?).await?;
-        invalidate_certificate(pb::InvalidateCertificateRequest) -> pb::Certificate => {
+        invalidate_certificate(pb::InvalidateCertificateRequest) of Certificate(certificate_id) -> pb::Certificate => {
             let (request, revocation) = supervision::wire::decode_invalidate_request(request)?;
             rooms.officers.invalidate_certificate(caller, request, revocation).await?
         };
-        correct_declaration(pb::CorrectDeclarationRequest) -> pb::Certificate =>
+        correct_declaration(pb::CorrectDeclarationRequest) of Certificate(certificate_id) -> pb::Certificate =>
             rooms.certificates.correct_declaration(caller, certificates::wire::decode_declaration_correction(request)?).await?;
-        undo_use(pb::UndoUseRequest) -> pb::Certificate =>
+        undo_use(pb::UndoUseRequest) of Certificate(certificate_id) -> pb::Certificate =>
             rooms.certificates.undo_certificate_use(caller, certificates::wire::decode_undo_use(request)?).await?;
-        get_declaration_data(pb::GetDeclarationDataRequest) -> pb::DeclarationData =>
+        get_declaration_data(pb::GetDeclarationDataRequest) of Certificate(certificate_id) -> pb::DeclarationData =>
             rooms.certificates.declaration_data(caller, certificates::wire::decode_certificate_id(&request.certificate_id)?).await?;
         record_arrival(pb::RecordArrivalRequest) -> pb::Export =>
             rooms.verifications.record_arrival(caller, certificates::wire::decode_arrival(request)?).await?;

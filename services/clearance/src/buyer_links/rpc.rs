@@ -6,6 +6,7 @@ use tonic::{Request, Response};
 
 use super::service::BuyerLinks;
 use super::wire;
+use crate::cases::store::owning_tenant::RecordId;
 use crate::papers::wire::encode_file;
 use crate::rpc::RpcResult;
 use crate::wire::decode_id;
@@ -28,6 +29,11 @@ pub(crate) async fn list_buyer_links(
 ) -> RpcResult<pb::ListBuyerLinksResponse> {
     let caller = caller(&request)?;
     let id = decode_id("case_id", &request.get_ref().case_id)?;
+    let caller = service
+        .cases
+        .callers
+        .switch_to_owning_tenant(&caller, RecordId::Case(id))
+        .await?;
 
     let stored = service.list_buyer_links(&caller, id).await?;
     let now = service.clock.now();

@@ -119,7 +119,12 @@ impl BuyerLinks {
         case_id: Uuid,
     ) -> Result<Vec<BuyerLink>, Error> {
         self.cases.get_case(caller, case_id).await?;
-        Ok(self.store.list_buyer_links(&caller.tenant, case_id).await?)
+
+        // An authority's officer may read the case, but gets none of its exporter's links.
+        Ok(self
+            .store
+            .list_buyer_links(caller.home_tenant(), case_id)
+            .await?)
     }
 
     /// Withdraws a buyer's link, so that it no longer shows the car. Only the exporter may do so.

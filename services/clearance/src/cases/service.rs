@@ -32,7 +32,6 @@ use crate::cases::domain::{Case, Document, DocumentKind, checks, facts};
 use crate::cases::store::events::EventRow;
 use crate::cases::store::exports::ExportGate;
 use crate::cases::store::list::CaseFilter;
-use crate::cases::store::owning_tenant::RecordId;
 use crate::cases::store::write::withdraw_unless_in_batch;
 use crate::cases::store::{AuditEvent, CaseStore, ChangeContext};
 use crate::config::Config;
@@ -288,10 +287,6 @@ impl Cases {
         caller: &Caller,
         id: Uuid,
     ) -> Result<Reconciliation, Error> {
-        let caller = &self
-            .callers
-            .switch_to_owning_tenant(caller, RecordId::Case(id))
-            .await?;
         let case = self.get_case(caller, id).await?;
 
         let evidence = self.read_available_evidence(&caller.tenant, case.vin).await;
@@ -409,10 +404,6 @@ impl Cases {
     }
 
     pub(crate) async fn get_case(&self, caller: &Caller, id: Uuid) -> Result<Case, Error> {
-        let caller = &self
-            .callers
-            .switch_to_owning_tenant(caller, RecordId::Case(id))
-            .await?;
         self.store
             .find_case(&caller.tenant, id)
             .await?

@@ -35,7 +35,6 @@ use crate::cases::domain::{Case, Event, Trip};
 use crate::cases::service::Cases;
 use crate::cases::service::callers::Callers;
 use crate::cases::service::judge::Judge;
-use crate::cases::store::owning_tenant::RecordId;
 use crate::cases::store::{AuditEvent, CaseStore};
 use crate::certificates::domain::approved;
 use crate::certificates::domain::certificate::{CertificateRefusal, CertificateState, Reservation};
@@ -112,10 +111,6 @@ impl Certificates {
         caller: &Caller,
         id: Uuid,
     ) -> Result<IssuedCertificate, Error> {
-        let caller = &self
-            .callers
-            .switch_to_owning_tenant(caller, RecordId::Certificate(id))
-            .await?;
         let issued = self
             .store
             .find_certificate(&caller.tenant, id)
@@ -174,10 +169,6 @@ impl Certificates {
             input,
         } = request;
 
-        let caller = &self
-            .callers
-            .switch_to_owning_tenant(caller, RecordId::Certificate(id))
-            .await?;
         self.issuer.ensure_signing_not_blocked()?;
         let approval = self.approve_or_suspend(caller, id).await?;
 
@@ -272,10 +263,6 @@ impl Certificates {
             input,
         } = request;
 
-        let caller = &self
-            .callers
-            .switch_to_owning_tenant(caller, RecordId::Certificate(id))
-            .await?;
         self.issuer.ensure_signing_not_blocked()?;
         let approval = self.approve_or_suspend(caller, id).await?;
 
@@ -353,10 +340,6 @@ impl Certificates {
             reason,
         } = request;
 
-        let caller = &self
-            .callers
-            .switch_to_owning_tenant(caller, RecordId::Certificate(id))
-            .await?;
         let context = self.callers.change_context(caller);
         let hashed_fields = (id, reservation, &reason);
         let idempotency = self.callers.idempotent_request(

@@ -20,7 +20,6 @@ use crate::cases::domain::{Case, Event, State, checks};
 use crate::cases::service::callers::Callers;
 use crate::cases::service::judge::Judge;
 use crate::cases::service::rights::{ensure_exporter_of_record, ensure_visible};
-use crate::cases::store::owning_tenant::RecordId;
 use crate::cases::store::{AuditEvent, CaseStore};
 use crate::error::Error;
 use crate::licences::domain::{Batch, BatchState, LicenceScheduleLine, RecordedLicence};
@@ -202,8 +201,10 @@ impl Licences {
             submits_open_batch,
         } = request;
 
-        // Only the exporter submits, so this is checked in the caller's own tenant.
-        let submission = if submits_open_batch && caller.require_scope("clearance.submit").is_ok() {
+        // Only the exporter submits a batch, never an authority's officer who acts in its tenant.
+        let may_submit =
+            caller.office.is_none() && caller.require_scope("clearance.submit").is_ok();
+        let submission = if submits_open_batch && may_submit {
             Some(
                 self.check_submission_with_licence(caller, id, record.issued)
                     .await?,
@@ -211,10 +212,6 @@ impl Licences {
         } else {
             None
         };
-        let caller = &self
-            .callers
-            .switch_to_owning_tenant(caller, RecordId::Batch(id))
-            .await?;
         let context = self.callers.change_context(caller);
         let idempotency =
             self.callers
@@ -454,10 +451,6 @@ impl Licences {
     /// Reads a licence batch. It counts as not found if the caller may not see its exporter, or is an agent that handles none of
     /// its cases.
     pub(crate) async fn get_batch(&self, caller: &Caller, id: Uuid) -> Result<Batch, Error> {
-        let caller = &self
-            .callers
-            .switch_to_owning_tenant(caller, RecordId::Batch(id))
-            .await?;
         let batch = self
             .store
             .find_batch(&caller.tenant, id)

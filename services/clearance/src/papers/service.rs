@@ -99,23 +99,24 @@ impl Papers {
         caller: &Caller,
         selection: &PaperSelection,
     ) -> Result<SelectedCases, Error> {
-        let (record, batch, ids) = match selection {
-            PaperSelection::Batch(id) => {
-                let batch = self.licences.get_batch(caller, *id).await?;
-                let ids: Vec<Uuid> = batch.lines.iter().map(|line| line.case).collect();
-                (RecordId::Batch(*id), Some(batch), ids)
-            }
-            PaperSelection::Cases(ids) => (
-                RecordId::Case(ids.first().copied().unwrap_or_default()),
-                None,
-                ids.clone(),
-            ),
+        let record = match selection {
+            PaperSelection::Batch(id) => RecordId::Batch(*id),
+            PaperSelection::Cases(ids) => RecordId::Case(ids.first().copied().unwrap_or_default()),
         };
         let caller = self
             .callers
             .switch_to_owning_tenant(caller, record)
             .await?
             .into_owned();
+
+        let (batch, ids) = match selection {
+            PaperSelection::Batch(id) => {
+                let batch = self.licences.get_batch(&caller, *id).await?;
+                let ids: Vec<Uuid> = batch.lines.iter().map(|line| line.case).collect();
+                (Some(batch), ids)
+            }
+            PaperSelection::Cases(ids) => (None, ids.clone()),
+        };
 
         let mut found = self.case_store.find_cases(&caller.tenant, &ids).await?;
         let mut cases = Vec::with_capacity(ids.len());

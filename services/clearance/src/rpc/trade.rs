@@ -10,6 +10,7 @@ use tonic::{Request, Response};
 
 use crate::buyer_links::rpc as buyer_links;
 use crate::buyer_links::service::BuyerLinks;
+use crate::cases::store::owning_tenant::RecordId;
 use crate::licences::wire::encode_batch;
 use crate::rpc::RpcResult;
 use crate::trade::service::Trade;
@@ -242,6 +243,11 @@ impl ExportTrade for TradeHandlers {
     async fn get_car(&self, request: Request<pb::GetCarRequest>) -> RpcResult<pb::Car> {
         let caller = caller(&request)?;
         let id = decode_id("case_id", &request.get_ref().case_id)?;
+        let caller = self
+            .service
+            .callers
+            .switch_to_owning_tenant(&caller, RecordId::Case(id))
+            .await?;
 
         let car = self.service.get_car(&caller, id).await?;
         Ok(Response::new(cars::encode_car(car, true)))
@@ -338,6 +344,11 @@ impl ExportTrade for TradeHandlers {
         let caller = caller(&request)?;
         let request = request.into_inner();
         let id = requests::decode_licence_correction(&request.batch_id, &request.licence_number)?;
+        let caller = self
+            .service
+            .callers
+            .switch_to_owning_tenant(&caller, RecordId::Batch(id))
+            .await?;
 
         let batch = self
             .service

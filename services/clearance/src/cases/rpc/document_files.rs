@@ -6,6 +6,7 @@ use tongguan_api::clearance::v1 as pb;
 use tonic::{Response, Streaming};
 
 use crate::cases::service::document_files::DocumentFiles;
+use crate::cases::store::owning_tenant::RecordId;
 use crate::cases::wire::document_files as wire;
 use crate::error::Error;
 use crate::rpc::{ResponseStream, RpcResult};
@@ -34,8 +35,13 @@ pub(crate) async fn read_file(
     request: &pb::ReadDocumentFileRequest,
 ) -> RpcResult<ResponseStream<pb::ReadDocumentFileResponse>> {
     let read = wire::decode_read_request(request).map_err(Error::from)?;
+    let caller = service
+        .callers
+        .switch_to_owning_tenant(caller, RecordId::Case(read.case_id))
+        .await?;
+
     let file = service
-        .open_file(caller, read.case_id, read.document_id, read.purpose)
+        .open_file(&caller, read.case_id, read.document_id, read.purpose)
         .await?;
 
     Ok(Response::new(

@@ -50,6 +50,8 @@ impl Callers {
 
     /// If the caller is an authority's officer, returns a caller that acts within the tenant that owns the record. Other callers,
     /// and records in sandboxes, leave the caller unchanged.
+    ///
+    /// A call switches once, where it enters. The use cases then read and write in `caller.tenant`, and never switch for each other.
     pub(crate) async fn switch_to_owning_tenant<'a>(
         &self,
         caller: &'a Caller,

@@ -22,7 +22,6 @@ use crate::cases::domain::Case;
 use crate::cases::store::document_files::{
     DocumentFile, DocumentFileStore, EncryptedFile, FileId, content_to_column,
 };
-use crate::cases::store::owning_tenant::RecordId;
 use crate::config::Config;
 use crate::error::Error;
 
@@ -253,17 +252,13 @@ impl DocumentFiles {
         purpose: String,
     ) -> Result<OpenedFile, Error> {
         let case = self.cases.get_case(caller, case_id).await?;
-        let caller = self
-            .callers
-            .switch_to_owning_tenant(caller, RecordId::Case(case_id))
-            .await?;
 
         let document = case
             .documents
             .iter()
             .find(|document| document.id == document_id)
             .ok_or(Error::DocumentNotFound { id: document_id })?;
-        self.open_file_of_case(&caller, &case, document.sha256.clone(), purpose)
+        self.open_file_of_case(caller, &case, document.sha256.clone(), purpose)
             .await
     }
 
@@ -371,10 +366,6 @@ impl DocumentFiles {
         case_id: Uuid,
     ) -> Result<Vec<(DocumentFile, Vec<AccessRecord>)>, Error> {
         let case = self.cases.get_case(caller, case_id).await?;
-        let caller = self
-            .callers
-            .switch_to_owning_tenant(caller, RecordId::Case(case_id))
-            .await?;
 
         let hashes = case
             .documents

@@ -1,14 +1,11 @@
 //! Reads what the registry and the inspection service know about one car now, for readers who do not decide on it.
 
-use tongguan_access::Caller;
 use tongguan_vocabulary::{Tenant, Vin};
 
 use super::Cases;
 use crate::cases::domain::Case;
 use crate::cases::domain::evidence::{CarFinding, GatheredEvidence};
 use crate::cases::domain::findings::disclose_findings;
-use crate::cases::store::owning_tenant::RecordId;
-use crate::error::Error;
 use crate::peers::default_on_outage;
 
 /// The evidence about a car, as far as the services answered.
@@ -43,18 +40,5 @@ impl Cases {
     pub(crate) async fn read_findings(&self, tenant: &Tenant, case: &Case) -> Vec<CarFinding> {
         let evidence = self.read_available_evidence(tenant, case.vin).await;
         disclose_findings(case, &evidence.gathered, evidence.unreachable.is_empty())
-    }
-
-    /// Like [`Self::read_findings`], for a caller who has read the case, and may belong to an authority.
-    pub(crate) async fn read_findings_as(
-        &self,
-        caller: &Caller,
-        case: &Case,
-    ) -> Result<Vec<CarFinding>, Error> {
-        let caller = self
-            .callers
-            .switch_to_owning_tenant(caller, RecordId::Case(case.id))
-            .await?;
-        Ok(self.read_findings(&caller.tenant, case).await)
     }
 }

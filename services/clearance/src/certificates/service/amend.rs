@@ -13,7 +13,6 @@ use crate::cases::domain::case::VehicleSummary;
 use crate::cases::domain::judgement::StaleJudgement;
 use crate::cases::domain::{Case, Event, state_chart};
 use crate::cases::store::AuditEvent;
-use crate::cases::store::owning_tenant::RecordId;
 use crate::certificates::domain::amendment::{AmendingOfficer, amend_case};
 use crate::certificates::store::IssuedCertificate;
 use crate::error::Error;
@@ -95,10 +94,6 @@ impl Certificates {
             valid_until,
         } = request;
 
-        let caller = &self
-            .callers
-            .switch_to_owning_tenant(caller, RecordId::Certificate(id))
-            .await?;
         let context = self.callers.change_context(caller);
         let hashed_fields = (id, &reason, valid_until);
         let idempotency = self.callers.idempotent_request(

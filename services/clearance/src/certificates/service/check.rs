@@ -10,7 +10,6 @@ use super::verified::match_results_by_field;
 use super::{Certificates, compare_with_car};
 use crate::cases::domain::Case;
 use crate::cases::store::AuditEvent;
-use crate::cases::store::owning_tenant::RecordId;
 use crate::certificates::domain::certificate::CertificateState;
 use crate::certificates::store::IssuedCertificate;
 use crate::error::Error;
@@ -36,10 +35,6 @@ impl Certificates {
         (id, seen): (Uuid, SeenOnCar),
     ) -> Result<CustomsCheckResult, Error> {
         self.issuer.ensure_signing_not_blocked()?;
-        let caller = &self
-            .callers
-            .switch_to_owning_tenant(caller, RecordId::Certificate(id))
-            .await?;
 
         // An outage does not fail the check, because the car is judged again when its certificate is reserved or used.
         match self.approve_or_suspend(caller, id).await {

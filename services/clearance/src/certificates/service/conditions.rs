@@ -1,6 +1,5 @@
 //! The requirements that a certified car has still to meet, in the words of the rules.
 
-use tongguan_access::Caller;
 use tongguan_certificate::Condition;
 use tongguan_vocabulary::Tenant;
 use uuid::Uuid;
@@ -8,24 +7,9 @@ use uuid::Uuid;
 use super::Certificates;
 use crate::cases::domain::evidence::RuleReason;
 use crate::cases::domain::verdict::RuleEffect;
-use crate::cases::store::owning_tenant::RecordId;
-use crate::certificates::store::IssuedCertificate;
 use crate::error::Error;
 
 impl Certificates {
-    /// The conditions of a certificate. The caller's right to read the certificate must have been checked already.
-    pub(crate) async fn certificate_conditions(
-        &self,
-        caller: &Caller,
-        issued: &IssuedCertificate,
-    ) -> Result<Vec<Condition>, Error> {
-        let caller = self
-            .callers
-            .switch_to_owning_tenant(caller, RecordId::Certificate(issued.id))
-            .await?;
-        self.read_conditions(&caller.tenant, issued.case).await
-    }
-
     /// The conditions of the case with this id. A decision stores only codes, so this asks the destinations service for the texts.
     pub(super) async fn read_conditions(
         &self,

@@ -7,7 +7,6 @@ use super::Certificates;
 use super::requests::{CertificateActionRequest, CorrectDeclarationRequest};
 use crate::cases::domain::{Case, Event, State};
 use crate::cases::store::AuditEvent;
-use crate::cases::store::owning_tenant::RecordId;
 use crate::certificates::domain::certificate::{CertificateRefusal, CertificateState};
 use crate::certificates::store::IssuedCertificate;
 use crate::error::Error;
@@ -26,10 +25,6 @@ impl Certificates {
             reason,
         } = request;
 
-        let caller = &self
-            .callers
-            .switch_to_owning_tenant(caller, RecordId::Certificate(id))
-            .await?;
         let context = self.callers.change_context(caller);
         let hashed_fields = (id, &correct_number, &reason);
         let idempotency = self.callers.idempotent_request(
@@ -69,10 +64,6 @@ impl Certificates {
             reason,
         } = request;
 
-        let caller = &self
-            .callers
-            .switch_to_owning_tenant(caller, RecordId::Certificate(id))
-            .await?;
         let context = self.callers.change_context(caller);
         let idempotency =
             self.callers

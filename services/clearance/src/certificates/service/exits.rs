@@ -13,7 +13,6 @@ use crate::cases::domain::exit::VehicleExit;
 use crate::cases::domain::{Case, Event};
 use crate::cases::service::rights::{ensure_exporter_of_record, ensure_visible};
 use crate::cases::store::AuditEvent;
-use crate::cases::store::owning_tenant::RecordId;
 use crate::certificates::domain::certificate::CertificateState;
 use crate::certificates::domain::declaration;
 use crate::certificates::store::IssuedCertificate;
@@ -34,10 +33,6 @@ impl Certificates {
             is_return,
         } = request;
 
-        let caller = &self
-            .callers
-            .switch_to_owning_tenant(caller, RecordId::Case(case_id))
-            .await?;
         let context = self.callers.change_context(caller);
         let idempotency = self.callers.idempotent_request(
             caller,

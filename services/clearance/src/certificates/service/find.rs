@@ -9,7 +9,6 @@ use super::Certificates;
 use crate::cases::domain::Case;
 use crate::cases::service::Page;
 use crate::cases::store::list::CaseFilter;
-use crate::cases::store::owning_tenant::RecordId;
 use crate::certificates::store::IssuedCertificate;
 use crate::error::Error;
 
@@ -100,10 +99,6 @@ impl Certificates {
         id: Uuid,
     ) -> Result<DeclarationData, Error> {
         let issued = self.get_certificate(caller, id).await?;
-        let caller = &self
-            .callers
-            .switch_to_owning_tenant(caller, RecordId::Certificate(id))
-            .await?;
         let case = self
             .case_store
             .find_case(&caller.tenant, issued.case)

@@ -11,7 +11,6 @@ use super::Certificates;
 use super::sources::Background;
 use crate::cases::domain::case::ExpiryLimit;
 use crate::cases::domain::evidence::CarFinding;
-use crate::cases::store::owning_tenant::RecordId;
 use crate::certificates::domain::certificate::CertificateState;
 use crate::certificates::store::IssuedCertificate;
 use crate::error::Error;
@@ -35,8 +34,9 @@ impl Certificates {
             headline: background
                 .map(|background| background.headline.clone().revoked_if(is_revoked)),
             sources: background.map(|background| background.sources.clone()),
-            conditions: self.certificate_conditions(caller, issued).await?,
-            findings: self.read_findings_for_print(caller, issued).await?,
+            conditions: self.read_conditions(&caller.tenant, issued.case).await?,
+            // Findings are printed also for a caller who may see the certificate without its case.
+            findings: self.read_findings(&caller.tenant, issued.case).await,
             ..self.read_print_details(caller, issued.case).await?
         };
         let certificate = Certificate::from_cose(&issued.cose)?;
@@ -53,19 +53,6 @@ impl Certificates {
             Vec::new()
         };
         Ok((html.unwrap_or_default(), pdf))
-    }
-
-    /// The current findings about the car. They are printed also for a caller who may see the certificate without its case.
-    async fn read_findings_for_print(
-        &self,
-        caller: &Caller,
-        issued: &IssuedCertificate,
-    ) -> Result<Vec<CarFinding>, Error> {
-        let caller = self
-            .callers
-            .switch_to_owning_tenant(caller, RecordId::Certificate(issued.id))
-            .await?;
-        Ok(self.read_findings(&caller.tenant, issued.case).await)
     }
 
     /// The current findings about the car of a case. If the case cannot be read, they say that nothing was checked.

@@ -12,7 +12,6 @@ use uuid::Uuid;
 use super::Certificates;
 use crate::cases::domain::Case;
 use crate::cases::domain::sources;
-use crate::cases::store::owning_tenant::RecordId;
 use crate::certificates::store::IssuedCertificate;
 use crate::error::Error;
 
@@ -31,10 +30,6 @@ impl Certificates {
         caller: &Caller,
         issued: &IssuedCertificate,
     ) -> Result<Option<Background>, Error> {
-        let caller = self
-            .callers
-            .switch_to_owning_tenant(caller, RecordId::Certificate(issued.id))
-            .await?;
         let certificate = Certificate::from_cose(&issued.cose)?;
         self.read_background(&caller.tenant, issued.case, certificate.record())
             .await

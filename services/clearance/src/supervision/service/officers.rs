@@ -217,8 +217,13 @@ impl Officers {
                 reason: "an authority has permitted the export of this car by another exporter"
                     .to_owned(),
             };
+            let caller = self
+                .callers
+                .switch_to_owning_tenant(officer, RecordId::Certificate(export.certificate))
+                .await?;
+
             // The certificate is wrong, not the car, so no stop follows.
-            self.invalidate_certificate(officer, request, RevocationReason::ClericalError)
+            self.invalidate_certificate(&caller, request, RevocationReason::ClericalError)
                 .await?;
         }
         Ok(())
@@ -238,11 +243,6 @@ impl Officers {
             certificate_id: id,
             reason,
         } = request;
-
-        let caller = &self
-            .callers
-            .switch_to_owning_tenant(caller, RecordId::Certificate(id))
-            .await?;
 
         // A flag is hashed only if it is set, so that other requests keep the hash that earlier versions stored.
         let callers = &self.callers;

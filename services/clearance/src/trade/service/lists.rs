@@ -12,7 +12,6 @@ use super::views::{CarView, ViewOptions};
 use super::{PageRequest, Trade};
 use crate::cases::service::Page;
 use crate::cases::service::rights::{agent_credit_code, visible_exporter};
-use crate::cases::store::owning_tenant::RecordId;
 use crate::error::Error;
 use crate::licences::domain::{Batch, BatchState};
 use crate::trade::domain::{DEREGISTRATION_NOTICE_DAYS, Stage};
@@ -77,10 +76,6 @@ impl Trade {
 
     /// Reads one car with all its tasks and its estimated import charges.
     pub(crate) async fn get_car(&self, caller: &Caller, id: Uuid) -> Result<CarView, Error> {
-        let caller = &self
-            .callers
-            .switch_to_owning_tenant(caller, RecordId::Case(id))
-            .await?;
         let filter = limit_to_caller(caller, CarFilter::default())?;
         let staged = self
             .find_case_with_stage(&caller.tenant, filter, id)

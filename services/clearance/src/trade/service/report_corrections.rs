@@ -8,7 +8,6 @@ use crate::cases::domain::case::PermissionObstacle;
 use crate::cases::domain::sources::ExportStep;
 use crate::cases::domain::{Case, State};
 use crate::cases::service::rights::ensure_exporter_of_record;
-use crate::cases::store::owning_tenant::RecordId;
 use crate::certificates::domain::certificate::CertificateRefusal;
 use crate::certificates::service::requests::CorrectDeclarationRequest;
 use crate::error::Error;
@@ -47,10 +46,6 @@ impl Trade {
         id: Uuid,
         number: &str,
     ) -> Result<Batch, Error> {
-        let caller = &self
-            .callers
-            .switch_to_owning_tenant(caller, RecordId::Batch(id))
-            .await?;
         let batch = self.licences.get_batch(caller, id).await?;
 
         for case in self.read_cases_of_batch(caller, &batch).await? {
