@@ -13,7 +13,7 @@ use tongguan_api::common::v1::Operation;
 use tonic::{Request, Response, Status};
 
 use crate::cases::rpc::{document_files, watch};
-use crate::cases::store::owning_tenant::RecordId;
+use crate::cases::service::callers::RecordId;
 use crate::certificates::rpc::verification;
 use crate::rooms::Rooms;
 use crate::wire::decode_id;

@@ -6,7 +6,7 @@ use tonic::{Request, Response};
 
 use super::service::BuyerLinks;
 use super::wire;
-use crate::cases::store::owning_tenant::RecordId;
+use crate::cases::service::callers::RecordId;
 use crate::papers::wire::encode_file;
 use crate::rpc::RpcResult;
 use crate::wire::decode_id;

@@ -10,7 +10,7 @@ use tonic::{Request, Response};
 
 use crate::buyer_links::rpc as buyer_links;
 use crate::buyer_links::service::BuyerLinks;
-use crate::cases::store::owning_tenant::RecordId;
+use crate::cases::service::callers::RecordId;
 use crate::licences::wire::encode_batch;
 use crate::rpc::RpcResult;
 use crate::trade::service::Trade;

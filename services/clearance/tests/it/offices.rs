@@ -4,7 +4,7 @@ use tokio_stream::StreamExt as _;
 use tongguan_api::clearance::v1 as pb;
 use tongguan_storage::Database;
 use tongguan_testkit::on_every_database;
-use tonic::{Request, Response, Status};
+use tonic::{Code, Request, Response, Status};
 
 use crate::arrivals::{export_car, request_from_abroad};
 use crate::decisions::error_reason;
@@ -16,6 +16,7 @@ on_every_database! { tongguan_clearance::migrations();
     subscribed_office_receives_events_before_acting_on_a_case,
     foreign_office_receives_events_only_of_certified_cars_for_its_country,
     declaration_data_combines_exporter_customs_and_registry_values,
+    only_an_authority_reads_the_records_of_another_tenant,
 }
 
 async fn report_import(
@@ -238,4 +239,54 @@ async fn declaration_data_combines_exporter_customs_and_registry_values(db: Data
     assert_eq!(stated, ("2201", "6CN91310000MA1FL0AB1X-17"));
     assert_eq!(data.declaration_number, "D-1");
     assert_eq!(data.licence_number, "26-AB-100001");
+}
+
+async fn only_an_authority_reads_the_records_of_another_tenant(db: Database) {
+    let env = TestEnv::with_database(db).await;
+    let (case_id, certificate_id) = env.certified_case().await;
+    let batch_id = env.get_case(&case_id).await.batch_id;
+    let mut client = env.client.clone();
+
+    let get_case = pb::GetCaseRequest {
+        case_id: case_id.clone(),
+        with_findings: true,
+    };
+    let list_files = pb::ListDocumentFilesRequest {
+        case_id: case_id.clone(),
+    };
+    let reconcile = pb::ReconcileDocumentsRequest { case_id };
+    let get_batch = pb::GetLicenceBatchRequest { batch_id };
+    let print_certificate = pb::GetCertificateRequest {
+        certificate_id,
+        with_html: true,
+        ..Default::default()
+    };
+
+    for (tenant, expected) in [("commerce", None), ("rival", Some(Code::NotFound))] {
+        let errors = [
+            client
+                .get_case(env.request_in_tenant(tenant, OFFICER, get_case.clone()))
+                .await
+                .err(),
+            client
+                .list_document_files(env.request_in_tenant(tenant, OFFICER, list_files.clone()))
+                .await
+                .err(),
+            client
+                .reconcile_documents(env.request_in_tenant(tenant, OFFICER, reconcile.clone()))
+                .await
+                .err(),
+            client
+                .get_licence_batch(env.request_in_tenant(tenant, OFFICER, get_batch.clone()))
+                .await
+                .err(),
+            client
+                .get_certificate(env.request_in_tenant(tenant, OFFICER, print_certificate.clone()))
+                .await
+                .err(),
+        ];
+
+        let codes = errors.map(|error| error.map(|status| status.code()));
+        assert_eq!(codes, [expected; 5], "{tenant}");
+    }
 }

@@ -5,8 +5,8 @@ use tongguan_access::Caller;
 use tongguan_api::clearance::v1 as pb;
 use tonic::{Response, Streaming};
 
+use crate::cases::service::callers::RecordId;
 use crate::cases::service::document_files::DocumentFiles;
-use crate::cases::store::owning_tenant::RecordId;
 use crate::cases::wire::document_files as wire;
 use crate::error::Error;
 use crate::rpc::{ResponseStream, RpcResult};

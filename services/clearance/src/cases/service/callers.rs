@@ -10,8 +10,8 @@ use tongguan_storage::IdempotentRequest;
 use tongguan_vocabulary::{Clock, Ids, Tenant};
 
 use super::no_authority::TenantsWithoutAuthority;
+pub(crate) use crate::cases::domain::RecordId;
 use crate::cases::store::officer_accesses::AuthorityStore;
-use crate::cases::store::owning_tenant::RecordId;
 use crate::cases::store::{CaseStore, ChangeContext};
 use crate::config::Config;
 use crate::error::Error;

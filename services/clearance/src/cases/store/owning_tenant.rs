@@ -2,9 +2,9 @@
 
 use tongguan_storage::{self as storage, Result, on};
 use tongguan_vocabulary::Tenant;
-use uuid::Uuid;
 
 use super::CaseStore;
+use crate::cases::domain::RecordId;
 
 // SQLite reads the tables of a `cross join` in the written order. Otherwise it would start with all cases.
 pub(super) const SELECT_CASE_OWNER: &str = "
@@ -17,14 +17,6 @@ pub(super) const SELECT_BATCH_OWNER: &str = "
     from followed f
     cross join licence_batches b
     where f.feed = 'vehicles' and b.tenant_id = f.tenant_id and b.id = $1";
-
-/// The id of a case, a batch or a certificate.
-#[derive(Debug, Clone, Copy)]
-pub(crate) enum RecordId {
-    Case(Uuid),
-    Batch(Uuid),
-    Certificate(Uuid),
-}
 
 /// Condition for rows of the tenant bound as `$1`. An empty tenant means all tenants except sandboxes.
 macro_rules! tenant_filter {

@@ -9,10 +9,9 @@ use tongguan_storage::IdempotentRequest;
 use tongguan_vocabulary::{Clock, Ids, Tenant};
 use uuid::Uuid;
 
-use crate::cases::domain::{Case, DecisionOutcome, State};
+use crate::cases::domain::{Case, DecisionOutcome, RecordId, State};
 use crate::cases::service::callers::Callers;
 use crate::cases::service::judge::Judge;
-use crate::cases::store::owning_tenant::RecordId;
 use crate::cases::store::{AuditEvent, CaseStore};
 use crate::certificates::domain::certificate::CertificateState;
 use crate::certificates::service::requests::CertificateActionRequest;
