@@ -1,6 +1,8 @@
 //! Licence batches, changed together with their cases.
 
 pub(crate) mod numbers;
+#[cfg(test)]
+mod tests;
 
 use std::collections::BTreeSet;
 
@@ -74,7 +76,7 @@ impl LicenceStore {
                 version: 1,
                 ..batch.clone()
             };
-            apply_batch_change(tx, self.format, context, &mut batch, cases, change).await?;
+            apply_batch_changes(tx, self.format, context, &mut batch, cases, &[change]).await?;
 
             let record = encode_batch(self.format, &batch)?;
             execute!(&mut *tx, |connection| sqlx::query(INSERT)
@@ -116,9 +118,7 @@ impl LicenceStore {
             let mut batch = read_batch(tx, &context.tenant, id, true)
                 .await?
                 .ok_or(Error::BatchNotFound { id })?;
-            for change in changes {
-                apply_batch_change(tx, self.format, context, &mut batch, cases, *change).await?;
-            }
+            apply_batch_changes(tx, self.format, context, &mut batch, cases, changes).await?;
             save_batch(tx, self.format, context, &mut batch).await?;
             batch
         });
@@ -195,14 +195,14 @@ pub(crate) async fn record_customs_clearance(
     Ok(())
 }
 
-/// Changes a batch and its cases, and stores the cases.
-async fn apply_batch_change(
+/// Changes a batch and its cases in steps. Each case is read and written once, with an audit line for each step that concerned it.
+async fn apply_batch_changes(
     tx: &mut Tx,
     format: StorageFormat,
     context: &ChangeContext,
     batch: &mut Batch,
     added_cases: &[Uuid],
-    change: BatchChange<'_>,
+    changes: &[BatchChange<'_>],
 ) -> Result<(), Error> {
     // Rows are locked in id order, so that changes to two batches cannot deadlock.
     let ids: BTreeSet<Uuid> = added_cases
@@ -231,23 +231,32 @@ async fn apply_batch_change(
             case.licence.clone(),
         )
     };
-    let progress_before: Vec<_> = cases.iter().map(progress_of).collect();
-    let Some(event) = change(batch, &mut cases)? else {
-        return Ok(());
-    };
 
-    let mut changed: Vec<(TrackedCase, AuditEntry)> = Vec::with_capacity(cases.len());
-    for ((case, stored), progress_before) in cases.into_iter().zip(stored).zip(progress_before) {
-        // Only cases that changed are written. Submitting the batch concerns all its cases.
-        if batch.state == BatchState::Submitted || progress_of(&case) != progress_before {
-            let line = AuditEntry::new(&case, event.clone());
-            changed.push((TrackedCase { case, stored }, line));
+    let mut audit_lines: Vec<Vec<AuditEntry>> = vec![Vec::new(); cases.len()];
+    for change in changes {
+        let progress_before: Vec<_> = cases.iter().map(progress_of).collect();
+        let Some(event) = change(batch, &mut cases)? else {
+            continue;
+        };
+
+        for ((case, before), lines) in cases.iter().zip(progress_before).zip(&mut audit_lines) {
+            // Submitting the batch concerns all its cases.
+            if batch.state == BatchState::Submitted || progress_of(case) != before {
+                lines.push(AuditEntry::new(case, event.clone()));
+            }
         }
     }
 
-    let mut writes: Vec<CaseWrite<'_>> = changed
+    let mut tracked_cases: Vec<TrackedCase> = cases
+        .into_iter()
+        .zip(stored)
+        .map(|(case, stored)| TrackedCase { case, stored })
+        .collect();
+    let mut writes: Vec<CaseWrite<'_>> = tracked_cases
         .iter_mut()
-        .map(|(tracked, line)| CaseWrite::new(&context.tenant, tracked, std::slice::from_ref(line)))
+        .zip(&audit_lines)
+        .filter(|(_, lines)| !lines.is_empty())
+        .map(|(tracked, lines)| CaseWrite::new(&context.tenant, tracked, lines))
         .collect();
     write_cases(tx, format, context, &mut writes).await
 }
