@@ -4,8 +4,8 @@ use std::collections::HashMap;
 
 use serde_json::json;
 use tongguan_storage::{
-    self as storage, IdempotentRequest, Instant, Tx, build_query, chunks, execute, outbox,
-    transaction,
+    self as storage, Column, IdempotentRequest, Instant, PushRows as _, Tx, build_query, chunks,
+    execute, outbox, transaction,
 };
 use tongguan_vocabulary::{Tenant, Vin};
 use uuid::Uuid;
@@ -33,23 +33,18 @@ impl Store {
         tenant: &Tenant,
         vins: &[Vin],
     ) -> storage::Result<HashMap<Vin, Vec<TenantInspection>>> {
-        const OF_CARS_WITH_REMARKS: &str = " \
-            and state = 'current' \
-            and vin in ( \
-                select remarked.vin \
-                from inspections as remarked \
-                where remarked.verdict <> 'passed' and remarked.vin in (";
+        let vins = self.select_cars_with_remarks(vins).await?;
 
         let mut by_vin: HashMap<Vin, Vec<TenantInspection>> = HashMap::new();
-        for chunk in chunks(vins) {
+        for chunk in chunks(&vins) {
             let rows: Vec<InspectionRow> = build_query!(
                 &self.db,
                 SELECT_INSPECTIONS,
                 |query| {
                     push_comparable_tenants_condition(&mut query, "inspections", tenant);
-                    query.push(OF_CARS_WITH_REMARKS);
-                    storage::push_list(&mut query, chunk.iter().map(Vin::as_str));
-                    query.push(") order by performed desc, id desc");
+                    query.push(" and state = 'current' and vin in (");
+                    storage::push_list(&mut query, chunk.iter().map(String::as_str));
+                    query.push(" order by performed desc, id desc");
                 },
                 |pool| query.build_query_as().fetch_all(pool).await
             )?;
@@ -62,6 +57,34 @@ impl Store {
             }
         }
         Ok(by_vin)
+    }
+
+    /// The VINs among these with a report, in any tenant, that did not simply pass.
+    async fn select_cars_with_remarks(&self, vins: &[Vin]) -> storage::Result<Vec<String>> {
+        const WITH: &str = "with cars (vin) as (";
+        // The subquery counts, because PostgreSQL would turn `exists` into a join, and read all reports until it has statistics.
+        const SELECT: &str = ")
+            select cars.vin
+            from cars
+            where 0 < (select count(i.id) from inspections i where i.vin = cars.vin and i.verdict <> 'passed')";
+
+        let mut remarked = Vec::new();
+        for chunk in chunks(vins) {
+            let found: Vec<String> = build_query!(
+                &self.db,
+                WITH,
+                |query| {
+                    let vins = Column::text(chunk.iter().map(Vin::as_str));
+                    query.push_rows(vec![vins]).push(SELECT);
+                },
+                |pool| query.build_query_scalar().fetch_all(pool).await
+            )?;
+            remarked.extend(found);
+        }
+
+        remarked.sort_unstable();
+        remarked.dedup();
+        Ok(remarked)
     }
 
     /// Records that the findings of a current inspection no longer belong to its car.

@@ -2,11 +2,43 @@
 
 use std::collections::HashMap;
 
-use tongguan_storage::{self as storage, Instant, Result, build_query, outbox};
+use tongguan_storage::{
+    self as storage, Column, Instant, On, PushRows as _, Result, build_query, outbox,
+};
 use tongguan_vocabulary::Tenant;
 use uuid::Uuid;
 
 use super::{CaseStore, STREAM};
+
+/// Begins a query with the keys of audit lines. [`LINES_ON_SQLITE`] or [`LINES_ON_POSTGRES`] follows the rows.
+pub(super) const WITH_KEYS: &str = "with k (tenant_id, case_id, version) as (";
+
+/// Reads the audit line of the key `k`, which comes from `$keys` or from an outer query.
+macro_rules! select_line {
+    ($keys:literal) => {
+        concat!(
+            "
+            select e.case_id, e.version, e.kind, e.state, e.actor, e.reason, e.recorded_at, c.exporter,
+                   coalesce(c.body ->> 'agent', '') as agent, coalesce(c.body ->> 'reference', '') as reference
+            from ",
+            $keys,
+            " case_events e
+            cross join cases c
+            where e.tenant_id = k.tenant_id and e.case_id = k.case_id and e.version = k.version
+              and c.tenant_id = k.tenant_id and c.id = k.case_id"
+        )
+    };
+}
+
+// SQLite reads the tables of a `cross join` in the written order.
+const LINES_ON_SQLITE: &str = concat!(")", select_line!("k cross join"));
+
+// `limit` makes PostgreSQL look up each key. With a plain join it reads all events until it has statistics.
+pub(super) const LINES_ON_POSTGRES: &str = concat!(
+    ") select line.* from k cross join lateral (",
+    select_line!(""),
+    " limit 1) as line"
+);
 
 /// One line of a case's history.
 #[derive(Debug, Clone, sqlx::FromRow)]
@@ -86,13 +118,6 @@ impl CaseStore {
         after: i64,
         limit: u32,
     ) -> Result<Vec<(i64, EventRow)>> {
-        const READ: &str = "
-            select e.case_id, e.version, e.kind, e.state, e.actor, e.reason, e.recorded_at, c.exporter,
-                   coalesce(c.body ->> 'agent', '') as agent, coalesce(c.body ->> 'reference', '') as reference
-            from case_events e
-            join cases c on c.tenant_id = e.tenant_id and c.id = e.case_id
-            where (e.tenant_id, e.case_id, e.version) in (";
-
         let events = outbox::read_after(&self.db, tenant, STREAM, after, limit).await?;
         let mut keys = Vec::with_capacity(events.len());
         for event in &events {
@@ -109,18 +134,22 @@ impl CaseStore {
             });
         }
 
+        let select_lines = match self.db {
+            On::Sqlite(_) => LINES_ON_SQLITE,
+            On::Postgres(_) => LINES_ON_POSTGRES,
+        };
         let mut lines: HashMap<(Uuid, i64), EventRow> = HashMap::with_capacity(keys.len());
         for chunk in storage::chunks(&keys) {
             let rows: Vec<EventRow> = build_query!(
                 &self.db,
-                READ,
+                WITH_KEYS,
                 |query| {
-                    query.push_values(chunk, |mut row, key| {
-                        row.push_bind(key.owner)
-                            .push_bind(key.case_id)
-                            .push_bind(key.version);
-                    });
-                    query.push(")");
+                    let columns = vec![
+                        Column::text(chunk.iter().map(|key| key.owner)),
+                        Column::Uuid(chunk.iter().map(|key| key.case_id).collect()),
+                        Column::int(chunk.iter().map(|key| key.version)),
+                    ];
+                    query.push_rows(columns).push(select_lines);
                 },
                 |pool| query.build_query_as().fetch_all(pool).await
             )?;

@@ -14,6 +14,21 @@ use crate::cases::domain::{Case, State};
 
 const SELECT_STOPS: &str = "select body from stops where vin in (";
 
+// The subquery counts, because PostgreSQL would turn `exists` into a join, and read all events until it has statistics.
+pub(super) const SELECT_CASES_WITH_UNRECORDED_STOPS: &str = "
+    select c.tenant_id, c.id as case_id
+    from cases c
+    where 0 < (
+        select count(e.version)
+        from case_events e
+        where e.tenant_id = c.tenant_id
+          and e.case_id = c.id
+          and (e.kind = 'INVALIDATED' or e.kind in ('DECIDED_BY_OFFICER', 'OVERRIDDEN') and e.state = 'REFUSED')
+          and not exists (select 1 from stops s where s.vin = c.vin and s.case_id = c.id and s.event = e.version)
+      )
+      and c.state <> 'DRAFT'
+      and c.vin in (";
+
 /// A stop order without a row, as its event shows it.
 #[derive(sqlx::FromRow)]
 struct LegacyStopOrder {
@@ -56,21 +71,10 @@ impl CaseStore {
         vins: &[Vin],
         authorities: &Authorities,
     ) -> Result<()> {
-        const UNRECORDED: &str = "
-            select distinct c.tenant_id, c.id as case_id
-            from cases c
-            cross join case_events e
-            where e.tenant_id = c.tenant_id
-              and e.case_id = c.id
-              and (e.kind = 'INVALIDATED' or e.kind in ('DECIDED_BY_OFFICER', 'OVERRIDDEN') and e.state = 'REFUSED')
-              and not exists (select 1 from stops s where s.vin = c.vin and s.case_id = c.id and s.event = e.version)
-              and c.state <> 'DRAFT'
-              and c.vin in (";
-
         for chunk in chunks(vins) {
             let unrecorded: Vec<LegacyStopOrder> = build_query!(
                 &self.db,
-                UNRECORDED,
+                SELECT_CASES_WITH_UNRECORDED_STOPS,
                 |query| {
                     push_list(&mut query, chunk.iter().map(Vin::as_str));
                 },

@@ -1,5 +1,6 @@
 //! Tests of the store on every supported database.
 
+mod query_plans;
 mod single_export;
 mod unresponsive_database;
 

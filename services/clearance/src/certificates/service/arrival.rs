@@ -10,8 +10,8 @@ use super::verified::{
     ExportRecord, PresentedCertificate, Verification, Verifications, match_results_by_field,
 };
 use crate::cases::domain::Case;
+use crate::cases::domain::RecordId;
 use crate::cases::store::AuditEvent;
-use crate::cases::store::owning_tenant::RecordId;
 use crate::certificates::domain::car::{Arrival, CarComparison};
 use crate::certificates::domain::certificate::CertificateRefusal;
 use crate::certificates::store::IssuedCertificate;
