@@ -16,7 +16,7 @@ use crate::load::LoadError;
 use crate::load::fleet::Fleet;
 use crate::load::jobs::{self, JobWork};
 use crate::load::meter::LatencyRecorder;
-use crate::load::target::{ChargeEstimation, LoadTarget, total_cpu};
+use crate::load::target::{ChargeEstimation, LoadTarget, ProcessUsage, total_cpu};
 use crate::load::year::{self, YearSize};
 
 /// The program to compare with.
@@ -40,7 +40,7 @@ pub(super) enum Work {
 #[derive(Debug, Default, Serialize)]
 struct Run {
     #[serde(flatten)]
-    speed: Speed,
+    figures: Figures,
     /// Cars by final state, or the first listings by market and answer.
     #[serde(rename = "ends")]
     endings: BTreeMap<String, u32>,
@@ -50,10 +50,12 @@ struct Run {
 }
 
 #[derive(Debug, Default, Clone, Copy, Serialize)]
-struct Speed {
+struct Figures {
     per_second: f64,
     /// CPU time of the server per car or listing, in microseconds.
     cpu_micros_each: f64,
+    /// Peak resident memory of the server, in MiB.
+    peak_mebibytes: f64,
 }
 
 #[derive(Debug, Serialize)]
@@ -65,9 +67,9 @@ struct Round {
 /// The medians over the rounds. A ratio is this program's figure divided by the other's of the same round.
 #[derive(Debug, Serialize)]
 struct Medians {
-    this: Speed,
-    other: Speed,
-    ratio: Speed,
+    this: Figures,
+    other: Figures,
+    ratio: Figures,
 }
 
 /// Runs the rounds and prints them. Fails if a run of either program had a wrong result.
@@ -141,9 +143,10 @@ impl Work {
 async fn run_year(target: &LoadTarget, fleet: Fleet, size: YearSize) -> Result<Run, LoadError> {
     let report = year::run_year_scenario(target, fleet, size, |_| {}).await?;
     Ok(Run {
-        speed: Speed {
+        figures: Figures {
             per_second: report.cars_per_second,
             cpu_micros_each: report.cpu_ms_per_car * 1_000.0,
+            peak_mebibytes: total_peak_mebibytes(&report.processes),
         },
         endings: report.final_states,
         lacks_charges: false,
@@ -157,10 +160,11 @@ async fn run_jobs(target: &LoadTarget, work: &JobWork) -> Result<Run, LoadError>
     let report = jobs::run_jobs(target, work, charges, &recorder, &|_| {}).await?;
 
     Ok(Run {
-        speed: Speed {
+        figures: Figures {
             per_second: report.good_rows as f64 / report.wall.as_secs_f64(),
             cpu_micros_each: total_cpu(&report.processes).as_secs_f64() * 1e6
                 / f64::from(work.listing_count),
+            peak_mebibytes: total_peak_mebibytes(&report.processes),
         },
         endings: report.first_answers,
         lacks_charges: charges == ChargeEstimation::LeftOut,
@@ -168,27 +172,34 @@ async fn run_jobs(target: &LoadTarget, work: &JobWork) -> Result<Run, LoadError>
     })
 }
 
+fn total_peak_mebibytes(processes: &[ProcessUsage]) -> f64 {
+    let bytes: u64 = processes.iter().map(|process| process.peak_memory).sum();
+    bytes as f64 / f64::from(1 << 20)
+}
+
 impl Round {
-    fn ratio(&self) -> Speed {
-        let this = self.this.speed;
-        let other = self.other.speed;
-        Speed {
+    fn ratio(&self) -> Figures {
+        let this = self.this.figures;
+        let other = self.other.figures;
+        Figures {
             per_second: this.per_second / other.per_second.max(f64::EPSILON),
             cpu_micros_each: this.cpu_micros_each / other.cpu_micros_each.max(f64::EPSILON),
+            peak_mebibytes: this.peak_mebibytes / other.peak_mebibytes.max(f64::EPSILON),
         }
     }
 }
 
 impl Medians {
     fn of(rounds: &[Round]) -> Self {
-        let median_speed = |speed_of: fn(&Round) -> Speed| Speed {
-            per_second: median(rounds.iter().map(|round| speed_of(round).per_second)),
-            cpu_micros_each: median(rounds.iter().map(|round| speed_of(round).cpu_micros_each)),
+        let median_figures = |figures_of: fn(&Round) -> Figures| Figures {
+            per_second: median(rounds.iter().map(|round| figures_of(round).per_second)),
+            cpu_micros_each: median(rounds.iter().map(|round| figures_of(round).cpu_micros_each)),
+            peak_mebibytes: median(rounds.iter().map(|round| figures_of(round).peak_mebibytes)),
         };
         Self {
-            this: median_speed(|round| round.this.speed),
-            other: median_speed(|round| round.other.speed),
-            ratio: median_speed(Round::ratio),
+            this: median_figures(|round| round.this.figures),
+            other: median_figures(|round| round.other.figures),
+            ratio: median_figures(Round::ratio),
         }
     }
 }
@@ -203,22 +214,31 @@ fn median(values: impl Iterator<Item = f64>) -> f64 {
 }
 
 fn describe_rounds(rounds: &[Round], unit: &str) -> String {
-    let describe_speeds = |label: &str, this: Speed, other: Speed, ratio: Speed| {
+    let describe_figures = |label: &str, this: Figures, other: Figures, ratio: Figures| {
         format!(
-            "{label:<8}this {:.1} {unit}s/s, {:.0} µs CPU a {unit}; other {:.1} {unit}s/s, {:.0} µs; {:.2} times the speed, {:.2} times the CPU\n",
+            "{label:<8}this {:.1} {unit}s/s, {:.0} µs CPU a {unit}; other {:.1} {unit}s/s, {:.0} µs; {:.2} times the speed, {:.2} times the CPU; \
+             memory {:.0} and {:.0} MiB, {:.2} times as much\n",
             this.per_second,
             this.cpu_micros_each,
             other.per_second,
             other.cpu_micros_each,
             ratio.per_second,
-            ratio.cpu_micros_each
+            ratio.cpu_micros_each,
+            this.peak_mebibytes,
+            other.peak_mebibytes,
+            ratio.peak_mebibytes
         )
     };
 
     let mut text = String::new();
     for (index, round) in rounds.iter().enumerate() {
         let label = format!("round {}", index + 1);
-        text += &describe_speeds(&label, round.this.speed, round.other.speed, round.ratio());
+        text += &describe_figures(
+            &label,
+            round.this.figures,
+            round.other.figures,
+            round.ratio(),
+        );
 
         // A difference is printed once, however many rounds have it.
         let is_repeated = rounds[..index].iter().any(|earlier| {
@@ -238,7 +258,7 @@ fn describe_rounds(rounds: &[Round], unit: &str) -> String {
     }
 
     let medians = Medians::of(rounds);
-    text += &describe_speeds("median", medians.this, medians.other, medians.ratio);
+    text += &describe_figures("median", medians.this, medians.other, medians.ratio);
     if let Some(round) = rounds.first() {
         let _infallible = writeln!(text, "ends    this: {}", describe_endings(&round.this));
         for (side, run) in [("this", &round.this), ("the other", &round.other)] {
@@ -268,9 +288,10 @@ mod tests {
 
     fn run(per_second: f64, ending: &str) -> Run {
         Run {
-            speed: Speed {
+            figures: Figures {
                 per_second,
                 cpu_micros_each: 1e6 / per_second,
+                peak_mebibytes: 100.0 + per_second / 10.0,
             },
             endings: [(ending.to_owned(), 5)].into(),
             ..Run::default()
@@ -296,7 +317,8 @@ mod tests {
 
         let text = describe_rounds(&rounds, "car");
 
-        let medians = "median  this 400.0 cars/s, 2500 µs CPU a car; other 300.0 cars/s, 3333 µs; 2.00 times the speed, 0.50 times the CPU";
+        let medians = "median  this 400.0 cars/s, 2500 µs CPU a car; other 300.0 cars/s, 3333 µs; 2.00 times the speed, 0.50 times the CPU; \
+            memory 140 and 130 MiB, 1.09 times as much";
         assert!(text.contains(medians), "{text}");
         assert!(text.contains("DIFFERENT ends, other: 5 REFUSED"), "{text}");
         assert_eq!(text.matches("DIFFERENT").count(), 2, "{text}");
