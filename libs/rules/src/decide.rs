@@ -397,6 +397,11 @@ pub(crate) fn fails_requirement(program: &Program, rule: &ExecutableRule, facts:
     result.is_met == Kleene::False && !result.readings_disagree
 }
 
+/// Whether an exemption spares the vehicle from a rule, or a vague fact leaves that open.
+pub(crate) fn may_be_exempt(program: &Program, rule: &ExecutableRule, facts: &Facts) -> bool {
+    evaluate_exemptions(rule, facts, &mut Evaluator::new(&program.code, facts)) != Kleene::False
+}
+
 /// Whether a rule is in force on the day that decides.
 struct InForceState {
     in_force: Kleene,

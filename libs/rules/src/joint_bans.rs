@@ -7,7 +7,7 @@
 use tongguan_facts::{Fact, Kind};
 
 use crate::day;
-use crate::decide::{Value, judge_rule};
+use crate::decide::{Value, ValueReason, judge_rule, may_be_exempt};
 use crate::facts::Facts;
 use crate::lang::code::Op;
 use crate::lang::eval::FactSet;
@@ -37,6 +37,10 @@ pub(crate) fn find_joint_bans(
         return 0;
     }
 
+    if ordinary_vehicle_avoids_bans(program, facts, open_bans, missing) {
+        return 0;
+    }
+
     let prove_refusal = |bans: u128| {
         let mut search = CaseSearch {
             program,
@@ -52,6 +56,61 @@ pub(crate) fn find_joint_bans(
         joint_bans = prove_refusal(joint_bans & !(1_u128 << index)).unwrap_or(joint_bans);
     }
     joint_bans
+}
+
+/// Guesses values of the missing facts that avoid all these bans. Nearly every listing has such values, and the search would judge
+/// every ban some dozen times to reach them. False proves nothing.
+fn ordinary_vehicle_avoids_bans(
+    program: &Program,
+    facts: &Facts,
+    mut open_bans: u128,
+    mut missing: FactSet,
+) -> bool {
+    let mut guessed_facts = facts.clone();
+
+    loop {
+        let to_guess = program
+            .facts_tested_repeatedly(open_bans)
+            .intersection(missing);
+        if to_guess.is_empty() {
+            return true;
+        }
+        for fact in to_guess.iter() {
+            let stated = guessed_facts.slot(fact);
+            if stated.is_exact() {
+                return false;
+            }
+            guessed_facts.set_slot(fact, guess_ordinary_value(fact.kind(), stated));
+        }
+
+        let judged_bans = std::mem::take(&mut open_bans);
+        missing = FactSet::default();
+        for index in program.rule_indices(judged_bans) {
+            let rule = &program.rules[index];
+            let judgement = judge_rule(program, rule, &guessed_facts);
+            let is_unknown = judgement.value == Value::Unknown;
+
+            // An exemption must be proved, so a guess may not claim one.
+            let claims_exemption = judgement.because == ValueReason::Exempt
+                || is_unknown && may_be_exempt(program, rule, &guessed_facts);
+            if judgement.effect == RuleEffect::Prohibit || claims_exemption {
+                return false;
+            }
+            if is_unknown {
+                open_bans |= 1_u128 << index;
+                missing.extend(judgement.missing);
+            }
+        }
+    }
+}
+
+/// The latest possible day or emission stage, or else the lowest possible value: no, the first word of a code, or a set without further members.
+fn guess_ordinary_value(kind: Kind, stated: Slot) -> Slot {
+    let Slot { lo, hi } = restrict_to_schema(kind, stated);
+    match kind {
+        Kind::Date | Kind::Stage(_) => Slot::exact(hi),
+        _ => Slot::exact(lo),
+    }
 }
 
 impl Program {

@@ -101,6 +101,19 @@ fn one_value_between_two_bans_keeps_the_outcome_open() {
 }
 
 #[test]
+fn exemption_by_a_missing_fact_does_not_lift_a_joint_refusal() {
+    let ban = |scope| format!("applies: '{scope}'\nrequire: false\notherwise: prohibit");
+    let stolen = ban("vehicle.stolen");
+    let others = format!("{}\nexempt: vehicle.seats < 5", ban("!vehicle.stolen"));
+    let by_seats = ban("vehicle.seats > 20 && vehicle.seats < 30");
+
+    let verdict = evaluate_rules(&[&stolen, &others, &by_seats], json!({}));
+
+    assert_eq!(verdict.outcome, Outcome::Prohibited);
+    assert_eq!(verdict.reasons, ["R1", "R2"]);
+}
+
+#[test]
 fn ban_and_its_successor_prohibit_on_either_side_of_the_change() {
     let ban = "require: year(vehicle.manufactured) >= 2015\notherwise: prohibit";
     let until_june = format!("effective: {{ to: 2027-06-30, successor: R1 }}\n{ban}");
