@@ -69,6 +69,9 @@ fn main() -> Result<(), Box<dyn Error>> {
         .compile_well_known_types(true)
         .extern_path(".google.protobuf", "::pbjson_types")
         .bytes(".")
+        // These two are most of an answer's size, and the answers that destinations caches have neither.
+        .boxed(".tongguan.common.v1.MarketAnswer.charges")
+        .boxed(".tongguan.common.v1.MarketAnswer.price")
         .compile_fds(compiler.file_descriptor_set())?;
 
     let pool = DescriptorPool::decode(encoded.as_slice())?;

@@ -96,7 +96,7 @@ fn drop_optional_parts_until(answer: &mut CarAnswer, is_done: fn(&CarAnswer) -> 
         answer
             .markets
             .iter_mut()
-            .filter_map(|market| market.charges.as_mut())
+            .filter_map(|market| market.charges.as_deref_mut())
             .for_each(shorten);
     }
 }

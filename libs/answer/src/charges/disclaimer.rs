@@ -40,11 +40,11 @@ pub fn uses_old_rates(answer: &CarAnswer) -> bool {
 }
 
 fn list_summaries(answer: &CarAnswer) -> impl Iterator<Item = &ChargeSummary> {
-    list_open_markets(answer).flat_map(|market| &market.charges)
+    list_open_markets(answer).filter_map(|market| market.charges.as_deref())
 }
 
 fn list_prices(answer: &CarAnswer) -> impl Iterator<Item = &LandedPrice> {
-    list_open_markets(answer).flat_map(|market| &market.price)
+    list_open_markets(answer).filter_map(|market| market.price.as_deref())
 }
 
 fn list_open_markets(answer: &CarAnswer) -> impl Iterator<Item = &MarketAnswer> {

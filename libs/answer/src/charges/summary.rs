@@ -32,21 +32,23 @@ pub(crate) fn add_charge_summary(
         && let car = inputs.car_for_market(&market.market, tariff.currency())
         && let Ok(estimate) = tariff.estimate_amounts(&car, &inputs.rates)
     {
-        answer.charges = Some(summarize_estimate(tariff, &car, &estimate, inputs));
+        answer.charges = Some(Box::new(summarize_estimate(
+            tariff, &car, &estimate, inputs,
+        )));
         if let Some(day) = tariff.overdue_since(inputs.today) {
             answer
                 .remarks
                 .push(remark_with_value(TARIFF_OVERDUE, &day.to_string()));
         }
     } else {
-        answer.charges = summarize_without_amounts(market, inputs, tariff.is_some());
+        answer.charges = summarize_without_amounts(market, inputs, tariff.is_some()).map(Box::new);
     }
 
     let likely = answer
         .charges
         .as_ref()
         .and_then(|charges| charges.likely.as_ref());
-    answer.price = price_car(&market.market, likely, inputs);
+    answer.price = price_car(&market.market, likely, inputs).map(Box::new);
 }
 
 /// Warns that charges are not estimated, and names those that the market's rules mention. `None` for a passenger car in a

@@ -21,7 +21,7 @@ fn answer_on(today: Date, stated: &Value, markets: &[&str], language: Language) 
 
 fn charges_in(market: &str, stated: &Value) -> ChargeSummary {
     let mut answer = answer_on(TODAY, stated, &[market], Language::English);
-    answer.markets.remove(0).charges.unwrap()
+    *answer.markets.remove(0).charges.unwrap()
 }
 
 fn dump_truck() -> Value {
