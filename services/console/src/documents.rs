@@ -8,32 +8,30 @@ use tongguan_api::clearance::v1::document::Kind;
 use tongguan_api::clearance::v1::{CaseEvent, MissingDocument};
 use tongguan_api::destinations::v1::Market;
 use tongguan_language::{Message, text};
+use tongguan_vocabulary::UsualDocument;
 
 use crate::api::GatewayClient;
 use crate::locale::{Language, Locale};
 use crate::url_encoding::percent_encode;
 
-/// Documents with a kind of their own in the API; all others are `KIND_OTHER` with their code.
-const KINDS: [(&str, Kind); 10] = [
-    ("sales-contract", Kind::Contract),
-    ("contract-translation", Kind::ContractTranslation),
-    ("registration-certificate", Kind::RegistrationCertificate),
-    ("inspection-report", Kind::InspectionReport),
-    (
-        "inspection-body-declaration",
-        Kind::InspectionBodyDeclaration,
-    ),
-    ("exporter-declaration", Kind::DestinationStandardDeclaration),
-    ("after-sales-confirmation", Kind::AfterSalesConfirmation),
-    ("modification-proof", Kind::ModificationProof),
-    ("exporter-mandate", Kind::Mandate),
-    ("commercial-invoice", Kind::Invoice),
+/// The codes of the usual documents, in the order in which a list offers them.
+const USUAL_CODES: [&str; 10] = [
+    "sales-contract",
+    "contract-translation",
+    "registration-certificate",
+    "inspection-report",
+    "inspection-body-declaration",
+    "exporter-declaration",
+    "after-sales-confirmation",
+    "modification-proof",
+    "exporter-mandate",
+    "commercial-invoice",
 ];
 
 /// The API's kind of a document; `None` if the API knows only its code.
 pub(crate) fn api_kind_for_code(code: &str) -> Option<Kind> {
-    let entry = KINDS.iter().find(|(kind_code, _)| *kind_code == code);
-    entry.map(|(_, kind)| *kind)
+    let document = UsualDocument::find_by_name(code).filter(|document| document.code == code)?;
+    Kind::from_str_name(document.kind)
 }
 
 /// Names of documents, from the rules of a case's markets.
@@ -117,7 +115,7 @@ impl DocumentNames {
         missing: impl Iterator<Item = &'a str>,
     ) -> Vec<(String, String)> {
         let mut codes: Vec<&str> = missing.collect();
-        for (code, _) in KINDS {
+        for code in USUAL_CODES {
             if !codes.contains(&code) {
                 codes.push(code);
             }
@@ -155,7 +153,7 @@ mod tests {
 
     #[test]
     fn documents_have_names_in_each_language() {
-        for (code, _) in KINDS {
+        for code in USUAL_CODES {
             for language in [Language::English, Language::Chinese, Language::Russian] {
                 let name = names(language).name_of(code);
                 assert_eq!(name.is_ascii(), language == Language::English, "{name}");

@@ -387,7 +387,7 @@ impl DocumentFiles {
             };
             let mut accesses = self.store.list_file_accesses(&id).await?;
             // An agent can name any hash in a case that it opened.
-            if !may_see_company(&caller, &case) {
+            if !may_see_company(caller, &case) {
                 accesses.retain(|access| access.about == case_id.to_string());
             }
             listed.push((file, accesses));
