@@ -110,7 +110,7 @@ fn exemption_by_a_missing_fact_does_not_lift_a_joint_refusal() {
     let verdict = evaluate_rules(&[&stolen, &others, &by_seats], json!({}));
 
     assert_eq!(verdict.outcome, Outcome::Prohibited);
-    assert_eq!(verdict.reasons, ["R1", "R2"]);
+    assert_eq!(verdict.reasons, ["R0", "R1"]);
 }
 
 #[test]
