@@ -11,6 +11,7 @@ use tokio::task::JoinSet;
 use tongguan::start::StartedSuite;
 use tongguan::{Role, Settings, compose, demo_env};
 use tongguan_access::{Access, Grant};
+use tongguan_certificate::Digest;
 use tongguan_runtime::Shutdown;
 use tongguan_storage::sqlx::{AssertSqlSafe, raw_sql};
 use tongguan_storage::{Config, StorageFormat, connect, execute, invariants, migrate};
@@ -33,28 +34,35 @@ const CORRECTED_ROUTES: [(&str, u16); 1] = [
 /// A released program.
 #[derive(Clone, Copy)]
 struct Release {
-    commit: &'static str,
+    /// The name of its archives: its version, or its commit if several releases share a version.
+    name: &'static str,
     /// The format in which it wrote its records.
     format: StorageFormat,
     route_count: usize,
 }
 
 const FIRST_RELEASE: Release = Release {
-    commit: "91a9dda",
+    name: "91a9dda",
     format: StorageFormat::Json,
     route_count: 116,
 };
 
 const SECOND_RELEASE: Release = Release {
-    commit: "732d9e0",
+    name: "732d9e0",
     format: StorageFormat::Compact,
     route_count: 156,
 };
 
 const THIRD_RELEASE: Release = Release {
-    commit: "481b2513",
+    name: "481b2513",
     format: StorageFormat::Compact,
     route_count: 225,
+};
+
+const VERSION_0_3_0: Release = Release {
+    name: "0.3.0",
+    format: StorageFormat::Compact,
+    route_count: 246,
 };
 
 /// The calls that the release answered.
@@ -99,7 +107,7 @@ fn unpack_release(release: Release, engine: &str) -> (TempFolder, RecordedCalls)
     let archive = format!(
         "{}/released/{}-{engine}.tar.gz",
         env!("CARGO_MANIFEST_DIR"),
-        release.commit
+        release.name
     );
     let mut tar = Command::new("tar");
     let tar = tar.args(["-xzf", &archive, "-C"]).arg(&folder.0);
@@ -110,7 +118,10 @@ fn unpack_release(release: Release, engine: &str) -> (TempFolder, RecordedCalls)
 }
 
 impl UpgradedSuite {
-    async fn start(settings: Settings) -> Self {
+    async fn start(mut settings: Settings) -> Self {
+        // The recorded webhook has a loopback address. No call here causes an event that it receives.
+        settings.gateway.service.webhook_private_addresses = true;
+
         // An hour after the release stopped, so its leases have ended.
         let clock = Clock::fixed(datetime!(2026-03-02 05:00 UTC));
         let world = ClockAndIds {
@@ -140,7 +151,7 @@ impl UpgradedSuite {
         self.serving.join_all().await;
     }
 
-    /// Returns status and JSON of the answer. An endless stream or a table is not read.
+    /// Returns status and JSON of the answer, or the hash of a PDF. An endless stream or a table is not read.
     async fn send(
         &self,
         caller: &Caller,
@@ -168,6 +179,14 @@ impl UpgradedSuite {
         let is_table = status == 200 && path.contains(".csv");
         if is_endless || is_table || method == "HEAD" {
             return (status, Value::Null);
+        }
+        if response.headers()["content-type"] == "application/pdf" {
+            return (
+                status,
+                Digest::of(&response.bytes().await.unwrap())
+                    .to_string()
+                    .into(),
+            );
         }
         (status, response.json().await.unwrap())
     }
@@ -430,3 +449,4 @@ macro_rules! release_tests {
 release_tests!(commit_91a9dda, FIRST_RELEASE);
 release_tests!(commit_732d9e0, SECOND_RELEASE);
 release_tests!(commit_481b2513, THIRD_RELEASE);
+release_tests!(version_0_3_0, VERSION_0_3_0);

@@ -6,6 +6,7 @@ DOSSIERS is the folder with the sample dossiers of that release. POSTGRES_URL na
 Needs a C compiler, and with PostgreSQL `psql` and `pg_dump`. All keys are constants and protect nothing.
 """
 
+import hashlib
 import json
 import os
 import re
@@ -13,10 +14,12 @@ import subprocess
 import sys
 import tarfile
 import tempfile
+import threading
 import time
 import urllib.error
 import urllib.request
 from datetime import UTC, datetime
+from http.server import BaseHTTPRequestHandler, HTTPServer
 from pathlib import Path
 from typing import Any
 
@@ -43,6 +46,7 @@ KEYS = {
     "gateway-webhooks.key": b"04" * 32,
     "maintenance-raw.key": b"05" * 32,
     "registry-vault.key": b"06" * 32,
+    "clearance-keys/documents.key": b"07" * 32,
 }
 SAMPLES_DAY = datetime(2026, 3, 2, 4, tzinfo=UTC)
 # Sets the program's clock back to the day of the samples. libfaketime crashes with the program's allocator.
@@ -56,6 +60,8 @@ int clock_gettime(clockid_t clock, struct timespec *now) {
     return result;
 }
 """
+SOLD_CAR = "02-*.json"
+SCAN = b"%PDF-1.7\n1 0 obj << >> stream\nBT (A scan) Tj ET\nendstream endobj\nstartxref\n9\n%%EOF\n"
 NO_SUCH_ID = "01a29436-3818-703f-958a-b54a1ccf8cba"
 
 
@@ -76,6 +82,7 @@ class Release:
             "TONGGUAN_SERVER__LISTEN": "127.0.0.1:0",
             "TONGGUAN_ADMIN__LISTEN": "127.0.0.1:0",
             "TONGGUAN_TELEMETRY__LOG": "warn",
+            "TONGGUAN_GATEWAY__SERVICE__WEBHOOK_PRIVATE_ADDRESSES": "true",
         }
         self.calls: dict[str, list[Json]] = {"writes": [], "reads": [], "routes": []}
         self.tokens: dict[str, str] = {}
@@ -107,11 +114,22 @@ class Release:
         call: Json = {"caller": caller, "method": method, "path": path, "body": body}
         try:
             with urllib.request.urlopen(request, timeout=30) as response:
+                if response.headers["content-type"] == "application/pdf":
+                    return {**call, "status": response.status, "answer": hashlib.sha256(response.read()).hexdigest()}
                 endless = path.endswith((":watch", ":stream"))
                 unread = endless or path.endswith(".csv")
                 return {**call, "status": response.status, "answer": None if unread else json.load(response)}
         except urllib.error.HTTPError as error:
             return {**call, "status": error.code, "answer": None if method == "HEAD" else json.load(error)}
+
+    def upload(self, caller: Json, file: bytes) -> str:
+        sha256 = hashlib.sha256(file).hexdigest()
+        headers = {"authorization": f"Bearer {self.token(caller)}", "content-type": "application/pdf"}
+        request = urllib.request.Request(
+            f"http://{self.address}/v1/documentFiles/{sha256}", file, headers, method="PUT"
+        )
+        urllib.request.urlopen(request, timeout=30).close()
+        return sha256
 
     def record(self, kind: str, call: Json) -> Any:
         assert call["status"] == 200, call
@@ -121,6 +139,12 @@ class Release:
     def write(self, caller: Json, path: str, body: Json) -> Any:
         key = {"request_id": f"request-{len(self.calls['writes'])}"}
         return self.record("writes", self.send(caller, "POST", path, {**key, **body}))
+
+    def post(self, caller: Json, path: str, body: Json) -> Any:
+        """A write without an idempotency key. It is not recorded, because its repetition may answer differently."""
+        call = self.send(caller, "POST", path, body)
+        assert call["status"] == 200, call
+        return call["answer"]
 
     def read(self, caller: Json, path: str) -> Any:
         return self.record("reads", self.send(caller, "GET", path))
@@ -195,14 +219,80 @@ def clear(release: Release, car: Json, state: str, bodies: dict[str, str]) -> No
         release.read(exporter, path)
 
 
+def sell(release: Release, car: Json) -> None:
+    """Stores a company, a contract with one car, a scan and an issued invoice."""
+    exporter = caller("exporter", car["exporter"]["code"])
+    register(release, car, exporter)
+
+    company = car["exporter"] | {
+        "address": "霍尔果斯市亚欧路28号",
+        "name_en": "Silk Road Motors Co., Ltd.",
+        "address_en": "28 Yaou Road, Khorgos",
+        "invoice_series": "HY-{year}-0041",
+    }
+    release.post(exporter, "/v1/company:save", {"company": company})
+    terms = {
+        "number": "HT-2026-0001",
+        "date": {"year": 2026, "month": 2, "day": 5},
+        "buyer": {"name": "Alatau Motors LLP", "address": "200 Raiymbek Avenue, Almaty", "kind": "company"},
+        "destination": "KZ",
+        "currency": "USD",
+        "incoterm": "DAP",
+        "payment": "remittance",
+        "transport_mode": "road",
+        "customs_office": "霍尔果斯海关",
+        "departure": {"year": 2026, "month": 3, "day": 20},
+        "arrival": {"year": 2026, "month": 3, "day": 26},
+    }
+    contract = f"/v1/contracts/{release.write(exporter, '/v1/contracts', {'contract': terms})['contractId']}"
+    cars = {"cars": [{"vin": car["vehicle"]["vin"], "price": "9400.50"}]}
+    case_id = release.post(exporter, f"{contract}/cars:batchAdd", cars)["results"][0]["caseId"]
+
+    sha256 = release.upload(exporter, SCAN)
+    scan = {"sha256": sha256, "code": "registration-certificate", "case_ids": [case_id]}
+    release.post(exporter, "/v1/cars:batchAttachScans", {"scans": [scan]})
+
+    # A later version may lay the invoice out differently, but must not issue it again.
+    printed = release.send(exporter, "POST", "/v1/papers:print", {"kind": "invoice", "case_ids": [case_id]})
+    issue = {name: printed["answer"][name] for name in ("paperNumber", "printNumber")}
+    release.record("writes", {**printed, "answer": issue})
+
+    case = f"/v1/cases/{case_id}"
+    document_id = release.read(exporter, case)["documents"][0]["documentId"]
+    for path in ("/v1/company", contract, f"{case}/documents/{document_id}/file"):
+        release.read(exporter, path)
+
+
+class Receiver(BaseHTTPRequestHandler):
+    """Accepts a message of a webhook."""
+
+    def do_POST(self) -> None:
+        self.rfile.read(int(self.headers["content-length"]))
+        self.send_response(204)
+        self.end_headers()
+
+
 def use_gateway(release: Release) -> None:
+    """Stores a job, and a webhook that was told of its end."""
     integrator = caller("marketplace_agent")
+    receiver = HTTPServer(("127.0.0.1", 0), Receiver)
+    threading.Thread(target=receiver.serve_forever, daemon=True).start()
+    webhook = {"url": f"http://127.0.0.1:{receiver.server_port}/", "kind_prefixes": ["readiness_job."]}
+    webhook["signatures"] = ["SIGNATURE_V1", "SIGNATURE_V1A"]
+    endpoint = release.write(caller("integrator"), "/v1/webhooks/endpoints", webhook)
+
     listing = {"key": "listing-1", "vin": "LSVTGD014N0000001"}
     job = release.write(integrator, "/v1/readinessJobs", {"markets": ["KZ", "KE"], "listings": [listing]})
     path = f"/v1/readinessJobs/{job['name'].rsplit('/', 1)[-1]}"
     while not release.send(integrator, "GET", path)["answer"]["operation"].get("done"):
         time.sleep(0.1)
     release.read(integrator, f"{path}/results")
+
+    deliveries = f"/v1/webhooks/endpoints/{endpoint['id']}/deliveries"
+    while "DELIVERED" not in str(release.send(caller("integrator"), "GET", deliveries)["answer"]):
+        time.sleep(0.1)
+    for path in ("/v1/webhooks/endpoints", deliveries):
+        release.read(caller("integrator"), path)
 
 
 def call_every_route(release: Release) -> None:
@@ -238,6 +328,7 @@ def main(program: str, dossiers: str, archive: str, postgres: str = "") -> None:
             bodies: dict[str, str] = {}
             for name, state in CARS.items():
                 clear(release, json.loads(Path(dossiers, f"{name}.json").read_text()), state, bodies)
+            sell(release, json.loads(next(Path(dossiers).glob(SOLD_CAR)).read_text()))
             use_gateway(release)
             call_every_route(release)
         finally:
