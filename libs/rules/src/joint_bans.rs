@@ -32,12 +32,10 @@ pub(crate) fn find_joint_bans(
     }
 
     // Kleene's logic is exact for a fact that only one test reads.
-    let shared_facts = program.facts_tested_repeatedly(open_bans);
-    if !shared_facts.intersects(missing) {
-        return 0;
-    }
-
-    if ordinary_vehicle_avoids_bans(program, facts, open_bans, missing) {
+    let to_guess = program
+        .facts_tested_repeatedly(open_bans)
+        .intersection(missing);
+    if to_guess.is_empty() || ordinary_vehicle_avoids_bans(program, facts, open_bans, to_guess) {
         return 0;
     }
 
@@ -64,17 +62,11 @@ fn ordinary_vehicle_avoids_bans(
     program: &Program,
     facts: &Facts,
     mut open_bans: u128,
-    mut missing: FactSet,
+    mut to_guess: FactSet,
 ) -> bool {
     let mut guessed_facts = facts.clone();
 
-    loop {
-        let to_guess = program
-            .facts_tested_repeatedly(open_bans)
-            .intersection(missing);
-        if to_guess.is_empty() {
-            return true;
-        }
+    while !to_guess.is_empty() {
         for fact in to_guess.iter() {
             let stated = guessed_facts.slot(fact);
             if stated.is_exact() {
@@ -84,7 +76,7 @@ fn ordinary_vehicle_avoids_bans(
         }
 
         let judged_bans = std::mem::take(&mut open_bans);
-        missing = FactSet::default();
+        let mut missing = FactSet::default();
         for index in program.rule_indices(judged_bans) {
             let rule = &program.rules[index];
             let judgement = judge_rule(program, rule, &guessed_facts);
@@ -101,7 +93,11 @@ fn ordinary_vehicle_avoids_bans(
                 missing.extend(judgement.missing);
             }
         }
+        to_guess = program
+            .facts_tested_repeatedly(open_bans)
+            .intersection(missing);
     }
+    true
 }
 
 /// The latest possible day or emission stage, or else the lowest possible value: no, the first word of a code, or a set without further members.

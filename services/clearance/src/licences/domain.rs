@@ -130,6 +130,33 @@ pub struct RecordedLicence {
 }
 
 impl Batch {
+    /// An open batch without cars.
+    pub fn open(
+        id: Uuid,
+        exporter: String,
+        commodity_code: String,
+        destination: Country,
+        declared_quantity: u32,
+        now: OffsetDateTime,
+    ) -> Self {
+        Self {
+            id,
+            state: BatchState::Open,
+            exporter,
+            commodity_code,
+            destination,
+            declared_quantity,
+            lines: Vec::new(),
+            licence: None,
+            declaration: String::new(),
+            cancelled_because: String::new(),
+            vouched_numbers: BTreeMap::new(),
+            version: 0,
+            created_at: now,
+            updated_at: now,
+        }
+    }
+
     /// Removes the licence schedule's lines for cases that no longer belong to this batch, which frees their places. `cases` must
     /// contain every case that the schedule lists.
     pub fn drop_schedule_lines_of_departed_cases(&mut self, cases: &[Case]) {

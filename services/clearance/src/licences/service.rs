@@ -5,7 +5,6 @@ mod removal;
 pub(crate) mod requests;
 mod submission_check;
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use time::Date;
@@ -61,22 +60,14 @@ impl Licences {
             self.callers
                 .idempotent_request(caller, "CreateLicenceBatch", &request_id, &request);
 
-        let batch = Batch {
-            id: self.ids.next(),
-            state: BatchState::Open,
+        let batch = Batch::open(
+            self.ids.next(),
             exporter,
-            commodity_code: request.commodity_code,
-            destination: request.destination,
-            declared_quantity: request.declared_quantity,
-            lines: Vec::new(),
-            licence: None,
-            declaration: String::new(),
-            cancelled_because: String::new(),
-            vouched_numbers: BTreeMap::new(),
-            version: 0,
-            created_at: context.at,
-            updated_at: context.at,
-        };
+            request.commodity_code,
+            request.destination,
+            request.declared_quantity,
+            context.at,
+        );
 
         let store = self.store.clone();
         let cases = request.cases;

@@ -1,7 +1,5 @@
 //! Tests of changes to a batch and its cases.
 
-use std::collections::BTreeMap;
-
 use time::macros::date;
 use tongguan_storage::Database;
 use tongguan_testkit::{noon, on_every_database};
@@ -18,22 +16,14 @@ on_every_database! { crate::migrations();
 }
 
 fn empty_batch() -> Batch {
-    Batch {
-        id: Uuid::from_u128(900),
-        state: BatchState::Open,
-        exporter: String::new(),
-        commodity_code: String::new(),
-        destination: "KZ".parse().unwrap(),
-        declared_quantity: 1,
-        lines: Vec::new(),
-        licence: None,
-        declaration: String::new(),
-        cancelled_because: String::new(),
-        vouched_numbers: BTreeMap::new(),
-        version: 0,
-        created_at: noon(),
-        updated_at: noon(),
-    }
+    Batch::open(
+        Uuid::from_u128(900),
+        String::new(),
+        String::new(),
+        "KZ".parse().unwrap(),
+        1,
+        noon(),
+    )
 }
 
 async fn steps_in_one_write_keep_their_own_events_and_versions(db: Database) {
