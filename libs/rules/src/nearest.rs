@@ -1,6 +1,6 @@
 //! Finds the known name that is nearest to a mistyped name.
 
-use tongguan_facts::{EMISSION_STANDARD, FACTS};
+use tongguan_facts::{EMISSION_STANDARD, FACTS, Fact};
 
 /// Maximum number of letters that are compared.
 const MAX_COMPARED_LETTERS: usize = 64;
@@ -37,10 +37,105 @@ pub(crate) fn did_you_mean_hint<'a>(
         .unwrap_or_default()
 }
 
-/// Suggests the nearest name that [`Facts`](crate::Facts) can read instead of an unknown one.
+/// Words that listings use for facts whose names look quite different.
+const EVERYDAY_WORDS: [(&[&str], &[Fact]); 9] = [
+    (
+        &[
+            "mileage",
+            "milage",
+            "km",
+            "miles",
+            "kilometers",
+            "kilometres",
+        ],
+        &[Fact::OdometerKm],
+    ),
+    (
+        &["year", "age", "date"],
+        &[Fact::FirstRegistered, Fact::Manufactured, Fact::ModelYear],
+    ),
+    (&["registration", "reg"], &[Fact::FirstRegistered]),
+    (
+        &["production", "manufacture", "built"],
+        &[Fact::Manufactured],
+    ),
+    (&["brand", "manufacturer"], &[Fact::Make]),
+    (&["displacement", "engine"], &[Fact::EngineCc]),
+    (&["horsepower"], &[Fact::PowerHp]),
+    (&["weight"], &[Fact::CurbMassKg, Fact::GrossMassKg]),
+    (&["type"], &[Fact::Body, Fact::Category]),
+];
+
+/// `; did you mean …?` with the names that [`Facts`](crate::Facts) can read instead of an unknown one; empty if none fits.
 pub(crate) fn suggest_fact_name(unknown: &str) -> String {
-    let names = FACTS.iter().map(|definition| definition.name);
-    did_you_mean_hint(unknown, names.chain(["documents", EMISSION_STANDARD]))
+    const MAX_SUGGESTIONS: usize = 3;
+
+    let quoted: Vec<String> = find_meant_facts(unknown)
+        .iter()
+        .take(MAX_SUGGESTIONS)
+        .map(|name| format!("{name:?}"))
+        .collect();
+    if quoted.is_empty() {
+        return String::new();
+    }
+    format!("; did you mean {}?", quoted.join(" or "))
+}
+
+/// Compares names without their groups, because a shared `vehicle.` makes any two of them look alike.
+fn find_meant_facts(unknown: &str) -> Vec<&'static str> {
+    let unknown: String = unknown
+        .chars()
+        .flat_map(char::to_lowercase)
+        .take(MAX_COMPARED_LETTERS)
+        .collect();
+    let (group, name) = split_off_group(&unknown);
+    let first_word = name.split('_').next().unwrap_or_default();
+
+    let everyday_word = |word: &str| -> Vec<&'static str> {
+        EVERYDAY_WORDS
+            .iter()
+            .filter(|(words, _)| matches!(group, "" | "vehicle") && words.contains(&word))
+            .flat_map(|(_, facts)| facts.iter().map(|fact| fact.name()))
+            .collect()
+    };
+    let max_edits = (name.len() / 4).max(1);
+    let is_mistyped = |known: &str| {
+        known.len().abs_diff(name.len()) <= max_edits
+            && strsim::osa_distance(known, name) <= max_edits
+    };
+
+    [
+        everyday_word(name),
+        select_fact_names(&unknown, |known| known == name),
+        select_fact_names(&unknown, |known| known.split('_').any(|word| word == name)),
+        select_fact_names(&unknown, is_mistyped)
+            .into_iter()
+            .take(1)
+            .collect(),
+        everyday_word(first_word),
+        select_fact_names(&unknown, |known| {
+            known.split('_').next() == Some(first_word)
+        }),
+    ]
+    .into_iter()
+    .find(|names| !names.is_empty())
+    .unwrap_or_default()
+}
+
+/// The full names whose part after the group passes a test, the nearest to `unknown` first.
+fn select_fact_names(unknown: &str, test: impl Fn(&str) -> bool) -> Vec<&'static str> {
+    let mut names: Vec<&str> = FACTS
+        .iter()
+        .map(|definition| definition.name)
+        .chain(["documents", EMISSION_STANDARD])
+        .filter(|name| test(split_off_group(name).1))
+        .collect();
+    names.sort_by_cached_key(|name| strsim::osa_distance(name, unknown));
+    names
+}
+
+fn split_off_group(name: &str) -> (&str, &str) {
+    name.split_once('.').unwrap_or(("", name))
 }
 
 #[cfg(test)]
@@ -59,6 +154,32 @@ mod tests {
         ] {
             let suggestion = nearest_name(word, names.into_iter());
             assert_eq!(suggestion.as_deref(), expected, "{word:?}");
+        }
+    }
+
+    #[test]
+    fn unknown_fact_suggests_what_it_means_or_nothing() {
+        for (unknown, meant) in [
+            ("vehicle.mileage", "vehicle.odometer_km"),
+            ("vehicle.mileage_km", "vehicle.odometer_km"),
+            ("odometer", "vehicle.odometer_km"),
+            (
+                "vehicle.year",
+                "vehicle.first_registered vehicle.manufactured vehicle.model_year",
+            ),
+            ("vehicle.registration_date", "vehicle.first_registered"),
+            ("vehicle.firstRegistered", "vehicle.first_registered"),
+            ("vehicle.price", "trip.price"),
+            (
+                "vehicle.fuel_type",
+                "vehicle.fuel vehicle.fuel_km_per_litre",
+            ),
+            ("vehicle.color", "vehicle.colour"),
+            ("vehicel.seats", "vehicle.seats"),
+            ("vehicle.gearbox", ""),
+            ("vehicle.city", ""),
+        ] {
+            assert_eq!(find_meant_facts(unknown).join(" "), meant, "{unknown}");
         }
     }
 
