@@ -17,6 +17,7 @@ mod inspection_upload;
 mod jobs;
 mod judgement;
 mod list_words;
+mod long_errors;
 mod model_catalogue;
 #[path = "../../libs/papers/tests/it/pdf_text.rs"]
 mod pdf_text;

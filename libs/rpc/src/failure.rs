@@ -11,6 +11,7 @@ use tonic::{Code, Status};
 use tonic_types::{ErrorDetails, StatusExt};
 
 use crate::Violation;
+use crate::status_size::limit_text;
 
 /// Describes a service's `Error` to callers. The `Display` text is the message.
 pub trait Failure: Error {
@@ -55,16 +56,11 @@ pub fn storage_error_code(kind: StorageErrorKind) -> (Code, ErrorReason) {
 
 /// Converts a failure into a gRPC status with details. Causes are logged here once and never sent.
 pub fn status(failure: &impl Failure) -> Status {
-    let code = failure.code();
-    log_causes(failure, code);
+    let problem = problem(failure);
 
     let mut details = ErrorDetails::new();
-    details.set_error_info(
-        reason_name(failure.reason()),
-        "tongguan",
-        merged_metadata(failure),
-    );
-    for violation in failure.violations() {
+    details.set_error_info(reason_name(failure.reason()), "tongguan", problem.metadata);
+    for violation in problem.field_violations {
         details.add_bad_request_violation(violation.field, violation.description);
     }
     for step in failure.legal_transitions() {
@@ -78,17 +74,22 @@ pub fn status(failure: &impl Failure) -> Status {
         details.set_retry_info(Some(wait));
     }
 
-    Status::with_error_details(code, failure.to_string(), details)
+    Status::with_error_details(failure.code(), problem.message, details)
 }
 
 /// Converts a failure into a `Problem`, which reports one failed item in the response to a bulk request.
 pub fn problem(failure: &impl Failure) -> Problem {
     log_causes(failure, failure.code());
+
+    let violations = failure.violations().into_iter().map(|violation| Violation {
+        field: limit_text(&violation.field),
+        description: limit_text(&violation.description),
+    });
     Problem {
         code: failure.code() as i32,
         reason: failure.reason() as i32,
-        message: failure.to_string(),
-        field_violations: failure.violations(),
+        message: limit_text(&failure.to_string()),
+        field_violations: violations.collect(),
         metadata: merged_metadata(failure),
     }
 }
@@ -99,7 +100,12 @@ fn merged_metadata(failure: &impl Failure) -> HashMap<String, String> {
         .metadata()
         .into_iter()
         .map(|(key, value)| (key.to_owned(), value));
-    failure.peer_metadata().into_iter().chain(own).collect()
+    failure
+        .peer_metadata()
+        .into_iter()
+        .chain(own)
+        .map(|(key, value)| (key, limit_text(&value)))
+        .collect()
 }
 
 /// The reason's name without its prefix, such as `VIN_TAKEN`.

@@ -20,6 +20,7 @@ mod peer;
 mod remote;
 mod resend;
 mod stall;
+mod status_size;
 mod tasks;
 mod trace;
 mod transport;
@@ -37,6 +38,7 @@ pub use log_throttle::LogThrottle;
 pub use not_installed::not_installed;
 pub use page::{PageToken, PageTokenError};
 pub use peer::{PeerDetails, PeerError};
+pub use status_size::{MAX_PEER_STATUS_BYTES, MAX_PUBLIC_STATUS_BYTES, limit_status_size};
 pub use tasks::Tasks;
 pub use tongguan_api::common::v1::{ErrorReason, FieldViolation as Violation};
 pub use trace::{

@@ -27,7 +27,7 @@ use tokio::net::{TcpListener, TcpStream};
 use tokio_util::task::TaskTracker;
 use tongguan_access::Access;
 use tongguan_meters::{REFUSALS, label};
-use tongguan_rpc::Body;
+use tongguan_rpc::{Body, MAX_PEER_STATUS_BYTES, limit_status_size};
 use tower::{Service, ServiceExt};
 
 pub use limits::ServerConfig;
@@ -98,7 +98,9 @@ impl Server {
             ConnectionSlots::new(profile.max_connections, profile.max_connections_per_address);
         let edge = LimitedService {
             service: service
-                .map_response(|response: Response<B>| response.map(Body::new))
+                .map_response(|response: Response<B>| {
+                    limit_status_size(response.map(Body::new), MAX_PEER_STATUS_BYTES)
+                })
                 .boxed_clone(),
             limit: AdaptiveLimit::new(profile.min_in_flight, profile.max_in_flight),
             access: self.access,

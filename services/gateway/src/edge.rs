@@ -49,7 +49,8 @@ use http::request::Parts;
 use http::{HeaderMap, HeaderValue, Method, Request, Response, StatusCode, header};
 use tongguan_access::{Access, Caller};
 use tongguan_rpc::{
-    Body, Routes, Tasks, into_head_response, proxy_span, record_proxy_response, tag_trace,
+    Body, MAX_PUBLIC_STATUS_BYTES, Routes, Tasks, into_head_response, limit_status_size,
+    proxy_span, record_proxy_response, tag_trace,
 };
 use tongguan_storage::Database;
 use tongguan_vocabulary::{Clock, Ids};
@@ -233,6 +234,7 @@ impl Server {
         if let Some(language) = language {
             localize::localize_response(&mut response, language);
         }
+        response = limit_status_size(response, MAX_PUBLIC_STATUS_BYTES);
 
         response = compress::compress_response(accept_encoding, response).await;
         if is_head {
@@ -489,7 +491,7 @@ impl Server {
 fn add_cors_headers(headers: &mut HeaderMap, origin: HeaderValue) {
     const EXPOSED: &str = "grpc-status, grpc-message, grpc-status-details-bin, x-request-id, retry-after, ratelimit, \
         ratelimit-policy, deprecation, sunset, link, upload-offset, upload-complete, etag, location, \
-        content-disposition, www-authenticate, grpc-accept-encoding";
+        content-disposition, www-authenticate, grpc-accept-encoding, tongguan-more-rows";
 
     headers.insert(header::ACCESS_CONTROL_ALLOW_ORIGIN, origin);
     headers.insert(
