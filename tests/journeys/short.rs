@@ -1,8 +1,8 @@
-//! Limits the size of real short answers, because marketplaces keep one for each listing.
+//! Short answers with words are whole on every path, and the rows of a job without words keep their size.
 
 use futures::StreamExt as _;
 use pbjson_types::Struct;
-use serde_json::json;
+use serde_json::{Value, json};
 use tongguan::Settings;
 use tongguan_access::Role as Actor;
 use tongguan_api::destinations::v1::ListMarketsRequest;
@@ -12,7 +12,7 @@ use tongguan_api::gateway::v1::export_readiness_client::ExportReadinessClient;
 use tongguan_vocabulary::Ids;
 
 use crate::dossiers::TempFolder;
-use crate::test_server::TestServer;
+use crate::test_server::{TestServer, tongguan_command};
 
 /// Cars of several ages, fuels and bodies, as a site lists them.
 fn sample_listings() -> Vec<pb::Listing> {
@@ -66,7 +66,7 @@ async fn run_job(test_server: &TestServer, job: pb::StartReadinessJobRequest) ->
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn short_answer_fits_2300_bytes_and_job_row_fits_600_bytes_excluding_charges() {
+async fn wordless_job_row_fits_600_bytes_excluding_charges() {
     let name = format!("tongguan-short-{}", Ids::random().next());
     let settings = Settings::in_folder(&std::env::temp_dir().join(name));
     let folder = settings.data.folder.clone();
@@ -75,21 +75,6 @@ async fn short_answer_fits_2300_bytes_and_job_row_fits_600_bytes_excluding_charg
     let codes = |markets: &[&str]| -> Vec<String> {
         markets.iter().map(|market| (*market).to_owned()).collect()
     };
-
-    for language in ["en", "zh", "ru"] {
-        for market in ["KZ", "RU", "AE", "SA", "GE", "KE", "NG"] {
-            let request = pb::CheckReadinessRequest {
-                listing: sample_listings().pop(),
-                markets: codes(&[market]),
-                language: language.to_owned(),
-                short: true,
-                ..Default::default()
-            };
-            let response = client.check_readiness(test_server.request_as(Actor::Exporter, request));
-            let json = serde_json::to_string(&response.await.unwrap().into_inner()).unwrap();
-            assert!(json.len() <= 2_300, "{} bytes: {json}", json.len());
-        }
-    }
 
     let job = pb::StartReadinessJobRequest {
         markets: codes(&["KZ", "RU", "AE", "GE", "KE"]),
@@ -160,6 +145,86 @@ async fn job_results_for_the_maximum_number_of_markets_fit_the_default_grpc_mess
         let markets = row.readiness.unwrap().answer.unwrap().markets;
         assert_eq!((row.row, markets.len()), (number, 64));
     }
+    server.stop().await;
+    folder.remove();
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn call_stream_job_and_command_give_the_same_whole_answer_for_one_market() {
+    let folder = TempFolder::fresh();
+    let server = Box::pin(TestServer::start(Settings::in_folder(&folder.0), &[]))
+        .await
+        .unwrap();
+    let mut client = ExportReadinessClient::new(server.gateway.clone());
+    let facts = json!({
+        "vehicle.fuel": "petrol", "vehicle.body": "sedan", "vehicle.first_registered": "2018-01", "vehicle.engine_cc": 1798,
+        "vehicle.power_kw": 103, "trip.price": 70_000, "trip.currency": "CNY", "trip.arrival": "2026-10-15",
+    });
+    let listing: pb::Listing = serde_json::from_value(json!({ "facts": facts })).unwrap();
+    let markets = vec!["KZ".to_owned()];
+
+    let call = pb::CheckReadinessRequest {
+        listing: Some(listing.clone()),
+        markets: markets.clone(),
+        wait: Some(std::time::Duration::from_secs(30).into()),
+        short: true,
+        ..Default::default()
+    };
+    let stream = pb::StreamReadinessRequest {
+        listings: vec![listing.clone()],
+        markets: markets.clone(),
+        wait: call.wait,
+        short: true,
+        ..Default::default()
+    };
+    let job = pb::StartReadinessJobRequest {
+        listings: vec![listing],
+        markets,
+        ..Default::default()
+    };
+    let results = pb::ReadReadinessResultsRequest {
+        job: run_job(&server, job).await,
+        language: "en".to_owned(),
+        short: true,
+        ..Default::default()
+    };
+    let called = client
+        .check_readiness(server.request_as(Actor::Exporter, call))
+        .await
+        .unwrap();
+    let streamed = client
+        .stream_readiness(server.request_as(Actor::Exporter, stream))
+        .await
+        .unwrap();
+    let stored = client
+        .read_readiness_results(server.request_as(Actor::Exporter, results))
+        .await
+        .unwrap();
+    std::fs::write(folder.0.join("car.json"), facts.to_string()).unwrap();
+    let printed = tongguan_command(&folder.0)
+        .args("check car.json --to KZ --json --lang en --on 2026-03-02".split(' '))
+        .output()
+        .unwrap();
+
+    let answer = called.into_inner().answer.unwrap();
+    let market = &answer.markets[0];
+    assert!(
+        market.line.contains("for a private buyer, may not go"),
+        "{}",
+        market.line
+    );
+    assert!(market.charges.as_ref().unwrap().likely.is_some());
+    for rows in [streamed, stored] {
+        let row = rows.into_inner().message().await.unwrap().unwrap();
+        assert_eq!(row.readiness.unwrap().answer.unwrap(), answer);
+    }
+    let printed: Vec<Value> = serde_json::from_slice(&printed.stdout).unwrap();
+    let printed = printed
+        .iter()
+        .find(|object| object["answer"]["market"] == "KZ")
+        .unwrap();
+    assert_eq!(printed["answer"], json!(market));
+    assert_eq!(printed["private_buyer"], json!(answer.private_buyer[0]));
     server.stop().await;
     folder.remove();
 }

@@ -46,6 +46,8 @@ pub(crate) const TARIFF_OVERDUE: &str = "tariff-overdue";
 pub(crate) const DEADLINE: &str = "deadline";
 /// Code of the remark on each market that does not refuse a car which may not leave China.
 pub const NO_EXPORT: &str = "no-export";
+/// Code of the remark on every answer about a car whose exit from China is recorded.
+pub const HAS_LEFT: &str = "has-left";
 
 /// Creates an item of an answer (a step, a missing fact or a remark) from its code. Its text is added when the answer is
 /// rendered.

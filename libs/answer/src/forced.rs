@@ -4,6 +4,7 @@ use tongguan_api::common::v1::{Answer, CarAnswer, MarketAnswer};
 
 use crate::Language;
 use crate::render::render_market;
+use crate::view::write_lines;
 
 /// The answer if every market admits the car, provided that `event` happens by `last_day` (`YYYY-MM-DD`).
 pub fn force_permitted_until(
@@ -25,6 +26,11 @@ pub fn force_permitted_until(
         if let Some(language) = language {
             render_market(market, None, language);
         }
+    }
+    answer.private_buyer.clear();
+
+    if let Some(language) = language {
+        write_lines(&mut answer, language);
     }
     answer
 }
@@ -50,5 +56,6 @@ mod tests {
         let market = &until.markets[0];
         assert_eq!((&*market.market, market.answer()), ("KE", Answer::Yes));
         assert_eq!(market.until_text, "if it arrives by 1 April 2026");
+        assert!(market.line.starts_with("KE: may go"), "{}", market.line);
     }
 }

@@ -14,7 +14,7 @@ mod deadline;
 mod early_arrival;
 mod emission;
 mod evaluation;
-mod fit;
+mod exported;
 mod forced;
 pub mod headline;
 mod judgement;
@@ -41,9 +41,9 @@ pub use charges::{
     ChargeRequest, PriceView, Pricing, Tariffs, basis_label, describe_rate_table, estimate_charges,
     format_amount, format_figure, uses_old_rates,
 };
-pub use codes::NO_EXPORT;
+pub use codes::{HAS_LEFT, NO_EXPORT};
 pub use dates::format_day;
-pub use fit::{drop_view, shorten_charges_to, shorten_to_size_limit};
+pub use exported::mark_as_exported;
 pub use forced::force_permitted_until;
 pub use notice::{
     find_review_notice, is_change_imminent, new_version_changes_answer, refresh_notice,

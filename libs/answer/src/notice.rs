@@ -10,6 +10,7 @@ use crate::assume::{DEPARTURE_EVENTS, DESTINATION_EVENTS, assume_facts, with_usu
 use crate::dates::parse_day;
 use crate::deadline::postpone_event;
 use crate::evaluation::with_usual_documents;
+use crate::exported::has_left;
 use crate::vague_date::judge_each_possible_month;
 use crate::{Language, VinFacts, words};
 
@@ -60,7 +61,7 @@ pub fn refresh_notice(pack: &Pack, answer: &mut MarketAnswer, today: Date) {
         |notice: &mut RuleNotice| parse_day(&notice.changes_on).is_some_and(|day| day <= today);
     answer.notice.take_if(has_passed);
 
-    if answer.notice.is_some() || answer.answer() == Answer::Unavailable {
+    if answer.notice.is_some() || answer.answer() == Answer::Unavailable || has_left(answer) {
         return;
     }
 

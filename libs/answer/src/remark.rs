@@ -9,7 +9,7 @@ use crate::charges::describe_overdue_tariff;
 use crate::codes::{
     APPLY_BY, APPLY_FROM, ASSESSED_VALUE_UNUSED, COMPANY_IMPORT, DEPARTS_TOO_LATE, EARLY_ARRIVAL,
     EASIER_IF_EARLIER, EASIER_IF_LATER, EMISSION_DOUBTFUL, EMISSION_UNLIKELY, FUTURE_REGISTRATION,
-    IMPLIED_BY_REGISTRATION, LATE_LICENCE, NO_EXPORT, NOT_REGISTERED, POWER_WITHOUT_UNIT,
+    HAS_LEFT, IMPLIED_BY_REGISTRATION, LATE_LICENCE, NO_EXPORT, NOT_REGISTERED, POWER_WITHOUT_UNIT,
     PRIVATE_IMPORT, TARIFF_OVERDUE, UNREAD_COLUMN, UNREAD_FACT, VIN_PLACEHOLDER,
 };
 use crate::dates::{format_day, format_month, parse_day};
@@ -57,6 +57,7 @@ pub(crate) fn render_remark(remark: &mut Need, language: Language) {
         DEPARTS_TOO_LATE => describe_late_departure(value, language).unwrap_or_default(),
         EMISSION_DOUBTFUL => text!(language, "answer-remark-emission-doubtful", stage = value),
         EMISSION_UNLIKELY => text!(language, "answer-remark-emission-unlikely", stage = value),
+        HAS_LEFT => text!(language, "answer-remark-has-left").to_owned(),
         NO_EXPORT => text!(language, "answer-remark-no-export").to_owned(),
         IMPLIED_BY_REGISTRATION => {
             text!(language, "answer-remark-implied-by-registration").to_owned()

@@ -8,6 +8,7 @@ use crate::assume::{parse_assumption, parse_first_and_last_day};
 use crate::charges::{COMMON_TARIFF, render_summary};
 use crate::codes::{CHECK_COLUMN, CHECK_DAMAGE, DEADLINE, LEAVE_BY, NOT_REGISTERED};
 use crate::dates::{format_day, format_month};
+use crate::exported::has_left;
 use crate::notice::describe_notice;
 use crate::remark::{render_condition, render_remark};
 use crate::sentence::describe_rule;
@@ -173,6 +174,7 @@ fn render_deadline(answer: &mut MarketAnswer, pack: Option<&Pack>, language: Lan
 /// rules.
 fn describe_reason(answer: &MarketAnswer, pack: Option<&Pack>, language: Language) -> String {
     match (answer.answer(), pack) {
+        _ if has_left(answer) => text!(language, "answer-remark-has-left").to_owned(),
         (Answer::Yes, _) => text!(language, "answer-reason-no-rule-against").to_owned(),
         (Answer::YesIf, _) if needs_only_usual_papers(answer) => {
             text!(language, "answer-reason-routine").to_owned()

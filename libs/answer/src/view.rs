@@ -12,10 +12,10 @@ pub(crate) use self::buyer::ADVICE;
 pub use self::buyer::BuyerView;
 pub(crate) use self::footnotes::describe_main_assumptions;
 pub use self::footnotes::list_caveats;
+pub(crate) use self::price::describe_seller_costs;
 pub use self::price::{
     PricedBuyer, describe_price, describe_price_gap, describe_price_terms, list_priced_buyers,
 };
-pub(crate) use self::price::{describe_seller_costs, has_price};
 
 /// The answer for one market, or for leaving China, as a buyer reads it.
 #[derive(Debug, Clone, PartialEq, Eq)]

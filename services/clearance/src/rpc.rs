@@ -175,6 +175,10 @@ methods! {
             let case = rooms.certificates.record_exit(caller, certificates::wire::decode_exit(request)?).await?;
             licences::wire::encode_case_with_warnings(rooms.cases.present_case(caller, case).await)
         };
+        batch_find_exits(pb::BatchFindExitsRequest) -> pb::BatchFindExitsResponse => {
+            let vins = rooms.cases.find_exits(caller, &cases::wire::decode_vins(&request.vins)?).await?;
+            pb::BatchFindExitsResponse { vins: vins.iter().map(ToString::to_string).collect() }
+        };
         record_deregistration(pb::RecordDeregistrationRequest) -> pb::Case => {
             let case = rooms.certificates.record_deregistration(caller, certificates::wire::decode_deregistration(request)?).await?;
             licences::wire::encode_case_with_warnings(rooms.cases.present_case(caller, case).await)

@@ -61,15 +61,9 @@ impl DestinationRules for GrpcHandlers {
         request: Request<pb::RenderAnswersRequest>,
     ) -> Result<Response<pb::RenderAnswersResponse>, Status> {
         caller(&request)?;
-        let unabridged = request.get_ref().unabridged;
         let (answers, language) = wire::decode_render_request(request.into_inner())?;
 
-        let mut answers = self.service.render_answers(answers, language).await?;
-        if !unabridged {
-            answers
-                .iter_mut()
-                .for_each(tongguan_answer::shorten_to_size_limit);
-        }
+        let answers = self.service.render_answers(answers, language).await?;
         Ok(Response::new(pb::RenderAnswersResponse { answers }))
     }
 

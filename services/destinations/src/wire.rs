@@ -112,7 +112,6 @@ fn decode_short_answer_options(
         vin_model_year: decode_model_year(violations, "short.vin_model_year", short.vin_model_year),
         wmi: violations.optional_text("short.wmi", &short.wmi, MAX_WMI_CHARS),
         only: short.only,
-        unabridged: short.unabridged,
         pricing,
     }
 }
@@ -179,7 +178,6 @@ pub(crate) fn decode_vehicle_for_short_answer(
         vin_model_year: decode_model_year(&mut violations, "vin_model_year", item.vin_model_year),
         wmi: violations.optional_text("wmi", &item.wmi, MAX_WMI_CHARS),
         only: true,
-        unabridged: false,
         pricing,
     };
     (decode_key_and_facts(violations, item), options)

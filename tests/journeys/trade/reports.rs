@@ -10,6 +10,7 @@ on_own_installation!(
     corrected_licence_number_supersedes_the_certificate,
     licence_taken_back_revokes_the_certificate_and_can_be_reported_again,
     exit_and_deregistration_are_corrected_and_taken_back,
+    readiness_says_that_a_car_has_left_until_its_exit_is_taken_back,
     stolen_car_gets_no_certificate_with_a_corrected_number,
 );
 
@@ -184,5 +185,58 @@ async fn stolen_car_gets_no_certificate_with_a_corrected_number(settings: Settin
     );
     assert_eq!(office.get(&batch).await["licenceNumber"], "26-65-000001");
     assert_eq!(office.car(&id).await["certificateState"], "STATE_SUSPENDED");
+    office.server.stop().await;
+}
+
+async fn readiness_says_that_a_car_has_left_until_its_exit_is_taken_back(settings: Settings) {
+    const LINE: &str = "Kazakhstan: may not go · The car has already left China.";
+
+    let office = Office::open(settings).await;
+    let (id, ..) = certify_car(&office, "26-65-000001").await;
+    let vin = text(&office.car(&id).await["vin"]);
+    let readiness = format!("/v1/readiness/{vin}?markets=KZ&wait=30s");
+
+    office.report_exit(&id, DECLARATION).await;
+    let called = office.get(&readiness).await;
+    let job = json!({ "markets": ["KZ"], "listings": [{ "vin": vin }] });
+    let job = text(&office.post("/v1/readinessJobs", job).await["result"]);
+    while office.get(&format!("/v1/{job}")).await["operation"]["done"] != true {}
+    let rows = office.get(&format!("/v1/{job}/results?language=en")).await;
+    for result in [&called, &rows[0]["readiness"]] {
+        assert_eq!(result["answer"]["markets"][0]["line"], LINE);
+        assert_eq!(result["answer"]["leavingChina"]["answer"], "ANSWER_NO");
+        assert_eq!(result["markets"][0]["outcome"], "OUTCOME_PROHIBITED");
+        assert_eq!(result["china"]["outcome"], "OUTCOME_PROHIBITED");
+    }
+    let for_rival = office.get_as(super::RIVAL, &readiness).await;
+    assert_eq!(
+        for_rival["answer"]["markets"][0]["answer"],
+        "ANSWER_NEED_FACT"
+    );
+
+    office
+        .post("/v1/cars:batchTakeBackExits", json!({ "caseIds": [id] }))
+        .await;
+    let taken_back = office.get(&readiness).await;
+    assert_eq!(taken_back["answer"]["leavingChina"]["answer"], "ANSWER_YES");
+
+    // A caller may also tell the registry.
+    office.report_exit(&id, DECLARATION).await;
+    let report = json!({ "caseIds": [id], "date": today(), "document": "ZX-2026-0001" });
+    office
+        .post("/v1/cars:batchReportDeregistrations", report)
+        .await;
+    assert_eq!(
+        office.get(&readiness).await["answer"]["markets"][0]["line"],
+        LINE
+    );
+    let report = json!({ "date": today(), "reason": "EXPORTED", "document": "ZX-2026-0001" });
+    office
+        .post(&format!("/v1/vehicles/{vin}:deregister"), report)
+        .await;
+    assert_eq!(
+        office.get(&readiness).await["answer"]["markets"][0]["line"],
+        LINE
+    );
     office.server.stop().await;
 }

@@ -48,11 +48,6 @@ pub fn list_priced_buyers<'a>(
         .collect()
 }
 
-pub(crate) fn has_price(car: &CarAnswer) -> bool {
-    let mut answers = car.markets.iter().chain(&car.private_buyer);
-    answers.any(|market| market.price.is_some())
-}
-
 /// The lines of a market's price that a buyer may read. They never use the seller's part.
 pub fn describe_price(car: &CarAnswer, market: &MarketAnswer, language: Language) -> Vec<String> {
     merge_buyers(car, market, language, |price| {

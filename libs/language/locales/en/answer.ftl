@@ -82,6 +82,7 @@ answer-remark-late-licence = The licence may come too late: it takes up to three
 answer-remark-departs-too-late = It can go with an earlier departure: apply for the licence by { $apply }, and clear it for export by { $leave } at the latest.
 answer-remark-emission-doubtful = As a China { $stage } car, it may fail the emission test.
 answer-remark-emission-unlikely = As a China { $stage } car, it will very likely fail the emission test.
+answer-remark-has-left = The car has already left China.
 answer-remark-no-export = The car may not leave China.
 answer-remark-implied-by-registration = This date also settles the age, the steering side and the papers of a Chinese car.
 answer-remark-deadline = After the last day this rule applies: { $rule }

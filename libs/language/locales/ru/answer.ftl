@@ -82,6 +82,7 @@ answer-remark-late-licence = Лицензия может опоздать: её 
 answer-remark-departs-too-late = Вывоз возможен при более ранней отправке: подайте заявку на лицензию не позднее { $apply } и оформите вывоз не позднее { $leave }
 answer-remark-emission-doubtful = Машина класса Китай-{ $stage } может не пройти измерение выбросов.
 answer-remark-emission-unlikely = Машина класса Китай-{ $stage } почти наверняка не пройдёт измерение выбросов.
+answer-remark-has-left = Машина уже вывезена из Китая.
 answer-remark-no-export = Вывоз из Китая запрещён.
 answer-remark-implied-by-registration = По этой дате ясны возраст, руль и документы машины из Китая.
 answer-remark-deadline = После этого срока: { $rule }

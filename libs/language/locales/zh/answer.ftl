@@ -82,6 +82,7 @@ answer-remark-late-licence = 许可证可能来不及：签发最长需3个工�
 answer-remark-departs-too-late = 提前启运即可出口：须在{ $apply }前申领许可证，最迟{ $leave }办结出口放行（均含当日）。
 answer-remark-emission-doubtful = 国{ $stage }车可能通不过排放检测。
 answer-remark-emission-unlikely = 国{ $stage }车极可能通不过排放检测。
+answer-remark-has-left = 该车已出口离境。
 answer-remark-no-export = 该车不得从中国出口。
 answer-remark-implied-by-registration = 有了该日期，即可推定国内车辆的车龄、方向盘位置和证件情况。
 answer-remark-deadline = 最后期限之后适用：{ $rule }

@@ -453,6 +453,15 @@ impl Cases {
         Ok(Page { items, next })
     }
 
+    /// Returns those of these vehicles that have left China under a case of the caller's tenant.
+    pub(crate) async fn find_exits(
+        &self,
+        caller: &Caller,
+        vins: &[Vin],
+    ) -> Result<Vec<Vin>, Error> {
+        Ok(self.store.find_exits(&caller.tenant, vins).await?)
+    }
+
     /// Returns events of all cases after a resume token, each with its own token.
     ///
     /// The query runs in a separate task. Otherwise a slow reader could hold a pool connection in a stream that nobody polls.

@@ -1,9 +1,7 @@
 //! The short answer from a catalogue, for programs that have no running service.
 
 use time::Date;
-use tongguan_answer::{
-    CarAnswer, CarJudge, Language, Pricing, VinFacts, render_answer, shorten_to_size_limit,
-};
+use tongguan_answer::{CarAnswer, CarJudge, Language, Pricing, VinFacts, render_answer};
 use tongguan_rules::{Facts, Pack};
 use tongguan_vocabulary::{CN_EXPORT, Vin};
 
@@ -21,24 +19,10 @@ impl Catalogue {
         today: Date,
         language: Language,
     ) -> CarAnswer {
-        let mut answer = self.unabridged_answer(facts, vin, markets, today, language);
-        shorten_to_size_limit(&mut answer);
-        answer
-    }
-
-    /// Like [`Self::short_answer`], without the limit on the size of an answer for a single market.
-    pub fn unabridged_answer(
-        &self,
-        facts: &Facts,
-        vin: Option<&Vin>,
-        markets: &[String],
-        today: Date,
-        language: Language,
-    ) -> CarAnswer {
         self.priced_answer(facts, vin, markets, today, language, None)
     }
 
-    /// Like [`Self::unabridged_answer`], with the prices of a cost sheet if there is one.
+    /// Like [`Self::short_answer`], with the prices of a cost sheet if there is one.
     pub fn priced_answer(
         &self,
         facts: &Facts,

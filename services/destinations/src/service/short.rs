@@ -7,8 +7,7 @@ use std::sync::Arc;
 
 use tongguan_answer::{
     Answer, CarAnswer, CarJudge, Language, MarketAnswer, Pricing, RuleNotice, Tariffs, VinFacts,
-    is_change_imminent, new_version_changes_answer, refresh_notice, render_answer,
-    shorten_to_size_limit, with_usual_trip,
+    is_change_imminent, new_version_changes_answer, refresh_notice, render_answer, with_usual_trip,
 };
 use tongguan_rules::{ALL_RULES, Facts, Outcome, Pack, decide_outcome};
 use tongguan_vocabulary::CN_EXPORT;
@@ -25,8 +24,6 @@ pub(crate) struct ShortAnswerOptions {
     pub(crate) wmi: String,
     /// True if only the short answer is wanted.
     pub(crate) only: bool,
-    /// True if the answer for a single market may have any size.
-    pub(crate) unabridged: bool,
     /// The seller's cost sheet, for prices.
     pub(crate) pricing: Option<Arc<Pricing>>,
 }
@@ -132,11 +129,6 @@ impl Service {
         };
         let mut answer = judge.judge(facts, vin_facts);
 
-        // Answers without a language are stored. Their notices are brought up to date when they are read.
-        let Some(language) = options.language else {
-            return answer;
-        };
-
         // Announce the first scheduled version that comes soon and would change a market's answer. That notice replaces
         // any other.
         for market in answer
@@ -166,6 +158,11 @@ impl Service {
             }
         }
 
+        // Answers without a language are stored. Their notices are brought up to date when they are read.
+        let Some(language) = options.language else {
+            return answer;
+        };
+
         // Texts come from the version that decided, or else from the pack in force.
         let find_pack = |market: &str, _: &str| {
             deciding
@@ -176,11 +173,7 @@ impl Service {
                 .or(china.filter(|china| china.market == market))
                 .or_else(|| schedule.packs_in_force().find(market).map(AsRef::as_ref))
         };
-        let mut rendered = render_answer(answer, language, find_pack);
-        if !options.unabridged {
-            shorten_to_size_limit(&mut rendered);
-        }
-        rendered
+        render_answer(answer, language, find_pack)
     }
 
     /// Adds texts to stored short answers, from the packs that decided them.

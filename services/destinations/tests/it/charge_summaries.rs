@@ -16,7 +16,7 @@ fn answer_on(today: Date, stated: &Value, markets: &[&str], language: Language) 
     let markets: Vec<String> = markets.iter().map(ToString::to_string).collect();
     let catalogue = embedded_catalogue().as_ref().unwrap();
 
-    catalogue.unabridged_answer(&facts, None, &markets, today, language)
+    catalogue.short_answer(&facts, None, &markets, today, language)
 }
 
 fn charges_in(market: &str, stated: &Value) -> ChargeSummary {

@@ -15,7 +15,7 @@ fn answer_for(market: &str, category: &str, registered: &str, mut car: Value) ->
     let facts = Facts::from_json(&car).unwrap();
     let today = date!(2026 - 12 - 28);
     catalogue
-        .unabridged_answer(&facts, None, &[market.to_owned()], today, Language::English)
+        .short_answer(&facts, None, &[market.to_owned()], today, Language::English)
         .markets
         .remove(0)
 }

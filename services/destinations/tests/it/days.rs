@@ -37,7 +37,7 @@ fn with(mut car: Value, fact: &str, value: &str) -> Value {
 fn answer_on(today: Date, car: &Value, market: &str) -> CarAnswer {
     let facts = Facts::from_json(car).unwrap();
     let catalogue = embedded_catalogue().as_ref().unwrap();
-    catalogue.unabridged_answer(&facts, None, &[market.to_owned()], today, Language::English)
+    catalogue.short_answer(&facts, None, &[market.to_owned()], today, Language::English)
 }
 
 fn text_for(car: &Value, market: &str) -> String {

@@ -28,7 +28,7 @@ pub(crate) fn answer_saloon(changes: &Value, markets: &[&str], language: Languag
     let codes: Vec<String> = markets.iter().map(ToString::to_string).collect();
     let catalogue = embedded_catalogue().as_ref().unwrap();
 
-    catalogue.unabridged_answer(&saloon_with(changes), None, &codes, TODAY, language)
+    catalogue.short_answer(&saloon_with(changes), None, &codes, TODAY, language)
 }
 
 fn estimate_in(market: &str, changes: &Value) -> ChargeEstimate {

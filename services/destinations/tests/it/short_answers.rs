@@ -502,17 +502,16 @@ fn registration_date_is_assumed_from_the_model_year_unless_the_car_may_be_new() 
 }
 
 #[test]
-fn answer_for_one_market_is_short_and_has_all_assumptions_in_every_language() {
+fn answer_for_one_market_is_as_whole_as_among_several() {
     for car in usual_cars().step_by(3) {
         for market in MAIN_MARKETS {
             for language in [Language::English, Language::Chinese, Language::Russian] {
                 let single = short_answer_in(language, car.clone(), &[market]);
-                // An answer for several markets is never shortened.
                 let whole = short_answer_in(language, car.clone(), &[market, market]);
 
                 assert_eq!(single.assumed, whole.assumed);
-                let json = serde_json::to_string(&single).unwrap();
-                assert!(json.len() <= 2_240, "{} bytes: {json}", json.len());
+                assert_eq!(single.markets[0], whole.markets[0]);
+                assert_eq!(single.private_buyer.first(), whole.private_buyer.first());
             }
         }
     }

@@ -211,7 +211,10 @@ fn write_method_section(page: &mut String, method: &ApiMethod) {
                 }
             }
         }
-        None => page.push_str("<p class=meta>A stream from the client: gRPC only, unless a REST path is named above.</p>"),
+        None if method.client_streaming => page.push_str(
+            "<p class=meta>A stream from the client: gRPC only, unless a REST path is named above.</p>",
+        ),
+        None => page.push_str("<p class=meta>gRPC only, unless a REST path is named above.</p>"),
     }
 
     let _ = write!(

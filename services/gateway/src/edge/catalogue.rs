@@ -43,7 +43,7 @@ pub(crate) struct ApiMethod {
     pub(crate) comment: String,
     /// The required scope, or "public".
     pub(crate) scope: String,
-    /// REST bindings; empty for streams from the client.
+    /// REST bindings; empty for a method that only gRPC serves.
     pub(crate) bindings: Vec<HttpBinding>,
     /// True if the response is a stream.
     pub(crate) server_streaming: bool,

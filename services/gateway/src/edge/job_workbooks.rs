@@ -245,7 +245,7 @@ async fn stream_rows(
             language,
             max_rows,
             cells: true,
-            unabridged: true,
+            ..Default::default()
         };
         let request = grpc_request_with_forwarded_headers(parts, message);
         client.read_readiness_results(request).await?

@@ -26,6 +26,7 @@ use super::compress::LiveStreamMarker;
 use super::failure;
 use super::response::{response_with_content_type, with_header};
 use crate::Error;
+use crate::readiness::wire::jobs::MORE_ROWS_HEADER;
 use call::MethodResponse;
 use encoding::StreamEncoding;
 
@@ -90,7 +91,8 @@ impl RestTranscoder {
 
         match call::call_grpc_method(&self.routes, method, request).await {
             Ok(MethodResponse::Unary(message)) => json_response(&message),
-            Ok(MethodResponse::Stream(messages)) => {
+            Ok(MethodResponse::Stream(stream)) => {
+                let (metadata, messages, _) = stream.into_parts();
                 let accepted = parts
                     .headers
                     .get_all(header::ACCEPT)
@@ -98,6 +100,9 @@ impl RestTranscoder {
                     .filter_map(|accept| accept.to_str().ok());
                 let mut response =
                     streaming_response(messages, StreamEncoding::from_accept_headers(accepted));
+                if let Some(more_rows) = metadata.into_headers().remove(MORE_ROWS_HEADER) {
+                    response.headers_mut().insert(MORE_ROWS_HEADER, more_rows);
+                }
                 // Live streams send messages as events happen. The results of a job exist already.
                 if method.name != "ReadReadinessResults" {
                     response.extensions_mut().insert(LiveStreamMarker);

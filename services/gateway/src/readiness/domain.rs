@@ -69,8 +69,6 @@ pub(crate) struct AnswerOptions {
     pub(crate) language: Option<Language>,
     /// True if only the short answer is requested.
     pub(crate) short: bool,
-    /// True if the short answer for a single market may have any size.
-    pub(crate) unabridged: bool,
 }
 
 impl AnswerOptions {
@@ -79,7 +77,6 @@ impl AnswerOptions {
         rule_detail: RuleDetailLevel::IdsOnly,
         language: None,
         short: false,
-        unabridged: false,
     };
 }
 

@@ -23,6 +23,7 @@ use tongguan_vocabulary::{CN_EXPORT, ClockOffset, Tenant, Vin, evidence};
 use tonic::Request;
 
 pub(crate) use self::batch::{CarToEvaluate, build_car_to_evaluate};
+pub(crate) use self::conversion::prohibit_export;
 pub(crate) use self::short_answers::{BatchRuleResult, EncodedCarAnswer};
 use self::verdict_cache::VerdictCache;
 pub(crate) use self::verdict_cache::{RulesAnswer, RulesQuery};
@@ -152,7 +153,8 @@ impl PeerClients {
                 vin_model_year: query.vin_model_year,
                 wmi: query.wmi.clone(),
                 only: query.options.short,
-                unabridged: query.options.unabridged,
+                // Destinations of 0.3.0 cuts the answer otherwise.
+                unabridged: true,
                 costs: costs.cloned(),
             }),
             unless_packs: cached

@@ -199,7 +199,7 @@ impl ExportReadiness for ReadinessHandlers {
                 .await?;
         }
         let reader = self.jobs.open_result_reader(&caller, options.job).await?;
-        Ok(Response::new(results::stream_results(reader, options)))
+        Ok(results::stream_results(reader, options))
     }
 
     type PriceReadinessResultsStream = ResponseStream<pb::ReadinessRow>;
@@ -223,10 +223,9 @@ impl ExportReadiness for ReadinessHandlers {
         self.jobs
             .wait_until_uploaded_list_is_checked(&caller, options.job)
             .await?;
-        Ok(Response::new(results::stream_results(
-            reader.with_costs(costs),
-            options,
-        )))
+        // The job may have ended during the wait.
+        let reader = self.jobs.open_result_reader(&caller, options.job).await?;
+        Ok(results::stream_results(reader.with_costs(costs), options))
     }
 
     async fn retry_readiness_job(

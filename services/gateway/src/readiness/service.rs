@@ -5,14 +5,16 @@ mod batch;
 pub(crate) use batch::{JobRowResult, VerdictInputs};
 
 use std::borrow::Borrow;
+use std::collections::HashSet;
 use std::sync::Arc;
 use std::time::Duration;
 
-use futures::StreamExt as _;
 use futures::stream::{self, Stream};
+use futures::{StreamExt as _, TryFutureExt as _};
 use time::OffsetDateTime;
 use tongguan_answer::{
-    force_permitted_until, unavailable_answer, vin_model_year, withhold_unless_refused,
+    force_permitted_until, mark_as_exported, unavailable_answer, vin_model_year,
+    withhold_unless_refused,
 };
 use tongguan_facts::Fact;
 use tongguan_rpc::PeerError;
@@ -24,7 +26,7 @@ use crate::readiness::domain::{
     fact_value_to_text, keep_listed_prohibitions, merge_evidence_into_facts,
 };
 use crate::readiness::peers::{
-    CarReadiness, CostSheet, Listing, MaintenanceHistory, PeerClients, RulesQuery,
+    CarReadiness, CostSheet, Listing, MaintenanceHistory, PeerClients, RulesQuery, prohibit_export,
 };
 use crate::rights::may_check_vehicle;
 use crate::{Config, Error};
@@ -43,7 +45,7 @@ pub(crate) struct ReadinessService {
     costs: Option<Arc<CostSheet>>,
 }
 
-// Shares of a check's time budget. The registry and the inspections are asked in parallel.
+// Shares of a check's time budget. The registry and the inspections are asked in parallel, and then maintenance and clearance.
 const REGISTER_SHARE: f64 = 0.4;
 const MAINTENANCE_SHARE: f64 = 0.3;
 const RULES_SHARE: f64 = 0.3;
@@ -65,6 +67,8 @@ struct CollectedEvidence {
     sources: Vec<SourceLookup>,
     contradictions: Vec<FactContradiction>,
     assumptions: Vec<String>,
+    /// True if the exit of the car from China is recorded.
+    has_left: bool,
     now: OffsetDateTime,
 }
 
@@ -184,7 +188,12 @@ impl ReadinessService {
         let evaluation = evaluation.unwrap_or_default();
         let mut verdicts = evaluation.verdicts.into_iter();
         // China's export verdict comes first, then one verdict for each market.
-        let china = verdicts.next();
+        let mut china = verdicts.next();
+        if collected.has_left
+            && let Some(china) = &mut china
+        {
+            prohibit_export(china);
+        }
         let mut readiness = CarReadiness {
             key: listing.key,
             vin: listing.vin,
@@ -208,6 +217,13 @@ impl ReadinessService {
                 .unwrap_or_else(|| unavailable_answer(markets, options.language)),
         };
 
+        if collected.has_left {
+            readiness.answer = mark_as_exported(readiness.answer, options.language);
+            for market in &mut readiness.markets {
+                market.outcome = ReadinessOutcome::Prohibited;
+                market.ship_by = None;
+            }
+        }
         self.apply_forced_outcome(&mut readiness, effect, options);
         // An answer from incomplete evidence is withheld, unless it is a refusal.
         if readiness.has_unreachable_service() {
@@ -285,8 +301,8 @@ impl ReadinessService {
             .buffered(self.parallel)
     }
 
-    /// Asks the registry and the inspection service about a car, and then the maintenance records if the owner has consented.
-    /// Each result or failure is noted in `collected`.
+    /// Asks the registry and the inspection service about a car, then clearance whether it has left, and the maintenance
+    /// records if the owner has consented. Each result or failure is noted in `collected`.
     async fn gather_evidence(
         &self,
         tenant: &Tenant,
@@ -308,19 +324,32 @@ impl ReadinessService {
         );
         self.record_vehicle_and_inspection(collected, vehicle, inspection);
 
-        if listing.consent.is_none() {
-            return collected.record_missing_consent();
-        }
-        let gathered = collected.gathered.clone();
-        let lookup = self.peers.look_up_maintenance_history(
-            tenant,
-            listing,
-            &gathered,
-            time_budget.mul_f64(MAINTENANCE_SHARE),
-        );
-        let call = Box::pin(async { lookup.await.map(Some) });
-        let history = call_unless_outage_simulated(effect, DataSource::Maintenance, call).await;
+        let timeout = time_budget.mul_f64(MAINTENANCE_SHARE);
+        let gathered = &collected.gathered;
+        let transferred = gathered
+            .vehicle
+            .as_ref()
+            .is_some_and(may_have_left)
+            .then_some(vin);
+        let history = Box::pin(async {
+            listing.consent.as_ref()?;
+            let lookup = self
+                .peers
+                .look_up_maintenance_history(tenant, listing, gathered, timeout);
+            Some(
+                call_unless_outage_simulated(effect, DataSource::Maintenance, lookup.map_ok(Some))
+                    .await,
+            )
+        });
+        let exits = self
+            .peers
+            .find_exits(tenant, transferred.as_slice(), timeout);
+        let (history, exits) = tokio::join!(history, exits);
+        collected.record_exit(vin, &exits);
 
+        let Some(history) = history else {
+            return collected.record_missing_consent();
+        };
         // A magic VIN can force an answer without a record.
         let no_record = || {
             let mut records = evidence::Maintenance::unanswered("no_record");
@@ -370,6 +399,7 @@ impl CollectedEvidence {
             sources: Vec::new(),
             contradictions: Vec::new(),
             assumptions: Vec::new(),
+            has_left: false,
             now,
         }
     }
@@ -386,6 +416,26 @@ impl CollectedEvidence {
                 "the listing has no VIN",
             );
             self.sources.push(state);
+        }
+    }
+
+    /// Notes that the car has left China, or that clearance could not say.
+    fn record_exit(&mut self, vin: Vin, exits: &Result<HashSet<Vin>, PeerError>) {
+        if !self.gathered.vehicle.as_ref().is_some_and(may_have_left) {
+            return;
+        }
+
+        let source = DataSource::Clearance;
+        match exits {
+            Ok(exits) if exits.contains(&vin) => {
+                self.has_left = true;
+                self.sources.push(SourceLookup {
+                    detail: "the car has left China".to_owned(),
+                    ..SourceLookup::with_live_data(source, LookupStatus::Answered, self.now)
+                });
+            }
+            Ok(_) => {}
+            Err(error) => self.sources.push(source_lookup_for_error(source, error)),
         }
     }
 
@@ -475,6 +525,11 @@ impl CollectedEvidence {
 
         self.sources.push(state);
     }
+}
+
+/// A car leaves only after its transfer to an exporter. So the answers about all others do not depend on clearance.
+fn may_have_left(vehicle: &evidence::Vehicle) -> bool {
+    vehicle.transfer.is_some()
 }
 
 /// The world manufacturer identifier; empty without a VIN.

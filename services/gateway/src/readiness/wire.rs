@@ -74,7 +74,6 @@ pub(crate) fn parse_check_request(
         },
         language: Some(language.or(preferred_language).unwrap_or_default()),
         short: request.short,
-        unabridged: request.unabridged,
     };
 
     violations.finish_with(listing.map(|cars| ReadinessQuery {
@@ -112,7 +111,6 @@ pub(crate) fn parse_stream_request(
             rule_detail: RuleDetailLevel::Open,
             language: Some(language.or(preferred_language).unwrap_or_default()),
             short: request.short,
-            unabridged: false,
         },
     })
 }

@@ -26,6 +26,7 @@ tongguan_testkit::on_every_database! {
     job_results_contain_ids_of_deciding_rules_but_not_their_texts,
     retention_deletes_old_job_and_keeps_recent_one,
     finished_or_cancelled_job_emits_one_event,
+    results_say_in_a_header_whether_rows_are_still_to_come,
 }
 
 fn sample_listing(key: &str, vin: &str) -> pb::Listing {
@@ -390,4 +391,28 @@ async fn finished_or_cancelled_job_emits_one_event(database: Database) {
         data,
         serde_json::json!({"rows": 2.0, "rows_refused": 1.0, "rows_incomplete": 0.0})
     );
+}
+
+async fn results_say_in_a_header_whether_rows_are_still_to_come(database: Database) {
+    let env = test_env_on(healthy_fakes(), database, &Tasks::new()).await;
+    let (_, started) = env
+        .json("POST", "/v1/readinessJobs", r#"{"more": true}"#)
+        .await;
+    let job = started["result"].as_str().unwrap();
+    let read_results = || {
+        let request = http::Request::get(format!("/v1/{job}/results"))
+            .header("authorization", env.token(&["*.*"]));
+        env.send(request.body(tongguan_rpc::Body::empty()).unwrap())
+    };
+
+    let early = read_results().await;
+    let last_part = serde_json::json!({ "listings": [{ "vin": VIN }] });
+    env.json("POST", &format!("/v1/{job}:add"), &last_part.to_string())
+        .await;
+    wait_until_done(&env, job).await;
+    let late = read_results().await;
+
+    assert_eq!(early.body(), "[]");
+    assert_eq!(early.headers()["tongguan-more-rows"], "true");
+    assert_eq!(late.headers()["tongguan-more-rows"], "false");
 }

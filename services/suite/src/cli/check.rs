@@ -18,7 +18,7 @@ use clap::Args;
 use time::Date;
 use tongguan_answer::{
     AnswerOrder, CarAnswer, Estimates, format_for_seller, format_for_terminal,
-    format_with_explanation, is_refused, shorten_to_size_limit, uses_old_rates, words,
+    format_with_explanation, is_refused, uses_old_rates, words,
 };
 use tongguan_destinations::Catalogue;
 use tongguan_language::{Language, text};
@@ -234,7 +234,6 @@ impl CheckArgs {
 
         if self.json {
             let estimates = estimate();
-            shorten_to_size_limit(&mut answer);
             let mut objects = verdicts::verdicts_to_json(&verdicts, &answer);
             charges::add_estimates_to_json(&mut objects, &estimates.main);
             output::print_json(&objects);
@@ -351,7 +350,7 @@ mod tests {
         let [english, chinese] = ["docs/stock.csv", "docs/stock.zh.csv"].map(|list| {
             let cars = read_car_facts(&root.join(list)).unwrap();
             let answers = cars.iter().map(|car| {
-                catalogue.unabridged_answer(&car.facts, None, &markets, day, Language::English)
+                catalogue.short_answer(&car.facts, None, &markets, day, Language::English)
             });
             answers
                 .map(|answer| format_for_terminal(&answer, Language::English))

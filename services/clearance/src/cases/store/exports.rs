@@ -88,7 +88,7 @@ impl CaseStore {
         gate: ExportGate,
     ) -> Result<Vec<bool>> {
         // Few vehicles have a certified case. The others need no transaction, which on SQLite waits for every writer.
-        if !self.is_any_vehicle_certified(vins).await? {
+        if self.list_certified_cases(tenant, vins).await?.is_empty() {
             return Ok(vec![false; vins.len()]);
         }
 
@@ -104,7 +104,7 @@ impl CaseStore {
         tenant: &Tenant,
         vins: &[Vin],
     ) -> Result<Vec<DisputedExport>> {
-        if !self.is_any_vehicle_certified(vins).await? {
+        if self.list_certified_cases(tenant, vins).await?.is_empty() {
             return Ok(Vec::new());
         }
 
@@ -153,23 +153,50 @@ impl CaseStore {
         Ok(declared_absent.is_none() && stored.is_some_and(|case| case.rests_on_own_word()))
     }
 
-    /// Returns true if any tenant has a certified case for one of these vehicles.
-    async fn is_any_vehicle_certified(&self, vins: &[Vin]) -> Result<bool> {
-        for chunk in chunks(vins) {
-            let certified_case: Option<CertifiedCase> = build_query!(
+    /// Those of these vehicles that have left China under a case of this tenant.
+    pub(crate) async fn find_exits(&self, tenant: &Tenant, vins: &[Vin]) -> Result<Vec<Vin>> {
+        let mut cases = self.list_certified_cases(tenant, vins).await?;
+        cases.retain(|case| case.tenant_id == *tenant && case.blocks_export_by(tenant));
+        if cases.is_empty() {
+            return Ok(Vec::new());
+        }
+
+        storage::transaction!(self.db, storage::Error, |tx| {
+            let mut exited = Vec::new();
+            for case in &cases {
+                if self.has_effective_certificate(tx, case).await? {
+                    exited.push(case.vin);
+                }
+            }
+            Ok(exited)
+        })
+    }
+
+    /// Reads every tenant's certified cases of these vehicles, without a transaction.
+    async fn list_certified_cases(
+        &self,
+        tenant: &Tenant,
+        vins: &[Vin],
+    ) -> Result<Vec<CertifiedCase>> {
+        // A sandbox's magic VINs may leave any number of times.
+        let vins: Vec<&Vin> = vins
+            .iter()
+            .filter(|vin| sandbox::forced_state(tenant, **vin).is_none())
+            .collect();
+
+        let mut cases = Vec::new();
+        for chunk in chunks(&vins) {
+            let certified_cases: Vec<CertifiedCase> = build_query!(
                 &self.db,
                 SELECT_CERTIFIED,
                 |query| {
-                    push_list(&mut query, chunk.iter().map(Vin::as_str));
-                    query.push(" limit 1");
+                    push_list(&mut query, chunk.iter().map(|vin| vin.as_str()));
                 },
-                |pool| query.build_query_as().fetch_optional(pool).await
+                |pool| query.build_query_as().fetch_all(pool).await
             )?;
-            if certified_case.is_some() {
-                return Ok(true);
-            }
+            cases.extend(certified_cases);
         }
-        Ok(false)
+        Ok(cases)
     }
 
     /// Fails if a case for the vehicle may be neither opened nor submitted: see [`CaseStore::find_exported_vehicles`].

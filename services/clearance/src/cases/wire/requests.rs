@@ -346,6 +346,22 @@ pub(crate) fn decode_revoke_mandate(
     Ok(request)
 }
 
+pub(crate) fn decode_vins(texts: &[String]) -> Result<Vec<tongguan_vocabulary::Vin>, Invalid> {
+    const MAX_VINS: usize = 1_000;
+
+    let mut violations = Violations::default();
+    violations.check(texts.len() <= MAX_VINS, "vins", || {
+        format!("has {} VINs, at most {MAX_VINS} are taken", texts.len())
+    });
+    let vins = texts
+        .iter()
+        .take(MAX_VINS)
+        .enumerate()
+        .filter_map(|(index, text)| violations.parse(&format!("vins[{index}]"), text))
+        .collect();
+    violations.finish_with(Some(vins))
+}
+
 pub(crate) fn decode_case_filter(message: &pb::ListCasesRequest) -> Result<CaseFilter, Invalid> {
     let mut violations = Violations::default();
     let state: Option<pb::CaseState> = violations.optional_enumeration("state", message.state);

@@ -6,7 +6,7 @@ use prost_reflect::{DynamicMessage, MessageDescriptor};
 use tongguan_rpc::Routes;
 use tonic::client::Grpc;
 use tonic::codec::{Codec, DecodeBuf, Decoder, EncodeBuf, Encoder};
-use tonic::{Request, Status, Streaming};
+use tonic::{Request, Response, Status, Streaming};
 
 use super::super::catalogue::ApiMethod;
 use crate::Error;
@@ -16,7 +16,7 @@ pub(in crate::edge) const MAX_PAPER_FILE_BYTES: usize = 32 << 20;
 
 pub(super) enum MethodResponse {
     Unary(DynamicMessage),
-    Stream(Streaming<DynamicMessage>),
+    Stream(Box<Response<Streaming<DynamicMessage>>>),
 }
 
 /// Calls a unary or server-streaming gRPC method with a message that is known only by its descriptor.
@@ -39,7 +39,7 @@ pub(super) async fn call_grpc_method(
 
     if method.server_streaming {
         let response = client.server_streaming(request, path, codec).await?;
-        return Ok(MethodResponse::Stream(response.into_inner()));
+        return Ok(MethodResponse::Stream(Box::new(response)));
     }
     let response = client.unary(request, path, codec).await?;
     Ok(MethodResponse::Unary(response.into_inner()))

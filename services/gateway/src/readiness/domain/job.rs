@@ -132,6 +132,11 @@ impl Job {
         job.finish_if_complete()
     }
 
+    /// True if the job will answer more rows than it has answered so far.
+    pub(crate) fn has_rows_to_come(&self) -> bool {
+        self.state == JobState::Running && (self.open || self.done < self.rows)
+    }
+
     /// Adds an uploaded part of the car list that begins with `first_row`. Returns the changed job, and how many rows of the
     /// part it had already, so that a client can safely repeat an upload.
     pub(crate) fn add_uploaded_rows(

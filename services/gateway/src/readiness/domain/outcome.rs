@@ -18,6 +18,7 @@ pub(crate) enum DataSource {
     Inspection,
     Maintenance,
     Destinations,
+    Clearance,
 }
 
 impl DataSource {
@@ -27,6 +28,7 @@ impl DataSource {
             Self::Inspection => "inspection",
             Self::Maintenance => "maintenance",
             Self::Destinations => "destinations",
+            Self::Clearance => "clearance",
         }
     }
 }

@@ -12,7 +12,7 @@ use uuid::Uuid;
 
 use super::{CARS_PER_ROUND, JobService};
 use crate::Error;
-use crate::readiness::domain::{Job, JobState, ParsedListDetails, SourceLookup};
+use crate::readiness::domain::{Job, ParsedListDetails, SourceLookup};
 use crate::readiness::peers::{CostSheet, Verdict};
 use crate::readiness::service::VerdictInputs;
 use crate::readiness::wire::MAX_OWN_MARKETS;
@@ -57,8 +57,7 @@ impl JobService {
 
         loop {
             let job = self.get_job(caller, id).await?;
-            let has_unchecked_cars = job.open || job.done < job.rows;
-            if job.list.is_none() || job.state != JobState::Running || !has_unchecked_cars {
+            if job.list.is_none() || !job.has_rows_to_come() {
                 return Ok(());
             }
 
@@ -90,6 +89,11 @@ impl JobService {
 impl JobResultReader {
     pub(crate) fn with_costs(self, costs: Option<CostSheet>) -> Self {
         Self { costs, ..self }
+    }
+
+    /// True if the job had not answered all its rows when the reader was opened.
+    pub(crate) fn has_rows_to_come(&self) -> bool {
+        self.job.has_rows_to_come()
     }
 
     pub(crate) fn costs(&self) -> Option<&CostSheet> {

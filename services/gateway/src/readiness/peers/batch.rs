@@ -1,10 +1,12 @@
 //! Batch calls to the other services, each about many cars.
 
-use std::collections::HashMap;
+use std::collections::{HashMap, HashSet};
 use std::time::Duration;
 
 use futures::TryFutureExt as _;
 use futures::future::join_all;
+use tongguan_api::clearance::v1::BatchFindExitsRequest;
+use tongguan_api::clearance::v1::export_clearance_client::ExportClearanceClient;
 use tongguan_api::destinations::v1 as destinations;
 use tongguan_api::inspection::v1 as inspection;
 use tongguan_api::inspection::v1::inspection_intake_client::InspectionIntakeClient;
@@ -112,6 +114,32 @@ impl PeerClients {
                 )
             })
             .collect())
+    }
+
+    /// Returns those of at most 1,000 vehicles that have left China.
+    pub(crate) async fn find_exits(
+        &self,
+        tenant: &Tenant,
+        vins: &[Vin],
+        timeout: Duration,
+    ) -> Result<HashSet<Vin>, PeerError> {
+        if vins.is_empty() {
+            return Ok(HashSet::new());
+        }
+
+        let vins = vins.iter().map(ToString::to_string).collect();
+        let request = self.request_with_timeout(tenant, BatchFindExitsRequest { vins }, timeout);
+        let mut client = ExportClearanceClient::new(self.peers.clearance.clone());
+
+        match call_with_timeout("clearance", timeout, client.batch_find_exits(request)).await {
+            Ok(response) => Ok(response
+                .vins
+                .iter()
+                .filter_map(|vin| vin.parse().ok())
+                .collect()),
+            Err(error) if error.is_not_installed() => Ok(HashSet::new()),
+            Err(error) => Err(error),
+        }
     }
 
     /// Returns the answer of the rules for each car. It is `None` if the rules refuse the car, or run in an older version without

@@ -21,3 +21,13 @@ pub(super) fn verdict_from_proto(verdict: destinations::MarketVerdict) -> Verdic
 pub(super) fn outcome_from_proto(value: destinations::Outcome) -> Option<ReadinessOutcome> {
     ReadinessOutcome::try_from(i32::from(value)).ok()
 }
+
+/// Turns China's verdict into a prohibition, whatever its rules say.
+pub(crate) fn prohibit_export(china: &mut Verdict) {
+    *china = verdict_from_proto(destinations::MarketVerdict {
+        market: std::mem::take(&mut china.details.market),
+        pack: china.details.pack.take(),
+        outcome: destinations::Outcome::Prohibited.into(),
+        ..Default::default()
+    });
+}

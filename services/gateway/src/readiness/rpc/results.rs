@@ -2,12 +2,13 @@
 
 use futures::{StreamExt as _, TryStreamExt as _, stream};
 use tongguan_api::gateway::v1 as pb;
-use tonic::Status;
+use tonic::metadata::MetadataValue;
+use tonic::{Response, Status};
 
 use super::ResponseStream;
 use crate::Error;
 use crate::readiness::jobs::{JobResultReader, StoredResult};
-use crate::readiness::wire::jobs::{ResultOptions, storage_format};
+use crate::readiness::wire::jobs::{MORE_ROWS_HEADER, ResultOptions, storage_format};
 use crate::readiness::wire::prices::hide_purchase_price;
 use crate::readiness::wire::{jobs as wire, replace_oversized_row_with_error};
 
@@ -25,7 +26,12 @@ const PARALLEL_ROWS: usize = 8;
 pub(super) fn stream_results(
     reader: JobResultReader,
     mut options: ResultOptions,
-) -> ResponseStream<pb::ReadinessRow> {
+) -> Response<ResponseStream<pb::ReadinessRow>> {
+    let more_rows = if reader.has_rows_to_come() {
+        "true"
+    } else {
+        "false"
+    };
     options.language = options.language.or(reader.list_language());
 
     let cursor = ResultCursor {
@@ -41,7 +47,11 @@ pub(super) fn stream_results(
         Ok::<_, Status>(page.map(|page| (page, cursor)))
     });
 
-    pages.try_flatten().boxed()
+    let mut response = Response::new(pages.try_flatten().boxed());
+    response
+        .metadata_mut()
+        .insert(MORE_ROWS_HEADER, MetadataValue::from_static(more_rows));
+    response
 }
 
 /// A position in the results of a job.
@@ -94,14 +104,9 @@ impl ResultCursor {
             .await?;
 
         if let Some(language) = options.language {
-            let mut answers = reader
+            let answers = reader
                 .translate_answers_to_text(wire::take_short_answers(&mut rows), language)
                 .await?;
-            if !options.unabridged {
-                answers
-                    .iter_mut()
-                    .for_each(tongguan_answer::shorten_to_size_limit);
-            }
             wire::put_back_short_answers(&mut rows, answers);
         }
         if options.short {

@@ -11,7 +11,7 @@ use tongguan_vocabulary::{Tenant, Vin};
 
 use super::{
     CheckedCar, CollectedEvidence, ReadinessService, is_unreachable, manufacturer_code_of,
-    model_year_from_vin,
+    may_have_left, model_year_from_vin,
 };
 use crate::Error;
 use crate::readiness::domain::{
@@ -183,8 +183,11 @@ impl ReadinessService {
             Ok(judged) => cars
                 .zip(judged)
                 .map(|(car, judged)| match judged {
-                    Some(judged) => Ok(car.into_row_result(Some(judged), markets)),
-                    None => Err(car.listing),
+                    // The rules cannot repeat the verdict about a car that has left, so a single check stores it.
+                    Some(judged) if !car.collected.has_left => {
+                        Ok(car.into_row_result(Some(judged), markets))
+                    }
+                    _ => Err(car.listing),
                 })
                 .collect(),
             // During an outage, single checks would fail too, so every car gets an undetermined result.
@@ -195,7 +198,7 @@ impl ReadinessService {
         }
     }
 
-    /// Adds what the registry and the inspection service know to each listing, with one call to each of them.
+    /// Adds what the registry, inspection and clearance know to each listing, with one call to each of them.
     /// Returns the cars, and in the same order the items that the rules evaluate.
     async fn gather_batch_evidence(
         &self,
@@ -207,6 +210,15 @@ impl ReadinessService {
             self.peers.get_vehicles(tenant, &vins, BATCH_TIMEOUT),
             self.peers.find_inspections(tenant, &vins, BATCH_TIMEOUT)
         );
+        let transferred: Vec<Vin> = vehicles
+            .iter()
+            .flatten()
+            .filter_map(|(vin, vehicle)| may_have_left(vehicle).then_some(*vin))
+            .collect();
+        let exits = self
+            .peers
+            .find_exits(tenant, &transferred, BATCH_TIMEOUT)
+            .await;
 
         let now = self.clock_and_ids.clock.now();
         let prepare = |listing: Listing| {
@@ -215,6 +227,7 @@ impl ReadinessService {
                 let vehicle = find_record_by_vin(&vehicles, vin);
                 let inspection = find_record_by_vin(&inspections, vin);
                 self.record_vehicle_and_inspection(&mut collected, vehicle, inspection);
+                collected.record_exit(vin, &exits);
                 // Cars with a consent to look up their maintenance records are never in a batch.
                 collected.record_missing_consent();
             } else {

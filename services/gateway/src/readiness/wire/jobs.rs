@@ -2,6 +2,7 @@
 
 mod canonical;
 pub(crate) mod storage_format;
+mod wordless;
 
 pub(crate) use canonical::encode_listing_canonically;
 
@@ -10,13 +11,10 @@ use std::time::Duration;
 
 use serde_json::Value;
 use tongguan_access::Caller;
-use tongguan_answer::{
-    Answer, CarAnswer, MarketAnswer, NO_EXPORT, Outlook, drop_view, shorten_charges_to,
-};
+use tongguan_answer::CarAnswer;
 use tongguan_api::common::v1::CostSheet;
 use tongguan_api::common::v1::Operation;
 use tongguan_api::gateway::v1 as pb;
-use tongguan_facts::Fact;
 use tongguan_language::Language;
 use tongguan_rpc::{Invalid, Violations, wire};
 use uuid::Uuid;
@@ -30,6 +28,9 @@ use crate::idempotency::{
 use crate::paging::PageRequest;
 use crate::readiness::domain::{CheckedRow, Job, JobState, JobUploadPart, ParsedListDetails};
 use crate::readiness::peers::{CarReadiness, Listing};
+
+/// The response header that says whether a job will have more results.
+pub(crate) const MORE_ROWS_HEADER: &str = "tongguan-more-rows";
 
 /// A new job: its idempotency key, markets and encoded cars, and whether more cars follow.
 pub(crate) struct JobSubmission {
@@ -213,8 +214,6 @@ pub(crate) struct ResultOptions {
     pub(crate) first_row: u64,
     pub(crate) max_rows: Option<u64>,
     pub(crate) short: bool,
-    /// True if the short answer for a single market may have any size.
-    pub(crate) unabridged: bool,
     /// True if rows of a car list come with their cells.
     pub(crate) cells: bool,
     /// Without a language, short answers have only codes.
@@ -232,7 +231,6 @@ pub(crate) fn parse_results_request(
         first_row: request.first_row,
         max_rows: Some(request.max_rows).filter(|rows| *rows > 0),
         short: request.short,
-        unabridged: request.unabridged,
         cells: request.cells,
         language,
     }))
@@ -253,7 +251,6 @@ pub(crate) fn parse_price_request(
             first_row: request.first_row,
             max_rows: Some(request.max_rows).filter(|rows| *rows > 0),
             short: true,
-            unabridged: true,
             cells: costs.seller,
             language,
         };
@@ -295,115 +292,10 @@ pub(crate) fn shorten_row(row: &mut pb::ReadinessRow) {
     if let Some(answer) = &mut readiness.answer
         && answer.language.is_empty()
     {
-        minimise_answer_for_programs(answer);
+        wordless::minimise_answer_for_programs(answer);
     }
 
     row.readiness = Some(readiness);
-}
-
-/// Makes a short answer as small as possible for a program that reads a million of them: only codes, dates and missing facts
-/// remain, and values that are the default are left out.
-fn minimise_answer_for_programs(answer: &mut CarAnswer) {
-    answer.assumed.clear();
-    answer.exporter_steps.clear();
-    answer.remarks.clear();
-    answer.private_buyer.clear();
-    drop_view(answer);
-    answer
-        .leaving_china
-        .take_if(|leaving| leaving.answer() == Answer::Yes);
-
-    for market in answer.markets.iter_mut().chain(&mut answer.leaving_china) {
-        minimise_market_answer(market);
-    }
-    if let Some(leaving) = &mut answer.leaving_china {
-        // The name of the field says the same.
-        leaving.market.clear();
-        // A car that needs steps to leave China is always doubtful.
-        leaving.set_outlook(Outlook::Unspecified);
-    }
-
-    // The charges have a limit of their own.
-    let charges: Vec<_> = answer
-        .markets
-        .iter_mut()
-        .map(|market| market.charges.take())
-        .collect();
-    shrink_to_size_limit(answer);
-    for (market, charges) in answer.markets.iter_mut().zip(charges) {
-        market.charges = charges;
-    }
-}
-
-/// Bytes for each market in a short answer as JSON. With five markets, a row stays below 600 bytes.
-const BYTES_PER_MARKET: usize = 106;
-/// Bytes for the charges of each market. With the name of their field they stay within 300.
-const MAX_CHARGE_BYTES: usize = 289;
-
-/// Drops details from a short answer until its JSON fits [`BYTES_PER_MARKET`]: first the ids of the rules behind deadlines,
-/// then missing facts beyond the first, then the ids of rules that do not refuse the car.
-fn shrink_to_size_limit(answer: &mut CarAnswer) {
-    const MIN_MARKETS: usize = 5;
-
-    let max_bytes = BYTES_PER_MARKET * answer.markets.len().max(MIN_MARKETS);
-    while serde_json::to_vec(answer).is_ok_and(|json| json.len() > max_bytes) {
-        let mut markets = answer.markets.iter_mut().chain(&mut answer.leaving_china);
-        if let Some(market) = markets.find(|market| !market.until_rule.is_empty()) {
-            market.until_rule.clear();
-            continue;
-        }
-
-        let markets = answer.markets.iter_mut().chain(&mut answer.leaving_china);
-        let most_needs = markets.max_by_key(|market| market.needs.len());
-        if let Some(market) = most_needs.filter(|market| market.needs.len() > 1) {
-            market.needs.pop();
-            continue;
-        }
-
-        let mut markets = answer.markets.iter_mut();
-        match markets.find(|market| market.answer() != Answer::No && !market.rule.is_empty()) {
-            Some(market) => market.rule.clear(),
-            None => return,
-        }
-    }
-}
-
-/// Keeps the parts of a market's answer that a program needs to sort cars.
-fn minimise_market_answer(market: &mut MarketAnswer) {
-    market.pack.clear();
-    market.conditions.clear();
-    market.remarks.retain(|remark| remark.code == NO_EXPORT);
-
-    if let Some(charges) = &mut market.charges {
-        if charges.total.is_some() {
-            charges.largest.clear();
-        }
-        shorten_charges_to(charges, MAX_CHARGE_BYTES);
-    }
-
-    // The usual values are left out; readers take them as the default.
-    if market.outlook() == Outlook::Routine {
-        market.set_outlook(Outlook::Unspecified);
-    }
-    if market.until_event == Fact::Arrival.name() {
-        market.until_event.clear();
-    }
-
-    // For a car that may not leave, the remark takes the place of the details.
-    let is_banned_from_export = !market.remarks.is_empty();
-    if is_banned_from_export {
-        market.set_outlook(Outlook::Unspecified);
-        market.needs.clear();
-    }
-
-    if is_banned_from_export || market.answer() == Answer::NeedFact {
-        market.until_rule.clear();
-        market.rule.clear();
-        market.until.clear();
-        market.until_event.clear();
-    } else {
-        market.needs.clear();
-    }
 }
 
 pub(crate) fn parse_list_request(

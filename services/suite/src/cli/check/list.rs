@@ -4,7 +4,7 @@ use std::path::Path;
 
 use serde_json::{Value, json};
 use time::Date;
-use tongguan_answer::{CarAnswer, is_refused, shorten_to_size_limit};
+use tongguan_answer::{CarAnswer, is_refused};
 use tongguan_language::{Language, text};
 use tongguan_lists::{
     DerivedFact, List, ListError, Listing, Options, ReadPlan, remove_prices_from_title,
@@ -303,7 +303,6 @@ impl ListCheckRun<'_> {
             let mut shown = answer.clone();
             self.check.sort_markets(&mut shown);
             if self.check.json {
-                shorten_to_size_limit(&mut shown);
                 self.print_car_as_json(listing, &facts, &car, &markets, &shown);
             } else {
                 self.print_car_as_text(listing, &car, &shown);

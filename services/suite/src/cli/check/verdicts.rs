@@ -110,6 +110,9 @@ pub(super) fn verdicts_to_json(verdicts: &[MarketVerdict], answer: &CarAnswer) -
             object["exporter_steps"] = json!(answer.exporter_steps);
             object["remarks"] = json!(answer.remarks);
             object["assumed"] = json!(answer.assumed);
+            object["main_assumptions"] = json!(answer.main_assumptions);
+            object["rules_as_of"] = json!(answer.rules_as_of);
+            object["only_buyer"] = json!(answer.only_buyer());
         } else {
             let market = answer
                 .markets
