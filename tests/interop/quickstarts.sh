@@ -1,13 +1,13 @@
 #!/usr/bin/env bash
 # Tests the Python and TypeScript clients as a user gets them: builds both packages from a clean clone, installs them in other
 # folders, and runs the quick-starts, and the commands of the READMEs and of /docs, against a server on loopback. The official Standard
-# Webhooks libraries verify its webhooks.
+# Webhooks libraries verify its webhooks. integration.sh runs the programs of the integration guide.
 #
 #   TONGGUAN_BIN=target/release/tongguan [TONGGUAN_FUZZ_SECONDS=60] [TONGGUAN_FUZZ_SEED=1] tests/interop/quickstarts.sh
 #
 # The clone has the last commit and the uncommitted changes of tracked files; add new files with `git add` first.
-# Needs bash, git, curl, Python 3.10 with venv, Node 20 with npm, and access to PyPI and npm. Writes nothing into the checkout:
-# downloads are kept in $TONGGUAN_CACHE (default ~/.cache/tongguan), all other files in a temporary folder.
+# Needs bash, git, curl, Python 3.10 with venv, Node 20 with npm, and access to PyPI and npm; micromamba installs grpcurl.
+# Writes nothing into the checkout: downloads are kept in $TONGGUAN_CACHE (default ~/.cache/tongguan), all other files in a temporary folder.
 # Prints one line per check, and `N passed, N failed` at the end; exits 0 if all checks passed.
 set -uo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/../.." || exit 2
@@ -76,6 +76,11 @@ install_tools() { # for the checks, and what the Python package is built with; k
     python3 -m venv --clear "$tools" && "$tools/bin/pip" install -q "${wanted[@]}" && touch "$tools/ready"
 }
 
+install_grpcurl() { # Debian has no package of it; without micromamba, its commands are reported as skipped
+    PATH=$PATH:$CACHE/grpcurl/bin
+    command -v grpcurl || ! command -v micromamba || micromamba create -qy -p "$CACHE/grpcurl" -c conda-forge grpcurl
+}
+
 install_python() ( # from a git URL
     mkdir "$work/python" && cd "$work/python" && python3 -m venv .venv &&
         .venv/bin/pip install -q "git+file://$clone#subdirectory=$CLIENTS/python" && .venv/bin/pip check &&
@@ -83,10 +88,10 @@ install_python() ( # from a git URL
 )
 
 check_python() ( # mypy reads the installed package, as it does for a user
-    "$python" -m pip install -q 'tongguan[types]' && cd "$clone/$CLIENTS/python" || return 1
+    "$python" -m pip install -q 'tongguan[types]' standardwebhooks && cd "$clone/$CLIENTS/python" || return 1
     mypy=("$tools/bin/mypy" --cache-dir "$work/mypy" --python-executable "$python")
     "$tools/bin/ruff" check --no-cache . && "$tools/bin/ruff" format --no-cache --check . &&
-        "${mypy[@]}" -p tongguan && "${mypy[@]}" quickstart.py && "$tools/bin/mypy" --cache-dir "$work/mypy" hatch_build.py
+        "${mypy[@]}" -p tongguan && "${mypy[@]}" quickstart.py examples && "$tools/bin/mypy" --cache-dir "$work/mypy" hatch_build.py
 )
 
 check_scripts() { # the recorder of the release's databases and the scaling benchmark, by the client's rules
@@ -218,13 +223,21 @@ webhooks() { # of a second suite: the first one sends nothing to private address
         (cd "$work/typescript" && npm install standardwebhooks && TOKEN=$(<"$work/every-role") "$python" "$root/tests/interop/webhooks.py")
 }
 
+integration_guide() { PATH=${python%/*}:$PATH TONGGUAN_BIN=$binary tests/interop/integration.sh; }
+
+readme_call() { # the figures change with the day, so only their presence is checked
+    sed -n '/^grpcurl /,/^```$/p' README.md | sed "\$d; s|127.0.0.1:7070|${TONGGUAN#http://}|" | bash -eu >"$work/call.out" &&
+        says "$work/call.out" '"line": "Kazakhstan: for a private buyer, may not go; for a company, may go' '"likely": ' '"rule": "KZ-AGE-02"'
+}
+
 snippets() { (cd "$work/typescript" && "$python" "$root/tests/interop/snippets.py" "$@"); }
 
 readmes=("$root/$CLIENTS/README.md" "$root/$CLIENTS/python/README.md" "$root/$CLIENTS/typescript/README.md")
-readmes+=("$root/README.md" "$root/docs/first-answer.md")
+readmes+=("$root/README.md" "$root/docs/integration.md")
 
 check 'clone: made' make_clone || finish
 check 'tools: installed' install_tools || finish
+check 'grpcurl: installed where possible' install_grpcurl
 check 'python: installs from a git URL' install_python || finish
 check 'typescript: packs in a clean clone and installs' install_typescript || finish
 check 'suite: starts and is ready' start_suite || finish
@@ -246,14 +259,16 @@ check 'typescript says what python says' same
 check 'JSON says what python says' json_says_so
 printf 'CID,名称,上牌时间\n17,大众 朗逸 2019款 1.5L 自动舒适版 国VI,2019年08月\n' >"$work/typescript/che168.csv" # invented
 cp "$root/docs/stock.csv" "$root/docs/costs.csv" "$work/typescript"
-install -D "$root/docs/stock.csv" "$work/typescript/docs/stock.csv"
 check 'READMEs: every line to copy' snippets readme "${readmes[@]}"
 grep -a '^skipped' "$work/log"
-check 'README: a list becomes a workbook' "$python" -m zipfile -t "$work/typescript/answers.xlsx"
+! command -v grpcurl >/dev/null || check 'README: the gRPC call has its answer' readme_call
+check 'python: a list becomes a workbook' "$python" -m zipfile -t "$work/typescript/answers.xlsx"
 TOKEN=$(<"$work/every-role") check '/docs: every line to copy' snippets docs
 check '/openapi.json: every operation' operations
 check '/openapi.json: whatever may be sent' anything
 check 'audit log: proved from the command line' proved
 check 'suite: still ready' curl -sf --max-time 5 "$TONGGUAN/readyz"
 check 'webhooks: the official libraries verify them' webhooks
+stop_suite
+check 'integration guide: its programs, twice' integration_guide
 finish
