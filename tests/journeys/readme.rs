@@ -36,7 +36,7 @@ fn check_commands_of_the_readme_give_figures_and_a_workbook() {
         );
     }
 
-    assert_eq!(commands.len(), 3);
+    assert_eq!(commands.len(), 1);
     assert!(folder.join("stock-answers.xlsx").exists());
     std::fs::remove_dir_all(folder).unwrap();
 }

@@ -344,7 +344,7 @@ mod tests {
         let (_, from_answer) = readme.split_once("```text\n").unwrap();
         let (shown, _) = from_answer.split_once('…').unwrap();
         let catalogue = super::super::rules::builtin_catalogue().unwrap();
-        let markets = ["RU", "KZ", "AE"].map(str::to_owned);
+        let markets = ["RU", "KZ", "KE"].map(str::to_owned);
         let day = time::macros::date!(2026 - 12 - 28);
 
         let [english, chinese] = ["docs/stock.csv", "docs/stock.zh.csv"].map(|list| {
