@@ -29,6 +29,7 @@ mod records;
 mod recovery;
 mod released;
 mod rights;
+mod rule_changes;
 mod sandbox;
 mod short;
 mod sources;

@@ -103,6 +103,20 @@ impl DestinationRules for GrpcHandlers {
         }))
     }
 
+    async fn get_rule_versions(
+        &self,
+        request: Request<pb::GetRuleVersionsRequest>,
+    ) -> Result<Response<pb::RuleVersions>, Status> {
+        caller(&request)?;
+
+        self.service.reload_publications().await?;
+        let schedule = self.service.pack_schedule().await?;
+        Ok(Response::new(wire::encode_rule_versions(
+            &schedule,
+            self.service.refresh_seconds(),
+        )))
+    }
+
     type EvaluateMatrixStream = ResponseStream<pb::EvaluateMatrixResponse>;
 
     async fn evaluate_matrix(
@@ -110,6 +124,9 @@ impl DestinationRules for GrpcHandlers {
         request: Request<Streaming<pb::EvaluateMatrixRequest>>,
     ) -> Result<Response<Self::EvaluateMatrixStream>, Status> {
         let caller = caller(&request)?;
+        // A job counts as current from its start, so it must not get the rates of a few seconds before.
+        self.service.reload_publications().await?;
+
         let parallel = self.service.matrix_parallelism();
         let initial_state = (
             request.into_inner(),

@@ -13,6 +13,7 @@ pub(crate) use markets::{MarketDetails, PackWithYaml};
 pub(crate) use short::{AnswerWithOutcomes, ShortAnswerOptions};
 
 use std::collections::VecDeque;
+use std::sync::atomic::AtomicU64;
 use std::sync::{Arc, Mutex, RwLock};
 
 use time::{Date, OffsetDateTime};
@@ -79,6 +80,8 @@ pub(crate) struct Service {
     world: ClockAndIds,
     pub(crate) tasks: Tasks,
     in_force: Arc<RwLock<PackSnapshot>>,
+    /// Counts the reads of the publications.
+    started_reads: Arc<AtomicU64>,
     /// Cache of old packs, latest compiled first. Compiling a pack takes a thousand times as long as evaluating a car with it.
     old_packs: Arc<Mutex<VecDeque<Arc<Pack>>>>,
     recent_answers: Arc<AnswerCache>,
@@ -104,6 +107,7 @@ impl Service {
             catalogue: Arc::new(built_in.clone()),
             publications: Arc::default(),
             read_at: now,
+            read_number: 0,
             future_catalogues: Arc::default(),
         };
         let service = Self {
@@ -112,6 +116,7 @@ impl Service {
             world,
             tasks,
             in_force: Arc::new(RwLock::new(in_force)),
+            started_reads: Arc::default(),
             old_packs: Arc::default(),
             recent_answers: Arc::default(),
         };
@@ -130,6 +135,11 @@ impl Service {
 
     pub(crate) fn now(&self) -> OffsetDateTime {
         self.world.clock.now()
+    }
+
+    /// How long this process may use packs and rates after another one has replaced them.
+    pub(crate) fn refresh_seconds(&self) -> u32 {
+        self.config.refresh_seconds
     }
 
     /// How many batches of one matrix stream are evaluated at the same time.

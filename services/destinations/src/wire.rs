@@ -11,7 +11,7 @@ pub(crate) use charges::{decode_estimate_request, decode_rate_file};
 pub(crate) use packs::{
     decode_state_filter, encode_impact_report, encode_market, encode_market_without_details,
     encode_pack, encode_publication, encode_publication_page, encode_rule_page,
-    encode_validation_result,
+    encode_rule_versions, encode_validation_result,
 };
 pub(crate) use rows::{encode_matrix_row, encode_outcomes_only_row, encode_short_answer_row};
 

@@ -244,6 +244,7 @@ impl Error {
                 (Code::PermissionDenied, ErrorReason::RoleNotGrantable)
             }
             Self::ClockWentBack => (Code::FailedPrecondition, ErrorReason::ClockWentBack),
+            Self::Job(JobChangeError::Open) => (Code::FailedPrecondition, ErrorReason::JobRunning),
             Self::Job(_) => (Code::FailedPrecondition, ErrorReason::OperationDone),
             Self::JobRunning { .. } => (Code::Aborted, ErrorReason::JobRunning),
             Self::NotRecorded => (Code::Unavailable, ErrorReason::StorageUnavailable),

@@ -17,6 +17,7 @@ mod peers;
 mod readiness;
 mod retention;
 mod rights;
+mod rule_versions;
 mod sandbox;
 mod secret;
 mod store;
@@ -71,6 +72,7 @@ use crate::events::request_log::RequestLogService;
 use crate::events::request_log::store::RequestStore;
 use crate::events::rpc::EventHandlers;
 use crate::events::rpc::webhooks::WebhookHandlers;
+use crate::events::rule_changes::RuleChangeAnnouncer;
 use crate::events::service::EventLog;
 use crate::events::store::EventStore;
 use crate::events::webhooks::WebhookService;
@@ -207,9 +209,17 @@ pub fn serve<'a>(
             ),
         );
 
+        let feed_clients = FeedClients { peers, identity };
+        let announcer = RuleChangeAnnouncer {
+            store: event_store.clone(),
+            clients: feed_clients.clone(),
+            clock: clock.clone(),
+        };
+        tasks.spawn("rule changes", announcer.run(tasks.stopping()));
+
         let log = EventLog::new(
             event_store.clone(),
-            FeedClients { peers, identity },
+            feed_clients,
             clock_and_ids.clone(),
             webhooks.sender_waker(),
             config.keep_events_days,

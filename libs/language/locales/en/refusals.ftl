@@ -100,7 +100,7 @@ refusal-not-a-sandbox = This call is only for sandboxes. Use a tenant whose name
 refusal-clock-went-back = The clock of a sandbox only goes forwards. State a later time, or reset the sandbox.
 refusal-too-many-keys = The sandbox has as many keys as it may have. Revoke a key first.
 refusal-cursor-pruned = The events after this cursor are no longer kept. Continue from the oldest cursor, and read the missed changes from the vehicles and cases.
-refusal-job-running = The list is still being checked. Ask for the workbook again in a moment.
+refusal-job-running = The list is still being checked, or waits for more cars. Ask again when it is done.
 
 ## Sentences for the metadata of a refusal, by key
 

@@ -98,7 +98,7 @@ refusal-not-a-sandbox = 此调用仅适用于沙箱。请使用名称以 sandbox
 refusal-clock-went-back = 沙箱时钟只能向前调。请指定更晚的时间，或重置沙箱。
 refusal-too-many-keys = 沙箱的密钥数量已达上限。请先吊销一个密钥。
 refusal-cursor-pruned = 该游标之后的事件已不再保留。请从最早的游标继续，并从车辆和出口业务中读取遗漏的变更。
-refusal-job-running = 清单仍在核查中。请稍后再获取工作簿。
+refusal-job-running = 清单仍在核查中，或仍在等待更多车辆。请在完成后重试。
 
 ## Sentences for the metadata of a refusal, by key
 

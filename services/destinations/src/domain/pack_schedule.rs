@@ -7,7 +7,7 @@ use tongguan_answer::Tariffs;
 use tongguan_charges::Rates;
 use tongguan_rules::{Facts, Pack, day, decide};
 
-use super::Catalogue;
+use super::{Catalogue, sha256_hex};
 
 /// Packs in force now, and packs scheduled for later.
 #[derive(Debug, Clone)]
@@ -17,6 +17,12 @@ pub(crate) struct PackSchedule {
     scheduled: Vec<(Date, Arc<Catalogue>)>,
     /// Markets whose version the caller chose.
     pinned: Vec<String>,
+}
+
+/// The version of a pack that is in force, and the confirmed ones that will follow it, earliest first.
+pub(crate) struct PackVersions<'a> {
+    pub(crate) in_force: Option<&'a Arc<Pack>>,
+    pub(crate) scheduled: Vec<&'a Arc<Pack>>,
 }
 
 impl PackSchedule {
@@ -52,6 +58,40 @@ impl PackSchedule {
             .filter(|(_, later)| {
                 later.digest != pack.digest && !self.pinned.contains(&later.market)
             })
+    }
+
+    /// The versions of the rule pack or the tariff with this code.
+    pub(crate) fn list_versions(&self, code: &str) -> PackVersions<'_> {
+        let in_force = self.in_force.find(code);
+        let mut scheduled: Vec<_> = self
+            .scheduled
+            .iter()
+            .filter_map(|(_, packs)| packs.find(code))
+            .filter(|later| in_force.is_none_or(|pack| pack.digest != later.digest))
+            .collect();
+        // Every later catalogue has the pack, also one that changes only another market.
+        scheduled.dedup_by(|later, earlier| later.digest == earlier.digest);
+
+        PackVersions {
+            in_force,
+            scheduled,
+        }
+    }
+
+    /// A hash of the exchange rates.
+    pub(crate) fn hash_exchange_rates(&self) -> String {
+        let rates = self.exchange_rates();
+
+        let mut input = Vec::new();
+        for table in rates.tables.iter().chain(rates.reference) {
+            input.extend(table.source.as_bytes());
+            input.extend(table.day.to_julian_day().to_be_bytes());
+            for (currency, price) in &table.prices {
+                input.extend(currency.as_str().as_bytes());
+                input.extend(price.serialize());
+            }
+        }
+        sha256_hex(&input)
     }
 
     /// True if another version may replace `pack` before a trip.

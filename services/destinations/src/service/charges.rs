@@ -136,30 +136,12 @@ impl Service {
 
 /// Hash of all that the charges in these markets depend on: tariffs in force or scheduled, and exchange rates.
 pub(super) fn hash_tariffs_and_rates(schedule: &PackSchedule, markets: &[Arc<Pack>]) -> String {
-    let mut input = Vec::new();
+    let mut input = schedule.hash_exchange_rates().into_bytes();
 
     for market in markets {
-        // `Date::MIN` finds the tariff in force. If there is none yet, `Date::MAX` finds a scheduled one.
-        let first_tariff = schedule
-            .find_tariff(&market.market, Date::MIN)
-            .or_else(|| schedule.find_tariff(&market.market, Date::MAX));
-        let Some(tariff) = first_tariff else {
-            continue;
-        };
-
-        input.extend(tariff.digest.as_bytes());
-        for (_, later) in schedule.scheduled_versions(tariff) {
-            input.extend(later.digest.as_bytes());
-        }
-    }
-
-    let rates = schedule.exchange_rates();
-    for table in rates.tables.iter().chain(rates.reference) {
-        input.extend(table.source.as_bytes());
-        input.extend(table.day.to_julian_day().to_be_bytes());
-        for (currency, price) in &table.prices {
-            input.extend(currency.as_str().as_bytes());
-            input.extend(price.serialize());
+        let versions = schedule.list_versions(&tariff_code(&market.market));
+        for tariff in versions.in_force.into_iter().chain(versions.scheduled) {
+            input.extend(tariff.digest.as_bytes());
         }
     }
 

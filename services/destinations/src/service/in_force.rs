@@ -1,6 +1,7 @@
 //! Finds the packs in force, and older packs by their digest.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::sync::atomic::Ordering;
 use std::sync::{Arc, Mutex, PoisonError};
 
 use time::{Duration, OffsetDateTime};
@@ -21,6 +22,8 @@ pub(super) struct PackSnapshot {
     pub(super) catalogue: Arc<Catalogue>,
     pub(super) publications: Arc<Vec<Publication>>,
     pub(super) read_at: OffsetDateTime,
+    /// Orders the snapshots by the start of their reads.
+    pub(super) read_number: u64,
     /// Cache of future catalogues, by the ids of the publications that they add. Used for sandboxes whose clock is ahead, and for
     /// cars that arrive later.
     pub(super) future_catalogues: Arc<Mutex<FutureCatalogues>>,
@@ -120,6 +123,7 @@ impl Service {
         &self,
         now: OffsetDateTime,
     ) -> Result<PackSnapshot, Error> {
+        let read_number = self.started_reads.fetch_add(1, Ordering::SeqCst) + 1;
         let publications = self.store.list_publications().await?;
         let rates = self.store.latest_exchange_rates().await?;
         let previous = self.cached_snapshot();
@@ -171,6 +175,7 @@ impl Service {
             catalogue: Arc::new(catalogue.with_exchange_rates(rates)),
             publications: Arc::new(publications),
             read_at: now,
+            read_number,
             // Keep the compiled future catalogues if nothing changed.
             future_catalogues: if has_changed {
                 Arc::default()
@@ -178,11 +183,16 @@ impl Service {
                 previous.future_catalogues
             },
         };
-        *self
+
+        // A slow read must not bring back what a later one has replaced.
+        let mut in_force = self
             .in_force
             .write()
-            .unwrap_or_else(PoisonError::into_inner) = snapshot.clone();
-        Ok(snapshot)
+            .unwrap_or_else(PoisonError::into_inner);
+        if in_force.read_number < read_number {
+            *in_force = snapshot;
+        }
+        Ok(in_force.clone())
     }
 
     /// Stores the texts of packs that are not in `previous`, so that their decisions can be replayed later.

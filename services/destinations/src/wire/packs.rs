@@ -7,13 +7,15 @@ use tongguan_answer::words::document_name;
 use tongguan_api::common::v1::SourceKind;
 use tongguan_api::destinations::v1 as pb;
 use tongguan_rpc::{convert_enum, wire};
-use tongguan_rules::{LayerRef, Pack, Rule, day};
+use tongguan_rules::{LayerRef, Pack, Rule, day, tariff_code};
 
 use super::answer::{
     encode_day, encode_effect, encode_pack_ref, encode_source, encode_status, encode_text,
     party_responsible_for_remedy,
 };
-use crate::domain::{ImpactReport, OutcomeChange, PackProblem, Publication, PublicationState};
+use crate::domain::{
+    ImpactReport, OutcomeChange, PackProblem, PackSchedule, Publication, PublicationState,
+};
 use crate::service::publishing::ValidationResult;
 use crate::service::{MarketDetails, PackWithYaml};
 
@@ -46,6 +48,38 @@ pub(crate) fn encode_market_without_details(
         source_counts: encode_source_counts(pack),
         tariff: view.tariff.as_deref().map(encode_pack_ref),
         ..Default::default()
+    }
+}
+
+pub(crate) fn encode_rule_versions(
+    schedule: &PackSchedule,
+    refresh_seconds: u32,
+) -> pb::RuleVersions {
+    let encode_versions = |code: &str| {
+        let versions = schedule.list_versions(code);
+        pb::PackVersions {
+            in_force: versions.in_force.map(|pack| encode_pack_ref(pack)),
+            scheduled: versions
+                .scheduled
+                .iter()
+                .map(|pack| encode_pack_ref(pack))
+                .collect(),
+        }
+    };
+
+    let catalogue = schedule.packs_in_force();
+    let markets = catalogue
+        .iter()
+        .chain(catalogue.packs_without_rules())
+        .map(|pack| pb::MarketVersions {
+            market: pack.market.clone(),
+            rules: Some(encode_versions(&pack.market)),
+            tariff: Some(encode_versions(&tariff_code(&pack.market))),
+        });
+    pb::RuleVersions {
+        markets: markets.collect(),
+        rates_digest: schedule.hash_exchange_rates(),
+        refresh_seconds,
     }
 }
 

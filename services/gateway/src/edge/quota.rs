@@ -48,7 +48,7 @@ impl QuotaClass {
             return Self::Read;
         };
 
-        let bulk_prefixes = ["Batch", "Start", "Import", "Simulate"];
+        let bulk_prefixes = ["Batch", "Start", "Rerun", "Import", "Simulate"];
         let is_verification = method.service_name == "ExportClearance"
             && (method.name.starts_with("Verify") || method.name == "CheckCertificate");
         if is_verification || method.scope == "clearance.customs" {

@@ -44,7 +44,8 @@ const FORWARDED_HEADERS: [&str; 7] = [
 /// The header with the client's idempotency key (the IETF draft of that name).
 const IDEMPOTENCY_KEY: &str = "idempotency-key";
 
-/// Time limit until the results of a job begin. Those of a car list wait for the end of their job.
+/// Time limit until the results of a job begin. Those of a car list wait for the end of their job. A rerun, which
+/// copies all cars, gets the same time.
 const RESULTS_TIMEOUT: Duration = Duration::from_secs(25);
 /// Time limit for papers. One call applies the rules to a hundred cars, or shrinks all photographs of an inspection.
 const PAPERS_TIMEOUT: Duration = Duration::from_mins(1);
@@ -118,7 +119,7 @@ impl RestTranscoder {
 fn timeout_for_slow_method(method: &ApiMethod) -> Option<Duration> {
     match (method.service_name.as_str(), method.name.as_str()) {
         ("ExportPapers" | "InspectionPapers", _) | (_, "DownloadBuyerFile") => Some(PAPERS_TIMEOUT),
-        (_, "ReadReadinessResults") => Some(RESULTS_TIMEOUT),
+        (_, "ReadReadinessResults" | "RerunReadinessJob") => Some(RESULTS_TIMEOUT),
         _ => None,
     }
 }

@@ -1,9 +1,11 @@
 //! An event of a tenant's log, sealed into a hash chain and shown without personal data.
 
 mod reader;
+mod rule_changes;
 mod webhook;
 
 pub(crate) use self::reader::EventReader;
+pub(crate) use self::rule_changes::{Announcement, RuleChange, find_rule_changes};
 pub(crate) use self::webhook::{
     Delivery, DeliveryAttempt, DeliveryState, Endpoint, EndpointState, GIVE_UP_AFTER, KeyRotation,
     LoggedAttempt, MAX_ENDPOINTS, NewEndpoint, SignatureScheme, SigningKey,
@@ -31,6 +33,10 @@ pub(crate) enum EventFeed {
     Vehicles,
     /// The gateway's own readiness jobs. They have no stream; the transaction that ends a job also writes its event.
     Jobs,
+    /// Changes of rules, which the gateway finds by polling.
+    Rules,
+    /// The same for tariffs and exchange rates.
+    Charges,
 }
 
 impl EventFeed {
@@ -43,6 +49,8 @@ impl EventFeed {
             Self::Cases => "cases",
             Self::Vehicles => "vehicles",
             Self::Jobs => "readiness_jobs",
+            Self::Rules => "rules",
+            Self::Charges => "charges",
         }
     }
 }

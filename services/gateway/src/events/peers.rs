@@ -60,8 +60,10 @@ impl FeedClients {
                     .map_err(to_error)
                     .boxed())
             }
-            // The transaction that ends a job writes its event.
-            EventFeed::Jobs => Ok(futures::stream::empty().boxed()),
+            // The gateway writes these events itself.
+            EventFeed::Jobs | EventFeed::Rules | EventFeed::Charges => {
+                Ok(futures::stream::empty().boxed())
+            }
         }
     }
 }
@@ -118,6 +120,5 @@ fn truncate_to_micros(time: Option<&pbjson_types::Timestamp>) -> OffsetDateTime 
     let at = time
         .and_then(wire::instant)
         .unwrap_or(OffsetDateTime::UNIX_EPOCH);
-    at.replace_nanosecond(at.microsecond() * 1_000)
-        .unwrap_or(at)
+    at.truncate_to_microsecond()
 }

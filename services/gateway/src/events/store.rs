@@ -7,6 +7,7 @@ mod broker;
 mod deliveries;
 mod endpoints;
 mod metrics;
+mod rule_changes;
 
 pub(crate) use self::endpoints::{ReencryptionCounts, stop_endpoints_created_by};
 
@@ -204,6 +205,8 @@ impl EventStore {
                 and ($5 = ''
                     or exporter = $5
                     or agent = $5
+                    or kind like 'market.%'
+                    or kind like 'exchange_rates.%'
                     or ($6 = 'exporter' and exporter = '')
                     or ($6 = 'agent' and agent is null and kind not like 'case.%'))
             order by sequence

@@ -1,5 +1,6 @@
 //! Domain types of a readiness check: facts, sources and outcomes.
 
+mod basis;
 mod facts;
 mod forced_results;
 mod job;
@@ -7,6 +8,7 @@ mod list;
 mod outcome;
 mod prohibitions;
 
+pub(crate) use basis::JobBasis;
 pub(crate) use facts::{
     FactContradiction, Facts, fact_value_to_text, flatten_facts, merge_evidence_into_facts,
 };

@@ -3,6 +3,7 @@
 mod blocks;
 mod lists;
 mod reader;
+mod rerun;
 
 pub(crate) use reader::{JobResultReader, StoredResult};
 
@@ -75,7 +76,11 @@ impl JobService {
             .await?;
 
         let row_count = submission.rows.len() as u64;
+        let own_markets = wire::storage_format::decode_own_markets(&submission.rows);
         let job = Job {
+            basis: self
+                .fetch_basis(tenant, &submission.markets, own_markets)
+                .await,
             packed: StorageFormat::read_from(database).await? >= StorageFormat::Packed,
             exporter: caller.own_exporter_code().map(str::to_owned),
             ..Job::start(
@@ -105,13 +110,16 @@ impl JobService {
         key: &IdempotencyKey,
         part: &JobUploadPart,
     ) -> Result<Job, Error> {
-        self.get_job(caller, part.job).await?;
+        let stored = self.get_job(caller, part.job).await?;
+        let basis = self
+            .find_basis_for_cars(&caller.tenant, stored, &part.rows)
+            .await;
 
         let now = self.clock_and_ids.clock.now();
         let request = key.to_idempotent_request(caller, "AddToReadinessJob", now);
         let job = self
             .store
-            .add_job_part(&request, &caller.tenant, part, now)
+            .add_job_part(&request, &caller.tenant, part, basis.as_ref(), now)
             .await?;
 
         self.wake.notify_one();

@@ -27,8 +27,9 @@ pub(crate) use self::conversion::prohibit_export;
 pub(crate) use self::short_answers::{BatchRuleResult, EncodedCarAnswer};
 use self::verdict_cache::VerdictCache;
 pub(crate) use self::verdict_cache::{RulesAnswer, RulesQuery};
-use crate::peers::{Peers, call_with_timeout};
+use crate::peers::{Peers, call_with_timeout, fetch_rule_versions};
 use crate::readiness::domain::{self, RuleDetailLevel};
+use crate::rule_versions::RuleVersions;
 
 /// Maximum size in bytes of an answer of the rules: 64 markets with every rule in two languages.
 const MAX_RESPONSE_BYTES: usize = 32 * 1024 * 1024;
@@ -216,6 +217,14 @@ impl PeerClients {
             peer: "destinations",
             what: "words for each answer",
         })
+    }
+
+    pub(crate) async fn fetch_rule_versions(
+        &self,
+        tenant: &Tenant,
+        timeout: Duration,
+    ) -> Result<RuleVersions, PeerError> {
+        fetch_rule_versions(&self.peers, &self.identity, tenant, timeout).await
     }
 
     fn rules_client(&self) -> DestinationRulesClient<Channel> {

@@ -133,8 +133,11 @@ impl ExportReadiness for ReadinessHandlers {
             .store
             .read_uploaded_list_details(&caller.tenant, &job)
             .await?;
+        let current = self.jobs.fetch_rule_versions(&caller.tenant).await;
         Ok(Response::new(wire::jobs::encode_job_with_details(
-            job, details,
+            job,
+            details,
+            current.as_ref(),
         )))
     }
 
@@ -154,7 +157,7 @@ impl ExportReadiness for ReadinessHandlers {
                 .store
                 .read_uploaded_list_details(&caller.tenant, &job)
                 .await?;
-            Ok::<_, Error>(wire::jobs::encode_job_with_details(job, details))
+            Ok::<_, Error>(wire::jobs::encode_job_with_details(job, details, None))
         };
         Ok(Response::new(
             self.tasks.run_to_completion(start_job).await?,
@@ -172,7 +175,12 @@ impl ExportReadiness for ReadinessHandlers {
             .store
             .list_jobs(&caller, page.after, page.fetch_limit)
             .await?;
-        Ok(Response::new(wire::jobs::encode_job_page(&page, jobs)))
+        let current = self.jobs.fetch_rule_versions(&caller.tenant).await;
+        Ok(Response::new(wire::jobs::encode_job_page(
+            &page,
+            jobs,
+            current.as_ref(),
+        )))
     }
 
     async fn list_facts(
@@ -235,6 +243,16 @@ impl ExportReadiness for ReadinessHandlers {
         let caller = caller(&request)?;
         let (key, id) = wire::jobs::parse_retry_request(request.into_inner())?;
         let job = self.jobs.retry_job(&caller, &key, id).await?;
+        Ok(Response::new(wire::jobs::encode_job(job)))
+    }
+
+    async fn rerun_readiness_job(
+        &self,
+        request: Request<pb::RerunReadinessJobRequest>,
+    ) -> Result<Response<pb::ReadinessJob>, Status> {
+        let caller = caller(&request)?;
+        let (key, id) = wire::jobs::parse_rerun_request(request.into_inner())?;
+        let job = self.jobs.rerun_job(&caller, &key, id).await?;
         Ok(Response::new(wire::jobs::encode_job(job)))
     }
 

@@ -3,6 +3,7 @@
 mod blocks;
 mod compression;
 mod job_row;
+mod rerun;
 
 pub(crate) use self::blocks::CheckedBlock;
 
@@ -25,7 +26,7 @@ use crate::Error;
 use crate::events::domain::{EventFeed, FeedEvent};
 use crate::events::store::EventStore;
 use crate::readiness::domain::{
-    CheckedRow, Job, JobState, JobUploadPart, MAX_TRIES, ParsedListDetails,
+    CheckedRow, Job, JobBasis, JobState, JobUploadPart, MAX_TRIES, ParsedListDetails,
 };
 use crate::rights::owner_key;
 use crate::store::parse_tenant;
@@ -105,9 +106,9 @@ impl JobStore {
         const INSERT: &str = "insert into readiness_jobs (
                                   tenant_id, id, markets, state, open, row_count, done_count, refused_count,
                                   created_at, updated_at, exporter, names_party, packed, list_origin, list_details,
-                                  own_exporter
+                                  own_exporter, basis
                               )
-                              values ($1, $2, $3, $4, $5, $6, 0, 0, $7, $8, $9, true, $10, $11, $12, $13)";
+                              values ($1, $2, $3, $4, $5, $6, 0, 0, $7, $8, $9, true, $10, $11, $12, $13, $14)";
 
         let job = new_job.job;
 
@@ -130,6 +131,7 @@ impl JobStore {
                 .bind(job.list.as_ref().map(Json))
                 .bind(new_job.list_details.map(Json))
                 .bind(&job.exporter)
+                .bind(job.basis.as_ref().map(Json))
                 .execute(&mut **connection))?;
             self.insert_job_rows(tx, tenant, job, 0, new_job.cars)
                 .await?;
@@ -140,12 +142,13 @@ impl JobStore {
         })
     }
 
-    /// Adds the cars of a part that the job does not have yet.
+    /// Adds the cars of a part that the job does not have yet. `basis` covers the markets that these cars name.
     pub(crate) async fn add_job_part(
         &self,
         request: &IdempotentRequest,
         tenant: &Tenant,
         part: &JobUploadPart,
+        basis: Option<&JobBasis>,
         now: OffsetDateTime,
     ) -> Result<Job, Error> {
         transaction!(self.db, Error, |tx| {
@@ -157,11 +160,18 @@ impl JobStore {
                 .await?
                 .ok_or(Error::JobNotFound(part.job))?;
             let was_running = stored_job.state == JobState::Running;
-            let (job, already_stored) =
+            let (mut job, already_stored) =
                 stored_job.add_uploaded_rows(part.first, part.rows.len() as u64, part.open, now)?;
 
             // A part that is sent again may overlap the cars that the job already has.
             let new_cars = part.rows.get(already_stored as usize..).unwrap_or_default();
+            if !new_cars.is_empty() {
+                job.basis = job
+                    .basis
+                    .zip(basis)
+                    .map(|(stored, added)| stored.with_markets_of(added.clone()));
+            }
+
             let first_new_row = part.first + already_stored;
             self.insert_job_rows(tx, tenant, &job, first_new_row, new_cars)
                 .await?;

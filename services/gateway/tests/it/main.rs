@@ -26,6 +26,7 @@ mod readiness;
 mod requests;
 mod retention;
 mod rotation;
+mod rule_changes;
 mod sandbox;
 mod short_answers;
 mod signatures;

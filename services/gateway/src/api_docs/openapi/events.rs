@@ -96,6 +96,20 @@ fn subject_pattern_and_data_schema(event_kind: &str) -> (&'static str, Value) {
             json!(["rows", "rows_refused", "rows_incomplete"]),
             json!({"rows": count, "rows_refused": count, "rows_incomplete": count}),
         ),
+        Some("market") => (
+            "^markets/",
+            json!(["market", "pack_version", "digest"]),
+            json!({
+                "market": {"type": "string"},
+                "pack_version": {"type": "string", "description": "It stays the same if only a shared layer has changed."},
+                "digest": {"type": "string", "description": "SHA-256 of the pack and its layers."},
+            }),
+        ),
+        Some("exchange_rates") => (
+            "^exchangeRates$",
+            json!(["digest"]),
+            json!({"digest": {"type": "string", "description": "SHA-256 of all rates in use."}}),
+        ),
         _ => ("^webhooks/endpoints/", json!([]), json!({})),
     };
 

@@ -45,16 +45,22 @@ impl EventReader {
     }
 
     /// True if the reader may see the event. A party sees its own events; an exporter also sees those without an exporter, and
-    /// an agent those whose agent was never recorded, except for cases. `EventStore::list_events` has the same rule in SQL.
+    /// an agent those whose agent was never recorded, except for cases. Changes of rules and rates are for everybody.
+    /// `EventStore::list_events` has the same rule in SQL.
     pub(crate) fn may_read(&self, event: &Event) -> bool {
         let party = self.party_credit_code();
         let is_own = event.exporter == party || event.agent.as_deref() == Some(party);
+        let is_public =
+            event.kind.starts_with("market.") || event.kind.starts_with("exchange_rates.");
 
-        match self {
-            Self::Tenant => true,
-            Self::Exporter(_) => is_own || event.exporter.is_empty(),
-            Self::Agent(_) => is_own || (event.agent.is_none() && !event.kind.starts_with("case.")),
-            Self::Guest(_) => is_own,
-        }
+        is_public
+            || match self {
+                Self::Tenant => true,
+                Self::Exporter(_) => is_own || event.exporter.is_empty(),
+                Self::Agent(_) => {
+                    is_own || (event.agent.is_none() && !event.kind.starts_with("case."))
+                }
+                Self::Guest(_) => is_own,
+            }
     }
 }

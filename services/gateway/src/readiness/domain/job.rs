@@ -5,7 +5,7 @@ use serde_json::Value;
 use time::OffsetDateTime;
 use uuid::Uuid;
 
-use super::UploadedListInfo;
+use super::{JobBasis, UploadedListInfo};
 
 /// State of a job.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
@@ -29,7 +29,7 @@ impl JobState {
     }
 }
 
-/// Why a job refuses a part or a retry.
+/// Why a job refuses a part, a retry or a rerun.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum JobChangeError {
     /// The job has ended.
@@ -38,6 +38,9 @@ pub enum JobChangeError {
     /// The last part was already submitted.
     #[error("the job takes no more cars: its last part was handed in")]
     Closed,
+    /// More cars may follow, so a copy could lack some.
+    #[error("the job still waits for cars; send its last part or cancel it, and then run it again")]
+    Open,
     /// Cars are missing between the stored ones and this part.
     #[error("the job has {have} cars, so the next part begins with row {have}, not {got}")]
     Gap {
@@ -100,6 +103,9 @@ pub(crate) struct Job {
     /// Credit code of the exporter that started the job; `None` if another kind of caller did.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) exporter: Option<String>,
+    /// `None` if it is unknown. The stored responses of repeated requests do not need it.
+    #[serde(skip)]
+    pub(crate) basis: Option<JobBasis>,
     pub(crate) created: OffsetDateTime,
     pub(crate) updated: OffsetDateTime,
 }
@@ -126,6 +132,7 @@ impl Job {
             retry_at: None,
             list: None,
             exporter: None,
+            basis: None,
             created: now,
             updated: now,
         };

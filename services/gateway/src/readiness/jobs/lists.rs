@@ -69,7 +69,9 @@ impl JobService {
         let first_part = next_part();
         let id = self.clock_and_ids.ids.next();
         let more_parts_follow = first_part.len() < total;
+        let own_markets = list.destinations.into_iter().collect();
         let job = Job {
+            basis: self.fetch_basis(tenant, &markets, own_markets).await,
             packed: StorageFormat::read_from(database).await? >= StorageFormat::Packed,
             list: Some(UploadedListInfo {
                 name,

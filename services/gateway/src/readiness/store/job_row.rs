@@ -7,14 +7,14 @@ use tongguan_storage::{self as storage, Instant, Tx, execute, on};
 use tongguan_vocabulary::Tenant;
 use uuid::Uuid;
 
-use crate::readiness::domain::{Job, JobState, UploadedListInfo};
+use crate::readiness::domain::{Job, JobBasis, JobState, UploadedListInfo};
 
 /// Selects jobs; the argument adds the conditions.
 macro_rules! select_jobs {
     ($conditions:literal) => {
         concat!(
             "select tenant_id, id, markets, state, open, packed, row_count, done_count, refused_count, incomplete_count,
-                    retry_at, list_origin, own_exporter, created_at, updated_at
+                    retry_at, list_origin, own_exporter, basis, created_at, updated_at
              from readiness_jobs ",
             $conditions
         )
@@ -37,6 +37,7 @@ pub(super) struct JobRow {
     retry_at: Option<Instant>,
     list_origin: Option<Json<UploadedListInfo>>,
     own_exporter: Option<String>,
+    basis: Option<Json<JobBasis>>,
     created_at: Instant,
     updated_at: Instant,
 }
@@ -65,6 +66,7 @@ impl TryFrom<JobRow> for Job {
             retry_at: row.retry_at.map(|at| at.0),
             list: row.list_origin.map(|origin| origin.0),
             exporter: row.own_exporter,
+            basis: row.basis.map(|basis| basis.0),
             created: row.created_at.0,
             updated: row.updated_at.0,
         })
@@ -119,7 +121,7 @@ pub(super) async fn update_job(
 ) -> Result<(), storage::Error> {
     const SQL: &str = "update readiness_jobs
         set state = $3, open = $4, row_count = $5, done_count = $6, refused_count = $7, updated_at = $8,
-            incomplete_count = $9, retry_at = $10
+            incomplete_count = $9, retry_at = $10, basis = $11
         where tenant_id = $1 and id = $2";
 
     execute!(&mut *tx, |connection| sqlx::query(SQL)
@@ -133,6 +135,7 @@ pub(super) async fn update_job(
         .bind(Instant(job.updated))
         .bind(job.incomplete as i64)
         .bind(job.retry_at.map(Instant))
+        .bind(job.basis.as_ref().map(Json))
         .execute(&mut **connection))?;
     Ok(())
 }

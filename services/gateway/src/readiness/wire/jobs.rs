@@ -28,6 +28,7 @@ use crate::idempotency::{
 use crate::paging::PageRequest;
 use crate::readiness::domain::{CheckedRow, Job, JobState, JobUploadPart, ParsedListDetails};
 use crate::readiness::peers::{CarReadiness, Listing};
+use crate::rule_versions::RuleVersions;
 
 /// The response header that says whether a job will have more results.
 pub(crate) const MORE_ROWS_HEADER: &str = "tongguan-more-rows";
@@ -118,6 +119,14 @@ pub(crate) fn parse_retry_request(
     let key = parse_idempotency_key(&mut violations, request_id, &request);
     let job = parse_job_name(&mut violations, &request.job);
     Ok((key, violations.finish_with(job)?))
+}
+
+/// Reads a request to run a job again, with its idempotency key.
+pub(crate) fn parse_rerun_request(
+    request: pb::RerunReadinessJobRequest,
+) -> Result<(IdempotencyKey, Uuid), Invalid> {
+    let pb::RerunReadinessJobRequest { job, request_id } = request;
+    parse_retry_request(pb::RetryReadinessJobRequest { job, request_id })
 }
 
 pub(crate) fn parse_job_id(name: &str) -> Result<Uuid, Invalid> {
@@ -306,22 +315,45 @@ pub(crate) fn parse_list_request(
     PageRequest::parse(&query, &request.page_token, request.page_size, 1_000)
 }
 
-pub(crate) fn encode_job_page(page: &PageRequest, jobs: Vec<Job>) -> pb::ListReadinessJobsResponse {
+pub(crate) fn encode_job_page(
+    page: &PageRequest,
+    jobs: Vec<Job>,
+    current: Option<&RuleVersions>,
+) -> pb::ListReadinessJobsResponse {
     let (jobs, next_page_token) = page.cut_to_page_with_next_token(jobs, |last| last.id);
 
     pb::ListReadinessJobsResponse {
-        jobs: jobs.into_iter().map(encode_job).collect(),
+        jobs: jobs
+            .into_iter()
+            .map(|job| encode_job_with_details(job, ParsedListDetails::default(), current))
+            .collect(),
         next_page_token,
     }
 }
 
 /// Converts a job without the headings and notes of its list.
 pub(crate) fn encode_job(job: Job) -> pb::ReadinessJob {
-    encode_job_with_details(job, ParsedListDetails::default())
+    encode_job_with_details(job, ParsedListDetails::default(), None)
 }
 
-pub(crate) fn encode_job_with_details(job: Job, details: ParsedListDetails) -> pb::ReadinessJob {
+/// Converts a job. With the `current` versions of the rules, it says whether it is outdated.
+pub(crate) fn encode_job_with_details(
+    job: Job,
+    details: ParsedListDetails,
+    current: Option<&RuleVersions>,
+) -> pb::ReadinessJob {
+    let changes = job
+        .basis
+        .as_ref()
+        .zip(current)
+        .map(|(basis, current)| basis.find_changes(current));
+
     pb::ReadinessJob {
+        outdated: changes
+            .as_ref()
+            .map(|changes| changes.rates || !changes.markets.is_empty()),
+        rates_changed: changes.as_ref().is_some_and(|changes| changes.rates),
+        changed_markets: changes.unwrap_or_default().markets,
         name: format!("readinessJobs/{}", job.id),
         rows: job.rows,
         rows_done: job.done,

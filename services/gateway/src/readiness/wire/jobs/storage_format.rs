@@ -1,6 +1,6 @@
 //! The storage format of packed jobs: protobuf messages without verdicts, which are computed again for readers.
 
-use std::collections::HashMap;
+use std::collections::{BTreeSet, HashMap};
 
 use prost::Message as _;
 use serde_json::Value;
@@ -56,6 +56,23 @@ pub(crate) fn decode_spreadsheet_row_of_listing(listing: &[u8]) -> Option<pb::Li
     }
 
     OnlySource::decode(listing).ok()?.source
+}
+
+/// Returns the markets that stored listings name for themselves. The worker reports a damaged or invalid listing.
+pub(crate) fn decode_own_markets(listings: &[Vec<u8>]) -> BTreeSet<String> {
+    /// Decodes only this field of a listing.
+    #[derive(Clone, PartialEq, prost::Message)]
+    struct OnlyMarkets {
+        #[prost(string, repeated, tag = "6")]
+        markets: Vec<String>,
+    }
+
+    listings
+        .iter()
+        .filter_map(|listing| OnlyMarkets::decode(listing.as_slice()).ok())
+        .flat_map(|listing| listing.markets)
+        .map(|market| market.to_ascii_uppercase())
+        .collect()
 }
 
 /// Converts a car to the JSON in which other jobs store it.
