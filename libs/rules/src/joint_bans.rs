@@ -35,7 +35,7 @@ pub(crate) fn find_joint_bans(
     let to_guess = program
         .facts_tested_repeatedly(open_bans)
         .intersection(missing);
-    if to_guess.is_empty() || ordinary_vehicle_avoids_bans(program, facts, open_bans, to_guess) {
+    if to_guess.is_empty() {
         return 0;
     }
 
@@ -47,6 +47,16 @@ pub(crate) fn find_joint_bans(
         };
         search.prove_refusal(bans)
     };
+
+    if ordinary_vehicle_avoids_bans(program, facts, open_bans, to_guess) {
+        #[cfg(test)]
+        assert_eq!(
+            prove_refusal(open_bans),
+            None,
+            "the search must agree with the guess"
+        );
+        return 0;
+    }
 
     // A ban that the proof can do without is no reason: an old trailer is not refused because it might have been a taxi.
     let mut joint_bans = prove_refusal(open_bans).unwrap_or(0);

@@ -38,11 +38,12 @@ pub(crate) fn did_you_mean_hint<'a>(
 }
 
 /// Words that listings use for facts whose names look quite different.
-const EVERYDAY_WORDS: [(&[&str], &[Fact]); 9] = [
+const EVERYDAY_WORDS: [(&[&str], &[Fact]); 10] = [
     (
         &[
             "mileage",
             "milage",
+            "odometer",
             "km",
             "miles",
             "kilometers",
@@ -54,14 +55,26 @@ const EVERYDAY_WORDS: [(&[&str], &[Fact]); 9] = [
         &["year", "age", "date"],
         &[Fact::FirstRegistered, Fact::Manufactured, Fact::ModelYear],
     ),
-    (&["registration", "reg"], &[Fact::FirstRegistered]),
+    (
+        &[
+            "registration",
+            "registration_date",
+            "registrationdate",
+            "reg",
+        ],
+        &[Fact::FirstRegistered],
+    ),
     (
         &["production", "manufacture", "built"],
         &[Fact::Manufactured],
     ),
     (&["brand", "manufacturer"], &[Fact::Make]),
     (&["displacement", "engine"], &[Fact::EngineCc]),
-    (&["horsepower"], &[Fact::PowerHp]),
+    (
+        &["horsepower", "engine_power", "engine_kw", "engine_hp"],
+        &[Fact::PowerKw, Fact::PowerHp],
+    ),
+    (&["engine_type", "energy"], &[Fact::Fuel, Fact::Powertrain]),
     (&["weight"], &[Fact::CurbMassKg, Fact::GrossMassKg]),
     (&["type"], &[Fact::Body, Fact::Category]),
 ];
@@ -98,8 +111,10 @@ fn find_meant_facts(unknown: &str) -> Vec<&'static str> {
             .flat_map(|(_, facts)| facts.iter().map(|fact| fact.name()))
             .collect()
     };
-    let max_edits = (name.len() / 4).max(1);
     let is_mistyped = |known: &str| {
+        // Two edits turn many a short word into another one, but seldom into one with the same first and last letter.
+        let ends = |word: &str| (word.chars().next(), word.chars().next_back());
+        let max_edits = (name.len() / 4).max(if ends(known) == ends(name) { 2 } else { 1 });
         known.len().abs_diff(name.len()) <= max_edits
             && strsim::osa_distance(known, name) <= max_edits
     };
@@ -135,7 +150,20 @@ fn select_fact_names(unknown: &str, test: impl Fn(&str) -> bool) -> Vec<&'static
 }
 
 fn split_off_group(name: &str) -> (&str, &str) {
-    name.split_once('.').unwrap_or(("", name))
+    // Callers also write `vehicle_fuel` or `vehicleFuel`.
+    let split_without_dot = || {
+        FACTS.iter().find_map(|definition| {
+            let group = definition.fact.group();
+            Some((
+                group,
+                name.strip_prefix(group)?
+                    .trim_start_matches(['_', '-', ' ']),
+            ))
+        })
+    };
+    name.split_once('.')
+        .or_else(split_without_dot)
+        .unwrap_or(("", name))
 }
 
 #[cfg(test)]
@@ -176,6 +204,9 @@ mod tests {
             ),
             ("vehicle.color", "vehicle.colour"),
             ("vehicel.seats", "vehicle.seats"),
+            ("vehicleFuel", "vehicle.fuel"),
+            ("trip_prise", "trip.price"),
+            ("vehicle.engine_power", "vehicle.power_kw vehicle.power_hp"),
             ("vehicle.gearbox", ""),
             ("vehicle.city", ""),
         ] {
