@@ -93,6 +93,20 @@ impl Violations {
             .ok()
     }
 
+    /// Parses the first `max_count` texts of a repeated field, and returns the valid ones.
+    pub fn parse_each<T>(&mut self, field: &str, texts: &[String], max_count: usize) -> Vec<T>
+    where
+        T: FromStr,
+        T::Err: Display,
+    {
+        texts
+            .iter()
+            .take(max_count)
+            .enumerate()
+            .filter_map(|(index, text)| self.parse(&format!("{field}[{index}]"), text))
+            .collect()
+    }
+
     /// Checks a required message field.
     pub fn required<T>(&mut self, field: &str, value: Option<T>) -> Option<T> {
         if value.is_none() {

@@ -14,20 +14,6 @@ use crate::api::GatewayClient;
 use crate::locale::{Language, Locale};
 use crate::url_encoding::percent_encode;
 
-/// The codes of the usual documents, in the order in which a list offers them.
-const USUAL_CODES: [&str; 10] = [
-    "sales-contract",
-    "contract-translation",
-    "registration-certificate",
-    "inspection-report",
-    "inspection-body-declaration",
-    "exporter-declaration",
-    "after-sales-confirmation",
-    "modification-proof",
-    "exporter-mandate",
-    "commercial-invoice",
-];
-
 /// The API's kind of a document; `None` if the API knows only its code.
 pub(crate) fn api_kind_for_code(code: &str) -> Option<Kind> {
     let document = UsualDocument::find_by_name(code).filter(|document| document.code == code)?;
@@ -115,7 +101,7 @@ impl DocumentNames {
         missing: impl Iterator<Item = &'a str>,
     ) -> Vec<(String, String)> {
         let mut codes: Vec<&str> = missing.collect();
-        for code in USUAL_CODES {
+        for code in UsualDocument::list_codes() {
             if !codes.contains(&code) {
                 codes.push(code);
             }
@@ -153,7 +139,7 @@ mod tests {
 
     #[test]
     fn documents_have_names_in_each_language() {
-        for code in USUAL_CODES {
+        for code in UsualDocument::list_codes() {
             for language in [Language::English, Language::Chinese, Language::Russian] {
                 let name = names(language).name_of(code);
                 assert_eq!(name.is_ascii(), language == Language::English, "{name}");

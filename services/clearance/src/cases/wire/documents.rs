@@ -140,13 +140,7 @@ fn decode_statements(violations: &mut Violations, message: pb::Statements) -> Do
         || "has more than 50 entries".to_owned(),
     );
 
-    let vins: Vec<Vin> = message
-        .vins
-        .iter()
-        .take(100)
-        .enumerate()
-        .filter_map(|(index, vin)| violations.parse(&field(&format!("vins[{index}]")), vin))
-        .collect();
+    let vins: Vec<Vin> = violations.parse_each(&field("vins"), &message.vins, 100);
 
     let odometer = message.odometer.as_ref().and_then(|odometer| {
         wire::parse_odometer(odometer)

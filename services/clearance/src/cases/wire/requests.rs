@@ -353,12 +353,7 @@ pub(crate) fn decode_vins(texts: &[String]) -> Result<Vec<tongguan_vocabulary::V
     violations.check(texts.len() <= MAX_VINS, "vins", || {
         format!("has {} VINs, at most {MAX_VINS} are taken", texts.len())
     });
-    let vins = texts
-        .iter()
-        .take(MAX_VINS)
-        .enumerate()
-        .filter_map(|(index, text)| violations.parse(&format!("vins[{index}]"), text))
-        .collect();
+    let vins = violations.parse_each("vins", texts, MAX_VINS);
     violations.finish_with(Some(vins))
 }
 

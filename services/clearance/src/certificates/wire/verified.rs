@@ -117,9 +117,7 @@ pub(crate) fn decode_manifest(
     violations.check(message.vins.len() <= MAX_QR_TEXTS, "vins", || {
         format!("has more than {MAX_QR_TEXTS} VINs")
     });
-    for (index, vin) in message.vins.iter().enumerate().take(MAX_QR_TEXTS) {
-        violations.parse::<tongguan_vocabulary::Vin>(&format!("vins[{index}]"), vin);
-    }
+    violations.parse_each::<tongguan_vocabulary::Vin>("vins", &message.vins, MAX_QR_TEXTS);
     let side = decode_border_side(&mut violations, message.side);
     violations.finish()?;
 

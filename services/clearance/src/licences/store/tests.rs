@@ -9,7 +9,7 @@ use super::LicenceStore;
 use crate::cases::domain::{Case, Event, State};
 use crate::cases::store::tests::{VIN, change_context, no_idempotency_key, sample_case, tenant};
 use crate::cases::store::{AuditEvent, CaseStore};
-use crate::licences::domain::{Batch, BatchState};
+use crate::licences::domain::Batch;
 
 on_every_database! { crate::migrations();
     steps_in_one_write_keep_their_own_events_and_versions,

@@ -335,13 +335,9 @@ pub(crate) fn decode_car_query(message: pb::ListCarsRequest) -> Result<CarQuery,
         words: search.split_whitespace().map(normalise_text).collect(),
         with_certificate: message.with_certificate,
         state,
+        vins: violations.parse_each("vins", &message.vins, MAX_CARS),
         ..CarFilter::default()
     };
-    for (index, text) in message.vins.iter().take(MAX_CARS).enumerate() {
-        if let Some(vin) = violations.parse(&format!("vins[{index}]"), text) {
-            filter.vins.push(vin);
-        }
-    }
     for (index, text) in message.case_ids.iter().take(MAX_CARS).enumerate() {
         let field = format!("case_ids[{index}]");
         filter
