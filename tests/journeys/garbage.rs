@@ -132,7 +132,10 @@ async fn malformed_request_is_a_client_error_on_every_method() {
     let operator_token = format!("Bearer {}", started.suite.access.mint_token(&grant));
     // No role may call the methods that are for other services.
     let peer_grant = Grant::new("sandbox-garbage".parse().unwrap(), "service:clearance");
-    let peer_grant = peer_grant.scope("registry.peer").scope("clearance.peer");
+    let peer_grant = peer_grant
+        .scope("registry.peer")
+        .scope("clearance.peer")
+        .scope("destinations.peer");
     let peer_token = format!("Bearer {}", started.suite.access.mint_token(&peer_grant));
 
     let address = format!("http://{}", started.process.address());

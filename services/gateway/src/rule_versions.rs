@@ -6,6 +6,7 @@ use std::time::Duration;
 use serde::{Deserialize, Serialize};
 
 /// Everything that answers depend on, besides the car and the day.
+#[derive(Clone, PartialEq, Eq)]
 pub(crate) struct RuleVersions {
     pub(crate) markets: BTreeMap<String, MarketVersions>,
     pub(crate) rates_digest: String,

@@ -62,8 +62,20 @@ impl Service {
         Ok(PackSchedule::new(in_force, scheduled))
     }
 
-    /// Reads the publications now, without waiting for `refresh_seconds`.
+    /// Reads the publications and the exchange rates now if they have changed, without waiting for `refresh_seconds`.
     pub(crate) async fn reload_publications(&self) -> Result<(), Error> {
+        let cached = self.cached_snapshot();
+        let confirmations = cached
+            .publications
+            .iter()
+            .filter(|publication| !publication.confirmed_by.is_empty())
+            .count();
+        if self.store.count_signatures().await? == cached.publications.len() + confirmations
+            && self.store.latest_exchange_rates().await? == *cached.catalogue.exchange_rates()
+        {
+            return Ok(());
+        }
+
         self.refresh_snapshot(self.world.clock.without_offset().now())
             .await
             .map(drop)

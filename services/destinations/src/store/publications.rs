@@ -65,6 +65,16 @@ impl Store {
         Ok(rows.into_iter().map(Publication::from).collect())
     }
 
+    /// Counts proposals and confirmations. A publication changes in no other way.
+    pub(crate) async fn count_signatures(&self) -> Result<usize, storage::Error> {
+        const SQL: &str = "select count(*) + count(nullif(confirmed_by, '')) from publications";
+
+        let count: i64 = on!(&self.db, |pool| sqlx::query_scalar(SQL)
+            .fetch_one(pool)
+            .await)?;
+        Ok(count as usize)
+    }
+
     /// All stored versions of a market's pack, newest first, as publications without an author and text. A version compiled with
     /// different layers appears several times.
     pub(crate) async fn list_stored_versions(

@@ -10,6 +10,7 @@ use crate::events::domain::find_rule_changes;
 use crate::events::peers::FeedClients;
 use crate::events::store::EventStore;
 use crate::peers::fetch_rule_versions;
+use crate::rule_versions::RuleVersions;
 
 const POLL_INTERVAL: Duration = Duration::from_secs(2);
 const CALL_TIMEOUT: Duration = Duration::from_secs(10);
@@ -51,18 +52,15 @@ impl RuleChangeAnnouncer {
         tenant: &Tenant,
         stopping: &CancellationToken,
     ) -> Result<(), Error> {
-        // In this order, the current versions are never older than the announced ones.
+        // In this order, the store notices if another replica announces something newer meanwhile.
         let announced = self.store.list_announcements().await?;
-        let FeedClients { peers, identity } = &self.clients;
-        let fetch = fetch_rule_versions(peers, identity, tenant, CALL_TIMEOUT);
         let current = stopping
-            .run_until_cancelled(fetch)
+            .run_until_cancelled(self.fetch_versions(tenant))
             .await
             .ok_or(Error::Interrupted)??;
 
         let is_first_sight = announced.is_empty();
-        let propagation_time = current.propagation_time;
-        let changes = find_rule_changes(announced, current);
+        let changes = find_rule_changes(announced, current.clone());
         if changes.is_empty() {
             return Ok(());
         }
@@ -70,16 +68,38 @@ impl RuleChangeAnnouncer {
             return self.store.store_first_versions(&changes).await;
         }
 
-        // A receiver asks again at once, and must get the new answer from every replica of destinations.
-        let propagation = tokio::time::sleep(propagation_time);
-        stopping
-            .run_until_cancelled(propagation)
+        let is_settled = stopping
+            .run_until_cancelled(self.wait_until_settled(tenant, &current))
             .await
-            .ok_or(Error::Interrupted)?;
-
-        for change in &changes {
-            self.store.announce_change(change, self.clock.now()).await?;
+            .ok_or(Error::Interrupted)??;
+        if is_settled {
+            for change in &changes {
+                self.store.announce_change(change, self.clock.now()).await?;
+            }
         }
         Ok(())
+    }
+
+    /// Waits until every replica of destinations uses these versions, because a receiver asks again at once. Returns false if other
+    /// versions appear meanwhile, as they do during an upgrade, when the replicas have different built-in packs.
+    async fn wait_until_settled(
+        &self,
+        tenant: &Tenant,
+        versions: &RuleVersions,
+    ) -> Result<bool, Error> {
+        const SAMPLES: u32 = 10;
+
+        for _ in 0..SAMPLES {
+            tokio::time::sleep(versions.propagation_time / SAMPLES).await;
+            if self.fetch_versions(tenant).await? != *versions {
+                return Ok(false);
+            }
+        }
+        Ok(true)
+    }
+
+    async fn fetch_versions(&self, tenant: &Tenant) -> Result<RuleVersions, Error> {
+        let FeedClients { peers, identity } = &self.clients;
+        Ok(fetch_rule_versions(peers, identity, tenant, CALL_TIMEOUT).await?)
     }
 }
