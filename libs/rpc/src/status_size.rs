@@ -89,6 +89,8 @@ fn limit_status_headers(headers: &mut HeaderMap, max_bytes: usize) {
     if let Some(localized) = details.localized_message().cloned() {
         details.set_localized_message(localized.locale, shorten(&localized.message));
     }
+
+    // A wrong field keeps its name and its description, and loses its translation.
     let violations: Vec<FieldViolation> = details
         .bad_request()
         .into_iter()

@@ -100,7 +100,7 @@ refusal-not-a-sandbox = This call is only for sandboxes. Use a tenant whose name
 refusal-clock-went-back = The clock of a sandbox only goes forwards. State a later time, or reset the sandbox.
 refusal-too-many-keys = The sandbox has as many keys as it may have. Revoke a key first.
 refusal-cursor-pruned = The events after this cursor are no longer kept. Continue from the oldest cursor, and read the missed changes from the vehicles and cases.
-refusal-job-running = The list is still being checked, or waits for more cars. Ask again when it is done.
+refusal-job-running = The list is still being checked, or waits for more cars. Send its last part if that is missing, and ask again in a moment.
 
 ## Sentences for the metadata of a refusal, by key
 
@@ -120,6 +120,7 @@ refusal-metadata-newest-cursor = Newest cursor: { $value }.
 
 ## Wrong fields. The name of the field stands beside the text.
 
+violation-further-faults = More faults begin here. Correct the listed ones, and send the request again.
 violation-required = This field is required. Fill it in.
 violation-required-with = This field is required together with { $other }. Fill in both.
 violation-too-long = The text is too long. Shorten it; the most characters allowed: { $max }.

@@ -98,7 +98,7 @@ refusal-not-a-sandbox = 此调用仅适用于沙箱。请使用名称以 sandbox
 refusal-clock-went-back = 沙箱时钟只能向前调。请指定更晚的时间，或重置沙箱。
 refusal-too-many-keys = 沙箱的密钥数量已达上限。请先吊销一个密钥。
 refusal-cursor-pruned = 该游标之后的事件已不再保留。请从最早的游标继续，并从车辆和出口业务中读取遗漏的变更。
-refusal-job-running = 清单仍在核查中，或仍在等待更多车辆。请在完成后重试。
+refusal-job-running = 清单仍在核查中，或仍在等待更多车辆。如尚未发送最后一批车辆，请先发送，稍后重试。
 
 ## Sentences for the metadata of a refusal, by key
 
@@ -118,6 +118,7 @@ refusal-metadata-newest-cursor = 最新的游标：{ $value }。
 
 ## Wrong fields. The name of the field stands beside the text.
 
+violation-further-faults = 从此处起还有更多错误。请先更正已列出的错误，再重新提交。
 violation-required = 此项为必填项，请填写。
 violation-required-with = 填写 { $other } 时此项也必须填写。
 violation-too-long = 内容过长，请缩短至 { $max } 个字符以内。

@@ -11,9 +11,6 @@ use tonic_types::{ErrorDetails, ErrorInfo, LocalizedMessage, StatusExt as _};
 
 use super::failure::{self, JsonErrorStatus};
 
-/// gRPC clients commonly refuse more than 8 KiB of metadata, and the details travel there in Base64.
-const MAX_GRPC_DETAILS_BYTES: usize = 5_000;
-
 /// Returns the language that a request asks for, in a header or in gRPC metadata.
 pub(super) fn requested_language(headers: &HeaderMap) -> Option<Language> {
     let header = headers.get(header::ACCEPT_LANGUAGE)?;
@@ -40,20 +37,15 @@ pub(super) fn localize_trailers(body: Body, language: Language) -> Body {
     }))
 }
 
-/// Adds translated texts to the gRPC error in these headers or trailers. If the details grow too large, only the reason is
-/// translated.
+/// Adds translated texts to the gRPC error in these headers or trailers. If the status grows too large,
+/// `limit_status_size` first drops the translations of its wrong fields.
 fn localize_grpc_status(headers: &mut HeaderMap, language: Language) {
     let Some(status) = Status::from_header_map(headers).filter(|status| status.code() != Code::Ok)
     else {
         return;
     };
 
-    let mut localized = localize_status(&status, language);
-    if localized.details().len() > MAX_GRPC_DETAILS_BYTES {
-        localized = status_with_details(&status, details_with_localized_reason(&status, language));
-    }
-
-    if let Err(error) = localized.add_header(headers) {
+    if let Err(error) = localize_status(&status, language).add_header(headers) {
         tracing::debug!(%error, "a refusal stays in English");
     }
 }
@@ -72,7 +64,7 @@ fn localize_status(status: &Status, language: Language) -> Status {
         details.set_bad_request(violations);
     }
 
-    status_with_details(status, details)
+    Status::with_error_details(status.code(), status.message(), details)
 }
 
 fn details_with_localized_reason(status: &Status, language: Language) -> ErrorDetails {
@@ -85,10 +77,6 @@ fn details_with_localized_reason(status: &Status, language: Language) -> ErrorDe
         details.set_localized_message(language.code(), text);
     }
     details
-}
-
-fn status_with_details(status: &Status, details: ErrorDetails) -> Status {
-    Status::with_error_details(status.code(), status.message(), details)
 }
 
 /// Says what is wrong and what to do next; `None` for a reason that only a newer service knows.
@@ -121,7 +109,7 @@ fn localized_reason_text(info: &ErrorInfo, language: Language) -> Option<String>
 mod tests {
     use http_body::Frame;
     use http_body_util::StreamBody;
-    use tongguan_rpc::Violations;
+    use tongguan_rpc::{MAX_PUBLIC_STATUS_BYTES, Violations, limit_status_size};
 
     use super::*;
 
@@ -189,6 +177,12 @@ mod tests {
         let mut headers = refuse_missing_fields(80);
 
         localize_grpc_status(&mut headers, Language::Russian);
+        let mut response = Response::new(Body::empty());
+        *response.headers_mut() = headers;
+        let headers = limit_status_size(response, MAX_PUBLIC_STATUS_BYTES)
+            .into_parts()
+            .0
+            .headers;
 
         assert!(headers["grpc-status-details-bin"].len() < 7_000);
         let details = Status::from_header_map(&headers)

@@ -8,6 +8,7 @@ use tongguan_language::{Arguments, Language, Message, message};
 #[rustfmt::skip]
 const MESSAGE_PATTERNS: &[(&str, Message)] = &[
     ("is required", message!("violation-required")),
+    ("is the first of further faults{}", message!("violation-further-faults")),
     ("are required", message!("violation-required")),
     ("must be given together with {other}", message!("violation-required-with", other)),
     ("has {count} characters{} at most {max} are {}", message!("violation-too-long", max)),
