@@ -220,6 +220,16 @@ async fn readiness_says_that_a_car_has_left_until_its_exit_is_taken_back(setting
     let taken_back = office.get(&readiness).await;
     assert_eq!(taken_back["answer"]["leavingChina"]["answer"], "ANSWER_YES");
 
+    // A listing with this VIN but another make gets this car's answer, and is told so.
+    let listing = json!({ "vin": vin, "facts": { "vehicle.make": "Geely" } });
+    let other_make = office
+        .post(
+            "/v1/readiness:check",
+            json!({ "listing": listing, "short": true, "wait": "30s" }),
+        )
+        .await;
+    assert_eq!(other_make["contradictions"][0]["fact"], "vehicle.make");
+
     // A caller may also tell the registry.
     office.report_exit(&id, DECLARATION).await;
     let report = json!({ "caseIds": [id], "date": today(), "document": "ZX-2026-0001" });

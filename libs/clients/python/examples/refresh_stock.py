@@ -95,9 +95,13 @@ def wait_until_outdated(client: tongguan.Client, job: str, notified: threading.E
     """Asks the job after each event, because an event may repeat or concern another market."""
     print("waiting for a change", flush=True)
     while not get_job(client, job).outdated:
-        # The timeout covers a lost message, and an outage during which `outdated` was absent.
+        # The timeout covers a lost message.
         notified.wait(POLL_SECONDS)
         notified.clear()
+
+        # A job that started during an outage can never tell, so take it for outdated.
+        if not get_job(client, job).HasField("outdated"):
+            return
 
 
 def main() -> None:

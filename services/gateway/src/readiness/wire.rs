@@ -285,12 +285,13 @@ fn parse_timeout(
     timeout
 }
 
-/// Keeps only the short answer, what identifies the car, and the unreachable services.
+/// Keeps only the short answer, what identifies the car, the unreachable services and the contradictions.
 pub(crate) fn to_short_readiness(result: pb::Readiness) -> pb::Readiness {
     pb::Readiness {
         key: result.key,
         vin: result.vin,
         unreachable: result.unreachable,
+        contradictions: result.contradictions,
         answer: result.answer,
         ..pb::Readiness::default()
     }

@@ -302,6 +302,7 @@ pub(crate) fn shorten_row(row: &mut pb::ReadinessRow) {
         && answer.language.is_empty()
     {
         wordless::minimise_answer_for_programs(answer);
+        readiness.contradictions.clear();
     }
 
     row.readiness = Some(readiness);
