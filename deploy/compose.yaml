@@ -5,7 +5,7 @@
 #   docker compose -f deploy/compose.yaml exec gateway tongguan token --role exporter --tenant acme --organisation 91310000MA1FL0AB1X
 #
 # gRPC and JSON on 127.0.0.1:7070, pages for people on :7080, Grafana on :3000, Jaeger on :16686, Prometheus on :9090; all on loopback only.
-# From a certificate to its traces: http://127.0.0.1:3000/d/tongguan-certificate?var-certificate=<id>
+# From a certificate to its traces: http://127.0.0.1:3000/d/tongguan-certificate?var-certificate=<id>, or from a case: ?var-case=<id>
 # Logs, each line with its trace: Grafana, Explore, Loki, {service_namespace="tongguan"}
 
 name: tongguan

@@ -84,8 +84,47 @@ groups:
         annotations:
           summary: "{{ $labels.service_name }} burns a month's budget of slow calls in five days"
 
+  # Failures as callers meet them, also when no service answered. Both alerts need five failures in five minutes, and the share of
+  # ErrorBudgetBurnsFast. A series begins with its first failures, which `increase` misses. So a new series of a known process counts whole.
+  - name: tongguan-callers
+    rules:
+      - alert: ApiCallsFail
+        expr: >-
+          (sum by (service_name) (
+            (tongguan_api_call_duration_seconds_count{rpc_status_code=~"UNAVAILABLE|INTERNAL|DEADLINE_EXCEEDED|UNKNOWN|DATA_LOSS"}
+              unless tongguan_api_call_duration_seconds_count offset 5m
+              and on (job, instance) target_info offset 5m)
+            or increase(tongguan_api_call_duration_seconds_count{rpc_status_code=~"UNAVAILABLE|INTERNAL|DEADLINE_EXCEEDED|UNKNOWN|DATA_LOSS"}[5m])
+          ) >= 5)
+          > 14.4 * 0.001 * sum by (service_name) (increase(tongguan_api_call_duration_seconds_count[5m]))
+        for: 2m
+        labels: {severity: page}
+        annotations:
+          summary: "API calls fail at {{ $labels.service_name }}: the dashboard Roles shows which methods"
+      # Jobs retry such cars by themselves.
+      - alert: AnswersUnavailable
+        expr: >-
+          (sum by (kind) (
+            (tongguan_answers_total{outcome="unavailable",kind!="job"}
+              unless tongguan_answers_total offset 5m
+              and on (job, instance) target_info offset 5m)
+            or increase(tongguan_answers_total{outcome="unavailable",kind!="job"}[5m])
+          ) >= 5)
+          > 14.4 * 0.001 * sum by (kind) (increase(tongguan_answers_total[5m]))
+        for: 2m
+        labels: {severity: page}
+        annotations:
+          summary: "{{ $labels.kind }} calls succeed, but their answers say unavailable: look for a role or source that is down"
+
   - name: tongguan-causes
     rules:
+      # A closed port is normal for a name with an unused IPv6 address. Stopping replicas are not ready, so the alert outwaits a rollout.
+      - alert: ReplicaAvoided
+        expr: max by (peer) (tongguan_peer_avoided{reason!="closed"}) > 0
+        for: 10m
+        labels: {severity: ticket}
+        annotations:
+          summary: "callers avoid a replica of {{ $labels.peer }} that is silent or not ready: ask /readyz on each replica's operators' port"
       - alert: CallsRefusedForLoad
         expr: sum by (service_name) (rate(tongguan_server_refusals_total{reason="overloaded"}[5m])) > 1
         for: 5m
@@ -152,3 +191,10 @@ groups:
         labels: {severity: page}
         annotations:
           summary: "a published rule pack does not load, an older version stays in force: the log of destinations says why; publish it again"
+      # The reference rates are built into the program, and no update renews them.
+      - alert: ExchangeRatesOld
+        expr: max by (source) (tongguan_rates_age_seconds{source!="reference"}) > 14 * 86400
+        for: 1h
+        labels: {severity: ticket}
+        annotations:
+          summary: "the exchange rates of {{ $labels.source }} are more than 14 days old: `tongguan rates update` renews them, or says why it cannot"

@@ -170,3 +170,117 @@ tests:
     alert_rule_test:
       - {alertname: ErrorBudgetBurnsFast, eval_time: 125m, exp_alerts: []}
       - {alertname: ErrorBudgetBurnsFast, eval_time: 4h, exp_alerts: []}
+
+  # At low traffic, 30 of 60 calls and answers fail within three minutes. Then the outage ends.
+  - interval: 1m
+    input_series:
+      - {series: 'target_info{service_version="0.1.0",job="tongguan/gateway",instance="7"}', values: '1x30'}
+      - {series: 'tongguan_api_call_duration_seconds_count{rpc_method="tongguan.registry.v1.VehicleRegistry/GetVehicle",rpc_status_code="OK",error_type="",service_name="gateway",service_namespace="tongguan",service_instance_id="7",service_version="0.1.0",job="tongguan/gateway",instance="7",otel_scope_name="tongguan"}', values: '0+10x30'}
+      - {series: 'tongguan_api_call_duration_seconds_count{rpc_method="tongguan.registry.v1.VehicleRegistry/GetVehicle",rpc_status_code="DEADLINE_EXCEEDED",error_type="DEADLINE_EXCEEDED",service_name="gateway",service_namespace="tongguan",service_instance_id="7",service_version="0.1.0",job="tongguan/gateway",instance="7",otel_scope_name="tongguan"}', values: '1x10 11 21 31x17'}
+      - {series: 'tongguan_answers_total{kind="readiness",outcome="answered",service_name="gateway",service_namespace="tongguan",service_instance_id="7",service_version="0.1.0",job="tongguan/gateway",instance="7",otel_scope_name="tongguan"}', values: '0+10x30'}
+      - {series: 'tongguan_answers_total{kind="readiness",outcome="unavailable",service_name="gateway",service_namespace="tongguan",service_instance_id="7",service_version="0.1.0",job="tongguan/gateway",instance="7",otel_scope_name="tongguan"}', values: '1x10 11 21 31x17'}
+      - {series: 'tongguan_answers_total{kind="job",outcome="unavailable",service_name="gateway",service_namespace="tongguan",service_instance_id="7",service_version="0.1.0",job="tongguan/gateway",instance="7",otel_scope_name="tongguan"}', values: '1x10 11 21 31x17'}
+    alert_rule_test:
+      - {alertname: ApiCallsFail, eval_time: 10m, exp_alerts: []}
+      - {alertname: AnswersUnavailable, eval_time: 10m, exp_alerts: []}
+      - alertname: ApiCallsFail
+        eval_time: 13m
+        exp_alerts:
+          - exp_labels: {severity: page, service_name: "gateway"}
+            exp_annotations: {summary: "API calls fail at gateway: the dashboard Roles shows which methods"}
+      - alertname: AnswersUnavailable
+        eval_time: 13m
+        exp_alerts:
+          - exp_labels: {severity: page, kind: "readiness"}
+            exp_annotations: {summary: "readiness calls succeed, but their answers say unavailable: look for a role or source that is down"}
+      - {alertname: ApiCallsFail, eval_time: 20m, exp_alerts: []}
+      - {alertname: AnswersUnavailable, eval_time: 20m, exp_alerts: []}
+
+  # The first 30 failures of a process fall between two scrapes, so their series never rises.
+  - interval: 1m
+    input_series:
+      - {series: 'target_info{service_version="0.1.0",job="tongguan/gateway",instance="7"}', values: '1x30'}
+      - {series: 'tongguan_api_call_duration_seconds_count{rpc_method="tongguan.registry.v1.VehicleRegistry/GetVehicle",rpc_status_code="UNAVAILABLE",error_type="UNAVAILABLE",service_name="gateway",service_namespace="tongguan",service_instance_id="7",service_version="0.1.0",job="tongguan/gateway",instance="7",otel_scope_name="tongguan"}', values: '_x10 30x20'}
+      - {series: 'tongguan_answers_total{kind="verification",outcome="unavailable",service_name="gateway",service_namespace="tongguan",service_instance_id="7",service_version="0.1.0",job="tongguan/gateway",instance="7",otel_scope_name="tongguan"}', values: '_x10 30x20'}
+    alert_rule_test:
+      - alertname: ApiCallsFail
+        eval_time: 13m
+        exp_alerts:
+          - exp_labels: {severity: page, service_name: "gateway"}
+            exp_annotations: {summary: "API calls fail at gateway: the dashboard Roles shows which methods"}
+      - alertname: AnswersUnavailable
+        eval_time: 13m
+        exp_alerts:
+          - exp_labels: {severity: page, kind: "verification"}
+            exp_annotations: {summary: "verification calls succeed, but their answers say unavailable: look for a role or source that is down"}
+      - {alertname: ApiCallsFail, eval_time: 20m, exp_alerts: []}
+      - {alertname: AnswersUnavailable, eval_time: 20m, exp_alerts: []}
+
+  # Prometheus first sees a process whose failures are long past.
+  - interval: 1m
+    input_series:
+      - {series: 'target_info{service_version="0.1.0",job="tongguan/gateway",instance="7"}', values: '_x10 1x20'}
+      - {series: 'tongguan_api_call_duration_seconds_count{rpc_method="tongguan.registry.v1.VehicleRegistry/GetVehicle",rpc_status_code="UNAVAILABLE",error_type="UNAVAILABLE",service_name="gateway",service_namespace="tongguan",service_instance_id="7",service_version="0.1.0",job="tongguan/gateway",instance="7",otel_scope_name="tongguan"}', values: '_x10 30x20'}
+      - {series: 'tongguan_answers_total{kind="verification",outcome="unavailable",service_name="gateway",service_namespace="tongguan",service_instance_id="7",service_version="0.1.0",job="tongguan/gateway",instance="7",otel_scope_name="tongguan"}', values: '_x10 30x20'}
+    alert_rule_test:
+      - {alertname: ApiCallsFail, eval_time: 13m, exp_alerts: []}
+      - {alertname: AnswersUnavailable, eval_time: 13m, exp_alerts: []}
+
+  # Two failures at low traffic, refusals, and calls to a role that is not installed page nobody.
+  - interval: 1m
+    input_series:
+      - {series: 'target_info{service_version="0.1.0",job="tongguan/gateway",instance="7"}', values: '1x30'}
+      - {series: 'tongguan_api_call_duration_seconds_count{rpc_method="tongguan.registry.v1.VehicleRegistry/GetVehicle",rpc_status_code="UNAVAILABLE",error_type="UNAVAILABLE",service_name="gateway",service_namespace="tongguan",service_instance_id="7",service_version="0.1.0",job="tongguan/gateway",instance="7",otel_scope_name="tongguan"}', values: '_x10 2x20'}
+      - {series: 'tongguan_api_call_duration_seconds_count{rpc_method="tongguan.registry.v1.VehicleRegistry/GetVehicle",rpc_status_code="NOT_FOUND",error_type="",service_name="gateway",service_namespace="tongguan",service_instance_id="7",service_version="0.1.0",job="tongguan/gateway",instance="7",otel_scope_name="tongguan"}', values: '0+5x30'}
+      - {series: 'tongguan_api_call_duration_seconds_count{rpc_method="tongguan.registry.v1.VehicleRegistry/GetVehicle",rpc_status_code="UNIMPLEMENTED",error_type="UNIMPLEMENTED",service_name="gateway",service_namespace="tongguan",service_instance_id="7",service_version="0.1.0",job="tongguan/gateway",instance="7",otel_scope_name="tongguan"}', values: '0+5x30'}
+      - {series: 'tongguan_answers_total{kind="readiness",outcome="unavailable",service_name="gateway",service_namespace="tongguan",service_instance_id="7",service_version="0.1.0",job="tongguan/gateway",instance="7",otel_scope_name="tongguan"}', values: '_x10 2x20'}
+    alert_rule_test:
+      - {alertname: ApiCallsFail, eval_time: 13m, exp_alerts: []}
+      - {alertname: AnswersUnavailable, eval_time: 13m, exp_alerts: []}
+
+  # At high traffic, one in a thousand fails.
+  - interval: 1m
+    input_series:
+      - {series: 'target_info{service_version="0.1.0",job="tongguan/gateway",instance="7"}', values: '1x30'}
+      - {series: 'tongguan_api_call_duration_seconds_count{rpc_method="tongguan.registry.v1.VehicleRegistry/GetVehicle",rpc_status_code="OK",error_type="",service_name="gateway",service_namespace="tongguan",service_instance_id="7",service_version="0.1.0",job="tongguan/gateway",instance="7",otel_scope_name="tongguan"}', values: '0+9990x30'}
+      - {series: 'tongguan_api_call_duration_seconds_count{rpc_method="tongguan.registry.v1.VehicleRegistry/GetVehicle",rpc_status_code="UNAVAILABLE",error_type="UNAVAILABLE",service_name="gateway",service_namespace="tongguan",service_instance_id="7",service_version="0.1.0",job="tongguan/gateway",instance="7",otel_scope_name="tongguan"}', values: '0+10x30'}
+      - {series: 'tongguan_answers_total{kind="readiness",outcome="answered",service_name="gateway",service_namespace="tongguan",service_instance_id="7",service_version="0.1.0",job="tongguan/gateway",instance="7",otel_scope_name="tongguan"}', values: '0+9990x30'}
+      - {series: 'tongguan_answers_total{kind="readiness",outcome="unavailable",service_name="gateway",service_namespace="tongguan",service_instance_id="7",service_version="0.1.0",job="tongguan/gateway",instance="7",otel_scope_name="tongguan"}', values: '0+10x30'}
+    alert_rule_test:
+      - {alertname: ApiCallsFail, eval_time: 13m, exp_alerts: []}
+      - {alertname: AnswersUnavailable, eval_time: 13m, exp_alerts: []}
+
+  # Two callers avoid a frozen registry. Inspection restarts, and later loses its database. Maintenance has an unused address.
+  - interval: 1m
+    input_series:
+      - {series: 'tongguan_peer_avoided{peer="registry:7070",reason="silent",service_name="gateway",service_namespace="tongguan",service_instance_id="7",service_version="0.1.0",job="tongguan/gateway",instance="7",otel_scope_name="tongguan"}', values: '1x15 0x25'}
+      - {series: 'tongguan_peer_avoided{peer="registry:7070",reason="silent",service_name="clearance",service_namespace="tongguan",service_instance_id="7",service_version="0.1.0",job="tongguan/clearance",instance="7",otel_scope_name="tongguan"}', values: '1x15 0x25'}
+      - {series: 'tongguan_peer_avoided{peer="inspection:7070",reason="not_ready",service_name="gateway",service_namespace="tongguan",service_instance_id="7",service_version="0.1.0",job="tongguan/gateway",instance="7",otel_scope_name="tongguan"}', values: '1x5 0x15 1x20'}
+      - {series: 'tongguan_peer_avoided{peer="maintenance:7070",reason="closed",service_name="gateway",service_namespace="tongguan",service_instance_id="7",service_version="0.1.0",job="tongguan/gateway",instance="7",otel_scope_name="tongguan"}', values: '1x40'}
+    alert_rule_test:
+      - {alertname: ReplicaAvoided, eval_time: 5m, exp_alerts: []}
+      - alertname: ReplicaAvoided
+        eval_time: 12m
+        exp_alerts:
+          - exp_labels: {severity: ticket, peer: "registry:7070"}
+            exp_annotations: {summary: "callers avoid a replica of registry:7070 that is silent or not ready: ask /readyz on each replica's operators' port"}
+      - {alertname: ReplicaAvoided, eval_time: 20m, exp_alerts: []}
+      - alertname: ReplicaAvoided
+        eval_time: 35m
+        exp_alerts:
+          - exp_labels: {severity: ticket, peer: "inspection:7070"}
+            exp_annotations: {summary: "callers avoid a replica of inspection:7070 that is silent or not ready: ask /readyz on each replica's operators' port"}
+
+  # One bank's rates turn 14 days old after two hours. Another's are a day old, and the built-in ones a year.
+  - interval: 1m
+    input_series:
+      - {series: 'tongguan_rates_age_seconds{source="CBR",service_name="destinations",service_namespace="tongguan",service_instance_id="7",service_version="0.1.0",job="tongguan/destinations",instance="7",otel_scope_name="tongguan"}', values: '1202400+60x240'}
+      - {series: 'tongguan_rates_age_seconds{source="NBK",service_name="destinations",service_namespace="tongguan",service_instance_id="7",service_version="0.1.0",job="tongguan/destinations",instance="7",otel_scope_name="tongguan"}', values: '86400+60x240'}
+      - {series: 'tongguan_rates_age_seconds{source="reference",service_name="destinations",service_namespace="tongguan",service_instance_id="7",service_version="0.1.0",job="tongguan/destinations",instance="7",otel_scope_name="tongguan"}', values: '31536000+60x240'}
+    alert_rule_test:
+      - {alertname: ExchangeRatesOld, eval_time: 2h, exp_alerts: []}
+      - alertname: ExchangeRatesOld
+        eval_time: 4h
+        exp_alerts:
+          - exp_labels: {severity: ticket, source: "CBR"}
+            exp_annotations: {summary: "the exchange rates of CBR are more than 14 days old: `tongguan rates update` renews them, or says why it cannot"}

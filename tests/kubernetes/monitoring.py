@@ -20,8 +20,8 @@ Object = dict[str, Any]
 
 # A metric's name with its labels, in a query.
 SELECTOR = re.compile(r"\b(?:tongguan[_:][\w:]+|rpc_server_\w+|db_client_connection_(?:count|max)|target_info)\b(?:\{[^}]*\})?")
-# Labels that only a fault gives a series: the metric must have data without them.
-FAULT_LABELS = re.compile(r'\{(rpc_response_status_code=~"UNAVAILABLE[^}]*|reason="overloaded")\}')
+# Labels that only a fault, or a bank's rates, give a series: the metric must have data without them.
+FAULT_LABELS = re.compile(r'\{(rpc_(response_)?status_code=~"UNAVAILABLE|reason="overloaded"|outcome="unavailable"|source!="reference")[^}]*\}')
 
 
 def read_objects(path: str) -> dict[str, Object]:
