@@ -68,6 +68,7 @@ render_profile recovery -f "$CHART/production.yaml" --set backup.restore=true,da
 render_profile rules-alone --set "$ONLY_RULES,roles.gateway.enabled=false,tls.mode=existing"
 
 check_backup_image_fits
+expect_that 'a minor version would undo patches of PostgreSQL' "$(grep -cE 'imageName: ".*:[0-9]+\.' "$folder/chart-production.yaml")" -eq 0
 expect_that 'a recovery leaves deployments' "$(grep -c '^kind: Deployment' "$folder/chart-recovery.yaml")" -eq 0
 expect_that 'no job binds the volume of backups' "$(grep -c 'name: tongguan-bind-backups' "$folder/chart-production.yaml")" -eq 1
 expect_that 'production lacks a rule for signing in' "$(grep -c '__SIGN_IN__' "$folder/chart-production.yaml")" -eq 3

@@ -70,8 +70,8 @@ database:
     # A secret with the server's authority as `ca.crt`. Pods have it as /database/ca.crt.
     authoritySecret: ""
   cloudNativePG:
-    # Empty gives a new cluster PostgreSQL 18.1, which the backup image fits, and leaves a running one its image.
-    # For another major version, build the backup image again: see docs/kubernetes.md.
+    # Empty gives a new cluster the newest PostgreSQL 18, which the backup image fits, and leaves a running one its image.
+    # Set it to apply patches, and always with `helm template`: see "Patch PostgreSQL" in docs/kubernetes.md.
     image: ""
     instances: 3
     size: 100Gi

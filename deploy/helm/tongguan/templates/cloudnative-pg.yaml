@@ -1,4 +1,4 @@
-{{- /* A cluster in which one standby must have each commit before it is acknowledged. Needs CloudNativePG 1.28. */}}
+{{- /* A cluster in which one standby must have each commit before it is acknowledged. Its fields exist since CloudNativePG 1.28. */}}
 {{- if eq .Values.database.mode "cloudNativePG" }}
 {{- $options := .Values.database.cloudNativePG }}
 {{- $roles := splitList " " (include "tongguan.roles" .) }}
@@ -13,7 +13,11 @@ spec:
   instances: {{ $options.instances }}
   {{- /* Another image makes the operator upgrade the stored data, so only a value may change that of a running cluster. */}}
   {{- $runningImage := lookup "postgresql.cnpg.io/v1" "Cluster" .Release.Namespace "tongguan" | dig "spec" "imageName" "" }}
-  imageName: {{ coalesce $options.image $runningImage "ghcr.io/cloudnative-pg/postgresql:18.1-system-trixie" | quote }}
+  {{- /*
+  `helm template` and the overlay cannot see a running cluster, so the default must suit one too. A minor version would undo its
+  patches, no image would let the operator choose the major version, and `standard` lacks the Barman tools that it may archive with.
+  */}}
+  imageName: {{ coalesce $options.image $runningImage "ghcr.io/cloudnative-pg/postgresql:18-system-trixie" | quote }}
   primaryUpdateStrategy: unsupervised
   {{- with $options.recoverFrom }}
   bootstrap:

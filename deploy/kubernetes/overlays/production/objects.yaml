@@ -1329,7 +1329,7 @@ metadata:
     helm.sh/resource-policy: keep
 spec:
   instances: 3
-  imageName: "ghcr.io/cloudnative-pg/postgresql:18.1-system-trixie"
+  imageName: "ghcr.io/cloudnative-pg/postgresql:18-system-trixie"
   primaryUpdateStrategy: unsupervised
   postgresql:
     synchronous:
