@@ -151,7 +151,8 @@ impl Tariff {
             .manufactured
             .iter()
             .flat_map(|days| [*days.start(), *days.end()]);
-        for day in manufactured.chain(car.first_registered) {
+        let registered = car.first_registered.filter(|_| self.reads_registration);
+        for day in manufactured.chain(registered) {
             // Skip the years that lie well before the declaration.
             let first_age_months = (start.year() - day.year() - 1).max(0) * MONTHS_PER_YEAR;
             let birthdays = (first_age_months..)

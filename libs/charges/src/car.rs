@@ -35,6 +35,8 @@ pub struct Car {
     pub first_registered: Option<Date>,
     /// The kind of drive.
     pub powertrain: Option<Powertrain>,
+    /// The kinds that an unknown drive cannot be. A hybrid of no stated kind is no battery car.
+    pub excluded_powertrains: Vec<Powertrain>,
     /// Whether the engine runs on diesel.
     pub is_diesel: Option<bool>,
     /// True if the engine is stated to run on liquefied petroleum gas.
@@ -94,6 +96,7 @@ impl Car {
             likely_manufactured: None,
             first_registered: None,
             powertrain: None,
+            excluded_powertrains: Vec::new(),
             is_diesel: None,
             is_lpg: false,
             engine_cc: None,
@@ -215,10 +218,8 @@ impl Car {
                 self.body.map(|body| body == Body::TractorUnit),
                 CarFact::Body,
             ),
-            // A hybrid of no stated kind still has an engine.
-            FlagInput::Powertrain(Powertrain::Battery)
-                if self.powertrain.is_none()
-                    && self.engine_cc.is_some_and(|cc| !cc.low.is_zero()) =>
+            FlagInput::Powertrain(kind)
+                if self.powertrain.is_none() && self.excluded_powertrains.contains(&kind) =>
             {
                 return Truth::False;
             }

@@ -59,6 +59,7 @@ pub(crate) fn compile_tariff(
         chain_length: 0,
         named_days: BTreeSet::new(),
         reads_importer: false,
+        reads_registration: false,
         problems: Vec::new(),
     };
 
@@ -101,6 +102,7 @@ pub(crate) fn compile_tariff(
         thresholds,
         named_days: compiler.named_days,
         reads_importer: compiler.reads_importer,
+        reads_registration: compiler.reads_registration,
     })
 }
 
@@ -135,6 +137,7 @@ struct TariffCompiler<'a> {
     chain_length: usize,
     named_days: BTreeSet<Date>,
     reads_importer: bool,
+    reads_registration: bool,
     problems: Vec<TariffProblem>,
 }
 

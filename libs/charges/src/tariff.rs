@@ -44,6 +44,7 @@ pub struct Tariff {
     /// The days that formulas and tables name.
     pub(crate) named_days: BTreeSet<Date>,
     pub(crate) reads_importer: bool,
+    pub(crate) reads_registration: bool,
 }
 
 impl Tariff {

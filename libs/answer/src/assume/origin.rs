@@ -21,6 +21,9 @@ impl CarWithAssumptions {
         if wmi.starts_with('L') {
             self.assume_text(Fact::OriginCountry, "CN");
         }
+        if self.facts.is_known(Fact::OriginCountry) {
+            return;
+        }
 
         let has_unusual_make = [Fact::Make, Fact::Model]
             .into_iter()
@@ -31,8 +34,7 @@ impl CarWithAssumptions {
             wmi.as_bytes(),
             [b'E' | b'X', ..] | [b'Y' | b'Z', b'0'..=b'9', ..]
         );
-        self.has_usual_origin =
-            !self.facts.is_known(Fact::OriginCountry) && !has_unusual_make && !has_unusual_vin;
+        self.has_usual_origin = !has_unusual_make && !has_unusual_vin;
     }
 
     /// The same car on the condition that it was made in one of the usual countries. Returns `None` if the market's rules tell

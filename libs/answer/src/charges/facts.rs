@@ -263,6 +263,7 @@ fn read_car(facts: &Facts, today: Date) -> Car {
             .and_then(|days| Some(day::to_date(days.lo)?..=day::to_date(days.hi)?)),
         first_registered: read_latest_possible_day(facts, Fact::FirstRegistered),
         powertrain: facts.word(Fact::Powertrain).and_then(parse_powertrain),
+        excluded_powertrains: list_excluded_powertrains(facts),
         is_diesel: facts.word(Fact::Fuel).map(|fuel| fuel == "diesel"),
         is_lpg: facts.word(Fact::Fuel) == Some("lpg"),
         engine_cc: range_of_rounded_displacement(facts)
@@ -352,6 +353,20 @@ fn parse_powertrain(code: &str) -> Option<Powertrain> {
         "FCEV" => Powertrain::FuelCell,
         _ => return None,
     })
+}
+
+/// The powertrains outside the range that a vague word such as "hybrid" allows; none if the powertrain is known.
+fn list_excluded_powertrains(facts: &Facts) -> Vec<Powertrain> {
+    if facts.word(Fact::Powertrain).is_some() {
+        return Vec::new();
+    }
+
+    let possible = facts.slot(Fact::Powertrain);
+    (0..)
+        .zip(Fact::Powertrain.kind().words())
+        .filter(|(index, _)| !(possible.lo..=possible.hi).contains(index))
+        .filter_map(|(_, code)| parse_powertrain(code))
+        .collect()
 }
 
 /// The last day that a date fact can mean. The last is chosen because charges rise with age.

@@ -140,6 +140,8 @@ impl TariffCompiler<'_> {
             && self.file.lines.iter().all(|line| line.id != name)
         {
             self.reads_importer |= FlagInput::from_name(name) == Some(FlagInput::Private);
+            self.reads_registration |=
+                FormulaInput::from_name(name) == Some(FormulaInput::YearsRegistered);
             return FormulaInput::from_name(name)
                 .map(|input| Expression::Number(Formula::Input(input)))
                 .or_else(|| {

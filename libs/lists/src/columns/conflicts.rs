@@ -11,7 +11,7 @@ use crate::error::ListError;
 use crate::formats::records::Record;
 use crate::notes::ListNotes;
 use crate::quotes::in_quotes;
-use crate::values::fields::{HeadingConfidence, MOTOR_POWER, can_block_export};
+use crate::values::fields::{HeadingConfidence, can_block_export};
 use crate::values::units::{BareUnit, UnitEvidence};
 use crate::values::value;
 use crate::values::value::values_agree;
@@ -61,9 +61,9 @@ impl Columns {
                 .entry(column.field.clone())
                 .or_insert_with(|| column.clone());
             // A second column for a field is simply kept if it is optional, if it may bar the export, or in JSON, where
-            // each object may use another name. But the power of one motor must not replace that of all.
+            // each object may use another name.
             let competes = strongest.index != column.index
-                && (!column.is_optional || &*column.field == MOTOR_POWER)
+                && !column.is_optional
                 && !can_block_export(&column.field)
                 && !matches!(origin, TableOrigin::Json);
             let is_weaker = column.confidence == HeadingConfidence::Loose

@@ -76,7 +76,7 @@ const WORDINGS: &[(Fact, [&str; 3])] = &[
     (Fact::GroundClearanceMm, ["?最小离地间隙", "", "клиренс|дорожный просвет"]),
     (Fact::EverRegistered, ["是否上牌", "", "был зарегистрирован|стоял на учёте"]),
     (Fact::PowerHp, ["", "", "максимальная мощность в л. с."]),
-    (Fact::MotorPowerKw, ["电机总功率|电机总功率（kW）|电动机总功率|电动机总马力=马力|电机总马力=马力|~电动机功率|~电机最大功率|~电机峰值功率|~驱动电机功率|~驱动电机峰值功率", "Total motor power|~Motor power|~Electric motor power|~Motor peak power|~Peak motor power|motor_power_kw", "Мощность электромоторов|~Мощность электродвигателя|~Мощность электромотора|Суммарная мощность электромоторов|Пиковая мощность электромоторов"]),
+    (Fact::MotorPowerKw, ["电机总功率|电动机总功率|电动机总马力=马力|电机总马力=马力|~电动机功率|~电机最大功率|~电机峰值功率|~驱动电机功率|~驱动电机峰值功率", "Total motor power|~Motor power|~Electric motor power|~Motor peak power|~Peak motor power|motor_power_kw", "Мощность электромоторов|~Мощность электродвигателя|~Мощность электромотора|Суммарная мощность электромоторов|Пиковая мощность электромоторов"]),
     (Fact::Power30MinKw, ["30分钟功率|30分钟最大功率|最大30分钟功率|三十分钟功率|电机30分钟功率", "30-minute power|30 min power|Max 30-minute power", "30-минутная мощность|Максимальная 30-минутная мощность|Тридцатиминутная мощность"]),
     (Fact::EngineCcRounded, ["", "", "объём округлён до десятой доли литра"]),
     (Fact::Price, ["~价格|~报价|~售价|~单价|~车价|~现价|~销售价|~销售价格|~批发价|成交价|发票价|发票金额|合同价|出口价|出口价格|出口报价|FOB价=usd|FOB价格=usd|FOB报价=usd|离岸价=usd|CIF价=usd", "~Price|~Asking price|~Sale price|~Selling price|~Unit price|Invoice price|Invoice value|Export price|FOB=usd|FOB price=usd|Price FOB=usd|CIF=usd|CIF price=usd|CFR=usd|CFR price=usd", "~Цена|~Стоимость|~Цена продажи|Цена по инвойсу|Цена FOB=usd"]),
@@ -115,16 +115,31 @@ pub(crate) fn fact_headings(fact: Fact) -> Vec<HeadingName> {
     } else {
         HeadingConfidence::Guess
     };
-    let labels = [definition.zh, definition.en]
+    let mut names: Vec<HeadingName> = extra_headings.collect();
+
+    // A label that only adds its unit to a firm heading is firm too.
+    let extends_firm_heading = |label: &str| {
+        let without_hint = label
+            .split_once(['(', '（'])
+            .map(|(text, _)| text.trim_end());
+        names.iter().any(|name| {
+            name.confidence == HeadingConfidence::Firm && Some(name.text) == without_hint
+        })
+    };
+    let labels: Vec<HeadingName> = [definition.zh, definition.en]
         .into_iter()
         .chain(definition.name.strip_prefix("vehicle."))
         .map(|text| HeadingName {
             text,
-            confidence,
+            confidence: if extends_firm_heading(text) {
+                HeadingConfidence::Firm
+            } else {
+                confidence
+            },
             unit: None,
-        });
-
-    let mut names: Vec<HeadingName> = extra_headings.chain(labels).collect();
+        })
+        .collect();
+    names.extend(labels);
 
     // People leave out the hint in brackets. The brackets of an emission stage name its family, which must stay.
     let without_hints: Vec<HeadingName> = names
