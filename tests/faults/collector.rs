@@ -31,6 +31,11 @@ struct ReceivedTelemetry {
 /// A finished span, as a search in a trace store sees it.
 pub(crate) struct Span {
     pub(crate) trace: Vec<u8>,
+    pub(crate) id: Vec<u8>,
+    /// The ids of the spans that it links to.
+    pub(crate) links: Vec<Vec<u8>>,
+    /// The attributes of its process.
+    pub(crate) resource: BTreeMap<String, String>,
     /// Role of the process and name of the span, such as `registry tongguan.registry.v1.VehicleRegistry/GetVehicle`.
     pub(crate) name: String,
     pub(crate) labels: BTreeMap<String, String>,
@@ -103,6 +108,9 @@ impl Collector {
             for span in export.scope_spans.iter().flat_map(|scope| &scope.spans) {
                 spans.push(Span {
                     trace: span.trace_id.clone(),
+                    id: span.span_id.clone(),
+                    links: span.links.iter().map(|link| link.span_id.clone()).collect(),
+                    resource: resource.clone(),
                     name: format!("{} {}", resource["service.name"], span.name),
                     labels: labels(&span.attributes),
                 });

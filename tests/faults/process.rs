@@ -5,6 +5,8 @@ use std::io::{BufRead, BufReader};
 use std::net::{SocketAddr, TcpListener};
 use std::path::{Path, PathBuf};
 use std::process::{Child, Command, ExitStatus, Stdio};
+use std::sync::LazyLock;
+use std::time::Duration;
 
 use tongguan_vocabulary::Ids;
 
@@ -69,6 +71,28 @@ impl Process {
         })
     }
 
+    /// Sends a signal, such as `STOP`.
+    pub(crate) fn signal(&self, name: &str) {
+        send_signal(name, &[self.child.id()]);
+    }
+
+    /// The sum of all series of a metric whose labels contain each of `labels`, as Prometheus would read them now.
+    pub(crate) async fn read_metric(&self, name: &str, labels: &[&str]) -> u64 {
+        let response = http_client()
+            .get(format!("http://{}/metrics", self.admin))
+            .send()
+            .await;
+        let page = response.unwrap().text().await.unwrap();
+
+        page.lines()
+            .filter(|line| {
+                line.starts_with(&format!("{name}{{"))
+                    && labels.iter().all(|label| line.contains(label))
+            })
+            .map(|line| line.rsplit(' ').next().unwrap().parse::<u64>().unwrap())
+            .sum()
+    }
+
     /// SIGKILL: no drain, no flush.
     pub(crate) fn kill(mut self) {
         self.child.kill().unwrap();
@@ -98,6 +122,49 @@ pub(crate) fn tongguan_command(folder: &Path) -> Command {
     let mut command = Command::new(env!("CARGO_BIN_EXE_tongguan"));
     command.current_dir(folder);
     command
+}
+
+pub(crate) fn http_client() -> reqwest::Client {
+    static CLIENT: LazyLock<reqwest::Client> = LazyLock::new(|| {
+        // Each test has its own runtime, so no connection may be shared.
+        reqwest::Client::builder()
+            .no_proxy()
+            .pool_max_idle_per_host(0)
+            .build()
+            .unwrap()
+    });
+    CLIENT.clone()
+}
+
+/// Converts variables to the form that [`Process::start`] takes.
+pub(crate) fn variables(pairs: &[(&str, &str)]) -> Vec<(String, String)> {
+    pairs
+        .iter()
+        .map(|(name, value)| ((*name).to_owned(), (*value).to_owned()))
+        .collect()
+}
+
+/// Mints a token of an integrator for the installation in this folder.
+pub(crate) fn integrator_token(folder: &Path) -> String {
+    let output = tongguan_command(folder)
+        .args(["token", "--role", "integrator", "--tenant", "demo"])
+        .output()
+        .unwrap();
+    assert!(output.status.success(), "{output:?}");
+    String::from_utf8(output.stdout).unwrap().trim().to_owned()
+}
+
+/// Waits until the condition is true, and fails the test after two minutes.
+pub(crate) async fn wait_until(mut condition: impl AsyncFnMut() -> bool) {
+    let mut ticks = tokio::time::interval(Duration::from_millis(100));
+    let waiting = async {
+        while !condition().await {
+            ticks.tick().await;
+        }
+    };
+    tokio::time::timeout(Duration::from_mins(2), waiting)
+        .await
+        .expect("the condition became true");
 }
 
 /// Sends a signal to processes; processes that have already ended are ignored.

@@ -15,13 +15,15 @@ use tongguan_api::inspection::v1::ListInspectionsRequest;
 use tongguan_api::inspection::v1::inspection_intake_client::InspectionIntakeClient;
 use tongguan_api::registry::v1 as registry;
 use tongguan_api::registry::v1::vehicle_registry_client::VehicleRegistryClient;
-use tongguan_rpc::{Body, PeerTls, remote};
+use tongguan_rpc::{Body, Channel, PeerTls, remote};
 use tongguan_testkit::authority::Authority;
 use tongguan_testkit::databases::postgres_url;
 use tongguan_vocabulary::Clock;
 use tonic::codegen::Service as _;
+use tower::ServiceExt as _;
 
 use crate::cars::{leave_this_year, wait_for_new_year_if_near};
+use crate::process::wait_until;
 use crate::split_suite::{SplitSuite, connect_with_tls};
 use crate::test_network::TestNetwork;
 
@@ -192,14 +194,6 @@ async fn assert_log_filter_can_be_changed(split_suite: &SplitSuite) {
     assert_eq!(filter("GET", "").await.1, "info,tongguan_rpc=trace\n");
 }
 
-/// Waits until the condition is true.
-async fn wait_until(mut condition: impl AsyncFnMut() -> bool) {
-    let mut ticks = tokio::time::interval(std::time::Duration::from_millis(100));
-    while !condition().await {
-        ticks.tick().await;
-    }
-}
-
 /// Causes metrics that clearing a car does not: events that are read, a call from abroad, an oversized call, a killed role, and a
 /// broker that does not exist.
 async fn trigger_remaining_metrics(split_suite: &mut SplitSuite, vin: &str) {
@@ -212,6 +206,12 @@ async fn trigger_remaining_metrics(split_suite: &mut SplitSuite, vin: &str) {
         events.contains("vehicle.") && events.contains("case.")
     })
     .await;
+
+    let path = format!("/v1/readiness/{vin}?markets=KZ");
+    let (status, answer) = split_suite
+        .send_http(split_suite.gateway.clone(), "GET", &path, String::new())
+        .await;
+    assert_eq!(status, 200, "{answer}");
 
     let buyer = Grant::new("demo".parse().unwrap(), "buyer").role(Caller::Integrator);
     let token = split_suite.access.mint_token(&buyer.region("KE"));
@@ -365,4 +365,55 @@ async fn six_processes_in_six_network_namespaces_clear_a_car() {
     assert!(clear_car(&split_suite, &dossiers[0]).await.is_some());
     assert_only_the_gateway_accepts_outsiders(&split_suite).await;
     split_suite.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "needs a PostgreSQL cluster: tests/run all starts one"]
+async fn decision_and_certificate_link_to_the_traced_submission() {
+    let dossiers = [sample_dated_today("01-").await];
+    let database = async || Some(postgres_url().await);
+    let mut split_suite =
+        SplitSuite::start(&TestNetwork::Loopback, &dossiers, "0.0", database).await;
+    let traced = split_suite
+        .gateway
+        .clone()
+        .map_request(|mut request: http::Request<Body>| {
+            let traceparent = format!("00-{}-{}-01", "07".repeat(16), "09".repeat(8));
+            request
+                .headers_mut()
+                .insert("traceparent", traceparent.parse().unwrap());
+            request
+        });
+    split_suite.gateway = Channel::from_service(traced);
+
+    let certificate = clear_car(&split_suite, &dossiers[0]).await.unwrap();
+    let (collector, _) = split_suite.stop().await;
+
+    let spans = collector.spans();
+    let find = |name: &str, value: &str| {
+        spans
+            .iter()
+            .rfind(|span| span.name == name && span.labels.values().any(|label| label == value))
+            .unwrap_or_else(|| panic!("no span {name} with {value}"))
+    };
+    let submission = find("clearance change case", "SUBMITTED");
+    let decision = find("clearance decide case", "READY");
+    assert_eq!(submission.trace, [7; 16]);
+    for span in [decision, find("clearance issue certificate", &certificate)] {
+        assert_eq!(
+            span.links,
+            std::slice::from_ref(&submission.id),
+            "{}",
+            span.name
+        );
+        assert_eq!(
+            span.labels["tongguan.case_id"],
+            submission.labels["tongguan.case_id"]
+        );
+    }
+    assert!(
+        spans
+            .iter()
+            .any(|span| span.trace == decision.trace && span.name.starts_with("destinations "))
+    );
 }

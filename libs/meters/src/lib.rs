@@ -46,6 +46,59 @@ pub static CALL_DURATION: Histogram = Histogram::new(
     ],
     CALL_BUCKETS,
 );
+/// Calls of the API as the gateway answered them, also those that reached no service. The time runs until the answer begins,
+/// and the code is that of its end.
+pub static API_CALL_DURATION: Histogram = Histogram::new(
+    "tongguan.api.call.duration",
+    "s",
+    "Time of a call of the API, as its caller met it",
+    &["rpc.method", "rpc.status_code", "error.type"],
+    CALL_BUCKETS,
+);
+/// Calls to another process, as the calling process met them.
+pub static CLIENT_CALL_DURATION: Histogram = Histogram::new(
+    "rpc.client.call.duration",
+    "s",
+    "Time of a call to another process",
+    &[
+        "rpc.system.name",
+        "rpc.method",
+        "rpc.status_code",
+        "error.type",
+    ],
+    CALL_BUCKETS,
+);
+/// Answers about one car or certificate inside calls that succeeded. Labels `kind` (`readiness`, `job`, `verification`) and
+/// `outcome` (`answered`, or `unavailable` if an outage left the answer incomplete).
+pub static ANSWERS: Counter = Counter::new(
+    "tongguan.answers",
+    "{answer}",
+    "Answers about a car or a certificate by outcome",
+    &["kind", "outcome"],
+);
+
+/// Counts an answer about one car or certificate.
+pub fn count_answer(kind: &'static str, is_unavailable: bool) {
+    // Both series exist from the first answer on, because `rate` does not see the first value of a series.
+    for (outcome, applies) in [
+        ("answered", !is_unavailable),
+        ("unavailable", is_unavailable),
+    ] {
+        ANSWERS.add(
+            applies.into(),
+            &[label("kind", kind), label("outcome", outcome)],
+        );
+    }
+}
+
+/// Number of a peer's replicas that this process avoids. Labels `peer` (host and port) and `reason` (`silent`, `not_ready`,
+/// `closed`). A peer with one address is never avoided.
+pub static AVOIDED_REPLICAS: Gauge = Gauge::new(
+    "tongguan.peer.avoided",
+    "{replica}",
+    "Replicas of a peer that calls avoid",
+    &["peer", "reason"],
+);
 /// Open connections on the ports of this process.
 pub static CONNECTIONS: UpDown = UpDown::new(
     "tongguan.server.connections",
@@ -53,7 +106,8 @@ pub static CONNECTIONS: UpDown = UpDown::new(
     "Open connections",
     &[],
 );
-/// Calls refused before they reached a service. Label `reason`: `overloaded`, `too_large`, `too_slow`, `panicked`, `connections`.
+/// Calls refused before they reached a service. Label `reason`: `overloaded`, `too_large`, `too_slow`, `panicked`, `connections`,
+/// `upload_memory`.
 pub static REFUSALS: Counter = Counter::new(
     "tongguan.server.refusals",
     "{call}",
@@ -178,6 +232,13 @@ pub static PACKS_REFUSED: Gauge = Gauge::new(
     "Published rule packs that do not load",
     &[],
 );
+/// Age of the exchange rates in use, in whole days. Label `source`: the bank, or `reference` for the program's own rates.
+pub static RATES_AGE: Gauge = Gauge::new(
+    "tongguan.rates.age",
+    "s",
+    "Age of the exchange rates in use",
+    &["source"],
+);
 
 /// Decisions, without those that were only pinned again to newer packs. Labels `outcome` (`READY`, `REFUSED`,
 /// `NEEDS_INFORMATION`), `by` (`engine`, `officer`). The share of `engine` is the share of decisions without a person.
@@ -219,8 +280,12 @@ pub static DISCLOSED_FIELDS: Counter = Counter::new(
 );
 
 /// Every metric of the product.
-pub static ALL: [&Meter; 22] = [
+pub static ALL: [&Meter; 27] = [
     CALL_DURATION.meter(),
+    API_CALL_DURATION.meter(),
+    CLIENT_CALL_DURATION.meter(),
+    ANSWERS.meter(),
+    AVOIDED_REPLICAS.meter(),
     CONNECTIONS.meter(),
     REFUSALS.meter(),
     READY.meter(),
@@ -237,6 +302,7 @@ pub static ALL: [&Meter; 22] = [
     SOURCE_ANSWERS.meter(),
     CACHE_LOOKUPS.meter(),
     PACKS_REFUSED.meter(),
+    RATES_AGE.meter(),
     DECISIONS.meter(),
     RULES_REFUSED.meter(),
     CLEARANCE_DURATION.meter(),

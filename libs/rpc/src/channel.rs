@@ -15,7 +15,7 @@ use tower::{Service, ServiceExt};
 use crate::guard::DeadlineAndPanicGuard;
 use crate::remote::{LoadBalancingClient, TlsSettingsLoader};
 use crate::transport::{Body, PeerTls};
-use crate::{PeerError, deadline, trace};
+use crate::{ObservedCall, PeerError, deadline, trace};
 
 /// The boxed service to which a [`Channel`] passes calls, for a layer between the two.
 pub type BoxedTransport = BoxCloneSyncService<http::Request<Body>, http::Response<Body>, Status>;
@@ -53,7 +53,7 @@ where
 /// Creates a channel to a service behind sockets. It connects on first use and reconnects by itself.
 ///
 /// `uri` is `http://host:port`, or `https://host:port` of a server whose certificate a known authority signed. For other
-/// authorities see [`remote_with`]. If the host has several addresses, each is a replica, and the replicas take calls in turn.
+/// authorities see [`remote_with`]. If the host has several addresses, each is a replica, and the healthy ones take calls in turn.
 /// The channel resolves the name again every five seconds, so new replicas soon get calls and removed ones get none. Behind a
 /// load balancer with one address, the server's maximum connection age gives new replicas their share.
 pub fn remote(uri: &str) -> Result<Channel, PeerError> {
@@ -105,9 +105,14 @@ fn constant_tls_loader(tls: &PeerTls) -> TlsSettingsLoader {
 /// Wraps the client of a remote service in a channel. `remote` is `None` if `uri` could not be used, which becomes the error.
 fn remote_channel(uri: &str, remote: Option<LoadBalancingClient>) -> Result<Channel, PeerError> {
     let remote = Arc::new(remote.ok_or_else(|| PeerError::Address(uri.to_owned()))?);
+    if let Ok(runtime) = tokio::runtime::Handle::try_current() {
+        runtime.spawn(LoadBalancingClient::watch_replicas(Arc::downgrade(&remote)));
+    }
+
     let service = tower::service_fn(move |request| {
         let remote = remote.clone();
-        async move { remote.call(request).await }
+        let call = ObservedCall::to_peer(&request);
+        async move { call.record_outcome(remote.call(request).await) }
     });
     Ok(Channel(BoxCloneSyncService::new(service)))
 }
@@ -157,6 +162,13 @@ impl Routes {
     /// Routes by full proto service name, such as `tongguan.registry.v1.VehicleRegistry`.
     pub fn new(channels: impl IntoIterator<Item = (String, Channel)>) -> Self {
         Self(Arc::new(channels.into_iter().collect()))
+    }
+
+    /// Returns these routes with one more.
+    #[must_use]
+    pub fn with_route(mut self, service: &str, channel: Channel) -> Self {
+        Arc::make_mut(&mut self.0).insert(service.to_owned(), channel);
+        self
     }
 
     /// The channel of a service, if there is a route.

@@ -16,13 +16,11 @@ use tokio::time::{Instant, timeout};
 pub(crate) const CONNECT_TIMEOUT: Duration = Duration::from_secs(2);
 /// For this long after an attempt got no answer, further attempts fail at once.
 const FAIL_FAST_PERIOD: Duration = Duration::from_secs(1);
-/// For this long after an attempt got no answer, calls prefer other replicas.
-const AVOID_PERIOD: Duration = Duration::from_secs(10);
 
 /// Connects to one address; cheap to clone.
 #[derive(Clone)]
 pub(crate) struct Connector {
-    pub(crate) address: SocketAddr,
+    address: SocketAddr,
     last_timeout: Arc<Mutex<Option<Instant>>>,
 }
 
@@ -34,16 +32,11 @@ impl Connector {
         }
     }
 
-    /// True if the address recently did not answer, so that calls should try other replicas first.
-    pub(crate) fn recently_timed_out(&self) -> bool {
-        self.timed_out_within(AVOID_PERIOD)
-    }
-
     /// Opens a TCP connection to the replica, and remembers if the address did not answer. Fails at once if that happened
     /// within the last second.
     pub(crate) async fn connect(self) -> io::Result<TokioIo<TcpStream>> {
         let timed_out = || io::Error::new(io::ErrorKind::TimedOut, "the address does not answer");
-        if self.timed_out_within(FAIL_FAST_PERIOD) {
+        if self.has_just_timed_out() {
             return Err(timed_out());
         }
 
@@ -68,10 +61,10 @@ impl Connector {
         Ok(TokioIo::new(socket))
     }
 
-    fn timed_out_within(&self, period: Duration) -> bool {
+    fn has_just_timed_out(&self) -> bool {
         self.last_timeout
             .lock()
             .unwrap_or_else(PoisonError::into_inner)
-            .is_some_and(|time| time.elapsed() < period)
+            .is_some_and(|time| time.elapsed() < FAIL_FAST_PERIOD)
     }
 }

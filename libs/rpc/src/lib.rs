@@ -14,10 +14,12 @@ mod log_throttle;
 mod malformed;
 mod metrics;
 mod not_installed;
+mod observed_call;
 mod page;
 mod panics;
 mod peer;
 mod remote;
+mod replica;
 mod resend;
 mod stall;
 mod status_size;
@@ -36,13 +38,15 @@ pub use failure::{Failure, problem, reason_name, status, storage_error_code};
 pub use head::into_head_response;
 pub use log_throttle::LogThrottle;
 pub use not_installed::not_installed;
+pub use observed_call::ObservedCall;
 pub use page::{PageToken, PageTokenError};
 pub use peer::{PeerDetails, PeerError};
 pub use status_size::{MAX_PEER_STATUS_BYTES, MAX_PUBLIC_STATUS_BYTES, limit_status_size};
 pub use tasks::Tasks;
 pub use tongguan_api::common::v1::{ErrorReason, FieldViolation as Violation};
 pub use trace::{
-    background_work_span, proxy_span, record_proxy_response, tag_trace, tag_trace_with_ids,
+    background_work_span, link_span, proxy_span, record_proxy_response, recorded_traceparent,
+    tag_trace,
 };
 pub use transport::{Authorities, Body, PeerTls, root_cause};
 pub use violations::{Invalid, Violations};

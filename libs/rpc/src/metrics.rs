@@ -59,7 +59,7 @@ impl Drop for CallMetricsRecorder {
 
 /// The metric label of a call: `package.Service/Method`, or `_OTHER` if the API has no such method. Otherwise callers could
 /// create any number of time series.
-fn method_label(path: &str) -> &'static str {
+pub(crate) fn method_label(path: &str) -> &'static str {
     static API_PATHS: LazyLock<HashSet<String>> = LazyLock::new(|| method_paths(|_| true));
     API_PATHS
         .get(path)

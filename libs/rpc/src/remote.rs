@@ -1,4 +1,4 @@
-//! Client of a service behind sockets, which sends calls to all addresses of the host name in turn.
+//! Client of a service behind sockets, which sends calls to the healthy addresses of the host name in turn.
 //!
 //! If a name has many addresses (a headless service), this module balances single calls. A load balancer with one address
 //! balances whole connections. Servers close connections at a maximum age, so that a new replica gets its share.
@@ -9,18 +9,19 @@
 use std::io;
 use std::net::SocketAddr;
 use std::sync::atomic::{AtomicUsize, Ordering};
-use std::sync::{Arc, PoisonError, RwLock};
+use std::sync::{Arc, PoisonError, RwLock, Weak};
 use std::time::Duration;
 
-use futures::future::BoxFuture;
+use futures::future::{BoxFuture, join_all};
 use http::Uri;
 use tokio::sync::Mutex;
-use tokio::time::{Instant, timeout, timeout_at};
-use tonic::transport::{Channel, Endpoint};
+use tokio::time::{Instant, sleep, timeout, timeout_at};
+use tongguan_meters::{AVOIDED_REPLICAS, label};
+use tonic::transport::Endpoint;
 use tonic::{Code, Status};
-use tower::ServiceExt;
 
-use crate::connector::{CONNECT_TIMEOUT, Connector};
+use crate::connector::CONNECT_TIMEOUT;
+use crate::replica::{Replica, ReplicaHealth};
 use crate::resend::{ReplayableBody, is_connect_failure, server_did_not_process_call};
 use crate::stall::StallLimitedBody;
 use crate::transport::{Body, PeerTls, root_cause, status_from_transport_error};
@@ -34,6 +35,8 @@ const ADDRESS_TTL_AFTER_FAILURE: Duration = Duration::from_millis(250);
 const RESOLVE_TIMEOUT: Duration = Duration::from_secs(2);
 /// How long a call waits for new addresses if it can use the old ones.
 const REFRESH_WAIT: Duration = Duration::from_millis(200);
+/// Pause between two health checks of a replica.
+const PROBE_INTERVAL: Duration = Duration::from_secs(1);
 /// Interval between pings while calls are open on a silent connection.
 const PING_INTERVAL: Duration = Duration::from_secs(10);
 /// A connection ends if a ping is not answered within this time.
@@ -48,11 +51,14 @@ pub(crate) type AddressResolver =
 /// Reads the current TLS settings.
 pub(crate) type TlsSettingsLoader = Box<dyn Fn() -> io::Result<PeerTls> + Send + Sync>;
 
+type Replicas = Arc<[Arc<Replica>]>;
+
 /// Client of all replicas of a service.
 pub(crate) struct LoadBalancingClient {
     uri: Uri,
     /// The host name on the peers' certificates.
     host: String,
+    port: u16,
     tls: Option<TlsSettingsLoader>,
     resolve: AddressResolver,
     resolved: RwLock<ResolvedReplicas>,
@@ -63,32 +69,9 @@ pub(crate) struct LoadBalancingClient {
     warnings: LogThrottle,
 }
 
-/// One address of the service.
-#[derive(Clone)]
-struct Replica {
-    connector: Connector,
-    channel: Channel,
-}
-
-impl Replica {
-    /// Connects at the first call.
-    fn new(address: SocketAddr, endpoint: &Endpoint) -> Self {
-        let connector = Connector::new(address);
-        let channel = endpoint.connect_with_connector_lazy(tower::service_fn({
-            let connector = connector.clone();
-            move |_: Uri| connector.clone().connect()
-        }));
-        Self { connector, channel }
-    }
-
-    fn address(&self) -> SocketAddr {
-        self.connector.address
-    }
-}
-
 #[derive(Default)]
 struct ResolvedReplicas {
-    replicas: Arc<[Replica]>,
+    replicas: Replicas,
     resolved_at: Option<Instant>,
 }
 
@@ -128,6 +111,7 @@ impl LoadBalancingClient {
         let mut remote = Self {
             uri,
             host,
+            port,
             tls,
             resolve: resolve.unwrap_or(by_name),
             resolved: RwLock::default(),
@@ -190,7 +174,7 @@ impl LoadBalancingClient {
     }
 
     /// Returns all replicas, and resolves the name again if the addresses are older than `max_age`.
-    async fn current_replicas(self: &Arc<Self>, max_age: Duration) -> Arc<[Replica]> {
+    async fn current_replicas(self: &Arc<Self>, max_age: Duration) -> Replicas {
         let (replicas, is_fresh) = self.cached_replicas(max_age);
         if is_fresh {
             return replicas;
@@ -221,7 +205,7 @@ impl LoadBalancingClient {
     }
 
     /// Returns the known replicas, and true if they were resolved less than `max_age` ago. An empty list expires sooner.
-    fn cached_replicas(&self, max_age: Duration) -> (Arc<[Replica]>, bool) {
+    fn cached_replicas(&self, max_age: Duration) -> (Replicas, bool) {
         let resolved = self.resolved.read().unwrap_or_else(PoisonError::into_inner);
         let max_age = if resolved.replicas.is_empty() {
             ADDRESS_TTL_AFTER_FAILURE
@@ -258,13 +242,13 @@ impl LoadBalancingClient {
         let replicas = addresses
             .into_iter()
             .filter_map(|address| {
-                let existing = old.iter().find(|replica| replica.address() == address);
+                let existing = old.iter().find(|replica| replica.address == address);
                 match existing {
                     Some(replica) if !tls_changed => Some(replica.clone()),
-                    _ => Some(Replica::new(
+                    _ => Some(Arc::new(Replica::new(
                         address,
-                        &self.build_endpoint(address, &active_tls)?,
-                    )),
+                        self.build_endpoint(address, &active_tls)?,
+                    ))),
                 }
             })
             .collect();
@@ -272,7 +256,7 @@ impl LoadBalancingClient {
     }
 
     /// Replaces the known replicas, which count as freshly resolved.
-    fn store_replicas(&self, replicas: Arc<[Replica]>) {
+    fn store_replicas(&self, replicas: Replicas) {
         let mut resolved = self
             .resolved
             .write()
@@ -281,19 +265,62 @@ impl LoadBalancingClient {
         resolved.resolved_at = Some(Instant::now());
     }
 
-    /// Returns the replicas in the order in which one call tries them: round robin, with those that recently did not answer at
-    /// the end.
-    fn order_replicas_for_call(&self, replicas: &[Replica]) -> Vec<Replica> {
-        let (avoided, mut ordered): (Vec<_>, Vec<_>) = replicas
+    /// Returns the replicas in the order in which one call tries them: the healthiest ones in turn, and then the others. None
+    /// is left out, so calls still flow if all are sick.
+    fn order_replicas_for_call(&self, replicas: &[Arc<Replica>]) -> Vec<Arc<Replica>> {
+        let mut ordered: Vec<_> = replicas
             .iter()
-            .cloned()
-            .partition(|replica| replica.connector.recently_timed_out());
+            .map(|replica| (replica.health(), replica))
+            .collect();
+        ordered.sort_by_key(|(health, _)| *health);
 
         let turn = self.next_replica.fetch_add(1, Ordering::Relaxed);
-        let first = turn.checked_rem(ordered.len()).unwrap_or(0);
-        ordered.rotate_left(first);
-        ordered.extend(avoided);
+        if let Some(healthiest) = ordered
+            .chunk_by_mut(|(first, _), (second, _)| first == second)
+            .next()
+        {
+            healthiest.rotate_left(turn % healthiest.len());
+        }
         ordered
+            .into_iter()
+            .map(|(_, replica)| replica.clone())
+            .collect()
+    }
+
+    /// Checks the health of the replicas until the client is dropped. It does so without calls too, so that the first call
+    /// after a pause already avoids a sick replica.
+    pub(crate) async fn watch_replicas(client: Weak<Self>) {
+        loop {
+            sleep(PROBE_INTERVAL).await;
+            let Some(client) = client.upgrade() else {
+                return;
+            };
+            client.probe_replicas().await;
+        }
+    }
+
+    async fn probe_replicas(self: &Arc<Self>) {
+        let replicas = self.current_replicas(ADDRESS_TTL).await;
+        // With one address, calls have no choice.
+        let probed = if replicas.len() > 1 {
+            &replicas[..]
+        } else {
+            &[]
+        };
+
+        let peer = format!("{}:{}", self.host, self.port);
+        join_all(probed.iter().map(|replica| replica.update_health(&peer))).await;
+
+        for health in ReplicaHealth::AVOIDED {
+            let count = probed
+                .iter()
+                .filter(|replica| replica.health() == health)
+                .count();
+            AVOIDED_REPLICAS.set(
+                count as u64,
+                &[label("peer", peer.clone()), label("reason", health.label())],
+            );
+        }
     }
 
     /// Sends a request to one of the replicas, and fails when its deadline passes. Unless the response is a stream, the
@@ -333,7 +360,7 @@ impl LoadBalancingClient {
 
         while let Some(replica) = replicas.get(attempt % replicas.len().max(1)) {
             let request = http::Request::from_parts(head.clone(), message.start_attempt());
-            let error = match replica.channel.clone().oneshot(request).await {
+            let error = match replica.send(request).await {
                 Ok(response) => return Ok(response),
                 Err(error) => error,
             };
@@ -364,11 +391,8 @@ impl LoadBalancingClient {
             }
 
             let new_replicas = self.current_replicas(ADDRESS_TTL_AFTER_FAILURE).await;
-            let was_tried = |new: &Replica| {
-                replicas
-                    .iter()
-                    .any(|tried| tried.address() == new.address())
-            };
+            let was_tried =
+                |new: &Arc<Replica>| replicas.iter().any(|tried| tried.address == new.address);
             if new_replicas.iter().all(was_tried) {
                 break;
             }

@@ -1,15 +1,18 @@
 //! Trace context on every call (W3C Trace Context) and one span per served RPC (OpenTelemetry `rpc.*`).
 
+use std::collections::HashMap;
+
 use http::{HeaderMap, HeaderName, HeaderValue, Request, Response};
-use opentelemetry::global;
 use opentelemetry::propagation::{Extractor, Injector};
-use opentelemetry::trace::Status;
+use opentelemetry::trace::{Status, TraceContextExt as _};
+use opentelemetry::{Context, global};
 use tracing::{Span, field};
 use tracing_opentelemetry::OpenTelemetrySpanExt;
 
 use crate::Body;
 use crate::codes::{code_name, is_server_fault};
 
+const TRACEPARENT: &str = "traceparent";
 const HTTP_METHODS: [&str; 7] = ["GET", "HEAD", "POST", "PUT", "PATCH", "DELETE", "OPTIONS"];
 
 /// Puts the present span's context into the headers of an outgoing call.
@@ -95,13 +98,27 @@ pub fn background_work_span(name: &'static str) -> Span {
     tracing::info_span!(parent: None, "work", otel.name = name, sampling.priority = 1_i64)
 }
 
-/// Links the current trace to several ids, with one child span for each; see [`tag_trace`].
-pub fn tag_trace_with_ids<I: std::fmt::Display>(
-    key: &'static str,
-    ids: impl IntoIterator<Item = I>,
-) {
-    for id in ids {
-        tracing::info_span!("about").in_scope(|| tag_trace(key, id));
+/// The W3C `traceparent` of a span, to be stored with work that happens later; `None` if its trace is not recorded.
+pub fn recorded_traceparent(span: &Span) -> Option<String> {
+    let context = span.context();
+    if !context.span().span_context().is_sampled() {
+        return None;
+    }
+
+    let mut carrier = HashMap::new();
+    global::get_text_map_propagator(|propagator| propagator.inject_context(&context, &mut carrier));
+    carrier.remove(TRACEPARENT)
+}
+
+/// Links a span to those that [`recorded_traceparent`] named. A root span that gets a link before it is entered is recorded
+/// too.
+pub fn link_span<'a>(span: &Span, traceparents: impl IntoIterator<Item = &'a String>) {
+    for traceparent in traceparents {
+        let carrier = HashMap::from([(TRACEPARENT.to_owned(), traceparent.clone())]);
+        let context = global::get_text_map_propagator(|propagator| {
+            propagator.extract_with_context(&Context::new(), &carrier)
+        });
+        span.add_link(context.span().span_context().clone());
     }
 }
 

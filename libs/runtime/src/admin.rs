@@ -56,7 +56,7 @@ impl AdminService {
         filter: Option<LogFilter>,
     ) -> Result<Self, Error> {
         let mut routes = reflection(descriptors)?;
-        routes.push(("grpc.health.v1.Health".to_owned(), health.channel()));
+        routes.push((Health::SERVICE.to_owned(), health.channel()));
         Ok(Self {
             routes: Routes::new(routes),
             health,

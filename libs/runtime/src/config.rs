@@ -3,7 +3,7 @@
 //! Every key belongs to a section, so the variable for `registry.database.url` is `TONGGUAN_REGISTRY__DATABASE__URL`. Variables
 //! without `__` are not configuration. Lists in variables are separated by commas, or written as JSON: `[{"name": …}]`. An
 //! unknown key is an error in every layer, so that a typing mistake does not silently leave the default in force. No other code
-//! of the product reads the environment.
+//! of the product reads the environment. OpenTelemetry's standard variables count where no file or variable of ours sets the key.
 
 mod environment;
 mod printed;
@@ -14,6 +14,7 @@ use std::path::{Path, PathBuf};
 use config::{Config, File, FileFormat, Value};
 use serde::Serialize;
 use serde::de::DeserializeOwned;
+use tongguan_telemetry::StandardVariables;
 
 /// The file that is read by default, if it exists.
 pub const FILE: &str = "tongguan.toml";
@@ -78,18 +79,33 @@ impl Layers {
             .map_err(|error| config::ConfigError::Foreign(Box::new(error)))?;
         let environment = environment::Environment::new(&self.environment, &default_json)?;
 
-        let mut builder = Config::builder().add_source(defaults);
+        let mut builder = Config::builder();
         if let Some(file) = &self.file {
             builder = builder.add_source(file.clone());
         }
         if let Some(text) = &self.text {
             builder = builder.add_source(File::from_str(text, FileFormat::Toml));
         }
+        let stated = builder.add_source(environment).build()?;
 
-        let merged = builder.add_source(environment).build()?;
+        let standard = if default_json.get("telemetry").is_some() {
+            StandardVariables::read(
+                |name| self.environment.get(name).map(String::as_str),
+                |key| stated.get::<Value>(&format!("telemetry.{key}")).is_ok(),
+            )
+        } else {
+            StandardVariables::default()
+        };
+
+        let merged = Config::builder()
+            .add_source(defaults)
+            .add_source(environment::Environment::of_telemetry(standard.settings))
+            .add_source(stated)
+            .build()?;
         let origins = merged.cache.clone();
         Ok(Loaded {
             settings: merged.try_deserialize()?,
+            warnings: standard.warnings,
             origins,
         })
     }
@@ -100,6 +116,8 @@ impl Layers {
 pub struct Loaded<T> {
     /// The effective settings.
     pub settings: T,
+    /// Why variables of the environment are ignored.
+    pub warnings: Vec<String>,
     origins: Value,
 }
 

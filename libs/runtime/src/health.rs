@@ -12,6 +12,11 @@ use tonic_health::server::HealthReporter;
 
 use crate::channel::channel_without_deadline;
 
+/// A role is not ready if its check takes longer.
+const CHECK_TIMEOUT: Duration = Duration::from_secs(5);
+/// A request holds only the name of a service.
+const MAX_REQUEST_BYTES: usize = 16 << 10;
+
 /// Readiness of every role (service) that this process runs; cheap to clone. The empty name stands for all roles together.
 #[derive(Clone)]
 pub struct Health {
@@ -26,6 +31,9 @@ pub struct Health {
 pub type Readiness = Result<(), String>;
 
 impl Health {
+    /// The full name of the service.
+    pub const SERVICE: &str = "grpc.health.v1.Health";
+
     /// Creates the service; no role is ready yet.
     pub async fn new() -> Self {
         let (reporter, server) = tonic_health::server::health_reporter();
@@ -34,7 +42,7 @@ impl Health {
             .await;
         Self {
             reporter,
-            channel: channel_without_deadline(server),
+            channel: channel_without_deadline(server.max_decoding_message_size(MAX_REQUEST_BYTES)),
             roles: Arc::default(),
             stopped: Arc::default(),
         }
@@ -91,18 +99,22 @@ impl Health {
             .collect()
     }
 
-    /// Runs `check_readiness` now and then every `interval` until the process stops; `check_readiness` should include the role's database.
+    /// Runs `check_readiness` now and then every `interval` until the process stops, and reports the result for all `services`
+    /// of one role. The check should include the role's database.
     pub async fn watch<C, F>(
         &self,
         tasks: &Tasks,
-        role: &'static str,
+        services: &'static [&'static str],
         interval: Duration,
         mut check_readiness: C,
     ) where
         C: FnMut() -> F + Send + 'static,
         F: Future<Output = Readiness> + Send,
     {
-        self.report(role, check_readiness().await).await;
+        let readiness = check_readiness().await;
+        for service in services {
+            self.report(service, readiness.clone()).await;
+        }
 
         let health = self.clone();
         let stopping = tasks.stopping();
@@ -114,7 +126,7 @@ impl Health {
                 .await
                 .is_some()
             {
-                let readiness = tokio::time::timeout(interval, check_readiness())
+                let readiness = tokio::time::timeout(CHECK_TIMEOUT, check_readiness())
                     .await
                     .unwrap_or_else(|_| Err("it does not answer".to_owned()));
                 if stopping.is_cancelled() {
@@ -123,10 +135,17 @@ impl Health {
 
                 if previous != readiness {
                     let why = readiness.as_ref().err().map(String::as_str);
-                    tracing::warn!(role, ready = why.is_none(), why, "readiness changed");
+                    tracing::warn!(
+                        role = services.first(),
+                        ready = why.is_none(),
+                        why,
+                        "readiness changed"
+                    );
                 }
-                previous.clone_from(&readiness);
-                health.report(role, readiness).await;
+                for service in services {
+                    health.report(service, readiness.clone()).await;
+                }
+                previous = readiness;
             }
         });
     }

@@ -103,6 +103,11 @@ impl Error {
         }
     }
 
+    /// True if no connection of the pool became free in time. From [`crate::ping`], it means that the database itself answers.
+    pub fn is_pool_exhausted(&self) -> bool {
+        matches!(self, Self::Unavailable(sqlx::Error::PoolTimedOut))
+    }
+
     /// True if a unique constraint was violated.
     pub fn is_unique_violation(&self) -> bool {
         matches!(self, Self::Taken)

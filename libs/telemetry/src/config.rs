@@ -20,6 +20,12 @@ pub struct Config {
     /// Share of calls whose traces are recorded, 0 to 1. A caller's decision takes precedence. The issue of certificates is
     /// always recorded.
     pub sample: f64,
+    /// A sampler of OpenTelemetry: `always_on`, `always_off` or `traceidratio`, each also with the prefix `parentbased_`.
+    pub sampler: String,
+    /// `service.name` of traces and logs; empty uses the role. Metrics always use the role.
+    pub service_name: String,
+    /// Further attributes of the process, as `key=value,key=value` with percent-encoded values.
+    pub resource_attributes: String,
     /// Seconds between two exports of metrics.
     pub metrics_interval: u64,
     /// Distinguishes replicas of one role, such as by the pod's name; empty uses the host's name and the process id.
@@ -35,6 +41,9 @@ impl Default for Config {
             authorities: PathBuf::new(),
             // One percent has no measurable cost; recording everything costs a third of the CPU.
             sample: 0.01,
+            sampler: "parentbased_traceidratio".to_owned(),
+            service_name: String::new(),
+            resource_attributes: String::new(),
             metrics_interval: 10,
             instance: String::new(),
         }

@@ -17,6 +17,14 @@ pub enum Error {
     /// The share of recorded traces is not between 0 and 1.
     #[error("telemetry.sample is {0}, but must be between 0 and 1")]
     Sample(f64),
+    /// No sampler has this name.
+    #[error(
+        "telemetry.sampler is {0:?}, but must be always_on, always_off or traceidratio, with or without parentbased_"
+    )]
+    Sampler(String),
+    /// The attributes of the process cannot be read.
+    #[error("telemetry.resource_attributes must be written as key=value,key=value")]
+    ResourceAttributes,
     /// The address of the collector cannot be used.
     #[error("the telemetry exporter cannot be built")]
     Exporter(#[from] ExporterBuildError),

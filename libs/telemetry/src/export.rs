@@ -2,8 +2,6 @@
 
 use std::time::Duration;
 
-use opentelemetry::trace::{Link, SpanKind, TraceId};
-use opentelemetry::{Context, KeyValue};
 use opentelemetry_otlp::tonic_types::transport::{Certificate, ClientTlsConfig};
 use opentelemetry_otlp::{
     LogExporter, MetricExporter, SpanExporter as OtlpSpans, WithExportConfig, WithTonicConfig,
@@ -12,34 +10,14 @@ use opentelemetry_sdk::Resource;
 use opentelemetry_sdk::logs::SdkLoggerProvider;
 use opentelemetry_sdk::metrics::PeriodicReader;
 use opentelemetry_sdk::trace::{
-    BatchConfigBuilder, BatchSpanProcessor, Sampler, SamplingResult, SdkTracerProvider,
-    ShouldSample, SpanExporter, SpanProcessor,
+    BatchConfigBuilder, BatchSpanProcessor, Sampler, SdkTracerProvider, SpanExporter, SpanProcessor,
 };
 
+use crate::sampler::TraceSampler;
 use crate::{Config, Error};
 
 /// If the collector does not answer within this time, the batch is lost. Calls are never affected.
 const TIMEOUT: Duration = Duration::from_secs(5);
-
-/// Describes this process. `service.name` is the role, so that collectors add up the replicas of one role.
-pub(crate) fn describe_process(config: &Config, role: &str) -> Resource {
-    let instance = if config.instance.is_empty() {
-        // In containers, the processes of all replicas have the same id.
-        let host = std::fs::read_to_string("/proc/sys/kernel/hostname").unwrap_or_default();
-        format!("{}:{}", host.trim(), std::process::id())
-    } else {
-        config.instance.clone()
-    };
-
-    Resource::builder_empty()
-        .with_service_name(role.to_owned())
-        .with_attributes([
-            KeyValue::new("service.namespace", "tongguan"),
-            KeyValue::new("service.version", env!("CARGO_PKG_VERSION")),
-            KeyValue::new("service.instance.id", instance),
-        ])
-        .build()
-}
 
 /// A provider that records nothing, but still passes a caller's trace context on.
 pub(crate) fn non_recording_provider(resource: Resource) -> SdkTracerProvider {
@@ -49,42 +27,14 @@ pub(crate) fn non_recording_provider(resource: Resource) -> SdkTracerProvider {
         .build()
 }
 
-/// Sampler for root spans: samples the configured share, and always spans with the OpenTracing label `sampling.priority`.
-#[derive(Debug, Clone)]
-struct RootSampler(Sampler);
-
-impl ShouldSample for RootSampler {
-    fn should_sample(
-        &self,
-        parent: Option<&Context>,
-        trace: TraceId,
-        name: &str,
-        kind: &SpanKind,
-        labels: &[KeyValue],
-        links: &[Link],
-    ) -> SamplingResult {
-        let has_priority = labels
-            .iter()
-            .any(|label| label.key.as_str() == "sampling.priority");
-        let sampler = if has_priority {
-            &Sampler::AlwaysOn
-        } else {
-            &self.0
-        };
-        sampler.should_sample(parent, trace, name, kind, labels, links)
-    }
-}
-
-/// A provider that records the sampled share; a caller's sampling decision takes precedence.
+/// A provider that records what the sampler selects.
 pub(crate) fn sampling_provider(
-    config: &Config,
+    sampler: TraceSampler,
     resource: Resource,
     processor: impl SpanProcessor + 'static,
 ) -> SdkTracerProvider {
     SdkTracerProvider::builder()
-        .with_sampler(Sampler::ParentBased(Box::new(RootSampler(
-            Sampler::TraceIdRatioBased(config.sample),
-        ))))
+        .with_sampler(sampler)
         .with_resource(resource)
         .with_span_processor(processor)
         .build()
@@ -171,28 +121,7 @@ pub(crate) fn build_logger_provider(
 
 #[cfg(test)]
 mod tests {
-    use opentelemetry::Key;
-
     use super::*;
-
-    #[test]
-    fn telemetry_tells_replicas_with_the_same_process_id_apart_by_host_name() {
-        let instance_id = |instance: &str| {
-            let config = Config {
-                instance: instance.to_owned(),
-                ..Config::default()
-            };
-            let key = Key::from_static_str("service.instance.id");
-            let instance = describe_process(&config, "registry").get(&key);
-            instance.unwrap().to_string()
-        };
-        let process = std::process::id().to_string();
-        let instance = instance_id("");
-        let (host, last) = instance.rsplit_once(':').unwrap();
-        assert_eq!(last, process);
-        assert_eq!(host.is_empty(), !cfg!(target_os = "linux"));
-        assert_eq!(instance_id("registry-0"), "registry-0");
-    }
 
     #[test]
     fn ca_setting_applies_to_every_form_of_tls_collector_address() {

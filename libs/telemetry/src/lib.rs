@@ -10,7 +10,10 @@ mod config;
 mod error;
 mod export;
 mod filter;
+mod resource;
+mod sampler;
 mod scrape;
+mod variables;
 
 use std::io::IsTerminal;
 
@@ -32,6 +35,9 @@ pub use error::Error;
 pub use export::check_collector_connection;
 pub use filter::LogFilter;
 pub use scrape::{PROMETHEUS_CONTENT_TYPE, prometheus_text};
+pub use variables::{StandardSetting, StandardVariables};
+
+use sampler::TraceSampler;
 
 /// Name of the span around background work that lives as long as its process. The span appears only in log lines, because in a
 /// trace it would collect all background work of the process without end.
@@ -52,10 +58,12 @@ pub struct Telemetry {
 /// Must run inside a Tokio runtime if a collector is configured, because the exporter's connection needs the runtime.
 pub fn init(config: &Config, role: &str) -> Result<Telemetry, Error> {
     let Some(endpoint) = config.collector_endpoint() else {
-        let traces = export::non_recording_provider(export::describe_process(config, role));
+        let traces = export::non_recording_provider(resource::describe_process(config, role)?);
         return install(config, role, traces);
     };
-    let spans = export::build_span_exporter(check_sample_rate(config)?, endpoint)?;
+    // An invalid sampler is refused before the exporter starts.
+    TraceSampler::new(&config.sampler, config.sample)?;
+    let spans = export::build_span_exporter(config, endpoint)?;
     init_with(config, role, export::batch_processor(spans))
 }
 
@@ -66,26 +74,18 @@ pub fn init_with(
     processor: impl SpanProcessor + 'static,
 ) -> Result<Telemetry, Error> {
     let traces = export::sampling_provider(
-        check_sample_rate(config)?,
-        export::describe_process(config, role),
+        TraceSampler::new(&config.sampler, config.sample)?,
+        resource::describe_process(config, role)?,
         processor,
     );
     install(config, role, traces)
-}
-
-fn check_sample_rate(config: &Config) -> Result<&Config, Error> {
-    if (0.0..=1.0).contains(&config.sample) {
-        Ok(config)
-    } else {
-        Err(Error::Sample(config.sample))
-    }
 }
 
 /// Installs the global subscriber and providers: logs on standard error, traces, metrics for Prometheus, and the OTLP export of
 /// metrics and logs if a collector is configured.
 fn install(config: &Config, role: &str, traces: SdkTracerProvider) -> Result<Telemetry, Error> {
     let mut filters = filter::LogFilterBuilder::new(&config.log);
-    let resource = export::describe_process(config, role);
+    let resource = resource::describe_process(config, role)?;
     let mut layers: Vec<BoxedLayer> = vec![
         stderr_layer(config.format)
             .with_filter(filter::disable_filter_caching(filters.add_layer("warn")?))
@@ -107,7 +107,7 @@ fn install(config: &Config, role: &str, traces: SdkTracerProvider) -> Result<Tel
 
     let scraped_metrics = prometheus::Registry::new();
     let mut metrics = SdkMeterProvider::builder()
-        .with_resource(resource.clone())
+        .with_resource(resource::for_metrics(&resource, role))
         .with_reader(scrape::build_reader(scraped_metrics.clone())?);
     let mut logs = None;
     if let Some(endpoint) = config.collector_endpoint() {

@@ -22,8 +22,10 @@ use std::time::Duration as StdDuration;
 use futures::StreamExt as _;
 use time::{Duration, OffsetDateTime};
 use tokio::sync::Notify;
+use tongguan_rpc::link_span;
 use tongguan_rpc::{PeerError, Tasks};
 use tongguan_vocabulary::{Clock, Ids, Tenant};
+use tracing::{Instrument as _, info_span};
 
 use crate::cases::domain::case::RetryWait;
 use crate::cases::domain::exit::{describe_reminder, next_reminder_time};
@@ -218,13 +220,27 @@ impl Worker {
         tenant: Tenant,
         cases: Vec<ClaimedCase>,
     ) -> usize {
+        let span = match work {
+            TenantWork::Gather => info_span!(parent: None, "decide cases"),
+            TenantWork::Reevaluate => info_span!(parent: None, "re-evaluate cases"),
+        };
+        link_span(
+            &span,
+            cases.iter().flat_map(|(claim, _)| &claim.traceparent),
+        );
+
         let processing = async {
             match work {
                 TenantWork::Gather => self.gather_evidence(&tenant, cases).await,
                 TenantWork::Reevaluate => self.reevaluate_cases(&tenant, cases).await,
             }
         };
-        self.peers.identity().shift(&tenant).scope(processing).await
+        self.peers
+            .identity()
+            .shift(&tenant)
+            .scope(processing)
+            .instrument(span)
+            .await
     }
 
     /// Releases the worker's claim on a case where that is still needed, and returns the number of cases to count as processed:

@@ -43,17 +43,19 @@ mod verification;
 use std::convert::Infallible;
 use std::sync::Arc;
 use std::task::{Context, Poll};
+use std::time::Instant;
 
 use futures::future::BoxFuture;
 use http::request::Parts;
 use http::{HeaderMap, HeaderValue, Method, Request, Response, StatusCode, header};
 use tongguan_access::{Access, Caller};
 use tongguan_rpc::{
-    Body, MAX_PUBLIC_STATUS_BYTES, Routes, Tasks, into_head_response, limit_status_size,
-    proxy_span, record_proxy_response, tag_trace,
+    Body, MAX_PUBLIC_STATUS_BYTES, ObservedCall, Routes, Tasks, into_head_response,
+    limit_status_size, proxy_span, record_proxy_response, tag_trace,
 };
 use tongguan_storage::Database;
 use tongguan_vocabulary::{Clock, Ids};
+use tonic::Status;
 use tower::Service;
 use tracing::Instrument as _;
 
@@ -265,19 +267,10 @@ impl Server {
         mut parts: Parts,
         body: Body,
     ) -> Response<Body> {
-        if let Err(error) = self
-            .key_exchange
-            .replace_key_with_token(&mut parts.headers)
-            .await
-        {
-            return refusal_response(protocol, error.into()).await;
-        }
-        if let Err(error) = self
-            .session_exchange
-            .replace_session_with_token(&mut parts)
-            .await
-        {
-            return refusal_response(protocol, error.into()).await;
+        let started_at = Instant::now();
+        if let Err(status) = self.exchange_credentials(&mut parts).await {
+            ObservedCall::record_api_refusal(started_at, status.code());
+            return refusal_response(protocol, status).await;
         }
 
         if protocol == Protocol::Http
@@ -296,6 +289,17 @@ impl Server {
             self.request_log.finish_entry(pending_entry, &response);
         }
         response
+    }
+
+    /// Replaces an API key or a session by a token. Both are looked up in the gateway's database.
+    async fn exchange_credentials(&self, parts: &mut Parts) -> Result<(), Status> {
+        self.key_exchange
+            .replace_key_with_token(&mut parts.headers)
+            .await?;
+        self.session_exchange
+            .replace_session_with_token(parts)
+            .await?;
+        Ok(())
     }
 
     /// Charges the call to the caller's quota, unpacks its body, and hands it to the handler of its protocol. The response gets

@@ -398,6 +398,11 @@ fn code_and_reason_for_simulated_fault(fault: SimulatedFault) -> (Code, ErrorRea
 
 impl From<Error> for Status {
     fn from(error: Error) -> Self {
-        tongguan_rpc::status(&error)
+        let mut status = tongguan_rpc::status(&error);
+        // The source stays in this process. It keeps a forced error out of the metrics of failures.
+        if let Error::Forced(_) = error {
+            status.set_source(std::sync::Arc::new(error));
+        }
+        status
     }
 }

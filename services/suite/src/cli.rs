@@ -232,6 +232,16 @@ fn run_command(command: Command, config_layers: &Layers) -> Result<(), CommandEr
         tongguan_storage::set_statement_timeout(Duration::from_hours(1));
     }
 
+    if let Command::Serve(_) | Command::Config(_) | Command::Doctor(_) = command {
+        for warning in config_layers
+            .load::<Settings>()
+            .iter()
+            .flat_map(|loaded| &loaded.warnings)
+        {
+            output::print_notice(warning);
+        }
+    }
+
     match command {
         Command::Serve(command) => {
             block_on_new_runtime(command.run(load_settings(config_layers)?.settings))

@@ -4,7 +4,7 @@ use std::net::SocketAddr;
 use std::sync::Arc;
 use std::time::Duration;
 
-use futures::future::join_all;
+use futures::future::{OptionFuture, join_all, try_join};
 use tongguan_api::clearance::v1::GetCheckpointRequest;
 use tongguan_api::clearance::v1::export_clearance_client::ExportClearanceClient;
 use tongguan_console::{Console, Front};
@@ -22,8 +22,8 @@ use crate::doctor::tls;
 use crate::settings::url_scheme;
 use crate::{Role, Settings, Suite};
 
-/// Interval between two checks of a role's database.
-const HEALTH_INTERVAL: Duration = Duration::from_secs(5);
+/// Interval between two checks of a role's database. With the check's timeout, callers learn of an outage within ten seconds.
+const HEALTH_INTERVAL: Duration = Duration::from_secs(2);
 
 /// Pause between two attempts to start while a database does not respond.
 const RETRY_PAUSE: Duration = Duration::from_secs(1);
@@ -219,22 +219,19 @@ impl StartedSuite {
                 let database = database.clone();
                 let clearance = clearance.clone();
                 async move {
-                    ping(&database)
-                        .await
-                        .map_err(|error| format_error_chain(&error))?;
-                    match clearance {
-                        Some(channel) => check_log_readiness(channel).await,
-                        None => Ok(()),
-                    }
+                    let log_check = OptionFuture::from(clearance.map(check_log_readiness));
+                    try_join(check_database_readiness(&database), async {
+                        log_check.await.unwrap_or(Ok(()))
+                    })
+                    .await
+                    .map(drop)
                 }
             };
 
-            for service in role.services() {
-                let health = &self.process.health;
-                health
-                    .watch(&self.process.tasks, service, HEALTH_INTERVAL, check.clone())
-                    .await;
-            }
+            let Process { health, tasks, .. } = &self.process;
+            health
+                .watch(tasks, role.services(), HEALTH_INTERVAL, check)
+                .await;
         }
     }
 
@@ -271,7 +268,7 @@ impl StartedSuite {
     }
 
     /// Serves until a stop signal or the process's own shutdown: the public API and the console if this process has the
-    /// gateway, otherwise only the gRPC services of its roles.
+    /// gateway, otherwise only the gRPC services of its roles and their health.
     pub async fn serve(self, log_filter: Option<LogFilter>) -> Result<(), StartError> {
         let descriptors = tongguan_api::DESCRIPTORS;
 
@@ -307,9 +304,11 @@ impl StartedSuite {
             process.serve(pages, descriptors, log_filter).await?;
         } else {
             let process = self.process.with_priorities(&self.suite.access);
-            process
-                .serve(self.suite.routes, descriptors, log_filter)
-                .await?;
+            let routes = self
+                .suite
+                .routes
+                .with_route(Health::SERVICE, process.health.channel());
+            process.serve(routes, descriptors, log_filter).await?;
         }
 
         close_databases(&self.suite.databases).await;
@@ -353,6 +352,14 @@ async fn wait_for_database(
             }
             _ => return,
         }
+    }
+}
+
+/// A role whose connections are all in use is busy, but ready. Avoiding it would only overload the other replicas.
+async fn check_database_readiness(database: &Database) -> Readiness {
+    match ping(database).await {
+        Err(error) if !error.is_pool_exhausted() => Err(format_error_chain(&error)),
+        _ => Ok(()),
     }
 }
 

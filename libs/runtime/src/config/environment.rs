@@ -4,6 +4,7 @@ use std::collections::HashMap;
 
 use config::{ConfigError, Map, Source, Value, ValueKind};
 use serde_json::Value as Json;
+use tongguan_telemetry::StandardSetting;
 
 const PREFIX: &str = "TONGGUAN_";
 
@@ -35,6 +36,15 @@ impl Environment {
             values.insert(path.join("."), Value::new(Some(name), kind));
         }
         Ok(Self(values))
+    }
+
+    /// The settings that OpenTelemetry's standard variables give.
+    pub(super) fn of_telemetry(settings: Vec<StandardSetting>) -> Self {
+        let values = settings.into_iter().map(|setting| {
+            let value = Value::new(Some(&setting.variable.to_owned()), setting.value);
+            (format!("telemetry.{}", setting.key), value)
+        });
+        Self(values.collect())
     }
 }
 

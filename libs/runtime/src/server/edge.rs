@@ -20,6 +20,8 @@ use super::budget::ConnectionBudget;
 use super::refusal::Refusal;
 use crate::limit::AdaptiveLimit;
 
+const HEALTH_CHECK_PATH: &str = "/grpc.health.v1.Health/Check";
+
 /// A service that a listener serves. It is boxed, so that only this crate compiles the code of connections.
 pub(super) type BoxedHttpService = BoxCloneService<Request<Body>, Response<Body>, Infallible>;
 
@@ -75,11 +77,21 @@ impl LimitedService {
             Some(access) => Priority::of(access.authenticate(&parts.headers).ok().as_deref()),
             None => Priority::Clearance,
         };
-        let permit = self
-            .limit
-            .acquire(priority)
-            .await
-            .ok_or(Refusal::Overloaded)?;
+        // A health check does not queue behind calls, or a busy replica would look like a dead one. With credentials it does,
+        // because the gateway looks them up in its database.
+        let is_health_check = is_grpc_call
+            && parts.uri.path() == HEALTH_CHECK_PATH
+            && !parts.headers.contains_key(header::AUTHORIZATION);
+        let permit = if is_health_check {
+            None
+        } else {
+            Some(
+                self.limit
+                    .acquire(priority)
+                    .await
+                    .ok_or(Refusal::Overloaded)?,
+            )
+        };
 
         let method = latency_key_of_path(parts.uri.path(), is_grpc_call).to_owned();
         parts.extensions.insert(peer);
@@ -101,7 +113,9 @@ impl LimitedService {
         {
             // From the outside in, the three results are those of the timeout, of catching a panic, and of the service.
             Ok(Ok(Ok(response))) => {
-                permit.record_completion(&method);
+                if let Some(permit) = permit {
+                    permit.record_completion(&method);
+                }
                 Ok(response)
             }
             Ok(Ok(Err(never))) => match never {},

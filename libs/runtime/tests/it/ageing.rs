@@ -47,7 +47,8 @@ async fn replica(profile: &ServerConfig) -> Replica {
     let service = tower::service_fn(move |request: Request<Body>| {
         let peer = request.extensions().get::<TcpConnectInfo>().unwrap();
         callers.lock().unwrap().insert(peer.remote_addr().unwrap());
-        *calls.lock().unwrap() += 1;
+        // The channel's own health checks state no timeout.
+        *calls.lock().unwrap() += usize::from(request.headers().contains_key("grpc-timeout"));
         let routes = routes.clone();
         async move { Ok::<_, Infallible>(routes.oneshot(request).await.unwrap()) }
     });

@@ -47,7 +47,7 @@ impl SilentPort {
     }
 }
 
-fn channel_to(addresses: Vec<SocketAddr>) -> Channel {
+pub(crate) fn channel_to(addresses: Vec<SocketAddr>) -> Channel {
     remote_with_resolver("http://registry:7070", None, move || {
         let addresses = addresses.clone();
         Box::pin(async move { Ok(addresses) })

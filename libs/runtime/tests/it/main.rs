@@ -13,6 +13,7 @@ mod edge;
 mod issuers;
 mod overload;
 mod process;
+mod replicas;
 mod streams;
 mod tls;
 

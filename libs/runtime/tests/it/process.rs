@@ -160,7 +160,7 @@ async fn log_says_why_a_role_is_not_ready_from_the_start() {
         async { Err("the host is a standby".to_owned()) }
     };
     let interval = Duration::from_secs(5);
-    health.watch(&tasks, "registry", interval, check).await;
+    health.watch(&tasks, &["registry"], interval, check).await;
     for _ in 0..3 {
         checks.recv().await.unwrap();
     }

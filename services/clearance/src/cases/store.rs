@@ -23,6 +23,7 @@ pub(crate) mod stop_orders;
 pub(crate) mod subscribers;
 #[cfg(test)]
 pub(crate) mod tests;
+mod trace;
 mod watched_cars;
 pub(crate) mod work;
 pub(crate) mod write;

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use futures::StreamExt as _;
 use time::OffsetDateTime;
-use tongguan_rpc::{background_work_span, tag_trace_with_ids};
+use tongguan_rpc::{background_work_span, link_span};
 use tongguan_vocabulary::{ClockOffset, Tenant};
 use tracing::Instrument as _;
 use uuid::Uuid;
@@ -343,12 +343,14 @@ impl Worker {
             .filter_map(|signed| Some((signed.issued.log_index, signed.leaf?)));
         self.issuer.cache_log_leaves(leaves).await;
 
-        tag_trace_with_ids(
-            "tongguan.certificate_id",
-            pending_issues
-                .iter()
-                .map(|pending| pending.signed.issued.id),
-        );
+        for pending in &pending_issues {
+            let span = tracing::info_span!(
+                "issue certificate",
+                tongguan.case_id = %pending.claim.id,
+                tongguan.certificate_id = %pending.signed.issued.id,
+            );
+            link_span(&span, &pending.claim.traceparent);
+        }
         for duration in outcome
             .certified
             .iter()

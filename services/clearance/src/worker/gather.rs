@@ -1,7 +1,9 @@
 //! Gathers evidence in steps and journals each answer; a peer that is down parks the case, never decides it.
 
 use tongguan_certificate::Digest;
+use tongguan_rpc::{link_span, tag_trace};
 use tongguan_vocabulary::Tenant;
+use tracing::{Span, instrument};
 
 use super::Worker;
 use super::case_in_progress::{CaseInProgress, GatherStatus};
@@ -93,6 +95,7 @@ impl Worker {
 
     /// Runs one gathering step for all cases that are still in progress. A case whose answer is stored from an earlier attempt
     /// reuses it; for the others the responsible service is asked.
+    #[instrument(name = "gather evidence", skip_all, fields(step = ?kind))]
     async fn run_step(&self, tenant: &Tenant, kind: StepKind, in_progress: &mut [CaseInProgress]) {
         let mut unanswered = Vec::with_capacity(in_progress.len());
         for progress in in_progress
@@ -189,12 +192,15 @@ impl Worker {
     }
 
     /// Adds blockers and corrections to a case, and decides it. Parks the case if the rules service does not answer.
+    #[instrument(name = "decide case", skip_all, fields(tongguan.case_id = %progress.case().id))]
     async fn screen_and_decide_case(
         &self,
         tenant: &Tenant,
         progress: &mut CaseInProgress,
         histories: &CarHistories,
     ) -> Result<(), Error> {
+        link_span(&Span::current(), &progress.update.claim.traceparent);
+
         let findings = self
             .judge
             .screen_case(tenant, progress.case(), &progress.evidence, histories)
@@ -240,6 +246,7 @@ impl Worker {
         let CaseUpdate { tracked, lines, .. } = &mut progress.update;
         tracked.case.apply_event(event)?;
         tracked.case.decision = Some(decision);
+        tag_trace("tongguan.case_state", tracked.case.state.as_str());
         // A stored answer may be for an earlier trip.
         tracked.case.has_unjudged_trip &= !progress.is_evidence_fresh;
         lines.push(AuditEntry::new(&tracked.case, AuditEvent::new(kind)));

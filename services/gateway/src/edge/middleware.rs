@@ -7,7 +7,7 @@ use futures::future::BoxFuture;
 use http::{Request, Response};
 use prost_reflect::DynamicMessage;
 use tongguan_access::{Caller, Refusal};
-use tongguan_rpc::{Body, BoxedTransport, Channel, Routes};
+use tongguan_rpc::{Body, BoxedTransport, Channel, ObservedCall, Routes};
 use tongguan_vocabulary::Clock;
 use tonic::{Code, Status};
 use tower::{Service, ServiceExt as _};
@@ -156,7 +156,20 @@ impl Service<Request<Body>> for AuditingService {
         // An error at the end of a stream is translated here, because later layers encode it differently for each protocol.
         let language = requested_language(request.headers());
         Box::pin(async move {
-            let response = service.forward_and_audit_call(method, request).await?;
+            let call = ObservedCall::of_api(&request);
+            let response = match service.forward_and_audit_call(method, request).await {
+                Ok(response)
+                    if response
+                        .extensions()
+                        .get::<Status>()
+                        .is_some_and(is_forced_by_sandbox) =>
+                {
+                    call.record_success();
+                    response
+                }
+                outcome => call.record_outcome(outcome)?,
+            };
+
             Ok(match language {
                 Some(language) => response.map(|body| localize_trailers(body, language)),
                 None => response,
@@ -317,6 +330,12 @@ impl Drop for AuditOnDisconnectGuard<'_> {
             }
         }
     }
+}
+
+/// True for an error that a magic VIN asked for, which must wake no operator.
+fn is_forced_by_sandbox(status: &Status) -> bool {
+    let cause = std::error::Error::source(status).and_then(|cause| cause.downcast_ref());
+    matches!(cause, Some(Error::Forced(_)))
 }
 
 fn audit_record_for_call(

@@ -16,7 +16,7 @@ use tonic::{Request, Response, Status, Streaming};
 
 use crate::Error;
 use crate::readiness::jobs::JobService;
-use crate::readiness::service::{CheckedCar, ReadinessService};
+use crate::readiness::service::{CheckedCar, ReadinessService, count_readiness};
 use crate::readiness::wire::{self, prices};
 
 type ResponseStream<T> = Pin<Box<dyn Stream<Item = Result<T, Status>> + Send>>;
@@ -58,9 +58,10 @@ impl ExportReadiness for ReadinessHandlers {
                 query.wait,
                 options,
             )
-            .await?;
+            .await;
+        count_readiness("readiness", &caller.tenant, &readiness);
 
-        let mut response = wire::encode_readiness(readiness);
+        let mut response = wire::encode_readiness(readiness?);
         if options.short {
             response = wire::to_short_readiness(response);
         }
@@ -92,6 +93,7 @@ impl ExportReadiness for ReadinessHandlers {
             options,
         );
         let rows = answers.map(move |CheckedCar { index, key, answer }| {
+            count_readiness("readiness", &caller.tenant, &answer);
             let mut row = wire::encode_readiness_row(index as u64, key, answer);
             if options.short {
                 row.readiness = row.readiness.map(wire::to_short_readiness);

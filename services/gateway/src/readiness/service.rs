@@ -17,6 +17,7 @@ use tongguan_answer::{
     withhold_unless_refused,
 };
 use tongguan_facts::Fact;
+use tongguan_meters::count_answer;
 use tongguan_rpc::PeerError;
 use tongguan_vocabulary::{ClockAndIds, ClockOffset, Tenant, Vin, day_in_china, evidence};
 
@@ -388,6 +389,21 @@ impl ReadinessService {
                 merge_evidence_into_facts(&mut collected.facts, vin, &collected.gathered);
             keep_listed_prohibitions(&listing.facts, &mut collected.facts);
         }
+    }
+}
+
+/// Counts an answer for the operator's alerts. An outage that a magic VIN simulates is none.
+pub(crate) fn count_readiness(
+    kind: &'static str,
+    tenant: &Tenant,
+    answer: &Result<CarReadiness, Error>,
+) {
+    match answer {
+        Ok(readiness) if effect_of_magic_vin(tenant, readiness.vin).is_none() => {
+            count_answer(kind, readiness.has_unreachable_service());
+        }
+        Err(error @ Error::Peer(_)) if error.is_peer_outage() => count_answer(kind, true),
+        _ => {}
     }
 }
 

@@ -160,7 +160,7 @@ async fn serve_witness(settings: Settings) -> Result<(), CommandError> {
     run_with_telemetry(&settings.telemetry, "witness", work).await
 }
 
-/// Runs the work of a server with telemetry, and then delivers the queued data. If both fail, the error is the work's.
+/// Runs the work of a server with telemetry, and then delivers the queued data. A collector that is down fails nothing.
 pub(super) async fn run_with_telemetry(
     config: &tongguan_telemetry::Config,
     name: &str,
@@ -169,8 +169,10 @@ pub(super) async fn run_with_telemetry(
     let telemetry = tongguan_telemetry::init(config, name)?;
     let outcome = Box::pin(work(telemetry.filter())).await;
     let delivered = tokio::task::spawn_blocking(move || telemetry.shutdown()).await;
-    outcome?;
-    Ok(delivered??)
+    if let Ok(Err(error)) = delivered {
+        tracing::warn!(%error, "the last telemetry is lost");
+    }
+    outcome
 }
 
 /// Binds the ports of a server, and reports it as ready at once.

@@ -21,6 +21,8 @@ pub(crate) struct CaseClaim {
     pub(crate) reevaluations_requested: i64,
     /// True if a requested re-evaluation is pending.
     pub(crate) reevaluation_pending: bool,
+    /// The span of the case's submission, if its trace was recorded.
+    pub(crate) traceparent: Option<String>,
 }
 
 #[derive(sqlx::FromRow)]
@@ -32,6 +34,7 @@ struct ClaimedRow {
     reevaluations_requested: i64,
     #[sqlx(rename = "looked")]
     reevaluations_done: i64,
+    traceparent: Option<String>,
 }
 
 impl ClaimedRow {
@@ -45,6 +48,7 @@ impl ClaimedRow {
             epoch: self.epoch,
             reevaluations_requested: self.reevaluations_requested,
             reevaluation_pending: self.reevaluations_requested > self.reevaluations_done,
+            traceparent: self.traceparent,
         })
     }
 }
@@ -188,7 +192,9 @@ impl WorkQueue {
                         query.push(
                             " where (tenant_id, case_id) in (select tenant_id, case_id from free)",
                         );
-                        query.push(" returning tenant_id, case_id, epoch, asked, looked");
+                        query.push(
+                            " returning tenant_id, case_id, epoch, asked, looked, traceparent",
+                        );
                     },
                     |connection| query.build_query_as().fetch_all(&mut **connection).await
                 )

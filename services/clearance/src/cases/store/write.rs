@@ -18,6 +18,7 @@ use super::case_parts::write_documents_steps_and_decisions;
 use super::case_write::CaseWrite;
 use super::claim::CaseClaim;
 use super::mandates::note_changed_mandates;
+use super::trace::trace_changes;
 use super::watched_cars::sync_nearly_new_cars;
 use super::work::ClaimAction;
 use super::{AuditEvent, ChangeContext, month_in_china};
@@ -63,6 +64,7 @@ pub(crate) async fn write_cases(
 
     write_documents_steps_and_decisions(tx, format, writes).await?;
     note_changed_mandates(tx, writes).await?;
+    trace_changes(tx, writes).await?;
     record_changes(tx, format, context, writes).await?;
     sync_nearly_new_cars(tx, writes).await?;
 
@@ -106,6 +108,7 @@ pub(crate) async fn insert_cases(
 
     write_documents_steps_and_decisions(tx, format, writes).await?;
     note_changed_mandates(tx, writes).await?;
+    trace_changes(tx, writes).await?;
 
     let submitted: Vec<&Case> = writes
         .iter()

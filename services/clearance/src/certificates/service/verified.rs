@@ -98,10 +98,19 @@ pub(crate) struct Verification {
     /// `None` until [`Verifications::add_background`] has read it.
     pub(crate) background: Option<Background>,
     pub(crate) test_refusal: Option<TestRefusal>,
+    /// True if a witness disagrees with the log, so that the stored state was not trusted.
+    is_log_blocked: bool,
     pub(crate) at: OffsetDateTime,
 }
 
 impl Verification {
+    /// True if the database, the log or the registry could not be consulted.
+    pub(crate) fn met_outage(&self) -> bool {
+        self.outage.is_some()
+            || self.is_log_blocked
+            || self.alerts.contains(&CertificateAlert::TheftNotChecked)
+    }
+
     /// Refuses a test certificate, and one that may be a test, for a caller who asked for that.
     pub(crate) fn refuse_if_test(&mut self) {
         let kind = self
@@ -168,10 +177,11 @@ impl Verifications {
         };
         let id = parsed.ok().map(|certificate| certificate.record().id);
 
+        let is_log_blocked = self.issuer.ensure_signing_not_blocked().is_err();
         let mut outage = None;
         let mut stored = None;
         if let Some(id) = id
-            && self.issuer.ensure_signing_not_blocked().is_ok()
+            && !is_log_blocked
         {
             match self.store.find_certificate_in_any_tenant(id).await {
                 Ok(found) => stored = found,
@@ -232,6 +242,7 @@ impl Verifications {
             id,
             case,
             outage,
+            is_log_blocked,
             exported: exported.and_then(ExportRecord::from_certificate),
             own_reservation: own_reservation.filter(|_| is_genuine),
             side,

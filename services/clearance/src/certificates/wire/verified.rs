@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use tongguan_api::clearance::v1 as pb;
 use tongguan_certificate::verify::Outcome as CheckOutcome;
 use tongguan_certificate::{Comparison, Condition, MatchResult, Report, SeenOnCar, Side, Verdict};
+use tongguan_meters::count_answer;
 use tongguan_rpc::evidence::encode_findings;
 use tongguan_rpc::{Invalid, Violations, wire};
 
@@ -215,6 +216,7 @@ fn finding_codes(report: &Report) -> Vec<String> {
         .collect()
 }
 
+/// Returns the verdict and findings that the caller gets, and counts the answer.
 fn summarise_verification(verified: &Verification) -> VerificationOutcome {
     let outcome = VerificationOutcome {
         verdict: encode_verdict(verified.report.verdict),
@@ -235,6 +237,8 @@ fn summarise_verification(verified: &Verification) -> VerificationOutcome {
         outcome.verdict = verdict;
         outcome.findings.insert(0, finding.to_owned());
     }
+
+    count_answer("verification", verified.met_outage());
     outcome
 }
 

@@ -10,8 +10,8 @@ use tongguan_rpc::PeerError;
 use tongguan_vocabulary::{Tenant, Vin};
 
 use super::{
-    CheckedCar, CollectedEvidence, ReadinessService, is_unreachable, manufacturer_code_of,
-    may_have_left, model_year_from_vin,
+    CheckedCar, CollectedEvidence, ReadinessService, count_readiness, is_unreachable,
+    manufacturer_code_of, may_have_left, model_year_from_vin,
 };
 use crate::Error;
 use crate::readiness::domain::{
@@ -160,6 +160,9 @@ impl ReadinessService {
             answers.push((rows[index], result));
         }
 
+        for (_, result) in &answers {
+            count_readiness("job", tenant, &result.answer);
+        }
         answers.sort_by_key(|(row, _)| *row);
         answers.into_iter().map(|(_, result)| result).collect()
     }

@@ -1,0 +1,135 @@
+//! OpenTelemetry's standard variables, as defaults for the section `[telemetry]`.
+//!
+//! A platform often sets them for all its programs. So a value that cannot be used is reported and ignored, and never stops
+//! the start.
+
+use crate::resource::parse_attributes;
+use crate::sampler::TraceSampler;
+
+const ENDPOINT: &str = "OTEL_EXPORTER_OTLP_ENDPOINT";
+const SERVICE_NAME: &str = "OTEL_SERVICE_NAME";
+const ATTRIBUTES: &str = "OTEL_RESOURCE_ATTRIBUTES";
+const SAMPLER: &str = "OTEL_TRACES_SAMPLER";
+const SAMPLER_ARGUMENT: &str = "OTEL_TRACES_SAMPLER_ARG";
+
+/// A setting that a standard variable gives.
+#[derive(Debug)]
+pub struct StandardSetting {
+    /// The key in `[telemetry]`.
+    pub key: &'static str,
+    /// The value, as text.
+    pub value: String,
+    /// The name of the variable.
+    pub variable: &'static str,
+}
+
+/// What the standard variables of a process say.
+#[derive(Debug, Default)]
+pub struct StandardVariables {
+    /// The settings; a later one replaces an earlier one of the same key.
+    pub settings: Vec<StandardSetting>,
+    /// Why variables are ignored.
+    pub warnings: Vec<String>,
+}
+
+impl StandardVariables {
+    /// Reads the variables for all keys of `[telemetry]` that the operator has not set.
+    pub fn read<'a>(
+        variable: impl Fn(&str) -> Option<&'a str>,
+        is_set: impl Fn(&str) -> bool,
+    ) -> Self {
+        let variable = |name: &str| {
+            variable(name)
+                .map(str::trim)
+                .filter(|value| !value.is_empty())
+        };
+        let is_disabled =
+            variable("OTEL_SDK_DISABLED").is_some_and(|value| value.eq_ignore_ascii_case("true"));
+
+        let mut read = Self::default();
+        if let Some(endpoint) = variable(ENDPOINT).filter(|_| !is_set("endpoint") && !is_disabled) {
+            read.add_endpoint(endpoint, variable("OTEL_EXPORTER_OTLP_PROTOCOL"));
+        }
+        if let Some(attributes) = variable(ATTRIBUTES).filter(|_| !is_set("resource_attributes")) {
+            read.add_attributes(attributes);
+        }
+        if let Some(name) = variable(SERVICE_NAME) {
+            read.add("service_name", name, SERVICE_NAME);
+        }
+        if let Some(sampler) = variable(SAMPLER).filter(|_| !is_set("sample") && !is_set("sampler"))
+        {
+            read.add_sampler(sampler, variable(SAMPLER_ARGUMENT));
+        }
+
+        read.settings.retain(|setting| !is_set(setting.key));
+        read
+    }
+
+    fn add_endpoint(&mut self, endpoint: &str, protocol: Option<&str>) {
+        if protocol.is_some_and(|protocol| !protocol.eq_ignore_ascii_case("grpc")) {
+            self.ignore(ENDPOINT, "OTEL_EXPORTER_OTLP_PROTOCOL is not grpc; set telemetry.endpoint to the collector's gRPC port, usually 4317");
+        } else if endpoint
+            .parse::<http::Uri>()
+            .is_ok_and(|uri| uri.host().is_some())
+        {
+            self.add("endpoint", endpoint, ENDPOINT);
+        } else {
+            self.ignore(
+                ENDPOINT,
+                "it is not an address such as http://collector:4317",
+            );
+        }
+    }
+
+    fn add_attributes(&mut self, text: &str) {
+        let Ok(attributes) = parse_attributes(text) else {
+            return self.ignore(ATTRIBUTES, "it is not written as key=value,key=value");
+        };
+
+        self.add("resource_attributes", text, ATTRIBUTES);
+        for attribute in attributes {
+            match attribute.key.as_str() {
+                "service.name" => self.add("service_name", &attribute.value.as_str(), ATTRIBUTES),
+                "service.instance.id" => {
+                    self.add("instance", &attribute.value.as_str(), ATTRIBUTES)
+                }
+                _ => {}
+            }
+        }
+    }
+
+    fn add_sampler(&mut self, name: &str, argument: Option<&str>) {
+        if TraceSampler::new(name, 1.0).is_err() {
+            return self.ignore(
+                SAMPLER,
+                "it is not always_on, always_off or traceidratio, with or without parentbased_",
+            );
+        }
+
+        self.add("sampler", name, SAMPLER);
+        match argument {
+            None => self.add("sample", "1", SAMPLER),
+            Some(share)
+                if share
+                    .parse()
+                    .is_ok_and(|share| TraceSampler::new(name, share).is_ok()) =>
+            {
+                self.add("sample", share, SAMPLER_ARGUMENT);
+            }
+            Some(_) => self.ignore(SAMPLER_ARGUMENT, "it is not a number between 0 and 1"),
+        }
+    }
+
+    fn add(&mut self, key: &'static str, value: &str, variable: &'static str) {
+        self.settings.push(StandardSetting {
+            key,
+            value: value.to_owned(),
+            variable,
+        });
+    }
+
+    fn ignore(&mut self, variable: &str, reason: &str) {
+        self.warnings
+            .push(format!("{variable} is ignored, because {reason}"));
+    }
+}
