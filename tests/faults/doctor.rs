@@ -7,7 +7,7 @@ use tongguan::{Role, Settings};
 use tongguan_testkit::authority::Authority;
 use tongguan_vocabulary::{Clock, Ids};
 
-use crate::process::{Process, fresh_folder};
+use crate::process::{Process, fresh_folder, tongguan_command};
 
 fn new_installation() -> Settings {
     let name = format!("tongguan-doctor-{}", Ids::random().next());
@@ -376,4 +376,34 @@ async fn doctor_reports_a_newer_database_schema_as_a_notice_not_a_problem() {
         .unwrap();
     assert_eq!(finding.severity, Severity::Notice, "{findings:?}");
     std::fs::remove_dir_all(&settings.data.folder).unwrap();
+}
+
+#[tokio::test]
+async fn issuer_name_that_would_stop_the_start_is_reported() {
+    let mut settings = new_installation();
+    "Harbour Motors".clone_into(&mut settings.clearance.service.issuer);
+
+    let findings = find_problems(&settings, &Role::ALL).await;
+
+    assert_eq!(findings.len(), 1, "{findings:#?}");
+    assert!(
+        findings[0].message.starts_with("clearance.service.issuer"),
+        "{findings:#?}"
+    );
+}
+
+#[test]
+fn migrate_says_whether_it_changed_the_database() {
+    let folder = fresh_folder();
+    let migrate = || {
+        let output = tongguan_command(&folder)
+            .args(["migrate", "registry"])
+            .output()
+            .unwrap();
+        String::from_utf8(output.stdout).unwrap()
+    };
+
+    assert!(migrate().ends_with(" migrations\n"));
+    assert_eq!(migrate(), "registry: up to date\n");
+    std::fs::remove_dir_all(folder).unwrap();
 }

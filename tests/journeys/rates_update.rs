@@ -123,3 +123,20 @@ async fn failure_of_one_bank_does_not_hold_back_another() {
 
     bank.assert_saved(1, 104);
 }
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn check_advises_an_update_only_if_it_can_help() {
+    let bank = MockBank::with_saved_rates().await;
+    let car = r#"{"vehicle.fuel": "petrol", "vehicle.engine_cc": 2000, "vehicle.manufactured": "2024-03", "trip.price": 90000}"#;
+    std::fs::write(bank.folder.join("car.json"), car).unwrap();
+
+    let (_, with_current_rates) = bank.run("check car.json --to GH --on 2026-12-01");
+    std::fs::remove_dir_all(bank.folder.join("data")).unwrap();
+    let (_, without_rates) = bank.run("check car.json --to GH --on 2026-12-01");
+
+    assert!(
+        !with_current_rates.contains("rates update"),
+        "{with_current_rates}"
+    );
+    assert!(without_rates.contains("rates update"), "{without_rates}");
+}

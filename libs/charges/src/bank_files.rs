@@ -35,6 +35,11 @@ pub enum BankFileError {
     /// The file has no rate.
     #[error("the file has no rates; the bank may not have published this day yet")]
     NoRates,
+    /// Kyrgyzstan's weekly file has the layout of the daily one, and would replace its rates.
+    #[error(
+        "the file has no rate of USD, EUR or CNY, like the bank's weekly file; use its daily file"
+    )]
+    WeeklyFile,
     /// A rate is not a positive number.
     #[error("the rate of {0} is not a positive number")]
     InvalidRate(Currency),
@@ -185,6 +190,13 @@ impl RateTable {
         if prices.is_empty() {
             return Err(BankFileError::NoRates);
         }
+        let has_main_currency = [Currency::USD, Currency::EUR, Currency::CNY]
+            .iter()
+            .any(|currency| prices.contains_key(currency));
+        if layout.base == Currency::KGS && !has_main_currency {
+            return Err(BankFileError::WeeklyFile);
+        }
+
         let table = Self {
             source: layout.source.to_owned(),
             day: day.ok_or(BankFileError::NoDay)?,

@@ -87,6 +87,18 @@ pub(crate) struct CrossRate<'a> {
 }
 
 impl Rates {
+    /// True if there are tables of banks, and none of them is old.
+    pub fn has_current_bank_tables(&self, today: Date) -> bool {
+        let bank_tables = self
+            .tables
+            .iter()
+            .filter(|table| table.source != STATED_SOURCE);
+        bank_tables
+            .map(|table| table.day)
+            .min()
+            .is_some_and(|day| !RateTable::is_old(day, today))
+    }
+
     /// Finds a table with both currencies: a stated one, else one in `local_currency`, at whose rates customs converts, else any.
     /// Without such a table, two tables are joined by a currency that they share. The reference rates come last.
     pub(crate) fn find_rate(

@@ -37,6 +37,9 @@ pub enum ListError {
         "the file has more than 2 million objects or 6 million values: split it, or write one car a line"
     )]
     ManyValues,
+    /// The memory for reading an upload was refused.
+    #[error("there is too little memory to read the file")]
+    NoMemory,
     /// Data inside a program.
     #[error(
         "this is JavaScript, not JSON: save only the list, from its first [ to its last ], as a .json file"

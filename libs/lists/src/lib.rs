@@ -38,6 +38,7 @@ pub use columns::options::Options;
 pub use columns::plan::ReadPlan;
 pub use costs::{CheckedCostSheet, CostSheetError, MAX_COST_SHEET_BYTES, parse_cost_sheet};
 pub use error::ListError;
+pub use formats::input::Upload;
 pub use formats::json::to_strict_json;
 pub use limits::{MAX_BYTES, MAX_ROWS, MAX_UNPACKED};
 pub use models::{AssumedModel, ModelCatalogue};

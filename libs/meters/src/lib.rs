@@ -115,6 +115,11 @@ pub static REFUSALS: Counter = Counter::new(
     &["reason"],
 );
 
+/// Counts an upload that is refused because others use the memory.
+pub fn count_upload_refusal() {
+    REFUSALS.add(1, &[label("reason", "upload_memory")]);
+}
+
 /// 1 if a service of this process can serve, else 0, as reported to health checks. Label `rpc.service`.
 pub static READY: Gauge = Gauge::new(
     "tongguan.role.ready",

@@ -15,7 +15,7 @@ use tower::{Service, ServiceExt};
 use crate::guard::DeadlineAndPanicGuard;
 use crate::remote::{LoadBalancingClient, TlsSettingsLoader};
 use crate::transport::{Body, PeerTls};
-use crate::{ObservedCall, PeerError, deadline, trace};
+use crate::{ObservedCall, PeerError, deadline, redact_address, trace};
 
 /// The boxed service to which a [`Channel`] passes calls, for a layer between the two.
 pub type BoxedTransport = BoxCloneSyncService<http::Request<Body>, http::Response<Body>, Status>;
@@ -104,7 +104,7 @@ fn constant_tls_loader(tls: &PeerTls) -> TlsSettingsLoader {
 
 /// Wraps the client of a remote service in a channel. `remote` is `None` if `uri` could not be used, which becomes the error.
 fn remote_channel(uri: &str, remote: Option<LoadBalancingClient>) -> Result<Channel, PeerError> {
-    let remote = Arc::new(remote.ok_or_else(|| PeerError::Address(uri.to_owned()))?);
+    let remote = Arc::new(remote.ok_or_else(|| PeerError::Address(redact_address(uri)))?);
     if let Ok(runtime) = tokio::runtime::Handle::try_current() {
         runtime.spawn(LoadBalancingClient::watch_replicas(Arc::downgrade(&remote)));
     }

@@ -10,8 +10,8 @@ use tongguan_vocabulary::StorageErrorKind;
 use tonic::{Code, Status};
 use tonic_types::{ErrorDetails, StatusExt};
 
-use crate::Violation;
 use crate::status_size::limit_text;
+use crate::{Violation, redact_message};
 
 /// Describes a service's `Error` to callers. The `Display` text is the message.
 pub trait Failure: Error {
@@ -126,5 +126,5 @@ fn log_causes(failure: &impl Failure, code: Code) {
     let causes: Vec<String> = successors(failure.source(), |&cause| cause.source())
         .map(ToString::to_string)
         .collect();
-    tracing::warn!(%failure, ?code, causes = causes.join(": "), "a call failed");
+    tracing::warn!(%failure, ?code, causes = redact_message(&causes.join(": ")), "a call failed");
 }

@@ -22,7 +22,13 @@ pub const FILE: &str = "tongguan.toml";
 /// A configuration that cannot be used.
 #[derive(Debug, thiserror::Error)]
 #[error("configuration: {0}")]
-pub struct ConfigError(#[from] config::ConfigError);
+pub struct ConfigError(String);
+
+impl From<config::ConfigError> for ConfigError {
+    fn from(error: config::ConfigError) -> Self {
+        Self(printed::describe_error(&error))
+    }
+}
 
 /// The sources of a configuration.
 #[derive(Debug, Clone, Default)]

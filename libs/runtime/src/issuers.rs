@@ -163,7 +163,7 @@ impl KeySetRefresher {
 
         let invalid_address = || IssuerError::Address {
             name: config.name.clone(),
-            url: config.keys_url.clone(),
+            url: tongguan_rpc::redact_address(&config.keys_url),
         };
         let url: reqwest::Url = config.keys_url.parse().map_err(|_| invalid_address())?;
         let host = url.host_str().unwrap_or_default();

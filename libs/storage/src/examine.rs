@@ -36,6 +36,37 @@ pub async fn examine_database(
         On::Postgres(pool) => examine_postgres(pool).await?,
     };
 
+    add_migration_differences(&mut report, database, service_migrations).await?;
+
+    // The clock is read last, because the caller compares it with its own.
+    if let On::Postgres(pool) = database {
+        const CLOCK: &str =
+            "select cast(extract(epoch from clock_timestamp()) * 1000000 as bigint)";
+        report.clock_micros = Some(sqlx::query_scalar(CLOCK).fetch_one(pool).await?);
+    }
+    Ok(report)
+}
+
+/// Counts the migrations that a database lacks, without the slower checks of [`examine_database`].
+pub async fn count_pending_migrations(
+    database: &Database,
+    service_migrations: &Migrations,
+) -> Result<usize> {
+    crate::ping(database).await?;
+    if let On::Postgres(pool) = database {
+        check_pooler_keeps_prepared_statements(pool).await?;
+    }
+
+    let mut report = DatabaseReport::default();
+    add_migration_differences(&mut report, database, service_migrations).await?;
+    Ok(report.pending.len())
+}
+
+async fn add_migration_differences(
+    report: &mut DatabaseReport,
+    database: &Database,
+    service_migrations: &Migrations,
+) -> Result<()> {
     let shared = crate::migrations!();
     for (table, migrations) in [
         (SHARED_MIGRATIONS_TABLE, &shared),
@@ -45,14 +76,7 @@ pub async fn examine_database(
         report.pending.extend(differences.pending);
         report.unknown.extend(differences.unknown);
     }
-
-    // The clock is read last, because the caller compares it with its own.
-    if let On::Postgres(pool) = database {
-        const CLOCK: &str =
-            "select cast(extract(epoch from clock_timestamp()) * 1000000 as bigint)";
-        report.clock_micros = Some(sqlx::query_scalar(CLOCK).fetch_one(pool).await?);
-    }
-    Ok(report)
+    Ok(())
 }
 
 /// Size of a database on disk, in bytes; on PostgreSQL, the size of the current schema.

@@ -55,8 +55,40 @@ impl QueryParameters {
 
 /// Returns the options for each host that the URL names.
 pub(crate) fn parse_hosts(url: &str) -> Result<Vec<PgConnectOptions>> {
+    if has_unencoded_password(url) {
+        let problem = "its password must be percent-encoded: write / as %2F, ? as %3F, # as %23, @ as %40 and % as %25";
+        return Err(Error::Url(problem.to_owned()));
+    }
+
     let urls = split_by_host(url);
     urls.iter().map(|url| parse_host(url)).collect()
+}
+
+/// True if a password with `/`, `?` or `#` ends the login early. Its parts would count as host, port and database, which
+/// errors name. The name of a database and a parameter such as `user=me@server` may contain `@` too.
+fn has_unencoded_password(url: &str) -> bool {
+    let after_scheme = url.split_once("://").map_or(url, |(_, rest)| rest);
+    let Some((login, server)) = after_scheme.rsplit_once('@') else {
+        return false;
+    };
+    let Some((authority, _)) = login.split_once(['/', '?', '#']) else {
+        return false;
+    };
+    let Some((_, after_colon)) = authority.rsplit_once(':') else {
+        return false;
+    };
+
+    let has_invalid_port = !after_colon.is_empty()
+        && !after_colon.contains(['@', ']', ','])
+        && after_colon.parse::<u16>().is_err();
+    let is_in_parameter = login
+        .split_once('?')
+        .is_some_and(|(_, query)| query.contains('='));
+    let has_second_server = server
+        .split('?')
+        .next()
+        .is_some_and(|server| server.contains(['/', ':']));
+    has_invalid_port || !is_in_parameter && has_second_server
 }
 
 /// Returns how the servers at this URL are verified. The first host on the network decides; without one, the result is `Local`.
@@ -271,6 +303,28 @@ mod tests {
 
     /// A file that exists wherever the tests run.
     const FILE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/Cargo.toml");
+
+    #[test]
+    fn unencoded_password_is_refused_with_advice() {
+        for password in ["a/b", "a?b=c", "a#b", "12/b", "a@b/c", "/b"] {
+            let refusal = parse_hosts(&format!("postgres://me:{password}@db/cars")).unwrap_err();
+            assert!(
+                matches!(refusal, Error::Url(advice) if advice.contains("%2F")),
+                "{password}"
+            );
+        }
+        for url in [
+            "me:a%2Fb@db/cars",
+            "me:a@b@db/cars",
+            "db:5432/cars?user=me@server",
+            "me:a@db/cars@2026",
+        ] {
+            assert_eq!(
+                parse_hosts(&format!("postgres://{url}")).unwrap()[0].get_host(),
+                "db"
+            );
+        }
+    }
 
     fn check_of(query: &str) -> Result<ServerVerification> {
         server_verification(&format!("postgres://me@db.example/name?{query}"))

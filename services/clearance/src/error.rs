@@ -315,6 +315,11 @@ pub enum Error {
         /// The greatest length.
         max_bytes: usize,
     },
+    /// The issuer's name cannot be part of the log's name.
+    #[error(
+        "clearance.service.issuer is {0:?}: use at most 60 ASCII characters without a space or a plus sign, such as clearance.example.org"
+    )]
+    IssuerName(String),
     /// The file with the manufacturers of the MIIT Announcement cannot be used.
     #[error("the list of manufacturers {path} cannot be read: {why}")]
     Manufacturers {
@@ -504,6 +509,7 @@ impl Error {
             | Self::RootChanged
             | Self::VerificationPage { .. }
             | Self::StatusListAddress { .. }
+            | Self::IssuerName(_)
             | Self::Manufacturers { .. }
             | Self::Papers(_)
             | Self::PapersFolder(_)

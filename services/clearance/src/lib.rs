@@ -26,6 +26,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 pub use cases::archive::document_key_file;
+pub use certificates::issuer::log_name;
 pub use certificates::{fsck, restored};
 pub use config::Config;
 pub use error::Error;

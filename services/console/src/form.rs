@@ -2,12 +2,14 @@
 
 use axum::body::Body;
 use bytes::Bytes;
-use futures::TryStreamExt as _;
 use http::{HeaderValue, header};
+use http_body_util::BodyExt as _;
 use multer::{Constraints, Multipart, SizeLimit};
 use tongguan_files::FormPart;
 use tongguan_files::media::len_without_jpeg_trailer;
 use tongguan_language::{Language, text};
+use tongguan_meters::count_upload_refusal;
+use tongguan_rpc::{MemoryBudget, MemoryReservation};
 
 use crate::api::{ApiError, refusal_error};
 use crate::browser_request::BrowserRequest;
@@ -15,12 +17,18 @@ use crate::browser_request::BrowserRequest;
 /// Maximum size of any form with files, in bytes: the server takes no more.
 pub(crate) const MAX_UPLOAD_BYTES: u64 = tongguan_rpc::MAX_BODY_BYTES as u64;
 
+/// The memory for the forms of signed-in users.
+static USER_FORMS: MemoryBudget = MemoryBudget::new(128 << 20);
+/// The memory for the forms that anybody may send. They cannot crowd out those of users.
+static PUBLIC_FORMS: MemoryBudget = MemoryBudget::new(96 << 20);
+
 /// A parsed form with its files.
 #[derive(Default)]
 pub(crate) struct MultipartForm {
     fields: Vec<(String, String)>,
     /// The files that the user chose.
     pub(crate) files: Vec<File>,
+    _memory: Option<MemoryReservation>,
 }
 
 /// A file of a form, with its name and media type as the browser sent them.
@@ -91,17 +99,62 @@ fn multipart_boundary(request: &BrowserRequest) -> Option<String> {
     multer::parse_boundary(content_type).ok()
 }
 
-/// Reads a `multipart/form-data` body of at most `max_bytes` into fields and files. Leaves out empty files.
+/// Reads a form of a signed-in user. Refuses it with status 503 if all such forms together would take too much memory.
 pub(crate) async fn read_multipart(
     request: &BrowserRequest,
     body: Body,
+    max_bytes: u64,
+) -> Result<MultipartForm, ApiError> {
+    let form = read_within_budget(request, body, max_bytes, &USER_FORMS).await?;
+    form.ok_or_else(|| refusal_error(503, text!(request.language, "refusal-overloaded")))
+}
+
+/// Like [`read_multipart`], for a picture of a certificate from a caller who may be anonymous.
+pub(crate) async fn read_public_multipart(
+    request: &BrowserRequest,
+    body: Body,
+    max_bytes: u64,
+) -> Result<MultipartForm, ApiError> {
+    let form = read_within_budget(request, body, max_bytes, &PUBLIC_FORMS).await?;
+    form.ok_or_else(|| refusal_error(503, text!(request.language, "console-pictures-busy")))
+}
+
+/// Reserves memory as the form arrives, so that a sender cannot reserve more than it has sent. `None` if too little is left.
+async fn read_within_budget(
+    request: &BrowserRequest,
+    body: Body,
+    max_bytes: u64,
+    budget: &'static MemoryBudget,
+) -> Result<Option<MultipartForm>, ApiError> {
+    let memory = budget.reservation();
+    let form = parse_multipart(
+        request,
+        memory.count_body(tongguan_rpc::Body::new(body)),
+        max_bytes,
+    )
+    .await;
+
+    if memory.was_refused() {
+        count_upload_refusal();
+        return Ok(None);
+    }
+    Ok(Some(MultipartForm {
+        _memory: Some(memory),
+        ..form?
+    }))
+}
+
+/// Reads a `multipart/form-data` body of at most `max_bytes` into fields and files. Leaves out empty files.
+async fn parse_multipart(
+    request: &BrowserRequest,
+    body: tongguan_rpc::Body,
     max_bytes: u64,
 ) -> Result<MultipartForm, ApiError> {
     let locale = &request.locale();
     let boundary = multipart_boundary(request)
         .ok_or_else(|| refusal_error(400, text!(locale.language, "console-too-large")))?;
 
-    let chunks = body.into_data_stream().map_err(std::io::Error::other);
+    let chunks = body.into_data_stream();
     let limit = SizeLimit::new().whole_stream(max_bytes);
     let limits = Constraints::new().size_limit(limit);
     let mut parts = Multipart::with_constraints(chunks, boundary, limits);

@@ -7,6 +7,7 @@ use axum::body::Body;
 use http::{HeaderValue, Method, Response, StatusCode, header};
 use tongguan_language::text;
 use tongguan_language::user_text::without_direction_controls;
+use tongguan_rpc::MemoryExhausted;
 
 use crate::address::{self, Address as _, Url};
 use crate::api::{ApiError, ApiRefusal};
@@ -222,5 +223,14 @@ pub(crate) fn render_error(
         refusal,
     });
     *response.status_mut() = status;
+    if matches!(
+        status,
+        StatusCode::TOO_MANY_REQUESTS | StatusCode::SERVICE_UNAVAILABLE
+    ) {
+        response.headers_mut().insert(
+            http::header::RETRY_AFTER,
+            MemoryExhausted::RETRY_DELAY.as_secs().into(),
+        );
+    }
     response
 }

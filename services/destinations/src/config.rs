@@ -1,7 +1,10 @@
 //! Configuration of destination rules.
 
+use reqwest::Url;
 use serde::{Deserialize, Serialize};
 use tongguan_vocabulary::Tenant;
+
+use crate::banks::BANK_ADDRESSES;
 
 /// Settings of destination rules; the defaults work.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -21,6 +24,8 @@ pub struct Config {
     pub simulation_sample: u32,
     /// False leaves the import charges out of short answers and jobs. `EstimateCharges` still gives them.
     pub charges_in_answers: bool,
+    /// Where exchange rates are fetched once a day. Empty fetches nothing.
+    pub update_rates_from: Vec<RateSource>,
 }
 
 impl Default for Config {
@@ -33,6 +38,40 @@ impl Default for Config {
             matrix_parallel: 4,
             simulation_sample: 1_000,
             charges_in_answers: true,
+            update_rates_from: Vec::new(),
         }
+    }
+}
+
+/// The word `banks` for the central banks' own addresses, or the address of one bank's daily file.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(try_from = "String")]
+pub struct RateSource(String);
+
+impl RateSource {
+    pub(crate) fn addresses(&self) -> Vec<Url> {
+        let texts = match self.0.as_str() {
+            "banks" => BANK_ADDRESSES.to_vec(),
+            address => vec![address],
+        };
+        texts
+            .into_iter()
+            .filter_map(|text| Url::parse(text).ok())
+            .filter(|url| matches!(url.scheme(), "http" | "https"))
+            .collect()
+    }
+}
+
+impl TryFrom<String> for RateSource {
+    type Error = &'static str;
+
+    fn try_from(text: String) -> Result<Self, Self::Error> {
+        let source = Self(text);
+        if source.addresses().is_empty() {
+            return Err(
+                "expected the word banks, or the http or https address of a bank's daily file",
+            );
+        }
+        Ok(source)
     }
 }

@@ -3,6 +3,7 @@
 //! To add a market, write `packs/<CODE>.yaml` in the format documented in `tongguan_rules`. Give every rule its source and at
 //! least three examples, and run this crate's tests. The build finds the file automatically.
 
+pub mod banks;
 mod config;
 mod domain;
 mod error;
@@ -11,7 +12,7 @@ mod service;
 mod store;
 mod wire;
 
-pub use config::Config;
+pub use config::{Config, RateSource};
 pub use domain::{
     BundleError, BundleSigner, Catalogue, PackProblem, PublisherKey, declared_market,
     embedded_catalogue, open_bundle, steps_to_permission,
@@ -29,7 +30,7 @@ pub fn migrations() -> Migrations {
     tongguan_storage::migrations!()
 }
 
-/// Reads the packs and tariffs that are in force in an installation: those of the program, and the published ones.
+/// Reads the packs, tariffs and rates that are in force in an installation: those of the program, and the published ones.
 pub async fn read_catalogue_in_force(
     built_in_catalogue: &Catalogue,
     database: Database,
@@ -43,7 +44,7 @@ pub async fn read_catalogue_in_force(
         .iter()
         .filter(|publication| publication.state(now) == domain::PublicationState::InForce);
     let (catalogue, _refused) = built_in_catalogue.with_published_packs(in_force);
-    Ok(catalogue)
+    Ok(catalogue.with_exchange_rates(store.latest_exchange_rates().await?))
 }
 
 /// Builds the service over a migrated database. Fails if a pack that comes with the program does not load.
@@ -62,6 +63,8 @@ pub fn serve<'a>(
         tasks.spawn_essential("destinations writer", |alone| committer.serve(alone));
 
         let service = service::Service::start(config, store, world, tasks.clone()).await?;
+        service.spawn_rate_tasks();
+
         let server = DestinationRulesServer::new(rpc::GrpcHandlers { service })
             .max_decoding_message_size(max_message_bytes);
         Ok(local(access.guard(server)))

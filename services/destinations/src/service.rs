@@ -5,6 +5,7 @@ mod in_force;
 mod lists;
 mod markets;
 pub(crate) mod publishing;
+mod rate_updates;
 mod short;
 mod simulating;
 

@@ -482,7 +482,7 @@ impl Server {
             let max_bytes = tongguan_lists::MAX_BYTES as usize;
             return Box::pin(upload::extract_form_file(parts, body, max_bytes)).await;
         }
-        upload::decompress_body(parts, body, self.rest.max_body_bytes).await
+        upload::decompress_body(parts, body, self.rest.max_body_bytes, None).await
     }
 
     fn allows_origin(&self, origin: &HeaderValue) -> bool {

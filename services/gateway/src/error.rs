@@ -21,6 +21,15 @@ pub enum Error {
     /// The body of a REST call is larger than this number of bytes.
     #[error("the body is larger than {0} bytes")]
     BodyTooLarge(usize),
+    /// Other uploads use the memory that this one needs.
+    #[error("other uploads are being read; send the file again in a few seconds")]
+    UploadsBusy,
+    /// Reading a list would take more bytes of memory than this process has for one.
+    #[error(
+        "reading this file needs more than the {} MiB of memory that this server has for one list: split it, or send it as CSV or as JSON with one car a line",
+        .0 >> 20
+    )]
+    ListNeedsTooMuchMemory(usize),
     /// The connection broke before the end of the body.
     #[error("the body did not arrive whole")]
     BodyIncomplete,
@@ -235,9 +244,11 @@ impl Error {
                 (Code::ResourceExhausted, ErrorReason::QuotaExceeded)
             }
             Self::TooManyKeys => (Code::ResourceExhausted, ErrorReason::TooManyKeys),
-            Self::MessageTooLarge { .. } | Self::BodyTooLarge(_) | Self::RowTooLarge { .. } => {
-                (Code::ResourceExhausted, ErrorReason::MessageTooLarge)
-            }
+            Self::UploadsBusy => (Code::ResourceExhausted, ErrorReason::Overloaded),
+            Self::MessageTooLarge { .. }
+            | Self::BodyTooLarge(_)
+            | Self::ListNeedsTooMuchMemory(_)
+            | Self::RowTooLarge { .. } => (Code::ResourceExhausted, ErrorReason::MessageTooLarge),
             Self::NotASandbox => (Code::PermissionDenied, ErrorReason::NotASandbox),
             Self::RoleNotHeld(_) => (Code::PermissionDenied, ErrorReason::ScopeMissing),
             Self::KeyReachesBeyondCompany => {
@@ -327,8 +338,10 @@ impl Failure for Error {
             Self::QuotaExceeded { wait, .. }
             | Self::Account(AccountError::TooManyAttempts(wait)) => Some(*wait),
             Self::JobRunning { .. } => Some(std::time::Duration::from_secs(1)),
+            Self::UploadsBusy => Some(tongguan_rpc::MemoryExhausted::RETRY_DELAY),
             // A retry of the same request does not help.
-            Self::MessageTooLarge { .. }
+            Self::ListNeedsTooMuchMemory(_)
+            | Self::MessageTooLarge { .. }
             | Self::BodyTooLarge(_)
             | Self::TooManyKeys
             | Self::TooManyEndpoints => None,

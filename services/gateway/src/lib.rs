@@ -12,6 +12,7 @@ mod error;
 mod events;
 mod hash_chain;
 mod idempotency;
+mod list_memory;
 mod paging;
 mod peers;
 mod readiness;

@@ -402,7 +402,7 @@ pub(crate) fn format_error_chain(error: &dyn std::error::Error) -> String {
         }
         source = cause.source();
     }
-    text
+    tongguan_rpc::redact_message(&text)
 }
 
 #[cfg(test)]

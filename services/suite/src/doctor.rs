@@ -61,7 +61,7 @@ impl Finding {
         Self {
             severity,
             part: checked_part.into(),
-            message: message.into(),
+            message: tongguan_rpc::redact_message(&message.into()),
         }
     }
 
@@ -120,6 +120,12 @@ async fn check_role(settings: &Settings, role: Role, clock: &Clock) -> Vec<Findi
     findings.extend(check_encryption_key(settings, role).await);
 
     if role == Role::Clearance {
+        if let Err(error) = tongguan_clearance::log_name(&settings.clearance.service) {
+            findings.push(Finding::problem(
+                "certificate issuer's name",
+                error.to_string(),
+            ));
+        }
         findings.extend(check_restored_copy(settings).await);
         findings.extend(check_certificate_keys(settings).await);
         findings.extend(keys::check_document_key(settings));

@@ -47,10 +47,15 @@ pub struct NoteKey {
 }
 
 impl NoteKey {
+    /// True for 1 to 64 printable ASCII characters without space or plus sign.
+    pub fn is_valid_name(name: &str) -> bool {
+        let is_allowed = |character: char| character.is_ascii_graphic() && character != '+';
+        (1..=64).contains(&name.len()) && name.chars().all(is_allowed)
+    }
+
     /// Creates a named key. The name has 1–64 printable ASCII characters without space or plus sign.
     pub fn new(name: &str, kind: NoteKeyKind, key: PublicKey) -> Result<Self> {
-        let is_allowed = |character: char| character.is_ascii_graphic() && character != '+';
-        if !(1..=64).contains(&name.len()) || !name.chars().all(is_allowed) {
+        if !Self::is_valid_name(name) {
             return Err(Error::Key(format!(
                 "{name:?} is not a name for a note key: use 1 to 64 printable ASCII characters without space or plus sign"
             )));

@@ -127,6 +127,7 @@ cli-rates-reference = Where no bank's rate is known, the program's reference rat
 cli-rates-saved = Saved in { $folder }, for `tongguan check FILE`. To update a running suite instead, add --tenant or --token.
 cli-rates-kept = { $source }: { $reason }. The last rates stay in use.
 cli-rates-jump = held back, because rates are far from the last ones ({ $jumps }); if they are right, add --accept-jumps
+cli-rates-loaded-jump = Warning: { $source } is loaded, but its rates are far from the last ones ({ $jumps }). If they are wrong, load the right file of the same day.
 cli-rates-ahead = the file has the rates of { $day }, which no bank can know yet
 cli-rates-older = the file has the rates of { $day }, but newer ones are in use
 cli-rates-stale = the file has the rates of { $day }, which are out of date

@@ -88,7 +88,7 @@ exporter-contract-number = Contract number
 exporter-contract-date = Signed on
 exporter-contract-currency = Currency
 exporter-rates-invalid = Write each rate as USD/KZT=505, with spaces between them.
-exporter-rates-hint = For example USD/KZT=505 EUR/KZT=590. Without rates, charges have no total.
+exporter-rates-hint = For example USD/KZT=505 EUR/KZT=590. Without them, estimates use the banks' rates or the program's reference rates.
 exporter-rates = Exchange rates for estimating charges
 exporter-contract-language = Language of the contract
 exporter-contract-language-hint = A contract without Chinese text needs a Chinese translation.
@@ -422,7 +422,7 @@ exporter-cars-empty = No car yet
 exporter-search = VIN, plate, make or stock number
 exporter-all-contracts = All contracts
 exporter-charges = Import charges, about
-exporter-charges-hint = Charges are estimates; only customs assesses them. A total needs the car's price, and exchange rates in its contract.
+exporter-charges-hint = Charges are estimates; only customs assesses them. A total needs the car's price.
 exporter-select-all = Select all
 exporter-selected = Selected
 exporter-select-cars = Select at least one car, and at most { $max }.

@@ -88,7 +88,7 @@ exporter-contract-number = Номер контракта
 exporter-contract-date = Дата подписания
 exporter-contract-currency = Валюта
 exporter-rates-invalid = Укажите каждый курс в виде USD/KZT=505, через пробел.
-exporter-rates-hint = Например, USD/KZT=505 EUR/KZT=590. Без курсов итог платежей не считается.
+exporter-rates-hint = Например, USD/KZT=505 EUR/KZT=590. Без них оценка идёт по курсам банков или по справочным курсам программы.
 exporter-rates = Курсы валют для оценки платежей
 exporter-contract-language = Язык контракта
 exporter-contract-language-hint = К контракту без китайского текста нужен перевод на китайский.
@@ -422,7 +422,7 @@ exporter-cars-empty = Автомобилей пока нет
 exporter-search = VIN, госномер, марка или складской номер
 exporter-all-contracts = Все контракты
 exporter-charges = Платежи при ввозе, около
-exporter-charges-hint = Платежи — оценка; начисляет их только таможня. Для итога нужны цена автомобиля и курсы валют в контракте.
+exporter-charges-hint = Платежи — оценка; начисляет их только таможня. Для итога нужна цена автомобиля.
 exporter-select-all = Выбрать все
 exporter-selected = Выбрано
 exporter-select-cars = Выберите хотя бы один автомобиль, но не более { $max }.

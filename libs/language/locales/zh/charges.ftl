@@ -125,6 +125,7 @@ cli-rates-reference = 没有央行汇率的货币，按程序自带的{ $day }�
 cli-rates-saved = 已保存到 { $folder }，供 `tongguan check 文件` 使用。如需更新运行中的服务，请加上 --tenant 或 --token。
 cli-rates-kept = { $source }：{ $reason }。继续使用原有汇率。
 cli-rates-jump = 汇率与上次相差过大（{ $jumps }），未予采用；如确认无误，请加上 --accept-jumps
+cli-rates-loaded-jump = 警告：{ $source } 已加载，但其汇率与上次相差很大（{ $jumps }）。如有误，请加载同一天的正确文件。
 cli-rates-ahead = 文件的汇率日期为 { $day }，银行不可能已经公布
 cli-rates-older = 文件的汇率日期为 { $day }，早于现用汇率
 cli-rates-stale = 文件的汇率日期为 { $day }，已经过时

@@ -88,7 +88,7 @@ exporter-contract-number = 合同号
 exporter-contract-date = 签订日期
 exporter-contract-currency = 币种
 exporter-rates-invalid = 请按 USD/KZT=505 的格式填写，多个汇率用空格分隔。
-exporter-rates-hint = 例如 USD/KZT=505 EUR/KZT=590。没有汇率时税费不显示合计。
+exporter-rates-hint = 例如 USD/KZT=505 EUR/KZT=590。不填则按央行汇率或程序自带的参考汇率估算。
 exporter-rates = 汇率（用于估算税费）
 exporter-contract-language = 合同语言
 exporter-contract-language-hint = 没有中文文本的合同须另附中文译本。
@@ -422,7 +422,7 @@ exporter-cars-empty = 还没有车辆
 exporter-search = 车架号、号牌、品牌或库存编号
 exporter-all-contracts = 全部合同
 exporter-charges = 进口税费（约）
-exporter-charges-hint = 税费仅为估算，以海关核定为准。须有单价并在合同中填写汇率，才能显示合计。
+exporter-charges-hint = 税费仅为估算，以海关核定为准。须有单价才能显示合计。
 exporter-select-all = 全选
 exporter-selected = 已选
 exporter-select-cars = 请选择车辆，一次最多 { $max } 辆。

@@ -19,7 +19,7 @@ use crate::columns::plan::ReadPlan;
 use crate::columns::{self, ColumnLookup, Columns, TableOrigin, UnrecognisedHeading, proposals};
 use crate::error::ListError;
 use crate::formats::file_format::FileFormat;
-use crate::formats::input::{ListSource, TextStatistics};
+use crate::formats::input::{ListSource, TextStatistics, Upload};
 use crate::formats::record_reader::RecordReader;
 use crate::formats::records::{DELIMITERS, HEAD_RECORDS, Record};
 use crate::formats::workbook::{self, Comments, Sheet};
@@ -28,6 +28,8 @@ use crate::notes::ListNotes;
 
 /// Number of cars that are read in advance to detect the order of day and month and the decimal mark.
 const SAMPLE_CARS: usize = 1_000;
+/// A record keeps the position of each cell, and a line may consist of separators.
+const MEMORY_PER_BYTE_OF_RECORD: usize = 20;
 
 impl List {
     /// Opens the list of a file.
@@ -39,6 +41,18 @@ impl List {
     pub fn open_with(path: &Path, plan: ReadPlan, options: &Options) -> Result<Self, ListError> {
         open_list(
             &ListSource::Path(path.to_owned()),
+            ColumnLookup::new(plan, options),
+        )
+    }
+
+    /// Opens an uploaded list without copying it.
+    pub fn open_upload(
+        upload: Arc<dyn Upload>,
+        plan: ReadPlan,
+        options: &Options,
+    ) -> Result<Self, ListError> {
+        open_list(
+            &ListSource::Upload(upload),
             ColumnLookup::new(plan, options),
         )
     }
@@ -72,6 +86,7 @@ fn open_text(input: &ListSource, lookup: ColumnLookup) -> Result<List, ListError
     if let Some(feed) = Feed::open(input, statistics, lookup)? {
         return open_feed(feed, lookup);
     }
+    input.reserve_memory(statistics.longest_line * MEMORY_PER_BYTE_OF_RECORD)?;
     if statistics.lines > MAX_ROWS {
         check_record_count(input, statistics)?;
     }

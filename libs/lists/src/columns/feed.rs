@@ -34,6 +34,10 @@ use crate::values::spelling::normalize;
 
 /// Maximum number of different paths in a feed.
 const MAX_PATHS: usize = 2_000;
+/// The parser that accepts comments takes this many times the memory of the values.
+const LENIENT_PARSER_FACTOR: usize = 3;
+/// A line of small values takes this many times its length when it is parsed.
+const MEMORY_PER_BYTE_OF_LINE: usize = 50;
 /// Names of objects whose members describe the car, unlike those of `seller` or `photo`.
 const CAR_PARTS: [&str; 23] = [
     "car",
@@ -106,21 +110,26 @@ impl Feed {
         lookup: ColumnLookup,
     ) -> Result<Option<Self>, ListError> {
         let open = || input.open_decoded(statistics.encoding).map(BufReader::new);
-        let read_all = || std::io::read_to_string(open()?);
+        let read_all = || input.decode_all(statistics.encoding);
 
         let first = open()?
             .bytes()
             .find(|byte| !byte.as_ref().is_ok_and(u8::is_ascii_whitespace));
         let feed = match first.transpose()? {
-            Some(b'<') => return Self::from_xml(&read_all()?, lookup),
-            Some(b'{' | b'[') => match parse_json_document(&read_all()?, lookup)? {
+            Some(b'<') => return Self::from_xml(input, &read_all()?, lookup),
+            Some(b'{' | b'[') => match parse_json_document(input, &read_all()?, lookup)? {
                 Some(document) => Self::from_json(document, lookup)?,
-                None => Self::from_json_lines(open, lookup)?,
+                None => {
+                    input.reserve_memory(statistics.longest_line * MEMORY_PER_BYTE_OF_LINE)?;
+                    Self::from_json_lines(open, lookup)?
+                }
             },
             // JSON may begin with a comment or a Markdown fence.
             Some(b'/' | b'`') => {
                 let text = read_all()?;
-                check_size_of_values(&text, Values::All)?;
+                input.reserve_memory(
+                    check_size_of_values(&text, Values::All)? * LENIENT_PARSER_FACTOR,
+                )?;
                 match serde_json::from_str(&to_strict_json(text)) {
                     Ok(document) => Self::from_json(document, lookup)?,
                     Err(_) => return Ok(None),
@@ -132,11 +141,16 @@ impl Feed {
     }
 
     /// Reads XML; `None` for a text that only begins like it, as a table with the heading `<VIN>` does.
-    fn from_xml(text: &str, lookup: ColumnLookup) -> Result<Option<Self>, ListError> {
+    fn from_xml(
+        input: &ListSource,
+        text: &str,
+        lookup: ColumnLookup,
+    ) -> Result<Option<Self>, ListError> {
         if !["<?xml", "</", "/>"].iter().any(|mark| text.contains(mark)) {
             return Ok(None);
         }
 
+        input.reserve_memory(xml::estimate_memory(text))?;
         let document = xml::parse_xml(text, lookup.options.language.unwrap_or_default())?;
         let mut found = CarSearch::new(lookup, Some(&document.root)).extract_cars(document.content);
         found.cars.retain(|(car, _)| xml::has_text(car));
@@ -392,18 +406,32 @@ impl ObjectSource {
 
 /// Parses a text that begins like JSON. Several values one after the other, as saved pages are, become an array. `None` if the
 /// text has one car a line, so that a broken line costs only its car.
-fn parse_json_document(text: &str, lookup: ColumnLookup) -> Result<Option<Value>, ListError> {
+fn parse_json_document(
+    input: &ListSource,
+    text: &str,
+    lookup: ColumnLookup,
+) -> Result<Option<Value>, ListError> {
     let values = || Deserializer::from_str(text).into_iter::<Value>();
     let refuse = |error: serde_json::Error| ListError::Json {
         cause: error.to_string(),
     };
     let begins_with_array = text.trim_start().starts_with('[');
 
-    check_size_of_values(text, Values::First)?;
+    // Each attempt below frees the values of the one before.
+    let mut reserved_bytes = 0;
+    let mut reserve_in_total = |bytes: usize| {
+        let more = bytes.saturating_sub(reserved_bytes);
+        reserved_bytes += more;
+        input.reserve_memory(more)
+    };
+
+    let first_bytes = check_size_of_values(text, Values::First(1))?;
+    reserve_in_total(first_bytes)?;
     match serde_json::from_str(text) {
         Ok(document) => return Ok(Some(document)),
         Err(error) if error.to_string().starts_with("trailing characters") => {}
         Err(_) => {
+            reserve_in_total(first_bytes * LENIENT_PARSER_FACTOR)?;
             return match serde_json::from_str(&to_strict_json(text.to_owned())) {
                 Ok(document) => Ok(Some(document)),
                 Err(error) if begins_with_array || !has_one_object_a_line(text) => {
@@ -414,6 +442,7 @@ fn parse_json_document(text: &str, lookup: ColumnLookup) -> Result<Option<Value>
         }
     }
 
+    reserve_in_total(check_size_of_values(text, Values::First(SAMPLE_OBJECTS))?)?;
     let sample: Value = values()
         .take(SAMPLE_OBJECTS)
         .map_while(Result::ok)
@@ -426,7 +455,9 @@ fn parse_json_document(text: &str, lookup: ColumnLookup) -> Result<Option<Value>
     if has_one_car_a_line {
         return Ok(None);
     }
-    check_size_of_values(text, Values::All)?;
+
+    drop(sample);
+    reserve_in_total(check_size_of_values(text, Values::All)?)?;
     values().collect::<Result<_, _>>().map(Some).map_err(refuse)
 }
 

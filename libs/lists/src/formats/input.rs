@@ -2,6 +2,7 @@
 
 use std::fs::File;
 use std::io::{self, BufRead, BufReader, Cursor, Read, Seek};
+use std::panic::RefUnwindSafe;
 use std::path::PathBuf;
 use std::sync::Arc;
 
@@ -15,11 +16,28 @@ use crate::limits::MAX_BYTES;
 /// Number of bytes that are used to detect the encoding.
 const HEAD_BYTES: usize = 1 << 16;
 
+/// A file that a server reads within a budget of memory.
+pub trait Upload: Send + Sync + RefUnwindSafe {
+    /// The whole file.
+    fn bytes(&self) -> &[u8];
+    /// Reserves about as much memory as the next step of the reader takes. False ends the reading with [`ListError::NoMemory`].
+    fn reserve_memory(&self, bytes: usize) -> bool;
+}
+
+struct UploadBytes(Arc<dyn Upload>);
+
+impl AsRef<[u8]> for UploadBytes {
+    fn as_ref(&self) -> &[u8] {
+        self.0.bytes()
+    }
+}
+
 /// The bytes of a list, which can be read several times.
-#[derive(Debug, Clone)]
+#[derive(Clone)]
 pub(crate) enum ListSource {
     Path(PathBuf),
     Bytes(Arc<[u8]>),
+    Upload(Arc<dyn Upload>),
 }
 
 /// Bytes that can be read from any position.
@@ -32,18 +50,31 @@ impl ListSource {
         let bytes: Box<dyn SeekableBytes> = match self {
             Self::Path(path) => Box::new(File::open(path)?),
             Self::Bytes(bytes) => Box::new(Cursor::new(bytes.clone())),
+            Self::Upload(upload) => Box::new(Cursor::new(UploadBytes(upload.clone()))),
         };
         Ok(BufReader::with_capacity(HEAD_BYTES, bytes))
     }
 
-    /// Rejects a file that is too large or empty.
-    pub(crate) fn check_size(&self) -> Result<(), ListError> {
-        let bytes = match self {
+    /// The size of the file in bytes.
+    pub(crate) fn size(&self) -> io::Result<u64> {
+        Ok(match self {
             Self::Path(path) => std::fs::metadata(path)?.len(),
             Self::Bytes(bytes) => bytes.len() as u64,
-        };
+            Self::Upload(upload) => upload.bytes().len() as u64,
+        })
+    }
 
-        match bytes {
+    /// Announces that the reader is about to take this much more memory. Only an upload can be refused.
+    pub(crate) fn reserve_memory(&self, bytes: usize) -> Result<(), ListError> {
+        match self {
+            Self::Upload(upload) if !upload.reserve_memory(bytes) => Err(ListError::NoMemory),
+            _ => Ok(()),
+        }
+    }
+
+    /// Rejects a file that is too large or empty.
+    pub(crate) fn check_size(&self) -> Result<(), ListError> {
+        match self.size()? {
             0 => Err(ListError::Empty),
             bytes if bytes > MAX_BYTES => Err(ListError::Large {
                 megabytes: bytes.div_ceil(1024 * 1024),
@@ -74,10 +105,16 @@ impl ListSource {
     pub(crate) fn read_text(&self, is_heading: fn(&str) -> bool) -> Result<String, ListError> {
         self.check_size()?;
         let statistics = self.detect_encoding_and_count_lines(is_heading)?;
+        self.decode_all(statistics.encoding)
+    }
 
-        let mut text = String::new();
-        self.open_decoded(statistics.encoding)?
-            .read_to_string(&mut text)?;
+    /// The whole text in a known encoding.
+    pub(crate) fn decode_all(&self, encoding: &'static Encoding) -> Result<String, ListError> {
+        let size = self.size()? as usize;
+        self.reserve_memory(size)?;
+
+        let mut text = String::with_capacity(size);
+        self.open_decoded(encoding)?.read_to_string(&mut text)?;
         Ok(text)
     }
 
@@ -97,8 +134,15 @@ impl ListSource {
         let mut bytes = self.open()?;
         let mut line = Vec::new();
         let mut lines = 0;
+        let mut longest_line = 0;
         while bytes.read_until(b'\n', &mut line)? > 0 {
             lines += 1;
+            if line.len() > longest_line {
+                longest_line = line
+                    .split(|byte| *byte == b'\r')
+                    .map(<[u8]>::len)
+                    .fold(longest_line, usize::max);
+            }
             if encoding == UTF_8 && !line.is_ascii() {
                 utf8_counts.count_line(lines, &line);
                 detector.feed(&line, false);
@@ -116,7 +160,11 @@ impl ListSource {
             encoding = detect_code_page(&head, &detector, is_heading);
         }
 
-        Ok(TextStatistics { encoding, lines })
+        Ok(TextStatistics {
+            encoding,
+            lines,
+            longest_line,
+        })
     }
 }
 
@@ -153,6 +201,8 @@ pub(crate) type DecodedText = DecodeReaderBytes<BufReader<Box<dyn SeekableBytes>
 pub(crate) struct TextStatistics {
     pub(crate) encoding: &'static Encoding,
     pub(crate) lines: u64,
+    /// The length of the longest line in bytes.
+    pub(crate) longest_line: usize,
 }
 
 /// Detects UTF-16 without a byte-order mark, in which every other byte of Latin text is zero.

@@ -19,18 +19,21 @@ pub fn to_strict_json(text: String) -> String {
 /// Which values of a text that has several, one after the other.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Values {
-    First,
+    /// So many from the beginning.
+    First(usize),
     All,
 }
 
-/// Refuses JSON that would be too large in memory, without parsing it: a small value takes fifty times its text.
-pub(crate) fn check_size_of_values(text: &str, values: Values) -> Result<(), ListError> {
+/// Refuses JSON that would be too large in memory, without parsing it: a small value takes fifty times its text. Returns
+/// about how many bytes the parsed values take.
+pub(crate) fn check_size_of_values(text: &str, values: Values) -> Result<usize, ListError> {
     const MAX_OBJECTS_AND_ARRAYS: u64 = 2_000_000;
     const MAX_VALUES: u64 = 6_000_000;
 
     // The number of commas in each object or array that is open.
     let mut open: Vec<u64> = Vec::new();
     let (mut containers, mut commas) = (0, 0);
+    let mut complete_values = 0;
     let mut bytes = text.bytes();
 
     while let Some(byte) = bytes.next() {
@@ -42,7 +45,8 @@ pub(crate) fn check_size_of_values(text: &str, values: Values) -> Result<(), Lis
             }
             b'}' | b']' => {
                 open.pop();
-                if open.is_empty() && values == Values::First {
+                complete_values += usize::from(open.is_empty());
+                if values == Values::First(complete_values) {
                     break;
                 }
             }
@@ -61,7 +65,21 @@ pub(crate) fn check_size_of_values(text: &str, values: Values) -> Result<(), Lis
             return Err(ListError::ManyValues);
         }
     }
-    Ok(())
+    Ok(estimate_memory(
+        containers as usize,
+        commas as usize,
+        text.len() - bytes.len(),
+    ))
+}
+
+/// About how many bytes a tree of JSON values takes, with the spare capacity of its maps. `further_members` leaves out the
+/// first member of each container.
+pub(crate) fn estimate_memory(
+    containers: usize,
+    further_members: usize,
+    text_bytes: usize,
+) -> usize {
+    containers * 400 + further_members * 170 + text_bytes
 }
 
 /// Moves past the end of a string. One that is not closed ends with its line.

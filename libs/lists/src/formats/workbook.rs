@@ -79,16 +79,18 @@ fn convert_sheets(input: &ListSource, format: FileFormat) -> Result<Vec<Sheet>, 
         });
     }
     let mut workbook = Xlsx::new(input.open()?).map_err(damaged_workbook_error)?;
-    stream_xlsx_sheets(&mut workbook, layouts)
+    stream_xlsx_sheets(input, &mut workbook, layouts)
 }
 
 fn read_xls(input: &ListSource) -> Result<Vec<Sheet>, ListError> {
+    // The library keeps every cell twice, in 32 bytes or more.
+    input.reserve_memory(input.size()? as usize * 7)?;
     let mut workbook = Xls::new(input.open()?).map_err(damaged_workbook_error)?;
     let mut layouts =
         xls_layout::read_layouts(input, workbook.sheets_metadata()).unwrap_or_default();
 
     let uses_1900_dates = !workbook.has_1904_epoch();
-    read_whole_sheets(&mut workbook, uses_1900_dates, |workbook, name| {
+    read_whole_sheets(input, &mut workbook, uses_1900_dates, |workbook, name| {
         SheetLayout {
             merged: workbook.merge_cells_by_sheet_name(name).unwrap_or_default(),
             ..layouts.remove(name).unwrap_or_default()
@@ -101,7 +103,7 @@ fn read_xlsb(input: &ListSource, package: &mut Package) -> Result<Vec<Sheet>, Li
     let mut layouts = xlsb_layout::read_layouts(package).unwrap_or_default();
 
     let uses_1900_dates = !workbook.has_1904_epoch();
-    read_whole_sheets(&mut workbook, uses_1900_dates, |workbook, name| {
+    read_whole_sheets(input, &mut workbook, uses_1900_dates, |workbook, name| {
         SheetLayout {
             merged: workbook.merge_cells_by_sheet_name(name).unwrap_or_default(),
             ..layouts.remove(name).unwrap_or_default()
@@ -115,7 +117,7 @@ fn read_ods(input: &ListSource, package: &mut Package) -> Result<Vec<Sheet>, Lis
 
     // The library does not report the day from which .ods counts.
     let uses_1900_dates = false;
-    read_whole_sheets(&mut workbook, uses_1900_dates, |_, name| {
+    read_whole_sheets(input, &mut workbook, uses_1900_dates, |_, name| {
         layouts.remove(name).unwrap_or_default()
     })
 }
@@ -129,6 +131,7 @@ fn damaged_workbook_error(error: impl std::fmt::Display) -> ListError {
 
 /// Writes the rows of a sheet as CSV.
 struct SheetToCsvWriter {
+    input: ListSource,
     writer: csv::Writer<Vec<u8>>,
     row: Vec<String>,
     row_index: u32,
@@ -144,12 +147,13 @@ struct SheetToCsvWriter {
 impl SheetToCsvWriter {
     /// Starts a sheet. The earlier sheets count towards the size limit. Only cells merged within one column are repeated,
     /// because wider ones are titles and footnotes.
-    fn new(earlier_sheets: &[Sheet], merged_areas: Vec<Dimensions>) -> Self {
+    fn new(input: &ListSource, earlier_sheets: &[Sheet], merged_areas: Vec<Dimensions>) -> Self {
         // Positions are (row, column).
         let vertical_merges = merged_areas
             .iter()
             .filter(|area| area.start.1 == area.end.1);
         Self {
+            input: input.clone(),
             writer: csv::WriterBuilder::new()
                 .flexible(true)
                 .from_writer(Vec::new()),
@@ -192,11 +196,19 @@ impl SheetToCsvWriter {
 
     /// Counts bytes towards the limit for the whole workbook, and fails beyond it.
     fn count_bytes_against_limit(&mut self, bytes: usize) -> Result<(), ListError> {
+        const STEP_BYTES: usize = 1 << 20;
+
+        let earlier_steps = self.bytes / STEP_BYTES;
         self.bytes += bytes;
         if self.bytes > MAX_TEXT_BYTES {
             return Err(ListError::Unpacked);
         }
-        Ok(())
+
+        // While the text grows, it is copied to a larger buffer.
+        match self.bytes / STEP_BYTES - earlier_steps {
+            0 => Ok(()),
+            steps => self.input.reserve_memory(steps * STEP_BYTES * 3 / 2),
+        }
     }
 
     /// Fills in the merged cells from above, and writes the current row as a CSV record after its row number.
@@ -243,6 +255,7 @@ impl SheetToCsvWriter {
 
 /// Reads the sheets of .xlsx cell by cell.
 fn stream_xlsx_sheets(
+    input: &ListSource,
     workbook: &mut Xlsx<std::io::BufReader<Box<dyn SeekableBytes>>>,
     mut layouts: SheetLayouts,
 ) -> Result<Vec<Sheet>, ListError> {
@@ -265,7 +278,7 @@ fn stream_xlsx_sheets(
             .map(|format| format.map(parse_xlsx_format).unwrap_or_default())
             .collect();
 
-        let mut writer = SheetToCsvWriter::new(&sheets, merged.unwrap_or_default());
+        let mut writer = SheetToCsvWriter::new(input, &sheets, merged.unwrap_or_default());
         while let Some((cell, style)) = cells
             .next_cell_with_style_id()
             .map_err(damaged_workbook_error)?
@@ -308,6 +321,7 @@ fn parse_xlsx_format(format: &calamine::NumberFormat) -> NumberFormat {
 
 /// Converts the visible sheets of .xls, .xlsb or .ods, which the library can only load as a whole.
 fn read_whole_sheets<R, W>(
+    input: &ListSource,
     workbook: &mut W,
     uses_1900_dates: bool,
     mut layout_of: impl FnMut(&mut W, &str) -> SheetLayout,
@@ -325,7 +339,7 @@ where
         let (top, left) = range.start().unwrap_or_default();
         let layout = layout_of(workbook, &name);
 
-        let mut writer = SheetToCsvWriter::new(&sheets, layout.merged);
+        let mut writer = SheetToCsvWriter::new(input, &sheets, layout.merged);
         let mut has_numbers = false;
         for (row, column, value) in range.used_cells() {
             let position = (top + row as u32, left + column as u32);
@@ -425,7 +439,8 @@ mod tests {
             ..Sheet::default()
         }];
         let written = |before: &[Sheet], column| {
-            let mut writer = SheetToCsvWriter::new(before, Vec::new());
+            let mut writer =
+                SheetToCsvWriter::new(&ListSource::Bytes([].into()), before, Vec::new());
             writer.bytes += MAX_TEXT_BYTES - 60;
             writer.write_cell((0, column), "x".into()).unwrap();
             writer.into_sheet("2".into())

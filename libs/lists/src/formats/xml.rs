@@ -14,6 +14,7 @@ use tongguan_language::{Language, text};
 
 use crate::error::ListError;
 use crate::formats::flatten::{OWN_TEXT, PAIR_NAMES, UNIT_NAMES, append_unit, is_among};
+use crate::formats::json;
 use crate::formats::markup::{is_text_tag, markup_to_text};
 use crate::limits::MAX_ROWS;
 
@@ -51,6 +52,29 @@ struct OpenElement {
     content_start: usize,
     has_text_tags: bool,
     has_other_children: bool,
+}
+
+/// About how many bytes [`parse_xml`] takes. An element has children if its end follows another tag.
+pub(crate) fn estimate_memory(xml: &str) -> usize {
+    let (mut containers, mut members) = (0, 0);
+    let mut follows_tag = false;
+
+    for piece in xml.split('<') {
+        let (tag, text) = piece.split_once('>').unwrap_or_default();
+        if tag.starts_with('/') {
+            containers += usize::from(follows_tag);
+        } else {
+            let attributes = tag.matches('=').count();
+            members += 1 + attributes;
+            containers += attributes.min(1);
+        }
+        follows_tag = (tag.starts_with('/') || tag.ends_with('/')) && text.trim().is_empty();
+    }
+    json::estimate_memory(
+        containers,
+        members.saturating_sub(containers),
+        xml.len() / 2,
+    )
 }
 
 /// Parses a file. Several documents one after the other, as saved pages are, become an array.

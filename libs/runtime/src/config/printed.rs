@@ -3,8 +3,7 @@
 use std::fmt::Write;
 
 use config::{Map, Value, ValueKind};
-
-const REDACTED: &str = "[redacted]";
+use tongguan_rpc::{REDACTED, is_secret_name, redact_address};
 
 /// Returns one line per value, sorted by key.
 pub(super) fn format_config_with_origins(effective: &Value, origins: &Value) -> String {
@@ -53,8 +52,10 @@ fn append_config_lines(path: &str, value: &Value, origin: Option<&Value>, lines:
 /// Formats a value as TOML. Redacts it if `key` names a secret, and hides passwords in URLs.
 fn format_value(key: &str, kind: &ValueKind) -> String {
     match kind {
-        ValueKind::String(text) if is_secret(key) && !text.is_empty() => quote_string(REDACTED),
-        ValueKind::String(text) => quote_string(&redact_url(text)),
+        ValueKind::String(text) if is_secret_name(key) && !text.is_empty() => {
+            quote_string(REDACTED)
+        }
+        ValueKind::String(text) => quote_string(&redact_address(text)),
         ValueKind::Array(items) => {
             let items: Vec<_> = items
                 .iter()
@@ -78,44 +79,39 @@ fn format_inline_table(table: &Map<String, Value>) -> String {
     format!("{{ {} }}", pairs.join(", "))
 }
 
-/// Detects a secret by its name, because services declare their own configuration: `signing_key` is a secret, `signing_key_file`
-/// is not.
-fn is_secret(key: &str) -> bool {
-    let last = key.rsplit('_').next().unwrap_or(key);
-    ["secret", "password", "passphrase", "token", "key", "pin"].contains(&last)
-}
+/// Describes an error without the values that it may quote. A line that cannot be parsed, or a value under a wrong key, may
+/// be a secret.
+pub(super) fn describe_error(error: &config::ConfigError) -> String {
+    let message = error.to_string();
+    if let config::ConfigError::FileParse { .. } = error {
+        let is_excerpt = |line: &&str| {
+            line.trim_start_matches(|character: char| {
+                character == ' ' || character.is_ascii_digit()
+            })
+            .starts_with('|')
+        };
+        let lines: Vec<_> = message
+            .lines()
+            .filter(|line| !is_excerpt(line))
+            .map(str::trim)
+            .collect();
+        return lines.join(": ");
+    }
 
-/// Hides the password of a URL, and secrets in its query.
-fn redact_url(text: &str) -> String {
-    let redact_login = || {
-        let (scheme, rest) = text.split_once("://")?;
-        let end = rest.find(['/', '?', '#']).unwrap_or(rest.len());
-        let (login, host) = rest.split_at(rest[..end].rfind('@')?);
-        match login.split_once(':') {
-            Some((user, _)) => Some(format!("{scheme}://{user}:{REDACTED}{host}")),
-            // For NATS, a name without a password is a token.
-            None if matches!(scheme, "nats" | "tls") => {
-                Some(format!("{scheme}://{REDACTED}{host}"))
-            }
-            None => None,
+    let parts = message
+        .split_once("invalid type: string \"")
+        .and_then(|(before, rest)| Some((before, rest.rsplit_once("\", expected ")?)));
+    match parts {
+        // A text in place of a number or a truth value is a mistyped one.
+        Some((before, (_, expected)))
+            if !["an integer", "a floating", "a boolean"]
+                .iter()
+                .any(|kind| expected.starts_with(kind)) =>
+        {
+            format!("{before}invalid type: a string, expected {expected}")
         }
-    };
-    let redacted = redact_login().unwrap_or_else(|| text.to_owned());
-
-    let query = redacted
-        .split_once('?')
-        .filter(|(address, _)| address.contains("://"));
-    let Some((address, query)) = query else {
-        return redacted;
-    };
-
-    let parameters = query
-        .split('&')
-        .map(|parameter| match parameter.split_once('=') {
-            Some((name, _)) if is_secret(name) => format!("{name}={REDACTED}"),
-            _ => parameter.to_owned(),
-        });
-    format!("{address}?{}", parameters.collect::<Vec<_>>().join("&"))
+        _ => message,
+    }
 }
 
 fn quote_key(key: &str) -> String {
@@ -145,39 +141,4 @@ fn quote_string(text: &str) -> String {
     }
     quoted.push('"');
     quoted
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn only_the_password_of_a_url_is_redacted() {
-        for (text, shown) in [
-            ("postgres://a:b@h/d", "postgres://a:[redacted]@h/d"),
-            ("postgres://a:b@c@h", "postgres://a:[redacted]@h"),
-            ("postgres://a@h/d", "postgres://a@h/d"),
-            ("nats://token@h:4222", "nats://[redacted]@h:4222"),
-            (
-                "postgres://a@h/d?password=b&sslmode=require",
-                "postgres://a@h/d?password=[redacted]&sslmode=require",
-            ),
-            ("is this a password=b", "is this a password=b"),
-            ("http://127.0.0.1:4317", "http://127.0.0.1:4317"),
-            ("http://h/x:y@z", "http://h/x:y@z"),
-            ("a:b@c", "a:b@c"),
-        ] {
-            assert_eq!(redact_url(text), shown);
-        }
-    }
-
-    #[test]
-    fn secret_setting_is_recognised_by_its_key_name() {
-        for key in ["key", "signing_key", "client_secret", "token", "pin"] {
-            assert!(is_secret(key), "{key}");
-        }
-        for key in ["monkey", "signing_key_file", "tokens", "shopping"] {
-            assert!(!is_secret(key), "{key}");
-        }
-    }
 }

@@ -61,6 +61,15 @@ pub(crate) struct Issuer {
     bundle_validity: Duration,
 }
 
+/// The name of the transparency log. Fails if the issuer's name cannot be part of one.
+pub fn log_name(config: &Config) -> Result<String, Error> {
+    let name = format!("{}/log", config.issuer);
+    if !NoteKey::is_valid_name(&name) {
+        return Err(Error::IssuerName(config.issuer.clone()));
+    }
+    Ok(name)
+}
+
 impl Issuer {
     /// Opens keys, log and trust bundle. Fails if the stored log does not match its last checkpoint or what a witness saw.
     pub(crate) async fn open(
@@ -89,7 +98,7 @@ impl Issuer {
         }
 
         let witnesses = Witnesses::new(config)?;
-        let name = format!("{}/log", config.issuer);
+        let name = log_name(config)?;
         let log_key = NoteKey::new(&name, NoteKeyKind::Log, keys.log.public_key().clone())?;
 
         // Read before the entries, because another process may continue the log meanwhile.

@@ -303,6 +303,10 @@ async fn restored_installation_does_not_reuse_indexes_of_lost_certificates(db: D
     };
     assert_eq!(offline(&stored).await, Reason::AllChecksPassed);
     assert_eq!(offline(&lost).await, Reason::Revoked);
+    assert_eq!(
+        env.verify(&lost.qr_text).await.verdict(),
+        pb::Verdict::Revoked
+    );
 
     let new = amend_certificate(&env, &id, 20).await;
     assert_eq!(offline(&new).await, Reason::AllChecksPassed);

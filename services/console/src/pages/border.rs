@@ -158,9 +158,7 @@ pub(super) async fn handle_verification_form(
 ) -> Page {
     let request = &public.request;
     let locale = &request.locale();
-    let upload =
-        crate::pictures::read_form_within_memory_limit(request, body, MAX_FORM_BYTES).await?;
-    let form = &upload.form;
+    let form = &crate::form::read_public_multipart(request, body, MAX_FORM_BYTES).await?;
 
     // The page that checks on the device knows no sessions, so one that has ended does not stop its fallback. On the border page,
     // an officer must sign in again: the alerts depend on the officer's country.

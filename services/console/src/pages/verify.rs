@@ -15,8 +15,8 @@ use crate::address;
 use crate::api::refusal_error;
 use crate::border::{BorderSignal, VerificationExt as _};
 use crate::content::content_response;
+use crate::form::read_public_multipart;
 use crate::page::{Layout, render_page};
-use crate::pictures;
 use crate::pictures::ScanError;
 use crate::scan;
 
@@ -66,9 +66,9 @@ pub(super) async fn read_qr_code_from_photo(
     PublicContext { request, .. }: PublicContext,
     body: Body,
 ) -> Page {
-    let upload = pictures::read_form_within_memory_limit(&request, body, MAX_FORM_BYTES).await?;
+    let upload = read_public_multipart(&request, body, MAX_FORM_BYTES).await?;
     let no_code = || refusal_error(422, text!(request.language, "console-no-code"));
-    let file = upload.form.files.last().ok_or_else(no_code)?;
+    let file = upload.files.last().ok_or_else(no_code)?;
 
     let text = match scan::read_presented_file(file.bytes.clone()).await {
         Err(ScanError::TooLarge) => {
@@ -96,12 +96,12 @@ pub(super) async fn read_headline_from_issuer(
     body: Body,
 ) -> Page {
     let locale = request.locale();
-    let upload = pictures::read_form_within_memory_limit(&request, body, MAX_FORM_BYTES).await?;
+    let upload = read_public_multipart(&request, body, MAX_FORM_BYTES).await?;
     let no_code = || refusal_error(422, text!(locale.language, "console-no-code"));
-    let presented = read_presented_certificate(&upload.form)
+    let presented = read_presented_certificate(&upload)
         .await
         .map_err(|_| no_code())?;
-    let side = if upload.form.field("side") == "IMPORT" {
+    let side = if upload.field("side") == "IMPORT" {
         Side::Import
     } else {
         Side::Export

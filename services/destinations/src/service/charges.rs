@@ -123,7 +123,7 @@ impl Service {
         violations.finish()?;
 
         self.store
-            .save_rate_table(&caller.tenant, &caller.subject, table, self.now())
+            .save_rate_table(caller.tenant.as_str(), &caller.subject, table, self.now())
             .await?;
         self.reload_publications().await
     }

@@ -12,6 +12,7 @@ use tongguan_vocabulary::day_in_china;
 use uuid::Uuid;
 
 use super::Service;
+use super::rate_updates::record_age_of_rates;
 use crate::domain::{Catalogue, PackSchedule, Publication, PublicationState};
 use crate::error::Error;
 use crate::store::StoredPack;
@@ -177,6 +178,7 @@ impl Service {
                 publication.version.parse::<Version>().ok().as_ref() > compiled_version
             });
         PACKS_REFUSED.set(not_loaded.count() as u64, &[]);
+        record_age_of_rates(&rates, day_in_china(now));
 
         let has_changed = *previous.publications != publications
             || *previous.catalogue.exchange_rates() != rates

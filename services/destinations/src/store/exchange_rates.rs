@@ -7,7 +7,6 @@ use time::format_description::well_known::Iso8601;
 use time::{Date, OffsetDateTime};
 use tongguan_charges::{RateTable, Rates};
 use tongguan_storage::{self as storage, Instant, execute, on};
-use tongguan_vocabulary::Tenant;
 
 use super::Store;
 
@@ -42,7 +41,7 @@ impl Store {
     /// Stores a bank's rates of one day. A corrected file replaces the earlier one of that day.
     pub(crate) async fn save_rate_table(
         &self,
-        tenant: &Tenant,
+        tenant: &str,
         loaded_by: &str,
         table: &RateTable,
         at: OffsetDateTime,
@@ -63,7 +62,7 @@ impl Store {
         execute!(&self.db, |pool| sqlx::query(SQL)
             .bind(&table.source)
             .bind(table.day.to_string())
-            .bind(tenant.as_str())
+            .bind(tenant)
             .bind(table.base.as_str())
             .bind(Json(&prices))
             .bind(loaded_by)

@@ -69,6 +69,8 @@ pub(super) async fn start_job_for_uploaded_list(
         .into_iter()
         .map(|part| pb::CheckListRequest { part: Some(part) })
         .collect();
+    // The service copies the file, so this copy must end with its last message.
+    drop(file);
 
     let request = grpc_request_with_forwarded_headers(&parts, stream::iter(messages));
     let job = readiness_client(routes)?

@@ -2,6 +2,8 @@
 //!
 //! Rows are sent while the list is read, so the response is never in memory as a whole.
 
+use std::time::Duration;
+
 use bytes::Bytes;
 use futures::{StreamExt as _, stream};
 use http::request::Parts;
@@ -9,6 +11,7 @@ use http::{Method, Response};
 use http_body::Frame;
 use http_body_util::StreamBody;
 use serde_json::{Value, json};
+use tokio::runtime::Handle;
 use tokio::sync::mpsc;
 use tongguan_access::Access;
 use tongguan_api::gateway::v1 as pb;
@@ -26,12 +29,15 @@ use super::response::response_with_content_type;
 use super::text::join_paragraph_lines;
 use super::upload::receive_file;
 use crate::Error;
+use crate::list_memory::{ListFile, ListMemory};
 use crate::readiness::wire::lists::reading;
 
 pub(crate) const PATH: &str = "/v1/lists:read";
 const SCOPE: &str = "gateway.read";
 /// Bytes of the response that are sent at once.
 const CHUNK_BYTES: usize = 1 << 16;
+/// The response ends if its client reads nothing for this long, because other uploads need the list's memory.
+const MAX_READER_PAUSE: Duration = Duration::from_mins(5);
 
 /// True if a request uploads a list.
 pub(super) fn is_list_read_request(parts: &Parts) -> bool {
@@ -61,11 +67,15 @@ pub(super) async fn serve_uploaded_list_as_json(
         reading::parse_options(&list_options_from_parameters(&file.parameters), language)?;
 
     let today = clock.today_in_china().into();
+    let file = ListFile {
+        bytes: file.bytes,
+        memory: ListMemory::new(),
+    };
 
     // A blocking thread parses the file. It first reports whether the file opens, which decides the HTTP status, and then streams the rows.
     let (sender, mut chunks) = mpsc::channel(BUFFERED_CHUNKS);
     let (opened_sender, opened) = tokio::sync::oneshot::channel();
-    tokio::task::spawn_blocking(move || match reading::open_list(&file.bytes, &options) {
+    tokio::task::spawn_blocking(move || match reading::open_list(&file, &options) {
         Ok(list) => {
             let _caller_gone = opened_sender.send(Ok(()));
             stream_rows_as_json(list, today, &sender);
@@ -99,6 +109,10 @@ pub(super) fn list_options_from_parameters(parameters: &[(String, String)]) -> V
 
 /// Writes one JSON object, with a line for each row.
 fn stream_rows_as_json(mut list: List, today: PartialDate, sender: &mpsc::Sender<Bytes>) {
+    let send = |text: String| {
+        Handle::current().block_on(sender.send_timeout(text.into(), MAX_READER_PAUSE))
+    };
+
     let mut text = String::from("{\"rows\":[");
     let mut separator = "\n";
     let mut read_error = None;
@@ -117,7 +131,7 @@ fn stream_rows_as_json(mut list: List, today: PartialDate, sender: &mpsc::Sender
         }
         if text.len() > CHUNK_BYTES {
             let chunk = std::mem::take(&mut text);
-            if sender.blocking_send(chunk.into()).is_err() {
+            if send(chunk).is_err() {
                 return;
             }
         }
@@ -135,7 +149,7 @@ fn stream_rows_as_json(mut list: List, today: PartialDate, sender: &mpsc::Sender
     }
 
     text.push_str("}\n");
-    let _reader_gone = sender.blocking_send(text.into());
+    let _reader_gone = send(text);
 }
 
 /// Adds to `KnownFacts` the police status, the mortgage and the history, as far as the row states them.

@@ -128,8 +128,16 @@ fn timeout_for_slow_method(method: &ApiMethod) -> Option<Duration> {
 pub(super) async fn read_body(body: Body, max_bytes: usize) -> Result<Bytes, Error> {
     match Limited::new(body, max_bytes).collect().await {
         Ok(body) => Ok(body.to_bytes()),
-        Err(error) if error.is::<LengthLimitError>() => Err(Error::BodyTooLarge(max_bytes)),
-        Err(_) => Err(Error::BodyIncomplete),
+        Err(error) => Err(body_error(&error, max_bytes)),
+    }
+}
+
+/// Why a body that is limited to `max_bytes` broke off.
+pub(super) fn body_error(error: &tower::BoxError, max_bytes: usize) -> Error {
+    if error.is::<LengthLimitError>() {
+        Error::BodyTooLarge(max_bytes)
+    } else {
+        Error::BodyIncomplete
     }
 }
 

@@ -1,21 +1,27 @@
 //! Unpacks request bodies: compressed ones, and files in multipart forms.
 
-use std::convert::Infallible;
 use std::io::{self, Read};
 
 use bytes::Bytes;
 use flate2::read::{DeflateDecoder, MultiGzDecoder, ZlibDecoder};
+use futures::{Stream, StreamExt as _, TryStreamExt as _};
 use http::request::Parts;
 use http::{HeaderMap, HeaderValue, header};
-use http_body_util::Full;
+use http_body::Body as _;
+use http_body_util::{BodyExt as _, Full, Limited};
+use multer::{Constraints, Multipart, SizeLimit};
 use tongguan_files::FormPart;
-use tongguan_rpc::Body;
+use tongguan_meters::count_upload_refusal;
+use tongguan_rpc::{Body, MemoryBudget, MemoryReservation};
 
-use super::rest::read_body;
+use super::rest::{body_error, read_body};
 use crate::Error;
 
 /// Maximum number of bytes in the text fields of a form.
 const MAX_FIELD_BYTES: usize = 64 * 1024;
+
+/// The memory for the files that callers with a token send over plain HTTP: two of the largest, and some small ones.
+static FILES: MemoryBudget = MemoryBudget::new(112 << 20);
 
 #[derive(Clone, Copy)]
 enum ContentCoding {
@@ -67,12 +73,27 @@ impl ContentCoding {
         })
     }
 
-    /// Decompresses on another thread, and stops as soon as the result exceeds the limit.
-    async fn decompress(self, compressed: Bytes, max_bytes: usize) -> Result<Bytes, Error> {
+    /// Decompresses on another thread, and stops as soon as the result exceeds the limit or the memory for files.
+    async fn decompress(
+        self,
+        compressed: Bytes,
+        max_bytes: usize,
+        memory: Option<MemoryReservation>,
+    ) -> Result<Bytes, Error> {
+        const STEP_BYTES: u64 = 1 << 20;
+
         let decompress = move || {
             let mut decompressed = Vec::new();
             let mut decoder = self.decoder(&compressed)?.take(max_bytes as u64 + 1);
-            decoder.read_to_end(&mut decompressed)?;
+            while let bytes @ 1.. = decoder
+                .by_ref()
+                .take(STEP_BYTES)
+                .read_to_end(&mut decompressed)?
+            {
+                if let Some(memory) = &memory {
+                    memory.grow(bytes).map_err(io::Error::other)?;
+                }
+            }
             Ok::<_, io::Error>(decompressed)
         };
         let decompressed = tokio::task::spawn_blocking(decompress)
@@ -89,7 +110,9 @@ impl ContentCoding {
 
 /// Decompresses one message of gRPC.
 pub(super) async fn decompress_gzip(compressed: Bytes, max_bytes: usize) -> Result<Bytes, Error> {
-    ContentCoding::Gzip.decompress(compressed, max_bytes).await
+    ContentCoding::Gzip
+        .decompress(compressed, max_bytes, None)
+        .await
 }
 
 /// True if the data begins with a zlib header (RFC 1950, section 2.2): the compression method is 8, and the two bytes are a
@@ -106,6 +129,7 @@ pub(super) async fn decompress_body(
     parts: &mut Parts,
     body: Body,
     max_bytes: usize,
+    memory: Option<MemoryReservation>,
 ) -> Result<Body, Error> {
     let Some(coding) = ContentCoding::from_headers(&parts.headers)? else {
         return Ok(body);
@@ -117,7 +141,7 @@ pub(super) async fn decompress_body(
         return Ok(Body::empty());
     }
 
-    let decompressed = coding.decompress(compressed, max_bytes).await?;
+    let decompressed = coding.decompress(compressed, max_bytes, memory).await?;
     let length = decompressed.len().into();
     parts.headers.insert(header::CONTENT_LENGTH, length);
     Ok(Body::new(Full::new(decompressed)))
@@ -139,24 +163,101 @@ pub(super) async fn receive_file(
     body: Body,
     max_bytes: usize,
 ) -> Result<UploadedFile, Error> {
-    let body = decompress_body(parts, body, max_bytes).await?;
-    let body = read_body(body, max_bytes).await?;
+    receive_within_budget(parts, body, max_bytes, true).await
+}
 
+/// Receives a file whose bytes count against [`FILES`] for as long as they are in use. `unpacks_file` also decompresses a file
+/// such as `cars.csv.gz`.
+async fn receive_within_budget(
+    parts: &mut Parts,
+    body: Body,
+    max_bytes: usize,
+    unpacks_file: bool,
+) -> Result<UploadedFile, Error> {
+    let memory = FILES.reservation();
+    let receive = async {
+        // A body that states its length is refused before it is sent.
+        let stated_bytes = body.size_hint().lower().min(max_bytes as u64);
+        memory
+            .grow(stated_bytes as usize)
+            .map_err(|_| Error::UploadsBusy)?;
+
+        let body = decompress_body(
+            parts,
+            memory.count_body(body),
+            max_bytes,
+            Some(memory.clone()),
+        )
+        .await?;
+        let mut file = read_file(parts, body, max_bytes).await?;
+        if let Some(coding) = ContentCoding::from_magic_bytes(&file.bytes).filter(|_| unpacks_file)
+        {
+            file.bytes = coding
+                .decompress(file.bytes, max_bytes, Some(memory.clone()))
+                .await?;
+        }
+        Ok(file)
+    };
+
+    match receive.await {
+        Ok(file) => Ok(UploadedFile {
+            bytes: memory.attach_to(file.bytes),
+            ..file
+        }),
+        Err(_) if memory.was_refused() => {
+            count_upload_refusal();
+            Err(Error::UploadsBusy)
+        }
+        Err(error) => Err(error),
+    }
+}
+
+async fn read_file(parts: &Parts, body: Body, max_bytes: usize) -> Result<UploadedFile, Error> {
     let query = parts.uri.query().unwrap_or_default().as_bytes();
     let mut file = UploadedFile {
         parameters: form_urlencoded::parse(query).into_owned().collect(),
         ..UploadedFile::default()
     };
 
+    let stated_length = parts
+        .headers
+        .get(header::CONTENT_LENGTH)
+        .and_then(|length| length.to_str().ok()?.parse().ok());
+    let capacity = stated_length.unwrap_or(0).min(max_bytes);
     match multipart_boundary(&parts.headers) {
-        Some(boundary) => read_multipart_form(body, boundary, &mut file).await?,
-        None => file.bytes = body,
-    }
-
-    if let Some(coding) = ContentCoding::from_magic_bytes(&file.bytes) {
-        file.bytes = coding.decompress(file.bytes, max_bytes).await?;
+        Some(boundary) => {
+            read_multipart_form(body, boundary, max_bytes, capacity, &mut file).await?
+        }
+        None => {
+            let chunks = Limited::new(body, max_bytes)
+                .into_data_stream()
+                .map_err(move |error| body_error(&error, max_bytes))
+                .boxed();
+            file.bytes = join_chunks(chunks, capacity).await?;
+        }
     }
     Ok(file)
+}
+
+/// Copies each chunk as it arrives. Joining them at the end would take twice the file's size.
+async fn join_chunks<E>(
+    mut chunks: impl Stream<Item = Result<Bytes, E>> + Unpin,
+    capacity: usize,
+) -> Result<Bytes, E> {
+    let Some(first) = chunks.try_next().await? else {
+        return Ok(Bytes::new());
+    };
+    let Some(second) = chunks.try_next().await? else {
+        return Ok(first);
+    };
+
+    let mut bytes = Vec::with_capacity(capacity);
+    bytes.extend_from_slice(&first);
+    bytes.extend_from_slice(&second);
+    while let Some(chunk) = chunks.try_next().await? {
+        bytes.extend_from_slice(&chunk);
+    }
+    Ok(bytes.into())
 }
 
 /// Replaces a form by its file, for a route that takes a file without parameters.
@@ -165,11 +266,13 @@ pub(super) async fn extract_form_file(
     body: Body,
     max_bytes: usize,
 ) -> Result<Body, Error> {
-    if multipart_boundary(&parts.headers).is_none() {
-        return decompress_body(parts, body, max_bytes).await;
+    // A plain body is passed on in pieces, and so takes no memory here.
+    let is_form = multipart_boundary(&parts.headers).is_some();
+    if !is_form && ContentCoding::from_headers(&parts.headers)?.is_none() {
+        return Ok(body);
     }
 
-    let file = receive_file(parts, body, max_bytes).await?;
+    let file = receive_within_budget(parts, body, max_bytes, is_form).await?;
     parts
         .headers
         .insert(header::CONTENT_LENGTH, file.bytes.len().into());
@@ -183,13 +286,19 @@ fn multipart_boundary(headers: &HeaderMap) -> Option<String> {
 
 /// Reads the one file of a multipart form into `file`, and the form's text fields into its parameters.
 async fn read_multipart_form(
-    body: Bytes,
+    body: Body,
     boundary: String,
+    max_bytes: usize,
+    capacity: usize,
     file: &mut UploadedFile,
 ) -> Result<(), Error> {
-    let unreadable = |error: multer::Error| Error::BodyUnreadable(error.to_string());
-    let chunks = futures::stream::iter([Ok::<_, Infallible>(body)]);
-    let mut form = multer::Multipart::new(chunks, boundary);
+    let unreadable = |error| match error {
+        multer::Error::StreamSizeExceeded { .. } => Error::BodyTooLarge(max_bytes),
+        multer::Error::StreamReadFailed(_) => Error::BodyIncomplete,
+        error => Error::BodyUnreadable(error.to_string()),
+    };
+    let limits = Constraints::new().size_limit(SizeLimit::new().whole_stream(max_bytes as u64));
+    let mut form = Multipart::with_constraints(body.into_data_stream(), boundary, limits);
 
     let mut files = 0;
     let mut field_bytes = 0;
@@ -202,7 +311,7 @@ async fn read_multipart_form(
         if file_name.is_some() || name == "file" {
             files += 1;
             file.name = file_name.unwrap_or_default();
-            file.bytes = field.bytes().await.map_err(unreadable)?;
+            file.bytes = join_chunks(field, capacity).await.map_err(unreadable)?;
             continue;
         }
 

@@ -1,7 +1,7 @@
 //! SQL of readiness jobs: their cars, their answers, retries, and the event at their end.
 
 mod blocks;
-mod compression;
+pub(crate) mod compression;
 mod job_row;
 mod rerun;
 

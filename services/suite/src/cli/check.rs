@@ -17,7 +17,7 @@ use std::path::{Path, PathBuf};
 use clap::Args;
 use time::Date;
 use tongguan_answer::{
-    AnswerOrder, CarAnswer, Estimates, format_for_seller, format_for_terminal,
+    AnswerOrder, CarAnswer, Estimates, Tariffs as _, format_for_seller, format_for_terminal,
     format_with_explanation, is_refused, uses_old_rates, words,
 };
 use tongguan_destinations::Catalogue;
@@ -239,7 +239,7 @@ impl CheckArgs {
             output::print_json(&objects);
         } else {
             self.print_answer(&car_name(&facts, language), &answer, estimate);
-            self.print_hints([&answer]);
+            self.print_hints(catalogue, [&answer]);
         }
 
         let is_prohibited = verdicts.iter().any(MarketVerdict::is_prohibited);
@@ -290,7 +290,11 @@ impl CheckArgs {
     }
 
     /// The hints are for the seller alone, so they are no part of the answer.
-    fn print_hints<'a>(&self, answers: impl IntoIterator<Item = &'a CarAnswer>) {
+    fn print_hints<'a>(
+        &self,
+        catalogue: &Catalogue,
+        answers: impl IntoIterator<Item = &'a CarAnswer>,
+    ) {
         let language = self.language_args.language();
         let mut hints = Vec::new();
 
@@ -300,7 +304,14 @@ impl CheckArgs {
         if self.cost_args.is_for_buyer() {
             hints.push(text!(language, "costs-see-seller"));
         }
-        if answers.into_iter().any(uses_old_rates) && !self.charge_args.has_rate_files() {
+        // If the banks' rates are current, an old rate is one that no bank has.
+        let may_be_updated = !catalogue
+            .exchange_rates()
+            .has_current_bank_tables(self.today());
+        if answers.into_iter().any(uses_old_rates)
+            && may_be_updated
+            && !self.charge_args.has_rate_files()
+        {
             hints.push(text!(language, "cli-rates-update-hint"));
         }
         if !hints.is_empty() && !self.json {

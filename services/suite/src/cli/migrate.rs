@@ -1,6 +1,7 @@
 //! `tongguan migrate`: migrates the database schemas of the roles.
 
 use clap::Args;
+use tongguan_storage::examine::count_pending_migrations;
 use tongguan_storage::{Database, Error, StorageFormat, connect, migrate};
 
 use super::{CommandError, named_or_all_roles, output};
@@ -27,7 +28,7 @@ pub(super) async fn open_and_migrate(settings: &Settings, role: Role) -> Result<
 impl MigrateArgs {
     pub(super) async fn run(self, settings: Settings) -> Result<(), CommandError> {
         for role in named_or_all_roles(self.roles.clone()) {
-            self.migrate_role(&settings, role).await.map_err(|error| {
+            let applied = self.migrate_role(&settings, role).await.map_err(|error| {
                 CommandError::Unreachable(format!(
                     "{role}: {}",
                     compose::format_error_chain(&error)
@@ -39,16 +40,26 @@ impl MigrateArgs {
             } else {
                 ""
             };
-            output::print_line(&format!("{role}: up to date{packing_note}"));
+            let migration_note = match applied {
+                0 => String::new(),
+                1 => " now, after 1 migration".to_owned(),
+                count => format!(" now, after {count} migrations"),
+            };
+            output::print_line(&format!("{role}: up to date{migration_note}{packing_note}"));
         }
         Ok(())
     }
 
-    async fn migrate_role(&self, settings: &Settings, role: Role) -> Result<(), Error> {
-        let database = open_and_migrate(settings, role).await?;
+    /// Returns the number of migrations that the database lacked.
+    async fn migrate_role(&self, settings: &Settings, role: Role) -> Result<usize, Error> {
+        let database = connect(&settings.database(role)).await?;
+        let migrations = compose::migrations(role);
+        let pending = count_pending_migrations(&database, &migrations).await?;
+
+        migrate(&database, &migrations).await?;
         if self.no_earlier_version {
             StorageFormat::switch_to_newest(&database).await?;
         }
-        Ok(())
+        Ok(pending)
     }
 }

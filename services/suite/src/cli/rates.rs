@@ -10,10 +10,11 @@ use clap::builder::Resettable;
 use clap::{Arg, Args, Subcommand};
 use tongguan_answer::format_day;
 use tongguan_api::destinations::v1 as pb;
+use tongguan_destinations::banks::describe_jumps;
 use tongguan_language::text;
 
 pub(super) use self::files::{read_rate_file, read_saved_rates};
-use self::store::RateStore;
+use self::store::{RateStore, parse_rates};
 use self::update::UpdateArgs;
 use super::language::LanguageArgs;
 use super::token::BearerTokenArgs;
@@ -108,9 +109,24 @@ impl SuiteArgs {
             return Err(CommandError::Input(problems));
         }
 
+        // A token that may only load rates still loads them. Its files are compared with the reference rates.
+        let language = self.language_args.language();
+        let last_rates = parse_rates(&store.list(language).await.unwrap_or_default());
+
         let mut tables = Vec::new();
         for file in files.into_iter().flatten() {
+            let warning = describe_jumps(&file.table, &last_rates).map(|jumps| {
+                text!(
+                    language,
+                    "cli-rates-loaded-jump",
+                    source = file.origin.as_str(),
+                    jumps = jumps
+                )
+            });
             tables.push(store.save(file).await?);
+            if let Some(warning) = warning {
+                output::print_notice(&warning);
+            }
         }
         self.print_tables(&tables);
         Ok(())

@@ -144,7 +144,7 @@ pub(super) async fn check_identity_providers(settings: &Settings) -> Vec<Finding
     let mut findings = Vec::new();
     for issuer in &settings.access.issuers {
         let part = format!("tokens of {}", issuer.name);
-        let url = &issuer.keys_url;
+        let url = tongguan_rpc::redact_address(&issuer.keys_url);
 
         let fetched = match KeySetRefresher::new(issuer) {
             Ok((_, mut refresher)) => match refresher.refresh_if_due(Instant::now()).await {

@@ -2,7 +2,7 @@
 
 use std::net::ToSocketAddrs;
 
-use tongguan_rpc::{Body, remote_with};
+use tongguan_rpc::{Body, redact_address, remote_with};
 use tongguan_runtime::ServerConfig;
 use tonic::{Code, Status};
 use tower::ServiceExt as _;
@@ -79,6 +79,7 @@ pub(super) async fn check_peer(settings: &Settings, role: Role, is_required: boo
         channel.oneshot(request).await.ok()
     };
 
+    let address = redact_address(address);
     if let Ok(Some(response)) = tokio::time::timeout(PEER_TIMEOUT, probe).await {
         let status = Status::from_header_map(response.headers());
         // A process with the service checks the token first, so `Unimplemented` means that it does not have the service.
@@ -102,6 +103,16 @@ pub(super) async fn check_peer(settings: &Settings, role: Role, is_required: boo
 /// Checks whether a program listens at the address. The result omits a password in the address.
 pub(super) fn check_tcp_connection(checked_part: &str, address: &str) -> Finding {
     let uri: Option<http::Uri> = address.parse().ok();
+    // After a `/`, `?` or `#` in a password, its beginning would pass for the host or the port.
+    let shown = redact_address(address);
+    let uri = uri.filter(|uri| {
+        uri.host().is_some_and(|host| {
+            shown
+                .rsplit('@')
+                .next()
+                .is_some_and(|server| server.contains(host))
+        })
+    });
     let host_and_port = uri.as_ref().and_then(|uri| {
         let default_port = match uri.scheme_str() {
             Some("nats" | "tls") => 4_222,
@@ -111,7 +122,8 @@ pub(super) fn check_tcp_connection(checked_part: &str, address: &str) -> Finding
         Some((uri.host()?, uri.port_u16().unwrap_or(default_port)))
     });
     let Some((host, port)) = host_and_port else {
-        let message = "that is no address: write scheme://host:port";
+        let message =
+            "that is no address: write scheme://host:port, and percent-encode a password in it";
         return Finding::problem(checked_part, message);
     };
 

@@ -1,6 +1,8 @@
-//! Reports how old the rules and tariffs are, and which of them must be read again at their source.
+//! Reports how old the rules, tariffs and exchange rates are, and which of them must be read again at their source.
 
 use time::Date;
+use tongguan_answer::Tariffs as _;
+use tongguan_charges::{RateTable, Rates};
 use tongguan_destinations::{Catalogue, embedded_catalogue, read_catalogue_in_force};
 use tongguan_language::{Language, text};
 use tongguan_rules::{Pack, Rule, day};
@@ -27,11 +29,50 @@ pub(super) async fn check_rules_are_current(settings: &Settings, clock: &Clock) 
         .map(AsRef::as_ref)
         .partition(|pack| pack.tariff.is_some());
     let today = clock.today_in_china();
+    let updates_daily = !settings.destinations.service.update_rates_from.is_empty();
     [("rules", rule_packs), ("tariffs", tariffs)]
         .into_iter()
         .filter_map(|(part, packs)| check_pack_review_dates(part, &packs, today))
+        .chain([check_age_of_rates(
+            catalogue.exchange_rates(),
+            updates_daily,
+            today,
+        )])
         .chain(check_holiday_table(today))
         .collect()
+}
+
+/// Reports the days of the banks' rates, or that of the reference rates if there are none, and says how to get newer ones.
+fn check_age_of_rates(rates: &Rates, updates_daily: bool, today: Date) -> Finding {
+    let part = "exchange rates";
+    let reference = rates.reference.filter(|_| rates.tables.is_empty());
+    let days: Vec<(&str, Date)> = rates
+        .tables
+        .iter()
+        .map(|table| (table.source.as_str(), table.day))
+        .chain(reference.map(|table| ("only the program's reference rates", table.day)))
+        .collect();
+    let ages: Vec<String> = days
+        .iter()
+        .map(|(source, day)| {
+            format!(
+                "{source} of {day} (age in days: {})",
+                (today - *day).whole_days().max(0)
+            )
+        })
+        .collect();
+
+    let is_old = days.iter().any(|(_, day)| RateTable::is_old(*day, today));
+    let advice = match (updates_daily, is_old || rates.tables.is_empty()) {
+        (_, false) => return Finding::passed(part, ages.join(", ")),
+        (true, true) => {
+            "the daily update has brought no newer ones; once destinations runs, its log says why"
+        }
+        (false, true) => {
+            "set destinations.service.update_rates_from = [\"banks\"], or run tongguan rates update --tenant TENANT"
+        }
+    };
+    Finding::notice(part, format!("{}: {advice}", ages.join(", ")))
 }
 
 /// Warns from the last month of the holiday table on. The next year's holidays are announced by then.
@@ -119,6 +160,24 @@ mod tests {
 
     use super::*;
     use crate::doctor::Severity;
+
+    #[test]
+    fn rates_get_advice_after_fourteen_days() {
+        let rates = Rates::parse("CNY/RUB=12", date!(2026 - 03 - 01)).unwrap();
+
+        let fresh = check_age_of_rates(&rates, false, date!(2026 - 03 - 15));
+        let old = check_age_of_rates(&rates, false, date!(2026 - 03 - 16));
+
+        assert_eq!(
+            (fresh.severity, old.severity),
+            (Severity::Good, Severity::Notice)
+        );
+        assert!(
+            old.message
+                .contains("15): set destinations.service.update_rates_from"),
+            "{old:?}"
+        );
+    }
 
     #[test]
     fn holiday_table_is_reported_from_its_last_month_on() {

@@ -25,6 +25,17 @@ pub(super) struct Relationship {
     pub(super) path: String,
 }
 
+/// The library streams the sheets of .xlsx, and loads texts, styles and the sheets of other formats as a whole.
+fn memory_per_byte_of_part(path: &str) -> usize {
+    let file_name = path.rsplit('/').next().unwrap_or(path);
+    match file_name.rsplit_once('.') {
+        Some(("sharedstrings" | "styles", _)) => 2,
+        Some(("content", "xml")) => 1,
+        Some((_, "bin")) if path.contains("worksheets/") => 5,
+        _ => 0,
+    }
+}
+
 impl Package {
     /// Opens an archive, and rejects it if it unpacks to more than `max_bytes`.
     pub(super) fn open(input: &ListSource, max_bytes: u64) -> Result<Self, ListError> {
@@ -36,12 +47,13 @@ impl Package {
             .collect();
 
         let mut package = Self { archive, entries };
-        package.check_unpacked_size(max_bytes)?;
+        input.reserve_memory(package.check_unpacked_size(max_bytes)?)?;
         Ok(package)
     }
 
-    /// Checks the declared sizes first, and then unpacks every entry, because those sizes may be false.
-    fn check_unpacked_size(&mut self, max_bytes: u64) -> Result<(), ListError> {
+    /// Checks the declared sizes first, and then unpacks every entry, because those sizes may be false. Returns about
+    /// how much memory the library takes for them.
+    fn check_unpacked_size(&mut self, max_bytes: u64) -> Result<usize, ListError> {
         let mut declared_bytes = 0_u64;
         for index in 0..self.archive.len() {
             let entry = self
@@ -55,20 +67,26 @@ impl Package {
         }
 
         let mut unpacked_bytes = 0;
+        let mut memory = 0;
         for index in 0..self.archive.len() {
             let entry = self
                 .archive
                 .by_index(index)
                 .map_err(damaged_workbook_error)?;
-            unpacked_bytes += std::io::copy(
+            let memory_per_byte = memory_per_byte_of_part(&normalize_path(
+                &String::from_utf8_lossy(entry.name_raw()),
+            ));
+            let bytes = std::io::copy(
                 &mut entry.take(max_bytes + 1 - unpacked_bytes),
                 &mut std::io::sink(),
             )?;
+            unpacked_bytes += bytes;
+            memory += bytes as usize * memory_per_byte;
             if unpacked_bytes > max_bytes {
                 return Err(ListError::Unpacked);
             }
         }
-        Ok(())
+        Ok(memory)
     }
 
     pub(super) fn has_part(&self, path: &str) -> bool {

@@ -7,7 +7,7 @@ use std::sync::{Arc, PoisonError, RwLock};
 
 use time::{Duration, OffsetDateTime};
 use tokio::sync::Mutex;
-use tongguan_certificate::{Status, StatusList, Timestamp};
+use tongguan_certificate::{Status, StatusList, StatusRef, Timestamp};
 
 use super::{Issuer, RETRY_INTERVAL};
 use crate::certificates::keys::IssuerKey;
@@ -159,6 +159,27 @@ impl Issuer {
         let mut signed = lists.signed.write().unwrap_or_else(PoisonError::into_inner);
         signed.insert(number, published.clone());
         Ok(published)
+    }
+
+    /// True if a restore lost the certificate at this place, so that the status list calls it revoked.
+    pub(crate) async fn was_lost_in_restore(
+        &self,
+        status: &StatusRef,
+    ) -> tongguan_storage::Result<bool> {
+        let index = self
+            .list_names
+            .number_of_list(&status.list)
+            .and_then(|number| {
+                number
+                    .checked_mul(self.list_size)?
+                    .checked_add(status.index)
+            });
+        let Some(index) = index else {
+            return Ok(false);
+        };
+
+        let lost = self.store.list_lost_status_ranges().await?;
+        Ok(lost.iter().any(|range| range.contains(&index)))
     }
 
     /// Builds the status list with this number from the store: every certificate is valid unless it is used, suspended, revoked

@@ -175,15 +175,23 @@ impl Verifications {
             PresentedCertificate::Text(text) => Certificate::from_qr_text(text),
             PresentedCertificate::Cose(cose) => Certificate::from_cose(cose),
         };
-        let id = parsed.ok().map(|certificate| certificate.record().id);
+        let record = parsed.as_ref().ok().map(Certificate::record);
+        let id = record.map(|record| record.id);
 
         let is_log_blocked = self.issuer.ensure_signing_not_blocked().is_err();
         let mut outage = None;
         let mut stored = None;
-        if let Some(id) = id
+        let mut was_lost = false;
+        if let Some(record) = record
             && !is_log_blocked
         {
-            match self.store.find_certificate_in_any_tenant(id).await {
+            let lookup = async {
+                let found = self.store.find_certificate_in_any_tenant(record.id).await?;
+                was_lost =
+                    found.is_none() && self.issuer.was_lost_in_restore(&record.status).await?;
+                Ok::<_, tongguan_storage::Error>(found)
+            };
+            match lookup.await {
                 Ok(found) => stored = found,
                 Err(error) => {
                     tracing::warn!(%error, "a certificate's state could not be read");
@@ -217,6 +225,7 @@ impl Verifications {
         let stored = stored.map(|(_, issued)| issued);
         let live = match own_reservation {
             Some(_) => Some(Live::Unused),
+            None if was_lost => Some(Live::Revoked),
             None => stored.as_ref().map(current_certificate_status),
         };
 

@@ -14,9 +14,6 @@ use crate::readiness::wire::lists::reading::ParsedList;
 use crate::readiness::wire::lists::{ListUpload, reading};
 use crate::rights::owner_key;
 
-/// Cars that one transaction stores. Other writers wait for it.
-const CARS_PER_PART: usize = 5_000;
-
 impl JobService {
     /// Reads a list and starts its job. A repeated request finishes a job that a crash left without its last cars.
     #[instrument(skip_all)]
@@ -60,13 +57,20 @@ impl JobService {
             tokio::task::spawn_blocking(move || reading::read_list(&file, &options, today))
                 .await
                 .map_err(|_| Error::Interrupted)??;
-        self.drop_unknown_destinations(tenant, &mut list).await;
+        let unknown_markets = self.find_unknown_destinations(tenant, &list).await;
 
-        let total = list.listings.len();
-        let mut listings = list.listings.into_iter();
-        let mut next_part = || listings.by_ref().take(CARS_PER_PART).collect::<Vec<_>>();
+        let total = list.listings.count();
+        let mut next_part = || {
+            let mut part = list.listings.take_part()?;
+            reading::replace_unknown_destinations_with_notes(
+                &mut part,
+                &unknown_markets,
+                list.language,
+            );
+            Ok::<_, Error>(part)
+        };
 
-        let first_part = next_part();
+        let first_part = next_part()?;
         let id = self.clock_and_ids.ids.next();
         let more_parts_follow = first_part.len() < total;
         let own_markets = list.destinations.into_iter().collect();
@@ -91,21 +95,25 @@ impl JobService {
 
         // Parts need no idempotency key, because a job skips the rows that it has.
         let no_key = IdempotencyKey::default();
-        for first_row in (CARS_PER_PART..total).step_by(CARS_PER_PART) {
+        let mut stored_rows = first_part.len();
+        drop(first_part);
+        while stored_rows < total {
+            let rows = next_part()?;
+            let first = stored_rows as u64;
+            stored_rows += rows.len();
             let part = JobUploadPart {
                 job: job.id,
-                first: first_row as u64,
-                rows: next_part(),
-                open: first_row + CARS_PER_PART < total,
+                first,
+                rows,
+                open: stored_rows < total,
             };
             job = self.add_cars_to_job(caller, &no_key, &part).await?;
         }
         Ok(job)
     }
 
-    /// Replaces each destination that has no rule pack by a note in its row, so that the car is still checked for the other
-    /// markets.
-    async fn drop_unknown_destinations(&self, tenant: &Tenant, list: &mut ParsedList) {
+    /// The destinations that have no rule pack. Their cars are still checked for the other markets.
+    async fn find_unknown_destinations(&self, tenant: &Tenant, list: &ParsedList) -> Vec<String> {
         let mut unknown = Vec::new();
         for destination in &list.destinations {
             let markets = std::slice::from_ref(destination);
@@ -118,9 +126,6 @@ impl JobService {
                 unknown.push(destination.clone());
             }
         }
-
-        if !unknown.is_empty() {
-            reading::replace_unknown_destinations_with_notes(list, &unknown);
-        }
+        unknown
     }
 }

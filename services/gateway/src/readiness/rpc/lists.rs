@@ -23,7 +23,7 @@ pub(super) async fn receive_list_upload(
     let size = header.size;
     let upload = ListUpload::from_header(header, preferred_language)?;
 
-    let mut file = Vec::new();
+    let mut file = Vec::with_capacity(size as usize);
     while let Some(message) = messages.message().await? {
         let Some(Part::Chunk(chunk)) = message.part else {
             let description = "is required in every message after the first".to_owned();

@@ -8,7 +8,7 @@ const COMPRESSION_LEVEL: i32 = 1;
 const LENGTH_PREFIX_BYTES: usize = 4;
 
 /// Writes each row after its length, and compresses the whole.
-pub(super) fn compress_rows<'a>(rows: impl Iterator<Item = &'a [u8]> + Clone) -> Result<Vec<u8>> {
+pub(crate) fn compress_rows<'a>(rows: impl Iterator<Item = &'a [u8]> + Clone) -> Result<Vec<u8>> {
     let size = rows
         .clone()
         .map(|row| LENGTH_PREFIX_BYTES + row.len())
@@ -24,7 +24,7 @@ pub(super) fn compress_rows<'a>(rows: impl Iterator<Item = &'a [u8]> + Clone) ->
 }
 
 /// Reverses [`compress_rows`].
-pub(super) fn decompress_rows(compressed: &[u8]) -> Result<Vec<Vec<u8>>> {
+pub(crate) fn decompress_rows(compressed: &[u8]) -> Result<Vec<Vec<u8>>> {
     let uncompressed = zstd::decode_all(compressed).map_err(|error| corrupt_block_error(&error))?;
 
     let mut rest = uncompressed.as_slice();

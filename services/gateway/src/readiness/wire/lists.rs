@@ -1,5 +1,6 @@
 //! Converts uploaded lists and the catalogue of facts to and from proto.
 
+mod parts;
 pub(crate) mod reading;
 
 use aws_lc_rs::digest::{SHA256, digest};
@@ -14,6 +15,7 @@ use tongguan_rpc::{Invalid, Violations};
 use super::parse_markets;
 use crate::Error;
 use crate::idempotency::{IdempotencyKey, parse_idempotency_key_with_encoded_request};
+use crate::list_memory::{ListFile, ListMemory};
 use crate::readiness::domain::{ParsedListDetails, UploadedListInfo};
 use reading::parse_options;
 
@@ -26,11 +28,12 @@ pub(crate) struct ListUpload {
     pub(crate) markets: Vec<String>,
     pub(crate) name: String,
     pub(crate) options: Options,
-    pub(crate) file: Vec<u8>,
+    pub(crate) file: ListFile,
 }
 
 impl ListUpload {
-    /// Validates the header of an upload whose file is still to come; `preferred_language` is the language of `Accept-Language`.
+    /// Validates the header of an upload whose file is still to come, and reserves its memory.
+    /// `preferred_language` is the language of `Accept-Language`.
     pub(crate) fn from_header(
         mut header: pb::CheckListHeader,
         preferred_language: Option<Language>,
@@ -61,19 +64,26 @@ impl ListUpload {
         };
         violations.finish()?;
 
+        let memory = ListMemory::new();
+        memory.reserve(header.size as usize)?;
+
         Ok(Self {
             key,
             markets,
             name,
             options,
-            file: Vec::new(),
+            file: ListFile {
+                bytes: bytes::Bytes::new(),
+                memory,
+            },
         })
     }
 
     /// Adds the file. A repeated request must have the same file.
     pub(crate) fn with_file(mut self, file: Vec<u8>) -> Self {
         self.key.canonical.extend(digest(&SHA256, &file).as_ref());
-        Self { file, ..self }
+        self.file.bytes = file.into();
+        self
     }
 }
 

@@ -158,7 +158,10 @@ impl CheckArgs {
             Some(counts) => output::print_line(&counts),
             None => {}
         }
-        self.print_hints(answers.cars.iter().flat_map(|car| &car.answer));
+        self.print_hints(
+            judge.catalogue,
+            answers.cars.iter().flat_map(|car| &car.answer),
+        );
         if self.result_args.wants_workbook(self.json) {
             self.write_workbook(path, &answers)?;
         }

@@ -6,20 +6,10 @@ use std::io::{self, Read as _};
 use std::path::Path;
 
 use tongguan_charges::{RateTable, Rates};
+use tongguan_destinations::banks::{MAX_READ_BYTES, RateFile};
 use tongguan_language::{Language, text};
 
 use crate::cli::output;
-
-/// Limit for reading a file. The reader of the rates refuses less than this with a message.
-pub(super) const MAX_READ_BYTES: u64 = 2 * 1024 * 1024;
-
-/// A bank's file that can be used.
-pub(in crate::cli) struct RateFile {
-    /// Its path or address, for messages.
-    pub(super) origin: String,
-    pub(super) bytes: Vec<u8>,
-    pub(in crate::cli) table: RateTable,
-}
 
 /// Reads a bank's file. The error names the file and its problem.
 pub(in crate::cli) fn read_rate_file(path: &Path) -> Result<RateFile, String> {

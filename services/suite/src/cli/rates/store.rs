@@ -7,13 +7,14 @@ use tongguan_answer::describe_rate_table;
 use tongguan_api::destinations::v1 as pb;
 use tongguan_api::destinations::v1::destination_rules_client::DestinationRulesClient;
 use tongguan_charges::{RateTable, Rates};
+use tongguan_destinations::banks::RateFile;
 use tongguan_language::Language;
 use tongguan_rpc::Channel;
 use tonic::Status;
 use tonic_types::StatusExt as _;
 
 use super::SuiteArgs;
-use super::files::{RateFile, read_saved_rates, save_rate_file};
+use super::files::{read_saved_rates, save_rate_file};
 use crate::Settings;
 use crate::cli::{CommandError, join_texts, open_channel, server_url};
 use crate::client::with_bearer;

@@ -1,6 +1,7 @@
 //! Reads an uploaded car list into the listings of a job.
 
 use std::collections::BTreeSet;
+use std::sync::Arc;
 
 use prost::Message as _;
 use tongguan_api::gateway::v1 as pb;
@@ -12,7 +13,9 @@ use tongguan_results::{MAX_USER_COLUMNS, truncate_to_cell};
 use tongguan_rpc::{Invalid, Violations, wire::object};
 use tongguan_vocabulary::PartialDate;
 
+use super::parts::ListingParts;
 use crate::Error;
+use crate::list_memory::ListFile;
 use crate::readiness::domain::{
     Facts, ListColumn, ParsedListDetails, ProposedReadOption, is_personal_data_heading,
 };
@@ -55,8 +58,13 @@ pub(crate) fn parse_options(
 }
 
 /// Opens an uploaded spreadsheet or CSV file as a list of cars to check.
-pub(crate) fn open_list(file: &[u8], options: &Options) -> Result<List, Error> {
-    List::read_with(file, ReadPlan::LISTINGS, options).map_err(unreadable_list_error)
+pub(crate) fn open_list(file: &ListFile, options: &Options) -> Result<List, Error> {
+    List::open_upload(Arc::new(file.clone()), ReadPlan::LISTINGS, options).map_err(|error| {
+        match error {
+            ListError::NoMemory => file.memory.refusal(),
+            error => unreadable_list_error(error),
+        }
+    })
 }
 
 fn unreadable_list_error(error: ListError) -> Error {
@@ -80,14 +88,14 @@ pub(crate) struct ParsedList {
     pub(crate) language: Language,
     pub(crate) details: ParsedListDetails,
     /// The encoded listings, in the order of the file.
-    pub(crate) listings: Vec<Vec<u8>>,
+    pub(crate) listings: ListingParts,
     /// The destinations that rows name.
     pub(crate) destinations: BTreeSet<String>,
 }
 
 /// Reads a whole list. This takes seconds for a large file, so it must not run on the runtime's own threads.
 pub(crate) fn read_list(
-    file: &[u8],
+    file: &ListFile,
     options: &Options,
     today: PartialDate,
 ) -> Result<ParsedList, Error> {
@@ -99,23 +107,23 @@ pub(crate) fn read_list(
         .map(|heading| is_personal_data_heading(heading))
         .collect();
 
-    let mut listings = Vec::new();
+    let mut listings = ListingParts::new(file.memory.clone());
     let mut destinations = BTreeSet::new();
     for row in list.by_ref() {
         let row = row.map_err(unreadable_list_error)?;
         let mut listing = listing_to_proto(Listing::from_row(&row, today));
         if let Some(source) = &mut listing.source {
             source.cells = cells_without_personal_data(&row.written, &personal);
-            if !listing.vin.is_empty() && listings.len() < MAX_REGISTRABLE_ROWS {
+            if !listing.vin.is_empty() && listings.count() < MAX_REGISTRABLE_ROWS {
                 source.vehicle = to_listed_vehicle(&row, today);
             }
         }
 
         destinations.extend(listing.markets.iter().cloned());
-        listings.push(encode_listing_canonically(listing));
+        listings.push(encode_listing_canonically(listing))?;
     }
 
-    if listings.is_empty() {
+    if listings.count() == 0 {
         return Err(unreadable_list_error(ListError::Empty));
     }
 
@@ -211,12 +219,17 @@ pub(crate) fn listing_to_proto(listing: Listing) -> pb::Listing {
 
 /// Replaces a row's destination by a note if it is one of those without rules.
 pub(crate) fn replace_unknown_destinations_with_notes(
-    list: &mut ParsedList,
+    listings: &mut [Vec<u8>],
     unknown_markets: &[String],
+    language: Language,
 ) {
-    for encoded in &mut list.listings {
+    if unknown_markets.is_empty() {
+        return;
+    }
+
+    for encoded in listings {
         if let Ok(mut listing) = pb::Listing::decode(encoded.as_slice()) {
-            replace_unknown_destination_with_note(&mut listing, unknown_markets, list.language);
+            replace_unknown_destination_with_note(&mut listing, unknown_markets, language);
             *encoded = encode_listing_canonically(listing);
         }
     }

@@ -1,0 +1,142 @@
+//! Fetches the central banks' daily files, and holds back those that are not plausible.
+
+use std::time::Duration;
+
+use futures::future::join_all;
+use reqwest::{Client, Url};
+use time::Date;
+use tongguan_charges::{RateTable, Rates};
+use tongguan_language::{Language, text};
+use tongguan_rpc::{redact_address, root_cause};
+
+/// The daily files of Russia, Kazakhstan, Kyrgyzstan and the euro area.
+pub const BANK_ADDRESSES: [&str; 4] = [
+    "https://www.cbr.ru/scripts/XML_daily.asp",
+    "https://nationalbank.kz/rss/rates_all.xml",
+    "https://www.nbkr.kg/XML/daily.xml",
+    "https://www.ecb.europa.eu/stats/eurofxref/eurofxref-daily.xml",
+];
+
+/// Limit for reading a file. The reader of the rates refuses less than this with a message.
+pub const MAX_READ_BYTES: u64 = 2 * 1024 * 1024;
+
+/// A bank's file that can be used.
+pub struct RateFile {
+    /// Its path or address, for messages.
+    pub origin: String,
+    /// The file as the bank wrote it.
+    pub bytes: Vec<u8>,
+    /// Its rates.
+    pub table: RateTable,
+}
+
+/// One update of the exchange rates, by the command or by a running service.
+pub struct RateUpdate {
+    /// The time after which a download is given up.
+    pub timeout: Duration,
+    /// True to take rates that are far from the last ones.
+    pub accepts_jumps: bool,
+    /// The day in China.
+    pub today: Date,
+    /// The language of the reasons.
+    pub language: Language,
+}
+
+impl RateUpdate {
+    /// The timeout unless a user states one.
+    pub const DEFAULT_TIMEOUT: Duration = Duration::from_secs(20);
+
+    /// Returns for each address its file, or the reason why the last rates must stay.
+    pub async fn fetch_plausible_files(
+        &self,
+        addresses: &[Url],
+        mut last_rates: Rates,
+    ) -> Vec<Result<RateFile, String>> {
+        let downloads = join_all(addresses.iter().map(|url| self.fetch_file(url))).await;
+
+        downloads
+            .into_iter()
+            .map(|download| {
+                let file = download?;
+                self.check_plausible(&file.table, &last_rates)?;
+                // Two addresses may serve the same bank.
+                last_rates.tables.push(file.table.clone());
+                Ok(file)
+            })
+            .collect()
+    }
+
+    async fn fetch_file(&self, url: &Url) -> Result<RateFile, String> {
+        let bytes = download(url, self.timeout)
+            .await
+            .map_err(|error| root_cause(&error.without_url()))?;
+        let table = RateTable::from_bank_file(&bytes).map_err(|error| error.to_string())?;
+
+        Ok(RateFile {
+            origin: describe_address(url),
+            bytes,
+            table,
+        })
+    }
+
+    /// One rate that jumps holds back its whole table, because a table has one day for all its rates.
+    fn check_plausible(&self, table: &RateTable, last_rates: &Rates) -> Result<(), String> {
+        let day = table.day.to_string();
+        if RateTable::is_old(table.day, self.today) {
+            return Err(text!(self.language, "cli-rates-stale", day = day));
+        }
+        if table.is_too_far_ahead(self.today) {
+            return Err(text!(self.language, "cli-rates-ahead", day = day));
+        }
+        if last_rates
+            .tables
+            .iter()
+            .any(|last| last.source == table.source && last.day > table.day)
+        {
+            return Err(text!(self.language, "cli-rates-older", day = day));
+        }
+
+        match describe_jumps(table, last_rates) {
+            Some(jumps) if !self.accepts_jumps => {
+                Err(text!(self.language, "cli-rates-jump", jumps = jumps))
+            }
+            _ => Ok(()),
+        }
+    }
+}
+
+/// Names the rates of a table that are far from the last ones; `None` if there are none.
+pub fn describe_jumps(table: &RateTable, last_rates: &Rates) -> Option<String> {
+    let descriptions: Vec<_> = last_rates
+        .find_jumps(table)
+        .iter()
+        .map(|jump| {
+            let [last, new] = [jump.last, jump.new].map(|price| price.round_dp(4).normalize());
+            format!("{}/{} {last} → {new}", jump.currency, table.base)
+        })
+        .collect();
+    (!descriptions.is_empty()).then(|| descriptions.join(", "))
+}
+
+/// Reads a response, but little more of it than a bank's file may have.
+async fn download(url: &Url, timeout: Duration) -> reqwest::Result<Vec<u8>> {
+    let client = Client::builder()
+        .timeout(timeout)
+        .user_agent(concat!("tongguan/", env!("CARGO_PKG_VERSION")))
+        .build()?;
+    let mut response = client.get(url.clone()).send().await?.error_for_status()?;
+
+    let mut bytes = Vec::new();
+    while (bytes.len() as u64) < MAX_READ_BYTES
+        && let Some(chunk) = response.chunk().await?
+    {
+        bytes.extend_from_slice(&chunk);
+    }
+    Ok(bytes)
+}
+
+/// The address without the password or key that a mirror may need.
+pub fn describe_address(url: &Url) -> String {
+    let redacted = redact_address(url.as_str());
+    redacted.split('?').next().unwrap_or_default().to_owned()
+}
