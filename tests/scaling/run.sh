@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Measures how destinations and clearance scale from 1 to 2 and 4 replicas; docs/scaling.md explains the output.
+# Measures how destinations and clearance scale from 1 to 2 and 4 replicas; README.md explains the output.
 #
 #   TONGGUAN_BIN=target/release/tongguan tests/scaling/run.sh [--role ROLE] [--rounds N] [--share SHARE]
 #
