@@ -290,6 +290,8 @@ async fn six_processes_clear_a_car_and_telemetry_has_no_personal_data() {
     let logged = collector.traces_of_logs();
     let joined = spans.iter().filter(|span| logged.contains(&span.trace));
     assert!(joined.count() > 0, "log records carry their trace");
+    assert!(spans.iter().any(|span| span.name.starts_with("inspection ")
+        && span.labels.contains_key("tongguan.failed_call")));
 
     for role in Role::ALL {
         let prefix = format!("{role} {}/", role.services()[0]);

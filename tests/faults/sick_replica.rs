@@ -6,7 +6,9 @@ use serde_json::json;
 use tongguan_testkit::relay::Relay;
 
 use crate::cluster::PostgresCluster;
-use crate::process::{Process, fresh_folder, http_client, integrator_token, variables, wait_until};
+use crate::process::{
+    Process, fresh_folder, http_client, integrator_token, tongguan_command, variables, wait_until,
+};
 
 struct TwoReplicas {
     gateway: Process,
@@ -14,6 +16,7 @@ struct TwoReplicas {
     healthy: Process,
     /// Only the patient reaches the database through this relay.
     database_link: Relay,
+    gateway_settings: Vec<(String, String)>,
     token: String,
     folder: PathBuf,
     _cluster: PostgresCluster,
@@ -63,6 +66,7 @@ impl TwoReplicas {
             patient,
             healthy,
             database_link,
+            gateway_settings: settings,
             token: integrator_token(&folder),
             folder,
             _cluster: cluster,
@@ -135,6 +139,20 @@ async fn frozen_replica_is_avoided_until_it_runs_again() {
     replicas.patient.signal("STOP");
     replicas.assert_patient_is_avoided("silent").await;
 
+    let report = tongguan_command(&replicas.folder)
+        .args(["doctor", "gateway"])
+        .envs(replicas.gateway_settings.clone())
+        .output()
+        .unwrap();
+    let finding = format!(
+        "{} accepts connections, but does not answer",
+        replicas.patient.address
+    );
+    assert!(
+        String::from_utf8_lossy(&report.stdout).contains(&finding),
+        "{report:?}"
+    );
+
     replicas.patient.signal("CONT");
     replicas.wait_until_patient_answers().await;
     replicas.stop();
@@ -169,7 +187,7 @@ async fn gateway_counts_the_failures_that_no_replica_can_count() {
         let response = http_client()
             .get(format!("http://{}/v1/markets", gateway.address))
             .bearer_auth(&replicas.token)
-            .header("grpc-timeout", "100m")
+            .header("grpc-timeout", "1S")
             .send()
             .await;
         assert_eq!(response.unwrap().status(), 504);

@@ -47,6 +47,16 @@ async fn third_large_upload_is_refused_before_it_is_sent_and_a_small_one_passes(
         1
     );
 
+    // A client that does not wait for "100 Continue" reads the refusal after it has sent everything.
+    let mut eager = BufReader::new(TcpStream::connect(gateway.address).await.unwrap());
+    let head = format!(
+        "POST /v1/lists:read HTTP/1.1\r\nhost: gateway\r\nauthorization: Bearer {token}\r\ncontent-length: 45000000\r\n\r\n"
+    );
+    eager.write_all(head.as_bytes()).await.unwrap();
+    eager.write_all(&vec![b'x'; 45_000_000]).await.unwrap();
+    let status = eager.lines().next_line().await.unwrap().unwrap();
+    assert!(status.starts_with("HTTP/1.1 429"), "{status}");
+
     drop(first);
     wait_until(async || {
         announce_large_list(&gateway, &token)

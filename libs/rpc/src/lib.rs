@@ -39,7 +39,7 @@ pub use deadline::remaining;
 pub use failure::{Failure, problem, reason_name, status, storage_error_code};
 pub use head::into_head_response;
 pub use log_throttle::LogThrottle;
-pub use memory::{MemoryBudget, MemoryExhausted, MemoryReservation};
+pub use memory::{MemoryBudget, MemoryExhausted, MemoryReservation, discard_body};
 pub use not_installed::not_installed;
 pub use observed_call::ObservedCall;
 pub use page::{PageToken, PageTokenError};

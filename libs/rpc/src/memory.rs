@@ -1,16 +1,23 @@
 //! Bounds the memory that uploads take together. An upload that does not fit is refused at once, because waiting ones would
 //! keep what they have already reserved.
 
+use std::pin::Pin;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
+use std::task::{Poll, ready};
 use std::time::Duration;
 
 use bytes::Bytes;
-use futures::StreamExt as _;
-use http_body_util::{BodyStream, StreamBody};
+use http_body::Body as _;
+use http_body_util::{BodyExt as _, StreamBody};
 use tonic::Status;
 
 use crate::Body;
+
+/// The last eighth of a budget is kept for uploads up to this size.
+const MAX_SMALL_UPLOAD_BYTES: usize = 4 << 20;
+/// How long a client may go on sending a body that was refused.
+const DISCARD_TIMEOUT: Duration = Duration::from_mins(1);
 
 /// Other uploads have left too little memory.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
@@ -76,13 +83,19 @@ impl MemoryReservation {
             was_refused,
         } = &*self.0;
         let own_bytes = bytes.load(Ordering::Relaxed);
+        let is_small = own_bytes.saturating_add(more_bytes) <= MAX_SMALL_UPLOAD_BYTES;
+        let max_bytes = if is_small {
+            budget.max_bytes
+        } else {
+            budget.max_bytes / 8 * 7
+        };
 
         let reserved =
             budget
                 .used_bytes
                 .fetch_update(Ordering::Relaxed, Ordering::Relaxed, |used| {
                     used.checked_add(more_bytes)
-                        .filter(|total| *total <= budget.max_bytes || used == own_bytes)
+                        .filter(|total| *total <= max_bytes || used == own_bytes)
                 });
         if reserved.is_err() {
             was_refused.store(true, Ordering::Relaxed);
@@ -99,20 +112,25 @@ impl MemoryReservation {
     }
 
     /// Reserves the bytes of a body as they arrive, beyond those that are reserved already. The body fails if that is refused.
-    pub fn count_body(&self, body: Body) -> Body {
+    pub fn count_body(&self, mut body: Body) -> Body {
         let reservation = self.clone();
         let mut prepaid_bytes = self.0.bytes.load(Ordering::Relaxed);
 
-        let frames = BodyStream::new(body).map(move |frame| {
-            let frame = frame?;
-            let bytes = frame.data_ref().map_or(0, Bytes::len);
-            if bytes > prepaid_bytes {
-                reservation
-                    .grow(bytes - prepaid_bytes)
-                    .map_err(|error| Status::resource_exhausted(error.to_string()))?;
+        let frames = futures::stream::poll_fn(move |context| {
+            let next = ready!(Pin::new(&mut body).poll_frame(context));
+            let data = next
+                .as_ref()
+                .and_then(|frame| frame.as_ref().ok()?.data_ref());
+            let bytes = data.map_or(0, Bytes::len);
+
+            if bytes > prepaid_bytes
+                && let Err(error) = reservation.grow(bytes - prepaid_bytes)
+            {
+                discard_body(std::mem::take(&mut body));
+                return Poll::Ready(Some(Err(Status::resource_exhausted(error.to_string()))));
             }
             prepaid_bytes = prepaid_bytes.saturating_sub(bytes);
-            Ok::<_, Status>(frame)
+            Poll::Ready(next)
         });
         Body::new(StreamBody::new(frames))
     }
@@ -124,6 +142,18 @@ impl MemoryReservation {
             _reservation: self,
         })
     }
+}
+
+/// Reads the rest of a refused body in the background. Many clients of HTTP/1.1 read the refusal only after they have sent
+/// everything, and would see a broken connection in its place.
+pub fn discard_body(mut body: Body) {
+    #[expect(
+        clippy::disallowed_methods,
+        reason = "the task ends with its connection or by its timeout"
+    )]
+    tokio::spawn(tokio::time::timeout(DISCARD_TIMEOUT, async move {
+        while let Some(Ok(_)) = body.frame().await {}
+    }));
 }
 
 struct ReservedBytes {
@@ -139,7 +169,7 @@ impl AsRef<[u8]> for ReservedBytes {
 
 #[cfg(test)]
 mod tests {
-    use http_body_util::{BodyExt as _, Full};
+    use http_body_util::Full;
 
     use super::*;
 

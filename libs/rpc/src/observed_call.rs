@@ -9,18 +9,21 @@ use http::{HeaderMap, Request, Response};
 use http_body::{Frame, SizeHint};
 use tongguan_meters::{API_CALL_DURATION, CLIENT_CALL_DURATION, label};
 use tonic::{Code, Status};
+use tracing::Span;
+use tracing_opentelemetry::OpenTelemetrySpanExt as _;
 
 use crate::codes::{code_name, is_server_fault};
 use crate::metrics::method_label;
+use crate::trace::mark_as_error;
 use crate::{Body, deadline};
 
 /// A caller's own timer ends a little before ours. One who leaves after this share of the timeout has met the deadline.
 const TIMED_OUT_SHARE: f64 = 0.9;
 
-#[derive(Clone, Copy)]
 enum CallKind {
     Api,
-    Peer,
+    /// A call to another process, with the span that waits for its response.
+    Peer(Span),
 }
 
 /// A running call, which is recorded when this value is dropped.
@@ -54,7 +57,7 @@ impl ObservedCall {
 
     pub(crate) fn to_peer(request: &Request<Body>) -> Self {
         Self::begin(
-            CallKind::Peer,
+            CallKind::Peer(Span::current()),
             request.uri().path(),
             deadline::effective_timeout(request),
         )
@@ -93,6 +96,10 @@ impl ObservedCall {
         }
 
         self.code = Some(Code::Ok);
+        // A long stream must not keep its caller's span open.
+        if let CallKind::Peer(span) = &mut self.kind {
+            *span = Span::none();
+        }
         Ok(outcome?.map(|body| Body::new(ObservedBody { body, call: self })))
     }
 }
@@ -113,9 +120,15 @@ impl Drop for ObservedCall {
         if is_server_fault(code) {
             labels.push(label("error.type", code_name(code)));
         }
-        match self.kind {
+        match &self.kind {
             CallKind::Api => API_CALL_DURATION.record(duration.as_secs_f64(), &labels),
-            CallKind::Peer => {
+            CallKind::Peer(span) => {
+                // A peer that does not answer leaves no span of its own.
+                if is_server_fault(code) {
+                    span.set_attribute("tongguan.failed_call", self.method);
+                    mark_as_error(span, code_name(code).to_owned());
+                }
+
                 labels.push(label("rpc.system.name", "grpc"));
                 CLIENT_CALL_DURATION.record(duration.as_secs_f64(), &labels);
             }

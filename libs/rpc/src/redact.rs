@@ -71,6 +71,7 @@ fn find_login_secret(address: &str) -> Option<Range<usize>> {
     let secret = match login.split_once(':') {
         Some((_user, password)) => password,
         None if scheme.starts_with("postgres") || scheme == "sqlite" => return None,
+        None if scheme.is_empty() && login.starts_with(['/', '.']) => return None,
         // Elsewhere, a name without a password is a token.
         None => login,
     };
@@ -84,8 +85,10 @@ fn find_secret_parameters(address: &str) -> impl Iterator<Item = Range<usize>> {
             .trim_end()
             .rsplit(['?', '&', ';', ',', ' '])
             .next()?;
+        // A web service may give its key any name.
+        let is_web_query = address.starts_with("http") && address[..position].contains('?');
         let length = address[position..].rfind("&sslmode=");
-        is_secret_name(name)
+        (is_secret_name(name) || is_web_query)
             .then(|| position + 1..length.map_or(address.len(), |length| position + length))
     })
 }
@@ -127,6 +130,11 @@ mod tests {
         for (address, shown) in [
             ("nats://to/ken@h:4222", "nats://[redacted]@h:4222"),
             ("postgres://a:b?token=c@h/d", "postgres://a:[redacted]"),
+            (
+                "https://h/rates?app_id=b",
+                "https://h/rates?app_id=[redacted]",
+            ),
+            ("/srv/job@2/data", "/srv/job@2/data"),
             ("postgres://a@h/d", "postgres://a@h/d"),
             ("http://127.0.0.1:4317", "http://127.0.0.1:4317"),
         ] {

@@ -51,7 +51,7 @@ pub(crate) fn record_call_status(span: &Span, code: usize) {
     }
 }
 
-fn mark_as_error(span: &Span, error_type: String) {
+pub(crate) fn mark_as_error(span: &Span, error_type: String) {
     span.set_attribute("error.type", error_type);
     span.set_status(Status::error(""));
 }

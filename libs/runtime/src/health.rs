@@ -128,7 +128,12 @@ impl Health {
             {
                 let readiness = tokio::time::timeout(CHECK_TIMEOUT, check_readiness())
                     .await
-                    .unwrap_or_else(|_| Err("it does not answer".to_owned()));
+                    .unwrap_or_else(|_| {
+                        Err(
+                            "its database, or another system that it needs, does not answer"
+                                .to_owned(),
+                        )
+                    });
                 if stopping.is_cancelled() {
                     break;
                 }
@@ -148,6 +153,15 @@ impl Health {
                 previous = readiness;
             }
         });
+    }
+
+    /// Ends all `Watch` calls, which would otherwise keep the process from stopping.
+    pub(crate) async fn end_watches(&self) {
+        let mut reporter = self.reporter.clone();
+        let names = self.unready_roles().into_iter().map(|(name, _)| name);
+        for name in names.chain([String::new()]) {
+            reporter.clear_service_status(&name).await;
+        }
     }
 
     /// Reports that no role is ready any more, so that load balancers use other replicas while open calls finish.

@@ -150,6 +150,7 @@ impl Process {
             self.health.stop().await;
             shutdown.sleep_unless_hard_stopped(unready).await;
             ports.stop();
+            self.health.end_watches().await;
             self.tasks.wind_down();
         };
 

@@ -25,6 +25,9 @@ pub enum Error {
     /// The attributes of the process cannot be read.
     #[error("telemetry.resource_attributes must be written as key=value,key=value")]
     ResourceAttributes,
+    /// The address of the collector is no URI.
+    #[error("telemetry.endpoint is not an address such as http://collector:4317")]
+    Endpoint,
     /// The address of the collector cannot be used.
     #[error("the telemetry exporter cannot be built")]
     Exporter(#[from] ExporterBuildError),

@@ -75,6 +75,8 @@ fn configure_exporter<B: WithExportConfig + WithTonicConfig>(
     config: &Config,
     endpoint: &str,
 ) -> Result<B, Error> {
+    // The exporter's own error would quote the address with its password.
+    endpoint.parse::<http::Uri>().map_err(|_| Error::Endpoint)?;
     let builder = builder.with_endpoint(endpoint).with_timeout(TIMEOUT);
     // The exporters use TLS for an address without a scheme too.
     let scheme = endpoint.split_once("://").map(|(scheme, _)| scheme);

@@ -136,9 +136,12 @@ fn parse_directives(directives: &str, transport_level: &str) -> Result<EnvFilter
     } else {
         format!("{transport_directives},{directives}")
     };
-    EnvFilter::from_str(&text).map_err(|error| Error::Filter {
-        directives: directives.to_owned(),
-        cause: error.to_string(),
+    // sqlx logs unknown parameters of a URL with their values, which may be the rest of a password.
+    EnvFilter::from_str(&format!("{text},sqlx_postgres::options=off")).map_err(|error| {
+        Error::Filter {
+            directives: directives.to_owned(),
+            cause: error.to_string(),
+        }
     })
 }
 

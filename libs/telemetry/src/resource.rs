@@ -44,6 +44,11 @@ pub(crate) fn for_metrics(process: &Resource, role: &str) -> Resource {
         .with_attributes(
             process
                 .iter()
+                // Prometheus refuses a whole page for one label that begins with a digit.
+                .filter(|(key, _)| {
+                    key.as_str()
+                        .starts_with(|first: char| first.is_ascii_alphabetic())
+                })
                 .map(|(key, value)| KeyValue::new(key.clone(), value.clone())),
         )
         .with_service_name(role.to_owned())

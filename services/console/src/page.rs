@@ -216,6 +216,7 @@ pub(crate) fn render_error(
         }
     };
 
+    let is_overloaded = status == StatusCode::SERVICE_UNAVAILABLE || refusal.reason == "OVERLOADED";
     let layout = Layout::new(request, user, "");
     let mut response = render_page(&ErrorPage {
         layout,
@@ -223,10 +224,7 @@ pub(crate) fn render_error(
         refusal,
     });
     *response.status_mut() = status;
-    if matches!(
-        status,
-        StatusCode::TOO_MANY_REQUESTS | StatusCode::SERVICE_UNAVAILABLE
-    ) {
+    if is_overloaded {
         response.headers_mut().insert(
             http::header::RETRY_AFTER,
             MemoryExhausted::RETRY_DELAY.as_secs().into(),

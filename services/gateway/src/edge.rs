@@ -317,6 +317,9 @@ impl Server {
             Protocol::Grpc | Protocol::GrpcWeb => catalogue().find_grpc_method(path),
         };
 
+        if let Some(method) = method {
+            tag_trace("rpc.method", &method.name);
+        }
         // Only the template goes into the trace, because a path can hold a VIN.
         if let Some(binding) =
             method.and_then(|method| method.find_rest_binding(parts.method.as_str(), path))

@@ -1,10 +1,9 @@
-//! Bounds the memory for reading uploaded lists. Small lists share a budget, and large ones are read one at a time, so neither
-//! kind can crowd out the other.
+//! Bounds the memory for reading uploaded lists. Small and large lists have separate budgets, so that one large list keeps out
+//! no small one.
 
 use std::sync::{Arc, LazyLock, Mutex, PoisonError};
 
 use bytes::Bytes;
-use tokio::sync::{Semaphore, SemaphorePermit};
 use tongguan_lists::Upload;
 use tongguan_meters::count_upload_refusal;
 use tongguan_rpc::{MemoryBudget, MemoryReservation};
@@ -14,15 +13,15 @@ use crate::Error;
 static SMALL_LISTS: MemoryBudget = MemoryBudget::new(64 << 20);
 /// A list that needs more is a large one.
 const MAX_SMALL_LIST_BYTES: usize = 24 << 20;
-static LARGE_LIST: Semaphore = Semaphore::const_new(1);
+static LARGE_LISTS: LazyLock<MemoryBudget> =
+    LazyLock::new(|| MemoryBudget::new(CONTAINER_SHARE.unwrap_or(256 << 20)));
 
-/// What a large list must leave for the program, the files that arrive and the small lists.
+/// What large lists must leave for the program, the files that arrive and the small lists.
 const BYTES_FOR_OTHER_WORK: usize = 300 << 20;
 
-/// The most that one list may take. Outside a container, only the limits of its file bound it.
-static MAX_LIST_BYTES: LazyLock<usize> = LazyLock::new(|| {
-    let limit = read_container_limit().unwrap_or(usize::MAX);
-    limit.saturating_sub(BYTES_FOR_OTHER_WORK).max(limit / 3)
+/// The most that large lists may take in a container. Elsewhere, a list that is read alone may take what its file needs.
+static CONTAINER_SHARE: LazyLock<Option<usize>> = LazyLock::new(|| {
+    read_container_limit().map(|limit| limit.saturating_sub(BYTES_FOR_OTHER_WORK).max(limit / 3))
 });
 
 /// The memory limit of this process's container, from version 2 or version 1 of cgroups.
@@ -33,6 +32,8 @@ fn read_container_limit() -> Option<usize> {
     ]
     .into_iter()
     .find_map(|path| std::fs::read_to_string(path).ok()?.trim().parse().ok())
+    // Without a limit, version 1 states a number near 2^63.
+    .filter(|limit| *limit < usize::MAX / 4)
 }
 
 /// The memory of one list. It is released when the last clone is dropped.
@@ -44,22 +45,19 @@ pub(crate) struct ListMemory {
 
 struct Usage {
     requested_bytes: usize,
-    share: Share,
-}
-
-enum Share {
-    Small(MemoryReservation),
-    Large { _permit: SemaphorePermit<'static> },
+    reservation: MemoryReservation,
+    is_large: bool,
 }
 
 impl ListMemory {
     pub(crate) fn new() -> Self {
         let usage = Usage {
             requested_bytes: 0,
-            share: Share::Small(SMALL_LISTS.reservation()),
+            reservation: SMALL_LISTS.reservation(),
+            is_large: false,
         };
         Self {
-            max_bytes: *MAX_LIST_BYTES,
+            max_bytes: CONTAINER_SHARE.unwrap_or(usize::MAX),
             usage: Arc::new(Mutex::new(usage)),
         }
     }
@@ -80,18 +78,19 @@ impl ListMemory {
             return false;
         }
 
-        let Share::Small(reservation) = &usage.share else {
-            return true;
-        };
-        if usage.requested_bytes <= MAX_SMALL_LIST_BYTES && reservation.grow(bytes).is_ok() {
+        let fits_its_kind = usage.is_large || usage.requested_bytes <= MAX_SMALL_LIST_BYTES;
+        if fits_its_kind && usage.reservation.grow(bytes).is_ok() {
             return true;
         }
 
-        let Ok(permit) = LARGE_LIST.try_acquire() else {
+        // A small list that has grown, or found its budget full, moves to the large ones.
+        let large = LARGE_LISTS.reservation();
+        if usage.is_large || large.grow(usage.requested_bytes).is_err() {
             count_upload_refusal();
             return false;
-        };
-        usage.share = Share::Large { _permit: permit };
+        }
+        usage.reservation = large;
+        usage.is_large = true;
         true
     }
 
@@ -130,9 +129,13 @@ mod tests {
     use super::*;
 
     #[test]
-    fn large_list_keeps_out_other_large_ones_but_no_small_one() {
+    fn list_that_takes_the_whole_budget_keeps_out_large_ones_but_no_small_one() {
         let large = ListMemory::new();
         large.reserve(30 << 20).unwrap();
+        ListMemory::new().reserve(30 << 20).unwrap();
+        large
+            .reserve(CONTAINER_SHARE.unwrap_or(1 << 30) - (30 << 20))
+            .unwrap();
 
         assert!(matches!(
             ListMemory::new().reserve(30 << 20),

@@ -3,6 +3,7 @@
 mod external_systems;
 mod keys;
 mod network;
+mod peers;
 mod privileges;
 mod programs;
 pub(crate) mod rules;
@@ -19,7 +20,8 @@ use tongguan_vocabulary::Clock;
 use crate::compose::{format_error_chain, migrates_at_start, migrations};
 use crate::{Role, Settings};
 use keys::{check_certificate_keys, check_encryption_key};
-use network::{check_listen_address, check_peer};
+use network::check_listen_address;
+use peers::check_peer;
 
 /// Timeout for a peer.
 const PEER_TIMEOUT: Duration = Duration::from_secs(3);

@@ -1,11 +1,9 @@
 /** A client of Tongguan: all services on one connection, with a token on every call, and the reasons of refusals. */
 
-import { durationMs } from "@bufbuild/protobuf/wkt";
 import type { DescService } from "@bufbuild/protobuf";
 import { type Client, Code, ConnectError, createClient, type Interceptor } from "@connectrpc/connect";
 import { createGrpcTransport } from "@connectrpc/connect-node";
 
-import { BadRequestSchema, ErrorInfoSchema, RetryInfoSchema } from "../generated/google/rpc/error_details_pb.js";
 import { ExportClearance } from "../generated/tongguan/clearance/v1/clearance_pb.js";
 import { type AttachPaperScanResponse, ExportPapers } from "../generated/tongguan/clearance/v1/papers_pb.js";
 import { ExportTrade } from "../generated/tongguan/clearance/v1/trade_pb.js";
@@ -20,8 +18,9 @@ import { MaintenanceLookup } from "../generated/tongguan/maintenance/v1/maintena
 import { VehicleRegistry } from "../generated/tongguan/registry/v1/registry_pb.js";
 import { type CheckedList, checkList, type Costs, type ListOptions } from "./lists.js";
 import { attachScan, type Outlet } from "./papers.js";
+import { type Refusal, refusal, type Violation } from "./refusal.js";
 
-export type { CheckedList, Costs, ListOptions, Outlet };
+export type { CheckedList, Costs, ListOptions, Outlet, Refusal, Violation };
 
 /** The clients of every service. */
 export interface Tongguan {
@@ -46,25 +45,6 @@ export interface Connected extends Tongguan {
   checkList(file: Uint8Array, options?: ListOptions): Promise<CheckedList>;
   /** Uploads the scan of a printed paper that its issuer has sealed, and attaches it to the paper's cases. */
   attachScan(printNumber: string, scan: Uint8Array, serviceOutlets?: readonly Outlet[]): Promise<AttachPaperScanResponse>;
-}
-
-/** One wrong field: its path in the request, such as "vehicle.vin", and what is wrong with it. */
-export interface Violation {
-  readonly field: string;
-  readonly description: string;
-}
-
-/** The details of a refused or failed call. */
-export interface Refusal {
-  readonly code: Code;
-  readonly message: string;
-  /** A name of `ErrorReason`, as the server's `/docs` lists them; empty if the server did not answer. */
-  readonly reason: string;
-  readonly metadata: Readonly<Record<string, string>>;
-  /** All wrong fields. */
-  readonly violations: readonly Violation[];
-  /** Milliseconds to wait before the next try; undefined if the server named no time. */
-  readonly retryAfterMs: number | undefined;
 }
 
 /** Settings of `connect`. */
@@ -114,21 +94,4 @@ export function connect(baseUrl: string, token?: string, options: Options = {}):
   };
 }
 
-/** Returns the details of a caught error: `catch (error) { const { reason, violations } = refusal(error); … }`. */
-export function refusal(error: unknown): Refusal {
-  const failed = ConnectError.from(error);
-  const info = failed.findDetails(ErrorInfoSchema).find(({ domain }) => domain === "tongguan");
-  const delay = failed.findDetails(RetryInfoSchema)[0]?.retryDelay;
-  return {
-    code: failed.code,
-    message: failed.rawMessage,
-    reason: info?.reason ?? "",
-    metadata: info?.metadata ?? {},
-    violations: failed
-      .findDetails(BadRequestSchema)
-      .flatMap(({ fieldViolations }) => fieldViolations.map(({ field, description }) => ({ field, description }))),
-    retryAfterMs: delay && durationMs(delay),
-  };
-}
-
-export { Code, ConnectError };
+export { Code, ConnectError, refusal };

@@ -5,8 +5,10 @@ import { setTimeout } from "node:timers/promises";
 import type { Client } from "@connectrpc/connect";
 
 import type { ExportReadiness, ReadinessJob, ReadinessRow } from "../generated/tongguan/gateway/v1/readiness_pb.js";
+import { refusal } from "./refusal.js";
 
 const CHUNK_BYTES = 256 << 10;
+const UPLOAD_RETRIES = 24;
 const POLL_MS = 500;
 
 /** How to read and check a list. If the file is refused, `refusal(error).metadata` may propose these options. */
@@ -57,6 +59,20 @@ function pairs(name: string, values: Readonly<Record<string, string>> = {}): { n
   return Object.entries(values).map(([left, right]) => ({ name, value: `${left}=${right}` }));
 }
 
+/** An overloaded server has started no job, so an upload can be repeated even without a `requestId`. */
+async function retryWhileOverloaded<T>(upload: () => Promise<T>): Promise<T> {
+  for (let retries = 0; retries < UPLOAD_RETRIES; retries++) {
+    try {
+      return await upload();
+    } catch (error) {
+      const { reason, retryAfterMs } = refusal(error);
+      if (reason !== "OVERLOADED" || retryAfterMs === undefined) throw error;
+      await setTimeout(retryAfterMs);
+    }
+  }
+  return upload();
+}
+
 /** Uploads a workbook, CSV, JSON or XML file, and waits until every car is checked. */
 export async function checkList(connection: Connection, file: Uint8Array, options: ListOptions = {}): Promise<CheckedList> {
   const { readiness, baseUrl, token } = connection;
@@ -80,7 +96,7 @@ export async function checkList(connection: Connection, file: Uint8Array, option
     }
   }
 
-  let job = await readiness.checkList(messages());
+  let job = await retryWhileOverloaded(() => readiness.checkList(messages()));
   while (!job.operation?.done) {
     await setTimeout(POLL_MS);
     job = await readiness.getReadinessJob({ job: job.name });

@@ -118,6 +118,25 @@ impl ListSource {
         Ok(text)
     }
 
+    /// Passes each line to `visit`. The lines of an upload are not copied, because one line may be the whole file.
+    fn visit_lines(&self, mut visit: impl FnMut(&[u8])) -> io::Result<()> {
+        if let Self::Upload(upload) = self {
+            upload
+                .bytes()
+                .split_inclusive(|byte| *byte == b'\n')
+                .for_each(visit);
+            return Ok(());
+        }
+
+        let mut bytes = self.open()?;
+        let mut line = Vec::new();
+        while bytes.read_until(b'\n', &mut line)? > 0 {
+            visit(&line);
+            line.clear();
+        }
+        Ok(())
+    }
+
     /// Reads the whole text once to detect its encoding and to count its lines. Fails for UTF-8 with a few invalid bytes.
     pub(crate) fn detect_encoding_and_count_lines(
         &self,
@@ -131,11 +150,9 @@ impl ListSource {
 
         let mut utf8_counts = Utf8Counts::default();
         let mut detector = EncodingDetector::new(Iso2022JpDetection::Deny);
-        let mut bytes = self.open()?;
-        let mut line = Vec::new();
         let mut lines = 0;
         let mut longest_line = 0;
-        while bytes.read_until(b'\n', &mut line)? > 0 {
+        self.visit_lines(|line| {
             lines += 1;
             if line.len() > longest_line {
                 longest_line = line
@@ -144,11 +161,10 @@ impl ListSource {
                     .fold(longest_line, usize::max);
             }
             if encoding == UTF_8 && !line.is_ascii() {
-                utf8_counts.count_line(lines, &line);
-                detector.feed(&line, false);
+                utf8_counts.count_line(lines, line);
+                detector.feed(line, false);
             }
-            line.clear();
-        }
+        })?;
 
         if let Some(line) = utf8_counts.first_invalid_line {
             // Mostly valid UTF-8 means a damaged UTF-8 file. A file in another encoding looks like UTF-8 only here and

@@ -56,6 +56,9 @@ fn format_value(key: &str, kind: &ValueKind) -> String {
             quote_string(REDACTED)
         }
         ValueKind::String(text) => quote_string(&redact_address(text)),
+        ValueKind::Array(items) if has_split_password(items) => {
+            format!("[{}]", quote_string(REDACTED))
+        }
         ValueKind::Array(items) => {
             let items: Vec<_> = items
                 .iter()
@@ -67,6 +70,11 @@ fn format_value(key: &str, kind: &ValueKind) -> String {
         ValueKind::Float(number) => format!("{number:?}"),
         other => other.to_string(),
     }
+}
+
+/// True if a comma in a password may have split an address into several items of a variable's list.
+fn has_split_password(items: &[Value]) -> bool {
+    items.iter().skip(1).any(|item| matches!(&item.kind, ValueKind::String(text) if text.contains('@') && !text.contains("://")))
 }
 
 fn format_inline_table(table: &Map<String, Value>) -> String {

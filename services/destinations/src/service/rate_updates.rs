@@ -16,14 +16,13 @@ use super::Service;
 use crate::banks::{RateUpdate, describe_address};
 use crate::config::RateSource;
 use crate::error::Error;
+use crate::store::Store;
 
 /// An address that fails is tried again after this time.
 const RETRY_INTERVAL: Duration = Duration::from_hours(1);
 const ATTEMPTS_PER_DAY: usize = 24;
 /// Without calls, the rates are read this often for the metric of their age.
 const AGE_INTERVAL: Duration = Duration::from_mins(5);
-/// Stands in the database where a loaded file has its tenant and its user.
-const LOADED_BY: &str = "daily-update";
 
 impl Service {
     /// Starts the daily update, if it is configured, and the reports of the rates' age.
@@ -80,7 +79,12 @@ impl Service {
             match download {
                 Ok(file) => {
                     self.store
-                        .save_rate_table(LOADED_BY, LOADED_BY, &file.table, self.now())
+                        .save_rate_table(
+                            Store::DAILY_UPDATE,
+                            Store::DAILY_UPDATE,
+                            &file.table,
+                            self.now(),
+                        )
                         .await?;
                     tracing::info!(source = file.table.source, day = %file.table.day, "exchange rates were updated");
                 }

@@ -38,7 +38,11 @@ impl RateTableRow {
 }
 
 impl Store {
-    /// Stores a bank's rates of one day. A corrected file replaces the earlier one of that day.
+    /// Stands for the tenant and the user of the rates that the service fetches itself.
+    pub(crate) const DAILY_UPDATE: &str = "daily-update";
+
+    /// Stores a bank's rates of one day. A corrected file replaces the earlier one of that day, but the daily update
+    /// replaces no file that a person loaded.
     pub(crate) async fn save_rate_table(
         &self,
         tenant: &str,
@@ -51,7 +55,8 @@ impl Store {
             values ($1, $2, $3, $4, $5, $6, $7)
             on conflict (source, day) do update
             set tenant_id = excluded.tenant_id, base = excluded.base, prices = excluded.prices,
-                loaded_by = excluded.loaded_by, loaded_at = excluded.loaded_at";
+                loaded_by = excluded.loaded_by, loaded_at = excluded.loaded_at
+            where excluded.tenant_id <> $8 or exchange_rates.tenant_id = $8";
 
         let prices: BTreeMap<&str, String> = table
             .prices
@@ -67,6 +72,7 @@ impl Store {
             .bind(Json(&prices))
             .bind(loaded_by)
             .bind(Instant(at))
+            .bind(Self::DAILY_UPDATE)
             .execute(pool))?;
         Ok(())
     }
@@ -96,5 +102,40 @@ impl Store {
             rates.tables.push(table);
         }
         Ok(rates)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use tongguan_storage::{Database, StorageFormat};
+    use tongguan_testkit::noon;
+
+    use super::*;
+
+    tongguan_testkit::on_every_database! {
+        crate::migrations();
+        daily_update_keeps_the_correction_of_an_editor,
+    }
+
+    async fn daily_update_keeps_the_correction_of_an_editor(db: Database) {
+        let (store, _committer) = Store::new(db, StorageFormat::Packed);
+        let table = |text| Rates::parse(text, noon().date()).unwrap().tables.remove(0);
+
+        for (tenant, saved, in_use) in [
+            (Store::DAILY_UPDATE, "CNY/RUB=11", "CNY/RUB=11"),
+            (Store::DAILY_UPDATE, "CNY/RUB=12", "CNY/RUB=12"),
+            ("commerce", "CNY/RUB=13", "CNY/RUB=13"),
+            (Store::DAILY_UPDATE, "CNY/RUB=12", "CNY/RUB=13"),
+        ] {
+            store
+                .save_rate_table(tenant, "somebody", &table(saved), noon())
+                .await
+                .unwrap();
+
+            assert_eq!(
+                store.latest_exchange_rates().await.unwrap().tables,
+                [table(in_use)]
+            );
+        }
     }
 }

@@ -37,7 +37,7 @@ const SCOPE: &str = "gateway.read";
 /// Bytes of the response that are sent at once.
 const CHUNK_BYTES: usize = 1 << 16;
 /// The response ends if its client reads nothing for this long, because other uploads need the list's memory.
-const MAX_READER_PAUSE: Duration = Duration::from_mins(5);
+const MAX_READER_PAUSE: Duration = Duration::from_mins(1);
 
 /// True if a request uploads a list.
 pub(super) fn is_list_read_request(parts: &Parts) -> bool {

@@ -12,7 +12,7 @@ use http_body_util::{BodyExt as _, Full, Limited};
 use multer::{Constraints, Multipart, SizeLimit};
 use tongguan_files::FormPart;
 use tongguan_meters::count_upload_refusal;
-use tongguan_rpc::{Body, MemoryBudget, MemoryReservation};
+use tongguan_rpc::{Body, MemoryBudget, MemoryReservation, discard_body};
 
 use super::rest::{body_error, read_body};
 use crate::Error;
@@ -21,7 +21,7 @@ use crate::Error;
 const MAX_FIELD_BYTES: usize = 64 * 1024;
 
 /// The memory for the files that callers with a token send over plain HTTP: two of the largest, and some small ones.
-static FILES: MemoryBudget = MemoryBudget::new(112 << 20);
+static FILES: MemoryBudget = MemoryBudget::new(116 << 20);
 
 #[derive(Clone, Copy)]
 enum ContentCoding {
@@ -83,7 +83,9 @@ impl ContentCoding {
         const STEP_BYTES: u64 = 1 << 20;
 
         let decompress = move || {
-            let mut decompressed = Vec::new();
+            // A growing buffer would leave its smaller copies with the allocator. Pages that stay untouched take no memory.
+            let mut decompressed =
+                Vec::with_capacity(if memory.is_some() { max_bytes + 1 } else { 0 });
             let mut decoder = self.decoder(&compressed)?.take(max_bytes as u64 + 1);
             while let bytes @ 1.. = decoder
                 .by_ref()
@@ -178,9 +180,12 @@ async fn receive_within_budget(
     let receive = async {
         // A body that states its length is refused before it is sent.
         let stated_bytes = body.size_hint().lower().min(max_bytes as u64);
-        memory
-            .grow(stated_bytes as usize)
-            .map_err(|_| Error::UploadsBusy)?;
+        if memory.grow(stated_bytes as usize).is_err() {
+            if !parts.headers.contains_key(header::EXPECT) {
+                discard_body(body);
+            }
+            return Err(Error::UploadsBusy);
+        }
 
         let body = decompress_body(
             parts,
@@ -223,7 +228,7 @@ async fn read_file(parts: &Parts, body: Body, max_bytes: usize) -> Result<Upload
         .headers
         .get(header::CONTENT_LENGTH)
         .and_then(|length| length.to_str().ok()?.parse().ok());
-    let capacity = stated_length.unwrap_or(0).min(max_bytes);
+    let capacity = stated_length.unwrap_or(max_bytes).min(max_bytes);
     match multipart_boundary(&parts.headers) {
         Some(boundary) => {
             read_multipart_form(body, boundary, max_bytes, capacity, &mut file).await?

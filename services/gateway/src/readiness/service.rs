@@ -6,7 +6,7 @@ pub(crate) use batch::{JobRowResult, VerdictInputs};
 
 use std::borrow::Borrow;
 use std::collections::HashSet;
-use std::sync::Arc;
+use std::sync::{Arc, LazyLock};
 use std::time::Duration;
 
 use futures::stream::{self, Stream};
@@ -18,7 +18,7 @@ use tongguan_answer::{
 };
 use tongguan_facts::Fact;
 use tongguan_meters::count_answer;
-use tongguan_rpc::PeerError;
+use tongguan_rpc::{LogThrottle, PeerError};
 use tongguan_vocabulary::{ClockAndIds, ClockOffset, Tenant, Vin, day_in_china, evidence};
 
 use crate::readiness::domain::{
@@ -587,6 +587,11 @@ async fn call_unless_outage_simulated<T>(
 /// True if a service gave no answer. While signing keys change, a service can refuse even a good token, and that says nothing
 /// about the car.
 fn is_unreachable(error: &PeerError) -> bool {
+    static WARNINGS: LazyLock<LogThrottle> = LazyLock::new(LogThrottle::default);
+
+    if error.is_unauthenticated() && WARNINGS.should_log() {
+        tracing::warn!(%error, "a replica refuses the gateway's token; every process needs this installation's access.issuer_key or an identity from it");
+    }
     error.is_outage() || error.is_unauthenticated()
 }
 

@@ -170,7 +170,7 @@ pub(super) async fn run_with_telemetry(
     let outcome = Box::pin(work(telemetry.filter())).await;
     let delivered = tokio::task::spawn_blocking(move || telemetry.shutdown()).await;
     if let Ok(Err(error)) = delivered {
-        tracing::warn!(%error, "the last telemetry is lost");
+        output::print_notice(&error.to_string());
     }
     outcome
 }

@@ -180,7 +180,10 @@ pub(super) async fn check_telemetry_collector(settings: &Settings) -> Option<Fin
         Ok(()) => Finding::passed(part, format!("{connected} and an empty batch of spans")),
         Err(error) => Finding::problem(
             part,
-            format!("{connected}, but {}", format_error_chain(&error)),
+            format!(
+                "{connected}, but {}; without TLS, its address must begin with http://",
+                format_error_chain(&error)
+            ),
         ),
     })
 }

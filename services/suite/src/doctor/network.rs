@@ -1,14 +1,11 @@
-//! Checks who can reach the ports of a process, and whether its peers respond.
+//! Checks who can reach the ports of a process, and whether other programs listen.
 
 use std::net::ToSocketAddrs;
 
-use tongguan_rpc::{Body, redact_address, remote_with};
+use tongguan_rpc::redact_address;
 use tongguan_runtime::ServerConfig;
-use tonic::{Code, Status};
-use tower::ServiceExt as _;
 
-use super::{Finding, PEER_TIMEOUT, Severity};
-use crate::{Role, Settings};
+use super::{Finding, PEER_TIMEOUT};
 
 /// Checks who can reach a port, and whether the port uses TLS. `config_section` is its section of the configuration.
 pub(super) async fn check_listen_address(
@@ -38,66 +35,6 @@ pub(super) async fn check_listen_address(
             format!("{listen:?} is no address ({error}): write host:port, such as 0.0.0.0:7070"),
         ),
     }
-}
-
-/// Checks whether a peer answers a call, over TLS if its address is `https`.
-pub(super) async fn check_peer(settings: &Settings, role: Role, is_required: bool) -> Finding {
-    let part = format!("{role} in another process");
-    let address = settings.address(role);
-    if address.is_empty() && !is_required {
-        let message = format!(
-            "not installed, so the gateway refuses calls to it: to use it, set {}",
-            role.address_environment_variable()
-        );
-        return Finding::notice(part, message);
-    }
-    if address.is_empty() {
-        let message = format!(
-            "not served by this process, and no address is configured: set {}",
-            role.address_environment_variable()
-        );
-        return Finding::problem(part, message);
-    }
-
-    let connection = check_tcp_connection(&part, address);
-    if connection.severity == Severity::Wrong {
-        return connection;
-    }
-
-    let tls = match settings.peers.load_tls() {
-        Ok(tls) => tls,
-        Err(error) => return Finding::problem(part, error.to_string()),
-    };
-    let probe = async {
-        let channel = remote_with(address, Some(&tls)).ok()?;
-        // Any gRPC answer to a call without a token proves that the peer accepts the connection.
-        let path = role.probe_method_path();
-        let request = http::Request::post(path)
-            .header("content-type", "application/grpc")
-            .body(Body::empty())
-            .ok()?;
-        channel.oneshot(request).await.ok()
-    };
-
-    let address = redact_address(address);
-    if let Ok(Some(response)) = tokio::time::timeout(PEER_TIMEOUT, probe).await {
-        let status = Status::from_header_map(response.headers());
-        // A process with the service checks the token first, so `Unimplemented` means that it does not have the service.
-        return if status.is_some_and(|status| status.code() == Code::Unimplemented) {
-            let message = format!(
-                "{address} answers, but does not serve {role}: it is the address of another process"
-            );
-            Finding::problem(part, message)
-        } else {
-            Finding::passed(part, format!("{address} answers"))
-        };
-    }
-
-    let message = format!(
-        "{address} accepts connections, but does not answer calls: check whether the certificates of [peers] here or of [server.tls] \
-         there have expired, or are signed by different authorities"
-    );
-    Finding::problem(part, message)
 }
 
 /// Checks whether a program listens at the address. The result omits a password in the address.

@@ -10,6 +10,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from tongguan.common.v1.answer_pb2 import CostSheet
+from tongguan.errors import TongguanError
 from tongguan.gateway.v1 import readiness_pb2 as pb
 
 if TYPE_CHECKING:
@@ -18,6 +19,7 @@ if TYPE_CHECKING:
     from tongguan import Client
 
 _CHUNK_BYTES = 256 << 10
+_UPLOAD_RETRIES = 24
 _POLL_SECONDS = 0.5
 _DOWNLOAD_SECONDS = 120
 
@@ -88,6 +90,7 @@ def check_list(
 
     `key` is the heading of your own references. `columns` maps headings to fields, `units` headings to units, and
     `defaults` fields to values for all cars. If the file is refused, `TongguanError.metadata` may propose them.
+    While the server is busy with other uploads, the file is sent again for about two minutes.
     """
     options = [] if key is None else [pb.ListOption(name="key", value=key)]
     for name, pairs in [("column", columns), ("unit", units), ("default", defaults)]:
@@ -106,8 +109,20 @@ def check_list(
     for start in range(0, len(content), _CHUNK_BYTES):
         messages.append(pb.CheckListRequest(chunk=content[start : start + _CHUNK_BYTES]))
 
-    job = client.readiness.CheckList(iter(messages))
+    job = _upload(client, messages)
     while not job.operation.done:
         time.sleep(_POLL_SECONDS)
         job = client.readiness.GetReadinessJob(pb.GetReadinessJobRequest(job=job.name))
     return CheckedList(client, job)
+
+
+def _upload(client: Client, messages: list[pb.CheckListRequest]) -> pb.ReadinessJob:
+    """An overloaded server has started no job, so the upload can be repeated even without a `request_id`."""
+    for _ in range(_UPLOAD_RETRIES):
+        try:
+            return client.readiness.CheckList(iter(messages))
+        except TongguanError as error:
+            if error.reason != "OVERLOADED" or error.retry_after is None:
+                raise
+            time.sleep(error.retry_after)
+    return client.readiness.CheckList(iter(messages))
