@@ -91,7 +91,7 @@ impl StandardVariables {
             match attribute.key.as_str() {
                 "service.name" => self.add("service_name", &attribute.value.as_str(), ATTRIBUTES),
                 "service.instance.id" => {
-                    self.add("instance", &attribute.value.as_str(), ATTRIBUTES)
+                    self.add("instance", &attribute.value.as_str(), ATTRIBUTES);
                 }
                 _ => {}
             }

@@ -117,13 +117,14 @@ impl Feed {
             .find(|byte| !byte.as_ref().is_ok_and(u8::is_ascii_whitespace));
         let feed = match first.transpose()? {
             Some(b'<') => return Self::from_xml(input, &read_all()?, lookup),
-            Some(b'{' | b'[') => match parse_json_document(input, &read_all()?, lookup)? {
-                Some(document) => Self::from_json(document, lookup)?,
-                None => {
+            Some(b'{' | b'[') => {
+                if let Some(document) = parse_json_document(input, &read_all()?, lookup)? {
+                    Self::from_json(document, lookup)?
+                } else {
                     input.reserve_memory(statistics.longest_line * MEMORY_PER_BYTE_OF_LINE)?;
                     Self::from_json_lines(open, lookup)?
                 }
-            },
+            }
             // JSON may begin with a comment or a Markdown fence.
             Some(b'/' | b'`') => {
                 let text = read_all()?;

@@ -229,17 +229,14 @@ async fn read_file(parts: &Parts, body: Body, max_bytes: usize) -> Result<Upload
         .get(header::CONTENT_LENGTH)
         .and_then(|length| length.to_str().ok()?.parse().ok());
     let capacity = stated_length.unwrap_or(max_bytes).min(max_bytes);
-    match multipart_boundary(&parts.headers) {
-        Some(boundary) => {
-            read_multipart_form(body, boundary, max_bytes, capacity, &mut file).await?
-        }
-        None => {
-            let chunks = Limited::new(body, max_bytes)
-                .into_data_stream()
-                .map_err(move |error| body_error(&error, max_bytes))
-                .boxed();
-            file.bytes = join_chunks(chunks, capacity).await?;
-        }
+    if let Some(boundary) = multipart_boundary(&parts.headers) {
+        read_multipart_form(body, boundary, max_bytes, capacity, &mut file).await?;
+    } else {
+        let chunks = Limited::new(body, max_bytes)
+            .into_data_stream()
+            .map_err(move |error| body_error(&error, max_bytes))
+            .boxed();
+        file.bytes = join_chunks(chunks, capacity).await?;
     }
     Ok(file)
 }
