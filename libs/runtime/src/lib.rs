@@ -22,7 +22,7 @@ pub use config::ConfigError;
 pub use error::Error;
 pub use health::{Health, Readiness};
 pub use run::{Process, RuntimeConfig, ShutdownConfig, start_unless_signalled};
-pub use server::{Server, ServerConfig, TlsConfig};
+pub use server::{RefusalPage, Server, ServerConfig, TlsConfig};
 pub use shutdown::Shutdown;
 pub use validity::CertificateValidity;
 pub use waiting::serve_admin_while;

@@ -104,6 +104,13 @@ impl Process {
         })
     }
 
+    /// Gives browsers a page in place of JSON when the public port itself refuses a request.
+    #[must_use]
+    pub fn with_refusal_page(mut self, page: crate::RefusalPage) -> Self {
+        self.server = self.server.with_refusal_page(page);
+        self
+    }
+
     /// Under overload, serves calls on the public port by the urgency of their callers.
     #[must_use]
     pub fn with_priorities(mut self, access: &Access) -> Self {

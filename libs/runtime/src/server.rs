@@ -31,6 +31,7 @@ use tongguan_rpc::{Body, MAX_PEER_STATUS_BYTES, limit_status_size};
 use tower::{Service, ServiceExt};
 
 pub use limits::ServerConfig;
+pub use refusal::RefusalPage;
 pub use tls::TlsConfig;
 
 use crate::Error;
@@ -48,6 +49,7 @@ pub struct Server {
     tls: OptionalTlsAcceptor,
     profile: ServerConfig,
     access: Option<Access>,
+    refusal_page: Option<RefusalPage>,
 }
 
 impl Server {
@@ -65,7 +67,15 @@ impl Server {
             tls,
             profile: config.clone(),
             access: None,
+            refusal_page: None,
         })
+    }
+
+    /// Gives browsers a page in place of JSON when the listener itself refuses a request.
+    #[must_use]
+    pub fn with_refusal_page(mut self, page: RefusalPage) -> Self {
+        self.refusal_page = Some(page);
+        self
     }
 
     /// Under overload, serves calls by the urgency of their callers. Without this setting, all calls are equal.
@@ -104,6 +114,7 @@ impl Server {
                 .boxed_clone(),
             limit: AdaptiveLimit::new(profile.min_in_flight, profile.max_in_flight),
             access: self.access,
+            refusal_page: self.refusal_page,
             max_body_bytes: profile.max_body_bytes,
             response_timeout: profile.answer,
         };

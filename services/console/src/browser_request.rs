@@ -31,6 +31,16 @@ const MAX_FORM_BYTES: usize = 64 << 10;
 /// The same for the form that has a row for each of 200 cars.
 const MAX_GRID_BYTES: usize = 1 << 20;
 
+/// The language in the cookie, or else the one in `Accept-Language`.
+pub(crate) fn preferred_language(headers: &HeaderMap) -> Language {
+    let cookie_language =
+        cookie(headers, LANGUAGE_COOKIE).and_then(|code| code.parse::<Language>().ok());
+    let header_language = headers
+        .get(header::ACCEPT_LANGUAGE)
+        .and_then(|tags| Language::from_accept_language(tags.to_str().ok()?));
+    cookie_language.or(header_language).unwrap_or_default()
+}
+
 /// A parsed request of a browser.
 #[derive(Clone)]
 pub(crate) struct BrowserRequest {
@@ -52,16 +62,10 @@ pub(crate) struct BrowserRequest {
 }
 
 impl BrowserRequest {
-    /// Reads the query, the session token and the language from a request's head. A language in the cookie takes precedence
-    /// over `Accept-Language`.
+    /// Reads the query, the session token and the language from a request's head.
     pub(crate) async fn new(console: &ConsoleState, parts: &Parts) -> Self {
         let query = parts.uri.query().unwrap_or_default();
         let headers = parts.headers.clone();
-        let cookie_language =
-            cookie(&headers, LANGUAGE_COOKIE).and_then(|code| code.parse::<Language>().ok());
-        let header_language = headers
-            .get(header::ACCEPT_LANGUAGE)
-            .and_then(|tags| Language::from_accept_language(tags.to_str().ok()?));
 
         let return_path = match query {
             _ if parts.method == Method::POST => referring_page(&headers),
@@ -74,7 +78,7 @@ impl BrowserRequest {
             path: parts.uri.path().to_owned(),
             return_path,
             fields: parse_fields(query.as_bytes()),
-            language: cookie_language.or(header_language).unwrap_or_default(),
+            language: preferred_language(&headers),
             token: String::new(),
             origin: public_origin(console, parts),
             peer: parts.extensions.get().cloned(),

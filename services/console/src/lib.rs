@@ -32,6 +32,7 @@ mod pages;
 mod pictures;
 mod reasons;
 mod recent_lists;
+mod refusal_page;
 mod routes;
 mod rules;
 mod scan;
@@ -53,6 +54,7 @@ use tower::Service;
 
 pub use config::{Config, OpenId};
 pub use front::Front;
+pub use refusal_page::render_refusal_page;
 pub use session::{Links, Mint};
 
 use api::Api;

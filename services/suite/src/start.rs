@@ -300,7 +300,10 @@ impl StartedSuite {
                 Console::new(self.settings.console.clone(), gateway, links, tls)
             });
             let pages = Front::new(console.transpose()?, gateway_api);
-            let process = self.process.with_priorities(&self.suite.access);
+            let process = self
+                .process
+                .with_priorities(&self.suite.access)
+                .with_refusal_page(tongguan_console::render_refusal_page);
             process.serve(pages, descriptors, log_filter).await?;
         } else {
             let process = self.process.with_priorities(&self.suite.access);

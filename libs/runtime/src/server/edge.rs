@@ -17,7 +17,7 @@ use tower::ServiceExt;
 use tower::util::BoxCloneService;
 
 use super::budget::ConnectionBudget;
-use super::refusal::Refusal;
+use super::refusal::{Refusal, RefusalPage};
 use crate::limit::AdaptiveLimit;
 
 const HEALTH_CHECK_PATH: &str = "/grpc.health.v1.Health/Check";
@@ -31,13 +31,14 @@ pub(super) struct LimitedService {
     pub(super) service: BoxedHttpService,
     pub(super) limit: AdaptiveLimit,
     pub(super) access: Option<Access>,
+    pub(super) refusal_page: Option<RefusalPage>,
     pub(super) max_body_bytes: usize,
     pub(super) response_timeout: Duration,
 }
 
 impl LimitedService {
     /// Answers one request. If it is refused, or its service panics or hangs, responds with an error in the request's own
-    /// protocol, gRPC or JSON.
+    /// protocol: gRPC, JSON, or a page for a browser.
     pub(super) async fn handle_request(
         self,
         request: Request<Incoming>,
@@ -46,6 +47,13 @@ impl LimitedService {
     ) -> Result<Response<Body>, Infallible> {
         let call = budget.charge_call();
         let is_grpc_call = is_grpc(request.headers());
+        let page = self
+            .refusal_page
+            .filter(|_| {
+                wants_page(request.headers())
+                    && !request.headers().contains_key(header::AUTHORIZATION)
+            })
+            .map(|render| (render, request.method().clone(), request.headers().clone()));
 
         let response = match self.call_within_limits(request, peer, is_grpc_call).await {
             Ok(response) => response,
@@ -53,6 +61,8 @@ impl LimitedService {
                 REFUSALS.add(1, &[label("reason", refusal.label())]);
                 if is_grpc_call {
                     refusal.as_grpc()
+                } else if let Some((render, method, headers)) = page {
+                    refusal.as_page(render(&method, &headers, refusal.http_status()))
                 } else {
                     refusal.as_json()
                 }

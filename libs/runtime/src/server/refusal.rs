@@ -1,14 +1,17 @@
-//! Refusals by the listener itself, as gRPC and JSON answers.
+//! Refusals by the listener itself, as gRPC, as JSON and as a page.
 
 use std::time::Duration;
 
-use http::{HeaderValue, Response, StatusCode, header};
+use http::{HeaderMap, HeaderValue, Method, Response, StatusCode, header};
 use serde_json::json;
 use tongguan_rpc::{Body, ErrorReason, Failure, reason_name, status};
 use tonic::Code;
 
 /// Retry delay for refused callers: about the time that a fully loaded server needs to answer all calls.
 const RETRY_DELAY: Duration = Duration::from_millis(500);
+
+/// Writes the HTML for a browser whose request, with this method and these headers, the listener refuses with this status.
+pub type RefusalPage = fn(&Method, &HeaderMap, StatusCode) -> String;
 
 /// A call that did not reach a service, or that no service finished.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
@@ -82,19 +85,28 @@ impl Refusal {
         let text =
             json!({"code": self.code() as i32, "message": self.to_string(), "details": details});
 
-        let mut response = Response::new(Body::new(http_body_util::Full::from(text.to_string())));
-        *response.status_mut() = match self {
+        self.to_http_response("application/json", text.to_string())
+    }
+
+    pub(super) fn as_page(self, html: String) -> Response<Body> {
+        self.to_http_response("text/html; charset=utf-8", html)
+    }
+
+    pub(super) fn http_status(self) -> StatusCode {
+        match self {
             Self::Overloaded => StatusCode::TOO_MANY_REQUESTS,
             Self::TooLarge { .. } => StatusCode::PAYLOAD_TOO_LARGE,
             Self::TooSlow => StatusCode::GATEWAY_TIMEOUT,
             Self::Panicked => StatusCode::INTERNAL_SERVER_ERROR,
-        };
+        }
+    }
+
+    fn to_http_response(self, media_type: &'static str, text: String) -> Response<Body> {
+        let mut response = Response::new(Body::new(http_body_util::Full::from(text)));
+        *response.status_mut() = self.http_status();
 
         let headers = response.headers_mut();
-        headers.insert(
-            header::CONTENT_TYPE,
-            HeaderValue::from_static("application/json"),
-        );
+        headers.insert(header::CONTENT_TYPE, HeaderValue::from_static(media_type));
         if self == Self::Overloaded {
             headers.insert(header::RETRY_AFTER, HeaderValue::from_static("1"));
         }

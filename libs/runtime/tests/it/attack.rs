@@ -262,6 +262,19 @@ async fn handler_panic_slow_handler_and_oversized_body_each_get_an_error_respons
         .unwrap();
     assert_eq!(answer.headers()["grpc-status"], "4");
 
+    for (accepted, expected) in [
+        ("text/html", "text/html; charset=utf-8"),
+        ("*/*", "application/json"),
+    ] {
+        let mut request = get(address, "/never");
+        request
+            .headers_mut()
+            .insert("accept", accepted.parse().unwrap());
+        let response = soon(sender.send_request(request)).await.unwrap();
+        assert_eq!(response.status(), StatusCode::GATEWAY_TIMEOUT);
+        assert_eq!(response.headers()["content-type"], expected);
+    }
+
     for (head, body) in [
         ("content-length: 17", "0123456789abcdefg"),
         (

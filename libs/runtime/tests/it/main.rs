@@ -66,7 +66,10 @@ fn app() -> App {
 
 /// Serves [`app`] under `profile`; the returned `Shutdown` stops the server.
 async fn serve(profile: &ServerConfig) -> (SocketAddr, Shutdown, tokio::task::JoinHandle<()>) {
-    let server = Server::bind(profile).await.unwrap();
+    let server = Server::bind(profile)
+        .await
+        .unwrap()
+        .with_refusal_page(|_, _, status| format!("<h1>{status}</h1>"));
     let (address, stop) = (server.address(), Shutdown::new());
     #[expect(
         clippy::disallowed_methods,
