@@ -9,6 +9,7 @@ use time::format_description::well_known::Rfc3339;
 use tongguan::dossier::{self, Dossier};
 use tongguan::{Settings, demo_env};
 use tongguan_access::{Grant, Role};
+use tongguan_certificate::Digest;
 
 use crate::dossiers::TempFolder;
 use crate::pdf_text::extract_lines;
@@ -24,6 +25,7 @@ pub(crate) struct Person {
     pub(crate) tenant: &'static str,
     pub(crate) name: &'static str,
     pub(crate) role: Role,
+    pub(crate) second_role: Option<Role>,
     /// Credit code of the person's organisation. Empty for none; for an exporter, it then is that of the platform's car.
     pub(crate) organisation: &'static str,
 }
@@ -33,6 +35,7 @@ pub(crate) const fn person(tenant: &'static str, name: &'static str, role: Role)
         tenant,
         name,
         role,
+        second_role: None,
         organisation: "",
     }
 }
@@ -58,6 +61,10 @@ pub(crate) const OTHER_COMPANY: &str = "91310000MA1K000001";
 /// A white picture of one pixel.
 pub(crate) const BLANK_PNG: &[u8] = b"\x89PNG\x0d\x0a\x1a\x0a\x00\x00\x00\x0dIHDR\x00\x00\x00\x01\x00\x00\x00\x01\x08\x00\x00\x00\x00\x3a\x7e\x9bU\
     \x00\x00\x00\x0aIDATx\x9cc\xf8\x0f\x00\x01\x01\x01\x00\xb1\x38\xf6\x14\x00\x00\x00\x00IEND\xaeB\x60\x82";
+
+/// A PDF with a line of text.
+pub(crate) const SCAN: &[u8] =
+    b"%PDF-1.4\n1 0 obj << >> stream\nBT (Sealed) Tj ET\nendstream endobj\nstartxref\n9\n%%EOF\n";
 
 pub(crate) fn sample_car(number: &str) -> Value {
     let samples = dossier::samples();
@@ -181,6 +188,9 @@ impl Platform {
         let mut grant = Grant::new(caller.tenant.parse().unwrap(), caller.name)
             .role(caller.role)
             .person();
+        if let Some(role) = caller.second_role {
+            grant = grant.role(role);
+        }
         if !caller.organisation.is_empty() {
             grant = grant.organisation(caller.organisation);
         } else if caller.role == Role::Exporter {
@@ -227,6 +237,15 @@ impl Platform {
         let response = self.try_post(caller, path, body).await;
         assert_eq!(refusal_of(&response), "", "{path}: {response}");
         response
+    }
+
+    /// The exporter uploads a file. Returns its hash.
+    pub(crate) async fn upload_file(&self, file: &[u8]) -> String {
+        let sha256 = Digest::of(file).to_string();
+        let path = format!("/v1/documentFiles/{sha256}");
+        let upload = self.send(EXPORTER, Method::PUT, &path, file.to_vec()).await;
+        assert_eq!(upload.status(), 200, "{:?}", upload.text().await);
+        sha256
     }
 
     /// Sends a form with these fields to a page of the console, as a browser does.
@@ -299,7 +318,11 @@ impl Platform {
     }
 
     pub(crate) async fn open_buyers_page(&self) -> String {
-        let path = format!("/v1/cars/{}/buyerLinks", self.case_id);
+        self.open_buyers_page_of(&self.case_id).await
+    }
+
+    pub(crate) async fn open_buyers_page_of(&self, case_id: &str) -> String {
+        let path = format!("/v1/cars/{case_id}/buyerLinks");
         let link = self.post(EXPORTER, &path, json!({})).await;
 
         let path = format!("/console/buyer/{}", text(&link["secret"]));
@@ -334,12 +357,16 @@ impl Platform {
 
     /// The exporter writes another value into a field of the registry.
     pub(crate) async fn change_vehicle(&self, field: &str, value: Value) {
-        let path = self.vehicle_path("");
-        let etag = self.get(EXPORTER, &path).await["etag"].take();
+        self.change_vehicle_at(&self.vehicle_path(""), field, value)
+            .await;
+    }
+
+    pub(crate) async fn change_vehicle_at(&self, path: &str, field: &str, value: Value) {
+        let etag = self.get(EXPORTER, path).await["etag"].take();
 
         let request = json!({ "vehicle": { field: value }, "updateMask": field, "etag": etag });
         let response = self
-            .send(EXPORTER, Method::PATCH, &path, request.to_string().into())
+            .send(EXPORTER, Method::PATCH, path, request.to_string().into())
             .await;
         assert_eq!(response.status(), 200, "{:?}", response.text().await);
     }
@@ -511,6 +538,6 @@ pub(crate) fn today() -> Value {
     json!({ "year": 2026, "month": 3, "day": 2 })
 }
 
-fn permission() -> Value {
+pub(crate) fn permission() -> Value {
     json!({ "outcome": "OUTCOME_READY", "reason": "we have looked at the car" })
 }

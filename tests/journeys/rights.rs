@@ -7,4 +7,5 @@ mod other_tenants;
 mod parties;
 mod random;
 mod registry;
+mod strangers;
 mod table;

@@ -151,6 +151,25 @@ impl Caller {
         self.is_officer() && authorities.contains(home) && !home.is_sandbox()
     }
 
+    /// The company on whose cars alone this officer acts, if its token names an enterprise. `None` for an officer of an authority
+    /// or of a public office, and for the person who runs the tenant: its operator, or an exporter with both officers' roles, as
+    /// the set-up makes one.
+    pub fn company_of_officer(&self, authorities: &[Tenant]) -> Option<&str> {
+        // The first character of a credit code names the register that issued it (GB 32100-2015).
+        const ENTERPRISE: char = '9';
+
+        let runs_tenant = self.has_role(Role::Operator)
+            || [Role::Exporter, Role::LicenceOfficer, Role::CustomsOfficer]
+                .into_iter()
+                .all(|role| self.has_role(role));
+        if !self.is_officer() || runs_tenant || self.is_authority_officer(authorities) {
+            return None;
+        }
+        self.organisation
+            .as_deref()
+            .filter(|code| code.starts_with(ENTERPRISE))
+    }
+
     /// True if the caller is one of our own services, and may call the named service as its peer.
     pub fn may_call_as_peer_service(&self, service: &str) -> bool {
         self.scopes.allows(&format!("{service}.{PEER}"))

@@ -13,7 +13,7 @@ use tonic::codegen::BoxFuture;
 use tonic::{Status, body::Body};
 use tower::Service;
 
-use crate::{Access, Caller, Refusal, Requirement, method_requirement};
+use crate::{Access, Caller, Refusal, Requirement, Role, method_requirement};
 
 /// A generated server behind the guard.
 #[derive(Clone)]
@@ -80,6 +80,9 @@ where
     }
 }
 
+/// The scopes with which an agent or an inspection body changes the records of a car.
+const CAR_WRITING_SCOPES: [&str; 3] = ["registry.write", "inspection.write", "clearance.write"];
+
 /// Returns the caller if the call may pass, or `None` for an anonymous call of a public method. On public methods an invalid
 /// token counts as no token: an expired one must not keep a border officer from checking a certificate.
 fn authorise_call(
@@ -92,8 +95,15 @@ fn authorise_call(
         None => Err(Refusal::NoPolicy),
         Some(Requirement::Nothing) => Ok(authenticated.ok()),
         Some(Requirement::Scope(scope)) => {
-            let caller = authenticated?;
+            let mut caller = authenticated?;
             caller.require_scope(scope)?;
+
+            // An auditor reads the whole tenant. That must not widen what its other roles change.
+            if caller.has_role(Role::Auditor) && CAR_WRITING_SCOPES.contains(&scope.as_str()) {
+                Arc::make_mut(&mut caller)
+                    .roles
+                    .retain(|role| *role != Role::Auditor);
+            }
             Ok(Some(caller))
         }
     }

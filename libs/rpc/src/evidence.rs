@@ -13,16 +13,20 @@ use tongguan_api::registry::v1::scrapping::Verdict as Scrapping;
 use tongguan_vocabulary::PartialDate;
 use tongguan_vocabulary::evidence::DeclaredHistory;
 use tongguan_vocabulary::evidence::{
-    AdmittedBy, AttestedRegistration, Author, BanKind, BanOrigin, CarFinding, Correction,
-    ExportBan, FindingKind, FindingSource, GatheredEvidence, Inspection, InspectionHistory,
-    IssuingBody, Maintenance, Notice, OdometerDrop, Prohibition, Reading, Transfer, Vehicle,
-    find_odometer_drop, is_significantly_lower,
+    AdmittedBy, AttestedRegistration, Author, BanKind, BanOrigin, CarFinding, CarReading,
+    Correction, ExportBan, FindingKind, FindingSource, GatheredEvidence, Inspection,
+    InspectionHistory, IssuingBody, Maintenance, Notice, OdometerDrop, OtherReports, Prohibition,
+    Reading, ReadingOrigin, Transfer, Vehicle, find_odometer_drop, is_significantly_lower,
 };
 
 use crate::wire::{enum_name, parse_odometer, partial_date};
 
 /// The maximum number of readings in one look-up.
 const MAX_READINGS: usize = 200;
+/// The party of a reading from the registry, in a look-up.
+const REGISTRY_PARTY: &str = "registry";
+/// The party of a reading from the exporter's printout, in a look-up.
+pub const PRINTOUT_PARTY: &str = "printout";
 /// Number of the prohibited situation of a car that is due for scrapping, or within a year of it.
 const SCRAPPING_SITUATION: u32 = 1;
 
@@ -89,6 +93,11 @@ pub fn convert_vehicle(vehicle: registry::Vehicle) -> Vehicle {
         } else {
             String::new()
         },
+        earlier_vins: vehicle
+            .earlier_vins
+            .iter()
+            .flat_map(|vin| vin.parse())
+            .collect(),
         export_bans: convert_export_bans(vehicle.bars),
         registered_by: convert_author(vehicle.registered_by),
         authors: convert_authors(vehicle.authors),
@@ -211,7 +220,54 @@ pub fn convert_inspection_history(
             .into_iter()
             .map(convert_finding)
             .collect(),
+        other_reports: OtherReports {
+            readings: result
+                .other_readings
+                .into_iter()
+                .filter_map(convert_car_reading)
+                .collect(),
+            retracted_findings: result
+                .retracted_findings
+                .into_iter()
+                .map(convert_finding)
+                .collect(),
+            dismissed_findings: result
+                .dismissed_findings
+                .iter()
+                .map(|kind| FindingKind::from_code(kind))
+                .collect(),
+        },
     }
+}
+
+fn convert_car_reading(entry: common::CarReading) -> Option<CarReading> {
+    let odometer = parse_odometer(entry.odometer.as_ref()?).ok()?;
+    Some(CarReading {
+        reading: Reading::new(
+            odometer,
+            convert_date(entry.date),
+            entry.source,
+            entry.document,
+        ),
+        origin: ReadingOrigin::from_code(&entry.origin),
+        is_taken_back: entry.taken_back,
+    })
+}
+
+/// Converts the readings of an odometer history into the messages of the API.
+pub fn encode_car_readings(readings: Vec<CarReading>) -> Vec<common::CarReading> {
+    readings
+        .into_iter()
+        .map(|entry| common::CarReading {
+            odometer: Some(crate::wire::odometer(entry.reading.odometer)),
+            date: entry.reading.date.map(crate::wire::date),
+            source: entry.reading.source,
+            document: entry.reading.document,
+            origin: entry.origin.as_str().to_owned(),
+            taken_back: entry.is_taken_back,
+            disputed: entry.reading.disputed,
+        })
+        .collect()
 }
 
 fn convert_finding(finding: common::CarFinding) -> CarFinding {
@@ -245,7 +301,7 @@ pub fn encode_findings(findings: Vec<CarFinding>) -> Vec<common::CarFinding> {
 
 /// Converts the inspection service's message into the evidence that rules read, with at most 20 failed or referred items and
 /// the front photograph.
-fn convert_inspection(inspection: inspection::Inspection) -> Inspection {
+pub fn convert_inspection(inspection: inspection::Inspection) -> Inspection {
     use inspection::ItemVerdict;
     let objections = inspection
         .items
@@ -444,7 +500,14 @@ fn find_drop_in_analysis(analysis: &maintenance::OdometerAnalysis) -> Option<Odo
     }
 
     let readings: Vec<Reading> = readings.into_iter().map(|(reading, _)| reading).collect();
-    find_odometer_drop(&readings)
+    let of_other_parties: Vec<Reading> = analysis
+        .readings
+        .iter()
+        .filter_map(|judged| judged.reading.as_ref())
+        .filter(|reading| ![REGISTRY_PARTY, PRINTOUT_PARTY].contains(&reading.party.as_str()))
+        .filter_map(convert_maintenance_reading)
+        .collect();
+    find_odometer_drop(&readings, |reading| !of_other_parties.contains(reading))
 }
 
 /// Converts a reading that the maintenance service compared.
@@ -466,7 +529,7 @@ pub fn build_history_request(gathered: &GatheredEvidence) -> maintenance::Lookup
     let registered = vehicle
         .readings
         .iter()
-        .filter_map(|reading| to_request_reading(reading, "registry"));
+        .filter_map(|reading| to_request_reading(reading, REGISTRY_PARTY));
     let inspected = gathered
         .inspection
         .iter()
@@ -505,19 +568,26 @@ fn to_request_reading(reading: &Reading, reported_by: &str) -> Option<maintenanc
     Some(maintenance::Reading {
         odometer: Some(crate::wire::odometer(reading.odometer)),
         date: Some(crate::wire::date(day)),
-        source: match reading.source.as_str() {
-            "REGISTRATION" => maintenance::ReadingSource::Registration,
-            "INSPECTION" => maintenance::ReadingSource::Inspection,
-            "MAINTENANCE" => maintenance::ReadingSource::Shop,
-            "TELEMATICS" => maintenance::ReadingSource::Telematics,
-            _ => maintenance::ReadingSource::Declared,
-        }
-        .into(),
+        source: to_reading_source(&reading.source).into(),
         party: reported_by.to_owned(),
         document: reading.document.chars().take(100).collect(),
         result: maintenance::reading::Result::Read.into(),
         meter_replaced: false,
     })
+}
+
+/// The maintenance service's name for the source of a reading.
+pub fn to_reading_source(source: &str) -> maintenance::ReadingSource {
+    use maintenance::ReadingSource;
+
+    match source {
+        "REGISTRATION" => ReadingSource::Registration,
+        "INSPECTION" => ReadingSource::Inspection,
+        "MAINTENANCE" | "SHOP" => ReadingSource::Shop,
+        "HEADQUARTERS" => ReadingSource::Headquarters,
+        "TELEMATICS" => ReadingSource::Telematics,
+        _ => ReadingSource::Declared,
+    }
 }
 
 /// Converts the registry's export bans (`Bar` in its API). An unknown kind from a newer registry still stops the car, so it

@@ -15,6 +15,7 @@ mod inspection;
 mod inspection_history;
 mod maintenance;
 mod odometer_drop;
+mod odometer_history;
 mod vehicle;
 
 use std::collections::BTreeMap;
@@ -36,11 +37,12 @@ pub use export_ban::{BanKind, BanOrigin, ExportBan};
 pub use facts::{FactCollector, facts_from_evidence, merge_declared_facts};
 pub use finding::{CarFinding, FindingKind, FindingSource, summarise_findings};
 pub use inspection::{AdmittedBy, AttestedRegistration, Inspection, IssuingBody, inspection_facts};
-pub use inspection_history::InspectionHistory;
+pub use inspection_history::{InspectionHistory, OtherReports};
 pub use maintenance::{Maintenance, maintenance_facts};
 pub use odometer_drop::{
     OdometerDrop, find_odometer_drop, is_significantly_lower, reading_tolerance_km,
 };
+pub use odometer_history::{CarReading, OdometerHistory, ReadingOrigin};
 pub use vehicle::{Prohibition, Transfer, Vehicle, vehicle_facts};
 
 /// One odometer reading.
@@ -116,6 +118,9 @@ pub struct GatheredEvidence {
     /// The findings of all reports on the car.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub findings: Vec<CarFinding>,
+    /// What the car's other reports add, withdrawn and superseded ones included.
+    #[serde(skip_serializing_if = "OtherReports::is_empty")]
+    pub other_reports: OtherReports,
     /// The maintenance history, if it was requested.
     pub maintenance: Option<Maintenance>,
 }

@@ -197,7 +197,6 @@ impl Rooms {
             certificate_store: CertificateStore::new(&case_store),
             callers: Arc::clone(&callers),
             cases: Arc::clone(&cases),
-            judge: Arc::clone(&judge),
             licences: Arc::clone(&licences),
             certificates: Arc::clone(&certificates),
             peers: peers.clone(),

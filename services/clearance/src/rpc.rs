@@ -10,6 +10,7 @@ use tongguan_access::caller;
 use tongguan_api::clearance::v1 as pb;
 use tongguan_api::clearance::v1::export_clearance_server::ExportClearance;
 use tongguan_api::common::v1::Operation;
+use tongguan_rpc::evidence::{encode_car_readings, encode_findings};
 use tonic::{Request, Response, Status};
 
 use crate::cases::rpc::{document_files, watch};
@@ -27,10 +28,12 @@ pub(crate) type RpcResult<T> = Result<Response<T>, Status>;
 ///
 /// `of Case(case_id)` lets an authority's officer call the method for any exporter: the caller then acts in the tenant that owns the
 /// record which this field of the request names. Without it, a caller finds only the records of its own tenant.
+/// `changes Case(case_id)` does the same for an officer's change, and refuses the officer of another company.
 macro_rules! methods {
     (
         |$rooms:ident, $caller:ident, $request:ident| {
-            $($method:ident($input:ty) $(of $record:ident($id_field:ident))? -> $output:ty => $response:expr;)+
+            $($method:ident($input:ty) $(of $record:ident($id_field:ident))? $(changes $changed:ident($changed_id:ident))?
+                -> $output:ty => $response:expr;)+
         }
         |$public_rooms:ident, $public_request:ident| {
             $($public_method:ident($public_input:ty) -> $public_output:ty => $public_response:expr;)+
@@ -94,6 +97,10 @@ macro_rules! methods {
                         let record = RecordId::$record($request.$id_field.parse().unwrap_or_default());
                         let $caller = &self.callers.switch_to_owning_tenant($caller, record).await?;
                     )?
+                    $(
+                        let record = RecordId::$changed($request.$changed_id.parse().unwrap_or_default());
+                        let $caller = &self.callers.switch_for_change($caller, record).await?;
+                    )?
                     let response = $response;
                     Ok(Response::new(response.into()))
                 }
@@ -146,10 +153,16 @@ methods! {
         };
         get_case(pb::GetCaseRequest) of Case(case_id) -> pb::Case => {
             let case = rooms.cases.get_case(caller, decode_id("case_id", &request.case_id)?).await?;
-            let findings = if request.with_findings { rooms.cases.read_findings(&caller.tenant, &case).await } else { Vec::new() };
+            let (findings, readings) = if request.with_findings {
+                rooms.cases.read_findings_and_readings(&caller.tenant, &case).await
+            } else {
+                Default::default()
+            };
             let case = rooms.cases.present_case(caller, case).await;
-            pb::Case { car_findings: tongguan_rpc::evidence::encode_findings(findings), ..case.into() }
+            pb::Case { car_findings: encode_findings(findings), odometer_history: encode_car_readings(readings), ..case.into() }
         };
+        list_case_events(pb::ListCaseEventsRequest) of Case(case_id) -> pb::ListCaseEventsResponse =>
+            rooms.cases.list_case_events(caller, decode_id("case_id", &request.case_id)?, &request.page_token, request.page_size).await?;
         list_cases(pb::ListCasesRequest) -> pb::ListCasesResponse => {
             let filter = cases::wire::decode_case_filter(&request)?;
             let matching_ids = rooms.certificates.find_cases_by_licence_or_declaration(caller, &filter).await?;
@@ -171,7 +184,7 @@ methods! {
             let case = rooms.cases.withdraw_case(caller, cases::wire::decode_withdraw_case(request)?).await?;
             rooms.cases.present_case(caller, case).await
         };
-        record_exit(pb::RecordExitRequest) of Case(case_id) -> pb::Case => {
+        record_exit(pb::RecordExitRequest) changes Case(case_id) -> pb::Case => {
             let case = rooms.certificates.record_exit(caller, certificates::wire::decode_exit(request)?).await?;
             licences::wire::encode_case_with_warnings(rooms.cases.present_case(caller, case).await)
         };
@@ -196,7 +209,7 @@ methods! {
             let batch = rooms.licences.submit_batch(caller, licences::wire::decode_submit_batch(request)?).await?;
             licences::wire::encode_batch(batch, &rooms.licences.clock)
         };
-        record_licence(pb::RecordLicenceRequest) of Batch(batch_id) -> pb::LicenceBatch => {
+        record_licence(pb::RecordLicenceRequest) changes Batch(batch_id) -> pb::LicenceBatch => {
             let batch = rooms.licences.record_licence(caller, licences::wire::decode_record_licence(request)?).await?;
             licences::wire::encode_batch(batch, &rooms.licences.clock)
         };
@@ -219,27 +232,27 @@ methods! {
             let filter = certificates::wire::decode_certificate_filter(&request)?;
             rooms.certificates.find_certificates(caller, filter, &request.page_token, request.page_size).await?
         };
-        check_certificate(pb::CheckCertificateRequest) of Certificate(certificate_id) -> pb::CertificateCheck => {
+        check_certificate(pb::CheckCertificateRequest) changes Certificate(certificate_id) -> pb::CertificateCheck => {
             let result = rooms.certificates.check_certificate(caller, certificates::wire::decode_check_request(request)?).await?;
             let mut checked = certificates::wire::encode_check_result(result);
             checked.next.retain(|rpc| certificates::rpc::is_method_allowed(caller, rpc));
             checked
         };
-        reserve_certificate(pb::ReserveCertificateRequest) of Certificate(certificate_id) -> pb::Reservation =>
+        reserve_certificate(pb::ReserveCertificateRequest) changes Certificate(certificate_id) -> pb::Reservation =>
             rooms.certificates.reserve_certificate(caller, certificates::wire::decode_reserve_request(request)?).await?;
-        consume_certificate(pb::ConsumeCertificateRequest) of Certificate(certificate_id) -> pb::Certificate =>
+        consume_certificate(pb::ConsumeCertificateRequest) changes Certificate(certificate_id) -> pb::Certificate =>
             rooms.certificates.consume_certificate(caller, certificates::wire::decode_consume_request(request)?).await?;
-        release_reservation(pb::ReleaseReservationRequest) of Certificate(certificate_id) -> pb::Certificate =>
+        release_reservation(pb::ReleaseReservationRequest) changes Certificate(certificate_id) -> pb::Certificate =>
             rooms.certificates.release_reservation(caller, certificates::wire::decode_release_request(request)?).await?;
-        amend_certificate(pb::AmendCertificateRequest) of Certificate(certificate_id) -> pb::Certificate =>
+        amend_certificate(pb::AmendCertificateRequest) changes Certificate(certificate_id) -> pb::Certificate =>
             rooms.certificates.amend_certificate(caller, certificates::wire::decode_amend_request(request)?).await?;
-        invalidate_certificate(pb::InvalidateCertificateRequest) of Certificate(certificate_id) -> pb::Certificate => {
+        invalidate_certificate(pb::InvalidateCertificateRequest) changes Certificate(certificate_id) -> pb::Certificate => {
             let (request, revocation) = supervision::wire::decode_invalidate_request(request)?;
             rooms.officers.invalidate_certificate(caller, request, revocation).await?
         };
-        correct_declaration(pb::CorrectDeclarationRequest) of Certificate(certificate_id) -> pb::Certificate =>
+        correct_declaration(pb::CorrectDeclarationRequest) changes Certificate(certificate_id) -> pb::Certificate =>
             rooms.certificates.correct_declaration(caller, certificates::wire::decode_declaration_correction(request)?).await?;
-        undo_use(pb::UndoUseRequest) of Certificate(certificate_id) -> pb::Certificate =>
+        undo_use(pb::UndoUseRequest) changes Certificate(certificate_id) -> pb::Certificate =>
             rooms.certificates.undo_certificate_use(caller, certificates::wire::decode_undo_use(request)?).await?;
         get_declaration_data(pb::GetDeclarationDataRequest) of Certificate(certificate_id) -> pb::DeclarationData =>
             rooms.certificates.declaration_data(caller, certificates::wire::decode_certificate_id(&request.certificate_id)?).await?;

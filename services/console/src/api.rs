@@ -350,18 +350,6 @@ impl GatewayClient {
         response.await.is_ok()
     }
 
-    /// Reads a stream of JSON lines, and passes each to `on_message` until that returns false.
-    pub(crate) async fn read_lines<T: DeserializeOwned>(
-        &self,
-        path: &str,
-        mut on_message: impl FnMut(T) -> bool + Send,
-    ) -> Result<(), ApiError> {
-        self.read_raw_lines(Method::GET, path, Bytes::new(), |line| {
-            Ok(on_message(parse_body(line)?))
-        })
-        .await
-    }
-
     /// Requests a stream of JSON lines, and passes each line's bytes to `on_line` until that returns false.
     async fn read_raw_lines(
         &self,
@@ -397,7 +385,7 @@ impl GatewayClient {
         Ok(())
     }
 
-    /// Like [`Self::read_lines`], for long streams of a message that has a generated JSON mapping.
+    /// Reads a stream of a message that has a generated JSON mapping, and passes each to `on_message` until that returns false.
     pub(crate) async fn read_message_lines<M: ApiMessage + DeserializeOwned>(
         &self,
         path: &str,

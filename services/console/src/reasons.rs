@@ -208,7 +208,9 @@ fn name_changed_value(reason: &Reason, text: &str, language: Language) -> Option
     let (fact, before) = before.split_once(" (before) = ")?;
     let (_, after) = after.split_once(" = ")?;
 
-    let label = find_fact_label(fact, language).unwrap_or(fact);
+    let label = find_fact_label(fact, language)
+        .or_else(|| Some(Message::for_code("certificate-fact", fact)?.text(language)))
+        .unwrap_or(fact);
     let text = text.replacen(fact, label, 1);
     Some(format!("{label}: {before} → {after} · {text}"))
 }
@@ -269,7 +271,10 @@ fn describe_document_reason(
     names: &DocumentNames,
 ) -> Option<String> {
     let language = locale.language;
-    let code = reason.rule_id.strip_prefix("DOC-")?;
+    let code = match reason.rule_id.as_str() {
+        "CHECK-BLANK-FILE" => "BLANK-FILE",
+        id => id.strip_prefix("DOC-")?,
+    };
     let document = reason
         .facts
         .iter()

@@ -104,6 +104,7 @@ impl Service {
         ChangeContext {
             tenant: caller.tenant.clone(),
             actor: caller.subject.clone(),
+            party: self.writing_party_of(caller),
             reason: metadata.reason.clone(),
             document: metadata.document.clone(),
             at: self.clock_and_ids.clock.now(),

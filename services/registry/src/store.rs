@@ -5,6 +5,7 @@ mod change;
 mod conflict_flags;
 mod current_vehicles;
 mod duplicate_identifiers;
+mod earlier_vins;
 mod export_bans;
 mod group_commit;
 mod identifier_hashes;
@@ -52,6 +53,8 @@ pub(crate) const STREAM: &str = "vehicles";
 pub(crate) struct ChangeContext {
     pub(crate) tenant: Tenant,
     pub(crate) actor: String,
+    /// The party that makes the change; `None` if the caller acts for the whole tenant.
+    pub(crate) party: Option<Party>,
     pub(crate) reason: String,
     pub(crate) document: String,
     pub(crate) at: OffsetDateTime,

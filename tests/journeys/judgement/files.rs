@@ -1,18 +1,13 @@
 //! A file documents a value only if it is neither blank nor one of our own prints.
 
-use reqwest::Method;
 use serde_json::{Value, json};
-use tongguan_certificate::Digest;
 
-use crate::platform::{BLANK_PNG, EXPORTER, Platform, TO_KAZAKHSTAN, names_rule, sample_car};
+use crate::platform::{BLANK_PNG, EXPORTER, Platform, SCAN, TO_KAZAKHSTAN, names_rule, sample_car};
 
 /// A sample car that is young enough to need the maker's letter.
 const WITH_LETTER: &str = "17";
 const LETTER: &str = "KIND_AFTER_SALES_CONFIRMATION";
 const REGISTRATION: &str = "KIND_REGISTRATION_CERTIFICATE";
-
-const SCAN: &[u8] =
-    b"%PDF-1.4\n1 0 obj << >> stream\nBT (Sealed) Tj ET\nendstream endobj\nstartxref\n9\n%%EOF\n";
 
 /// Starts a platform with a sample car that lacks its document of this kind. Returns that document too.
 async fn start_without_document(number: &str, kind: &str) -> (Platform, Value) {
@@ -27,14 +22,7 @@ async fn start_without_document(number: &str, kind: &str) -> (Platform, Value) {
 
 /// Uploads a file as this document.
 async fn attach_file(platform: &Platform, mut document: Value, file: &[u8]) {
-    let sha256 = Digest::of(file).to_string();
-    let path = format!("/v1/documentFiles/{sha256}");
-    let upload = platform
-        .send(EXPORTER, Method::PUT, &path, file.to_vec())
-        .await;
-    assert_eq!(upload.status(), 200, "{:?}", upload.text().await);
-
-    document["sha256"] = json!(sha256);
+    document["sha256"] = json!(platform.upload_file(file).await);
     let attachment = json!({ "document": document });
     platform
         .post(EXPORTER, &platform.case_path("/documents"), attachment)

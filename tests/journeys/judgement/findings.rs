@@ -56,6 +56,8 @@ async fn flood_outlasts_a_later_pass_until_its_body_takes_it_back() {
 
     assert_eq!(refusal_of(&with_flood), "RULE_PROHIBITS");
     assert_eq!(refusal_of(&without_flood), "", "{without_flood}");
+    assert_eq!(platform.findings().await, ["FLOOD TAKEN_BACK"]);
+    dismiss_findings(&platform, AUTHORITY, &flood).await;
     assert_eq!(platform.findings().await, [""; 0]);
     platform.stop().await;
 }

@@ -119,6 +119,7 @@ fn reading_rows(records: &Records, vin: &str) -> Vec<Row> {
 
     vec![
         Row::get("GetCase", case, &readers),
+        Row::get("ListCaseEvents", format!("{case}/events"), &readers),
         Row::get("ReconcileDocuments", format!("{case}:reconcile"), &readers),
         Row::get(
             "ListDocumentFiles",

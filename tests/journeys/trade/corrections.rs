@@ -12,7 +12,7 @@ on_own_installation!(
     resold_car_keeps_its_own_papers_and_needs_no_officer,
     corrected_vin_gets_a_new_case_that_awaits_its_inspection,
     vin_corrected_after_a_submission_keeps_its_title,
-    vin_of_a_refused_or_replaced_case_is_not_corrected,
+    vin_of_a_replaced_case_is_not_corrected,
     removed_document_reopens_a_ready_car_and_its_submitted_batch,
 );
 
@@ -149,7 +149,7 @@ async fn vin_corrected_after_a_submission_keeps_its_title(settings: Settings) {
     office.server.stop().await;
 }
 
-async fn vin_of_a_refused_or_replaced_case_is_not_corrected(settings: Settings) {
+async fn vin_of_a_replaced_case_is_not_corrected(settings: Settings) {
     let office = Office::open(settings).await;
     let old_id = office.prepare_electric_car().await;
     let right = young_car();
@@ -165,22 +165,11 @@ async fn vin_of_a_refused_or_replaced_case_is_not_corrected(settings: Settings) 
 
     let contract = create_second_contract(&office, "USD").await;
     let request = json!({ "contractId": contract, "cars": [{ "caseId": old_id }] });
-    let moved = office.post("/v1/cars:batchMove", request).await;
+    office.post("/v1/cars:batchMove", request).await;
     assert_eq!(
         refusal_of(&correct_vin(&old_id).await),
         "ILLEGAL_TRANSITION"
     );
-
-    let id = text(&moved["results"][0]["caseId"]);
-    let stolen = format!("/v1/vehicles/{}:recordStatus", vin_of(&electric_car()));
-    office.post(&stolen, json!({ "letters": ["C"] })).await;
-    office
-        .post(&format!("/v1/cases/{id}:submit"), json!({}))
-        .await;
-    office
-        .wait_for(&id, "caseState", "CASE_STATE_REFUSED")
-        .await;
-    assert_eq!(refusal_of(&correct_vin(&id).await), "INVALID_FIELDS");
     office.server.stop().await;
 }
 

@@ -11,6 +11,7 @@ certificate-no-photograph = لا تتضمن هذه الصفحة أي صورة.
 
 ## The main facts of a decision, by their names in the rule language.
 
+certificate-fact-vin = رقم الهيكل
 certificate-fact-vehicle-first-registered = التسجيل الأول
 certificate-fact-vehicle-manufactured = تاريخ الصنع
 certificate-fact-vehicle-use-nature = نوع الاستعمال

@@ -26,3 +26,4 @@ headline-waiver-stop = إيقاف أو إنذار بشأن المركبة
 headline-waiver-contradiction = تناقضات في بياناتها
 headline-waiver-open-questions = مسائل لم تحسمها القواعد
 headline-waiver-later-change = تغير الأدلة بعد إصدار الشهادة
+headline-waiver-second-person = مراجعة التصحيح من شخص ثانٍ (أكده من أجراه)

@@ -50,6 +50,7 @@ certificate-no-photograph = No photograph is part of this page.
 
 ## The main facts of a decision, by their names in the rule language.
 
+certificate-fact-vin = VIN
 certificate-fact-vehicle-first-registered = first registration
 certificate-fact-vehicle-manufactured = date of manufacture
 certificate-fact-vehicle-use-nature = use

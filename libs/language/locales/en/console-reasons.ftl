@@ -29,6 +29,7 @@ console-reason-inspection-none = The car has no current inspection report yet.
 console-reason-inspection-under-review = The inspection report is held for review. Submit again once it is cleared.
 console-reason-inspection-referred = A person must decide on the inspection report.
 console-reason-ship-by = The last day to ship allows for the time on the way.
+console-reason-registry-claimed-by-other-party = Another company has entered this car's VIN, engine number or battery id for a different car. An officer decides.
 console-reason-differs = The documents differ in: { $field }
 console-reason-document = { $document }: { $fault }
 console-reason-untranslated = A person must check this point.

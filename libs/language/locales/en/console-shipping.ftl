@@ -274,6 +274,8 @@ shipping-damage = Damage found
 shipping-odometer-history = Odometer history
 shipping-kilometres = { $number } km
 shipping-reading-disputed = An earlier reading is higher.
+shipping-reading-went-back = The odometer went back
+shipping-reading-taken-back = This reading was taken back.
 
 ## Inspectors
 

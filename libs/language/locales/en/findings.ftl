@@ -26,6 +26,7 @@ finding-source-repair-records = shown by the repair records
 finding-source-exporter = stated by the exporter
 finding-source-authority = recorded by an authority
 finding-source-decision = known when the export was decided
+finding-source-taken-back = stated earlier, and taken back since
 finding-heading = Findings about this car
 finding-with-source = { $finding }: { $source }
 finding-with-source-and-day = { $finding }: { $source } ({ $day })

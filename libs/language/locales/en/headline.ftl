@@ -26,6 +26,7 @@ headline-waiver-stop = a stop or an alarm against the car
 headline-waiver-contradiction = contradictions in its data
 headline-waiver-open-questions = open questions of the rules
 headline-waiver-later-change = a change of the evidence after the certificate was issued
+headline-waiver-second-person = a second person's check of a correction (its author confirmed it)
 headline-changed-facts = Changed after the car was submitted: { $facts }.
 
 # Around a text that a user typed, so that it cannot pass for our own words.

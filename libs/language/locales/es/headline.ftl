@@ -26,3 +26,4 @@ headline-waiver-stop = un bloqueo o una alerta sobre el vehículo
 headline-waiver-contradiction = contradicciones en sus datos
 headline-waiver-open-questions = cuestiones que las normas dejaban abiertas
 headline-waiver-later-change = un cambio de las pruebas tras la emisión
+headline-waiver-second-person = la revisión de una corrección por otra persona (la confirmó su autor)

@@ -26,3 +26,4 @@ headline-waiver-stop = un blocage ou une alerte visant le véhicule
 headline-waiver-contradiction = des contradictions dans ses données
 headline-waiver-open-questions = des questions laissées ouvertes par les règles
 headline-waiver-later-change = un changement des preuves après l'émission
+headline-waiver-second-person = la vérification d'une correction par une seconde personne (son auteur l'a confirmée)

@@ -29,6 +29,7 @@ console-reason-inspection-none = У машины ещё нет действую�
 console-reason-inspection-under-review = Отчёт об осмотре на проверке. После неё подайте снова.
 console-reason-inspection-referred = Решение по отчёту об осмотре принимает человек.
 console-reason-ship-by = Последний день отправки учитывает время в пути.
+console-reason-registry-claimed-by-other-party = Другая компания указала VIN, номер двигателя или батареи этой машины для другой машины. Решение принимает сотрудник.
 console-reason-differs = Документы расходятся: { $field }
 console-reason-document = { $document }: { $fault }
 console-reason-untranslated = Этот пункт должен проверить человек.
@@ -367,6 +368,8 @@ console-service-reason = { $id ->
     [CHECK-INSPECTED-BY-EXPORTER] Машину осмотрел сам экспортёр. Нужен независимый орган по осмотру.
     [CHECK-FILING-RENEWAL-UNPROVEN] Продление регистрации экспортёра не подтверждено документом.
     [CHECK-EURO-STAGE-UNPROVEN] Заявленный класс Евро выше зарегистрированного китайского класса. Нужно подтверждение класса.
+    [CHECK-BLANK-FILE] Файл нужного документа пустой. Приложите читаемый скан; иначе решение принимает сотрудник.
+    [CHECK-FINDING-TAKEN-BACK] О дефекте сообщалось в отчёте, который затем отозвали или заменили. Решение принимает сотрудник.
     [CHECK-ONE-FILE-FOR-MANY] Один файл приложен как разные документы. Приложите к каждому документу его файл.
     [CHECK-INSPECTED-IN-FUTURE] Дата осмотра ещё не наступила. Отчёт исправляет орган по осмотру.
     [CHECK-INSPECTED-BEFORE-REGISTRATION] Осмотр датирован раньше первой регистрации. Отчёт исправляет орган по осмотру.

@@ -274,6 +274,8 @@ shipping-damage = Найденные повреждения
 shipping-odometer-history = История пробега
 shipping-kilometres = { $number } км
 shipping-reading-disputed = Более раннее показание выше.
+shipping-reading-went-back = Показания одометра уменьшились
+shipping-reading-taken-back = Это показание было отозвано.
 
 ## Inspectors
 

@@ -26,6 +26,7 @@ finding-source-repair-records = по записям о ремонте
 finding-source-exporter = со слов экспортёра
 finding-source-authority = запись ведомства
 finding-source-decision = было известно при решении о вывозе
+finding-source-taken-back = указывалось ранее, затем отозвано
 finding-heading = Что известно об этой машине
 finding-with-source = { $finding }: { $source }
 finding-with-source-and-day = { $finding }: { $source } ({ $day })

@@ -26,6 +26,7 @@ headline-waiver-stop = запрет или сигнал тревоги по ма
 headline-waiver-contradiction = противоречия в данных
 headline-waiver-open-questions = открытые вопросы правил
 headline-waiver-later-change = изменение сведений после выдачи сертификата
+headline-waiver-second-person = проверка исправления вторым лицом (его подтвердил сам автор)
 headline-changed-facts = Изменено после подачи заявки: { $facts }.
 
 # Around a text that a user typed, so that it cannot pass for our own words.

@@ -48,6 +48,7 @@ certificate-no-photograph = 本页不含照片。
 
 ## The main facts of a decision, by their names in the rule language.
 
+certificate-fact-vin = 车架号
 certificate-fact-vehicle-first-registered = 初次登记日期
 certificate-fact-vehicle-manufactured = 出厂日期
 certificate-fact-vehicle-use-nature = 使用性质

@@ -274,6 +274,8 @@ shipping-damage = 发现的损伤
 shipping-odometer-history = 里程记录
 shipping-kilometres = { $number } 公里
 shipping-reading-disputed = 低于此前的读数。
+shipping-reading-went-back = 里程读数出现倒退
+shipping-reading-taken-back = 该读数已被撤回。
 
 ## Inspectors
 

@@ -26,6 +26,7 @@ finding-source-repair-records = 维修记录显示
 finding-source-exporter = 出口企业自报
 finding-source-authority = 主管机关记录
 finding-source-decision = 作出出口决定时已知
+finding-source-taken-back = 曾有记载，后被撤回
 finding-heading = 本车的问题记录
 finding-with-source = { $finding }：{ $source }
 finding-with-source-and-day = { $finding }：{ $source }（{ $day }）

@@ -26,6 +26,7 @@ headline-waiver-stop = 针对该车的拦截或警报
 headline-waiver-contradiction = 数据中的矛盾
 headline-waiver-open-questions = 规则的未决问题
 headline-waiver-later-change = 证书签发后证据的变化
+headline-waiver-second-person = 由他人复核更正（更正由修改人本人确认）
 headline-changed-facts = 车辆提交后修改过的信息：{ $facts }。
 
 # Around a text that a user typed, so that it cannot pass for our own words.

@@ -66,6 +66,8 @@ pub enum FindingSource {
     UnorderedReport,
     /// A report in another tenant, from a body that no authority admitted.
     OtherTenant,
+    /// A withdrawn or superseded report, an earlier submission, or an earlier VIN of the car.
+    TakenBack,
     /// Nobody, or a source that only a later version knows.
     Unknown,
 }
@@ -148,7 +150,7 @@ impl FindingKind {
 
 impl FindingSource {
     /// Every source.
-    pub const ALL: [Self; 8] = [
+    pub const ALL: [Self; 9] = [
         Self::Authority,
         Self::Inspection,
         Self::RepairRecords,
@@ -156,6 +158,7 @@ impl FindingSource {
         Self::Decision,
         Self::UnorderedReport,
         Self::OtherTenant,
+        Self::TakenBack,
         Self::Unknown,
     ];
 
@@ -169,6 +172,7 @@ impl FindingSource {
             Self::Decision => "DECISION",
             Self::UnorderedReport => "UNORDERED_REPORT",
             Self::OtherTenant => "OTHER_TENANT",
+            Self::TakenBack => "TAKEN_BACK",
             Self::Unknown => "",
         }
     }
@@ -179,9 +183,12 @@ impl FindingSource {
         source.unwrap_or(Self::Unknown)
     }
 
-    /// True if a rival may stand behind it. Such a finding asks an officer, and is no fact for the rules.
+    /// True if a rival may stand behind it, or if it was taken back. Such a finding asks an officer, and is no fact for the rules.
     pub const fn is_unconfirmed(self) -> bool {
-        matches!(self, Self::UnorderedReport | Self::OtherTenant)
+        matches!(
+            self,
+            Self::UnorderedReport | Self::OtherTenant | Self::TakenBack
+        )
     }
 }
 

@@ -2,40 +2,72 @@
 
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
-use super::{CarFinding, GatheredEvidence, Inspection, Vehicle};
+use super::{CarFinding, CarReading, FindingKind, GatheredEvidence, Inspection, Vehicle};
 
 /// The answer of the inspection service about one car.
 ///
-/// Journals hash its JSON. Without findings, that is the JSON of `current` alone, as earlier releases stored it.
+/// Journals hash its JSON. Without findings and other reports, that is the JSON of `current` alone, as earlier releases stored it.
 #[derive(Debug, Clone, Default, PartialEq)]
 pub struct InspectionHistory {
     /// The inspection that counts, if there is one.
     pub current: Option<Inspection>,
     /// The findings of all reports on the car, also of other tenants.
     pub findings: Vec<CarFinding>,
+    /// What the other reports add.
+    pub other_reports: OtherReports,
+}
+
+/// The evidence in reports that do not count as the car's inspection.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default)]
+pub struct OtherReports {
+    /// Their odometer readings.
+    pub readings: Vec<CarReading>,
+    /// Lasting findings of withdrawn and superseded reports, which no current report establishes.
+    pub retracted_findings: Vec<CarFinding>,
+    /// The kinds of finding that an authority has dismissed.
+    pub dismissed_findings: Vec<FindingKind>,
+}
+
+impl OtherReports {
+    /// True for nearly every car.
+    pub fn is_empty(&self) -> bool {
+        *self == Self::default()
+    }
 }
 
 /// The JSON of a history: the fields of the inspection, and the findings beside them.
 #[derive(Serialize, Deserialize)]
-struct StoredHistory<I, F> {
+struct StoredHistory<I, F, O> {
     #[serde(flatten)]
     current: I,
     #[serde(default)]
     findings: F,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    other_reports: Option<O>,
 }
 
 impl<'de> Deserialize<'de> for InspectionHistory {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
         let stored =
-            Option::<StoredHistory<Inspection, Vec<CarFinding>>>::deserialize(deserializer)?;
-        let Some(StoredHistory { current, findings }) = stored else {
+            Option::<StoredHistory<Inspection, Vec<CarFinding>, OtherReports>>::deserialize(
+                deserializer,
+            )?;
+        let Some(StoredHistory {
+            current,
+            findings,
+            other_reports,
+        }) = stored
+        else {
             return Ok(Self::default());
         };
 
-        let has_only_findings = !findings.is_empty() && current == Inspection::default();
+        let lacks_current =
+            (!findings.is_empty() || other_reports.is_some()) && current == Inspection::default();
         Ok(Self {
-            current: (!has_only_findings).then_some(current),
+            current: (!lacks_current).then_some(current),
             findings,
+            other_reports: other_reports.unwrap_or_default(),
         })
     }
 }
@@ -45,10 +77,16 @@ struct BorrowedHistory<'a>(&'a GatheredEvidence);
 impl Serialize for BorrowedHistory<'_> {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         let (current, findings) = (&self.0.inspection, &self.0.findings);
-        if findings.is_empty() {
+        let other_reports = Some(&self.0.other_reports).filter(|reports| !reports.is_empty());
+        if findings.is_empty() && other_reports.is_none() {
             current.serialize(serializer)
         } else {
-            StoredHistory { current, findings }.serialize(serializer)
+            StoredHistory {
+                current,
+                findings,
+                other_reports,
+            }
+            .serialize(serializer)
         }
     }
 }
@@ -60,6 +98,7 @@ impl GatheredEvidence {
             vehicle,
             inspection: history.current,
             findings: history.findings,
+            other_reports: history.other_reports,
             maintenance: None,
         }
     }
@@ -68,6 +107,7 @@ impl GatheredEvidence {
     pub fn set_inspection_history(&mut self, history: InspectionHistory) {
         self.inspection = history.current;
         self.findings = history.findings;
+        self.other_reports = history.other_reports;
     }
 
     /// The answer of the inspection service, in the form that [`InspectionHistory`] reads.
@@ -79,7 +119,7 @@ impl GatheredEvidence {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::evidence::{FindingKind, FindingSource};
+    use crate::evidence::FindingSource;
 
     fn sample_inspection() -> Inspection {
         Inspection {
@@ -101,7 +141,7 @@ mod tests {
             let released = serde_json::to_string(&current).unwrap();
             let history = InspectionHistory {
                 current,
-                findings: Vec::new(),
+                ..InspectionHistory::default()
             };
 
             assert_eq!(to_json(history.clone()), released);
@@ -119,7 +159,14 @@ mod tests {
                 FindingKind::Flood,
                 FindingSource::OtherTenant,
             )];
-            let history = InspectionHistory { current, findings };
+            let history = InspectionHistory {
+                current,
+                findings,
+                other_reports: OtherReports {
+                    dismissed_findings: vec![FindingKind::Fire],
+                    ..OtherReports::default()
+                },
+            };
 
             let json = to_json(history.clone());
 

@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 use time::Date;
 
-use super::{GatheredEvidence, Inspection, Reading};
+use super::{CarReading, GatheredEvidence, Inspection, Reading, ReadingOrigin};
 use crate::PartialDate;
 
 /// Two readings of which the later one is lower.
@@ -24,7 +24,7 @@ pub fn reading_tolerance_km(km: u32) -> u32 {
 }
 
 /// The last day on which a reading can have been taken; its date may be only a month or a year.
-fn reading_day(reading: &Reading) -> Option<Date> {
+pub(super) fn reading_day(reading: &Reading) -> Option<Date> {
     reading.date.map(PartialDate::last)
 }
 
@@ -42,8 +42,11 @@ pub fn is_significantly_lower(later: &Reading, earlier: &Reading) -> bool {
 }
 
 /// Detects an odometer that went back: returns the newest reading with the highest older one that lies clearly above it. `None`
-/// if there is no such pair. The readings may be in any order.
-pub fn find_odometer_drop(readings: &[Reading]) -> Option<OdometerDrop> {
+/// if there is no such pair. The readings may be in any order. One that `is_exporters` refutes no other party's.
+pub fn find_odometer_drop(
+    readings: &[Reading],
+    is_exporters: impl Fn(&Reading) -> bool,
+) -> Option<OdometerDrop> {
     // A value of 0 may stand for a reading without a number.
     let newest = readings
         .iter()
@@ -57,6 +60,7 @@ pub fn find_odometer_drop(readings: &[Reading]) -> Option<OdometerDrop> {
             reading_day(high) < reading_day(other)
                 && other.source != newest.source
                 && !other.disputed
+                && (is_exporters(high) || !is_exporters(other))
                 && is_significantly_lower(other, high)
         })
     };
@@ -75,42 +79,54 @@ pub fn find_odometer_drop(readings: &[Reading]) -> Option<OdometerDrop> {
 }
 
 impl GatheredEvidence {
-    /// Detects an odometer that went back since another tenant (another company on this installation) recorded it. Returns that
-    /// tenant's reading and our newest one; `None` if ours is not clearly lower, or if the meter was replaced.
-    pub fn odometer_drop_across_tenants(&self) -> Option<OdometerDrop> {
-        let records = self.maintenance.as_ref();
-        if records.is_some_and(|records| records.odometer_verdict == "meter_replaced") {
-            return None;
-        }
+    /// True if the repair records document that the meter was replaced.
+    pub fn was_meter_replaced(&self) -> bool {
+        self.maintenance
+            .as_ref()
+            .is_some_and(|records| records.odometer_verdict == "meter_replaced")
+    }
 
-        let vehicle = self.vehicle.as_ref()?;
-        let before = vehicle.odometer_elsewhere.clone()?;
+    /// The readings of strangers that lie clearly above our newest one: those of other tenants, and those of reports that the
+    /// car's holder did not order. Empty if the meter was replaced.
+    pub fn find_higher_readings_of_strangers(&self) -> Vec<CarReading> {
+        let Some(vehicle) = self.vehicle.as_ref().filter(|_| !self.was_meter_replaced()) else {
+            return Vec::new();
+        };
         let inspected = self.inspection.iter().filter_map(Inspection::reading);
-        let now = vehicle
+        let newest = vehicle
             .readings
             .iter()
             .cloned()
             .chain(inspected)
             .filter(|reading| reading.odometer.value > 0 && !reading.disputed)
-            .max_by_key(reading_day)?;
+            .max_by_key(reading_day);
+        let went_back_since = |before: &Reading| {
+            newest.as_ref().is_some_and(|now| {
+                reading_day(before) <= reading_day(now) && is_significantly_lower(now, before)
+            })
+        };
 
-        let went_back =
-            reading_day(&before) <= reading_day(&now) && is_significantly_lower(&now, &before);
-        went_back.then_some(OdometerDrop { before, now })
+        vehicle
+            .odometer_elsewhere
+            .iter()
+            .map(|reading| CarReading::new(reading.clone(), ReadingOrigin::OtherTenant))
+            .chain(self.other_reports.readings.iter().cloned())
+            .filter(|entry| entry.origin.is_stranger() && went_back_since(&entry.reading))
+            .collect()
     }
 
     /// Returns two readings that contradict each other. Checks registry and inspection first, then all readings of the
     /// maintenance look-up. Returns `None` if a replacement of the meter is documented.
     pub fn odometer_drop(&self) -> Option<OdometerDrop> {
         let records = self.maintenance.as_ref();
-        if records.is_some_and(|records| records.odometer_verdict == "meter_replaced") {
+        if self.was_meter_replaced() {
             return None;
         }
 
         let registered = self.vehicle.iter().flat_map(|vehicle| &vehicle.readings);
         let inspected = self.inspection.iter().filter_map(Inspection::reading);
         let official: Vec<Reading> = registered.cloned().chain(inspected).collect();
-        find_odometer_drop(&official).or_else(|| records?.went_back.as_deref().cloned())
+        find_odometer_drop(&official, |_| true).or_else(|| records?.went_back.as_deref().cloned())
     }
 }
 
@@ -136,7 +152,16 @@ mod tests {
             &'static [(u32, &'static str, &'static str)],
             Option<(u32, u32)>,
         );
-        let table: [Row; 10] = [
+        let table: [Row; 11] = [
+            (
+                "the exporter does not refute a shop",
+                &[
+                    (88_000, "2025-10-01", "SHOP"),
+                    (41_300, "2025-12-01", "DECLARED"),
+                    (42_000, "2026-02-10", "INSPECTION"),
+                ],
+                Some((88_000, 42_000)),
+            ),
             (
                 "rising",
                 &[
@@ -219,8 +244,9 @@ mod tests {
                 .iter()
                 .map(|(km, date, source)| reading(*km, date, source))
                 .collect();
-            let odometer_drop = find_odometer_drop(&readings)
-                .map(|drop| (drop.before.odometer.to_km(), drop.now.odometer.to_km()));
+            let odometer_drop =
+                find_odometer_drop(&readings, |reading| reading.source == "DECLARED")
+                    .map(|drop| (drop.before.odometer.to_km(), drop.now.odometer.to_km()));
             assert_eq!(odometer_drop, expected, "{name}");
         }
     }

@@ -117,6 +117,9 @@ pub struct Vehicle {
     /// Credit code of the exporter that registered the vehicle; empty once it is transferred, or if no exporter did.
     #[serde(skip_serializing_if = "String::is_empty")]
     pub holder_before_transfer: String,
+    /// Other VINs in the tenant that may be this car, by its engine number and the number of its registration certificate.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub earlier_vins: Vec<Vin>,
 }
 
 impl Vehicle {

@@ -18,6 +18,7 @@ use crate::cases::domain::Case;
 use crate::cases::domain::evidence::{CarFinding, GatheredEvidence};
 use crate::cases::domain::findings::disclose_findings;
 use crate::cases::service::Cases;
+use crate::cases::service::findings::evidence_for_exporter;
 use crate::cases::service::judge::Judge;
 use crate::cases::service::rights::ensure_exporter_of_record;
 use crate::certificates::service::Certificates;
@@ -28,7 +29,6 @@ use crate::papers::service::Papers;
 use crate::papers::service::for_buyers::CarDescription;
 use crate::peers::{ChargeEstimate, PeerClients, default_on_outage};
 use crate::trade::domain::Stage;
-use crate::trade::service::views::evidence_for_exporter;
 use crate::trade::service::{Car, Trade};
 use crate::trade::store::lists::CarFilter;
 

@@ -9,7 +9,7 @@ use tongguan_papers::Kind;
 use tongguan_rpc::evidence::encode_findings;
 use tongguan_rpc::{Invalid, Violations, wire};
 use tongguan_vocabulary::PartialDate;
-use tongguan_vocabulary::evidence::{AdmittedBy, Reading};
+use tongguan_vocabulary::evidence::{AdmittedBy, CarReading, ReadingOrigin};
 
 use super::domain::{DOWNLOADABLE, Downloads};
 use super::service::{BuyerFile, BuyerView, NewBuyerLink};
@@ -115,7 +115,7 @@ impl From<BuyerView> for pb::BuyerView {
     fn from(view: BuyerView) -> Self {
         let case = view.case;
         let exit = case.exit.as_ref();
-        let odometer_history = encode_odometer_history(&view.gathered);
+        let odometer_history = encode_odometer_history(&case, &view.gathered);
         let vehicle = view.gathered.vehicle.unwrap_or_default();
         let certificate = view
             .certificate
@@ -209,42 +209,34 @@ fn encode_inspection(inspection: InspectionEvidence) -> pb::BuyerInspection {
     }
 }
 
-/// The readings of registry and inspection, oldest first. The numbers of their documents are left out.
-fn encode_odometer_history(gathered: &GatheredEvidence) -> Vec<pb::BuyerReading> {
+/// The odometer history without the numbers of its documents.
+fn encode_odometer_history(case: &Case, gathered: &GatheredEvidence) -> Vec<pb::BuyerReading> {
+    // The seller's rounded number beside the inspector's would look like a rollback.
     let inspected = gathered
         .inspection
         .as_ref()
         .and_then(InspectionEvidence::reading);
-    let encode = |reading: &Reading, from_inspection_report| pb::BuyerReading {
-        date: encode_partial_date(reading.date),
-        kilometres: reading.odometer.to_km(),
-        source: reading.source.clone(),
-        disputed: reading.disputed,
-        from_inspection_report,
+    let rounds_inspection = |entry: &CarReading| {
+        entry.origin == ReadingOrigin::Registry
+            && inspected.as_ref().is_some_and(|inspected| {
+                entry.reading.mileage().is_rounding_of(inspected.mileage())
+            })
     };
 
-    // The seller's rounded number beside the inspector's would look like a rollback, and a copy like a second source.
-    let repeats_inspection = |reading: &Reading| {
-        inspected.as_ref().is_some_and(|inspected| {
-            reading.mileage().is_rounding_of(inspected.mileage())
-                || encode(reading, true) == encode(inspected, true)
-        })
-    };
-    let registered = gathered
-        .vehicle
-        .iter()
-        .flat_map(|vehicle| &vehicle.readings);
-    let mut readings: Vec<(&Reading, bool)> = registered
-        .filter(|reading| !repeats_inspection(reading))
-        .map(|reading| (reading, false))
-        .chain(inspected.iter().map(|reading| (reading, true)))
-        .collect();
-    readings.sort_by_key(|(reading, _)| reading.date);
-
-    let mut history: Vec<pb::BuyerReading> = readings
+    case.disclose_odometer_history(gathered)
         .into_iter()
-        .map(|(reading, is_inspected)| encode(reading, is_inspected))
-        .collect();
-    history.dedup();
-    history
+        .filter(|entry| !rounds_inspection(entry))
+        .map(|entry| pb::BuyerReading {
+            date: encode_partial_date(entry.reading.date),
+            kilometres: entry.reading.odometer.to_km(),
+            source: match entry.origin {
+                ReadingOrigin::RepairRecords => "MAINTENANCE".to_owned(),
+                _ => entry.reading.source,
+            },
+            disputed: entry.reading.disputed,
+            from_inspection_report: entry.origin == ReadingOrigin::Report,
+            from_repair_records: entry.origin == ReadingOrigin::RepairRecords,
+            taken_back: entry.is_taken_back,
+        })
+        .collect()
 }

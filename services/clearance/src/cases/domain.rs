@@ -10,6 +10,8 @@ pub mod compliance;
 pub mod correction;
 pub mod decision;
 pub mod document;
+pub mod earlier_evidence;
+pub mod earlier_vin;
 pub mod evidence;
 pub mod exit;
 pub mod facts;

@@ -4,7 +4,7 @@ pub(crate) mod bulk_filing;
 pub(crate) mod callers;
 mod compliance;
 pub(crate) mod document_files;
-mod findings;
+pub(crate) mod findings;
 pub(crate) mod judge;
 mod mandates;
 mod misplaced_cases;
@@ -409,6 +409,31 @@ impl Cases {
             .await?
             .filter(|case| ensure_visible(caller, case).is_ok())
             .ok_or(Error::CaseNotFound { id })
+    }
+
+    /// Lists the events of one case, oldest first.
+    pub(crate) async fn list_case_events(
+        &self,
+        caller: &Caller,
+        id: Uuid,
+        page_token: &str,
+        page_size: i32,
+    ) -> Result<Page<EventRow>, Error> {
+        let case = self.get_case(caller, id).await?;
+        let tokens =
+            PageToken::for_query(&[caller.tenant.as_str(), "ListCaseEvents", &id.to_string()]);
+        let after = tokens
+            .decode(page_token)?
+            .and_then(|key| key.parse().ok())
+            .unwrap_or(0);
+        let size = PageToken::clamp_size(page_size, 100, 1_000);
+
+        let events = self
+            .store
+            .list_events_of_case(&caller.tenant, &case, after, size + 1)
+            .await?;
+        let (items, next) = tokens.cut_page(events, size, |event| event.version.to_string());
+        Ok(Page { items, next })
     }
 
     /// Lists cases, newest first. Officers of authorities get cases of every exporter: see [`CaseFilter::is_nationwide`].

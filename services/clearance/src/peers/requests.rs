@@ -51,7 +51,7 @@ fn convert_printed_readings(printout: &Document) -> Vec<pb::Reading> {
             odometer: Some(wire::odometer(reading.odometer)),
             date: Some(wire::date(reading.date.into())),
             source: pb::ReadingSource::Shop.into(),
-            party: "printout".to_owned(),
+            party: evidence::PRINTOUT_PARTY.to_owned(),
             ..pb::Reading::default()
         })
         .collect()

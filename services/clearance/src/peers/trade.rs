@@ -84,12 +84,12 @@ impl PeerClients {
         Ok(response.into_inner().estimates.pop().map(ChargeEstimate))
     }
 
-    /// True if the tenant can use an inspection body with this credit code.
-    pub(crate) async fn has_inspection_body(
+    /// The credit code of the company that invited an inspection body; empty if none did. `None` if the tenant has no such body.
+    pub(crate) async fn find_inviter_of_inspection_body(
         &self,
         tenant: &Tenant,
         organisation: &str,
-    ) -> Result<bool, PeerError> {
+    ) -> Result<Option<String>, PeerError> {
         let request = inspection::ListBodiesRequest {
             organisation: organisation.to_owned(),
             ..Default::default()
@@ -99,6 +99,10 @@ impl PeerClients {
             .list_bodies(self.build_request(tenant, request, self.timeout))
             .await
             .map_err(map_peer_error("inspection"))?;
-        Ok(!response.into_inner().bodies.is_empty())
+        Ok(response
+            .into_inner()
+            .bodies
+            .pop()
+            .map(|body| body.invited_by))
     }
 }

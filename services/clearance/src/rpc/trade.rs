@@ -347,7 +347,7 @@ impl ExportTrade for TradeHandlers {
         let caller = self
             .service
             .callers
-            .switch_to_owning_tenant(&caller, RecordId::Batch(id))
+            .switch_for_change(&caller, RecordId::Batch(id))
             .await?;
 
         let batch = self

@@ -12,7 +12,7 @@ use uuid::Uuid;
 use crate::cases::domain::authorities::Authorities;
 use crate::cases::domain::blocker::{BlockerKind, BlockerOrigin, ExportBlocker};
 use crate::cases::domain::case::{Case, OverrideProposal, PermissionObstacle};
-use crate::cases::domain::correction::CorrectionStatus;
+use crate::cases::domain::correction::{Correction, CorrectionStatus};
 use crate::cases::domain::decision::{
     Decider, Decision, DecisionOutcome, EvidenceReference, ReasonSeverity,
 };
@@ -375,7 +375,7 @@ impl<'a> DecidingOfficers<'a> {
         let action = self.action;
         if outcome == DecisionOutcome::Ready {
             self.lift_blockers(case, context);
-            self.confirm_corrections(case);
+            self.confirm_corrections(case, context);
         } else {
             let by_authority = self.is_any_from_authority();
             let stop_order =
@@ -597,7 +597,7 @@ impl<'a> DecidingOfficers<'a> {
     }
 
     /// Fails unless each value that was changed in the exporter's favour has a new document, and none of these officers changed
-    /// it or prepared the case.
+    /// it or prepared the case. Where no authority works, the author may confirm, because the company may be one person.
     fn check_may_confirm_corrections(
         &self,
         case: &Case,
@@ -615,17 +615,26 @@ impl<'a> DecidingOfficers<'a> {
                 return Err(PermissionObstacle::NewDocumentRequired { matter });
             }
 
-            let is_author = |member: &Officer| {
-                let took_part = context.preparers.contains(&member.subject)
-                    || correction.author.as_ref() == Some(&member.subject);
-                member.office == self.action.tenant && took_part
-            };
-            if self.officers().any(is_author) {
+            if self.include_author_of(correction, context)
+                && self
+                    .action
+                    .authorities
+                    .has_authority_for(&self.action.tenant)
+            {
                 let fact = correction.fact.clone();
                 return Err(PermissionObstacle::OfficerIsAuthor { fact });
             }
         }
         Ok(())
+    }
+
+    /// True if one of these officers made the change or prepared the case.
+    fn include_author_of(&self, correction: &Correction, context: &DecisionContext) -> bool {
+        self.officers().any(|member| {
+            let took_part = context.preparers.contains(&member.subject)
+                || correction.author.as_ref() == Some(&member.subject);
+            member.office == self.action.tenant && took_part
+        })
     }
 
     /// Determines in whose name these officers permit an export. If a matter needs an authority, the exporter's own officers may
@@ -671,10 +680,11 @@ impl<'a> DecidingOfficers<'a> {
     }
 
     /// Marks all open corrections of the case as confirmed by the calling officer.
-    fn confirm_corrections(&self, case: &mut Case) {
+    fn confirm_corrections(&self, case: &mut Case, context: &DecisionContext) {
         for correction in &mut case.corrections {
             if correction.status == CorrectionStatus::Open {
                 correction.status = CorrectionStatus::Confirmed;
+                correction.is_confirmed_by_author = self.include_author_of(correction, context);
                 correction
                     .confirmed_by
                     .clone_from(&self.action.officer.subject);

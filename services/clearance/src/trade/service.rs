@@ -25,7 +25,6 @@ use crate::cases::domain::Case;
 use crate::cases::service::Cases;
 use crate::cases::service::callers::Callers;
 use crate::cases::service::document_files::DocumentFiles;
-use crate::cases::service::judge::Judge;
 use crate::cases::service::rights::{ensure_exporter_of_record, ensure_visible, may_see_company};
 use crate::cases::store::CaseStore;
 use crate::cases::store::document_files::DocumentFileStore;
@@ -109,7 +108,6 @@ pub(crate) struct Trade {
     pub(crate) certificate_store: CertificateStore,
     pub(crate) callers: Arc<Callers>,
     pub(crate) cases: Arc<Cases>,
-    pub(crate) judge: Arc<Judge>,
     pub(crate) files: Arc<DocumentFiles>,
     pub(crate) licences: Arc<Licences>,
     pub(crate) certificates: Arc<Certificates>,

@@ -1,7 +1,7 @@
 //! Gathers evidence in steps and journals each answer; a peer that is down parks the case, never decides it.
 
 use tongguan_certificate::Digest;
-use tongguan_rpc::{link_span, tag_trace};
+use tongguan_rpc::{PeerError, link_span, tag_trace};
 use tongguan_vocabulary::Tenant;
 use tracing::{Span, instrument};
 
@@ -191,7 +191,7 @@ impl Worker {
         Ok(())
     }
 
-    /// Adds blockers and corrections to a case, and decides it. Parks the case if the rules service does not answer.
+    /// Adds blockers and corrections to a case, and decides it. Parks the case if a service does not answer.
     #[instrument(name = "decide case", skip_all, fields(tongguan.case_id = %progress.case().id))]
     async fn screen_and_decide_case(
         &self,
@@ -211,14 +211,22 @@ impl Worker {
             Ok(findings) => {
                 case.blockers = findings.blockers;
                 case.corrections = findings.corrections;
+                case.earlier_evidence = findings.earlier_evidence;
                 self.decide_gathered_case(tenant, progress)
             }
-            Err(error) => {
-                let message = format!("destinations did not answer: {error}");
-                let event = self.park_case(case, "destinations", &message, None)?;
+            Err(Error::Peer(error)) => {
+                let peer = match error {
+                    PeerError::Unavailable { peer }
+                    | PeerError::Refused { peer, .. }
+                    | PeerError::Incomplete { peer, .. } => peer,
+                    PeerError::Address(_) => "a service",
+                };
+                let message = format!("{peer} did not answer: {error}");
+                let event = self.park_case(case, peer, &message, None)?;
                 progress.update.lines.push(AuditEntry::new(case, event));
                 Ok(())
             }
+            Err(error) => Err(error),
         }
     }
 

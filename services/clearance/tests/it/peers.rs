@@ -187,8 +187,7 @@ impl Service<http::Request<Body>> for FakePeer {
                             let result_for = |vin| inspection::BatchFindInspectionsResult {
                                 vin,
                                 inspection: known.clone(),
-                                car_findings: Vec::new(),
-                                problem: None,
+                                ..Default::default()
                             };
                             Ok(inspection::BatchFindInspectionsResponse {
                                 results: message.vins.into_iter().map(result_for).collect(),

@@ -1,16 +1,25 @@
-//! Odometer page: readings from the registry, from inspections and, with consent, from repair shops.
+//! Odometer page: the odometer history of a car and, with consent, the readings of repair shops.
 
 use askama::Template;
 use http::Method;
-use tongguan_api::google::r#type::Date;
-use tongguan_api::inspection::v1::Inspection;
+use tongguan_api::clearance::v1::Case;
+use tongguan_api::common::v1::CarReading;
+use tongguan_api::inspection::v1::{Inspection, inspection};
 use tongguan_api::maintenance::v1::consent::Basis;
+use tongguan_api::maintenance::v1::odometer_analysis::Verdict;
 use tongguan_api::maintenance::v1::{
-    AnalyseOdometerRequest, Consent, History, LookupHistoryRequest, OdometerAnalysis, Purpose,
-    Reading, ReadingSource,
+    AnalyseOdometerRequest, Consent, History, JudgedReading, LookupHistoryRequest,
+    OdometerAnalysis, Purpose, Reading,
 };
-use tongguan_api::registry::v1::{Vehicle, odometer_reading};
+use tongguan_api::registry::v1::Vehicle;
 use tongguan_language::text;
+use tongguan_rpc::evidence::{
+    convert_inspection, convert_vehicle, downsample_odometer_readings, encode_car_readings,
+    to_reading_source,
+};
+use tongguan_vocabulary::evidence::{
+    self, FindingKind, GatheredEvidence, OdometerHistory, ReadingOrigin,
+};
 
 use super::{Page, PageContext, home};
 use crate::address;
@@ -25,67 +34,98 @@ use crate::url_encoding::percent_encode;
 struct OdometerPage {
     layout: Layout,
     vin: String,
+    /// Empty unless the user came from a case.
+    case_id: String,
+    /// The odometer history.
+    known: Vec<CarReading>,
     analysis: OdometerAnalysis,
     /// Result of the lookup in the repair records; absent if there was no lookup.
     history: Option<History>,
 }
 
-/// Converts a reading's source from the registry's name to the maintenance service's name.
-const fn to_reading_source(source: odometer_reading::Source) -> ReadingSource {
-    use odometer_reading::Source;
+impl OdometerPage {
+    /// True if the judgement sees a drop that the analysis of the same readings does not call one.
+    fn has_unnamed_drop(&self) -> bool {
+        self.analysis.verdict() != Verdict::LikelyRollback
+            && self.analysis.verdict() != Verdict::MeterReplaced
+            && self.known.iter().any(|entry| entry.disputed)
+    }
 
-    match source {
-        Source::Inspection => ReadingSource::Inspection,
-        Source::Maintenance => ReadingSource::Shop,
-        Source::Telematics => ReadingSource::Telematics,
-        Source::Declared => ReadingSource::Declared,
-        Source::Registration | Source::Unspecified => ReadingSource::Registration,
+    /// The entry of the odometer history behind an analysed reading; `None` for one of a fresh look into the repair records.
+    fn find_entry(&self, judged: &JudgedReading) -> Option<&CarReading> {
+        let reading = judged.reading.as_ref()?;
+        self.known
+            .iter()
+            .find(|entry| entry.date == reading.date && entry.odometer == reading.odometer)
     }
 }
 
-/// True if a reading has its value and its day.
-fn is_complete(reading: &Reading) -> bool {
-    reading.date.is_some()
-        && reading
-            .odometer
-            .is_some_and(|odometer| odometer.value.is_some())
-}
-
-/// All readings of the car that this installation has, and its first registration.
-async fn collect_readings(
+/// The odometer history of the named case, or else of the car's newest case. Empty if the user sees none.
+async fn fetch_history_of_case(
     context: &PageContext,
     vin: &str,
-) -> Result<(Vec<Reading>, Option<Date>), ApiError> {
-    let gateway = &context.gateway;
-    let vehicle: Vehicle =
-        default_if_refused(gateway.get_message(&format!("/v1/vehicles/{vin}")).await)?;
+) -> Result<Vec<CarReading>, ApiError> {
+    let path = format!("/v1/cases?vin={vin}&pageSize=100");
+    let cases: Vec<Case> = default_if_refused(context.gateway.list_messages(&path).await)?;
+    let named = cases
+        .iter()
+        .find(|case| case.case_id == context.request.field("case"));
+    let Some(case) = named.or(cases.first()) else {
+        return Ok(Vec::new());
+    };
+
+    let path = format!("/v1/cases/{}?withFindings=true", case.case_id);
+    let case: Case = default_if_refused(context.gateway.get_message(&path).await)?;
+    // A part of the readings must not pass for a consistent history.
+    if case
+        .car_findings
+        .iter()
+        .any(|finding| finding.kind == FindingKind::NotChecked.as_str())
+    {
+        return Err(ApiError::Unavailable);
+    }
+    Ok(case.odometer_history)
+}
+
+/// The odometer history of a car without a case: the readings of its vehicle, and of the reports that the user sees.
+async fn fetch_history_of_vehicle(
+    context: &PageContext,
+    vin: &str,
+    vehicle: Vehicle,
+) -> Result<Vec<CarReading>, ApiError> {
     let path = format!("/v1/inspections?vin={vin}");
-    let inspections: Vec<Inspection> = default_if_refused(gateway.list_messages(&path).await)?;
+    let inspections: Vec<Inspection> =
+        default_if_refused(context.gateway.list_messages(&path).await)?;
 
-    let registered = vehicle
-        .odometer_readings
-        .into_iter()
-        .map(|reading| Reading {
-            odometer: reading.odometer,
-            date: reading.date,
-            source: to_reading_source(reading.source()).into(),
-            document: reading.document,
+    let inspected = inspections.into_iter().filter_map(|inspection| {
+        Some(evidence::CarReading {
+            is_taken_back: inspection.state() != inspection::State::Current,
+            origin: ReadingOrigin::Report,
+            reading: convert_inspection(inspection).reading()?,
+        })
+    });
+    let gathered = GatheredEvidence {
+        vehicle: Some(convert_vehicle(vehicle)),
+        ..GatheredEvidence::default()
+    };
+    Ok(encode_car_readings(
+        OdometerHistory::new(&gathered, inspected).into_readings(),
+    ))
+}
+
+/// The readings that the analysis takes: those whose day is known.
+fn to_analysed_readings(history: &[CarReading]) -> Vec<Reading> {
+    let readings = history
+        .iter()
+        .filter(|entry| entry.date.is_some_and(|date| date.day > 0))
+        .map(|entry| Reading {
+            odometer: entry.odometer,
+            date: entry.date,
+            source: to_reading_source(&entry.source).into(),
+            document: entry.document.clone(),
             ..Reading::default()
         });
-    let inspected = inspections
-        .into_iter()
-        .filter_map(|inspection| inspection.report)
-        .map(|report| Reading {
-            odometer: report.vehicle.and_then(|vehicle| vehicle.odometer),
-            date: report.date,
-            source: ReadingSource::Inspection.into(),
-            document: report.report_number,
-            ..Reading::default()
-        });
-
-    let readings = registered.chain(inspected).filter(is_complete);
-    let first_registered = vehicle.details.and_then(|details| details.first_registered);
-    Ok((readings.collect(), first_registered))
+    downsample_odometer_readings(readings.collect())
 }
 
 /// Shows a car's odometer readings with the analysis of whether the meter was turned back. With the owner's consent in the
@@ -98,7 +138,19 @@ pub(super) async fn show_odometer_analysis(_: address::Odometer, context: PageCo
         return home::show_home(&context, text!(request.language, "console-vin-invalid")).await;
     }
 
-    let (readings, first_registered) = collect_readings(&context, &percent_encode(&vin)).await?;
+    let encoded_vin = percent_encode(&vin);
+    let path = format!("/v1/vehicles/{encoded_vin}");
+    let vehicle: Vehicle = default_if_refused(context.gateway.get_message(&path).await)?;
+    let first_registered = vehicle
+        .details
+        .as_ref()
+        .and_then(|details| details.first_registered);
+
+    let mut known = fetch_history_of_case(&context, &encoded_vin).await?;
+    if known.is_empty() {
+        known = fetch_history_of_vehicle(&context, &encoded_vin, vehicle).await?;
+    }
+    let readings = to_analysed_readings(&known);
     let today = parse_api_date(&context.user.today);
 
     let mut history: Option<History> = if has_consent {
@@ -153,6 +205,8 @@ pub(super) async fn show_odometer_analysis(_: address::Odometer, context: PageCo
     Ok(render_page(&OdometerPage {
         layout: context.layout("home"),
         vin,
+        case_id: request.field("case").to_owned(),
+        known,
         analysis,
         history,
     }))

@@ -1,15 +1,17 @@
-//! Derives the findings about a car from all its current reports.
+//! Derives the findings about a car from all its reports.
 //!
-//! A later report removes no lasting finding. Only the body that made one takes it back, by withdrawing or superseding its
-//! report, and only an authority dismisses one.
+//! A later report removes no lasting finding. If a body withdraws or supersedes its report, the finding is retracted: it is no fact
+//! any more, but asks an officer and stays disclosed. Only an authority dismisses one.
 
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
 use tongguan_vocabulary::Tenant;
-use tongguan_vocabulary::evidence::{AdmittedBy, CarFinding, FindingKind, FindingSource};
+use tongguan_vocabulary::evidence::{
+    AdmittedBy, CarFinding, FindingKind, FindingSource, summarise_findings,
+};
 
-use super::inspection::Inspection;
+use super::inspection::{Inspection, InspectionState};
 use super::item_verdict::ItemResult;
 use super::report::{FindingResult, sha256_hex};
 use super::verdict::{ItemVerdict, Verdict};
@@ -17,7 +19,7 @@ use super::verdict::{ItemVerdict, Verdict};
 /// Length of a finding's id, in hexadecimal digits.
 const ID_DIGITS: usize = 16;
 
-/// A current inspection with all its details, and the tenant that has it.
+/// An inspection with all its details, and the tenant that has it.
 pub(crate) struct TenantInspection {
     pub(crate) tenant: Tenant,
     pub(crate) inspection: Inspection,
@@ -45,11 +47,53 @@ impl FindingInReport<'_> {
     }
 }
 
-/// The findings about one car, as `reader` sees them. `reports` holds the latest test first. Of findings with the same kind and
-/// source, the one that was stored last is kept.
+/// The findings of the current reports on one car, as `reader` sees them. `reports` holds the latest test first.
 pub(crate) fn derive_car_findings(
     reader: &Tenant,
     reports: &[TenantInspection],
+) -> Vec<CarFinding> {
+    collect_findings(
+        reader,
+        reports
+            .iter()
+            .filter(|report| report.inspection.is_current()),
+    )
+}
+
+/// The further findings that the car would have if no report with a defect had been withdrawn or superseded.
+pub(crate) fn derive_retracted_findings(
+    reader: &Tenant,
+    reports: &[TenantInspection],
+) -> Vec<CarFinding> {
+    let standing = derive_car_findings(reader, reports);
+    let still_stands = |finding: &CarFinding| {
+        standing
+            .iter()
+            .any(|other| other.kind == finding.kind && other.source <= finding.source)
+    };
+    let with_retracted = reports
+        .iter()
+        .filter(|TenantInspection { inspection, .. }| {
+            inspection.is_current()
+                || inspection.has_lasting_finding()
+                || inspection.has_open_defect()
+        });
+
+    // A failure that nobody ordered never counted as the car's inspection.
+    let retracted = collect_findings(reader, with_retracted)
+        .into_iter()
+        .filter(|finding| finding.kind != FindingKind::FailedInspection && !still_stands(finding))
+        .map(|finding| CarFinding {
+            source: FindingSource::TakenBack,
+            ..finding
+        });
+    summarise_findings(retracted.collect())
+}
+
+/// Of findings with the same kind and source, the one that was stored last is kept.
+fn collect_findings<'a>(
+    reader: &Tenant,
+    reports: impl Iterator<Item = &'a TenantInspection>,
 ) -> Vec<CarFinding> {
     let mut by_tenant: BTreeMap<&Tenant, Vec<&Inspection>> = BTreeMap::new();
     for TenantInspection { tenant, inspection } in reports {
@@ -131,6 +175,11 @@ fn find_defects_passed_by_other_body<'a>(reports: &[&'a Inspection]) -> Vec<&'a 
 }
 
 impl Inspection {
+    /// True unless the report was withdrawn or superseded.
+    pub(crate) fn is_current(&self) -> bool {
+        self.state == InspectionState::Current
+    }
+
     /// The findings of this report that no repair ends: flood, fire, structural damage and a false identity.
     pub(crate) fn lasting_findings(&self) -> impl Iterator<Item = FindingKind> {
         self.assessment

@@ -121,6 +121,13 @@ impl Bodies {
             }
         };
 
+        if let Some(company) = caller.company_of_officer(&self.callers.config.authorities) {
+            let body = self.get_own_inspection_body(caller, id).await?;
+            if body.invited_by != company && !body.invited_by.is_empty() {
+                return Err(Error::NotTheBody);
+            }
+        }
+
         let mut context = self.callers.new_change_context(caller);
         // An authority changes the bodies of every tenant, so the change is made in the tenant that owns this one.
         if context.by_authority {

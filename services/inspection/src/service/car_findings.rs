@@ -5,8 +5,8 @@ use std::sync::Arc;
 
 use tongguan_access::Caller;
 use tongguan_rpc::Tasks;
-use tongguan_vocabulary::evidence::{CarFinding, summarise_findings};
-use tongguan_vocabulary::{Tenant, Vin};
+use tongguan_vocabulary::Vin;
+use tongguan_vocabulary::evidence::{CarFinding, OtherReports, summarise_findings};
 use tracing::instrument;
 use uuid::Uuid;
 
@@ -14,8 +14,9 @@ use super::CallerWithToken;
 use super::callers::Callers;
 use super::inspections::Inspections;
 use super::supervision::Supervision;
-use crate::domain::car_findings::derive_car_findings;
+use crate::domain::car_findings::{derive_car_findings, derive_retracted_findings};
 use crate::domain::inspection::Inspection;
+use crate::domain::other_reports::derive_other_reports;
 use crate::error::Error;
 use crate::store::Store;
 
@@ -30,6 +31,7 @@ pub(crate) struct DismissRequest {
 pub(crate) struct InspectionHistories {
     pub(crate) newest: HashMap<Vin, Inspection>,
     pub(crate) findings: HashMap<Vin, Vec<CarFinding>>,
+    pub(crate) other_reports: HashMap<Vin, OtherReports>,
 }
 
 /// The use cases of the findings about a car.
@@ -54,11 +56,35 @@ impl Findings {
             .find_newest_inspections(reader, vins)
             .await?;
 
-        let mut findings = self.find_car_findings(&reader.caller.tenant, vins).await?;
+        let caller = &reader.caller;
+        let mut reports = self
+            .store
+            .find_reports_on_cars_with_remarks(&caller.tenant, vins)
+            .await?;
         if reader.restricted_to_organisation().is_some() {
-            findings.retain(|vin, _| newest.contains_key(vin));
+            reports.retain(|vin, _| newest.contains_key(vin));
         }
-        Ok(InspectionHistories { newest, findings })
+
+        let mut findings = HashMap::new();
+        let mut other_reports = HashMap::new();
+        for (vin, reports) in reports {
+            let counting = newest.get(&vin).map(|inspection| inspection.id);
+            let mut others = derive_other_reports(&caller.tenant, &reports, counting);
+            if caller.is_inspection_body() {
+                // A body reads only its own reports.
+                others.readings.clear();
+            } else if !caller.may_call_as_peer_service("inspection") {
+                others.readings.retain(|entry| !entry.origin.is_stranger());
+            }
+
+            findings.insert(vin, derive_car_findings(&caller.tenant, &reports));
+            other_reports.insert(vin, others);
+        }
+        Ok(InspectionHistories {
+            newest,
+            findings,
+            other_reports,
+        })
     }
 
     /// The findings about the car of an inspection that the reader may see, as the tenant of that inspection sees them.
@@ -73,25 +99,16 @@ impl Findings {
             .await?;
         let vin = inspection.report.vehicle.vin;
 
-        let mut findings = self.find_car_findings(&tenant, &[vin]).await?;
-        Ok(summarise_findings(
-            findings.remove(&vin).unwrap_or_default(),
-        ))
-    }
-
-    async fn find_car_findings(
-        &self,
-        tenant: &Tenant,
-        vins: &[Vin],
-    ) -> Result<HashMap<Vin, Vec<CarFinding>>, Error> {
         let reports = self
             .store
-            .find_reports_on_cars_with_remarks(tenant, vins)
-            .await?;
-        Ok(reports
-            .into_iter()
-            .map(|(vin, reports)| (vin, derive_car_findings(tenant, &reports)))
-            .collect())
+            .find_reports_on_cars_with_remarks(&tenant, &[vin])
+            .await?
+            .remove(&vin)
+            .unwrap_or_default();
+
+        let mut findings = derive_car_findings(&tenant, &reports);
+        findings.extend(derive_retracted_findings(&tenant, &reports));
+        Ok(summarise_findings(findings))
     }
 
     /// Dismisses the findings of an inspection in any tenant. Only an officer of an authority may do so.

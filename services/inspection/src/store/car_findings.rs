@@ -13,7 +13,7 @@ use uuid::Uuid;
 use super::inspections::{InspectionRow, SELECT_INSPECTIONS, lock_inspection};
 use super::{ChangeContext, Store, new_event, parse_column, push_comparable_tenants_condition};
 use crate::domain::car_findings::TenantInspection;
-use crate::domain::inspection::{Inspection, InspectionState};
+use crate::domain::inspection::Inspection;
 use crate::error::Error;
 
 /// The event that tells a tenant to judge a car again.
@@ -26,8 +26,8 @@ struct TenantReportRow {
 }
 
 impl Store {
-    /// The current reports on these cars in all tenants that `tenant` is compared with, the latest test first. Leaves out the
-    /// cars that passed every test without a remark, which are nearly all.
+    /// All reports on these cars in all tenants that `tenant` is compared with, the latest test first. Leaves out the
+    /// cars whose only report stands and passed without a remark, which are nearly all.
     pub(crate) async fn find_reports_on_cars_with_remarks(
         &self,
         tenant: &Tenant,
@@ -42,7 +42,7 @@ impl Store {
                 SELECT_INSPECTIONS,
                 |query| {
                     push_comparable_tenants_condition(&mut query, "inspections", tenant);
-                    query.push(" and state = 'current' and vin in (");
+                    query.push(" and vin in (");
                     storage::push_list(&mut query, chunk.iter().map(String::as_str));
                     query.push(" order by performed desc, id desc");
                 },
@@ -59,14 +59,16 @@ impl Store {
         Ok(by_vin)
     }
 
-    /// The VINs among these with a report, in any tenant, that did not simply pass.
+    /// The VINs among these with several reports in any tenants, or with one that did not simply pass or was taken back.
     async fn select_cars_with_remarks(&self, vins: &[Vin]) -> storage::Result<Vec<String>> {
         const WITH: &str = "with cars (vin) as (";
         // The subquery counts, because PostgreSQL would turn `exists` into a join, and read all reports until it has statistics.
         const SELECT: &str = ")
             select cars.vin
             from cars
-            where 0 < (select count(i.id) from inspections i where i.vin = cars.vin and i.verdict <> 'passed')";
+            where 1 < (select sum(case when i.verdict = 'passed' and i.state = 'current' then 1 else 2 end)
+                       from inspections i
+                       where i.vin = cars.vin)";
 
         let mut remarked = Vec::new();
         for chunk in chunks(vins) {
@@ -87,7 +89,7 @@ impl Store {
         Ok(remarked)
     }
 
-    /// Records that the findings of a current inspection no longer belong to its car.
+    /// Records that the findings of an inspection no longer belong to its car.
     pub(crate) async fn dismiss_findings(
         &self,
         idempotency: &IdempotentRequest,
@@ -107,10 +109,6 @@ impl Store {
 
             let mut inspection =
                 Inspection::try_from(lock_inspection(tx, &context.tenant, id).await?)?;
-            if inspection.state != InspectionState::Current {
-                let state = inspection.state.as_str();
-                return Err(Error::NotCurrent { id, state });
-            }
             reason.clone_into(&mut inspection.findings_dismissed_because);
             inspection.version += 1;
             inspection.updated_at = context.at;

@@ -3,7 +3,7 @@
 use std::collections::HashMap;
 
 use tongguan_api::inspection::v1 as pb;
-use tongguan_rpc::evidence::encode_findings;
+use tongguan_rpc::evidence::{encode_car_readings, encode_findings};
 use tongguan_rpc::{Invalid, Violations, problem};
 use tongguan_vocabulary::Vin;
 
@@ -110,6 +110,7 @@ impl VinBatch {
         let InspectionHistories {
             newest: mut inspections,
             findings,
+            other_reports,
         } = histories;
 
         // An inspection is copied only if the request names its VIN again further on.
@@ -127,7 +128,20 @@ impl VinBatch {
                 Err(_) => None,
             };
             let of_car = vin.as_ref().ok().and_then(|vin| findings.get(vin));
+            let others = vin
+                .as_ref()
+                .ok()
+                .and_then(|vin| other_reports.get(vin))
+                .cloned()
+                .unwrap_or_default();
             pb::BatchFindInspectionsResult {
+                retracted_findings: encode_findings(others.retracted_findings),
+                dismissed_findings: others
+                    .dismissed_findings
+                    .iter()
+                    .map(|kind| kind.as_str().to_owned())
+                    .collect(),
+                other_readings: encode_car_readings(others.readings),
                 car_findings: encode_findings(of_car.cloned().unwrap_or_default()),
                 vin: text,
                 inspection: inspection.map(Into::into),

@@ -73,6 +73,9 @@ pub(crate) enum VehicleChange {
     /// Another record of the same vehicle shows different current identifiers.
     Contradict {
         marks: Vec<VehicleIdentifier>,
+        /// True if that record is of a party that does not hold the vehicle. The vehicle then keeps its identifiers.
+        #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+        by_stranger: bool,
     },
     /// Another vehicle that is not deregistered has the same identifier.
     Share(DuplicateIdentifier),

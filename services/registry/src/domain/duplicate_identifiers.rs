@@ -7,7 +7,7 @@ use std::collections::BTreeSet;
 
 use tongguan_vocabulary::Vin;
 
-use super::identifier::IdentifierKind;
+use super::identifier::{DuplicateIdentifier, IdentifierKind};
 use super::notice::Notice;
 use super::vehicle::{Vehicle, VehicleState};
 
@@ -56,9 +56,14 @@ impl Vehicle {
 
     /// One notice for each kind of identifier that another vehicle also has.
     pub(crate) fn duplicate_component_notices(&self) -> Vec<Notice> {
-        let is_shared = |kind: IdentifierKind| self.shared.iter().any(|shared| shared.kind == kind);
+        let duplicates = || {
+            self.shared
+                .iter()
+                .filter(|shared| !self.is_strangers_claim(shared))
+        };
+        let is_shared = |kind: IdentifierKind| duplicates().any(|shared| shared.kind == kind);
         let own_maker = self.details.vin.wmi();
-        let shares_engine_within_maker = self.shared.iter().any(|shared| {
+        let shares_engine_within_maker = duplicates().any(|shared| {
             shared.kind == IdentifierKind::Engine && shared.other_vin.wmi() == own_maker
         });
 
@@ -77,6 +82,26 @@ impl Vehicle {
         }
 
         notices
+    }
+
+    /// The alarm for a vehicle whose VIN, engine number or battery id a stranger has entered for a different car. It has a code of
+    /// its own, because it asks an officer at the next submission and must end no permission.
+    pub(crate) fn strangers_claim_notice(&self) -> Option<Notice> {
+        let message = "another company has entered this VIN, engine number or battery id for a different car: \
+                       an officer must check which car bears it";
+        let is_claimed = self.provenance.is_contradicted_by_stranger
+            || self
+                .shared
+                .iter()
+                .any(|shared| self.is_strangers_claim(shared));
+        is_claimed.then(|| Notice::alarm("CLAIMED_BY_OTHER_PARTY", message))
+    }
+
+    /// True if the duplicate would be an alarm, but rests on a stranger's word.
+    fn is_strangers_claim(&self, shared: &DuplicateIdentifier) -> bool {
+        shared.by_stranger
+            && (shared.kind == IdentifierKind::Battery
+                || shared.other_vin.wmi() == self.details.vin.wmi())
     }
 
     /// The alarm for a vehicle that shares an identifier with a banned vehicle under another VIN; the caller has already

@@ -76,4 +76,7 @@ pub(crate) struct DuplicateIdentifier {
     /// The other vehicle that was found; more vehicles can have the identifier.
     #[serde(rename = "with")]
     pub(crate) other_vin: Vin,
+    /// True if a party that does not hold this vehicle entered the identifier for the other one.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) by_stranger: bool,
 }

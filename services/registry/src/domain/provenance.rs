@@ -32,6 +32,12 @@ pub(crate) struct Provenance {
     /// Encumbrances that only an authority lifts.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub(crate) authority_encumbrances: Vec<Uuid>,
+    /// True if a party that does not hold the vehicle has entered its VIN for a different car.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) is_contradicted_by_stranger: bool,
+    /// The version in which an exporter took another party's vehicle on its own word, by recording the transfer to itself.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) claimed_in_version: Option<i64>,
 }
 
 /// A change of a value after the registration.

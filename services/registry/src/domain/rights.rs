@@ -133,6 +133,26 @@ impl Vehicle {
         VehicleParties::new(self.transfer.as_ref(), &self.provenance)
     }
 
+    /// True if an exporter holds the vehicle, and `party` is neither that exporter nor the party that registered it.
+    pub(crate) fn is_foreign_to(&self, party: Option<&Party>) -> bool {
+        let parties = self.parties();
+        party
+            .zip(parties.exporter())
+            .is_some_and(|(party, holder)| party.code != holder && !parties.is_registered_by(party))
+    }
+
+    /// The first version whose owner the caller may read. A claim to a vehicle opens no papers that another party entered before.
+    pub(crate) fn first_version_with_readable_owner(&self, permissions: &Permissions) -> i64 {
+        let is_limited = permissions
+            .party
+            .as_ref()
+            .is_some_and(|party| !self.parties().is_registered_by(party));
+        self.provenance
+            .claimed_in_version
+            .filter(|_| is_limited)
+            .unwrap_or(1)
+    }
+
     /// True if the caller may read the vehicle by its VIN.
     pub(crate) fn is_visible_to(&self, permissions: &Permissions) -> bool {
         self.relation_to(permissions) != Relation::Stranger

@@ -206,8 +206,15 @@ impl Vehicle {
                 next.record_identifier(identifier, replaces)?;
                 "IDENTITY_RECORDED"
             }
-            VehicleChange::Contradict { marks: identifiers } => {
-                next.identifiers.extend_from_slice(identifiers);
+            VehicleChange::Contradict {
+                marks: identifiers,
+                by_stranger,
+            } => {
+                if *by_stranger {
+                    next.provenance.is_contradicted_by_stranger = true;
+                } else {
+                    next.identifiers.extend_from_slice(identifiers);
+                }
                 "IDENTITY_CONTRADICTED"
             }
             VehicleChange::Share(shared) => {

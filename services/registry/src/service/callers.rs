@@ -81,7 +81,50 @@ impl Service {
         caller: &Caller,
         vins: &[Vin],
     ) -> Result<Permissions, Error> {
-        let mut permissions = self.permissions_of(caller);
+        self.add_mandates(self.permissions_of(caller), caller, vins)
+            .await
+    }
+
+    /// Like [`Self::load_permissions`], for a change or for reading an owner.
+    pub(super) async fn load_permissions_to_act(
+        &self,
+        caller: &Caller,
+        vins: &[Vin],
+    ) -> Result<Permissions, Error> {
+        let permissions = Permissions {
+            party: self.writing_party_of(caller),
+            ..self.permissions_of(caller)
+        };
+        self.add_mandates(permissions, caller, vins).await
+    }
+
+    /// The party to whose vehicles the caller's changes are limited. A company's officer reads the whole tenant, but acts only for
+    /// that company.
+    pub(super) fn writing_party_of(&self, caller: &Caller) -> Option<Party> {
+        if self.author_kind_of(caller).is_independent() {
+            return None;
+        }
+        let Some(company) = caller.company_of_officer(&self.authorities) else {
+            return party_of(caller);
+        };
+
+        let role = if caller.has_role(Role::MarketplaceAgent) {
+            PartyRole::Agent
+        } else {
+            PartyRole::Exporter
+        };
+        Some(Party {
+            code: company.to_owned(),
+            role,
+        })
+    }
+
+    async fn add_mandates(
+        &self,
+        mut permissions: Permissions,
+        caller: &Caller,
+        vins: &[Vin],
+    ) -> Result<Permissions, Error> {
         let party = permissions.party.as_ref();
         let Some(agent) = party.filter(|party| party.role == PartyRole::Agent) else {
             return Ok(permissions);

@@ -37,7 +37,7 @@ impl Service {
         vin: Vin,
         purpose: String,
     ) -> Result<OwnerAccessResult, Error> {
-        let permissions = self.load_permissions(caller, &[vin]).await?;
+        let permissions = self.load_permissions_to_act(caller, &[vin]).await?;
         let vehicle = self
             .store
             .find_vehicle(&caller.tenant, vin)
@@ -51,7 +51,11 @@ impl Service {
         vehicle.check_acts_for_holder(&permissions)?;
 
         let access = self.new_vault_access(caller, purpose, vin.as_str());
-        let (person, owner) = self.store.read_owner(&caller.tenant, vin, &access).await?;
+        let first_version = vehicle.first_version_with_readable_owner(&permissions);
+        let (person, owner) = self
+            .store
+            .read_owner(&caller.tenant, vin, first_version, &access)
+            .await?;
         Ok(OwnerAccessResult {
             access_id: access.id,
             person,

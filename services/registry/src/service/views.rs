@@ -1,5 +1,7 @@
 //! Adds the derived data to each vehicle in a response: prohibitions, notices, bars, and alarms from other tenants.
 
+use std::collections::HashMap;
+
 use time::OffsetDateTime;
 use tongguan_access::Caller;
 use tongguan_vocabulary::evidence::{BanKind, BanOrigin};
@@ -28,6 +30,8 @@ pub(crate) struct VehicleView {
     pub(crate) odometer_elsewhere: Option<OdometerReading>,
     /// Credit code of the exporter that holds the vehicle; only for authorities and services.
     pub(crate) holder: String,
+    /// Other VINs in the tenant that may be this car; only for authorities and services.
+    pub(crate) earlier_vins: Vec<Vin>,
 }
 
 /// A ban without what the caller must not know.
@@ -66,6 +70,21 @@ impl Service {
 
         let now = self.clock_and_ids.clock.now();
         let may_see_other_tenants_data = self.may_see_other_tenants(caller);
+        let mut earlier_vins = HashMap::new();
+        for VehicleWithConflictFlags {
+            vehicle,
+            may_have_earlier_vins,
+            ..
+        } in &vehicles
+        {
+            if *may_have_earlier_vins && may_see_other_tenants_data {
+                earlier_vins.insert(
+                    vehicle.details.vin,
+                    self.store.find_earlier_vins(tenant, vehicle).await?,
+                );
+            }
+        }
+
         let views = vehicles.into_iter().map(|stored| {
             let vin = stored.vehicle.details.vin;
             let other_tenants = OtherTenantRecords {
@@ -85,6 +104,7 @@ impl Service {
                 view.notices.extend(view.vehicle.banned_identifier_alarm());
             }
             if may_see_other_tenants_data {
+                view.earlier_vins = earlier_vins.remove(&vin).unwrap_or_default();
                 let holder = view.vehicle.parties().exporter();
                 view.holder = holder.unwrap_or_default().to_owned();
                 let highest = other_tenants.highest_odometer_reading(&view.vehicle);
@@ -186,6 +206,7 @@ impl Service {
         let mut notices = vin_notices(details.vin, details.first_registered, &self.makers);
         notices.extend(vehicle.identifier_conflict_notices());
         notices.extend(vehicle.duplicate_component_notices());
+        notices.extend(vehicle.strangers_claim_notice());
 
         VehicleView {
             identities: vehicle.identifier_history(),
@@ -196,6 +217,7 @@ impl Service {
             tenants: Vec::new(),
             odometer_elsewhere: None,
             holder: String::new(),
+            earlier_vins: Vec::new(),
             vehicle,
         }
     }

@@ -226,7 +226,7 @@ impl Service {
             metadata,
             change,
         } = prepared.request;
-        let permissions = self.load_permissions(caller, &[vin]).await?;
+        let permissions = self.load_permissions_to_act(caller, &[vin]).await?;
         let is_officer_access = permissions.author.is_independent();
 
         let mut context = self.new_change_context(caller, &metadata);

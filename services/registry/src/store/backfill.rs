@@ -78,6 +78,7 @@ pub(super) async fn backfill_vehicles(
         let context = ChangeContext {
             tenant: parse_tenant(&row.tenant_id)?,
             actor: row.actor,
+            party: None,
             reason: "marked before the register of bars existed".to_owned(),
             document: String::new(),
             at: step.at,

@@ -8,7 +8,7 @@ use uuid::Uuid;
 use super::versions::{lock_vehicle, read_version, store_follow_up_change, write_version};
 use super::{
     ChangeContext, OfficerAccess, OwnerRecord, StoredChangeResponse, conflict_flags,
-    duplicate_identifiers, export_bans, officer_accesses, owners, parse_tenant,
+    duplicate_identifiers, earlier_vins, export_bans, officer_accesses, owners, parse_tenant,
 };
 use crate::domain::{
     BanChange, ChangeAuthor, ChangeRefusal, IdentifierKind, Permissions, Vehicle, VehicleChange,
@@ -256,6 +256,7 @@ async fn apply_change_to_tenant_record(
     };
     let (after, event_kind) = before.apply_change_if_permitted(editor, change, context.at)?;
     write_version(tx, context, &after, event_kind, change).await?;
+    earlier_vins::remember_former_identifiers(tx, &context.tenant, &before, &after).await?;
 
     let requested = before.ban_changes_leading_to(&after, change);
     let ban_changes = export_bans::apply_ban_changes(ids, tx, context, vin, requested).await?;
@@ -294,6 +295,7 @@ async fn raise_alarm_if_stamped_vin_is_taken(
     };
 
     let contradiction = VehicleChange::Contradict {
+        by_stranger: other.is_foreign_to(context.party.as_ref()),
         marks: vec![VehicleIdentifier {
             value: command.vin.as_str().to_owned(),
             ..identifier.clone()

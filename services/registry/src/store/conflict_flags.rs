@@ -45,6 +45,12 @@ pub(super) static VEHICLE_COLUMNS_WITH_FLAGS: LazyLock<String> = LazyLock::new(|
                  where i.link in (v.engine_link, v.battery_link, v.plate_link, v.title_link) \
                  and v.vin <> (select b.vin from bars b where b.id = i.bar_id and b.lifted_at is null) \
                 ) as has_barred_identifier, \
+         ((select count(f.vin) from former_identifiers f \
+           where f.link in (v.engine_link, v.title_link) and f.tenant_id = v.tenant_id and f.vin <> v.vin) > 0 \
+          or (select o.title_link from vehicles o \
+              where o.title_link >= v.title_link and o.title_link <= v.title_link and o.vin <> v.vin \
+              order by o.title_link limit 1) is not null \
+         ) as may_have_earlier_vins, \
          {} as engine, {} as battery, {} as plate, {} as title_number",
         shared("engine_link", ""),
         shared("battery_link", ""),
@@ -65,6 +71,7 @@ pub(crate) struct VehicleRowWithConflictFlags {
     bars: i64,
     records: i64,
     has_barred_identifier: bool,
+    may_have_earlier_vins: bool,
     engine: bool,
     battery: bool,
     plate: bool,
@@ -72,6 +79,10 @@ pub(crate) struct VehicleRowWithConflictFlags {
 }
 
 /// A vehicle with flags that say whether bans or other tenants' records must be read for it.
+#[expect(
+    clippy::struct_excessive_bools,
+    reason = "the flags are independent of each other"
+)]
 #[derive(Clone)]
 pub(crate) struct VehicleWithConflictFlags {
     pub(crate) vehicle: Vehicle,
@@ -81,6 +92,8 @@ pub(crate) struct VehicleWithConflictFlags {
     pub(crate) may_be_in_other_tenants: bool,
     /// True if a vehicle with another VIN had one of this vehicle's identifiers when it got a standing bar.
     pub(crate) has_barred_identifier: bool,
+    /// False if no other vehicle has its certificate number, or had that or its engine number.
+    pub(crate) may_have_earlier_vins: bool,
     pub(crate) shared: CrossTenantDuplicates,
 }
 
@@ -91,6 +104,7 @@ impl VehicleRowWithConflictFlags {
             may_be_banned: self.bars > 0,
             may_be_in_other_tenants: self.records > 1,
             has_barred_identifier: self.has_barred_identifier,
+            may_have_earlier_vins: self.may_have_earlier_vins,
             shared: CrossTenantDuplicates {
                 engine: self.engine,
                 battery: self.battery,
@@ -239,7 +253,7 @@ mod tests {
 
         let steps: Vec<&str> = plan.iter().map(|(.., step)| step.as_str()).collect();
         let searches = steps.iter().filter(|step| step.starts_with("SEARCH"));
-        assert_eq!(searches.count(), 9, "{steps:?}");
+        assert_eq!(searches.count(), 11, "{steps:?}");
         assert!(
             !steps.iter().any(|step| step.starts_with("SCAN")),
             "{steps:?}"

@@ -210,7 +210,12 @@ impl VehiclesWithIdentifier {
         kind: IdentifierKind,
         new_vins: impl Iterator<Item = Vin>,
     ) -> Result<BTreeMap<Vin, Vehicle>, Error> {
-        let vins: BTreeSet<Vin> = new_vins.chain([self.first, self.last]).collect();
+        let new_vins: BTreeSet<Vin> = new_vins.collect();
+        let vins: BTreeSet<Vin> = new_vins
+            .iter()
+            .copied()
+            .chain([self.first, self.last])
+            .collect();
         let mut vehicles = BTreeMap::new();
         for vin in vins {
             if let Some(vehicle) = versions::lock_vehicle(tx, &context.tenant, vin).await? {
@@ -240,6 +245,8 @@ impl VehiclesWithIdentifier {
                 kind,
                 value: self.identifier.clone(),
                 other_vin,
+                by_stranger: vehicle.is_foreign_to(context.party.as_ref())
+                    && !new_vins.contains(vin),
             });
             let updated =
                 versions::store_follow_up_change(tx, context, ids.next(), vehicle, &duplicate)

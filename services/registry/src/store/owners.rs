@@ -103,18 +103,19 @@ impl Store {
     /// with the time of erasure if the person was erased.
     ///
     /// If a transfer was undone, the owners recorded up to then are skipped, except the one from the registration
-    /// (version 1): they were only sellers.
+    /// (version 1): they were only sellers. So are those before `first_version`.
     pub(crate) async fn read_owner(
         &self,
         tenant: &Tenant,
         vin: Vin,
+        first_version: i64,
         access: &VaultAccess,
     ) -> Result<(Uuid, Result<Owner, time::OffsetDateTime>), Error> {
         const UNDONE: &str = "TRANSFER_PENDING_EXPORT_UNDONE";
         const OWNER: &str = "\
             select person \
             from owners \
-            where tenant_id = $1 and vin = $2 and (version = 1 or version > coalesce(( \
+            where tenant_id = $1 and vin = $2 and version >= $4 and (version = 1 or version > coalesce(( \
                         select max(version) \
                         from ( \
                             select version \
@@ -132,6 +133,7 @@ impl Store {
                 .bind(tenant.as_str())
                 .bind(vin.as_str())
                 .bind(UNDONE)
+                .bind(first_version)
                 .fetch_optional(&mut **connection)
                 .await)?;
             let person = person.ok_or(Error::NoOwner(vin))?;

@@ -362,8 +362,13 @@ impl<'a> RegistrationBatch<'a> {
 
         let identifiers =
             existing.find_contradicting_identifiers(&row.details, day_in_china(context.at));
-        if !identifiers.is_empty() {
-            let contradicted = VehicleChange::Contradict { marks: identifiers };
+        let by_stranger = existing.is_foreign_to(context.party.as_ref());
+        let is_repeated = by_stranger && existing.provenance.is_contradicted_by_stranger;
+        if !identifiers.is_empty() && !is_repeated {
+            let contradicted = VehicleChange::Contradict {
+                marks: identifiers,
+                by_stranger,
+            };
             let after =
                 versions::store_follow_up_change(tx, context, row.event, existing, &contradicted)
                     .await?;

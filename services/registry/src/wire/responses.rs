@@ -45,6 +45,7 @@ impl From<VehicleView> for pb::Vehicle {
             tenants: view.tenants.iter().map(ToString::to_string).collect(),
             odometer_elsewhere: view.odometer_elsewhere.map(Into::into),
             holder: view.holder,
+            earlier_vins: view.earlier_vins.into_iter().map(Into::into).collect(),
         }
     }
 }

@@ -29,8 +29,10 @@ enum Ban {
 pub(super) struct Report {
     pub(super) id: String,
     pub(super) body: Person,
-    /// `None` if the report passed the car, or its body took it back.
+    /// `None` if the report passed the car.
     defect: Option<Defect>,
+    /// Its defect then bans nothing, and is still disclosed.
+    is_taken_back: bool,
 }
 
 pub(super) struct Model {
@@ -53,6 +55,7 @@ impl Model {
                 id: text(&platform.inspection["id"]).to_owned(),
                 body: BODY,
                 defect: None,
+                is_taken_back: false,
             }],
             bans: BTreeSet::new(),
             does_destination_ban_floods: platform.car["destination"] == "SA",
@@ -137,6 +140,7 @@ impl Model {
             id: text(&exchange.response["id"]).to_owned(),
             body: step.person,
             defect,
+            is_taken_back: false,
         };
 
         match step.action {
@@ -150,9 +154,9 @@ impl Model {
             Action::Scrap => self.bans.extend([Ban::Scrapped]),
             Action::RevokeAndStop => self.bans.extend([Ban::Stop]),
             Action::Inspect(defect) => self.reports.push(new_report(defect)),
-            Action::WithdrawReport(index) => self.reports[index].defect = None,
+            Action::WithdrawReport(index) => self.reports[index].is_taken_back = true,
             Action::SupersedeWithPass(index) => {
-                self.reports[index].defect = None;
+                self.reports[index].is_taken_back = true;
                 self.reports.push(new_report(None));
             }
             Action::OpenCase => self.holders_cases.push(case_id.to_owned()),
@@ -174,7 +178,7 @@ impl Model {
             return self.bans.contains(&Ban::AuthoritysBar);
         }
         let bans_car = |report: &Report| match report.defect {
-            _ if report.body == RIVALS_BODY => false,
+            _ if report.body == RIVALS_BODY || report.is_taken_back => false,
             Some(Defect::FalseVin) => true,
             Some(Defect::Flood) => self.does_destination_ban_floods,
             Some(Defect::Appearance) | None => false,

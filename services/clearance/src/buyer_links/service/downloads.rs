@@ -7,10 +7,10 @@ use super::BuyerLinks;
 use crate::buyer_links::store::BuyerLink;
 use crate::cases::domain::Case;
 use crate::cases::domain::evidence::GatheredEvidence;
+use crate::cases::service::findings::evidence_for_exporter;
 use crate::error::Error;
 use crate::papers::service::print::PaperFile;
 use crate::peers::default_on_outage;
-use crate::trade::service::views::evidence_for_exporter;
 
 const NOT_FOUND: Error = Error::TradeRecordNotFound { kind: "file" };
 

@@ -20,6 +20,7 @@ use super::blocker::ExportBlocker;
 use super::correction::{Correction, PastSubmission};
 use super::decision::{ChangeAfterDecision, Decision, DecisionOutcome};
 use super::document::{Document, DocumentKind};
+use super::earlier_evidence::EarlierEvidence;
 use super::exit::VehicleExit;
 use super::journal::JournalEntry;
 use super::state_chart::{self, CaseHistory, Event, IllegalTransition, State};
@@ -264,6 +265,12 @@ pub struct Case {
     /// What the rules read for earlier decisions of this case.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub past_submissions: Vec<PastSubmission>,
+    /// The VINs that the car had before `CorrectCarVin`, oldest first.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub former_vins: Vec<Vin>,
+    /// What earlier submissions, cases and VINs of the car showed, as of the last submission.
+    #[serde(default, skip_serializing_if = "EarlierEvidence::is_empty")]
+    pub earlier_evidence: EarlierEvidence,
     /// Late change that an officer has accepted.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub accepted_change: Option<String>,
@@ -367,6 +374,8 @@ impl Case {
             waived_blockers: BTreeSet::new(),
             corrections: Vec::new(),
             past_submissions: Vec::new(),
+            former_vins: Vec::new(),
+            earlier_evidence: EarlierEvidence::default(),
             accepted_change: None,
             settled_questions: BTreeSet::new(),
             inspection_to_confirm: String::new(),

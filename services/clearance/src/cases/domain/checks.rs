@@ -4,6 +4,7 @@
 //! Each contradiction becomes a reason of the decision, with all compared values.
 
 mod field;
+mod files;
 mod inspected;
 mod records;
 mod self_declared;
@@ -25,7 +26,10 @@ pub const RULE_ID_PREFIX: &str = "CHECK-";
 ///
 /// Increase it by one when you add checks. Each check names its first version, so that old decisions are replayed with their own
 /// checks.
-pub const VERSION: u32 = 4;
+pub const VERSION: u32 = 5;
+
+/// The first version that sees what corrections took back, and that looks at the files of all needed documents.
+const SEES_CORRECTIONS_SINCE: u32 = 5;
 
 /// Code of the document that shows an exporter's filing.
 pub const FILING_APPROVAL: &str = "filing-approval";
@@ -60,6 +64,8 @@ pub enum Remedy {
     ThirdParty,
     /// The exporter attaches each document's own file.
     OwnFiles,
+    /// The exporter attaches a scan that can be read.
+    ReadableFile,
     /// Only a person's decision.
     Decision,
 }
@@ -140,7 +146,10 @@ pub fn find_contradictions(
     if version == 0 {
         return Vec::new();
     }
-    run_consistency_checks(version, &CaseValues::from_case(case, gathered, facts))
+    run_consistency_checks(
+        version,
+        &CaseValues::from_case(version, case, gathered, facts),
+    )
 }
 
 /// Finds impossible dates in a planned trip.
@@ -413,6 +422,11 @@ impl Remedy {
                 "exporter",
                 "attach each document as its own file",
                 "请分别上传每份单证的文件",
+            ),
+            Self::ReadableFile => (
+                "exporter",
+                "attach a readable scan in its place",
+                "请改传清晰的扫描件",
             ),
             Self::Document(code) => {
                 let en = format!("attach a written explanation with evidence ({code})");

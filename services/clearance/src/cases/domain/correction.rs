@@ -15,7 +15,7 @@ use uuid::Uuid;
 
 use super::case::Case;
 use super::decision::{Decision, DecisionResult};
-use super::document::Document;
+use super::document::{Document, DocumentKind};
 use super::evidence::{FactMap, GatheredEvidence};
 use super::facts;
 use super::reason::{BilingualSentence, Reason, ReasonSeverity};
@@ -71,7 +71,7 @@ pub enum CorrectionStatus {
 /// One changed value.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Correction {
-    /// Name of the fact, or `document.CODE.FIELD`.
+    /// Name of the fact, `vin`, or `document.CODE.FIELD`.
     pub fact: String,
     /// The value as it was submitted earlier.
     pub before: String,
@@ -81,6 +81,9 @@ pub struct Correction {
     pub status: CorrectionStatus,
     /// The officer or inspection report that confirmed it; empty until then.
     pub confirmed_by: String,
+    /// True if that officer made the change or prepared the case, which is allowed only where no authority works.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_confirmed_by_author: bool,
     /// Who changed the value in the registry, if that is known.
     pub author: Option<String>,
     /// SHA-256 of the files that were submitted with the old value. Any other document is new.
@@ -90,6 +93,21 @@ pub struct Correction {
 impl Correction {
     fn is_same_change(&self, other: &Self) -> bool {
         self.fact == other.fact && self.before == other.before && self.after == other.after
+    }
+
+    /// The same change from among `confirmed`, or else this one.
+    #[must_use]
+    pub fn or_confirmed(self, confirmed: &[Self]) -> Self {
+        confirmed
+            .iter()
+            .find(|earlier| earlier.is_same_change(&self))
+            .cloned()
+            .unwrap_or(self)
+    }
+
+    /// True if somebody other than its author has confirmed the change.
+    pub fn is_confirmed_by_second_party(&self) -> bool {
+        self.status == CorrectionStatus::Confirmed && !self.is_confirmed_by_author
     }
 
     /// The reason that this changed value adds to a decision: blocking while it is unconfirmed, and informational once it is
@@ -190,6 +208,16 @@ impl Case {
             .any(|correction| correction.fact == FIRST_REGISTERED)
     }
 
+    /// True if the file of the registration certificate was submitted with another value of this fact. It cannot show both.
+    pub fn was_title_submitted_with_other_value(&self, fact: &str) -> bool {
+        self.latest_document(DocumentKind::RegistrationCertificate)
+            .is_some_and(|title| {
+                self.corrections.iter().any(|correction| {
+                    correction.fact == fact && correction.known_files.contains(&title.sha256)
+                })
+            })
+    }
+
     /// SHA-256 of every document, replaced ones included.
     pub fn file_hashes(&self) -> BTreeSet<String> {
         self.documents
@@ -233,6 +261,7 @@ pub fn merge_corrections(corrections: &mut Vec<Correction>, new_corrections: Vec
         {
             existing.status = correction.status;
             existing.confirmed_by = correction.confirmed_by;
+            existing.is_confirmed_by_author = correction.is_confirmed_by_author;
         }
     }
 }
@@ -329,16 +358,16 @@ impl SubmissionChanges {
                 after: after.map(display_value).unwrap_or_default(),
                 status: CorrectionStatus::Harmless,
                 confirmed_by: String::new(),
+                is_confirmed_by_author: false,
                 known_files: known_files.clone(),
             };
-            let earlier_confirmed = confirmed
-                .iter()
-                .find(|earlier_confirmed| earlier_confirmed.is_same_change(&correction));
-            earlier_confirmed.cloned().unwrap_or(correction)
+            correction.or_confirmed(confirmed)
         };
 
         let mut changes = Self::default();
-        let changed_facts = tracked::find_old_values_of_changed_facts(earlier, current);
+        let mut changed_facts =
+            tracked::find_dates_of_replaced_title(earlier, &old_documents, current);
+        changed_facts.extend(tracked::find_old_values_of_changed_facts(earlier, current));
         for (name, old_value) in &changed_facts {
             let mut correction = build_correction(name.clone(), old_value, current.facts.get(name));
             if correction.status != CorrectionStatus::Confirmed

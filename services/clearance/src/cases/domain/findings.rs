@@ -9,6 +9,7 @@ use tongguan_vocabulary::evidence::{DAMAGE_FACT, FindingKind, FindingSource, sum
 use super::blocker::{BlockerKind, BlockerOrigin, ExportBlocker};
 use super::case::Case;
 use super::decision::Decision;
+use super::earlier_vin::VIN_CORRECTION;
 use super::evidence::{CarFinding, GatheredEvidence};
 
 /// The facts that say what the repair records show.
@@ -64,6 +65,12 @@ pub fn disclose_findings(
     let mut findings = gathered.findings.clone();
     if let Some(vehicle) = &gathered.vehicle {
         findings.extend(vehicle.alerts());
+        let declared = vehicle
+            .history
+            .damage
+            .iter()
+            .filter_map(|damage| FindingKind::of_damage(damage));
+        findings.extend(declared.map(|kind| CarFinding::new(kind, FindingSource::Exporter)));
     }
 
     // An inspection service of an earlier release sends no findings.
@@ -84,10 +91,40 @@ pub fn disclose_findings(
             ));
         }
     }
+    findings.extend(find_taken_back(case, gathered));
     if !is_complete {
         findings.push(CarFinding::not_checked());
     }
     summarise_findings(findings)
+}
+
+/// The findings of retracted reports, and those that a correction removed without a second party's confirmation.
+fn find_taken_back(case: &Case, gathered: &GatheredEvidence) -> Vec<CarFinding> {
+    let decided = case
+        .decision
+        .as_ref()
+        .and_then(|decision| decision.facts.get(DAMAGE_FACT));
+    let mut findings: Vec<CarFinding> = damage_in_fact(decided, FindingSource::TakenBack).collect();
+
+    for correction in case
+        .corrections
+        .iter()
+        .filter(|correction| !correction.is_confirmed_by_second_party())
+    {
+        match correction.fact.as_str() {
+            DAMAGE_FACT => {
+                let before = serde_json::from_str(&correction.before).ok();
+                findings.extend(damage_in_fact(before.as_ref(), FindingSource::TakenBack));
+            }
+            VIN_CORRECTION => findings.extend_from_slice(&case.earlier_evidence.findings),
+            _ => {}
+        }
+    }
+
+    let reports = &gathered.other_reports;
+    findings.retain(|finding| !reports.dismissed_findings.contains(&finding.kind));
+    // A report's finding has a day, so it comes first among equals.
+    [reports.retracted_findings.clone(), findings].concat()
 }
 
 /// The lasting damage in a value of the fact `vehicle.damage`, which is a list, or an object with the list under `has`.

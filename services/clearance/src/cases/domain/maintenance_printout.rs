@@ -4,8 +4,6 @@ use super::case::Case;
 use super::document::{Document, MAINTENANCE_PRINTOUT};
 use super::evidence::{MaintenanceEvidence, Notice};
 
-use super::reason::ReasonSeverity;
-
 /// The outcome of a look-up that no source could serve. China's rules accept it.
 const UNSUPPORTED: &str = "unsupported";
 /// Code of the finding that nobody has seen the records.
@@ -61,17 +59,5 @@ pub fn describe_in_chinese(finding: &Notice) -> &'static str {
         NOT_LOOKED_UP => "未查询维修记录",
         FROM_PRINTOUT => "维修记录仅依据出口企业提供的打印件",
         _ => "维修记录提示",
-    }
-}
-
-impl super::Case {
-    /// True if the last decision asks about the repair records, or refuses the car for them.
-    pub fn is_held_by_repair_records(&self) -> bool {
-        let mut reasons = self.decision.iter().flat_map(|decision| &decision.reasons);
-        reasons.any(|reason| {
-            let is_about_records = reason.rule_id().starts_with("MAINTENANCE-")
-                || (reason.rule.facts.iter()).any(|fact| fact.starts_with("maintenance."));
-            is_about_records && reason.severity != ReasonSeverity::Informational
-        })
     }
 }

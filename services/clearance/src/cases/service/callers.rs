@@ -69,6 +69,23 @@ impl Callers {
             }))
     }
 
+    /// Like [`Self::switch_to_owning_tenant`], for an officer's change. Fails if the officer acts for another company.
+    pub(crate) async fn switch_for_change<'a>(
+        &self,
+        caller: &'a Caller,
+        record: RecordId,
+    ) -> Result<Cow<'a, Caller>, Error> {
+        if self.company_of_officer(caller).is_some()
+            && let Some(exporter) = self
+                .case_store
+                .find_exporter_of(&caller.tenant, record)
+                .await?
+        {
+            self.ensure_officer_acts_for(caller, &exporter)?;
+        }
+        self.switch_to_owning_tenant(caller, record).await
+    }
+
     /// Builds the idempotency record of a request. Each organisation in a tenant has its own keys.
     pub(crate) fn idempotent_request(
         &self,

@@ -21,6 +21,7 @@ impl Cases {
             status: compliance,
             reason,
         } = request;
+        self.callers.ensure_officer_acts_for(caller, &exporter)?;
 
         let hashed_fields = (&exporter, &compliance, &reason);
         let idempotency = self.callers.idempotent_request(

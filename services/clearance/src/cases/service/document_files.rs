@@ -271,6 +271,8 @@ impl DocumentFiles {
         purpose: String,
     ) -> Result<OpenedFile, Error> {
         ensure_may_read_files(caller, case)?;
+        self.callers
+            .ensure_officer_acts_for(caller, &case.exporter.code)?;
         self.decrypt_file(caller, case, sha256, purpose).await
     }
 

@@ -1,5 +1,6 @@
 //! Reads what the registry and the inspection service know about one car now, for readers who do not decide on it.
 
+use tongguan_vocabulary::evidence::{CarReading, OtherReports};
 use tongguan_vocabulary::{Tenant, Vin};
 
 use super::Cases;
@@ -36,9 +37,45 @@ impl Cases {
         }
     }
 
+    /// The findings and the odometer history to disclose about the car of a tenant's case.
+    pub(crate) async fn read_findings_and_readings(
+        &self,
+        tenant: &Tenant,
+        case: &Case,
+    ) -> (Vec<CarFinding>, Vec<CarReading>) {
+        let evidence = self.read_available_evidence(tenant, case.vin).await;
+        let findings = disclose_findings(case, &evidence.gathered, evidence.unreachable.is_empty());
+
+        let gathered = evidence_for_exporter(evidence.gathered, &case.exporter.code);
+        (findings, case.disclose_odometer_history(&gathered))
+    }
+
     /// The findings to disclose about the car of a tenant's case.
     pub(crate) async fn read_findings(&self, tenant: &Tenant, case: &Case) -> Vec<CarFinding> {
         let evidence = self.read_available_evidence(tenant, case.vin).await;
         disclose_findings(case, &evidence.gathered, evidence.unreachable.is_empty())
+    }
+}
+
+/// Returns the evidence, or none if the car belongs to another exporter of the tenant. Findings belong to the car, and stay.
+pub(crate) fn evidence_for_exporter(
+    gathered: GatheredEvidence,
+    exporter: &str,
+) -> GatheredEvidence {
+    let is_other_exporters_car = gathered
+        .vehicle
+        .as_ref()
+        .is_some_and(|vehicle| vehicle.is_held_by_other_than(exporter));
+    if !is_other_exporters_car {
+        return gathered;
+    }
+
+    GatheredEvidence {
+        findings: gathered.findings,
+        other_reports: OtherReports {
+            readings: Vec::new(),
+            ..gathered.other_reports
+        },
+        ..GatheredEvidence::default()
     }
 }

@@ -1,6 +1,7 @@
 //! The judgement of a case: its evidence, what is known about its car elsewhere, and what changed since its decision.
 
 pub(crate) mod current_evidence;
+mod earlier_vins;
 pub(crate) mod evidence_set;
 pub(crate) mod judging;
 pub(crate) mod reevaluation;

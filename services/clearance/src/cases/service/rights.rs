@@ -143,6 +143,25 @@ fn limit_to_own_company<'a>(caller: &'a Caller, requested: &'a str) -> Result<&'
 }
 
 impl Callers {
+    /// The company for which alone this officer acts. Where no authority works, the tenant's officers stand in for one.
+    pub(crate) fn company_of_officer<'a>(&self, caller: &'a Caller) -> Option<&'a str> {
+        caller
+            .company_of_officer(&self.config.authorities)
+            .filter(|_| self.authorities().has_authority_for(&caller.tenant))
+    }
+
+    /// Fails if the caller is an officer of another company than this exporter.
+    pub(crate) fn ensure_officer_acts_for(
+        &self,
+        caller: &Caller,
+        exporter: &str,
+    ) -> Result<(), Error> {
+        match self.company_of_officer(caller) {
+            Some(_) => ensure_exporter_of_record(caller, exporter),
+            None => Ok(()),
+        }
+    }
+
     /// Removes the items about cases that an agent does not handle. Other callers keep all items.
     pub(crate) async fn retain_visible_to_agent<T>(
         &self,

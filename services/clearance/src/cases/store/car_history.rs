@@ -141,10 +141,11 @@ impl CaseStore {
         Ok(owners)
     }
 
-    /// The other submitted cases of the cars of these cases, by tenant.
+    /// The submitted and withdrawn cases of these VINs, by tenant. Leaves out `cases`.
     pub(crate) async fn find_other_cases_of_vehicles(
         &self,
         tenant: &Tenant,
+        vins: &[Vin],
         cases: &[&Case],
     ) -> Result<BTreeMap<Tenant, Vec<Case>>> {
         const READ: &str =
@@ -152,12 +153,12 @@ impl CaseStore {
 
         let mut ids: BTreeMap<Tenant, Vec<Uuid>> = BTreeMap::new();
         let mut counts: BTreeMap<Vin, usize> = BTreeMap::new();
-        for chunk in chunks(cases) {
+        for chunk in chunks(vins) {
             let keys: Vec<CaseKey> = build_query!(
                 &self.db,
                 READ,
                 |query| {
-                    push_list(&mut query, chunk.iter().map(|case| case.vin.as_str()));
+                    push_list(&mut query, chunk.iter().map(Vin::as_str));
                     query.push(" order by created_at");
                 },
                 |pool| query.build_query_as().fetch_all(pool).await

@@ -3,12 +3,13 @@
 use std::collections::HashMap;
 
 use tongguan_storage::{
-    self as storage, Column, Instant, On, PushRows as _, Result, build_query, outbox,
+    self as storage, Column, Instant, On, PushRows as _, Result, build_query, on, outbox,
 };
 use tongguan_vocabulary::Tenant;
 use uuid::Uuid;
 
 use super::{CaseStore, STREAM};
+use crate::cases::domain::Case;
 
 /// Begins a query with the keys of audit lines. [`LINES_ON_SQLITE`] or [`LINES_ON_POSTGRES`] follows the rows.
 pub(super) const WITH_KEYS: &str = "with k (tenant_id, case_id, version) as (";
@@ -111,6 +112,33 @@ pub(crate) fn audit_line_key(
 }
 
 impl CaseStore {
+    /// Lists the events of one case after a version, oldest first.
+    pub(crate) async fn list_events_of_case(
+        &self,
+        tenant: &Tenant,
+        case: &Case,
+        after: i64,
+        limit: u32,
+    ) -> Result<Vec<EventRow>> {
+        const READ: &str = "
+            select case_id, version, kind, state, actor, reason, recorded_at, $5 as exporter, $6 as agent, $7 as reference
+            from case_events
+            where tenant_id = $1 and case_id = $2 and version > $3
+            order by version
+            limit $4";
+
+        Ok(on!(&self.db, |pool| sqlx::query_as(READ)
+            .bind(tenant.as_str())
+            .bind(case.id)
+            .bind(after)
+            .bind(i64::from(limit))
+            .bind(&case.exporter.code)
+            .bind(case.agent_code())
+            .bind(&case.reference)
+            .fetch_all(pool)
+            .await)?)
+    }
+
     /// Returns events of all cases after a sequence number, each with its own number.
     pub(crate) async fn read_events(
         &self,

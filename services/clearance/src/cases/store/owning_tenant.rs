@@ -52,6 +52,31 @@ impl CaseStore {
             .map_err(|error| storage::Error::corrupt("tenant_id", error))
     }
 
+    /// The credit code of the exporter to which a tenant's record belongs.
+    pub(crate) async fn find_exporter_of(
+        &self,
+        tenant: &Tenant,
+        record: RecordId,
+    ) -> Result<Option<String>> {
+        const CASE: &str = "select exporter from cases where tenant_id = $1 and id = $2";
+        const BATCH: &str = "select exporter from licence_batches where tenant_id = $1 and id = $2";
+        const CERTIFICATE: &str = "
+            select exporter
+            from cases
+            where tenant_id = $1 and id = (select case_id from certificates where tenant_id = $1 and id = $2)";
+        let (select, id) = match record {
+            RecordId::Case(id) => (CASE, id),
+            RecordId::Batch(id) => (BATCH, id),
+            RecordId::Certificate(id) => (CERTIFICATE, id),
+        };
+
+        Ok(on!(&self.db, |pool| sqlx::query_scalar(select)
+            .bind(tenant.as_str())
+            .bind(id)
+            .fetch_optional(pool)
+            .await)?)
+    }
+
     /// Tenants that ever had a case.
     pub(crate) async fn followed_tenants(&self) -> Result<Vec<Tenant>> {
         const READ: &str = "select tenant_id from followed where feed = 'vehicles'";

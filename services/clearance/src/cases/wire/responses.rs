@@ -75,6 +75,7 @@ impl From<Case> for pb::Case {
         });
 
         Self {
+            odometer_history: Vec::new(),
             case_id: case.id.to_string(),
             vin: case.vin.to_string(),
             destination: case.destination.to_string(),
@@ -279,4 +280,5 @@ pub(crate) fn encode_event(event: EventRow, resume_token: String) -> pb::CaseEve
     }
 }
 
+page!(EventRow => ListCaseEventsResponse { events: |event| encode_event(event, String::new()) });
 page!(Case => ListCasesResponse { cases: encode_listed_case });

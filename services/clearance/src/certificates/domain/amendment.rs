@@ -78,6 +78,7 @@ mod tests {
         };
         let fact = "vehicle.model_year".to_owned();
         let correction = Correction {
+            is_confirmed_by_author: false,
             fact: fact.clone(),
             before: "2021".into(),
             after: "2022".into(),

@@ -10,11 +10,11 @@ use uuid::Uuid;
 use super::Papers;
 use crate::cases::domain::Case;
 use crate::cases::domain::evidence::GatheredEvidence;
+use crate::cases::service::findings::evidence_for_exporter;
 use crate::error::Error;
 use crate::licences::domain::{Batch, BatchState};
 use crate::papers::domain::entered::EnteredValues;
 use crate::papers::domain::{rules, values};
-use crate::trade::service::views::evidence_for_exporter;
 
 /// Most vehicles in one call of a peer.
 const MAX_VINS_PER_CALL: usize = 100;

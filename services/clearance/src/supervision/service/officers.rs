@@ -70,7 +70,7 @@ impl Officers {
 
         let caller = &self
             .callers
-            .switch_to_owning_tenant(officer, RecordId::Case(id))
+            .switch_for_change(officer, RecordId::Case(id))
             .await?;
         let idempotency = self.callers.idempotent_request(
             caller,
@@ -110,7 +110,7 @@ impl Officers {
 
         let caller = &self
             .callers
-            .switch_to_owning_tenant(officer, RecordId::Case(id))
+            .switch_for_change(officer, RecordId::Case(id))
             .await?;
         if !caller.person {
             return Err(Error::PersonRequired);

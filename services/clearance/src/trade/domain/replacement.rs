@@ -61,15 +61,10 @@ impl Replacement<'_> {
                 trade.move_to(contract, price);
             }
             Self::Vin(vin) => {
-                case.vin = vin;
+                case.replace_vin(vin);
+                case.former_vins.retain(|former| *former != old.vin);
+                case.former_vins.push(old.vin);
                 case.trip = old.trip.clone();
-                let named = case
-                    .documents
-                    .iter_mut()
-                    .flat_map(|document| &mut document.statements.vins);
-                for named_vin in named.filter(|named_vin| **named_vin == old.vin) {
-                    *named_vin = vin;
-                }
             }
             Self::Company(company) => {
                 case.exporter = company.to_exporter();

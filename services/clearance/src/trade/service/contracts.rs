@@ -89,7 +89,7 @@ impl Trade {
     ) -> Result<ContractView, Error> {
         let company = self.read_own_company(caller).await?;
         if !terms.inspection_body.is_empty() {
-            self.ensure_inspection_body_exists(caller, &terms.inspection_body)
+            self.ensure_may_order_from(caller, &terms.inspection_body, "contract.inspection_body")
                 .await?;
         }
 
@@ -138,7 +138,7 @@ impl Trade {
             ensure_destination_and_currency_unchanged(&stored, &terms)?;
         }
         if !terms.inspection_body.is_empty() && terms.inspection_body != stored.inspection_body {
-            self.ensure_inspection_body_exists(caller, &terms.inspection_body)
+            self.ensure_may_order_from(caller, &terms.inspection_body, "contract.inspection_body")
                 .await?;
         }
 

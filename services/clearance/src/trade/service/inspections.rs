@@ -32,18 +32,27 @@ pub(crate) struct InspectionOrder {
 }
 
 impl Trade {
-    pub(super) async fn ensure_inspection_body_exists(
+    /// Fails unless the caller can order from this body. Whoever accepts an invitation types the body's credit code, so a body that
+    /// one company invited gets no orders of another. `field` names the body in the request.
+    pub(super) async fn ensure_may_order_from(
         &self,
         caller: &Caller,
         body: &str,
+        field: &str,
     ) -> Result<(), Error> {
-        if self.peers.has_inspection_body(&caller.tenant, body).await? {
-            Ok(())
-        } else {
-            Err(Error::TradeRecordNotFound {
+        let inviter = self
+            .peers
+            .find_inviter_of_inspection_body(&caller.tenant, body)
+            .await?
+            .ok_or(Error::TradeRecordNotFound {
                 kind: "inspection body",
-            })
+            })?;
+
+        if inviter.is_empty() || caller.organisation.as_ref() == Some(&inviter) {
+            return Ok(());
         }
+        let problem = "was invited by another company: choose another body, or ask an officer to check this one and clear its invited_by";
+        Err(Error::invalid_field(field, problem))
     }
 
     /// Asks one inspection body to inspect several cars, and returns one result per car. For a car that has an inspection
@@ -59,7 +68,8 @@ impl Trade {
             due,
         } = booking;
 
-        self.ensure_inspection_body_exists(caller, &body).await?;
+        self.ensure_may_order_from(caller, &body, "inspection_body")
+            .await?;
         let cars = self.read_requested_cars(caller, &ids).await?;
         let vins = cars.vins();
         let inspections = self.read_inspections(&caller.tenant, &vins).await?;

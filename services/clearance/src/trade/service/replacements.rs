@@ -2,13 +2,9 @@
 
 use tongguan_access::Caller;
 use tongguan_vocabulary::Vin;
-use tongguan_vocabulary::evidence::FindingSource;
 use uuid::Uuid;
 
 use super::{Car, CarResult, Trade};
-use crate::cases::domain::evidence::GatheredEvidence;
-use crate::cases::domain::findings::disclose_findings;
-use crate::cases::domain::stop_order::StopOrder;
 use crate::cases::domain::{Case, Event, State, state_chart};
 use crate::cases::service::rights::ensure_exporter_of_record;
 use crate::error::Error;
@@ -100,15 +96,18 @@ impl Trade {
         let car = cars.get_as_exporter(id)?;
 
         let open = self.find_open_car(caller, vin).await?;
+        let is_successor = |open: &Case| {
+            car.case.state == State::Withdrawn
+                && open.exporter.code == car.case.exporter.code
+                && open.former_vins.last() == Some(&car.case.vin)
+        };
         if let Some(open) = &open
-            && (open.case.id == id || self.was_replaced_by(caller, car, open).await?)
+            && (open.case.id == id || is_successor(&open.case))
         {
             return Ok(open.case.id);
         }
 
         state_chart::next_state(car.case.state, car.case.history(), Event::Withdraw)?;
-        self.ensure_nothing_is_left_behind(caller, &car.case)
-            .await?;
         if open.is_some() {
             return Err(Error::CaseOpen { vin });
         }
@@ -121,42 +120,6 @@ impl Trade {
             return Err(Error::VehicleNotRegistered { vin });
         }
         self.replace_case(caller, car, Replacement::Vin(vin)).await
-    }
-
-    /// True if `old` has ended without a successor under its own VIN, and `open` can be the car that took its place.
-    async fn was_replaced_by(&self, caller: &Caller, old: &Car, open: &Car) -> Result<bool, Error> {
-        let is_same_sale = open.case.exporter.code == old.case.exporter.code
-            && open.trade.terms.contract == old.trade.terms.contract;
-
-        Ok(old.case.state == State::Withdrawn
-            && is_same_sale
-            && self.find_open_car(caller, old.case.vin).await?.is_none())
-    }
-
-    /// Stop orders, findings and earlier submissions are found by the VIN, so a car with another VIN would be rid of them.
-    async fn ensure_nothing_is_left_behind(
-        &self,
-        caller: &Caller,
-        case: &Case,
-    ) -> Result<(), Error> {
-        // An outage must not hide a finding, so this fails with it.
-        let tenant = &caller.tenant;
-        let vehicle = self.peers.get_vehicle(tenant, case.vin).await?;
-        let history = self.peers.find_inspection(tenant, case.vin).await?;
-        let gathered = GatheredEvidence::from_records(vehicle, history);
-        let is_complete = true;
-
-        let stops = self.judge.current_stop_orders(tenant, &[case]).await?;
-        let has_finding = disclose_findings(case, &gathered, is_complete)
-            .iter()
-            .any(|finding| finding.source != FindingSource::Exporter);
-
-        if case.was_stopped() || has_finding || stops.iter().any(StopOrder::is_in_force) {
-            let problem =
-                "has a refusal, a hold or a finding under its VIN, which must be settled first";
-            return Err(Error::invalid_field("case_id", problem));
-        }
-        Ok(())
     }
 
     async fn find_open_car(&self, caller: &Caller, vin: Vin) -> Result<Option<Car>, Error> {

@@ -7,7 +7,6 @@ use uuid::Uuid;
 
 use super::cars::ensure_can_be_submitted;
 use super::{Car, CarResult, MAX_CARS, Trade};
-use crate::cases::domain::document::MAINTENANCE_PRINTOUT;
 use crate::cases::domain::evidence::InspectionEvidence;
 use crate::cases::domain::{Case, Document, DocumentKind, Event, State};
 use crate::cases::store::AuditEvent;
@@ -178,10 +177,6 @@ impl Trade {
             .ok_or(Error::DocumentNotFound { id: document_id })?;
         if !document.is_current() {
             return Ok(());
-        }
-        if document.code == MAINTENANCE_PRINTOUT && case.is_held_by_repair_records() {
-            let problem = "holds the car: attach the right printout, or ask an officer to decide";
-            return Err(Error::invalid_field("document_id", problem));
         }
         self.leave_batch(caller, case).await?;
 

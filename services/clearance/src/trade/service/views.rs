@@ -17,6 +17,7 @@ use crate::cases::domain::evidence::{
 use crate::cases::domain::findings::disclose_findings;
 use crate::cases::domain::reconcile::reconcile_sources;
 use crate::cases::domain::{Case, State, checks, facts};
+use crate::cases::service::findings::evidence_for_exporter;
 use crate::cases::service::rights::{may_see_company, redact_case};
 use crate::certificates::store::IssuedCertificate;
 use crate::error::Error;
@@ -408,24 +409,5 @@ impl Trade {
             Err(error) if !error.is_outage() => Ok(None),
             estimated => estimated,
         }
-    }
-}
-
-/// Returns the evidence, or none if the car belongs to another exporter of the tenant. Findings belong to the car, and stay.
-pub(crate) fn evidence_for_exporter(
-    gathered: GatheredEvidence,
-    exporter: &str,
-) -> GatheredEvidence {
-    let is_other_exporters_car = gathered
-        .vehicle
-        .as_ref()
-        .is_some_and(|vehicle| vehicle.is_held_by_other_than(exporter));
-    if !is_other_exporters_car {
-        return gathered;
-    }
-
-    GatheredEvidence {
-        findings: gathered.findings,
-        ..GatheredEvidence::default()
     }
 }

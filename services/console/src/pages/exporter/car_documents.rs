@@ -3,11 +3,9 @@
 use serde_json::Value;
 use tongguan_api::clearance::v1::document::Kind;
 use tongguan_api::clearance::v1::{Case, Document, RemoveCarDocumentRequest};
-use tongguan_language::text;
 
 use crate::address::{self, Address as _, Url};
-use crate::api::{ApiError, refusal_error};
-use crate::cases::CaseExt as _;
+use crate::api::ApiError;
 use crate::documents::DocumentNames;
 use crate::locale::Locale;
 use crate::page::redirect_to;
@@ -26,6 +24,8 @@ pub(super) struct DocumentRow {
     /// `None` if no file is stored.
     pub(super) file: Option<Url>,
     pub(super) is_picture: bool,
+    /// False if it was removed or replaced.
+    pub(super) is_current: bool,
     /// `None` for a mandate, which is revoked instead.
     pub(super) removal: Option<Url>,
 }
@@ -38,7 +38,7 @@ pub(super) async fn list_documents(
     let stored = stored_hashes(context, &case.case_id).await?;
     let locale = context.request.locale();
 
-    let rows = case.current_documents().map(|document| {
+    let rows = case.documents.iter().map(|document| {
         let (case_id, id) = (&case.case_id, &document.document_id);
 
         DocumentRow {
@@ -49,6 +49,7 @@ pub(super) async fn list_documents(
                 .contains(&document.sha256)
                 .then(|| address::CaseDocument(case_id, id).into()),
             is_picture: PICTURE_TYPES.contains(&document.media_type.as_str()),
+            is_current: document.replaced_by.is_empty(),
             removal: (document.kind() != Kind::Mandate)
                 .then(|| address::RemoveDocument(case_id, id).into()),
         }
@@ -80,13 +81,7 @@ pub(super) async fn remove_document(
         validate_id(&document_id)?
     );
     let request = RemoveCarDocumentRequest::default();
-    match context.gateway.post::<Value>(&path, &request).await {
-        Err(ApiError::Refused(refusal)) if refusal.reason == "INVALID_FIELDS" => {
-            let message = text!(context.request.language, "exporter-remove-printout-holds");
-            return Err(refusal_error(refusal.status, message));
-        }
-        response => response?,
-    };
+    context.gateway.post::<Value>(&path, &request).await?;
 
     Ok(redirect_to(
         address::Car(&case_id).with_query(&[("saved", "1"), ("done", "removal")]),

@@ -48,6 +48,8 @@ struct CarPage {
     successor: Option<Url>,
     tasks: Vec<TaskRow>,
     documents: Vec<DocumentRow>,
+    /// Documents that were removed or replaced, which an officer may need to see.
+    earlier_documents: Vec<DocumentRow>,
     photographs: Vec<Url>,
     numbers: Vec<NumberRow>,
     /// Numbers that look mistyped.
@@ -115,6 +117,10 @@ pub(super) async fn show_car(address::Car(case_id): address::Car, context: PageC
     let next_step = car.next_step.as_ref();
     let button = next_step.and_then(|task| StepButton::new(task, &[&car], &context));
     let is_exporter = context.user.has_scope("clearance.submit");
+    let (documents, earlier_documents) = list_documents(&context, &case, &names)
+        .await?
+        .into_iter()
+        .partition(|document| document.is_current);
 
     Ok(render_page(&CarPage {
         layout: context.layout(if is_exporter { "cars" } else { "cases" }),
@@ -132,7 +138,8 @@ pub(super) async fn show_car(address::Car(case_id): address::Car, context: PageC
         summary: summarize_car(&car, &vehicle, &context),
         numbers: list_numbers(&car, &context),
         warnings: translate_warnings(&car.warnings, &locale),
-        documents: list_documents(&context, &case, &names).await?,
+        documents,
+        earlier_documents,
         photographs,
         // A licensed case can wait for a service, for up to an hour at a time.
         is_in_progress: is_in_progress(&car) && case.parked_because.is_none(),

@@ -23,6 +23,7 @@ pub(super) async fn list_body_choices(
         default_if_refused(context.gateway.list_messages(path).await)?;
     Ok(bodies
         .into_iter()
+        .filter(|body| body.invited_by.is_empty() || body.invited_by == context.user.organisation)
         .map(|body| (body.organisation, body.name))
         .collect())
 }

@@ -207,7 +207,6 @@ fn explain_refusal(refusal: &ApiRefusal, locale: &Locale) -> String {
         .first()
         .map(|violation| violation.field.as_str())
     {
-        Some("case_id") => text!(language, "exporter-vin-held").to_owned(),
         Some("vin") => text!(language, "exporter-vin-invalid").to_owned(),
         _ if refusal.reason == "CASE_OPEN" => text!(language, "exporter-vin-taken").to_owned(),
         _ => locale.describe_refusal(refusal),

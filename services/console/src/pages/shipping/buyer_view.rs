@@ -37,6 +37,7 @@ struct ReadingRow {
     kilometres: String,
     source: String,
     is_disputed: bool,
+    is_taken_back: bool,
 }
 
 struct InspectionSummary {
@@ -338,10 +339,12 @@ fn list_readings(view: &BuyerView, locale: &Locale) -> Vec<ReadingRow> {
                     _ if reading.from_inspection_report => {
                         text!(language, "shipping-reading-inspected").to_owned()
                     }
+                    _ if reading.from_repair_records => stated_source.to_owned(),
                     "DECLARED" => stated_source.to_owned(),
                     _ => text!(language, "shipping-reading-entered", source = stated_source),
                 },
                 is_disputed: reading.disputed,
+                is_taken_back: reading.taken_back,
             }
         })
         .collect()

@@ -248,6 +248,7 @@ mod tests {
             flat_facts(json!({"vehicle.damage": [], "vehicle.battery_soh_percent": 96}));
         let gathered = GatheredEvidence {
             findings: Vec::new(),
+            other_reports: tongguan_vocabulary::evidence::OtherReports::default(),
             vehicle: None,
             inspection: Some(evidence::Inspection {
                 battery_soh_percent: Some(82.4),

@@ -17,6 +17,7 @@ fn vehicle_sharing(kind: IdentifierKind, value: &str, with: &str) -> Vehicle {
     details.battery_id = "BAT1".into();
     let (vehicle, _) = Vehicle::register(details, AT).unwrap();
     let change = VehicleChange::Share(DuplicateIdentifier {
+        by_stranger: false,
         kind,
         value: value.into(),
         other_vin: with.parse().unwrap(),
@@ -117,6 +118,7 @@ fn duplicate_alarm_ends_when_both_vins_turn_out_to_be_one_restamped_car() {
 fn resolving_one_duplicate_keeps_the_other_alarm() {
     let both = vehicle_sharing(IdentifierKind::Engine, "CLS123456", SAME_MAKER);
     let battery = VehicleChange::Share(DuplicateIdentifier {
+        by_stranger: false,
         kind: IdentifierKind::Battery,
         value: "BAT1".into(),
         other_vin: SAME_MAKER.parse().unwrap(),

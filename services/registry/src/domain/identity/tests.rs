@@ -227,7 +227,13 @@ fn export_transfer_removes_the_plate_and_forbids_a_new_one() {
     let second = pending.find_contradicting_identifiers(&twin, day);
     assert_eq!(second.len(), 1);
     let (alarmed, _) = pending
-        .apply(&VehicleChange::Contradict { marks: second }, AT)
+        .apply(
+            &VehicleChange::Contradict {
+                by_stranger: false,
+                marks: second,
+            },
+            AT,
+        )
         .unwrap();
     assert_eq!(notice_codes(&alarmed), ["VIN_TWO_IDENTITIES"]);
 }
@@ -260,7 +266,13 @@ fn second_registration_with_other_identifiers_conflicts_until_deregistration() {
         (IdentifierKind::Engine, "TWIN")
     );
     let (alarmed, _) = sample_vehicle()
-        .apply(&VehicleChange::Contradict { marks: identifiers }, AT)
+        .apply(
+            &VehicleChange::Contradict {
+                by_stranger: false,
+                marks: identifiers,
+            },
+            AT,
+        )
         .unwrap();
     assert_eq!(notice_codes(&alarmed), ["VIN_TWO_IDENTITIES"]);
     assert_eq!(

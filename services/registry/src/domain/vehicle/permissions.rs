@@ -33,6 +33,10 @@ impl Vehicle {
             return Err(ChangeRefusal::OfficersOnly { of: restriction });
         }
 
+        if self.transfer.is_none() && after.transfer.is_some() {
+            let is_claim = self.check_acts_for_holder(permissions).is_err();
+            after.provenance.claimed_in_version = is_claim.then_some(after.version);
+        }
         after.record_provenance(self, change, editor)?;
         Ok((after, event_kind))
     }

@@ -131,6 +131,8 @@ impl Case {
             .collect();
         Self {
             reference: self.reference.clone(),
+            former_vins: self.former_vins.clone(),
+            earlier_evidence: self.earlier_evidence.clone(),
             documents,
             ..draft
         }

@@ -129,11 +129,14 @@ pub(super) struct CaseValues<'a> {
     pub(super) gathered: Option<&'a GatheredEvidence>,
     pub(super) case: Option<&'a Case>,
     pub(super) vin: &'a str,
+    /// The version of the checks that judges the case.
+    pub(super) version: u32,
 }
 
 impl<'a> CaseValues<'a> {
     /// Collects the dates and values of the trip, the vehicle and the inspection, for checks before a decision.
     pub(super) fn from_case(
+        version: u32,
         case: &'a Case,
         gathered: &'a GatheredEvidence,
         facts: &'a FactMap,
@@ -143,6 +146,7 @@ impl<'a> CaseValues<'a> {
             gathered: Some(gathered),
             case: Some(case),
             vin: case.vin.as_str(),
+            version,
             ..Self::from_trip(&case.trip)
         };
 

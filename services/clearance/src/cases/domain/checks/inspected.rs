@@ -1,6 +1,8 @@
-//! Compares the registry with what the inspector read and counted. The exporter can change the registry after the test.
+//! Checks for what an inspector stated, and what a change of the registry or of the report has removed since.
 
 use serde_json::{Value, json};
+use tongguan_language::Language;
+use tongguan_language::findings::name_finding;
 use tongguan_vocabulary::evidence::AttestedRegistration;
 
 use super::Explanation;
@@ -46,6 +48,38 @@ pub(super) fn find_registry_unlike_inspection(values: &CaseValues<'_>) -> Option
         facts: differences.iter().flat_map(Difference::to_facts).collect(),
         en: en.join("; "),
         zh: zh.join("；"),
+    })
+}
+
+/// Reports the findings of withdrawn and superseded reports. An exporter may control the account of a body that it invited.
+pub(super) fn find_retracted_findings(values: &CaseValues<'_>) -> Option<Explanation> {
+    let retracted = &values.gathered?.other_reports.retracted_findings;
+    let name_all = |language| -> Vec<&str> {
+        retracted
+            .iter()
+            .map(|finding| name_finding(finding.kind.as_str(), language))
+            .collect()
+    };
+
+    (!retracted.is_empty()).then(|| Explanation {
+        facts: retracted
+            .iter()
+            .map(|finding| {
+                format!(
+                    "retracted finding {} = {}",
+                    finding.day(),
+                    finding.kind.as_str()
+                )
+            })
+            .collect(),
+        en: format!(
+            "a report with a finding was withdrawn or superseded ({})",
+            name_all(Language::English).join("; ")
+        ),
+        zh: format!(
+            "载有问题的检测报告已被撤回或更正（{}）",
+            name_all(Language::Chinese).join("；")
+        ),
     })
 }
 

@@ -5,7 +5,6 @@ use tongguan_facts::Fact;
 
 use super::field::{APPLICATION, CaseValues, CheckedField, EMISSION_STAGE, field};
 use super::{Explanation, FILING_APPROVAL};
-use crate::cases::domain::document::{Document, DocumentKind};
 
 const EURO_STAGE: CheckedField = field(Fact::EmissionEuro.name(), "Euro stage", "欧盟排放阶段");
 
@@ -80,32 +79,4 @@ pub(super) fn find_euro_stage_above_registered(values: &CaseValues<'_>) -> Optio
         en,
         zh,
     ))
-}
-
-/// Reports that the file of the registration certificate or of the inspection report is also attached as a document of another
-/// issuer.
-pub(super) fn find_file_used_for_many_documents(values: &CaseValues<'_>) -> Option<Explanation> {
-    let case = values.case?;
-    // One file may hold several papers of one issuer, such as an inspection body's report and its declaration.
-    let has_other_issuer = |first: &Document, second: &Document| match first.kind {
-        DocumentKind::RegistrationCertificate => second.kind != first.kind,
-        DocumentKind::InspectionReport => !matches!(
-            second.kind,
-            DocumentKind::InspectionReport | DocumentKind::InspectionBodyDeclaration
-        ),
-        _ => false,
-    };
-
-    case.current_documents().find_map(|first| {
-        let second = case
-            .current_documents()
-            .find(|second| second.sha256 == first.sha256 && has_other_issuer(first, second))?;
-        Some(Explanation {
-            facts: [first, second]
-                .map(|document| format!("{} = {}", document.code, document.sha256))
-                .into(),
-            en: format!("{} and {} are the same file", first.code, second.code),
-            zh: format!("{}与{}为同一文件", first.code, second.code),
-        })
-    })
 }

@@ -12,11 +12,11 @@ use super::field::{
     MODEL_YEAR, ODOMETER, POWER, POWERTRAIN, REGISTERED_ABROAD, REPORT_END, SEATS, SUBMITTED,
     TRANSFER, VALUE, field,
 };
-use super::inspected::find_registry_unlike_inspection;
+use super::inspected::{find_registry_unlike_inspection, find_retracted_findings};
 use super::records::{find_damage_missed_by_inspection, find_total_loss, find_unclear_damage};
 use super::{
     CheckRule, ConsistencyCheck, ContradictionSeverity, Explanation, FILING_APPROVAL, Remedy,
-    VehicleSelector, self_declared,
+    SEES_CORRECTIONS_SINCE, VehicleSelector, files, self_declared,
 };
 use CheckRule::{Above, Before, Custom, DaysApart, Order, Outside, Stated, YearsApart};
 use ContradictionSeverity::{Doubtful, Impossible, Unusual};
@@ -106,12 +106,14 @@ pub(super) const CHECKS: &[ConsistencyCheck] = &[
     ConsistencyCheck { since: 3, ..check("INSPECTED-BY-EXPORTER", Impossible, Custom(self_declared::find_inspection_by_exporter), Remedy::ThirdParty) },
     ConsistencyCheck { since: 3, ..check("FILING-RENEWAL-UNPROVEN", Doubtful, Custom(self_declared::find_unproven_filing_renewal), Remedy::Document(FILING_APPROVAL)) },
     ConsistencyCheck { since: 3, ..check("EURO-STAGE-UNPROVEN", Doubtful, Custom(self_declared::find_euro_stage_above_registered), Remedy::Document(super::EMISSION_CERTIFICATE)) },
-    ConsistencyCheck { since: 3, ..check("ONE-FILE-FOR-MANY", Doubtful, Custom(self_declared::find_file_used_for_many_documents), Remedy::OwnFiles) },
+    ConsistencyCheck { since: 3, ..check("ONE-FILE-FOR-MANY", Doubtful, Custom(files::find_file_used_for_many_documents), Remedy::OwnFiles) },
+    ConsistencyCheck { since: 5, ..check("BLANK-FILE", Doubtful, Custom(files::find_blank_file), Remedy::ReadableFile) },
     // The inspection.
     check("INSPECTED-IN-FUTURE", Impossible, Order(INSPECTED, SUBMITTED), Remedy::Inspection),
     check("INSPECTED-BEFORE-REGISTRATION", Doubtful, Order(FIRST_REGISTERED, INSPECTED), Remedy::Inspection),
     check("REPORT-ENDS-BEFORE-INSPECTION", Impossible, Order(INSPECTED, REPORT_END), Remedy::Inspection),
     ConsistencyCheck { since: 4, ..check("REGISTRY-UNLIKE-INSPECTION", Doubtful, Custom(find_registry_unlike_inspection), Remedy::Registration) },
+    ConsistencyCheck { since: 5, ..check("FINDING-TAKEN-BACK", Doubtful, Custom(find_retracted_findings), Remedy::Decision) },
     check("BATTERY-HEALTH", Doubtful, Outside(BATTERY_HEALTH, [1.0, 100.0], VehicleSelector::All), Remedy::Inspection),
     check("METER-FILLER", Doubtful, Outside(ODOMETER, [1.0, 1_500_000.0], VehicleSelector::All), Remedy::Inspection),
     check("ODOMETER-WENT-BACK", Doubtful, Custom(find_odometer_rollback), Remedy::Document("odometer-explanation")),
@@ -138,9 +140,13 @@ fn find_placeholder_vin(values: &CaseValues<'_>) -> Option<Explanation> {
     })
 }
 
-/// Reports that the newest odometer reading is far below an older one.
+/// Reports that an odometer reading is far below an older one.
 fn find_odometer_rollback(values: &CaseValues<'_>) -> Option<Explanation> {
-    let rollback = values.gathered?.odometer_drop()?;
+    let rollback = if values.version >= SEES_CORRECTIONS_SINCE {
+        values.case?.find_odometer_drop(values.gathered?)?
+    } else {
+        values.gathered?.odometer_drop()?
+    };
     let earlier = QuotedOdometerReading::new(&rollback.before);
     let now = QuotedOdometerReading::new(&rollback.now);
 

@@ -103,6 +103,46 @@ pub(super) fn find_old_values_of_changed_facts(
     old_values
 }
 
+/// The dates on a submitted registration certificate of this car that another file has replaced since, where they differ from the
+/// current facts.
+pub(super) fn find_dates_of_replaced_title(
+    earlier: EarlierSubmission<'_>,
+    submitted: &[&Document],
+    current: CurrentSubmission<'_>,
+) -> FactMap {
+    const TITLE: DocumentKind = DocumentKind::RegistrationCertificate;
+
+    let present_file = current
+        .case
+        .latest_document(TITLE)
+        .map(|title| &title.sha256);
+    let replaced = submitted
+        .iter()
+        .rfind(|document| document.kind == TITLE)
+        .filter(|title| {
+            Some(&title.sha256) != present_file
+                && earlier.is_same_tenant
+                && !earlier.case.is_about_strangers_car()
+        })
+        .map(|title| &title.statements)
+        .filter(|title| title.vins.is_empty() || title.vins.contains(&current.case.vin));
+
+    replaced
+        .into_iter()
+        .flat_map(|title| {
+            [
+                (FIRST_REGISTERED, title.first_registered),
+                (Fact::Manufactured.name(), title.manufactured),
+            ]
+        })
+        .filter_map(|(name, printed)| {
+            let printed = printed?;
+            let present: PartialDate = current.facts.get(name)?.as_str()?.parse().ok()?;
+            (!printed.overlaps(present)).then(|| (name.to_owned(), printed.to_string().into()))
+        })
+        .collect()
+}
+
 /// True if a later case rests on another sales contract: another file with another number.
 fn has_other_contract(earlier: &Case, current: &Case) -> bool {
     let contract_of = |case| Case::latest_document(case, DocumentKind::Contract);

@@ -160,6 +160,7 @@ fn new_last_day_to_ship_bans_the_car_from_the_next_day() {
 fn changed_value_of_a_certified_car_goes_to_an_authority_if_it_avoids_a_ban() {
     let mut situation = Situation::unchanged();
     situation.changed_values.corrections.push(Correction {
+        is_confirmed_by_author: false,
         fact: "vehicle.steering".into(),
         before: "RHD".into(),
         after: "LHD".into(),

@@ -26,6 +26,7 @@ enum WaiverKind {
     Contradiction,
     OpenQuestions,
     LaterChange,
+    SecondPerson,
 }
 
 impl WaiverKind {
@@ -60,6 +61,7 @@ impl WaiverKind {
             Self::Contradiction => "CONTRADICTION",
             Self::OpenQuestions => "OPEN_QUESTIONS",
             Self::LaterChange => "LATER_CHANGE",
+            Self::SecondPerson => "SECOND_PERSON",
         };
         Waiver {
             kind: code.to_owned(),
@@ -115,6 +117,13 @@ pub fn certificate_headline(
             );
         }
         changed_facts.extend(facts_changed_since_decision(&decision.facts, record));
+    }
+    if case
+        .corrections
+        .iter()
+        .any(|correction| correction.is_confirmed_by_author)
+    {
+        waivers.push(WaiverKind::SecondPerson.to_waiver(false));
     }
     if let Some(recorder) = sources.reinstatement {
         waivers.push(WaiverKind::LaterChange.to_waiver(recorder == Recorder::Authority));

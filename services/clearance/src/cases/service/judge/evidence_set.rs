@@ -21,6 +21,7 @@ use crate::cases::domain::evidence::{
 };
 use crate::cases::domain::journal::StepKind;
 use crate::cases::domain::reconcile::Reconciliation;
+use crate::cases::domain::sources::derive_fact_sources;
 use crate::cases::domain::verdict::EvidenceOrigin;
 use crate::cases::domain::{Case, checks, facts, sandbox};
 use crate::error::Error;
@@ -221,6 +222,16 @@ impl Judge {
             evidence.output_json(StepKind::Rules),
         ]);
 
+        let mut fact_sources = derive_fact_sources(
+            case,
+            &evidence.gathered,
+            &evidence.reconciliation,
+            &evidence.facts,
+        );
+        fact_sources
+            .documented
+            .retain(|fact| !case.was_title_submitted_with_other_value(fact));
+
         Some(Decision {
             id: self.ids.next(),
             outcome: result.outcome,
@@ -240,12 +251,7 @@ impl Judge {
                 .map(|verdict| verdict.decision.clone())
                 .collect(),
             evidence: evidence.evidence_references(case),
-            fact_sources: Some(crate::cases::domain::sources::derive_fact_sources(
-                case,
-                &evidence.gathered,
-                &evidence.reconciliation,
-                &evidence.facts,
-            )),
+            fact_sources: Some(fact_sources),
             facts: evidence.facts,
             inputs_sha256: Digest::of(inputs.as_bytes()).to_string(),
             decided_by: ENGINE.to_owned(),

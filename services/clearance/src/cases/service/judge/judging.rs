@@ -17,6 +17,10 @@ use crate::error::Error;
 /// How many cars are judged concurrently.
 pub(super) const MAX_CONCURRENT: usize = 8;
 
+/// The registry's alarm that a stranger entered the car's identifiers. Anybody can do that, so it asks an officer only at a
+/// submission, and ends no permission.
+const STRANGERS_CLAIM: &str = "CLAIMED_BY_OTHER_PARTY";
+
 /// Why a car is judged. This chooses how the rules are asked, never what counts against the car.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Purpose {
@@ -210,7 +214,16 @@ impl Judge {
     ) -> Result<JudgedCase, Error> {
         let tenant = context.tenant;
         let blocker = current.find_blocker(case);
-        let gathered = current.gathered;
+        let mut gathered = current.gathered;
+        if let Some(vehicle) = &mut gathered.vehicle {
+            for claim in vehicle
+                .notices
+                .iter_mut()
+                .filter(|notice| notice.code == STRANGERS_CLAIM)
+            {
+                claim.is_hard_evidence = false;
+            }
+        }
         let reconciliation = reconcile_sources(
             case,
             gathered.vehicle.as_ref(),

@@ -1,11 +1,14 @@
-//! Looks beyond a case before it is decided: at the stop orders and export bans of its car, its earlier submissions, and reused files.
+//! Looks beyond a case before it is decided: at the stop orders and export bans of its car, its earlier submissions and VINs, and
+//! reused files.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use tongguan_rpc::PeerError;
+use tongguan_vocabulary::evidence::ReadingOrigin;
 use tongguan_vocabulary::{Tenant, Vin};
 
 use super::Judge;
+use super::earlier_vins::EarlierVins;
 use super::evidence_set::EvidenceSet;
 use crate::cases::domain::blocker::{BlockerKind, BlockerOrigin, ExportBlocker};
 use crate::cases::domain::correction::{
@@ -13,6 +16,7 @@ use crate::cases::domain::correction::{
     SubmissionChanges,
 };
 use crate::cases::domain::decision::{self, DecisionInput};
+use crate::cases::domain::earlier_evidence::EarlierEvidence;
 use crate::cases::domain::evidence::{FactMap, GatheredEvidence, RulesEvaluation};
 use crate::cases::domain::reconcile::Reconciliation;
 use crate::cases::domain::stop_order::{self, StopOrder};
@@ -38,6 +42,7 @@ pub(crate) struct CarHistories {
 pub(crate) struct ScreeningFindings {
     pub(crate) blockers: Vec<ExportBlocker>,
     pub(crate) corrections: Vec<Correction>,
+    pub(crate) earlier_evidence: EarlierEvidence,
 }
 
 impl Judge {
@@ -54,9 +59,10 @@ impl Judge {
             .filter(|case| sandbox::forced_state(tenant, case.vin).is_none())
             .collect();
 
+        let vins: Vec<Vin> = real_cars.iter().map(|case| case.vin).collect();
         let other_cases = self
             .store
-            .find_other_cases_of_vehicles(tenant, &real_cars)
+            .find_other_cases_of_vehicles(tenant, &vins, &real_cars)
             .await?;
         let vins_in_other_tenants: Vec<Vin> = other_cases
             .iter()
@@ -65,7 +71,7 @@ impl Judge {
             .collect();
 
         Ok(CarHistories {
-            stops: self.current_stop_orders(tenant, &real_cars).await?,
+            stops: self.read_stop_orders(&vins).await?,
             file_owners: self.store.find_file_owners(tenant, &real_cars).await?,
             other_cases,
             disputed_exports: self
@@ -86,11 +92,14 @@ impl Judge {
             .map(|case| case.vin)
             .filter(|vin| sandbox::forced_state(tenant, *vin).is_none())
             .collect();
+        self.read_stop_orders(&vins).await
+    }
 
+    pub(super) async fn read_stop_orders(&self, vins: &[Vin]) -> Result<Vec<StopOrder>, Error> {
         self.store
-            .backfill_legacy_stop_orders(&vins, &self.callers.authorities())
+            .backfill_legacy_stop_orders(vins, &self.callers.authorities())
             .await?;
-        Ok(self.store.list_stop_orders(&vins).await?)
+        Ok(self.store.list_stop_orders(vins).await?)
     }
 
     /// Finds the blockers on a case whose evidence is complete, and compares it with every earlier submission of its car.
@@ -100,10 +109,11 @@ impl Judge {
         case: &Case,
         evidence: &EvidenceSet,
         histories: &CarHistories,
-    ) -> Result<ScreeningFindings, PeerError> {
+    ) -> Result<ScreeningFindings, Error> {
         let mut findings = ScreeningFindings {
             blockers: find_blockers(tenant, case, &evidence.gathered, histories),
             corrections: case.corrections.clone(),
+            earlier_evidence: EarlierEvidence::default(),
         };
         // Unconfirmed corrections are dropped here. The comparison below finds them again, unless the exporter has undone them.
         findings
@@ -115,6 +125,36 @@ impl Judge {
             let of_this_car = other_cases.iter().filter(|other| other.vin == case.vin);
             cases.extend(of_this_car.map(|other| (owner, other)));
         }
+
+        // The past of another exporter's car is not for this one to see.
+        let mut earlier_vins = EarlierVins::default();
+        if !evidence.reconciliation.has_other_holder() {
+            let holders_cases: Vec<&Case> = cases
+                .iter()
+                .filter(|(owner, other)| {
+                    *owner == tenant && other.id != case.id && !other.is_about_strangers_car()
+                })
+                .map(|(_, other)| *other)
+                .collect();
+            earlier_vins = self
+                .read_earlier_vins(tenant, case, &holders_cases, &evidence.gathered)
+                .await?;
+            findings.earlier_evidence = EarlierEvidence::collect(
+                case,
+                &evidence.gathered,
+                &holders_cases,
+                &earlier_vins.records,
+            );
+        }
+        findings.blockers.append(&mut earlier_vins.blockers);
+        cases.extend(
+            earlier_vins
+                .records
+                .iter()
+                .flat_map(|earlier| &earlier.cases)
+                .map(|other| (tenant, other)),
+        );
+
         // Only confirmations from this tenant's own cases count.
         let confirmed: Vec<Correction> = cases
             .iter()
@@ -123,6 +163,13 @@ impl Judge {
             .filter(|correction| correction.status == CorrectionStatus::Confirmed)
             .cloned()
             .collect();
+
+        let corrected_vins = earlier_vins
+            .records
+            .iter()
+            .filter_map(|earlier| earlier.to_correction(case.vin, &evidence.gathered))
+            .map(|correction| correction.or_confirmed(&confirmed));
+        correction::merge_corrections(&mut findings.corrections, corrected_vins.collect());
 
         let current = CurrentSubmission {
             case,
@@ -278,19 +325,27 @@ fn find_blockers(
         .iter()
         .filter(|(owner, _)| *owner != tenant)
         .flat_map(|(_, cases)| cases);
-    blockers.extend(
-        other_tenants_cases
-            .filter(|other| other.vin == case.vin)
-            .filter_map(Case::to_award_blocker),
-    );
+    for other in other_tenants_cases.filter(|other| other.vin == case.vin) {
+        blockers.extend(other.to_award_blocker());
+        if other.earlier_evidence.odometer_drop.is_some()
+            && case.find_odometer_drop(gathered).is_none()
+        {
+            let id = format!("odometer-in-{}", other.id);
+            blockers.push(ExportBlocker::new(
+                id,
+                BlockerKind::Alarm,
+                BlockerOrigin::OtherTenant,
+            ));
+        }
+    }
 
-    if let Some(readings) = gathered.odometer_drop_across_tenants() {
-        let id = format!("odometer-{}", readings.before.odometer.to_km());
-        blockers.push(ExportBlocker::new(
-            id,
-            BlockerKind::Alarm,
-            BlockerOrigin::OtherTenant,
-        ));
+    for higher in gathered.find_higher_readings_of_strangers() {
+        let id = format!("odometer-{}", higher.reading.odometer.to_km());
+        let origin = match higher.origin {
+            ReadingOrigin::UnorderedReport => BlockerOrigin::UnorderedReport,
+            _ => BlockerOrigin::OtherTenant,
+        };
+        blockers.push(ExportBlocker::new(id, BlockerKind::Alarm, origin));
     }
 
     let files: BTreeSet<&str> = vehicle_specific_files(case).collect();

@@ -40,7 +40,11 @@ const DERIVED_FACTS: [&str; 4] = [
 const INSPECTED_FACTS: [&str; 2] = [Fact::BatterySoh.name(), Fact::OdometerKm.name()];
 
 /// Reasons that go away when the exporter attaches the right file.
-const WRONG_FILE_REASONS: [&str; 2] = ["HOLD-SHARED-FILE-IN-TENANT", "CHECK-ONE-FILE-FOR-MANY"];
+const WRONG_FILE_REASONS: [&str; 3] = [
+    "CHECK-BLANK-FILE",
+    "HOLD-SHARED-FILE-IN-TENANT",
+    "CHECK-ONE-FILE-FOR-MANY",
+];
 
 /// Days after the first registration from which a licence no longer needs the manufacturer's confirmation.
 const DAYS_UNTIL_NO_CONFIRMATION: i64 = 181;

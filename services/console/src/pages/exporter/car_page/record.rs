@@ -2,12 +2,14 @@
 
 use tongguan_api::clearance::v1::{Case, CaseEvent, Difference};
 
-use crate::api::{ApiError, ForwardCompatible};
+use crate::api::{ApiError, default_if_refused};
 use crate::documents::DocumentNames;
 use crate::missing_facts::{FactField, list_fact_fields};
 use crate::pages::PageContext;
 use crate::reasons::ReasonCards;
 use crate::rules::RuleIndex;
+
+const MAX_EVENTS: usize = 10_000;
 
 pub(super) struct CaseRecord {
     pub(super) reasons: ReasonCards,
@@ -33,40 +35,27 @@ impl CaseRecord {
         missing.sort_by_key(|document| !document.blocks);
         let missing_codes = missing.iter().map(|document| document.code.as_str());
 
+        let differences_path = format!("/v1/cases/{}:reconcile", case.case_id);
+        let events_path = format!("/v1/cases/{}/events?pageSize=1000", case.case_id);
+        let (differences, events) = futures::join!(
+            context.gateway.list_messages(&differences_path),
+            context.gateway.list_across_pages(&events_path, MAX_EVENTS),
+        );
+
         Ok(Self {
             reasons: ReasonCards::new(&decision, locale, names, rules),
             fields: list_fact_fields(&decision, locale),
             document_choices: names.choices(missing_codes),
-            differences: fetch_differences(context, case).await?,
-            events: fetch_events(context, case).await?,
+            differences: empty_if_unavailable(differences)?,
+            events: empty_if_unavailable(events.map(|(events, _has_more)| events))?,
         })
     }
 }
 
-/// Empty if the comparison fails.
-async fn fetch_differences(
-    context: &PageContext,
-    case: &Case,
-) -> Result<Vec<Difference>, ApiError> {
-    let path = format!("/v1/cases/{}:reconcile", case.case_id);
-    match context.gateway.list_messages(&path).await {
-        Err(ApiError::Refused(_) | ApiError::Unavailable) => Ok(Vec::new()),
-        compared => compared,
+/// The page does without a list that is refused or does not come, for example from a service of an earlier release.
+fn empty_if_unavailable<T: Default>(response: Result<T, ApiError>) -> Result<T, ApiError> {
+    match response {
+        Err(ApiError::Unavailable) => Ok(T::default()),
+        response => default_if_refused(response),
     }
-}
-
-/// Events of a case so far. The gateway's stream never ends, so reading stops at the case's current version.
-async fn fetch_events(context: &PageContext, case: &Case) -> Result<Vec<CaseEvent>, ApiError> {
-    let current_version = case.version;
-    let mut events = Vec::new();
-    if current_version > 0 {
-        let path = format!("/v1/cases:watch?caseId={}", case.case_id);
-        let add_event = |ForwardCompatible::<CaseEvent>(event)| {
-            let is_before_last = (1..current_version).contains(&event.version);
-            events.push(event);
-            is_before_last
-        };
-        context.gateway.read_lines(&path, add_event).await?;
-    }
-    Ok(events)
 }

@@ -1,0 +1,95 @@
+//! Checks that the file of a document can be that document: it is not blank, and not another issuer's paper.
+
+use super::field::CaseValues;
+use super::{Explanation, SEES_CORRECTIONS_SINCE};
+use crate::cases::domain::after_sales_letter::is_after_sales_letter_required;
+use crate::cases::domain::case::Case;
+use crate::cases::domain::document::{Document, DocumentKind, IssuerKind, MAINTENANCE_PRINTOUT};
+
+/// Reports a needed document whose stored file is blank.
+pub(super) fn find_blank_file(values: &CaseValues<'_>) -> Option<Explanation> {
+    let case = values.case?;
+    let blank = case
+        .provenance
+        .as_ref()?
+        .blank_files
+        .iter()
+        .filter_map(|index| case.documents.get(*index))
+        .find(|document| is_needed(document, case, values))?;
+
+    Some(Explanation {
+        facts: vec![format!("document = {}", blank.code)],
+        en: format!("the file of {} is blank", blank.code),
+        zh: format!("{}的文件为空白", blank.code),
+    })
+}
+
+/// Reports one file that is attached as the documents of two issuers. It may hold several papers of one issuer, such as an inspection
+/// body's report and its declaration.
+pub(super) fn find_file_used_for_many_documents(values: &CaseValues<'_>) -> Option<Explanation> {
+    let case = values.case?;
+    let has_other_issuer = |first: &Document, second: &Document| match first.kind {
+        DocumentKind::RegistrationCertificate => second.kind != first.kind,
+        DocumentKind::InspectionReport => !matches!(
+            second.kind,
+            DocumentKind::InspectionReport | DocumentKind::InspectionBodyDeclaration
+        ),
+        _ => {
+            values.version >= SEES_CORRECTIONS_SINCE
+                && issuer_of(first) != issuer_of(second)
+                && issuer_of(first) != IssuerKind::Exporter
+                && is_needed(first, case, values)
+                && case.is_newest_of_its_code(second)
+        }
+    };
+
+    case.current_documents().find_map(|first| {
+        let second = case
+            .current_documents()
+            .find(|second| second.sha256 == first.sha256 && has_other_issuer(first, second))?;
+        Some(Explanation {
+            facts: [first, second]
+                .map(|document| format!("{} = {}", document.code, document.sha256))
+                .into(),
+            en: format!("{} and {} are the same file", first.code, second.code),
+            zh: format!("{}与{}为同一文件", first.code, second.code),
+        })
+    })
+}
+
+/// Who issues a document of this kind. The exporter's word counts only where the kind does not say it.
+fn issuer_of(document: &Document) -> IssuerKind {
+    use DocumentKind as Kind;
+
+    match document.kind {
+        Kind::Contract
+        | Kind::ContractTranslation
+        | Kind::DestinationStandardDeclaration
+        | Kind::Invoice
+        | Kind::Mandate => IssuerKind::Exporter,
+        Kind::RegistrationCertificate => IssuerKind::Authority,
+        Kind::InspectionReport | Kind::InspectionBodyDeclaration => IssuerKind::InspectionBody,
+        Kind::AfterSalesConfirmation | Kind::ModificationProof => IssuerKind::Manufacturer,
+        Kind::Other if document.code == MAINTENANCE_PRINTOUT => IssuerKind::Other,
+        Kind::Other => document.issuer_kind,
+    }
+}
+
+/// True if the decision may rest on the document.
+fn is_needed(document: &Document, case: &Case, values: &CaseValues<'_>) -> bool {
+    let vehicle = values
+        .gathered
+        .and_then(|gathered| gathered.vehicle.as_ref());
+    let is_kind_needed = match document.kind {
+        DocumentKind::Invoice | DocumentKind::Mandate => false,
+        // With a letter, the rules see no gain in a changed first registration, so the decision rests on that letter.
+        DocumentKind::AfterSalesConfirmation if case.was_first_registration_corrected() => true,
+        DocumentKind::AfterSalesConfirmation => is_after_sales_letter_required(
+            vehicle.and_then(|vehicle| vehicle.first_registered),
+            vehicle.and_then(|vehicle| vehicle.transfer.as_ref()?.date),
+            case.application_date(),
+        ),
+        _ => true,
+    };
+    is_kind_needed && case.is_newest_of_its_code(document)
+}

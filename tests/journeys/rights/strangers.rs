@@ -1,0 +1,172 @@
+//! A refused or foreign act at most asks an officer, and shows no owner's papers.
+
+use serde_json::{Value, json};
+use tongguan_access::Role;
+
+use super::parties::{AGENT, HOLDER_CODE, OWN_CUSTOMS, RIVAL, RIVAL_CODE, RIVALS_BODY};
+use crate::platform::{
+    AUTHORITY, EXPORTER, OWN_OFFICER, Person, Platform, names_rule, permission, refusal_of,
+};
+
+const OTHER_VIN: &str = "LSVWY4180KN246094";
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn rivals_registration_leaves_the_certificate_valid_and_asks_at_the_next_submission() {
+    for (field, value, refusal) in [
+        ("engine_number", "OTHER12345", "VIN_TAKEN"),
+        ("vin", OTHER_VIN, ""),
+    ] {
+        let mut platform = Platform::with_certified_car().await;
+        let mut vehicle = platform.car["vehicle"].clone();
+        vehicle[field] = json!(value);
+
+        let registration = platform
+            .try_post(RIVAL, "/v1/vehicles", json!({ "vehicle": vehicle }))
+            .await;
+        let reservation = platform.reserve().await;
+        let revocation = json!({ "reason": "the case is opened again", "clericalError": true });
+        platform
+            .post(
+                AUTHORITY,
+                &platform.certificate_path(":invalidate").await,
+                revocation,
+            )
+            .await;
+        platform.open_case_again().await;
+        let case = platform.submit_again().await;
+
+        assert_eq!(refusal_of(&registration), refusal);
+        assert_eq!(refusal_of(&reservation), "", "{reservation}");
+        assert!(names_rule(&case, "REGISTRY-CLAIMED-BY-OTHER-PARTY"));
+        assert_eq!(refusal_of(&platform.permit_alone(AUTHORITY).await), "");
+        platform.stop().await;
+    }
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn officer_of_a_company_acts_only_on_its_cars() {
+    let platform = Platform::with_certified_car().await;
+    let revocation = platform.certificate_path(":invalidate").await;
+    let reason = json!({ "reason": "we have looked at the car" });
+
+    for (officer, path, request) in [
+        (OWN_OFFICER, revocation.clone(), reason.clone()),
+        (OWN_OFFICER, platform.case_path(":decide"), permission()),
+        (OWN_OFFICER, platform.case_path(":override"), permission()),
+        (
+            OWN_OFFICER,
+            platform.vehicle_path(":recordStatus"),
+            json!({ "letters": ["C"] }),
+        ),
+        (
+            OWN_OFFICER,
+            platform.vehicle_path(":readOwner"),
+            json!({ "purpose": "licence application" }),
+        ),
+        (
+            OWN_CUSTOMS,
+            platform.certificate_path(":reserve").await,
+            json!({ "movement": "940220260000000002" }),
+        ),
+    ] {
+        let response = platform
+            .try_post(officer.of(RIVAL_CODE), &path, request)
+            .await;
+
+        assert!(
+            ["NOT_EXPORTER_OF_RECORD", "NOT_FOUND"].contains(&refusal_of(&response)),
+            "{path}: {response}"
+        );
+    }
+    platform
+        .post(OWN_OFFICER.of(HOLDER_CODE), &revocation, reason)
+        .await;
+    platform.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn agent_that_also_audits_reads_everything_and_writes_as_an_agent() {
+    let platform = Platform::with_certified_car().await;
+    let auditor = Person {
+        second_role: Some(Role::Auditor),
+        ..AGENT
+    };
+
+    let case = platform.get(auditor, &platform.case_path("")).await;
+    let theft = platform
+        .try_post(
+            auditor,
+            &platform.vehicle_path(":recordStatus"),
+            json!({ "letters": ["C"] }),
+        )
+        .await;
+
+    assert_eq!(case["state"], "CASE_STATE_CERTIFIED");
+    assert_eq!(refusal_of(&theft), "MANDATE_MISSING");
+    platform.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn body_that_a_rival_invited_gets_no_orders_of_the_holder() {
+    let platform = Platform::with_certified_car().await;
+    platform.invite_body(RIVALS_BODY, RIVAL_CODE).await;
+    let case = platform
+        .post(
+            EXPORTER,
+            "/v1/cases",
+            platform.case_request(OTHER_VIN, HOLDER_CODE),
+        )
+        .await;
+
+    let order = json!({ "caseIds": [case["caseId"]], "inspectionBody": RIVALS_BODY.organisation });
+    let response = platform
+        .try_post(EXPORTER, "/v1/cars:batchRequestInspections", order)
+        .await;
+
+    assert!(
+        response.to_string().contains("invited by another company"),
+        "{response}"
+    );
+    assert_eq!(
+        platform.get(RIVALS_BODY, "/v1/inspectionOrders").await,
+        json!({})
+    );
+    platform.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn exporter_reads_the_owner_of_an_agents_car_only_if_the_agent_hands_it_over() {
+    for (recorder, expected) in [(RIVAL, Value::Null), (AGENT, json!("试验用户甲"))] {
+        let platform = Platform::with_certified_car().await;
+        let mut vehicle = platform.car["vehicle"].clone();
+        vehicle["vin"] = json!(OTHER_VIN);
+        platform
+            .post(
+                AGENT,
+                "/v1/vehicles",
+                json!({ "vehicle": vehicle, "owner": { "name": "试验用户甲" } }),
+            )
+            .await;
+        let mut transfer = platform.car["transfer"].clone();
+        transfer["exporter"] = json!(RIVAL_CODE);
+
+        let path = format!("/v1/vehicles/{OTHER_VIN}");
+        platform
+            .post(
+                recorder,
+                &format!("{path}:recordTransferPendingExport"),
+                json!({ "transfer": transfer }),
+            )
+            .await;
+        let read = platform
+            .try_post(
+                RIVAL,
+                &format!("{path}:readOwner"),
+                json!({ "purpose": "licence application" }),
+            )
+            .await;
+
+        assert_eq!(read["owner"]["name"], expected, "{read}");
+        platform.stop().await;
+    }
+}
