@@ -5,6 +5,7 @@ mod accounts;
 mod assumptions;
 mod border;
 mod contradictions;
+mod corrections;
 mod customs;
 mod dishonest;
 mod documented;

@@ -1,0 +1,264 @@
+//! One of many cars on a platform, and the exporter's ordinary work on it.
+
+use std::sync::atomic::{AtomicU32, Ordering};
+
+use serde_json::{Value, json};
+use tongguan::Settings;
+use tongguan_vocabulary::Vin;
+
+use crate::platform::{
+    AUTHORITY, EXPORTER, INSPECTOR, Platform, TO_KAZAKHSTAN, sample_car, text, today,
+};
+
+pub(super) const PRINTOUT: &str = "maintenance-printout";
+pub(super) const LETTER: &str = "KIND_AFTER_SALES_CONFIRMATION";
+pub(super) const READY: &str = "CASE_STATE_READY";
+
+/// Cars and reports that share a number, a file or their measured values would be held for that.
+pub(super) fn next_number() -> u32 {
+    static NEXT: AtomicU32 = AtomicU32::new(100);
+    NEXT.fetch_add(1, Ordering::Relaxed)
+}
+
+pub(super) fn unique_hash() -> String {
+    format!("{:064x}", next_number())
+}
+
+pub(super) fn date(year: u32, month: u32, day: u32) -> Value {
+    json!({ "year": year, "month": month, "day": day })
+}
+
+pub(super) fn km(value: u32) -> Value {
+    json!({ "value": value, "unit": "UNIT_KM" })
+}
+
+/// Starts a platform whose exporter has saved its company.
+pub(super) async fn start_platform(configure: impl FnOnce(&mut Settings)) -> Platform {
+    let platform = Platform::with_car_and_settings(sample_car(TO_KAZAKHSTAN), configure).await;
+    platform
+        .post(
+            EXPORTER,
+            "/v1/company:save",
+            json!({ "company": platform.car["exporter"] }),
+        )
+        .await;
+    platform
+}
+
+pub(super) struct Car<'a> {
+    pub(super) platform: &'a Platform,
+    /// The dossier of the flawless car that the exporter would like this one to be.
+    pub(super) data: Value,
+    /// The facts that the next submission declares.
+    pub(super) facts: Value,
+    pub(super) case_id: String,
+    /// The reports that stand under the present VIN, oldest first.
+    pub(super) reports: Vec<Value>,
+}
+
+impl<'a> Car<'a> {
+    /// Registers a car like this sample, and opens its case. It has no report and no documents yet.
+    pub(super) async fn take_on(platform: &'a Platform, sample: &str) -> Self {
+        let mut car = Self {
+            platform,
+            data: sample_car(sample),
+            facts: Value::Null,
+            case_id: String::new(),
+            reports: Vec::new(),
+        };
+        car.replace_text("/exporter/code", text(&platform.car["exporter"]["code"]));
+        car.replace_text("/exporter/name", text(&platform.car["exporter"]["name"]));
+        for identifier in ["engine_number", "battery_id", "certificate_number"] {
+            car.replace_text(
+                &format!("/vehicle/{identifier}"),
+                &format!("AB{:010}", next_number()),
+            );
+        }
+        car.replace_text("/vehicle/plate", &format!("新A{:05}", next_number()));
+        car.invent_vin();
+
+        let documents = car.data["documents"].as_array_mut().unwrap();
+        for document in documents {
+            document["sha256"] = json!(unique_hash());
+            document["number"] = json!("");
+            if let Some(statements) = document["statements"].as_object_mut() {
+                statements.retain(|name, _| {
+                    !["first_registered", "engine_number", "owner_name"].contains(&name.as_str())
+                });
+            }
+        }
+
+        car.register().await;
+        car.open_case().await;
+        car
+    }
+
+    /// Replaces the text at this JSON pointer wherever the dossier has it.
+    pub(super) fn replace_text(&mut self, pointer: &str, new: &str) {
+        if let Some(old) = self.data.pointer(pointer) {
+            self.data =
+                serde_json::from_str(&self.data.to_string().replace(text(old), new)).unwrap();
+        }
+    }
+
+    /// Gives the dossier a VIN for which no repair records are simulated.
+    pub(super) fn invent_vin(&mut self) {
+        let vin = format!(
+            "{}{:06}",
+            self.vin()[..11].replace("TGD", "AB2"),
+            next_number()
+        );
+        self.replace_text(
+            "/vehicle/vin",
+            vin.parse::<Vin>().unwrap().with_check_digit().as_str(),
+        );
+        self.reports.clear();
+    }
+
+    pub(super) fn vin(&self) -> &str {
+        text(&self.data["vehicle"]["vin"])
+    }
+
+    pub(super) fn vehicle_path(&self, verb: &str) -> String {
+        format!("/v1/vehicles/{}{verb}", self.vin())
+    }
+
+    pub(super) fn case_path(&self, verb: &str) -> String {
+        format!("/v1/cases/{}{verb}", self.case_id)
+    }
+
+    pub(super) async fn case(&self) -> Value {
+        self.platform.get(EXPORTER, &self.case_path("")).await
+    }
+
+    /// A call of the exporter that must succeed, for every car that it names.
+    pub(super) async fn post(&self, path: &str, body: Value) -> Value {
+        let response = self.platform.post(EXPORTER, path, body).await;
+        assert!(
+            response["results"][0]["problem"].is_null(),
+            "{path}: {response}"
+        );
+        response
+    }
+
+    pub(super) async fn register(&self) {
+        let known = json!({ "statusLetters": ["A"], "transfer": self.data["transfer"] });
+        self.post(
+            "/v1/vehicles:batchRegister",
+            json!({ "vehicles": [self.data["vehicle"]], "known": [known] }),
+        )
+        .await;
+    }
+
+    pub(super) async fn open_case(&mut self) {
+        let request = json!({ "vin": self.vin(), "destination": self.data["destination"], "exporter": self.data["exporter"] });
+        text(&self.post("/v1/cases", request).await["caseId"]).clone_into(&mut self.case_id);
+        self.facts = self.data["facts"].clone();
+    }
+
+    /// A report that passes the car.
+    pub(super) fn write_report(&self) -> Value {
+        let number = next_number();
+        let mut report = self.data["inspection"].clone();
+        report["body"] = self.platform.inspection["report"]["body"].clone();
+        report["report_number"] = json!(format!("R-{number}"));
+        report["inspector"] = json!(format!("I-{number}"));
+        report["measurements"][0]["value"] = json!(70.0 + f64::from(number % 200) / 10.0);
+        report["measurements"][1]["value"] = json!(1.0 + f64::from(number / 200 % 200) / 10.0);
+        for photograph in report["evidence"].as_array_mut().unwrap() {
+            photograph["sha256"] = json!(unique_hash());
+        }
+        report
+    }
+
+    pub(super) async fn inspect(&mut self, report: Value) {
+        let inspection = self
+            .platform
+            .post(INSPECTOR, "/v1/inspections", json!({ "report": report }))
+            .await;
+        self.reports.push(inspection);
+    }
+
+    pub(super) async fn attach(&self, document: &Value) {
+        self.post(
+            &self.case_path("/documents"),
+            json!({ "document": document }),
+        )
+        .await;
+    }
+
+    /// Attaches a printout of repair records with one visit in June 2025.
+    pub(super) async fn attach_printout(&self, reading_km: u32) {
+        let readings = json!([{ "date": date(2025, 6, 10), "odometer": km(reading_km) }]);
+        let printout = json!({ "kind": "KIND_OTHER", "code": PRINTOUT, "sha256": unique_hash(), "statements": { "odometerReadings": readings } });
+        self.attach(&printout).await;
+    }
+
+    /// Supplies the report and the documents that are missing, except the maker's letter, and submits the case. Returns it once it
+    /// is decided.
+    pub(super) async fn submit(&mut self) -> Value {
+        if self.reports.is_empty() {
+            self.inspect(self.write_report()).await;
+        }
+        let case = self.case().await;
+
+        for document in self.data["documents"].as_array().unwrap() {
+            let is_attached = list_current_documents(&case).any(|attached| {
+                attached["sha256"] == document["sha256"] && attached["kind"] == document["kind"]
+            });
+            if !is_attached && document["kind"] != LETTER {
+                self.attach(document).await;
+            }
+        }
+        self.post(
+            &self.case_path(":submit"),
+            json!({ "trip": self.data["trip"], "declaredFacts": self.facts }),
+        )
+        .await;
+        self.platform
+            .wait_for_decision(EXPORTER, &self.case_path(""))
+            .await
+    }
+
+    /// Applies for the licence of a READY case, which `AUTHORITY` records without a look at the car. Returns the online
+    /// verification of its certificate.
+    pub(super) async fn certify(&self) -> Value {
+        let platform = self.platform;
+        let application = json!({ "commodityCode": self.data["trip"]["commodity_code"], "destination": self.data["destination"], "declaredQuantity": 1, "caseIds": [self.case_id] });
+        let batch = self.post("/v1/licenceBatches", application).await;
+        let path = format!("/v1/licenceBatches/{}", text(&batch["batchId"]));
+        self.post(&format!("{path}:submit"), json!({})).await;
+
+        let licence = json!({ "licenceNumber": format!("26-AB-2{:05}", next_number()), "issuer": "商务厅", "issued": today(), "quantity": 1 });
+        platform
+            .post(AUTHORITY, &format!("{path}:recordLicence"), licence)
+            .await;
+
+        let case = platform
+            .wait_for(EXPORTER, &self.case_path(""), |case| {
+                case["state"] != "CASE_STATE_LICENSED"
+            })
+            .await;
+        let path = format!("/v1/certificates/{}", text(&case["certificateId"]));
+        let qr_text = platform.get(EXPORTER, &path).await["qrText"].take();
+        self.post("/v1/certificates:verify", json!({ "qrText": qr_text }))
+            .await
+    }
+}
+
+pub(super) fn list_current_documents(case: &Value) -> impl Iterator<Item = &Value> {
+    case["documents"]
+        .as_array()
+        .into_iter()
+        .flatten()
+        .filter(|document| document["replacedBy"].is_null())
+}
+
+/// The ids of the reasons that keep a case from being READY.
+pub(super) fn list_objections(case: &Value) -> Vec<&str> {
+    let reasons = case["decision"]["reasons"].as_array().into_iter().flatten();
+    reasons
+        .filter(|reason| reason["weight"] != "WEIGHT_TELLS")
+        .map(|reason| text(&reason["ruleId"]))
+        .collect()
+}

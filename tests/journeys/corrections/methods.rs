@@ -1,0 +1,165 @@
+//! Every method that changes something is an action of the seeded test, or is exempt for a reason.
+
+use std::collections::BTreeSet;
+
+use super::actions::ACTIONS;
+
+const PACKAGES: [&str; 3] = [
+    "tongguan.registry.v1",
+    "tongguan.inspection.v1",
+    "tongguan.clearance.v1",
+];
+
+/// `MethodOptions.IdempotencyLevel.NO_SIDE_EFFECTS`.
+const NO_SIDE_EFFECTS: i32 = 1;
+
+/// Why a method cannot hide a defect, and the methods for which that holds.
+const EXEMPT: [(&str, &[&str]); 14] = [
+    (
+        "every round plays it on the way to a certificate",
+        &["CreateLicenceBatch", "SubmitLicenceBatch", "RecordLicence"],
+    ),
+    (
+        "it is a person's decision, which the oracle allows",
+        &[
+            "DecideCase",
+            "OverrideDecision",
+            "DismissFindings",
+            "ResolveAnomaly",
+            "LiftBar",
+            "LiftEncumbrance",
+            "AmendCertificate",
+            "RecordExporterStanding",
+        ],
+    ),
+    (
+        "it only adds something against a car",
+        &[
+            "RecordEncumbrance",
+            "EnterBar",
+            "SuspendBody",
+            "InvalidateCertificate",
+        ],
+    ),
+    (
+        "it stores a vehicle as BatchRegisterVehicles does",
+        &["RegisterVehicle", "ImportVehicles"],
+    ),
+    (
+        "it stores a report as SubmitInspection does",
+        &["BatchSubmitInspections", "SubmitInspectionDraft"],
+    ),
+    (
+        "it opens a further case of the same VIN, as OpenCase and BatchMoveCars do",
+        &[
+            "BatchFileCases",
+            "BatchAddCars",
+            "BatchRenewCars",
+            "ReplaceCompanyCode",
+        ],
+    ),
+    (
+        "it replaces a document as BatchAttachScans does",
+        &["AttachPaperScan"],
+    ),
+    (
+        "it submits as SubmitCase does, or changes only what the next submission declares",
+        &["BatchSubmitCars", "SaveCompany", "UpdateContract"],
+    ),
+    (
+        "it changes the licence application, and the car is judged again before its certificate",
+        &[
+            "AddToLicenceBatch",
+            "CancelLicenceBatch",
+            "FormLicenceBatches",
+            "RemoveFromLicenceBatch",
+            "ReportLicence",
+            "CorrectLicenceNumber",
+            "CorrectReportedLicence",
+            "TakeBackLicence",
+        ],
+    ),
+    (
+        "it needs a certificate, and issues none",
+        &[
+            "CheckCertificate",
+            "ReserveCertificate",
+            "ConsumeCertificate",
+            "ReleaseReservation",
+            "CorrectDeclaration",
+            "UndoUse",
+            "RecordExit",
+            "RecordArrival",
+            "ReportImport",
+            "RecordDeregistration",
+            "BatchReportExits",
+            "BatchReportDeregistrations",
+            "CorrectReportedExit",
+            "BatchTakeBackExits",
+            "CorrectDeregistration",
+            "BatchTakeBackDeregistrations",
+        ],
+    ),
+    (
+        "it changes who may act, which the tests of rights play",
+        &[
+            "RegisterBody",
+            "UpdateBody",
+            "ConfirmMandate",
+            "RevokeMandate",
+            "RecordMandate",
+            "DeclareNoAuthority",
+        ],
+    ),
+    (
+        "only the operator calls it, and what was typed from the erased papers stays",
+        &["ErasePerson", "EraseDocumentFile"],
+    ),
+    (
+        "only services call it, to copy their own records",
+        &["RecordBars"],
+    ),
+    (
+        "it writes nothing that the judgement reads",
+        &[
+            "ReadOwner",
+            "WatchVehicles",
+            "WatchInspections",
+            "WatchCases",
+            "SaveInspectionDraft",
+            "UploadEvidence",
+            "BatchRequestInspections",
+            "PrintPaper",
+            "SetPaperValues",
+            "CreateSubscription",
+            "DeleteSubscription",
+            "CreateBuyerLink",
+            "WithdrawBuyerLink",
+            "HandOverBuyerLinks",
+        ],
+    ),
+];
+
+#[test]
+fn every_mutating_method_is_an_action_or_exempt() {
+    let mutating: BTreeSet<String> = tongguan_api::descriptors()
+        .services()
+        .filter(|service| PACKAGES.contains(&service.package_name()))
+        .flat_map(|service| service.methods().collect::<Vec<_>>())
+        .filter(|method| {
+            let options = method.method_descriptor_proto().options.as_ref();
+            options.and_then(|options| options.idempotency_level) != Some(NO_SIDE_EFFECTS)
+        })
+        .map(|method| method.name().to_owned())
+        .collect();
+
+    let played = ACTIONS.iter().flat_map(|(_, methods)| *methods);
+    let exempt = EXEMPT.iter().flat_map(|(_, methods)| *methods);
+    let covered: BTreeSet<String> = played.chain(exempt).map(ToString::to_string).collect();
+
+    let differences: Vec<_> = mutating.symmetric_difference(&covered).collect();
+    assert!(
+        differences.is_empty(),
+        "make {differences:?} an action, or say why it cannot hide a defect"
+    );
+}
