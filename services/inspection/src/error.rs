@@ -53,6 +53,11 @@ pub enum Error {
     /// The caller belongs to another organisation.
     #[error("the caller belongs to another organisation than this inspection body")]
     NotTheBody,
+    /// A company's officer would act on the cars of other companies.
+    #[error(
+        "your token names one company, and this concerns others: ask an officer of the whole tenant or of an authority"
+    )]
+    OfficerOfOneCompany,
     /// The request needs an officer of an authority.
     #[error(
         "only an officer of an authority admits a body, and not in a sandbox; leave out tenant and admitted_by to register your own"
@@ -186,7 +191,7 @@ impl Error {
                 (Code::Aborted, ErrorReason::RequestInFlight)
             }
             Self::NotTheBody => (Code::PermissionDenied, ErrorReason::NotTheBody),
-            Self::NotAnAuthority | Self::FindingsNeedAuthority => {
+            Self::NotAnAuthority | Self::OfficerOfOneCompany | Self::FindingsNeedAuthority => {
                 (Code::PermissionDenied, ErrorReason::NotAnAuthority)
             }
             Self::RecordedByAuthority(_) => {

@@ -4,7 +4,7 @@ use serde_json::{Value, json};
 use tongguan_access::Role;
 
 use super::actions::Action;
-use super::car::{Car, READY, date, list_objections, start_platform, unique_hash};
+use super::car::{Car, READY, date, km, list_objections, start_platform, unique_hash};
 use super::defects::{Defect, YOUNG_CAR};
 use crate::platform::{
     AUTHORITY, EXPORTER, OWN_OFFICER, Person, SCAN, TO_KAZAKHSTAN, list_findings, permission,
@@ -75,6 +75,28 @@ async fn submitted_printout_stays_in_the_history_whatever_becomes_of_it() {
         );
         assert!(!page.contains("answer yes"), "{page}");
     }
+    platform.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn answer_to_one_drop_does_not_cover_a_graver_one() {
+    let platform = start_platform(|_| {}).await;
+    let mut car = Defect::ClockedBetweenReports.show(&platform).await;
+    car.submit().await;
+    assert_eq!(car.permit(AUTHORITY).await["state"], READY);
+
+    let mut report = car.write_report();
+    report["date"] = date(2026, 1, 25);
+    report["vehicle"]["odometer"] = km(348_312);
+    car.inspect(report).await;
+
+    let case = platform
+        .wait_for(EXPORTER, &car.case_path(""), |case| case["state"] != READY)
+        .await;
+    assert!(
+        text(&case["suspendedBecause"]).contains(WENT_BACK),
+        "{case}"
+    );
     platform.stop().await;
 }
 
@@ -152,7 +174,7 @@ async fn authoritys_refusal_under_an_earlier_vin_is_for_an_authority() {
     let case = car.submit().await;
 
     assert!(
-        list_objections(&case).contains(&"HOLD-ALARM-IN-REGISTER"),
+        list_objections(&case).contains(&"HOLD-REFUSED-IN-REGISTER"),
         "{:?}",
         list_objections(&case)
     );

@@ -1,11 +1,12 @@
 //! A refused or foreign act at most asks an officer, and shows no owner's papers.
 
+use reqwest::Method;
 use serde_json::{Value, json};
 use tongguan_access::Role;
 
 use super::parties::{AGENT, HOLDER_CODE, OWN_CUSTOMS, RIVAL, RIVAL_CODE, RIVALS_BODY};
 use crate::platform::{
-    AUTHORITY, EXPORTER, OWN_OFFICER, Person, Platform, names_rule, permission, refusal_of,
+    AUTHORITY, EXPORTER, OWN_OFFICER, Person, Platform, names_rule, permission, refusal_of, text,
 };
 
 const OTHER_VIN: &str = "LSVWY4180KN246094";
@@ -130,6 +131,28 @@ async fn body_that_a_rival_invited_gets_no_orders_of_the_holder() {
     assert_eq!(
         platform.get(RIVALS_BODY, "/v1/inspectionOrders").await,
         json!({})
+    );
+    platform.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn only_an_officer_of_the_whole_tenant_opens_an_invited_body_to_all() {
+    let platform = Platform::with_certified_car().await;
+    let id = platform.invite_body(RIVALS_BODY, RIVAL_CODE).await;
+    let path = format!("/v1/inspectionBodies/{}", text(&id));
+    let etag = platform.get(OWN_OFFICER, &path).await["etag"].take();
+    let request = json!({ "body": { "etag": etag }, "updateMask": "invitedBy" });
+
+    for (officer, status) in [(OWN_OFFICER.of(RIVAL_CODE), 403), (OWN_OFFICER, 200)] {
+        let response = platform
+            .send(officer, Method::PATCH, &path, request.to_string().into())
+            .await;
+
+        assert_eq!(response.status(), status, "{:?}", response.text().await);
+    }
+    assert_eq!(
+        platform.get(OWN_OFFICER, &path).await["invitedBy"],
+        Value::Null
     );
     platform.stop().await;
 }

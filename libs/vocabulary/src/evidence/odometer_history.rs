@@ -179,7 +179,8 @@ impl OdometerHistory {
             entries
                 .iter()
                 .filter(|entry| entry.origin == ReadingOrigin::Report)
-                .find_map(|entry| to_drop(&entry.reading, &current))
+                .filter_map(|entry| to_drop(&entry.reading, &current))
+                .max_by_key(|found| found.before.odometer.to_km())
         };
 
         find_above_current_report()

@@ -60,7 +60,7 @@ impl OdometerPage {
     }
 }
 
-/// The odometer history of the named case, or else of the car's newest case. Empty if the user sees none.
+/// The odometer history of the named case, or else of the car's newest submitted case. Empty if the user sees none.
 async fn fetch_history_of_case(
     context: &PageContext,
     vin: &str,
@@ -70,7 +70,9 @@ async fn fetch_history_of_case(
     let named = cases
         .iter()
         .find(|case| case.case_id == context.request.field("case"));
-    let Some(case) = named.or(cases.first()) else {
+    // A case learns the past of its car when it is submitted.
+    let submitted = cases.iter().find(|case| case.decision.is_some());
+    let Some(case) = named.or(submitted).or(cases.first()) else {
         return Ok(Vec::new());
     };
 

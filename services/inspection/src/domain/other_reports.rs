@@ -21,6 +21,11 @@ pub(crate) fn derive_other_reports(
     let mut readings: Vec<CarReading> = reports
         .iter()
         .filter(|report| Some(report.inspection.id) != counting)
+        // A mistyped reading ends once its body has taken the report back and an authority has dismissed it.
+        .filter(|report| {
+            report.inspection.is_current()
+                || report.inspection.findings_dismissed_because.is_empty()
+        })
         .filter_map(|report| to_car_reading(reader, report))
         .collect();
     readings.sort_by_key(|entry| (entry.origin, Reverse(entry.reading.odometer.to_km())));

@@ -82,6 +82,20 @@ impl Anomalies {
         let idempotency =
             self.callers
                 .idempotent_request(caller, METHOD, &request_id, &(id, verdict, &reason));
+        if let Some(company) = caller.company_of_officer(&self.callers.config.authorities) {
+            let concerned = self.store.inspection_of_anomaly(&caller.tenant, id).await?;
+            let inspection = self
+                .store
+                .find_inspections(&caller.tenant, concerned.as_slice())
+                .await?
+                .pop();
+            if inspection.is_some_and(|inspection| {
+                !["", company].contains(&inspection.report.client.as_str())
+            }) {
+                return Err(Error::OfficerOfOneCompany);
+            }
+        }
+
         let mut context = self.callers.new_change_context(caller);
         // An authority reviews the anomalies of every tenant, so the change is made in the tenant that owns this one.
         if context.by_authority {

@@ -9,6 +9,7 @@ use uuid::Uuid;
 
 use super::callers::Callers;
 use super::paging::{Page, decode_page_token};
+use super::rights::check_officer_of_company_may_change_body;
 use super::supervision::Supervision;
 use crate::domain::inspection_body::{InspectionBody, NewInspectionBody};
 use crate::error::Error;
@@ -123,9 +124,7 @@ impl Bodies {
 
         if let Some(company) = caller.company_of_officer(&self.callers.config.authorities) {
             let body = self.get_own_inspection_body(caller, id).await?;
-            if body.invited_by != company && !body.invited_by.is_empty() {
-                return Err(Error::NotTheBody);
-            }
+            check_officer_of_company_may_change_body(company, &body, &change)?;
         }
 
         let mut context = self.callers.new_change_context(caller);

@@ -15,7 +15,7 @@ use crate::domain::inspection::Inspection;
 use crate::domain::inspection_body::InspectionBody;
 use crate::error::Error;
 use crate::peers::{AuthorizationHeader, RegistryClient, VehicleAccessMode};
-use crate::store::{EvidenceUse, Store};
+use crate::store::{EvidenceUse, InspectionBodyChange, Store};
 
 /// Rows that are read at once while a page lacks visible ones.
 const SCAN_ROWS: u32 = 200;
@@ -52,6 +52,30 @@ pub(super) fn check_caller_may_act_for_body(
         return Err(Error::NotTheBody);
     }
     Ok(())
+}
+
+/// A company's officer suspends only a body that its company invited, because a suspension holds the cars of all its clients. It
+/// also amends a body that no company invited. It never changes who may order from a body.
+pub(super) fn check_officer_of_company_may_change_body(
+    company: &str,
+    body: &InspectionBody,
+    change: &InspectionBodyChange,
+) -> Result<(), Error> {
+    let is_own = body.invited_by == company;
+    let is_allowed = match change {
+        InspectionBodyChange::Suspend(_) => is_own,
+        InspectionBodyChange::Amend { invited_by, .. } => {
+            (is_own || body.invited_by.is_empty())
+                && invited_by
+                    .as_ref()
+                    .is_none_or(|code| *code == body.invited_by)
+        }
+    };
+    if is_allowed {
+        Ok(())
+    } else {
+        Err(Error::OfficerOfOneCompany)
+    }
 }
 
 /// A record that concerns one inspection, with the keys that decide who may see it.

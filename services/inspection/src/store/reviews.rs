@@ -34,6 +34,20 @@ const ANOMALIES_UNDER_REVIEW: &str = "\
         and (a.standing = 'confirmed' or (a.standing = 'open' and (a.holds or a.kind = 'body_suspended')))";
 
 impl Store {
+    /// The inspection that a tenant's anomaly is about.
+    pub(crate) async fn inspection_of_anomaly(
+        &self,
+        tenant: &Tenant,
+        id: Uuid,
+    ) -> storage::Result<Option<Uuid>> {
+        const READ: &str = "select inspection_id from anomalies where tenant_id = $1 and id = $2";
+        Ok(on!(&self.db, |pool| sqlx::query_scalar(READ)
+            .bind(tenant.as_str())
+            .bind(id)
+            .fetch_optional(pool)
+            .await)?)
+    }
+
     /// Stores a reviewer's decision on an anomaly, and updates the verdict and review flag of its inspection. Refuses a
     /// decision that does not change the anomaly's state.
     pub(crate) async fn review_anomaly(

@@ -100,8 +100,10 @@ pub(crate) fn decode_inspection_body_update(
     let change = InspectionBodyChange::Amend {
         admitted_by_authority: is_in_mask("admitted_by")
             .then(|| body.admitted_by == i32::from(pb::AdmittedBy::Authority)),
-        invited_by: is_in_mask("invited_by")
-            .then(|| violations.credit_code("body.invited_by", &body.invited_by)),
+        invited_by: is_in_mask("invited_by").then(|| match body.invited_by.as_str() {
+            "" => String::new(),
+            code => violations.credit_code("body.invited_by", code),
+        }),
         name: is_in_mask("name").then(|| violations.text("body.name", &body.name, MAX_NAME_CHARS)),
         accreditations: is_in_mask("accreditations")
             .then(|| decode_accreditations(&mut violations, body.accreditations)),

@@ -169,6 +169,18 @@ pub fn is_impossible_trip(rule_id: &str) -> bool {
     })
 }
 
+/// True if this is the id of a reason that the repair records show damage.
+pub fn is_about_repair_records(rule_id: &str) -> bool {
+    rule_id.starts_with("CHECK-RECORDS-")
+}
+
+/// True if an officer's answer to this reason, in a decision with this version of the checks, holds only for the values that it
+/// cites. A further report can add a graver drop or finding.
+pub fn is_answered_by_value(version: u32, rule_id: &str) -> bool {
+    version >= SEES_CORRECTIONS_SINCE
+        && ["CHECK-ODOMETER-WENT-BACK", "CHECK-FINDING-TAKEN-BACK"].contains(&rule_id)
+}
+
 /// Returns a contradiction if the licence, and with it the certificate, ends before the planned departure.
 pub fn check_licence_covers_departure(trip: &Trip, licence_end: Date) -> Option<Contradiction> {
     let contradictions =

@@ -63,6 +63,14 @@ impl EarlierEvidence {
 }
 
 impl Case {
+    /// The ids of the documents that were part of any submission.
+    pub fn submitted_documents(&self) -> BTreeSet<Uuid> {
+        self.all_decided_submissions()
+            .into_iter()
+            .flat_map(|submission| submission.documents)
+            .collect()
+    }
+
     /// The readings of every printout that was submitted. One that was removed before any submission costs nothing.
     fn submitted_readings(&self) -> Vec<CarReading> {
         // Nearly no case has a printout, which saves the copies of its submissions.
@@ -74,11 +82,7 @@ impl Case {
             return Vec::new();
         }
 
-        let submitted: BTreeSet<Uuid> = self
-            .all_decided_submissions()
-            .into_iter()
-            .flat_map(|submission| submission.documents)
-            .collect();
+        let submitted = self.submitted_documents();
         self.printed_readings(|printout| submitted.contains(&printout.id))
     }
 
@@ -123,9 +127,13 @@ impl Case {
             .odometer_drop
             .as_deref()
             .filter(|_| !gathered.was_meter_replaced());
-        gathered
-            .odometer_drop()
-            .or_else(|| self.odometer_history(gathered).find_drop(gathered))
+        let in_history = self.odometer_history(gathered).find_drop(gathered);
+
+        // The graver drop counts, so that an officer's answer to a small one does not cover it.
+        in_history
+            .into_iter()
+            .chain(gathered.odometer_drop())
+            .max_by_key(|found| found.before.odometer.to_km())
             .or_else(|| submitted_before.cloned())
     }
 

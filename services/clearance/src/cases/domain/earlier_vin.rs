@@ -5,6 +5,7 @@ use tongguan_vocabulary::{Tenant, Vin};
 
 use super::blocker::{BlockerKind, BlockerOrigin, ExportBlocker, find_registry_blockers};
 use super::case::Case;
+use super::checks;
 use super::correction::{Correction, CorrectionStatus};
 use super::evidence::{CarFinding, GatheredEvidence};
 use super::stop_order::StopOrder;
@@ -58,7 +59,7 @@ impl EarlierVin {
             })
     }
 
-    /// A question for an authority for each stop and bar that would refuse the car under this VIN. It does not name their kind.
+    /// A question for an authority for each stop and bar that would refuse the car under this VIN.
     pub fn to_blockers(&self, tenant: &Tenant) -> impl Iterator<Item = ExportBlocker> {
         self.stops
             .iter()
@@ -67,7 +68,10 @@ impl EarlierVin {
             .filter(|blocker| {
                 blocker.refuses_export() || blocker.origin == BlockerOrigin::Authority
             })
-            .map(|blocker| ask_authority_about_earlier_vin(&blocker.id))
+            .map(|blocker| ExportBlocker {
+                kind: blocker.kind,
+                ..ask_authority_about_earlier_vin(&blocker.id)
+            })
     }
 
     /// The change of the VIN as a correction, which is open if the car sheds something by it. `None` if it sheds nothing, and was
@@ -97,7 +101,8 @@ impl EarlierVin {
         })
     }
 
-    /// True if this VIN has a finding, a failed or doubted report, a stop, a bar or an encumbrance that the present one lacks.
+    /// True if this VIN has something that the present one lacks: a finding, a failed or doubted report, a question about its
+    /// repair records, a stop, a bar or an encumbrance.
     fn is_worse_than(&self, present: &GatheredEvidence) -> bool {
         let earlier = &self.gathered;
         let sheds_finding = earlier
@@ -124,8 +129,15 @@ impl EarlierVin {
                         .iter()
                         .any(|kind| !present.encumbrances.contains(kind))
             });
+        let sheds_records = self
+            .cases
+            .iter()
+            .filter_map(|case| case.decision.as_ref())
+            .flat_map(|decision| &decision.reasons)
+            .any(|reason| checks::is_about_repair_records(reason.rule_id()));
 
         sheds_finding
+            || sheds_records
             || sheds_report
             || sheds_restriction
             || self.stops.iter().any(StopOrder::is_in_force)

@@ -69,6 +69,7 @@ pub fn disclose_findings(
             .history
             .damage
             .iter()
+            .filter(|_| !vehicle.is_held_by_other_than(&case.exporter.code))
             .filter_map(|damage| FindingKind::of_damage(damage));
         findings.extend(declared.map(|kind| CarFinding::new(kind, FindingSource::Exporter)));
     }
@@ -100,6 +101,12 @@ pub fn disclose_findings(
 
 /// The findings of retracted reports, and those that a correction removed without a second party's confirmation.
 fn find_taken_back(case: &Case, gathered: &GatheredEvidence) -> Vec<CarFinding> {
+    let reports = &gathered.other_reports;
+    // The decision and the corrections of such a case hold what the car's holder declared.
+    if case.is_about_strangers_car() {
+        return reports.retracted_findings.clone();
+    }
+
     let decided = case
         .decision
         .as_ref()
@@ -121,7 +128,6 @@ fn find_taken_back(case: &Case, gathered: &GatheredEvidence) -> Vec<CarFinding> 
         }
     }
 
-    let reports = &gathered.other_reports;
     findings.retain(|finding| !reports.dismissed_findings.contains(&finding.kind));
     // A report's finding has a day, so it comes first among equals.
     [reports.retracted_findings.clone(), findings].concat()

@@ -132,6 +132,7 @@ fn find_new_reasons(
     }
 
     let decision = input.case.decision.as_ref();
+    let version = decision.map_or(0, |decision| decision.checks);
     let has_inspection = input.gathered.inspection.is_some();
 
     // More severe reasons sort first.
@@ -141,9 +142,12 @@ fn find_new_reasons(
             // Officers answered a question about the trip only for the days that they saw.
             let is_same_question =
                 !input.case.has_unjudged_trip || cited_trip(known).eq(cited_trip(reason));
+            let has_same_values = known.rule.facts == reason.rule.facts
+                || !checks::is_answered_by_value(version, reason.rule_id());
             known.rule_id() == reason.rule_id()
                 && known.severity <= reason.severity
                 && is_same_question
+                && has_same_values
         })
     };
     let mut objections: Vec<Objection> = result

@@ -39,13 +39,18 @@ pub(super) fn find_file_used_for_many_documents(values: &CaseValues<'_>) -> Opti
                 && issuer_of(first) != issuer_of(second)
                 && issuer_of(first) != IssuerKind::Exporter
                 && is_needed(first, case, values)
-                && case.is_newest_of_its_code(second)
         }
     };
 
     case.current_documents().find_map(|first| {
+        // A new scan of the contract does not turn its submitted file into a maker's letter.
+        let is_letter = first.kind == DocumentKind::AfterSalesConfirmation;
         let second = case
-            .current_documents()
+            .documents
+            .iter()
+            .filter(|second| {
+                second.is_current() || is_letter && case.submitted_documents().contains(&second.id)
+            })
             .find(|second| second.sha256 == first.sha256 && has_other_issuer(first, second))?;
         Some(Explanation {
             facts: [first, second]

@@ -91,6 +91,7 @@ fn contradictions_of(dossier: Dossier) -> Vec<Contradiction> {
 fn contradictions_in_version(version: u32, dossier: Dossier) -> Vec<Contradiction> {
     let gathered = GatheredEvidence {
         findings: Vec::new(),
+        other_reports: tongguan_vocabulary::evidence::OtherReports::default(),
         vehicle: Some(dossier.vehicle),
         inspection: Some(dossier.inspection),
         maintenance: Some(dossier.maintenance),

@@ -31,6 +31,7 @@ fn rule_reason(verdict: &str, effect: &str) -> RuleReason {
 fn complete_evidence() -> GatheredEvidence {
     GatheredEvidence {
         findings: Vec::new(),
+        other_reports: tongguan_vocabulary::evidence::OtherReports::default(),
         vehicle: Some(VehicleEvidence::default()),
         inspection: Some(InspectionEvidence::default()),
         maintenance: None,

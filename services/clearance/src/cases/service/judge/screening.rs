@@ -113,7 +113,7 @@ impl Judge {
         let mut findings = ScreeningFindings {
             blockers: find_blockers(tenant, case, &evidence.gathered, histories),
             corrections: case.corrections.clone(),
-            earlier_evidence: EarlierEvidence::default(),
+            earlier_evidence: case.earlier_evidence.clone(),
         };
         // Unconfirmed corrections are dropped here. The comparison below finds them again, unless the exporter has undone them.
         findings
@@ -132,7 +132,10 @@ impl Judge {
             let holders_cases: Vec<&Case> = cases
                 .iter()
                 .filter(|(owner, other)| {
-                    *owner == tenant && other.id != case.id && !other.is_about_strangers_car()
+                    // Only a holder's submission stores earlier evidence, so a case with some was the holder's before a sale.
+                    let was_holders =
+                        !other.is_about_strangers_car() || !other.earlier_evidence.is_empty();
+                    *owner == tenant && other.id != case.id && was_holders
                 })
                 .map(|(_, other)| *other)
                 .collect();
