@@ -26,7 +26,7 @@ fn sample_dossier(index: usize) -> dossier::Dossier {
     dossier::parse(name, text).unwrap()
 }
 
-const SCAN: &[u8] = b"%PDF-1.7\n1 0 obj << /Type /Catalog >> endobj\nstartxref\n9\n%%EOF\n";
+const SCAN: &[u8] = b"%PDF-1.7\n1 0 obj << /Type /Catalog >> endobj\n2 0 obj << >> stream\nBT (A scan) Tj ET\nendstream endobj\nstartxref\n9\n%%EOF\n";
 
 /// Makes [`SCAN`] the file of the dossier's first document.
 fn with_scan(mut dossier: dossier::Dossier, file: &Path) -> dossier::Dossier {

@@ -116,7 +116,16 @@ impl Rooms {
             tenants_without_authority: TenantsWithoutAuthority::default(),
         });
 
+        let judge = Arc::new(Judge {
+            store: case_store.clone(),
+            callers: Arc::clone(&callers),
+            peers: peers.clone(),
+            clock: clock.clone(),
+            ids: ids.clone(),
+        });
+
         let cases = Arc::new(Cases {
+            judge: Arc::clone(&judge),
             store: case_store.clone(),
             callers: Arc::clone(&callers),
             peers: peers.clone(),
@@ -138,14 +147,6 @@ impl Rooms {
             clock: clock.clone(),
             ids: ids.clone(),
             tasks: tasks.clone(),
-        });
-
-        let judge = Arc::new(Judge {
-            store: case_store.clone(),
-            callers: Arc::clone(&callers),
-            peers: peers.clone(),
-            clock: clock.clone(),
-            ids: ids.clone(),
         });
 
         let licences = Arc::new(Licences {

@@ -152,9 +152,9 @@ methods! {
             cases::wire::encode_filing_results(vins, rooms.cases.file_cases(caller, &request_id, exporter, filings).await?)
         };
         get_case(pb::GetCaseRequest) of Case(case_id) -> pb::Case => {
-            let case = rooms.cases.get_case(caller, decode_id("case_id", &request.case_id)?).await?;
+            let mut case = rooms.cases.get_case(caller, decode_id("case_id", &request.case_id)?).await?;
             let (findings, readings) = if request.with_findings {
-                rooms.cases.read_findings_and_readings(&caller.tenant, &case).await
+                rooms.cases.read_findings_and_readings(&caller.tenant, &mut case).await?
             } else {
                 Default::default()
             };

@@ -1,15 +1,19 @@
 //! Single sequences: what holds the car, what officers and buyers are shown, and who can let it go.
 
 use serde_json::{Value, json};
+use tongguan::Settings;
 use tongguan_access::Role;
+use tongguan_testkit::databases::postgres_url;
 
 use super::actions::Action;
 use super::car::{Car, READY, date, km, list_objections, start_platform, unique_hash};
 use super::defects::{Defect, YOUNG_CAR};
+use crate::dossiers::TempFolder;
 use crate::platform::{
     AUTHORITY, EXPORTER, OWN_OFFICER, Person, SCAN, TO_KAZAKHSTAN, list_findings, permission,
     refusal_of, text,
 };
+use crate::split_suite::set_all_databases;
 
 const WENT_BACK: &str = "CHECK-ODOMETER-WENT-BACK";
 const UNCONFIRMED: &str = "CORRECTION-UNCONFIRMED";
@@ -97,6 +101,24 @@ async fn answer_to_one_drop_does_not_cover_a_graver_one() {
         text(&case["suspendedBecause"]).contains(WENT_BACK),
         "{case}"
     );
+    platform.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn buyer_sees_what_stands_under_an_earlier_vin_before_any_submission() {
+    let platform = start_platform(|_| {}).await;
+
+    for (defect, shown) in [
+        (Defect::ClockedBetweenReports, "This reading was taken back"),
+        (Defect::AdmittedFlood, "taken back since"),
+    ] {
+        let mut car = defect.show(&platform).await;
+
+        car.play(Action::CorrectVin).await;
+        let page = platform.open_buyers_page_of(&car.case_id).await;
+
+        assert!(page.contains(shown), "{page}");
+    }
     platform.stop().await;
 }
 
@@ -325,4 +347,29 @@ async fn authority_opens_a_waiting_car_that_its_office_has_not_touched() {
         "3"
     );
     platform.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "needs a PostgreSQL cluster: tests/run all starts one"]
+async fn earlier_vin_and_its_reports_are_found_on_postgres() {
+    let folder = TempFolder::fresh();
+    let mut on_postgres = Settings::in_folder(&folder.0);
+    set_all_databases(&mut on_postgres, async |_| postgres_url().await).await;
+    let platform = start_platform(|settings| *settings = on_postgres).await;
+    let mut car = Defect::Flood.show(&platform).await;
+
+    car.play(Action::WithdrawReport).await;
+    car.play(Action::RegisterAfresh).await;
+    let case = car.submit().await;
+    let by_rival = car.permit(OWN_OFFICER.of("91440300MA5DA1XX2P")).await;
+    let events = platform.get(AUTHORITY, &car.case_path("/events")).await;
+
+    assert_eq!(
+        list_objections(&case),
+        ["CHECK-FINDING-TAKEN-BACK", UNCONFIRMED]
+    );
+    assert_eq!(refusal_of(&by_rival), "NOT_EXPORTER_OF_RECORD");
+    assert_eq!(events["events"][0]["kind"], "OPENED");
+    platform.stop().await;
+    folder.remove();
 }

@@ -11,7 +11,7 @@ certificate-no-photograph = Esta página no incluye ninguna fotografía.
 
 ## The main facts of a decision, by their names in the rule language.
 
-certificate-fact-vin = VIN
+certificate-fact-vin = número VIN
 certificate-fact-vehicle-first-registered = primera matriculación
 certificate-fact-vehicle-manufactured = fecha de fabricación
 certificate-fact-vehicle-use-nature = uso

@@ -11,7 +11,7 @@ certificate-no-photograph = Cette page ne comporte pas de photographie.
 
 ## The main facts of a decision, by their names in the rule language.
 
-certificate-fact-vin = VIN
+certificate-fact-vin = numéro VIN
 certificate-fact-vehicle-first-registered = première immatriculation
 certificate-fact-vehicle-manufactured = date de fabrication
 certificate-fact-vehicle-use-nature = usage

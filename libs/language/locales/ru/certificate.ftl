@@ -48,7 +48,7 @@ certificate-no-photograph = На этой странице нет фотогра
 
 ## The main facts of a decision, by their names in the rule language.
 
-certificate-fact-vin = VIN
+certificate-fact-vin = номер VIN
 certificate-fact-vehicle-first-registered = первая регистрация
 certificate-fact-vehicle-manufactured = дата выпуска
 certificate-fact-vehicle-use-nature = характер использования

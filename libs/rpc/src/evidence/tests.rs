@@ -90,6 +90,7 @@ fn downsampled_odometer_readings_keep_the_newest_and_the_oldest() {
         };
         let gathered = GatheredEvidence {
             findings: Vec::new(),
+            other_reports: OtherReports::default(),
             vehicle: Some(convert_vehicle(car)),
             inspection: Some(super::convert_inspection(tested)),
             maintenance: None,

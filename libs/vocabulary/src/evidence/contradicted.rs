@@ -91,6 +91,7 @@ mod tests {
     fn evidence_with_inspection() -> GatheredEvidence {
         GatheredEvidence {
             findings: Vec::new(),
+            other_reports: crate::evidence::OtherReports::default(),
             vehicle: Some(Vehicle {
                 battery_id: "TGD-009 BAT 1".into(),
                 ..Vehicle::default()

@@ -102,6 +102,7 @@ mod tests {
             .into_iter()
             .collect();
         let gathered = GatheredEvidence {
+            other_reports: crate::evidence::OtherReports::default(),
             vehicle: None,
             findings: Vec::new(),
             inspection: Some(Inspection {

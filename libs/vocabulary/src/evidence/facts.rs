@@ -118,6 +118,7 @@ mod tests {
 
     fn sample_evidence() -> GatheredEvidence {
         GatheredEvidence {
+            other_reports: crate::evidence::OtherReports::default(),
             vehicle: Some(Vehicle {
                 vehicle_type: "K33".into(),
                 emission_stage: "china.6b".into(),

@@ -188,7 +188,10 @@ impl BuyerLinks {
             .await?;
         let mut certificate = certificates.remove(&id);
 
-        let evidence = self.cases.read_available_evidence(tenant, case.vin).await;
+        let mut evidence = self.cases.read_available_evidence(tenant, case.vin).await;
+        self.judge
+            .add_past_for_reader(tenant, &mut case, &mut evidence)
+            .await?;
         let mut unreachable = evidence.unreachable;
         let findings = disclose_findings(&case, &evidence.gathered, unreachable.is_empty());
         let gathered = evidence_for_exporter(evidence.gathered, &case.exporter.code);

@@ -117,6 +117,7 @@ pub(crate) fn ensure_room_for_facts(
 /// The use cases of a case, up to its submission, and the compliance status of its exporter.
 #[derive(Clone)]
 pub(crate) struct Cases {
+    pub(crate) judge: Arc<judge::Judge>,
     pub(crate) store: CaseStore,
     pub(crate) callers: Arc<Callers>,
     pub(crate) peers: PeerClients,
@@ -311,8 +312,7 @@ impl Cases {
         };
         let mut contradictions =
             checks::find_contradictions(checks::VERSION, &case, &gathered, &facts);
-        // A car that only waits for the day of its application has no faulty papers.
-        contradictions.retain(|contradiction| contradiction.remedy != checks::Remedy::Wait);
+        contradictions.retain(checks::Contradiction::is_difference_in_papers);
         reconciliation
             .differences
             .extend(contradictions.into_iter().map(Into::into));

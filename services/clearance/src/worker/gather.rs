@@ -1,7 +1,7 @@
 //! Gathers evidence in steps and journals each answer; a peer that is down parks the case, never decides it.
 
 use tongguan_certificate::Digest;
-use tongguan_rpc::{PeerError, link_span, tag_trace};
+use tongguan_rpc::{link_span, tag_trace};
 use tongguan_vocabulary::Tenant;
 use tracing::{Span, instrument};
 
@@ -19,6 +19,7 @@ use crate::cases::store::case::AuditEntry;
 use crate::cases::store::work::{CaseUpdate, ClaimAction, ClaimedCase};
 use crate::error::Error;
 use crate::metrics;
+use crate::peers::name_peer;
 
 impl Worker {
     /// Runs the gathering steps for cases of one tenant, decides the cases, and returns how many were processed. Steps with
@@ -215,12 +216,7 @@ impl Worker {
                 self.decide_gathered_case(tenant, progress)
             }
             Err(Error::Peer(error)) => {
-                let peer = match error {
-                    PeerError::Unavailable { peer }
-                    | PeerError::Refused { peer, .. }
-                    | PeerError::Incomplete { peer, .. } => peer,
-                    PeerError::Address(_) => "a service",
-                };
+                let peer = name_peer(&error);
                 let message = format!("{peer} did not answer: {error}");
                 let event = self.park_case(case, peer, &message, None)?;
                 progress.update.lines.push(AuditEntry::new(case, event));

@@ -18,7 +18,7 @@ use crate::bad_input::invalid_fields;
 use crate::decisions::error_reason;
 use crate::replay::read_case_and_decision;
 use crate::test_env::{
-    EXPORTER, OFFICER, SECOND_OFFICER, TestEnv, VIN, date, licence_request, open_request,
+    CUSTOMS, EXPORTER, OFFICER, SECOND_OFFICER, TestEnv, VIN, date, licence_request, open_request,
 };
 
 on_every_database! { tongguan_clearance::migrations();
@@ -31,6 +31,7 @@ on_every_database! { tongguan_clearance::migrations();
     certificate_expires_at_its_earliest_limit_and_names_it,
     a_licence_that_ends_before_the_departure_is_refused,
     certificate_issued_before_the_checks_existed_stays_valid,
+    what_was_taken_back_stops_no_certificate_of_an_earlier_release,
 }
 
 /// A trip that leaves in May and arrives in June.
@@ -351,24 +352,67 @@ async fn a_licence_that_ends_before_the_departure_is_refused(db: Database) {
     env.wait_for_state(&case_id, pb::CaseState::Certified).await;
 }
 
-async fn certificate_issued_before_the_checks_existed_stays_valid(db: Database) {
+/// Stores a decision as an earlier release did: with this version of the checks, or with none.
+async fn store_version_of_checks(db: &Database, case_id: &str, version: Option<u32>) {
     const WRITE: &str =
         "update case_decisions set body = $1, packed = null, step = null where case_id = $2";
-    let env = TestEnv::with_database(db.clone()).await;
-    let (case_id, certificate_id) = env.certified_case().await;
     let id: Uuid = case_id.parse().unwrap();
-    let (_, decision) = read_case_and_decision(&db, &case_id).await;
+    let (_, decision) = read_case_and_decision(db, case_id).await;
     let mut decision = serde_json::to_value(&decision).unwrap();
-    let checks = decision.as_object_mut().unwrap().remove("checks");
-    assert_eq!(checks, Some(4.into()));
+    decision.as_object_mut().unwrap().remove("checks").unwrap();
+    if let Some(version) = version {
+        decision["checks"] = version.into();
+    }
 
-    on!(&db, |pool| sqlx::query(WRITE)
+    on!(db, |pool| sqlx::query(WRITE)
         .bind(Json(&decision))
         .bind(id)
         .execute(pool)
         .await
         .map(|_| ()))
     .unwrap();
+}
+
+async fn what_was_taken_back_stops_no_certificate_of_an_earlier_release(db: Database) {
+    let env = TestEnv::with_database(db.clone()).await;
+    let (case_id, certificate_id) = env.certified_case().await;
+    store_version_of_checks(&db, &case_id, Some(4)).await;
+    let flood = common::CarFinding {
+        kind: "FLOOD".into(),
+        source: "TAKEN_BACK".into(),
+        ..Default::default()
+    };
+    let higher = reading(548_312, date(2026, 1, 5), false);
+    let higher = common::CarReading {
+        odometer: higher.odometer,
+        date: higher.date,
+        origin: "REPORT".into(),
+        ..Default::default()
+    };
+    env.mock_peers
+        .lock_script()
+        .other_reports
+        .retracted_findings = vec![flood];
+    env.mock_peers.lock_script().other_reports.other_readings = vec![higher];
+
+    let request = pb::ReserveCertificateRequest {
+        certificate_id,
+        movement: "D-1".into(),
+        ..Default::default()
+    };
+    let reservation = env
+        .client
+        .clone()
+        .reserve_certificate(env.request_as(CUSTOMS, request))
+        .await;
+
+    assert_ne!(reservation.unwrap().into_inner().reservation_id, "");
+}
+
+async fn certificate_issued_before_the_checks_existed_stays_valid(db: Database) {
+    let env = TestEnv::with_database(db.clone()).await;
+    let (case_id, certificate_id) = env.certified_case().await;
+    store_version_of_checks(&db, &case_id, None).await;
     let tell = |seats: u32| {
         env.change_vehicle(|car| car.details.as_mut().unwrap().seats = Some(seats));
         env.mock_peers.lock_script().vehicle_events.push(VIN.into());

@@ -25,6 +25,8 @@ use crate::test_env::{EXPORTER_CODE, EXPORTER_NAME, date};
 pub(crate) struct ScriptedAnswers {
     pub(crate) vehicle: Option<registry::Vehicle>,
     pub(crate) inspection: Option<inspection::Inspection>,
+    /// The rest of the inspection service's answer about a car.
+    pub(crate) other_reports: inspection::BatchFindInspectionsResult,
     pub(crate) history: maintenance::History,
     pub(crate) verdicts: Vec<destinations::MarketVerdict>,
     /// The market's verdict for applications from this date on.
@@ -60,6 +62,7 @@ impl MockPeers {
         let script = ScriptedAnswers {
             vehicle: Some(clean_vehicle(vin)),
             inspection: Some(passed_inspection(vin)),
+            other_reports: inspection::BatchFindInspectionsResult::default(),
             history: consistent_history(vin),
             verdicts: vec![permitting_verdict("CN-EXPORT"), permitting_verdict("KZ")],
             banned_registration: None,
@@ -184,10 +187,11 @@ impl Service<http::Request<Body>> for FakePeer {
                         request,
                         move |message: inspection::BatchFindInspectionsRequest| {
                             let known = script.lock().unwrap().inspection.clone();
+                            let others = script.lock().unwrap().other_reports.clone();
                             let result_for = |vin| inspection::BatchFindInspectionsResult {
                                 vin,
                                 inspection: known.clone(),
-                                ..Default::default()
+                                ..others.clone()
                             };
                             Ok(inspection::BatchFindInspectionsResponse {
                                 results: message.vins.into_iter().map(result_for).collect(),

@@ -44,7 +44,8 @@ struct OdometerPage {
 }
 
 impl OdometerPage {
-    /// True if the judgement sees a drop that the analysis of the same readings does not call one.
+    /// True if the judgement sees a drop that the analysis of the same readings does not call one. The page then leaves out the
+    /// analysis's guesses, such as a digit too many.
     fn has_unnamed_drop(&self) -> bool {
         self.analysis.verdict() != Verdict::LikelyRollback
             && self.analysis.verdict() != Verdict::MeterReplaced
@@ -70,7 +71,7 @@ async fn fetch_history_of_case(
     let named = cases
         .iter()
         .find(|case| case.case_id == context.request.field("case"));
-    // A case learns the past of its car when it is submitted.
+    // Anybody can open a draft for a VIN.
     let submitted = cases.iter().find(|case| case.decision.is_some());
     let Some(case) = named.or(submitted).or(cases.first()) else {
         return Ok(Vec::new());

@@ -135,6 +135,13 @@ pub struct Contradiction {
     pub zh: String,
 }
 
+impl Contradiction {
+    /// False for a car that only waits for the day of its application, and for the checks that compare no values.
+    pub fn is_difference_in_papers(&self) -> bool {
+        self.remedy != Remedy::Wait && !["BLANK-FILE", "FINDING-TAKEN-BACK"].contains(&self.check)
+    }
+}
+
 /// Finds all contradictions in the evidence of a case, with the checks of this version.
 pub fn find_contradictions(
     version: u32,

@@ -12,7 +12,7 @@ use super::stop_order::StopOrder;
 use super::verdict::InspectionVerdict;
 
 /// The name under which a corrected VIN stands among the corrections of a case.
-pub const VIN_CORRECTION: &str = "vin";
+const VIN_CORRECTION: &str = "vin";
 
 /// The records of a tenant under an earlier VIN of a car.
 #[derive(Debug, Clone)]
@@ -74,16 +74,18 @@ impl EarlierVin {
             })
     }
 
-    /// The change of the VIN as a correction, which is open if the car sheds something by it. `None` if it sheds nothing, and was
-    /// never submitted under this VIN.
+    /// The change of the VIN as a correction, which is open if the car sheds something by it, or `has_gain` from other changed
+    /// values. `None` if it sheds nothing, and was never submitted under this VIN.
     pub fn to_correction(
         &self,
         present_vin: Vin,
         present: &GatheredEvidence,
+        has_gain: bool,
     ) -> Option<Correction> {
-        let status = if self.is_worse_than(present) {
+        let was_submitted = self.cases.iter().any(|case| case.round > 0);
+        let status = if self.is_worse_than(present) || was_submitted && has_gain {
             CorrectionStatus::Open
-        } else if self.cases.iter().any(|case| case.round > 0) {
+        } else if was_submitted {
             CorrectionStatus::Harmless
         } else {
             return None;

@@ -9,7 +9,6 @@ use tongguan_vocabulary::evidence::{DAMAGE_FACT, FindingKind, FindingSource, sum
 use super::blocker::{BlockerKind, BlockerOrigin, ExportBlocker};
 use super::case::Case;
 use super::decision::Decision;
-use super::earlier_vin::VIN_CORRECTION;
 use super::evidence::{CarFinding, GatheredEvidence};
 
 /// The facts that say what the repair records show.
@@ -99,7 +98,8 @@ pub fn disclose_findings(
     summarise_findings(findings)
 }
 
-/// The findings of retracted reports, and those that a correction removed without a second party's confirmation.
+/// The findings of retracted reports and of earlier VINs, and the damage that a correction removed without a second
+/// party's confirmation.
 fn find_taken_back(case: &Case, gathered: &GatheredEvidence) -> Vec<CarFinding> {
     let reports = &gathered.other_reports;
     // The decision and the corrections of such a case hold what the car's holder declared.
@@ -113,24 +113,22 @@ fn find_taken_back(case: &Case, gathered: &GatheredEvidence) -> Vec<CarFinding> 
         .and_then(|decision| decision.facts.get(DAMAGE_FACT));
     let mut findings: Vec<CarFinding> = damage_in_fact(decided, FindingSource::TakenBack).collect();
 
-    for correction in case
-        .corrections
-        .iter()
-        .filter(|correction| !correction.is_confirmed_by_second_party())
-    {
-        match correction.fact.as_str() {
-            DAMAGE_FACT => {
-                let before = serde_json::from_str(&correction.before).ok();
-                findings.extend(damage_in_fact(before.as_ref(), FindingSource::TakenBack));
-            }
-            VIN_CORRECTION => findings.extend_from_slice(&case.earlier_evidence.findings),
-            _ => {}
-        }
+    let unconfirmed = case.corrections.iter().filter(|correction| {
+        correction.fact == DAMAGE_FACT && !correction.is_confirmed_by_second_party()
+    });
+    for correction in unconfirmed {
+        let before = serde_json::from_str(&correction.before).ok();
+        findings.extend(damage_in_fact(before.as_ref(), FindingSource::TakenBack));
     }
 
     findings.retain(|finding| !reports.dismissed_findings.contains(&finding.kind));
     // A report's finding has a day, so it comes first among equals.
-    [reports.retracted_findings.clone(), findings].concat()
+    [
+        &reports.retracted_findings[..],
+        &case.earlier_evidence.findings,
+        &findings,
+    ]
+    .concat()
 }
 
 /// The lasting damage in a value of the fact `vehicle.damage`, which is a list, or an object with the list under `has`.

@@ -7,6 +7,7 @@ use super::Cases;
 use crate::cases::domain::Case;
 use crate::cases::domain::evidence::{CarFinding, GatheredEvidence};
 use crate::cases::domain::findings::disclose_findings;
+use crate::error::Error;
 use crate::peers::default_on_outage;
 
 /// The evidence about a car, as far as the services answered.
@@ -41,13 +42,16 @@ impl Cases {
     pub(crate) async fn read_findings_and_readings(
         &self,
         tenant: &Tenant,
-        case: &Case,
-    ) -> (Vec<CarFinding>, Vec<CarReading>) {
-        let evidence = self.read_available_evidence(tenant, case.vin).await;
+        case: &mut Case,
+    ) -> Result<(Vec<CarFinding>, Vec<CarReading>), Error> {
+        let mut evidence = self.read_available_evidence(tenant, case.vin).await;
+        self.judge
+            .add_past_for_reader(tenant, case, &mut evidence)
+            .await?;
         let findings = disclose_findings(case, &evidence.gathered, evidence.unreachable.is_empty());
 
         let gathered = evidence_for_exporter(evidence.gathered, &case.exporter.code);
-        (findings, case.disclose_odometer_history(&gathered))
+        Ok((findings, case.disclose_odometer_history(&gathered)))
     }
 
     /// The findings to disclose about the car of a tenant's case.

@@ -1,9 +1,9 @@
 //! The judgement of a case: its evidence, what is known about its car elsewhere, and what changed since its decision.
 
 pub(crate) mod current_evidence;
-mod earlier_vins;
 pub(crate) mod evidence_set;
 pub(crate) mod judging;
+mod past_of_car;
 pub(crate) mod reevaluation;
 pub(crate) mod screening;
 

@@ -51,9 +51,23 @@ pub(super) fn find_registry_unlike_inspection(values: &CaseValues<'_>) -> Option
     })
 }
 
-/// Reports the findings of withdrawn and superseded reports. An exporter may control the account of a body that it invited.
+/// Reports the findings of withdrawn and superseded reports, and those under earlier VINs. An exporter may control the account of a
+/// body that it invited.
 pub(super) fn find_retracted_findings(values: &CaseValues<'_>) -> Option<Explanation> {
-    let retracted = &values.gathered?.other_reports.retracted_findings;
+    let gathered = values.gathered?;
+    let stands = |kind| gathered.findings.iter().any(|finding| finding.kind == kind);
+    let under_earlier_vins = values
+        .case?
+        .earlier_evidence
+        .findings
+        .iter()
+        .filter(|finding| !stands(finding.kind));
+    let retracted: Vec<_> = gathered
+        .other_reports
+        .retracted_findings
+        .iter()
+        .chain(under_earlier_vins)
+        .collect();
     let name_all = |language| -> Vec<&str> {
         retracted
             .iter()
@@ -73,11 +87,11 @@ pub(super) fn find_retracted_findings(values: &CaseValues<'_>) -> Option<Explana
             })
             .collect(),
         en: format!(
-            "a report with a finding was withdrawn or superseded ({})",
+            "a report with a finding was withdrawn or superseded, or names an earlier VIN of the car ({})",
             name_all(Language::English).join("; ")
         ),
         zh: format!(
-            "载有问题的检测报告已被撤回或更正（{}）",
+            "载有问题的检测报告已被撤回、更正，或记在原车架号下（{}）",
             name_all(Language::Chinese).join("；")
         ),
     })

@@ -8,7 +8,6 @@ use tongguan_vocabulary::evidence::ReadingOrigin;
 use tongguan_vocabulary::{Tenant, Vin};
 
 use super::Judge;
-use super::earlier_vins::EarlierVins;
 use super::evidence_set::EvidenceSet;
 use crate::cases::domain::blocker::{BlockerKind, BlockerOrigin, ExportBlocker};
 use crate::cases::domain::correction::{
@@ -113,7 +112,7 @@ impl Judge {
         let mut findings = ScreeningFindings {
             blockers: find_blockers(tenant, case, &evidence.gathered, histories),
             corrections: case.corrections.clone(),
-            earlier_evidence: case.earlier_evidence.clone(),
+            earlier_evidence: EarlierEvidence::default(),
         };
         // Unconfirmed corrections are dropped here. The comparison below finds them again, unless the exporter has undone them.
         findings
@@ -126,33 +125,17 @@ impl Judge {
             cases.extend(of_this_car.map(|other| (owner, other)));
         }
 
-        // The past of another exporter's car is not for this one to see.
-        let mut earlier_vins = EarlierVins::default();
-        if !evidence.reconciliation.has_other_holder() {
-            let holders_cases: Vec<&Case> = cases
-                .iter()
-                .filter(|(owner, other)| {
-                    // Only a holder's submission stores earlier evidence, so a case with some was the holder's before a sale.
-                    let was_holders =
-                        !other.is_about_strangers_car() || !other.earlier_evidence.is_empty();
-                    *owner == tenant && other.id != case.id && was_holders
-                })
-                .map(|(_, other)| *other)
-                .collect();
-            earlier_vins = self
-                .read_earlier_vins(tenant, case, &holders_cases, &evidence.gathered)
-                .await?;
-            findings.earlier_evidence = EarlierEvidence::collect(
-                case,
-                &evidence.gathered,
-                &holders_cases,
-                &earlier_vins.records,
-            );
-        }
-        findings.blockers.append(&mut earlier_vins.blockers);
+        let in_tenant = histories
+            .other_cases
+            .get(tenant)
+            .map_or(&[][..], Vec::as_slice);
+        let mut past = self
+            .read_past_of_car(tenant, case, in_tenant, &evidence.gathered)
+            .await?;
+        findings.earlier_evidence = past.evidence;
+        findings.blockers.append(&mut past.blockers);
         cases.extend(
-            earlier_vins
-                .records
+            past.earlier_vins
                 .iter()
                 .flat_map(|earlier| &earlier.cases)
                 .map(|other| (tenant, other)),
@@ -166,13 +149,6 @@ impl Judge {
             .filter(|correction| correction.status == CorrectionStatus::Confirmed)
             .cloned()
             .collect();
-
-        let corrected_vins = earlier_vins
-            .records
-            .iter()
-            .filter_map(|earlier| earlier.to_correction(case.vin, &evidence.gathered))
-            .map(|correction| correction.or_confirmed(&confirmed));
-        correction::merge_corrections(&mut findings.corrections, corrected_vins.collect());
 
         let current = CurrentSubmission {
             case,
@@ -209,6 +185,18 @@ impl Judge {
                 }
             }
         }
+
+        // An officer who confirms a changed value must see that the VIN changed with it.
+        let has_gain = findings
+            .corrections
+            .iter()
+            .any(|correction| correction.status == CorrectionStatus::Open);
+        let corrected_vins = past
+            .earlier_vins
+            .iter()
+            .filter_map(|earlier| earlier.to_correction(case.vin, &evidence.gathered, has_gain))
+            .map(|correction| correction.or_confirmed(&confirmed));
+        correction::merge_corrections(&mut findings.corrections, corrected_vins.collect());
         Ok(findings)
     }
 

@@ -1,4 +1,4 @@
-//! Follows a car to the VINs that it had before, and reads what is on record under them.
+//! Follows a car to its other cases and to the VINs that it had before, and reads what is on record there.
 
 use std::collections::BTreeSet;
 
@@ -6,31 +6,105 @@ use tongguan_vocabulary::{Tenant, Vin};
 
 use super::Judge;
 use crate::cases::domain::blocker::ExportBlocker;
+use crate::cases::domain::earlier_evidence::EarlierEvidence;
 use crate::cases::domain::earlier_vin::{EarlierVin, ask_authority_about_earlier_vin};
 use crate::cases::domain::evidence::GatheredEvidence;
 use crate::cases::domain::{Case, sandbox};
+use crate::cases::service::findings::AvailableEvidence;
 use crate::error::Error;
+use crate::peers::{default_on_outage, name_peer};
 
 /// Most earlier VINs that are read for one car. With more, an authority decides.
 const MAX_EARLIER_VINS: usize = 8;
 
-/// The earlier VINs of a car, and the questions that they raise for an authority.
+/// What the other cases and the earlier VINs of a car add to one case.
 #[derive(Default)]
-pub(super) struct EarlierVins {
-    pub(super) records: Vec<EarlierVin>,
+pub(super) struct PastOfCar {
+    pub(super) evidence: EarlierEvidence,
+    pub(super) earlier_vins: Vec<EarlierVin>,
+    /// The questions that the earlier VINs raise for an authority.
     pub(super) blockers: Vec<ExportBlocker>,
 }
 
 impl Judge {
+    /// Gives a case that was not decided yet the past of its car, for a reader. The exporter chooses when to submit, so a page must
+    /// not wait for that. If a service is down, it is added to the unreachable ones.
+    pub(crate) async fn add_past_for_reader(
+        &self,
+        tenant: &Tenant,
+        case: &mut Case,
+        available: &mut AvailableEvidence,
+    ) -> Result<(), Error> {
+        if case.decision.is_some()
+            || available.gathered.vehicle.is_none()
+            || sandbox::forced_state(tenant, case.vin).is_some()
+        {
+            return Ok(());
+        }
+
+        let in_tenant = self
+            .store
+            .find_other_cases_of_vehicles(tenant, &[case.vin], &[case])
+            .await?
+            .remove(tenant)
+            .unwrap_or_default();
+        match self
+            .read_past_of_car(tenant, case, &in_tenant, &available.gathered)
+            .await
+        {
+            Ok(past) => case.earlier_evidence = past.evidence,
+            Err(Error::Peer(error)) => {
+                let peer = name_peer(&error);
+                default_on_outage::<()>(Err(error), peer, &mut available.unreachable);
+            }
+            Err(error) => return Err(error),
+        }
+        Ok(())
+    }
+
+    /// Reads the past of a case's car. `in_tenant` includes the tenant's other cases of its VIN.
+    pub(super) async fn read_past_of_car(
+        &self,
+        tenant: &Tenant,
+        case: &Case,
+        in_tenant: &[Case],
+        gathered: &GatheredEvidence,
+    ) -> Result<PastOfCar, Error> {
+        // The past of another exporter's car is not for this one to see.
+        if gathered
+            .vehicle
+            .as_ref()
+            .is_some_and(|vehicle| vehicle.is_held_by_other_than(&case.exporter.code))
+        {
+            return Ok(PastOfCar {
+                evidence: case.earlier_evidence.clone(),
+                ..PastOfCar::default()
+            });
+        }
+
+        // Only a holder's submission stores earlier evidence, so a case with some was the holder's before a sale.
+        let holders_cases: Vec<&Case> = in_tenant
+            .iter()
+            .filter(|other| other.vin == case.vin)
+            .filter(|other| !other.is_about_strangers_car() || !other.earlier_evidence.is_empty())
+            .collect();
+        let mut past = self
+            .read_earlier_vins(tenant, case, &holders_cases, gathered)
+            .await?;
+        past.evidence =
+            EarlierEvidence::collect(case, gathered, &holders_cases, &past.earlier_vins);
+        Ok(past)
+    }
+
     /// Reads the VINs that `CorrectCarVin` replaced in this case or in `other_cases` of its car, and those that the registry links
     /// to the vehicle. Nearly every car has none, and then nothing is read.
-    pub(super) async fn read_earlier_vins(
+    async fn read_earlier_vins(
         &self,
         tenant: &Tenant,
         case: &Case,
         other_cases: &[&Case],
         gathered: &GatheredEvidence,
-    ) -> Result<EarlierVins, Error> {
+    ) -> Result<PastOfCar, Error> {
         let linked: Vec<Vin> = list_linked_vins(gathered).collect();
         let mut pending = linked.clone();
         pending.extend(
@@ -40,13 +114,13 @@ impl Judge {
                 .flat_map(|case| &case.former_vins),
         );
 
-        let mut found = EarlierVins::default();
+        let mut found = PastOfCar::default();
         let mut seen = BTreeSet::from([case.vin]);
         while let Some(vin) = pending.pop() {
             if !seen.insert(vin) || sandbox::forced_state(tenant, vin).is_some() {
                 continue;
             }
-            if found.records.len() == MAX_EARLIER_VINS {
+            if found.earlier_vins.len() == MAX_EARLIER_VINS {
                 found.blockers.push(ask_authority_about_earlier_vin("many"));
                 break;
             }
@@ -63,7 +137,7 @@ impl Judge {
             pending.extend(list_linked_vins(&earlier.gathered));
             pending.extend(earlier.cases.iter().flat_map(|case| &case.former_vins));
             found.blockers.extend(earlier.to_blockers(tenant));
-            found.records.push(earlier);
+            found.earlier_vins.push(earlier);
         }
         Ok(found)
     }
