@@ -119,4 +119,5 @@ def known_facts() -> registry.KnownFacts:
 
 def scan(title: str) -> bytes:
     """Returns a placeholder for a scanned PDF. It has no page."""
-    return f"%PDF-1.7\n1 0 obj << /Title (SIMULATED {title}) >> endobj\nstartxref\n9\n%%EOF\n".encode()
+    text = f"BT (SIMULATED {title}) Tj ET"
+    return f"%PDF-1.7\n1 0 obj << >> stream\n{text}\nendstream endobj\nstartxref\n9\n%%EOF\n".encode()
