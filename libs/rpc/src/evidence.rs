@@ -500,14 +500,20 @@ fn find_drop_in_analysis(analysis: &maintenance::OdometerAnalysis) -> Option<Odo
     }
 
     let readings: Vec<Reading> = readings.into_iter().map(|(reading, _)| reading).collect();
-    let of_other_parties: Vec<Reading> = analysis
-        .readings
-        .iter()
-        .filter_map(|judged| judged.reading.as_ref())
-        .filter(|reading| ![REGISTRY_PARTY, PRINTOUT_PARTY].contains(&reading.party.as_str()))
-        .filter_map(convert_maintenance_reading)
-        .collect();
-    find_odometer_drop(&readings, |reading| !of_other_parties.contains(reading))
+    let find_unless_refuted_by_others_than = |parties: &[&str]| {
+        let of_other_parties: Vec<Reading> = analysis
+            .readings
+            .iter()
+            .filter_map(|judged| judged.reading.as_ref())
+            .filter(|reading| !parties.contains(&reading.party.as_str()))
+            .filter_map(convert_maintenance_reading)
+            .collect();
+        find_odometer_drop(&readings, |reading| !of_other_parties.contains(reading))
+    };
+
+    // Nothing that the exporter typed refutes the national records, and its entries in the registry refute no printout either.
+    find_unless_refuted_by_others_than(&[REGISTRY_PARTY, PRINTOUT_PARTY])
+        .or_else(|| find_unless_refuted_by_others_than(&[REGISTRY_PARTY]))
 }
 
 /// Converts a reading that the maintenance service compared.

@@ -45,6 +45,9 @@ async fn no_sequence_of_corrections_certifies_a_defect_that_the_suite_has_seen()
 
     let mut certified = Vec::new();
     for defect in Defect::ALL {
+        // Only the first action of a round comes before the submission of a defect that a body found.
+        certified.extend(play_round(&platform, defect, &[Action::WithdrawReport]).await);
+
         let mut actions = ACTIONS.map(|(action, _)| action);
         actions.shuffle(&mut random);
         for round in actions.chunks(actions_per_round) {

@@ -123,6 +123,18 @@ async fn buyer_sees_what_stands_under_an_earlier_vin_before_any_submission() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn exporters_reading_in_the_registry_refutes_no_printout() {
+    let platform = start_platform(|_| {}).await;
+    let mut car = Car::take_on(&platform, TO_KAZAKHSTAN).await;
+    car.attach_printout(150_321).await;
+
+    car.play(Action::RecordLowReading).await;
+
+    assert_eq!(list_objections(&car.submit().await), [WENT_BACK]);
+    platform.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn printout_that_was_never_submitted_is_removed_freely() {
     let platform = start_platform(|_| {}).await;
     let mut car = Car::take_on(&platform, TO_KAZAKHSTAN).await;
