@@ -1,5 +1,8 @@
 //! Compiles `proto/` without protoc: messages, clients, servers, JSON and the descriptor set.
 
+#[path = "build/rest.rs"]
+mod rest;
+
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use std::{env, error::Error, fs};
@@ -64,6 +67,8 @@ fn main() -> Result<(), Box<dyn Error>> {
     let encoded = compiler.encode_file_descriptor_set();
     fs::write(out.join("descriptors.bin"), &encoded)?;
 
+    let mut config = tonic_prost_build::Config::new();
+    config.enable_type_names();
     tonic_prost_build::configure()
         .build_transport(false)
         .compile_well_known_types(true)
@@ -72,12 +77,13 @@ fn main() -> Result<(), Box<dyn Error>> {
         // These two are most of an answer's size, and the answers that destinations caches have neither.
         .boxed(".tongguan.common.v1.MarketAnswer.charges")
         .boxed(".tongguan.common.v1.MarketAnswer.price")
-        .compile_fds(compiler.file_descriptor_set())?;
+        .compile_fds_with_config(compiler.file_descriptor_set(), config)?;
 
     let pool = DescriptorPool::decode(encoded.as_slice())?;
     pbjson_build::Builder::new()
         .register_descriptors(&encoded)?
         .build(&with_nested_types(&pool, JSON_TYPES)?)?;
+    fs::write(out.join("rest.rs"), rest::generate(&pool)?)?;
     check_policies(&pool)
 }
 

@@ -1,6 +1,7 @@
 //! Rust code that protox, tonic-prost-build and pbjson-build generate from `proto/`.
 //!
-//! Only the `mod` lines are written by hand. Each package is a module with its messages, the server trait in `…_server` and the
+//! Only the `mod` lines and the traits of [`rest`] are written by hand.
+//! Each package is a module with its messages, the server trait in `…_server` and the
 //! client in `…_client`. Use clients only over a channel of `libs/rpc`. The messages named by the build script also have proto3
 //! JSON through serde.
 #![expect(
@@ -10,6 +11,8 @@
     clippy::allow_attributes,
     reason = "generated code; its comments come from proto/"
 )]
+
+pub mod rest;
 
 pub use pbjson_types::FieldMask;
 

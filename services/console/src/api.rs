@@ -1,32 +1,34 @@
 //! Client of the gateway's JSON API; it sends the user's own token.
+//!
+//! Pages write no paths. They pass a generated request to [`GatewayClient::call`], or use a method of `routes` for the few
+//! routes that are not in `proto/`.
 
+mod call;
+mod error;
 mod json;
-
-use std::collections::BTreeMap;
+mod records;
+mod routes;
 
 use bytes::Bytes;
 use futures::StreamExt as _;
 use http::{HeaderValue, Method, Request, Response, header};
 use http_body_util::{BodyExt as _, Full, LengthLimitError, Limited};
-use serde::Deserialize;
 use serde::de::DeserializeOwned;
 use serde_json::Value;
-use tongguan_api::common::v1::FieldViolation;
-use tongguan_api::gateway::v1::SignInPolicy;
+use tongguan_api::rest::{PagedRequest, StreamingRequest, UnaryRequest};
 use tongguan_rpc::{Body, Channel};
 use tower::ServiceExt as _;
 
+pub(crate) use call::RestCall;
+pub(crate) use error::{ApiError, ApiRefusal, default_if_refused, not_found, refusal_error};
 #[cfg(test)]
 pub(crate) use json::message_from_json;
-pub(crate) use json::{
-    ApiMessage, ForwardCompatible, request_from_json, request_to_json, to_struct,
-};
+pub(crate) use json::{request_from_json, to_struct};
 
-use self::json::ItemPage;
+use self::error::RpcStatus;
 use crate::Peer;
 use crate::browser_request::BrowserRequest;
 use crate::locale::Language;
-use crate::url_encoding::percent_encode;
 
 /// Maximum size of a response that is read completely, in bytes.
 const MAX_RESPONSE_BYTES: usize = 64 << 20;
@@ -44,130 +46,6 @@ const PATHS_FOR_MANY_CARS: [&str; 8] = [
 ];
 /// Deadline of these calls, as the header `grpc-timeout` takes it.
 const TIMEOUT_FOR_MANY_CARS: &str = "50S";
-
-/// Why a call to the gateway failed.
-#[derive(Debug, Clone)]
-pub(crate) enum ApiError {
-    /// The gateway or a service behind it is unavailable, so nothing was decided.
-    Unavailable,
-    /// A change got no answer, so nobody knows whether it was made.
-    OutcomeUnknown,
-    /// The token is invalid or has expired.
-    Unauthenticated,
-    /// The gateway refused the request.
-    Refused(ApiRefusal),
-}
-
-/// An error response of the API.
-#[derive(Debug, Default, Clone)]
-pub(crate) struct ApiRefusal {
-    /// HTTP status.
-    pub(crate) status: u16,
-    /// The API's own sentence. It names the particulars, and is mostly English.
-    pub(crate) message: String,
-    /// What is wrong and what to do, in the user's language; empty if the gateway sent no such text.
-    pub(crate) localized_message: String,
-    /// Reason from the API's catalogue, such as `INVALID_FIELDS`.
-    pub(crate) reason: String,
-    /// Invalid fields, each with a description, which is in the user's language if the gateway has one.
-    pub(crate) fields: Vec<FieldViolation>,
-    /// Values that belong to the reason, such as `oldest_cursor`.
-    pub(crate) metadata: BTreeMap<String, String>,
-}
-
-impl ApiRefusal {
-    /// The sentence that the user reads first.
-    pub(crate) fn headline(&self) -> &str {
-        match self.localized_message.as_str() {
-            "" => &self.message,
-            localized => localized,
-        }
-    }
-
-    /// The technical details of the refusal in one line, for support staff: its reason, the English message, and the invalid
-    /// fields.
-    pub(crate) fn technical_details(&self) -> String {
-        let mut parts = vec![self.reason.clone()];
-        if self.headline() != self.message {
-            parts.push(self.message.clone());
-        }
-        for violation in &self.fields {
-            parts.push(format!("{}: {}", violation.field, violation.description));
-        }
-
-        parts.retain(|part| !part.is_empty());
-        parts.join(" · ")
-    }
-
-    /// Converts the gateway's JSON error (`google.rpc.Status`) into a refusal. Prefers the texts in the user's language.
-    fn from_status(http_status: u16, status: RpcStatus) -> Self {
-        let mut refusal = Self {
-            status: http_status,
-            message: status.message,
-            ..Self::default()
-        };
-
-        for detail in status.details {
-            if refusal.reason.is_empty() {
-                refusal.reason = detail.reason;
-            }
-            if !detail.locale.is_empty() {
-                refusal.localized_message = detail.message;
-            }
-            refusal.metadata.extend(detail.metadata);
-
-            for violation in detail.field_violations {
-                refusal.fields.push(FieldViolation {
-                    field: violation.field,
-                    description: violation
-                        .localized_message
-                        .map_or(violation.description, |localized| localized.message),
-                });
-            }
-        }
-        refusal
-    }
-}
-
-/// While the console runs, its only own error is a lack of random numbers.
-impl From<crate::Error> for ApiError {
-    fn from(_: crate::Error) -> Self {
-        Self::Unavailable
-    }
-}
-
-/// `google.rpc.Status`. It and its details are not in `proto/`, so they have no generated messages.
-#[derive(Deserialize, Default)]
-#[serde(default)]
-struct RpcStatus {
-    message: String,
-    details: Vec<ErrorDetail>,
-}
-
-/// The fields of `ErrorInfo`, `BadRequest` and `LocalizedMessage`.
-#[derive(Deserialize, Default)]
-#[serde(default, rename_all = "camelCase")]
-struct ErrorDetail {
-    reason: String,
-    metadata: BTreeMap<String, String>,
-    field_violations: Vec<JsonFieldViolation>,
-    locale: String,
-    message: String,
-}
-
-#[derive(Deserialize, Default)]
-#[serde(default, rename_all = "camelCase")]
-struct JsonFieldViolation {
-    field: String,
-    description: String,
-    localized_message: Option<LocalizedMessage>,
-}
-
-#[derive(Deserialize, Default)]
-#[serde(default)]
-struct LocalizedMessage {
-    message: String,
-}
 
 /// The channel to the gateway, from which each request gets its [`GatewayClient`].
 pub(crate) struct Api(Channel);
@@ -200,128 +78,75 @@ impl Api {
 }
 
 impl GatewayClient {
-    /// Sends a GET request and parses the JSON response.
-    pub(crate) async fn get<T: DeserializeOwned>(&self, path: &str) -> Result<T, ApiError> {
-        parse_body(&self.get_file(path).await?)
+    /// Calls the method that takes this request.
+    pub(crate) async fn call<R: UnaryRequest>(&self, request: &R) -> Result<R::Response, ApiError> {
+        parse_message(&self.call_for_bytes(request).await?)
     }
 
-    /// Sends a GET request and returns the response body.
-    pub(crate) async fn get_file(&self, path: &str) -> Result<Bytes, ApiError> {
-        self.send_for_bytes(Method::GET, path, Bytes::new()).await
-    }
-
-    /// Sends a GET request for a generated message.
-    pub(crate) async fn get_message<M: ApiMessage>(&self, path: &str) -> Result<M, ApiError> {
-        let ForwardCompatible(message) = self.get(path).await?;
-        Ok(message)
-    }
-
-    /// Reads the rules for passwords, sessions and cookies. A gateway of an earlier release has none.
-    pub(crate) async fn read_sign_in_policy(&self) -> Result<SignInPolicy, ApiError> {
-        match self.get_message("/v1/signInPolicy").await {
-            Err(ApiError::Refused(refusal)) if refusal.status == 404 => Ok(SignInPolicy::default()),
-            response => response,
-        }
-    }
-
-    /// Reads the first page of a list of generated messages.
-    pub(crate) async fn list_messages<M: ApiMessage>(
+    /// Returns the response as JSON, which keeps the fields that only a newer gateway knows.
+    pub(crate) async fn call_for_json(
         &self,
-        path: &str,
-    ) -> Result<Vec<M>, ApiError> {
-        Ok(self.get::<ItemPage<M>>(path).await?.items)
+        request: &impl UnaryRequest,
+    ) -> Result<Value, ApiError> {
+        parse_body(&self.call_for_bytes(request).await?)
     }
 
-    /// Reads the pages of a list until it has `max_items`. Also returns whether there are more. `path` must have a query.
-    pub(crate) async fn list_across_pages<M: ApiMessage>(
+    /// Returns the response as the gateway wrote it.
+    pub(crate) async fn call_for_bytes<R: UnaryRequest>(
         &self,
-        path: &str,
+        request: &R,
+    ) -> Result<Bytes, ApiError> {
+        let call = RestCall::new(request)?;
+        self.send_for_bytes(R::VERB, call.path(), call.encode_body())
+            .await
+    }
+
+    /// Like [`Self::call`], for a request that is JSON already.
+    pub(crate) async fn send_call<R: UnaryRequest>(
+        &self,
+        call: RestCall<R>,
+    ) -> Result<R::Response, ApiError> {
+        let response = self
+            .send_for_bytes(R::VERB, call.path(), call.encode_body())
+            .await?;
+        parse_message(&response)
+    }
+
+    /// Reads the pages of a list until it has `max_items`. Also returns whether there are more.
+    pub(crate) async fn list_across_pages<R: PagedRequest>(
+        &self,
+        mut request: R,
         max_items: usize,
-    ) -> Result<(Vec<M>, bool), ApiError> {
+    ) -> Result<(Vec<R::Item>, bool), ApiError> {
         let mut items = Vec::new();
-        let mut token = String::new();
 
         loop {
-            let path = format!("{path}&pageToken={}", percent_encode(&token));
-            let page: ItemPage<M> = self.get(&path).await?;
-            items.extend(page.items);
-            token = page.next_page_token;
-            if token.is_empty() || items.len() >= max_items {
-                return Ok((items, !token.is_empty()));
+            let (page, next_page_token) = R::split_page(self.call(&request).await?);
+            items.extend(page);
+            if next_page_token.is_empty() || items.len() >= max_items {
+                return Ok((items, !next_page_token.is_empty()));
             }
+            request.set_page_token(next_page_token);
         }
     }
 
-    /// Sends a POST request and parses the JSON response.
-    pub(crate) async fn post<T: DeserializeOwned>(
+    /// Passes each message of a stream to `on_message` until that returns false.
+    pub(crate) async fn read_stream<R: StreamingRequest<Response: DeserializeOwned>>(
         &self,
-        path: &str,
-        request: &impl ApiMessage,
-    ) -> Result<T, ApiError> {
-        self.post_json(path, &request_to_json(request)?).await
-    }
-
-    /// Like [`Self::post`], for a request that is JSON already.
-    pub(crate) async fn post_json<T: DeserializeOwned>(
-        &self,
-        path: &str,
-        body: &Value,
-    ) -> Result<T, ApiError> {
-        self.upload(path, Bytes::from(body.to_string())).await
-    }
-
-    /// Sends a PATCH request.
-    pub(crate) async fn patch(
-        &self,
-        path: &str,
-        request: &impl ApiMessage,
+        request: &R,
+        mut on_message: impl FnMut(R::Response) -> bool + Send,
     ) -> Result<(), ApiError> {
-        let body = Bytes::from(request_to_json(request)?.to_string());
-        self.send_for_bytes(Method::PATCH, path, body)
-            .await
-            .map(drop)
-    }
-
-    /// Sends a POST request, and reads the response as a generated message.
-    pub(crate) async fn post_for_message<M: ApiMessage>(
-        &self,
-        path: &str,
-        request: &impl ApiMessage,
-    ) -> Result<M, ApiError> {
-        let ForwardCompatible(message) = self.post(path, request).await?;
-        Ok(message)
-    }
-
-    /// Sends a POST request with a file and parses the JSON response.
-    pub(crate) async fn upload<T: DeserializeOwned>(
-        &self,
-        path: &str,
-        file: Bytes,
-    ) -> Result<T, ApiError> {
-        parse_body(&self.send_for_bytes(Method::POST, path, file).await?)
-    }
-
-    /// Sends a file that starts work. The gateway starts it only once for the same idempotency key.
-    pub(crate) async fn upload_idempotently<T: DeserializeOwned>(
-        &self,
-        path: &str,
-        file: Bytes,
-        idempotency_key: &str,
-    ) -> Result<T, ApiError> {
-        let mut request = self.build_request(Method::POST, path, file, "application/json")?;
-        let headers = request.headers_mut();
-        let media_type = HeaderValue::from_static("application/octet-stream");
-        headers.insert(header::CONTENT_TYPE, media_type);
-        if let Ok(key) = HeaderValue::try_from(idempotency_key) {
-            headers.insert("idempotency-key", key);
-        }
-
-        let response = self.send_request(request).await?;
-        parse_body(&collect_body(response).await?)
+        let call = RestCall::new(request)?;
+        self.read_raw_lines(R::VERB, call.path(), call.encode_body(), |line| {
+            // The generated mapping is faster than reflection, but refuses what a newer gateway adds.
+            let message = serde_json::from_slice(line).or_else(|_| parse_message(line))?;
+            Ok(on_message(message))
+        })
+        .await
     }
 
     /// Sends a request and returns the response body.
-    pub(crate) async fn send_for_bytes(
+    async fn send_for_bytes(
         &self,
         method: Method,
         path: &str,
@@ -329,25 +154,6 @@ impl GatewayClient {
     ) -> Result<Bytes, ApiError> {
         let response = self.send(method, path, body, "application/json").await?;
         collect_body(response).await
-    }
-
-    /// Returns the gateway's reason for refusing this token; empty if it gives none.
-    pub(crate) async fn explain_refused_token(&self) -> String {
-        let read_reason = async {
-            let request = self
-                .build_request(Method::GET, "/v1/caller", Bytes::new(), "application/json")
-                .ok()?;
-            let response = self.channel.clone().oneshot(request).await.ok()?;
-            let status: RpcStatus = parse_body(&collect_body(response).await.ok()?).ok()?;
-            Some(status.message)
-        };
-        read_reason.await.unwrap_or_default()
-    }
-
-    /// True if a GET request for this path succeeds. The body is not read.
-    pub(crate) async fn can_read(&self, path: &str) -> bool {
-        let response = self.send(Method::GET, path, Bytes::new(), "*/*");
-        response.await.is_ok()
     }
 
     /// Requests a stream of JSON lines, and passes each line's bytes to `on_line` until that returns false.
@@ -383,39 +189,6 @@ impl GatewayClient {
             on_line(&buffer)?;
         }
         Ok(())
-    }
-
-    /// Reads a stream of a message that has a generated JSON mapping, and passes each to `on_message` until that returns false.
-    pub(crate) async fn read_message_lines<M: ApiMessage + DeserializeOwned>(
-        &self,
-        path: &str,
-        mut on_message: impl FnMut(M) -> bool + Send,
-    ) -> Result<(), ApiError> {
-        self.read_raw_lines(Method::GET, path, Bytes::new(), |line| {
-            // The generated mapping is faster than reflection, but refuses what a newer gateway adds.
-            let message = serde_json::from_slice(line)
-                .or_else(|_| parse_body(line).map(|ForwardCompatible(message)| message))?;
-            Ok(on_message(message))
-        })
-        .await
-    }
-
-    /// Sends a POST request, and collects its short stream of generated messages.
-    pub(crate) async fn post_for_messages<M: ApiMessage + Send>(
-        &self,
-        path: &str,
-        request: &impl ApiMessage,
-    ) -> Result<Vec<M>, ApiError> {
-        let body = Bytes::from(request_to_json(request)?.to_string());
-
-        let mut messages = Vec::new();
-        self.read_raw_lines(Method::POST, path, body, |line| {
-            let ForwardCompatible(message) = parse_body(line)?;
-            messages.push(message);
-            Ok(true)
-        })
-        .await?;
-        Ok(messages)
     }
 
     async fn send(
@@ -515,31 +288,6 @@ pub(crate) fn to_camel_case(name: &str) -> String {
     })
 }
 
-/// Replaces a refusal by the default value, for a part of a page that the user may not see.
-pub(crate) fn default_if_refused<T: Default>(response: Result<T, ApiError>) -> Result<T, ApiError> {
-    match response {
-        Err(ApiError::Refused(_)) => Ok(T::default()),
-        response => response,
-    }
-}
-
-/// A refusal by the console itself.
-pub(crate) fn refusal_error(status: u16, message: &str) -> ApiError {
-    ApiError::Refused(ApiRefusal {
-        status,
-        message: message.to_owned(),
-        ..ApiRefusal::default()
-    })
-}
-
-/// A refusal with status 404.
-pub(crate) fn not_found() -> ApiError {
-    ApiError::Refused(ApiRefusal {
-        status: 404,
-        ..ApiRefusal::default()
-    })
-}
-
 /// Reads a whole response of the gateway. One that is too long or breaks off counts as an outage.
 async fn collect_body(response: Response<Body>) -> Result<Bytes, ApiError> {
     let body = Limited::new(response.into_body(), MAX_RESPONSE_BYTES)
@@ -554,12 +302,18 @@ async fn collect_body(response: Response<Body>) -> Result<Bytes, ApiError> {
     Ok(body.to_bytes())
 }
 
-/// Parses the gateway's JSON. A response that cannot be parsed counts as an outage.
 fn parse_body<T: DeserializeOwned>(bytes: &[u8]) -> Result<T, ApiError> {
-    serde_json::from_slice(bytes).map_err(|error| {
-        tracing::warn!(%error, "an answer of the gateway cannot be read");
-        ApiError::Unavailable
-    })
+    serde_json::from_slice(bytes).map_err(unreadable_response)
+}
+
+fn parse_message<M: prost::Name + Default>(bytes: &[u8]) -> Result<M, ApiError> {
+    json::response_from_json(parse_body(bytes)?).map_err(unreadable_response)
+}
+
+/// A response that cannot be parsed counts as an outage.
+fn unreadable_response(error: serde_json::Error) -> ApiError {
+    tracing::warn!(%error, "an answer of the gateway cannot be read");
+    ApiError::Unavailable
 }
 
 #[cfg(test)]
@@ -599,7 +353,7 @@ mod tests {
 
         let response = api
             .client_for(&request, "")
-            .get_file("/v1/vehicles/LSVWY4180KN246094")
+            .get_vehicle("LSVWY4180KN246094")
             .await;
 
         assert!(

@@ -5,7 +5,7 @@ use std::sync::{Arc, Mutex, PoisonError};
 
 use tongguan_answer::{AnswerOrder, AnswerRank};
 use tongguan_api::common::v1::{CarAnswer, MarketAnswer, Problem};
-use tongguan_api::gateway::v1::ReadinessRow;
+use tongguan_api::gateway::v1::{ReadReadinessResultsRequest, ReadinessRow};
 use tongguan_language::{Language, Message};
 
 use crate::answers::{AnswerKind, CarAnswerExt as _, MarketAnswerExt as _};
@@ -136,17 +136,21 @@ pub(crate) async fn fetch_cars(
     language: Language,
     max_cars: usize,
 ) -> Result<Vec<ListedCar>, ApiError> {
-    let path = format!(
-        "/v1/readinessJobs/{job_id}/results?short=true&unabridged=true&language={}&maxRows={max_cars}",
-        language.code()
-    );
+    let query = ReadReadinessResultsRequest {
+        job: job_id.to_owned(),
+        short: true,
+        unabridged: true,
+        language: language.code().to_owned(),
+        max_rows: max_cars as u64,
+        ..Default::default()
+    };
 
     let mut cars = Vec::new();
     let add_car = |line: ReadinessRow| {
         cars.push(ListedCar::from_row(line, language));
         cars.len() < max_cars
     };
-    gateway.read_message_lines(&path, add_car).await?;
+    gateway.read_stream(&query, add_car).await?;
     Ok(cars)
 }
 

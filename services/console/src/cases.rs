@@ -160,14 +160,14 @@ mod tests {
     use serde_json::json;
 
     use super::*;
-    use crate::api::ForwardCompatible;
+    use crate::api::message_from_json;
 
     #[test]
     fn case_deadline_comes_from_the_latest_stage_that_it_reached() {
         let day = |month: u32| json!({ "year": 2026, "month": month, "day": 4 });
         let mut case = json!({ "state": "CASE_STATE_CERTIFIED", "decision": { "shipBy": day(9) } });
         let deadline = |case: &serde_json::Value| {
-            let ForwardCompatible::<Case>(case) = serde_json::from_value(case.clone()).unwrap();
+            let case: Case = message_from_json(case.clone());
             case.deadline().map(|day| day.to_string())
         };
 
@@ -195,7 +195,7 @@ mod tests {
         ] {
             let case =
                 json!({ "next": [{ "rpc": "DecideCase" }], "decision": { "outcome": outcome } });
-            let ForwardCompatible::<Case>(case) = serde_json::from_value(case).unwrap();
+            let case: Case = message_from_json(case);
             assert_eq!(case.waits_for_officer(), waits, "{outcome}");
         }
     }

@@ -2,9 +2,7 @@
 
 use serde_json::{Map, Value, json};
 use tongguan_api::common::v1::{CarAnswer, Fuel, Powertrain, Steering};
-use tongguan_api::destinations::v1::{
-    ChargeEstimate, ChargeLine, EstimateChargesRequest, EstimateChargesResponse, Source,
-};
+use tongguan_api::destinations::v1::{ChargeEstimate, ChargeLine, EstimateChargesRequest, Source};
 use tongguan_api::registry::v1::VehicleDetails;
 use tongguan_rules::Fact;
 
@@ -53,9 +51,7 @@ impl Charges {
             language: language.code().to_owned(),
             ..Default::default()
         };
-        let response = gateway
-            .post_for_message::<EstimateChargesResponse>("/v1/charges:estimate", &request_body)
-            .await;
+        let response = gateway.call(&request_body).await;
 
         let is_unavailable = response.is_err();
         let mut estimates = response.unwrap_or_default().estimates;

@@ -14,7 +14,7 @@ use tongguan_vocabulary::half_width;
 use self::grid::Grid;
 pub(crate) use self::grid::{GridColumn, GridRow};
 pub(crate) use self::shape::Shape;
-use crate::api::{ApiError, ApiMessage, ApiRefusal, request_from_json, to_camel_case};
+use crate::api::{ApiError, ApiRefusal, request_from_json, to_camel_case};
 use crate::api_date::ApiDate;
 use crate::locale::Locale;
 
@@ -459,13 +459,16 @@ impl Form {
 
     /// Builds the API request from the controls, whose dotted names become nested camel-case fields. Leaves out empty and
     /// invalid values.
-    pub(crate) fn to_request<M: ApiMessage>(&self) -> Result<M, ApiError> {
+    pub(crate) fn to_request<M: prost::Name + Default>(&self) -> Result<M, ApiError> {
         self.to_request_over(json!({}))
     }
 
     /// Builds the request that replaces a stored object, given as the JSON of such a request. What the person has not touched
     /// stays as it is stored, and so does what the form does not show.
-    pub(crate) fn to_request_over<M: ApiMessage>(&self, mut request: Value) -> Result<M, ApiError> {
+    pub(crate) fn to_request_over<M: prost::Name + Default>(
+        &self,
+        mut request: Value,
+    ) -> Result<M, ApiError> {
         for control in self.controls().filter(|control| control.is_request_field()) {
             let keys: Vec<String> = control.name.split('.').map(to_camel_case).collect();
             let Some((key, parents)) = keys.split_last() else {

@@ -6,13 +6,11 @@ use futures::future::join;
 use tongguan_answer::words::{document_name, supplier_name};
 use tongguan_api::clearance::v1::document::Kind;
 use tongguan_api::clearance::v1::{CaseEvent, MissingDocument};
-use tongguan_api::destinations::v1::Market;
 use tongguan_language::{Message, text};
 use tongguan_vocabulary::UsualDocument;
 
 use crate::api::GatewayClient;
 use crate::locale::{Language, Locale};
-use crate::url_encoding::percent_encode;
 
 /// The API's kind of a document; `None` if the API knows only its code.
 pub(crate) fn api_kind_for_code(code: &str) -> Option<Kind> {
@@ -34,10 +32,9 @@ impl DocumentNames {
         language: Language,
         destination: &str,
     ) -> Self {
-        let market = |code: &str| format!("/v1/markets/{}", percent_encode(code));
         let (china, destination) = join(
-            gateway.get_message::<Market>(&market("CN-EXPORT")),
-            gateway.get_message::<Market>(&market(destination)),
+            gateway.get_market("CN-EXPORT"),
+            gateway.get_market(destination),
         )
         .await;
 

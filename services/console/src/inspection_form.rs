@@ -377,8 +377,7 @@ mod tests {
             field("brake.force_left", "axle1", "KIND_RECORDED"),
         ];
         let checklist = json!({ "standard": "WM/T 8-2022", "fields": fields, "shots": [{ "shot": "vin_plate" }] });
-        let crate::api::ForwardCompatible(form) = serde_json::from_value(checklist).unwrap();
-        form
+        crate::api::message_from_json(checklist)
     }
 
     #[test]

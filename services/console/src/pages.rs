@@ -174,7 +174,7 @@ async fn show_unknown_page(public: PublicContext) -> Response {
     with_session(public, |_| ready(not_found())).await
 }
 
-/// Checks that an id from a URL has only letters, digits and hyphens, so that it is safe in a path of the API. Anything else
+/// Checks that an id from a URL has only letters, digits and hyphens, as all ids of the API have. Anything else
 /// gives status 404.
 pub(crate) fn validate_id(text: &str) -> Result<&str, ApiError> {
     let is_valid = text

@@ -5,10 +5,9 @@ use std::collections::HashMap;
 use futures::future::try_join_all;
 use tongguan_api::clearance::v1::Reason;
 use tongguan_api::common::v1::SourceKind;
-use tongguan_api::destinations::v1::{Rule, Source};
+use tongguan_api::destinations::v1::{ListRulesRequest, Rule, Source};
 
 use crate::api::{ApiError, GatewayClient, default_if_refused};
-use crate::url_encoding::percent_encode;
 
 /// Code of China's export rules.
 pub(crate) const CHINA_EXPORT: &str = "CN-EXPORT";
@@ -18,8 +17,12 @@ pub(crate) async fn fetch_rules(
     gateway: &GatewayClient,
     market: &str,
 ) -> Result<Vec<Rule>, ApiError> {
-    let path = format!("/v1/markets/{}/rules?pageSize=500", percent_encode(market));
-    let (rules, _) = gateway.list_across_pages(&path, usize::MAX).await?;
+    let query = ListRulesRequest {
+        market: market.to_owned(),
+        page_size: 500,
+        ..Default::default()
+    };
+    let (rules, _) = gateway.list_across_pages(query, usize::MAX).await?;
     Ok(rules)
 }
 

@@ -57,7 +57,7 @@ impl VehicleKind {
     }
 
     /// Converts the kind to the vehicle of a report.
-    pub(super) fn to_inspected_vehicle(&self) -> InspectedVehicle {
+    pub(crate) fn to_inspected_vehicle(&self) -> InspectedVehicle {
         let category =
             VehicleCategory::from_str_name(&format!("VEHICLE_CATEGORY_{}", self.category));
         let powertrain = Powertrain::from_str_name(&format!("POWERTRAIN_{}", self.drive));

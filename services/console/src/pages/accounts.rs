@@ -10,11 +10,12 @@ use askama::Template;
 use axum::body::Body;
 use http::{Method, Response, StatusCode};
 use tongguan_api::gateway::v1::{Invitation, LookUpInvitationRequest, Session};
+use tongguan_api::rest::UnaryRequest;
 use tongguan_language::{Language, Message, text};
 
 use crate::ConsoleState;
 use crate::address;
-use crate::api::{ApiError, ApiMessage};
+use crate::api::ApiError;
 use crate::browser_request::BrowserRequest;
 use crate::controls::Shape;
 use crate::controls::{Control, Form, Input};
@@ -89,10 +90,7 @@ async fn look_up_invitation(
         secret: secret.to_owned(),
     };
 
-    match gateway
-        .post_for_message("/v1/invitations:lookUp", &body)
-        .await
-    {
+    match gateway.call(&body).await {
         Ok(invitation) => Ok(Some(invitation)),
         Err(ApiError::Refused(refusal)) if refusal.status == 404 => Ok(None),
         Err(error) => Err(error),
@@ -167,11 +165,9 @@ fn read_valid_form(form: &mut Form, request: &BrowserRequest) -> bool {
 pub(super) async fn request_session(
     console: &ConsoleState,
     request: &BrowserRequest,
-    path: &str,
-    body: &impl ApiMessage,
+    body: &impl UnaryRequest<Response = Session>,
 ) -> Result<Session, ApiError> {
-    let gateway = console.api.client_for(request, "");
-    gateway.post_for_message(path, body).await
+    console.api.client_for(request, "").call(body).await
 }
 
 /// Shows in the form why the gateway started no session, so that nothing typed is lost.

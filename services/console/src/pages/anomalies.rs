@@ -1,13 +1,12 @@
 //! Anomalies that keep an inspection report from counting, and their review.
 
-use serde_json::Value;
 use tongguan_api::inspection::v1::anomaly::{Kind, State};
-use tongguan_api::inspection::v1::{Anomaly, ResolveAnomalyRequest};
+use tongguan_api::inspection::v1::{Anomaly, ListAnomaliesRequest, ResolveAnomalyRequest};
 use tongguan_language::{Language, Message, text};
 
 use super::{Page, PageContext, validate_id};
 use crate::address;
-use crate::api::{ApiError, ForwardCompatible, default_if_refused};
+use crate::api::{ApiError, default_if_refused};
 use crate::page::redirect_to;
 
 /// The most anomalies that are searched.
@@ -62,11 +61,10 @@ fn needs_review(anomaly: &Anomaly) -> bool {
 /// The anomalies that match a query and need a review, the oldest first; none if the user may not read them.
 pub(super) async fn list_anomalies_to_review(
     context: &PageContext,
-    query: &str,
+    mut query: ListAnomaliesRequest,
 ) -> Result<Vec<AnomalyRow>, ApiError> {
-    let path = format!("/v1/inspectionAnomalies?pageSize={MAX_ANOMALIES}&{query}");
-    let anomalies = context.gateway.list_messages::<Anomaly>(&path).await;
-    let anomalies = default_if_refused(anomalies)?;
+    query.page_size = MAX_ANOMALIES as i32;
+    let anomalies = default_if_refused(context.gateway.call(&query).await)?.anomalies;
 
     let mut rows: Vec<AnomalyRow> = Vec::new();
     for anomaly in anomalies.into_iter().rev().filter(needs_review) {
@@ -89,8 +87,8 @@ pub(super) async fn resolve_anomaly(
     context: PageContext,
 ) -> Page {
     let request = &context.request;
-    let path = format!("/v1/inspectionAnomalies/{}:resolve", validate_id(&id)?);
     let body = ResolveAnomalyRequest {
+        id: validate_id(&id)?.to_owned(),
         verdict: State::from_str_name(request.field("verdict"))
             .unwrap_or_default()
             .into(),
@@ -100,14 +98,14 @@ pub(super) async fn resolve_anomaly(
 
     let other_ids: Vec<&str> = request.all("also").take(MAX_ANOMALIES).collect();
     for other_id in other_ids {
-        let other_path = format!("/v1/inspectionAnomalies/{}:resolve", validate_id(other_id)?);
-        context
-            .post_idempotent_change::<Value>(&other_path, &body)
-            .await?;
+        let other = ResolveAnomalyRequest {
+            id: validate_id(other_id)?.to_owned(),
+            ..body.clone()
+        };
+        context.post_idempotent_change(&other).await?;
     }
 
-    let ForwardCompatible::<Anomaly>(anomaly) =
-        context.post_idempotent_change(&path, &body).await?;
+    let anomaly = context.post_idempotent_change(&body).await?;
     Ok(redirect_to(address::Inspection(validate_id(
         &anomaly.inspection,
     )?)))

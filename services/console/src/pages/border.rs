@@ -3,19 +3,18 @@
 use askama::Template;
 use axum::body::Body;
 use image::ImageFormat;
-use serde_json::Value;
 use tongguan_api::clearance::v1::verify_certificate_request::Presented;
 use tongguan_api::clearance::v1::{
-    self, Certificate, CertificateCheck, CheckCertificateRequest, Comparison,
-    ConsumeCertificateRequest, ReleaseReservationRequest, ReserveCertificateRequest, Side,
-    Verification, VerifyCertificateRequest, certificate,
+    self, CertificateCheck, CheckCertificateRequest, Comparison, ConsumeCertificateRequest,
+    ReleaseReservationRequest, ReserveCertificateRequest, Side, Verification,
+    VerifyCertificateRequest, certificate,
 };
 use tongguan_language::headline::Headline;
 use tongguan_language::text;
 
 use super::{Page, PageContext, PublicContext, validate_id};
 use crate::address;
-use crate::api::{ApiError, ApiMessage, GatewayClient, default_if_refused, not_found};
+use crate::api::{ApiError, GatewayClient, default_if_refused, not_found};
 use crate::border::{
     Banner, BorderSignal, CertificateCheckExt as _, ComparisonExt as _, SignedCertificateRecord,
     VerificationExt as _,
@@ -249,19 +248,16 @@ async fn verify_certificate(
         ..Default::default()
     };
 
-    let verification: Verification = gateway
-        .post_for_message("/v1/certificates:verify", &request_body)
-        .await?;
+    let verification = gateway.call(&request_body).await?;
 
     let id = &verification.certificate_id;
     let is_customs_officer = user.is_some_and(|user| user.has_scope("clearance.customs"));
     let check = if is_customs_officer && !seen.arriving && !id.is_empty() {
-        let path = format!("/v1/certificates/{id}:check");
         let body = CheckCertificateRequest {
+            certificate_id: id.clone(),
             seen: Some(car),
-            ..Default::default()
         };
-        let check = gateway.post_for_message(&path, &body).await;
+        let check = gateway.call(&body).await;
         default_if_refused(check.map(Some))?
     } else {
         None
@@ -271,7 +267,7 @@ async fn verify_certificate(
     let photograph = &record.vehicle.photograph;
     let photographed = user.is_some()
         && !photograph.is_empty()
-        && gateway.can_read(&evidence_path(photograph)?).await;
+        && gateway.can_read_photograph(validate_id(photograph)?).await;
     Ok(VerificationResult {
         photographed,
         record,
@@ -282,18 +278,15 @@ async fn verify_certificate(
     })
 }
 
-/// Path of a photograph at the gateway.
-fn evidence_path(sha256: &str) -> Result<String, ApiError> {
-    Ok(format!("/v1/evidence/{}", validate_id(sha256)?))
-}
-
 /// The photograph of a signed car. Only JPEG and PNG files are sent to the browser.
 pub(super) async fn show_photograph(
     address::Photograph(sha256): address::Photograph,
     context: PageContext,
 ) -> Page {
-    let path = format!("{}?display=true", evidence_path(&sha256)?);
-    let bytes = context.gateway.get_file(&path).await?;
+    let bytes = context
+        .gateway
+        .get_photograph(validate_id(&sha256)?)
+        .await?;
     let kind = match image::guess_format(&bytes) {
         Ok(ImageFormat::Jpeg) => "image/jpeg",
         Ok(ImageFormat::Png) => "image/png",
@@ -307,8 +300,10 @@ pub(super) async fn download_pdf(
     address::CertificatePdf(id): address::CertificatePdf,
     context: PageContext,
 ) -> Page {
-    let path = format!("/v1/certificates/{}?withPdf=true", validate_id(&id)?);
-    let certificate: Certificate = context.gateway.get_message(&path).await?;
+    let certificate = context
+        .gateway
+        .get_certificate_with_pdf(validate_id(&id)?)
+        .await?;
     Ok(download_response(
         "application/pdf",
         &super::shipping::name_certificate_file(&certificate, context.request.language),
@@ -323,11 +318,13 @@ pub(super) async fn reserve_certificate(
 ) -> Page {
     let request = &context.request;
     let body = ReserveCertificateRequest {
+        certificate_id: validate_id(&id)?.to_owned(),
         movement: read_declaration_number(&context, "movement")?,
         override_reason: request.field("reason").to_owned(),
         ..Default::default()
     };
-    change_certificate(&context, &id, "reserve", body).await
+    context.post_idempotent_change(&body).await?;
+    Ok(redirect_to(address::Certificate(id)))
 }
 
 /// Marks a reserved certificate as used.
@@ -337,11 +334,13 @@ pub(super) async fn consume_certificate(
 ) -> Page {
     let request = &context.request;
     let body = ConsumeCertificateRequest {
+        certificate_id: validate_id(&id)?.to_owned(),
         reservation_id: request.field("reservation").to_owned(),
         override_reason: request.field("reason").to_owned(),
         ..Default::default()
     };
-    change_certificate(&context, &id, "consume", body).await
+    context.post_idempotent_change(&body).await?;
+    Ok(redirect_to(address::Certificate(id)))
 }
 
 pub(super) async fn release_reservation(
@@ -350,21 +349,11 @@ pub(super) async fn release_reservation(
 ) -> Page {
     let request = &context.request;
     let body = ReleaseReservationRequest {
+        certificate_id: validate_id(&id)?.to_owned(),
         reservation_id: request.field("reservation").to_owned(),
         reason: request.field("reason").to_owned(),
         ..Default::default()
     };
-    change_certificate(&context, &id, "release", body).await
-}
-
-/// Calls a method of a certificate, and returns to the certificate's page.
-async fn change_certificate(
-    context: &PageContext,
-    id: &str,
-    method: &str,
-    body: impl ApiMessage,
-) -> Page {
-    let path = format!("/v1/certificates/{}:{method}", validate_id(id)?);
-    let _done: Value = context.post_idempotent_change(&path, &body).await?;
+    context.post_idempotent_change(&body).await?;
     Ok(redirect_to(address::Certificate(id)))
 }

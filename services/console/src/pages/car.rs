@@ -10,8 +10,8 @@ use tongguan_answer::{AnswerOrder, list_caveats};
 use tongguan_api::common::v1::{CarAnswer, MarketAnswer};
 use tongguan_api::destinations::v1::ChargeEstimate;
 use tongguan_api::gateway::v1::{ListRow, Listing};
+use tongguan_api::registry::v1::VehicleDetails;
 use tongguan_api::registry::v1::decode_vin_response::CheckDigit;
-use tongguan_api::registry::v1::{DecodeVinResponse, Vehicle, VehicleDetails};
 use tongguan_language::text;
 use tongguan_rules::Fact;
 
@@ -140,8 +140,7 @@ pub(super) async fn show_listed_car(
 ) -> Page {
     let job = validate_id(&job)?;
     let row = validate_id(&row)?;
-    let path = format!("/v1/readinessJobs/{job}/listings/{row}");
-    show_car(&context, context.gateway.get_message(&path).await?).await
+    show_car(&context, context.gateway.get_listing(job, row).await?).await
 }
 
 /// Renders the page of one car: the answer of every market for the chosen day of arrival, import charges, a map, and a form for
@@ -251,12 +250,8 @@ async fn look_up_vin(context: &PageContext, vin: &str) -> Result<VinLookup, ApiE
     }
 
     let (vehicle, decoded) = join(
-        context
-            .gateway
-            .get_message::<Vehicle>(&format!("/v1/vehicles/{vin}")),
-        context
-            .gateway
-            .get_message::<DecodeVinResponse>(&format!("/v1/vins/{vin}:decode")),
+        context.gateway.get_vehicle(vin),
+        context.gateway.decode_vin(vin),
     )
     .await;
     let decoded = decoded.unwrap_or_default();

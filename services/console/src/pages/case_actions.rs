@@ -7,7 +7,7 @@ use serde_json::{Map, Value};
 use tongguan_api::clearance::v1::decision::Outcome;
 use tongguan_api::clearance::v1::document::{IssuerKind, Kind};
 use tongguan_api::clearance::v1::{
-    AttachDocumentRequest, ConfirmMandateRequest, DecideCaseRequest, Document,
+    AttachDocumentRequest, ConfirmMandateRequest, DecideCaseRequest, Document, GetCaseRequest,
     OverrideDecisionRequest, RevokeMandateRequest, Statements, SubmitCaseRequest, Trip,
     WithdrawCaseRequest,
 };
@@ -18,7 +18,7 @@ use tongguan_rules::Fact;
 
 use super::{Page, PageContext, validate_id};
 use crate::address;
-use crate::api::{ApiError, refusal_error, request_to_json, to_struct};
+use crate::api::{ApiError, RestCall, refusal_error, to_struct};
 use crate::api_date::parse_api_date;
 use crate::documents;
 use crate::form;
@@ -35,8 +35,9 @@ pub(super) async fn submit_case(
     address::SubmitCase(case_id): address::SubmitCase,
     context: PageContext,
 ) -> Page {
-    let body = build_submission(&context, validate_id(&case_id)?).await?;
-    change_case(&context, &case_id, "submit", body).await
+    let call = build_submission(&context, validate_id(&case_id)?).await?;
+    context.send_idempotent_call(call).await?;
+    Ok(redirect_to(address::Car(case_id)))
 }
 
 pub(super) async fn withdraw_case(
@@ -44,10 +45,12 @@ pub(super) async fn withdraw_case(
     context: PageContext,
 ) -> Page {
     let body = WithdrawCaseRequest {
+        case_id: validate_id(&case_id)?.to_owned(),
         reason: context.request.field("reason").to_owned(),
         ..Default::default()
     };
-    change_case(&context, &case_id, "withdraw", request_to_json(&body)?).await
+    context.post_idempotent_change(&body).await?;
+    Ok(redirect_to(address::Car(case_id)))
 }
 
 /// Confirms the mandate whose document the form names, or else revokes that of its agent.
@@ -58,23 +61,20 @@ pub(super) async fn change_mandate(
     let document_id = context.request.field("confirm").to_owned();
     if document_id.is_empty() {
         let body = RevokeMandateRequest {
+            case_id: validate_id(&case_id)?.to_owned(),
             agent_code: context.request.field("agent").to_owned(),
             ..Default::default()
         };
-        return change_case(&context, &case_id, "revokeMandate", request_to_json(&body)?).await;
+        context.post_idempotent_change(&body).await?;
+    } else {
+        let body = ConfirmMandateRequest {
+            case_id: validate_id(&case_id)?.to_owned(),
+            document_id,
+            ..Default::default()
+        };
+        context.post_idempotent_change(&body).await?;
     }
-
-    let body = ConfirmMandateRequest {
-        document_id,
-        ..Default::default()
-    };
-    change_case(
-        &context,
-        &case_id,
-        "confirmMandate",
-        request_to_json(&body)?,
-    )
-    .await
+    Ok(redirect_to(address::Car(case_id)))
 }
 
 pub(super) async fn decide_case(
@@ -82,11 +82,13 @@ pub(super) async fn decide_case(
     context: PageContext,
 ) -> Page {
     let body = DecideCaseRequest {
+        case_id: validate_id(&case_id)?.to_owned(),
         outcome: chosen_outcome(&context).into(),
         reason: context.request.field("reason").to_owned(),
         ..Default::default()
     };
-    change_case(&context, &case_id, "decide", request_to_json(&body)?).await
+    context.post_idempotent_change(&body).await?;
+    Ok(redirect_to(address::Car(case_id)))
 }
 
 pub(super) async fn override_decision(
@@ -94,11 +96,13 @@ pub(super) async fn override_decision(
     context: PageContext,
 ) -> Page {
     let body = OverrideDecisionRequest {
+        case_id: validate_id(&case_id)?.to_owned(),
         outcome: chosen_outcome(&context).into(),
         reason: context.request.field("reason").to_owned(),
         ..Default::default()
     };
-    change_case(&context, &case_id, "override", request_to_json(&body)?).await
+    context.post_idempotent_change(&body).await?;
+    Ok(redirect_to(address::Car(case_id)))
 }
 
 fn chosen_outcome(context: &PageContext) -> Outcome {
@@ -108,15 +112,11 @@ fn chosen_outcome(context: &PageContext) -> Outcome {
     }
 }
 
-/// Calls a method of a case, and returns to the case's page.
-async fn change_case(context: &PageContext, case_id: &str, method: &str, body: Value) -> Page {
-    let path = format!("/v1/cases/{}:{method}", validate_id(case_id)?);
-    let _done: Value = context.post_idempotent_json(&path, body).await?;
-    Ok(redirect_to(address::Car(case_id)))
-}
-
 /// Builds the submission with the facts of the form. Dates of the trip are merged into the stored trip, which is sent as a whole.
-async fn build_submission(context: &PageContext, case_id: &str) -> Result<Value, ApiError> {
+async fn build_submission(
+    context: &PageContext,
+    case_id: &str,
+) -> Result<RestCall<SubmitCaseRequest>, ApiError> {
     let mut facts: BTreeMap<&str, Vec<&str>> = BTreeMap::new();
     for (field, text) in &context.request.fields {
         let name = field.strip_prefix(FACT_FIELD_PREFIX);
@@ -137,20 +137,25 @@ async fn build_submission(context: &PageContext, case_id: &str) -> Result<Value,
         }
     }
 
-    let mut body = request_to_json(&SubmitCaseRequest {
+    let mut call = RestCall::new(&SubmitCaseRequest {
+        case_id: case_id.to_owned(),
         trip: (trip != Trip::default()).then_some(trip),
         declared_facts: (!declared.is_empty()).then(|| to_struct(declared)),
         ..Default::default()
     })?;
 
     // The stored trip stays JSON, because a message would drop the fields that only a newer gateway knows.
-    if let Some(Value::Object(trip)) = body.get_mut("trip") {
-        let case: Value = context.gateway.get(&format!("/v1/cases/{case_id}")).await?;
+    if let Some(Value::Object(trip)) = call.body.get_mut("trip") {
+        let query = GetCaseRequest {
+            case_id: case_id.to_owned(),
+            ..Default::default()
+        };
+        let case = context.gateway.call_for_json(&query).await?;
         for (field, stored) in case["trip"].as_object().into_iter().flatten() {
             trip.entry(field).or_insert_with(|| stored.clone());
         }
     }
-    Ok(body)
+    Ok(call)
 }
 
 /// The field of the trip in which the API takes this fact; `None` for a fact that is declared.
@@ -215,12 +220,12 @@ pub(super) async fn attach_document(
     let replaces = validate_id(form.field("replaces"))?;
     super::document_files::upload_document_file(&context, case_id, file.bytes.clone()).await?;
     let body = AttachDocumentRequest {
+        case_id: case_id.to_owned(),
         document: Some(document),
         replaces: replaces.to_owned(),
         ..Default::default()
     };
-    let path = format!("/v1/cases/{case_id}/documents");
-    let _attached: Value = context.post_idempotent_change(&path, &body).await?;
+    context.post_idempotent_change(&body).await?;
     Ok(redirect_to(address::Car(case_id)))
 }
 
@@ -241,7 +246,7 @@ mod tests {
         };
 
         assert_eq!(
-            request_to_json(&request).unwrap()["trip"],
+            RestCall::new(&request).unwrap().body["trip"],
             json!({ "registrationAtDestination": { "year": 2026, "month": 3, "day": 2 } })
         );
         assert_eq!(

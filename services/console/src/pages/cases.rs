@@ -1,7 +1,9 @@
 //! The list of cases, by state and deadline.
 
 use askama::Template;
-use tongguan_api::clearance::v1::{Case, OverrideStep};
+use tongguan_api::clearance::v1::{
+    Case, CaseState, ListCasesRequest, ListOverridesRequest, OverrideStep,
+};
 use tongguan_language::text;
 
 use super::home::{MarketNameList, is_vin};
@@ -9,7 +11,6 @@ use super::{Page, PageContext};
 use crate::address::{self, Address as _, Url};
 use crate::cases::CaseExt as _;
 use crate::page::{Layout, render_page};
-use crate::url_encoding::encode_query;
 
 /// States in the filter, in the order shown.
 const STATES: [&str; 15] = [
@@ -87,21 +88,21 @@ pub(super) async fn show_case_list(_: address::Cases, context: PageContext) -> P
     let vin = request.vin();
 
     let api_state = match state.as_str() {
-        "" => String::new(),
-        OFFICER => "CASE_STATE_NEEDS_INFORMATION".to_owned(),
-        state => format!("CASE_STATE_{state}"),
+        OFFICER => CaseState::NeedsInformation,
+        state => CaseState::from_str_name(&format!("CASE_STATE_{state}")).unwrap_or_default(),
     };
-    let parameters = encode_query(&[
-        ("pageSize", "1000"),
-        ("state", &api_state),
+    let query = ListCasesRequest {
+        page_size: 1_000,
+        state: api_state.into(),
         // The API finds whole VINs only.
-        ("vin", if is_vin(&vin) { vin.as_str() } else { "" }),
-    ]);
-    let path = format!("/v1/cases?{parameters}");
-    let (mut cases, more) = context
-        .gateway
-        .list_across_pages::<Case>(&path, MAX_CASES)
-        .await?;
+        vin: if is_vin(&vin) {
+            vin.clone()
+        } else {
+            String::new()
+        },
+        ..Default::default()
+    };
+    let (mut cases, more) = context.gateway.list_across_pages(query, MAX_CASES).await?;
 
     cases.retain(|case| case.vin.contains(&vin) && (state != OFFICER || case.waits_for_officer()));
     // Cases without a deadline come last.
@@ -138,12 +139,12 @@ pub(super) async fn show_case_list(_: address::Cases, context: PageContext) -> P
 
 /// Overrides that nobody has confirmed yet; empty if they cannot be read.
 pub(super) async fn list_unconfirmed_overrides(context: &PageContext) -> Vec<OverrideStep> {
-    let path = "/v1/supervision/overrides?pageSize=200";
-    let mut steps: Vec<OverrideStep> = context
-        .gateway
-        .list_messages(path)
-        .await
-        .unwrap_or_default();
+    let query = ListOverridesRequest {
+        page_size: 200,
+        ..Default::default()
+    };
+    let response = context.gateway.call(&query).await;
+    let mut steps = response.unwrap_or_default().overrides;
 
     let mut seen_cases = std::collections::HashSet::new();
     // The API lists the newest steps first, so only the first step of each case is considered.

@@ -7,7 +7,7 @@ use axum::body::Body;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use http::Response;
-use tongguan_api::gateway::v1::{CarList, ListOption, Listing};
+use tongguan_api::gateway::v1::{CarList, ListOption};
 use tongguan_language::{Message, text};
 
 use super::PageContext;
@@ -97,8 +97,7 @@ pub(super) async fn show_columns(
     read: UploadedList<'_>,
 ) -> Result<Response<Body>, ApiError> {
     let language = context.request.language;
-    let path = format!("/v1/readinessJobs/{}/listings/0", read.job);
-    let first_car: Listing = context.gateway.get_message(&path).await?;
+    let first_car = context.gateway.get_listing(read.job, 0).await?;
     let cells = first_car.source.unwrap_or_default().cells;
 
     let headings = read.list.headings.iter().enumerate();

@@ -6,17 +6,15 @@ use std::sync::Arc;
 use axum::extract::FromRequestParts;
 use http::StatusCode;
 use http::request::Parts;
-use serde::de::DeserializeOwned;
-use serde_json::{Value, json};
-use tongguan_certificate::Digest;
+use tongguan_api::clearance::v1::ListCarsRequest;
+use tongguan_api::rest::{IdempotentRequest, UnaryRequest};
 
 use super::home::{MarketNameList, market_name_or_code};
 use crate::ConsoleState;
-use crate::api::{ApiError, ApiMessage, GatewayClient, request_to_json};
+use crate::api::{ApiError, GatewayClient, RestCall};
 use crate::browser_request::BrowserRequest;
 use crate::page::Layout;
 use crate::session::random_secret;
-use crate::url_encoding::percent_encode;
 use crate::user::User;
 
 /// A request of anybody, with or without a session.
@@ -32,7 +30,7 @@ impl PublicContext {
         if self.request.token.is_empty() {
             return Ok(None);
         }
-        self.gateway().get("/v1/caller").await.map(Some)
+        self.gateway().get_caller().await.map(Some)
     }
 
     /// A client that sends the browser's token, if it has one.
@@ -102,11 +100,11 @@ impl PageContext {
         self
     }
 
-    /// The path that lists cars with this query. An exporter who is also an officer gets only its own.
-    pub(crate) fn own_cars_path(&self, query: &str) -> String {
-        match self.user.own_exporter_code() {
-            "" => format!("/v1/cars?{query}"),
-            code => format!("/v1/cars?{query}&exporterCode={}", percent_encode(code)),
+    /// The base of a request that lists cars. An exporter who is also an officer gets only its own.
+    pub(crate) fn own_cars_query(&self) -> ListCarsRequest {
+        ListCarsRequest {
+            exporter_code: self.user.own_exporter_code().to_owned(),
+            ..Default::default()
         }
     }
 
@@ -131,31 +129,41 @@ impl PageContext {
 
     /// Posts a request that changes something, with an idempotency key derived from the form, so that a second click changes
     /// nothing twice. After an outage, the outcome counts as unknown.
-    pub(crate) async fn post_idempotent_change<T: DeserializeOwned>(
+    pub(crate) async fn post_idempotent_change<R: IdempotentRequest>(
         &self,
-        path: &str,
-        request: &impl ApiMessage,
-    ) -> Result<T, ApiError> {
-        self.post_idempotent_json(path, request_to_json(request)?)
-            .await
+        request: &R,
+    ) -> Result<R::Response, ApiError> {
+        self.send_idempotent_call(RestCall::new(request)?).await
     }
 
-    /// Like [`Self::post_idempotent_change`], for a request that is JSON already.
-    pub(crate) async fn post_idempotent_json<T: DeserializeOwned>(
+    /// Like [`Self::post_idempotent_change`], for a call whose JSON the page has completed.
+    pub(crate) async fn send_idempotent_call<R: IdempotentRequest>(
         &self,
-        path: &str,
-        mut body: Value,
-    ) -> Result<T, ApiError> {
-        let form_id = match self.request.field("request") {
-            "" => random_secret()?,
-            form_id => form_id.to_owned(),
-        };
-        let key = Digest::of(format!("{form_id} {path} {body}").as_bytes());
-        body["requestId"] = json!(key.to_string());
+        call: RestCall<R>,
+    ) -> Result<R::Response, ApiError> {
+        let call = call.with_idempotency_key(&self.form_id()?);
+        self.gateway
+            .send_call(call)
+            .await
+            .map_err(ApiError::for_change)
+    }
 
-        match self.gateway.post_json(path, &body).await {
-            Err(ApiError::Unavailable) => Err(ApiError::OutcomeUnknown),
-            result => result,
+    /// Posts a change that has no idempotency key. After an outage, the outcome counts as unknown.
+    pub(crate) async fn post_change_without_key<R: UnaryRequest>(
+        &self,
+        request: &R,
+    ) -> Result<R::Response, ApiError> {
+        self.gateway
+            .call(request)
+            .await
+            .map_err(ApiError::for_change)
+    }
+
+    /// The random id that the sent form got with its page, or a new one if it has none.
+    pub(crate) fn form_id(&self) -> Result<String, ApiError> {
+        match self.request.field("request") {
+            "" => Ok(random_secret()?),
+            form_id => Ok(form_id.to_owned()),
         }
     }
 }

@@ -2,9 +2,9 @@
 
 use askama::Template;
 use futures::future::try_join_all;
-use serde_json::Value;
 use tongguan_api::gateway::v1::{
-    Attempt, Delivery, Endpoint, ListDeliveriesResponse, ResendDeliveryRequest, delivery,
+    Attempt, Delivery, Endpoint, ListAttemptsRequest, ListDeliveriesRequest, ResendDeliveryRequest,
+    delivery,
 };
 use tongguan_language::text;
 
@@ -13,7 +13,6 @@ use super::{Page, PageContext, validate_id};
 use crate::address;
 use crate::api::{ApiError, not_found};
 use crate::page::{Layout, redirect_to, render_page};
-use crate::url_encoding::encode_query;
 
 #[derive(Template)]
 #[template(path = "deliveries.html")]
@@ -51,17 +50,20 @@ pub(super) async fn show_deliveries(
         .find(|endpoint| endpoint.id == endpoint_id)
         .ok_or_else(not_found)?;
 
-    let parameters = encode_query(&[
-        ("pageSize", "20"),
-        ("pageToken", context.request.field("after")),
-    ]);
-    let path = format!("/v1/webhooks/endpoints/{endpoint_id}/deliveries?{parameters}");
-    let response: ListDeliveriesResponse = context.gateway.get_message(&path).await?;
+    let query = ListDeliveriesRequest {
+        endpoint: endpoint_id.to_owned(),
+        page_size: 20,
+        page_token: context.request.field("after").to_owned(),
+        ..Default::default()
+    };
+    let response = context.gateway.call(&query).await?;
 
     let gateway = &context.gateway;
     let deliveries = response.deliveries.into_iter().map(|delivery| async move {
-        let path = format!("/v1/webhooks/deliveries/{}/attempts", delivery.id);
-        let attempts: Vec<Attempt> = gateway.list_messages(&path).await?;
+        let query = ListAttemptsRequest {
+            delivery: delivery.id.clone(),
+        };
+        let attempts = gateway.call(&query).await?.attempts;
         Ok::<_, ApiError>((delivery, attempts))
     });
 
@@ -78,10 +80,11 @@ pub(super) async fn resend_delivery(
     address::ResendDelivery(endpoint, delivery): address::ResendDelivery,
     context: PageContext,
 ) -> Page {
-    let path = format!("/v1/webhooks/deliveries/{}:resend", validate_id(&delivery)?);
-    let _sent: Value = context
-        .post_idempotent_change(&path, &ResendDeliveryRequest::default())
-        .await?;
+    let request = ResendDeliveryRequest {
+        delivery: validate_id(&delivery)?.to_owned(),
+        ..Default::default()
+    };
+    context.post_idempotent_change(&request).await?;
     let endpoint = validate_id(&endpoint)?;
     Ok(redirect_to(address::Endpoint(endpoint)))
 }

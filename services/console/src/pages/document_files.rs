@@ -4,9 +4,8 @@ use std::collections::BTreeSet;
 
 use axum::body::Body;
 use bytes::Bytes;
-use http::{Method, Response};
-use tongguan_api::clearance::v1::{Case, ListDocumentFilesResponse};
-use tongguan_certificate::Digest;
+use http::Response;
+use tongguan_api::clearance::v1::ListDocumentFilesRequest;
 
 use super::{Page, PageContext, validate_id};
 use crate::address;
@@ -19,9 +18,10 @@ pub(super) async fn stored_hashes(
     context: &PageContext,
     case_id: &str,
 ) -> Result<BTreeSet<String>, ApiError> {
-    let path = format!("/v1/cases/{case_id}/documentFiles");
-    let response: ListDocumentFilesResponse =
-        default_if_refused(context.gateway.get_message(&path).await)?;
+    let query = ListDocumentFilesRequest {
+        case_id: case_id.to_owned(),
+    };
+    let response = default_if_refused(context.gateway.call(&query).await)?;
 
     Ok(response
         .files
@@ -38,13 +38,7 @@ pub(super) async fn upload_document_file(
     case_id: &str,
     file: Bytes,
 ) -> Result<(), ApiError> {
-    let path = format!("/v1/documentFiles/{}?caseId={case_id}", Digest::of(&file));
-
-    match context
-        .gateway
-        .send_for_bytes(Method::PUT, &path, file)
-        .await
-    {
+    match context.gateway.store_document_file(case_id, file).await {
         Err(ApiError::Refused(refusal)) if refusal.status != 429 => Ok(()),
         stored => stored.map(drop),
     }
@@ -55,11 +49,13 @@ pub(super) async fn download_document_file(
     address::CaseDocument(case_id, document_id): address::CaseDocument,
     context: PageContext,
 ) -> Page {
-    let case_path = format!("/v1/cases/{}", validate_id(&case_id)?);
-    let path = format!("{case_path}/documents/{}/file", validate_id(&document_id)?);
-    let bytes = context.gateway.get_file(&path).await?;
+    let case_id = validate_id(&case_id)?;
+    let bytes = context
+        .gateway
+        .get_document_file(case_id, validate_id(&document_id)?)
+        .await?;
 
-    let case: Case = context.gateway.get_message(&case_path).await?;
+    let case = context.gateway.get_case(case_id).await?;
     let names = DocumentNames::fetch(
         &context.gateway,
         context.request.language,

@@ -9,10 +9,10 @@ use axum::response::Response;
 use futures::future::{join, try_join_all};
 use http::StatusCode;
 use serde_json::Map;
-use tongguan_api::clearance::v1::Case;
+use tongguan_api::clearance::v1::{Case, CaseState, ListCasesRequest};
 use tongguan_api::common::v1::CarAnswer;
-use tongguan_api::destinations::v1::Market;
-use tongguan_api::gateway::v1::{CheckReadinessRequest, Listing, Readiness};
+use tongguan_api::destinations::v1::ListMarketsRequest;
+use tongguan_api::gateway::v1::{CheckReadinessRequest, Listing};
 use tongguan_language::text;
 use tongguan_rules::Fact;
 
@@ -171,17 +171,17 @@ async fn list_cases_needing_information(context: &PageContext) -> Vec<Case> {
     if !context.user.has_scope("clearance.read") || is_exporter_or_agent(&context.user) {
         return Vec::new();
     }
-    let path = "/v1/cases?state=CASE_STATE_NEEDS_INFORMATION&pageSize=5";
-    context
-        .gateway
-        .list_messages(path)
-        .await
-        .unwrap_or_default()
+    let query = ListCasesRequest {
+        page_size: 5,
+        state: CaseState::NeedsInformation.into(),
+        ..Default::default()
+    };
+    context.gateway.call(&query).await.unwrap_or_default().cases
 }
 
 /// The empty car list from the gateway.
 pub(super) async fn download_template(_: address::ListTemplate, context: PageContext) -> Page {
-    let file = context.gateway.get_file("/template.xlsx").await?;
+    let file = context.gateway.get_list_template().await?;
     let kind = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet";
     Ok(download_response(kind, "tongguan-cars.xlsx", file))
 }
@@ -248,10 +248,11 @@ impl MarketNameCache {
 
 /// Codes of all markets with rules. Rules that several markets share do not count as a market.
 async fn fetch_market_codes(gateway: &GatewayClient) -> Result<Vec<String>, ApiError> {
-    let path = "/v1/markets?pageSize=200";
-    let (packs, _) = gateway
-        .list_across_pages::<Market>(path, usize::MAX)
-        .await?;
+    let query = ListMarketsRequest {
+        page_size: 200,
+        ..Default::default()
+    };
+    let (packs, _) = gateway.list_across_pages(query, usize::MAX).await?;
 
     // A market has a tile on the map, or a two-letter code that no other pack uses as a shared layer.
     let is_shared = |code: &String| packs.iter().any(|pack| pack.layers.contains(code));
@@ -285,10 +286,7 @@ pub(super) async fn fetch_short_answer(
                 language: language.code().to_owned(),
                 ..Default::default()
             };
-            let path = "/v1/readiness:check";
-            gateway
-                .post_for_message::<Readiness>(path, &request_body)
-                .await
+            gateway.call(&request_body).await
         });
 
     let mut answers = try_join_all(requests)

@@ -2,7 +2,7 @@
 
 use askama::Template;
 use tongguan_api::inspection::v1::{
-    Inspection, InspectionReport, ItemResult, ItemVerdict, Verdict, finding,
+    Inspection, InspectionReport, ItemResult, ItemVerdict, ListAnomaliesRequest, Verdict, finding,
 };
 use tongguan_language::findings::describe_unmet_item;
 use tongguan_language::{Language, text};
@@ -129,8 +129,7 @@ pub(super) async fn show_result(
     address::Inspection(id): address::Inspection,
     context: PageContext,
 ) -> Page {
-    let path = format!("/v1/inspections/{}", validate_id(&id)?);
-    let mut inspection: Inspection = context.gateway.get_message(&path).await?;
+    let mut inspection = context.gateway.get_inspection(validate_id(&id)?).await?;
     let report = inspection.report.take().unwrap_or_default();
     let mut kind = report.vehicle_kind();
     let sheet = fetch_inspection_checklist(&context, &kind).await?;
@@ -153,7 +152,11 @@ pub(super) async fn show_result(
     };
 
     let anomalies = if inspection.under_review || inspection.verdict() == Verdict::Referred {
-        list_anomalies_to_review(&context, &format!("inspection={id}")).await?
+        let query = ListAnomaliesRequest {
+            inspection: id.clone(),
+            ..Default::default()
+        };
+        list_anomalies_to_review(&context, query).await?
     } else {
         Vec::new()
     };

@@ -3,15 +3,15 @@
 use askama::Template;
 use axum::body::Body;
 use http::StatusCode;
-use serde_json::Value;
 use tongguan_api::clearance::v1::InspectionOrder;
 use tongguan_api::inspection::v1::vin_plate_reading::Record;
 use tongguan_api::inspection::v1::{
-    InspectedVehicle, Inspection, InspectionBody, InspectionDraft, InspectionForm,
-    InspectionReport, ReadVinPlateRequest, SaveInspectionDraftRequest,
+    GetInspectionDraftRequest, GetInspectionFormRequest, InspectedVehicle, InspectionBody,
+    InspectionDraft, InspectionForm, InspectionReport, ListBodiesRequest,
+    ListInspectionDraftsRequest, ReadVinPlateRequest, SaveInspectionDraftRequest,
     SubmitInspectionDraftRequest, VinPlateReading,
 };
-use tongguan_api::registry::v1::{Vehicle, VehicleDetails};
+use tongguan_api::registry::v1::VehicleDetails;
 use tongguan_language::text;
 
 use super::yard_work::{InspectorWorkload, find_ordering_exporter};
@@ -27,7 +27,6 @@ use crate::inspection_form::{
 };
 use crate::page::{Layout, redirect_to, render_page};
 use crate::session::random_uuid;
-use crate::url_encoding::{encode_query, percent_encode};
 
 /// Prefix of form fields that contain a new photograph.
 const PHOTO_FIELD_PREFIX: &str = "photo:";
@@ -129,12 +128,12 @@ pub(super) fn inspection_form_url(kind: &VehicleKind, extra_parameters: &[(&str,
 
 /// Stations that the user may report for: those of the user's organisation, or all if the user has none.
 async fn list_inspection_bodies(context: &PageContext) -> Result<Vec<InspectionBody>, ApiError> {
-    let own = encode_query(&[
-        ("organisation", &context.user.organisation),
-        ("pageSize", "200"),
-    ]);
-    let path = format!("/v1/inspectionBodies?{own}");
-    context.gateway.list_messages(&path).await
+    let query = ListBodiesRequest {
+        page_size: 200,
+        organisation: context.user.organisation.clone(),
+        ..Default::default()
+    };
+    Ok(context.gateway.call(&query).await?.bodies)
 }
 
 pub(super) async fn show_waiting_work(_: address::InspectorHome, context: PageContext) -> Page {
@@ -148,8 +147,11 @@ async fn show_inspector_home(context: &PageContext, problem: &'static str) -> Pa
     let drafts: Vec<InspectionDraft> = if offline {
         Vec::new()
     } else {
-        let path = "/v1/inspectionDrafts?pageSize=50";
-        context.gateway.list_messages(path).await?
+        let query = ListInspectionDraftsRequest {
+            page_size: 50,
+            ..Default::default()
+        };
+        context.gateway.call(&query).await?.drafts
     };
 
     let stations = list_inspection_bodies(context).await?;
@@ -188,20 +190,16 @@ pub(super) async fn fetch_inspection_checklist(
     context: &PageContext,
     kind: &VehicleKind,
 ) -> Result<InspectionForm, ApiError> {
-    let enum_name = |prefix: &str, code: &str| match code {
-        "" => String::new(),
-        code => format!("{prefix}{code}"),
+    let vehicle = kind.to_inspected_vehicle();
+    let query = GetInspectionFormRequest {
+        category: vehicle.category,
+        powertrain: vehicle.powertrain,
+        fuel: vehicle.fuel,
+        axles: vehicle.axles,
+        reinspection_of: kind.again.clone(),
+        ..Default::default()
     };
-
-    let parameters = encode_query(&[
-        ("category", &enum_name("VEHICLE_CATEGORY_", &kind.category)),
-        ("powertrain", &enum_name("POWERTRAIN_", &kind.drive)),
-        ("fuel", &enum_name("FUEL_", &kind.fuel)),
-        ("axles", &kind.axles),
-        ("reinspectionOf", &kind.again),
-    ]);
-    let path = format!("/v1/inspectionForm?{parameters}");
-    context.gateway.get_message(&path).await
+    context.gateway.call(&query).await
 }
 
 /// Shows the form of one car: a new form, or a draft as far as it is filled in.
@@ -219,8 +217,7 @@ pub(super) async fn show_form(_: address::InspectionForm, context: PageContext) 
     let vehicle = if vin.is_empty() || !context.user.has_scope("registry.read") {
         VehicleDetails::default()
     } else {
-        let path = format!("/v1/vehicles/{}", percent_encode(&vin));
-        let vehicle: Vehicle = default_if_refused(context.gateway.get_message(&path).await)?;
+        let vehicle = default_if_refused(context.gateway.get_vehicle(&vin).await)?;
         vehicle.details.unwrap_or_default()
     };
 
@@ -317,8 +314,8 @@ async fn load_draft(
 ) -> Result<InspectionDraft, ApiError> {
     let id = validate_id(context.request.field("draft"))?;
     if !id.is_empty() {
-        let path = format!("/v1/inspectionDrafts/{id}");
-        match context.gateway.get_message(&path).await {
+        let query = GetInspectionDraftRequest { id: id.to_owned() };
+        match context.gateway.call(&query).await {
             // Devices create the IDs of their drafts themselves, so the gateway may not have this draft yet.
             Err(ApiError::Refused(refusal)) if refusal.status == 404 => {}
             result => return result,
@@ -361,10 +358,7 @@ async fn read_vin_plate(
         sha256: photograph.to_owned(),
         vin: filled.input_value("vin"),
     };
-    let reading = context
-        .gateway
-        .post_for_message::<VinPlateReading>("/v1/vinPlates:read", &request_body)
-        .await;
+    let reading = context.gateway.call(&request_body).await;
 
     match reading {
         Ok(reading) if reading.vin.is_empty() => {
@@ -376,16 +370,6 @@ async fn read_vin_plate(
     }
 }
 
-/// Stores a photograph and returns its hash.
-async fn store_photograph(
-    context: &PageContext,
-    photograph: bytes::Bytes,
-) -> Result<String, ApiError> {
-    let stored: Value = context.gateway.upload("/v1/evidence", photograph).await?;
-    let sha256 = stored["sha256"].as_str().ok_or(ApiError::Unavailable)?;
-    Ok(sha256.to_owned())
-}
-
 /// Stores a single photograph, for devices that send photographs one after the other.
 pub(super) async fn upload_photograph(
     _: address::UploadPhotograph,
@@ -394,8 +378,10 @@ pub(super) async fn upload_photograph(
 ) -> Page {
     let form = form::read_multipart(&context.request, body, form::MAX_UPLOAD_BYTES).await?;
     let file = form.files.into_iter().next();
-    let sha256 =
-        store_photograph(&context, file.map(|file| file.bytes).unwrap_or_default()).await?;
+    let sha256 = context
+        .gateway
+        .store_photograph(file.map(|file| file.bytes).unwrap_or_default())
+        .await?;
     Ok(content_response("text/plain; charset=utf-8", sha256))
 }
 
@@ -419,7 +405,7 @@ pub(super) async fn save_draft(
         if let Some(shot) = shot {
             form.set_field(
                 &shot.input_name(),
-                &store_photograph(&context, bytes).await?,
+                &context.gateway.store_photograph(bytes).await?,
                 shot.is_many(),
             );
         }
@@ -444,8 +430,8 @@ pub(super) async fn save_draft(
     report.client = find_ordering_exporter(&context, &form.field("vin").to_uppercase()).await;
     if report.client.is_empty() && !kind.again.is_empty() {
         // The order ended with the first report, and its client is that of the reinspection.
-        let path = format!("/v1/inspections/{}", validate_id(&kind.again)?);
-        let first: Inspection = default_if_refused(context.gateway.get_message(&path).await)?;
+        let first_id = validate_id(&kind.again)?;
+        let first = default_if_refused(context.gateway.get_inspection(first_id).await)?;
         report.client = first.report.unwrap_or_default().client;
     }
 
@@ -456,17 +442,14 @@ pub(super) async fn save_draft(
         ..Default::default()
     };
     let body = SaveInspectionDraftRequest { draft: Some(draft) };
-    let draft: InspectionDraft = context
-        .gateway
-        .post_for_message("/v1/inspectionDrafts", &body)
-        .await?;
+    let draft = context.gateway.call(&body).await?;
 
     if form.field("action") == "send" && draft.missing.is_empty() {
-        let path = format!("/v1/inspectionDrafts/{id}:submit");
-        let inspection: Inspection = context
-            .gateway
-            .post_for_message(&path, &SubmitInspectionDraftRequest::default())
-            .await?;
+        let submission = SubmitInspectionDraftRequest {
+            id: id.to_owned(),
+            ..Default::default()
+        };
+        let inspection = context.gateway.call(&submission).await?;
         let id = inspection.id;
         return Ok(redirect_to(address::Inspection(id)));
     }

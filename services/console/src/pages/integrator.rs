@@ -4,16 +4,17 @@ use askama::Template;
 use futures::future::try_join;
 use serde_json::{Map, Value};
 use tongguan_api::gateway::v1::{
-    ApiKey, CreateApiKeyRequest, CreateEndpointRequest, Endpoint, Event, ListEventsResponse,
-    MagicVin, RevokeApiKeyRequest, RotateSecretRequest, SendTestEventRequest, endpoint,
+    ApiKey, CreateApiKeyRequest, CreateEndpointRequest, DeleteEndpointRequest, Endpoint, Event,
+    ListApiKeysRequest, ListEndpointsRequest, ListEventsRequest, ListEventsResponse,
+    ListMagicVinsRequest, MagicVin, RevokeApiKeyRequest, RotateSecretRequest, SendTestEventRequest,
+    endpoint,
 };
 use tongguan_language::text;
 
 use super::{Page, PageContext, validate_id};
 use crate::address;
-use crate::api::{ApiError, ForwardCompatible};
+use crate::api::ApiError;
 use crate::page::{Layout, redirect_to, render_page};
-use crate::url_encoding::encode_query;
 
 /// Range of event numbers that a page covers. An exporter sees only its own events in this range.
 const PAGE_SIZE: u64 = 200;
@@ -62,8 +63,11 @@ impl EndpointExt for Endpoint {
 pub(super) async fn fetch_webhook_endpoints(
     context: &PageContext,
 ) -> Result<Vec<Endpoint>, ApiError> {
-    let path = "/v1/webhooks/endpoints?pageSize=100";
-    let mut endpoints: Vec<Endpoint> = context.gateway.list_messages(path).await?;
+    let query = ListEndpointsRequest {
+        page_size: 100,
+        ..Default::default()
+    };
+    let mut endpoints = context.gateway.call(&query).await?.endpoints;
     endpoints.retain(|endpoint| endpoint.state() != endpoint::State::Deleted);
     Ok(endpoints)
 }
@@ -73,14 +77,15 @@ async fn fetch_sandbox(context: &PageContext) -> Result<Option<Sandbox>, ApiErro
         return Ok(None);
     }
 
-    let keys = context
-        .gateway
-        .list_messages::<ApiKey>("/v1/sandbox/apiKeys");
-    let vins = context
-        .gateway
-        .list_messages::<MagicVin>("/v1/sandbox/magicVins");
-    let (keys, vins) = try_join(keys, vins).await?;
-    Ok(Some(Sandbox { keys, vins }))
+    let (keys, vins) = try_join(
+        context.gateway.call(&ListApiKeysRequest {}),
+        context.gateway.call(&ListMagicVinsRequest {}),
+    )
+    .await?;
+    Ok(Some(Sandbox {
+        keys: keys.keys,
+        vins: vins.vins,
+    }))
 }
 
 pub(super) async fn show_keys_and_endpoints(_: address::Integrator, context: PageContext) -> Page {
@@ -107,9 +112,7 @@ pub(super) async fn create_api_key(_: address::ApiKeys, context: PageContext) ->
         roles: request.all("role").map(str::to_owned).collect(),
         ..Default::default()
     };
-    let ForwardCompatible::<ApiKey>(key) = context
-        .post_idempotent_change("/v1/sandbox/apiKeys", &body)
-        .await?;
+    let key = context.post_idempotent_change(&body).await?;
 
     let new_secrets = NewSecrets {
         label: key.label,
@@ -122,11 +125,10 @@ pub(super) async fn revoke_api_key(
     address::RevokeApiKey(key): address::RevokeApiKey,
     context: PageContext,
 ) -> Page {
-    let path = format!("/v1/sandbox/apiKeys/{}:revoke", validate_id(&key)?);
-    let _revoked: Value = context
-        .gateway
-        .post(&path, &RevokeApiKeyRequest::default())
-        .await?;
+    let request = RevokeApiKeyRequest {
+        key: validate_id(&key)?.to_owned(),
+    };
+    context.gateway.call(&request).await?;
     Ok(redirect_to(address::Integrator))
 }
 
@@ -150,9 +152,7 @@ pub(super) async fn create_webhook_endpoint(_: address::Endpoints, context: Page
         signatures,
         ..Default::default()
     };
-    let ForwardCompatible::<Endpoint>(endpoint) = context
-        .post_idempotent_change("/v1/webhooks/endpoints", &body)
-        .await?;
+    let endpoint = context.post_idempotent_change(&body).await?;
     show_integrator_page(&context, Some(endpoint_secrets(endpoint))).await
 }
 
@@ -168,10 +168,11 @@ pub(super) async fn send_test_event(
     address::TestEndpoint(id): address::TestEndpoint,
     context: PageContext,
 ) -> Page {
-    let path = format!("/v1/webhooks/endpoints/{}:sendTestEvent", validate_id(&id)?);
-    let _sent: Value = context
-        .post_idempotent_change(&path, &SendTestEventRequest::default())
-        .await?;
+    let request = SendTestEventRequest {
+        endpoint: validate_id(&id)?.to_owned(),
+        ..Default::default()
+    };
+    context.post_idempotent_change(&request).await?;
     Ok(redirect_to(address::Endpoint(id)))
 }
 
@@ -180,10 +181,11 @@ pub(super) async fn rotate_secret(
     address::RotateEndpointSecret(id): address::RotateEndpointSecret,
     context: PageContext,
 ) -> Page {
-    let path = format!("/v1/webhooks/endpoints/{}:rotateSecret", validate_id(&id)?);
-    let ForwardCompatible::<Endpoint>(endpoint) = context
-        .post_idempotent_change(&path, &RotateSecretRequest::default())
-        .await?;
+    let request = RotateSecretRequest {
+        endpoint: validate_id(&id)?.to_owned(),
+        ..Default::default()
+    };
+    let endpoint = context.post_idempotent_change(&request).await?;
     show_integrator_page(&context, Some(endpoint_secrets(endpoint))).await
 }
 
@@ -191,11 +193,11 @@ pub(super) async fn delete_endpoint(
     address::DeleteEndpoint(id): address::DeleteEndpoint,
     context: PageContext,
 ) -> Page {
-    let path = format!("/v1/webhooks/endpoints/{}", validate_id(&id)?);
-    context
-        .gateway
-        .send_for_bytes(http::Method::DELETE, &path, bytes::Bytes::new())
-        .await?;
+    let request = DeleteEndpointRequest {
+        endpoint: validate_id(&id)?.to_owned(),
+        ..Default::default()
+    };
+    context.gateway.call(&request).await?;
     Ok(redirect_to(address::Integrator))
 }
 
@@ -262,26 +264,23 @@ async fn fetch_events(
     after_sequence: u64,
     page_size: u64,
 ) -> Result<ListEventsResponse, ApiError> {
-    let parameters = encode_query(&[
-        ("after", &after_sequence.to_string()),
-        ("pageSize", &page_size.to_string()),
-        ("kindPrefix", context.request.field("kind")),
-    ]);
-    context
-        .gateway
-        .get_message(&format!("/v1/events?{parameters}"))
-        .await
+    let query = ListEventsRequest {
+        after: after_sequence,
+        page_size: page_size as i32,
+        kind_prefix: context.request.field("kind").to_owned(),
+    };
+    context.gateway.call(&query).await
 }
 
 /// Finds the sequence number of the newest event. The API has no call for it, so this sends a cursor far beyond the end and
 /// reads the number from the refusal.
 async fn fetch_newest_sequence(context: &PageContext) -> Result<u64, ApiError> {
-    let path = format!("/v1/events?pageSize=1&after={}", i64::MAX);
-    match context
-        .gateway
-        .get_message::<ListEventsResponse>(&path)
-        .await
-    {
+    let query = ListEventsRequest {
+        after: i64::MAX as u64,
+        page_size: 1,
+        ..Default::default()
+    };
+    match context.gateway.call(&query).await {
         Err(ApiError::Refused(refusal)) if refusal.metadata.contains_key("newest_cursor") => {
             let newest = refusal.metadata["newest_cursor"].parse::<u64>();
             Ok(newest.unwrap_or_default())

@@ -3,7 +3,6 @@
 use std::sync::Arc;
 
 use askama::Template;
-use serde_json::Value;
 use tongguan_api::gateway::v1::{
     CancelReadinessJobRequest, ReadinessJob, RetryReadinessJobRequest,
 };
@@ -12,7 +11,7 @@ use tongguan_language::text;
 use super::{Page, PageContext, validate_id};
 use crate::address;
 use crate::answers::{AnswerKind, CarAnswerExt as _};
-use crate::api::{ApiError, ApiMessage};
+use crate::api::ApiError;
 use crate::car_list::{self, AnsweredList, CarFilter, CarOrder, ListedCar};
 use crate::content::download_response;
 use crate::page::{Layout, redirect_to, render_page};
@@ -92,8 +91,7 @@ async fn fetch_job_with_cars(
 ) -> Result<(ReadinessJob, Arc<AnsweredList>), ApiError> {
     let job = validate_id(job)?;
     // This call also checks whether the user may see the job.
-    let path = format!("/v1/readinessJobs/{job}");
-    let readiness_job: ReadinessJob = context.gateway.get_message(&path).await?;
+    let readiness_job = context.gateway.get_job(job).await?;
     let operation = readiness_job.operation.clone().unwrap_or_default();
 
     let language = context.request.language;
@@ -197,10 +195,7 @@ pub(super) async fn download_workbook(
     context: PageContext,
 ) -> Page {
     let job = validate_id(&job)?;
-    let language = context.request.language.code();
-    let path = format!("/v1/readinessJobs/{job}/results.xlsx?language={language}");
-
-    let workbook = context.gateway.get_file(&path).await?;
+    let workbook = context.gateway.get_result_workbook(job).await?;
     Ok(download_response(
         WORKBOOK_TYPE,
         "tongguan-answers.xlsx",
@@ -213,25 +208,22 @@ pub(super) async fn retry_job(
     address::RetryList(job): address::RetryList,
     context: PageContext,
 ) -> Page {
-    change_job(&context, &job, "retry", RetryReadinessJobRequest::default()).await
+    let request = RetryReadinessJobRequest {
+        job: validate_id(&job)?.to_owned(),
+        ..Default::default()
+    };
+    context.post_idempotent_change(&request).await?;
+    Ok(redirect_to(address::List(job)))
 }
 
 pub(super) async fn cancel_job(
     address::CancelList(job): address::CancelList,
     context: PageContext,
 ) -> Page {
-    change_job(
-        &context,
-        &job,
-        "cancel",
-        CancelReadinessJobRequest::default(),
-    )
-    .await
-}
-
-/// Calls a method of a job, and returns to the list's page.
-async fn change_job(context: &PageContext, job: &str, method: &str, body: impl ApiMessage) -> Page {
-    let path = format!("/v1/readinessJobs/{}:{method}", validate_id(job)?);
-    let _done: Value = context.post_idempotent_change(&path, &body).await?;
+    let request = CancelReadinessJobRequest {
+        job: validate_id(&job)?.to_owned(),
+        ..Default::default()
+    };
+    context.post_idempotent_change(&request).await?;
     Ok(redirect_to(address::List(job)))
 }

@@ -14,7 +14,7 @@ use tongguan_language::text;
 
 use super::{Page, PageContext};
 use crate::address;
-use crate::api::{ForwardCompatible, refusal_error};
+use crate::api::refusal_error;
 use crate::border::{Banner, BorderSignal};
 use crate::form;
 use crate::locale::Locale;
@@ -152,9 +152,7 @@ pub(super) async fn verify_ship_manifest(
             side: side.into(),
             ..Default::default()
         };
-        let path = "/v1/certificates:verifyManifest";
-        let ForwardCompatible::<ManifestVerification>(mut answer) =
-            context.gateway.post(path, &request_body).await?;
+        let mut answer = context.gateway.call(&request_body).await?;
         answer.lines.sort_by_key(|line| Reverse(line.signal()));
 
         // The weakest certificate names the ship.
@@ -197,8 +195,7 @@ mod tests {
                 "allValid": verdict == "VERDICT_VALID" && without.is_empty(), "lines": [{ "verdict": verdict }],
                 "vinsTwice": twice, "vinsWithoutCertificate": without,
             });
-            let ForwardCompatible(manifest) = serde_json::from_value(answer).unwrap();
-            manifest
+            crate::api::message_from_json(answer)
         };
         let valid = |twice: &[&str], without: &[&str]| answer("VERDICT_VALID", twice, without);
 

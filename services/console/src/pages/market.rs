@@ -25,9 +25,8 @@ pub(super) async fn show_rules(
     context: PageContext,
 ) -> Page {
     let code = code.to_ascii_uppercase();
-    let path = format!("/v1/markets/{}", validate_id(&code)?);
     let (market, rules) = try_join(
-        context.gateway.get_message::<Market>(&path),
+        context.gateway.get_market(validate_id(&code)?),
         fetch_rules(&context.gateway, &code),
     )
     .await?;

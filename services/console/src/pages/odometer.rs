@@ -2,9 +2,9 @@
 
 use askama::Template;
 use http::Method;
-use tongguan_api::clearance::v1::Case;
+use tongguan_api::clearance::v1::ListCasesRequest;
 use tongguan_api::common::v1::CarReading;
-use tongguan_api::inspection::v1::{Inspection, inspection};
+use tongguan_api::inspection::v1::{ListInspectionsRequest, inspection};
 use tongguan_api::maintenance::v1::consent::Basis;
 use tongguan_api::maintenance::v1::odometer_analysis::Verdict;
 use tongguan_api::maintenance::v1::{
@@ -27,7 +27,6 @@ use crate::api::{ApiError, default_if_refused};
 use crate::api_date::parse_api_date;
 use crate::odometer::{JudgedReadingExt, OdometerAnalysisExt as _};
 use crate::page::{Layout, render_page};
-use crate::url_encoding::percent_encode;
 
 #[derive(Template)]
 #[template(path = "odometer.html")]
@@ -66,8 +65,12 @@ async fn fetch_history_of_case(
     context: &PageContext,
     vin: &str,
 ) -> Result<Vec<CarReading>, ApiError> {
-    let path = format!("/v1/cases?vin={vin}&pageSize=100");
-    let cases: Vec<Case> = default_if_refused(context.gateway.list_messages(&path).await)?;
+    let query = ListCasesRequest {
+        page_size: 100,
+        vin: vin.to_owned(),
+        ..Default::default()
+    };
+    let cases = default_if_refused(context.gateway.call(&query).await)?.cases;
     let named = cases
         .iter()
         .find(|case| case.case_id == context.request.field("case"));
@@ -77,8 +80,7 @@ async fn fetch_history_of_case(
         return Ok(Vec::new());
     };
 
-    let path = format!("/v1/cases/{}?withFindings=true", case.case_id);
-    let case: Case = default_if_refused(context.gateway.get_message(&path).await)?;
+    let case = default_if_refused(context.gateway.get_case_with_findings(&case.case_id).await)?;
     // A part of the readings must not pass for a consistent history.
     if case
         .car_findings
@@ -96,9 +98,11 @@ async fn fetch_history_of_vehicle(
     vin: &str,
     vehicle: Vehicle,
 ) -> Result<Vec<CarReading>, ApiError> {
-    let path = format!("/v1/inspections?vin={vin}");
-    let inspections: Vec<Inspection> =
-        default_if_refused(context.gateway.list_messages(&path).await)?;
+    let query = ListInspectionsRequest {
+        vin: vin.to_owned(),
+        ..Default::default()
+    };
+    let inspections = default_if_refused(context.gateway.call(&query).await)?.inspections;
 
     let inspected = inspections.into_iter().filter_map(|inspection| {
         Some(evidence::CarReading {
@@ -141,17 +145,15 @@ pub(super) async fn show_odometer_analysis(_: address::Odometer, context: PageCo
         return home::show_home(&context, text!(request.language, "console-vin-invalid")).await;
     }
 
-    let encoded_vin = percent_encode(&vin);
-    let path = format!("/v1/vehicles/{encoded_vin}");
-    let vehicle: Vehicle = default_if_refused(context.gateway.get_message(&path).await)?;
+    let vehicle = default_if_refused(context.gateway.get_vehicle(&vin).await)?;
     let first_registered = vehicle
         .details
         .as_ref()
         .and_then(|details| details.first_registered);
 
-    let mut known = fetch_history_of_case(&context, &encoded_vin).await?;
+    let mut known = fetch_history_of_case(&context, &vin).await?;
     if known.is_empty() {
-        known = fetch_history_of_vehicle(&context, &encoded_vin, vehicle).await?;
+        known = fetch_history_of_vehicle(&context, &vin, vehicle).await?;
     }
     let readings = to_analysed_readings(&known);
     let today = parse_api_date(&context.user.today);
@@ -176,13 +178,7 @@ pub(super) async fn show_odometer_analysis(_: address::Odometer, context: PageCo
             consent: Some(consent),
             ..Default::default()
         };
-        let path = "/v1/maintenance/histories:lookup";
-        Some(
-            context
-                .gateway
-                .post_for_message(path, &request_body)
-                .await?,
-        )
+        Some(context.gateway.call(&request_body).await?)
     } else {
         None
     };
@@ -197,11 +193,7 @@ pub(super) async fn show_odometer_analysis(_: address::Odometer, context: PageCo
             as_of: today,
             ..Default::default()
         };
-        let path = "/v1/maintenance/odometers:analyse";
-        context
-            .gateway
-            .post_for_message(path, &request_body)
-            .await?
+        context.gateway.call(&request_body).await?
     };
     analysis.readings.sort_by_key(JudgedReadingExt::reading_day);
 

@@ -5,11 +5,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use askama::Template;
 use futures::future::{join, join_all, join3};
 use tongguan_api::clearance::v1::{
-    CaseState, OpenMovement, RefusalCount, StateCount, Statistics, StatisticsRow, YoungCar,
+    CaseState, GetStatisticsRequest, ListOpenMovementsRequest, ListYoungCarsRequest,
+    ListZeroKmFiguresRequest, OpenMovement, RefusalCount, StateCount, StatisticsRow, YoungCar,
     ZeroKmFigure,
 };
 use tongguan_api::maintenance::v1::source_health::State;
-use tongguan_api::maintenance::v1::{Source, SourceHealth};
+use tongguan_api::maintenance::v1::{GetSourceHealthRequest, ListSourcesRequest, SourceHealth};
 use tongguan_language::text;
 
 use super::home::MarketNameList;
@@ -100,17 +101,28 @@ fn sum_rows_by(
 /// Shows the statistics: cases by state, market and month, the most frequent refusals, cars under supervision, and the health
 /// of the data sources.
 pub(super) async fn show_overview(_: address::Overview, context: PageContext) -> Page {
-    let young = format!("/v1/supervision/youngCars?pageSize={MAX_LISTED_CARS}");
-    let movements = format!("/v1/openMovements?pageSize={MAX_LISTED_CARS}");
+    let statistics_query = GetStatisticsRequest::default();
+    let young_query = ListYoungCarsRequest {
+        page_size: MAX_LISTED_CARS as i32,
+        ..Default::default()
+    };
+    let movements_query = ListOpenMovementsRequest {
+        page_size: MAX_LISTED_CARS as i32,
+        ..Default::default()
+    };
     let (statistics, young, movements) = join3(
-        context.gateway.get_message::<Statistics>("/v1/statistics"),
-        context.gateway.list_messages::<YoungCar>(&young),
-        context.gateway.list_messages::<OpenMovement>(&movements),
+        context.gateway.call(&statistics_query),
+        context.gateway.call(&young_query),
+        context.gateway.call(&movements_query),
     )
     .await;
     let statistics = default_if_refused(statistics)?;
-    let zero_km = format!("/v1/supervision/zeroKmFigures?pageSize={MAX_TABLE_ROWS}");
-    let zero_km = default_if_refused(context.gateway.list_messages(&zero_km).await)?;
+
+    let zero_km_query = ListZeroKmFiguresRequest {
+        page_size: MAX_TABLE_ROWS as i32,
+        ..Default::default()
+    };
+    let zero_km = default_if_refused(context.gateway.call(&zero_km_query).await)?.figures;
     let (names, sources) = join(context.market_names(), fetch_source_health(&context)).await;
 
     let mut markets: Vec<(String, CaseCounts)> =
@@ -133,9 +145,9 @@ pub(super) async fn show_overview(_: address::Overview, context: PageContext) ->
         months: months.into_iter().rev().take(MAX_TABLE_ROWS).collect(),
         refusals,
         rules,
-        young: default_if_refused(young)?,
+        young: default_if_refused(young)?.cars,
         zero_km,
-        movements: default_if_refused(movements)?,
+        movements: default_if_refused(movements)?.movements,
         sources: sources?,
         names,
     }))
@@ -155,20 +167,19 @@ fn markets_of_refusing_rules(refusals: &[RefusalCount]) -> BTreeSet<&str> {
 async fn fetch_source_health(
     context: &PageContext,
 ) -> Result<Vec<(String, SourceHealth)>, ApiError> {
-    let sources = context
-        .gateway
-        .list_messages("/v1/maintenance/sources")
-        .await;
-    let sources: Vec<Source> = default_if_refused(sources)?;
+    let query = ListSourcesRequest::default();
+    let sources = default_if_refused(context.gateway.call(&query).await)?.sources;
 
     let health = sources.iter().map(|source| async move {
-        let path = format!("/v1/maintenance/sources/{}/health", source.id);
+        let query = GetSourceHealthRequest {
+            source: source.id.clone(),
+        };
         let name = context.request.locale().select_translation(
             &source.name,
             &source.name_zh,
             &source.name,
         );
-        let health: SourceHealth = default_if_refused(context.gateway.get_message(&path).await)?;
+        let health = default_if_refused(context.gateway.call(&query).await)?;
         Ok((name.to_owned(), health))
     });
 

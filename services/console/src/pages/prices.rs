@@ -5,10 +5,10 @@ use axum::body::Body;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use bytes::Bytes;
-use http::{Method, StatusCode};
+use http::StatusCode;
 use tongguan_answer::{MarketAnswer, describe_price, format_for_terminal, list_caveats};
 use tongguan_api::common::v1::CostSheet;
-use tongguan_api::gateway::v1::{PriceReadinessResultsRequest, ReadinessJob, ReadinessRow};
+use tongguan_api::gateway::v1::PriceReadinessResultsRequest;
 use tongguan_language::{Language, text};
 
 use super::list::{PAGE_SIZE, WORKBOOK_TYPE};
@@ -88,8 +88,7 @@ struct PricesPage<'a> {
 impl<'a> PricesPage<'a> {
     /// The page without prices. Reading the job also checks whether the user may see it.
     async fn open(context: &PageContext, job: &'a str) -> Result<Self, ApiError> {
-        let path = format!("/v1/readinessJobs/{}", validate_id(job)?);
-        let readiness_job: ReadinessJob = context.gateway.get_message(&path).await?;
+        let readiness_job = context.gateway.get_job(validate_id(job)?).await?;
         let own_address = || address::ListPrices(job);
 
         Ok(Self {
@@ -194,6 +193,7 @@ pub(super) async fn show_prices(
     let language = context.request.language;
     page.page = page_number.min(page.total.saturating_sub(1) / PAGE_SIZE);
     let request = PriceReadinessResultsRequest {
+        job: job.to_owned(),
         costs: Some(CostSheet {
             file: costs.0.clone(),
             ..CostSheet::default()
@@ -201,19 +201,18 @@ pub(super) async fn show_prices(
         language: language.code().to_owned(),
         first_row: page.first_row() as u64,
         max_rows: PAGE_SIZE as u64,
-        ..PriceReadinessResultsRequest::default()
     };
     page.costs = costs;
 
-    let path = format!("/v1/readinessJobs/{job}:price");
-    let rows: Vec<ReadinessRow> = match context.gateway.post_for_messages(&path, &request).await {
-        Ok(rows) => rows,
-        Err(error) => return page.show_error(error),
+    let mut cars = Vec::new();
+    let add_car = |row| {
+        cars.push(ListedCar::from_row(row, language));
+        true
     };
-    page.cars = rows
-        .into_iter()
-        .map(|row| ListedCar::from_row(row, language))
-        .collect();
+    if let Err(error) = context.gateway.read_stream(&request, add_car).await {
+        return page.show_error(error);
+    }
+    page.cars = cars;
     Ok(render_page(&page))
 }
 
@@ -227,9 +226,6 @@ async fn download_workbook(
         costs: costs.clone(),
         ..PricesPage::open(context, job).await?
     };
-    let language = context.request.language.code();
-    let path =
-        format!("/v1/readinessJobs/{job}/prices.xlsx?language={language}&seller={is_for_seller}");
     let name = if is_for_seller {
         "tongguan-answers.xlsx"
     } else {
@@ -238,7 +234,7 @@ async fn download_workbook(
 
     match context
         .gateway
-        .send_for_bytes(Method::POST, &path, costs.0)
+        .get_price_workbook(job, costs.0, is_for_seller)
         .await
     {
         Ok(workbook) => Ok(download_response(WORKBOOK_TYPE, name, workbook)),

@@ -1,13 +1,12 @@
 //! The request log: calls of programs to the API, and their results.
 
 use askama::Template;
-use tongguan_api::gateway::v1::{ListRequestsResponse, LoggedRequest};
+use tongguan_api::gateway::v1::{ListRequestsRequest, LoggedRequest};
 use tongguan_language::text;
 
 use super::{Page, PageContext};
 use crate::address;
 use crate::page::{Layout, render_page};
-use crate::url_encoding::encode_query;
 
 #[derive(Template)]
 #[template(path = "requests.html")]
@@ -56,15 +55,13 @@ pub(super) async fn show_request_log(_: address::Requests, context: PageContext)
     let id = request.field("id");
     let failed = !request.field("failed").is_empty();
 
-    let parameters = encode_query(&[
-        ("requestId", id),
-        ("failed", if failed { "true" } else { "" }),
-        ("pageToken", request.field("after")),
-    ]);
-    let response: ListRequestsResponse = context
-        .gateway
-        .get_message(&format!("/v1/requests?{parameters}"))
-        .await?;
+    let query = ListRequestsRequest {
+        request_id: id.to_owned(),
+        failed,
+        page_token: request.field("after").to_owned(),
+        ..Default::default()
+    };
+    let response = context.gateway.call(&query).await?;
 
     Ok(render_page(&RequestsPage {
         layout: context.layout("integrator"),

@@ -30,12 +30,10 @@ pub(super) use selection::{
     model_or_name,
 };
 
-use tongguan_api::clearance::v1::Company;
 use tongguan_language::{Arguments, Message};
 
 use super::PageContext;
 use crate::address::Url;
-use crate::api::{ApiError, ApiMessage, default_if_refused};
 use crate::routes::Routes;
 
 pub(super) fn add_routes(routes: Routes) -> Routes {
@@ -80,24 +78,6 @@ pub(super) fn add_routes(routes: Routes) -> Routes {
         .post(buyer_links::withdraw_link)
         .get(buyer_links::redirect_to_car)
         .get(desk::show_officer_work_queue)
-}
-
-/// Posts a change that has no idempotency key. After an outage, the outcome counts as unknown.
-async fn post_change_without_key<M: ApiMessage>(
-    context: &PageContext,
-    path: &str,
-    body: &impl ApiMessage,
-) -> Result<M, ApiError> {
-    match context.gateway.post_for_message(path, body).await {
-        Err(ApiError::Unavailable) => Err(ApiError::OutcomeUnknown),
-        result => result,
-    }
-}
-
-/// The user's company; `None` if none is stored.
-async fn find_company(context: &PageContext) -> Result<Option<Company>, ApiError> {
-    let company = context.gateway.get_message::<Company>("/v1/company").await;
-    default_if_refused(company.map(Some))
 }
 
 /// The address of a page that confirms a step for `count` cars or batches.

@@ -5,7 +5,6 @@ pub(super) mod provider;
 use askama::Template;
 use axum::body::Body;
 use http::{Response, StatusCode};
-use serde_json::Value;
 use tongguan_api::gateway::v1::{SignInRequest, SignOutRequest};
 use tongguan_language::text;
 
@@ -17,7 +16,6 @@ use crate::browser_request::{BrowserRequest, HOST_PREFIX, SESSION_COOKIE};
 use crate::page::{Layout, redirect_to, render_error, render_page, set_host_cookie};
 use crate::pages::PublicContext;
 use crate::session::is_account_session;
-use crate::user::User;
 
 /// Lifetime of the session cookie in hours.
 const SESSION_HOURS: u32 = 12;
@@ -123,7 +121,7 @@ async fn sign_in_with_password(console: &ConsoleState, request: &BrowserRequest)
         password: request.untrimmed_field("password").to_owned(),
     };
 
-    match request_session(console, request, "/v1/sessions:signIn", &credentials).await {
+    match request_session(console, request, &credentials).await {
         Ok(session) => start_session(console, request, &session.secret, next).await,
         Err(ApiError::Unauthenticated) => render_sign_in_page(console, request, wrong_password),
         Err(ApiError::Refused(refusal)) if !refusal.fields.is_empty() => {
@@ -144,7 +142,7 @@ async fn sign_in_with_token(console: &ConsoleState, request: &BrowserRequest) ->
     let next = safe_redirect_target(request.field("next"));
 
     let gateway = console.api.client_for(request, token);
-    match gateway.get::<User>("/v1/caller").await {
+    match gateway.get_caller().await {
         Ok(_) => start_session(console, request, token, next).await,
         Err(ApiError::Unauthenticated) => render_sign_in_page(
             console,
@@ -221,7 +219,7 @@ async fn end_account_session(
         let body = SignOutRequest {
             secret: request.token.clone(),
         };
-        gateway.post::<Value>("/v1/sessions:signOut", &body).await?;
+        gateway.call(&body).await?;
     }
     Ok(())
 }

@@ -4,7 +4,6 @@ use askama::Template;
 use axum::body::Body;
 use http::StatusCode;
 use tongguan_api::gateway::v1::{ListOption, ReadinessJob};
-use tongguan_certificate::Digest;
 use tongguan_language::text;
 
 use super::columns::{self, UploadedList};
@@ -13,12 +12,10 @@ use super::list_settings::ListSettings;
 use super::prices::{self, CostSheetFile};
 use super::{Page, PageContext, validate_id};
 use crate::address;
-use crate::api::{ApiError, ApiRefusal, ForwardCompatible, refusal_error};
+use crate::api::{ApiError, ApiRefusal, refusal_error};
 use crate::form::{self, File};
 use crate::page::{Layout, redirect_to, render_page};
 use crate::recent_lists::{self, RecentList};
-use crate::session::random_secret;
-use crate::url_encoding::encode_query;
 
 /// How a list was understood, or why it was refused, with a form to send it again.
 #[derive(Template)]
@@ -160,22 +157,12 @@ async fn start_job(
         ("name", name.as_str()),
     ];
     parameters.extend(settings.parameters());
-    let path = format!("/v1/lists:check?{}", encode_query(&parameters));
 
-    let form_id = match context.request.field("request") {
-        "" => random_secret()?,
-        form_id => form_id.to_owned(),
-    };
-    let idempotency_key = Digest::of_parts(&[format!("{form_id} {path} ").as_bytes(), &file.bytes]);
-
-    let started = context
+    context
         .gateway
-        .upload_idempotently(&path, file.bytes.clone(), &idempotency_key.to_string())
-        .await;
-    match started {
-        Err(ApiError::Unavailable) => Err(ApiError::OutcomeUnknown),
-        result => result.map(|ForwardCompatible(job)| job),
-    }
+        .check_list(&parameters, file.bytes.clone(), &context.form_id()?)
+        .await
+        .map_err(ApiError::for_change)
 }
 
 /// Shows why a list was refused, with the settings that the gateway proposes for another try.

@@ -5,7 +5,10 @@ use axum::body::Body;
 use http::Response;
 use serde_json::json;
 use tongguan_api::clearance::v1::verify_certificate_request::Presented;
-use tongguan_api::clearance::v1::{Side, Verification, VerifyCertificateRequest};
+use tongguan_api::clearance::v1::{
+    GetStatusListRequest, GetTrustBundleRequest, Side, VerifyCertificateRequest,
+};
+use tongguan_api::rest::UnaryRequest;
 use tongguan_language::headline::HeadlineKind;
 use tongguan_language::text;
 
@@ -44,19 +47,19 @@ pub(super) async fn show_verify_page(
 }
 
 pub(super) async fn serve_trust_bundle(_: address::TrustBundle, public: PublicContext) -> Page {
-    serve_published_document(&public, "/v1/trustBundle").await
+    serve_published_document(&public, &GetTrustBundleRequest {}).await
 }
 
 pub(super) async fn serve_status_list(_: address::StatusList, public: PublicContext) -> Page {
-    serve_published_document(&public, "/v1/statusList").await
+    serve_published_document(&public, &GetStatusListRequest::default()).await
 }
 
 /// Passes on a document as the gateway publishes it.
-async fn serve_published_document(public: &PublicContext, path: &str) -> Page {
+async fn serve_published_document(public: &PublicContext, query: &impl UnaryRequest) -> Page {
     let gateway = public.console.api.client_for(&public.request, "");
     Ok(content_response(
         "application/json",
-        gateway.get_file(path).await?,
+        gateway.call_for_bytes(query).await?,
     ))
 }
 
@@ -113,9 +116,7 @@ pub(super) async fn read_headline_from_issuer(
         ..Default::default()
     };
     let gateway = console.api.client_for(&request, "");
-    let verification: Verification = gateway
-        .post_for_message("/v1/certificates:verify", &request_body)
-        .await?;
+    let verification = gateway.call(&request_body).await?;
 
     let headline = verification.to_headline().ok_or_else(no_code)?;
     let mut notes = headline.notes(locale.language);

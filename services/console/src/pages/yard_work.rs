@@ -1,20 +1,19 @@
 //! The work of an inspection body: the cars that wait for it, and the reports that it sent.
 
-use tongguan_api::clearance::v1::InspectionOrder;
+use tongguan_api::clearance::v1::{InspectionOrder, ListInspectionOrdersRequest};
 use tongguan_api::inspection::v1::inspection::State;
-use tongguan_api::inspection::v1::{Inspection, InspectionBody, Verdict};
+use tongguan_api::inspection::v1::{Inspection, InspectionBody, ListInspectionsRequest, Verdict};
 use tongguan_language::text;
 
 use super::PageContext;
 use crate::api::ApiError;
 use crate::inspection_form::InspectionReportExt as _;
 use crate::locale::Locale;
-use crate::url_encoding::encode_query;
 
 /// The most waiting cars that are read.
 const MAX_ORDERS: usize = 1_000;
 /// Number of the latest reports that are shown for each station.
-const REPORTS_SHOWN: &str = "50";
+const REPORTS_SHOWN: i32 = 50;
 
 /// A report in a table.
 pub(super) struct SentReport {
@@ -85,10 +84,12 @@ impl InspectorWorkload {
         let locale = context.request.locale();
         let mut reports = Vec::new();
         for id in station_ids {
-            let parameters = encode_query(&[("body", id), ("pageSize", REPORTS_SHOWN)]);
-            let path = format!("/v1/inspections?{parameters}");
-            let inspections: Vec<Inspection> = context.gateway.list_messages(&path).await?;
-            for inspection in inspections {
+            let query = ListInspectionsRequest {
+                page_size: REPORTS_SHOWN,
+                body: id.to_owned(),
+                ..Default::default()
+            };
+            for inspection in context.gateway.call(&query).await?.inspections {
                 reports.push(SentReport::new(inspection, &locale));
             }
         }
@@ -102,8 +103,11 @@ impl InspectorWorkload {
 }
 
 async fn list_orders(context: &PageContext) -> Result<Vec<InspectionOrder>, ApiError> {
-    let path = "/v1/inspectionOrders?pageSize=200";
-    let (orders, _) = context.gateway.list_across_pages(path, MAX_ORDERS).await?;
+    let query = ListInspectionOrdersRequest {
+        page_size: 200,
+        ..Default::default()
+    };
+    let (orders, _) = context.gateway.list_across_pages(query, MAX_ORDERS).await?;
     Ok(orders)
 }
 

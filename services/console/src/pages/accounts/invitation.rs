@@ -64,7 +64,7 @@ async fn create_account(
             body: is_new_body.then(|| inspection_body::read_body(&form)),
         };
 
-        match request_session(console, request, "/v1/invitations:accept", &body).await {
+        match request_session(console, request, &body).await {
             Ok(session) => {
                 return Ok(sign_in::start_session(
                     console,
@@ -132,7 +132,7 @@ async fn reset_password(
             secret: secret.to_owned(),
             password: request.untrimmed_field("password").to_owned(),
         };
-        match request_session(console, request, "/v1/accounts:resetPassword", &body).await {
+        match request_session(console, request, &body).await {
             Ok(session) => {
                 return Ok(sign_in::start_session(
                     console,

@@ -53,14 +53,7 @@ pub(super) async fn handle_password_form(_: address::Account, context: PageConte
             password: request.untrimmed_field("password").to_owned(),
             new_password: request.untrimmed_field("new_password").to_owned(),
         };
-        match request_session(
-            &context.console,
-            request,
-            "/v1/accounts:changePassword",
-            &body,
-        )
-        .await
-        {
+        match request_session(&context.console, request, &body).await {
             Ok(session) => {
                 let next = address::Account.with_query(&[("changed", "yes")]);
                 return Ok(sign_in::start_session(

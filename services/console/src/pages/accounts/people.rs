@@ -2,18 +2,17 @@
 
 use askama::Template;
 use http::StatusCode;
-use serde_json::Value;
 use tongguan_api::gateway::v1::invitation::Kind;
 use tongguan_api::gateway::v1::{
-    Account, CreateInvitationRequest, CreatePasswordResetRequest, Invitation, ListAccountsResponse,
-    RemoveAccountRequest, RevokeInvitationRequest, SetAccountRolesRequest,
+    Account, CreateInvitationRequest, CreatePasswordResetRequest, Invitation, ListAccountsRequest,
+    ListInvitationsRequest, RemoveAccountRequest, RevokeInvitationRequest, SetAccountRolesRequest,
 };
-use tongguan_api::inspection::v1::{AdmittedBy, InspectionBody};
+use tongguan_api::inspection::v1::{AdmittedBy, InspectionBody, ListBodiesRequest};
 use tongguan_language::{Message, text};
 
 use super::{describe_roles, role_label};
 use crate::address;
-use crate::api::{ApiError, ApiMessage, default_if_refused, not_found, refusal_error};
+use crate::api::{ApiError, default_if_refused, not_found, refusal_error};
 use crate::page::{Layout, redirect_to, render_page};
 use crate::pages::{Page, PageContext, validate_id};
 
@@ -99,17 +98,17 @@ pub(super) async fn handle_people_form(_: address::People, context: PageContext)
 async fn send_account_action(context: &PageContext) -> Result<Option<Invitation>, ApiError> {
     let request = &context.request;
     let gateway = &context.gateway;
-    let id = validate_id(request.field("id"))?;
+    let id = validate_id(request.field("id"))?.to_owned();
     let withdraw_links = !request.field("withdraw_links").is_empty();
 
-    let _done: Value = match request.field("action") {
+    match request.field("action") {
         "invite-colleague" => {
             let body = CreateInvitationRequest {
                 roles: chosen_roles(context)?,
                 note: request.field("note").to_owned(),
                 ..Default::default()
             };
-            return create_invitation(context, "/v1/invitations", &body).await;
+            gateway.call(&body).await.map(Some)
         }
         "invite-body" => {
             let body = CreateInvitationRequest {
@@ -117,49 +116,38 @@ async fn send_account_action(context: &PageContext) -> Result<Option<Invitation>
                 note: request.field("note").to_owned(),
                 inspection_body: request.field("body").to_owned(),
             };
-            return create_invitation(context, "/v1/invitations", &body).await;
+            gateway.call(&body).await.map(Some)
         }
         "reset" => {
-            let path = format!("/v1/accounts/{id}:createPasswordReset");
             let body = CreatePasswordResetRequest {
+                account: id,
                 withdraw_links,
-                ..Default::default()
             };
-            return create_invitation(context, &path, &body).await;
+            gateway.call(&body).await.map(Some)
         }
         "roles" => {
-            let path = format!("/v1/accounts/{id}:setRoles");
             let body = SetAccountRolesRequest {
+                account: id,
                 roles: chosen_roles(context)?,
-                ..Default::default()
             };
-            gateway.post(&path, &body).await?
+            gateway.call(&body).await?;
+            Ok(None)
         }
         "remove" => {
-            let path = format!("/v1/accounts/{id}:remove");
             let body = RemoveAccountRequest {
+                account: id,
                 withdraw_links,
-                ..Default::default()
             };
-            gateway.post(&path, &body).await?
+            gateway.call(&body).await?;
+            Ok(None)
         }
         "revoke" => {
-            let path = format!("/v1/invitations/{id}:revoke");
-            gateway
-                .post(&path, &RevokeInvitationRequest::default())
-                .await?
+            let body = RevokeInvitationRequest { invitation: id };
+            gateway.call(&body).await?;
+            Ok(None)
         }
-        _ => return Err(not_found()),
-    };
-    Ok(None)
-}
-
-async fn create_invitation(
-    context: &PageContext,
-    path: &str,
-    body: &impl ApiMessage,
-) -> Result<Option<Invitation>, ApiError> {
-    Ok(Some(context.gateway.post_for_message(path, body).await?))
+        _ => Err(not_found()),
+    }
 }
 
 fn chosen_roles(context: &PageContext) -> Result<Vec<String>, ApiError> {
@@ -174,13 +162,14 @@ fn chosen_roles(context: &PageContext) -> Result<Vec<String>, ApiError> {
 /// Reads the accounts, the open invitations and the inspection bodies that the tenant itself admitted, for the page of people.
 async fn load_page(context: &PageContext) -> Result<PeoplePage, ApiError> {
     let gateway = &context.gateway;
-    let listed: ListAccountsResponse = gateway.get_message("/v1/accounts").await?;
-    let invitations: Vec<Invitation> = gateway.list_messages("/v1/invitations").await?;
+    let listed = gateway.call(&ListAccountsRequest {}).await?;
+    let invitations = gateway.call(&ListInvitationsRequest {}).await?.invitations;
 
-    let bodies = gateway
-        .list_messages("/v1/inspectionBodies?pageSize=1000")
-        .await;
-    let mut bodies: Vec<InspectionBody> = default_if_refused(bodies)?;
+    let query = ListBodiesRequest {
+        page_size: 1_000,
+        ..Default::default()
+    };
+    let mut bodies = default_if_refused(gateway.call(&query).await)?.bodies;
     bodies.retain(|body| {
         let is_another_companys =
             !body.invited_by.is_empty() && body.invited_by != context.user.organisation;

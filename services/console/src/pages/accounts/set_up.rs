@@ -1,7 +1,6 @@
 //! The first page of a new installation: my company, my account.
 
-use serde_json::Value;
-use tongguan_api::clearance::v1::{Company, SaveCompanyRequest};
+use tongguan_api::clearance::v1::{Company, GetCompanyRequest, SaveCompanyRequest};
 use tongguan_api::gateway::v1::invitation::Kind;
 use tongguan_api::gateway::v1::{Session, SetUpRequest};
 use tongguan_language::text;
@@ -60,7 +59,7 @@ pub(super) async fn handle_set_up_form(
             strict_sign_in: STRICT_SIGN_IN,
             ..form.to_request()?
         };
-        match request_session(&console, &request, "/v1/accounts:setUp", &body).await {
+        match request_session(&console, &request, &body).await {
             Ok(session) => {
                 // The set-up has changed the policy, and the first cookie must follow it.
                 console.https_mode.invalidate();
@@ -97,7 +96,7 @@ async fn save_company(
 ) -> Result<(), ApiError> {
     let gateway = console.api.client_for(request, &session.secret);
     // Only "not found" leads on; an existing company or any other error ends here.
-    match gateway.get::<Value>("/v1/company").await {
+    match gateway.call(&GetCompanyRequest::default()).await {
         Err(ApiError::Refused(refusal)) if refusal.status == 404 => {}
         stored => return stored.map(drop),
     }
@@ -108,13 +107,9 @@ async fn save_company(
         name: account.organisation_name,
         ..Default::default()
     };
-    gateway
-        .post::<Value>(
-            "/v1/company:save",
-            &SaveCompanyRequest {
-                company: Some(company),
-            },
-        )
-        .await?;
+    let body = SaveCompanyRequest {
+        company: Some(company),
+    };
+    gateway.call(&body).await?;
     Ok(())
 }

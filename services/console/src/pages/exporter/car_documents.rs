@@ -1,6 +1,5 @@
 //! The documents of a car, each with its file, and the removal of a wrong one.
 
-use serde_json::Value;
 use tongguan_api::clearance::v1::document::Kind;
 use tongguan_api::clearance::v1::{Case, Document, RemoveCarDocumentRequest};
 
@@ -75,13 +74,11 @@ pub(super) async fn remove_document(
     address::RemoveDocument(case_id, document_id): address::RemoveDocument,
     context: PageContext,
 ) -> Page {
-    let path = format!(
-        "/v1/cars/{}/documents/{}:remove",
-        validate_id(&case_id)?,
-        validate_id(&document_id)?
-    );
-    let request = RemoveCarDocumentRequest::default();
-    context.gateway.post::<Value>(&path, &request).await?;
+    let request = RemoveCarDocumentRequest {
+        case_id: validate_id(&case_id)?.to_owned(),
+        document_id: validate_id(&document_id)?.to_owned(),
+    };
+    context.gateway.call(&request).await?;
 
     Ok(redirect_to(
         address::Car(&case_id).with_query(&[("saved", "1"), ("done", "removal")]),

@@ -7,8 +7,7 @@ mod tasks;
 use askama::Template;
 use tongguan_api::clearance::v1::case_mandate::State as MandateState;
 use tongguan_api::clearance::v1::decision::Outcome;
-use tongguan_api::clearance::v1::{Car, Case, Document};
-use tongguan_api::registry::v1::Vehicle;
+use tongguan_api::clearance::v1::{Car, Case, Document, ListCarsRequest};
 use tongguan_language::text;
 
 use self::record::CaseRecord;
@@ -89,18 +88,15 @@ pub(super) async fn open_car_of_case(address::Case(id): address::Case, _: PageCo
 
 pub(super) async fn show_car(address::Car(case_id): address::Car, context: PageContext) -> Page {
     let locale = context.request.locale();
-    let path = format!("/v1/cars/{}", validate_id(&case_id)?);
-    let car: Car = context.gateway.get_message(&path).await?;
+    let car = context.gateway.get_car(validate_id(&case_id)?).await?;
     let context = context.for_exporter(&car.exporter_code);
-    let path = format!("/v1/cases/{case_id}");
-    let case: Case = default_if_refused(context.gateway.get_message(&path).await)?;
+    let case = default_if_refused(context.gateway.get_case(&case_id).await)?;
 
     // The page does without the parts of other services if these are down or closed to the user.
-    let vehicle_path = format!("/v1/vehicles/{}", car.vin);
     let (names, rules, vehicle, photographs, successor) = futures::join!(
         DocumentNames::fetch(&context.gateway, locale.language, &car.destination),
         RuleIndex::fetch(&context.gateway, [CHINA_EXPORT, &car.destination]),
-        context.gateway.get_message::<Vehicle>(&vehicle_path),
+        context.gateway.get_vehicle(&car.vin),
         fetch_photographs(&context, &car),
         find_successor(&context, &car),
     );
@@ -156,7 +152,11 @@ async fn find_successor(context: &PageContext, car: &Car) -> Option<Url> {
         return None;
     }
 
-    let path = format!("/v1/cars?pageSize=1&vins={}", car.vin);
-    let open: Vec<Car> = context.gateway.list_messages(&path).await.ok()?;
+    let query = ListCarsRequest {
+        page_size: 1,
+        vins: vec![car.vin.clone()],
+        ..Default::default()
+    };
+    let open = context.gateway.call(&query).await.ok()?.cars;
     open.first().map(Car::url)
 }

@@ -1,7 +1,7 @@
 //! The list of an exporter's cars by stage, with the next step of each.
 
 use askama::Template;
-use tongguan_api::clearance::v1::{Car, ListCarsResponse, Stage, StageCount};
+use tongguan_api::clearance::v1::{Car, ListCarsRequest, Stage, StageCount};
 use tongguan_language::{Language, text};
 
 use super::contracts::{fetch_contracts, label_contracts};
@@ -16,10 +16,9 @@ use crate::page::{Layout, render_page};
 use crate::pages::home::MarketNameList;
 use crate::pages::shipping::{awaits_deregistration, awaits_exit};
 use crate::pages::{Page, PageContext, market_name_or_code};
-use crate::url_encoding::encode_query;
 
 /// Cars per page. The API tries the rules on each car that is not submitted yet, so a longer page is slower.
-const PAGE_SIZE: &str = "50";
+const PAGE_SIZE: i32 = 50;
 /// Stages that have a tab only while they have cars.
 const RARE_STAGES: [Stage; 3] = [Stage::Done, Stage::Refused, Stage::Closed];
 
@@ -120,17 +119,22 @@ pub(super) async fn show_list(_: address::Cars, context: PageContext) -> Page {
         ("text", request.field("text")),
     ];
 
-    let mut parameters = vec![
-        ("pageSize", PAGE_SIZE),
-        ("withCharges", "true"),
-        ("stage", stage.as_str_name()),
-        ("contractId", request.field("contract")),
-        ("query", request.field("text")),
-        ("pageToken", request.field("page")),
-    ];
-    parameters.extend(request.all("case").map(|id| ("caseIds", id)));
-    let path = context.own_cars_path(&encode_query(&parameters));
-    let response: ListCarsResponse = context.gateway.get_message(&path).await?;
+    let case_ids = request
+        .all("case")
+        .filter(|id| !id.is_empty())
+        .map(str::to_owned)
+        .collect();
+    let query = ListCarsRequest {
+        page_size: PAGE_SIZE,
+        page_token: request.field("page").to_owned(),
+        with_charges: true,
+        stage: stage.into(),
+        contract_id: request.field("contract").to_owned(),
+        query: request.field("text").to_owned(),
+        case_ids,
+        ..context.own_cars_query()
+    };
+    let response = context.gateway.call(&query).await?;
 
     let markets = context.market_names().await;
     let contracts = fetch_contracts(&context).await?;

@@ -3,7 +3,7 @@
 use axum::body::Body;
 use http::Response;
 use serde_json::{Value, json};
-use tongguan_api::clearance::v1::{Company, CreditState, SaveCompanyRequest};
+use tongguan_api::clearance::v1::{Company, CreditState, GetCompanyRequest, SaveCompanyRequest};
 use tongguan_api::google::r#type::Date;
 use tongguan_api::registry::v1::TransferPendingExport;
 use tongguan_language::{Language, text};
@@ -27,10 +27,10 @@ const CREDIT_STATES: [&str; 7] = [
     "CREDIT_STATE_APPLICATIONS_STOPPED",
 ];
 
-/// The user's company; `None` if none is stored.
-pub(super) async fn fetch_company(context: &PageContext) -> Result<Option<Company>, ApiError> {
-    let response = context.gateway.get_message::<Company>("/v1/company").await;
-    default_if_refused(response.map(Some))
+/// The user's company as JSON, whose paths name the controls of the form; null if none is stored.
+async fn fetch_company_json(context: &PageContext) -> Result<Value, ApiError> {
+    let query = GetCompanyRequest::default();
+    default_if_refused(context.gateway.call_for_json(&query).await)
 }
 
 /// Address of the company's form, which then leads back to the current page.
@@ -58,7 +58,7 @@ pub(super) fn build_export_transfer_record(company: &Company, day: Date) -> Tran
 
 /// Shows the form of the exporter's company with its stored values.
 pub(super) async fn show_form(_: address::Company, context: PageContext) -> Page {
-    let mut company: Value = default_if_refused(context.gateway.get("/v1/company").await)?;
+    let mut company = fetch_company_json(&context).await?;
     let stored_code = company["code"].as_str().unwrap_or_default().to_owned();
     if company.is_null() {
         company = json!({ "code": context.user.organisation, "kind": KINDS[0] });
@@ -71,7 +71,7 @@ pub(super) async fn show_form(_: address::Company, context: PageContext) -> Page
 
 /// Saves the form of the exporter's company, or shows it again with its errors.
 pub(super) async fn save(_: address::Company, context: PageContext) -> Page {
-    let company: Value = default_if_refused(context.gateway.get("/v1/company").await)?;
+    let company = fetch_company_json(&context).await?;
     let stored_code = company["code"].as_str().unwrap_or_default().to_owned();
     let is_confirmed = !company["unrectifiedViolations"].is_null();
     let stored = json!({ "company": company });
@@ -90,11 +90,7 @@ pub(super) async fn save(_: address::Company, context: PageContext) -> Page {
     }
 
     let request: SaveCompanyRequest = form.to_request_over(stored)?;
-    match context
-        .gateway
-        .post::<Value>("/v1/company:save", &request)
-        .await
-    {
+    match context.gateway.call(&request).await {
         Ok(_) => Ok(saved),
         Err(ApiError::Refused(refusal)) => {
             form.show_refusal(&refusal);

@@ -2,15 +2,11 @@
 
 use axum::body::Body;
 use http::Response;
-use serde_json::Value;
-use tongguan_api::clearance::v1::{Car, Company, ListCarsResponse};
+use tongguan_api::clearance::v1::{Car, Company, ListCarsRequest};
 use tongguan_api::gateway::v1::CorrectCompanyCodeRequest;
-use tongguan_api::registry::v1::{
-    RecordTransferPendingExportRequest, TransferPendingExport, Vehicle,
-};
+use tongguan_api::registry::v1::{RecordTransferPendingExportRequest, TransferPendingExport};
 use tongguan_language::text;
 
-use super::company::fetch_company;
 use super::form_page::FormPage;
 use super::outcome::BulkActionOutcome;
 use super::selection::MAX_CARS;
@@ -23,13 +19,13 @@ use crate::pages::{Page, PageContext};
 const CODE: &str = "company_code";
 
 pub(super) async fn show_form(_: address::CompanyCode, context: PageContext) -> Page {
-    let company = fetch_company(&context).await?.unwrap_or_default();
+    let company = context.gateway.find_company().await?.unwrap_or_default();
     render_form(&context, &company, build_form(&context, &company)).await
 }
 
 /// Corrects the code, and then the transfers that name the old one. Sending the form again completes an interrupted correction.
 pub(super) async fn correct(_: address::CompanyCode, context: PageContext) -> Page {
-    let company = fetch_company(&context).await?.unwrap_or_default();
+    let company = context.gateway.find_company().await?.unwrap_or_default();
     let mut form = build_form(&context, &company);
     form.read_submitted_fields(&context.request.fields);
     if !form.check() {
@@ -37,11 +33,7 @@ pub(super) async fn correct(_: address::CompanyCode, context: PageContext) -> Pa
     }
 
     let request: CorrectCompanyCodeRequest = form.to_request()?;
-    match context
-        .gateway
-        .post::<Value>("/v1/accounts:correctCompanyCode", &request)
-        .await
-    {
+    match context.gateway.call(&request).await {
         Err(ApiError::Refused(refusal)) if refusal.reason == "ROLE_NOT_GRANTABLE" => {
             form.add_problem(text!(context.request.language, "exporter-code-by-operator"));
             return render_form(&context, &company, form).await;
@@ -53,11 +45,11 @@ pub(super) async fn correct(_: address::CompanyCode, context: PageContext) -> Pa
         response => response?,
     };
 
-    let path = format!("/v1/cars?pageSize={MAX_CARS}");
-    let (cars, _) = context
-        .gateway
-        .list_across_pages::<Car>(&path, usize::MAX)
-        .await?;
+    let query = ListCarsRequest {
+        page_size: MAX_CARS as i32,
+        ..Default::default()
+    };
+    let (cars, _) = context.gateway.list_across_pages(query, usize::MAX).await?;
     let mut outcome =
         BulkActionOutcome::new(context.request.language).with_notice_for("company-code");
     for car in &cars {
@@ -77,25 +69,26 @@ async fn correct_transfer(
     context: &PageContext,
     car: &Car,
     company: &Company,
-) -> Result<Value, ApiError> {
-    let path = format!("/v1/vehicles/{}", car.vin);
-    let vehicle: Vehicle = default_if_refused(context.gateway.get_message(&path).await)?;
+) -> Result<(), ApiError> {
+    let vehicle = default_if_refused(context.gateway.get_vehicle(&car.vin).await)?;
     let is_wrong = |transfer: &TransferPendingExport| {
         transfer.exporter != car.exporter_code
             && (transfer.exporter == company.code || transfer.exporter_name == company.name)
     };
     let Some(wrong) = vehicle.transfer.filter(is_wrong) else {
-        return Ok(Value::Null);
+        return Ok(());
     };
 
     let reason = text!(context.request.language, "exporter-code-title");
     let undo = RecordTransferPendingExportRequest {
+        vin: car.vin.clone(),
         transfer: Some(wrong.clone()),
         document: reason.to_owned(),
         undo_because: reason.to_owned(),
         ..Default::default()
     };
     let record = RecordTransferPendingExportRequest {
+        vin: car.vin.clone(),
         transfer: Some(TransferPendingExport {
             exporter: car.exporter_code.clone(),
             ..wrong
@@ -103,11 +96,9 @@ async fn correct_transfer(
         ..Default::default()
     };
 
-    let path = format!("{path}:recordTransferPendingExport");
-    context
-        .post_idempotent_change::<Value>(&path, &undo)
-        .await?;
-    context.post_idempotent_change(&path, &record).await
+    context.post_idempotent_change(&undo).await?;
+    context.post_idempotent_change(&record).await?;
+    Ok(())
 }
 
 fn build_form(context: &PageContext, company: &Company) -> Form {
@@ -127,10 +118,12 @@ async fn render_form(
 ) -> Result<Response<Body>, ApiError> {
     let language = context.request.language;
     let title = text!(language, "exporter-code-title");
-    let certified: ListCarsResponse = context
-        .gateway
-        .get_message("/v1/cars?withCertificate=true&pageSize=1")
-        .await?;
+    let query = ListCarsRequest {
+        page_size: 1,
+        with_certificate: true,
+        ..Default::default()
+    };
+    let certified = context.gateway.call(&query).await?;
     let may_correct = ["accounts.manage", "clearance.decide"]
         .iter()
         .all(|scope| context.user.has_scope(scope));

@@ -6,12 +6,13 @@ use http::Response;
 use pbjson_types::Struct;
 use serde_json::{Value, json};
 use tongguan_api::clearance::v1::{
-    Contract, CreateContractRequest, ListContractsResponse, UpdateContractRequest,
+    Contract, CreateContractRequest, GetContractRequest, ListContractsRequest,
+    UpdateContractRequest,
 };
 use tongguan_language::{Language, text};
 use tongguan_rules::Fact;
 
-use super::company::{fetch_company, link_to_company};
+use super::company::link_to_company;
 use super::form_page::{FormPage, Link, label_choices, redirect_target_after_save};
 use super::inspection::list_body_choices;
 use crate::address::{self, Address as _, Url};
@@ -21,10 +22,10 @@ use crate::controls::{Control, Form, Input};
 use crate::page::{Layout, redirect_to, render_page};
 use crate::pages::home::{self, MarketNameList};
 use crate::pages::{Page, PageContext, market_name_or_code, validate_id};
-use crate::url_encoding::{encode_query, percent_encode};
+use crate::url_encoding::encode_query;
 
 /// Number of contracts on a page of the list, and in a select list.
-const PAGE_SIZE: usize = 200;
+const PAGE_SIZE: i32 = 200;
 const CURRENCIES: [&str; 6] = ["USD", "CNY", "EUR", "RUB", "KZT", "AED"];
 const INCOTERMS: [&str; 11] = [
     "EXW", "FCA", "FAS", "FOB", "CFR", "CIF", "CPT", "CIP", "DAP", "DPU", "DDP",
@@ -56,8 +57,11 @@ struct ContractsPage {
 
 /// The newest contracts; none if the user may not read them.
 pub(super) async fn fetch_contracts(context: &PageContext) -> Result<Vec<Contract>, ApiError> {
-    let path = format!("/v1/contracts?pageSize={PAGE_SIZE}");
-    default_if_refused(context.gateway.list_messages(&path).await)
+    let query = ListContractsRequest {
+        page_size: PAGE_SIZE,
+        ..Default::default()
+    };
+    Ok(default_if_refused(context.gateway.call(&query).await)?.contracts)
 }
 
 /// Shows the upload of a list, with the markets of the contracts and the newest exchange rates that one of them states.
@@ -105,9 +109,11 @@ pub(super) fn link_to_new_contract(context: &PageContext) -> Url {
 
 pub(super) async fn show_list(_: address::Contracts, context: PageContext) -> Page {
     let locale = context.request.locale();
-    let page_token = percent_encode(context.request.field("page"));
-    let path = format!("/v1/contracts?pageSize={PAGE_SIZE}&pageToken={page_token}");
-    let response: ListContractsResponse = context.gateway.get_message(&path).await?;
+    let query = ListContractsRequest {
+        page_size: PAGE_SIZE,
+        page_token: context.request.field("page").to_owned(),
+    };
+    let response = context.gateway.call(&query).await?;
     let markets = context.market_names().await;
 
     let rows = response.contracts.iter().map(|contract| ContractRow {
@@ -151,7 +157,7 @@ pub(super) async fn update(address::Contract(id): address::Contract, context: Pa
 async fn show_form(context: &PageContext, id: Option<&str>) -> Page {
     let contract = if let Some(id) = id {
         fetch_contract_json(context, id).await?
-    } else if fetch_company(context).await?.is_some() {
+    } else if context.gateway.find_company().await?.is_some() {
         json!({
             "date": ApiDate::parse(&context.user.today),
             "destination": context.request.field("destination"),
@@ -203,24 +209,19 @@ async fn save(context: &PageContext, id: Option<&str>) -> Page {
     let mut contract = request.contract.unwrap_or_default();
     contract.facts = Some(facts_with_exchange_rates(&stored["facts"], &form));
 
-    let response: Result<Value, ApiError> = if let Some(id) = id {
+    let response = if let Some(id) = id {
         contract.etag = etag.to_owned();
         let request = UpdateContractRequest {
+            contract_id: id.to_owned(),
             contract: Some(contract),
-            ..Default::default()
         };
-        context
-            .gateway
-            .post(&format!("/v1/contracts/{id}:update"), &request)
-            .await
+        context.gateway.call(&request).await
     } else {
         let request = CreateContractRequest {
             contract: Some(contract),
             ..Default::default()
         };
-        context
-            .post_idempotent_change("/v1/contracts", &request)
-            .await
+        context.post_idempotent_change(&request).await
     };
 
     match response {
@@ -299,8 +300,10 @@ fn facts_with_exchange_rates(stored_facts: &Value, form: &Form) -> Struct {
 }
 
 async fn fetch_contract_json(context: &PageContext, id: &str) -> Result<Value, ApiError> {
-    let path = format!("/v1/contracts/{}", validate_id(id)?);
-    context.gateway.get(&path).await
+    let query = GetContractRequest {
+        contract_id: validate_id(id)?.to_owned(),
+    };
+    context.gateway.call_for_json(&query).await
 }
 
 fn render_form(context: &PageContext, id: Option<&str>, form: Form, etag: &str) -> Response<Body> {

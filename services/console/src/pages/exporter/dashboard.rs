@@ -2,7 +2,7 @@
 
 use askama::Template;
 use futures::future::try_join_all;
-use tongguan_api::clearance::v1::{Car, ListCarsResponse, Stage};
+use tongguan_api::clearance::v1::{Car, CaseState, ListCarsRequest, Stage};
 use tongguan_language::text;
 
 use super::cars::{StageTab, list_stage_tabs};
@@ -57,8 +57,11 @@ impl Dashboard {
     /// the steps for getting started.
     pub(crate) async fn fetch(context: &PageContext) -> Result<Self, ApiError> {
         let language = context.request.language;
-        let path = context.own_cars_path("pageSize=1");
-        let overview: ListCarsResponse = context.gateway.get_message(&path).await?;
+        let query = ListCarsRequest {
+            page_size: 1,
+            ..context.own_cars_query()
+        };
+        let overview = context.gateway.call(&query).await?;
         let has_cars = overview.counts.iter().any(|count| count.cars > 0);
 
         let open_counts: Vec<_> = overview
@@ -110,17 +113,21 @@ impl Dashboard {
 }
 
 async fn fetch_cars_in_stage(context: &PageContext, stage: Stage) -> Result<Vec<Car>, ApiError> {
-    let path = context.own_cars_path(&format!(
-        "stage={}&pageSize={CARS_PER_STAGE}",
-        stage.as_str_name()
-    ));
-    let response: ListCarsResponse = context.gateway.get_message(&path).await?;
-    Ok(response.cars)
+    let query = ListCarsRequest {
+        page_size: CARS_PER_STAGE as i32,
+        stage: stage.into(),
+        ..context.own_cars_query()
+    };
+    Ok(context.gateway.call(&query).await?.cars)
 }
 
 async fn fetch_recently_expired_cars(context: &PageContext) -> Result<Vec<Car>, ApiError> {
-    let path = context.own_cars_path(&format!("caseState=CASE_STATE_EXPIRED&pageSize={MAX_CARS}"));
-    let mut response: ListCarsResponse = context.gateway.get_message(&path).await?;
+    let query = ListCarsRequest {
+        page_size: MAX_CARS as i32,
+        case_state: CaseState::Expired.into(),
+        ..context.own_cars_query()
+    };
+    let mut response = context.gateway.call(&query).await?;
 
     let today = ApiDate::parse(&context.user.today).and_then(ApiDate::julian_day);
     response.cars.retain(|car| {
@@ -141,7 +148,7 @@ async fn list_onboarding_steps(
     has_cars: bool,
 ) -> Result<Vec<OnboardingStep>, ApiError> {
     let language = context.request.language;
-    let stored_company = company::fetch_company(context).await?;
+    let stored_company = context.gateway.find_company().await?;
     let is_company_complete = stored_company.as_ref().is_some_and(company::is_complete);
 
     // Programs can open cases without a stored company.

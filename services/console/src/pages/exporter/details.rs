@@ -19,7 +19,7 @@ use self::questions::{
     ACCEPT_CODES, COMMODITY_CODE, COMPANY_FACT_PREFIX, FACT_PREFIX, POLICE_STATUS, PRICE,
     TRANSFER_DATE, asks_for_code, build_form, facts_behind_objections,
 };
-use super::company::{build_export_transfer_record, fetch_company};
+use super::company::build_export_transfer_record;
 use super::form_page::{FormPage, Link};
 use super::outcome::BulkActionOutcome;
 use super::selection::{CarExt as _, fetch_selected_cars};
@@ -29,13 +29,12 @@ use crate::api::{ApiError, to_struct};
 use crate::controls::{Control, Form};
 use crate::missing_facts::parse_fact_value;
 use crate::pages::{Page, PageContext};
-use crate::url_encoding::percent_encode;
 
 const COMMODITY_CODE_DIGITS: usize = 10;
 
 pub(super) async fn show_form(_: address::CarDetails, context: PageContext) -> Page {
     let cars = fetch_selected_cars(&context).await?;
-    let company = fetch_company(&context).await?.unwrap_or_default();
+    let company = context.gateway.find_company().await?.unwrap_or_default();
     let proposals = propose_missing_codes(&context, &cars).await?;
     let form = build_form(&context, &cars, &proposals).await;
     Ok(render_form(&context, &cars, &company, form))
@@ -46,7 +45,7 @@ pub(super) async fn show_form(_: address::CarDetails, context: PageContext) -> P
 pub(super) async fn save(_: address::CarDetails, context: PageContext) -> Page {
     let language = context.request.language;
     let cars = fetch_selected_cars(&context).await?;
-    let company = fetch_company(&context).await?.unwrap_or_default();
+    let company = context.gateway.find_company().await?.unwrap_or_default();
     let proposals = propose_missing_codes(&context, &cars).await?;
 
     let mut form = build_form(&context, &cars, &proposals).await;
@@ -71,7 +70,7 @@ pub(super) async fn save(_: address::CarDetails, context: PageContext) -> Page {
     if !updates.is_empty() {
         let request = BatchUpdateCarsRequest { cars: updates };
         match outcome
-            .post_batch_and_record_results(&context, "/v1/cars:batchUpdate", &request)
+            .post_batch_and_record_results(&context, &request)
             .await
         {
             Err(ApiError::Refused(refusal)) => {
@@ -175,26 +174,24 @@ async fn record_police_status_and_transfer(
     outcome: &mut BulkActionOutcome,
 ) -> Result<(), ApiError> {
     for car in cars {
-        let vehicle = format!("/v1/vehicles/{}", percent_encode(&car.vin));
-
         let letter = entries.text(POLICE_STATUS, car);
         if !letter.is_empty() {
-            let path = format!("{vehicle}:recordStatus");
             let request = RecordStatusRequest {
+                vin: car.vin.clone(),
                 letters: vec![letter.to_owned()],
                 ..Default::default()
             };
-            let response = context.post_idempotent_change(&path, &request).await;
+            let response = context.post_idempotent_change(&request).await;
             outcome.add_response(car, response)?;
         }
 
         if let Some(day) = entries.answer(TRANSFER_DATE, car).and_then(Control::day) {
-            let path = format!("{vehicle}:recordTransferPendingExport");
             let request = RecordTransferPendingExportRequest {
+                vin: car.vin.clone(),
                 transfer: Some(build_export_transfer_record(company, day)),
                 ..Default::default()
             };
-            let response = context.post_idempotent_change(&path, &request).await;
+            let response = context.post_idempotent_change(&request).await;
             outcome.add_response(car, response)?;
         }
     }

@@ -49,7 +49,7 @@ pub(super) async fn renew_cars(_: address::ExpiredCars, context: PageContext) ->
 
     let mut outcome = BulkActionOutcome::new(context.request.language).with_notice_for("renewal");
     outcome
-        .post_batch_and_record_results(&context, "/v1/cars:batchRenew", &request)
+        .post_batch_and_record_results(&context, &request)
         .await?;
     Ok(outcome.into_response(&context))
 }

@@ -3,7 +3,7 @@
 use axum::body::Body;
 use http::Response;
 use tongguan_api::clearance::v1::{BatchRequestInspectionsRequest, Car};
-use tongguan_api::inspection::v1::InspectionBody;
+use tongguan_api::inspection::v1::ListBodiesRequest;
 use tongguan_language::text;
 
 use super::form_page::{FormPage, Link};
@@ -18,9 +18,11 @@ use crate::pages::{Page, PageContext};
 pub(super) async fn list_body_choices(
     context: &PageContext,
 ) -> Result<Vec<(String, String)>, ApiError> {
-    let path = "/v1/inspectionBodies?pageSize=200";
-    let bodies: Vec<InspectionBody> =
-        default_if_refused(context.gateway.list_messages(path).await)?;
+    let query = ListBodiesRequest {
+        page_size: 200,
+        ..Default::default()
+    };
+    let bodies = default_if_refused(context.gateway.call(&query).await)?.bodies;
     Ok(bodies
         .into_iter()
         .filter(|body| body.invited_by.is_empty() || body.invited_by == context.user.organisation)
@@ -60,7 +62,7 @@ pub(super) async fn request_inspections(
     let mut outcome =
         BulkActionOutcome::new(context.request.language).with_notice_for("inspection");
     match outcome
-        .post_batch_and_record_results(&context, "/v1/cars:batchRequestInspections", &request)
+        .post_batch_and_record_results(&context, &request)
         .await
     {
         Ok(()) => Ok(outcome.into_response(&context)),

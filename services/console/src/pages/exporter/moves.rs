@@ -65,7 +65,7 @@ pub(super) async fn move_cars(_: address::MoveCars, context: PageContext) -> Pag
     };
     if !request.cars.is_empty() {
         outcome
-            .post_batch_and_record_results(&context, "/v1/cars:batchMove", &request)
+            .post_batch_and_record_results(&context, &request)
             .await?;
     }
     Ok(outcome.into_response(&context))

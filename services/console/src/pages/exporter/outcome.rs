@@ -5,13 +5,13 @@ use std::collections::BTreeSet;
 use askama::Template;
 use axum::body::Body;
 use http::Response;
-use serde_json::Value;
 use tongguan_api::clearance::v1::{Car, CarResults};
 use tongguan_api::common::v1::Problem;
+use tongguan_api::rest::UnaryRequest;
 use tongguan_language::{Arguments, Language, Message, text};
 
 use crate::address::{self, Url};
-use crate::api::{ApiError, ApiMessage};
+use crate::api::ApiError;
 use crate::locale::Locale;
 use crate::page::{Layout, redirect_to, render_page};
 use crate::pages::PageContext;
@@ -77,10 +77,10 @@ impl BulkActionOutcome {
     }
 
     /// Records the response of a call for one car. An outage ends the whole action.
-    pub(super) fn add_response(
+    pub(super) fn add_response<T>(
         &mut self,
         car: &Car,
-        response: Result<Value, ApiError>,
+        response: Result<T, ApiError>,
     ) -> Result<(), ApiError> {
         if response.is_ok() {
             self.changed.insert(car.case_id.clone());
@@ -112,13 +112,9 @@ impl BulkActionOutcome {
     pub(super) async fn post_batch_and_record_results(
         &mut self,
         context: &PageContext,
-        path: &str,
-        request: &impl ApiMessage,
+        request: &impl UnaryRequest<Response = CarResults>,
     ) -> Result<(), ApiError> {
-        let response: CarResults = match context.gateway.post_for_message(path, request).await {
-            Err(ApiError::Unavailable) => return Err(ApiError::OutcomeUnknown),
-            response => response?,
-        };
+        let response = context.post_change_without_key(request).await?;
 
         for result in response.results {
             if let Some(problem) = &result.problem {

@@ -3,10 +3,9 @@
 use askama::Template;
 use axum::body::Body;
 use http::{Response, StatusCode};
-use serde_json::Value;
 use tongguan_api::clearance::v1::document::Kind;
 use tongguan_api::clearance::v1::{
-    AttachDocumentRequest, Car, Case, Document, PrintedReading, Statements,
+    AttachDocumentRequest, Car, Document, PrintedReading, Statements,
 };
 use tongguan_api::common::v1::Odometer;
 use tongguan_api::common::v1::odometer::Unit;
@@ -89,10 +88,7 @@ async fn attach_document(
     file: &File,
     readings: Vec<PrintedReading>,
 ) -> Result<(), ApiError> {
-    let case: Case = context
-        .gateway
-        .get_message(&format!("/v1/cases/{case_id}"))
-        .await?;
+    let case = context.gateway.get_case(case_id).await?;
     let earlier = case
         .current_documents()
         .find(|document| document.code == DOCUMENT_CODE);
@@ -115,16 +111,13 @@ async fn attach_document(
         ..Default::default()
     };
 
-    let path = format!("/v1/cases/{case_id}/documents");
     let request = AttachDocumentRequest {
+        case_id: case_id.to_owned(),
         document: Some(document),
         replaces,
         ..Default::default()
     };
-    context
-        .post_idempotent_change::<Value>(&path, &request)
-        .await
-        .map(drop)
+    context.post_idempotent_change(&request).await.map(drop)
 }
 
 fn date_control_name(number: usize) -> String {

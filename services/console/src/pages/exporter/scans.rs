@@ -4,9 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use askama::Template;
 use axum::body::Body;
-use http::{Method, Response, StatusCode};
+use http::{Response, StatusCode};
 use tongguan_api::clearance::v1::{BatchAttachScansRequest, Car, Scan, ServiceOutlet, TaskKind};
-use tongguan_certificate::Digest;
 use tongguan_language::text;
 
 use super::outcome::BulkActionOutcome;
@@ -259,15 +258,11 @@ pub(super) async fn store_file(
     file: &File,
     cars: &[Car],
 ) -> Result<String, ApiError> {
-    let sha256 = Digest::of(&file.bytes).to_string();
     let case_id = cars.first().map_or("", |car| &car.case_id);
-
-    let path = format!("/v1/documentFiles/{sha256}?caseId={case_id}");
     context
         .gateway
-        .send_for_bytes(Method::PUT, &path, file.bytes.clone())
-        .await?;
-    Ok(sha256)
+        .store_document_file(case_id, file.bytes.clone())
+        .await
 }
 
 /// Guesses document and owner of a stored scan from its file name. `expected` is the document to assume if the name says none.
@@ -553,7 +548,7 @@ async fn attach_scans(
             scans: chunk.to_vec(),
         };
         outcome
-            .post_batch_and_record_results(context, "/v1/cars:batchAttachScans", &request)
+            .post_batch_and_record_results(context, &request)
             .await?;
     }
     Ok(())

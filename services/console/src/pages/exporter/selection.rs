@@ -1,7 +1,7 @@
 //! The cars that the user selected for an action.
 
 use tongguan_api::clearance::v1::{
-    Car, CaseState, ListCarsResponse, ListedPrice, Requirement, Stage, Task, TaskAction, TaskKind,
+    Car, CaseState, ListCarsRequest, ListedPrice, Requirement, Stage, Task, TaskAction, TaskKind,
     TaskState,
 };
 use tongguan_language::{Language, text};
@@ -11,7 +11,6 @@ use crate::api::{ApiError, refusal_error};
 use crate::locale::Locale;
 use crate::pages::shipping::{format_car_name, join_car_name, model_or_name};
 use crate::pages::{PageContext, validate_id};
-use crate::url_encoding::encode_query;
 
 /// Maximum number of cars in one call of the API.
 pub(super) const MAX_CARS: usize = 200;
@@ -40,14 +39,16 @@ pub(super) async fn fetch_cars(
         return Err(wrong_count());
     }
 
-    let page_size = MAX_CARS.to_string();
-    let mut parameters = vec![("withTasks", "true"), ("pageSize", page_size.as_str())];
-    for id in case_ids {
-        parameters.push(("caseIds", validate_id(id)?));
+    let mut query = ListCarsRequest {
+        page_size: MAX_CARS as i32,
+        with_tasks: true,
+        ..Default::default()
+    };
+    for id in case_ids.iter().filter(|id| !id.is_empty()) {
+        query.case_ids.push(validate_id(id)?.to_owned());
     }
 
-    let path = format!("/v1/cars?{}", encode_query(&parameters));
-    let response: ListCarsResponse = context.gateway.get_message(&path).await?;
+    let response = context.gateway.call(&query).await?;
     if response.cars.is_empty() {
         return Err(wrong_count());
     }

@@ -54,7 +54,7 @@ pub(super) async fn submit_cars(_: address::SubmitCars, context: PageContext) ->
     if !case_ids.is_empty() {
         let request = BatchSubmitCarsRequest { case_ids };
         outcome
-            .post_batch_and_record_results(&context, "/v1/cars:batchSubmit", &request)
+            .post_batch_and_record_results(&context, &request)
             .await?;
     }
     Ok(outcome.into_response(&context))

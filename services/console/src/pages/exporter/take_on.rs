@@ -8,9 +8,11 @@ use std::collections::BTreeMap;
 use askama::Template;
 use serde_json::{Value, json};
 use tongguan_answer::MarketView;
-use tongguan_api::clearance::v1::{BatchAddCarsRequest, BatchUpdateCarsRequest, Contract};
+use tongguan_api::clearance::v1::{
+    BatchAddCarsRequest, BatchUpdateCarsRequest, Contract, GetContractRequest,
+};
 use tongguan_api::common::v1::ErrorReason;
-use tongguan_api::gateway::v1::{ReadinessJob, ReadinessRow};
+use tongguan_api::gateway::v1::{ReadReadinessResultsRequest, ReadinessJob, ReadinessRow};
 use tongguan_api::registry::v1::{
     BatchRegisterVehiclesRequest, BatchRegisterVehiclesResponse, RegisterVehicleRequest,
 };
@@ -18,7 +20,7 @@ use tongguan_language::text;
 
 use self::changes::{Change, StoredCars, build_update, update_vehicle};
 use self::listed_car::{ListedCar, fetch_listed_cars};
-use super::company::{fetch_company, is_complete, link_to_company};
+use super::company::{is_complete, link_to_company};
 use super::contracts::{fetch_contracts, label_contracts, link_to_new_contract};
 use super::form_page::Link;
 use super::history::describe_history;
@@ -28,7 +30,7 @@ use super::steps::url_with_selected_cars;
 use super::vehicle_form::build_control;
 use crate::address::{self, Url};
 use crate::answers::CarAnswerExt as _;
-use crate::api::{ApiError, ForwardCompatible, refusal_error, to_camel_case};
+use crate::api::{ApiError, refusal_error, to_camel_case};
 use crate::controls::Form;
 use crate::locale::Locale;
 use crate::page::{Layout, redirect_to, render_page};
@@ -98,8 +100,7 @@ impl AddToContractPage<'_> {
 }
 
 async fn fetch_job(context: &PageContext, job: &str) -> Result<ReadinessJob, ApiError> {
-    let path = format!("/v1/readinessJobs/{}", validate_id(job)?);
-    context.gateway.get_message(&path).await
+    context.gateway.get_job(validate_id(job)?).await
 }
 
 /// Shows the cars of a checked list, from which the user chooses those to add to a contract. First redirects to whatever is
@@ -120,7 +121,9 @@ pub(super) async fn show_list_rows_to_add(
     }
 
     // The registry records a transfer only with the company's filing.
-    if !fetch_company(&context)
+    if !context
+        .gateway
+        .find_company()
         .await?
         .as_ref()
         .is_some_and(is_complete)
@@ -184,17 +187,22 @@ async fn fetch_rows(
     job: &str,
     first_row: u64,
 ) -> Result<Vec<ReadinessRow>, ApiError> {
-    let language = context.request.language.code();
-    let path = format!(
-        "/v1/readinessJobs/{job}/results?short=true&unabridged=true&cells=true&language={language}&firstRow={first_row}&maxRows={MAX_CARS}"
-    );
+    let query = ReadReadinessResultsRequest {
+        job: job.to_owned(),
+        short: true,
+        unabridged: true,
+        cells: true,
+        language: context.request.language.code().to_owned(),
+        first_row,
+        max_rows: MAX_CARS as u64,
+    };
 
     let mut rows = Vec::new();
     let take_row = |row: ReadinessRow| {
         rows.push(row);
         rows.len() < MAX_CARS
     };
-    context.gateway.read_message_lines(&path, take_row).await?;
+    context.gateway.read_stream(&query, take_row).await?;
     Ok(rows)
 }
 
@@ -365,7 +373,7 @@ pub(super) async fn add_list_rows_to_contract(
     if !updates.is_empty() {
         let request = BatchUpdateCarsRequest { cars: updates };
         outcome
-            .post_batch_and_record_results(&context, "/v1/cars:batchUpdate", &request)
+            .post_batch_and_record_results(&context, &request)
             .await?;
     }
     let cars_by_contract = group_by_chosen_contract(&context, new_cars, &mut outcome);
@@ -420,8 +428,10 @@ async fn take_cars_on(
     stored: &StoredCars,
     outcome: &mut BulkActionOutcome,
 ) -> Result<(), ApiError> {
-    let path = format!("/v1/contracts/{}", validate_id(contract_id)?);
-    let contract: Contract = context.gateway.get_message(&path).await?;
+    let query = GetContractRequest {
+        contract_id: validate_id(contract_id)?.to_owned(),
+    };
+    let contract = context.gateway.call(&query).await?;
 
     let (mut registered, unregistered): (Vec<&ListedCar>, Vec<&ListedCar>) = cars
         .into_iter()
@@ -443,14 +453,14 @@ async fn take_cars_on(
     }
 
     let request = BatchAddCarsRequest {
+        contract_id: contract_id.to_owned(),
         cars: registered
             .iter()
             .map(|car| car.to_new_car(&contract.currency))
             .collect(),
-        ..Default::default()
     };
     outcome
-        .post_batch_and_record_results(context, &format!("{path}/cars:batchAdd"), &request)
+        .post_batch_and_record_results(context, &request)
         .await
 }
 
@@ -458,7 +468,7 @@ async fn register_vehicles(
     context: &PageContext,
     cars: &[&ListedCar],
 ) -> Result<BatchRegisterVehiclesResponse, ApiError> {
-    let company = fetch_company(context).await?.unwrap_or_default();
+    let company = context.gateway.find_company().await?.unwrap_or_default();
     let mut form = build_default_values_form(&COMMON_FIELDS, &context.request.locale());
     form.read_submitted_fields(&context.request.fields);
     let common_values = form
@@ -477,8 +487,5 @@ async fn register_vehicles(
             .collect(),
         ..Default::default()
     };
-    let ForwardCompatible(response) = context
-        .post_idempotent_change("/v1/vehicles:batchRegister", &request)
-        .await?;
-    Ok(response)
+    context.post_idempotent_change(&request).await
 }

@@ -6,7 +6,8 @@ use serde_json::{Value, json};
 use tongguan_api::FieldMask;
 use tongguan_api::clearance::v1::{BatchAddCarsRequest, Car, NewCar};
 use tongguan_api::registry::v1::{
-    DeclaredHistory, RecordHistoryRequest, RegisterVehicleRequest, UpdateVehicleRequest,
+    DeclaredHistory, GetVehicleRequest, RecordHistoryRequest, RegisterVehicleRequest,
+    UpdateVehicleRequest,
 };
 use tongguan_language::text;
 
@@ -25,7 +26,6 @@ use crate::controls::{Control, Form, Input};
 use crate::locale::Locale;
 use crate::page::redirect_to;
 use crate::pages::{Page, PageContext};
-use crate::url_encoding::percent_encode;
 
 const CONTRACT: &str = "sale:contract";
 const PRICE: &str = "sale:price";
@@ -59,10 +59,7 @@ pub(super) async fn add_car(_: address::NewCar, context: PageContext) -> Page {
         price: form.value(PRICE).to_owned(),
         ..Default::default()
     };
-    match context
-        .post_idempotent_change::<Value>("/v1/vehicles", &request)
-        .await
-    {
+    match context.post_idempotent_change(&request).await {
         // A car that is registered already is taken on with its stored data.
         Err(ApiError::Refused(refusal)) if refusal.reason == "VIN_TAKEN" => {}
         Err(ApiError::Refused(refusal)) => {
@@ -72,14 +69,13 @@ pub(super) async fn add_car(_: address::NewCar, context: PageContext) -> Page {
         response => drop(response?),
     }
 
-    let path = format!("/v1/contracts/{}/cars:batchAdd", form.value(CONTRACT));
     let cars = BatchAddCarsRequest {
+        contract_id: form.value(CONTRACT).to_owned(),
         cars: vec![car],
-        ..Default::default()
     };
     let mut outcome = BulkActionOutcome::new(context.request.language);
     outcome
-        .post_batch_and_record_results(&context, &path, &cars)
+        .post_batch_and_record_results(&context, &cars)
         .await?;
     Ok(outcome.into_response(&context))
 }
@@ -153,10 +149,13 @@ impl StoredCar {
     async fn fetch(context: &PageContext, case_id: &str) -> Result<Self, ApiError> {
         let cars = fetch_cars(context, &[case_id]).await?;
         let car = cars.first().cloned().unwrap_or_default();
-        let path = format!("/v1/vehicles/{}", percent_encode(&car.vin));
+        let query = GetVehicleRequest {
+            vin: car.vin.clone(),
+            ..Default::default()
+        };
 
         Ok(Self {
-            vehicle: default_if_refused(context.gateway.get(&path).await)?,
+            vehicle: default_if_refused(context.gateway.call_for_json(&query).await)?,
             url: car.url(),
             vin: car.vin,
             cars,
@@ -205,14 +204,11 @@ impl StoredCar {
         }
 
         let request = RecordHistoryRequest {
+            vin: self.vin.clone(),
             history: Some(history),
             ..Default::default()
         };
-        let path = format!("/v1/vehicles/{}:recordHistory", percent_encode(&self.vin));
-        context
-            .post_idempotent_change::<Value>(&path, &request)
-            .await
-            .map(drop)
+        context.post_idempotent_change(&request).await.map(drop)
     }
 
     fn render_form(&self, context: &PageContext, form: Form, etag: &str) -> Response<Body> {
@@ -280,10 +276,7 @@ pub(super) async fn save_changes(
         .clone_from(&stored.vin);
 
     let response = if stored.vehicle.is_null() {
-        context
-            .post_idempotent_change::<Value>("/v1/vehicles", &request)
-            .await
-            .map(drop)
+        context.post_idempotent_change(&request).await.map(drop)
     } else if changed_fields.is_empty() {
         Ok(())
     } else {
@@ -296,8 +289,7 @@ pub(super) async fn save_changes(
             reason: text!(context.request.language, "exporter-vehicle-change-reason").to_owned(),
             ..Default::default()
         };
-        let path = format!("/v1/vehicles/{}", percent_encode(&stored.vin));
-        context.gateway.patch(&path, &update).await
+        context.gateway.call(&update).await.map(drop)
     };
 
     let response = match response {

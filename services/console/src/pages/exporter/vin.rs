@@ -2,27 +2,24 @@
 
 use axum::body::Body;
 use http::Response;
-use serde_json::Value;
 use tongguan_api::clearance::v1::{Car, CorrectCarVinRequest};
 use tongguan_api::common::v1::{ErrorReason, FieldViolation};
 use tongguan_api::registry::v1::decode_vin_response::CheckDigit;
 use tongguan_api::registry::v1::{
-    BatchRegisterVehiclesRequest, BatchRegisterVehiclesResponse, DecodeVinResponse,
-    DeregisterVehicleRequest, Encumbrance, KnownFacts, OdometerReading, Vehicle, VehicleDetails,
-    vehicle,
+    BatchRegisterVehiclesRequest, DeregisterVehicleRequest, Encumbrance, KnownFacts,
+    OdometerReading, Vehicle, VehicleDetails, vehicle,
 };
 use tongguan_language::{Language, text};
 
 use super::form_page::FormPage;
 use super::selection::{CarExt as _, fetch_cars};
 use crate::address;
-use crate::api::{ApiError, ApiRefusal, ForwardCompatible, default_if_refused, refusal_error};
+use crate::api::{ApiError, ApiRefusal, default_if_refused, refusal_error};
 use crate::api_date::parse_api_date;
 use crate::controls::{Control, Form, Input};
 use crate::locale::Locale;
 use crate::page::redirect_to;
 use crate::pages::{Page, PageContext};
-use crate::url_encoding::percent_encode;
 
 const VIN: &str = "vin";
 /// The checkbox that lets a VIN with a wrong check digit pass.
@@ -40,11 +37,8 @@ pub(super) async fn check_vin_digit(
         return Ok(form);
     }
 
-    let path = format!(
-        "/v1/vins/{}:decode",
-        percent_encode(&form.value(name).to_uppercase())
-    );
-    let decoded: DecodeVinResponse = default_if_refused(context.gateway.get_message(&path).await)?;
+    let vin = form.value(name).to_uppercase();
+    let decoded = default_if_refused(context.gateway.decode_vin(&vin).await)?;
     if decoded.check_digit() != CheckDigit::WrongHard {
         return Ok(form);
     }
@@ -93,7 +87,10 @@ pub(super) async fn correct(
         return Ok(render_form(&context, &cars, form));
     }
 
-    let request: CorrectCarVinRequest = form.to_request()?;
+    let request = CorrectCarVinRequest {
+        case_id: car.case_id.clone(),
+        ..form.to_request()?
+    };
     if request.vin == car.vin {
         return Ok(redirect_to(car.url()));
     }
@@ -116,38 +113,33 @@ async fn replace_car(
     car: &Car,
     request: &CorrectCarVinRequest,
 ) -> Result<Car, ApiError> {
-    let old_path = format!("/v1/vehicles/{}", percent_encode(&car.vin));
-    let old: Vehicle = context.gateway.get_message(&old_path).await?;
+    let old = context.gateway.get_vehicle(&car.vin).await?;
     let is_replaced = old.state() == vehicle::State::Deregistered;
 
     let language = context.request.language;
-    let new_path = format!("/v1/vehicles/{}", percent_encode(&request.vin));
-    let known: Vehicle = default_if_refused(context.gateway.get_message(&new_path).await)?;
+    let known = default_if_refused(context.gateway.get_vehicle(&request.vin).await)?;
     if known.state() == vehicle::State::Deregistered {
         return Err(refusal_error(400, text!(language, "exporter-vin-taken")));
     }
 
     // The API asks for the vehicle last, so a refused correction leaves no copy behind.
-    let path = format!("/v1/cars/{}:correctVin", car.case_id);
-    let new_car: Car = match context.gateway.post_for_message(&path, request).await {
+    let new_car = match context.gateway.call(request).await {
         Err(ApiError::Refused(refusal)) if refusal.reason == "VEHICLE_NOT_REGISTERED" => {
             register_copy(context, &old, &request.vin).await?;
-            context.gateway.post_for_message(&path, request).await?
+            context.gateway.call(request).await?
         }
         response => response?,
     };
 
     if !is_replaced {
         let deregistration = DeregisterVehicleRequest {
+            vin: car.vin.clone(),
             date: parse_api_date(&context.user.today),
             reason: "OTHER".to_owned(),
             document: text!(context.request.language, "exporter-vin-reason").to_owned(),
             ..Default::default()
         };
-        let path = format!("{old_path}:deregister");
-        context
-            .post_idempotent_change::<Value>(&path, &deregistration)
-            .await?;
+        context.post_idempotent_change(&deregistration).await?;
     }
     Ok(new_car)
 }
@@ -178,9 +170,7 @@ async fn register_copy(context: &PageContext, old: &Vehicle, vin: &str) -> Resul
         }],
         ..Default::default()
     };
-    let ForwardCompatible::<BatchRegisterVehiclesResponse>(response) = context
-        .post_idempotent_change("/v1/vehicles:batchRegister", &request)
-        .await?;
+    let response = context.post_idempotent_change(&request).await?;
 
     let Some(problem) = response
         .results

@@ -1,12 +1,11 @@
 //! Licence batches: forming them from chosen cars, their list, and the page of one batch.
 
 use askama::Template;
-use serde_json::Value;
 use tongguan_api::clearance::v1::licence_batch::State;
 use tongguan_api::clearance::v1::{
-    CancelLicenceBatchRequest, Car, CaseState, FormLicenceBatchesRequest,
-    FormLicenceBatchesResponse, LicenceBatch, LicenceBatchWarning, ListLicenceBatchesResponse,
-    RemoveFromLicenceBatchRequest, Stage, SubmitLicenceBatchRequest, TaskAction,
+    CancelLicenceBatchRequest, Car, CaseState, FormLicenceBatchesRequest, LicenceBatch,
+    LicenceBatchWarning, ListLicenceBatchesRequest, RemoveFromLicenceBatchRequest, Stage,
+    SubmitLicenceBatchRequest, TaskAction,
 };
 use tongguan_language::{Language, text};
 
@@ -17,15 +16,14 @@ use super::selection::{
     fetch_selected_or_eligible_cars, first_day_to_apply, format_car_name, list_failures,
 };
 use super::step_page::BulkStep;
-use super::{post_change_without_key, success_notice_from_query, with_success_notice};
+use super::{success_notice_from_query, with_success_notice};
 use crate::address::{self, Address as _, Url};
-use crate::api::{ApiMessage, default_if_refused};
+use crate::api::default_if_refused;
 use crate::controls::Form;
 use crate::locale::Locale;
 use crate::page::{Layout, redirect_to, render_page};
 use crate::pages::exporter::steps::{label_stage_of_car, stage_css_class};
 use crate::pages::{Page, PageContext, validate_id};
-use crate::url_encoding::encode_query;
 
 /// The tabs of the list, after the one for all batches.
 const STATES: [State; 4] = [
@@ -179,8 +177,7 @@ pub(super) async fn create_batches(_: address::Batches, context: PageContext) ->
     let body = FormLicenceBatchesRequest {
         case_ids: case_ids(&cars),
     };
-    let response: FormLicenceBatchesResponse =
-        post_change_without_key(&context, "/v1/licenceBatches:form", &body).await?;
+    let response = context.post_change_without_key(&body).await?;
 
     let failures = list_failures(&cars, &response.results, &locale);
     if !failures.is_empty() {
@@ -224,12 +221,14 @@ pub(super) async fn list_batches(_: address::Batches, context: PageContext) -> P
         .find(|name| *name == request.field("state"))
         .unwrap_or_default();
 
-    let parameters = encode_query(&[
-        ("state", chosen_state),
-        ("pageToken", request.field("page")),
-    ]);
-    let path = format!("/v1/licenceBatches?{parameters}");
-    let response: ListLicenceBatchesResponse = context.gateway.get_message(&path).await?;
+    let query = ListLicenceBatchesRequest {
+        state: State::from_str_name(chosen_state)
+            .unwrap_or_default()
+            .into(),
+        page_token: request.field("page").to_owned(),
+        ..Default::default()
+    };
+    let response = context.gateway.call(&query).await?;
 
     let mut tabs = vec![Tab {
         url: address::Batches.into(),
@@ -310,8 +309,7 @@ impl BatchPage {
 pub(super) async fn show_batch(address::Batch(id): address::Batch, context: PageContext) -> Page {
     let locale = context.request.locale();
     let id = validate_id(&id)?;
-    let path = format!("/v1/licenceBatches/{id}");
-    let batch: LicenceBatch = context.gateway.get_message(&path).await?;
+    let batch = context.gateway.get_licence_batch(id).await?;
     let context = context.for_exporter(&batch.exporter_code);
 
     let papers = if batch.state() == State::Cancelled {
@@ -347,13 +345,12 @@ pub(super) async fn submit_batch(
     address::SubmitBatch(id): address::SubmitBatch,
     context: PageContext,
 ) -> Page {
-    change_batch(
-        &context,
-        &id,
-        "submit",
-        SubmitLicenceBatchRequest::default(),
-    )
-    .await
+    let body = SubmitLicenceBatchRequest {
+        batch_id: validate_id(&id)?.to_owned(),
+        ..Default::default()
+    };
+    context.post_idempotent_change(&body).await?;
+    Ok(redirect_to(address::Batch(id)))
 }
 
 pub(super) async fn cancel_batch(
@@ -361,10 +358,12 @@ pub(super) async fn cancel_batch(
     context: PageContext,
 ) -> Page {
     let body = CancelLicenceBatchRequest {
+        batch_id: validate_id(&id)?.to_owned(),
         reason: context.request.field("reason").to_owned(),
         ..Default::default()
     };
-    change_batch(&context, &id, "cancel", body).await
+    context.post_idempotent_change(&body).await?;
+    Ok(redirect_to(address::Batch(id)))
 }
 
 pub(super) async fn remove_from_batch(
@@ -372,22 +371,9 @@ pub(super) async fn remove_from_batch(
     context: PageContext,
 ) -> Page {
     let body = RemoveFromLicenceBatchRequest {
+        batch_id: validate_id(&id)?.to_owned(),
         case_ids: vec![context.request.field("case").to_owned()],
-        ..Default::default()
     };
-    let path = format!("/v1/licenceBatches/{}:remove", validate_id(&id)?);
-    let _batch: LicenceBatch = post_change_without_key(&context, &path, &body).await?;
+    context.post_change_without_key(&body).await?;
     Ok(redirect_to(address::Batch(&id)))
-}
-
-/// Calls a method of a batch, and returns to the batch's page.
-async fn change_batch(
-    context: &PageContext,
-    id: &str,
-    method: &str,
-    body: impl ApiMessage,
-) -> Page {
-    let path = format!("/v1/licenceBatches/{}:{method}", validate_id(id)?);
-    let _batch: Value = context.post_idempotent_change(&path, &body).await?;
-    Ok(redirect_to(address::Batch(id)))
 }

@@ -2,7 +2,7 @@
 
 use axum::body::Body;
 use http::Response;
-use tongguan_api::clearance::v1::{BuyerFile, DownloadBuyerFileRequest, PaperFile};
+use tongguan_api::clearance::v1::{BuyerFile, DownloadBuyerFileRequest};
 use tongguan_language::{Language, Message, text};
 
 use super::buyer_view::render_unavailable_link;
@@ -66,10 +66,7 @@ pub(crate) async fn download_buyer_file(
         language: chosen.map_or("", Language::code).to_owned(),
     };
     let gateway = console.api.client_for(&request, "");
-    match gateway
-        .post_for_message::<PaperFile>("/v1/buyerLinks:download", &body)
-        .await
-    {
+    match gateway.call(&body).await {
         Ok(file) => {
             let name = name_file(&body.kind, &file.paper_number, file.revision, &reader);
             download_scan_file(&name, file.content)

@@ -3,14 +3,14 @@
 use askama::Template;
 use tongguan_answer::headline::read_headline;
 use tongguan_api::clearance::v1::{
-    BuyerLink, Car, Certificate, CreateBuyerLinkRequest, WithdrawBuyerLinkRequest,
+    BuyerLink, Car, CreateBuyerLinkRequest, ListBuyerLinksRequest, WithdrawBuyerLinkRequest,
 };
 use tongguan_language::headline::HeadlineKind;
 use tongguan_language::{Language, text};
 
 use super::buyer_files::{DOWNLOADABLE, label_kind};
 use super::selection::{CarRow, fetch_selected_cars};
-use super::{post_change_without_key, success_notice_from_query};
+use super::success_notice_from_query;
 use crate::address::{self, Address as _};
 use crate::api::ApiError;
 use crate::controls::{Control, Form, Input};
@@ -91,8 +91,11 @@ fn build_form(cars: &[Car], language: Language) -> Form {
 /// What the first certificate of these cars calls itself; `None` if they have none, or it cannot be read.
 async fn read_first_headline(context: &PageContext, cars: &[Car]) -> Option<HeadlineKind> {
     let car = cars.iter().find(|car| !car.certificate_id.is_empty())?;
-    let path = format!("/v1/certificates/{}", car.certificate_id);
-    let certificate: Certificate = context.gateway.get_message(&path).await.ok()?;
+    let certificate = context
+        .gateway
+        .get_certificate(&car.certificate_id)
+        .await
+        .ok()?;
     Some(read_headline(certificate.headline.as_ref(), certificate.simulated).kind)
 }
 
@@ -106,8 +109,10 @@ async fn show_page(
     let locale = context.request.locale();
     let links: Vec<BuyerLink> = match cars {
         [car] => {
-            let path = format!("/v1/cars/{}/buyerLinks", car.case_id);
-            context.gateway.list_messages(&path).await?
+            let query = ListBuyerLinksRequest {
+                case_id: car.case_id.clone(),
+            };
+            context.gateway.call(&query).await?.links
         }
         _ => Vec::new(),
     };
@@ -153,11 +158,11 @@ pub(super) async fn create_links(_: address::CreateBuyerLinks, context: PageCont
     }
 
     // A failure must not hide the secrets of the links that were created before it.
-    let body: CreateBuyerLinkRequest = form.to_request()?;
+    let mut body: CreateBuyerLinkRequest = form.to_request()?;
     let mut new_links = Vec::new();
     for car in &cars {
-        let path = format!("/v1/cars/{}/buyerLinks", car.case_id);
-        let problem = match post_change_without_key::<BuyerLink>(&context, &path, &body).await {
+        body.case_id.clone_from(&car.case_id);
+        let problem = match context.post_change_without_key(&body).await {
             Ok(link) => {
                 new_links.push(NewLink {
                     vin: car.vin.clone(),
@@ -178,9 +183,10 @@ pub(super) async fn withdraw_link(
     address::WithdrawBuyerLink(id): address::WithdrawBuyerLink,
     context: PageContext,
 ) -> Page {
-    let path = format!("/v1/buyerLinks/{}:withdraw", validate_id(&id)?);
-    let link: BuyerLink =
-        post_change_without_key(&context, &path, &WithdrawBuyerLinkRequest::default()).await?;
+    let request = WithdrawBuyerLinkRequest {
+        link_id: validate_id(&id)?.to_owned(),
+    };
+    let link = context.post_change_without_key(&request).await?;
 
     Ok(redirect_to(address::BuyerLinks.with_query(&[
         ("case", &link.case_id),

@@ -87,9 +87,7 @@ pub(crate) async fn show_buyer_view(
         language: chosen.map_or("", Language::code).to_owned(),
     };
     let gateway = console.api.client_for(&request, "");
-    let response = gateway
-        .post_for_message::<BuyerView>("/v1/buyerLinks:read", &body)
-        .await;
+    let response = gateway.call(&body).await;
 
     let mut reader = request.locale();
     let view = match response {

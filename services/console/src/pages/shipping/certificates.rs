@@ -5,7 +5,7 @@ use serde::Deserialize;
 use tongguan_answer::headline::read_headline;
 use tongguan_api::clearance::v1::certificate::{self, State};
 use tongguan_api::clearance::v1::{
-    Car, Case, CaseState, Certificate, CertificateCheck, CheckCertificateRequest, ListCarsResponse,
+    Case, CaseState, Certificate, CertificateCheck, CheckCertificateRequest, ListCarsRequest,
 };
 use tongguan_language::headline::{Headline, HeadlineKind};
 use tongguan_language::{Language, Message, text};
@@ -25,9 +25,8 @@ use crate::documents::DocumentNames;
 use crate::locale::Locale;
 use crate::page::{Layout, render_page};
 use crate::pages::{Page, PageContext, validate_id};
-use crate::url_encoding::encode_query;
 
-const PAGE_SIZE: &str = "100";
+const PAGE_SIZE: i32 = 100;
 
 /// The state of a certificate in words, with the style class for its colour.
 pub(super) struct CertificateStateLabel {
@@ -97,17 +96,21 @@ pub(super) async fn list_certificates(_: address::Certificates, context: PageCon
     let search = request.field("search");
 
     // This comes first, so that a certificate that is issued between the two calls is not missed.
-    let path = context.own_cars_path("pageSize=1&caseState=CASE_STATE_LICENSED");
-    let uncertified: Vec<Car> = context.gateway.list_messages(&path).await?;
+    let licensed_query = ListCarsRequest {
+        page_size: 1,
+        case_state: CaseState::Licensed.into(),
+        ..context.own_cars_query()
+    };
+    let uncertified = context.gateway.call(&licensed_query).await?.cars;
 
-    let parameters = encode_query(&[
-        ("withCertificate", "true"),
-        ("pageSize", PAGE_SIZE),
-        ("query", search),
-        ("pageToken", request.field("page")),
-    ]);
-    let path = context.own_cars_path(&parameters);
-    let response: ListCarsResponse = context.gateway.get_message(&path).await?;
+    let certified_query = ListCarsRequest {
+        page_size: PAGE_SIZE,
+        page_token: request.field("page").to_owned(),
+        with_certificate: true,
+        query: search.to_owned(),
+        ..context.own_cars_query()
+    };
+    let response = context.gateway.call(&certified_query).await?;
 
     let rows = response.cars.iter().map(|car| CertificateRow {
         car: CarRow::new(car, &locale),
@@ -151,8 +154,10 @@ pub(super) async fn download_archive(_: address::CertificateArchive, context: Pa
 
     let mut files = Vec::new();
     for car in &cars {
-        let path = format!("/v1/certificates/{}?withPdf=true", car.certificate_id);
-        let certificate: Certificate = context.gateway.get_message(&path).await?;
+        let certificate = context
+            .gateway
+            .get_certificate_with_pdf(&car.certificate_id)
+            .await?;
         let name = name_certificate_file(&certificate, context.request.language);
         files.push((name, certificate.pdf));
     }
@@ -270,21 +275,24 @@ pub(super) async fn show_certificate(
     context: PageContext,
 ) -> Page {
     let locale = context.request.locale();
-    let path = format!("/v1/certificates/{}", validate_id(&id)?);
-    let certificate: Certificate = context.gateway.get_message(&path).await?;
+    let certificate = context.gateway.get_certificate(validate_id(&id)?).await?;
 
     let check = if context.user.has_scope("clearance.customs") {
-        let path = format!("{path}:check");
-        context
-            .gateway
-            .post_for_message(&path, &CheckCertificateRequest::default())
-            .await?
+        let request = CheckCertificateRequest {
+            certificate_id: id.clone(),
+            seen: None,
+        };
+        context.gateway.call(&request).await?
     } else {
         CertificateCheck::default()
     };
 
-    let path = format!("/v1/cases/{}?withFindings=true", certificate.case_id);
-    let case: Case = default_if_refused(context.gateway.get_message(&path).await)?;
+    let case = default_if_refused(
+        context
+            .gateway
+            .get_case_with_findings(&certificate.case_id)
+            .await,
+    )?;
     let exporter = case.exporter.clone().unwrap_or_default();
     let context = context.for_exporter(&exporter.code);
 

@@ -3,12 +3,11 @@
 use askama::Template;
 use http::StatusCode;
 use tongguan_api::clearance::v1::{
-    BatchUpdateCarsRequest, Car, CarResults, CarUpdate, CommodityCodeProposal, CommodityCodeQuery,
-    ProposeCommodityCodesRequest, ProposeCommodityCodesResponse, Stage,
+    BatchUpdateCarsRequest, Car, CarUpdate, CommodityCodeProposal, CommodityCodeQuery,
+    ProposeCommodityCodesRequest, Stage,
 };
 use tongguan_language::{Message, text};
 
-use super::post_change_without_key;
 use super::selection::{
     CarRow, fetch_selected_cars, fetch_selected_or_eligible_cars, list_failures,
 };
@@ -147,10 +146,7 @@ async fn fetch_proposals(
         vehicles: vehicles.collect(),
         day: None,
     };
-    let response: ProposeCommodityCodesResponse = context
-        .gateway
-        .post_for_message("/v1/commodityCodes:propose", &body)
-        .await?;
+    let response = context.gateway.call(&body).await?;
     Ok(response.proposals)
 }
 
@@ -194,8 +190,7 @@ pub(super) async fn save_commodity_codes(
 
     if !updates.is_empty() {
         let body = BatchUpdateCarsRequest { cars: updates };
-        let response: CarResults =
-            post_change_without_key(&context, "/v1/cars:batchUpdate", &body).await?;
+        let response = context.post_change_without_key(&body).await?;
         failures.extend(list_failures(&cars, &response.results, &locale));
     }
 

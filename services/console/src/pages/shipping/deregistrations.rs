@@ -2,10 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use serde_json::Value;
-use tongguan_api::clearance::v1::{
-    BatchReportDeregistrationsRequest, Car, CarResult, CarResults, Stage,
-};
+use tongguan_api::clearance::v1::{BatchReportDeregistrationsRequest, Car, CarResult, Stage};
 use tongguan_api::registry::v1::DeregisterVehicleRequest;
 use tongguan_language::{Language, text};
 
@@ -13,13 +10,12 @@ use super::selection::{
     CarRow, fetch_selected_cars, fetch_selected_or_eligible_cars, list_failures,
 };
 use super::step_page::{BulkStep, refuse_future_day};
-use super::{post_change_without_key, with_success_notice};
+use super::with_success_notice;
 use crate::address;
 use crate::api::ApiError;
 use crate::controls::{Control, Form, Shape};
 use crate::page::redirect_to;
 use crate::pages::{Page, PageContext};
-use crate::url_encoding::percent_encode;
 
 /// The stages of cars that cleared customs and are still registered. The more urgent one comes first.
 const STAGES: [Stage; 2] = [Stage::DeregistrationDue, Stage::Exited];
@@ -169,7 +165,6 @@ async fn report_by_document(
         cases.push(car.case_id.clone());
     }
 
-    let path = "/v1/cars:batchReportDeregistrations";
     let mut results = Vec::new();
     for (document, case_ids) in cases_by_document {
         let body = BatchReportDeregistrationsRequest {
@@ -177,7 +172,7 @@ async fn report_by_document(
             date: form.day("date"),
             document: document.to_owned(),
         };
-        let response = post_change_without_key::<CarResults>(context, path, &body).await?;
+        let response = context.post_change_without_key(&body).await?;
         results.extend(response.results);
     }
     Ok(results)
@@ -186,14 +181,14 @@ async fn report_by_document(
 /// Records the deregistration in the registry. Returns true if the vehicle is deregistered there now.
 async fn deregister_vehicle(context: &PageContext, car: &Car, form: &Form) -> bool {
     let body = DeregisterVehicleRequest {
+        vin: car.vin.clone(),
         date: form.day("date"),
         document: document_of(car, form).to_owned(),
         reason: "EXPORTED".to_owned(),
         ..Default::default()
     };
-    let path = format!("/v1/vehicles/{}:deregister", percent_encode(&car.vin));
 
-    match context.post_idempotent_change::<Value>(&path, &body).await {
+    match context.post_idempotent_change(&body).await {
         Ok(_) => true,
         Err(ApiError::Refused(refusal)) => refusal.reason == "VEHICLE_DEREGISTERED",
         Err(_) => false,

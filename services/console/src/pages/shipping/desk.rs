@@ -2,7 +2,11 @@
 
 use askama::Template;
 use tongguan_api::clearance::v1::certificate::State;
-use tongguan_api::clearance::v1::{Car, Case, LicenceBatch, OverrideStep};
+use tongguan_api::clearance::v1::{
+    Car, Case, CaseState, ListCarsRequest, ListCasesRequest, ListLicenceBatchesRequest,
+    OverrideStep, Stage, licence_batch,
+};
+use tongguan_api::inspection::v1::{ListAnomaliesRequest, anomaly};
 use tongguan_language::text;
 
 use super::batches::BatchRow;
@@ -50,22 +54,38 @@ pub(super) async fn show_officer_work_queue(_: address::Desk, context: PageConte
     let locale = context.request.locale();
     let gateway = &context.gateway;
 
-    let path = "/v1/licenceBatches?pageSize=200&state=STATE_SUBMITTED";
+    let batches_query = ListLicenceBatchesRequest {
+        page_size: 200,
+        state: licence_batch::State::Submitted.into(),
+        ..Default::default()
+    };
     let (batches, has_more_batches) = gateway
-        .list_across_pages::<LicenceBatch>(path, MAX_RECORDS)
+        .list_across_pages(batches_query, MAX_RECORDS)
         .await?;
 
-    let path = "/v1/cases?pageSize=1000&state=CASE_STATE_NEEDS_INFORMATION";
-    let (mut cases, has_more_cases) = gateway.list_across_pages::<Case>(path, MAX_RECORDS).await?;
+    let cases_query = ListCasesRequest {
+        page_size: 1_000,
+        state: CaseState::NeedsInformation.into(),
+        ..Default::default()
+    };
+    let (mut cases, has_more_cases) = gateway.list_across_pages(cases_query, MAX_RECORDS).await?;
     cases.retain(Case::waits_for_officer);
 
-    let path = "/v1/cars?pageSize=200&stage=STAGE_LICENSED";
+    let cars_query = ListCarsRequest {
+        page_size: 200,
+        stage: Stage::Licensed.into(),
+        ..Default::default()
+    };
     let (mut suspended, has_more_cars) =
-        default_if_refused(gateway.list_across_pages::<Car>(path, MAX_RECORDS).await)?;
+        default_if_refused(gateway.list_across_pages(cars_query, MAX_RECORDS).await)?;
     suspended.retain(|car| car.certificate_state() == State::Suspended);
 
     // The other work can go on while the inspection service is away.
-    let anomalies = list_anomalies_to_review(&context, "state=STATE_OPEN").await;
+    let anomalies_query = ListAnomaliesRequest {
+        state: anomaly::State::Open.into(),
+        ..Default::default()
+    };
+    let anomalies = list_anomalies_to_review(&context, anomalies_query).await;
     let overrides = list_unconfirmed_overrides(&context).await;
 
     // The API lists the newest first, but whoever waits longest comes first here.

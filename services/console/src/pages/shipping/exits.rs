@@ -2,10 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use serde_json::Value;
 use tongguan_api::clearance::v1::certificate::State;
 use tongguan_api::clearance::v1::{
-    BatchReportExitsRequest, Car, CarResults, CaseState, LicenceBatch, RecordExitRequest, Stage,
+    BatchReportExitsRequest, Car, CaseState, RecordExitRequest, Stage,
 };
 use tongguan_language::{Language, text};
 
@@ -13,7 +12,7 @@ use super::selection::{
     CarRow, fetch_selected_cars, fetch_selected_or_eligible_cars, list_failures,
 };
 use super::step_page::{BulkStep, refuse_future_day};
-use super::{find_company, post_change_without_key, with_success_notice};
+use super::with_success_notice;
 use crate::address;
 use crate::api::{ApiError, default_if_refused, refusal_error};
 use crate::api_date::{ApiDate, parse_api_date};
@@ -91,8 +90,7 @@ async fn fetch_declarations(
 }
 
 async fn fetch_declaration(context: &PageContext, batch_id: &str) -> Result<String, ApiError> {
-    let path = format!("/v1/licenceBatches/{batch_id}");
-    let batch: LicenceBatch = default_if_refused(context.gateway.get_message(&path).await)?;
+    let batch = default_if_refused(context.gateway.get_licence_batch(batch_id).await)?;
     Ok(batch.declaration_number)
 }
 
@@ -156,7 +154,7 @@ fn list_rows(context: &PageContext, cars: &[Car]) -> Vec<CarRow> {
 pub(super) async fn show_form(_: address::Exits, context: PageContext) -> Page {
     let language = context.request.language;
 
-    let company = find_company(&context).await?;
+    let company = context.gateway.find_company().await?;
     if company.is_some_and(|company| !company.reports_own_steps) {
         let step = BulkStep {
             empty_hint: text!(language, "shipping-customs-records-exit"),
@@ -204,9 +202,7 @@ pub(super) async fn report_exits(_: address::ReportExits, context: PageContext) 
             ..form.to_request()?
         };
 
-        match post_change_without_key::<CarResults>(&context, "/v1/cars:batchReportExits", &body)
-            .await
-        {
+        match context.post_change_without_key(&body).await {
             Ok(response) => results.extend(response.results),
             Err(ApiError::Refused(mut refusal)) => {
                 for violation in &mut refusal.fields {
@@ -265,23 +261,20 @@ pub(super) async fn record_exit(_: address::RecordExit, context: PageContext) ->
     let certificate_id = validate_id(request.field("certificate"))?;
 
     // The number under which the certificate was used passes as it is.
-    let car: Car = context
-        .gateway
-        .get_message(&format!("/v1/cars/{case_id}"))
-        .await?;
+    let car = context.gateway.get_car(case_id).await?;
     let mut declaration = request.field("declaration").to_owned();
     if declaration != fetch_declaration(&context, &car.batch_id).await? {
         declaration = read_declaration_number(&context, "declaration")?;
     }
 
     let body = RecordExitRequest {
+        case_id: case_id.to_owned(),
         date: parse_api_date(request.field("date")),
         declaration_number: declaration,
         port: request.field("port").to_owned(),
         ..Default::default()
     };
-    let path = format!("/v1/cases/{case_id}:recordExit");
-    let _case: Value = context.post_idempotent_change(&path, &body).await?;
+    context.post_idempotent_change(&body).await?;
 
     Ok(redirect_to(address::Certificate(certificate_id)))
 }

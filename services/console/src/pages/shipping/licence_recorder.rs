@@ -2,7 +2,6 @@
 
 use tongguan_api::clearance::v1::Company;
 
-use super::find_company;
 use crate::api::ApiError;
 use crate::pages::PageContext;
 use crate::user::User;
@@ -36,6 +35,6 @@ impl LicenceRecorder {
 pub(super) async fn fetch_licence_recorder_role(
     context: &PageContext,
 ) -> Result<LicenceRecorder, ApiError> {
-    let company = find_company(context).await?;
+    let company = context.gateway.find_company().await?;
     Ok(LicenceRecorder::for_user(&context.user, company.as_ref()))
 }

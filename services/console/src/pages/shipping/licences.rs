@@ -2,15 +2,16 @@
 
 use askama::Template;
 use http::StatusCode;
-use serde_json::Value;
 use tongguan_api::clearance::v1::licence_batch::State;
-use tongguan_api::clearance::v1::{LicenceBatch, RecordLicenceRequest, ReportLicenceRequest};
+use tongguan_api::clearance::v1::{
+    LicenceBatch, ListLicenceBatchesRequest, RecordLicenceRequest, ReportLicenceRequest,
+};
 use tongguan_language::text;
 
 use super::batches::{awaits_licence, batch_title, list_warnings};
 use super::licence_recorder::LicenceRecorder;
 use super::step_page::refuse_future_day;
-use super::{find_company, with_success_notice};
+use super::with_success_notice;
 use crate::address::{self, Url};
 use crate::api::{ApiError, ApiRefusal};
 use crate::controls::{Control, Form, Shape};
@@ -40,19 +41,21 @@ struct BatchesAwaitingLicence {
 impl BatchesAwaitingLicence {
     /// Reads the batches that the request names, or else all.
     async fn fetch(context: &PageContext) -> Result<Self, ApiError> {
-        let company = find_company(context).await?;
+        let company = context.gateway.find_company().await?;
         let recorder = LicenceRecorder::for_user(&context.user, company.as_ref());
 
         let mut batches: Vec<LicenceBatch> = Vec::new();
         let ids: Vec<&str> = context.request.all("batch").collect();
         for id in &ids {
-            let path = format!("/v1/licenceBatches/{}", validate_id(id)?);
-            batches.push(context.gateway.get_message(&path).await?);
+            batches.push(context.gateway.get_licence_batch(validate_id(id)?).await?);
         }
         if ids.is_empty() {
             for state in [State::Submitted, State::Open] {
-                let path = format!("/v1/licenceBatches?state={}", state.as_str_name());
-                batches.extend(context.gateway.list_messages::<LicenceBatch>(&path).await?);
+                let query = ListLicenceBatchesRequest {
+                    state: state.into(),
+                    ..Default::default()
+                };
+                batches.extend(context.gateway.call(&query).await?.batches);
             }
         }
 
@@ -217,15 +220,18 @@ async fn send_licence(
     batch: &LicenceBatch,
     licence: ReportLicenceRequest,
 ) -> Result<(), ApiError> {
-    let path = |method: &str| format!("/v1/licenceBatches/{}:{method}", batch.batch_id);
+    let batch_id = batch.batch_id.clone();
     if recorder != LicenceRecorder::Officer {
-        let _batch: Value = context
-            .post_idempotent_change(&path("reportLicence"), &licence)
-            .await?;
+        let report = ReportLicenceRequest {
+            batch_id,
+            ..licence
+        };
+        context.post_idempotent_change(&report).await?;
         return Ok(());
     }
 
     let record = RecordLicenceRequest {
+        batch_id,
         licence_number: licence.licence_number,
         issuer: licence.issuer,
         issued: licence.issued,
@@ -234,9 +240,7 @@ async fn send_licence(
         submit_open_batch: batch.state() == State::Open,
         ..Default::default()
     };
-    let _batch: Value = context
-        .post_idempotent_change(&path("recordLicence"), &record)
-        .await?;
+    context.post_idempotent_change(&record).await?;
     Ok(())
 }
 

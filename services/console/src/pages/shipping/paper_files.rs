@@ -1,7 +1,6 @@
 //! Downloads of papers, of their scans and of inspection reports.
 
-use tongguan_api::clearance::v1::{PaperFile, PrintPaperRequest};
-use tongguan_api::inspection::v1::Inspection;
+use tongguan_api::clearance::v1::PrintPaperRequest;
 use tongguan_language::text;
 
 use super::archive::rename_entries;
@@ -40,10 +39,7 @@ pub(super) async fn download_paper(_: address::PaperFile, context: PageContext) 
         PaperScope::Batch(id) => body.batch_id.clone_from(id),
         PaperScope::Cases(ids) => body.case_ids.clone_from(ids),
     }
-    let file: PaperFile = context
-        .gateway
-        .post_for_message("/v1/papers:print", &body)
-        .await?;
+    let file = context.gateway.call(&body).await?;
 
     // The names need the numbers that this print has just issued.
     let records = PaperRecords::fetch(&context, &scope).await?;
@@ -85,8 +81,10 @@ pub(super) async fn download_scan(
     address::PaperScan(print_number): address::PaperScan,
     context: PageContext,
 ) -> Page {
-    let path = format!("/v1/paperPrints/{}/file", validate_id(&print_number)?);
-    let bytes = context.gateway.get_file(&path).await?;
+    let bytes = context
+        .gateway
+        .get_paper_scan(validate_id(&print_number)?)
+        .await?;
     let name = text!(context.request.language, "shipping-scan-file-name");
     Ok(download_scan_file(name, bytes))
 }
@@ -95,12 +93,8 @@ pub(super) async fn download_inspection_report(
     address::InspectionPdf(id): address::InspectionPdf,
     context: PageContext,
 ) -> Page {
-    let path = format!("/v1/inspections/{}", validate_id(&id)?);
-    let inspection: Inspection = context.gateway.get_message(&path).await?;
-    let bytes = context
-        .gateway
-        .get_file(&format!("{path}/report.pdf"))
-        .await?;
+    let inspection = context.gateway.get_inspection(validate_id(&id)?).await?;
+    let bytes = context.gateway.get_inspection_pdf(&id).await?;
 
     let title = text!(context.request.language, "shipping-report-file-name");
     let vin = inspection.report.unwrap_or_default().input_value("vin");

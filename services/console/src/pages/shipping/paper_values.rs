@@ -4,12 +4,10 @@ use std::collections::BTreeMap;
 
 use tongguan_api::clearance::v1::missing_paper_value::Source;
 use tongguan_api::clearance::v1::{
-    Car, ListPapersResponse, MissingPaperValue, Paper, PaperChoice, PaperValue,
-    SetPaperValuesRequest,
+    Car, MissingPaperValue, Paper, PaperChoice, PaperValue, SetPaperValuesRequest,
 };
 use tongguan_language::{Language, text};
 
-use super::post_change_without_key;
 use super::selection::repeat_parameter;
 use crate::address::{self, Address as _, Url};
 use crate::api::ApiError;
@@ -286,13 +284,7 @@ pub(super) async fn send_values(
     requests: Vec<(String, SetPaperValuesRequest)>,
 ) -> Result<(), ApiError> {
     for (control_name, request) in requests {
-        match post_change_without_key::<ListPapersResponse>(
-            context,
-            "/v1/papers:setValues",
-            &request,
-        )
-        .await
-        {
+        match context.post_change_without_key(&request).await {
             Ok(_) => {}
             Err(ApiError::Refused(refusal)) => {
                 form.add_error(

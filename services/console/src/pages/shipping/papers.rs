@@ -4,19 +4,17 @@ use std::collections::BTreeMap;
 
 use askama::Template;
 use axum::body::Body;
-use bytes::Bytes;
-use http::{Method, StatusCode};
+use http::StatusCode;
 use tongguan_api::clearance::v1::paper::State;
 use tongguan_api::clearance::v1::{
-    AttachPaperScanRequest, AttachPaperScanResponse, Car, CaseState, EditablePaperValue,
+    AttachPaperScanRequest, Car, CaseState, EditablePaperValue, ListPapersRequest,
     ListPapersResponse, Paper, PaperPrint, ServiceOutlet,
 };
-use tongguan_certificate::Digest;
 use tongguan_language::text;
 
 use super::paper_values::{MissingValues, MissingValuesLink, send_values};
 use super::selection::{CarRow, fetch_cars, repeat_parameter, selected_ids};
-use super::{post_change_without_key, success_notice_from_query};
+use super::success_notice_from_query;
 use crate::address::{self, Address as _, Url};
 use crate::api::{ApiError, default_if_refused, not_found, refusal_error};
 use crate::controls::Form;
@@ -86,11 +84,12 @@ impl PaperScope {
     }
 
     async fn fetch_papers(&self, context: &PageContext) -> Result<ListPapersResponse, ApiError> {
-        let path = match self {
-            Self::Batch(id) => format!("/v1/licenceBatches/{id}/papers"),
-            Self::Cases(ids) => format!("/v1/papers?{}", repeat_parameter("caseIds", ids)),
-        };
-        context.gateway.get_message(&path).await
+        let mut query = ListPapersRequest::default();
+        match self {
+            Self::Batch(id) => query.batch_id.clone_from(id),
+            Self::Cases(ids) => query.case_ids.clone_from(ids),
+        }
+        context.gateway.call(&query).await
     }
 }
 
@@ -539,9 +538,13 @@ async fn send_scan(
         .ok_or_else(|| refusal_error(400, text!(language, "shipping-print-first")))?;
 
     let case_id = print.case_ids.first().ok_or_else(not_found)?;
-    let sha256 = store_file(context, case_id, file.bytes.clone()).await?;
+    let sha256 = context
+        .gateway
+        .store_document_file(case_id, file.bytes.clone())
+        .await?;
 
     let mut body = AttachPaperScanRequest {
+        print_number: print.print_number.clone(),
         sha256,
         sealed: !form.field("sealed").is_empty(),
         ..Default::default()
@@ -555,18 +558,6 @@ async fn send_scan(
         });
     }
 
-    let path = format!("/v1/paperPrints/{}:attachScan", print.print_number);
-    let _attached: AttachPaperScanResponse = post_change_without_key(context, &path, &body).await?;
+    context.post_change_without_key(&body).await?;
     Ok(())
-}
-
-/// Stores a file for the exporter of a case, and returns its hash.
-async fn store_file(context: &PageContext, case_id: &str, file: Bytes) -> Result<String, ApiError> {
-    let sha256 = Digest::of(&file).to_string();
-    let path = format!("/v1/documentFiles/{sha256}?caseId={case_id}");
-    context
-        .gateway
-        .send_for_bytes(Method::PUT, &path, file)
-        .await?;
-    Ok(sha256)
 }

@@ -1,7 +1,7 @@
 //! The cars that a user chose for a step, and their rows in a table.
 
 use tongguan_answer::words::make_name;
-use tongguan_api::clearance::v1::{Car, CarResult, Stage};
+use tongguan_api::clearance::v1::{Car, CarResult, ListCarsRequest, Stage};
 use tongguan_api::common::v1::{ErrorReason, Problem};
 use tongguan_api::google::r#type::Date;
 use tongguan_language::text;
@@ -145,9 +145,12 @@ pub(super) async fn fetch_cars(context: &PageContext, ids: &[&str]) -> Result<Ve
         return Ok(Vec::new());
     }
 
-    let filter = repeat_parameter("caseIds", ids);
-    let path = format!("/v1/cars?pageSize={MAX_CARS}&{filter}");
-    context.gateway.list_messages(&path).await
+    let query = ListCarsRequest {
+        page_size: MAX_CARS as i32,
+        case_ids: ids.iter().map(ToString::to_string).collect(),
+        ..Default::default()
+    };
+    Ok(context.gateway.call(&query).await?.cars)
 }
 
 /// Reads the selected cars, of which there must be at least one.
@@ -175,13 +178,14 @@ pub(super) async fn fetch_selected_or_eligible_cars(
 
     let mut candidates = Vec::new();
     for stage in stages {
-        let path = context.own_cars_path(&format!(
-            "pageSize={MAX_CARS}&stage={}",
-            stage.as_str_name()
-        ));
+        let query = ListCarsRequest {
+            page_size: MAX_CARS as i32,
+            stage: (*stage).into(),
+            ..context.own_cars_query()
+        };
         let (cars, _) = context
             .gateway
-            .list_across_pages::<Car>(&path, MAX_SEARCHED_CARS)
+            .list_across_pages(query, MAX_SEARCHED_CARS)
             .await?;
         candidates.extend(cars.into_iter().filter(can_take_step));
     }

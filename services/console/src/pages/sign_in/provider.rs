@@ -16,7 +16,6 @@ use crate::page::{
 };
 use crate::pages::PublicContext;
 use crate::pages::accounts::NoticePage;
-use crate::user::User;
 
 /// Cookie with the state of a sign-in that was started at the identity provider.
 const PENDING_SIGN_IN_COOKIE: &str = "tongguan_openid";
@@ -92,7 +91,7 @@ pub(in crate::pages) async fn handle_provider_callback(
 
     // A provider can issue a token for another audience, or one that only it can read.
     let gateway = console.api.client_for(&request, &tokens.access_token);
-    match gateway.get::<User>("/v1/caller").await {
+    match gateway.get_caller().await {
         Ok(_) => {}
         Err(ApiError::Unauthenticated) => {
             let error = SignInError::TokenRefused(gateway.explain_refused_token().await);

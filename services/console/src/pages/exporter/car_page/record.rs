@@ -1,6 +1,8 @@
 //! What the case of a car has on record: the last decision, differences between its documents, and its events.
 
-use tongguan_api::clearance::v1::{Case, CaseEvent, Difference};
+use tongguan_api::clearance::v1::{
+    Case, CaseEvent, Difference, ListCaseEventsRequest, ReconcileDocumentsRequest,
+};
 
 use crate::api::{ApiError, default_if_refused};
 use crate::documents::DocumentNames;
@@ -35,18 +37,24 @@ impl CaseRecord {
         missing.sort_by_key(|document| !document.blocks);
         let missing_codes = missing.iter().map(|document| document.code.as_str());
 
-        let differences_path = format!("/v1/cases/{}:reconcile", case.case_id);
-        let events_path = format!("/v1/cases/{}/events?pageSize=1000", case.case_id);
-        let (differences, events) = futures::join!(
-            context.gateway.list_messages(&differences_path),
-            context.gateway.list_across_pages(&events_path, MAX_EVENTS),
+        let differences_query = ReconcileDocumentsRequest {
+            case_id: case.case_id.clone(),
+        };
+        let events_query = ListCaseEventsRequest {
+            case_id: case.case_id.clone(),
+            page_size: 1_000,
+            ..Default::default()
+        };
+        let (reconciliation, events) = futures::join!(
+            context.gateway.call(&differences_query),
+            context.gateway.list_across_pages(events_query, MAX_EVENTS),
         );
 
         Ok(Self {
             reasons: ReasonCards::new(&decision, locale, names, rules),
             fields: list_fact_fields(&decision, locale),
             document_choices: names.choices(missing_codes),
-            differences: empty_if_unavailable(differences)?,
+            differences: empty_if_unavailable(reconciliation)?.differences,
             events: empty_if_unavailable(events.map(|(events, _has_more)| events))?,
         })
     }

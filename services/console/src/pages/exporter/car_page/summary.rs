@@ -2,7 +2,6 @@
 
 use tongguan_api::clearance::v1::Car;
 use tongguan_api::common::v1::odometer::Unit;
-use tongguan_api::inspection::v1::Inspection;
 use tongguan_api::registry::v1::Vehicle;
 use tongguan_language::text;
 
@@ -140,9 +139,8 @@ pub(super) async fn fetch_photographs(context: &PageContext, car: &Car) -> Vec<U
         return Vec::new();
     }
 
-    let path = format!("/v1/inspections/{}", car.inspection_id);
-    let inspection: Inspection = context.gateway.get_message(&path).await.unwrap_or_default();
-    let report = inspection.report.unwrap_or_default();
+    let inspection = context.gateway.get_inspection(&car.inspection_id).await;
+    let report = inspection.unwrap_or_default().report.unwrap_or_default();
     report
         .evidence
         .iter()

@@ -2,9 +2,7 @@
 
 use std::collections::HashMap;
 
-use tongguan_api::clearance::v1::{
-    Car, CommodityCodeQuery, ProposeCommodityCodesRequest, ProposeCommodityCodesResponse,
-};
+use tongguan_api::clearance::v1::{Car, CommodityCodeQuery, ProposeCommodityCodesRequest};
 
 use crate::api::{ApiError, default_if_refused};
 use crate::pages::PageContext;
@@ -34,11 +32,7 @@ pub(super) async fn propose_commodity_codes(
         vehicles: vehicles.collect(),
         day: None,
     };
-    let response = context
-        .gateway
-        .post_for_message("/v1/commodityCodes:propose", &request)
-        .await;
-    let response: ProposeCommodityCodesResponse = default_if_refused(response)?;
+    let response = default_if_refused(context.gateway.call(&request).await)?;
 
     let locale = context.request.locale();
     let proposals = response.proposals.into_iter().filter_map(|proposal| {

@@ -4,9 +4,9 @@ use std::collections::HashMap;
 
 use serde_json::{Map, Value, json};
 use tongguan_answer::words::find_fact_label;
-use tongguan_api::clearance::v1::{Car, CarUpdate, ListCarsResponse};
+use tongguan_api::clearance::v1::{Car, CarUpdate, ListCarsRequest};
 use tongguan_api::registry::v1::odometer_reading::Source;
-use tongguan_api::registry::v1::{BatchGetVehiclesRequest, BatchGetVehiclesResponse, Vehicle};
+use tongguan_api::registry::v1::{BatchGetVehiclesRequest, Vehicle};
 use tongguan_language::text;
 use tongguan_rpc::evidence::encode_history;
 use tongguan_rpc::listed::comparison::{
@@ -23,7 +23,6 @@ use crate::pages::exporter::form_page::label_code;
 use crate::pages::exporter::history::describe_history;
 use crate::pages::exporter::selection::{CarExt as _, MAX_CARS, format_listed_price};
 use crate::pages::exporter::vehicle_form::{build_control, find_field_label};
-use crate::url_encoding::{encode_query, percent_encode};
 
 /// Facts that repeat a field of the registry under another name.
 const RENAMED_FIELDS: [&str; 6] = [
@@ -63,10 +62,7 @@ impl StoredCars {
             vins: listed.iter().map(|car| car.vin.clone()).collect(),
             ..Default::default()
         };
-        let registered: BatchGetVehiclesResponse = context
-            .gateway
-            .post_for_message("/v1/vehicles:batchGet", &request)
-            .await?;
+        let registered = context.gateway.call(&request).await?;
         let vehicles: HashMap<String, Vehicle> = registered
             .results
             .into_iter()
@@ -76,11 +72,13 @@ impl StoredCars {
             return Ok(Self::default());
         }
 
-        let page_size = MAX_CARS.to_string();
-        let mut parameters = vec![("withTasks", "true"), ("pageSize", page_size.as_str())];
-        parameters.extend(vehicles.keys().map(|vin| ("vins", vin.as_str())));
-        let path = context.own_cars_path(&encode_query(&parameters));
-        let response: ListCarsResponse = context.gateway.get_message(&path).await?;
+        let query = ListCarsRequest {
+            page_size: MAX_CARS as i32,
+            with_tasks: true,
+            vins: vehicles.keys().cloned().collect(),
+            ..context.own_cars_query()
+        };
+        let response = context.gateway.call(&query).await?;
 
         let cars = response
             .cars
@@ -275,38 +273,19 @@ pub(super) async fn update_vehicle(
     listed: &ListedCar,
     vehicle: &Vehicle,
 ) -> Result<(), ApiError> {
-    let path = |end: &str| format!("/v1/vehicles/{}{end}", percent_encode(&listed.vin));
-
     for update in comparison::list_updates(&listed.vehicle, vehicle) {
-        let _vehicle: Value = match update {
-            RegistryUpdate::Details(request) => {
-                context.gateway.patch(&path(""), &*request).await?;
-                continue;
-            }
+        match update {
+            RegistryUpdate::Details(request) => context.gateway.call(&*request).await?,
             RegistryUpdate::Odometer(mut request) => {
                 if has_only_declared_readings(vehicle) {
                     let reason = text!(context.request.language, "exporter-mileage-corrected");
                     reason.clone_into(&mut request.lower_because);
                 }
-                context
-                    .post_idempotent_change(&path("/odometerReadings"), &request)
-                    .await?
+                context.post_idempotent_change(&request).await?
             }
-            RegistryUpdate::Status(request) => {
-                context
-                    .post_idempotent_change(&path(":recordStatus"), &request)
-                    .await?
-            }
-            RegistryUpdate::Mortgage(request) => {
-                context
-                    .post_idempotent_change(&path("/encumbrances"), &request)
-                    .await?
-            }
-            RegistryUpdate::History(request) => {
-                context
-                    .post_idempotent_change(&path(":recordHistory"), &request)
-                    .await?
-            }
+            RegistryUpdate::Status(request) => context.post_idempotent_change(&request).await?,
+            RegistryUpdate::Mortgage(request) => context.post_idempotent_change(&request).await?,
+            RegistryUpdate::History(request) => context.post_idempotent_change(&request).await?,
         };
     }
     Ok(())

@@ -52,10 +52,10 @@ pub(super) async fn fetch_listed_cars(
         .flat_map(|list| list.headings.clone())
         .collect();
 
+    let job_id = job.name.trim_start_matches("readinessJobs/");
     let listings: Vec<(u64, Listing)> = stream::iter(rows)
         .map(|row| async move {
-            let path = format!("/v1/{}/listings/{row}", job.name);
-            Ok::<_, ApiError>((row, context.gateway.get_message(&path).await?))
+            Ok::<_, ApiError>((row, context.gateway.get_listing(job_id, row).await?))
         })
         .buffered(MAX_CONCURRENT)
         .try_collect()

@@ -1,10 +1,9 @@
 //! Corrects the number of a deregistration document, or takes deregistrations back.
 
-use serde_json::Value;
 use tongguan_api::clearance::v1::{
-    BatchTakeBackDeregistrationsRequest, Car, CarResults, CorrectDeregistrationRequest,
+    BatchTakeBackDeregistrationsRequest, Car, CorrectDeregistrationRequest,
 };
-use tongguan_api::registry::v1::{DeregisterVehicleRequest, Vehicle};
+use tongguan_api::registry::v1::DeregisterVehicleRequest;
 use tongguan_language::text;
 
 use super::{
@@ -13,7 +12,6 @@ use super::{
 use crate::address;
 use crate::api::ApiError;
 use crate::controls::Shape;
-use crate::pages::shipping::post_change_without_key;
 use crate::pages::shipping::selection::{case_ids, fetch_selected_cars, list_failures};
 use crate::pages::{Page, PageContext};
 
@@ -41,8 +39,7 @@ pub(in crate::pages::shipping) async fn correct(
         let request = BatchTakeBackDeregistrationsRequest {
             case_ids: case_ids(&cars),
         };
-        let path = "/v1/cars:batchTakeBackDeregistrations";
-        let response: CarResults = post_change_without_key(&context, path, &request).await?;
+        let response = context.post_change_without_key(&request).await?;
 
         page.cars = list_failures(&cars, &response.results, &context.request.locale());
         return Ok(if page.cars.is_empty() {
@@ -59,10 +56,10 @@ pub(in crate::pages::shipping) async fn correct(
         return Ok(redirect_to_cars(&cars, ""));
     }
 
-    let request: CorrectDeregistrationRequest = form.to_request()?;
+    let mut request: CorrectDeregistrationRequest = form.to_request()?;
     for car in &cars {
-        let path = format!("/v1/cars/{}:correctDeregistration", car.case_id);
-        let _car: Car = post_change_without_key(&context, &path, &request).await?;
+        request.case_id.clone_from(&car.case_id);
+        context.post_change_without_key(&request).await?;
     }
     Ok(redirect_to_cars(&cars, "number"))
 }
@@ -74,8 +71,7 @@ async fn fetch_deregistered_cars(context: &PageContext) -> Result<Vec<Car>, ApiE
 }
 
 async fn undo_in_registry(context: &PageContext, car: &Car) -> Result<(), ApiError> {
-    let path = format!("/v1/vehicles/{}", car.vin);
-    let vehicle: Vehicle = context.gateway.get_message(&path).await?;
+    let vehicle = context.gateway.get_vehicle(&car.vin).await?;
     if vehicle.deregistered.is_none() {
         return Ok(());
     }
@@ -85,16 +81,14 @@ async fn undo_in_registry(context: &PageContext, car: &Car) -> Result<(), ApiErr
         "shipping-take-back-deregistration"
     );
     let request = DeregisterVehicleRequest {
+        vin: car.vin.clone(),
         date: vehicle.deregistered,
         reason: "EXPORTED".to_owned(),
         document: reason.to_owned(),
         undo_because: reason.to_owned(),
         ..Default::default()
     };
-    context
-        .post_idempotent_change::<Value>(&format!("{path}:deregister"), &request)
-        .await
-        .map(drop)
+    context.post_idempotent_change(&request).await.map(drop)
 }
 
 fn build_page(context: &PageContext, cars: &[Car]) -> CorrectionPage {

@@ -1,8 +1,6 @@
 //! Corrects the declaration number of cars that left, or takes their exits back.
 
-use tongguan_api::clearance::v1::{
-    BatchTakeBackExitsRequest, Car, CarResults, CorrectReportedExitRequest,
-};
+use tongguan_api::clearance::v1::{BatchTakeBackExitsRequest, Car, CorrectReportedExitRequest};
 use tongguan_language::text;
 
 use super::{
@@ -12,7 +10,6 @@ use crate::address;
 use crate::api::ApiError;
 use crate::controls::Shape;
 use crate::pages::shipping::selection::{case_ids, fetch_selected_cars, list_failures};
-use crate::pages::shipping::{find_company, post_change_without_key};
 use crate::pages::{Page, PageContext};
 
 const NUMBER: &str = "declaration_number";
@@ -40,8 +37,7 @@ pub(in crate::pages::shipping) async fn correct(
         let request = BatchTakeBackExitsRequest {
             case_ids: case_ids(&cars),
         };
-        let response: CarResults =
-            post_change_without_key(&context, "/v1/cars:batchTakeBackExits", &request).await?;
+        let response = context.post_change_without_key(&request).await?;
         page.cars = list_failures(&cars, &response.results, &locale);
         return Ok(if page.cars.is_empty() {
             redirect_to_cars(&cars, "exit-taken-back")
@@ -57,9 +53,11 @@ pub(in crate::pages::shipping) async fn correct(
         return Ok(redirect_to_cars(&cars, ""));
     }
 
-    let request: CorrectReportedExitRequest = form.to_request()?;
-    let path = format!("/v1/cars/{}:correctExit", first.case_id);
-    match post_change_without_key::<Car>(&context, &path, &request).await {
+    let request = CorrectReportedExitRequest {
+        case_id: first.case_id.clone(),
+        ..form.to_request()?
+    };
+    match context.post_change_without_key(&request).await {
         Ok(_) => Ok(redirect_to_cars(&cars, "number")),
         Err(ApiError::Refused(refusal)) => {
             form.add_error(NUMBER, &locale.describe_refusal(&refusal));
@@ -77,7 +75,9 @@ async fn fetch_cars_that_left(context: &PageContext) -> Result<Vec<Car>, ApiErro
 
 async fn build_page(context: &PageContext, cars: &[Car]) -> Result<CorrectionPage, ApiError> {
     let language = context.request.language;
-    let reports_own_steps = find_company(context)
+    let reports_own_steps = context
+        .gateway
+        .find_company()
         .await?
         .is_none_or(|company| company.reports_own_steps);
 

@@ -3,7 +3,8 @@
 use tongguan_api::clearance::v1::certificate::State as CertificateState;
 use tongguan_api::clearance::v1::licence_batch::State;
 use tongguan_api::clearance::v1::{
-    Car, CorrectLicenceNumberRequest, LicenceBatch, Stage, TakeBackLicenceRequest,
+    Car, CorrectLicenceNumberRequest, CorrectReportedLicenceRequest, LicenceBatch, Stage,
+    TakeBackLicenceRequest,
 };
 use tongguan_language::text;
 
@@ -14,7 +15,7 @@ use crate::controls::Shape;
 use crate::page::redirect_to;
 use crate::pages::shipping::licence_recorder::{LicenceRecorder, fetch_licence_recorder_role};
 use crate::pages::shipping::selection::fetch_cars;
-use crate::pages::shipping::{post_change_without_key, with_success_notice};
+use crate::pages::shipping::with_success_notice;
 use crate::pages::{Page, PageContext, validate_id};
 
 const NUMBER: &str = "licence_number";
@@ -38,12 +39,12 @@ pub(in crate::pages::shipping) async fn correct(
     let Some(mut page) = build_page(&context, &id, recorder).await? else {
         return Ok(redirect_to(address::Batch(&id)));
     };
-    let path = |method: &str| format!("/v1/licenceBatches/{id}:{method}");
 
     if is_taking_back(&context) {
-        let request = TakeBackLicenceRequest::default();
-        let _batch: LicenceBatch =
-            post_change_without_key(&context, &path("takeBackLicence"), &request).await?;
+        let request = TakeBackLicenceRequest {
+            batch_id: id.clone(),
+        };
+        context.post_change_without_key(&request).await?;
         return Ok(redirect_to(with_success_notice(
             address::Batch(&id),
             "licence-taken-back",
@@ -58,13 +59,20 @@ pub(in crate::pages::shipping) async fn correct(
         return Ok(redirect_to(address::Batch(&id)));
     }
 
-    // Both methods take the same fields.
-    let request: CorrectLicenceNumberRequest = form.to_request()?;
-    let method = match recorder {
-        LicenceRecorder::Officer => "correctLicenceNumber",
-        _ => "correctReportedLicence",
+    let response = if recorder == LicenceRecorder::Officer {
+        let request = CorrectLicenceNumberRequest {
+            batch_id: id.clone(),
+            ..form.to_request()?
+        };
+        context.post_change_without_key(&request).await
+    } else {
+        let request = CorrectReportedLicenceRequest {
+            batch_id: id.clone(),
+            ..form.to_request()?
+        };
+        context.post_change_without_key(&request).await
     };
-    match post_change_without_key::<LicenceBatch>(&context, &path(method), &request).await {
+    match response {
         Ok(batch) => Ok(redirect_to(with_success_notice(
             address::Batch(&id),
             "licence-corrected",
@@ -97,8 +105,7 @@ async fn fetch_batch_with_cars(
     context: &PageContext,
     id: &str,
 ) -> Result<(LicenceBatch, Vec<Car>), ApiError> {
-    let path = format!("/v1/licenceBatches/{}", validate_id(id)?);
-    let batch: LicenceBatch = context.gateway.get_message(&path).await?;
+    let batch = context.gateway.get_licence_batch(validate_id(id)?).await?;
 
     let ids: Vec<&str> = batch
         .schedule
