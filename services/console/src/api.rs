@@ -8,6 +8,7 @@ mod error;
 mod json;
 mod records;
 mod routes;
+mod timeouts;
 
 use bytes::Bytes;
 use futures::StreamExt as _;
@@ -26,26 +27,13 @@ pub(crate) use json::message_from_json;
 pub(crate) use json::{request_from_json, to_struct};
 
 use self::error::RpcStatus;
+use self::timeouts::{SLOW_ROUTE_TIMEOUT, is_slow_route};
 use crate::Peer;
 use crate::browser_request::BrowserRequest;
 use crate::locale::Language;
 
 /// Maximum size of a response that is read completely, in bytes.
 const MAX_RESPONSE_BYTES: usize = 64 << 20;
-
-/// Starts of the paths whose calls work on up to 200 cars. They can need more than the API's default deadline of five seconds.
-const PATHS_FOR_MANY_CARS: [&str; 8] = [
-    "/v1/accounts:correctCompanyCode",
-    "/v1/cars",
-    "/v1/commodityCodes",
-    "/v1/contracts/",
-    "/v1/licenceBatches",
-    "/v1/paperPrints",
-    "/v1/papers",
-    "/v1/vehicles:batch",
-];
-/// Deadline of these calls, as the header `grpc-timeout` takes it.
-const TIMEOUT_FOR_MANY_CARS: &str = "50S";
 
 /// The channel to the gateway, from which each request gets its [`GatewayClient`].
 pub(crate) struct Api(Channel);
@@ -226,14 +214,8 @@ impl GatewayClient {
         let language = HeaderValue::from_static(self.language.code());
         headers.insert(header::ACCEPT_LANGUAGE, language);
         headers.insert("x-purpose", HeaderValue::from_static("web console"));
-        if PATHS_FOR_MANY_CARS
-            .iter()
-            .any(|start| path.starts_with(start))
-        {
-            headers.insert(
-                "grpc-timeout",
-                HeaderValue::from_static(TIMEOUT_FOR_MANY_CARS),
-            );
+        if is_slow_route(path) {
+            headers.insert("grpc-timeout", HeaderValue::from_static(SLOW_ROUTE_TIMEOUT));
         }
 
         if !self.token.is_empty() {
@@ -324,18 +306,7 @@ mod tests {
 
     use super::*;
 
-    #[tokio::test]
-    async fn outage_is_logged_with_its_reason_and_without_personal_data() {
-        let gateway = tower::service_fn(|_: Request<Body>| async {
-            let error = json!({
-                "message": "a fault on our side",
-                "details": [{ "reason": "INTERNAL", "metadata": { "owner": "Li Wei" } }],
-            });
-            let mut response = Response::new(Body::new(Full::<Bytes>::from(error.to_string())));
-            *response.status_mut() = StatusCode::INTERNAL_SERVER_ERROR;
-            Ok(response)
-        });
-        let api = Api::new(Channel::from_service(gateway));
+    fn client_of(gateway: Channel) -> GatewayClient {
         let request = BrowserRequest {
             method: Method::GET,
             path: String::new(),
@@ -348,13 +319,46 @@ mod tests {
             peer: None,
             https_mode: crate::strict_https::HttpsMode::Lenient,
         };
+        Api::new(gateway).client_for(&request, "")
+    }
+
+    #[tokio::test]
+    async fn lists_and_files_get_more_time_than_a_single_record() {
+        let gateway = tower::service_fn(|request: Request<Body>| async move {
+            let timeout = request.headers()["grpc-timeout"].to_str().unwrap();
+            let response = json!({ "name": timeout, "caseId": timeout, "sha256": timeout });
+            Ok(Response::new(Body::new(Full::<Bytes>::from(
+                response.to_string(),
+            ))))
+        });
+        let client = client_of(Channel::from_service(gateway));
+
+        let list = client.check_list(&[], Bytes::new(), "form").await.unwrap();
+        let photograph = client.store_photograph(Bytes::new()).await.unwrap();
+        let case = client.get_case("c-1").await.unwrap();
+
+        assert_eq!(
+            [list.name, photograph, case.case_id],
+            ["50000m", "50000m", "5000m"]
+        );
+    }
+
+    #[tokio::test]
+    async fn outage_is_logged_with_its_reason_and_without_personal_data() {
+        let gateway = tower::service_fn(|_: Request<Body>| async {
+            let error = json!({
+                "message": "a fault on our side",
+                "details": [{ "reason": "INTERNAL", "metadata": { "owner": "Li Wei" } }],
+            });
+            let mut response = Response::new(Body::new(Full::<Bytes>::from(error.to_string())));
+            *response.status_mut() = StatusCode::INTERNAL_SERVER_ERROR;
+            Ok(response)
+        });
+        let client = client_of(Channel::from_service(gateway));
         let log = Log::default();
         let _guard = tracing::subscriber::set_default(log.clone());
 
-        let response = api
-            .client_for(&request, "")
-            .get_vehicle("LSVWY4180KN246094")
-            .await;
+        let response = client.get_vehicle("LSVWY4180KN246094").await;
 
         assert!(
             matches!(response, Err(ApiError::Unavailable)),
