@@ -1,4 +1,4 @@
-//! Lists the sample dossiers, so that the binary carries them, and finds the commit that is built.
+//! Checks the texts, lists the sample dossiers, so that the binary carries them, and finds the commit that is built.
 
 use std::fmt::Write as _;
 use std::path::{Path, PathBuf};
@@ -8,6 +8,8 @@ use std::{env, error::Error, fs};
 const UNKNOWN_COMMIT: &str = "unknown";
 
 fn main() -> Result<(), Box<dyn Error>> {
+    tongguan_language_build::compile_locales()?;
+
     println!("cargo:rerun-if-changed=dossiers");
     println!("cargo:rustc-env=TONGGUAN_BUILT_FROM={}", find_commit());
 

@@ -7,7 +7,7 @@ use std::collections::HashMap;
 use std::sync::LazyLock;
 
 use tongguan_api::common::v1::{Need, Outlook, SourceKind};
-use tongguan_language::{Message, text};
+use tongguan_language::{SHARED_TEXTS, text};
 use tongguan_rules::{COMMON, Fact, Pack};
 use tongguan_vocabulary::{is_chinese, latin_and_chinese_names_of_make};
 
@@ -140,7 +140,9 @@ fn find_message_for_code(
     code: &str,
     language: Language,
 ) -> Option<&'static str> {
-    Message::for_code(message_prefix, code).map(|message| message.text(language))
+    SHARED_TEXTS
+        .for_code(message_prefix, code)
+        .map(|message| message.text(language))
 }
 
 /// The words of an item. A shortened answer gives the exporter's usual steps only by their codes.
@@ -232,10 +234,13 @@ mod tests {
     fn every_fact_label_of_the_catalogue_belongs_to_a_fact() {
         let used: Vec<Message> = FACTS
             .iter()
-            .filter_map(|fact| Message::for_code("answer-fact", fact.name))
+            .filter_map(|fact| SHARED_TEXTS.for_code("answer-fact", fact.name))
             .collect();
 
-        for message in Message::all().filter(|message| message.id().starts_with("answer-fact-")) {
+        for message in SHARED_TEXTS
+            .messages()
+            .filter(|message| message.id().starts_with("answer-fact-"))
+        {
             assert!(used.contains(&message), "{}", message.id());
         }
     }

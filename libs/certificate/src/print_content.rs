@@ -395,12 +395,14 @@ mod tests {
             "warning-",
             "step-licence",
         ];
-        let printed = Message::all().filter(|message| {
-            message
-                .id()
-                .strip_prefix("certificate-")
-                .is_some_and(|id| prefixes.iter().any(|prefix| id.starts_with(prefix)))
-        });
+        let printed = tongguan_language::SHARED_TEXTS
+            .messages()
+            .filter(|message| {
+                message
+                    .id()
+                    .strip_prefix("certificate-")
+                    .is_some_and(|id| prefixes.iter().any(|prefix| id.starts_with(prefix)))
+            });
 
         for message in printed {
             let render = |language| message.format(language, &tongguan_language::Arguments::new());

@@ -1,122 +1,228 @@
-//! Finds and formats the messages of the catalogue.
+//! Finds and formats the messages of a catalogue.
 
 use std::borrow::Cow;
-use std::cmp::Ordering;
+use std::collections::HashMap;
+use std::fmt;
 use std::sync::OnceLock;
 
-use fluent_bundle::FluentResource;
 use fluent_bundle::concurrent::FluentBundle;
 pub use fluent_bundle::{FluentArgs as Arguments, FluentValue as Value};
+use fluent_bundle::{FluentError, FluentResource};
 
-use crate::Language;
+use crate::{Language, MessageTable};
 
-/// The id and the variables of each English message, sorted by id.
-const MESSAGES: &[(&str, &[&str])] = include!(concat!(env!("OUT_DIR"), "/messages.rs"));
+const SHARED_MESSAGES: MessageTable =
+    MessageTable(include!(concat!(env!("OUT_DIR"), "/messages.rs")));
 
-/// A message of the catalogue. [`message!`](crate::message) names one that is known when the program compiles.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Hash)]
+/// The texts of the libraries and the services.
+pub static SHARED_TEXTS: Catalogue = Catalogue::new(
+    SHARED_MESSAGES,
+    include!(concat!(env!("OUT_DIR"), "/sources.rs")),
+);
+
+/// A message of a catalogue. [`message!`](crate::message) names one that is known when the program compiles.
+///
+/// It holds its id, and no position in a table, so that a new message changes no compiled use of the others.
+#[derive(Clone, Copy)]
 pub struct Message {
-    index: usize,
+    id: &'static str,
+    catalogue: &'static Catalogue,
 }
 
 impl Message {
-    /// The message with this id, for ids that are made from a code at run time.
-    pub const fn find(id: &str) -> Option<Self> {
-        let mut start = 0;
-        let mut end = MESSAGES.len();
-
-        // A binary search by hand, because the standard one does not run in the compiler.
-        while start < end {
-            let index = usize::midpoint(start, end);
-            match compare(MESSAGES[index].0, id) {
-                Ordering::Equal => return Some(Self { index }),
-                Ordering::Less => start = index + 1,
-                Ordering::Greater => end = index,
-            }
-        }
-
-        None
-    }
-
-    /// The message for a code of the API: `("stage", "READY_TO_SHIP")` finds `stage-ready-to-ship`.
-    pub fn for_code(prefix: &str, code: &str) -> Option<Self> {
-        let suffix = code.to_ascii_lowercase().replace(['_', '.', ' '], "-");
-        Self::find(&format!("{prefix}-{suffix}"))
-    }
-
-    /// All messages of the catalogue, sorted by id.
-    pub fn all() -> impl Iterator<Item = Self> {
-        (0..MESSAGES.len()).map(|index| Self { index })
-    }
-
-    /// Returns the message with this id, for [`message!`](crate::message). Stops the compilation if the message is missing, or
-    /// has other variables than these.
+    /// Returns a shared message. Stops the compilation if the message is missing, or has other variables than these.
     #[doc(hidden)]
-    #[expect(
-        clippy::panic,
-        reason = "`message!` calls this in the compiler, where a panic is an error message"
-    )]
-    pub const fn checked(id: &str, variables: &[&str]) -> Self {
-        let Some(message) = Self::find(id) else {
-            panic!("the English catalogue has no message with this id");
-        };
+    pub const fn checked(id: &'static str, variables: &[&str]) -> Self {
         assert!(
-            have_same_elements(message.variables(), variables),
-            "the English message has other variables than these"
+            SHARED_MESSAGES.has_message(id, variables),
+            "the English catalogue has no message with this id"
         );
+        Self {
+            id,
+            catalogue: &SHARED_TEXTS,
+        }
+    }
 
-        message
+    /// Like [`Self::checked`], but looks into a crate's own catalogue first.
+    #[doc(hidden)]
+    pub const fn checked_in(
+        catalogue: &'static Catalogue,
+        messages: MessageTable,
+        id: &'static str,
+        variables: &[&str],
+    ) -> Self {
+        if messages.has_message(id, variables) {
+            Self { id, catalogue }
+        } else {
+            Self::checked(id, variables)
+        }
     }
 
     /// Its id in the Fluent files.
     pub const fn id(self) -> &'static str {
-        MESSAGES[self.index].0
+        self.id
     }
 
     /// The names of its variables.
-    pub const fn variables(self) -> &'static [&'static str] {
-        MESSAGES[self.index].1
+    pub fn variables(self) -> &'static [&'static str] {
+        self.catalogue
+            .messages
+            .find(self.id)
+            .map_or(&[], |(_, variables)| variables)
     }
 
     /// The text of a message without variables.
     pub fn text(self, language: Language) -> &'static str {
-        Catalogue::of(language).plain_texts[self.index]
-            .get_or_init(|| self.format(language, &Arguments::new()))
+        match self
+            .catalogue
+            .translation(language)
+            .plain_texts
+            .get(self.id)
+        {
+            Some(text) => text.get_or_init(|| self.format(language, &Arguments::new())),
+            None => self.id,
+        }
     }
 
     /// The text with values in place of its variables. The values stay text: they are never read as Fluent.
     pub fn format(self, language: Language, arguments: &Arguments<'_>) -> String {
-        let bundle = &Catalogue::of(language).bundle;
-        let Some(pattern) = bundle
-            .get_message(self.id())
-            .and_then(|message| message.value())
-        else {
-            return self.id().to_owned();
-        };
-
         // Fluent prints the name of a variable that has no value, which is the best that a reader can get.
-        bundle
-            .format_pattern(pattern, Some(arguments), &mut Vec::new())
-            .into_owned()
+        self.format_with_errors(language, arguments, &mut Vec::new())
     }
+
+    fn format_with_errors(
+        self,
+        language: Language,
+        arguments: &Arguments<'_>,
+        errors: &mut Vec<FluentError>,
+    ) -> String {
+        let bundle = &self.catalogue.translation(language).bundle;
+        match bundle
+            .get_message(self.id)
+            .and_then(|message| message.value())
+        {
+            Some(pattern) => bundle
+                .format_pattern(pattern, Some(arguments), errors)
+                .into_owned(),
+            None => self.id.to_owned(),
+        }
+    }
+}
+
+impl PartialEq for Message {
+    fn eq(&self, other: &Self) -> bool {
+        self.id == other.id
+    }
+}
+
+impl Eq for Message {}
+
+impl fmt::Debug for Message {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        formatter.write_str(self.id)
+    }
+}
+
+/// The texts of one crate's folder `locales`, in all languages.
+pub struct Catalogue {
+    messages: MessageTable,
+    /// The code of each language, and its Fluent files, joined.
+    sources: &'static [(&'static str, &'static str)],
+    translations: [OnceLock<Translation>; Language::ALL.len()],
 }
 
 /// The messages of one language, parsed at their first use.
-struct Catalogue {
+struct Translation {
     bundle: FluentBundle<FluentResource>,
-    /// The texts without variables that were asked for so far, in the order of [`MESSAGES`].
-    plain_texts: Vec<OnceLock<String>>,
+    /// The texts without variables that were asked for so far, by id.
+    plain_texts: HashMap<&'static str, OnceLock<String>>,
 }
 
 impl Catalogue {
-    fn of(language: Language) -> &'static Self {
-        static CATALOGUES: [OnceLock<Catalogue>; Language::ALL.len()] =
-            [const { OnceLock::new() }; _];
-        CATALOGUES[language as usize].get_or_init(|| Self::load(language))
+    #[doc(hidden)]
+    pub const fn new(
+        messages: MessageTable,
+        sources: &'static [(&'static str, &'static str)],
+    ) -> Self {
+        Self {
+            messages,
+            sources,
+            translations: [const { OnceLock::new() }; _],
+        }
+    }
+
+    /// The message for a code of the API, from this catalogue or the shared one: `("stage", "READY_TO_SHIP")` finds
+    /// `stage-ready-to-ship`.
+    pub fn for_code(&'static self, prefix: &str, code: &str) -> Option<Message> {
+        let suffix = code.to_ascii_lowercase().replace(['_', '.', ' '], "-");
+        let id = format!("{prefix}-{suffix}");
+        self.find(&id).or_else(|| self.fallback()?.find(&id))
+    }
+
+    /// All its own messages, sorted by id.
+    pub fn messages(&'static self) -> impl Iterator<Item = Message> {
+        self.messages.0.iter().map(move |(id, _)| Message {
+            id,
+            catalogue: self,
+        })
+    }
+
+    /// Describes each message that an offered language lacks, that cannot be formatted, or that hides a shared one. The build
+    /// accepts these, so each crate with a catalogue has a test that expects none.
+    pub fn find_faults(&'static self) -> Vec<String> {
+        let mut faults = Vec::new();
+
+        for language in Language::offered() {
+            let mut bundle = FluentBundle::new_concurrent(Vec::new());
+            bundle.add_resource_overriding(self.parse_messages(language));
+            for message in self
+                .messages()
+                .filter(|message| !bundle.has_message(message.id))
+            {
+                faults.push(format!("locales/{} lacks {}", language.code(), message.id));
+            }
+        }
+
+        for message in self.messages() {
+            if self
+                .fallback()
+                .is_some_and(|shared| shared.find(message.id).is_some())
+            {
+                faults.push(format!("{} is also a shared message", message.id));
+            }
+
+            let arguments = message.variables().iter().map(|name| (*name, 1)).collect();
+            for language in Language::ALL {
+                let mut errors = Vec::new();
+                message.format_with_errors(*language, &arguments, &mut errors);
+                for error in errors {
+                    faults.push(format!("{} in {}: {error}", message.id, language.code()));
+                }
+            }
+        }
+
+        faults
+    }
+
+    fn find(&'static self, id: &str) -> Option<Message> {
+        let (id, _) = self.messages.find(id)?;
+        Some(Message {
+            id,
+            catalogue: self,
+        })
+    }
+
+    /// The shared catalogue, unless this is the shared one.
+    fn fallback(&self) -> Option<&'static Self> {
+        (!std::ptr::eq(self, &raw const SHARED_TEXTS)).then_some(&SHARED_TEXTS)
+    }
+
+    fn translation(&self, language: Language) -> &Translation {
+        self.translations[language as usize].get_or_init(|| self.load_translation(language))
     }
 
     /// Parses the messages of a language, with English for those that it lacks.
-    fn load(language: Language) -> Self {
+    fn load_translation(&self, language: Language) -> Translation {
         let locale = language.code().parse().unwrap_or_default();
         let mut bundle = FluentBundle::new_concurrent(vec![locale]);
         // Marks of text direction around each value would reach terminals, workbooks and JSON.
@@ -126,21 +232,32 @@ impl Catalogue {
         }
 
         if language != Language::English {
-            bundle.add_resource_overriding(parse_messages(Language::English));
+            bundle.add_resource_overriding(self.parse_messages(Language::English));
         }
-        bundle.add_resource_overriding(parse_messages(language));
+        bundle.add_resource_overriding(self.parse_messages(language));
 
-        Self {
+        let plain_texts = self
+            .messages
+            .0
+            .iter()
+            .map(|(id, _)| (*id, OnceLock::new()))
+            .collect();
+        Translation {
             bundle,
-            plain_texts: vec![OnceLock::new(); MESSAGES.len()],
+            plain_texts,
         }
     }
-}
 
-fn parse_messages(language: Language) -> FluentResource {
-    // The build script has refused files with errors.
-    FluentResource::try_new(language.fluent_source().to_owned())
-        .unwrap_or_else(|(resource, _)| resource)
+    fn parse_messages(&self, language: Language) -> FluentResource {
+        let source = self
+            .sources
+            .iter()
+            .find(|(code, _)| *code == language.code())
+            .map_or("", |(_, source)| source);
+
+        // The build script has refused files with errors.
+        FluentResource::try_new(source.to_owned()).unwrap_or_else(|(resource, _)| resource)
+    }
 }
 
 /// Puts accents on the vowels of a text, for the pseudo-language that reveals untranslated texts.
@@ -156,83 +273,48 @@ fn add_accents(text: &str) -> Cow<'_, str> {
     text.chars().map(accent).collect()
 }
 
-/// Compares two texts byte by byte. Unlike `str::cmp`, this runs at compile time.
-const fn compare(left: &str, right: &str) -> Ordering {
-    let mut left = left.as_bytes();
-    let mut right = right.as_bytes();
-
-    loop {
-        match (left, right) {
-            ([], []) => return Ordering::Equal,
-            ([], _) => return Ordering::Less,
-            (_, []) => return Ordering::Greater,
-            ([first, ..], [second, ..]) if *first < *second => return Ordering::Less,
-            ([first, ..], [second, ..]) if *first > *second => return Ordering::Greater,
-            ([_, left_rest @ ..], [_, right_rest @ ..]) => {
-                left = left_rest;
-                right = right_rest;
-            }
-        }
-    }
-}
-
-/// True if two lists have the same names in any order. Runs at compile time.
-const fn have_same_elements(mut expected: &[&str], actual: &[&str]) -> bool {
-    if expected.len() != actual.len() {
-        return false;
-    }
-
-    while let [name, rest @ ..] = expected {
-        if !contains(actual, name) {
-            return false;
-        }
-        expected = rest;
-    }
-
-    true
-}
-
-const fn contains(names: &[&str], name: &str) -> bool {
-    match names {
-        [] => false,
-        [first, rest @ ..] => compare(first, name).is_eq() || contains(rest, name),
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
     use crate::text;
 
+    static OWN_TEXTS: Catalogue = Catalogue::new(
+        MessageTable(&[("language-name", &[]), ("page-title", &[])]),
+        &[
+            ("en", "language-name = Ours\npage-title = Cars"),
+            ("ru", "language-name = Наш\npage-title = Автомобили"),
+            ("zh", "language-name = 我们的"),
+        ],
+    );
+
     #[test]
-    fn every_offered_language_translates_every_message() {
-        for language in Language::offered() {
-            let mut bundle = FluentBundle::new_concurrent(Vec::new());
-            bundle.add_resource_overriding(parse_messages(language));
-
-            let missing: Vec<_> = Message::all()
-                .map(Message::id)
-                .filter(|id| !bundle.has_message(id))
-                .collect();
-
-            assert_eq!(missing, [""; 0], "missing in locales/{}", language.code());
-        }
+    fn shared_catalogue_is_complete_in_every_offered_language() {
+        assert_eq!(SHARED_TEXTS.find_faults(), [""; 0]);
     }
 
     #[test]
-    fn every_message_formats_without_errors() {
-        for language in Language::ALL {
-            let bundle = &Catalogue::of(*language).bundle;
-            for message in Message::all() {
-                let pattern = bundle.get_message(message.id()).unwrap().value().unwrap();
-                let arguments = message.variables().iter().map(|name| (*name, 1)).collect();
+    fn missing_translation_and_hidden_shared_message_are_faults() {
+        assert_eq!(
+            OWN_TEXTS.find_faults(),
+            [
+                "locales/zh lacks page-title",
+                "language-name is also a shared message"
+            ]
+        );
+    }
 
-                let mut errors = Vec::new();
-                bundle.format_pattern(pattern, Some(&arguments), &mut errors);
+    #[test]
+    fn own_catalogue_falls_back_to_english_and_to_the_shared_one() {
+        let own = OWN_TEXTS.for_code("page", "TITLE").unwrap();
+        let shared = OWN_TEXTS.for_code("count", "CARS").unwrap();
 
-                assert_eq!(errors, [], "{} in {}", message.id(), language.code());
-            }
-        }
+        assert_eq!(own.text(Language::Russian), "Автомобили");
+        assert_eq!(own.text(Language::Chinese), "Cars");
+        assert_eq!(own.text(Language::Pseudo), "Cárs");
+        assert_eq!(
+            shared.format(Language::English, &Arguments::from_iter([("count", 2)])),
+            "2 cars"
+        );
     }
 
     #[test]
@@ -262,9 +344,9 @@ mod tests {
     #[test]
     fn message_is_found_by_prefix_and_api_code() {
         assert_eq!(
-            Message::for_code("count", "CARS").map(Message::id),
+            SHARED_TEXTS.for_code("count", "CARS").map(Message::id),
             Some("count-cars")
         );
-        assert_eq!(Message::for_code("count", "NO_SUCH_CODE"), None);
+        assert_eq!(SHARED_TEXTS.for_code("count", "NO_SUCH_CODE"), None);
     }
 }

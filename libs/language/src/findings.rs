@@ -1,10 +1,11 @@
 //! Puts findings about a car into words. Pages, papers and the terminal all use these sentences.
 
-use crate::{Language, Message, message, text};
+use crate::{Language, SHARED_TEXTS, message, text};
 
 /// Names the defect with this code of the API, such as `FLOOD`. An unknown code is a defect too.
 pub fn name_finding(kind: &str, language: Language) -> &'static str {
-    Message::for_code("finding-kind", kind)
+    SHARED_TEXTS
+        .for_code("finding-kind", kind)
         .unwrap_or(message!("finding-kind-other"))
         .text(language)
 }
@@ -12,7 +13,7 @@ pub fn name_finding(kind: &str, language: Language) -> &'static str {
 /// Says what was found, who says so, and when. `day` is empty if it is not known.
 pub fn describe_finding(kind: &str, source: &str, day: &str, language: Language) -> String {
     let finding = name_finding(kind, language);
-    let Some(source) = Message::for_code("finding-source", source) else {
+    let Some(source) = SHARED_TEXTS.for_code("finding-source", source) else {
         return finding.to_owned();
     };
 
@@ -37,7 +38,7 @@ pub fn describe_finding(kind: &str, source: &str, day: &str, language: Language)
 
 /// States the defect of an inspection item that is not met. `label` names the sound state, such as "No sign of flooding".
 pub fn describe_unmet_item(item: &str, label: &str, language: Language) -> String {
-    match Message::for_code("inspection-defect", item) {
+    match SHARED_TEXTS.for_code("inspection-defect", item) {
         Some(defect) => defect.text(language).to_owned(),
         None => text!(language, "inspection-item-not-met", item = label),
     }

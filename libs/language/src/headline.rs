@@ -1,6 +1,6 @@
 //! What a certificate calls itself. Pages, papers and the terminal all take their first lines from here.
 
-use crate::{Language, Message, message, text};
+use crate::{Language, SHARED_TEXTS, message, text};
 
 /// Who stands behind a certificate, the weakest first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -129,7 +129,8 @@ impl Headline {
                 .filter(|waiver| waiver.by_authority == by_authority);
             // A newer issuer may know more kinds.
             let names = waivers.map(|waiver| {
-                Message::for_code("headline-waiver", &waiver.kind)
+                SHARED_TEXTS
+                    .for_code("headline-waiver", &waiver.kind)
                     .unwrap_or(message!("headline-waiver-open-questions"))
                     .text(language)
             });
@@ -149,8 +150,9 @@ impl Headline {
             .changed_facts
             .iter()
             .filter_map(|fact| {
-                Message::for_code("certificate-fact", fact)
-                    .or_else(|| Message::for_code("answer-fact", fact))
+                SHARED_TEXTS
+                    .for_code("certificate-fact", fact)
+                    .or_else(|| SHARED_TEXTS.for_code("answer-fact", fact))
             })
             .map(|name| name.text(language))
             .collect();

@@ -20,13 +20,6 @@ macro_rules! languages {
                     $(Self::$variant => $code,)*
                 }
             }
-
-            /// All its Fluent files, joined.
-            pub(crate) const fn fluent_source(self) -> &'static str {
-                match self {
-                    $(Self::$variant => include_str!(concat!(env!("OUT_DIR"), "/", $code, ".ftl")),)*
-                }
-            }
         }
     };
 }

@@ -1,4 +1,4 @@
-//! The languages of Tongguan, and the catalogue of all texts that people read.
+//! The languages of Tongguan, and the catalogue of the texts that several crates share.
 //!
 //! The texts are [Fluent](https://projectfluent.org) files in `locales/`, one folder a language. The compiler checks the id and
 //! the variables of each use:
@@ -10,16 +10,24 @@
 //! assert_eq!(text!(Language::English, "count-cars", count = 2), "2 cars");
 //! ```
 //!
-//! To add a language, add its folder and one line to the list in `language.rs`. A message that it lacks appears in English.
+//! ```compile_fail
+//! tongguan_language::message!("no-such-message");
+//! ```
+//!
+//! The console and the command line keep their texts in their own crates, so that a new one rebuilds no service; see
+//! [`include_catalogue!`]. `docs/contributing.md` says how to add a language.
 
 mod catalogue;
 pub mod findings;
 pub mod headline;
 mod language;
+mod message_table;
 pub mod user_text;
 
-pub use catalogue::{Arguments, Message, Value};
+pub use catalogue::{Arguments, Catalogue, Message, SHARED_TEXTS, Value};
 pub use language::{Language, UnknownLanguage};
+#[doc(hidden)]
+pub use message_table::MessageTable;
 
 /// The [`Message`] with this id, for tables. It does not compile unless the message exists and has exactly these variables.
 #[macro_export]
@@ -34,11 +42,50 @@ macro_rules! message {
 /// A value is a `&str`, a `String`, a `&String` or a number. Only a number can select a plural form.
 #[macro_export]
 macro_rules! text {
-    ($language:expr, $id:literal $(,)?) => {
-        $crate::message!($id).text($language)
+    ($($arguments:tt)+) => { $crate::render!(message, $($arguments)+) };
+}
+
+/// Declares a crate's own catalogue: the static `TEXTS`, and the macros `message!` and `text!`, which also know the shared texts.
+///
+/// It stands in the crate's module `texts`. The build script calls `tongguan_language_build::compile_locales`.
+#[macro_export]
+macro_rules! include_catalogue {
+    () => {
+        pub(crate) use $crate::{own_message as message, own_text as text};
+
+        pub(crate) const MESSAGES: $crate::MessageTable =
+            $crate::MessageTable(include!(concat!(env!("OUT_DIR"), "/messages.rs")));
+        pub(crate) static TEXTS: $crate::Catalogue =
+            $crate::Catalogue::new(MESSAGES, include!(concat!(env!("OUT_DIR"), "/sources.rs")));
     };
-    ($language:expr, $id:literal, $($variable:ident = $value:expr),+ $(,)?) => {
-        $crate::message!($id, $($variable),+).format(
+}
+
+#[doc(hidden)]
+#[macro_export]
+#[expect(
+    clippy::crate_in_macro_def,
+    reason = "the catalogue is that of the calling crate"
+)]
+macro_rules! own_message {
+    ($id:literal $(, $variable:ident)* $(,)?) => {
+        const { $crate::Message::checked_in(&crate::texts::TEXTS, crate::texts::MESSAGES, $id, &[$(stringify!($variable)),*]) }
+    };
+}
+
+#[doc(hidden)]
+#[macro_export]
+macro_rules! own_text {
+    ($($arguments:tt)+) => { $crate::render!(own_message, $($arguments)+) };
+}
+
+#[doc(hidden)]
+#[macro_export]
+macro_rules! render {
+    ($find:ident, $language:expr, $id:literal $(,)?) => {
+        $crate::$find!($id).text($language)
+    };
+    ($find:ident, $language:expr, $id:literal, $($variable:ident = $value:expr),+ $(,)?) => {
+        $crate::$find!($id, $($variable),+).format(
             $language,
             &$crate::Arguments::from_iter([$((stringify!($variable), $crate::Value::from($value))),+]),
         )

@@ -5,9 +5,9 @@ use std::cmp::Reverse;
 use tongguan_answer::words::join_need_texts;
 use tongguan_answer::{BuyerView, MarketView, Verdict};
 use tongguan_api::common::v1::{CarAnswer, MarketAnswer, Need};
-use tongguan_language::text;
 
 use crate::locale::Locale;
+use crate::texts::text;
 
 /// The verdicts that share a colour and a filter, ordered from best to worst.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Default)]

@@ -6,9 +6,9 @@ use tongguan_api::clearance::v1::{
     BorderAlert, CertificateCheck, Comparison, Verdict, Verification, comparison,
 };
 use tongguan_language::headline::{Headline, HeadlineKind};
-use tongguan_language::text;
 
 use crate::locale::Locale;
+use crate::texts::text;
 
 /// The instruction that a border officer gets for a car, ordered from release to stop.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]

@@ -6,10 +6,11 @@ use std::sync::{Arc, Mutex, PoisonError};
 use tongguan_answer::{AnswerOrder, AnswerRank};
 use tongguan_api::common::v1::{CarAnswer, MarketAnswer, Problem};
 use tongguan_api::gateway::v1::{ReadReadinessResultsRequest, ReadinessRow};
-use tongguan_language::{Language, Message};
+use tongguan_language::Language;
 
 use crate::answers::{AnswerKind, CarAnswerExt as _, MarketAnswerExt as _};
 use crate::api::{ApiError, GatewayClient};
+use crate::texts::TEXTS;
 
 /// Maximum number of lists in the cache.
 const MAX_LISTS: usize = 4;
@@ -78,7 +79,7 @@ fn describe_problem(problem: Problem, language: Language) -> String {
         None => problem.message,
     };
 
-    match Message::for_code("refusal", reason) {
+    match TEXTS.for_code("refusal", reason) {
         Some(message) if language != Language::English => {
             format!("{} ({particulars})", message.text(language))
         }

@@ -8,7 +8,7 @@ use std::collections::HashMap;
 use askama::Template;
 use serde_json::{Value, json};
 use tongguan_api::google::r#type::Date;
-use tongguan_language::{Language, text};
+use tongguan_language::Language;
 use tongguan_vocabulary::half_width;
 
 use self::grid::Grid;
@@ -17,6 +17,7 @@ pub(crate) use self::shape::Shape;
 use crate::api::{ApiError, ApiRefusal, request_from_json, to_camel_case};
 use crate::api_date::ApiDate;
 use crate::locale::Locale;
+use crate::texts::text;
 
 /// The value that a ticked checkbox sends.
 const TICKED: &str = "yes";

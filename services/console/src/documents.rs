@@ -6,11 +6,11 @@ use futures::future::join;
 use tongguan_answer::words::{document_name, supplier_name};
 use tongguan_api::clearance::v1::document::Kind;
 use tongguan_api::clearance::v1::{CaseEvent, MissingDocument};
-use tongguan_language::{Message, text};
 use tongguan_vocabulary::UsualDocument;
 
 use crate::api::GatewayClient;
 use crate::locale::{Language, Locale};
+use crate::texts::{TEXTS, text};
 
 /// The API's kind of a document; `None` if the API knows only its code.
 pub(crate) fn api_kind_for_code(code: &str) -> Option<Kind> {
@@ -72,7 +72,8 @@ impl DocumentNames {
         let common_name = || document_name(None, general_code, self.language);
         let known_name = self.by_code.get(code).filter(|name| !name.is_empty());
         let console_name = || {
-            Message::for_code("console-document-named", code)
+            TEXTS
+                .for_code("console-document-named", code)
                 .map(|message| message.text(self.language).to_owned())
         };
 

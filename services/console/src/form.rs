@@ -7,12 +7,13 @@ use http_body_util::BodyExt as _;
 use multer::{Constraints, Multipart, SizeLimit};
 use tongguan_files::FormPart;
 use tongguan_files::media::len_without_jpeg_trailer;
-use tongguan_language::{Language, text};
+use tongguan_language::Language;
 use tongguan_meters::count_upload_refusal;
 use tongguan_rpc::{MemoryBudget, MemoryReservation};
 
 use crate::api::{ApiError, refusal_error};
 use crate::browser_request::BrowserRequest;
+use crate::texts::text;
 
 /// Maximum size of any form with files, in bytes: the server takes no more.
 pub(crate) const MAX_UPLOAD_BYTES: u64 = tongguan_rpc::MAX_BODY_BYTES as u64;

@@ -38,6 +38,7 @@ mod rules;
 mod scan;
 mod session;
 mod strict_https;
+mod texts;
 mod url_encoding;
 mod user;
 mod world_map;

@@ -1,6 +1,6 @@
 //! Shows dates, codes and translated fields of the API in the user's language.
 //!
-//! The texts are in `console.ftl` and `console-codes.ftl` of `tongguan-language`. Templates name them with `text!`, which the
+//! The texts are in the folder `locales`. Templates name them with `text!`, which the
 //! compiler checks. The labels of codes are found at run time, so tests check them.
 
 mod choices;
@@ -19,10 +19,10 @@ use tongguan_api::common::v1::Amount;
 use tongguan_api::destinations::v1::Text;
 use tongguan_api::google::r#type::Date as ProtoDate;
 pub(crate) use tongguan_language::Language;
-use tongguan_language::{Message, text};
 use tongguan_rules::Fact;
 
 use crate::api_date::format_api_date;
+use crate::texts::{TEXTS, text};
 
 /// The time zone of a reader whose browser has not reported one.
 const CHINA: UtcOffset = offset!(+8);
@@ -127,7 +127,8 @@ impl Locale {
             return text.to_owned();
         };
         let label = |name: &str| {
-            Message::for_code("exporter-field", name)
+            TEXTS
+                .for_code("exporter-field", name)
                 .map_or(name, |message| message.text(self.language))
                 .to_owned()
         };

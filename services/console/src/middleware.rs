@@ -7,7 +7,6 @@ use axum::extract::{Request, State};
 use axum::middleware::Next;
 use axum::response::{IntoResponse, Response};
 use http::{Method, StatusCode, Uri};
-use tongguan_language::text;
 
 use crate::address::{self, Address as _};
 use crate::api::{ApiError, refusal_error};
@@ -16,6 +15,7 @@ use crate::content::content_response;
 use crate::page::render_error;
 use crate::pages::language::remember_language;
 use crate::pages::{PageContext, PublicContext, render_sign_in_page};
+use crate::texts::text;
 use crate::user::User;
 use crate::{ConsoleState, form};
 

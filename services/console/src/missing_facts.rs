@@ -3,12 +3,12 @@
 use serde_json::{Value, json};
 use tongguan_answer::words::find_fact_label;
 use tongguan_api::clearance::v1::Decision;
-use tongguan_language::text;
 use tongguan_rules::words::word_names;
 use tongguan_rules::{Fact, Kind, is_declarable};
 
 use crate::cases::DecisionExt as _;
 use crate::locale::Locale;
+use crate::texts::text;
 
 /// The value of the checkbox that says that a set has no members.
 const EMPTY_SET: &str = "none";

@@ -1,8 +1,9 @@
 //! The sections of the console, and the roles that work in each.
 
-use tongguan_language::{Language, Message, message};
+use tongguan_language::{Language, Message};
 
 use crate::address::{self, Address as _};
+use crate::texts::message;
 use crate::user::User;
 
 /// A link of the navigation.

@@ -5,7 +5,6 @@ use std::borrow::Cow;
 use askama::Template;
 use axum::body::Body;
 use http::{HeaderValue, Method, Response, StatusCode, header};
-use tongguan_language::text;
 use tongguan_language::user_text::without_direction_controls;
 use tongguan_rpc::MemoryExhausted;
 
@@ -18,6 +17,7 @@ use crate::locale::Locale;
 use crate::navigation::{self, Section};
 use crate::session::random_secret;
 use crate::strict_https::HttpsMode;
+use crate::texts::text;
 use crate::user::User;
 
 /// Data for the layout around every page.

@@ -6,12 +6,13 @@
 use tongguan_answer::words::find_fact_label;
 use tongguan_api::clearance::v1::reason::Weight;
 use tongguan_api::clearance::v1::{Decision, Reason};
-use tongguan_language::{Arguments, Language, Message, text};
+use tongguan_language::{Arguments, Language};
 
 use crate::cases::ReasonExt as _;
 use crate::documents::DocumentNames;
 use crate::locale::Locale;
 use crate::rules::RuleIndex;
+use crate::texts::{TEXTS, text};
 
 /// Id of the reason for a missing document. Pages list these documents by themselves.
 const DOCUMENT_MISSING: &str = "DOC-MISSING";
@@ -209,7 +210,7 @@ fn name_changed_value(reason: &Reason, text: &str, language: Language) -> Option
     let (_, after) = after.split_once(" = ")?;
 
     let label = find_fact_label(fact, language)
-        .or_else(|| Some(Message::for_code("certificate-fact", fact)?.text(language)))
+        .or_else(|| Some(TEXTS.for_code("certificate-fact", fact)?.text(language)))
         .unwrap_or(fact);
     let text = text.replacen(fact, label, 1);
     Some(format!("{label}: {before} → {after} · {text}"))
@@ -221,8 +222,9 @@ fn translate_service_reason(reason: &Reason, locale: &Locale, names: &DocumentNa
     let language = locale.language;
     let id = reason.rule_id.as_str();
 
-    let known = Message::for_code("console-reason", id)
-        .or_else(|| Message::for_code("maintenance-finding", id.strip_prefix("MAINTENANCE-")?))
+    let known = TEXTS
+        .for_code("console-reason", id)
+        .or_else(|| TEXTS.for_code("maintenance-finding", id.strip_prefix("MAINTENANCE-")?))
         .filter(|message| message.variables().is_empty());
     if let Some(message) = known {
         return message.text(language).to_owned();
@@ -257,10 +259,10 @@ fn describe_hold(reason: &Reason, language: Language) -> Option<String> {
     let (kind, origin) = HOLD_ORIGINS
         .into_iter()
         .find_map(|origin| Some((code.strip_suffix(origin)?.strip_suffix('-')?, origin)))?;
-    let finding = Message::for_code("console-hold-finding", kind)?.text(language);
+    let finding = TEXTS.for_code("console-hold-finding", kind)?.text(language);
 
     let is_cleared = reason.weight() == Weight::Tells;
-    let sentence = Message::for_code("console-hold", if is_cleared { "cleared" } else { origin })?;
+    let sentence = TEXTS.for_code("console-hold", if is_cleared { "cleared" } else { origin })?;
     Some(sentence.format(language, &Arguments::from_iter([("finding", finding)])))
 }
 
@@ -281,7 +283,7 @@ fn describe_document_reason(
         .find_map(|fact| fact.strip_prefix("document = "));
 
     if let Some(document) = document {
-        let fault = Message::for_code("cli-fault", code)?.text(language);
+        let fault = TEXTS.for_code("cli-fault", code)?.text(language);
         return Some(text!(
             language,
             "console-reason-document",
@@ -290,7 +292,7 @@ fn describe_document_reason(
         ));
     }
 
-    let field = Message::for_code("console-compared-field", code.strip_suffix("-DIFFERS")?)?;
+    let field = TEXTS.for_code("console-compared-field", code.strip_suffix("-DIFFERS")?)?;
     Some(text!(
         language,
         "console-reason-differs",

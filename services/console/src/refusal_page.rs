@@ -2,10 +2,11 @@
 
 use askama::Template;
 use http::{HeaderMap, Method, StatusCode};
-use tongguan_language::{Language, text};
+use tongguan_language::Language;
 
 use crate::address;
 use crate::browser_request::preferred_language;
+use crate::texts::text;
 
 #[derive(Template)]
 #[template(path = "refusal.html")]

@@ -17,6 +17,7 @@ pub mod report;
 pub mod role;
 pub mod settings;
 pub mod start;
+mod texts;
 pub mod witness;
 
 pub use compose::Suite;

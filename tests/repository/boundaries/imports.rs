@@ -23,9 +23,10 @@ const SERVICES: [&str; 7] = [
 ];
 
 /// For each library: the workspace's crates that it may import, and the frameworks that it must not use.
-const LIBRARIES: [(&str, &[&str], &[&str]); 19] = [
+const LIBRARIES: [(&str, &[&str], &[&str]); 20] = [
     ("facts", &[], &["tokio", "tonic", "sqlx"]),
-    ("language", &[], &["tokio", "tonic", "sqlx"]),
+    ("language-build", &[], &["tokio", "tonic", "sqlx"]),
+    ("language", &["language-build"], &["tokio", "tonic", "sqlx"]),
     (
         "charges",
         &["vocabulary"],
@@ -89,9 +90,10 @@ const LIBRARIES: [(&str, &[&str], &[&str]); 19] = [
 ];
 
 /// Libraries that every service may import.
-const BELOW_SERVICES: [&str; 8] = [
+const BELOW_SERVICES: [&str; 9] = [
     "vocabulary",
     "language",
+    "language-build",
     "api",
     "answer",
     "rpc",

@@ -3,7 +3,7 @@
 use tongguan_api::common::v1::{Amount, ChargeBasis, ChargeSummary};
 use tongguan_api::destinations::v1::ChargeTerm;
 use tongguan_charges::{Decimal, RoundingStrategy};
-use tongguan_language::{Language, Message, text};
+use tongguan_language::{Language, SHARED_TEXTS, text};
 use tongguan_rules::Pack;
 
 /// An amount as the language writes it, such as "3,400 to 991,200 RUB".
@@ -181,7 +181,8 @@ pub(super) fn describe_calculation(term: &ChargeTerm, language: Language) -> Str
         ("base", describe(term.base.as_ref())),
         ("rate", describe(term.rate.as_ref())),
     ];
-    let mut calculation = Message::for_code("charges-term", &term.unit)
+    let mut calculation = SHARED_TEXTS
+        .for_code("charges-term", &term.unit)
         .map(|message| message.format(language, &arguments.into_iter().collect()))
         .unwrap_or_default();
 
@@ -255,7 +256,10 @@ mod tests {
     #[test]
     fn every_unit_of_a_charge_calculation_has_a_text() {
         for unit in ["percent", "coefficient", "cc", "horsepower", "kwh", "fixed"] {
-            assert!(Message::for_code("charges-term", unit).is_some(), "{unit}");
+            assert!(
+                SHARED_TEXTS.for_code("charges-term", unit).is_some(),
+                "{unit}"
+            );
         }
     }
 }

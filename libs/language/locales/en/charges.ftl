@@ -117,18 +117,8 @@ lists-cell-freight-currency = is not the currency of the price, so the freight w
 lists-note-price-in-ten-thousands = { $heading }: small numbers such as { $text } were read as 万 (ten thousands)
 lists-note-price-in-yuan = { $heading }: no currency is named, so prices were read as CNY; for another one, add: { $setting }
 
-# Charges on the command line.
-cli-charges-more-markets = More markets in the workbook: { $markets }
 cli-charges-last-known-rates = Some totals are at the last known rates.
-cli-charges-no-details = The lines of the charges are not shown: { $reason }
-cli-charges-other-facts = the suite used data about the car that this token cannot read
-cli-rates-update-hint = For current exchange rates, run: tongguan rates update
-cli-rates-reference = Where no bank's rate is known, the program's reference rates of { $day } count ({ $source }).
-cli-rates-saved = Saved in { $folder }, for `tongguan check FILE`. To update a running suite instead, add --tenant or --token.
-cli-rates-kept = { $source }: { $reason }. The last rates stay in use.
 cli-rates-jump = held back, because rates are far from the last ones ({ $jumps }); if they are right, add --accept-jumps
-cli-rates-loaded-jump = Warning: { $source } is loaded, but its rates are far from the last ones ({ $jumps }). If they are wrong, load the right file of the same day.
 cli-rates-ahead = the file has the rates of { $day }, which no bank can know yet
 cli-rates-older = the file has the rates of { $day }, but newer ones are in use
 cli-rates-stale = the file has the rates of { $day }, which are out of date
-cli-rates-unreadable = { $problem }. The file is not used; `tongguan rates update` replaces it.

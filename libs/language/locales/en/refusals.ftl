@@ -153,3 +153,20 @@ violation-after-registration = { $value } is after the first registration on { $
 violation-timestamp = This is not a valid time. Use a form such as 2026-03-02T04:00:00Z.
 violation-differs-from-registry = This differs from the registry. Compare it with the registration certificate.
 violation-not-declarable = Only evidence can establish this fact. Remove it from the declared facts.
+
+## Accounts
+
+refusal-wrong-password = The login or the password is wrong. Type both again.
+refusal-too-many-attempts = There were too many attempts with this login. Wait up to 15 minutes, or ask your administrator to reset your password.
+refusal-invitation-invalid = The link was used or revoked, has expired, or is incomplete. Ask for a new one.
+refusal-login-taken = Somebody has or had this login. Choose another one.
+refusal-own-account = You cannot remove your own account or change its roles. Ask another administrator.
+refusal-role-not-grantable = You can give only roles that you have, and manage only accounts with such roles. An export clerk gives the role Developer only together with Export clerk. Ask an administrator who has the role.
+refusal-too-many-accounts = There are 1,000 accounts or open invitations. Remove some first.
+refusal-body-registered = This inspection body is registered already. Ask for an invitation that names it.
+refusal-body-of-authority = An authority admitted this inspection body, so the exporter cannot give access in its name. Ask the operator of the installation.
+refusal-body-of-another-company = The platform or another company brought this inspection body in, so you cannot give access in its name. Ask whoever registered it.
+violation-login-characters = Use only letters, digits and . _ - @ +, without spaces.
+violation-password-guessable = This password is easy to guess: it is common, follows a pattern, or repeats the login or the company. Use several unrelated words.
+violation-past = { $value } is in the past. Use { $today } (today in China) or a later day.
+violation-body-is-company = This is the code of the company that invites you. Enter the code of the inspection body.

@@ -115,18 +115,8 @@ lists-cell-freight-currency = не совпадает с валютой цены
 lists-note-price-in-ten-thousands = { $heading }: малые числа, например { $text }, прочитаны как 万 (десятки тысяч)
 lists-note-price-in-yuan = { $heading }: валюта не указана, цены прочитаны в CNY; для другой валюты добавьте: { $setting }
 
-# Charges on the command line.
-cli-charges-more-markets = Остальные рынки — в книге Excel: { $markets }
 cli-charges-last-known-rates = Часть итогов рассчитана по последним известным ставкам.
-cli-charges-no-details = Состав платежей не показан: { $reason }
-cli-charges-other-facts = система использовала данные об автомобиле, недоступные этому токену
-cli-rates-update-hint = Свежие курсы валют: tongguan rates update
-cli-rates-reference = Где нет курса банка, действуют встроенные справочные курсы на { $day } ({ $source }).
-cli-rates-saved = Сохранено в { $folder } для `tongguan check ФАЙЛ`. Чтобы обновить работающий сервис, добавьте --tenant или --token.
-cli-rates-kept = { $source }: { $reason }. Действуют прежние курсы.
 cli-rates-jump = не принято: курсы сильно отличаются от прежних ({ $jumps }); если они верны, добавьте --accept-jumps
-cli-rates-loaded-jump = Внимание: файл { $source } загружен, но его курсы сильно отличаются от прежних ({ $jumps }). Если они неверны, загрузите правильный файл за тот же день.
 cli-rates-ahead = в файле курсы на { $day }, которые ещё не могут быть известны
 cli-rates-older = в файле курсы на { $day }, а действуют более новые
 cli-rates-stale = в файле устаревшие курсы на { $day }
-cli-rates-unreadable = { $problem }. Файл не используется; его заменит `tongguan rates update`.

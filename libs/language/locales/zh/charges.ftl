@@ -115,18 +115,8 @@ lists-cell-freight-currency = 与价格的币种不同，运费未采用；请�
 lists-note-price-in-ten-thousands = { $heading }：{ $text } 等较小的数字按“万”读取
 lists-note-price-in-yuan = { $heading }：未注明币种，按人民币（CNY）读取；如为其他币种，请添加：{ $setting }
 
-# Charges on the command line.
-cli-charges-more-markets = 其他市场见工作簿：{ $markets }
 cli-charges-last-known-rates = 部分合计按最近已知税率估算。
-cli-charges-no-details = 未显示税费明细：{ $reason }
-cli-charges-other-facts = 系统使用了此令牌无权读取的车辆数据
-cli-rates-update-hint = 获取最新汇率请运行：tongguan rates update
-cli-rates-reference = 没有央行汇率的货币，按程序自带的{ $day }参考汇率（{ $source }）折算。
-cli-rates-saved = 已保存到 { $folder }，供 `tongguan check 文件` 使用。如需更新运行中的服务，请加上 --tenant 或 --token。
-cli-rates-kept = { $source }：{ $reason }。继续使用原有汇率。
 cli-rates-jump = 汇率与上次相差过大（{ $jumps }），未予采用；如确认无误，请加上 --accept-jumps
-cli-rates-loaded-jump = 警告：{ $source } 已加载，但其汇率与上次相差很大（{ $jumps }）。如有误，请加载同一天的正确文件。
 cli-rates-ahead = 文件的汇率日期为 { $day }，银行不可能已经公布
 cli-rates-older = 文件的汇率日期为 { $day }，早于现用汇率
 cli-rates-stale = 文件的汇率日期为 { $day }，已经过时
-cli-rates-unreadable = { $problem }。该文件未被使用；运行 `tongguan rates update` 可替换它。

@@ -1,9 +1,11 @@
 //! The shapes of official numbers, which a form checks before anything is stored.
 
-use tongguan_language::{Language, text};
+use tongguan_language::Language;
 use tongguan_vocabulary::{
     half_width, is_credit_code, is_declaration_number, is_deregistration_number, is_licence_number,
 };
+
+use crate::texts::text;
 
 #[derive(Debug, Clone, Copy)]
 pub(crate) enum Shape {

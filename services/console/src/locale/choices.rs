@@ -230,7 +230,6 @@ impl Locale {
 
 #[cfg(test)]
 mod tests {
-    use tongguan_language::Message;
 
     use super::*;
 
@@ -259,7 +258,7 @@ mod tests {
         ] {
             for code in codes {
                 assert!(
-                    Message::for_code(prefix, code).is_some(),
+                    crate::texts::TEXTS.for_code(prefix, code).is_some(),
                     "{prefix}: {code}"
                 );
             }

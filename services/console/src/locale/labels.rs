@@ -2,9 +2,9 @@
 
 use tongguan_answer::words::{find_fact_label, source_kind_name};
 use tongguan_api::common::v1::{FieldViolation, SourceKind};
-use tongguan_language::{Message, text};
 
 use super::Locale;
+use crate::texts::{TEXTS, text};
 
 /// Defines a method of [`Locale`] for each kind of code. The id of a code's message is the prefix and the code.
 macro_rules! code_labels {
@@ -42,7 +42,9 @@ code_labels! {
 
 impl Locale {
     fn find_label(&self, prefix: &str, code: &str) -> Option<&'static str> {
-        Message::for_code(prefix, code).map(|message| message.text(self.language))
+        TEXTS
+            .for_code(prefix, code)
+            .map(|message| message.text(self.language))
     }
 
     /// The label of a code, or the code itself if this version does not know it.
@@ -219,7 +221,7 @@ mod tests {
 
             for value in enumeration.values().filter(|value| value.number() != 0) {
                 assert!(
-                    Message::for_code(prefix, value.name()).is_some(),
+                    TEXTS.for_code(prefix, value.name()).is_some(),
                     "{}",
                     value.full_name()
                 );

@@ -1,10 +1,10 @@
 //! Refusals and problems of the API in the user's words.
 
 use tongguan_api::common::v1::{FieldViolation, Problem};
-use tongguan_language::{Message, text};
 
 use super::Locale;
 use crate::api::ApiRefusal;
+use crate::texts::{TEXTS, text};
 
 impl Locale {
     /// Explains in the user's language why a bulk request failed for one car. The gateway does not translate such problems.
@@ -13,7 +13,8 @@ impl Locale {
             .reason()
             .as_str_name()
             .trim_start_matches("ERROR_REASON_");
-        let headline = Message::for_code("refusal", reason)
+        let headline = TEXTS
+            .for_code("refusal", reason)
             .map_or(text!(self.language, "console-refused"), |message| {
                 message.text(self.language)
             });
@@ -35,7 +36,7 @@ impl Locale {
 
         if has_codes
             && !self.is_english()
-            && let Some(message) = Message::for_code("refusal", &refusal.reason)
+            && let Some(message) = TEXTS.for_code("refusal", &refusal.reason)
         {
             message
                 .text(self.language)

@@ -11,7 +11,7 @@ use axum::body::Body;
 use http::{Method, Response, StatusCode};
 use tongguan_api::gateway::v1::{Invitation, LookUpInvitationRequest, Session};
 use tongguan_api::rest::UnaryRequest;
-use tongguan_language::{Language, Message, text};
+use tongguan_language::Language;
 
 use crate::ConsoleState;
 use crate::address;
@@ -21,6 +21,7 @@ use crate::controls::Shape;
 use crate::controls::{Control, Form, Input};
 use crate::page::{Layout, render_page};
 use crate::routes::Routes;
+use crate::texts::{TEXTS, text};
 
 /// A page with one form, which is sent to the page's own address.
 #[derive(Template)]
@@ -189,7 +190,9 @@ fn add_session_error_to_form(form: &mut Form, language: Language, error: ApiErro
 
 /// The name of a role in words; its code if this version does not know it.
 fn role_label(language: Language, role: &str) -> &str {
-    Message::for_code("accounts-role", role).map_or(role, |message| message.text(language))
+    TEXTS
+        .for_code("accounts-role", role)
+        .map_or(role, |message| message.text(language))
 }
 
 fn describe_roles(language: Language, roles: &[String]) -> String {

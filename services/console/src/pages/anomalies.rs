@@ -2,12 +2,13 @@
 
 use tongguan_api::inspection::v1::anomaly::{Kind, State};
 use tongguan_api::inspection::v1::{Anomaly, ListAnomaliesRequest, ResolveAnomalyRequest};
-use tongguan_language::{Language, Message, text};
+use tongguan_language::Language;
 
 use super::{Page, PageContext, validate_id};
 use crate::address;
 use crate::api::{ApiError, default_if_refused};
 use crate::page::redirect_to;
+use crate::texts::{TEXTS, text};
 
 /// The most anomalies that are searched.
 const MAX_ANOMALIES: usize = 1_000;
@@ -28,10 +29,12 @@ pub(super) struct AnomalyRow {
 
 impl AnomalyRow {
     fn new(anomaly: Anomaly, language: Language) -> Self {
-        let text = Message::for_code("console-anomaly", anomaly.kind().as_str_name()).map_or(
-            text!(language, "console-anomaly-kind-unspecified"),
-            |message| message.text(language),
-        );
+        let text = TEXTS
+            .for_code("console-anomaly", anomaly.kind().as_str_name())
+            .map_or(
+                text!(language, "console-anomaly-kind-unspecified"),
+                |message| message.text(language),
+            );
 
         Self {
             is_confirmed: anomaly.state() == State::Confirmed,

@@ -5,7 +5,6 @@ use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use tongguan_api::common::v1::MarketAnswer;
 use tongguan_api::gateway::v1::Listing;
-use tongguan_language::text;
 
 use super::home::{MarketNameList, fetch_short_answer, is_vin};
 use super::{Page, PageContext};
@@ -13,6 +12,7 @@ use crate::address;
 use crate::answers::{CarAnswerExt as _, MarketAnswerExt as _};
 use crate::locale::Locale;
 use crate::page::{Layout, render_page};
+use crate::texts::text;
 
 /// Width of a Latin letter in pixels.
 const LATIN_WIDTH: usize = 10;

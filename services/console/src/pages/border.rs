@@ -10,7 +10,6 @@ use tongguan_api::clearance::v1::{
     VerifyCertificateRequest, certificate,
 };
 use tongguan_language::headline::Headline;
-use tongguan_language::text;
 
 use super::{Page, PageContext, PublicContext, validate_id};
 use crate::address;
@@ -26,6 +25,7 @@ use crate::page::{Layout, redirect_to, render_page};
 use crate::pages::shipping::read_declaration_number;
 use crate::pictures::ScanError;
 use crate::scan;
+use crate::texts::text;
 use crate::user::User;
 
 /// Maximum size of a form with a photograph, in bytes.

@@ -12,7 +12,6 @@ use tongguan_api::destinations::v1::ChargeEstimate;
 use tongguan_api::gateway::v1::{ListRow, Listing};
 use tongguan_api::registry::v1::VehicleDetails;
 use tongguan_api::registry::v1::decode_vin_response::CheckDigit;
-use tongguan_language::text;
 use tongguan_rules::Fact;
 
 use super::home::fetch_short_answer;
@@ -26,6 +25,7 @@ use crate::facts::{self, Field, value_to_text};
 use crate::locale::Locale;
 use crate::page::{Layout, render_page};
 use crate::rules::SourceExt as _;
+use crate::texts::text;
 use crate::world_map;
 
 /// Default number of weeks until the arrival; the gateway assumes a similar time.

@@ -13,7 +13,6 @@ use tongguan_api::clearance::v1::{
 };
 use tongguan_api::google::r#type::Date;
 use tongguan_certificate::Digest;
-use tongguan_language::text;
 use tongguan_rules::Fact;
 
 use super::{Page, PageContext, validate_id};
@@ -24,6 +23,7 @@ use crate::documents;
 use crate::form;
 use crate::missing_facts::parse_fact_value;
 use crate::page::redirect_to;
+use crate::texts::text;
 
 /// Maximum size of a document in bytes.
 const MAX_FORM_BYTES: u64 = 33 << 20;

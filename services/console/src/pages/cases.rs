@@ -4,13 +4,13 @@ use askama::Template;
 use tongguan_api::clearance::v1::{
     Case, CaseState, ListCasesRequest, ListOverridesRequest, OverrideStep,
 };
-use tongguan_language::text;
 
 use super::home::{MarketNameList, is_vin};
 use super::{Page, PageContext};
 use crate::address::{self, Address as _, Url};
 use crate::cases::CaseExt as _;
 use crate::page::{Layout, render_page};
+use crate::texts::text;
 
 /// States in the filter, in the order shown.
 const STATES: [&str; 15] = [

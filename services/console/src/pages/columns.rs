@@ -8,7 +8,6 @@ use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use http::Response;
 use tongguan_api::gateway::v1::{CarList, ListOption};
-use tongguan_language::{Message, text};
 
 use super::PageContext;
 use super::list_settings::ListSettings;
@@ -17,6 +16,7 @@ use crate::address;
 use crate::api::ApiError;
 use crate::form::{File, MultipartForm};
 use crate::page::{Layout, render_page};
+use crate::texts::{TEXTS, text};
 
 /// Maximum size of a file that the page carries, in bytes. The user chooses a larger one again.
 const MAX_CARRIED_BYTES: usize = 2 << 20;
@@ -116,7 +116,7 @@ pub(super) async fn show_columns(
     let label_field = |field: &'static str| {
         Some((
             field,
-            Message::for_code("exporter-field", field)?.text(language),
+            TEXTS.for_code("exporter-field", field)?.text(language),
         ))
     };
     let is_carried = read.file.bytes.len() <= MAX_CARRIED_BYTES;

@@ -6,13 +6,13 @@ use tongguan_api::gateway::v1::{
     Attempt, Delivery, Endpoint, ListAttemptsRequest, ListDeliveriesRequest, ResendDeliveryRequest,
     delivery,
 };
-use tongguan_language::text;
 
 use super::integrator::{EndpointExt as _, fetch_webhook_endpoints};
 use super::{Page, PageContext, validate_id};
 use crate::address;
 use crate::api::{ApiError, not_found};
 use crate::page::{Layout, redirect_to, render_page};
+use crate::texts::text;
 
 #[derive(Template)]
 #[template(path = "deliveries.html")]

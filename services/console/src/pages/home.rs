@@ -13,7 +13,6 @@ use tongguan_api::clearance::v1::{Case, CaseState, ListCasesRequest};
 use tongguan_api::common::v1::CarAnswer;
 use tongguan_api::destinations::v1::ListMarketsRequest;
 use tongguan_api::gateway::v1::{CheckReadinessRequest, Listing};
-use tongguan_language::text;
 use tongguan_rules::Fact;
 
 use super::exporter::dashboard::Dashboard;
@@ -28,6 +27,7 @@ use crate::middleware::with_session;
 use crate::navigation::is_exporter_or_agent;
 use crate::page::{Layout, redirect_to, render_page};
 use crate::recent_lists::{self, RecentList};
+use crate::texts::text;
 use crate::world_map;
 
 /// Maximum number of markets in one request.

@@ -4,8 +4,8 @@ use askama::Template;
 use tongguan_api::inspection::v1::{
     Inspection, InspectionReport, ItemResult, ItemVerdict, ListAnomaliesRequest, Verdict, finding,
 };
+use tongguan_language::Language;
 use tongguan_language::findings::describe_unmet_item;
-use tongguan_language::{Language, text};
 
 use super::anomalies::{AnomalyRow, list_anomalies_to_review};
 use super::inspector::{fetch_inspection_checklist, inspection_form_url, inspector_layout};
@@ -15,6 +15,7 @@ use crate::inspection_form::{
     AXLES_ITEM, FormFieldExt as _, InspectionReportExt as _, VehicleKind,
 };
 use crate::page::{Layout, render_page};
+use crate::texts::text;
 
 /// A submitted report with its result.
 #[derive(Template)]

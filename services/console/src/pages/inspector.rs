@@ -12,7 +12,6 @@ use tongguan_api::inspection::v1::{
     SubmitInspectionDraftRequest, VinPlateReading,
 };
 use tongguan_api::registry::v1::VehicleDetails;
-use tongguan_language::text;
 
 use super::yard_work::{InspectorWorkload, find_ordering_exporter};
 use super::{Page, PageContext, home, validate_id};
@@ -27,6 +26,7 @@ use crate::inspection_form::{
 };
 use crate::page::{Layout, redirect_to, render_page};
 use crate::session::random_uuid;
+use crate::texts::text;
 
 /// Prefix of form fields that contain a new photograph.
 const PHOTO_FIELD_PREFIX: &str = "photo:";

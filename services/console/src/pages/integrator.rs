@@ -9,12 +9,12 @@ use tongguan_api::gateway::v1::{
     ListMagicVinsRequest, MagicVin, RevokeApiKeyRequest, RotateSecretRequest, SendTestEventRequest,
     endpoint,
 };
-use tongguan_language::text;
 
 use super::{Page, PageContext, validate_id};
 use crate::address;
 use crate::api::ApiError;
 use crate::page::{Layout, redirect_to, render_page};
+use crate::texts::text;
 
 /// Range of event numbers that a page covers. An exporter sees only its own events in this range.
 const PAGE_SIZE: u64 = 200;

@@ -6,7 +6,6 @@ use askama::Template;
 use tongguan_api::gateway::v1::{
     CancelReadinessJobRequest, ReadinessJob, RetryReadinessJobRequest,
 };
-use tongguan_language::text;
 
 use super::{Page, PageContext, validate_id};
 use crate::address;
@@ -16,6 +15,7 @@ use crate::car_list::{self, AnsweredList, CarFilter, CarOrder, ListedCar};
 use crate::content::download_response;
 use crate::page::{Layout, redirect_to, render_page};
 use crate::recent_lists;
+use crate::texts::text;
 use crate::url_encoding::percent_encode;
 
 /// Cars per page.

@@ -10,7 +10,6 @@ use tongguan_api::clearance::v1::{
     ManifestLine, ManifestVerification, Side, VerifyManifestRequest,
 };
 use tongguan_language::headline::Headline;
-use tongguan_language::text;
 
 use super::{Page, PageContext};
 use crate::address;
@@ -20,6 +19,7 @@ use crate::form;
 use crate::locale::Locale;
 use crate::page::{Layout, render_page};
 use crate::scan;
+use crate::texts::text;
 
 /// Maximum number of certificates in one JSON request.
 const MAX_CERTIFICATES: usize = 1_500;

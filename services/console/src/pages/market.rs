@@ -3,12 +3,12 @@
 use askama::Template;
 use futures::future::try_join;
 use tongguan_api::destinations::v1::{Market, Rule};
-use tongguan_language::text;
 
 use super::{Page, PageContext, validate_id};
 use crate::address;
 use crate::page::{Layout, render_page};
 use crate::rules::{SourceExt as _, fetch_rules};
+use crate::texts::text;
 
 #[derive(Template)]
 #[template(path = "market.html")]

@@ -12,7 +12,6 @@ use tongguan_api::maintenance::v1::{
     OdometerAnalysis, Purpose, Reading,
 };
 use tongguan_api::registry::v1::Vehicle;
-use tongguan_language::text;
 use tongguan_rpc::evidence::{
     convert_inspection, convert_vehicle, downsample_odometer_readings, encode_car_readings,
     to_reading_source,
@@ -27,6 +26,7 @@ use crate::api::{ApiError, default_if_refused};
 use crate::api_date::parse_api_date;
 use crate::odometer::{JudgedReadingExt, OdometerAnalysisExt as _};
 use crate::page::{Layout, render_page};
+use crate::texts::text;
 
 #[derive(Template)]
 #[template(path = "odometer.html")]

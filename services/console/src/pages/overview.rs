@@ -11,7 +11,6 @@ use tongguan_api::clearance::v1::{
 };
 use tongguan_api::maintenance::v1::source_health::State;
 use tongguan_api::maintenance::v1::{GetSourceHealthRequest, ListSourcesRequest, SourceHealth};
-use tongguan_language::text;
 
 use super::home::MarketNameList;
 use super::{Page, PageContext};
@@ -19,6 +18,7 @@ use crate::address;
 use crate::api::{ApiError, default_if_refused};
 use crate::page::{Layout, render_page};
 use crate::rules::{CHINA_EXPORT, RuleIndex};
+use crate::texts::text;
 
 /// Maximum number of markets, months and rules that are shown.
 const MAX_TABLE_ROWS: usize = 12;

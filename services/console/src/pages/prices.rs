@@ -9,7 +9,7 @@ use http::StatusCode;
 use tongguan_answer::{MarketAnswer, describe_price, format_for_terminal, list_caveats};
 use tongguan_api::common::v1::CostSheet;
 use tongguan_api::gateway::v1::PriceReadinessResultsRequest;
-use tongguan_language::{Language, text};
+use tongguan_language::Language;
 
 use super::list::{PAGE_SIZE, WORKBOOK_TYPE};
 use super::{Page, PageContext, validate_id};
@@ -20,6 +20,7 @@ use crate::car_list::ListedCar;
 use crate::content::download_response;
 use crate::form::{self, MultipartForm};
 use crate::page::{Layout, render_page};
+use crate::texts::text;
 
 const EXAMPLE_SHEET: &str = include_str!("../../../../docs/costs.csv");
 /// The form field of the chosen file, and that of a sheet that an earlier page carries.

@@ -2,11 +2,11 @@
 
 use askama::Template;
 use tongguan_api::gateway::v1::{ListRequestsRequest, LoggedRequest};
-use tongguan_language::text;
 
 use super::{Page, PageContext};
 use crate::address;
 use crate::page::{Layout, render_page};
+use crate::texts::text;
 
 #[derive(Template)]
 #[template(path = "requests.html")]

@@ -30,11 +30,12 @@ pub(super) use selection::{
     model_or_name,
 };
 
-use tongguan_language::{Arguments, Message};
+use tongguan_language::Arguments;
 
 use super::PageContext;
 use crate::address::Url;
 use crate::routes::Routes;
+use crate::texts::TEXTS;
 
 pub(super) fn add_routes(routes: Routes) -> Routes {
     // The list of cars sends its selection with POST, so a page for chosen cars answers both methods.
@@ -91,7 +92,8 @@ fn success_notice_from_query(context: &PageContext) -> String {
     let request = &context.request;
     let count: u32 = request.field("count").parse().unwrap_or_default();
 
-    Message::for_code("shipping-done", request.field("done"))
+    TEXTS
+        .for_code("shipping-done", request.field("done"))
         .map(|message| message.format(request.language, &Arguments::from_iter([("count", count)])))
         .unwrap_or_default()
 }

@@ -6,7 +6,6 @@ use askama::Template;
 use axum::body::Body;
 use http::{Response, StatusCode};
 use tongguan_api::gateway::v1::{SignInRequest, SignOutRequest};
-use tongguan_language::text;
 
 use super::accounts::request_session;
 use crate::ConsoleState;
@@ -16,6 +15,7 @@ use crate::browser_request::{BrowserRequest, HOST_PREFIX, SESSION_COOKIE};
 use crate::page::{Layout, redirect_to, render_error, render_page, set_host_cookie};
 use crate::pages::PublicContext;
 use crate::session::is_account_session;
+use crate::texts::text;
 
 /// Lifetime of the session cookie in hours.
 const SESSION_HOURS: u32 = 12;

@@ -4,7 +4,6 @@ use askama::Template;
 use axum::body::Body;
 use http::StatusCode;
 use tongguan_api::gateway::v1::{ListOption, ReadinessJob};
-use tongguan_language::text;
 
 use super::columns::{self, UploadedList};
 use super::home::MAX_MARKETS_PER_REQUEST;
@@ -16,6 +15,7 @@ use crate::api::{ApiError, ApiRefusal, refusal_error};
 use crate::form::{self, File};
 use crate::page::{Layout, redirect_to, render_page};
 use crate::recent_lists::{self, RecentList};
+use crate::texts::text;
 
 /// How a list was understood, or why it was refused, with a form to send it again.
 #[derive(Template)]

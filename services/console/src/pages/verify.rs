@@ -10,7 +10,6 @@ use tongguan_api::clearance::v1::{
 };
 use tongguan_api::rest::UnaryRequest;
 use tongguan_language::headline::HeadlineKind;
-use tongguan_language::text;
 
 use super::border::{SeenOnCar, read_presented_certificate};
 use super::{Page, PublicContext};
@@ -22,6 +21,7 @@ use crate::form::read_public_multipart;
 use crate::page::{Layout, render_page};
 use crate::pictures::ScanError;
 use crate::scan;
+use crate::texts::text;
 
 /// Maximum size of a form with a photograph, in bytes.
 const MAX_FORM_BYTES: u64 = 32 << 20;

@@ -3,12 +3,12 @@
 use tongguan_api::clearance::v1::{InspectionOrder, ListInspectionOrdersRequest};
 use tongguan_api::inspection::v1::inspection::State;
 use tongguan_api::inspection::v1::{Inspection, InspectionBody, ListInspectionsRequest, Verdict};
-use tongguan_language::text;
 
 use super::PageContext;
 use crate::api::ApiError;
 use crate::inspection_form::InspectionReportExt as _;
 use crate::locale::Locale;
+use crate::texts::text;
 
 /// The most waiting cars that are read.
 const MAX_ORDERS: usize = 1_000;

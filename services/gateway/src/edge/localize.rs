@@ -4,7 +4,7 @@ mod violations;
 
 use http::{HeaderMap, Response, header};
 use http_body_util::BodyExt as _;
-use tongguan_language::{Arguments, Language, Message, text};
+use tongguan_language::{Arguments, Language, SHARED_TEXTS, text};
 use tongguan_rpc::Body;
 use tonic::{Code, Status};
 use tonic_types::{ErrorDetails, ErrorInfo, LocalizedMessage, StatusExt as _};
@@ -81,7 +81,8 @@ fn details_with_localized_reason(status: &Status, language: Language) -> ErrorDe
 
 /// Says what is wrong and what to do next; `None` for a reason that only a newer service knows.
 fn localized_reason_text(info: &ErrorInfo, language: Language) -> Option<String> {
-    let mut text = Message::for_code("refusal", &info.reason)?
+    let mut text = SHARED_TEXTS
+        .for_code("refusal", &info.reason)?
         .text(language)
         .to_owned();
 
@@ -89,7 +90,7 @@ fn localized_reason_text(info: &ErrorInfo, language: Language) -> Option<String>
     let mut metadata = Vec::from_iter(&info.metadata);
     metadata.sort();
     for (key, value) in metadata {
-        if let Some(message) = Message::for_code("refusal-metadata", key)
+        if let Some(message) = SHARED_TEXTS.for_code("refusal-metadata", key)
             && !value.is_empty()
         {
             let sentence = message.format(language, &Arguments::from_iter([("value", value)]));
@@ -135,7 +136,7 @@ mod tests {
         let mut lacking = Vec::new();
         for reason in reasons.values().filter(|reason| reason.number() != 0) {
             let name = reason.name().trim_start_matches("ERROR_REASON_");
-            let message = Message::for_code("refusal", name);
+            let message = SHARED_TEXTS.for_code("refusal", name);
 
             for language in Language::offered() {
                 let text = message.map_or("", |message| message.text(language));

@@ -17,7 +17,7 @@ use tongguan_api::clearance::v1::{self as pb, Side, Verdict, comparison};
 use tongguan_api::common::v1::CarFinding;
 use tongguan_language::findings::describe_finding;
 use tongguan_language::user_text::quote;
-use tongguan_language::{Language, Message, message, text};
+use tongguan_language::{Language, Message, SHARED_TEXTS, message, text};
 use tongguan_rpc::{Body, Routes, wire};
 use tonic::metadata::MetadataMap;
 use tonic::{Request, Status};
@@ -354,7 +354,7 @@ fn explain_verdict(verification: &pb::Verification, language: Language) -> Strin
 }
 
 fn verdict_message(verdict: Verdict) -> Option<Message> {
-    Message::for_code("gateway", verdict.as_str_name())
+    SHARED_TEXTS.for_code("gateway", verdict.as_str_name())
 }
 
 /// Shows each signed value beside the one that was seen on the car.

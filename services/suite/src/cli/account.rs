@@ -2,11 +2,12 @@
 
 use clap::{Args, Subcommand};
 use tongguan_gateway::OperatorAccounts;
-use tongguan_language::{Language, text};
+use tongguan_language::Language;
 use tongguan_vocabulary::{ClockAndIds, Tenant};
 
 use super::language::LanguageArgs;
 use super::{CommandError, local_url, open_existing_database, output, program_name};
+use crate::texts::text;
 use crate::{Role, Settings};
 
 /// Tenant of the company that the set-up creates, unless the operator names another one.

@@ -21,7 +21,7 @@ use tongguan_answer::{
     format_with_explanation, is_refused, uses_old_rates, words,
 };
 use tongguan_destinations::Catalogue;
-use tongguan_language::{Language, text};
+use tongguan_language::Language;
 use tongguan_lists::ModelCatalogue;
 use tongguan_rules::{Fact, Facts};
 use tongguan_vocabulary::{CN_EXPORT, Clock, Vin, parse_day};
@@ -36,6 +36,7 @@ use super::language::LanguageArgs;
 use super::list_args::{ListArgs, is_car_list};
 use super::{CommandError, join_texts, output, succeed_if};
 use crate::Settings;
+use crate::texts::text;
 
 #[derive(Debug, Args)]
 pub(super) struct CheckArgs {

@@ -13,7 +13,6 @@ use std::fs::{self, File};
 use std::path::{Path, PathBuf};
 
 use clap::Args;
-use tongguan_language::text;
 use tongguan_lists::{read_text, to_strict_json};
 use tongguan_vocabulary::is_sample_vin;
 use tongguan_vocabulary::{Clock, PartialDate};
@@ -26,6 +25,7 @@ use crate::demo_env::{DemoEnv, compare_with_expectation};
 use crate::dossier::Dossier;
 use crate::journey::{Outcome, UNANSWERED};
 use crate::report::AnsweredCase;
+use crate::texts::text;
 
 /// The car lists of a run, each with the name of its file.
 type NamedLists = Vec<(String, dossier_list::DossierList)>;

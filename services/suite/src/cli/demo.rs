@@ -6,7 +6,6 @@ use std::time::Instant;
 use clap::Args;
 use serde::Serialize;
 use time::format_description::well_known::Rfc3339;
-use tongguan_language::text;
 use tongguan_runtime::config::Layers;
 use tongguan_telemetry::LogFilter;
 
@@ -18,6 +17,7 @@ use crate::demo_env::{DemoEnv, compare_with_expectation};
 use crate::dossier::{self, Dossier};
 use crate::journey::Outcome;
 use crate::report::AnsweredCase;
+use crate::texts::text;
 use crate::{Role, Settings};
 
 /// Numbers of the samples that show the range of answers: may go, too young, stolen, an outage, barred at the destination.

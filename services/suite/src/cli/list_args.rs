@@ -3,12 +3,13 @@
 use std::path::Path;
 
 use clap::Args;
-use tongguan_language::{Language, text};
+use tongguan_language::Language;
 use tongguan_lists::{
     CellFault, FieldKind, ListError, MAX_BYTES, Options, ProposedSetting, is_json_list, read_text,
 };
 
 use super::{CommandError, join_texts};
+use crate::texts::text;
 
 /// What the user states about a car list.
 #[derive(Debug, Clone, Default, Args)]

@@ -11,7 +11,6 @@ use clap::{Arg, Args, Subcommand};
 use tongguan_answer::format_day;
 use tongguan_api::destinations::v1 as pb;
 use tongguan_destinations::banks::describe_jumps;
-use tongguan_language::text;
 
 pub(super) use self::files::{read_rate_file, read_saved_rates};
 use self::store::{RateStore, parse_rates};
@@ -20,6 +19,7 @@ use super::language::LanguageArgs;
 use super::token::BearerTokenArgs;
 use super::{CommandError, join_texts, output};
 use crate::Settings;
+use crate::texts::text;
 
 /// The currencies that the text shows of each table; `--json` has all.
 const MAIN_CURRENCIES: [&str; 3] = ["CNY", "EUR", "USD"];

@@ -2,9 +2,10 @@
 
 use std::collections::HashMap;
 
-use tongguan_language::{Language, text};
+use tongguan_language::Language;
 
 use super::join_texts;
+use crate::texts::text;
 
 /// Maximum number of lines that a message names.
 const MAX_LINES: usize = 5;

@@ -4,11 +4,12 @@ use time::Date;
 use tongguan_answer::Tariffs as _;
 use tongguan_charges::{RateTable, Rates};
 use tongguan_destinations::{Catalogue, embedded_catalogue, read_catalogue_in_force};
-use tongguan_language::{Language, text};
+use tongguan_language::Language;
 use tongguan_rules::{Pack, Rule, day};
 use tongguan_vocabulary::{Clock, HOLIDAYS_KNOWN_UNTIL, add_months};
 
 use super::Finding;
+use crate::texts::text;
 use crate::{Role, Settings};
 
 /// Maximum number of overdue packs that a finding names.

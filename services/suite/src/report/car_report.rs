@@ -1,13 +1,13 @@
 //! One car in full: the decision, the next steps, the last days, what comes later, and why.
 
 use tongguan_answer::{MarketAnswer, list_overdue_warnings, words};
-use tongguan_language::text;
 use tongguan_vocabulary::HOLIDAYS_KNOWN_UNTIL;
 
 use super::columns::{Overflow, format_table, pad_to_width, wrap_text};
 use super::words::{deadline_message, describe_status, remedy_message};
 use super::{AnsweredCase, ReportFormatter};
 use crate::answer::{CarStatus, Deadline, DeadlineKind};
+use crate::texts::text;
 
 /// Optional parts in addition to the short answer, as options of the command line.
 #[derive(Debug, Clone, Copy, Default, clap::Args)]

@@ -2,11 +2,11 @@
 
 use tongguan_api::clearance::v1::reason::Weight;
 use tongguan_api::clearance::v1::{Decision, Reason};
-use tongguan_language::text;
 
 use super::ReportFormatter;
 use crate::answer::RuleReference;
 use crate::journey::{IssuedCertificate, Outcome};
+use crate::texts::text;
 
 impl ReportFormatter<'_> {
     /// Writes why the case waits, all reasons of its decision, the refused steps, and the check of its certificate.

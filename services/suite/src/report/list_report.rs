@@ -3,11 +3,12 @@
 use std::cmp::Reverse;
 
 use time::Date;
-use tongguan_language::{Arguments, Message, message, text};
+use tongguan_language::{Arguments, Message};
 
 use super::columns::{Overflow, format_table, truncate_to_width, wrap_text};
 use super::{AnsweredCase, ReportFormatter};
 use crate::answer::CarStatus;
+use crate::texts::{message, text};
 
 /// Maximum number of groups of cars in the table.
 const MAX_GROUPS: usize = 12;

@@ -4,10 +4,10 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
 use tongguan_answer::{Answer, CarAnswer, MarketAnswer, Verdict, words};
-use tongguan_language::text;
 
 use super::ReportFormatter;
 use super::columns::{Overflow, format_table, truncate_to_width};
+use crate::texts::text;
 
 /// Maximum number of missing facts, and of reasons for a no, in the summary.
 const MAX_FREQUENT: usize = 3;

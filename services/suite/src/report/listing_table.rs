@@ -8,12 +8,12 @@ use tongguan_answer::{
 };
 use tongguan_api::common::v1::Amount;
 use tongguan_charges::Decimal;
-use tongguan_language::text;
 use unicode_width::UnicodeWidthStr;
 
 use super::columns::{GAP, Overflow, format_table, truncate_to_width, wrap_text};
 use super::listing_report::{count_by_market, market_code};
 use super::{AnsweredListing, ReportFormatter};
+use crate::texts::text;
 
 /// Maximum number of cars in the table.
 const MAX_CARS: usize = 15;

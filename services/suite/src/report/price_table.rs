@@ -6,10 +6,10 @@ use tongguan_answer::{
 };
 use tongguan_api::common::v1::{CostStage, SellerCosts};
 use tongguan_charges::Decimal;
-use tongguan_language::text;
 
 use super::columns::{Overflow, format_table};
 use super::{AnsweredListing, ReportFormatter};
+use crate::texts::text;
 
 impl ReportFormatter<'_> {
     /// The table, followed by the terms of each route. Empty if no car was priced.

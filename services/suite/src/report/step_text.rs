@@ -2,7 +2,7 @@
 
 use time::Date;
 use tongguan_answer::{describe_rule, words};
-use tongguan_language::{Arguments, Message, Value, text};
+use tongguan_language::{Arguments, Value};
 use tongguan_rules::Pack;
 use tongguan_vocabulary::{CN_EXPORT, PartialDate};
 
@@ -10,6 +10,7 @@ use super::words::{abbreviate_status, action_message, field_name, translate_code
 use super::{AnswerCells, AnsweredCase, ReportFormatter};
 use crate::answer::{CaseAnswer, RuleReference, RuleText, SourcedValue, Step, StepKind};
 use crate::journey::Refusal;
+use crate::texts::{TEXTS, text};
 
 /// A step in the reader's language.
 #[derive(Default)]
@@ -167,7 +168,7 @@ impl ReportFormatter<'_> {
         } else {
             format!("{}; {violations}", refusal.message)
         };
-        let Some(message) = Message::for_code("cli-refusal", &refusal.reason) else {
+        let Some(message) = TEXTS.for_code("cli-refusal", &refusal.reason) else {
             return details;
         };
 
@@ -193,8 +194,7 @@ impl ReportFormatter<'_> {
     /// A change that a rule asks for: its message in the catalogue, or a date to move, or the rule's text.
     fn describe_change(&self, fact: &str, required_value: &str, rule_text: &RuleText) -> String {
         let language = self.language;
-        if let Some(message) =
-            Message::for_code("cli-change", &format!("{fact}-to-{required_value}"))
+        if let Some(message) = TEXTS.for_code("cli-change", &format!("{fact}-to-{required_value}"))
         {
             return message.text(language).to_owned();
         }

@@ -1,8 +1,9 @@
 //! The messages of the catalogue for the statuses, actions, deadlines and API codes of an answer.
 
-use tongguan_language::{Language, Message, message, text};
+use tongguan_language::{Language, Message};
 
 use crate::answer::{Action, CarStatus, DeadlineKind};
+use crate::texts::{TEXTS, message, text};
 
 /// The status in the headline of a car with `step_count` next steps.
 pub(super) fn describe_status(status: CarStatus, step_count: usize, language: Language) -> String {
@@ -97,7 +98,9 @@ pub(super) fn translate_code<'a>(
     code: &'a str,
     language: Language,
 ) -> &'a str {
-    Message::for_code(message_prefix, code).map_or(code, |message| message.text(language))
+    TEXTS
+        .for_code(message_prefix, code)
+        .map_or(code, |message| message.text(language))
 }
 
 #[cfg(test)]
@@ -118,7 +121,9 @@ mod tests {
 
     #[test]
     fn every_translated_refusal_message_matches_an_error_reason_of_the_api() {
-        for reason in Message::all().filter_map(|message| message.id().strip_prefix("cli-refusal-"))
+        for reason in TEXTS
+            .messages()
+            .filter_map(|message| message.id().strip_prefix("cli-refusal-"))
         {
             let name = format!("ERROR_REASON_{}", reason.to_uppercase().replace('-', "_"));
 

@@ -3,11 +3,12 @@
 use tongguan_api::common::v1::VehicleCategory;
 use tongguan_api::inspection::v1::accreditation::Scheme;
 use tongguan_api::inspection::v1::{Accreditation, AccreditationScope, InspectionBody};
-use tongguan_language::{Language, text};
+use tongguan_language::Language;
 
 use super::credit_code_control;
 use crate::api::ApiError;
 use crate::controls::{Control, Form, Input};
+use crate::texts::text;
 
 const PASSENGER_STANDARD: &str = "WM/T 8-2022";
 const COMMERCIAL_STANDARD: &str = "WM/T 9-2022";

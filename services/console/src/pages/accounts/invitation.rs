@@ -2,7 +2,7 @@
 
 use tongguan_api::gateway::v1::invitation::Kind;
 use tongguan_api::gateway::v1::{AcceptInvitationRequest, Invitation, ResetPasswordRequest};
-use tongguan_language::{Language, text};
+use tongguan_language::Language;
 
 use super::{
     FormPage, add_session_error_to_form, describe_roles, has_strict_passwords, inspection_body,
@@ -15,6 +15,7 @@ use crate::browser_request::BrowserRequest;
 use crate::controls::Form;
 use crate::page::Layout;
 use crate::pages::{Page, PublicContext, sign_in};
+use crate::texts::text;
 
 /// Shows or handles the form behind an invitation link, which creates an account or resets a password.
 pub(super) async fn handle_invitation_link(

@@ -1,7 +1,6 @@
 //! The page on which people change their own password.
 
 use tongguan_api::gateway::v1::ChangePasswordRequest;
-use tongguan_language::text;
 
 use super::{
     FormPage, NoticePage, add_session_error_to_form, describe_roles, has_strict_passwords,
@@ -11,6 +10,7 @@ use crate::address::{self, Address as _};
 use crate::controls::{Control, Form, Input};
 use crate::page::render_page;
 use crate::pages::{Page, PageContext, sign_in};
+use crate::texts::text;
 
 /// Shows or handles the form with which users change their own password. A change starts a new session.
 pub(super) async fn handle_password_form(_: address::Account, context: PageContext) -> Page {

@@ -8,13 +8,13 @@ use tongguan_api::gateway::v1::{
     ListInvitationsRequest, RemoveAccountRequest, RevokeInvitationRequest, SetAccountRolesRequest,
 };
 use tongguan_api::inspection::v1::{AdmittedBy, InspectionBody, ListBodiesRequest};
-use tongguan_language::{Message, text};
 
 use super::{describe_roles, role_label};
 use crate::address;
 use crate::api::{ApiError, default_if_refused, not_found, refusal_error};
 use crate::page::{Layout, redirect_to, render_page};
 use crate::pages::{Page, PageContext, validate_id};
+use crate::texts::{TEXTS, text};
 
 const INSPECTOR_ROLE: &str = "inspection_body";
 /// The role that the form for a colleague proposes.
@@ -218,7 +218,8 @@ fn role_choices(context: &PageContext, offered: &[String], chosen: &[String]) ->
         .map(|role| RoleChoice {
             code: role.clone(),
             label: role_label(language, role).to_owned(),
-            hint: Message::for_code("accounts-role-hint", role)
+            hint: TEXTS
+                .for_code("accounts-role-hint", role)
                 .map_or("", |hint| hint.text(language)),
             is_chosen: chosen.contains(role),
         })

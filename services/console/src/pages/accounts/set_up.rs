@@ -3,7 +3,6 @@
 use tongguan_api::clearance::v1::{Company, GetCompanyRequest, SaveCompanyRequest};
 use tongguan_api::gateway::v1::invitation::Kind;
 use tongguan_api::gateway::v1::{Session, SetUpRequest};
-use tongguan_language::text;
 
 use super::{
     FormPage, add_session_error_to_form, credit_code_control, is_form_submission,
@@ -18,6 +17,7 @@ use crate::controls::{Control, Form};
 use crate::page::{Layout, redirect_to};
 use crate::pages::language::remember_language;
 use crate::pages::{Page, PublicContext, sign_in};
+use crate::texts::text;
 
 /// A new installation has no scripts yet that stricter rules for passwords and sessions could break.
 const STRICT_SIGN_IN: bool = true;

@@ -8,7 +8,6 @@ use askama::Template;
 use tongguan_api::clearance::v1::case_mandate::State as MandateState;
 use tongguan_api::clearance::v1::decision::Outcome;
 use tongguan_api::clearance::v1::{Car, Case, Document, ListCarsRequest};
-use tongguan_language::text;
 
 use self::record::CaseRecord;
 use self::summary::{NumberRow, fetch_photographs, list_numbers, summarize_car};
@@ -27,6 +26,7 @@ use crate::page::{Layout, redirect_to, render_page};
 use crate::pages::shipping::translate_warnings;
 use crate::pages::{Page, PageContext, validate_id};
 use crate::rules::{CHINA_EXPORT, RuleIndex, SourceExt as _};
+use crate::texts::text;
 
 #[derive(Template)]
 #[template(path = "exporter/car.html")]

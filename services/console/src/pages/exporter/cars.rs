@@ -2,7 +2,7 @@
 
 use askama::Template;
 use tongguan_api::clearance::v1::{Car, ListCarsRequest, Stage, StageCount};
-use tongguan_language::{Language, text};
+use tongguan_language::Language;
 
 use super::contracts::{fetch_contracts, label_contracts};
 use super::outcome::describe_saved_cars;
@@ -16,6 +16,7 @@ use crate::page::{Layout, render_page};
 use crate::pages::home::MarketNameList;
 use crate::pages::shipping::{awaits_deregistration, awaits_exit};
 use crate::pages::{Page, PageContext, market_name_or_code};
+use crate::texts::text;
 
 /// Cars per page. The API tries the rules on each car that is not submitted yet, so a longer page is slower.
 const PAGE_SIZE: i32 = 50;

@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 use tongguan_api::clearance::v1::{Company, CreditState, GetCompanyRequest, SaveCompanyRequest};
 use tongguan_api::google::r#type::Date;
 use tongguan_api::registry::v1::TransferPendingExport;
-use tongguan_language::{Language, text};
+use tongguan_language::Language;
 
 use super::form_page::{FormPage, Link, label_choices, redirect_target_after_save};
 use crate::address::{self, Address as _, Url};
@@ -14,6 +14,7 @@ use crate::api::{ApiError, default_if_refused};
 use crate::controls::{Control, Form, Input};
 use crate::page::redirect_to;
 use crate::pages::{Page, PageContext};
+use crate::texts::text;
 
 const YEAR_IN_SERIES: &str = "{year}";
 const KINDS: [&str; 2] = ["KIND_TRADING", "KIND_PRODUCER"];

@@ -5,7 +5,6 @@ use http::Response;
 use tongguan_api::clearance::v1::{Car, Company, ListCarsRequest};
 use tongguan_api::gateway::v1::CorrectCompanyCodeRequest;
 use tongguan_api::registry::v1::{RecordTransferPendingExportRequest, TransferPendingExport};
-use tongguan_language::text;
 
 use super::form_page::FormPage;
 use super::outcome::BulkActionOutcome;
@@ -15,6 +14,7 @@ use crate::api::{ApiError, default_if_refused};
 use crate::controls::{Control, Form, Shape};
 use crate::page::redirect_to;
 use crate::pages::{Page, PageContext};
+use crate::texts::text;
 
 const CODE: &str = "company_code";
 

@@ -9,7 +9,7 @@ use tongguan_api::clearance::v1::{
     Contract, CreateContractRequest, GetContractRequest, ListContractsRequest,
     UpdateContractRequest,
 };
-use tongguan_language::{Language, text};
+use tongguan_language::Language;
 use tongguan_rules::Fact;
 
 use super::company::link_to_company;
@@ -22,6 +22,7 @@ use crate::controls::{Control, Form, Input};
 use crate::page::{Layout, redirect_to, render_page};
 use crate::pages::home::{self, MarketNameList};
 use crate::pages::{Page, PageContext, market_name_or_code, validate_id};
+use crate::texts::text;
 use crate::url_encoding::encode_query;
 
 /// Number of contracts on a page of the list, and in a select list.

@@ -3,7 +3,6 @@
 use askama::Template;
 use futures::future::try_join_all;
 use tongguan_api::clearance::v1::{Car, CaseState, ListCarsRequest, Stage};
-use tongguan_language::text;
 
 use super::cars::{StageTab, list_stage_tabs};
 use super::form_page::Link;
@@ -15,6 +14,7 @@ use crate::api::ApiError;
 use crate::api_date::ApiDate;
 use crate::locale::Locale;
 use crate::pages::PageContext;
+use crate::texts::text;
 
 /// Number of cars of each stage whose next steps are shown.
 const CARS_PER_STAGE: u32 = 50;

@@ -11,7 +11,6 @@ use http::Response;
 use serde_json::Map;
 use tongguan_api::clearance::v1::{BatchUpdateCarsRequest, Car, CarUpdate, Company, TaskKind};
 use tongguan_api::registry::v1::{RecordStatusRequest, RecordTransferPendingExportRequest};
-use tongguan_language::text;
 
 use self::entries::Entries;
 use self::proposed_codes::{ProposedCodes, propose_commodity_codes};
@@ -29,6 +28,7 @@ use crate::api::{ApiError, to_struct};
 use crate::controls::{Control, Form};
 use crate::missing_facts::parse_fact_value;
 use crate::pages::{Page, PageContext};
+use crate::texts::text;
 
 const COMMODITY_CODE_DIGITS: usize = 10;
 

@@ -1,7 +1,6 @@
 //! The question about cars whose case has expired: have they left, or do they need a new licence?
 
 use tongguan_api::clearance::v1::{BatchRenewCarsRequest, Car, TaskKind};
-use tongguan_language::text;
 
 use super::form_page::{FormPage, Link};
 use super::outcome::BulkActionOutcome;
@@ -10,6 +9,7 @@ use super::steps::url_with_selected_cars;
 use crate::address;
 use crate::controls::Form;
 use crate::pages::{Page, PageContext};
+use crate::texts::text;
 
 /// Offers both answers for the selected cars.
 pub(super) async fn show_question(_: address::ExpiredCars, context: PageContext) -> Page {

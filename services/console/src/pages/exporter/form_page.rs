@@ -4,13 +4,14 @@ use askama::Template;
 use axum::body::Body;
 use http::{Response, StatusCode};
 use tongguan_api::clearance::v1::Car;
-use tongguan_language::{Language, Message, text};
+use tongguan_language::Language;
 
 use super::selection::describe_selection;
 use crate::address::{self, Address, Url, safe_redirect_target};
 use crate::controls::Form;
 use crate::page::{Layout, render_page};
 use crate::pages::PageContext;
+use crate::texts::{TEXTS, text};
 
 /// A link with its text.
 pub(super) struct Link {
@@ -114,7 +115,8 @@ pub(super) fn redirect_target_after_save(context: &PageContext, default_page: im
 
 /// The label of a code. The id of its message is the prefix and the code.
 pub(super) fn label_code(prefix: &str, code: &str, language: Language) -> String {
-    Message::for_code(prefix, code)
+    TEXTS
+        .for_code(prefix, code)
         .map_or(code, |message| message.text(language))
         .to_owned()
 }

@@ -1,11 +1,11 @@
 //! What the exporter's own list declared against a car: damage, former uses and doubts.
 
 use tongguan_api::registry::v1::DeclaredHistory;
-use tongguan_language::text;
 
 use super::form_page::label_code;
 use crate::controls::{Control, Form};
 use crate::locale::Locale;
+use crate::texts::text;
 
 /// Prefix of the names of the checkboxes that take a statement back.
 const TAKE_BACK_PREFIX: &str = "take_back:";

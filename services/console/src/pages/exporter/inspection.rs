@@ -4,7 +4,6 @@ use axum::body::Body;
 use http::Response;
 use tongguan_api::clearance::v1::{BatchRequestInspectionsRequest, Car};
 use tongguan_api::inspection::v1::ListBodiesRequest;
-use tongguan_language::text;
 
 use super::form_page::{FormPage, Link};
 use super::outcome::BulkActionOutcome;
@@ -13,6 +12,7 @@ use crate::address;
 use crate::api::{ApiError, default_if_refused};
 use crate::controls::{Control, Form};
 use crate::pages::{Page, PageContext};
+use crate::texts::text;
 
 /// Credit codes and names of the inspection bodies that the exporter can ask.
 pub(super) async fn list_body_choices(

@@ -3,7 +3,6 @@
 use axum::body::Body;
 use http::Response;
 use tongguan_api::clearance::v1::{BatchMoveCarsRequest, Car, CarMove};
-use tongguan_language::text;
 
 use super::contracts::{fetch_contracts, label_contracts};
 use super::form_page::{FormPage, Link};
@@ -14,6 +13,7 @@ use crate::address::{self, Address as _};
 use crate::api::ApiError;
 use crate::controls::{Control, Form, GridColumn, GridRow, Input};
 use crate::pages::{Page, PageContext};
+use crate::texts::text;
 
 const CONTRACT: &str = "move:contract";
 /// The choice for cars that have no new buyer yet.

@@ -8,13 +8,14 @@ use http::Response;
 use tongguan_api::clearance::v1::{Car, CarResults};
 use tongguan_api::common::v1::Problem;
 use tongguan_api::rest::UnaryRequest;
-use tongguan_language::{Arguments, Language, Message, text};
+use tongguan_language::{Arguments, Language};
 
 use crate::address::{self, Url};
 use crate::api::ApiError;
 use crate::locale::Locale;
 use crate::page::{Layout, redirect_to, render_page};
 use crate::pages::PageContext;
+use crate::texts::{TEXTS, text};
 
 /// A car for which nothing or not everything was done.
 struct FailedCar {
@@ -160,7 +161,7 @@ pub(super) fn describe_saved_cars(context: &PageContext) -> String {
 }
 
 fn describe_success(action: &str, count: usize, language: Language) -> String {
-    match Message::for_code("exporter-done", action) {
+    match TEXTS.for_code("exporter-done", action) {
         Some(message) => message.format(language, &Arguments::from_iter([("count", count)])),
         None => text!(language, "exporter-saved-cars", count = count),
     }

@@ -9,7 +9,7 @@ use tongguan_api::clearance::v1::{
 };
 use tongguan_api::common::v1::Odometer;
 use tongguan_api::common::v1::odometer::Unit;
-use tongguan_language::{Language, text};
+use tongguan_language::Language;
 
 use super::scans::store_file;
 use super::selection::{describe_selection, fetch_cars};
@@ -20,6 +20,7 @@ use crate::controls::{Control, Form, Input};
 use crate::form::{self, File};
 use crate::page::{Layout, redirect_to, render_page};
 use crate::pages::{Page, PageContext};
+use crate::texts::text;
 
 const DOCUMENT_CODE: &str = "maintenance-printout";
 /// Maximum size of the form with its file, in bytes.

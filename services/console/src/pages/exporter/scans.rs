@@ -6,7 +6,6 @@ use askama::Template;
 use axum::body::Body;
 use http::{Response, StatusCode};
 use tongguan_api::clearance::v1::{BatchAttachScansRequest, Car, Scan, ServiceOutlet, TaskKind};
-use tongguan_language::text;
 
 use super::outcome::BulkActionOutcome;
 use super::scan_names::{
@@ -23,6 +22,7 @@ use crate::form::shorten_file_name;
 use crate::form::{self, File, MultipartForm};
 use crate::page::{Layout, render_page};
 use crate::pages::{Page, PageContext};
+use crate::texts::text;
 
 const MAX_FILES: usize = 500;
 /// Maximum size of the form that confirms the files, in bytes.

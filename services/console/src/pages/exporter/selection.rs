@@ -4,13 +4,14 @@ use tongguan_api::clearance::v1::{
     Car, CaseState, ListCarsRequest, ListedPrice, Requirement, Stage, Task, TaskAction, TaskKind,
     TaskState,
 };
-use tongguan_language::{Language, text};
+use tongguan_language::Language;
 
 use crate::address::{self, Url};
 use crate::api::{ApiError, refusal_error};
 use crate::locale::Locale;
 use crate::pages::shipping::{format_car_name, join_car_name, model_or_name};
 use crate::pages::{PageContext, validate_id};
+use crate::texts::text;
 
 /// Maximum number of cars in one call of the API.
 pub(super) const MAX_CARS: usize = 200;

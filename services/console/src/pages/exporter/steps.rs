@@ -3,7 +3,7 @@
 use askama::Template;
 use tongguan_api::clearance::v1::certificate::State as CertificateState;
 use tongguan_api::clearance::v1::{Car, CaseState, Stage, Task, TaskAction, TaskParty, TaskState};
-use tongguan_language::{Language, text};
+use tongguan_language::Language;
 
 use super::form_page::{Link, label_code};
 use super::selection::CarExt as _;
@@ -12,6 +12,7 @@ use crate::api_date::format_api_date;
 use crate::locale::Locale;
 use crate::pages::PageContext;
 use crate::pages::shipping::first_day_to_apply;
+use crate::texts::text;
 
 /// A task in words: what is to do, by whom, and by when.
 #[derive(Default)]

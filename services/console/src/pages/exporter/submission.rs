@@ -1,7 +1,6 @@
 //! Submits the selected cars for a decision.
 
 use tongguan_api::clearance::v1::{BatchSubmitCarsRequest, TaskAction, TaskKind};
-use tongguan_language::text;
 
 use super::form_page::FormPage;
 use super::outcome::BulkActionOutcome;
@@ -10,6 +9,7 @@ use super::steps::Step;
 use crate::address;
 use crate::controls::Form;
 use crate::pages::{Page, PageContext};
+use crate::texts::text;
 
 /// Asks the user to confirm that the selected cars are submitted for a decision.
 pub(super) async fn show_form(_: address::SubmitCars, context: PageContext) -> Page {

@@ -16,7 +16,6 @@ use tongguan_api::gateway::v1::{ReadReadinessResultsRequest, ReadinessJob, Readi
 use tongguan_api::registry::v1::{
     BatchRegisterVehiclesRequest, BatchRegisterVehiclesResponse, RegisterVehicleRequest,
 };
-use tongguan_language::text;
 
 use self::changes::{Change, StoredCars, build_update, update_vehicle};
 use self::listed_car::{ListedCar, fetch_listed_cars};
@@ -35,6 +34,7 @@ use crate::controls::Form;
 use crate::locale::Locale;
 use crate::page::{Layout, redirect_to, render_page};
 use crate::pages::{Page, PageContext, validate_id};
+use crate::texts::text;
 
 /// Fields that lists often lack, and that are mostly the same for all their cars.
 const COMMON_FIELDS: [&str; 5] = [

@@ -9,7 +9,6 @@ use tongguan_api::registry::v1::{
     DeclaredHistory, GetVehicleRequest, RecordHistoryRequest, RegisterVehicleRequest,
     UpdateVehicleRequest,
 };
-use tongguan_language::text;
 
 use super::contracts::{fetch_contracts, label_contracts, link_to_new_contract};
 use super::form_page::FormPage;
@@ -26,6 +25,7 @@ use crate::controls::{Control, Form, Input};
 use crate::locale::Locale;
 use crate::page::redirect_to;
 use crate::pages::{Page, PageContext};
+use crate::texts::text;
 
 const CONTRACT: &str = "sale:contract";
 const PRICE: &str = "sale:price";

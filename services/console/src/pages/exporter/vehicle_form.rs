@@ -1,10 +1,11 @@
 //! Controls for the data of a registration certificate.
 
-use tongguan_language::{Language, Message, text};
+use tongguan_language::Language;
 
 use super::form_page::{label_choices, label_code};
 use crate::controls::{Control, Input};
 use crate::locale::Locale;
+use crate::texts::{TEXTS, text};
 
 /// Prefix of the ids of the fields' labels.
 const LABEL_PREFIX: &str = "exporter-field";
@@ -65,7 +66,9 @@ const EURO_STAGES: [&str; 4] = ["6", "5", "4", "3"];
 
 /// The label of a field of a vehicle or a car; `None` for other names.
 pub(super) fn find_field_label(field: &str, language: Language) -> Option<&'static str> {
-    Message::for_code(LABEL_PREFIX, field).map(|message| message.text(language))
+    TEXTS
+        .for_code(LABEL_PREFIX, field)
+        .map(|message| message.text(language))
 }
 
 /// The control for a field of `VehicleDetails`.

@@ -9,7 +9,7 @@ use tongguan_api::registry::v1::{
     BatchRegisterVehiclesRequest, DeregisterVehicleRequest, Encumbrance, KnownFacts,
     OdometerReading, Vehicle, VehicleDetails, vehicle,
 };
-use tongguan_language::{Language, text};
+use tongguan_language::Language;
 
 use super::form_page::FormPage;
 use super::selection::{CarExt as _, fetch_cars};
@@ -20,6 +20,7 @@ use crate::controls::{Control, Form, Input};
 use crate::locale::Locale;
 use crate::page::redirect_to;
 use crate::pages::{Page, PageContext};
+use crate::texts::text;
 
 const VIN: &str = "vin";
 /// The checkbox that lets a VIN with a wrong check digit pass.

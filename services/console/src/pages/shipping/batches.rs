@@ -7,7 +7,7 @@ use tongguan_api::clearance::v1::{
     LicenceBatchWarning, ListLicenceBatchesRequest, RemoveFromLicenceBatchRequest, Stage,
     SubmitLicenceBatchRequest, TaskAction,
 };
-use tongguan_language::{Language, text};
+use tongguan_language::Language;
 
 use super::licence_recorder::{LicenceRecorder, fetch_licence_recorder_role};
 use super::papers::{PaperList, PaperScope};
@@ -24,6 +24,7 @@ use crate::locale::Locale;
 use crate::page::{Layout, redirect_to, render_page};
 use crate::pages::exporter::steps::{label_stage_of_car, stage_css_class};
 use crate::pages::{Page, PageContext, validate_id};
+use crate::texts::text;
 
 /// The tabs of the list, after the one for all batches.
 const STATES: [State; 4] = [

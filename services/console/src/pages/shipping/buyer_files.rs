@@ -3,7 +3,7 @@
 use axum::body::Body;
 use http::Response;
 use tongguan_api::clearance::v1::{BuyerFile, DownloadBuyerFileRequest};
-use tongguan_language::{Language, Message, text};
+use tongguan_language::Language;
 
 use super::buyer_view::render_unavailable_link;
 use super::papers::number_with_revision;
@@ -11,6 +11,7 @@ use crate::address::{self, Address as _, Url};
 use crate::locale::Locale;
 use crate::pages::PublicContext;
 use crate::pages::document_files::download_scan_file;
+use crate::texts::{TEXTS, text};
 
 /// The kinds of files that a link can offer.
 pub(super) const DOWNLOADABLE: [&str; 4] = [
@@ -42,7 +43,9 @@ impl FileRow {
 }
 
 pub(super) fn label_kind(kind: &str, language: Language) -> &str {
-    Message::for_code("shipping-file", kind).map_or(kind, |message| message.text(language))
+    TEXTS
+        .for_code("shipping-file", kind)
+        .map_or(kind, |message| message.text(language))
 }
 
 fn name_file(kind: &str, number: &str, revision: u32, locale: &Locale) -> String {

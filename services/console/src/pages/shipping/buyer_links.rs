@@ -5,8 +5,8 @@ use tongguan_answer::headline::read_headline;
 use tongguan_api::clearance::v1::{
     BuyerLink, Car, CreateBuyerLinkRequest, ListBuyerLinksRequest, WithdrawBuyerLinkRequest,
 };
+use tongguan_language::Language;
 use tongguan_language::headline::HeadlineKind;
-use tongguan_language::{Language, text};
 
 use super::buyer_files::{DOWNLOADABLE, label_kind};
 use super::selection::{CarRow, fetch_selected_cars};
@@ -16,6 +16,7 @@ use crate::api::ApiError;
 use crate::controls::{Control, Form, Input};
 use crate::page::{Layout, redirect_to, render_page};
 use crate::pages::{Page, PageContext, validate_id};
+use crate::texts::text;
 
 /// Destinations whose buyers usually read Russian.
 const RUSSIAN_READING: [&str; 9] = ["RU", "BY", "KZ", "KG", "UZ", "TJ", "TM", "AM", "AZ"];

@@ -9,9 +9,9 @@ use tongguan_api::clearance::v1::sources::Recorder;
 use tongguan_api::clearance::v1::{
     BuyerInspection, BuyerView, ReadBuyerViewRequest, Sources, Stage,
 };
+use tongguan_language::Language;
 use tongguan_language::headline::Headline;
 use tongguan_language::user_text::quote;
-use tongguan_language::{Language, Message, message, text};
 use tongguan_rules::Fact;
 use tongguan_vocabulary::latin_name_of_make;
 
@@ -24,6 +24,7 @@ use crate::locale::Locale;
 use crate::odometer::group_thousands;
 use crate::page::render_page;
 use crate::pages::PublicContext;
+use crate::texts::{TEXTS, message, text};
 
 /// One step of the car's way.
 struct Milestone {
@@ -105,7 +106,7 @@ pub(crate) async fn show_buyer_view(
     let whereabouts = match state {
         State::Expired => Some(message!("shipping-buyer-certificate-expired")),
         _ if is_exit_exporters_word(&view) => Some(message!("shipping-buyer-exit-reported")),
-        _ => Message::for_code("shipping-buyer", view.stage().as_str_name()),
+        _ => TEXTS.for_code("shipping-buyer", view.stage().as_str_name()),
     };
     let has_headline = view.headline.is_some() || view.simulated || state != State::Unspecified;
     render_page(&BuyerPage {
@@ -327,7 +328,8 @@ fn list_readings(view: &BuyerView, locale: &Locale) -> Vec<ReadingRow> {
         .iter()
         .map(|reading| {
             let language = locale.language;
-            let stated_source = Message::for_code("console-reading-source", &reading.source)
+            let stated_source = TEXTS
+                .for_code("console-reading-source", &reading.source)
                 .unwrap_or(message!("console-records"))
                 .text(language);
             ReadingRow {

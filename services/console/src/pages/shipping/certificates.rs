@@ -7,8 +7,8 @@ use tongguan_api::clearance::v1::certificate::{self, State};
 use tongguan_api::clearance::v1::{
     Case, CaseState, Certificate, CertificateCheck, CheckCertificateRequest, ListCarsRequest,
 };
+use tongguan_language::Language;
 use tongguan_language::headline::{Headline, HeadlineKind};
-use tongguan_language::{Language, Message, text};
 
 use super::archive::write_archive;
 use super::selection::{
@@ -25,6 +25,7 @@ use crate::documents::DocumentNames;
 use crate::locale::Locale;
 use crate::page::{Layout, render_page};
 use crate::pages::{Page, PageContext, validate_id};
+use crate::texts::{TEXTS, text};
 
 const PAGE_SIZE: i32 = 100;
 
@@ -51,7 +52,7 @@ impl CertificateStateLabel {
     }
 
     pub(super) fn new(state: State, locale: &Locale) -> Self {
-        let meaning = Message::for_code("shipping-certificate", state.as_str_name());
+        let meaning = TEXTS.for_code("shipping-certificate", state.as_str_name());
 
         Self {
             label: locale.certificate_state_label(state.as_str_name()),
@@ -349,7 +350,8 @@ fn list_certificate_details(
     let language = locale.language;
     let vehicle = &record.vehicle;
 
-    let outcome = Message::for_code("certificate-outcome", &record.decision.outcome)
+    let outcome = TEXTS
+        .for_code("certificate-outcome", &record.decision.outcome)
         .map_or("", |message| message.text(language));
 
     // The case knows the last day only of its latest certificate.

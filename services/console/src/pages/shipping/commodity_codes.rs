@@ -6,7 +6,6 @@ use tongguan_api::clearance::v1::{
     BatchUpdateCarsRequest, Car, CarUpdate, CommodityCodeProposal, CommodityCodeQuery,
     ProposeCommodityCodesRequest, Stage,
 };
-use tongguan_language::{Message, text};
 
 use super::selection::{
     CarRow, fetch_selected_cars, fetch_selected_or_eligible_cars, list_failures,
@@ -16,6 +15,7 @@ use crate::api::ApiError;
 use crate::locale::Locale;
 use crate::page::{Layout, redirect_to, render_page};
 use crate::pages::{Page, PageContext};
+use crate::texts::{TEXTS, text};
 
 const CODE_DIGITS: usize = 10;
 
@@ -43,8 +43,7 @@ impl ProposalRow {
             .candidates
             .iter()
             .map(|candidate| {
-                let confidence =
-                    Message::for_code("shipping", candidate.confidence().as_str_name());
+                let confidence = TEXTS.for_code("shipping", candidate.confidence().as_str_name());
                 Candidate {
                     code: candidate.commodity_code.clone(),
                     label: text!(

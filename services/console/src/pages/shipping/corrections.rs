@@ -8,13 +8,13 @@ use askama::Template;
 use axum::body::Body;
 use http::{Response, StatusCode};
 use tongguan_api::clearance::v1::Car;
-use tongguan_language::text;
 
 use super::selection::CarRow;
 use crate::address::{self, Address as _, Url};
 use crate::controls::{Control, Form, Shape};
 use crate::page::{Layout, redirect_to, render_page};
 use crate::pages::PageContext;
+use crate::texts::text;
 
 /// The name of the button that takes a report back.
 const TAKE_BACK: &str = "take_back";

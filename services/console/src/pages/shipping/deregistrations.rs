@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use tongguan_api::clearance::v1::{BatchReportDeregistrationsRequest, Car, CarResult, Stage};
 use tongguan_api::registry::v1::DeregisterVehicleRequest;
-use tongguan_language::{Language, text};
+use tongguan_language::Language;
 
 use super::selection::{
     CarRow, fetch_selected_cars, fetch_selected_or_eligible_cars, list_failures,
@@ -16,6 +16,7 @@ use crate::api::ApiError;
 use crate::controls::{Control, Form, Shape};
 use crate::page::redirect_to;
 use crate::pages::{Page, PageContext};
+use crate::texts::text;
 
 /// The stages of cars that cleared customs and are still registered. The more urgent one comes first.
 const STAGES: [Stage; 2] = [Stage::DeregistrationDue, Stage::Exited];

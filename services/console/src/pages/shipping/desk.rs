@@ -7,7 +7,6 @@ use tongguan_api::clearance::v1::{
     OverrideStep, Stage, licence_batch,
 };
 use tongguan_api::inspection::v1::{ListAnomaliesRequest, anomaly};
-use tongguan_language::text;
 
 use super::batches::BatchRow;
 use super::success_notice_from_query;
@@ -18,6 +17,7 @@ use crate::page::{Layout, render_page};
 use crate::pages::anomalies::{AnomalyRow, list_anomalies_to_review};
 use crate::pages::cases::list_unconfirmed_overrides;
 use crate::pages::{Page, PageContext};
+use crate::texts::text;
 
 /// The most records of each kind that are searched.
 const MAX_RECORDS: usize = 1_000;

@@ -6,7 +6,7 @@ use tongguan_api::clearance::v1::certificate::State;
 use tongguan_api::clearance::v1::{
     BatchReportExitsRequest, Car, CaseState, RecordExitRequest, Stage,
 };
-use tongguan_language::{Language, text};
+use tongguan_language::Language;
 
 use super::selection::{
     CarRow, fetch_selected_cars, fetch_selected_or_eligible_cars, list_failures,
@@ -19,6 +19,7 @@ use crate::api_date::{ApiDate, parse_api_date};
 use crate::controls::{Control, Form, Shape};
 use crate::page::redirect_to;
 use crate::pages::{Page, PageContext, validate_id};
+use crate::texts::text;
 
 fn exit_step(language: Language) -> BulkStep {
     BulkStep {

@@ -6,7 +6,6 @@ use tongguan_api::clearance::v1::licence_batch::State;
 use tongguan_api::clearance::v1::{
     LicenceBatch, ListLicenceBatchesRequest, RecordLicenceRequest, ReportLicenceRequest,
 };
-use tongguan_language::text;
 
 use super::batches::{awaits_licence, batch_title, list_warnings};
 use super::licence_recorder::LicenceRecorder;
@@ -17,6 +16,7 @@ use crate::api::{ApiError, ApiRefusal};
 use crate::controls::{Control, Form, Shape};
 use crate::page::{Layout, redirect_to, render_page};
 use crate::pages::{Page, PageContext, validate_id};
+use crate::texts::text;
 
 /// The fields of a request that all licences of the form share.
 const SHARED_FIELDS: [&str; 3] = ["issuer", "issued", "valid_until"];

@@ -4,7 +4,6 @@ use askama::Template;
 use http::StatusCode;
 use tongguan_api::clearance::v1::editable_paper_value::OfCar;
 use tongguan_api::clearance::v1::{EditablePaperValue, PaperValue, SetPaperValuesRequest};
-use tongguan_language::text;
 
 use super::paper_values::{build_control, send_values};
 use super::papers::{PaperRecords, PaperScope};
@@ -14,6 +13,7 @@ use crate::controls::{Control, Form, GridColumn, GridRow};
 use crate::locale::Locale;
 use crate::page::{Layout, redirect_to, render_page};
 use crate::pages::{Page, PageContext};
+use crate::texts::text;
 
 /// A table for more cars would not fit into one request.
 const MAX_CARS_IN_GRID: usize = 40;

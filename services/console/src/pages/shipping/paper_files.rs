@@ -1,7 +1,6 @@
 //! Downloads of papers, of their scans and of inspection reports.
 
 use tongguan_api::clearance::v1::PrintPaperRequest;
-use tongguan_language::text;
 
 use super::archive::rename_entries;
 use super::papers::{PaperRecords, PaperScope, number_with_revision};
@@ -13,6 +12,7 @@ use crate::inspection_form::InspectionReportExt as _;
 use crate::locale::Locale;
 use crate::pages::document_files::download_scan_file;
 use crate::pages::{Page, PageContext, validate_id};
+use crate::texts::text;
 
 const PDF: &str = "application/pdf";
 

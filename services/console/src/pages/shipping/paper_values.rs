@@ -6,7 +6,7 @@ use tongguan_api::clearance::v1::missing_paper_value::Source;
 use tongguan_api::clearance::v1::{
     Car, MissingPaperValue, Paper, PaperChoice, PaperValue, SetPaperValuesRequest,
 };
-use tongguan_language::{Language, text};
+use tongguan_language::Language;
 
 use super::selection::repeat_parameter;
 use crate::address::{self, Address as _, Url};
@@ -14,6 +14,7 @@ use crate::api::ApiError;
 use crate::controls::{Control, Form, Input};
 use crate::locale::Locale;
 use crate::pages::PageContext;
+use crate::texts::text;
 
 /// Values that the cars of one model share, so that one field serves them all.
 const MODEL_VALUES: [&str; 7] = [

@@ -10,7 +10,6 @@ use tongguan_api::clearance::v1::{
     AttachPaperScanRequest, Car, CaseState, EditablePaperValue, ListPapersRequest,
     ListPapersResponse, Paper, PaperPrint, ServiceOutlet,
 };
-use tongguan_language::text;
 
 use super::paper_values::{MissingValues, MissingValuesLink, send_values};
 use super::selection::{CarRow, fetch_cars, repeat_parameter, selected_ids};
@@ -22,6 +21,7 @@ use crate::form::{self, MultipartForm};
 use crate::locale::Locale;
 use crate::page::{Layout, redirect_to, render_page};
 use crate::pages::{Page, PageContext, validate_id};
+use crate::texts::text;
 
 /// The most cars that one paper can name.
 const MAX_CARS_ON_PAPER: usize = 100;

@@ -4,11 +4,11 @@ use tongguan_answer::words::make_name;
 use tongguan_api::clearance::v1::{Car, CarResult, ListCarsRequest, Stage};
 use tongguan_api::common::v1::{ErrorReason, Problem};
 use tongguan_api::google::r#type::Date;
-use tongguan_language::text;
 
 use crate::api::{ApiError, refusal_error};
 use crate::locale::Locale;
 use crate::pages::{PageContext, validate_id};
+use crate::texts::text;
 
 /// The most cars that the API takes in one call.
 pub(super) const MAX_CARS: usize = 200;

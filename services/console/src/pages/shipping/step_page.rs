@@ -2,7 +2,6 @@
 
 use askama::Template;
 use http::StatusCode;
-use tongguan_language::text;
 
 use super::selection::{CarRow, MAX_CARS};
 use crate::address::{self, Url};
@@ -10,6 +9,7 @@ use crate::api_date::ApiDate;
 use crate::controls::Form;
 use crate::page::{Layout, render_page};
 use crate::pages::{Page, PageContext};
+use crate::texts::text;
 
 /// What a step is called, and where its form is sent.
 pub(super) struct BulkStep {

@@ -2,7 +2,6 @@
 
 use axum::body::Body;
 use http::{HeaderValue, Response, StatusCode, header};
-use tongguan_language::text;
 
 use super::{MAX_COOKIE_BYTES, SESSION_HOURS, render_sign_in_page, start_session};
 use crate::ConsoleState;
@@ -16,6 +15,7 @@ use crate::page::{
 };
 use crate::pages::PublicContext;
 use crate::pages::accounts::NoticePage;
+use crate::texts::text;
 
 /// Cookie with the state of a sign-in that was started at the identity provider.
 const PENDING_SIGN_IN_COOKIE: &str = "tongguan_openid";

@@ -5,7 +5,7 @@ use std::path::Path;
 use serde_json::{Value, json};
 use time::Date;
 use tongguan_answer::{CarAnswer, is_refused};
-use tongguan_language::{Language, text};
+use tongguan_language::Language;
 use tongguan_lists::{
     DerivedFact, List, ListError, Listing, Options, ReadPlan, remove_prices_from_title,
 };
@@ -19,6 +19,7 @@ use crate::cli::list_args::{describe_list_error, describe_proposals};
 use crate::cli::row_messages::RowMessages;
 use crate::cli::{join_texts, output};
 use crate::report::{AnsweredListing, ReportFormatter};
+use crate::texts::text;
 
 /// Maximum number of notes on single rows, and of unreadable rows, that are printed if the workbook has the others.
 const MAX_ROW_MESSAGES: usize = 8;

@@ -3,11 +3,12 @@
 use std::path::Path;
 
 use time::Date;
-use tongguan_language::{Language, text};
+use tongguan_language::Language;
 use tongguan_lists::{Listing, ModelCatalogue, Options};
 
 use super::list::{list_error_mapper, open_list, parse_listing_facts};
 use crate::cli::{CommandError, join_texts};
+use crate::texts::text;
 
 /// Learns from every readable row. If none teaches anything, the error has the reader's notes, which say why.
 pub(super) fn read_model_catalogue(

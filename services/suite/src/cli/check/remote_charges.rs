@@ -7,7 +7,6 @@ use tongguan_api::destinations::v1::destination_rules_client::DestinationRulesCl
 use tongguan_api::destinations::v1::{ChargeEstimate, EstimateChargesRequest};
 use tongguan_api::registry::v1::GetVehicleRequest;
 use tongguan_api::registry::v1::vehicle_registry_client::VehicleRegistryClient;
-use tongguan_language::text;
 use tongguan_rpc::Channel;
 use tongguan_rules::{Fact, Facts};
 use tongguan_vocabulary::{Clock, Vin, evidence};
@@ -15,6 +14,7 @@ use tongguan_vocabulary::{Clock, Vin, evidence};
 use super::CheckArgs;
 use super::charges::markets_with_charges;
 use crate::cli::{CommandError, output};
+use crate::texts::text;
 
 impl CheckArgs {
     /// Fetches each line of the charges whose totals the answer shows. The answer is usable without these details, so a failed

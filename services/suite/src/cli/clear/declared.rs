@@ -1,11 +1,12 @@
 //! Declares the facts of a listed car that have no field of their own in a dossier, such as damage.
 
 use serde_json::Value;
-use tongguan_language::{Language, text};
+use tongguan_language::Language;
 use tongguan_lists::Listing;
 use tongguan_rules::{Fact, is_declarable};
 
 use crate::dossier::Dossier;
+use crate::texts::text;
 
 /// Facts that a case takes from the vehicle, its odometer readings, its police status, the exporter, the papers or the trip of the dossier.
 const DOSSIER_FACTS: [&str; 34] = [

@@ -3,7 +3,7 @@
 use std::path::{Path, PathBuf};
 
 use serde_json::{Map, Value, json};
-use tongguan_language::{Language, text};
+use tongguan_language::Language;
 use tongguan_lists::{
     CarRow, Cell, FieldKind, List, ListError, Listing, Options, ReadPlan, Value as Read, api,
 };
@@ -16,6 +16,7 @@ use crate::cli::join_texts;
 use crate::cli::list_args::{describe_proposals, fault_prevents_registration};
 use crate::cli::row_messages::RowMessages;
 use crate::dossier::{self, Dossier};
+use crate::texts::text;
 
 /// Maximum entries of a list in a dossier, because a column can name any index.
 const MAX_ENTRIES: usize = 100;

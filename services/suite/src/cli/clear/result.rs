@@ -3,13 +3,13 @@
 use std::collections::HashMap;
 
 use tongguan_destinations::Catalogue;
-use tongguan_language::text;
 use tongguan_results::CarResult;
 
 use super::dossier_list::DossierList;
 use crate::dossier::Dossier;
 use crate::journey::Outcome;
 use crate::report::{AnsweredCase, ReportFormatter};
+use crate::texts::text;
 
 /// Builds the workbook in the language of the list. A car for several markets has one row for each.
 pub(super) fn build_result_workbook(

@@ -1,13 +1,14 @@
 //! Says why the registry refused a row, with the headings of a car list and in its language.
 
 use tongguan_api::common::v1::{ErrorReason, Problem};
-use tongguan_language::{Language, Message, message, text};
+use tongguan_language::{Language, Message};
 use tongguan_rpc::listed::ListedVehicle;
 use tongguan_rpc::listed::comparison::has_value_for_field;
 
 use super::headings::{column_heading_for_field, last_path_segment};
 use crate::cli::join_texts;
 use crate::cli::list_args::format_shell_flag;
+use crate::texts::{message, text};
 
 /// Required fields that are often the same for all cars, each with an example for `--default`.
 const USUAL_VALUES: [(&str, Message); 3] = [

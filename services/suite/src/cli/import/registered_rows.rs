@@ -6,7 +6,6 @@ use serde_json::json;
 use tongguan_api::common::v1::Problem;
 use tongguan_api::registry::v1 as pb;
 use tongguan_api::registry::v1::vehicle_registry_client::VehicleRegistryClient;
-use tongguan_language::text;
 use tongguan_rpc::Channel;
 use tongguan_rpc::listed::ListedVehicle;
 use tongguan_rpc::listed::comparison::{self, Difference, RegistryUpdate};
@@ -15,6 +14,7 @@ use tonic::Status;
 use super::{ImportRun, output};
 use crate::cli::join_texts;
 use crate::client::is_refusal;
+use crate::texts::text;
 
 /// A row that the registry refused because its VIN is registered.
 pub(super) struct AlreadyRegisteredRow {

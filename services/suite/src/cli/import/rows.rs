@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use serde_json::Value;
 use tongguan_api::registry::v1 as pb;
-use tongguan_language::{Language, text};
+use tongguan_language::Language;
 use tongguan_lists::{CarRow, CellFault, List, Options, ReadPlan, api};
 use tongguan_rpc::listed::{ListedVehicle, stated_mortgage};
 use tongguan_rpc::wire;
@@ -17,6 +17,7 @@ use tongguan_vocabulary::{Clock, PartialDate};
 use super::headings::column_heading_for_field;
 use crate::cli::join_texts;
 use crate::cli::list_args::{describe_list_error, describe_proposals, fault_prevents_registration};
+use crate::texts::text;
 
 /// Fields besides those of the vehicle that reach the registry, or that only name the car.
 const REGISTERED_FIELDS: [&str; 16] = [

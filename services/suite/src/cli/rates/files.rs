@@ -7,9 +7,10 @@ use std::path::Path;
 
 use tongguan_charges::{RateTable, Rates};
 use tongguan_destinations::banks::{MAX_READ_BYTES, RateFile};
-use tongguan_language::{Language, text};
+use tongguan_language::Language;
 
 use crate::cli::output;
+use crate::texts::text;
 
 /// Reads a bank's file. The error names the file and its problem.
 pub(in crate::cli) fn read_rate_file(path: &Path) -> Result<RateFile, String> {

@@ -5,12 +5,12 @@ use std::time::Duration;
 use clap::Args;
 use reqwest::Url;
 use tongguan_destinations::banks::{BANK_ADDRESSES, RateUpdate, describe_address};
-use tongguan_language::text;
 use tongguan_vocabulary::Clock;
 
 use super::SuiteArgs;
 use super::store::{RateStore, parse_rates};
 use crate::cli::{CommandError, output};
+use crate::texts::text;
 
 #[derive(Debug, Args)]
 pub(super) struct UpdateArgs {

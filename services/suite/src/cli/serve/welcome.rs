@@ -1,13 +1,14 @@
 //! What a process prints when it starts: its ports, and one link for people. Scripts find a line by its first word.
 
 use tongguan_gateway::OperatorAccounts;
-use tongguan_language::{Language, text};
+use tongguan_language::Language;
 use tongguan_vocabulary::ClockAndIds;
 
 use crate::Role;
 use crate::cli::account::{DEFAULT_TENANT, console_origin, describe_set_up_command, set_up_link};
 use crate::cli::{CommandError, join_texts, program_name};
 use crate::start::StartedSuite;
+use crate::texts::text;
 
 /// Returns the text with which these roles start.
 pub(super) async fn format_welcome(

@@ -3,7 +3,6 @@
 use tongguan_api::clearance::v1::Car;
 use tongguan_api::common::v1::odometer::Unit;
 use tongguan_api::registry::v1::Vehicle;
-use tongguan_language::text;
 
 use crate::address::{self, Url};
 use crate::api_date::format_api_date;
@@ -12,6 +11,7 @@ use crate::pages::PageContext;
 use crate::pages::exporter::cars::describe_charges;
 use crate::pages::exporter::selection::{CarExt as _, format_listed_price};
 use crate::pages::exporter::steps::url_with_selected_cars;
+use crate::texts::text;
 
 /// Number of photographs on the page. The inspection report has all.
 const MAX_PHOTOGRAPHS: usize = 4;

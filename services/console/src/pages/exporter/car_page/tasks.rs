@@ -5,7 +5,7 @@ use tongguan_api::clearance::v1::{
     Car, Decision, Requirement, Task, TaskAction, TaskKind, TaskParty, TaskState,
 };
 use tongguan_api::destinations::v1::Rule;
-use tongguan_language::{Language, Message, text};
+use tongguan_language::Language;
 
 use crate::address::{self, Url};
 use crate::api_date::format_api_date;
@@ -18,6 +18,7 @@ use crate::pages::exporter::steps::{Step, StepButton, url_with_selected_cars};
 use crate::pages::exporter::vehicle_form::find_field_label;
 use crate::reasons::{ReasonCard, build_reason_card};
 use crate::rules::RuleIndex;
+use crate::texts::{TEXTS, text};
 
 pub(super) struct TaskRow {
     pub(super) title: String,
@@ -188,7 +189,7 @@ fn describe_requirement(name: String, requirement: &Requirement, context: &PageC
     let language = locale.language;
     let mut parts = vec![name];
 
-    if let Some(fault) = Message::for_code("cli-fault", &requirement.fault) {
+    if let Some(fault) = TEXTS.for_code("cli-fault", &requirement.fault) {
         parts.push(fault.text(language).to_owned());
     }
     if !matches!(

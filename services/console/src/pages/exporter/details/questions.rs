@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use tongguan_answer::words::find_fact_label;
 use tongguan_api::clearance::v1::{Car, TaskKind};
-use tongguan_language::{Language, text};
+use tongguan_language::Language;
 use tongguan_rules::{Fact, Kind};
 
 use super::proposed_codes::ProposedCodes;
@@ -15,6 +15,7 @@ use crate::pages::exporter::form_page::label_choices;
 use crate::pages::exporter::selection::CarExt as _;
 use crate::pages::exporter::selection::format_listed_price;
 use crate::pages::exporter::vehicle_form::list_emission_choices;
+use crate::texts::text;
 
 pub(super) const POLICE_STATUS: &str = "police_status";
 pub(super) const TRANSFER_DATE: &str = "transfer_date";

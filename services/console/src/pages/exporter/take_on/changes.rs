@@ -7,7 +7,6 @@ use tongguan_answer::words::find_fact_label;
 use tongguan_api::clearance::v1::{Car, CarUpdate, ListCarsRequest};
 use tongguan_api::registry::v1::odometer_reading::Source;
 use tongguan_api::registry::v1::{BatchGetVehiclesRequest, Vehicle};
-use tongguan_language::text;
 use tongguan_rpc::evidence::encode_history;
 use tongguan_rpc::listed::comparison::{
     self, Difference, HISTORY_FIELD, MORTGAGE_FIELD, ODOMETER_FIELD, RegistryUpdate, STATUS_FIELD,
@@ -23,6 +22,7 @@ use crate::pages::exporter::form_page::label_code;
 use crate::pages::exporter::history::describe_history;
 use crate::pages::exporter::selection::{CarExt as _, MAX_CARS, format_listed_price};
 use crate::pages::exporter::vehicle_form::{build_control, find_field_label};
+use crate::texts::text;
 
 /// Facts that repeat a field of the registry under another name.
 const RENAMED_FIELDS: [&str; 6] = [

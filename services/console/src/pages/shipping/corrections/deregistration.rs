@@ -4,7 +4,6 @@ use tongguan_api::clearance::v1::{
     BatchTakeBackDeregistrationsRequest, Car, CorrectDeregistrationRequest,
 };
 use tongguan_api::registry::v1::DeregisterVehicleRequest;
-use tongguan_language::text;
 
 use super::{
     CorrectionPage, build_number_form, is_taking_back, list_rows, redirect_to_cars, url_with_cars,
@@ -14,6 +13,7 @@ use crate::api::ApiError;
 use crate::controls::Shape;
 use crate::pages::shipping::selection::{case_ids, fetch_selected_cars, list_failures};
 use crate::pages::{Page, PageContext};
+use crate::texts::text;
 
 const NUMBER: &str = "document";
 

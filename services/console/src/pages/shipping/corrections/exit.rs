@@ -1,7 +1,6 @@
 //! Corrects the declaration number of cars that left, or takes their exits back.
 
 use tongguan_api::clearance::v1::{BatchTakeBackExitsRequest, Car, CorrectReportedExitRequest};
-use tongguan_language::text;
 
 use super::{
     CorrectionPage, build_number_form, is_taking_back, list_rows, redirect_to_cars, url_with_cars,
@@ -11,6 +10,7 @@ use crate::api::ApiError;
 use crate::controls::Shape;
 use crate::pages::shipping::selection::{case_ids, fetch_selected_cars, list_failures};
 use crate::pages::{Page, PageContext};
+use crate::texts::text;
 
 const NUMBER: &str = "declaration_number";
 

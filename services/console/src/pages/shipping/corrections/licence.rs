@@ -6,7 +6,6 @@ use tongguan_api::clearance::v1::{
     Car, CorrectLicenceNumberRequest, CorrectReportedLicenceRequest, LicenceBatch, Stage,
     TakeBackLicenceRequest,
 };
-use tongguan_language::text;
 
 use super::{CorrectionPage, build_number_form, is_taking_back, list_rows};
 use crate::address;
@@ -17,6 +16,7 @@ use crate::pages::shipping::licence_recorder::{LicenceRecorder, fetch_licence_re
 use crate::pages::shipping::selection::fetch_cars;
 use crate::pages::shipping::with_success_notice;
 use crate::pages::{Page, PageContext, validate_id};
+use crate::texts::text;
 
 const NUMBER: &str = "licence_number";
 

@@ -1,17 +1,5 @@
 ### Set-up, sign-in with a password, invitations and people.
 
-## The start of the program
-
-accounts-start-set-up = 请在浏览器中打开以下链接，设置您的公司和账号。链接 24 小时内有效，只能使用一次：
-accounts-start-sign-in = 请在浏览器中打开以下链接登录：
-accounts-start-command = 尚未创建任何账号。运行以下命令可获得设置链接：{ $command }
-accounts-start-api = 程序对接：JSON 接口位于 /v1，文档位于 /docs，令牌可用 { $command } 生成
-accounts-start-simulator = 模拟的全国汽车维修电子健康档案系统
-accounts-start-end = 本系统内容均非官方许可。按 Ctrl-C 停止。
-accounts-cli-reset = 请打开以下链接设置新密码。链接 24 小时内有效，只能使用一次：
-accounts-cli-already-set-up = 本系统已完成设置。如无法登录，请运行：{ $command }
-accounts-cli-unknown-login = 请指定已有账号的登录名。管理员有：{ $logins }
-
 ## Forms
 
 accounts-login = 登录名
@@ -136,20 +124,3 @@ accounts-role-hint-auditor = 可查看全部内容，不能修改
 accounts-role-hint-operator = 拥有全部权限
 accounts-role-hint-integrator = 对接其他系统
 accounts-role-hint-account-admin = 邀请和移除成员
-
-## Refusals of the API
-
-refusal-wrong-password = 登录名或密码不正确。请重新输入。
-refusal-too-many-attempts = 该登录名尝试次数过多。请在 15 分钟后重试，或请管理员重置密码。
-refusal-invitation-invalid = 该链接已使用、已撤销、已过期或不完整。请向邀请人索取新的链接。
-refusal-login-taken = 该登录名已被使用。请换一个。
-refusal-own-account = 不能移除自己的账号或修改自己的角色。请联系其他管理员。
-refusal-role-not-grantable = 您只能授予自己拥有的角色，也只能管理这些角色的账号。出口业务员授予“开发人员”角色时，须同时授予“出口业务员”角色。请联系拥有该角色的管理员。
-refusal-too-many-accounts = 账号或待接受的邀请已达 1000 个。请先移除一部分。
-refusal-body-registered = 该检测机构已登记。请邀请人选择该机构后重新生成邀请链接。
-refusal-body-of-authority = 该检测机构由主管部门登记，出口企业不能以其名义开通账号。请联系系统运营方。
-refusal-body-of-another-company = 该检测机构由平台或其他企业引入，您不能以其名义开通账号。请联系登记该机构的一方。
-violation-login-characters = 只能使用汉字、字母、数字和 . _ - @ +，不能有空格。
-violation-password-guessable = 此密码容易被猜到：过于常见、有规律，或与登录名、公司信息重复。请使用几个互不相关的词。
-violation-past = { $value } 已经过去，请填写 { $today }（中国当日）或更晚的日期。
-violation-body-is-company = 这是邀请方公司的代码。请填写检测机构自己的代码。

@@ -1,17 +1,5 @@
 ### Set-up, sign-in with a password, invitations and people.
 
-## The start of the program
-
-accounts-start-set-up = Open this link to set up your company and your account. It works once, for 24 hours:
-accounts-start-sign-in = Open this link to sign in:
-accounts-start-command = Nobody has an account yet. This command prints a link to the set-up: { $command }
-accounts-start-api = For programs: JSON at /v1, the manual at /docs, tokens from { $command }
-accounts-start-simulator = SIMULATED national maintenance-record system
-accounts-start-end = Nothing here is an official permit. Ctrl-C stops.
-accounts-cli-reset = Open this link to choose a new password. It works once, for 24 hours:
-accounts-cli-already-set-up = This installation is set up already. If you cannot sign in, run: { $command }
-accounts-cli-unknown-login = Name the login of an account. The administrators are: { $logins }
-
 ## Forms
 
 accounts-login = Login
@@ -136,20 +124,3 @@ accounts-role-hint-auditor = reads everything, changes nothing
 accounts-role-hint-operator = may do everything
 accounts-role-hint-integrator = connects other programs
 accounts-role-hint-account-admin = invites and removes people
-
-## Refusals of the API
-
-refusal-wrong-password = The login or the password is wrong. Type both again.
-refusal-too-many-attempts = There were too many attempts with this login. Wait up to 15 minutes, or ask your administrator to reset your password.
-refusal-invitation-invalid = The link was used or revoked, has expired, or is incomplete. Ask for a new one.
-refusal-login-taken = Somebody has or had this login. Choose another one.
-refusal-own-account = You cannot remove your own account or change its roles. Ask another administrator.
-refusal-role-not-grantable = You can give only roles that you have, and manage only accounts with such roles. An export clerk gives the role Developer only together with Export clerk. Ask an administrator who has the role.
-refusal-too-many-accounts = There are 1,000 accounts or open invitations. Remove some first.
-refusal-body-registered = This inspection body is registered already. Ask for an invitation that names it.
-refusal-body-of-authority = An authority admitted this inspection body, so the exporter cannot give access in its name. Ask the operator of the installation.
-refusal-body-of-another-company = The platform or another company brought this inspection body in, so you cannot give access in its name. Ask whoever registered it.
-violation-login-characters = Use only letters, digits and . _ - @ +, without spaces.
-violation-password-guessable = This password is easy to guess: it is common, follows a pattern, or repeats the login or the company. Use several unrelated words.
-violation-past = { $value } is in the past. Use { $today } (today in China) or a later day.
-violation-body-is-company = This is the code of the company that invites you. Enter the code of the inspection body.

@@ -1,0 +1,5 @@
+//! Checks the texts in `locales`, and lists them for the compiler.
+
+fn main() -> Result<(), Box<dyn std::error::Error>> {
+    tongguan_language_build::compile_locales()
+}

@@ -1,0 +1,11 @@
+### The start of the program, and the commands for accounts.
+
+accounts-start-set-up = 请在浏览器中打开以下链接，设置您的公司和账号。链接 24 小时内有效，只能使用一次：
+accounts-start-sign-in = 请在浏览器中打开以下链接登录：
+accounts-start-command = 尚未创建任何账号。运行以下命令可获得设置链接：{ $command }
+accounts-start-api = 程序对接：JSON 接口位于 /v1，文档位于 /docs，令牌可用 { $command } 生成
+accounts-start-simulator = 模拟的全国汽车维修电子健康档案系统
+accounts-start-end = 本系统内容均非官方许可。按 Ctrl-C 停止。
+accounts-cli-reset = 请打开以下链接设置新密码。链接 24 小时内有效，只能使用一次：
+accounts-cli-already-set-up = 本系统已完成设置。如无法登录，请运行：{ $command }
+accounts-cli-unknown-login = 请指定已有账号的登录名。管理员有：{ $logins }
