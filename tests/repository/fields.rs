@@ -10,9 +10,9 @@ use prost_reflect::FieldDescriptor;
 use serde_json::{Value, json};
 use tongguan_answer::words::fact_label;
 use tongguan_api::registry::v1 as registry;
+use tongguan_cars::evidence::convert_vehicle;
 use tongguan_language::Language;
 use tongguan_lists::{find_field, template_workbook};
-use tongguan_rpc::evidence::convert_vehicle;
 use tongguan_rules::{FACTS, Fact};
 use tongguan_vocabulary::evidence::{Vehicle, vehicle_facts};
 
@@ -70,7 +70,7 @@ impl RequiredPlace {
             Self::Template => "mark it as `Column` in libs/lists/src/values/fields.rs",
             Self::DossierSchema => "describe it in services/suite/dossiers/schema",
             Self::CompleteCar => "give it a value in `complete_car` of this test",
-            Self::Evidence => "copy it in `convert_vehicle` of libs/rpc/src/evidence.rs",
+            Self::Evidence => "copy it in `convert_vehicle` of libs/cars/src/evidence/vehicle.rs",
             Self::RuleFacts => "state its fact in libs/vocabulary/src/evidence/vehicle.rs",
             Self::Attestation => {
                 "add it to services/clearance/src/cases/domain/sources/attested.rs"

@@ -19,7 +19,8 @@ use tongguan_api::inspection::v1::inspection_intake_client::InspectionIntakeClie
 use tongguan_api::maintenance::v1::maintenance_lookup_client::MaintenanceLookupClient;
 use tongguan_api::registry::v1 as registry;
 use tongguan_api::registry::v1::vehicle_registry_client::VehicleRegistryClient;
-use tongguan_rpc::{Channel, PeerError, evidence, wire};
+use tongguan_cars::evidence;
+use tongguan_rpc::{Channel, PeerError, wire};
 use tongguan_vocabulary::{CN_EXPORT, Tenant, Vin};
 use tonic::{Code, Request, Status};
 

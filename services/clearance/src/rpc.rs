@@ -10,7 +10,7 @@ use tongguan_access::caller;
 use tongguan_api::clearance::v1 as pb;
 use tongguan_api::clearance::v1::export_clearance_server::ExportClearance;
 use tongguan_api::common::v1::Operation;
-use tongguan_rpc::evidence::{encode_car_readings, encode_findings};
+use tongguan_cars::evidence::{encode_car_readings, encode_findings};
 use tonic::{Request, Response, Status};
 
 use crate::cases::rpc::{document_files, watch};

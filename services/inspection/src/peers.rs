@@ -179,7 +179,7 @@ impl RegistryClient {
 /// Takes from the registry's message the fields that reports are compared with. Skips odometer readings that cannot be
 /// decoded.
 fn decode_registered_vehicle(vehicle: pb::Vehicle) -> Result<RegisteredVehicle, PeerError> {
-    let alerts = tongguan_rpc::evidence::convert_alerts(&vehicle);
+    let alerts = tongguan_cars::evidence::convert_alerts(&vehicle);
     let details = vehicle.details.ok_or(PeerError::Incomplete {
         peer: "registry",
         what: "details",

@@ -258,7 +258,7 @@ impl InspectionIntake for GrpcHandlers {
             .read_findings_for_inspection(&reader.caller, &inspection)
             .await?;
         respond(pb::Inspection {
-            car_findings: tongguan_rpc::evidence::encode_findings(findings),
+            car_findings: tongguan_cars::evidence::encode_findings(findings),
             ..inspection.into()
         })
     }

@@ -23,7 +23,7 @@ const SERVICES: [&str; 7] = [
 ];
 
 /// For each library: the workspace's crates that it may import, and the frameworks that it must not use.
-const LIBRARIES: [(&str, &[&str], &[&str]); 20] = [
+const LIBRARIES: [(&str, &[&str], &[&str]); 21] = [
     ("facts", &[], &["tokio", "tonic", "sqlx"]),
     ("language-build", &[], &["tokio", "tonic", "sqlx"]),
     ("language", &["language-build"], &["tokio", "tonic", "sqlx"]),
@@ -74,6 +74,11 @@ const LIBRARIES: [(&str, &[&str], &[&str]); 20] = [
     ("meters", &[], &["tokio", "tonic", "sqlx"]),
     // Only rpc converts the vocabulary that all services share.
     ("rpc", &["api", "meters", "vocabulary"], &["sqlx"]),
+    (
+        "cars",
+        &["api", "rpc", "vocabulary"],
+        &["tokio", "tonic", "sqlx"],
+    ),
     ("storage", &["meters", "vocabulary"], &["tonic"]),
     ("access", &["api", "vocabulary"], &["sqlx"]),
     ("telemetry", &[], &["tonic", "sqlx"]),
@@ -90,7 +95,8 @@ const LIBRARIES: [(&str, &[&str], &[&str]); 20] = [
 ];
 
 /// Libraries that every service may import.
-const BELOW_SERVICES: [&str; 9] = [
+const BELOW_SERVICES: [&str; 10] = [
+    "cars",
     "vocabulary",
     "language",
     "language-build",

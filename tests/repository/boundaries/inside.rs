@@ -16,7 +16,8 @@ const FRAMEWORKS: [(&str, &[&str]); 3] = [
 const WIRE_LAYERS: &[&str] = &["lib", "rpc", "wire", "error", "peers", "http"];
 
 /// Crates that the domain must not use.
-const FORBIDDEN_IN_DOMAIN: [&str; 3] = ["tokio", "tongguan_rpc", "tongguan_storage"];
+const FORBIDDEN_IN_DOMAIN: [&str; 4] =
+    ["tokio", "tongguan_cars", "tongguan_rpc", "tongguan_storage"];
 
 /// Layers that each layer of a service may use. `wire` also converts the views, rows, filters and peers' answers that the service
 /// returns. Of the layers below `wire`, only `peers` uses it, because peers speak the wire format. Every layer except `domain`

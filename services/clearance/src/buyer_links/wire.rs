@@ -2,11 +2,11 @@
 
 use time::{Duration, OffsetDateTime};
 use tongguan_api::clearance::v1 as pb;
+use tongguan_cars::evidence::encode_findings;
 use tongguan_facts::Fact;
 use tongguan_language::Language;
 use tongguan_language::headline::HeadlineKind;
 use tongguan_papers::Kind;
-use tongguan_rpc::evidence::encode_findings;
 use tongguan_rpc::{Invalid, Violations, wire};
 use tongguan_vocabulary::PartialDate;
 use tongguan_vocabulary::evidence::{AdmittedBy, CarReading, ReadingOrigin};

@@ -3,7 +3,8 @@
 use std::time::Duration;
 
 use tongguan_api::maintenance::v1 as pb;
-use tongguan_rpc::{evidence, wire};
+use tongguan_cars::evidence;
+use tongguan_rpc::wire;
 
 use crate::cases::domain::Case;
 use crate::cases::domain::document::Document;

@@ -1,8 +1,8 @@
 //! Converts the responses of the destination rules to domain types.
 
 use tongguan_api::destinations::v1 as destinations;
+use tongguan_cars::evidence;
 use tongguan_facts::Fact;
-use tongguan_rpc::evidence;
 use tongguan_rpc::wire::enum_name;
 use tongguan_vocabulary::PartialDate;
 use tonic::Status;

@@ -12,7 +12,7 @@ use tongguan_api::maintenance::v1::{
     OdometerAnalysis, Purpose, Reading,
 };
 use tongguan_api::registry::v1::Vehicle;
-use tongguan_rpc::evidence::{
+use tongguan_cars::evidence::{
     convert_inspection, convert_vehicle, downsample_odometer_readings, encode_car_readings,
     to_reading_source,
 };

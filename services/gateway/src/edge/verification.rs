@@ -320,7 +320,7 @@ fn render_verification_result(verification: &pb::Verification, language: Languag
 }
 
 fn render_finding(finding: &CarFinding, language: Language) -> String {
-    let day = tongguan_rpc::evidence::day_of_finding(finding);
+    let day = tongguan_cars::evidence::day_of_finding(finding);
     let sentence = describe_finding(&finding.kind, &finding.source, &day, language);
     render_caution(&sentence)
 }

@@ -84,7 +84,7 @@ impl PeerClients {
         let mut client = VehicleRegistryClient::new(self.peers.registry.clone());
         let call = client.get_vehicle(self.request_with_timeout(tenant, message, timeout));
         match call_with_timeout("registry", timeout, call).await {
-            Ok(response) => Ok(Some(tongguan_rpc::evidence::convert_vehicle(response))),
+            Ok(response) => Ok(Some(tongguan_cars::evidence::convert_vehicle(response))),
             Err(error) if error.is_not_found() => Ok(None),
             Err(error) => Err(error),
         }
@@ -110,7 +110,7 @@ impl PeerClients {
         gathered: &evidence::GatheredEvidence,
         timeout: Duration,
     ) -> Result<MaintenanceHistory, PeerError> {
-        let mut message = tongguan_rpc::evidence::build_history_request(gathered);
+        let mut message = tongguan_cars::evidence::build_history_request(gathered);
         message.vin = listing.vin.map(|vin| vin.to_string()).unwrap_or_default();
         message.consent.clone_from(&listing.consent);
         message.purpose = maintenance::Purpose::Sale.into();
@@ -125,7 +125,7 @@ impl PeerClients {
         let history = call_with_timeout("maintenance", timeout, call).await?;
 
         let fetched = history.fetched_at.as_ref().and_then(wire::instant);
-        Ok((tongguan_rpc::evidence::convert_history(history), fetched))
+        Ok((tongguan_cars::evidence::convert_history(history), fetched))
     }
 
     /// Returns the verdicts of China's rule pack and of each market's pack, China's first. Each market is judged as the end of

@@ -3,7 +3,7 @@
 use std::collections::HashMap;
 
 use tongguan_api::inspection::v1 as pb;
-use tongguan_rpc::evidence::{encode_car_readings, encode_findings};
+use tongguan_cars::evidence::{encode_car_readings, encode_findings};
 use tongguan_rpc::{Invalid, Violations, problem};
 use tongguan_vocabulary::Vin;
 

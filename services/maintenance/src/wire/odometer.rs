@@ -267,7 +267,7 @@ mod tests {
                     )),
                     ..Default::default()
                 };
-                let contradiction = tongguan_rpc::evidence::convert_history(history).went_back;
+                let contradiction = tongguan_cars::evidence::convert_history(history).went_back;
                 let contradiction = contradiction
                     .map(|pair| (pair.before.odometer.to_km(), pair.now.odometer.to_km()));
                 assert_eq!(contradiction, expected, "{kms:?}, imported: {imported}");

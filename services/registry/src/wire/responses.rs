@@ -22,7 +22,7 @@ impl From<VehicleView> for pb::Vehicle {
             encumbrances: vehicle.encumbrances.into_iter().map(Into::into).collect(),
             status_letters: vehicle.status_letters.iter().map(char::to_string).collect(),
             status_time: vehicle.status_at.map(wire::timestamp),
-            history: tongguan_rpc::evidence::encode_history(vehicle.history),
+            history: tongguan_cars::evidence::encode_history(vehicle.history),
             odometer_readings: vehicle.readings.into_iter().map(Into::into).collect(),
             prohibitions: view.prohibitions.into_iter().map(Into::into).collect(),
             scrapping: Some(view.scrapping.into()),

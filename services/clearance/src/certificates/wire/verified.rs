@@ -3,10 +3,10 @@
 use std::collections::BTreeMap;
 
 use tongguan_api::clearance::v1 as pb;
+use tongguan_cars::evidence::encode_findings;
 use tongguan_certificate::verify::Outcome as CheckOutcome;
 use tongguan_certificate::{Comparison, Condition, MatchResult, Report, SeenOnCar, Side, Verdict};
 use tongguan_meters::count_answer;
-use tongguan_rpc::evidence::encode_findings;
 use tongguan_rpc::{Invalid, Violations, wire};
 
 use super::alerts::{VerificationOutcome, encode_alerts};

@@ -1,7 +1,7 @@
 //! Encodes cars, their tasks, inspection orders and the results of calls about cars.
 
 use tongguan_api::clearance::v1 as pb;
-use tongguan_rpc::evidence::encode_findings;
+use tongguan_cars::evidence::encode_findings;
 use tongguan_rpc::{convert_enum, wire};
 use tongguan_vocabulary::Clock;
 

@@ -72,7 +72,7 @@ impl PeerClients {
             .filter_map(|(vin, result)| {
                 Some((
                     *vin,
-                    tongguan_rpc::evidence::convert_vehicle(result.vehicle?),
+                    tongguan_cars::evidence::convert_vehicle(result.vehicle?),
                 ))
             })
             .collect())
@@ -110,7 +110,7 @@ impl PeerClients {
             .map(|(vin, result)| {
                 (
                     *vin,
-                    tongguan_rpc::evidence::convert_inspection_history(result),
+                    tongguan_cars::evidence::convert_inspection_history(result),
                 )
             })
             .collect())

@@ -1,7 +1,7 @@
 //! Converts messages of the other services to the gateway's own types.
 
 use tongguan_api::destinations::v1 as destinations;
-use tongguan_rpc::evidence;
+use tongguan_cars::evidence;
 
 use super::Verdict;
 use crate::readiness::domain::{ReadinessOutcome, ShippingDeadline};

@@ -82,7 +82,7 @@ impl CheckArgs {
         // If the car is not registered, or the call fails, the stated facts are used alone.
         let mut facts = stated_facts.clone();
         if let Ok(response) = response {
-            let vehicle = tongguan_rpc::evidence::convert_vehicle(response.into_inner());
+            let vehicle = tongguan_cars::evidence::convert_vehicle(response.into_inner());
             for (name, value) in evidence::vehicle_facts(*vin, &vehicle) {
                 let _unusable = facts.read_fact(&name, &value);
             }

@@ -3,11 +3,11 @@
 use std::path::{Path, PathBuf};
 
 use serde_json::{Map, Value, json};
+use tongguan_cars::listed::stated_mortgage;
 use tongguan_language::Language;
 use tongguan_lists::{
     CarRow, Cell, FieldKind, List, ListError, Listing, Options, ReadPlan, Value as Read, api,
 };
-use tongguan_rpc::listed::stated_mortgage;
 use tongguan_rpc::wire;
 use tongguan_vocabulary::{Clock, PartialDate};
 

@@ -5,7 +5,7 @@ use std::collections::{HashMap, HashSet, VecDeque};
 use serde_json::json;
 use tongguan_api::common::v1::{ErrorReason, Problem};
 use tongguan_api::registry::v1 as pb;
-use tongguan_rpc::listed::ListedVehicle;
+use tongguan_cars::listed::ListedVehicle;
 use tongguan_rpc::reason_name;
 
 use super::registered_rows::AlreadyRegisteredRow;

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use tongguan_api::registry::v1 as pb;
-use tongguan_rpc::listed::ListedVehicle;
+use tongguan_cars::listed::ListedVehicle;
 
 use super::rows::{ConvertedRow, VehicleRows};
 use super::{ImportRun, output};

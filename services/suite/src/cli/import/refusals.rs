@@ -1,9 +1,9 @@
 //! Says why the registry refused a row, with the headings of a car list and in its language.
 
 use tongguan_api::common::v1::{ErrorReason, Problem};
+use tongguan_cars::listed::ListedVehicle;
+use tongguan_cars::listed::comparison::has_value_for_field;
 use tongguan_language::{Language, Message};
-use tongguan_rpc::listed::ListedVehicle;
-use tongguan_rpc::listed::comparison::has_value_for_field;
 
 use super::headings::{column_heading_for_field, last_path_segment};
 use crate::cli::join_texts;

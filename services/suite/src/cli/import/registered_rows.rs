@@ -6,9 +6,9 @@ use serde_json::json;
 use tongguan_api::common::v1::Problem;
 use tongguan_api::registry::v1 as pb;
 use tongguan_api::registry::v1::vehicle_registry_client::VehicleRegistryClient;
+use tongguan_cars::listed::ListedVehicle;
+use tongguan_cars::listed::comparison::{self, Difference, RegistryUpdate};
 use tongguan_rpc::Channel;
-use tongguan_rpc::listed::ListedVehicle;
-use tongguan_rpc::listed::comparison::{self, Difference, RegistryUpdate};
 use tonic::Status;
 
 use super::{ImportRun, output};

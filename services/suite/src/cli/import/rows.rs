@@ -6,9 +6,9 @@ use std::sync::Arc;
 
 use serde_json::Value;
 use tongguan_api::registry::v1 as pb;
+use tongguan_cars::listed::{ListedVehicle, stated_mortgage};
 use tongguan_language::Language;
 use tongguan_lists::{CarRow, CellFault, List, Options, ReadPlan, api};
-use tongguan_rpc::listed::{ListedVehicle, stated_mortgage};
 use tongguan_rpc::wire;
 use tongguan_rules::Fact;
 use tongguan_vocabulary::evidence::DeclaredHistory;

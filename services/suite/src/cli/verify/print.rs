@@ -67,7 +67,7 @@ fn describe_findings(verification: &Verification) -> Vec<String> {
         .car_findings
         .iter()
         .map(|finding| {
-            let day = tongguan_rpc::evidence::day_of_finding(finding);
+            let day = tongguan_cars::evidence::day_of_finding(finding);
             let sentence =
                 describe_finding(&finding.kind, &finding.source, &day, Language::English);
             format!("FINDING: {sentence}")

@@ -7,8 +7,8 @@ use tongguan_answer::words::find_fact_label;
 use tongguan_api::clearance::v1::{Car, CarUpdate, ListCarsRequest};
 use tongguan_api::registry::v1::odometer_reading::Source;
 use tongguan_api::registry::v1::{BatchGetVehiclesRequest, Vehicle};
-use tongguan_rpc::evidence::encode_history;
-use tongguan_rpc::listed::comparison::{
+use tongguan_cars::evidence::encode_history;
+use tongguan_cars::listed::comparison::{
     self, Difference, HISTORY_FIELD, MORTGAGE_FIELD, ODOMETER_FIELD, RegistryUpdate, STATUS_FIELD,
 };
 use tongguan_rules::Fact;

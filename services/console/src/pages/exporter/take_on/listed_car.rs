@@ -9,7 +9,7 @@ use tongguan_api::clearance::v1::{Company, Contract, ListedPrice, NewCar};
 use tongguan_api::common::v1::Powertrain;
 use tongguan_api::gateway::v1::{Listing, ReadinessJob};
 use tongguan_api::registry::v1::{KnownFacts, VehicleDetails};
-use tongguan_rpc::listed::ListedVehicle;
+use tongguan_cars::listed::ListedVehicle;
 use tongguan_rules::Fact;
 use tongguan_vocabulary::has_type_code;
 

@@ -1,8 +1,29 @@
 //! Tests of the evidence made from peers' answers, and of the look-ups of maintenance records.
 
-use tongguan_vocabulary::Odometer;
+use std::collections::BTreeMap;
 
-use super::*;
+use tongguan_api::common::v1 as common;
+use tongguan_api::destinations::v1 as destinations;
+use tongguan_api::google::r#type::Date;
+use tongguan_api::inspection::v1 as inspection;
+use tongguan_api::maintenance::v1 as maintenance;
+use tongguan_api::registry::v1 as registry;
+use tongguan_api::registry::v1::scrapping::Verdict as Scrapping;
+use tongguan_rpc::wire::{self, enum_name, parse_odometer, partial_date};
+use tongguan_vocabulary::Odometer;
+use tongguan_vocabulary::PartialDate;
+use tongguan_vocabulary::evidence::DeclaredHistory;
+use tongguan_vocabulary::evidence::{
+    AdmittedBy, AttestedRegistration, Author, BanKind, BanOrigin, CarFinding, CarReading,
+    Correction, ExportBan, FindingKind, FindingSource, GatheredEvidence, Inspection,
+    InspectionHistory, IssuingBody, Maintenance, Notice, OdometerDrop, OtherReports, Prohibition,
+    Reading, ReadingOrigin, Transfer, Vehicle, find_odometer_drop, is_significantly_lower,
+};
+
+use super::repair_records::{MAX_READINGS, build_history_request, convert_history};
+use super::reports::{convert_inspection, reported_damage};
+use super::ship_by;
+use super::vehicle::convert_vehicle;
 
 #[test]
 fn ship_by_date_is_reported_only_if_the_verdict_gets_worse_after_it() {
@@ -68,7 +89,7 @@ fn history_request_uses_the_last_plate_after_plates_are_handed_in() {
 #[test]
 fn downsampled_odometer_readings_keep_the_newest_and_the_oldest() {
     let reading_at = |km: u32| registry::OdometerReading {
-        odometer: Some(crate::wire::odometer(Odometer::km(km))),
+        odometer: Some(wire::odometer(Odometer::km(km))),
         date: Some(day(2025, 1 + km as i32 / 28 % 12, 1 + km as i32 % 28)),
         ..Default::default()
     };
@@ -81,7 +102,7 @@ fn downsampled_odometer_readings_keep_the_newest_and_the_oldest() {
             report: Some(inspection::InspectionReport {
                 date: Some(day(2026, 2, 10)),
                 vehicle: Some(inspection::InspectedVehicle {
-                    odometer: Some(crate::wire::odometer(Odometer::km(9_999))),
+                    odometer: Some(wire::odometer(Odometer::km(9_999))),
                     ..Default::default()
                 }),
                 ..Default::default()
