@@ -16,9 +16,9 @@ use tongguan_testkit::read_number;
 use crate::cars::{Callers, CarResult};
 use crate::cluster::PostgresCluster;
 use crate::deployment::Deployment;
-use crate::kill::{Exporter, sample_car};
 use crate::ledger::CallLedger;
 use crate::process::fresh_folder;
+use crate::registry::{Exporter, sample_car};
 
 /// A name that files and logs may contain only in encrypted form (I9).
 const OWNER: &str = "欧阳测试壬寅";

@@ -35,7 +35,7 @@ detection_tests! {
 }
 
 async fn assert_bug_is_detected(bug: &str, words: &str) {
-    let variables = [("TONGGUAN_PLANTED", bug)];
+    let variables = [("TONGGUAN_TEST_BUG", bug)];
     let mut other_faults = Vec::new();
 
     // One kill is nearly always enough. On a slow machine, too few certificates may exist by then to reveal the bug.

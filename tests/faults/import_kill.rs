@@ -5,8 +5,8 @@ use std::collections::BTreeSet;
 use futures::{StreamExt, stream};
 use tongguan_api::registry::v1 as pb;
 
-use crate::kill::{Exporter, RegistryProcess, sample_car, vin};
 use crate::process::fresh_folder;
+use crate::registry::{Exporter, RegistryProcess, sample_car, vin};
 
 const ROWS: u32 = 6_000;
 const ROWS_PER_MESSAGE: u32 = 100;

@@ -12,22 +12,15 @@
 mod backup;
 mod border;
 mod cars;
-mod clear_commercial_vehicles;
-mod clear_list;
 mod cluster;
 mod collector;
 mod crash;
 mod daily_rates;
 mod databases;
-mod days;
 mod deployment;
-mod doctor;
-mod external_systems;
-#[cfg(feature = "planted")]
+#[cfg(feature = "fault-injection")]
 mod fault_injection;
 mod fixed_address;
-mod import_again;
-mod import_file;
 mod import_kill;
 mod installation;
 mod kill;
@@ -35,11 +28,8 @@ mod ledger;
 mod orchestrated;
 mod otel_variables;
 mod process;
-mod pseudo_language;
+mod registry;
 mod rolling;
-mod rule_bundle;
-mod rule_editor;
-mod secrets;
 mod separate_processes;
 mod sick_replica;
 mod split_suite;

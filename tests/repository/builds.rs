@@ -51,7 +51,9 @@ fn fault_injection_is_off_by_default() {
     let with_faults: Vec<_> = crates
         .iter()
         .filter_map(|line| line.rsplit_once(" ["))
-        .filter(|(_, features)| features.contains("planted") || features.contains("fail-points"))
+        .filter(|(_, features)| {
+            features.contains("fault-injection") || features.contains("fail-points")
+        })
         .collect();
 
     assert!(with_faults.is_empty(), "{with_faults:#?}");

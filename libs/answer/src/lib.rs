@@ -52,7 +52,7 @@ pub use notice::{
 pub use outage::{unavailable_answer, withhold_unless_refused};
 pub use render::render_answer;
 pub use sentence::describe_rule;
-pub use summary::{is_definite_answer, is_refused};
+pub use summary::is_refused;
 pub use terminal::{Estimates, format_for_seller, format_for_terminal, format_with_explanation};
 pub use tongguan_api::common::v1::{
     Amount, Answer, Buyer, CarAnswer, ChargeSummary, CostStage, LandedPrice, MarketAnswer, Need,

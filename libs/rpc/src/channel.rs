@@ -40,6 +40,7 @@ where
         + 'static,
     S::Future: Send + 'static,
 {
+    #[cfg(debug_assertions)]
     crate::panics::install_hook();
     let guarded = DeadlineAndPanicGuard(server).map_request(|mut request: http::Request<Body>| {
         request.extensions_mut().clear();

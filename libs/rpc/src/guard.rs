@@ -64,6 +64,7 @@ where
 /// Logs that a handler panicked, and returns the INTERNAL status for its caller. In a test program, this ends the process.
 fn report_panic() -> Status {
     tracing::error!("a handler panicked");
+    #[cfg(debug_assertions)]
     crate::panics::fail_test_on_caught_panic();
     Status::new(Code::Internal, "a fault on our side")
 }

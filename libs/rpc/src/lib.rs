@@ -15,6 +15,7 @@ mod metrics;
 mod not_installed;
 mod observed_call;
 mod page;
+#[cfg(debug_assertions)]
 mod panics;
 mod peer;
 mod redact;

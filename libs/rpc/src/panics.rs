@@ -1,4 +1,4 @@
-//! Makes a panic in a server fail the tests.
+//! Makes a panic in a server fail the tests. A release build does not contain this module.
 //!
 //! A server survives a panic: one task ends, one connection is cut, or one call gets INTERNAL. A test that does not look at that
 //! call would pass. `tests/run` therefore sets `TONGGUAN_TEST_PANICS` to the path of a file. A panic in a server is then

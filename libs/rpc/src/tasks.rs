@@ -27,6 +27,7 @@ pub struct Tasks {
 impl Tasks {
     /// A tracker without tasks.
     pub fn new() -> Self {
+        #[cfg(debug_assertions)]
         crate::panics::install_hook();
         Self::default()
     }

@@ -292,7 +292,7 @@ pub async fn close(database: &Database) {
 /// Commits a transaction.
 pub async fn commit(tx: Tx) -> Result<()> {
     // Test builds can acknowledge a commit too early on purpose, to show that the crash tests notice it.
-    #[cfg(feature = "planted")]
+    #[cfg(feature = "fault-injection")]
     if crate::fault_injection::is_enabled("early-answer") {
         crate::fault_injection::run_delayed(commit_with_timeout(tx));
         return Ok(());

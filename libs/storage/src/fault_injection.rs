@@ -3,7 +3,7 @@
 //! `tests/faults/fault_injection.rs` runs the binary with each bug. To add one, add a row here and a check where it takes effect.
 
 /// Name and effect of every bug.
-#[cfg(feature = "planted")]
+#[cfg(feature = "fault-injection")]
 pub const BUGS: &[(&str, &str)] = &[
     ("early-answer", "answers before the commit"),
     (
@@ -25,29 +25,29 @@ pub const BUGS: &[(&str, &str)] = &[
     ),
 ];
 
-/// True if `TONGGUAN_PLANTED` switches this bug on in this process.
-#[cfg(feature = "planted")]
+/// True if `TONGGUAN_TEST_BUG` switches this bug on in this process.
+#[cfg(feature = "fault-injection")]
 pub fn is_enabled(bug: &str) -> bool {
-    static PLANTED: std::sync::LazyLock<String> = std::sync::LazyLock::new(|| {
+    static INJECTED_BUG: std::sync::LazyLock<String> = std::sync::LazyLock::new(|| {
         #[expect(
             clippy::disallowed_methods,
             reason = "only test builds read this variable"
         )]
-        std::env::var("TONGGUAN_PLANTED").unwrap_or_default()
+        std::env::var("TONGGUAN_TEST_BUG").unwrap_or_default()
     });
     debug_assert!(
         BUGS.iter().any(|(name, _)| *name == bug),
         "{bug} is not in the list"
     );
-    *PLANTED == bug
+    *INJECTED_BUG == bug
 }
 
 /// Runs `work` a little later, although the caller believes that it is done.
-#[cfg(feature = "planted")]
+#[cfg(feature = "fault-injection")]
 pub(crate) fn run_delayed(work: impl Future<Output = crate::Result<()>> + Send + 'static) {
     #[expect(
         clippy::disallowed_methods,
-        reason = "the planted bug is that nobody waits for this task"
+        reason = "the injected bug is that nobody waits for this task"
     )]
     let _nobody_waits = tokio::spawn(async move {
         tokio::time::sleep(std::time::Duration::from_millis(60)).await;
@@ -56,7 +56,7 @@ pub(crate) fn run_delayed(work: impl Future<Output = crate::Result<()>> + Send +
 }
 
 /// Always false, because this build contains no bugs to switch on.
-#[cfg(not(feature = "planted"))]
+#[cfg(not(feature = "fault-injection"))]
 pub const fn is_enabled(_bug: &str) -> bool {
     false
 }

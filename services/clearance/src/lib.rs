@@ -15,8 +15,8 @@ mod manufacturers;
 mod metrics;
 pub mod papers;
 mod peers;
-mod rooms;
 mod rpc;
+mod services;
 pub mod supervision;
 pub mod trade;
 mod wire;
@@ -46,8 +46,8 @@ use cases::archive;
 use cases::service::callers::Callers;
 use certificates::{issuer, keys};
 use papers::rpc::PapersHandlers;
-use rooms::Rooms;
 use rpc::trade::TradeHandlers;
+use services::Services;
 use worker::publish_mandates::run_mandate_publisher;
 use worker::publish_stop_orders::run_stop_order_publisher;
 use worker::queue_length::sample_queue_length;
@@ -83,35 +83,36 @@ pub fn serve<'a>(
         let watch_interval = Duration::from_millis(config.watch_interval_ms);
         let max_message_bytes = config.max_message_bytes;
 
-        let rooms = Rooms::open(config, database, peers, access, clock_and_ids, tasks).await?;
-        rooms.callers.load_tenants_without_authority().await?;
+        let services =
+            Services::open(config, database, peers, access, clock_and_ids, tasks).await?;
+        services.callers.load_tenants_without_authority().await?;
 
-        start_background_tasks(&rooms, watch_interval, tasks);
-        Ok(route_services(rooms, access, max_message_bytes))
+        start_background_tasks(&services, watch_interval, tasks);
+        Ok(route_services(services, access, max_message_bytes))
     })
 }
 
 /// Starts the tasks that run until the process stops.
-fn start_background_tasks(rooms: &Rooms, watch_interval: Duration, tasks: &Tasks) {
+fn start_background_tasks(services: &Services, watch_interval: Duration, tasks: &Tasks) {
     let stopping = tasks.stopping().cancelled_owned();
-    let watches = rooms.cases.stream_watch.clone();
+    let watches = services.cases.stream_watch.clone();
     tasks.spawn("clearance watches", watches.serve(watch_interval, stopping));
 
-    let callers = Callers::clone(&rooms.callers);
+    let callers = Callers::clone(&services.callers);
     tasks.spawn(
         "clearance declarations",
         callers.poll_tenants_without_authority(),
     );
 
     // Each worker is one task, which can use only one core. So one worker runs per core.
-    let worker = &*rooms.worker;
+    let worker = &*services.worker;
     for _ in 0..std::thread::available_parallelism().map_or(1, usize::from) {
         tasks.spawn("clearance worker", run_worker(worker.clone()));
     }
     tasks.spawn("clearance stops", run_stop_order_publisher(worker.clone()));
     tasks.spawn(
         "clearance mandates",
-        run_mandate_publisher(rooms.cases.clone()),
+        run_mandate_publisher(services.cases.clone()),
     );
 
     let first_tenant = Arc::new(Notify::new());
@@ -127,16 +128,16 @@ fn start_background_tasks(rooms: &Rooms, watch_interval: Duration, tasks: &Tasks
 }
 
 /// Joins the gRPC services of clearance into one channel.
-fn route_services(rooms: Rooms, access: &Access, max_bytes: usize) -> Channel {
+fn route_services(services: Services, access: &Access, max_bytes: usize) -> Channel {
     let trade = TradeHandlers {
-        service: Arc::clone(&rooms.trade),
-        buyer_links: Arc::clone(&rooms.buyer_links),
+        service: Arc::clone(&services.trade),
+        buyer_links: Arc::clone(&services.buyer_links),
     };
     let papers = PapersHandlers {
-        service: Arc::clone(&rooms.papers),
+        service: Arc::clone(&services.papers),
     };
 
-    let clearance = ExportClearanceServer::new(rooms).max_decoding_message_size(max_bytes);
+    let clearance = ExportClearanceServer::new(services).max_decoding_message_size(max_bytes);
     let trade = ExportTradeServer::new(trade).max_decoding_message_size(max_bytes);
     let papers = ExportPapersServer::new(papers).max_decoding_message_size(max_bytes);
 

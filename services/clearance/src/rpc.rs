@@ -1,4 +1,4 @@
-//! The gRPC methods of `ExportClearance`, which several rooms serve: each decodes its request, runs a use case and encodes
+//! The gRPC methods of `ExportClearance`, which several features serve: each decodes its request, runs a use case and encodes
 //! the result.
 
 pub(crate) mod trade;
@@ -16,7 +16,7 @@ use tonic::{Request, Response, Status};
 use crate::cases::rpc::{document_files, watch};
 use crate::cases::service::callers::RecordId;
 use crate::certificates::rpc::verification;
-use crate::rooms::Rooms;
+use crate::services::Services;
 use crate::wire::decode_id;
 use crate::{cases, certificates, licences, supervision};
 
@@ -31,16 +31,16 @@ pub(crate) type RpcResult<T> = Result<Response<T>, Status>;
 /// `changes Case(case_id)` does the same for an officer's change, and refuses the officer of another company.
 macro_rules! methods {
     (
-        |$rooms:ident, $caller:ident, $request:ident| {
+        |$services:ident, $caller:ident, $request:ident| {
             $($method:ident($input:ty) $(of $record:ident($id_field:ident))? $(changes $changed:ident($changed_id:ident))?
                 -> $output:ty => $response:expr;)+
         }
-        |$public_rooms:ident, $public_request:ident| {
+        |$public_services:ident, $public_request:ident| {
             $($public_method:ident($public_input:ty) -> $public_output:ty => $public_response:expr;)+
         }
     ) => {
         #[tonic::async_trait]
-        impl ExportClearance for Rooms {
+        impl ExportClearance for Services {
             type WatchCasesStream = ResponseStream<pb::CaseEvent>;
 
             type ReadDocumentFileStream = ResponseStream<pb::ReadDocumentFileResponse>;
@@ -89,7 +89,7 @@ macro_rules! methods {
 
             $(
                 async fn $method(&self, request: Request<$input>) -> RpcResult<$output> {
-                    let $rooms = self;
+                    let $services = self;
                     let $caller = &caller(&request)?;
                     let $request = request.into_inner();
                     $(
@@ -108,10 +108,10 @@ macro_rules! methods {
 
             $(
                 async fn $public_method(&self, request: Request<$public_input>) -> RpcResult<$public_output> {
-                    let $public_rooms = self;
+                    let $public_services = self;
                     let $public_request = request.into_inner();
                     // Some of these methods use neither.
-                    let _ = (&$public_rooms, &$public_request);
+                    let _ = (&$public_services, &$public_request);
                     let response = $public_response;
                     Ok(Response::new(response.into()))
                 }
@@ -121,209 +121,209 @@ macro_rules! methods {
 }
 
 methods! {
-    |rooms, caller, request| {
+    |services, caller, request| {
         open_case(pb::OpenCaseRequest) -> pb::Case =>
-            rooms.cases.open_case(caller, cases::wire::decode_open_case(request)?).await?;
+            services.cases.open_case(caller, cases::wire::decode_open_case(request)?).await?;
         attach_document(pb::AttachDocumentRequest) -> pb::Document =>
-            rooms.cases.attach_document(caller, cases::wire::decode_attach_document(request)?).await?;
+            services.cases.attach_document(caller, cases::wire::decode_attach_document(request)?).await?;
         confirm_mandate(pb::ConfirmMandateRequest) -> pb::Case => {
-            let case = rooms.cases.confirm_mandate(caller, cases::wire::decode_confirm_mandate(request)?).await?;
-            rooms.cases.present_case(caller, case).await
+            let case = services.cases.confirm_mandate(caller, cases::wire::decode_confirm_mandate(request)?).await?;
+            services.cases.present_case(caller, case).await
         };
         revoke_mandate(pb::RevokeMandateRequest) -> pb::Case => {
-            let case = rooms.cases.revoke_mandate(caller, cases::wire::decode_revoke_mandate(request)?).await?;
-            rooms.cases.present_case(caller, case).await
+            let case = services.cases.revoke_mandate(caller, cases::wire::decode_revoke_mandate(request)?).await?;
+            services.cases.present_case(caller, case).await
         };
         list_document_files(pb::ListDocumentFilesRequest) of Case(case_id) -> pb::ListDocumentFilesResponse => {
-            let files = rooms.files.list_files(caller, decode_id("case_id", &request.case_id)?).await?;
+            let files = services.files.list_files(caller, decode_id("case_id", &request.case_id)?).await?;
             cases::wire::encode_file_list(files)
         };
         erase_document_file(pb::EraseDocumentFileRequest) -> pb::DocumentFile => {
             let (id, reason) = cases::wire::decode_erasure(&caller.tenant, &request)?;
-            rooms.files.erase_file(caller, id, reason).await?
+            services.files.erase_file(caller, id, reason).await?
         };
         reconcile_documents(pb::ReconcileDocumentsRequest) of Case(case_id) -> pb::Reconciliation =>
-            rooms.cases.reconcile_case(caller, decode_id("case_id", &request.case_id)?).await?;
+            services.cases.reconcile_case(caller, decode_id("case_id", &request.case_id)?).await?;
         submit_case(pb::SubmitCaseRequest) -> Operation =>
-            cases::wire::encode_operation(&rooms.cases.submit_case(caller, cases::wire::decode_submit_case(request)?).await?);
+            cases::wire::encode_operation(&services.cases.submit_case(caller, cases::wire::decode_submit_case(request)?).await?);
         batch_file_cases(pb::BatchFileCasesRequest) -> pb::BatchFileCasesResponse => {
             let (request_id, exporter, filings) = cases::wire::decode_file_cases(request)?;
             let (vins, filings): (Vec<String>, Vec<_>) = filings.into_iter().unzip();
-            cases::wire::encode_filing_results(vins, rooms.cases.file_cases(caller, &request_id, exporter, filings).await?)
+            cases::wire::encode_filing_results(vins, services.cases.file_cases(caller, &request_id, exporter, filings).await?)
         };
         get_case(pb::GetCaseRequest) of Case(case_id) -> pb::Case => {
-            let mut case = rooms.cases.get_case(caller, decode_id("case_id", &request.case_id)?).await?;
+            let mut case = services.cases.get_case(caller, decode_id("case_id", &request.case_id)?).await?;
             let (findings, readings) = if request.with_findings {
-                rooms.cases.read_findings_and_readings(&caller.tenant, &mut case).await?
+                services.cases.read_findings_and_readings(&caller.tenant, &mut case).await?
             } else {
                 Default::default()
             };
-            let case = rooms.cases.present_case(caller, case).await;
+            let case = services.cases.present_case(caller, case).await;
             pb::Case { car_findings: encode_findings(findings), odometer_history: encode_car_readings(readings), ..case.into() }
         };
         list_case_events(pb::ListCaseEventsRequest) of Case(case_id) -> pb::ListCaseEventsResponse =>
-            rooms.cases.list_case_events(caller, decode_id("case_id", &request.case_id)?, &request.page_token, request.page_size).await?;
+            services.cases.list_case_events(caller, decode_id("case_id", &request.case_id)?, &request.page_token, request.page_size).await?;
         list_cases(pb::ListCasesRequest) -> pb::ListCasesResponse => {
             let filter = cases::wire::decode_case_filter(&request)?;
-            let matching_ids = rooms.certificates.find_cases_by_licence_or_declaration(caller, &filter).await?;
-            let mut page = rooms.cases.list_cases(
+            let matching_ids = services.certificates.find_cases_by_licence_or_declaration(caller, &filter).await?;
+            let mut page = services.cases.list_cases(
                 caller, "ListCases", filter, matching_ids.as_deref(), &request.page_token, request.page_size,
             ).await?;
-            page.items = rooms.cases.present_cases(caller, page.items).await;
+            page.items = services.cases.present_cases(caller, page.items).await;
             page
         };
         decide_case(pb::DecideCaseRequest) -> pb::Case => {
-            let case = rooms.officers.decide_case(caller, supervision::wire::decode_decide_case(request)?).await?;
-            rooms.cases.present_case(caller, case).await
+            let case = services.officers.decide_case(caller, supervision::wire::decode_decide_case(request)?).await?;
+            services.cases.present_case(caller, case).await
         };
         override_decision(pb::OverrideDecisionRequest) -> pb::Case => {
-            let case = rooms.officers.override_decision(caller, supervision::wire::decode_override(request)?).await?;
-            rooms.cases.present_case(caller, case).await
+            let case = services.officers.override_decision(caller, supervision::wire::decode_override(request)?).await?;
+            services.cases.present_case(caller, case).await
         };
         withdraw_case(pb::WithdrawCaseRequest) -> pb::Case => {
-            let case = rooms.cases.withdraw_case(caller, cases::wire::decode_withdraw_case(request)?).await?;
-            rooms.cases.present_case(caller, case).await
+            let case = services.cases.withdraw_case(caller, cases::wire::decode_withdraw_case(request)?).await?;
+            services.cases.present_case(caller, case).await
         };
         record_exit(pb::RecordExitRequest) changes Case(case_id) -> pb::Case => {
-            let case = rooms.certificates.record_exit(caller, certificates::wire::decode_exit(request)?).await?;
-            licences::wire::encode_case_with_warnings(rooms.cases.present_case(caller, case).await)
+            let case = services.certificates.record_exit(caller, certificates::wire::decode_exit(request)?).await?;
+            licences::wire::encode_case_with_warnings(services.cases.present_case(caller, case).await)
         };
         batch_find_exits(pb::BatchFindExitsRequest) -> pb::BatchFindExitsResponse => {
-            let vins = rooms.cases.find_exits(caller, &cases::wire::decode_vins(&request.vins)?).await?;
+            let vins = services.cases.find_exits(caller, &cases::wire::decode_vins(&request.vins)?).await?;
             pb::BatchFindExitsResponse { vins: vins.iter().map(ToString::to_string).collect() }
         };
         record_deregistration(pb::RecordDeregistrationRequest) -> pb::Case => {
-            let case = rooms.certificates.record_deregistration(caller, certificates::wire::decode_deregistration(request)?).await?;
-            licences::wire::encode_case_with_warnings(rooms.cases.present_case(caller, case).await)
+            let case = services.certificates.record_deregistration(caller, certificates::wire::decode_deregistration(request)?).await?;
+            licences::wire::encode_case_with_warnings(services.cases.present_case(caller, case).await)
         };
 
         create_licence_batch(pb::CreateLicenceBatchRequest) -> pb::LicenceBatch => {
-            let batch = rooms.licences.create_batch(caller, licences::wire::decode_create_batch(request)?).await?;
-            licences::wire::encode_batch(batch, &rooms.licences.clock)
+            let batch = services.licences.create_batch(caller, licences::wire::decode_create_batch(request)?).await?;
+            licences::wire::encode_batch(batch, &services.licences.clock)
         };
         add_to_licence_batch(pb::AddToLicenceBatchRequest) -> pb::LicenceBatch => {
-            let batch = rooms.licences.add_to_batch(caller, licences::wire::decode_add_to_batch(request)?).await?;
-            licences::wire::encode_batch(batch, &rooms.licences.clock)
+            let batch = services.licences.add_to_batch(caller, licences::wire::decode_add_to_batch(request)?).await?;
+            licences::wire::encode_batch(batch, &services.licences.clock)
         };
         submit_licence_batch(pb::SubmitLicenceBatchRequest) -> pb::LicenceBatch => {
-            let batch = rooms.licences.submit_batch(caller, licences::wire::decode_submit_batch(request)?).await?;
-            licences::wire::encode_batch(batch, &rooms.licences.clock)
+            let batch = services.licences.submit_batch(caller, licences::wire::decode_submit_batch(request)?).await?;
+            licences::wire::encode_batch(batch, &services.licences.clock)
         };
         record_licence(pb::RecordLicenceRequest) changes Batch(batch_id) -> pb::LicenceBatch => {
-            let batch = rooms.licences.record_licence(caller, licences::wire::decode_record_licence(request)?).await?;
-            licences::wire::encode_batch(batch, &rooms.licences.clock)
+            let batch = services.licences.record_licence(caller, licences::wire::decode_record_licence(request)?).await?;
+            licences::wire::encode_batch(batch, &services.licences.clock)
         };
         cancel_licence_batch(pb::CancelLicenceBatchRequest) -> pb::LicenceBatch => {
-            let batch = rooms.licences.cancel_batch(caller, licences::wire::decode_cancel_batch(request)?).await?;
-            licences::wire::encode_batch(batch, &rooms.licences.clock)
+            let batch = services.licences.cancel_batch(caller, licences::wire::decode_cancel_batch(request)?).await?;
+            licences::wire::encode_batch(batch, &services.licences.clock)
         };
         get_licence_batch(pb::GetLicenceBatchRequest) of Batch(batch_id) -> pb::LicenceBatch => {
-            let batch = rooms.licences.get_visible_part_of_batch(caller, decode_id("batch_id", &request.batch_id)?).await?;
-            licences::wire::encode_batch(batch, &rooms.licences.clock)
+            let batch = services.licences.get_visible_part_of_batch(caller, decode_id("batch_id", &request.batch_id)?).await?;
+            licences::wire::encode_batch(batch, &services.licences.clock)
         };
         record_exporter_standing(pb::RecordExporterStandingRequest) -> pb::ExporterStanding =>
-            rooms.cases.record_compliance_status(caller, cases::wire::decode_compliance_request(request)?).await?;
+            services.cases.record_compliance_status(caller, cases::wire::decode_compliance_request(request)?).await?;
         get_exporter_standing(pb::GetExporterStandingRequest) -> pb::ExporterStanding =>
-            rooms.cases.get_compliance_status(caller, cases::wire::decode_exporter_code(&request)?).await?;
+            services.cases.get_compliance_status(caller, cases::wire::decode_exporter_code(&request)?).await?;
 
         get_certificate(pb::GetCertificateRequest) of Certificate(certificate_id) -> pb::Certificate =>
-            certificates::rpc::get_certificate(&rooms.certificates, caller, request).await?;
+            certificates::rpc::get_certificate(&services.certificates, caller, request).await?;
         list_certificates(pb::ListCertificatesRequest) -> pb::ListCertificatesResponse => {
             let filter = certificates::wire::decode_certificate_filter(&request)?;
-            rooms.certificates.find_certificates(caller, filter, &request.page_token, request.page_size).await?
+            services.certificates.find_certificates(caller, filter, &request.page_token, request.page_size).await?
         };
         check_certificate(pb::CheckCertificateRequest) changes Certificate(certificate_id) -> pb::CertificateCheck => {
-            let result = rooms.certificates.check_certificate(caller, certificates::wire::decode_check_request(request)?).await?;
+            let result = services.certificates.check_certificate(caller, certificates::wire::decode_check_request(request)?).await?;
             let mut checked = certificates::wire::encode_check_result(result);
             checked.next.retain(|rpc| certificates::rpc::is_method_allowed(caller, rpc));
             checked
         };
         reserve_certificate(pb::ReserveCertificateRequest) changes Certificate(certificate_id) -> pb::Reservation =>
-            rooms.certificates.reserve_certificate(caller, certificates::wire::decode_reserve_request(request)?).await?;
+            services.certificates.reserve_certificate(caller, certificates::wire::decode_reserve_request(request)?).await?;
         consume_certificate(pb::ConsumeCertificateRequest) changes Certificate(certificate_id) -> pb::Certificate =>
-            rooms.certificates.consume_certificate(caller, certificates::wire::decode_consume_request(request)?).await?;
+            services.certificates.consume_certificate(caller, certificates::wire::decode_consume_request(request)?).await?;
         release_reservation(pb::ReleaseReservationRequest) changes Certificate(certificate_id) -> pb::Certificate =>
-            rooms.certificates.release_reservation(caller, certificates::wire::decode_release_request(request)?).await?;
+            services.certificates.release_reservation(caller, certificates::wire::decode_release_request(request)?).await?;
         amend_certificate(pb::AmendCertificateRequest) changes Certificate(certificate_id) -> pb::Certificate =>
-            rooms.certificates.amend_certificate(caller, certificates::wire::decode_amend_request(request)?).await?;
+            services.certificates.amend_certificate(caller, certificates::wire::decode_amend_request(request)?).await?;
         invalidate_certificate(pb::InvalidateCertificateRequest) changes Certificate(certificate_id) -> pb::Certificate => {
             let (request, revocation) = supervision::wire::decode_invalidate_request(request)?;
-            rooms.officers.invalidate_certificate(caller, request, revocation).await?
+            services.officers.invalidate_certificate(caller, request, revocation).await?
         };
         correct_declaration(pb::CorrectDeclarationRequest) changes Certificate(certificate_id) -> pb::Certificate =>
-            rooms.certificates.correct_declaration(caller, certificates::wire::decode_declaration_correction(request)?).await?;
+            services.certificates.correct_declaration(caller, certificates::wire::decode_declaration_correction(request)?).await?;
         undo_use(pb::UndoUseRequest) changes Certificate(certificate_id) -> pb::Certificate =>
-            rooms.certificates.undo_certificate_use(caller, certificates::wire::decode_undo_use(request)?).await?;
+            services.certificates.undo_certificate_use(caller, certificates::wire::decode_undo_use(request)?).await?;
         get_declaration_data(pb::GetDeclarationDataRequest) of Certificate(certificate_id) -> pb::DeclarationData =>
-            rooms.certificates.declaration_data(caller, certificates::wire::decode_certificate_id(&request.certificate_id)?).await?;
+            services.certificates.declaration_data(caller, certificates::wire::decode_certificate_id(&request.certificate_id)?).await?;
         record_arrival(pb::RecordArrivalRequest) -> pb::Export =>
-            rooms.verifications.record_arrival(caller, certificates::wire::decode_arrival(request)?).await?;
+            services.verifications.record_arrival(caller, certificates::wire::decode_arrival(request)?).await?;
         report_import(pb::ReportImportRequest) -> pb::Export =>
-            rooms.verifications.report_import(caller, certificates::wire::decode_import_report(request)?).await?;
+            services.verifications.report_import(caller, certificates::wire::decode_import_report(request)?).await?;
 
         create_subscription(pb::CreateSubscriptionRequest) -> pb::Subscription =>
-            rooms.supervision.create_subscription(caller, supervision::wire::decode_subscription(request)?).await?;
+            services.supervision.create_subscription(caller, supervision::wire::decode_subscription(request)?).await?;
         list_subscriptions(pb::ListSubscriptionsRequest) -> pb::ListSubscriptionsResponse =>
-            rooms.supervision.list_subscriptions(caller, &request.page_token, request.page_size).await?;
+            services.supervision.list_subscriptions(caller, &request.page_token, request.page_size).await?;
         delete_subscription(pb::DeleteSubscriptionRequest) -> pb::Subscription => {
             let id = decode_id("subscription_id", &request.subscription_id)?;
-            supervision::wire::encode_deleted_subscription(id, rooms.supervision.delete_subscription(caller, id).await?)
+            supervision::wire::encode_deleted_subscription(id, services.supervision.delete_subscription(caller, id).await?)
         };
 
         list_open_movements(pb::ListOpenMovementsRequest) -> pb::ListOpenMovementsResponse =>
-            rooms.supervision.list_open_movements(caller, &supervision::wire::decode_movement_query(request)?).await?;
+            services.supervision.list_open_movements(caller, &supervision::wire::decode_movement_query(request)?).await?;
         get_statistics(pb::GetStatisticsRequest) -> pb::Statistics =>
-            rooms.supervision.get_statistics(caller, supervision::wire::decode_statistics_period(request)?).await?;
+            services.supervision.get_statistics(caller, supervision::wire::decode_statistics_period(request)?).await?;
         list_export_figures(pb::ListExportFiguresRequest) -> pb::ListExportFiguresResponse => {
             let query = supervision::wire::decode_supervision_query(
                 &request.month, &request.exporter_code, request.page_token, request.page_size,
             )?;
-            rooms.supervision.list_export_figures(caller, &query).await?
+            services.supervision.list_export_figures(caller, &query).await?
         };
         list_young_cars(pb::ListYoungCarsRequest) -> pb::ListYoungCarsResponse => {
             let query = supervision::wire::decode_supervision_query(
                 &request.month, &request.exporter_code, request.page_token, request.page_size,
             )?;
-            rooms.supervision.list_recently_registered_cars(caller, &query).await?
+            services.supervision.list_recently_registered_cars(caller, &query).await?
         };
         list_zero_km_cars(pb::ListZeroKmCarsRequest) -> pb::ListZeroKmCarsResponse =>
-            rooms.supervision.list_zero_km_cars(caller, &supervision::wire::decode_zero_km_cars_request(request)?).await?;
+            services.supervision.list_zero_km_cars(caller, &supervision::wire::decode_zero_km_cars_request(request)?).await?;
         list_zero_km_figures(pb::ListZeroKmFiguresRequest) -> pb::ListZeroKmFiguresResponse => {
             let (request, group) = supervision::wire::decode_zero_km_figures_request(request)?;
-            rooms.supervision.list_zero_km_figures(caller, &request, group).await?
+            services.supervision.list_zero_km_figures(caller, &request, group).await?
         };
         list_overrides(pb::ListOverridesRequest) -> pb::ListOverridesResponse => {
             let query = supervision::wire::decode_supervision_query(
                 &request.month, &request.exporter_code, request.page_token, request.page_size,
             )?;
-            rooms.supervision.list_overrides(caller, &query).await?
+            services.supervision.list_overrides(caller, &query).await?
         };
         list_exporter_records(pb::ListExporterRecordsRequest) -> pb::ListExporterRecordsResponse => {
             let query = supervision::wire::decode_supervision_query(
                 "", &request.exporter_code, request.page_token, request.page_size,
             )?;
-            rooms.supervision.list_exporter_records(caller, &query).await?
+            services.supervision.list_exporter_records(caller, &query).await?
         };
         declare_no_authority(pb::DeclareNoAuthorityRequest) -> pb::DeclareNoAuthorityResponse => {
             let pb::DeclareNoAuthorityRequest {} = request;
-            rooms.callers.declare_no_authority(caller).await?;
+            services.callers.declare_no_authority(caller).await?;
             pb::DeclareNoAuthorityResponse {}
         };
         list_authority_visits(pb::ListAuthorityVisitsRequest) -> pb::ListAuthorityVisitsResponse => {
-            let accesses = rooms.supervision.list_officer_accesses(caller, request.after, request.page_size).await?;
+            let accesses = services.supervision.list_officer_accesses(caller, request.after, request.page_size).await?;
             supervision::wire::encode_officer_accesses(accesses)
         };
     }
 
-    |rooms, request| {
+    |services, request| {
         get_state_chart(pb::GetStateChartRequest) -> pb::StateChart => cases::wire::encode_state_chart();
         get_trust_bundle(pb::GetTrustBundleRequest) -> pb::TrustBundle =>
-            certificates::wire::encode_trust_bundle(&rooms.certificates, rooms.certificates.trust_bundle().await?.bundle());
+            certificates::wire::encode_trust_bundle(&services.certificates, services.certificates.trust_bundle().await?.bundle());
         get_status_list(pb::GetStatusListRequest) -> pb::StatusList =>
-            pb::StatusList::from(&*rooms.certificates.status_list(request.list).await?);
+            pb::StatusList::from(&*services.certificates.status_list(request.list).await?);
         get_checkpoint(pb::GetCheckpointRequest) -> pb::Checkpoint =>
-            certificates::wire::encode_checkpoint(&rooms.certificates.log_checkpoint().await?);
+            certificates::wire::encode_checkpoint(&services.certificates.log_checkpoint().await?);
         get_log_tile(pb::GetLogTileRequest) -> pb::LogTile =>
-            pb::LogTile { content: rooms.certificates.read_log_tile(&request.path).await?.into() };
+            pb::LogTile { content: services.certificates.read_log_tile(&request.path).await?.into() };
     }
 }

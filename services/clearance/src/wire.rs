@@ -1,4 +1,4 @@
-//! Conversions between protobuf and domain types that all rooms use; decoding reports all invalid fields at once.
+//! Conversions between protobuf and domain types that all features use; decoding reports all invalid fields at once.
 
 pub(crate) mod pages;
 

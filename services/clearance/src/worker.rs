@@ -1,7 +1,7 @@
 //! The worker: claims due cases, gathers evidence step by step, decides, certifies and handles expired timers.
 //!
 //! It keeps nothing of its own, and may call [`cases`](crate::cases), [`certificates`](crate::certificates) and
-//! [`trade`](crate::trade). No room calls it: they wake it.
+//! [`trade`](crate::trade). No feature calls it: they wake it.
 
 mod case_in_progress;
 mod certify;
@@ -122,7 +122,7 @@ pub(crate) struct Worker {
     pub(crate) clock: Clock,
     pub(crate) ids: Ids,
     pub(crate) tasks: Tasks,
-    /// The signal by which the other rooms wake the worker at once.
+    /// The signal by which the other features wake the worker at once.
     pub(crate) wake_up: Arc<Notify>,
     /// Signals that there may be a new tenant, whose peer streams must be followed.
     pub(crate) tenant_added: Arc<Notify>,

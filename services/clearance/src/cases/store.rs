@@ -130,7 +130,7 @@ pub(crate) use answer_once;
 /// A change to a case. It must be pure, because it runs again after a conflict with another writer.
 pub(crate) type CaseChange<'a> = &'a (dyn Fn(&mut Case) -> Result<AuditEvent, Error> + Send + Sync);
 
-/// The SQL of cases. The stores of the other rooms are built from it, so that all share its database and storage format.
+/// The SQL of cases. The stores of the other features are built from it, so that all share its database and storage format.
 #[derive(Clone)]
 pub(crate) struct CaseStore {
     pub(crate) db: Database,

@@ -26,7 +26,7 @@ use crate::certificates::store::tests::issued_certificate;
 use crate::config::Config;
 use crate::error::Error;
 use crate::peers::Peers;
-use crate::rooms::Rooms;
+use crate::services::Services;
 
 /// A worker without running tasks, whose peers do not answer.
 async fn idle_worker() -> Worker {
@@ -46,8 +46,8 @@ async fn idle_worker() -> Worker {
         maintenance: silent.clone(),
         destinations: silent,
     };
-    let rooms = Rooms::open(config, db, peers, &access, clock_and_ids, &Tasks::new()).await;
-    Arc::unwrap_or_clone(rooms.unwrap().worker)
+    let services = Services::open(config, db, peers, &access, clock_and_ids, &Tasks::new()).await;
+    Arc::unwrap_or_clone(services.unwrap().worker)
 }
 
 fn change_context(worker: &Worker) -> ChangeContext {

@@ -41,18 +41,6 @@ impl Catalogue {
         render_answer(answer, language, |market, _| self.find_pack(market))
     }
 
-    /// Like the short answer in words, but with codes and dates only.
-    pub fn short_answer_in_codes(
-        &self,
-        facts: &Facts,
-        vin: Option<&Vin>,
-        markets: &[String],
-        today: Date,
-    ) -> CarAnswer {
-        self.build_judge(markets, today)
-            .judge(facts, VinFacts::from_vin(vin, facts, today))
-    }
-
     fn build_judge<'a>(&'a self, markets: &'a [String], today: Date) -> CarJudge<'a> {
         CarJudge {
             china_export_pack: self.find_pack(CN_EXPORT),

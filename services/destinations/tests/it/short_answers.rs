@@ -5,7 +5,6 @@ use time::Date;
 use time::macros::date;
 use tongguan_answer::{
     Answer, CarAnswer, Language, MarketAnswer, Need, Outlook, format_for_terminal,
-    is_definite_answer,
 };
 use tongguan_api::common::v1::SourceKind;
 use tongguan_destinations::embedded_catalogue;
@@ -61,6 +60,11 @@ fn usual_cars() -> impl Iterator<Item = Value> {
             json!({ "vehicle.model_year": year, "vehicle.fuel": "petrol" }),
         ]
     })
+}
+
+/// Whether an answer is a yes, a yes with steps or a no that no conflict of sources puts in doubt.
+fn is_definite_answer(answer: &MarketAnswer) -> bool {
+    matches!(answer.answer(), Answer::Yes | Answer::YesIf | Answer::No) && !answer.sources_conflict
 }
 
 #[test]

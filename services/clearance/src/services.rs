@@ -1,4 +1,4 @@
-//! Builds the services of all rooms, each from what it uses.
+//! Builds the services of all features, each from what it uses.
 
 use std::sync::Arc;
 
@@ -42,7 +42,7 @@ use crate::trade::store::TradeStore;
 use crate::worker::Worker;
 
 /// The services of clearance.
-pub(crate) struct Rooms {
+pub(crate) struct Services {
     pub(crate) callers: Arc<Callers>,
     pub(crate) cases: Arc<Cases>,
     pub(crate) files: Arc<DocumentFiles>,
@@ -57,7 +57,7 @@ pub(crate) struct Rooms {
     pub(crate) worker: Arc<Worker>,
 }
 
-impl Rooms {
+impl Services {
     /// Opens the issuer, reads the operator's files and builds the services. Starts no task.
     pub(crate) async fn open(
         config: Config,

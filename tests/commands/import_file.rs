@@ -13,8 +13,8 @@ use futures::{StreamExt, stream};
 use serde_json::Value;
 use tongguan_api::registry::v1 as pb;
 
-use crate::kill::{Exporter, RegistryProcess, vin};
 use crate::process::fresh_folder;
+use crate::registry::{Exporter, RegistryProcess, vin};
 
 /// Number of rows in the file; the rows in [`REFUSED_ROWS`] are refused.
 const ROWS: u32 = 2_600;

@@ -5,8 +5,8 @@ use std::process::{Command, Output};
 
 use serde_json::Value;
 
-use crate::kill::{RegistryProcess, vin};
 use crate::process::fresh_folder;
+use crate::registry::{RegistryProcess, vin};
 
 const HEADINGS: &str = "2026年3月库存表\n序号,车架号,品牌,型号,车辆类型,使用性质,动力类型,初次登记日期,表显里程(万公里),备注\n";
 
