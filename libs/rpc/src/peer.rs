@@ -56,6 +56,16 @@ pub enum PeerError {
 }
 
 impl PeerError {
+    /// The role name of the peer that failed.
+    pub fn peer(&self) -> &'static str {
+        match self {
+            Self::Unavailable { peer }
+            | Self::Refused { peer, .. }
+            | Self::Incomplete { peer, .. } => peer,
+            Self::Address(_) => "a service",
+        }
+    }
+
     /// Converts the gRPC status of a failed call to another service. Codes that say nothing about the request count as an
     /// outage, and all others as a refusal.
     pub fn from_status(peer: &'static str, status: &Status) -> Self {

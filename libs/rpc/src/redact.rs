@@ -4,7 +4,7 @@
 
 use std::ops::Range;
 
-/// What is printed in place of a secret.
+/// The text that is printed in place of a secret.
 pub const REDACTED: &str = "[redacted]";
 
 /// Detects a secret setting or parameter by its name: `signing_key` is a secret, `signing_key_file` is not.

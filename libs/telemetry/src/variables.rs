@@ -23,7 +23,7 @@ pub struct StandardSetting {
     pub variable: &'static str,
 }
 
-/// What the standard variables of a process say.
+/// The values of the standard variables of a process.
 #[derive(Debug, Default)]
 pub struct StandardVariables {
     /// The settings; a later one replaces an earlier one of the same key.

@@ -118,7 +118,7 @@ pub struct GatheredEvidence {
     /// The findings of all reports on the car.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub findings: Vec<CarFinding>,
-    /// What the car's other reports add, withdrawn and superseded ones included.
+    /// The readings and findings of the car's other reports, withdrawn and superseded ones included.
     #[serde(skip_serializing_if = "OtherReports::is_empty")]
     pub other_reports: OtherReports,
     /// The maintenance history, if it was requested.

@@ -345,16 +345,6 @@ pub(crate) fn default_on_outage<T: Default>(
     })
 }
 
-/// The role name of the peer that failed.
-pub(crate) fn name_peer(error: &PeerError) -> &'static str {
-    match error {
-        PeerError::Unavailable { peer }
-        | PeerError::Refused { peer, .. }
-        | PeerError::Incomplete { peer, .. } => peer,
-        PeerError::Address(_) => "a service",
-    }
-}
-
 fn map_peer_error(peer: &'static str) -> impl Fn(Status) -> PeerError {
     move |status| PeerError::from_status(peer, &status)
 }

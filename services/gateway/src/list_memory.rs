@@ -16,7 +16,7 @@ const MAX_SMALL_LIST_BYTES: usize = 24 << 20;
 static LARGE_LISTS: LazyLock<MemoryBudget> =
     LazyLock::new(|| MemoryBudget::new(CONTAINER_SHARE.unwrap_or(256 << 20)));
 
-/// What large lists must leave for the program, the files that arrive and the small lists.
+/// The memory that large lists must leave for the program, the files that arrive and the small lists.
 const BYTES_FOR_OTHER_WORK: usize = 300 << 20;
 
 /// The most that large lists may take in a container. Elsewhere, a list that is read alone may take what its file needs.

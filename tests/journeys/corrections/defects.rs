@@ -1,4 +1,4 @@
-//! What is really wrong with a car, and how the suite gets to see it.
+//! The real defects of a car, and how the suite gets to see them.
 
 use serde_json::json;
 

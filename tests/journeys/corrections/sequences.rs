@@ -105,6 +105,20 @@ async fn answer_to_one_drop_does_not_cover_a_graver_one() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn exporter_sees_the_findings_of_an_earlier_vin_before_any_submission() {
+    let platform = start_platform(|_| {}).await;
+    let mut car = Defect::AdmittedFlood.show(&platform).await;
+
+    car.play(Action::CorrectVin).await;
+    let shown = platform
+        .get(EXPORTER, &format!("/v1/cars/{}", car.case_id))
+        .await;
+
+    assert_eq!(list_findings(&shown), ["FLOOD TAKEN_BACK"]);
+    platform.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn buyer_sees_what_stands_under_an_earlier_vin_before_any_submission() {
     let platform = start_platform(|_| {}).await;
 

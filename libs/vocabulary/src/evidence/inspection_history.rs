@@ -13,7 +13,7 @@ pub struct InspectionHistory {
     pub current: Option<Inspection>,
     /// The findings of all reports on the car, also of other tenants.
     pub findings: Vec<CarFinding>,
-    /// What the other reports add.
+    /// The readings and findings of the other reports.
     pub other_reports: OtherReports,
 }
 

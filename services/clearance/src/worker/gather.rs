@@ -19,7 +19,6 @@ use crate::cases::store::case::AuditEntry;
 use crate::cases::store::work::{CaseUpdate, ClaimAction, ClaimedCase};
 use crate::error::Error;
 use crate::metrics;
-use crate::peers::name_peer;
 
 impl Worker {
     /// Runs the gathering steps for cases of one tenant, decides the cases, and returns how many were processed. Steps with
@@ -216,7 +215,7 @@ impl Worker {
                 self.decide_gathered_case(tenant, progress)
             }
             Err(Error::Peer(error)) => {
-                let peer = name_peer(&error);
+                let peer = error.peer();
                 let message = format!("{peer} did not answer: {error}");
                 let event = self.park_case(case, peer, &message, None)?;
                 progress.update.lines.push(AuditEntry::new(case, event));

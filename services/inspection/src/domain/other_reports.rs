@@ -1,4 +1,4 @@
-//! What the reports on a car add to the one that counts as its inspection.
+//! The evidence that the reports on a car add to the one that counts as its inspection.
 
 use std::cmp::Reverse;
 use std::collections::BTreeSet;

@@ -268,7 +268,7 @@ pub struct Case {
     /// The VINs that the car had before `CorrectCarVin`, oldest first.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub former_vins: Vec<Vin>,
-    /// What earlier submissions, cases and VINs of the car showed, as of the last submission.
+    /// The evidence from earlier submissions, cases and VINs of the car, as of the last submission.
     #[serde(default, skip_serializing_if = "EarlierEvidence::is_empty")]
     pub earlier_evidence: EarlierEvidence,
     /// Late change that an officer has accepted.

@@ -138,7 +138,8 @@ pub struct Contradiction {
 impl Contradiction {
     /// False for a car that only waits for the day of its application, and for the checks that compare no values.
     pub fn is_difference_in_papers(&self) -> bool {
-        self.remedy != Remedy::Wait && !["BLANK-FILE", "FINDING-TAKEN-BACK"].contains(&self.check)
+        self.remedy != Remedy::Wait
+            && ![table::BLANK_FILE, table::FINDING_TAKEN_BACK].contains(&self.check)
     }
 }
 
@@ -185,7 +186,10 @@ pub fn is_about_repair_records(rule_id: &str) -> bool {
 /// cites. A further report can add a graver drop or finding.
 pub fn is_answered_by_value(version: u32, rule_id: &str) -> bool {
     version >= SEES_CORRECTIONS_SINCE
-        && ["CHECK-ODOMETER-WENT-BACK", "CHECK-FINDING-TAKEN-BACK"].contains(&rule_id)
+        && matches!(
+            rule_id.strip_prefix("CHECK-"),
+            Some(table::ODOMETER_WENT_BACK | table::FINDING_TAKEN_BACK)
+        )
 }
 
 /// Returns a contradiction if the licence, and with it the certificate, ends before the planned departure.

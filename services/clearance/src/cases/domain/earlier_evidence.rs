@@ -13,7 +13,7 @@ use super::document::{Document, MAINTENANCE_PRINTOUT};
 use super::earlier_vin::EarlierVin;
 use super::evidence::{CarFinding, GatheredEvidence, Reading};
 
-/// What the past of a car adds to its current records.
+/// The evidence that the past of a car adds to its current records.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
 pub struct EarlierEvidence {

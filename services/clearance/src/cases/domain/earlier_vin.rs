@@ -1,4 +1,4 @@
-//! What is on record under a VIN that a car had before. That VIN may really have been mistyped, so it bans nothing: it asks an officer.
+//! The records under a VIN that a car had before. That VIN may really have been mistyped, so it bans nothing: it asks an officer.
 
 use tongguan_vocabulary::evidence::{CarReading, FindingSource, OdometerHistory};
 use tongguan_vocabulary::{Tenant, Vin};
@@ -17,7 +17,7 @@ const VIN_CORRECTION: &str = "vin";
 /// The records of a tenant under an earlier VIN of a car.
 #[derive(Debug, Clone)]
 pub struct EarlierVin {
-    /// That VIN.
+    /// The VIN that the car had before.
     pub vin: Vin,
     /// Its vehicle and its reports.
     pub gathered: GatheredEvidence,

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use futures::{FutureExt as _, StreamExt as _};
+use futures::{FutureExt as _, StreamExt as _, TryStreamExt as _};
 use tongguan_access::{Caller, Role};
 use tongguan_rpc::PeerError;
 use tongguan_vocabulary::{Tenant, Vin};
@@ -17,7 +17,7 @@ use crate::cases::domain::evidence::{
 use crate::cases::domain::findings::disclose_findings;
 use crate::cases::domain::reconcile::reconcile_sources;
 use crate::cases::domain::{Case, State, checks, facts};
-use crate::cases::service::findings::evidence_for_exporter;
+use crate::cases::service::findings::{AvailableEvidence, evidence_for_exporter};
 use crate::cases::service::rights::{may_see_company, redact_case};
 use crate::certificates::store::IssuedCertificate;
 use crate::error::Error;
@@ -145,10 +145,10 @@ impl Trade {
         for car in records {
             views.push(self.build_car_view(caller, car, options).boxed());
         }
-        Ok(futures::stream::iter(views)
+        futures::stream::iter(views)
             .buffered(MAX_CONCURRENT)
-            .collect()
-            .await)
+            .try_collect()
+            .await
     }
 
     /// Reads case, trade data, vehicle, inspection and certificate of the listed cars, in order. A case that can still be
@@ -259,7 +259,7 @@ impl Trade {
         caller: &Caller,
         records: CarRecords,
         options: ViewOptions,
-    ) -> CarView {
+    ) -> Result<CarView, Error> {
         let mut unreachable = records.unreachable.clone();
         let has_all_records = unreachable.is_empty();
 
@@ -276,6 +276,12 @@ impl Trade {
                 .await;
             charges = default_on_outage(estimated, "destinations", &mut unreachable);
         }
+
+        let findings = if options.with_tasks {
+            self.read_findings(&caller.tenant, &records).await?
+        } else {
+            Vec::new()
+        };
 
         let CarRecords {
             car,
@@ -296,18 +302,13 @@ impl Trade {
             today: self.clock.today_in_china(),
         });
 
-        let findings = if options.with_tasks {
-            disclose_findings(&case, &gathered, has_all_records)
-        } else {
-            Vec::new()
-        };
         let inspection_id = if case.can_be_submitted() {
             gathered.inspection.map(|inspection| inspection.id)
         } else {
             case.inspection_id_of_decision().map(str::to_owned)
         };
         let is_own_car = caller.organisation.as_deref() == Some(case.exporter.code.as_str());
-        CarView {
+        Ok(CarView {
             caller_prepares: is_own_car && caller.has_role(Role::Exporter),
             case,
             trade: car.trade,
@@ -319,7 +320,30 @@ impl Trade {
             tasks,
             charges,
             unreachable,
-        }
+        })
+    }
+
+    /// The findings about a car, with those of its earlier cases and VINs.
+    async fn read_findings(
+        &self,
+        tenant: &Tenant,
+        records: &CarRecords,
+    ) -> Result<Vec<CarFinding>, Error> {
+        let mut case = records.current.clone();
+        let mut evidence = AvailableEvidence {
+            gathered: records.gathered.clone(),
+            unreachable: records.unreachable.clone(),
+        };
+        self.cases
+            .judge
+            .add_past_for_reader(tenant, &mut case, &mut evidence)
+            .await?;
+
+        Ok(disclose_findings(
+            &case,
+            &evidence.gathered,
+            evidence.unreachable.is_empty(),
+        ))
     }
 
     /// Finds out how the rules judge a car that is still being prepared. Uses the stored decision if nothing changed since.

@@ -42,15 +42,14 @@ pub(super) fn find_file_used_for_many_documents(values: &CaseValues<'_>) -> Opti
         }
     };
 
+    let submitted = case.submitted_documents();
     case.current_documents().find_map(|first| {
         // A new scan of the contract does not turn its submitted file into a maker's letter.
         let is_letter = first.kind == DocumentKind::AfterSalesConfirmation;
         let second = case
             .documents
             .iter()
-            .filter(|second| {
-                second.is_current() || is_letter && case.submitted_documents().contains(&second.id)
-            })
+            .filter(|second| second.is_current() || is_letter && submitted.contains(&second.id))
             .find(|second| second.sha256 == first.sha256 && has_other_issuer(first, second))?;
         Some(Explanation {
             facts: [first, second]

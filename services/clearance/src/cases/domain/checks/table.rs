@@ -21,7 +21,10 @@ use super::{
 use CheckRule::{Above, Before, Custom, DaysApart, Order, Outside, Stated, YearsApart};
 use ContradictionSeverity::{Doubtful, Impossible, Unusual};
 
-/// Id of the check for a granted licence.
+// The ids of the checks that other code treats specially.
+pub(super) const BLANK_FILE: &str = "BLANK-FILE";
+pub(super) const FINDING_TAKEN_BACK: &str = "FINDING-TAKEN-BACK";
+pub(super) const ODOMETER_WENT_BACK: &str = "ODOMETER-WENT-BACK";
 pub(super) const SHORT_LICENCE: &str = "LICENCE-ENDS-BEFORE-DEPARTURE";
 
 /// Builds a check that exists since version 1. Write a new one as `ConsistencyCheck { since: N, ..check(…) }`, where N is the
@@ -107,16 +110,16 @@ pub(super) const CHECKS: &[ConsistencyCheck] = &[
     ConsistencyCheck { since: 3, ..check("FILING-RENEWAL-UNPROVEN", Doubtful, Custom(self_declared::find_unproven_filing_renewal), Remedy::Document(FILING_APPROVAL)) },
     ConsistencyCheck { since: 3, ..check("EURO-STAGE-UNPROVEN", Doubtful, Custom(self_declared::find_euro_stage_above_registered), Remedy::Document(super::EMISSION_CERTIFICATE)) },
     ConsistencyCheck { since: 3, ..check("ONE-FILE-FOR-MANY", Doubtful, Custom(files::find_file_used_for_many_documents), Remedy::OwnFiles) },
-    ConsistencyCheck { since: 5, ..check("BLANK-FILE", Doubtful, Custom(files::find_blank_file), Remedy::ReadableFile) },
+    ConsistencyCheck { since: 5, ..check(BLANK_FILE, Doubtful, Custom(files::find_blank_file), Remedy::ReadableFile) },
     // The inspection.
     check("INSPECTED-IN-FUTURE", Impossible, Order(INSPECTED, SUBMITTED), Remedy::Inspection),
     check("INSPECTED-BEFORE-REGISTRATION", Doubtful, Order(FIRST_REGISTERED, INSPECTED), Remedy::Inspection),
     check("REPORT-ENDS-BEFORE-INSPECTION", Impossible, Order(INSPECTED, REPORT_END), Remedy::Inspection),
     ConsistencyCheck { since: 4, ..check("REGISTRY-UNLIKE-INSPECTION", Doubtful, Custom(find_registry_unlike_inspection), Remedy::Registration) },
-    ConsistencyCheck { since: 5, ..check("FINDING-TAKEN-BACK", Doubtful, Custom(find_retracted_findings), Remedy::Decision) },
+    ConsistencyCheck { since: 5, ..check(FINDING_TAKEN_BACK, Doubtful, Custom(find_retracted_findings), Remedy::Decision) },
     check("BATTERY-HEALTH", Doubtful, Outside(BATTERY_HEALTH, [1.0, 100.0], VehicleSelector::All), Remedy::Inspection),
     check("METER-FILLER", Doubtful, Outside(ODOMETER, [1.0, 1_500_000.0], VehicleSelector::All), Remedy::Inspection),
-    check("ODOMETER-WENT-BACK", Doubtful, Custom(find_odometer_rollback), Remedy::Document("odometer-explanation")),
+    check(ODOMETER_WENT_BACK, Doubtful, Custom(find_odometer_rollback), Remedy::Document("odometer-explanation")),
     check("ODOMETER-WITHOUT-VERDICT", Doubtful, Custom(find_missing_odometer_verdict), Remedy::Decision),
 ];
 

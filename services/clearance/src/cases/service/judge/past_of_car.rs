@@ -12,12 +12,12 @@ use crate::cases::domain::evidence::GatheredEvidence;
 use crate::cases::domain::{Case, sandbox};
 use crate::cases::service::findings::AvailableEvidence;
 use crate::error::Error;
-use crate::peers::{default_on_outage, name_peer};
+use crate::peers::default_on_outage;
 
 /// Most earlier VINs that are read for one car. With more, an authority decides.
 const MAX_EARLIER_VINS: usize = 8;
 
-/// What the other cases and the earlier VINs of a car add to one case.
+/// The evidence that the other cases and the earlier VINs of a car add to one case.
 #[derive(Default)]
 pub(super) struct PastOfCar {
     pub(super) evidence: EarlierEvidence,
@@ -54,7 +54,7 @@ impl Judge {
         {
             Ok(past) => case.earlier_evidence = past.evidence,
             Err(Error::Peer(error)) => {
-                let peer = name_peer(&error);
+                let peer = error.peer();
                 default_on_outage::<()>(Err(error), peer, &mut available.unreachable);
             }
             Err(error) => return Err(error),

@@ -1,0 +1,424 @@
+//! Checks that the deciding officers have the right to an action, and applies it to the case.
+
+use std::collections::BTreeSet;
+
+use time::OffsetDateTime;
+use tongguan_vocabulary::Tenant;
+use uuid::Uuid;
+
+use super::{DecisionContext, Officer, OfficerAction, OfficerActionError, OfficerActionOutcome};
+use crate::cases::domain::authorities::Authorities;
+use crate::cases::domain::blocker::{BlockerKind, BlockerOrigin, ExportBlocker};
+use crate::cases::domain::case::{Case, OverrideProposal, PermissionObstacle};
+use crate::cases::domain::correction::{Correction, CorrectionStatus};
+use crate::cases::domain::decision::{
+    Decider, Decision, DecisionOutcome, EvidenceReference, ReasonSeverity,
+};
+use crate::cases::domain::judgement::{Judgement, StaleJudgement, Weight};
+use crate::cases::domain::reason::BilingualSentence;
+use crate::cases::domain::state_chart::{self, Event, IllegalTransition, State};
+use crate::cases::domain::stop_order::{self, StopOrder, StopOrderKind};
+use crate::cases::domain::verdict::EvidenceOrigin;
+use crate::certificates::domain::approved::{self, ApprovedStepError};
+use crate::certificates::domain::certificate::{CertificateRefusal, CertificateState};
+
+/// Says that the tenant's officers decided in place of an authority.
+const NO_AUTHORITY: &str =
+    "This installation has no authority, so two officers of the exporter's tenant decided.";
+
+/// The one or two people who decide together.
+pub(super) struct DecidingOfficers<'a> {
+    action: &'a OfficerAction,
+    proposer: Option<Officer>,
+}
+
+impl<'a> DecidingOfficers<'a> {
+    pub(super) fn single(action: &'a OfficerAction) -> Self {
+        Self {
+            action,
+            proposer: None,
+        }
+    }
+
+    pub(super) fn pair(action: &'a OfficerAction, proposer: Officer) -> Self {
+        Self {
+            action,
+            proposer: Some(proposer),
+        }
+    }
+
+    fn officers(&self) -> impl Iterator<Item = &Officer> {
+        std::iter::once(&self.action.officer).chain(&self.proposer)
+    }
+
+    fn is_pair(&self) -> bool {
+        self.proposer.is_some()
+    }
+
+    fn are_all_from_authority(&self) -> bool {
+        self.officers()
+            .all(|member| self.action.authorities.is_authority(&member.office))
+    }
+
+    fn is_any_from_authority(&self) -> bool {
+        self.officers()
+            .any(|member| self.action.authorities.is_authority(&member.office))
+    }
+
+    /// The event of the state chart for this outcome: an officer's decision if there is one officer, and an override if there are
+    /// two.
+    fn event_for_outcome(&self, outcome: DecisionOutcome) -> Event {
+        match (outcome == DecisionOutcome::Ready, self.is_pair()) {
+            (true, false) => Event::OfficerReady,
+            (true, true) => Event::OverriddenReady,
+            (false, false) => Event::OfficerRefused,
+            (false, true) => Event::OverriddenRefused,
+        }
+    }
+
+    /// Replaces the case's decision with that of these officers, keeping the engine's findings. A permission lifts the car's
+    /// blockers; a refusal puts a stop order on the car.
+    pub(super) fn replace_decision(
+        &self,
+        case: &mut Case,
+        context: &mut DecisionContext,
+        outcome: DecisionOutcome,
+        reason: &str,
+    ) -> Result<(), OfficerActionError> {
+        let decider = self.check_may_decide(case, context, outcome)?;
+        case.apply_event(self.event_for_outcome(outcome))?;
+
+        let action = self.action;
+        if outcome == DecisionOutcome::Ready {
+            self.lift_blockers(case, context);
+            self.confirm_corrections(case, context);
+        } else {
+            let by_authority = self.is_any_from_authority();
+            let stop_order =
+                StopOrder::new(&action.tenant, case, StopOrderKind::Refused, by_authority);
+            context.stops.push(stop_order);
+        }
+        if self.is_any_from_authority() {
+            context.settle_proposed_refusals(&action.tenant, case, action.at);
+        }
+
+        if let Some(replaced) = case.decision.take() {
+            let mut decision = Decision {
+                id: action.decision,
+                outcome,
+                decided_by: action.officer.subject.clone(),
+                decider: Some(decider),
+                officer_reason: reason.to_owned(),
+                decided_at: action.at,
+                by_override: self.is_pair(),
+                ..replaced
+            };
+            add_later_documents_as_evidence(&mut decision, case);
+            if decider == Decider::InPlaceOfAuthority {
+                let zh = "本系统未设主管机关，由出口企业所在租户的两名审核人员共同决定。";
+                let sentence = BilingualSentence::new(NO_AUTHORITY, zh);
+                let remark =
+                    sentence.into_reason("NO-AUTHORITY".to_owned(), ReasonSeverity::Informational);
+                decision.reasons.push(remark);
+            }
+            case.decision = Some(decision);
+        }
+        Ok(())
+    }
+
+    /// Ends the suspension of a certificate by settling the open questions about its car. Fails if the car is banned.
+    pub(super) fn reinstate_certificate(
+        &self,
+        case: &mut Case,
+        certificate_state: &mut CertificateState,
+        context: &mut DecisionContext,
+        reason: &str,
+    ) -> Result<OfficerActionOutcome, OfficerActionError> {
+        let decider = self.check_may_reinstate(case, context)?;
+        self.lift_blockers(case, context);
+        if self.are_all_from_authority() {
+            context.settle_proposed_refusals(&self.action.tenant, case, self.action.at);
+        }
+
+        // With these answers, only a blocker can remain that the case has not shown to the officers yet.
+        let judgement = context.judgement.as_ref().ok_or(StaleJudgement)?;
+        judgement.settle_questions(case);
+        let approval = judgement.approve(case).map_err(|_| StaleJudgement)?;
+        approved::reinstate(&approval, certificate_state, case)?;
+
+        Ok(OfficerActionOutcome::Reinstated(match decider {
+            Decider::InPlaceOfAuthority => format!("{reason} · {NO_AUTHORITY}"),
+            Decider::Authority | Decider::ExporterOfficers => reason.to_owned(),
+        }))
+    }
+
+    /// Checks that these officers may decide the case with this outcome, and returns in whose name they decide.
+    pub(super) fn check_may_decide(
+        &self,
+        case: &Case,
+        context: &DecisionContext,
+        outcome: DecisionOutcome,
+    ) -> Result<Decider, OfficerActionError> {
+        let event = self.event_for_outcome(outcome);
+        state_chart::next_state(case.state, case.history(), event)?;
+        case.ensure_officers_may_permit(event)?;
+
+        if outcome != DecisionOutcome::Ready {
+            return Ok(if self.is_any_from_authority() {
+                Decider::Authority
+            } else {
+                Decider::ExporterOfficers
+            });
+        }
+
+        if let Some(why) = context
+            .judgement
+            .as_ref()
+            .and_then(Judgement::find_legal_ban)
+        {
+            return Err(PermissionObstacle::EvidenceChanged { why }.into());
+        }
+
+        let mut matter_for_authority = self.check_may_waive_blockers(case, context)?;
+        if let Some(decision) = &case.decision {
+            if decision.has_legal_ban() && !self.are_all_from_authority() {
+                return Err(PermissionObstacle::LegalBan.into());
+            }
+            matter_for_authority =
+                matter_for_authority.or_else(|| decision.find_reason_needing_authority());
+        }
+        self.check_may_confirm_corrections(case, context)?;
+        Ok(self.determine_decider(matter_for_authority)?)
+    }
+
+    /// Checks that these officers may end the suspension of the certificate, and returns in whose name they do so.
+    pub(super) fn check_may_reinstate(
+        &self,
+        case: &Case,
+        context: &DecisionContext,
+    ) -> Result<Decider, OfficerActionError> {
+        let judgement = context.judgement.as_ref().ok_or(StaleJudgement)?;
+        if let Some(why) = judgement.find_ban() {
+            return Err(PermissionObstacle::CertifiedCarBanned { why }.into());
+        }
+
+        let questions = judgement.open_objections(case);
+        let name_questions_for = |officers: Weight| {
+            let names: Vec<&str> = questions
+                .iter()
+                .filter(|question| question.weight() <= officers)
+                .map(|question| question.name())
+                .collect();
+            (!names.is_empty()).then(|| names.join(", "))
+        };
+        if !self.is_pair()
+            && let Some(rules) = name_questions_for(Weight::TwoOfficers)
+        {
+            return Err(PermissionObstacle::RequirementNotMet { rules }.into());
+        }
+
+        let matter_for_authority = self
+            .check_may_waive_blockers(case, context)?
+            .or_else(|| name_questions_for(Weight::Authority));
+        Ok(self.determine_decider(matter_for_authority)?)
+    }
+
+    /// The car's blockers that no officer has waived. Stop orders are read from `context`, because one may be newer than the
+    /// decision.
+    fn unwaived_blockers(&self, case: &Case, context: &DecisionContext) -> Vec<ExportBlocker> {
+        case.blockers
+            .iter()
+            .chain(&case.late_blockers)
+            .filter(|blocker| !blocker.is_stop)
+            .cloned()
+            .chain(stop_order::blockers_for_case(
+                &context.stops,
+                &self.action.tenant,
+                case,
+            ))
+            .filter(|blocker| !case.has_waived_blocker(blocker))
+            .collect()
+    }
+
+    /// Fails if these officers may not waive one of the car's blockers. Returns the rule id of a blocker that normally needs an
+    /// authority's officer, if there is one.
+    fn check_may_waive_blockers(
+        &self,
+        case: &Case,
+        context: &DecisionContext,
+    ) -> Result<Option<String>, PermissionObstacle> {
+        let mut matter_for_authority = None;
+
+        for blocker in self.unwaived_blockers(case, context) {
+            // A stop order (`is_stop`) is an officer's refusal or revocation, and is lifted here. An authority's other bans can
+            // be lifted only in the registry.
+            match (blocker.origin, blocker.is_stop) {
+                (BlockerOrigin::Authority, false) => {
+                    return Err(PermissionObstacle::BarredByAuthority);
+                }
+                (BlockerOrigin::Authority, true)
+                    if blocker.kind == BlockerKind::RefusalProposed =>
+                {
+                    if !self.are_all_from_authority() {
+                        return Err(PermissionObstacle::RefusalProposedByAuthority);
+                    }
+                }
+                (BlockerOrigin::Authority, true)
+                    if !(self.are_all_from_authority() && self.is_pair()) =>
+                {
+                    return Err(PermissionObstacle::StoppedByAuthority);
+                }
+                (BlockerOrigin::OwnTenant, true) => {
+                    self.check_may_lift_own_refusal(context, &blocker)?;
+                }
+                (
+                    BlockerOrigin::OtherTenant
+                    | BlockerOrigin::Register
+                    | BlockerOrigin::UnorderedReport,
+                    _,
+                ) => {
+                    matter_for_authority = Some(blocker.to_reason(case).rule.rule);
+                }
+                // Allowed: two of an authority's officers lift its stop order, and any officer waives the tenant's own alarm.
+                (BlockerOrigin::Authority, true)
+                | (BlockerOrigin::OwnTenant, false)
+                | (BlockerOrigin::OwnReports, _) => {}
+            }
+        }
+        Ok(matter_for_authority)
+    }
+
+    /// A stop order from the exporter's own tenant can be lifted only by two officers, and only with a newly uploaded document
+    /// unless they are from an authority.
+    fn check_may_lift_own_refusal(
+        &self,
+        context: &DecisionContext,
+        blocker: &ExportBlocker,
+    ) -> Result<(), PermissionObstacle> {
+        if !self.is_pair() {
+            let matter = "a stop by this tenant's officers".to_owned();
+            return Err(PermissionObstacle::TwoOfficersRequired { matter });
+        }
+
+        let has_new_document = context
+            .stops
+            .iter()
+            .filter(|stop| stop.id() == blocker.id)
+            .all(|stop| context.has_stored_file_besides(&stop.known_files));
+        if has_new_document || self.are_all_from_authority() {
+            return Ok(());
+        }
+        let matter = "officers stopped this car".to_owned();
+        Err(PermissionObstacle::NewDocumentRequired { matter })
+    }
+
+    /// Fails unless each value that was changed in the exporter's favour has a new document, and none of these officers changed
+    /// it or prepared the case. Where no authority works, the author may confirm, because the company may be one person.
+    fn check_may_confirm_corrections(
+        &self,
+        case: &Case,
+        context: &DecisionContext,
+    ) -> Result<(), PermissionObstacle> {
+        for correction in case.unconfirmed_corrections() {
+            // An authority may have seen the original at its own desk.
+            let has_new_document = if self.are_all_from_authority() {
+                case.has_file_other_than(&correction.known_files)
+            } else {
+                context.has_stored_file_besides(&correction.known_files)
+            };
+            if !has_new_document {
+                let matter = format!("{} was changed after a submission", correction.fact);
+                return Err(PermissionObstacle::NewDocumentRequired { matter });
+            }
+
+            if self.include_author_of(correction, context)
+                && self
+                    .action
+                    .authorities
+                    .has_authority_for(&self.action.tenant)
+            {
+                let fact = correction.fact.clone();
+                return Err(PermissionObstacle::OfficerIsAuthor { fact });
+            }
+        }
+        Ok(())
+    }
+
+    /// True if one of these officers made the change or prepared the case.
+    fn include_author_of(&self, correction: &Correction, context: &DecisionContext) -> bool {
+        self.officers().any(|member| {
+            let took_part = context.preparers.contains(&member.subject)
+                || correction.author.as_ref() == Some(&member.subject);
+            member.office == self.action.tenant && took_part
+        })
+    }
+
+    /// Determines in whose name these officers permit an export. If a matter needs an authority, the exporter's own officers may
+    /// decide it only as a pair, and only where no authority exists.
+    fn determine_decider(
+        &self,
+        matter_for_authority: Option<String>,
+    ) -> Result<Decider, PermissionObstacle> {
+        if self.are_all_from_authority() {
+            return Ok(Decider::Authority);
+        }
+        let Some(matter) = matter_for_authority else {
+            return Ok(Decider::ExporterOfficers);
+        };
+
+        if self
+            .action
+            .authorities
+            .has_authority_for(&self.action.tenant)
+        {
+            Err(PermissionObstacle::AuthorityRequired { matter })
+        } else if self.is_pair() {
+            Ok(Decider::InPlaceOfAuthority)
+        } else {
+            Err(PermissionObstacle::TwoOfficersRequired { matter })
+        }
+    }
+
+    /// Removes the blockers that stand against a permission. A stop order that refuses the export is lifted for the car in all
+    /// its cases; a blocker that only needs an officer is waived for this case alone.
+    fn lift_blockers(&self, case: &mut Case, context: &mut DecisionContext) {
+        for blocker in self.unwaived_blockers(case, context) {
+            if !blocker.refuses_export() {
+                case.waived_blockers.insert(blocker.id);
+            } else if let Some(stop) = context
+                .stops
+                .iter_mut()
+                .find(|stop| stop.id() == blocker.id)
+            {
+                stop.lifted_at = Some(self.action.at);
+            }
+        }
+    }
+
+    /// Marks all open corrections of the case as confirmed by the calling officer.
+    fn confirm_corrections(&self, case: &mut Case, context: &DecisionContext) {
+        for correction in &mut case.corrections {
+            if correction.status == CorrectionStatus::Open {
+                correction.status = CorrectionStatus::Confirmed;
+                correction.is_confirmed_by_author = self.include_author_of(correction, context);
+                correction
+                    .confirmed_by
+                    .clone_from(&self.action.officer.subject);
+            }
+        }
+    }
+}
+
+/// Adds the documents that were attached after the engine decided, because people may rest their decision on them.
+fn add_later_documents_as_evidence(decision: &mut Decision, case: &Case) {
+    for document in case.current_documents() {
+        let id = document.id.to_string();
+        if decision.evidence.iter().all(|pin| pin.id != id) {
+            decision.evidence.push(EvidenceReference {
+                kind: EvidenceOrigin::Document,
+                id,
+                sha256: document.sha256.clone(),
+            });
+        }
+    }
+}
