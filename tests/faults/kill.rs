@@ -1,19 +1,9 @@
 //! Kill -9 during writes: no acknowledged write is lost, and the same request gets the same answer.
 
-use std::path::Path;
-
-use tongguan::client::with_bearer;
-use tongguan_access::{Access, Grant, Role};
-use tongguan_api::common::v1 as common;
-use tongguan_api::google::r#type::Date;
 use tongguan_api::registry::v1 as pb;
-use tongguan_api::registry::v1::vehicle_registry_client::VehicleRegistryClient;
-use tongguan_rpc::{Channel, remote};
-use tongguan_vocabulary::{Clock, Vin};
-use tonic::Request;
 
-use crate::process::{Process, fresh_folder};
-use crate::registry::{Exporter, RegistryProcess, sample_car, vin};
+use crate::process::fresh_folder;
+use crate::registry::{Exporter, RegistryProcess, vin};
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn killed_process_keeps_every_acknowledged_write() {

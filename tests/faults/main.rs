@@ -28,6 +28,7 @@ mod ledger;
 mod orchestrated;
 mod otel_variables;
 mod process;
+#[expect(dead_code, reason = "the tests of commands use the rest")]
 mod registry;
 mod rolling;
 mod separate_processes;

@@ -12,7 +12,7 @@ use tongguan_rpc::{Channel, remote};
 use tongguan_vocabulary::{Clock, Vin};
 use tonic::Request;
 
-use crate::process::{Process, fresh_folder};
+use crate::process::Process;
 
 /// The registry in its own process, with a client.
 pub(crate) struct RegistryProcess {

@@ -1,6 +1,6 @@
 //! Classifies answers for counts and exit codes.
 
-use tongguan_api::common::v1::{Answer, CarAnswer, MarketAnswer};
+use tongguan_api::common::v1::{Answer, CarAnswer};
 
 /// Whether a market refuses the car, or China does not let it leave.
 pub fn is_refused(answer: &CarAnswer) -> bool {

@@ -232,7 +232,7 @@ mod tests {
 
     #[test]
     fn every_fact_label_of_the_catalogue_belongs_to_a_fact() {
-        let used: Vec<Message> = FACTS
+        let used: Vec<_> = FACTS
             .iter()
             .filter_map(|fact| SHARED_TEXTS.for_code("answer-fact", fact.name))
             .collect();

@@ -6,24 +6,10 @@ mod repair_records;
 mod reports;
 mod vehicle;
 
-use std::collections::BTreeMap;
-
-use tongguan_api::common::v1 as common;
 use tongguan_api::destinations::v1 as destinations;
 use tongguan_api::google::r#type::Date;
-use tongguan_api::inspection::v1 as inspection;
-use tongguan_api::maintenance::v1 as maintenance;
-use tongguan_api::registry::v1 as registry;
-use tongguan_api::registry::v1::scrapping::Verdict as Scrapping;
-use tongguan_rpc::wire::{self, enum_name, parse_odometer, partial_date};
+use tongguan_rpc::wire::partial_date;
 use tongguan_vocabulary::PartialDate;
-use tongguan_vocabulary::evidence::DeclaredHistory;
-use tongguan_vocabulary::evidence::{
-    AdmittedBy, AttestedRegistration, Author, BanKind, BanOrigin, CarFinding, CarReading,
-    Correction, ExportBan, FindingKind, FindingSource, GatheredEvidence, Inspection,
-    InspectionHistory, IssuingBody, Maintenance, Notice, OdometerDrop, OtherReports, Prohibition,
-    Reading, ReadingOrigin, Transfer, Vehicle, find_odometer_drop, is_significantly_lower,
-};
 
 pub use findings::{day_of_finding, encode_car_readings, encode_findings};
 pub use repair_records::{

@@ -1,22 +1,10 @@
 //! Builds the look-up of repair records, and converts its result to evidence.
 
-use std::collections::BTreeMap;
-
-use tongguan_api::common::v1 as common;
-use tongguan_api::destinations::v1 as destinations;
-use tongguan_api::google::r#type::Date;
-use tongguan_api::inspection::v1 as inspection;
 use tongguan_api::maintenance::v1 as maintenance;
-use tongguan_api::registry::v1 as registry;
-use tongguan_api::registry::v1::scrapping::Verdict as Scrapping;
-use tongguan_rpc::wire::{self, enum_name, parse_odometer, partial_date};
-use tongguan_vocabulary::PartialDate;
-use tongguan_vocabulary::evidence::DeclaredHistory;
+use tongguan_rpc::wire::{self, enum_name, parse_odometer};
 use tongguan_vocabulary::evidence::{
-    AdmittedBy, AttestedRegistration, Author, BanKind, BanOrigin, CarFinding, CarReading,
-    Correction, ExportBan, FindingKind, FindingSource, GatheredEvidence, Inspection,
-    InspectionHistory, IssuingBody, Maintenance, Notice, OdometerDrop, OtherReports, Prohibition,
-    Reading, ReadingOrigin, Transfer, Vehicle, find_odometer_drop, is_significantly_lower,
+    GatheredEvidence, Maintenance, Notice, OdometerDrop, Reading, Vehicle, find_odometer_drop,
+    is_significantly_lower,
 };
 
 use super::convert_date;

@@ -13,18 +13,12 @@ use uuid::Uuid;
 
 use self::deciding_officers::DecidingOfficers;
 use crate::cases::domain::authorities::Authorities;
-use crate::cases::domain::blocker::{BlockerKind, BlockerOrigin, ExportBlocker};
 use crate::cases::domain::case::{Case, OverrideProposal, PermissionObstacle};
-use crate::cases::domain::correction::{Correction, CorrectionStatus};
-use crate::cases::domain::decision::{
-    Decider, Decision, DecisionOutcome, EvidenceReference, ReasonSeverity,
-};
-use crate::cases::domain::judgement::{Judgement, StaleJudgement, Weight};
-use crate::cases::domain::reason::BilingualSentence;
-use crate::cases::domain::state_chart::{self, Event, IllegalTransition, State};
-use crate::cases::domain::stop_order::{self, StopOrder, StopOrderKind};
-use crate::cases::domain::verdict::EvidenceOrigin;
-use crate::certificates::domain::approved::{self, ApprovedStepError};
+use crate::cases::domain::decision::DecisionOutcome;
+use crate::cases::domain::judgement::{Judgement, StaleJudgement};
+use crate::cases::domain::state_chart::{Event, IllegalTransition, State};
+use crate::cases::domain::stop_order::{StopOrder, StopOrderKind};
+use crate::certificates::domain::approved::ApprovedStepError;
 use crate::certificates::domain::certificate::{CertificateRefusal, CertificateState};
 
 /// An officer. A subject identifies a person only within one office.

@@ -1,26 +1,19 @@
 //! Checks that the deciding officers have the right to an action, and applies it to the case.
 
-use std::collections::BTreeSet;
-
-use time::OffsetDateTime;
-use tongguan_vocabulary::Tenant;
-use uuid::Uuid;
-
 use super::{DecisionContext, Officer, OfficerAction, OfficerActionError, OfficerActionOutcome};
-use crate::cases::domain::authorities::Authorities;
 use crate::cases::domain::blocker::{BlockerKind, BlockerOrigin, ExportBlocker};
-use crate::cases::domain::case::{Case, OverrideProposal, PermissionObstacle};
+use crate::cases::domain::case::{Case, PermissionObstacle};
 use crate::cases::domain::correction::{Correction, CorrectionStatus};
 use crate::cases::domain::decision::{
     Decider, Decision, DecisionOutcome, EvidenceReference, ReasonSeverity,
 };
 use crate::cases::domain::judgement::{Judgement, StaleJudgement, Weight};
 use crate::cases::domain::reason::BilingualSentence;
-use crate::cases::domain::state_chart::{self, Event, IllegalTransition, State};
+use crate::cases::domain::state_chart::{self, Event};
 use crate::cases::domain::stop_order::{self, StopOrder, StopOrderKind};
 use crate::cases::domain::verdict::EvidenceOrigin;
-use crate::certificates::domain::approved::{self, ApprovedStepError};
-use crate::certificates::domain::certificate::{CertificateRefusal, CertificateState};
+use crate::certificates::domain::approved::{self};
+use crate::certificates::domain::certificate::CertificateState;
 
 /// Says that the tenant's officers decided in place of an authority.
 const NO_AUTHORITY: &str =
