@@ -14,7 +14,7 @@
 //! tongguan_language::message!("no-such-message");
 //! ```
 //!
-//! The console and the command line keep their texts in their own crates, so that a new one rebuilds no service; see
+//! The console and the command line keep their texts in their own crates, so that a new one rebuilds little; see
 //! [`include_catalogue!`]. `docs/contributing.md` says how to add a language.
 
 mod catalogue;
@@ -32,9 +32,12 @@ pub use message_table::MessageTable;
 /// The [`Message`] with this id, for tables. It does not compile unless the message exists and has exactly these variables.
 #[macro_export]
 macro_rules! message {
-    ($id:literal $(, $variable:ident)* $(,)?) => {
-        const { $crate::Message::checked($id, &[$(stringify!($variable)),*]) }
-    };
+    // The constant is an item of its own. With an inline `const` block, a new message would make the compiler check each
+    // surrounding function again.
+    ($id:literal $(, $variable:ident)* $(,)?) => {{
+        const MESSAGE: $crate::Message = $crate::Message::checked($id, &[$(stringify!($variable)),*]);
+        MESSAGE
+    }};
 }
 
 /// The text of a message in a language: a `&'static str` if it has no variables, else a `String`.
@@ -67,9 +70,10 @@ macro_rules! include_catalogue {
     reason = "the catalogue is that of the calling crate"
 )]
 macro_rules! own_message {
-    ($id:literal $(, $variable:ident)* $(,)?) => {
-        const { $crate::Message::checked_in(&crate::texts::TEXTS, crate::texts::MESSAGES, $id, &[$(stringify!($variable)),*]) }
-    };
+    ($id:literal $(, $variable:ident)* $(,)?) => {{
+        const MESSAGE: $crate::Message = $crate::Message::checked_in(&crate::texts::TEXTS, crate::texts::MESSAGES, $id, &[$(stringify!($variable)),*]);
+        MESSAGE
+    }};
 }
 
 #[doc(hidden)]
