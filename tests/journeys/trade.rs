@@ -48,6 +48,7 @@ mod expiry;
 mod invoices;
 mod papers;
 mod reports;
+mod selections;
 mod shipments;
 mod trips;
 

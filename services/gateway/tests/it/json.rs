@@ -404,7 +404,7 @@ async fn readiness_can_be_checked_with_a_get_request() {
 async fn invalid_field_is_reported_with_its_path() {
     let env = test_env(FakePeers::default()).await;
     let check = "/v1/readiness:check";
-    let many = format!("/v1/cases?{}", "state=x&".repeat(129));
+    let many = format!("/v1/cases?{}", "state=x&".repeat(257));
 
     for (verb, target, body, field) in [
         ("POST", check, r#"{"markets": ["KE"], "wait": "2"}"#, "wait"),

@@ -9,7 +9,8 @@ use super::super::catalogue::FACTS;
 use super::message::find_field_by_json_or_proto_name;
 use crate::Error;
 
-const MAX_PARAMETERS: usize = 128;
+/// Enough for the 200 ids or VINs of a page of cars, with the other filters.
+const MAX_PARAMETERS: usize = 256;
 /// Maximum size in bytes of all names in a query.
 const MAX_NAME_BYTES: usize = 4 * 1024;
 /// Maximum size of a query in bytes.
