@@ -16,7 +16,6 @@ use super::domain::Downloads;
 use super::store::{BuyerLink, BuyerLinkStore, LinkHandover};
 use crate::cases::domain::Case;
 use crate::cases::domain::evidence::{CarFinding, GatheredEvidence};
-use crate::cases::domain::findings::disclose_findings;
 use crate::cases::service::Cases;
 use crate::cases::service::findings::evidence_for_exporter;
 use crate::cases::service::judge::Judge;
@@ -189,11 +188,11 @@ impl BuyerLinks {
         let mut certificate = certificates.remove(&id);
 
         let mut evidence = self.cases.read_available_evidence(tenant, case.vin).await;
-        self.judge
-            .add_past_for_reader(tenant, &mut case, &mut evidence)
+        let findings = self
+            .judge
+            .disclose_findings_with_past(tenant, &mut case, &mut evidence)
             .await?;
         let mut unreachable = evidence.unreachable;
-        let findings = disclose_findings(&case, &evidence.gathered, unreachable.is_empty());
         let gathered = evidence_for_exporter(evidence.gathered, &case.exporter.code);
         let mut background = None;
         if let Some(issued) = &mut certificate {

@@ -45,10 +45,10 @@ impl Cases {
         case: &mut Case,
     ) -> Result<(Vec<CarFinding>, Vec<CarReading>), Error> {
         let mut evidence = self.read_available_evidence(tenant, case.vin).await;
-        self.judge
-            .add_past_for_reader(tenant, case, &mut evidence)
+        let findings = self
+            .judge
+            .disclose_findings_with_past(tenant, case, &mut evidence)
             .await?;
-        let findings = disclose_findings(case, &evidence.gathered, evidence.unreachable.is_empty());
 
         let gathered = evidence_for_exporter(evidence.gathered, &case.exporter.code);
         Ok((findings, case.disclose_odometer_history(&gathered)))

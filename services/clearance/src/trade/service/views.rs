@@ -14,7 +14,6 @@ use crate::cases::domain::evidence::{
     CarFinding, GatheredEvidence, InspectionEvidence, InspectionHistory, MaintenanceEvidence,
     VehicleEvidence,
 };
-use crate::cases::domain::findings::disclose_findings;
 use crate::cases::domain::reconcile::reconcile_sources;
 use crate::cases::domain::{Case, State, checks, facts};
 use crate::cases::service::findings::{AvailableEvidence, evidence_for_exporter};
@@ -277,15 +276,9 @@ impl Trade {
             charges = default_on_outage(estimated, "destinations", &mut unreachable);
         }
 
-        let findings = if options.with_tasks {
-            self.read_findings(&caller.tenant, &records).await?
-        } else {
-            Vec::new()
-        };
-
         let CarRecords {
             car,
-            current: case,
+            current: mut case,
             stage,
             gathered,
             certificate,
@@ -302,6 +295,24 @@ impl Trade {
             today: self.clock.today_in_china(),
         });
 
+        let mut evidence = AvailableEvidence {
+            gathered,
+            unreachable: records.unreachable,
+        };
+        let findings = if options.with_tasks {
+            self.cases
+                .judge
+                .disclose_findings_with_past(&caller.tenant, &mut case, &mut evidence)
+                .await?
+        } else {
+            Vec::new()
+        };
+        if has_all_records {
+            // A service can also fail while an earlier VIN is read.
+            unreachable.append(&mut evidence.unreachable);
+        }
+
+        let gathered = evidence.gathered;
         let inspection_id = if case.can_be_submitted() {
             gathered.inspection.map(|inspection| inspection.id)
         } else {
@@ -321,29 +332,6 @@ impl Trade {
             charges,
             unreachable,
         })
-    }
-
-    /// The findings about a car, with those of its earlier cases and VINs.
-    async fn read_findings(
-        &self,
-        tenant: &Tenant,
-        records: &CarRecords,
-    ) -> Result<Vec<CarFinding>, Error> {
-        let mut case = records.current.clone();
-        let mut evidence = AvailableEvidence {
-            gathered: records.gathered.clone(),
-            unreachable: records.unreachable.clone(),
-        };
-        self.cases
-            .judge
-            .add_past_for_reader(tenant, &mut case, &mut evidence)
-            .await?;
-
-        Ok(disclose_findings(
-            &case,
-            &evidence.gathered,
-            evidence.unreachable.is_empty(),
-        ))
     }
 
     /// Finds out how the rules judge a car that is still being prepared. Uses the stored decision if nothing changed since.

@@ -8,7 +8,8 @@ use super::Judge;
 use crate::cases::domain::blocker::ExportBlocker;
 use crate::cases::domain::earlier_evidence::EarlierEvidence;
 use crate::cases::domain::earlier_vin::{EarlierVin, ask_authority_about_earlier_vin};
-use crate::cases::domain::evidence::GatheredEvidence;
+use crate::cases::domain::evidence::{CarFinding, GatheredEvidence};
+use crate::cases::domain::findings::disclose_findings;
 use crate::cases::domain::{Case, sandbox};
 use crate::cases::service::findings::AvailableEvidence;
 use crate::error::Error;
@@ -27,9 +28,24 @@ pub(super) struct PastOfCar {
 }
 
 impl Judge {
+    /// The findings to disclose about a car, with those of its earlier cases and VINs.
+    pub(crate) async fn disclose_findings_with_past(
+        &self,
+        tenant: &Tenant,
+        case: &mut Case,
+        available: &mut AvailableEvidence,
+    ) -> Result<Vec<CarFinding>, Error> {
+        self.add_past_for_reader(tenant, case, available).await?;
+        Ok(disclose_findings(
+            case,
+            &available.gathered,
+            available.unreachable.is_empty(),
+        ))
+    }
+
     /// Gives a case that was not decided yet the past of its car, for a reader. The exporter chooses when to submit, so a page must
     /// not wait for that. If a service is down, it is added to the unreachable ones.
-    pub(crate) async fn add_past_for_reader(
+    async fn add_past_for_reader(
         &self,
         tenant: &Tenant,
         case: &mut Case,
