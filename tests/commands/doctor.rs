@@ -407,3 +407,24 @@ fn migrate_says_whether_it_changed_the_database() {
     assert_eq!(migrate(), "registry: up to date\n");
     std::fs::remove_dir_all(folder).unwrap();
 }
+
+#[test]
+fn doctor_names_the_package_of_a_missing_photo_program() {
+    let folder = fresh_folder();
+
+    let output = tongguan_command(&folder)
+        .args(["doctor", "inspection", "registry"])
+        .env("TONGGUAN_INSPECTION__SERVICE__VIN_READER", "no-such-reader")
+        .env(
+            "TONGGUAN_INSPECTION__SERVICE__HEIC_CONVERTER",
+            "no-such-converter",
+        )
+        .output()
+        .unwrap();
+
+    let findings = String::from_utf8(output.stdout).unwrap();
+    assert!(output.status.success(), "{findings}");
+    assert!(findings.contains("tesseract-ocr"), "{findings}");
+    assert!(findings.contains("libheif-examples"), "{findings}");
+    std::fs::remove_dir_all(folder).unwrap();
+}

@@ -1,4 +1,10 @@
-//! No command prints a secret of the configuration, even of one that cannot be used.
+//! `secrets` creates the secrets of an installation, and no command prints a secret of the configuration.
+
+use std::collections::BTreeMap;
+
+use base64::Engine as _;
+use base64::engine::general_purpose::STANDARD;
+use serde_json::Value;
 
 use crate::process::{fresh_folder, tongguan_command};
 
@@ -42,5 +48,51 @@ fn wrongly_written_secret_is_never_printed() {
             "{printed}"
         );
     }
+    std::fs::remove_dir_all(folder).unwrap();
+}
+
+#[test]
+fn secrets_command_is_repeatable_and_gives_each_login_its_own_password() {
+    let folder = fresh_folder();
+    let arguments = ["secrets", "--folder", "keys", "--database-host", "db:5433"];
+    let print_secrets = || {
+        let output = tongguan_command(&folder).args(arguments).output().unwrap();
+        assert!(output.status.success(), "{output:?}");
+        String::from_utf8(output.stdout).unwrap()
+    };
+
+    let first = print_secrets();
+    let second = print_secrets();
+
+    assert_eq!(first, second);
+    let list: Value = serde_json::from_str(&first).unwrap();
+    let secrets: BTreeMap<&str, &Value> = list["items"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .map(|secret| {
+            (
+                secret["metadata"]["name"].as_str().unwrap(),
+                &secret["data"],
+            )
+        })
+        .collect();
+    let read_entry = |name: &str, key: &str| {
+        let bytes = STANDARD.decode(secrets[name][key].as_str().unwrap());
+        String::from_utf8(bytes.unwrap()).unwrap()
+    };
+
+    let password = read_entry("tongguan-login-registry", "password");
+    assert_ne!(password, read_entry("tongguan-login-gateway", "password"));
+    assert!(read_entry("tongguan-databases", "databases.sql").contains(&password));
+    let url = read_entry("tongguan-db-registry", "url");
+    assert!(
+        url.starts_with(&format!("postgres://registry:{password}@db:5433/registry?")),
+        "{url}"
+    );
+    assert_eq!(
+        read_entry("tongguan-clearance-keys", "documents.key").len(),
+        64
+    );
     std::fs::remove_dir_all(folder).unwrap();
 }

@@ -1,14 +1,9 @@
-//! What an orchestrator relies on: probes while a role waits, metrics, a gateway without other roles, and the secrets.
+//! What an orchestrator relies on: probes while a role waits, metrics, and a gateway without other roles.
 
-use std::collections::BTreeMap;
 use std::io::{BufRead, BufReader};
 use std::net::{SocketAddr, TcpListener};
 use std::path::Path;
 use std::process::Stdio;
-
-use base64::Engine as _;
-use base64::engine::general_purpose::STANDARD;
-use serde_json::Value;
 
 use crate::process::{Process, fresh_folder, tongguan_command};
 
@@ -93,67 +88,5 @@ async fn gateway_with_only_the_rules_service_names_missing_services_in_errors_an
         .unwrap_or_else(|| panic!("{metrics}"));
     assert!(calls.contains(r#"service_name="tongguan""#), "{calls}");
     drop(process);
-    std::fs::remove_dir_all(folder).unwrap();
-}
-
-#[test]
-fn secrets_command_is_repeatable_and_gives_each_login_its_own_password() {
-    let folder = fresh_folder();
-    let arguments = ["secrets", "--folder", "keys", "--database-host", "db:5433"];
-
-    let first = run_command(&folder, &arguments);
-    let second = run_command(&folder, &arguments);
-
-    assert_eq!(first, second);
-    let list: Value = serde_json::from_str(&first).unwrap();
-    let secrets: BTreeMap<&str, &Value> = list["items"]
-        .as_array()
-        .unwrap()
-        .iter()
-        .map(|secret| {
-            (
-                secret["metadata"]["name"].as_str().unwrap(),
-                &secret["data"],
-            )
-        })
-        .collect();
-    let read_entry = |name: &str, key: &str| {
-        let bytes = STANDARD.decode(secrets[name][key].as_str().unwrap());
-        String::from_utf8(bytes.unwrap()).unwrap()
-    };
-
-    let password = read_entry("tongguan-login-registry", "password");
-    assert_ne!(password, read_entry("tongguan-login-gateway", "password"));
-    assert!(read_entry("tongguan-databases", "databases.sql").contains(&password));
-    let url = read_entry("tongguan-db-registry", "url");
-    assert!(
-        url.starts_with(&format!("postgres://registry:{password}@db:5433/registry?")),
-        "{url}"
-    );
-    assert_eq!(
-        read_entry("tongguan-clearance-keys", "documents.key").len(),
-        64
-    );
-    std::fs::remove_dir_all(folder).unwrap();
-}
-
-#[test]
-fn doctor_names_the_package_of_a_missing_photo_program() {
-    let folder = fresh_folder();
-
-    let output = tongguan_command(&folder)
-        .args(["doctor", "inspection", "registry"])
-        .env("TONGGUAN_INSPECTION__SERVICE__VIN_READER", "no-such-reader")
-        .env(
-            "TONGGUAN_INSPECTION__SERVICE__HEIC_CONVERTER",
-            "no-such-converter",
-        )
-        .output()
-        .unwrap();
-
-    let findings = String::from_utf8(output.stdout).unwrap();
-    assert!(output.status.success(), "{findings}");
-    assert!(findings.contains("tesseract-ocr"), "{findings}");
-    assert!(findings.contains("libheif-examples"), "{findings}");
     std::fs::remove_dir_all(folder).unwrap();
 }

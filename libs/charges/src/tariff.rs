@@ -121,11 +121,6 @@ impl Tariff {
         self.reads_importer
     }
 
-    /// The customs procedures that the tariff tells apart.
-    pub fn routes(&self) -> &[CustomsRoute] {
-        &self.routes
-    }
-
     /// The lines with their indexes among the definitions.
     pub(crate) fn line_definitions(&self) -> impl Iterator<Item = (usize, &LineDefinition)> {
         self.lines

@@ -5,7 +5,7 @@ use std::borrow::Cow;
 use crate::{Language, text};
 
 /// True for the invisible characters that change the direction of the text after them.
-pub fn is_direction_control(character: char) -> bool {
+fn is_direction_control(character: char) -> bool {
     matches!(character, '\u{61c}' | '\u{200e}' | '\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2066}'..='\u{2069}')
 }
 

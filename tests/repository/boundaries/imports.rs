@@ -72,7 +72,7 @@ const LIBRARIES: [(&str, &[&str], &[&str]); 21] = [
     ("api", &[], &["sqlx"]),
     // Names of all metrics; every layer may record them.
     ("meters", &[], &["tokio", "tonic", "sqlx"]),
-    // Only rpc converts the vocabulary that all services share.
+    // Only rpc and cars convert the vocabulary that all services share.
     ("rpc", &["api", "meters", "vocabulary"], &["sqlx"]),
     (
         "cars",

@@ -8,7 +8,6 @@ use tongguan_vocabulary::{GUESSED_FIELDS, PartialDate};
 use crate::cars::listing::RowFacts;
 pub use crate::cars::listing::find_doubts;
 use crate::cars::row::CarRow;
-use crate::values::fields::find_field;
 pub use crate::values::fields::is_vehicle_field;
 use crate::values::value::Value;
 pub use crate::values::value_json::{
@@ -24,18 +23,6 @@ pub struct Vehicle {
     pub reading: Option<Json>,
     /// The fields that the row states.
     pub stated: Vec<Arc<str>>,
-}
-
-/// True for a field that [`row_to_facts`] understands.
-pub fn states_fact(name: &str) -> bool {
-    fact_name_for_field(name).is_some() || matches!(name, "emission_stage" | "odometer")
-}
-
-/// The name of the rule fact that a list field states; `None` if it states none.
-fn fact_name_for_field(name: &str) -> Option<&'static str> {
-    find_field(name)
-        .map(|field| field.fact)
-        .filter(|fact| !fact.is_empty())
 }
 
 /// Converts a row to a vehicle. A mileage without a date counts as read on `today`. A size class such as 1.5T is left out.
@@ -91,7 +78,7 @@ mod tests {
     use crate::{List, ReadPlan};
 
     const PLAN: ReadPlan = ReadPlan {
-        wants_field: |name| is_vehicle_field(name) || states_fact(name),
+        wants_field: |name| is_vehicle_field(name) || matches!(name, "emission_stage" | "odometer"),
         custom_column: |_| None,
         needs_vin: true,
     };

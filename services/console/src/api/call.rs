@@ -50,7 +50,7 @@ impl<R: RestRequest> RestCall<R> {
 }
 
 impl<R: IdempotentRequest> RestCall<R> {
-    /// Adds a key that is the same whenever this form makes this call, also on a replica of another release.
+    /// Adds a key that is the same whenever this form makes this call. Replicas of two releases must derive the same key.
     pub(crate) fn with_idempotency_key(mut self, form_id: &str) -> Self {
         let key = Digest::of(format!("{form_id} {} {}", self.path, self.body).as_bytes());
         self.body["requestId"] = key.to_string().into();

@@ -5,7 +5,7 @@
 
 use prost::Name;
 use prost_reflect::{DeserializeOptions, DynamicMessage, Kind, MessageDescriptor};
-use serde::de::{Deserialize, Error};
+use serde::de::Error;
 use serde_json::{Map, Value};
 
 use super::ApiError;
@@ -149,7 +149,7 @@ mod tests {
     }
 
     #[test]
-    fn list_response_items_come_from_the_first_repeated_field_of_their_type() {
+    fn list_response_items_come_from_the_first_repeated_field() {
         let response = json!({ "markets": [{ "market": "KZ" }], "withoutRules": [{ "market": "QX" }], "nextPageToken": "2" });
 
         let (markets, next_page_token) =
