@@ -6,7 +6,7 @@ use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use serde_json::Value;
 
-use crate::process::{fresh_folder, tongguan_command};
+use crate::process::{fresh_folder, run_command, tongguan_command};
 
 #[test]
 fn wrongly_written_secret_is_never_printed() {
@@ -55,14 +55,9 @@ fn wrongly_written_secret_is_never_printed() {
 fn secrets_command_is_repeatable_and_gives_each_login_its_own_password() {
     let folder = fresh_folder();
     let arguments = ["secrets", "--folder", "keys", "--database-host", "db:5433"];
-    let print_secrets = || {
-        let output = tongguan_command(&folder).args(arguments).output().unwrap();
-        assert!(output.status.success(), "{output:?}");
-        String::from_utf8(output.stdout).unwrap()
-    };
 
-    let first = print_secrets();
-    let second = print_secrets();
+    let first = run_command(&folder, &arguments);
+    let second = run_command(&folder, &arguments);
 
     assert_eq!(first, second);
     let list: Value = serde_json::from_str(&first).unwrap();

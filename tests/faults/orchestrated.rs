@@ -1,11 +1,10 @@
-//! What an orchestrator relies on: probes while a role waits, metrics, and a gateway without other roles.
+//! An orchestrator relies on probes while a role waits, on metrics, and on a gateway without other roles.
 
 use std::io::{BufRead, BufReader};
 use std::net::{SocketAddr, TcpListener};
-use std::path::Path;
 use std::process::Stdio;
 
-use crate::process::{Process, fresh_folder, tongguan_command};
+use crate::process::{Process, fresh_folder, run_command, tongguan_command};
 
 /// Returns the status and the text of a page; `None` if nothing listens.
 async fn get(address: SocketAddr, path: &str, token: &str) -> Option<(u16, String)> {
@@ -13,12 +12,6 @@ async fn get(address: SocketAddr, path: &str, token: &str) -> Option<(u16, Strin
     let request = client.get(format!("http://{address}{path}"));
     let response = request.bearer_auth(token).send().await.ok()?;
     Some((response.status().as_u16(), response.text().await.ok()?))
-}
-
-fn run_command(folder: &Path, arguments: &[&str]) -> String {
-    let output = tongguan_command(folder).args(arguments).output().unwrap();
-    assert!(output.status.success(), "{output:?}");
-    String::from_utf8(output.stdout).unwrap()
 }
 
 /// Returns a port on a loopback address that no other test uses, so that the port stays free.

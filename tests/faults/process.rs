@@ -124,6 +124,13 @@ pub(crate) fn tongguan_command(folder: &Path) -> Command {
     command
 }
 
+/// Runs a command that must succeed, and returns its output.
+pub(crate) fn run_command(folder: &Path, arguments: &[&str]) -> String {
+    let output = tongguan_command(folder).args(arguments).output().unwrap();
+    assert!(output.status.success(), "{output:?}");
+    String::from_utf8(output.stdout).unwrap()
+}
+
 pub(crate) fn http_client() -> reqwest::Client {
     static CLIENT: LazyLock<reqwest::Client> = LazyLock::new(|| {
         // Each test has its own runtime, so no connection may be shared.

@@ -22,7 +22,7 @@ pub static SHARED_TEXTS: Catalogue = Catalogue::new(
 
 /// A message of a catalogue. [`message!`](crate::message) names one that is known when the program compiles.
 ///
-/// It holds its id, and no position in a table, so that a new message changes no compiled use of the others.
+/// A message holds its id, and no position in a table, so that a new message changes no compiled use of the others.
 #[derive(Clone, Copy)]
 pub struct Message {
     id: &'static str,

@@ -50,7 +50,7 @@ macro_rules! text {
 
 /// Declares a crate's own catalogue: the static `TEXTS`, and the macros `message!` and `text!`, which also know the shared texts.
 ///
-/// It stands in the crate's module `texts`. The build script calls `tongguan_language_build::compile_locales`.
+/// Call this macro in the crate's module `texts`. The build script calls `tongguan_language_build::compile_locales`.
 #[macro_export]
 macro_rules! include_catalogue {
     () => {

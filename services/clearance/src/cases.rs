@@ -1,6 +1,6 @@
 //! Keeps the case of one car: its state chart, documents and their files, checks, stop orders and the judgement.
 //!
-//! It calls no other feature. They all build on it, and pass their transaction to its store where they change a case.
+//! This feature calls no other. The others build on it, and pass their transaction to its store where they change a case.
 
 pub(crate) mod archive;
 pub mod domain;

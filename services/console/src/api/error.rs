@@ -35,7 +35,7 @@ pub(crate) struct ApiRefusal {
     pub(crate) status: u16,
     /// The API's own sentence. It names the particulars, and is mostly English.
     pub(crate) message: String,
-    /// What is wrong and what to do, in the user's language; empty if the gateway sent no such text.
+    /// The fault and its remedy, in the user's language; empty if the gateway sent no such text.
     pub(crate) localized_message: String,
     /// Reason from the API's catalogue, such as `INVALID_FIELDS`.
     pub(crate) reason: String,
