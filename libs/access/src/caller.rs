@@ -48,6 +48,30 @@ pub struct Delegate {
     pub organisation: Option<String>,
 }
 
+/// The tenants whose records a caller reads. Within a tenant, [`Caller::party`] can limit it further.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Reach<'a> {
+    /// Every tenant except the sandboxes.
+    Nationwide,
+    /// This tenant alone.
+    Tenant(&'a Tenant),
+}
+
+impl<'a> Reach<'a> {
+    /// True if the caller reads beyond its own tenant. The service must then record what it read.
+    pub fn is_nationwide(self) -> bool {
+        self == Self::Nationwide
+    }
+
+    /// The tenant to which a query must be limited, if any.
+    pub fn only_tenant(self) -> Option<&'a Tenant> {
+        match self {
+            Self::Nationwide => None,
+            Self::Tenant(tenant) => Some(tenant),
+        }
+    }
+}
+
 impl Caller {
     /// A caller without roles, scopes or an organisation.
     pub fn new(tenant: Tenant, subject: impl Into<String>) -> Self {
@@ -149,6 +173,21 @@ impl Caller {
     pub fn is_authority_officer(&self, authorities: &[Tenant]) -> bool {
         let home = self.home_tenant();
         self.is_officer() && authorities.contains(home) && !home.is_sandbox()
+    }
+
+    /// How far the caller reads, in every service. Officers and auditors of these authorities read nationwide, until they
+    /// [act in one tenant](Self::acting_in_tenant).
+    pub fn reach(&self, authorities: &[Tenant]) -> Reach<'_> {
+        let supervises = self.is_officer() || self.has_role(Role::Auditor);
+        let is_at_authority = self.office.is_none()
+            && authorities.contains(&self.tenant)
+            && !self.tenant.is_sandbox();
+
+        if supervises && is_at_authority {
+            Reach::Nationwide
+        } else {
+            Reach::Tenant(&self.tenant)
+        }
     }
 
     /// The company on whose cars alone this officer acts, if its token names an enterprise. `None` for an officer of an authority

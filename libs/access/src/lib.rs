@@ -30,7 +30,7 @@ use std::sync::{Arc, Mutex};
 
 use tongguan_vocabulary::Clock;
 
-pub use caller::{Caller, Delegate, Scopes, caller};
+pub use caller::{Caller, Delegate, Reach, Scopes, caller};
 pub use clock_offsets::CLOCK_HEADER;
 pub use credential::ServiceIdentity;
 pub use guard::Guarded;

@@ -399,6 +399,12 @@ impl From<ApprovedStepError> for Error {
 }
 
 impl Error {
+    pub(crate) fn licence_number_taken() -> Self {
+        Self::LicenceRule {
+            problems: vec!["the licence number is recorded for another batch".to_owned()],
+        }
+    }
+
     /// The error for one wrong field.
     pub(crate) fn invalid_field(field: &str, description: impl Into<String>) -> Self {
         Self::Invalid(Invalid(vec![Violation {

@@ -104,6 +104,14 @@ fn start_background_tasks(services: &Services, watch_interval: Duration, tasks: 
         callers.poll_tenants_without_authority(),
     );
 
+    let supervision = Arc::clone(&services.supervision);
+    let stopping = tasks.stopping();
+    tasks.spawn("clearance origins", async move {
+        if let Some(Err(error)) = stopping.run_until_cancelled(supervision.backfill_origins()).await {
+            tracing::warn!(%error, "older cases lack maker and seller; the next count fills them in");
+        }
+    });
+
     // Each worker is one task, which can use only one core. So one worker runs per core.
     let worker = &*services.worker;
     for _ in 0..std::thread::available_parallelism().map_or(1, usize::from) {

@@ -17,6 +17,7 @@ use crate::cases::rpc::{document_files, watch};
 use crate::cases::service::callers::RecordId;
 use crate::certificates::rpc::verification;
 use crate::services::Services;
+use crate::trade::wire::application::encode_application;
 use crate::wire::decode_id;
 use crate::{cases, certificates, licences, supervision};
 
@@ -26,8 +27,8 @@ pub(crate) type RpcResult<T> = Result<Response<T>, Status>;
 /// Implements the server from two lists of methods: those of a known caller, and those that need no token. Each method has an
 /// expression for its response, which can use the names between the bars.
 ///
-/// `of Case(case_id)` lets an authority's officer call the method for any exporter: the caller then acts in the tenant that owns the
-/// record which this field of the request names. Without it, a caller finds only the records of its own tenant.
+/// `of Case(case_id)` lets an authority call the method for any exporter, and records the look. The caller then reads in the tenant
+/// that owns the record which this field of the request names. Without it, a caller finds only the records of its own tenant.
 /// `changes Case(case_id)` does the same for an officer's change, and refuses the officer of another company.
 macro_rules! methods {
     (
@@ -95,7 +96,8 @@ macro_rules! methods {
                     $(
                         // The request's decoder reports a malformed id, together with the other invalid fields.
                         let record = RecordId::$record($request.$id_field.parse().unwrap_or_default());
-                        let $caller = &self.callers.switch_to_owning_tenant($caller, record).await?;
+                        let method = <$input as prost::Name>::NAME.trim_end_matches("Request");
+                        let $caller = &self.callers.switch_for_reading($caller, method, record).await?;
                     )?
                     $(
                         let record = RecordId::$changed($request.$changed_id.parse().unwrap_or_default());
@@ -214,8 +216,18 @@ methods! {
             licences::wire::encode_batch(batch, &services.licences.clock)
         };
         cancel_licence_batch(pb::CancelLicenceBatchRequest) -> pb::LicenceBatch => {
-            let batch = services.licences.cancel_batch(caller, licences::wire::decode_cancel_batch(request)?).await?;
+            let step = licences::wire::decode_batch_step(request.request_id, &request.batch_id, &request.reason)?;
+            let batch = services.licences.cancel_batch(caller, step).await?;
             licences::wire::encode_batch(batch, &services.licences.clock)
+        };
+        return_licence_batch(pb::ReturnLicenceBatchRequest) changes Batch(batch_id) -> pb::LicenceBatch => {
+            let step = licences::wire::decode_batch_step(request.request_id, &request.batch_id, &request.reason)?;
+            let batch = services.licences.return_batch(caller, step).await?;
+            licences::wire::encode_batch(batch, &services.licences.clock)
+        };
+        get_licence_application(pb::GetLicenceApplicationRequest) of Batch(batch_id) -> pb::LicenceApplication => {
+            let application = services.trade.get_application(caller, decode_id("batch_id", &request.batch_id)?).await?;
+            encode_application(application, &services.licences.clock)
         };
         get_licence_batch(pb::GetLicenceBatchRequest) of Batch(batch_id) -> pb::LicenceBatch => {
             let batch = services.licences.get_visible_part_of_batch(caller, decode_id("batch_id", &request.batch_id)?).await?;
@@ -292,6 +304,8 @@ methods! {
             let (request, group) = supervision::wire::decode_zero_km_figures_request(request)?;
             services.supervision.list_zero_km_figures(caller, &request, group).await?
         };
+        get_zero_km_shares(pb::GetZeroKmSharesRequest) -> pb::ZeroKmShares =>
+            services.supervision.count_zero_km_shares(caller, &supervision::wire::decode_zero_km_shares_request(request)?).await?;
         list_overrides(pb::ListOverridesRequest) -> pb::ListOverridesResponse => {
             let query = supervision::wire::decode_supervision_query(
                 &request.month, &request.exporter_code, request.page_token, request.page_size,

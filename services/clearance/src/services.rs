@@ -194,7 +194,6 @@ impl Services {
             files: Arc::clone(&files),
             file_store: DocumentFileStore::new(&case_store),
             case_store: case_store.clone(),
-            licence_store: LicenceStore::new(&case_store),
             certificate_store: CertificateStore::new(&case_store),
             callers: Arc::clone(&callers),
             cases: Arc::clone(&cases),

@@ -206,6 +206,7 @@ impl Service {
             tasks: tasks.clone(),
             callers: callers.clone(),
             rights: rights.clone(),
+            supervision: Arc::clone(&supervision),
         });
         let plates = Arc::new(PlateReader {
             objects: objects.clone(),

@@ -39,7 +39,7 @@ pub(crate) use drafts::{DraftRow, NewDraft, draft_idempotency_key};
 pub(crate) use evidence::{EvidenceUse, StoredEvidence};
 pub(crate) use failed_inspection_bans::CarSelection;
 pub(crate) use inspections::InspectionFilter;
-pub(crate) use officer_accesses::ACCESS_STREAM;
+pub(crate) use officer_accesses::{ACCESS_STREAM, list_accessed_inspections};
 pub(crate) use retests::InspectionVersions;
 pub(crate) use submission::{JudgedReport, Submission};
 

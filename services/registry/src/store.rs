@@ -35,7 +35,7 @@ pub(crate) use current_vehicles::VehicleBatchReader;
 pub(crate) use export_bans::{BanCommand, BanRequest};
 pub(crate) use group_commit::VehicleWriter;
 pub(crate) use mandates::CaseMandate;
-pub(crate) use officer_accesses::OfficerAccess;
+pub(crate) use officer_accesses::{AccessedVehicles, OfficerAccess, list_accessed_vins};
 pub(crate) use owners::OwnerRecord;
 pub(crate) use registration::{
     NewVehicleRow, Registration, RegistrationDedupKey, RegistrationResult, RowOutcome,

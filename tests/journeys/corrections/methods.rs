@@ -74,6 +74,7 @@ const EXEMPT: [(&str, &[&str]); 14] = [
             "FormLicenceBatches",
             "RemoveFromLicenceBatch",
             "ReportLicence",
+            "ReturnLicenceBatch",
             "CorrectLicenceNumber",
             "CorrectReportedLicence",
             "TakeBackLicence",

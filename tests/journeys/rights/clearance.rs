@@ -13,7 +13,7 @@ const SERVICES: [&str; 3] = [
 ];
 
 /// Methods that name no stored record, that stream, or that need a record of another kind. Their own tests check the right.
-const ELSEWHERE: [&str; 30] = [
+const ELSEWHERE: [&str; 31] = [
     "OpenCase",
     "BatchFileCases",
     "SaveCompany",
@@ -36,6 +36,7 @@ const ELSEWHERE: [&str; 30] = [
     "ListYoungCars",
     "ListZeroKmCars",
     "ListZeroKmFigures",
+    "GetZeroKmShares",
     "ListOverrides",
     "GetStatistics",
     "ListExportFigures",
@@ -318,6 +319,17 @@ fn officers_rows(records: &Records) -> Vec<Row> {
             "RecordLicence",
             format!("{batch}:recordLicence"),
             &licence,
+            LICENCE_OFFICERS,
+        ),
+        Row::post(
+            "ReturnLicenceBatch",
+            format!("{batch}:return"),
+            &json!({ "reason": "the contract lacks its seal" }),
+            LICENCE_OFFICERS,
+        ),
+        Row::get(
+            "GetLicenceApplication",
+            format!("{batch}/application"),
             LICENCE_OFFICERS,
         ),
         customs("CheckCertificate", "check", &json!({})),

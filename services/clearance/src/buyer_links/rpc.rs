@@ -32,7 +32,7 @@ pub(crate) async fn list_buyer_links(
     let caller = service
         .cases
         .callers
-        .switch_to_owning_tenant(&caller, RecordId::Case(id))
+        .switch_for_reading(&caller, "ListBuyerLinks", RecordId::Case(id))
         .await?;
 
     let stored = service.list_buyer_links(&caller, id).await?;

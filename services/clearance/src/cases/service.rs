@@ -436,7 +436,7 @@ impl Cases {
         Ok(Page { items, next })
     }
 
-    /// Lists cases, newest first. Officers of authorities get cases of every exporter: see [`CaseFilter::is_nationwide`].
+    /// Lists cases, newest first. Officers of authorities get cases of every exporter: see [`CaseFilter::goes_beyond_queue`].
     ///
     /// `matching_ids` are the cases under the licence and declaration numbers of the filter, if it has any.
     pub(crate) async fn list_cases(
@@ -460,8 +460,7 @@ impl Cases {
             agent: agent_credit_code(caller).map(str::to_owned),
             ..filter
         };
-        // `None` searches all tenants, which only a supervisor may do.
-        let tenant = (!self.callers.is_supervisor(caller)).then_some(&caller.tenant);
+        let tenant = self.callers.reach(caller).only_tenant();
 
         let items = self
             .store
@@ -469,10 +468,10 @@ impl Cases {
             .await?;
         let (items, next) = page_tokens.cut_page(items, size, |case| case.id.to_string());
 
-        if tenant.is_none() && filter.is_nationwide() {
-            let owners = self.store.list_owning_tenants(&items).await?;
+        if tenant.is_none() {
+            let owners = self.store.list_owners(&items).await?;
             self.callers
-                .record_officer_access(caller, method, &filter.exporter, &owners)
+                .record_list_access(caller, method, owners)
                 .await?;
         }
         Ok(Page { items, next })

@@ -18,6 +18,7 @@ pub(crate) mod list;
 pub(crate) mod mandates;
 mod no_authority;
 pub(crate) mod officer_accesses;
+mod origins;
 pub(crate) mod owning_tenant;
 pub(crate) mod stop_orders;
 pub(crate) mod subscribers;

@@ -43,7 +43,7 @@ impl BatchState {
                 "SubmitLicenceBatch",
                 "CancelLicenceBatch",
             ],
-            Self::Submitted => &["RecordLicence", "CancelLicenceBatch"],
+            Self::Submitted => &["RecordLicence", "CancelLicenceBatch", "ReturnLicenceBatch"],
             Self::Licensed | Self::Cancelled => &[],
         };
         rpcs.iter().map(|rpc| (*rpc).to_owned()).collect()
@@ -86,6 +86,9 @@ pub struct Batch {
     pub state: BatchState,
     /// Exporter's unified social credit code.
     pub exporter: String,
+    /// The exporter's name, as in its cases; empty in batches up to version 0.3.0.
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    pub exporter_name: String,
     /// Commodity code shared by all vehicles.
     pub commodity_code: String,
     /// Destination.
@@ -101,7 +104,10 @@ pub struct Batch {
     pub declaration: String,
     /// Why it was cancelled.
     pub cancelled_because: String,
-    /// The officers who vouched for a licence number that another tenant has recorded, by number.
+    /// The latest return for correction.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub returned: Option<BatchReturn>,
+    /// The officers who vouched for a licence number that is on record for somebody else, by number.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
     pub vouched_numbers: BTreeMap<String, BTreeSet<String>>,
     /// Version, increased by one with each change.
@@ -110,6 +116,15 @@ pub struct Batch {
     pub created_at: OffsetDateTime,
     /// When it last changed.
     pub updated_at: OffsetDateTime,
+}
+
+/// An officer's return of an application for correction (退回补正).
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct BatchReturn {
+    /// The corrections that the officer asks for.
+    pub reason: String,
+    /// When it was returned.
+    pub at: OffsetDateTime,
 }
 
 /// The official licence, as recorded from the authority.
@@ -143,6 +158,7 @@ impl Batch {
             id,
             state: BatchState::Open,
             exporter,
+            exporter_name: String::new(),
             commodity_code,
             destination,
             declared_quantity,
@@ -150,11 +166,19 @@ impl Batch {
             licence: None,
             declaration: String::new(),
             cancelled_because: String::new(),
+            returned: None,
             vouched_numbers: BTreeMap::new(),
             version: 0,
             created_at: now,
             updated_at: now,
         }
+    }
+
+    /// True if two officers have vouched that this is the batch's licence number.
+    pub fn is_vouched_by_two(&self, number: &str) -> bool {
+        self.vouched_numbers
+            .get(number)
+            .is_some_and(|officers| officers.len() >= 2)
     }
 
     /// Removes the licence schedule's lines for cases that no longer belong to this batch, which frees their places. `cases` must
@@ -164,6 +188,23 @@ impl Batch {
         let remaining = cases.iter().filter(|case| case.batch == this_batch);
         self.lines
             .retain(|line| remaining.clone().any(|case| case.id == line.case));
+    }
+
+    /// Those of the schedule's cases that have left this batch.
+    pub fn list_departed_cases(&self, cases: &[Case]) -> Vec<Uuid> {
+        cases
+            .iter()
+            .filter(|case| case.batch != Some(self.id))
+            .map(|case| case.id)
+            .collect()
+    }
+
+    /// Takes back the application, so that the batch can be changed and submitted again.
+    pub fn reopen(&mut self, cases: &mut [Case]) {
+        self.state = BatchState::Open;
+        for case in cases.iter_mut().filter(|case| case.batch == Some(self.id)) {
+            case.applied_on = None;
+        }
     }
 
     /// Removes the lines of these cases, and lowers the quantity. A batch without lines is cancelled.
@@ -209,6 +250,9 @@ impl Batch {
 
         if problems.is_empty() {
             self.lines = lines;
+            if let Some(case) = cases.last() {
+                self.exporter_name.clone_from(&case.exporter.name);
+            }
             Ok(())
         } else {
             Err(problems)

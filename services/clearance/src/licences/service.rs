@@ -1,32 +1,31 @@
-//! Use cases of licence batches: create, add cases, submit, record the licence and cancel.
+//! Use cases of licence batches: create, add cases, submit, cancel and read.
 
 mod correction;
+mod numbers;
+mod recording;
 mod removal;
 pub(crate) mod requests;
+mod returning;
 mod submission_check;
 
 use std::sync::Arc;
 
-use time::Date;
 use tokio::sync::Notify;
 use tongguan_access::Caller;
 use tongguan_rpc::Tasks;
-use tongguan_vocabulary::{Clock, Ids, Tenant, latest_licence_end_date};
+use tongguan_vocabulary::{Clock, Ids};
 use uuid::Uuid;
 
-use crate::cases::domain::case::{Licence, PermissionObstacle};
-use crate::cases::domain::{Case, Event, State, checks};
+use crate::cases::domain::{Case, State};
 use crate::cases::service::callers::Callers;
 use crate::cases::service::judge::Judge;
 use crate::cases::service::rights::{ensure_exporter_of_record, ensure_visible};
 use crate::cases::store::{AuditEvent, CaseStore};
 use crate::error::Error;
-use crate::licences::domain::{Batch, BatchState, LicenceScheduleLine, RecordedLicence};
-use crate::licences::store::{BatchChange, LicenceStore};
+use crate::licences::domain::{Batch, BatchState};
+use crate::licences::store::LicenceStore;
 use crate::peers::PeerClients;
-use requests::{
-    AddToBatchRequest, CancelBatchRequest, LicenceInput, NewBatch, RecordLicenceRequest,
-};
+use requests::{AddToBatchRequest, BatchStepRequest, NewBatch};
 
 /// The use cases of licence batches.
 pub(crate) struct Licences {
@@ -179,228 +178,13 @@ impl Licences {
         Ok(())
     }
 
-    /// Records the official licence. Its cases become LICENSED, and the worker certifies them.
-    pub(crate) async fn record_licence(
-        &self,
-        caller: &Caller,
-        request: RecordLicenceRequest,
-    ) -> Result<Batch, Error> {
-        let RecordLicenceRequest {
-            request_id,
-            batch_id: id,
-            record,
-            submits_open_batch,
-        } = request;
-
-        // Only the exporter submits a batch, never an authority's officer who acts in its tenant.
-        let may_submit =
-            caller.office.is_none() && caller.require_scope("clearance.submit").is_ok();
-        let submission = if submits_open_batch && may_submit {
-            Some(
-                self.check_submission_with_licence(caller, id, record.issued)
-                    .await?,
-            )
-        } else {
-            None
-        };
-        let context = self.callers.change_context(caller);
-        let idempotency =
-            self.callers
-                .idempotent_request(caller, "RecordLicence", &request_id, &(id, &record));
-
-        let today = self.clock.today_in_china();
-        let schedule = self
-            .find_schedule_awaiting_licence(&context.tenant, id)
-            .await?;
-        let date_problems = if record.issued < today {
-            self.find_problems_on_day_of_issue(&context.tenant, &schedule, record.issued)
-                .await?
-        } else {
-            Vec::new()
-        };
-        let banned_cars = self
-            .find_newly_banned_cars(&context.tenant, &schedule, today)
-            .await?;
-        let objection = self
-            .check_licence_number_of_other_tenant(caller, id, &record)
-            .await?;
-
-        let store = self.store.clone();
-        let recorded = async move {
-            let submit = |batch: &mut Batch, cases: &mut [Case]| match &submission {
-                Some(submission) if batch.state == BatchState::Open => {
-                    submission.submit(batch, cases)
-                }
-                _ => Ok(None),
-            };
-            let license = |batch: &mut Batch, cases: &mut [Case]| {
-                ensure_state(batch, BatchState::Submitted, "RecordLicence")?;
-                if let Some(objection) = &objection {
-                    return Err(objection.clone().into());
-                }
-
-                let licence = RecordedLicence {
-                    number: record.number.clone(),
-                    issuer: record.issuer.clone(),
-                    issued: record.issued,
-                    valid_until: record
-                        .valid_until
-                        .unwrap_or_else(|| latest_licence_end_date(record.issued)),
-                    quantity: record.quantity,
-                    simulated: record.simulated,
-                };
-
-                // A licence may be dated before its batch was submitted here, if the cases were ready on that day. Only if they
-                // were not does the day of submission count as its earliest allowed date.
-                let applied = cases
-                    .first()
-                    .and_then(|case| case.applied_on)
-                    .filter(|_| !date_problems.is_empty());
-                let mut problems = batch.find_licence_problems(&licence, applied, today);
-                problems.extend(find_unready_cases(batch, cases));
-                problems.extend(
-                    cases
-                        .iter()
-                        .filter_map(|case| check_licence_covers_trip(case, &licence)),
-                );
-                problems.extend(date_problems.iter().cloned());
-                problems.extend(banned_cars.iter().cloned());
-                if !problems.is_empty() {
-                    return Err(Error::LicenceRule { problems });
-                }
-
-                for case in cases.iter_mut() {
-                    case.apply_event(Event::LicenceRecorded)?;
-                    // The application cannot have been later than the licence.
-                    case.applied_on = case.applied_on.min(Some(licence.issued));
-                    case.licence = Some(Licence {
-                        number: licence.number.clone(),
-                        valid_until: licence.valid_until,
-                        simulated: licence.simulated,
-                        office: context.office.clone(),
-                    });
-                }
-
-                batch.state = BatchState::Licensed;
-                batch.licence = Some(licence);
-                Ok(Some(AuditEvent::with_reason("LICENSED", &record.number)))
-            };
-            let with_submission: [BatchChange<'_>; 2] = [&submit, &license];
-            let steps = if submission.is_some() {
-                &with_submission[..]
-            } else {
-                &with_submission[1..]
-            };
-            store
-                .change_batch_in_steps(&idempotency, &context, id, &[], steps)
-                .await
-        };
-
-        let batch = self.tasks.run_to_completion(recorded).await?;
-        self.wake_worker.notify_one();
-        Ok(batch)
-    }
-
-    /// Returns an obstacle if another tenant has already recorded this licence number, because only an authority's officer may
-    /// record it again. Without an authority two officers may: each call notes its officer in the batch, and the second one
-    /// passes.
-    async fn check_licence_number_of_other_tenant(
-        &self,
-        caller: &Caller,
-        id: Uuid,
-        record: &LicenceInput,
-    ) -> Result<Option<PermissionObstacle>, Error> {
-        let number = &record.number;
-        let authorities = self.callers.authorities();
-        // A simulated licence has no official number.
-        if record.simulated
-            || authorities.is_authority(caller.home_tenant())
-            || !self
-                .store
-                .is_licence_number_used_elsewhere(&caller.tenant, number)
-                .await?
-        {
-            return Ok(None);
-        }
-
-        let matter = format!("another tenant has recorded the licence number {number}");
-        if authorities.has_authority_for(&caller.tenant) {
-            return Ok(Some(PermissionObstacle::AuthorityRequired { matter }));
-        }
-        if !caller.person {
-            return Err(Error::PersonRequired);
-        }
-
-        let note_officer = |batch: &mut Batch, _: &mut [Case]| {
-            let officers = batch.vouched_numbers.entry(number.clone()).or_default();
-            officers.insert(caller.subject.clone());
-            Ok(None)
-        };
-        let idempotency = self
-            .callers
-            .idempotent_request(caller, "RecordLicence", "", &());
-        let batch = self
-            .store
-            .change_batch(
-                &idempotency,
-                &self.callers.change_context(caller),
-                id,
-                &[],
-                &note_officer,
-            )
-            .await?;
-
-        let officers = batch.vouched_numbers.get(number);
-        let is_confirmed = officers.is_some_and(|officers| officers.len() >= 2);
-        Ok((!is_confirmed).then_some(PermissionObstacle::SecondRecordingRequired { matter }))
-    }
-
-    /// Reads the licence schedule of a batch. Returns no lines if the batch is licensed or cancelled.
-    async fn find_schedule_awaiting_licence(
-        &self,
-        tenant: &Tenant,
-        batch_id: Uuid,
-    ) -> Result<Vec<LicenceScheduleLine>, Error> {
-        let batch = self.store.find_batch(tenant, batch_id).await?;
-        Ok(batch
-            .filter(|batch| matches!(batch.state, BatchState::Open | BatchState::Submitted))
-            .map(|batch| batch.lines)
-            .unwrap_or_default())
-    }
-
-    /// Returns the problems of a licence that was issued before its batch was submitted here. The application was then made by
-    /// the day of issue, so the cases must have been ready on that day.
-    async fn find_problems_on_day_of_issue(
-        &self,
-        tenant: &Tenant,
-        schedule: &[LicenceScheduleLine],
-        issued_on: Date,
-    ) -> Result<Vec<String>, Error> {
-        let case_ids: Vec<Uuid> = schedule.iter().map(|line| line.case).collect();
-        let cases = self
-            .case_store
-            .find_cases_without_documents(tenant, &case_ids)
-            .await?;
-
-        let was_submitted_after_issue = |case: &Case| {
-            case.applied_on
-                .is_none_or(|applied_on| applied_on > issued_on)
-        };
-        if !cases.iter().any(was_submitted_after_issue) {
-            return Ok(Vec::new());
-        }
-
-        self.find_submission_problems(tenant, &case_ids, issued_on)
-            .await
-    }
-
     /// Cancels a batch that has no licence yet, and frees its cases for another one.
     pub(crate) async fn cancel_batch(
         &self,
         caller: &Caller,
-        request: CancelBatchRequest,
+        request: BatchStepRequest,
     ) -> Result<Batch, Error> {
-        let CancelBatchRequest {
+        let BatchStepRequest {
             request_id,
             batch_id,
             reason,
@@ -507,10 +291,11 @@ fn add_visible_cases_to_batch(
     )))
 }
 
-/// Returns a problem for each case that is no longer READY or no longer in the batch.
+/// Returns a problem for each case of the schedule that is no longer READY or no longer in the batch.
 fn find_unready_cases(batch: &Batch, cases: &[Case]) -> Vec<String> {
     cases
         .iter()
+        .filter(|case| batch.lines.iter().any(|line| line.case == case.id))
         .filter(|case| case.state != State::Ready || case.batch != Some(batch.id))
         .map(|case| {
             let now = match case.state {
@@ -526,15 +311,6 @@ fn find_unready_cases(batch: &Batch, cases: &[Case]) -> Vec<String> {
             format!("case {} is {now}: {remedy}", case.id)
         })
         .collect()
-}
-
-/// Returns the problem if the licence ends too early for the planned trip of a case.
-fn check_licence_covers_trip(case: &Case, licence: &RecordedLicence) -> Option<String> {
-    let contradiction = checks::check_licence_covers_departure(&case.trip, licence.valid_until)?;
-    Some(format!(
-        "case {}: {}; give its contract a departure that fits, or cancel the batch and apply later",
-        case.id, contradiction.en
-    ))
 }
 
 fn ensure_state(batch: &Batch, state: BatchState, step: &'static str) -> Result<(), Error> {

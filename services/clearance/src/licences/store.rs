@@ -124,9 +124,9 @@ impl LicenceStore {
         });
 
         match changed {
-            Err(Error::Storage(error)) if error.is_unique_violation() => Err(Error::LicenceRule {
-                problems: vec!["the licence number is recorded for another batch".to_owned()],
-            }),
+            Err(Error::Storage(error)) if error.is_unique_violation() => {
+                Err(Error::licence_number_taken())
+            }
             other => other,
         }
     }
@@ -270,27 +270,34 @@ pub(crate) async fn save_batch(
 ) -> Result<(), Error> {
     const UPDATE: &str = "
         update licence_batches
-        set state = $3, licence_number = $4, version = $5, body = $6, updated_at = $7, packed = $8
+        set state = $3, licence_number = $4, version = $5, body = $6, updated_at = $7, packed = $8,
+            number_vouched_for = $9, is_returned = $10
         where tenant_id = $1 and id = $2";
 
     batch.version += 1;
     batch.updated_at = context.at;
     let record = encode_batch(format, batch)?;
+    let number = batch
+        .licence
+        .as_ref()
+        .map_or("", |licence| licence.number.as_str());
+    let vouched_for = if batch.is_vouched_by_two(number) {
+        batch.exporter.as_str()
+    } else {
+        ""
+    };
 
     execute!(&mut *tx, |connection| sqlx::query(UPDATE)
         .bind(context.tenant.as_str())
         .bind(batch.id)
         .bind(batch.state.as_str())
-        .bind(
-            batch
-                .licence
-                .as_ref()
-                .map_or("", |licence| licence.number.as_str())
-        )
+        .bind(number)
         .bind(batch.version as i64)
         .bind(&record.text)
         .bind(Instant(batch.updated_at))
         .bind(record.packed.as_deref())
+        .bind(vouched_for)
+        .bind(batch.returned.is_some())
         .execute(&mut **connection))?;
     Ok(())
 }

@@ -11,7 +11,7 @@ use crate::cases::wire::requests::is_commodity_code;
 use crate::licences::domain::OfficialNumbers;
 use crate::licences::domain::{Batch, BatchState, BatchWarning, LicenceScheduleLine, MAX_VEHICLES};
 use crate::licences::service::requests::{
-    AddToBatchRequest, CancelBatchRequest, LicenceInput, NewBatch, RecordLicenceRequest,
+    AddToBatchRequest, BatchStepRequest, LicenceInput, NewBatch, RecordLicenceRequest,
 };
 use crate::wire::{decode_reason, decode_request_id, decode_uuid, encode_day, text_or_empty};
 
@@ -113,15 +113,17 @@ pub(crate) fn decode_record_licence(
     })
 }
 
-pub(crate) fn decode_cancel_batch(
-    message: pb::CancelLicenceBatchRequest,
-) -> Result<CancelBatchRequest, Invalid> {
+pub(crate) fn decode_batch_step(
+    request_id: String,
+    batch_id: &str,
+    reason: &str,
+) -> Result<BatchStepRequest, Invalid> {
     let mut violations = Violations::default();
-    let request_id = decode_request_id(&mut violations, message.request_id);
-    let id = decode_uuid(&mut violations, "batch_id", &message.batch_id);
-    let reason = decode_reason(&mut violations, &message.reason, 1);
+    let request_id = decode_request_id(&mut violations, request_id);
+    let id = decode_uuid(&mut violations, "batch_id", batch_id);
+    let reason = decode_reason(&mut violations, reason, 1);
     violations.finish()?;
-    Ok(CancelBatchRequest {
+    Ok(BatchStepRequest {
         request_id,
         batch_id: id,
         reason,
@@ -164,6 +166,12 @@ pub(crate) fn encode_batch(batch: Batch, clock: &Clock) -> pb::LicenceBatch {
         update_time: Some(wire::timestamp(batch.updated_at)),
         simulated: licence.is_some_and(|licence| licence.simulated),
         declaration_number: batch.declaration,
+        exporter_name: batch.exporter_name,
+        return_time: batch
+            .returned
+            .as_ref()
+            .map(|returned| wire::timestamp(returned.at)),
+        returned_because: text_or_empty(batch.returned.map(|returned| returned.reason)),
     }
 }
 

@@ -40,6 +40,16 @@ pub(crate) enum PaperSelection {
     Cases(Vec<Uuid>),
 }
 
+impl PaperSelection {
+    /// The record that says whose papers these are.
+    fn first_record(&self) -> RecordId {
+        match self {
+            Self::Batch(id) => RecordId::Batch(*id),
+            Self::Cases(ids) => RecordId::Case(ids.first().copied().unwrap_or_default()),
+        }
+    }
+}
+
 /// The cases of a selection, which the caller may see.
 struct SelectedCases {
     /// The caller, or an officer of an authority at work for the owner of the cases.
@@ -98,13 +108,9 @@ impl Papers {
         caller: &Caller,
         selection: &PaperSelection,
     ) -> Result<SelectedCases, Error> {
-        let record = match selection {
-            PaperSelection::Batch(id) => RecordId::Batch(*id),
-            PaperSelection::Cases(ids) => RecordId::Case(ids.first().copied().unwrap_or_default()),
-        };
         let caller = self
             .callers
-            .switch_to_owning_tenant(caller, record)
+            .switch_to_owning_tenant(caller, selection.first_record())
             .await?
             .into_owned();
 

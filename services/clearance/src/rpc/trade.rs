@@ -246,7 +246,7 @@ impl ExportTrade for TradeHandlers {
         let caller = self
             .service
             .callers
-            .switch_to_owning_tenant(&caller, RecordId::Case(id))
+            .switch_for_reading(&caller, "GetCar", RecordId::Case(id))
             .await?;
 
         let car = self.service.get_car(&caller, id).await?;

@@ -2,6 +2,7 @@
 
 pub(crate) mod figures;
 pub(crate) mod officers;
+pub(crate) mod shares;
 mod subscriptions;
 pub(crate) mod zero_km;
 
@@ -28,6 +29,7 @@ use crate::cases::service::callers::Callers;
 use crate::cases::service::rights::{agent_credit_code, counted_exporter, visible_exporter};
 use crate::cases::store::CaseStore;
 use crate::cases::store::officer_accesses::{AuthorityStore, OfficerAccess};
+use crate::cases::store::owning_tenant::RecordOwner;
 use crate::config::Config;
 use crate::error::Error;
 use crate::supervision::store::{
@@ -81,8 +83,13 @@ pub(crate) struct ExporterRecord {
     pub(crate) compliance: Option<RecordedComplianceStatus>,
 }
 
-/// Changes and views of cases by officers of authorities, with their events, and the number after which the next page begins.
-pub(crate) type OfficerAccessPage = (Vec<(StoredEvent, OfficerAccess)>, u64);
+/// Changes and views of cases by officers of authorities.
+pub(crate) struct OfficerAccessPage {
+    pub(crate) accesses: Vec<(StoredEvent, OfficerAccess)>,
+    /// The number after which the next page begins.
+    pub(crate) next_after: u64,
+    pub(crate) latest_number: u64,
+}
 
 /// The lists, figures and subscriptions of supervisors.
 pub(crate) struct Supervision {
@@ -107,7 +114,7 @@ impl Supervision {
         exporter: &'a str,
     ) -> Result<SupervisionScope<'a>, Error> {
         Ok(SupervisionScope {
-            tenant: (!self.callers.is_supervisor(caller)).then_some(&caller.tenant),
+            tenant: self.callers.reach(caller).only_tenant(),
             exporter: visible_exporter(caller, exporter)?,
         })
     }
@@ -149,12 +156,12 @@ impl Supervision {
         });
 
         if scope.tenant.is_none() {
-            let tenants = self
+            let owners = self
                 .store
-                .list_exporting_tenants(days, scope.exporter)
+                .list_owners_of_exports(days, scope.exporter)
                 .await?;
             self.callers
-                .record_officer_access(caller, METHOD, scope.exporter, tenants)
+                .record_list_access(caller, METHOD, owners)
                 .await?;
         }
 
@@ -193,9 +200,12 @@ impl Supervision {
             .retain_visible_to_agent(caller, items, |car| car.id)
             .await?;
 
-        let tenants = items.iter().map(|car| &car.tenant_id);
+        let owners = items
+            .iter()
+            .map(|car| RecordOwner::new(&car.tenant_id, &car.exporter))
+            .collect();
         self.callers
-            .record_officer_access(caller, METHOD, scope.exporter, tenants)
+            .record_list_access(caller, METHOD, owners)
             .await?;
         Ok(Page { items, next })
     }
@@ -239,9 +249,12 @@ impl Supervision {
             .retain_visible_to_agent(caller, items, |step| step.case_id)
             .await?;
 
-        let tenants = items.iter().map(|step| &step.tenant_id);
+        let owners = items
+            .iter()
+            .map(|step| RecordOwner::new(&step.tenant_id, &step.exporter))
+            .collect();
         self.callers
-            .record_officer_access(caller, METHOD, scope.exporter, tenants)
+            .record_list_access(caller, METHOD, owners)
             .await?;
         Ok(Page { items, next })
     }
@@ -273,9 +286,9 @@ impl Supervision {
             .map(|counts| counts.exporter.as_str())
             .collect();
         if scope.tenant.is_none() {
-            let tenants = self.store.list_tenants_of_exporters(&codes).await?;
+            let owners = self.store.list_owners_by_exporter(&codes).await?;
             self.callers
-                .record_officer_access(caller, METHOD, scope.exporter, tenants)
+                .record_list_access(caller, METHOD, owners)
                 .await?;
         }
 
@@ -364,8 +377,7 @@ impl Supervision {
         Ok(counts)
     }
 
-    /// Lists when officers of authorities viewed or changed the caller's cases, beginning after the event number `after`. Also
-    /// returns the number after which the next page begins.
+    /// Lists when officers of authorities viewed or changed the caller's cases, beginning after the event number `after`.
     pub(crate) async fn list_officer_accesses(
         &self,
         caller: &Caller,
@@ -381,7 +393,7 @@ impl Supervision {
             .await?;
         let last_sequence = accesses.last().map_or(after, |(event, _)| event.seq);
 
-        // An access to the whole tenant concerns everybody. An agent also sees those to the cases that it handles.
+        // An access that names no exporter concerns everybody. An agent also sees those to the cases that it handles.
         let cases: Vec<Uuid> = accesses
             .iter()
             .flat_map(|(event, _)| event.aggregate.parse())
@@ -402,7 +414,16 @@ impl Supervision {
                     .parse()
                     .is_ok_and(|id| handled.contains(&id))
         });
-        Ok((accesses, last_sequence.unsigned_abs()))
+
+        let latest_number = self
+            .authority_store
+            .find_latest_access_number(&caller.tenant)
+            .await?;
+        Ok(OfficerAccessPage {
+            accesses,
+            next_after: last_sequence.unsigned_abs(),
+            latest_number: latest_number.unsigned_abs(),
+        })
     }
 }
 

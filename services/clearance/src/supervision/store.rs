@@ -17,7 +17,7 @@ use uuid::Uuid;
 
 use crate::cases::domain::Document;
 use crate::cases::store::CaseStore;
-use crate::cases::store::owning_tenant::tenant_filter;
+use crate::cases::store::owning_tenant::{RecordOwner, tenant_filter};
 
 /// The limits of a supervision query.
 #[derive(Debug, Clone, Copy)]
@@ -138,21 +138,21 @@ impl SupervisionStore {
             .await)
     }
 
-    /// Tenants whose cars left between two days, except sandboxes.
-    pub(crate) async fn list_exporting_tenants(
+    /// Owners whose cars left between two days, except sandboxes.
+    pub(crate) async fn list_owners_of_exports(
         &self,
         (from, until): (&str, &str),
         exporter: &str,
-    ) -> Result<Vec<String>> {
+    ) -> Result<Vec<RecordOwner>> {
         const READ: &str = "
-            select distinct tenant_id
+            select distinct tenant_id, exporter
             from cases
             where exited is not null
               and exited >= $1
               and exited <= $2
               and ($3 = '' or exporter = $3)
               and tenant_id not like 'sandbox-%'";
-        on!(&self.db, |pool| sqlx::query_scalar(READ)
+        on!(&self.db, |pool| sqlx::query_as(READ)
             .bind(from)
             .bind(until)
             .bind(exporter)
@@ -160,30 +160,30 @@ impl SupervisionStore {
             .await)
     }
 
-    /// Tenants in which these exporters have cars with used certificates, except sandboxes.
-    pub(crate) async fn list_tenants_of_exporters(
+    /// These exporters in each tenant in which they have cars with used certificates, except sandboxes.
+    pub(crate) async fn list_owners_by_exporter(
         &self,
         exporters: &[&str],
-    ) -> Result<Vec<String>> {
+    ) -> Result<Vec<RecordOwner>> {
         const READ: &str = "
-            select distinct tenant_id
+            select distinct tenant_id, exporter
             from cases
             where deregister_by is not null and tenant_id not like 'sandbox-%' and exporter in (";
 
-        let mut tenants = Vec::new();
+        let mut owners = Vec::new();
         for chunk in chunks(exporters) {
-            let rows: Vec<String> = build_query!(
+            let rows: Vec<RecordOwner> = build_query!(
                 &self.db,
                 READ,
                 |query| {
                     let codes = Column::text(chunk.iter().copied());
                     query.push_rows(vec![codes]).push(")");
                 },
-                |pool| query.build_query_scalar().fetch_all(pool).await
+                |pool| query.build_query_as().fetch_all(pool).await
             )?;
-            tenants.extend(rows);
+            owners.extend(rows);
         }
-        Ok(tenants)
+        Ok(owners)
     }
 
     /// Cars whose licence was applied for within 180 days of first registration, newest case first, before an id.

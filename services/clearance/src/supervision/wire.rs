@@ -25,7 +25,9 @@ use figures::encode_score;
 pub(crate) use figures::{decode_movement_query, decode_statistics_period};
 pub(crate) use officers::{decode_decide_case, decode_invalidate_request, decode_override};
 pub(crate) use subscriptions::{decode_subscription, encode_deleted_subscription};
-pub(crate) use zero_km::{decode_zero_km_cars_request, decode_zero_km_figures_request};
+pub(crate) use zero_km::{
+    decode_zero_km_cars_request, decode_zero_km_figures_request, decode_zero_km_shares_request,
+};
 
 const MAX_EXPORTER_CODE_CHARS: usize = 18;
 
@@ -37,13 +39,7 @@ pub(crate) fn decode_supervision_query(
     page_size: i32,
 ) -> Result<SupervisionQuery, Invalid> {
     let mut violations = Violations::default();
-    let date = violations.optional_parse::<PartialDate>("month", month);
-    let first_day: Option<Date> = date.map(PartialDate::first);
-    let is_whole_month =
-        first_day.is_none_or(|first_day| first_day.to_string()[.."YYYY-MM".len()] == *month);
-    violations.check(is_whole_month, "month", || {
-        format!("{month:?} is no month such as 2026-03")
-    });
+    let first_day = decode_month(&mut violations, "month", month);
 
     let query = SupervisionQuery {
         month: first_day.map(month_bounds),
@@ -53,6 +49,18 @@ pub(crate) fn decode_supervision_query(
     };
     violations.finish()?;
     Ok(query)
+}
+
+/// Decodes a month such as `2026-03` into its first day; `None` if the text is empty.
+fn decode_month(violations: &mut Violations, field: &str, month: &str) -> Option<Date> {
+    let date = violations.optional_parse::<PartialDate>(field, month);
+    let first_day: Option<Date> = date.map(PartialDate::first);
+    let is_whole_month =
+        first_day.is_none_or(|first_day| first_day.to_string()[.."YYYY-MM".len()] == *month);
+    violations.check(is_whole_month, field, || {
+        format!("{month:?} is no month such as 2026-03")
+    });
+    first_day
 }
 
 impl From<ExportFigures> for pb::ListExportFiguresResponse {
@@ -131,9 +139,7 @@ impl From<ExporterRecord> for pb::ExporterRecord {
 }
 
 /// Encodes a page of officer accesses, which the API calls authority visits.
-pub(crate) fn encode_officer_accesses(
-    (visits, next_after): OfficerAccessPage,
-) -> pb::ListAuthorityVisitsResponse {
+pub(crate) fn encode_officer_accesses(page: OfficerAccessPage) -> pb::ListAuthorityVisitsResponse {
     let visit = |(event, visit): (StoredEvent, OfficerAccess)| pb::AuthorityVisit {
         number: event.seq.unsigned_abs(),
         office: visit.office,
@@ -145,8 +151,9 @@ pub(crate) fn encode_officer_accesses(
         time: Some(wire::timestamp(event.at)),
     };
     pb::ListAuthorityVisitsResponse {
-        visits: visits.into_iter().map(visit).collect(),
-        next_after,
+        visits: page.accesses.into_iter().map(visit).collect(),
+        next_after: page.next_after,
+        latest_number: page.latest_number,
     }
 }
 

@@ -1,5 +1,6 @@
 //! Use cases of the exporter's daily work. They act on many cases at once, through the use cases of a single case.
 
+pub(crate) mod application;
 pub(crate) mod cars;
 mod company_code;
 pub(crate) mod contracts;
@@ -32,7 +33,6 @@ use crate::certificates::service::Certificates;
 use crate::certificates::store::CertificateStore;
 use crate::error::Error;
 use crate::licences::service::Licences;
-use crate::licences::store::LicenceStore;
 use crate::peers::PeerClients;
 use crate::trade::domain::TradeData;
 use crate::trade::store::TradeStore;
@@ -104,7 +104,6 @@ pub(crate) struct Trade {
     pub(crate) store: TradeStore,
     pub(crate) file_store: DocumentFileStore,
     pub(crate) case_store: CaseStore,
-    pub(crate) licence_store: LicenceStore,
     pub(crate) certificate_store: CertificateStore,
     pub(crate) callers: Arc<Callers>,
     pub(crate) cases: Arc<Cases>,

@@ -1,5 +1,6 @@
 //! Converts the messages of `ExportTrade` from and to domain types.
 
+pub(crate) mod application;
 pub(crate) mod cars;
 pub(crate) mod contracts;
 pub(crate) mod requests;

@@ -1,9 +1,9 @@
-//! Supervisors see 0-km cars by age and mileage, and such cars stay lawful.
+//! Supervisors see 0-km cars by age and mileage.
 
 use tongguan_api::clearance::v1 as pb;
 use tongguan_api::clearance::v1::list_zero_km_figures_request::Group;
 use tongguan_api::common::v1 as common;
-use tongguan_storage::Database;
+use tongguan_storage::{Database, execute};
 use tongguan_testkit::on_every_database;
 
 use crate::test_env::{EXPORTER, EXPORTER_CODE, OFFICER, TestEnv, VIN, date};
@@ -11,6 +11,7 @@ use crate::test_env::{EXPORTER, EXPORTER_CODE, OFFICER, TestEnv, VIN, date};
 on_every_database! { tongguan_clearance::migrations();
     unused_car_exported_just_after_day_180_is_listed_as_zero_km,
     driven_car_is_not_listed_as_zero_km,
+    cases_of_an_earlier_version_are_counted_by_seller_and_each_car_once,
 }
 
 const SELLER: &str = "某某汽车销售有限公司";
@@ -95,4 +96,37 @@ async fn driven_car_is_not_listed_as_zero_km(db: Database) {
 
     assert_eq!(list_cars(&env, "commerce", 0).await, []);
     assert_eq!(list_cars(&env, "commerce", 1_000).await.len(), 1);
+}
+
+async fn cases_of_an_earlier_version_are_counted_by_seller_and_each_car_once(db: Database) {
+    const FORGET: &str = "update cases set maker = null, seller_code = null, seller_name = null";
+    let env = TestEnv::with_database(db.clone()).await;
+    let mut client = env.client.clone();
+    set_mileage(&env, 15);
+    submit_case(&env).await;
+    let withdrawal = pb::WithdrawCaseRequest {
+        case_id: list_cars(&env, "acme", 0).await.remove(0).case_id,
+        reason: "another buyer".to_owned(),
+        ..Default::default()
+    };
+    client
+        .withdraw_case(env.request_as(EXPORTER, withdrawal))
+        .await
+        .unwrap();
+    submit_case(&env).await;
+    execute!(&db, |pool| sqlx::query(FORGET).execute(pool)).unwrap();
+
+    let query = pb::GetZeroKmSharesRequest {
+        seller: Some(SELLER.to_owned()),
+        ..Default::default()
+    };
+    let shares = client
+        .get_zero_km_shares(env.request_in_tenant("commerce", OFFICER, query))
+        .await;
+
+    let seller = shares.unwrap().into_inner().sellers.remove(0);
+    assert_eq!(
+        (seller.name.as_str(), seller.cars, seller.just_past),
+        (SELLER, 1, 1)
+    );
 }

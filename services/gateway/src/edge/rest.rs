@@ -119,7 +119,9 @@ impl RestTranscoder {
 fn timeout_for_slow_method(method: &ApiMethod) -> Option<Duration> {
     match (method.service_name.as_str(), method.name.as_str()) {
         ("ExportPapers" | "InspectionPapers", _) | (_, "DownloadBuyerFile") => Some(PAPERS_TIMEOUT),
-        (_, "ReadReadinessResults" | "RerunReadinessJob") => Some(RESULTS_TIMEOUT),
+        (_, "ReadReadinessResults" | "RerunReadinessJob" | "GetZeroKmShares") => {
+            Some(RESULTS_TIMEOUT)
+        }
         _ => None,
     }
 }

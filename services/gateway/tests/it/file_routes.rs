@@ -170,6 +170,7 @@ async fn decision_override_by_an_authority_appears_once_in_the_audit_log() {
             ..Default::default()
         };
         Ok(clearance::ListAuthorityVisitsResponse {
+            latest_number: 0,
             visits: Some(visit)
                 .filter(|_| request.after == 0)
                 .into_iter()

@@ -53,16 +53,24 @@ impl Anomalies {
         let before = decode_page_token(&tokens, page_token)?;
         let size = PageToken::clamp_size(page_size, DEFAULT_PAGE_SIZE, MAX_PAGE_SIZE);
 
-        let tenant = self
-            .supervision
-            .resolve_tenant_for_anomaly_list(caller, filter.inspection)
-            .await?;
-        let read_before = |before, limit| self.store.list_anomalies(&tenant, filter, before, limit);
+        let reach = self.supervision.reach(caller);
+        let read_before = |before, limit| self.store.list_anomalies(reach, filter, before, limit);
         let visibility =
             VehicleAccessMode::for_list(filter.vin.is_some() || filter.inspection.is_some());
-        self.rights
+        let (anomalies, next) = self
+            .rights
             .read_page_of_visible_records(reader, &tokens, before, size, visibility, read_before)
-            .await
+            .await?;
+
+        let shown = anomalies
+            .iter()
+            .map(|anomaly| anomaly.inspection)
+            .chain(filter.inspection)
+            .collect();
+        self.supervision
+            .log_officer_read(caller, "ListAnomalies", filter.inspection, shown)
+            .await?;
+        Ok((anomalies, next))
     }
 
     /// Records a reviewer's decision on an anomaly, and updates the vehicle's export ban to match.

@@ -168,7 +168,7 @@ impl Bodies {
         caller: &Caller,
         id: Uuid,
     ) -> Result<InspectionBody, Error> {
-        if self.supervision.tenant_restriction_for(caller).is_some() {
+        if !self.supervision.reach(caller).is_nationwide() {
             return self.get_own_inspection_body(caller, id).await;
         }
 
@@ -196,7 +196,7 @@ impl Bodies {
         let bodies = self
             .store
             .list_inspection_bodies(
-                self.supervision.tenant_restriction_for(caller),
+                self.supervision.reach(caller).only_tenant(),
                 organisation,
                 after,
                 size + 1,

@@ -10,11 +10,13 @@ use tokio::runtime::Handle;
 use tokio::sync::Semaphore;
 use tongguan_files::FileStore;
 use tongguan_rpc::Tasks;
+use tongguan_vocabulary::Tenant;
 
 use super::CallerWithToken;
 use super::callers::Callers;
 use super::rights::Rights;
 use super::subprocess::run_with_timeout;
+use super::supervision::Supervision;
 use super::upload::run_blocking_with_permit;
 use crate::config::Config;
 use crate::domain::evidence::MediaType;
@@ -43,6 +45,7 @@ pub(crate) struct EvidenceFiles {
     pub(super) tasks: Tasks,
     pub(super) callers: Arc<Callers>,
     pub(super) rights: Arc<Rights>,
+    pub(super) supervision: Arc<Supervision>,
 }
 
 impl EvidenceFiles {
@@ -50,12 +53,10 @@ impl EvidenceFiles {
     pub(super) async fn get_evidence_media_type(
         &self,
         reader: &CallerWithToken,
+        tenant: &Tenant,
         sha256: &str,
     ) -> Result<MediaType, Error> {
-        let stored = self
-            .store
-            .find_evidence(&reader.caller.tenant, sha256)
-            .await?;
+        let stored = self.store.find_evidence(tenant, sha256).await?;
         match stored {
             Some((media, _)) if self.rights.may_read_evidence(reader, sha256).await? => Ok(media),
             _ => Err(Error::EvidenceNotFound(sha256.to_owned())),
@@ -70,8 +71,14 @@ impl EvidenceFiles {
         sha256: String,
         for_display: bool,
     ) -> Result<EvidenceFile, Error> {
-        let media = self.get_evidence_media_type(reader, &sha256).await?;
-        let bytes = self.objects.get(&reader.caller.tenant, &sha256).await?;
+        let tenant = self
+            .supervision
+            .find_tenant_of_evidence(&reader.caller, &sha256)
+            .await?;
+        let media = self
+            .get_evidence_media_type(reader, &tenant, &sha256)
+            .await?;
+        let bytes = self.objects.get(&tenant, &sha256).await?;
         if !for_display || media == MediaType::Pdf {
             return Ok(EvidenceFile { media, bytes });
         }

@@ -234,13 +234,13 @@ impl Forms {
                 vin: Some(vin),
                 ..InspectionFilter::default()
             };
-            let tenant = self.supervision.tenant_restriction_for(caller);
+            let tenant = self.supervision.reach(caller).only_tenant();
             self.store
                 .list_inspections(tenant, &filter, None, MAX_COMPARED)
                 .await?
         } else {
             self.store
-                .find_inspections(self.supervision.tenant_restriction_for(caller), ids)
+                .find_inspections(self.supervision.reach(caller).only_tenant(), ids)
                 .await?
         };
         let mut inspections = self

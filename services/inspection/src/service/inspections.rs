@@ -97,7 +97,7 @@ impl Inspections {
         let before = decode_page_token(&tokens, page_token)?;
         let size = PageToken::clamp_size(page_size, DEFAULT_PAGE_SIZE, MAX_PAGE_SIZE);
 
-        let tenant = self.supervision.tenant_restriction_for(caller);
+        let tenant = self.supervision.reach(caller).only_tenant();
         let read_before =
             |before, limit| self.store.list_inspections(tenant, filter, before, limit);
         let visibility = VehicleAccessMode::for_list(filter.vin.is_some());

@@ -1,9 +1,9 @@
 //! Officers of authorities see the inspections of all exporters, and each exporter sees who looked.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use tongguan_access::{Caller, Role};
+use tongguan_access::{Caller, Reach};
 use tongguan_rpc::{PageToken, Tasks};
 use tongguan_storage::outbox;
 use tongguan_vocabulary::Tenant;
@@ -16,7 +16,7 @@ use crate::config::Config;
 use crate::domain::inspection::Inspection;
 use crate::error::Error;
 use crate::peers::VehicleAccessMode;
-use crate::store::{ACCESS_STREAM, Store};
+use crate::store::{ACCESS_STREAM, Store, list_accessed_inspections};
 
 const DEFAULT_PAGE_SIZE: u32 = 100;
 const MAX_PAGE_SIZE: u32 = 1_000;
@@ -34,17 +34,9 @@ pub(crate) struct Supervision {
 }
 
 impl Supervision {
-    /// True for an officer or auditor of a configured authority, outside sandboxes.
-    fn may_read_all_tenants(&self, caller: &Caller) -> bool {
-        let roles = [Role::LicenceOfficer, Role::CustomsOfficer, Role::Auditor];
-        roles.into_iter().any(|role| caller.has_role(role))
-            && self.config.authorities.contains(&caller.tenant)
-            && !caller.tenant.is_sandbox()
-    }
-
-    /// The tenant whose inspections the caller sees; `None` means all tenants.
-    pub(super) fn tenant_restriction_for<'a>(&self, caller: &'a Caller) -> Option<&'a Tenant> {
-        (!self.may_read_all_tenants(caller)).then_some(&caller.tenant)
+    /// The tenants whose records the caller finds, in every list and by id.
+    pub(super) fn reach<'a>(&self, caller: &'a Caller) -> Reach<'a> {
+        caller.reach(&self.config.authorities)
     }
 
     /// Reads an inspection that the caller may see.
@@ -56,7 +48,7 @@ impl Supervision {
         let caller = &*reader.caller;
         let stored = self
             .store
-            .find_inspections(self.tenant_restriction_for(caller), &[id])
+            .find_inspections(self.reach(caller).only_tenant(), &[id])
             .await?;
         let mut inspections = self
             .rights
@@ -68,34 +60,35 @@ impl Supervision {
         inspections.pop().ok_or(Error::InspectionNotFound(id))
     }
 
-    /// If the caller is an officer of an authority, logs the read for each other tenant that owns one of these inspections.
+    /// If the caller reads nationwide, logs the read for the owners of these inspections.
     pub(super) async fn log_officer_read_of_inspections(
         &self,
         caller: &Caller,
         method: &'static str,
         inspections: &[Inspection],
     ) -> Result<(), Error> {
-        if !self.may_read_all_tenants(caller) || inspections.is_empty() {
-            return Ok(());
-        }
-
-        let ids: Vec<Uuid> = inspections.iter().map(|inspection| inspection.id).collect();
-        let mut owners = self.store.find_owning_tenants(&ids).await?;
-        owners.remove(&caller.tenant);
-        if owners.is_empty() {
-            return Ok(());
-        }
-
+        let ids = inspections.iter().map(|inspection| inspection.id).collect();
         // The log names the inspection only if a single one was opened, not for a list.
-        let inspection = ids.first().copied().filter(|_| method == GET_INSPECTION);
-        let store = self.store.clone();
-        let context = self.callers.new_change_context(caller);
-        let recording = async move {
-            store
-                .record_officer_access(&context, method, inspection, &owners)
-                .await
-        };
-        Ok(self.tasks.run_to_completion(recording).await?)
+        let opened = inspections.first().filter(|_| method == GET_INSPECTION);
+        self.log_officer_read(caller, method, opened.map(|inspection| inspection.id), ids)
+            .await
+    }
+
+    /// Like [`Self::log_officer_read_of_inspections`], for inspections that are known by their ids.
+    pub(super) async fn log_officer_read(
+        &self,
+        caller: &Caller,
+        method: &'static str,
+        opened: Option<Uuid>,
+        shown: Vec<Uuid>,
+    ) -> Result<(), Error> {
+        if !self.reach(caller).is_nationwide() {
+            return Ok(());
+        }
+
+        let mut owners = self.store.group_by_owning_tenant(&shown).await?;
+        owners.retain(|tenant, _| !tenant.is_sandbox());
+        self.log_access(caller, method, opened, owners).await
     }
 
     /// Logs for the `owner` tenant that an officer of another tenant accessed its data.
@@ -106,11 +99,22 @@ impl Supervision {
         owner: &Tenant,
         inspection: Option<Uuid>,
     ) -> Result<(), Error> {
-        if *owner == caller.tenant {
+        let owners = BTreeMap::from([(owner.clone(), Vec::new())]);
+        self.log_access(caller, method, inspection, owners).await
+    }
+
+    async fn log_access(
+        &self,
+        caller: &Caller,
+        method: &'static str,
+        inspection: Option<Uuid>,
+        mut owners: BTreeMap<Tenant, Vec<Uuid>>,
+    ) -> Result<(), Error> {
+        owners.remove(&caller.tenant);
+        if owners.is_empty() {
             return Ok(());
         }
 
-        let owners = BTreeSet::from([owner.clone()]);
         let store = self.store.clone();
         let context = self.callers.new_change_context(caller);
         let recording = async move {
@@ -127,29 +131,31 @@ impl Supervision {
         caller: &Caller,
         id: Uuid,
     ) -> Result<Tenant, Error> {
-        if !self.may_read_all_tenants(caller) {
+        if !self.reach(caller).is_nationwide() {
             return Ok(caller.tenant.clone());
         }
 
-        let owners = self.store.find_owning_tenants(&[id]).await?;
-        let owner = owners.into_iter().find(|owner| !owner.is_sandbox());
+        let owners = self.store.group_by_owning_tenant(&[id]).await?;
+        let owner = owners.into_keys().find(|owner| !owner.is_sandbox());
         Ok(owner.unwrap_or_else(|| caller.tenant.clone()))
     }
 
-    /// The tenant whose anomalies the caller lists. An authority that names an inspection sees those of its owner.
-    pub(super) async fn resolve_tenant_for_anomaly_list(
+    /// The tenant in which the caller finds a stored file. An authority finds it with the first report that shows it, and its read
+    /// is logged.
+    pub(super) async fn find_tenant_of_evidence(
         &self,
         caller: &Caller,
-        inspection: Option<Uuid>,
+        sha256: &str,
     ) -> Result<Tenant, Error> {
-        let Some(id) = inspection.filter(|_| self.may_read_all_tenants(caller)) else {
-            return Ok(caller.tenant.clone());
-        };
-
-        let owner = self.find_tenant_of_inspection(caller, id).await?;
-        self.log_officer_access_to_tenant(caller, "ListAnomalies", &owner, inspection)
-            .await?;
-        Ok(owner)
+        if self.reach(caller).is_nationwide()
+            && let Some(inspection) = self.store.find_first_inspection_with_file(sha256).await?
+        {
+            let owner = self.find_tenant_of_inspection(caller, inspection).await?;
+            self.log_officer_access_to_tenant(caller, "ReadEvidence", &owner, Some(inspection))
+                .await?;
+            return Ok(owner);
+        }
+        Ok(caller.tenant.clone())
     }
 
     /// Lists the log of officers who accessed the reader's inspections, starting after the entry with the number `after`. Also
@@ -170,13 +176,17 @@ impl Supervision {
             .map_or(after, |access| access.seq.unsigned_abs());
 
         if reader.restricted_to_organisation().is_some() {
-            let ids: Vec<Uuid> = accesses
+            let ids: BTreeSet<Uuid> = accesses
                 .iter()
-                .flat_map(|access| access.aggregate.parse())
+                .flat_map(list_accessed_inspections)
                 .collect();
-            let visible = self.rights.find_listed_inspections(reader, &ids).await?;
+            let visible = self
+                .rights
+                .find_listed_inspections(reader, &Vec::from_iter(ids))
+                .await?;
             accesses.retain(|access| {
-                access.aggregate.is_empty() || visible.contains(&access.aggregate)
+                let accessed = list_accessed_inspections(access);
+                accessed.is_empty() || accessed.iter().any(|id| visible.contains(&id.to_string()))
             });
         }
         Ok((accesses, next_after))

@@ -82,7 +82,7 @@ impl PlateReader {
 
         let media = self
             .evidence
-            .get_evidence_media_type(reader, &sha256)
+            .get_evidence_media_type(reader, &reader.caller.tenant, &sha256)
             .await?;
         if media == MediaType::Pdf {
             return Err(invalid_evidence_error("a PDF is no photograph of a plate"));

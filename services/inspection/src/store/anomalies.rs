@@ -1,5 +1,9 @@
 //! Anomalies: stored in the transaction that detects them, and listed with their reviews.
 
+use std::cmp::Reverse;
+use std::collections::BTreeMap;
+use tongguan_access::Reach;
+
 use sqlx::types::Json;
 use time::OffsetDateTime;
 use tongguan_storage::{self as storage, Instant, Tx, build_query, chunks};
@@ -24,23 +28,36 @@ pub(crate) struct AnomalyFilter {
     pub(crate) found_until: Option<OffsetDateTime>,
 }
 
+#[derive(sqlx::FromRow)]
+struct ListedAnomalyRow {
+    #[sqlx(try_from = "String")]
+    tenant_id: Tenant,
+    #[sqlx(flatten)]
+    anomaly: AnomalyRow,
+}
+
+/// All tenants except sandboxes. The subquery lets the database use the indexes that begin with the tenant.
+const ALL_REAL_TENANTS: &str =
+    "tenant_id in (select tenant_id from bodies where tenant_id not like 'sandbox-%')";
+
 impl Store {
     /// Anomalies that match the filter, with their reviews: the latest first, starting before the id `before`.
     pub(crate) async fn list_anomalies(
         &self,
-        tenant: &Tenant,
+        reach: Reach<'_>,
         filter: &AnomalyFilter,
         before: Option<Uuid>,
         limit: u32,
     ) -> storage::Result<Vec<Anomaly>> {
-        let rows: Vec<AnomalyRow> = build_query!(
+        let rows: Vec<ListedAnomalyRow> = build_query!(
             &self.db,
-            "select ",
+            "select tenant_id, ",
             |query| {
-                query
-                    .push(ANOMALY_COLUMNS)
-                    .push(" from anomalies where tenant_id = ");
-                query.push_bind(tenant.as_str());
+                query.push(ANOMALY_COLUMNS).push(" from anomalies where ");
+                match reach {
+                    Reach::Tenant(tenant) => query.push("tenant_id = ").push_bind(tenant.as_str()),
+                    Reach::Nationwide => query.push(ALL_REAL_TENANTS),
+                };
 
                 push_optional_filter(&mut query, " and id < ", before);
                 push_optional_filter(&mut query, " and inspection_id = ", filter.inspection);
@@ -69,11 +86,20 @@ impl Store {
             |pool| query.build_query_as().fetch_all(pool).await
         )?;
 
-        let mut anomalies = rows
-            .into_iter()
-            .map(Anomaly::try_from)
-            .collect::<storage::Result<Vec<_>>>()?;
-        reviews::attach_reviews(&self.db, tenant, &mut anomalies).await?;
+        let mut by_tenant: BTreeMap<Tenant, Vec<Anomaly>> = BTreeMap::new();
+        for row in rows {
+            by_tenant
+                .entry(row.tenant_id)
+                .or_default()
+                .push(row.anomaly.try_into()?);
+        }
+
+        let mut anomalies = Vec::new();
+        for (tenant, mut of_tenant) in by_tenant {
+            reviews::attach_reviews(&self.db, &tenant, &mut of_tenant).await?;
+            anomalies.append(&mut of_tenant);
+        }
+        anomalies.sort_by_key(|anomaly| Reverse(anomaly.id));
         Ok(anomalies)
     }
 }

@@ -60,6 +60,25 @@ impl Store {
             .await)
     }
 
+    /// The first inspection outside the sandboxes that shows this file, and whose tenant has stored it.
+    pub(crate) async fn find_first_inspection_with_file(
+        &self,
+        sha256: &str,
+    ) -> storage::Result<Option<Uuid>> {
+        const READ: &str = "
+            select u.inspection_id
+            from evidence_uses u
+            join evidence e on e.tenant_id = u.tenant_id and e.sha256 = u.sha256
+            where u.sha256 = $1 and u.tenant_id not like 'sandbox-%'
+            order by u.inspection_id
+            limit 1";
+
+        on!(&self.db, |pool| sqlx::query_scalar(READ)
+            .bind(sha256)
+            .fetch_optional(pool)
+            .await)
+    }
+
     /// Records an uploaded file and indexes its perceptual hash. Recording the same file again changes nothing.
     pub(crate) async fn record_evidence(
         &self,

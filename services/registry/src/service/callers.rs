@@ -1,6 +1,6 @@
 //! The roles of callers: a party of its tenant, or an authority that visits every tenant.
 
-use std::collections::HashSet;
+use std::collections::{BTreeSet, HashSet};
 
 use tongguan_access::{Caller, Role};
 use tongguan_rpc::PageToken;
@@ -11,7 +11,7 @@ use tongguan_vocabulary::{Tenant, Vin};
 use super::{CaseMandate, Service};
 use crate::domain::{AgentMandate, Party, PartyRole, Permissions, SUPERVISE_SCOPE};
 use crate::error::Error;
-use crate::store::OfficerAccess;
+use crate::store::{AccessedVehicles, OfficerAccess, list_accessed_vins};
 
 const DEFAULT_PAGE_SIZE: u32 = 100;
 const MAX_PAGE_SIZE: u32 = 1_000;
@@ -159,10 +159,8 @@ impl Service {
 
     /// True if the caller reads the vehicles of every tenant.
     pub(super) fn may_read_all_tenants(&self, caller: &Caller) -> bool {
-        let audits_for_authority = caller.has_role(Role::Auditor)
-            && self.authorities.contains(&caller.tenant)
-            && !caller.tenant.is_sandbox();
-        audits_for_authority || self.author_kind_of(caller).is_independent()
+        caller.reach(&self.authorities).is_nationwide()
+            || self.author_kind_of(caller) == Author::OutsideRegister
     }
 
     /// The tenants that have registered a VIN, for an authority. The `requested` tenant comes first, or else the caller's
@@ -211,14 +209,13 @@ impl Service {
         }
     }
 
-    /// Logs for the `owner` tenant that an officer of another tenant read these vehicles. A `None` among `vins` stands for
-    /// a list.
+    /// Logs for the `owner` tenant that an officer of another tenant read these vehicles.
     pub(super) async fn record_officer_reads(
         &self,
         caller: &Caller,
         method: &'static str,
         owner: &Tenant,
-        vins: Vec<Option<Vin>>,
+        reads: Vec<AccessedVehicles>,
     ) -> Result<(), Error> {
         if *owner == caller.tenant {
             return Ok(());
@@ -230,14 +227,14 @@ impl Service {
         let owner = owner.clone();
         let recording = async move {
             store
-                .record_officer_reads(&ids, &officer, &owner, &vins)
+                .record_officer_reads(&ids, &officer, &owner, &reads)
                 .await
         };
         Ok(self.tasks.run_to_completion(recording).await?)
     }
 
     /// Lists the log of officers who accessed the tenant's vehicles, after the entry with the number `after`. A caller that
-    /// is limited to one party sees only entries about its own vehicles, and about lists.
+    /// is limited to one party sees only entries about its own vehicles.
     pub(crate) async fn list_officer_accesses(
         &self,
         caller: &Caller,
@@ -256,20 +253,18 @@ impl Service {
             .map_or(after, |access| access.seq.unsigned_abs());
 
         if let Some(party) = self.permissions_of(caller).party {
-            let vins: Vec<Vin> = accesses
-                .iter()
-                .flat_map(|access| access.aggregate.parse())
-                .collect();
-            let own_vins: HashSet<String> = self
+            let vins: BTreeSet<Vin> = accesses.iter().flat_map(list_accessed_vins).collect();
+            let own_vins: HashSet<Vin> = self
                 .store
-                .find_vehicles(tenant, &vins)
+                .find_vehicles(tenant, &Vec::from_iter(vins))
                 .await?
                 .into_iter()
                 .filter(|stored| stored.vehicle.parties().is_listed_for_party(&party))
-                .map(|stored| stored.vehicle.details.vin.into())
+                .map(|stored| stored.vehicle.details.vin)
                 .collect();
             accesses.retain(|access| {
-                access.aggregate.is_empty() || own_vins.contains(&access.aggregate)
+                let accessed = list_accessed_vins(access);
+                accessed.is_empty() || accessed.iter().any(|vin| own_vins.contains(vin))
             });
         }
 

@@ -11,7 +11,7 @@ use tongguan_vocabulary::{Tenant, Vin};
 use super::{ExportBanView, Service, VehicleView};
 use crate::domain::PartyRole;
 use crate::error::Error;
-use crate::store::{Filter, VehicleEvent, VehicleWithConflictFlags};
+use crate::store::{AccessedVehicles, Filter, VehicleEvent, VehicleWithConflictFlags};
 
 /// Events that a watch reads at once.
 const WATCH_PAGE_SIZE: u32 = 100;
@@ -108,7 +108,7 @@ impl Service {
             .filter(|stored| stored.vehicle.is_visible_to(&permissions))
             .ok_or(Error::VehicleNotFound(vin))?;
 
-        self.record_officer_reads(caller, method, &tenant, vec![Some(vin)])
+        self.record_officer_reads(caller, method, &tenant, vec![AccessedVehicles::One(vin)])
             .await?;
         Ok(AccessibleVehicle {
             tenant,
@@ -151,7 +151,7 @@ impl Service {
                 stored.retain(|stored| stored.vehicle.is_listed_for(&permissions));
             }
 
-            let read_vins = vins.into_iter().map(Some).collect();
+            let read_vins = vins.into_iter().map(AccessedVehicles::One).collect();
             self.record_officer_reads(caller, "BatchGetVehicles", &tenant, read_vins)
                 .await?;
 
@@ -221,7 +221,8 @@ impl Service {
             tokens.cut_page(stored, size, |stored| stored.vehicle.details.vin.into());
 
         if !vehicles.is_empty() {
-            self.record_officer_reads(caller, METHOD, &tenant, vec![None])
+            let shown = AccessedVehicles::list_of(vehicles.iter().map(|stored| &stored.vehicle));
+            self.record_officer_reads(caller, METHOD, &tenant, vec![shown])
                 .await?;
         }
         Ok((

@@ -1,11 +1,14 @@
 //! Records which officers of authorities read or changed vehicles, for the tenants that own the vehicles.
 
-use serde_json::json;
+use std::collections::HashSet;
+
+use serde_json::{Value, json};
 use time::OffsetDateTime;
 use tongguan_storage::{self as storage, Tx, outbox, transaction};
 use tongguan_vocabulary::{Ids, Tenant, Vin};
 
 use super::Store;
+use crate::domain::Vehicle;
 
 /// Outbox stream of the accesses. The aggregate of an event is the VIN, or empty if a list was shown.
 const ACCESS_STREAM: &str = "vehicle_visits";
@@ -19,22 +22,59 @@ pub(crate) struct OfficerAccess {
     pub(crate) at: OffsetDateTime,
 }
 
+/// The vehicles of one entry in the log.
+pub(crate) enum AccessedVehicles {
+    One(Vin),
+    /// A list. It keeps one VIN for each of its owners, which decides who sees the entry.
+    List(Vec<Vin>),
+}
+
+impl AccessedVehicles {
+    pub(crate) fn list_of<'a>(vehicles: impl Iterator<Item = &'a Vehicle>) -> Self {
+        let mut owners = HashSet::new();
+        let first_of_each_owner = vehicles.filter(|vehicle| {
+            let parties = vehicle.parties();
+            owners.insert((parties.exporter(), parties.registrant_other_than_exporter()))
+        });
+        Self::List(
+            first_of_each_owner
+                .map(|vehicle| vehicle.details.vin)
+                .collect(),
+        )
+    }
+}
+
+/// The VINs whose parties see an entry. There are none for a list up to version 0.3.0.
+pub(crate) fn list_accessed_vins(access: &outbox::StoredEvent) -> Vec<Vin> {
+    let shown = access.payload["shown"].as_array().into_iter().flatten();
+    shown
+        .filter_map(Value::as_str)
+        .chain([access.aggregate.as_str()])
+        .flat_map(str::parse)
+        .collect()
+}
+
 impl OfficerAccess {
     /// The event for the owner of a vehicle. The authority gets no record of accesses to its own vehicles.
     fn new_access_log_event(
         &self,
         ids: &Ids,
         owner: &Tenant,
-        vin: Option<Vin>,
+        vehicles: &AccessedVehicles,
         is_write: bool,
     ) -> Option<outbox::Event> {
+        let (aggregate, shown) = match vehicles {
+            AccessedVehicles::One(vin) => (String::from(*vin), &[][..]),
+            AccessedVehicles::List(vins) => (String::new(), vins.as_slice()),
+        };
+
         (*owner != self.office).then(|| outbox::Event {
             id: ids.next(),
             tenant: owner.clone(),
             stream: ACCESS_STREAM,
-            aggregate: vin.map(String::from).unwrap_or_default(),
+            aggregate,
             kind: self.method.to_owned(),
-            payload: json!({ "office": self.office.as_str(), "actor": self.actor, "write": is_write }),
+            payload: json!({ "office": self.office.as_str(), "actor": self.actor, "write": is_write, "shown": shown }),
             at: self.at,
         })
     }
@@ -50,23 +90,25 @@ pub(super) async fn record_officer_writes(
 ) -> storage::Result<()> {
     let events: Vec<outbox::Event> = owners
         .iter()
-        .filter_map(|owner| officer.new_access_log_event(ids, owner, Some(vin), true))
+        .filter_map(|owner| {
+            officer.new_access_log_event(ids, owner, &AccessedVehicles::One(vin), true)
+        })
         .collect();
     outbox::append_all(tx, &events).await
 }
 
 impl Store {
-    /// Logs that the officer read vehicles of a tenant. `None` stands for a list.
+    /// Logs that the officer read vehicles of a tenant.
     pub(crate) async fn record_officer_reads(
         &self,
         ids: &Ids,
         officer: &OfficerAccess,
         owner: &Tenant,
-        vins: &[Option<Vin>],
+        reads: &[AccessedVehicles],
     ) -> storage::Result<()> {
-        let events: Vec<outbox::Event> = vins
+        let events: Vec<outbox::Event> = reads
             .iter()
-            .filter_map(|vin| officer.new_access_log_event(ids, owner, *vin, false))
+            .filter_map(|vehicles| officer.new_access_log_event(ids, owner, vehicles, false))
             .collect();
         if events.is_empty() {
             return Ok(());

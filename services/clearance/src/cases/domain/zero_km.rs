@@ -1,4 +1,4 @@
-//! "0-km used cars": new cars that were registered only to be exported as used. They are lawful, and supervisors watch them.
+//! "0-km used cars": new cars that were registered only to be exported as used. Supervisors watch them.
 
 use super::Case;
 
@@ -30,8 +30,7 @@ impl NearlyNewCar {
     /// its first registration changed. Otherwise `None`.
     pub fn from_case(case: &Case) -> Option<Self> {
         // Anybody can submit a case for any VIN, and would read another exporter's seller and mileage in the list.
-        let decision = case.decision.as_ref();
-        if decision.is_some_and(|decision| decision.reconciliation.has_other_holder()) {
+        if case.is_about_strangers_car() {
             return None;
         }
 

@@ -60,7 +60,14 @@ impl Callers {
         if !caller.is_authority_officer(&self.config.authorities) {
             return Ok(Cow::Borrowed(caller));
         }
+        self.enter_owning_tenant(caller, record).await
+    }
 
+    pub(super) async fn enter_owning_tenant<'a>(
+        &self,
+        caller: &'a Caller,
+        record: RecordId,
+    ) -> Result<Cow<'a, Caller>, Error> {
         let owner = self.case_store.find_owning_tenant(record).await?;
         Ok(owner
             .filter(|owner| *owner != caller.tenant && !owner.is_sandbox())

@@ -12,3 +12,7 @@ pub(super) fn key_columns<'a>(cases: impl Iterator<Item = (&'a Tenant, Uuid)>) -
         Column::Uuid(ids),
     ]
 }
+
+pub(super) fn nullable_text(values: impl Iterator<Item = Option<String>>) -> Column<'static> {
+    Column::MaybeText(values.collect())
+}

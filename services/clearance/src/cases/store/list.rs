@@ -8,6 +8,7 @@ use uuid::Uuid;
 
 use super::CaseStore;
 use super::case::{self, CaseRow};
+use super::owning_tenant::RecordOwner;
 use crate::cases::domain::{Case, State};
 
 /// The filters of a list; an empty filter matches everything.
@@ -31,7 +32,7 @@ pub(crate) struct CaseFilter {
 
 impl CaseFilter {
     /// True if an authority gets every matching case, not only those that wait for an officer.
-    pub(crate) fn is_nationwide(&self) -> bool {
+    pub(crate) fn goes_beyond_queue(&self) -> bool {
         let may_wait_for_officer = matches!(
             self.state,
             Some(State::NeedsInformation | State::Ready) | None
@@ -72,7 +73,7 @@ impl fmt::Debug for CaseFilter {
 
 impl CaseStore {
     /// Lists matching cases before an id, newest first. Without a tenant, lists cases of all tenants: those that wait for an
-    /// officer, or all, see [`CaseFilter::is_nationwide`]. `among` limits the list to these ids.
+    /// officer, or all, see [`CaseFilter::goes_beyond_queue`]. `among` limits the list to these ids.
     pub(crate) async fn list_cases(
         &self,
         tenant: Option<&Tenant>,
@@ -98,7 +99,7 @@ impl CaseStore {
                 match tenant {
                     Some(tenant) => query.push("c.tenant_id = ").push_bind(tenant.as_str()),
                     None if filter.to_confirm => query.push("c.tenant_id not like 'sandbox-%'"),
-                    None if filter.is_nationwide() => query.push(ALL_REAL_TENANTS),
+                    None if filter.goes_beyond_queue() => query.push(ALL_REAL_TENANTS),
                     None => query.push(WAITS_FOR_OFFICER),
                 };
 
@@ -135,26 +136,26 @@ impl CaseStore {
         Ok(rows.into_iter().map(CaseRow::into_case).collect())
     }
 
-    /// Returns the tenants that own these cases.
-    pub(crate) async fn list_owning_tenants(&self, cases: &[Case]) -> Result<Vec<String>> {
+    /// Returns the owners of these cases.
+    pub(crate) async fn list_owners(&self, cases: &[Case]) -> Result<Vec<RecordOwner>> {
         // Like the query for one case, this one searches the primary key tenant by tenant.
         const READ: &str = "
-            select distinct f.tenant_id
+            select distinct c.tenant_id, c.exporter
             from followed f
             cross join cases c
             where f.feed = 'vehicles' and c.tenant_id = f.tenant_id and c.id in (";
 
         let mut owners = Vec::new();
         for chunk in chunks(cases) {
-            let tenants: Vec<String> = build_query!(
+            let rows: Vec<RecordOwner> = build_query!(
                 &self.db,
                 READ,
                 |query| {
                     push_list(&mut query, chunk.iter().map(|case| case.id));
                 },
-                |pool| query.build_query_scalar().fetch_all(pool).await
+                |pool| query.build_query_as().fetch_all(pool).await
             )?;
-            owners.extend(tenants);
+            owners.extend(rows);
         }
         Ok(owners)
     }
@@ -175,5 +176,5 @@ const TO_CONFIRM: &str =
     " and (c.tenant_id, c.id) in (select tenant_id, case_id from cases_to_confirm)";
 
 /// Cases of all tenants except sandboxes. With this subquery, SQLite uses the state index and does not read all cases.
-const ALL_REAL_TENANTS: &str = "c.tenant_id in (select f.tenant_id from followed f \
+pub(crate) const ALL_REAL_TENANTS: &str = "c.tenant_id in (select f.tenant_id from followed f \
      where f.feed = 'vehicles' and f.tenant_id not like 'sandbox-%')";

@@ -2,12 +2,15 @@
 //!
 //! The tenant reads them from a separate outbox stream. They are numbered in commit order, and stored together with the change.
 
+use std::collections::BTreeSet;
+
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
-use tongguan_storage::{self as storage, Database, Result, outbox};
-use tongguan_vocabulary::Tenant;
+use tongguan_storage::{self as storage, Database, Result, on, outbox};
+use tongguan_vocabulary::{Ids, Tenant};
 use uuid::Uuid;
 
+use super::owning_tenant::RecordOwner;
 use super::{CaseStore, ChangeContext};
 
 /// Name of the outbox stream with the accesses.
@@ -22,7 +25,7 @@ pub(crate) struct OfficerAccess {
     pub(crate) write: bool,
     /// The reason; empty if none was given.
     pub(crate) reason: String,
-    /// The exporter of the case; empty if the access concerns the whole tenant.
+    /// The exporter whose data were accessed. Up to version 0.3.0, it is empty for a list.
     pub(crate) exporter: String,
 }
 
@@ -62,28 +65,43 @@ impl AuthorityStore {
         }
     }
 
-    /// Records for each tenant that an officer viewed its data. `action` is the name of the method.
+    /// Records for each owner that an officer viewed its data with this method. `case` is the case that was opened, if any.
     pub(crate) async fn record_officer_access(
         &self,
         context: &ChangeContext,
-        action: &str,
-        exporter: &str,
-        tenants: &[(Tenant, Uuid)],
+        ids: &Ids,
+        method: &str,
+        case: Option<Uuid>,
+        owners: BTreeSet<RecordOwner>,
     ) -> Result<()> {
-        let access = OfficerAccess {
-            office: context.tenant.to_string(),
-            actor: context.actor.clone(),
-            exporter: exporter.to_owned(),
-            ..OfficerAccess::default()
-        };
+        let case = case.map(|id| id.to_string()).unwrap_or_default();
 
-        let event = |(tenant, id): &(Tenant, Uuid)| {
-            access.to_event(*id, tenant, String::new(), action, context)
-        };
-        let events: Vec<outbox::Event> = tenants.iter().map(event).collect();
+        let mut events = Vec::with_capacity(owners.len());
+        for owner in owners {
+            let tenant = owner.tenant()?;
+            let access = OfficerAccess {
+                office: context.tenant.to_string(),
+                actor: context.actor.clone(),
+                exporter: owner.exporter,
+                ..OfficerAccess::default()
+            };
+            events.push(access.to_event(ids.next(), &tenant, case.clone(), method, context));
+        }
+
         storage::transaction!(self.db, storage::Error, |tx| {
             outbox::append_all(tx, &events).await
         })
+    }
+
+    /// The sequence number of a tenant's latest access; 0 if it has none.
+    pub(crate) async fn find_latest_access_number(&self, tenant: &Tenant) -> Result<i64> {
+        const READ: &str =
+            "select coalesce(max(seq), 0) from outbox where tenant_id = $1 and stream = $2";
+        on!(&self.db, |pool| sqlx::query_scalar(READ)
+            .bind(tenant.as_str())
+            .bind(ACCESS_STREAM)
+            .fetch_one(pool)
+            .await)
     }
 
     /// Returns the accesses after a sequence number, each with its event.

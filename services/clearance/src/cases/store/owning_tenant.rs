@@ -32,6 +32,28 @@ macro_rules! tenant_filter {
 }
 pub(crate) use tenant_filter;
 
+/// The exporter to which a record belongs, with its tenant.
+#[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, sqlx::FromRow)]
+pub(crate) struct RecordOwner {
+    pub(crate) tenant_id: String,
+    pub(crate) exporter: String,
+}
+
+impl RecordOwner {
+    pub(crate) fn new(tenant_id: &str, exporter: &str) -> Self {
+        Self {
+            tenant_id: tenant_id.to_owned(),
+            exporter: exporter.to_owned(),
+        }
+    }
+
+    pub(crate) fn tenant(&self) -> Result<Tenant> {
+        self.tenant_id
+            .parse()
+            .map_err(|error| storage::Error::corrupt("tenant_id", error))
+    }
+}
+
 impl CaseStore {
     /// Returns the tenant that owns the record. Cases and batches are searched tenant by tenant in their primary keys, because an
     /// index by id alone would slow every write.

@@ -13,11 +13,12 @@ use super::audit::{record_changes, sync_cases_awaiting_confirmation, sync_refusa
 use super::car_history::register_file_owners;
 use super::case::{AuditEntry, TrackedCase};
 use super::case_body::encode_case;
-use super::case_keys::key_columns;
+use super::case_keys::{key_columns, nullable_text};
 use super::case_parts::write_documents_steps_and_decisions;
 use super::case_write::CaseWrite;
 use super::claim::CaseClaim;
 use super::mandates::note_changed_mandates;
+use super::origins::origin_columns;
 use super::trace::trace_changes;
 use super::watched_cars::sync_nearly_new_cars;
 use super::work::ClaimAction;
@@ -267,7 +268,8 @@ async fn update_case_rows(
 ) -> Result<u64> {
     const WITH: &str = "
         with v (tenant_id, id, stored_version, state, version, body, updated_at, category, powertrain, value_usd,
-                days_registered, clearing_seconds, exited, deregistered, make, packed, journal_packed";
+                days_registered, clearing_seconds, exited, deregistered, make, packed, journal_packed, maker, seller_code,
+                seller_name, is_strangers_car";
     const INDEXED_COLUMNS: &str = ", exporter, open_case, deregister_by";
     const UPDATE: &str = ")
         update cases
@@ -283,6 +285,10 @@ async fn update_case_rows(
             exited = v.exited,
             deregistered = v.deregistered,
             make = v.make,
+            maker = v.maker,
+            seller_code = v.seller_code,
+            seller_name = v.seller_name,
+            is_strangers_car = v.is_strangers_car,
             packed = v.packed,
             journal_packed = coalesce(v.journal_packed, cases.journal_packed)";
     const SET_INDEXED_COLUMNS: &str =
@@ -342,6 +348,7 @@ async fn update_case_rows(
                 Column::MaybeBytes(packed),
                 Column::MaybeBytes(journals),
             ]);
+            columns.extend(origin_columns(cases()));
 
             if indexed_columns_changed {
                 query.push(INDEXED_COLUMNS);
@@ -373,10 +380,6 @@ fn due_time_columns<'a>(cases: impl Iterator<Item = &'a CaseWrite<'a>> + Clone) 
     let mut columns = key_columns(cases.map(CaseWrite::key));
     columns.push(Column::At(due_times));
     columns
-}
-
-fn nullable_text(values: impl Iterator<Item = Option<String>>) -> Column<'static> {
-    Column::MaybeText(values.collect())
 }
 
 fn seconds_to_certificate(case: &Case) -> Option<i64> {

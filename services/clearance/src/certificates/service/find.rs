@@ -68,8 +68,7 @@ impl Certificates {
         caller: &Caller,
         filter: &CaseFilter,
     ) -> Result<Option<Vec<Uuid>>, Error> {
-        // `None` searches all tenants, which only a supervisor may do.
-        let tenant = (!self.callers.is_supervisor(caller)).then_some(&caller.tenant);
+        let tenant = self.callers.reach(caller).only_tenant();
 
         let mut case_ids = None;
         if !filter.licence.is_empty() {

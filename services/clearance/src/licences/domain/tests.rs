@@ -23,6 +23,8 @@ fn sample_batch(declared_quantity: u32) -> Batch {
         licence: None,
         declaration: String::new(),
         cancelled_because: String::new(),
+        exporter_name: String::new(),
+        returned: None,
         vouched_numbers: std::collections::BTreeMap::new(),
         version: 0,
         created_at: OffsetDateTime::UNIX_EPOCH,

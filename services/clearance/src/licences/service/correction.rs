@@ -4,7 +4,6 @@ use tongguan_access::Caller;
 use uuid::Uuid;
 
 use super::{Licences, ensure_state};
-use crate::cases::domain::case::PermissionObstacle;
 use crate::cases::domain::{Case, State};
 use crate::cases::store::AuditEvent;
 use crate::error::Error;
@@ -19,18 +18,8 @@ impl Licences {
         id: Uuid,
         number: &str,
     ) -> Result<Batch, Error> {
-        let is_authority = self
-            .callers
-            .authorities()
-            .is_authority(caller.home_tenant());
-        if !is_authority
-            && self
-                .store
-                .is_licence_number_used_elsewhere(&caller.tenant, number)
-                .await?
-        {
-            let matter = format!("another tenant has recorded the licence number {number}");
-            return Err(PermissionObstacle::AuthorityRequired { matter }.into());
+        if let Some(obstacle) = self.vouch_for_licence_number(caller, id, number).await? {
+            return Err(obstacle.into());
         }
 
         let context = self.callers.change_context(caller);

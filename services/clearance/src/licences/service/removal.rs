@@ -44,10 +44,7 @@ impl Licences {
                     return Ok(None);
                 }
 
-                batch.state = BatchState::Open;
-                for case in cases.iter_mut().filter(|case| case.batch == Some(id)) {
-                    case.applied_on = None;
-                }
+                batch.reopen(cases);
                 Ok(Some(AuditEvent::new("BATCH_REOPENED")))
             };
             let remove = |batch: &mut Batch, cases: &mut [Case]| {

@@ -2,8 +2,10 @@
 
 use serde::Serialize;
 use time::Date;
-use tongguan_vocabulary::Country;
+use tongguan_vocabulary::{Country, latest_licence_end_date};
 use uuid::Uuid;
+
+use crate::licences::domain::RecordedLicence;
 
 #[derive(Debug, Clone, Serialize)]
 pub(crate) struct NewBatch {
@@ -24,6 +26,21 @@ pub(crate) struct LicenceInput {
     pub(crate) simulated: bool,
 }
 
+impl LicenceInput {
+    pub(super) fn to_licence(&self) -> RecordedLicence {
+        RecordedLicence {
+            number: self.number.clone(),
+            issuer: self.issuer.clone(),
+            issued: self.issued,
+            valid_until: self
+                .valid_until
+                .unwrap_or_else(|| latest_licence_end_date(self.issued)),
+            quantity: self.quantity,
+            simulated: self.simulated,
+        }
+    }
+}
+
 pub(crate) struct AddToBatchRequest {
     pub(crate) request_id: String,
     pub(crate) batch_id: Uuid,
@@ -38,7 +55,8 @@ pub(crate) struct RecordLicenceRequest {
     pub(crate) submits_open_batch: bool,
 }
 
-pub(crate) struct CancelBatchRequest {
+/// The cancellation or the return of a batch.
+pub(crate) struct BatchStepRequest {
     pub(crate) request_id: String,
     pub(crate) batch_id: Uuid,
     pub(crate) reason: String,

@@ -5,6 +5,7 @@ use tongguan_vocabulary::Tenant;
 use uuid::Uuid;
 
 use super::LicenceStore;
+use crate::licences::domain::Batch;
 
 #[derive(sqlx::FromRow)]
 struct BatchKey {
@@ -17,12 +18,13 @@ struct BatchKey {
 pub(crate) const MAX_CASES: usize = 5_000;
 
 impl LicenceStore {
-    /// Returns true if another tenant has recorded a real licence with this number. Sandboxes stay apart.
-    pub(crate) async fn is_licence_number_used_elsewhere(
+    /// Finds the batches whose licence has this number: those of the tenant, and real licences of other tenants. Sandboxes
+    /// stay apart.
+    pub(crate) async fn find_batches_with_licence_number(
         &self,
         tenant: &Tenant,
         number: &str,
-    ) -> Result<bool> {
+    ) -> Result<Vec<(Tenant, Batch)>> {
         // The query goes tenant by tenant, because the index begins with the tenant.
         const READ: &str = "
             select b.tenant_id, b.id
@@ -32,25 +34,28 @@ impl LicenceStore {
               and b.tenant_id = f.tenant_id
               and b.licence_number = $2
               and b.licence_number <> ''
-              and f.tenant_id <> $1
-              and f.tenant_id not like 'sandbox-%'";
-        if tenant.is_sandbox() {
-            return Ok(false);
-        }
+              and (f.tenant_id = $1 or f.tenant_id not like 'sandbox-%' and $1 not like 'sandbox-%')";
 
         let keys: Vec<BatchKey> = on!(&self.db, |pool| sqlx::query_as(READ)
             .bind(tenant.as_str())
             .bind(number)
             .fetch_all(pool)
             .await)?;
+
+        let mut batches = Vec::new();
         for key in keys {
-            let batch = self.find_batch(&key.tenant_id, key.id).await?;
-            let licence = batch.and_then(|batch| batch.licence);
-            if licence.is_some_and(|licence| !licence.simulated) {
-                return Ok(true);
+            let Some(batch) = self.find_batch(&key.tenant_id, key.id).await? else {
+                continue;
+            };
+            let is_real = batch
+                .licence
+                .as_ref()
+                .is_some_and(|licence| !licence.simulated);
+            if is_real || key.tenant_id == *tenant {
+                batches.push((key.tenant_id, batch));
             }
         }
-        Ok(false)
+        Ok(batches)
     }
 
     /// Cases under the licence with this official number. Without a tenant, searches all tenants except sandboxes.

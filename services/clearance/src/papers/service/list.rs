@@ -62,6 +62,10 @@ impl Papers {
         caller: &Caller,
         selection: &PaperSelection,
     ) -> Result<PaperList, Error> {
+        let caller = &self
+            .callers
+            .switch_for_reading(caller, "ListPapers", selection.first_record())
+            .await?;
         let chosen = self.load_selected_cases(caller, selection).await?;
         self.build_paper_list(&chosen).await
     }

@@ -75,6 +75,10 @@ impl Papers {
         caller: &Caller,
         request: PrintRequest,
     ) -> Result<PaperFile, Error> {
+        let caller = &self
+            .callers
+            .switch_for_reading(caller, "PrintPaper", request.selection.first_record())
+            .await?;
         let chosen = self.load_selected_cases(caller, &request.selection).await?;
         let tenant = &chosen.caller.tenant;
         let ids = chosen.ids();

@@ -3,11 +3,12 @@
 use time::Date;
 use tongguan_access::Caller;
 use tongguan_rpc::PageToken;
-use tongguan_vocabulary::{Tenant, parse_day};
+use tongguan_vocabulary::parse_day;
 use uuid::Uuid;
 
 use super::Supervision;
 use crate::cases::domain::exit::DeregistrationScore;
+use crate::cases::store::owning_tenant::RecordOwner;
 use crate::error::Error;
 use crate::supervision::store::figures::{CaseStatistics, PendingDeregistration};
 
@@ -83,9 +84,12 @@ impl Supervision {
             .retain_visible_to_agent(caller, items, |movement| movement.id)
             .await?;
 
-        let tenants = items.iter().map(|movement| &movement.tenant_id);
+        let owners = items
+            .iter()
+            .map(|movement| RecordOwner::new(&movement.tenant_id, &movement.exporter))
+            .collect();
         self.callers
-            .record_officer_access(caller, METHOD, scope.exporter, tenants)
+            .record_list_access(caller, METHOD, owners)
             .await?;
 
         // An exporter named in the request gets a score even if nothing is open.
@@ -124,13 +128,9 @@ impl Supervision {
 
         let scope = self.supervision_scope(caller, "")?;
         if scope.tenant.is_none() {
-            let followed = self.case_store.followed_tenants().await?;
-            let tenants = followed
-                .iter()
-                .filter(|tenant| !tenant.is_sandbox())
-                .map(Tenant::as_str);
+            let owners = self.store.list_all_owners().await?;
             self.callers
-                .record_officer_access(caller, "GetStatistics", "", tenants)
+                .record_list_access(caller, "GetStatistics", owners)
                 .await?;
         }
 

@@ -31,7 +31,7 @@ impl Supervision {
             &hashed_fields,
         );
 
-        if !self.callers.is_supervisor(caller) {
+        if !self.callers.reach(caller).is_nationwide() {
             let is_importing_customs = caller.has_role(Role::CustomsOfficer)
                 && self.config.importing_authorities.contains(&caller.tenant);
             let country = match caller.region.as_deref() {

@@ -6,6 +6,7 @@ use uuid::Uuid;
 
 use super::{Supervision, SupervisionQuery, decode_offset, page_at_offset};
 use crate::cases::service::Page;
+use crate::cases::store::owning_tenant::RecordOwner;
 use crate::error::Error;
 use crate::supervision::store::zero_km::{ZeroKmCar, ZeroKmCount, ZeroKmFilter, ZeroKmGroup};
 
@@ -19,12 +20,15 @@ pub(crate) struct ZeroKmRequest {
     pub(crate) list: SupervisionQuery,
     /// Such as `2026-03`; empty for all months.
     pub(crate) month: String,
+    pub(crate) from_month: String,
+    pub(crate) seller: Option<String>,
+    pub(crate) maker: String,
     pub(crate) max_km: u32,
 }
 
 impl Supervision {
     /// Lists one page of the 0-km cars (exported as used although hardly driven) that the caller may see. A supervisor's access
-    /// is recorded for their tenants.
+    /// is recorded for their exporters.
     pub(crate) async fn list_zero_km_cars(
         &self,
         caller: &Caller,
@@ -49,9 +53,12 @@ impl Supervision {
             .retain_visible_to_agent(caller, items, |car| car.case_id)
             .await?;
 
-        let tenants = items.iter().map(|car| &car.tenant_id);
+        let owners = items
+            .iter()
+            .map(|car| RecordOwner::new(&car.tenant_id, &car.exporter_code))
+            .collect();
         self.callers
-            .record_officer_access(caller, METHOD, filter.scope.exporter, tenants)
+            .record_list_access(caller, METHOD, owners)
             .await?;
         Ok(Page { items, next })
     }
@@ -75,10 +82,10 @@ impl Supervision {
 
         let figures = self.store.count_zero_km_cars(filter, group).await?;
 
-        if self.callers.is_supervisor(caller) {
-            let tenants = self.store.list_zero_km_tenants(filter).await?;
+        if self.callers.reach(caller).is_nationwide() {
+            let owners = self.store.list_owners_of_zero_km_cars(filter).await?;
             self.callers
-                .record_officer_access(caller, METHOD, filter.scope.exporter, tenants)
+                .record_list_access(caller, METHOD, owners)
                 .await?;
         }
 
@@ -86,7 +93,7 @@ impl Supervision {
         Ok(page_at_offset(&tokens, figures, offset, size as i32))
     }
 
-    fn build_zero_km_filter<'a>(
+    pub(super) fn build_zero_km_filter<'a>(
         &self,
         caller: &'a Caller,
         request: &'a ZeroKmRequest,
@@ -94,17 +101,28 @@ impl Supervision {
         Ok(ZeroKmFilter {
             scope: self.supervision_scope(caller, &request.list.exporter)?,
             month: &request.month,
+            from_month: &request.from_month,
+            seller: request.seller.as_deref(),
+            maker: &request.maker,
             max_km: request.max_km,
         })
     }
 }
 
 fn page_token_for_filter(caller: &Caller, method: &str, filter: ZeroKmFilter<'_>) -> PageToken {
-    PageToken::for_query(&[
+    let max_km = filter.max_km.to_string();
+    let mut query = vec![
         caller.tenant.as_str(),
         method,
         filter.scope.exporter,
         filter.month,
-        &filter.max_km.to_string(),
-    ])
+        &max_km,
+    ];
+
+    // These filters count only if they are set, so that the tokens of version 0.3.0 stay valid.
+    if !filter.from_month.is_empty() || !filter.maker.is_empty() {
+        query.extend([filter.from_month, filter.maker]);
+    }
+    query.extend(filter.seller);
+    PageToken::for_query(&query)
 }

@@ -4,7 +4,7 @@ use tongguan_storage::{Result, on};
 use uuid::Uuid;
 
 use super::{SupervisionScope, SupervisionStore};
-use crate::cases::store::owning_tenant::tenant_filter;
+use crate::cases::store::owning_tenant::{RecordOwner, tenant_filter};
 
 /// A vehicle that left, with its deadline for the deregistration.
 #[derive(Debug, Clone, sqlx::FromRow)]
@@ -76,6 +76,13 @@ impl SupervisionStore {
             .bind(i64::from(limit))
             .fetch_all(pool)
             .await)
+    }
+
+    /// Every exporter that has a case outside the sandboxes.
+    pub(crate) async fn list_all_owners(&self) -> Result<Vec<RecordOwner>> {
+        const READ: &str =
+            "select distinct tenant_id, exporter from cases where tenant_id not like 'sandbox-%'";
+        on!(&self.db, |pool| sqlx::query_as(READ).fetch_all(pool).await)
     }
 
     /// Figures of cases opened between two months, both included. An empty month sets no limit.

@@ -5,21 +5,48 @@ use uuid::Uuid;
 
 use super::{SupervisionScope, SupervisionStore};
 use crate::cases::domain::zero_km::{CONFIRMATION_DAYS, JUST_PAST_DAYS};
-use crate::cases::store::owning_tenant::tenant_filter;
+use crate::cases::store::owning_tenant::{RecordOwner, tenant_filter};
 
-/// The watched cars that a query selects. Binds tenant, exporter, month and mileage as `$1` to `$4`.
+/// The conditions of a [`ZeroKmFilter`] on a case `c`, apart from the mileage.
+macro_rules! selected_cases {
+    () => {
+        concat!(
+            "($2 = '' or c.exporter = $2)
+             and ($3 = '' or c.month = $3)
+             and c.month >= $5
+             and (cast($6 as text) is null or coalesce(nullif(c.seller_code, ''), c.seller_name, '') = $6)
+             and ($7 = '' or c.maker = $7)
+             and ",
+            tenant_filter!("c.")
+        )
+    };
+}
+
+/// The watched cars that a filter selects.
 macro_rules! selected_cars {
     () => {
         concat!(
             " from watched_cars w
               cross join cases c
               where c.tenant_id = w.tenant_id and c.id = w.case_id
-                and ($2 = '' or c.exporter = $2)
-                and ($3 = '' or c.month = $3)
                 and (w.odometer_km is null or w.odometer_km <= $4 or w.registration_corrected)
                 and ",
-            tenant_filter!("w.")
+            selected_cases!()
         )
+    };
+}
+
+/// A query with a filter bound as `$1` to `$7`.
+macro_rules! query_with_filter {
+    ($sql:expr, $filter:expr) => {
+        sqlx::query_as($sql)
+            .bind($filter.scope.tenant())
+            .bind($filter.scope.exporter)
+            .bind($filter.month)
+            .bind(i64::from($filter.max_km))
+            .bind($filter.from_month)
+            .bind($filter.seller)
+            .bind($filter.maker)
     };
 }
 
@@ -29,6 +56,12 @@ pub(crate) struct ZeroKmFilter<'a> {
     pub(crate) scope: SupervisionScope<'a>,
     /// The month in which the case was opened; empty for all.
     pub(crate) month: &'a str,
+    /// The earliest such month; empty for all.
+    pub(crate) from_month: &'a str,
+    /// The seller's credit code, or its name if it has none.
+    pub(crate) seller: Option<&'a str>,
+    /// Empty for all.
+    pub(crate) maker: &'a str,
     pub(crate) max_km: u32,
 }
 
@@ -72,7 +105,63 @@ pub(crate) struct ZeroKmCount {
     pub(crate) mileage_unknown: i64,
 }
 
+/// Submitted cars that are alike in all that their shares are counted by.
+#[derive(Debug, sqlx::FromRow)]
+pub(crate) struct SimilarCars {
+    #[sqlx(flatten)]
+    pub(crate) owner: RecordOwner,
+    pub(crate) exporter_name: String,
+    pub(crate) month: String,
+    pub(crate) seller: String,
+    pub(crate) seller_name: String,
+    pub(crate) maker: String,
+    /// Days from first registration to application, up to the limit of the query.
+    pub(crate) age: Option<i64>,
+    pub(crate) is_zero_km: bool,
+    pub(crate) cars: i64,
+    pub(crate) exported: i64,
+    pub(crate) registration_corrected: i64,
+}
+
 impl SupervisionStore {
+    /// Counts all submitted cars, each with its exporter's latest case. Cars older than `max_days` count as that old.
+    pub(crate) async fn count_similar_cars(
+        &self,
+        filter: ZeroKmFilter<'_>,
+        max_days: i64,
+    ) -> Result<Vec<SimilarCars>> {
+        const SELECT: &str = concat!(
+            "select c.tenant_id, c.exporter, c.month, c.maker,
+                    coalesce(max(c.body -> 'exporter' ->> 'name'), '') as exporter_name,
+                    coalesce(nullif(c.seller_code, ''), c.seller_name, '') as seller,
+                    coalesce(max(c.seller_name), '') as seller_name,
+                    case when coalesce(w.days, c.days_registered) > $8 then $8
+                         else coalesce(w.days, c.days_registered) end as age,
+                    coalesce(w.odometer_km <= $4, false) as is_zero_km,
+                    count(c.id) as cars,
+                    count(c.exited) as exported,
+                    count(case when w.registration_corrected then 1 end) as registration_corrected
+             from cases c
+             left join watched_cars w on w.case_id = c.id and w.tenant_id = c.tenant_id
+             where c.maker is not null
+               and not c.is_strangers_car
+               and (c.exited is not null or c.open_case or not exists (
+                    select 1
+                    from cases other
+                    where other.tenant_id = c.tenant_id and other.vin = c.vin and other.exporter || '' = c.exporter
+                      and other.maker is not null and (other.exited is not null or other.open_case or other.id > c.id)))
+               and ",
+            selected_cases!(),
+            " group by c.tenant_id, c.exporter, c.month, c.maker, seller, age, is_zero_km"
+        );
+
+        // The concatenation in the subquery makes the database search by VIN, not through all cases of the exporter.
+        on!(&self.db, |pool| query_with_filter!(SELECT, filter)
+            .bind(max_days)
+            .fetch_all(pool)
+            .await)
+    }
+
     /// Lists 0-km cars before a case id, the newest case first.
     pub(crate) async fn list_zero_km_cars(
         &self,
@@ -85,16 +174,12 @@ impl SupervisionStore {
                     c.exporter as exporter_code, c.body -> 'exporter' ->> 'name' as exporter_name,
                     w.seller_code, w.seller_name, w.maker, w.days, w.odometer_km, w.registration_corrected",
             selected_cars!(),
-            " and w.case_id < $5
+            " and w.case_id < $8
               order by w.case_id desc
-              limit $6"
+              limit $9"
         );
 
-        on!(&self.db, |pool| sqlx::query_as(SELECT)
-            .bind(filter.scope.tenant())
-            .bind(filter.scope.exporter)
-            .bind(filter.month)
-            .bind(i64::from(filter.max_km))
+        on!(&self.db, |pool| query_with_filter!(SELECT, filter)
             .bind(before)
             .bind(i64::from(limit))
             .fetch_all(pool)
@@ -116,8 +201,8 @@ impl SupervisionStore {
                     $name,
                     ") as name,
                      count(distinct c.vin) as cars,
-                     count(distinct case when w.days <= $5 then c.vin end) as young,
-                     count(distinct case when w.days > $5 and w.days <= $6 then c.vin end) as just_past,
+                     count(distinct case when w.days <= $8 then c.vin end) as young,
+                     count(distinct case when w.days > $8 and w.days <= $9 then c.vin end) as just_past,
                      count(distinct case when w.registration_corrected then c.vin end) as registration_corrected,
                      count(distinct case when w.odometer_km is null then c.vin end) as mileage_unknown",
                     selected_cars!(),
@@ -137,29 +222,21 @@ impl SupervisionStore {
             ZeroKmGroup::Maker => count_by!("w.maker", "w.maker"),
         };
 
-        on!(&self.db, |pool| sqlx::query_as(select)
-            .bind(filter.scope.tenant())
-            .bind(filter.scope.exporter)
-            .bind(filter.month)
-            .bind(i64::from(filter.max_km))
+        on!(&self.db, |pool| query_with_filter!(select, filter)
             .bind(CONFIRMATION_DAYS)
             .bind(JUST_PAST_DAYS)
             .fetch_all(pool)
             .await)
     }
 
-    /// The tenants whose cars a filter selects.
-    pub(crate) async fn list_zero_km_tenants(
+    /// The owners whose cars a filter selects.
+    pub(crate) async fn list_owners_of_zero_km_cars(
         &self,
         filter: ZeroKmFilter<'_>,
-    ) -> Result<Vec<String>> {
-        const SELECT: &str = concat!("select distinct w.tenant_id", selected_cars!());
+    ) -> Result<Vec<RecordOwner>> {
+        const SELECT: &str = concat!("select distinct w.tenant_id, c.exporter", selected_cars!());
 
-        on!(&self.db, |pool| sqlx::query_scalar(SELECT)
-            .bind(filter.scope.tenant())
-            .bind(filter.scope.exporter)
-            .bind(filter.month)
-            .bind(i64::from(filter.max_km))
+        on!(&self.db, |pool| query_with_filter!(SELECT, filter)
             .fetch_all(pool)
             .await)
     }

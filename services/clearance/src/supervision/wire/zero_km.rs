@@ -3,13 +3,17 @@
 use tongguan_api::clearance::v1 as pb;
 use tongguan_rpc::{Invalid, Violations};
 
-use super::decode_supervision_query;
+use super::{decode_month, decode_supervision_query};
 use crate::cases::domain::zero_km::{CONFIRMATION_DAYS, JUST_PAST_DAYS, MAX_WATCHED_KM, ZERO_KM};
 use crate::cases::service::Page;
 use crate::cases::wire::responses::encode_state;
+use crate::supervision::service::shares::{AgeBand, Share, Shares};
 use crate::supervision::service::zero_km::ZeroKmRequest;
 use crate::supervision::store::zero_km::{ZeroKmCar, ZeroKmCount, ZeroKmGroup};
 use crate::wire::pages::page;
+
+/// No name of a seller or maker is longer.
+const MAX_NAME_CHARS: usize = 500;
 
 pub(crate) fn decode_zero_km_cars_request(
     message: pb::ListZeroKmCarsRequest,
@@ -36,8 +40,23 @@ pub(crate) fn decode_zero_km_figures_request(
         month: message.month,
         exporter_code: message.exporter_code,
         max_odometer_km: message.max_odometer_km,
+        ..Default::default()
     };
     Ok((decode_request(cars, violations)?, group))
+}
+
+pub(crate) fn decode_zero_km_shares_request(
+    message: pb::GetZeroKmSharesRequest,
+) -> Result<ZeroKmRequest, Invalid> {
+    decode_zero_km_cars_request(pb::ListZeroKmCarsRequest {
+        month: message.month,
+        from_month: message.from_month,
+        exporter_code: message.exporter_code,
+        seller: message.seller,
+        maker: message.maker,
+        max_odometer_km: message.max_odometer_km,
+        ..Default::default()
+    })
 }
 
 fn decode_request(
@@ -51,6 +70,12 @@ fn decode_request(
     violations.check(max_km <= MAX_WATCHED_KM, "max_odometer_km", || {
         format!("is {max_km}; use at most {MAX_WATCHED_KM}")
     });
+
+    decode_month(&mut violations, "from_month", &message.from_month);
+    let seller = message
+        .seller
+        .map(|seller| violations.optional_text("seller", &seller, MAX_NAME_CHARS));
+    let maker = violations.optional_text("maker", &message.maker, MAX_NAME_CHARS);
 
     let list = decode_supervision_query(
         &message.month,
@@ -71,6 +96,9 @@ fn decode_request(
     Ok(ZeroKmRequest {
         list: violations.finish_with(list)?,
         month: message.month,
+        from_month: message.from_month,
+        seller,
+        maker,
         max_km,
     })
 }
@@ -116,6 +144,46 @@ impl From<ZeroKmCount> for pb::ZeroKmFigure {
             just_past: figure.just_past.unsigned_abs(),
             registration_corrected: figure.registration_corrected.unsigned_abs(),
             mileage_unknown: figure.mileage_unknown.unsigned_abs(),
+        }
+    }
+}
+
+impl From<Shares> for pb::ZeroKmShares {
+    fn from(shares: Shares) -> Self {
+        Self {
+            total: Some(shares.total.into()),
+            months: shares.months.into_iter().map(Into::into).collect(),
+            exporters: shares.exporters.into_iter().map(Into::into).collect(),
+            sellers: shares.sellers.into_iter().map(Into::into).collect(),
+            makers: shares.makers.into_iter().map(Into::into).collect(),
+            ages: shares.ages.into_iter().map(Into::into).collect(),
+        }
+    }
+}
+
+impl From<Share> for pb::ZeroKmShare {
+    fn from(share: Share) -> Self {
+        Self {
+            key: share.key,
+            name: share.name,
+            cars: share.cars.unsigned_abs(),
+            zero_km: share.zero_km.unsigned_abs(),
+            exported: share.exported.unsigned_abs(),
+            exported_zero_km: share.exported_zero_km.unsigned_abs(),
+            young: share.young.unsigned_abs(),
+            just_past: share.just_past.unsigned_abs(),
+            registration_corrected: share.registration_corrected.unsigned_abs(),
+        }
+    }
+}
+
+impl From<AgeBand> for pb::AgeBand {
+    fn from(band: AgeBand) -> Self {
+        Self {
+            from_days: band.from_days as u32,
+            until_days: band.until_days.map(|days| days as u32),
+            cars: band.share.cars.unsigned_abs(),
+            zero_km: band.share.zero_km.unsigned_abs(),
         }
     }
 }

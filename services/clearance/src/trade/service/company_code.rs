@@ -8,7 +8,7 @@ use crate::cases::domain::State;
 use crate::error::Error;
 use crate::trade::domain::Company;
 use crate::trade::domain::replacement::Replacement;
-use crate::trade::store::lists::CarFilter;
+use crate::trade::store::lists::{CarFilter, ListScope};
 
 impl Trade {
     /// Gives each open car a new case, and then moves contracts and company. So a repeated request completes an interrupted one.
@@ -90,7 +90,7 @@ impl Trade {
         let listed = self
             .store
             .list_cars(
-                &caller.tenant,
+                ListScope::within(&caller.tenant),
                 filter,
                 None,
                 due_until,

@@ -1,5 +1,6 @@
 //! Reads one car, and lists cars and licence batches.
 
+use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
 use time::{Date, Duration};
@@ -15,17 +16,19 @@ use crate::cases::service::rights::{agent_credit_code, visible_exporter};
 use crate::error::Error;
 use crate::licences::domain::{Batch, BatchState};
 use crate::trade::domain::{DEREGISTRATION_NOTICE_DAYS, Stage};
-use crate::trade::store::lists::{CarFilter, CaseWithStage};
+use crate::trade::store::lists::{CarFilter, CaseWithStage, ListScope};
 
 /// A request for a list of cars.
 pub(crate) struct CarQuery {
     pub(crate) filter: CarFilter,
     pub(crate) stage: Option<Stage>,
+    pub(crate) only_suspended: bool,
     pub(crate) options: ViewOptions,
     pub(crate) page: PageRequest,
 }
 
 /// A page of cars, and the number of matching cars in each stage that has any.
+#[derive(Default)]
 pub(crate) struct CarPage {
     pub(crate) cars: Vec<CarView>,
     pub(crate) next: String,
@@ -39,39 +42,88 @@ impl Trade {
         self.clock.today_in_china().saturating_add(notice)
     }
 
-    /// Lists one page of the caller's cars that match the query, and counts the cars in each stage.
+    /// Lists one page of the cars in the caller's reach that match the query, and counts the cars in each stage.
     #[tracing::instrument(skip_all)]
     pub(crate) async fn list_cars(
         &self,
         caller: &Caller,
         query: CarQuery,
     ) -> Result<CarPage, Error> {
-        let tenant = &caller.tenant;
-        let filter = limit_to_caller(caller, query.filter)?;
+        let scope = self.scope_of_lists(caller);
+        let mut filter = limit_to_caller(caller, query.filter)?;
 
         // A page token is valid only for the same filter. The filter's debug text masks VINs, so they are added in full.
         let vins: String = filter.vins.iter().map(Vin::as_str).collect();
         let filters = format!("{filter:?} {:?} {vins}", query.stage);
-        let tokens = PageToken::for_query(&[tenant.as_str(), "ListCars", &filters]);
+        let tokens = PageToken::for_query(&[caller.tenant.as_str(), "ListCars", &filters]);
         let before = query.page.decode_start_after(&tokens)?;
         let size = query.page.clamped_size();
         let due_until = self.deregistration_notice_horizon();
 
+        if query.only_suspended {
+            let mut suspended = self.store.list_suspended_cases(scope.reach).await?;
+            suspended.retain(|id| filter.case_ids.is_empty() || filter.case_ids.contains(id));
+            if suspended.is_empty() {
+                return Ok(CarPage::default());
+            }
+            filter.case_ids = suspended;
+        }
+
         let listed = self
             .store
-            .list_cars(tenant, &filter, query.stage, due_until, before, size + 1)
+            .list_cars(scope, &filter, query.stage, due_until, before, size + 1)
             .await?;
         let (listed, next) = tokens.cut_page(listed, size, |last| last.id.to_string());
 
+        let owners = listed.iter().map(|case| case.owner.clone()).collect();
+        self.callers
+            .record_list_access(caller, "ListCars", owners)
+            .await?;
+
         let (counts, cars) = futures::join!(
-            self.store.count_cars(tenant, &filter, due_until),
-            self.build_car_views(caller, &listed, query.options)
+            self.store.count_cars(scope, &filter, due_until),
+            self.build_views_in_owning_tenants(caller, listed, query.options)
         );
         Ok(CarPage {
             cars: cars?,
             next,
             counts: counts?,
         })
+    }
+
+    fn scope_of_lists<'a>(&self, caller: &'a Caller) -> ListScope<'a> {
+        ListScope {
+            own_tenant: &caller.tenant,
+            reach: self.callers.reach(caller),
+        }
+    }
+
+    /// Builds the view of each car from the records of its own tenant, the newest car first.
+    async fn build_views_in_owning_tenants(
+        &self,
+        caller: &Caller,
+        listed: Vec<CaseWithStage>,
+        options: ViewOptions,
+    ) -> Result<Vec<CarView>, Error> {
+        let mut by_tenant: BTreeMap<Tenant, Vec<CaseWithStage>> = BTreeMap::new();
+        for case in listed {
+            by_tenant
+                .entry(case.owner.tenant()?)
+                .or_default()
+                .push(case);
+        }
+
+        let mut views = Vec::new();
+        for (tenant, cases) in by_tenant {
+            let reader = if tenant == caller.tenant {
+                caller
+            } else {
+                &caller.acting_in_tenant(tenant)
+            };
+            views.extend(self.build_car_views(reader, &cases, options).await?);
+        }
+        views.sort_by_key(|view| Reverse(view.case.id));
+        Ok(views)
     }
 
     /// Reads one car with all its tasks and its estimated import charges.
@@ -103,7 +155,7 @@ impl Trade {
         let mut listed = self
             .store
             .list_cars(
-                tenant,
+                ListScope::within(tenant),
                 &filter,
                 None,
                 self.deregistration_notice_horizon(),
@@ -114,7 +166,7 @@ impl Trade {
         listed.pop().ok_or(Error::CaseNotFound { id })
     }
 
-    /// Lists batches, newest first. Officers of authorities get the submitted batches of every exporter.
+    /// Lists the batches in the caller's reach, newest first.
     pub(crate) async fn list_batches(
         &self,
         caller: &Caller,
@@ -127,15 +179,22 @@ impl Trade {
         let before = page.decode_start_after(&tokens)?;
         let size = page.clamped_size();
 
-        let is_nationwide =
-            self.callers.is_supervisor(caller) && state == Some(BatchState::Submitted);
-        let tenant = (!is_nationwide).then_some(&caller.tenant);
         let batches = self
             .store
-            .list_batches(tenant, caller.party(), state, before, size + 1)
+            .list_batches(
+                self.scope_of_lists(caller),
+                caller.party(),
+                state,
+                before,
+                size + 1,
+            )
             .await?;
+        let (page, next) = tokens.cut_page(batches, size, |(_, last)| last.id.to_string());
 
-        let (items, next) = tokens.cut_page(batches, size, |last| last.id.to_string());
+        let (owners, items) = page.into_iter().unzip();
+        self.callers
+            .record_list_access(caller, "ListLicenceBatches", owners)
+            .await?;
         Ok(Page { items, next })
     }
 }

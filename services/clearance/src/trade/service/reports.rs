@@ -22,7 +22,7 @@ use crate::certificates::service::requests::{
     ConsumeRequest, DeregistrationRequest, ExitRequest, ReserveRequest,
 };
 use crate::error::Error;
-use crate::licences::domain::{Batch, BatchState, MAX_VEHICLES};
+use crate::licences::domain::{Batch, MAX_VEHICLES};
 use crate::licences::service::requests::{LicenceInput, NewBatch, RecordLicenceRequest};
 
 /// How long a certificate stays reserved if a report is interrupted before the certificate is used.
@@ -160,17 +160,6 @@ impl Trade {
                 .map(|company| company.commerce_authority)
                 .filter(|authority| !authority.is_empty())
                 .ok_or_else(|| Error::invalid_field("issuer", "is required"))?;
-        }
-
-        // A licence number that another tenant has recorded needs two officers, so the exporter cannot report it.
-        let number = &record.number;
-        let is_used_elsewhere = self
-            .licence_store
-            .is_licence_number_used_elsewhere(&caller.tenant, number)
-            .await?;
-        if is_used_elsewhere && batch.state != BatchState::Licensed {
-            let matter = format!("another tenant has recorded the licence number {number}");
-            return Err(PermissionObstacle::SecondRecordingRequired { matter }.into());
         }
 
         let request = RecordLicenceRequest {

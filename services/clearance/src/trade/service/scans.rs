@@ -13,7 +13,7 @@ use crate::cases::store::AuditEvent;
 use crate::cases::store::document_files::DocumentFile;
 use crate::error::Error;
 use crate::trade::domain::scan::{Scan, ScanContext, ScannedFile, is_same_document};
-use crate::trade::store::lists::CarFilter;
+use crate::trade::store::lists::{CarFilter, ListScope};
 
 /// Most documents that one request attaches.
 const MAX_DOCUMENTS: usize = 1_000;
@@ -114,7 +114,14 @@ impl Trade {
             };
             let cases = self
                 .store
-                .list_cars(&caller.tenant, &filter, None, due_until, None, limit)
+                .list_cars(
+                    ListScope::within(&caller.tenant),
+                    &filter,
+                    None,
+                    due_until,
+                    None,
+                    limit,
+                )
                 .await?;
             ids.extend(cases.into_iter().map(|case| case.id));
         }

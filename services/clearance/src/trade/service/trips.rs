@@ -9,7 +9,7 @@ use super::{MAX_CARS, Trade};
 use crate::cases::domain::Case;
 use crate::error::Error;
 use crate::trade::domain::STATES_THAT_FOLLOW_TRIP;
-use crate::trade::store::lists::CarFilter;
+use crate::trade::store::lists::{CarFilter, ListScope};
 
 impl Trade {
     /// Each case is compared with the stored contract, so saving the contract again completes an interrupted update.
@@ -30,7 +30,7 @@ impl Trade {
                 let page = self
                     .store
                     .list_cars(
-                        &caller.tenant,
+                        ListScope::within(&caller.tenant),
                         &filter,
                         None,
                         due_until,

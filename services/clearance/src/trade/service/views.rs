@@ -14,9 +14,10 @@ use crate::cases::domain::evidence::{
     CarFinding, GatheredEvidence, InspectionEvidence, InspectionHistory, MaintenanceEvidence,
     VehicleEvidence,
 };
+use crate::cases::domain::findings::disclose_findings;
 use crate::cases::domain::reconcile::reconcile_sources;
 use crate::cases::domain::{Case, State, checks, facts};
-use crate::cases::service::findings::{AvailableEvidence, evidence_for_exporter};
+use crate::cases::service::findings::evidence_for_exporter;
 use crate::cases::service::rights::{may_see_company, redact_case};
 use crate::certificates::store::IssuedCertificate;
 use crate::error::Error;
@@ -102,7 +103,7 @@ impl Trade {
             .collect())
     }
 
-    async fn read_inspection_histories(
+    pub(super) async fn read_inspection_histories(
         &self,
         tenant: &Tenant,
         vins: &[Vin],
@@ -140,9 +141,22 @@ impl Trade {
     ) -> Result<Vec<CarView>, Error> {
         let records = self.read_car_records(caller, listed, options).await?;
 
+        let mut other_cases = Vec::new();
+        if options.with_tasks {
+            let cases: Vec<&Case> = records.iter().map(|car| &car.current).collect();
+            other_cases = self
+                .cases
+                .judge
+                .read_cases_before_undecided(&caller.tenant, &cases)
+                .await?;
+        }
+
         let mut views = Vec::with_capacity(records.len());
         for car in records {
-            views.push(self.build_car_view(caller, car, options).boxed());
+            views.push(
+                self.build_car_view(caller, car, &other_cases, options)
+                    .boxed(),
+            );
         }
         futures::stream::iter(views)
             .buffered(MAX_CONCURRENT)
@@ -211,7 +225,7 @@ impl Trade {
 
         let today = self.clock.today_in_china();
         let mut records = Vec::with_capacity(listed.len());
-        for CaseWithStage { id, stage } in listed {
+        for CaseWithStage { id, stage, .. } in listed {
             let Some(car) = cars.remove(id) else {
                 continue;
             };
@@ -257,13 +271,13 @@ impl Trade {
         &self,
         caller: &Caller,
         records: CarRecords,
+        other_cases: &[Case],
         options: ViewOptions,
     ) -> Result<CarView, Error> {
         let mut unreachable = records.unreachable.clone();
-        let has_all_records = unreachable.is_empty();
 
         let mut assessment = None;
-        if records.current.can_be_submitted() && has_all_records {
+        if records.current.can_be_submitted() && unreachable.is_empty() {
             let assessed = self.assess_car(caller, &records, options.with_tasks).await;
             assessment = default_on_outage(assessed.map(Some), "destinations", &mut unreachable);
         }
@@ -295,24 +309,23 @@ impl Trade {
             today: self.clock.today_in_china(),
         });
 
-        let mut evidence = AvailableEvidence {
-            gathered,
-            unreachable: records.unreachable,
-        };
-        let findings = if options.with_tasks {
+        let mut findings = Vec::new();
+        if options.with_tasks {
             self.cases
                 .judge
-                .disclose_findings_with_past(&caller.tenant, &mut case, &mut evidence)
-                .await?
-        } else {
-            Vec::new()
-        };
-        if has_all_records {
-            // A service can also fail while an earlier VIN is read.
-            unreachable.append(&mut evidence.unreachable);
+                .add_past_for_reader(
+                    &caller.tenant,
+                    &mut case,
+                    other_cases,
+                    &gathered,
+                    &mut unreachable,
+                )
+                .await?;
+            // No finding comes from the rules.
+            let is_complete = unreachable.iter().all(|peer| *peer == "destinations");
+            findings = disclose_findings(&case, &gathered, is_complete);
         }
 
-        let gathered = evidence.gathered;
         let inspection_id = if case.can_be_submitted() {
             gathered.inspection.map(|inspection| inspection.id)
         } else {

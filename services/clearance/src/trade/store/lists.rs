@@ -7,14 +7,18 @@ use std::collections::BTreeMap;
 
 use sqlx::types::Json;
 use time::Date;
-use tongguan_storage::{self as storage, Packed, Result, build_query, decode_record, push_list};
+use tongguan_access::Reach;
+use tongguan_storage::{
+    self as storage, Packed, Result, build_query, decode_record, on, push_list,
+};
 use tongguan_vocabulary::{Tenant, Vin};
 use uuid::Uuid;
 
 use super::TradeStore;
 use super::cars::TermsRow;
 use crate::cases::domain::State;
-use crate::cases::store::list::IS_AGENT_OR_EXPORTER;
+use crate::cases::store::list::{ALL_REAL_TENANTS, IS_AGENT_OR_EXPORTER};
+use crate::cases::store::owning_tenant::{RecordOwner, tenant_filter};
 use crate::licences::domain::{Batch, BatchState};
 use crate::trade::domain::Stage;
 
@@ -40,26 +44,60 @@ impl CarFilter {
     }
 }
 
+/// The tenants of a list. Drafts are listed only for the reader's own tenant.
+#[derive(Clone, Copy)]
+pub(crate) struct ListScope<'a> {
+    pub(crate) own_tenant: &'a Tenant,
+    pub(crate) reach: Reach<'a>,
+}
+
+impl<'a> ListScope<'a> {
+    pub(crate) fn within(tenant: &'a Tenant) -> Self {
+        Self {
+            own_tenant: tenant,
+            reach: Reach::Tenant(tenant),
+        }
+    }
+}
+
 /// A case with its stage.
-#[derive(Debug, Clone, Copy)]
+#[derive(Debug, Clone)]
 pub(crate) struct CaseWithStage {
     pub(crate) id: Uuid,
     pub(crate) stage: Stage,
+    pub(crate) owner: RecordOwner,
+}
+
+#[derive(sqlx::FromRow)]
+struct CarRow {
+    id: Uuid,
+    stage: String,
+    #[sqlx(flatten)]
+    owner: RecordOwner,
 }
 
 /// The text of a case in which a search looks.
 const SEARCHED_TEXT: &str =
     "lower(c.vin || ' ' || coalesce(c.make, '') || ' ' || coalesce(c.body ->> 'reference', ''))";
 
-/// Opens a condition on the terms of a case. The tenant and the condition follow.
-const HAS_TERMS: &str = "c.id in (select case_id from car_terms where tenant_id = ";
+/// Opens a condition on the terms of a case. The condition follows, beginning with `and`.
+macro_rules! push_has_terms {
+    ($query:ident, $reach:expr) => {
+        $query.push("c.id in (select case_id from car_terms where ");
+        match $reach {
+            Reach::Tenant(tenant) => $query.push("tenant_id = ").push_bind(tenant.as_str()),
+            Reach::Nationwide => $query.push("true"),
+        };
+    };
+}
 
-/// Pushes the table `cars (id, stage)` of the cases that match a filter. A deregistration with a deadline up to `$due_until` is
-/// due.
+/// Pushes the table `cars` of the cases that match a filter, each with its stage. A deregistration with a deadline up to
+/// `$due_until` is due.
 macro_rules! push_cars {
-    ($query:ident, $tenant:expr, $filter:expr, $due_until:expr) => {
-        $query.push(" from (select c.id, case when c.state in ('DRAFT', 'NEEDS_INFORMATION', 'REFUSED') and ");
-        $query.push(HAS_TERMS).push_bind($tenant.as_str());
+    ($query:ident, $scope:expr, $filter:expr, $due_until:expr) => {
+        $query.push(" from (select c.id, c.tenant_id, c.exporter,");
+        $query.push(" case when c.state in ('DRAFT', 'NEEDS_INFORMATION', 'REFUSED') and ");
+        push_has_terms!($query, $scope.reach);
         $query.push(
             " and awaits_inspection) then 'INSPECTION'
                             when c.state in ('DRAFT', 'SUBMITTED', 'GATHERING', 'PARKED', 'NEEDS_INFORMATION') then 'PREPARATION'
@@ -76,9 +114,14 @@ macro_rules! push_cars {
                             else 'EXITED'
                        end as stage
                 from cases c
-                where c.tenant_id = ",
+                where ",
         );
-        $query.push_bind($tenant.as_str());
+        if $scope.reach.is_nationwide() {
+            $query.push(ALL_REAL_TENANTS).push(" and (c.state <> 'DRAFT' or c.tenant_id = ");
+            $query.push_bind($scope.own_tenant.as_str()).push(")");
+        } else {
+            $query.push("c.tenant_id = ").push_bind($scope.own_tenant.as_str());
+        }
 
         if !$filter.exporter.is_empty() {
             $query.push(" and c.exporter = ");
@@ -89,7 +132,8 @@ macro_rules! push_cars {
             $query.push(IS_AGENT_OR_EXPORTER);
         }
         if let Some(contract) = $filter.contract {
-            $query.push(" and (").push(HAS_TERMS).push_bind($tenant.as_str());
+            $query.push(" and (");
+            push_has_terms!($query, $scope.reach);
             $query.push(" and contract_id = ").push_bind(contract);
             $query.push(")) is true");
         }
@@ -110,7 +154,8 @@ macro_rules! push_cars {
         for word in &$filter.words {
             $query.push(" and (").push(SEARCHED_TEXT).push(" like ");
             $query.push_bind(pattern_containing(word));
-            $query.push(" escape '!' or ").push(HAS_TERMS).push_bind($tenant.as_str());
+            $query.push(" escape '!' or ");
+            push_has_terms!($query, $scope.reach);
             $query.push(" and search_text like ");
             $query.push_bind(pattern_containing(word));
             $query.push(" escape '!'))");
@@ -137,6 +182,8 @@ fn parse_stage(name: &str) -> Result<Stage> {
 
 #[derive(sqlx::FromRow)]
 struct BatchRow {
+    #[sqlx(flatten)]
+    owner: RecordOwner,
     body: Option<Json<Batch>>,
     packed: Option<Packed<Batch>>,
 }
@@ -152,18 +199,18 @@ impl TradeStore {
     /// Lists matching cars before an id, newest first.
     pub(crate) async fn list_cars(
         &self,
-        tenant: &Tenant,
+        scope: ListScope<'_>,
         filter: &CarFilter,
         stage: Option<Stage>,
         due_until: Date,
         before: Option<Uuid>,
         limit: u32,
     ) -> Result<Vec<CaseWithStage>> {
-        let rows: Vec<(Uuid, String)> = build_query!(
+        let rows: Vec<CarRow> = build_query!(
             &self.db,
-            "select id, stage",
+            "select id, stage, tenant_id, exporter",
             |query| {
-                push_cars!(query, tenant, filter, due_until);
+                push_cars!(query, scope, filter, due_until);
                 match stage {
                     Some(stage) => query.push(" where stage = ").push_bind(stage.as_str()),
                     None if filter.includes_closed() => query.push(" where true"),
@@ -179,17 +226,30 @@ impl TradeStore {
         )?;
 
         let mut cases = Vec::with_capacity(rows.len());
-        for (id, stage) in rows {
+        for CarRow { id, stage, owner } in rows {
             let stage = parse_stage(&stage)?;
-            cases.push(CaseWithStage { id, stage });
+            cases.push(CaseWithStage { id, stage, owner });
         }
         Ok(cases)
+    }
+
+    /// The newest cases whose certificate is suspended.
+    pub(crate) async fn list_suspended_cases(&self, reach: Reach<'_>) -> Result<Vec<Uuid>> {
+        const READ: &str = concat!(
+            "select case_id from certificates where state = 'SUSPENDED' and ",
+            tenant_filter!(""),
+            " order by case_id desc limit 1000"
+        );
+        on!(&self.db, |pool| sqlx::query_scalar(READ)
+            .bind(reach.only_tenant().map_or("", Tenant::as_str))
+            .fetch_all(pool)
+            .await)
     }
 
     /// Counts matching cars by stage. Stages without cars are left out.
     pub(crate) async fn count_cars(
         &self,
-        tenant: &Tenant,
+        scope: ListScope<'_>,
         filter: &CarFilter,
         due_until: Date,
     ) -> Result<BTreeMap<Stage, i64>> {
@@ -197,7 +257,7 @@ impl TradeStore {
             &self.db,
             "select stage, count(id)",
             |query| {
-                push_cars!(query, tenant, filter, due_until);
+                push_cars!(query, scope, filter, due_until);
                 query.push(" group by stage");
             },
             |pool| query.build_query_as().fetch_all(pool).await
@@ -257,17 +317,17 @@ impl TradeStore {
         )
     }
 
-    /// Lists the batches before an id, newest first. Without a tenant, lists those of all tenants except sandboxes.
+    /// Lists the batches before an id, newest first. An open batch is a draft, unless an officer returned it.
     pub(crate) async fn list_batches(
         &self,
-        tenant: Option<&Tenant>,
+        scope: ListScope<'_>,
         exporter: Option<&str>,
         state: Option<BatchState>,
         before: Option<Uuid>,
         limit: u32,
-    ) -> Result<Vec<Batch>> {
+    ) -> Result<Vec<(RecordOwner, Batch)>> {
         const READ: &str = "
-            select case when packed is null then body end as body, packed
+            select tenant_id, exporter, case when packed is null then body end as body, packed
             from licence_batches
             where ";
 
@@ -275,10 +335,14 @@ impl TradeStore {
             &self.db,
             READ,
             |query| {
-                match tenant {
-                    Some(tenant) => query.push("tenant_id = ").push_bind(tenant.as_str()),
-                    None => query.push("tenant_id not like 'sandbox-%'"),
-                };
+                if scope.reach.is_nationwide() {
+                    query.push("tenant_id not like 'sandbox-%' and (state <> 'OPEN' or is_returned or tenant_id = ");
+                    query.push_bind(scope.own_tenant.as_str()).push(")");
+                } else {
+                    query
+                        .push("tenant_id = ")
+                        .push_bind(scope.own_tenant.as_str());
+                }
                 if let Some(exporter) = exporter {
                     query.push(" and exporter = ").push_bind(exporter);
                 }
@@ -296,7 +360,7 @@ impl TradeStore {
 
         Ok(rows
             .into_iter()
-            .filter_map(|row| decode_record(row.body, row.packed))
+            .filter_map(|row| Some((row.owner, decode_record(row.body, row.packed)?)))
             .collect())
     }
 }

@@ -347,6 +347,7 @@ pub(crate) fn decode_car_query(message: pb::ListCarsRequest) -> Result<CarQuery,
     violations.finish()?;
 
     Ok(CarQuery {
+        only_suspended: message.only_suspended,
         filter,
         stage,
         options: ViewOptions {

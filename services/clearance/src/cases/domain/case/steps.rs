@@ -71,7 +71,7 @@ pub enum PermissionObstacle {
         matter: String,
     },
     /// One officer is not enough to record this licence.
-    #[error("{matter}: a second officer must record the same licence with RecordLicence")]
+    #[error("{matter}: a second officer must record the same licence")]
     SecondRecordingRequired {
         /// What is doubted.
         matter: String,

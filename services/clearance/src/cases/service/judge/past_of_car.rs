@@ -35,7 +35,15 @@ impl Judge {
         case: &mut Case,
         available: &mut AvailableEvidence,
     ) -> Result<Vec<CarFinding>, Error> {
-        self.add_past_for_reader(tenant, case, available).await?;
+        let in_tenant = self.read_cases_before_undecided(tenant, &[case]).await?;
+        self.add_past_for_reader(
+            tenant,
+            case,
+            &in_tenant,
+            &available.gathered,
+            &mut available.unreachable,
+        )
+        .await?;
         Ok(disclose_findings(
             case,
             &available.gathered,
@@ -43,35 +51,51 @@ impl Judge {
         ))
     }
 
+    /// Reads the tenant's other cases of those cars that were not decided yet.
+    pub(crate) async fn read_cases_before_undecided(
+        &self,
+        tenant: &Tenant,
+        cases: &[&Case],
+    ) -> Result<Vec<Case>, Error> {
+        let undecided: Vec<&Case> = cases
+            .iter()
+            .copied()
+            .filter(|case| case.decision.is_none())
+            .collect();
+        let vins: Vec<Vin> = undecided.iter().map(|case| case.vin).collect();
+
+        let mut by_tenant = self
+            .store
+            .find_other_cases_of_vehicles(tenant, &vins, &undecided)
+            .await?;
+        Ok(by_tenant.remove(tenant).unwrap_or_default())
+    }
+
     /// Gives a case that was not decided yet the past of its car, for a reader. The exporter chooses when to submit, so a page must
     /// not wait for that. If a service is down, it is added to the unreachable ones.
-    async fn add_past_for_reader(
+    pub(crate) async fn add_past_for_reader(
         &self,
         tenant: &Tenant,
         case: &mut Case,
-        available: &mut AvailableEvidence,
+        in_tenant: &[Case],
+        gathered: &GatheredEvidence,
+        unreachable: &mut Vec<&'static str>,
     ) -> Result<(), Error> {
         if case.decision.is_some()
-            || available.gathered.vehicle.is_none()
+            || gathered.vehicle.is_none()
             || sandbox::forced_state(tenant, case.vin).is_some()
         {
             return Ok(());
         }
 
-        let in_tenant = self
-            .store
-            .find_other_cases_of_vehicles(tenant, &[case.vin], &[case])
-            .await?
-            .remove(tenant)
-            .unwrap_or_default();
         match self
-            .read_past_of_car(tenant, case, &in_tenant, &available.gathered)
+            .read_past_of_car(tenant, case, in_tenant, gathered)
             .await
         {
             Ok(past) => case.earlier_evidence = past.evidence,
             Err(Error::Peer(error)) => {
                 let peer = error.peer();
-                default_on_outage::<()>(Err(error), peer, &mut available.unreachable);
+                default_on_outage::<()>(Err(error), peer, unreachable);
             }
             Err(error) => return Err(error),
         }

@@ -57,6 +57,8 @@ fn licensed_batch() -> Batch {
         licence: Some(licence),
         declaration: WRONG.into(),
         cancelled_because: String::new(),
+        exporter_name: String::new(),
+        returned: None,
         vouched_numbers: std::collections::BTreeMap::new(),
         version: 0,
         created_at: noon(),

@@ -1,0 +1,194 @@
+//! Records the official licence of a batch.
+
+use time::Date;
+use tongguan_access::Caller;
+use tongguan_vocabulary::Tenant;
+use uuid::Uuid;
+
+use super::requests::RecordLicenceRequest;
+use super::{Licences, ensure_state, find_unready_cases};
+use crate::cases::domain::case::Licence;
+use crate::cases::domain::{Case, Event, checks};
+use crate::cases::store::AuditEvent;
+use crate::error::Error;
+use crate::licences::domain::{Batch, BatchState, LicenceScheduleLine, RecordedLicence};
+use crate::licences::store::BatchChange;
+
+impl Licences {
+    /// Records the official licence. Its cases become LICENSED, and the worker certifies them.
+    pub(crate) async fn record_licence(
+        &self,
+        caller: &Caller,
+        request: RecordLicenceRequest,
+    ) -> Result<Batch, Error> {
+        let RecordLicenceRequest {
+            request_id,
+            batch_id: id,
+            record,
+            submits_open_batch,
+        } = request;
+
+        // Only the exporter submits a batch, never an authority's officer who acts in its tenant.
+        let may_submit =
+            caller.office.is_none() && caller.require_scope("clearance.submit").is_ok();
+        let submission = if submits_open_batch && may_submit {
+            Some(
+                self.check_submission_with_licence(caller, id, record.issued)
+                    .await?,
+            )
+        } else {
+            None
+        };
+        let context = self.callers.change_context(caller);
+        let idempotency =
+            self.callers
+                .idempotent_request(caller, "RecordLicence", &request_id, &(id, &record));
+
+        let today = self.clock.today_in_china();
+        let schedule = self
+            .find_schedule_awaiting_licence(&context.tenant, id)
+            .await?;
+        let date_problems = if record.issued < today {
+            self.find_problems_on_day_of_issue(&context.tenant, id, &schedule, record.issued)
+                .await?
+        } else {
+            Vec::new()
+        };
+        let banned_cars = self
+            .find_newly_banned_cars(&context.tenant, &schedule, today)
+            .await?;
+        // A simulated licence has no official number.
+        let objection = if record.simulated {
+            None
+        } else {
+            self.vouch_for_licence_number(caller, id, &record.number)
+                .await?
+        };
+
+        let store = self.store.clone();
+        let recorded = async move {
+            let submit = |batch: &mut Batch, cases: &mut [Case]| match &submission {
+                Some(submission) if batch.state == BatchState::Open => {
+                    submission.submit(batch, cases)
+                }
+                _ => Ok(None),
+            };
+            let license = |batch: &mut Batch, cases: &mut [Case]| {
+                ensure_state(batch, BatchState::Submitted, "RecordLicence")?;
+                if let Some(objection) = &objection {
+                    return Err(objection.clone().into());
+                }
+
+                // A licence can cover the cars that remain after officers have refused others.
+                let departed = batch.list_departed_cases(cases);
+                if record.quantity as usize + departed.len() == batch.lines.len() {
+                    batch.remove_lines(&departed);
+                    ensure_state(batch, BatchState::Submitted, "RecordLicence")?;
+                }
+
+                let licence = record.to_licence();
+
+                // A licence may be dated before its batch was submitted here, if the cases were ready on that day. Only if they
+                // were not does the day of submission count as its earliest allowed date.
+                let applied = cases
+                    .iter()
+                    .filter(|case| case.batch == Some(id))
+                    .find_map(|case| case.applied_on)
+                    .filter(|_| !date_problems.is_empty());
+                let mut problems = batch.find_licence_problems(&licence, applied, today);
+                problems.extend(find_unready_cases(batch, cases));
+                problems.extend(
+                    cases
+                        .iter()
+                        .filter(|case| case.batch == Some(id))
+                        .filter_map(|case| check_licence_covers_trip(case, &licence)),
+                );
+                problems.extend(date_problems.iter().cloned());
+                problems.extend(banned_cars.iter().cloned());
+                if !problems.is_empty() {
+                    return Err(Error::LicenceRule { problems });
+                }
+
+                for case in cases.iter_mut().filter(|case| case.batch == Some(id)) {
+                    case.apply_event(Event::LicenceRecorded)?;
+                    // The application cannot have been later than the licence.
+                    case.applied_on = case.applied_on.min(Some(licence.issued));
+                    case.licence = Some(Licence {
+                        number: licence.number.clone(),
+                        valid_until: licence.valid_until,
+                        simulated: licence.simulated,
+                        office: context.office.clone(),
+                    });
+                }
+
+                batch.state = BatchState::Licensed;
+                batch.licence = Some(licence);
+                Ok(Some(AuditEvent::with_reason("LICENSED", &record.number)))
+            };
+            let with_submission: [BatchChange<'_>; 2] = [&submit, &license];
+            let steps = if submission.is_some() {
+                &with_submission[..]
+            } else {
+                &with_submission[1..]
+            };
+            store
+                .change_batch_in_steps(&idempotency, &context, id, &[], steps)
+                .await
+        };
+
+        let batch = self.tasks.run_to_completion(recorded).await?;
+        self.wake_worker.notify_one();
+        Ok(batch)
+    }
+
+    /// Reads the licence schedule of a batch. Returns no lines if the batch is licensed or cancelled.
+    async fn find_schedule_awaiting_licence(
+        &self,
+        tenant: &Tenant,
+        batch_id: Uuid,
+    ) -> Result<Vec<LicenceScheduleLine>, Error> {
+        let batch = self.store.find_batch(tenant, batch_id).await?;
+        Ok(batch
+            .filter(|batch| matches!(batch.state, BatchState::Open | BatchState::Submitted))
+            .map(|batch| batch.lines)
+            .unwrap_or_default())
+    }
+
+    /// Returns the problems of a licence that was issued before its batch was submitted here. The application was then made by
+    /// the day of issue, so the cases must have been ready on that day.
+    async fn find_problems_on_day_of_issue(
+        &self,
+        tenant: &Tenant,
+        batch_id: Uuid,
+        schedule: &[LicenceScheduleLine],
+        issued_on: Date,
+    ) -> Result<Vec<String>, Error> {
+        let case_ids: Vec<Uuid> = schedule.iter().map(|line| line.case).collect();
+        let mut cases = self
+            .case_store
+            .find_cases_without_documents(tenant, &case_ids)
+            .await?;
+        cases.retain(|case| case.batch == Some(batch_id));
+
+        let was_submitted_after_issue = |case: &Case| {
+            case.applied_on
+                .is_none_or(|applied_on| applied_on > issued_on)
+        };
+        if !cases.iter().any(was_submitted_after_issue) {
+            return Ok(Vec::new());
+        }
+
+        let remaining: Vec<Uuid> = cases.iter().map(|case| case.id).collect();
+        self.find_submission_problems(tenant, &remaining, issued_on)
+            .await
+    }
+}
+
+/// Returns the problem if the licence ends too early for the planned trip of a case.
+fn check_licence_covers_trip(case: &Case, licence: &RecordedLicence) -> Option<String> {
+    let contradiction = checks::check_licence_covers_departure(&case.trip, licence.valid_until)?;
+    Some(format!(
+        "case {}: {}; give its contract a departure that fits, or cancel the batch and apply later",
+        case.id, contradiction.en
+    ))
+}

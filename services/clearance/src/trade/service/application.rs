@@ -1,0 +1,94 @@
+//! Collects the evidence about the cars of a licence application, for the officer who decides on it.
+
+use tongguan_access::Caller;
+use tongguan_vocabulary::Vin;
+use uuid::Uuid;
+
+use super::Trade;
+use crate::cases::domain::Case;
+use crate::cases::domain::evidence::{CarFinding, GatheredEvidence};
+use crate::cases::domain::findings::disclose_findings;
+use crate::cases::service::findings::evidence_for_exporter;
+use crate::cases::service::rights::redact_case;
+use crate::cases::store::document_files::DocumentFile;
+use crate::error::Error;
+use crate::licences::domain::Batch;
+use crate::peers::default_on_outage;
+
+pub(crate) struct Application {
+    pub(crate) batch: Batch,
+    /// In the order of the schedule.
+    pub(crate) cars: Vec<ApplicationCar>,
+    /// Services that did not answer.
+    pub(crate) unreachable: Vec<&'static str>,
+}
+
+pub(crate) struct ApplicationCar {
+    pub(crate) case: Case,
+    pub(crate) gathered: GatheredEvidence,
+    pub(crate) findings: Vec<CarFinding>,
+    /// The documents whose file can be opened.
+    pub(crate) stored_documents: Vec<Uuid>,
+}
+
+impl Trade {
+    /// Reads a batch with the current evidence about its cars. If a service is down, its part is left out.
+    #[tracing::instrument(skip_all)]
+    pub(crate) async fn get_application(
+        &self,
+        caller: &Caller,
+        id: Uuid,
+    ) -> Result<Application, Error> {
+        let tenant = &caller.tenant;
+        let batch = self.licences.get_visible_part_of_batch(caller, id).await?;
+
+        let ids: Vec<Uuid> = batch.lines.iter().map(|line| line.case).collect();
+        let mut cases = self.case_store.find_cases(tenant, &ids).await?;
+        cases.sort_by_key(|case| ids.iter().position(|id| *id == case.id));
+
+        let hashes = cases
+            .iter()
+            .flat_map(|case| &case.documents)
+            .map(|document| document.sha256.as_str())
+            .collect();
+        let mut files = self.file_store.find_files_by_hash(tenant, hashes).await?;
+        files.retain(|file| file.exporter == batch.exporter && file.erased_at.is_none());
+
+        let vins: Vec<Vin> = cases.iter().map(|case| case.vin).collect();
+        let (vehicles, inspections) = futures::join!(
+            self.read_vehicles(tenant, &vins),
+            self.read_inspection_histories(tenant, &vins)
+        );
+        let mut unreachable = Vec::new();
+        let vehicles = default_on_outage(vehicles, "registry", &mut unreachable);
+        let inspections = default_on_outage(inspections, "inspection", &mut unreachable);
+
+        let mut cars = Vec::with_capacity(cases.len());
+        for mut case in cases {
+            redact_case(caller, &mut case);
+            let history = inspections.get(&case.vin).cloned().unwrap_or_default();
+            let gathered =
+                GatheredEvidence::from_records(vehicles.get(&case.vin).cloned(), history);
+
+            cars.push(ApplicationCar {
+                findings: disclose_findings(&case, &gathered, unreachable.is_empty()),
+                gathered: evidence_for_exporter(gathered, &batch.exporter),
+                stored_documents: list_stored_documents(&case, &files),
+                case,
+            });
+        }
+        Ok(Application {
+            batch,
+            cars,
+            unreachable,
+        })
+    }
+}
+
+fn list_stored_documents(case: &Case, files: &[DocumentFile]) -> Vec<Uuid> {
+    case.documents
+        .iter()
+        .filter(|document| files.iter().any(|file| file.sha256 == document.sha256))
+        .map(|document| document.id)
+        .collect()
+}

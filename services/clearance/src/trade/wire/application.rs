@@ -1,0 +1,83 @@
+//! Encodes a licence application for its officer.
+
+use tongguan_api::clearance::v1 as pb;
+use tongguan_cars::evidence::{encode_car_readings, encode_findings};
+use tongguan_vocabulary::Clock;
+use tongguan_vocabulary::evidence::AdmittedBy;
+
+use crate::cases::domain::evidence::VehicleEvidence;
+use crate::licences::wire::encode_batch;
+use crate::trade::service::application::{Application, ApplicationCar};
+use crate::wire::text_or_empty;
+
+pub(crate) fn encode_application(
+    application: Application,
+    clock: &Clock,
+) -> pb::LicenceApplication {
+    pb::LicenceApplication {
+        batch: Some(encode_batch(application.batch, clock)),
+        cars: application.cars.into_iter().map(encode_car).collect(),
+        unreachable: application
+            .unreachable
+            .into_iter()
+            .map(str::to_owned)
+            .collect(),
+    }
+}
+
+fn encode_car(car: ApplicationCar) -> pb::ApplicationCar {
+    let ApplicationCar {
+        case,
+        gathered,
+        findings,
+        stored_documents,
+    } = car;
+    let summary = case.vehicle.as_ref();
+    let inspection = gathered.inspection.as_ref();
+    let body = inspection.and_then(|inspection| inspection.body.as_ref());
+
+    pb::ApplicationCar {
+        days: case
+            .days_since_first_registration()
+            .and_then(|days| days.try_into().ok()),
+        odometer_km: summary.and_then(|vehicle| vehicle.odometer_km),
+        seller_name: text_or_empty(summary.map(|vehicle| &vehicle.seller_name)),
+        inspection_id: text_or_empty(inspection.map(|inspection| &inspection.id)),
+        inspection_body_name: text_or_empty(body.map(|body| &body.name)),
+        body_admitted_by_authority: body
+            .is_some_and(|body| body.admitted_by == AdmittedBy::Authority),
+        stored_document_ids: stored_documents.iter().map(ToString::to_string).collect(),
+        retyped_values: gathered
+            .vehicle
+            .as_ref()
+            .map(encode_retyped_values)
+            .unwrap_or_default(),
+        officer_reason: text_or_empty(
+            case.decision
+                .as_ref()
+                .map(|decision| &decision.officer_reason),
+        ),
+        export_case: Some(pb::Case {
+            car_findings: encode_findings(findings),
+            odometer_history: encode_car_readings(case.disclose_odometer_history(&gathered)),
+            decision: None,
+            steps: Vec::new(),
+            ..case.into()
+        }),
+    }
+}
+
+/// Encodes the values that the exporter's side replaced. A value that was only filled in later is left out.
+fn encode_retyped_values(vehicle: &VehicleEvidence) -> Vec<pb::Correction> {
+    vehicle
+        .corrections
+        .iter()
+        .filter(|correction| !correction.author.is_independent() && !correction.before.is_empty())
+        .map(|correction| pb::Correction {
+            fact: correction.field.clone(),
+            before: correction.before.clone(),
+            after: correction.after.clone(),
+            ..Default::default()
+        })
+        .collect()
+}
