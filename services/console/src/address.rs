@@ -101,6 +101,18 @@ addresses! {
     CaseBuyerLinks(case) = "/console/cases/{case}/buyer";
 }
 
+// The work of an authority.
+addresses! {
+    ReturnBatch(batch) = "/console/batches/{batch}/return";
+    RefuseCar(case) = "/console/cars/{case}/refuse";
+    RevokeCertificate(case) = "/console/cars/{case}/revoke";
+    BarCar(case) = "/console/cars/{case}/bar";
+    LiftBar(case, bar) = "/console/cars/{case}/bars/{bar}/lift";
+    Supervision = "/console/supervision";
+    MonthlyReport = "/console/supervision/report.xlsx";
+    Visits = "/console/visits";
+}
+
 // Inspections.
 addresses! {
     InspectorHome = "/console/yard";

@@ -6,6 +6,11 @@ use tongguan_api::clearance::v1::{Case, CaseState, Decision, Document, Override,
 use crate::api_date::ApiDate;
 use crate::locale::Locale;
 
+/// A state without the API's prefix, such as `READY`.
+pub(crate) fn state_code(state: CaseState) -> &'static str {
+    state.as_str_name().trim_start_matches("CASE_STATE_")
+}
+
 /// Helpers with which the templates display a [`Case`].
 pub(crate) trait CaseExt {
     /// The state without the API's prefix, such as `READY`.
@@ -37,11 +42,14 @@ pub(crate) trait CaseExt {
 
     /// True if an officer can let the car go with this API method, and not only refuse it.
     fn may_be_permitted_by(&self, rpc: &str) -> bool;
+
+    /// True if an officer can refuse the car with this API method.
+    fn may_be_refused_by(&self, rpc: &str) -> bool;
 }
 
 impl CaseExt for Case {
     fn short_state(&self) -> &str {
-        self.state().as_str_name().trim_start_matches("CASE_STATE_")
+        state_code(self.state())
     }
 
     fn shown_state(&self) -> &str {
@@ -120,6 +128,12 @@ impl CaseExt for Case {
     fn may_be_permitted_by(&self, rpc: &str) -> bool {
         let mut steps = self.next.iter();
         steps.any(|step| step.rpc == rpc && step.to() != CaseState::Refused)
+    }
+
+    fn may_be_refused_by(&self, rpc: &str) -> bool {
+        self.next
+            .iter()
+            .any(|step| step.rpc == rpc && step.to() == CaseState::Refused)
     }
 }
 

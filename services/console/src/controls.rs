@@ -29,6 +29,8 @@ const SHOWN_PREFIX: &str = "shown:";
 pub(crate) enum Input {
     #[default]
     Text,
+    /// A text that needs the whole width of the form.
+    Sentence,
     /// A VIN or another number that is written in capitals.
     Code,
     Date,
@@ -213,7 +215,12 @@ impl Control {
             Input::Select | Input::Checkboxes if !self.values.iter().all(is_choice) => {
                 return Err(text!(language, "exporter-form-not-a-choice"));
             }
-            Input::Select | Input::Text | Input::Login | Input::Password | Input::NewPassword => {
+            Input::Select
+            | Input::Text
+            | Input::Sentence
+            | Input::Login
+            | Input::Password
+            | Input::NewPassword => {
                 json!(typed)
             }
             Input::Checkboxes => json!(self.values),

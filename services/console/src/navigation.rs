@@ -46,6 +46,15 @@ const ENTRIES: &[NavigationEntry] = &[
         is_shown: is_licensing_officer,
     },
     NavigationEntry {
+        part: "supervision",
+        path: address::Supervision::ROUTE,
+        label: message!("authority-nav-supervision"),
+        is_shown: |user| {
+            !is_exporter_or_agent(user)
+                && (user.is_granted("clearance.override") || user.is_granted("clearance.audit"))
+        },
+    },
+    NavigationEntry {
         part: "home",
         path: address::Home::ROUTE,
         label: message!("console-check"),
@@ -125,7 +134,7 @@ pub(crate) fn is_exporter_or_agent(user: &User) -> bool {
 }
 
 /// True for officers who decide cases or record licences.
-fn is_licensing_officer(user: &User) -> bool {
+pub(crate) fn is_licensing_officer(user: &User) -> bool {
     user.is_granted("clearance.decide") || user.is_granted("clearance.licence")
 }
 

@@ -52,6 +52,10 @@ impl Layout {
         self.user.as_ref().is_some_and(|user| user.has_scope(scope))
     }
 
+    pub(crate) fn may_open_scans(&self) -> bool {
+        self.user.as_ref().is_some_and(User::may_open_scans)
+    }
+
     pub(crate) fn describe_upload_limit(&self) -> String {
         describe_size_limit(MAX_UPLOAD_BYTES, self.locale.language)
     }

@@ -2,6 +2,7 @@
 
 mod accounts;
 mod anomalies;
+mod authority;
 mod badge;
 mod border;
 mod car;
@@ -153,6 +154,7 @@ fn user_routes() -> Routes {
         .post(deliveries::resend_delivery);
 
     let routes = accounts::add_routes(routes);
+    let routes = authority::add_routes(routes);
     let routes = exporter::add_routes(routes);
     shipping::add_routes(routes)
 }

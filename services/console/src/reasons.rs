@@ -83,16 +83,20 @@ impl ReasonCards {
 
 /// One line on why a case does not proceed, for lists; empty if no reason is certain.
 pub(crate) fn summarize_decision(decision: &Decision, locale: &Locale) -> String {
-    let refusal = decision
-        .reasons
-        .iter()
-        .find(|reason| reason.weight() == Weight::Refuses);
-    if let Some(reason) = refusal {
+    let describe_first = |weight: Weight| {
+        let reason = decision
+            .reasons
+            .iter()
+            .find(|reason| reason.weight() == weight)?;
         let text = reason.localized_text(locale);
-        if locale.is_english() {
-            return text.to_owned();
-        }
-        return translate_by_id(reason, text, locale.language);
+        Some(if locale.is_english() {
+            text.to_owned()
+        } else {
+            translate_by_id(reason, text, locale.language)
+        })
+    };
+    if let Some(refusal) = describe_first(Weight::Refuses) {
+        return refusal;
     }
 
     let facts = decision.missing_facts.len();
@@ -102,7 +106,7 @@ pub(crate) fn summarize_decision(decision: &Decision, locale: &Locale) -> String
         .filter(|document| document.blocks)
         .count();
     if facts + documents == 0 {
-        return String::new();
+        return describe_first(Weight::Asks).unwrap_or_default();
     }
     text!(
         locale.language,

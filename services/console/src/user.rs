@@ -41,6 +41,14 @@ impl User {
         }
     }
 
+    /// True for exporters, officers and the operator. A scan can name earlier owners, so the API opens it to nobody else.
+    pub(crate) fn may_open_scans(&self) -> bool {
+        let readers = ["exporter", "licence_officer", "customs_officer", "operator"];
+        self.roles
+            .iter()
+            .any(|role| readers.contains(&role.as_str()))
+    }
+
     /// True if the user may call methods of this scope.
     pub(crate) fn is_granted(&self, scope: &str) -> bool {
         let (service, verb) = scope.split_once('.').unwrap_or((scope, ""));

@@ -1,5 +1,6 @@
 //! The demo environment: a suite with a fixed clock, and a simulator with the records of the dossiers.
 
+pub mod application;
 mod batch;
 
 use std::time::Duration;
@@ -7,12 +8,14 @@ use std::time::Duration;
 use time::macros::datetime;
 use tokio::task::JoinSet;
 use tokio::time::MissedTickBehavior;
+use tongguan_api::clearance::v1::LicenceBatch;
 use tongguan_maintenance::simulator;
 use tongguan_rpc::wire;
 use tongguan_telemetry::LogFilter;
 use tongguan_vocabulary::{Clock, ClockAndIds, Ids, Tenant, TenantError};
 
 use crate::dossier::Dossier;
+use crate::journey::application::AppliedCar;
 use crate::journey::{Actors, JourneyError, Outcome};
 use crate::start::{StartError, StartedSuite};
 use crate::{Role, Settings, Suite};
@@ -114,6 +117,20 @@ pub async fn run_dossier(
     let actors =
         Actors::for_dossier(suite, tenant, dossier, clock).ok_or(JourneyError::RoleMissing)?;
     actors.run(dossier).await
+}
+
+/// Takes the cars of one exporter as far as a licence application.
+pub async fn apply_for_licence(
+    suite: &Suite,
+    tenant: &Tenant,
+    clock: &Clock,
+    cars: &[AppliedCar],
+) -> Result<LicenceBatch, JourneyError> {
+    let actors = cars
+        .first()
+        .and_then(|car| Actors::for_dossier(suite, tenant, &car.dossier, clock))
+        .ok_or(JourneyError::RoleMissing)?;
+    Box::pin(actors.apply_for_licence(cars)).await
 }
 
 /// Clock and IDs for a set of dossiers: their day, and random IDs.

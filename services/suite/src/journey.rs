@@ -1,5 +1,6 @@
 //! Takes one dossier through all steps: register, inspect, file, decide, license, certify, verify offline.
 
+pub mod application;
 pub mod bulk;
 mod case_watcher;
 mod files;
@@ -150,6 +151,9 @@ pub enum JourneyError {
         /// The waiting time.
         waited: Duration,
     },
+    /// The cars of a sample application did not get as far as the officer.
+    #[error("the application was refused: {0:?}")]
+    ApplicationRefused(Vec<Refusal>),
     /// The suite lacks a role that a journey calls.
     #[error("the suite lacks a role that a journey calls")]
     RoleMissing,

@@ -179,6 +179,7 @@ console-case-event-exit-taken-back = Exit taken back
 console-case-event-deregistration-corrected = Deregistration number corrected
 console-case-event-deregistration-taken-back = Deregistration taken back
 console-case-event-document-removed = Paper removed
+console-case-event-batch-returned = Application returned for correction
 console-case-event-batch-reopened = Licence batch opened again
 console-case-event-mandate-proposed = An agent sent a mandate
 console-case-event-mandate-confirmed = Mandate confirmed

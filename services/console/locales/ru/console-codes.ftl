@@ -179,6 +179,7 @@ console-case-event-exit-taken-back = Сообщение о вывозе отоз
 console-case-event-deregistration-corrected = Номер документа о снятии с учёта исправлен
 console-case-event-deregistration-taken-back = Сообщение о снятии с учёта отозвано
 console-case-event-document-removed = Документ удалён
+console-case-event-batch-returned = Заявка возвращена на доработку
 console-case-event-batch-reopened = Партия открыта заново
 console-case-event-mandate-proposed = Агент прислал доверенность
 console-case-event-mandate-confirmed = Доверенность подтверждена

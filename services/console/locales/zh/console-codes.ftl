@@ -179,6 +179,7 @@ console-case-event-exit-taken-back = 撤回出境报告
 console-case-event-deregistration-corrected = 更正注销证明编号
 console-case-event-deregistration-taken-back = 撤回注销报告
 console-case-event-document-removed = 移除单证
+console-case-event-batch-returned = 申请被退回补正
 console-case-event-batch-reopened = 许可证批次须重新申领
 console-case-event-mandate-proposed = 代理方提交委托书
 console-case-event-mandate-confirmed = 已确认委托

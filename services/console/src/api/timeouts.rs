@@ -5,7 +5,7 @@
 /// Deadline of a slow call, as the header `grpc-timeout` takes it.
 pub(super) const SLOW_ROUTE_TIMEOUT: &str = "50S";
 
-const SLOW_PATH_STARTS: [&str; 14] = [
+const SLOW_PATH_STARTS: [&str; 15] = [
     "/v1/accounts:correctCompanyCode",
     "/v1/buyerLinks:download",
     "/v1/cars",
@@ -19,6 +19,7 @@ const SLOW_PATH_STARTS: [&str; 14] = [
     "/v1/paperPrints",
     "/v1/papers",
     "/v1/readinessJobs/",
+    "/v1/supervision/",
     "/v1/vehicles:batch",
 ];
 const SLOW_PATH_ENDS: [&str; 2] = ["/file", "/report.pdf"];

@@ -25,6 +25,7 @@ code_labels! {
     certificate_verdict_label => "console-certificate",
     case_event_label => "console-case-event",
     certificate_state_label => "console-certificate",
+    bar_label => "authority-bar",
     batch_state_label => "console-batch",
     compared_field_label => "console-compared-field",
     compared_source_label => "console-compared-source",
@@ -91,7 +92,7 @@ impl Locale {
     }
 
     /// The label of a field such as `vehicles[3].use_nature` or `cars[0].facts.vehicle.doors`.
-    fn label_field_path(&self, path: &str) -> Option<&'static str> {
+    pub(crate) fn label_field_path(&self, path: &str) -> Option<&'static str> {
         let fact = path.split_once("facts.").map_or(path, |(_, fact)| fact);
         let last_name = path.rsplit('.').next().unwrap_or_default();
 

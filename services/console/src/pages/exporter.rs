@@ -9,7 +9,7 @@ mod contracts;
 pub(super) mod dashboard;
 mod details;
 mod expiry;
-mod form_page;
+pub(super) mod form_page;
 mod history;
 mod inspection;
 mod moves;

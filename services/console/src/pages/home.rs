@@ -16,6 +16,7 @@ use tongguan_api::gateway::v1::{CheckReadinessRequest, Listing};
 use tongguan_rules::Fact;
 
 use super::exporter::dashboard::Dashboard;
+use super::list::WORKBOOK_TYPE;
 use super::list_settings::ListSettings;
 use super::{Page, PageContext, PublicContext};
 use crate::address::{self, Address as _};
@@ -182,8 +183,7 @@ async fn list_cases_needing_information(context: &PageContext) -> Vec<Case> {
 /// The empty car list from the gateway.
 pub(super) async fn download_template(_: address::ListTemplate, context: PageContext) -> Page {
     let file = context.gateway.get_list_template().await?;
-    let kind = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet";
-    Ok(download_response(kind, "tongguan-cars.xlsx", file))
+    Ok(download_response(WORKBOOK_TYPE, "tongguan-cars.xlsx", file))
 }
 
 /// Codes and names of all markets, sorted by name.

@@ -5,9 +5,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use askama::Template;
 use futures::future::{join, join_all, join3};
 use tongguan_api::clearance::v1::{
-    CaseState, GetStatisticsRequest, ListOpenMovementsRequest, ListYoungCarsRequest,
-    ListZeroKmFiguresRequest, OpenMovement, RefusalCount, StateCount, StatisticsRow, YoungCar,
-    ZeroKmFigure,
+    GetStatisticsRequest, ListOpenMovementsRequest, ListYoungCarsRequest, OpenMovement,
+    RefusalCount, StateCount, StatisticsRow, YoungCar,
 };
 use tongguan_api::maintenance::v1::source_health::State;
 use tongguan_api::maintenance::v1::{GetSourceHealthRequest, ListSourcesRequest, SourceHealth};
@@ -16,6 +15,7 @@ use super::home::MarketNameList;
 use super::{Page, PageContext};
 use crate::address;
 use crate::api::{ApiError, default_if_refused};
+use crate::cases::state_code;
 use crate::page::{Layout, render_page};
 use crate::rules::{CHINA_EXPORT, RuleIndex};
 use crate::texts::text;
@@ -24,10 +24,6 @@ use crate::texts::text;
 const MAX_TABLE_ROWS: usize = 12;
 /// Maximum number of cars in a list; the API has the others.
 const MAX_LISTED_CARS: usize = 50;
-
-fn state_code(state: CaseState) -> &'static str {
-    state.as_str_name().trim_start_matches("CASE_STATE_")
-}
 
 /// Numbers of cases of a market or month.
 #[derive(Default, Clone, Copy, PartialEq, Eq, Debug)]
@@ -77,7 +73,6 @@ struct OverviewPage {
     refusals: Vec<RefusalCount>,
     rules: RuleIndex,
     young: Vec<YoungCar>,
-    zero_km: Vec<ZeroKmFigure>,
     movements: Vec<OpenMovement>,
     sources: Vec<(String, SourceHealth)>,
     names: MarketNameList,
@@ -118,11 +113,6 @@ pub(super) async fn show_overview(_: address::Overview, context: PageContext) ->
     .await;
     let statistics = default_if_refused(statistics)?;
 
-    let zero_km_query = ListZeroKmFiguresRequest {
-        page_size: MAX_TABLE_ROWS as i32,
-        ..Default::default()
-    };
-    let zero_km = default_if_refused(context.gateway.call(&zero_km_query).await)?.figures;
     let (names, sources) = join(context.market_names(), fetch_source_health(&context)).await;
 
     let mut markets: Vec<(String, CaseCounts)> =
@@ -146,7 +136,6 @@ pub(super) async fn show_overview(_: address::Overview, context: PageContext) ->
         refusals,
         rules,
         young: default_if_refused(young)?.cars,
-        zero_km,
         movements: default_if_refused(movements)?.movements,
         sources: sources?,
         names,

@@ -9,9 +9,10 @@ use tongguan_api::gateway::v1::{SignInRequest, SignOutRequest};
 
 use super::accounts::request_session;
 use crate::ConsoleState;
-use crate::address::{self, Url, safe_redirect_target};
+use crate::address::{self, Address as _, Url, safe_redirect_target};
 use crate::api::ApiError;
 use crate::browser_request::{BrowserRequest, HOST_PREFIX, SESSION_COOKIE};
+use crate::navigation::{is_exporter_or_agent, is_licensing_officer};
 use crate::page::{Layout, redirect_to, render_error, render_page, set_host_cookie};
 use crate::pages::PublicContext;
 use crate::session::is_account_session;
@@ -89,7 +90,7 @@ pub(super) async fn start_session(
         let _ended = end_account_session(console, request).await;
     }
 
-    let mut response = redirect_to(next);
+    let mut response = redirect_to(choose_first_page(console, request, token, next).await);
     set_host_cookie(
         &mut response,
         request,
@@ -98,6 +99,23 @@ pub(super) async fn start_session(
         SESSION_HOURS,
     );
     response
+}
+
+/// An officer who asked for no particular page begins at the desk.
+async fn choose_first_page(
+    console: &ConsoleState,
+    request: &BrowserRequest,
+    token: &str,
+    requested: Url,
+) -> Url {
+    if ["/", address::Home::ROUTE].contains(&requested.to_string().as_str())
+        && let Ok(user) = console.api.client_for(request, token).get_caller().await
+        && is_licensing_officer(&user)
+        && !is_exporter_or_agent(&user)
+    {
+        return address::Desk.into();
+    }
+    requested
 }
 
 /// Answers the forms of the sign-in page.

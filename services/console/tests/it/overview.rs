@@ -1,4 +1,4 @@
-//! The overview shows the figures of the supervision, and the rules that refuse cars.
+//! The overview shows the rules that refuse cars.
 
 use serde_json::{Value, json};
 use tongguan_console::Config;
@@ -8,9 +8,6 @@ use crate::test_env;
 fn gateway_response(call: &str) -> (u16, Value) {
     let response = match call.split(['?', ' ']).nth(1).unwrap() {
         "/v1/statistics" => json!({ "refusals": [{ "ruleId": "KE-AGE-1", "cases": "3" }] }),
-        "/v1/supervision/zeroKmFigures" => {
-            json!({ "figures": [{ "month": "2026-02", "cars": 4711 }] })
-        }
         "/v1/markets/KE/rules" => {
             let text = json!({ "en": "At most eight years.", "ru": "Не старше восьми лет." });
             let source = json!({ "kind": "SOURCE_KIND_SECONDARY" });
@@ -19,15 +16,6 @@ fn gateway_response(call: &str) -> (u16, Value) {
         _ => json!({}),
     };
     (200, response)
-}
-
-#[tokio::test]
-async fn overview_shows_the_gateways_monthly_figures_for_zero_km_cars() {
-    let env = test_env(Config::default(), gateway_response);
-
-    let page = env.open("/console/overview").await;
-
-    page.assert_shows(&["2026-02</th><td>4711</td>"]);
 }
 
 #[tokio::test]

@@ -13,7 +13,7 @@ use super::clear::ensure_all_answered;
 use super::report_args::ReportArgs;
 use super::serve::{console, run_with_telemetry, welcome};
 use super::{CommandError, files, load_settings, output, succeed_if};
-use crate::demo_env::{DemoEnv, compare_with_expectation};
+use crate::demo_env::{DemoEnv, application, apply_for_licence, compare_with_expectation};
 use crate::dossier::{self, Dossier};
 use crate::journey::Outcome;
 use crate::report::AnsweredCase;
@@ -81,7 +81,15 @@ impl DemoArgs {
 
         let settings = self.demo_settings(layers)?;
         let _lock = files::empty_and_lock_folder(&self.folder)?;
-        let env = DemoEnv::set_up(settings, &dossiers).await?;
+        let applied_cars = if self.stay {
+            application::build_cars(&self.folder.join("scans"))?
+        } else {
+            Vec::new()
+        };
+
+        let applied = applied_cars.iter().map(|car| &car.dossier);
+        let all_cars: Vec<Dossier> = dossiers.iter().chain(applied).cloned().collect();
+        let env = DemoEnv::set_up(settings, &all_cars).await?;
         if !self.json {
             let language = self.report_args.language_args.language();
             let today = env.clock.today_in_china().to_string();
@@ -93,6 +101,11 @@ impl DemoArgs {
         self.print_results(&dossiers, &results, started_at)?;
 
         if self.stay {
+            let applying =
+                apply_for_licence(&env.started.suite, &env.tenant, &env.clock, &applied_cars);
+            if let Err(error) = applying.await {
+                output::print_notice(&format!("No application waits for the officer: {error}"));
+            }
             self.print_welcome(&env, &dossiers[0]);
             Box::pin(env.serve(log_filter)).await?;
         } else {
@@ -136,6 +149,7 @@ impl DemoArgs {
                 &dossier.exporter.code,
             ),
         ];
+        lines.extend(console::format_officer_lines(started));
         lines.extend(console::format_inspector_and_sandbox_lines(
             started,
             &env.tenant,

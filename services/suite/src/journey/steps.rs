@@ -71,7 +71,7 @@ impl Journey<'_> {
     }
 
     /// Registers the car with its readings, encumbrances and transfer; false if the car is refused.
-    async fn register_vehicle(&mut self) -> Result<bool, JourneyError> {
+    pub(super) async fn register_vehicle(&mut self) -> Result<bool, JourneyError> {
         let dossier = self.dossier;
         let vin = || dossier.vehicle.vin.clone();
         let mut client = VehicleRegistryClient::new(self.actors.registry.clone());
@@ -141,7 +141,7 @@ impl Journey<'_> {
     }
 
     /// Submits the report, after the registration of the inspection body if it is new.
-    async fn submit_inspection(&mut self) -> Result<(), JourneyError> {
+    pub(super) async fn submit_inspection(&mut self) -> Result<(), JourneyError> {
         let Some(body) = self.dossier.inspection_body.clone() else {
             return Ok(());
         };
@@ -220,7 +220,7 @@ impl Journey<'_> {
     }
 
     /// Opens the case, attaches the documents and submits. Returns the case's ID if a case was opened.
-    async fn file_case(&mut self) -> Result<Option<String>, JourneyError> {
+    pub(super) async fn file_case(&mut self) -> Result<Option<String>, JourneyError> {
         let dossier = self.dossier;
         let mut client = self.clearance_client();
         let token = self.actors.exporter_token.clone();
@@ -262,7 +262,7 @@ impl Journey<'_> {
     }
 
     /// Waits until the case has left the `transient_states` states.
-    async fn poll_until_case_leaves_states(
+    pub(super) async fn poll_until_case_leaves_states(
         &mut self,
         case_id: &str,
         transient_states: &[CaseState],
@@ -294,13 +294,13 @@ impl Journey<'_> {
         }
     }
 
-    /// Creates a licence batch for the cases, and records the licence of the simulated authority. False if a step is refused.
-    pub(super) async fn license_cases(
+    /// Creates a licence batch for the cases, and submits it. `None` if a step is refused.
+    pub(super) async fn apply_for_licence(
         &mut self,
         case_ids: &[&String],
-    ) -> Result<bool, JourneyError> {
+    ) -> Result<Option<clearance::LicenceBatch>, JourneyError> {
         let Some(first_case_id) = case_ids.first() else {
-            return Ok(false);
+            return Ok(None);
         };
         let serial = first_case_id.rsplit('-').next().unwrap_or_default();
         let mut client = self.clearance_client();
@@ -317,7 +317,7 @@ impl Journey<'_> {
             .create_licence_batch(with_bearer(&self.actors.exporter_token, request))
             .await;
         let Some(batch) = self.response_or_record_refusal("CreateLicenceBatch", response)? else {
-            return Ok(false);
+            return Ok(None);
         };
 
         let request = clearance::SubmitLicenceBatchRequest {
@@ -327,11 +327,20 @@ impl Journey<'_> {
         let response = client
             .submit_licence_batch(with_bearer(&self.actors.exporter_token, request))
             .await;
-        let Some(batch) = self.response_or_record_refusal("SubmitLicenceBatch", response)? else {
+        self.response_or_record_refusal("SubmitLicenceBatch", response)
+    }
+
+    /// Applies for a licence for the cases, and records the licence of the simulated authority. False if a step is refused.
+    pub(super) async fn license_cases(
+        &mut self,
+        case_ids: &[&String],
+    ) -> Result<bool, JourneyError> {
+        let Some(batch) = self.apply_for_licence(case_ids).await? else {
             return Ok(false);
         };
 
-        let response = client
+        let response = self
+            .clearance_client()
             .record_licence(with_bearer(
                 &self.actors.officer_token,
                 simulated_licence_request(&batch),

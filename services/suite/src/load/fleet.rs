@@ -179,46 +179,51 @@ impl Fleet {
     /// Copies the sample dossier of a model, and gives the copy its own VIN, plate, documents and measurements, all derived
     /// from `car_number`. The inspection has no times, so that callers can change the dates.
     pub fn generate_car(&self, model_index: usize, car_number: u32) -> Dossier {
-        let mut car = self.models[model_index].sample.clone();
-
-        let identifiers = identifier_replacements(&car, car_number);
-        for text in identifier_fields(&mut car) {
-            if let Some((_, replacement)) = identifiers
-                .iter()
-                .find(|(old, _)| !old.is_empty() && old == text)
-            {
-                text.clone_from(replacement);
-            }
-        }
-
-        // Every car needs its own photographs and documents.
-        for digest in digest_fields(&mut car) {
-            digest.replace_range(
-                ..DIGEST_NUMBER_DIGITS,
-                &format!("{car_number:0DIGEST_NUMBER_DIGITS$x}"),
-            );
-        }
-
-        if let Some(report) = &mut car.inspection {
-            report.inspector = format!("{}-{}", report.inspector, car_number / TESTS_PER_DAY);
-            // The exporter declares the battery's state of health too, and both values must agree.
-            let measurements = report
-                .measurements
-                .iter_mut()
-                .filter(|measurement| measurement.item != "ev.state_of_health");
-            for (index, measurement) in measurements.enumerate() {
-                measurement.value = measurement
-                    .value
-                    .map(|value| vary_measurement(value, car_number, index));
-            }
-        }
-        car
+        copy_sample(&self.models[model_index].sample, car_number)
     }
 
     /// Records of the simulated national system: one file for all cars of a model.
     pub fn simulator_config(&self) -> simulator::Config {
         self.records.clone()
     }
+}
+
+/// Like [`Fleet::generate_car`], for any sample.
+pub(crate) fn copy_sample(sample: &Dossier, car_number: u32) -> Dossier {
+    let mut car = sample.clone();
+
+    let identifiers = identifier_replacements(&car, car_number);
+    for text in identifier_fields(&mut car) {
+        if let Some((_, replacement)) = identifiers
+            .iter()
+            .find(|(old, _)| !old.is_empty() && old == text)
+        {
+            text.clone_from(replacement);
+        }
+    }
+
+    // Every car needs its own photographs and documents.
+    for digest in digest_fields(&mut car) {
+        digest.replace_range(
+            ..DIGEST_NUMBER_DIGITS,
+            &format!("{car_number:0DIGEST_NUMBER_DIGITS$x}"),
+        );
+    }
+
+    if let Some(report) = &mut car.inspection {
+        report.inspector = format!("{}-{}", report.inspector, car_number / TESTS_PER_DAY);
+        // The exporter declares the battery's state of health too, and both values must agree.
+        let measurements = report
+            .measurements
+            .iter_mut()
+            .filter(|measurement| measurement.item != "ev.state_of_health");
+        for (index, measurement) in measurements.enumerate() {
+            measurement.value = measurement
+                .value
+                .map(|value| vary_measurement(value, car_number, index));
+        }
+    }
+    car
 }
 
 /// Makes the maintenance records of one car match every VIN of its model.

@@ -23,6 +23,7 @@ use crate::api_date::format_api_date;
 use crate::cases::CaseExt as _;
 use crate::documents::DocumentNames;
 use crate::page::{Layout, redirect_to, render_page};
+use crate::pages::authority::{Measures, describe_change};
 use crate::pages::shipping::translate_warnings;
 use crate::pages::{Page, PageContext, validate_id};
 use crate::rules::{CHINA_EXPORT, RuleIndex, SourceExt as _};
@@ -58,6 +59,9 @@ struct CarPage {
     is_in_progress: bool,
     names: DocumentNames,
     record: CaseRecord,
+    measures: Measures,
+    /// Values that were retyped in the registry, in words.
+    changes: Vec<String>,
     case: Case,
     car: Car,
 }
@@ -140,6 +144,13 @@ pub(super) async fn show_car(address::Car(case_id): address::Car, context: PageC
         // A licensed case can wait for a service, for up to an hour at a time.
         is_in_progress: is_in_progress(&car) && case.parked_because.is_none(),
         record: CaseRecord::fetch(&context, &case, &names, &rules).await?,
+        measures: Measures::new(&context, &car, &vehicle),
+        changes: vehicle
+            .corrections
+            .iter()
+            .filter(|change| !is_exporter && !change.before.is_empty())
+            .map(|change| describe_change(&change.field, &change.before, &change.after, &locale))
+            .collect(),
         names,
         case,
         car,

@@ -2,7 +2,9 @@
 
 use askama::Template;
 use futures::future::try_join_all;
-use tongguan_api::clearance::v1::{Car, CaseState, ListCarsRequest, Stage};
+use tongguan_api::clearance::v1::{
+    Car, CaseState, LicenceBatch, ListCarsRequest, ListLicenceBatchesRequest, Stage, licence_batch,
+};
 
 use super::cars::{StageTab, list_stage_tabs};
 use super::form_page::Link;
@@ -10,7 +12,7 @@ use super::selection::MAX_CARS;
 use super::steps::{StepGroup, group_by_next_step};
 use super::{company, contracts, inspection};
 use crate::address;
-use crate::api::ApiError;
+use crate::api::{ApiError, default_if_refused};
 use crate::api_date::ApiDate;
 use crate::locale::Locale;
 use crate::pages::PageContext;
@@ -48,6 +50,8 @@ pub(crate) struct Dashboard {
     /// Empty if there are no cars.
     stages: Vec<StageTab>,
     groups: Vec<StepGroup>,
+    /// Applications that an officer returned for correction.
+    returned: Vec<LicenceBatch>,
     /// Says that some cars are not among the groups; empty if all are.
     cut_note: String,
 }
@@ -97,10 +101,17 @@ impl Dashboard {
             first_steps: Vec::new(),
             stages: Vec::new(),
             groups,
+            returned: Vec::new(),
             cut_note: String::new(),
         };
         if can_add_cars {
             dashboard.first_steps = list_onboarding_steps(context, has_cars).await?;
+        }
+        if open_counts
+            .iter()
+            .any(|count| count.stage() == Stage::LicenceApplication)
+        {
+            dashboard.returned = fetch_returned_batches(context).await?;
         }
         if has_cars {
             dashboard.stages = list_stage_tabs(&overview.counts, Stage::Unspecified, &[], language);
@@ -110,6 +121,21 @@ impl Dashboard {
         }
         Ok(dashboard)
     }
+}
+
+async fn fetch_returned_batches(context: &PageContext) -> Result<Vec<LicenceBatch>, ApiError> {
+    let query = ListLicenceBatchesRequest {
+        page_size: 200,
+        state: licence_batch::State::Open.into(),
+        ..Default::default()
+    };
+    let mut batches = default_if_refused(context.gateway.call(&query).await)?.batches;
+
+    batches.retain(|batch| {
+        !batch.returned_because.is_empty()
+            && batch.exporter_code == context.user.own_exporter_code()
+    });
+    Ok(batches)
 }
 
 async fn fetch_cars_in_stage(context: &PageContext, stage: Stage) -> Result<Vec<Car>, ApiError> {

@@ -14,13 +14,13 @@ use crate::pages::PageContext;
 use crate::texts::{TEXTS, text};
 
 /// A link with its text.
-pub(super) struct Link {
-    pub(super) url: Url,
-    pub(super) label: String,
+pub(in crate::pages) struct Link {
+    pub(in crate::pages) url: Url,
+    pub(in crate::pages) label: String,
 }
 
 impl Link {
-    pub(super) fn new(url: impl Into<Url>, label: impl Into<String>) -> Self {
+    pub(in crate::pages) fn new(url: impl Into<Url>, label: impl Into<String>) -> Self {
         Self {
             url: url.into(),
             label: label.into(),
@@ -31,25 +31,25 @@ impl Link {
 /// The form is sent to the address of its own page.
 #[derive(Template)]
 #[template(path = "exporter/form.html")]
-pub(super) struct FormPage {
+pub(in crate::pages) struct FormPage {
     layout: Layout,
     path: String,
     title: String,
-    pub(super) lead: String,
+    pub(in crate::pages) lead: String,
     /// Names the cars that the form is about; empty if there are none.
     selection: String,
     /// Other pages on which something must be done.
-    pub(super) notes: Vec<Link>,
+    pub(in crate::pages) notes: Vec<Link>,
     /// Buttons beside the title.
-    pub(super) links: Vec<Link>,
-    pub(super) hidden: Vec<(&'static str, String)>,
+    pub(in crate::pages) links: Vec<Link>,
+    pub(in crate::pages) hidden: Vec<(&'static str, String)>,
     form: Form,
     /// Empty if there is nothing to send.
     button: &'static str,
 }
 
 impl FormPage {
-    pub(super) fn new(
+    pub(in crate::pages) fn new(
         context: &PageContext,
         section: &'static str,
         title: &str,
@@ -71,7 +71,7 @@ impl FormPage {
     }
 
     /// A page in the place of a form, which says why the step is not possible and who can help.
-    pub(super) fn explain_obstacle(
+    pub(in crate::pages) fn explain_obstacle(
         context: &PageContext,
         section: &'static str,
         title: &str,
@@ -89,14 +89,14 @@ impl FormPage {
     }
 
     /// Names the selected cars, and sends their IDs with the form.
-    pub(super) fn for_cars(mut self, cars: &[Car]) -> Self {
+    pub(in crate::pages) fn for_cars(mut self, cars: &[Car]) -> Self {
         self.selection = describe_selection(cars, self.layout.locale.language);
         self.hidden
             .extend(cars.iter().map(|car| ("case", car.case_id.clone())));
         self
     }
 
-    pub(super) fn into_response(self) -> Response<Body> {
+    pub(in crate::pages) fn into_response(self) -> Response<Body> {
         let mut response = render_page(&self);
         if self.form.has_errors() {
             *response.status_mut() = StatusCode::BAD_REQUEST;
@@ -106,7 +106,10 @@ impl FormPage {
 }
 
 /// The page that sent the user to this form, or else `default_page`.
-pub(super) fn redirect_target_after_save(context: &PageContext, default_page: impl Address) -> Url {
+pub(in crate::pages) fn redirect_target_after_save(
+    context: &PageContext,
+    default_page: impl Address,
+) -> Url {
     match context.request.field("next") {
         "" => default_page.into(),
         next => safe_redirect_target(next),
@@ -114,7 +117,7 @@ pub(super) fn redirect_target_after_save(context: &PageContext, default_page: im
 }
 
 /// The label of a code. The id of its message is the prefix and the code.
-pub(super) fn label_code(prefix: &str, code: &str, language: Language) -> String {
+pub(in crate::pages) fn label_code(prefix: &str, code: &str, language: Language) -> String {
     TEXTS
         .for_code(prefix, code)
         .map_or(code, |message| message.text(language))
@@ -122,7 +125,7 @@ pub(super) fn label_code(prefix: &str, code: &str, language: Language) -> String
 }
 
 /// Options of a select list, each with the label of its code.
-pub(super) fn label_choices(
+pub(in crate::pages) fn label_choices(
     prefix: &str,
     codes: &[&str],
     language: Language,

@@ -3,9 +3,9 @@
 use askama::Template;
 use tongguan_api::clearance::v1::licence_batch::State;
 use tongguan_api::clearance::v1::{
-    CancelLicenceBatchRequest, Car, CaseState, FormLicenceBatchesRequest, LicenceBatch,
-    LicenceBatchWarning, ListLicenceBatchesRequest, RemoveFromLicenceBatchRequest, Stage,
-    SubmitLicenceBatchRequest, TaskAction,
+    CancelLicenceBatchRequest, Car, CaseState, FormLicenceBatchesRequest,
+    GetLicenceApplicationRequest, LicenceBatch, LicenceBatchWarning, ListLicenceBatchesRequest,
+    RemoveFromLicenceBatchRequest, Stage, SubmitLicenceBatchRequest, TaskAction,
 };
 use tongguan_language::Language;
 
@@ -18,10 +18,11 @@ use super::selection::{
 use super::step_page::BulkStep;
 use super::{success_notice_from_query, with_success_notice};
 use crate::address::{self, Address as _, Url};
-use crate::api::default_if_refused;
+use crate::api::{ApiError, default_if_refused};
 use crate::controls::Form;
 use crate::locale::Locale;
 use crate::page::{Layout, redirect_to, render_page};
+use crate::pages::authority::show_application;
 use crate::pages::exporter::steps::{label_stage_of_car, stage_css_class};
 use crate::pages::{Page, PageContext, validate_id};
 use crate::texts::text;
@@ -35,28 +36,39 @@ const STATES: [State; 4] = [
 ];
 
 /// A batch in a table.
-pub(super) struct BatchRow {
-    pub(super) id: String,
-    pub(super) title: String,
-    pub(super) created: String,
-    pub(super) exporter_code: String,
-    pub(super) commodity_code: String,
-    pub(super) state: &'static str,
-    pub(super) class: &'static str,
-    pub(super) licence_number: String,
-    pub(super) valid_until: String,
-    pub(super) awaits_licence: bool,
+pub(in crate::pages) struct BatchRow {
+    pub(in crate::pages) id: String,
+    pub(in crate::pages) title: String,
+    pub(in crate::pages) created: String,
+    pub(in crate::pages) updated: String,
+    pub(in crate::pages) exporter_name: String,
+    pub(in crate::pages) exporter_code: String,
+    pub(in crate::pages) commodity_code: String,
+    pub(in crate::pages) state: &'static str,
+    pub(in crate::pages) class: &'static str,
+    pub(in crate::pages) licence_number: String,
+    pub(in crate::pages) valid_until: String,
+    pub(in crate::pages) awaits_licence: bool,
+    pub(in crate::pages) is_returned: bool,
 }
 
 impl BatchRow {
-    pub(super) fn new(batch: &LicenceBatch, locale: &Locale) -> Self {
+    pub(in crate::pages) fn new(batch: &LicenceBatch, locale: &Locale) -> Self {
+        let is_returned = batch.state() == State::Open && !batch.returned_because.is_empty();
+
         Self {
             id: batch.batch_id.clone(),
             title: batch_title(batch, locale),
             created: locale.format_timestamp(batch.create_time.as_ref()),
+            updated: locale.format_timestamp(batch.update_time.as_ref()),
+            exporter_name: batch.exporter_name.clone(),
             exporter_code: batch.exporter_code.clone(),
             commodity_code: batch.commodity_code.clone(),
-            state: locale.batch_state_label(batch.state().as_str_name()),
+            state: if is_returned {
+                text!(locale.language, "authority-returned")
+            } else {
+                locale.batch_state_label(batch.state().as_str_name())
+            },
             class: match batch.state() {
                 State::Open => "todo",
                 State::Submitted => "waiting",
@@ -66,6 +78,7 @@ impl BatchRow {
             licence_number: batch.licence_number.clone(),
             valid_until: locale.format_day(batch.licence_valid_until.as_ref()),
             awaits_licence: awaits_licence(batch),
+            is_returned,
         }
     }
 }
@@ -248,7 +261,9 @@ pub(super) async fn list_batches(_: address::Batches, context: PageContext) -> P
             .with_query(&[("state", chosen_state), ("page", token)])
             .to_string(),
     };
-    let can_enter_licences = response.batches.iter().any(awaits_licence)
+    // An officer grants each licence from its application.
+    let can_enter_licences = context.user.has_scope("clearance.submit")
+        && response.batches.iter().any(awaits_licence)
         && fetch_licence_recorder_role(&context).await? != LicenceRecorder::SomebodyElse;
 
     Ok(render_page(&BatchListPage {
@@ -306,12 +321,23 @@ impl BatchPage {
     }
 }
 
-/// Shows one licence batch with its cars, warnings and printable documents.
+/// Shows one licence batch with its cars, warnings and printable documents. An officer reads it as an application.
 pub(super) async fn show_batch(address::Batch(id): address::Batch, context: PageContext) -> Page {
     let locale = context.request.locale();
     let id = validate_id(&id)?;
     let batch = context.gateway.get_licence_batch(id).await?;
     let context = context.for_exporter(&batch.exporter_code);
+
+    if context.user.has_scope("clearance.licence") && !context.user.has_scope("clearance.submit") {
+        let query = GetLicenceApplicationRequest {
+            batch_id: id.to_owned(),
+        };
+        match context.gateway.call(&query).await {
+            // A service of version 0.3.0 lacks the method.
+            Err(ApiError::Refused(refusal)) if matches!(refusal.status, 404 | 501) => {}
+            application => return Ok(show_application(&context, application?).await),
+        }
+    }
 
     let papers = if batch.state() == State::Cancelled {
         PaperList::default()

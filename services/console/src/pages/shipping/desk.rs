@@ -30,7 +30,7 @@ struct OfficerWorkQueuePage {
     batches: Vec<BatchRow>,
     cases: Vec<Case>,
     anomalies: Vec<AnomalyRow>,
-    /// Cars of the officer's own tenant whose certificate is suspended.
+    /// Cars whose certificate is suspended.
     suspended: Vec<Car>,
     overrides: Vec<OverrideStep>,
     /// True if there are more records than were searched.
@@ -74,6 +74,7 @@ pub(super) async fn show_officer_work_queue(_: address::Desk, context: PageConte
     let cars_query = ListCarsRequest {
         page_size: 200,
         stage: Stage::Licensed.into(),
+        only_suspended: true,
         ..Default::default()
     };
     let (mut suspended, has_more_cars) =

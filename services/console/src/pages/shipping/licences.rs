@@ -28,6 +28,7 @@ struct LicencesPage {
     notice: String,
     recorder: LicenceRecorder,
     batch_ids: Vec<String>,
+    quantity: Option<u32>,
     form: Form,
 }
 
@@ -119,6 +120,7 @@ impl BatchesAwaitingLicence {
             layout: context.layout("batches"),
             notice,
             recorder: self.recorder,
+            quantity: granted_quantity(context),
             batch_ids: self
                 .batches
                 .into_iter()
@@ -132,6 +134,11 @@ impl BatchesAwaitingLicence {
         }
         Ok(response)
     }
+}
+
+/// The number of cars that remained in the application when the officer read it.
+fn granted_quantity(context: &PageContext) -> Option<u32> {
+    context.request.field("quantity").parse().ok()
 }
 
 fn licence_number_field_name(batch: &LicenceBatch) -> String {
@@ -174,7 +181,7 @@ pub(super) async fn enter_licences(_: address::Licences, context: PageContext) -
     for batch in &numbered {
         let licence = ReportLicenceRequest {
             licence_number: form.value(&licence_number_field_name(batch)).to_owned(),
-            quantity: batch.declared_quantity,
+            quantity: granted_quantity(&context).unwrap_or(batch.declared_quantity),
             ..form.to_request()?
         };
 
@@ -248,9 +255,10 @@ async fn send_licence(
 fn show_refusal(context: &PageContext, form: &mut Form, number_field: &str, refusal: &ApiRefusal) {
     let locale = context.request.locale();
 
-    // The particulars of these two refusals are English sentences, so other readers get the rule in full.
+    // The particulars of these refusals are English sentences, so other readers get the rule in full.
     let rule = match refusal.reason.as_str() {
         "LICENCE_RULE" => Some(text!(locale.language, "shipping-licence-refused")),
+        "SECOND_PERSON_REQUIRED" => Some(text!(locale.language, "authority-number-in-use")),
         "BATCH_RULE" => Some(text!(locale.language, "shipping-batch-refused")),
         _ => None,
     };

@@ -35,6 +35,31 @@ pub(in crate::cli) fn format_exporter_sign_in_line(
     )
 }
 
+/// Output lines with links for two licence officers of an authority, because a refusal takes two.
+pub(in crate::cli) fn format_officer_lines(started: &StartedSuite) -> Vec<String> {
+    let officers = [
+        (
+            "officer",
+            "officer-1",
+            "an authority's officer, with an application waiting",
+        ),
+        (
+            "second ",
+            "officer-2",
+            "the colleague who confirms a refusal",
+        ),
+    ];
+
+    officers
+        .into_iter()
+        .filter_map(|(label, subject, description)| {
+            let grant = Grant::new("commerce".parse().ok()?, subject).role(Role::LicenceOfficer);
+            let url = create_sign_in_link(started, grant)?;
+            Some(format!("  {label} {url}   the same for {description}"))
+        })
+        .collect()
+}
+
 /// Output lines with links for an inspector of this inspection body, and for an integrator with an empty sandbox.
 pub(in crate::cli) fn format_inspector_and_sandbox_lines(
     started: &StartedSuite,

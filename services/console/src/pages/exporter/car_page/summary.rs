@@ -1,7 +1,6 @@
 //! The data of a car beside its tasks: values, official numbers and photographs.
 
 use tongguan_api::clearance::v1::Car;
-use tongguan_api::common::v1::odometer::Unit;
 use tongguan_api::registry::v1::Vehicle;
 
 use crate::address::{self, Url};
@@ -113,24 +112,7 @@ pub(super) fn summarize_car(
 fn describe_mileage(vehicle: &Vehicle, locale: &Locale) -> Option<String> {
     let mut readings = vehicle.odometer_readings.iter();
     let reading = readings.rfind(|reading| !reading.disputed)?;
-    let odometer = reading.odometer.as_ref()?;
-
-    let value = odometer.value().to_string();
-    let day = locale.format_day(reading.date.as_ref());
-    Some(match odometer.unit() {
-        Unit::Mile => text!(
-            locale.language,
-            "exporter-mileage-miles",
-            value = value,
-            day = day
-        ),
-        _ => text!(
-            locale.language,
-            "exporter-mileage-km",
-            value = value,
-            day = day
-        ),
-    })
+    Some(locale.describe_reading(reading.odometer.as_ref()?, reading.date.as_ref()))
 }
 
 /// The first photographs of the car's inspection. None if the report cannot be read.

@@ -1,0 +1,28 @@
+//! The pages of officers who decide on applications and supervise exporters, and the exporter's record of their visits.
+
+mod application;
+mod application_row;
+mod chart;
+mod measures;
+mod monthly_report;
+mod selection;
+mod supervision;
+mod visits;
+
+pub(super) use application::show_application;
+pub(super) use application_row::describe_change;
+pub(super) use measures::Measures;
+
+use crate::routes::Routes;
+
+pub(super) fn add_routes(routes: Routes) -> Routes {
+    routes
+        .get_and_post(measures::return_batch)
+        .get_and_post(measures::refuse_car)
+        .get_and_post(measures::revoke_certificate)
+        .get_and_post(measures::bar_car)
+        .get_and_post(measures::lift_bar)
+        .get(supervision::show_supervision)
+        .get(monthly_report::download_monthly_report)
+        .get(visits::show_visits)
+}

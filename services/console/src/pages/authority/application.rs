@@ -1,0 +1,124 @@
+//! A licence application as an officer reads it: one row for each car, with the facts side by side.
+
+use askama::Template;
+use axum::response::Response;
+use tongguan_api::clearance::v1::licence_batch::State;
+use tongguan_api::clearance::v1::{
+    CreditState, GetExporterStandingRequest, LicenceApplication, LicenceBatch, ZeroKmShare,
+};
+
+use super::application_row::ApplicationRow;
+use super::selection::{Selection, ZERO_KM};
+use crate::address::{self, Address as _, Url};
+use crate::cases::CaseExt as _;
+use crate::documents::DocumentNames;
+use crate::page::{Layout, render_page};
+use crate::pages::PageContext;
+use crate::pages::exporter::form_page::label_code;
+use crate::pages::shipping::{BatchRow, translate_warnings};
+use crate::texts::text;
+
+#[derive(Template)]
+#[template(path = "authority/application.html")]
+struct ApplicationPage {
+    layout: Layout,
+    batch: LicenceBatch,
+    row: BatchRow,
+    exporter_name: String,
+    /// The exporter's cars of the last twelve months; `None` if they cannot be counted now.
+    record: Option<ZeroKmShare>,
+    record_url: Url,
+    warnings: Vec<String>,
+    cars: Vec<ApplicationRow>,
+}
+
+impl ApplicationPage {
+    fn is_waiting(&self) -> bool {
+        self.batch.state() == State::Submitted
+    }
+
+    fn count_remaining_cars(&self) -> usize {
+        self.cars.iter().filter(|car| car.is_in_batch).count()
+    }
+
+    fn grant_url(&self) -> Url {
+        let quantity = self.count_remaining_cars().to_string();
+        address::Licences.with_query(&[("batch", &self.batch.batch_id), ("quantity", &quantity)])
+    }
+}
+
+pub(in crate::pages) async fn show_application(
+    context: &PageContext,
+    application: LicenceApplication,
+) -> Response {
+    let locale = context.request.locale();
+    let batch = application.batch.unwrap_or_default();
+
+    let selection = Selection::of_exporter(context, &batch.exporter_code);
+    let shares_query = selection.to_shares_request();
+    let (names, shares, standing) = futures::join!(
+        DocumentNames::fetch(&context.gateway, locale.language, &batch.destination),
+        context.gateway.call(&shares_query),
+        describe_bad_standing(context, &batch.exporter_code),
+    );
+
+    let mut warnings = translate_warnings(&batch.warnings, &locale);
+    warnings.extend(standing);
+    if !application.unreachable.is_empty() {
+        warnings.push(text!(locale.language, "authority-application-incomplete").to_owned());
+    }
+
+    let first_case = application
+        .cars
+        .iter()
+        .find_map(|car| car.export_case.as_ref());
+    let exporter_name = first_case
+        .map_or(batch.exporter_name.as_str(), |case| case.exporter_name())
+        .to_owned();
+    let cars = application
+        .cars
+        .into_iter()
+        .map(|car| ApplicationRow::new(car, &batch, &names, &locale))
+        .collect();
+
+    render_page(&ApplicationPage {
+        layout: context.layout("batches"),
+        row: BatchRow::new(&batch, &locale),
+        exporter_name,
+        record: shares.ok().and_then(|shares| shares.total),
+        record_url: selection.url(),
+        warnings,
+        cars,
+        batch,
+    })
+}
+
+/// The credit state that officers recorded for an exporter, unless it is clean.
+async fn describe_bad_standing(context: &PageContext, exporter_code: &str) -> Option<String> {
+    let query = GetExporterStandingRequest {
+        exporter_code: exporter_code.to_owned(),
+    };
+    let standing = context.gateway.call(&query).await.ok()?;
+    if matches!(
+        standing.credit_state(),
+        CreditState::Clean | CreditState::Unspecified
+    ) {
+        return None;
+    }
+
+    let language = context.request.language;
+    let state = label_code(
+        "exporter-credit-state",
+        standing
+            .credit_state()
+            .as_str_name()
+            .trim_start_matches("CREDIT_STATE_"),
+        language,
+    );
+    Some(text!(
+        language,
+        "authority-standing",
+        state = state,
+        reason = standing.reason
+    ))
+}

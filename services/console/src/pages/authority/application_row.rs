@@ -1,0 +1,173 @@
+//! One car of an application in words. A row states facts, and gives no verdict.
+
+use tongguan_api::clearance::v1::decision::Outcome;
+use tongguan_api::clearance::v1::document::Kind;
+use tongguan_api::clearance::v1::{ApplicationCar, Case, LicenceBatch};
+use tongguan_api::common::v1::CarReading;
+use tongguan_vocabulary::parse_day;
+
+use super::selection::{CONFIRMATION_DAYS, JUST_PAST_DAYS, MAX_WATCHED_KM};
+use crate::address::{self, Url};
+use crate::cases::CaseExt as _;
+use crate::documents::DocumentNames;
+use crate::locale::Locale;
+use crate::pages::shipping::format_car_name;
+use crate::texts::text;
+
+pub(super) struct ApplicationRow {
+    pub(super) car: ApplicationCar,
+    pub(super) case: Case,
+    pub(super) name: String,
+    pub(super) first_registered: String,
+    pub(super) is_in_batch: bool,
+    pub(super) scans: Vec<Scan>,
+    pub(super) findings: Vec<String>,
+    /// Retyped values, readings that do not fit, and decisions of people.
+    pub(super) remarks: Vec<String>,
+}
+
+pub(super) struct Scan {
+    pub(super) name: String,
+    /// `None` if only the hash of the file is on record.
+    pub(super) file: Option<Url>,
+    is_letter: bool,
+}
+
+impl ApplicationRow {
+    pub(super) fn new(
+        mut car: ApplicationCar,
+        batch: &LicenceBatch,
+        names: &DocumentNames,
+        locale: &Locale,
+    ) -> Self {
+        let case = car.export_case.take().unwrap_or_default();
+        let line = batch
+            .schedule
+            .iter()
+            .find(|line| line.case_id == case.case_id)
+            .cloned()
+            .unwrap_or_default();
+
+        let scans = case
+            .current_documents()
+            .map(|document| Scan {
+                name: names.name_of(&document.code),
+                file: car
+                    .stored_document_ids
+                    .contains(&document.document_id)
+                    .then(|| address::CaseDocument(&case.case_id, &document.document_id).into()),
+                is_letter: document.kind() == Kind::AfterSalesConfirmation,
+            })
+            .collect();
+
+        Self {
+            name: format_car_name(&line.brand, &line.model, 0, locale),
+            first_registered: locale.format_day(line.first_registered.as_ref()),
+            is_in_batch: case.batch_id == batch.batch_id,
+            scans,
+            findings: case
+                .car_findings
+                .iter()
+                .map(|finding| locale.describe_car_finding(finding))
+                .collect(),
+            remarks: list_remarks(&car, &case, locale),
+            car,
+            case,
+        }
+    }
+
+    pub(super) fn letter(&self) -> Option<&Scan> {
+        self.scans.iter().rfind(|scan| scan.is_letter)
+    }
+
+    pub(super) fn is_recently_registered(&self) -> bool {
+        self.car.days.is_some_and(|days| days <= JUST_PAST_DAYS)
+    }
+
+    pub(super) fn is_past_letter_age(&self) -> bool {
+        self.car.days.is_some_and(|days| days > CONFIRMATION_DAYS)
+    }
+
+    pub(super) fn is_hardly_driven(&self) -> bool {
+        self.car.odometer_km.is_some_and(|km| km <= MAX_WATCHED_KM)
+    }
+
+    pub(super) fn is_refusal_proposed(&self) -> bool {
+        self.case
+            .pending_override()
+            .is_some_and(|proposal| proposal.outcome() == Outcome::Refused)
+    }
+}
+
+fn list_remarks(car: &ApplicationCar, case: &Case, locale: &Locale) -> Vec<String> {
+    // A value that was retyped after the first submission is in both lists.
+    let only_in_case = case.corrections.iter().filter(|correction| {
+        !car.retyped_values
+            .iter()
+            .any(|retyped| correction.fact.ends_with(&retyped.fact))
+    });
+    let mut remarks: Vec<String> = car
+        .retyped_values
+        .iter()
+        .chain(only_in_case)
+        .map(|change| describe_change(&change.fact, &change.before, &change.after, locale))
+        .collect();
+
+    remarks.extend(
+        case.odometer_history
+            .iter()
+            .filter_map(|reading| describe_odd_reading(reading, locale)),
+    );
+    if !car.officer_reason.is_empty() {
+        remarks.push(text!(
+            locale.language,
+            "authority-decided-by-people",
+            reason = car.officer_reason.as_str()
+        ));
+    }
+    remarks
+}
+
+/// Says what a fact or a field of the registry was before it was changed.
+pub(in crate::pages) fn describe_change(
+    fact: &str,
+    before: &str,
+    after: &str,
+    locale: &Locale,
+) -> String {
+    let format_value = |value: &str| match value {
+        "" => "–".to_owned(),
+        day if parse_day(day).is_some() => locale.format_date(day),
+        other => other.to_owned(),
+    };
+    let label = locale
+        .label_field_path(fact)
+        .unwrap_or(text!(locale.language, "authority-other-value"));
+
+    text!(
+        locale.language,
+        "authority-value-changed",
+        fact = label,
+        before = format_value(before),
+        after = format_value(after)
+    )
+}
+
+fn describe_odd_reading(reading: &CarReading, locale: &Locale) -> Option<String> {
+    let mileage = locale.describe_reading(reading.odometer.as_ref()?, reading.date.as_ref());
+    if reading.taken_back {
+        Some(text!(
+            locale.language,
+            "authority-reading-taken-back",
+            mileage = mileage
+        ))
+    } else if reading.disputed {
+        Some(text!(
+            locale.language,
+            "authority-reading-disputed",
+            mileage = mileage
+        ))
+    } else {
+        None
+    }
+}

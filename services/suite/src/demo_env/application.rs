@@ -1,0 +1,195 @@
+//! The invented licence application that waits for the demo's officer.
+
+use std::io;
+use std::path::Path;
+
+use pdf_writer::{Content, Finish as _, Name, Pdf, Rect, Ref, Str};
+use time::macros::date;
+use time::{Date, Duration};
+use tongguan_api::clearance::v1::document::Kind;
+use tongguan_certificate::Digest;
+use tongguan_rpc::wire;
+
+use crate::dossier::{self, Dossier};
+use crate::journey::application::AppliedCar;
+use crate::load::fleet::copy_sample;
+
+const SAMPLE: &str = "17-kz-180-days-with-letter.json";
+/// The day of the samples.
+const TODAY: Date = date!(2026 - 03 - 02);
+/// No car is registered later.
+const TRANSFER_DAY: Date = date!(2026 - 02 - 10);
+const LAST_DAY_WITH_LETTER: i64 = 180;
+
+struct Seller {
+    code: &'static str,
+    name: &'static str,
+}
+
+const DEALER: Seller = Seller {
+    code: "91654004MA8TGD091R",
+    name: "示例汽车销售服务有限公司",
+};
+const RENTAL_FIRM: Seller = Seller {
+    code: "91654004MA8TGD092W",
+    name: "示例商务出行有限公司",
+};
+
+struct CarFacts {
+    days_registered: i64,
+    km: u32,
+    seller: Seller,
+    is_registration_retyped: bool,
+}
+
+const CARS: [CarFacts; 5] = [
+    CarFacts {
+        days_registered: 181,
+        km: 12,
+        seller: DEALER,
+        is_registration_retyped: false,
+    },
+    CarFacts {
+        days_registered: 20,
+        km: 35,
+        seller: DEALER,
+        is_registration_retyped: false,
+    },
+    CarFacts {
+        days_registered: 200,
+        km: 48,
+        seller: DEALER,
+        is_registration_retyped: true,
+    },
+    CarFacts {
+        days_registered: 186,
+        km: 620,
+        seller: DEALER,
+        is_registration_retyped: false,
+    },
+    CarFacts {
+        days_registered: 395,
+        km: 21_400,
+        seller: RENTAL_FIRM,
+        is_registration_retyped: false,
+    },
+];
+
+/// Builds the cars of the application, and writes their scans into `folder`.
+pub fn build_cars(folder: &Path) -> io::Result<Vec<AppliedCar>> {
+    let (name, text) = dossier::samples()
+        .into_iter()
+        .find(|(name, _)| *name == SAMPLE)
+        .ok_or(io::ErrorKind::NotFound)?;
+    let sample = dossier::parse(name, text).map_err(io::Error::other)?;
+    std::fs::create_dir_all(folder)?;
+
+    let mut cars = Vec::new();
+    for (number, facts) in (9_001..).zip(&CARS) {
+        let mut dossier = copy_sample(&sample, number);
+        set_registration(&mut dossier, facts);
+        set_mileage(&mut dossier, facts.km);
+        write_scans(&mut dossier, folder)?;
+
+        cars.push(AppliedCar {
+            dossier,
+            first_typed_registration: facts
+                .is_registration_retyped
+                .then(|| wire::date(TRANSFER_DAY.into())),
+        });
+    }
+    Ok(cars)
+}
+
+fn set_registration(car: &mut Dossier, facts: &CarFacts) {
+    let registered = TODAY - Duration::days(facts.days_registered);
+    car.vehicle.first_registered = Some(wire::date(registered.into()));
+    car.vehicle.manufactured = Some(wire::date(
+        (registered.min(date!(2025 - 12 - 31)) - Duration::days(20)).into(),
+    ));
+    if let Some(transfer) = &mut car.transfer {
+        transfer.date = Some(wire::date(TRANSFER_DAY.into()));
+        facts.seller.code.clone_into(&mut transfer.seller_code);
+        facts.seller.name.clone_into(&mut transfer.seller_name);
+    }
+
+    car.documents.retain(|document| {
+        document.kind() != Kind::AfterSalesConfirmation
+            || facts.days_registered <= LAST_DAY_WITH_LETTER
+    });
+    for document in &mut car.documents {
+        match document.kind() {
+            Kind::Contract => "HT-2026-9000".clone_into(&mut document.number),
+            Kind::RegistrationCertificate => {
+                document.issued = Some(wire::date(TRANSFER_DAY.into()));
+                let statements = document.statements.get_or_insert_default();
+                statements.first_registered = Some(wire::date(registered.into()));
+                statements.transfer_pending_export = Some(wire::date(TRANSFER_DAY.into()));
+            }
+            _ => {}
+        }
+    }
+}
+
+fn set_mileage(car: &mut Dossier, km: u32) {
+    car.odometer_readings.truncate(1);
+    for reading in &mut car.odometer_readings {
+        reading.date = Some(wire::date(TRANSFER_DAY.into()));
+        reading.odometer.get_or_insert_default().value = Some(km);
+    }
+    if let Some(inspected) = car
+        .inspection
+        .as_mut()
+        .and_then(|report| report.vehicle.as_mut())
+    {
+        inspected.odometer.get_or_insert_default().value = Some(km);
+    }
+    if let Some(records) = &mut car.simulated_records {
+        records.file.vin.clone_from(&car.vehicle.vin);
+        records.file.plate.clone_from(&car.vehicle.plate);
+        records.file.visits.clear();
+    }
+}
+
+fn write_scans(car: &mut Dossier, folder: &Path) -> io::Result<()> {
+    for (index, document) in car.documents.iter_mut().enumerate() {
+        let name = format!("{}-{index}", car.vehicle.vin);
+        let scan = write_one_line_pdf(&format!(
+            "SIMULATED scan {name}. This is not a real document."
+        ));
+        document.sha256 = Digest::of(&scan).to_string();
+        document.size_bytes = scan.len() as u64;
+
+        let path = folder.join(format!("{name}.pdf"));
+        std::fs::write(&path, scan)?;
+        car.files.push(path);
+    }
+    Ok(())
+}
+
+fn write_one_line_pdf(line: &str) -> Vec<u8> {
+    let [catalogue_id, pages_id, page_id, font_id, content_id] = [1, 2, 3, 4, 5].map(Ref::new);
+    let font = Name(b"F1");
+
+    let mut pdf = Pdf::new();
+    pdf.catalog(catalogue_id).pages(pages_id);
+    pdf.pages(pages_id).kids([page_id]).count(1);
+    pdf.type1_font(font_id).base_font(Name(b"Helvetica"));
+
+    let mut page = pdf.page(page_id);
+    page.parent(pages_id)
+        .media_box(Rect::new(0.0, 0.0, 595.0, 842.0))
+        .contents(content_id);
+    page.resources().fonts().pair(font, font_id);
+    page.finish();
+
+    let mut content = Content::new();
+    content
+        .begin_text()
+        .set_font(font, 13.0)
+        .next_line(50.0, 760.0)
+        .show(Str(line.as_bytes()))
+        .end_text();
+    pdf.stream(content_id, &content.finish());
+    pdf.finish()
+}
