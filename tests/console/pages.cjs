@@ -277,6 +277,7 @@ const main = async () => {
   await officers(page);
   await require("./camera.cjs")(launch);
   await require("./yard.cjs")(browser);
+  await require("./authority.cjs")(page);
   await require("./integrator.cjs")(page);
   await require("./apart.cjs")(page);
 

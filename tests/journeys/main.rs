@@ -3,7 +3,10 @@
 
 mod accounts;
 mod assumptions;
+mod authority;
 mod border;
+mod browser;
+mod console_walk;
 mod contradictions;
 mod corrections;
 mod customs;

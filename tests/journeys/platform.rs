@@ -2,15 +2,17 @@
 
 use std::time::{Duration, Instant};
 
-use reqwest::redirect::Policy;
 use reqwest::{Client, Method, Response};
 use serde_json::{Value, json};
 use time::format_description::well_known::Rfc3339;
 use tongguan::dossier::{self, Dossier};
+use tongguan::journey::application::AppliedCar;
 use tongguan::{Settings, demo_env};
 use tongguan_access::{Grant, Role};
+use tongguan_api::clearance::v1::LicenceBatch;
 use tongguan_certificate::Digest;
 
+use crate::browser::Session;
 use crate::dossiers::TempFolder;
 use crate::pdf_text::extract_lines;
 use crate::test_server::{CALL_TIMEOUT, TestServer, run_to_end, tongguan_command};
@@ -206,9 +208,7 @@ impl Platform {
         path: &str,
         body: Vec<u8>,
     ) -> Response {
-        // The server's clock stands still, so its quotas would not refill.
-        self.server.clock.advance(time::Duration::milliseconds(100));
-
+        self.refill_quotas();
         self.client
             .request(method, format!("{}{path}", self.server.address))
             .header("grpc-timeout", CALL_TIMEOUT)
@@ -261,24 +261,35 @@ impl Platform {
         request.send().await.unwrap().text().await.unwrap()
     }
 
+    pub(crate) async fn sign_in(&self, user: Person) -> Session {
+        self.refill_quotas();
+        Session::sign_in(&self.server.address, &self.mint_token(user)).await
+    }
+
+    /// The server's clock stands still, so its quotas do not refill by themselves.
+    pub(crate) fn refill_quotas(&self) {
+        self.server.clock.advance(time::Duration::milliseconds(100));
+    }
+
+    /// The five cars of the demo's application, for the exporter of the samples.
+    pub(crate) fn build_applied_cars(&self) -> Vec<AppliedCar> {
+        demo_env::application::build_cars(&self.folder.0.join("scans")).unwrap()
+    }
+
+    pub(crate) async fn apply_for_licence(
+        &self,
+        tenant: &str,
+        cars: &[AppliedCar],
+    ) -> LicenceBatch {
+        let TestServer { suite, clock, .. } = &self.server;
+        demo_env::apply_for_licence(suite, &tenant.parse().unwrap(), clock, cars)
+            .await
+            .unwrap()
+    }
+
     /// Opens a page of the console in the session of this person.
     pub(crate) async fn open_page(&self, reader: Person, path: &str) -> String {
-        let address = &self.server.address;
-        let browser = Client::builder().redirect(Policy::none()).build().unwrap();
-        let signed_in = browser
-            .post(format!("{address}/console/sign-in"))
-            .header("content-type", "application/x-www-form-urlencoded")
-            .body(format!("token={}", self.mint_token(reader)))
-            .send()
-            .await
-            .unwrap();
-        let cookie = signed_in.headers()["set-cookie"].to_str().unwrap();
-        let (session, _attributes) = cookie.split_once(';').unwrap();
-
-        let request = browser
-            .get(format!("{address}{path}"))
-            .header("cookie", session);
-        let page = request.send().await.unwrap();
+        let page = self.sign_in(reader).await.get(path).await;
         assert_eq!(page.status(), 200, "{path}");
         page.text().await.unwrap()
     }
