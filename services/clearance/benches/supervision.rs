@@ -34,21 +34,26 @@ const TIMES: usize = 5;
 
 const COPY: &str = "with recursive n(i) as (select 1 union all select i + 1 from n where i < $1) \
     insert into cases (tenant_id, id, vin, destination, exporter, state, open_case, version, body, created_at, updated_at, \
-    month, category, powertrain, value_usd, days_registered, clearing_seconds, exited, deregister_by, deregistered, make) \
+    month, category, powertrain, value_usd, days_registered, clearing_seconds, exited, deregister_by, deregistered, make, \
+    maker, seller_code) \
     select 'tenant' || (i % 50), randomblob(16), printf('LSVTGD01%09d', i), \
     case i % 5 when 0 then 'KZ' when 1 then 'RU' when 2 then 'AE' when 3 then 'UZ' else 'GE' end, \
     printf('91654004MA8T%06d', i % 500), state, 0, version, body, created_at, updated_at, month, category, powertrain, \
     value_usd, i * 37 % 3000, clearing_seconds, date(exited, '-' || (i % 365) || ' days'), \
     date(exited, '-' || (i % 365) || ' days', '60 days'), \
-    case when i % 4 > 0 then date(exited, '-' || (i % 365) || ' days', '30 days') end, make || (i % 40) \
+    case when i % 4 > 0 then date(exited, '-' || (i % 365) || ' days', '30 days') end, make || (i % 40), \
+    maker || (i % 40), 'seller' || (i % 3000) \
     from n, (select * from cases limit 1)";
 const OVERRIDES: &str = "insert into case_events (tenant_id, case_id, version, kind, state, actor, reason, recorded_at) \
     select tenant_id, id, 1000, 'OVERRIDDEN', 'REFUSED', 'officer', 'forged seal', created_at from cases \
     limit 10000";
+const TENANTS: &str = "insert or ignore into followed (tenant_id, feed, position) \
+    select distinct c.tenant_id, f.feed, f.position from cases c, followed f";
 
 async fn copy_rows(db: &Database) {
     execute!(db, |pool| sqlx::query(COPY).bind(CARS).execute(pool)).unwrap();
     execute!(db, |pool| sqlx::query(OVERRIDES).execute(pool)).unwrap();
+    execute!(db, |pool| sqlx::query(TENANTS).execute(pool)).unwrap();
     execute!(db, |pool| sqlx::query("analyze").execute(pool)).unwrap();
 }
 
@@ -136,6 +141,21 @@ async fn main() {
         list_exporter_records,
         pb::ListExporterRecordsRequest::default(),
         |answer: pb::ListExporterRecordsResponse| answer.exporters.len()
+    );
+    ask!(
+        "0-km shares",
+        get_zero_km_shares,
+        pb::GetZeroKmSharesRequest::default(),
+        |answer: pb::ZeroKmShares| answer.exporters.len()
+    );
+    ask!(
+        "0-km shares of one exporter",
+        get_zero_km_shares,
+        pb::GetZeroKmSharesRequest {
+            exporter_code: "91654004MA8T000007".into(),
+            ..Default::default()
+        },
+        |answer: pb::ZeroKmShares| answer.exporters.len()
     );
     env.stop().await;
     std::fs::remove_dir_all(&folder).unwrap();

@@ -176,6 +176,9 @@ pub enum Error {
         /// The current etag.
         now: String,
     },
+    /// There is no proposal to drop.
+    #[error("no override of this case waits for a second person")]
+    NoPendingOverride,
     /// The state chart does not allow the step.
     #[error(transparent)]
     Illegal(#[from] IllegalTransition),
@@ -458,6 +461,7 @@ impl Error {
                 (Code::Aborted, ErrorReason::EtagMismatch)
             }
             Self::Illegal(_)
+            | Self::NoPendingOverride
             | Self::NotExpired { .. }
             | Self::BatchIllegal { .. }
             | Self::Objection(PermissionObstacle::EvidenceChanged { .. }) => {

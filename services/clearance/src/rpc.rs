@@ -182,6 +182,10 @@ methods! {
             let case = services.officers.override_decision(caller, supervision::wire::decode_override(request)?).await?;
             services.cases.present_case(caller, case).await
         };
+        drop_override_proposal(pb::DropOverrideProposalRequest) changes Case(case_id) -> pb::Case => {
+            let case = services.officers.drop_override_proposal(caller, supervision::wire::decode_dropped_proposal(request)?).await?;
+            services.cases.present_case(caller, case).await
+        };
         withdraw_case(pb::WithdrawCaseRequest) -> pb::Case => {
             let case = services.cases.withdraw_case(caller, cases::wire::decode_withdraw_case(request)?).await?;
             services.cases.present_case(caller, case).await
@@ -244,7 +248,12 @@ methods! {
             let filter = certificates::wire::decode_certificate_filter(&request)?;
             services.certificates.find_certificates(caller, filter, &request.page_token, request.page_size).await?
         };
-        check_certificate(pb::CheckCertificateRequest) changes Certificate(certificate_id) -> pb::CertificateCheck => {
+        check_certificate(pb::CheckCertificateRequest) -> pb::CertificateCheck => {
+            // A check is always a look, and a change only if it compares the car.
+            let record = RecordId::Certificate(request.certificate_id.parse().unwrap_or_default());
+            services.callers.switch_for_reading(caller, "CheckCertificate", record).await?;
+            let caller = &services.callers.switch_for_change(caller, record).await?;
+
             let result = services.certificates.check_certificate(caller, certificates::wire::decode_check_request(request)?).await?;
             let mut checked = certificates::wire::encode_check_result(result);
             checked.next.retain(|rpc| certificates::rpc::is_method_allowed(caller, rpc));

@@ -105,6 +105,7 @@ addresses! {
 addresses! {
     ReturnBatch(batch) = "/console/batches/{batch}/return";
     RefuseCar(case) = "/console/cars/{case}/refuse";
+    DropProposal(case) = "/console/cars/{case}/drop-proposal";
     RevokeCertificate(case) = "/console/cars/{case}/revoke";
     BarCar(case) = "/console/cars/{case}/bar";
     LiftBar(case, bar) = "/console/cars/{case}/bars/{bar}/lift";

@@ -24,6 +24,8 @@ pub(crate) trait CaseExt {
     /// An override of the rules that waits for a second person.
     fn pending_override(&self) -> Option<&Override>;
 
+    fn is_refusal_proposed(&self) -> bool;
+
     /// Style class for the colour of the state.
     fn css_class(&self) -> &'static str;
 
@@ -63,6 +65,11 @@ impl CaseExt for Case {
         self.r#override
             .as_ref()
             .filter(|proposal| proposal.confirmed_by.is_empty())
+    }
+
+    fn is_refusal_proposed(&self) -> bool {
+        self.pending_override()
+            .is_some_and(|proposal| proposal.outcome() == Outcome::Refused)
     }
 
     fn exporter_name(&self) -> &str {

@@ -273,6 +273,7 @@ pub(crate) fn decode_anomaly_filter(
     let found_until = instant("found_until", &message.found_until);
 
     let filter = AnomalyFilter {
+        only_blocking: message.only_blocking,
         kind,
         inspection: violations.optional_parse("inspection", &message.inspection),
         body: violations.optional_parse("body", &message.body),

@@ -5,7 +5,8 @@ use tongguan_api::clearance::v1::LicenceBatch;
 
 use super::{COLLEAGUE, give_to_rival, pluck, start_platform};
 use crate::platform::{
-    AUTHORITY, EXPORTER, OWN_OFFICER, Person, Platform, refusal_of, text, today,
+    AUTHORITY, EXPORTER, OTHER_COMPANY, OWN_OFFICER, Person, Platform, SCAN, permission,
+    refusal_of, text, today,
 };
 
 fn batch_path(batch: &LicenceBatch, verb: &str) -> String {
@@ -13,19 +14,39 @@ fn batch_path(batch: &LicenceBatch, verb: &str) -> String {
 }
 
 async fn grant(platform: &Platform, officer: Person, batch: &LicenceBatch, quantity: u32) -> Value {
-    let licence = json!({ "licenceNumber": "26-65-100001", "issuer": "示例商务厅", "issued": today(), "quantity": quantity });
+    // The rival's licence has the same number, as customs writes it.
+    let number = if batch.exporter_code == OTHER_COMPANY {
+        "2665100001"
+    } else {
+        "26-65-100001"
+    };
+    let licence = json!({ "licenceNumber": number, "issuer": "示例商务厅", "issued": today(), "quantity": quantity });
     platform
         .try_post(officer, &batch_path(batch, ":recordLicence"), licence)
         .await
 }
 
+async fn refuse(platform: &Platform, officer: Person, case_id: &str) {
+    let refusal = json!({ "outcome": "OUTCOME_REFUSED", "reason": "the registration certificate has another date" });
+    platform
+        .post(officer, &format!("/v1/cases/{case_id}:override"), refusal)
+        .await;
+}
+
 async fn refuse_as_pair(platform: &Platform, case_id: &str) {
     for officer in [AUTHORITY, COLLEAGUE] {
-        let refusal = json!({ "outcome": "OUTCOME_REFUSED", "reason": "the registration certificate has another date" });
-        platform
-            .post(officer, &format!("/v1/cases/{case_id}:override"), refusal)
-            .await;
+        refuse(platform, officer, case_id).await;
     }
+}
+
+/// A platform on which an application for one car waits, and the id of its case.
+async fn platform_with_application() -> (Platform, LicenceBatch, String) {
+    let platform = start_platform().await;
+    let batch = platform
+        .apply_for_licence("demo", &platform.build_applied_cars()[..1])
+        .await;
+    let case_id = batch.schedule[0].case_id.clone();
+    (platform, batch, case_id)
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -213,5 +234,163 @@ async fn officer_bars_lifts_and_revokes_from_the_page_of_a_car() {
         .post(&format!("{car}/revoke"), "reason=the+contract+is+forged")
         .await;
     assert_eq!(platform.case().await["state"], "CASE_STATE_INVALIDATED");
+    platform.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn proposed_refusal_holds_the_licence_until_an_authority_drops_it() {
+    let (platform, batch, case_id) = platform_with_application().await;
+    let case = format!("/v1/cases/{case_id}");
+    let bars = format!("/v1/vehicles/{}/bars", batch.schedule[0].vin);
+    let drop_as = async |officer| {
+        platform
+            .try_post(
+                officer,
+                &format!("{case}:dropOverrideProposal"),
+                json!({ "reason": "the wrong car" }),
+            )
+            .await
+    };
+    refuse(&platform, AUTHORITY, &case_id).await;
+    platform
+        .wait_for(AUTHORITY, &bars, |response| response["bars"].is_array())
+        .await;
+
+    assert_eq!(
+        refusal_of(&grant(&platform, COLLEAGUE, &batch, 1).await),
+        "LICENCE_RULE"
+    );
+    assert_eq!(
+        refusal_of(&drop_as(OWN_OFFICER).await),
+        "AUTHORITY_REQUIRED"
+    );
+    assert_eq!(refusal_of(&drop_as(COLLEAGUE).await), "");
+
+    assert_eq!(
+        refusal_of(&grant(&platform, COLLEAGUE, &batch, 1).await),
+        ""
+    );
+    platform
+        .wait_for(EXPORTER, &case, |case| {
+            case["state"] == "CASE_STATE_CERTIFIED"
+        })
+        .await;
+    assert!(
+        !platform
+            .open_page(AUTHORITY, "/console/desk")
+            .await
+            .contains(&case_id)
+    );
+    platform.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn refused_car_is_blocked_until_two_officers_lift_the_refusal() {
+    let (platform, batch, case_id) = platform_with_application().await;
+    refuse_as_pair(&platform, &case_id).await;
+    let bars = format!("/v1/vehicles/{}/bars", batch.schedule[0].vin);
+    platform
+        .wait_for(AUTHORITY, &bars, |response| response["bars"].is_array())
+        .await;
+    let car = format!("/v1/cars/{case_id}");
+    assert_eq!(
+        platform.get(EXPORTER, &car).await["nextStep"]["state"],
+        "TASK_STATE_BLOCKED"
+    );
+
+    for officer in [AUTHORITY, COLLEAGUE] {
+        platform
+            .post(
+                officer,
+                &format!("/v1/cases/{case_id}:override"),
+                permission(),
+            )
+            .await;
+    }
+
+    platform
+        .wait_for(AUTHORITY, &bars, |response| response["bars"].is_null())
+        .await;
+    assert_eq!(
+        platform.get(EXPORTER, &car).await["caseState"],
+        "CASE_STATE_READY"
+    );
+    platform.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn returned_car_takes_a_scan_and_its_next_application_shows_the_return() {
+    let (platform, batch, case_id) = platform_with_application().await;
+    platform
+        .post(
+            AUTHORITY,
+            &batch_path(&batch, ":return"),
+            json!({ "reason": "请补交发票" }),
+        )
+        .await;
+
+    let scan = json!({ "sha256": platform.upload_file(SCAN).await, "code": "commercial-invoice", "caseIds": [case_id] });
+    let attached = platform
+        .post(
+            EXPORTER,
+            "/v1/cars:batchAttachScans",
+            json!({ "scans": [scan] }),
+        )
+        .await;
+    assert_eq!(attached["results"][0]["problem"], Value::Null);
+    let case = format!("/v1/cases/{case_id}");
+    platform
+        .post(EXPORTER, &format!("{case}:submit"), json!({}))
+        .await;
+    platform.wait_for_decision(EXPORTER, &case).await;
+    let formed = platform
+        .post(
+            EXPORTER,
+            "/v1/licenceBatches:form",
+            json!({ "caseIds": [case_id] }),
+        )
+        .await;
+
+    let page = format!(
+        "/console/batches/{}",
+        text(&formed["batches"][0]["batchId"])
+    );
+    assert!(
+        platform
+            .open_page(AUTHORITY, &page)
+            .await
+            .contains("earlier application: 请补交发票")
+    );
+    platform.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn application_that_was_submitted_anew_is_not_granted_unread() {
+    let (platform, batch, _) = platform_with_application().await;
+    let read_at = batch.submit_time.unwrap();
+    platform
+        .post(
+            COLLEAGUE,
+            &batch_path(&batch, ":return"),
+            json!({ "reason": "no seal" }),
+        )
+        .await;
+    platform
+        .post(EXPORTER, &batch_path(&batch, ":submit"), json!({}))
+        .await;
+
+    let form = format!(
+        "batch={id}&number:{id}=26-65-100001&issuer=office&issued=2026-03-02&quantity=1&submission={}.{}",
+        read_at.seconds,
+        read_at.nanos,
+        id = batch.batch_id
+    );
+    let response = platform
+        .sign_in(AUTHORITY)
+        .await
+        .post("/console/licences", &form)
+        .await;
+
+    assert!(response.text().await.unwrap().contains("Read it again"));
     platform.stop().await;
 }

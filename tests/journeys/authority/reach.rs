@@ -1,14 +1,40 @@
 //! An authority reads every exporter, and each exporter alone learns of it.
 
 use serde_json::{Value, json};
+use tongguan::Settings;
 use tongguan_access::Role;
+use tongguan_testkit::databases::postgres_url;
 
 use super::{RIVAL, pluck, start_platform};
-use crate::platform::{AUTHORITY, EXPORTER, INSPECTOR, SCAN, person, refusal_of, sample_car, text};
+use crate::dossiers::TempFolder;
+use crate::platform::{
+    AUTHORITY, EXPORTER, INSPECTOR, Platform, SCAN, TO_KAZAKHSTAN, person, refusal_of, sample_car,
+    text,
+};
+use crate::split_suite::set_all_databases;
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn authority_lists_every_tenant_without_drafts_and_sandboxes() {
-    let platform = start_platform().await;
+    check_lists_across_tenants(start_platform().await).await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "needs a PostgreSQL cluster: tests/run all starts one"]
+async fn authority_lists_every_tenant_on_postgres() {
+    let folder = TempFolder::fresh();
+    let mut on_postgres = Settings::in_folder(&folder.0);
+    set_all_databases(&mut on_postgres, async |_| postgres_url().await).await;
+
+    let platform = Platform::with_car_and_settings(sample_car(TO_KAZAKHSTAN), |settings| {
+        *settings = on_postgres
+    })
+    .await;
+
+    check_lists_across_tenants(platform).await;
+    folder.remove();
+}
+
+async fn check_lists_across_tenants(platform: Platform) {
     let referred = platform.run("north", &sample_car("51")).await;
     platform.run("sandbox-north", &sample_car("51")).await;
     let draft = json!({ "vin": "LSVAU2A37N2100005", "destination": "KZ", "exporter": platform.car["exporter"] });
@@ -22,7 +48,9 @@ async fn authority_lists_every_tenant_without_drafts_and_sandboxes() {
     for reader in [AUTHORITY, person("commerce", "wu", Role::Auditor)] {
         let cars = platform.get(reader, "/v1/cars").await["cars"].take();
         let batches = platform.get(reader, "/v1/licenceBatches").await;
-        let anomalies = platform.get(reader, "/v1/inspectionAnomalies").await;
+        let anomalies = platform
+            .get(reader, "/v1/inspectionAnomalies?onlyBlocking=true")
+            .await;
         let opened = platform.get(reader, &format!("/v1/cars/{referred}")).await;
 
         assert_eq!(
@@ -36,6 +64,23 @@ async fn authority_lists_every_tenant_without_drafts_and_sandboxes() {
             [text(&opened["vin"])]
         );
     }
+
+    let application = format!(
+        "/console/batches/{}",
+        text(&platform.case().await["batchId"])
+    );
+    assert!(
+        platform
+            .open_page(AUTHORITY, &application)
+            .await
+            .contains("in the last 12 months")
+    );
+    assert!(
+        platform
+            .open_page(AUTHORITY, "/console/desk")
+            .await
+            .contains(text(&sample_car("51")["vehicle"]["vin"]))
+    );
 
     let stranger = person("south", "ma", Role::LicenceOfficer);
     for (list, field) in [

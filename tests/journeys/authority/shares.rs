@@ -62,7 +62,7 @@ async fn supervisor_gets_the_cars_of_a_seller_and_the_monthly_report() {
         .open_page(AUTHORITY, "/console/supervision?seller=-")
         .await;
     let report = officer
-        .get("/console/supervision/report.xlsx?month=2026-03")
+        .get("/console/supervision/report.xlsx?report=2026-03")
         .await;
 
     assert_eq!(of_dealer.matches("/console/cars/").count(), 3);

@@ -24,6 +24,7 @@ const EXEMPT: [(&str, &[&str]); 14] = [
         &[
             "DecideCase",
             "OverrideDecision",
+            "DropOverrideProposal",
             "DismissFindings",
             "ResolveAnomaly",
             "LiftBar",

@@ -114,8 +114,8 @@ fn reading_rows(records: &Records, vin: &str) -> Vec<Row> {
         ..
     } = records;
     let readers = [&OFFICERS[..], &[EXPORTER, AGENT]].concat();
-    let in_tenant = [&OWN_OFFICERS[..], &[EXPORTER, AGENT]].concat();
     let company = [&OWN_OFFICERS[..], HOLDER].concat();
+    let supervised = [&OFFICERS[..], HOLDER].concat();
     let print = json!({ "caseIds": [case_id], "kind": "packing-list" });
 
     vec![
@@ -149,8 +149,9 @@ fn reading_rows(records: &Records, vin: &str) -> Vec<Row> {
             &readers,
         )
         .showing(case_id),
-        Row::get("ListCars", "/v1/cars", &in_tenant).showing(case_id),
-        Row::get("ListLicenceBatches", "/v1/licenceBatches", &company).showing(&records.batch_id),
+        Row::get("ListCars", "/v1/cars", &readers).showing(case_id),
+        Row::get("ListLicenceBatches", "/v1/licenceBatches", &supervised)
+            .showing(&records.batch_id),
         Row::get(
             "GetContract",
             format!("/v1/contracts/{}", records.contract_id),
@@ -331,6 +332,12 @@ fn officers_rows(records: &Records) -> Vec<Row> {
             "GetLicenceApplication",
             format!("{batch}/application"),
             LICENCE_OFFICERS,
+        ),
+        Row::post(
+            "DropOverrideProposal",
+            format!("{case}:dropOverrideProposal"),
+            &json!({ "reason": "the wrong car" }),
+            &OFFICERS,
         ),
         customs("CheckCertificate", "check", &json!({})),
         customs("ReleaseReservation", "release", &release),

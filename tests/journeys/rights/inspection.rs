@@ -66,7 +66,7 @@ fn reading_rows(platform: &Platform, id: &str, photograph: &str) -> Vec<Row> {
             &readers,
         ),
         Row::get("CompareInspections", compare, &readers),
-        Row::get("ReadEvidence", photograph, &in_tenant),
+        Row::get("ReadEvidence", photograph, &readers),
         Row::post(
             "BatchFindInspections",
             "/v1/inspections:batchFind",

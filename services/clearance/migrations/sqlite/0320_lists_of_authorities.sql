@@ -9,3 +9,6 @@ alter table licence_batches add column number_vouched_for text not null default 
 create unique index licence_batches_by_number on licence_batches (tenant_id, licence_number, number_vouched_for)
 where licence_number <> '';
 drop index licence_batches_number;
+
+-- Customs writes a licence number without its hyphens.
+create index licence_batches_by_bare_number on licence_batches ((upper(replace(replace(licence_number, '-', ''), ' ', ''))));

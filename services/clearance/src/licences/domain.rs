@@ -104,6 +104,9 @@ pub struct Batch {
     pub declaration: String,
     /// Why it was cancelled.
     pub cancelled_because: String,
+    /// When it was last submitted; unknown up to version 0.3.0.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub submitted_at: Option<OffsetDateTime>,
     /// The latest return for correction.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub returned: Option<BatchReturn>,
@@ -166,6 +169,7 @@ impl Batch {
             licence: None,
             declaration: String::new(),
             cancelled_because: String::new(),
+            submitted_at: None,
             returned: None,
             vouched_numbers: BTreeMap::new(),
             version: 0,
@@ -202,6 +206,7 @@ impl Batch {
     /// Takes back the application, so that the batch can be changed and submitted again.
     pub fn reopen(&mut self, cases: &mut [Case]) {
         self.state = BatchState::Open;
+        self.vouched_numbers.clear();
         for case in cases.iter_mut().filter(|case| case.batch == Some(self.id)) {
             case.applied_on = None;
         }

@@ -149,6 +149,13 @@ pub(crate) fn encode_batch(batch: Batch, clock: &Clock) -> pb::LicenceBatch {
             .iter()
             .map(encode_warning)
             .collect(),
+        numbers_to_confirm: batch
+            .vouched_numbers
+            .keys()
+            .filter(|_| licence.is_none())
+            .cloned()
+            .collect(),
+        submit_time: batch.submitted_at.map(wire::timestamp),
         batch_id: batch.id.to_string(),
         state: batch.state.into(),
         exporter_code: batch.exporter,

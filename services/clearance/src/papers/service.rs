@@ -108,15 +108,9 @@ impl Papers {
         caller: &Caller,
         selection: &PaperSelection,
     ) -> Result<SelectedCases, Error> {
-        let caller = self
-            .callers
-            .switch_to_owning_tenant(caller, selection.first_record())
-            .await?
-            .into_owned();
-
         let (batch, ids) = match selection {
             PaperSelection::Batch(id) => {
-                let batch = self.licences.get_batch(&caller, *id).await?;
+                let batch = self.licences.get_batch(caller, *id).await?;
                 let ids: Vec<Uuid> = batch.lines.iter().map(|line| line.case).collect();
                 (Some(batch), ids)
             }
@@ -132,7 +126,7 @@ impl Papers {
                 .ok_or(Error::CaseNotFound { id })?;
             let case = found.swap_remove(index);
             // The error for a batch must not name a case that the caller cannot see.
-            ensure_visible(&caller, &case).map_err(|error| match &batch {
+            ensure_visible(caller, &case).map_err(|error| match &batch {
                 Some(batch) => Error::BatchNotFound { id: batch.id },
                 None => error,
             })?;
@@ -145,7 +139,7 @@ impl Papers {
         }
         ensure_one_exporter_and_distinct_vins(&cases)?;
         Ok(SelectedCases {
-            caller,
+            caller: caller.clone(),
             cases,
             batch,
         })

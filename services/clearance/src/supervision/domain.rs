@@ -180,8 +180,7 @@ pub fn override_decision(
     // proposing.
     ensure_allowed(&DecidingOfficers::pair(action, action.officer.clone()))?;
 
-    let pending = case.override_proposal.clone();
-    let Some(pending) = pending.filter(|pending| pending.confirmed.is_none()) else {
+    let Some(pending) = case.pending_override().cloned() else {
         return Ok(propose_override(case, context, action, outcome));
     };
     let office = pending.proposed_at_office.as_ref();
@@ -221,6 +220,30 @@ pub fn override_decision(
         ..pending
     });
     Ok(result)
+}
+
+/// Drops the pending override of a case, and with it the note against the car that an authority's proposal made.
+pub fn drop_override_proposal(
+    case: &mut Case,
+    context: &mut DecisionContext,
+    action: &OfficerAction,
+) -> Result<(), OfficerActionError> {
+    if action.authorities.find_proposed_outcome(case).is_some() {
+        if !action.authorities.is_authority(&action.officer.office) {
+            let matter = "an authority has proposed this override".to_owned();
+            return Err(PermissionObstacle::AuthorityRequired { matter }.into());
+        }
+        for stop in context
+            .stops
+            .iter_mut()
+            .filter(|stop| stop.is_proposal && stop.case == case.id)
+        {
+            stop.lifted_at.get_or_insert(action.at);
+        }
+    }
+
+    case.override_proposal = None;
+    Ok(())
 }
 
 /// Revokes the certificate of a case, and puts a stop order on the car unless the revocation only corrects a clerical error.

@@ -244,10 +244,11 @@ impl Supervision {
             let nanos = step.recorded_at.0.unix_timestamp_nanos();
             format!("{nanos} {} {}", step.case_id, step.version)
         });
-        let items = self
+        let mut items = self
             .callers
             .retain_visible_to_agent(caller, items, |step| step.case_id)
             .await?;
+        self.mark_pending_overrides(&mut items).await?;
 
         let owners = items
             .iter()
@@ -257,6 +258,36 @@ impl Supervision {
             .record_list_access(caller, METHOD, owners)
             .await?;
         Ok(Page { items, next })
+    }
+
+    async fn mark_pending_overrides(&self, steps: &mut [OverrideAuditLine]) -> Result<(), Error> {
+        let mut by_tenant: BTreeMap<Tenant, Vec<Uuid>> = BTreeMap::new();
+        for step in steps.iter() {
+            let owner = RecordOwner::new(&step.tenant_id, &step.exporter);
+            by_tenant
+                .entry(owner.tenant()?)
+                .or_default()
+                .push(step.case_id);
+        }
+
+        let mut pending = BTreeSet::new();
+        for (tenant, ids) in by_tenant {
+            let cases = self
+                .case_store
+                .find_cases_without_documents(&tenant, &ids)
+                .await?;
+            pending.extend(
+                cases
+                    .iter()
+                    .filter(|case| case.state.is_open() && case.pending_override().is_some())
+                    .map(|case| case.id),
+            );
+        }
+
+        for step in steps {
+            step.is_pending = pending.contains(&step.case_id);
+        }
+        Ok(())
     }
 
     /// Exporters, those with the most overdue deregistrations first.

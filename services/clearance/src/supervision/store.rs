@@ -84,6 +84,9 @@ pub(crate) struct OverrideAuditLine {
     pub(crate) vin: String,
     pub(crate) exporter: String,
     pub(crate) destination: String,
+    /// True if an override of the case waits for its second person. Only the case itself says so.
+    #[sqlx(skip)]
+    pub(crate) is_pending: bool,
 }
 
 /// Counts of an exporter's cars with used certificates, by the state of their deregistration.

@@ -23,7 +23,9 @@ use crate::wire::pages::page;
 use figures::encode_score;
 
 pub(crate) use figures::{decode_movement_query, decode_statistics_period};
-pub(crate) use officers::{decode_decide_case, decode_invalidate_request, decode_override};
+pub(crate) use officers::{
+    decode_decide_case, decode_dropped_proposal, decode_invalidate_request, decode_override,
+};
 pub(crate) use subscriptions::{decode_subscription, encode_deleted_subscription};
 pub(crate) use zero_km::{
     decode_zero_km_cars_request, decode_zero_km_figures_request, decode_zero_km_shares_request,
@@ -115,6 +117,7 @@ impl From<OverrideAuditLine> for pb::OverrideStep {
             vin: step.vin,
             exporter_code: step.exporter,
             destination: step.destination,
+            settled: !step.is_pending,
             confirmed: step.kind == "OVERRIDDEN",
             state: encode_state(&step.state).into(),
             actor: step.actor,

@@ -203,6 +203,7 @@ console-case-event-certificate-reinstated = Certificate valid again
 console-case-event-decided-again = Decided again
 console-case-event-trip-changed = Trip changed
 console-case-event-decided-by-officer = Decided by an officer
+console-case-event-override-dropped = The proposal was dropped
 console-case-event-override-proposed = A first person proposes to decide against the rules
 console-case-event-overridden = Two accounts decided against the rules
 console-case-event-suspended = Held back

@@ -203,6 +203,7 @@ console-case-event-certificate-reinstated = Сертификат снова де
 console-case-event-decided-again = Решено заново
 console-case-event-trip-changed = План перевозки изменён
 console-case-event-decided-by-officer = Решено сотрудником
+console-case-event-override-dropped = Предложение снято
 console-case-event-override-proposed = Первый предложил решить вопреки правилам
 console-case-event-overridden = Две учётные записи решили вопреки правилам
 console-case-event-suspended = Приостановлено

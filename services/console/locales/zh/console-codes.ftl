@@ -203,6 +203,7 @@ console-case-event-certificate-reinstated = 证书恢复有效
 console-case-event-decided-again = 重新核验
 console-case-event-trip-changed = 行程已变更
 console-case-event-decided-by-officer = 审核人员已决定
+console-case-event-override-dropped = 改判提议已撤销
 console-case-event-override-proposed = 第一人提出改判
 console-case-event-overridden = 两个账号改判
 console-case-event-suspended = 已暂停

@@ -19,6 +19,7 @@ pub(super) fn add_routes(routes: Routes) -> Routes {
     routes
         .get_and_post(measures::return_batch)
         .get_and_post(measures::refuse_car)
+        .get_and_post(measures::drop_proposal)
         .get_and_post(measures::revoke_certificate)
         .get_and_post(measures::bar_car)
         .get_and_post(measures::lift_bar)

@@ -148,6 +148,7 @@ pub(super) async fn list_unconfirmed_overrides(context: &PageContext) -> Vec<Ove
 
     let mut seen_cases = std::collections::HashSet::new();
     // The API lists the newest steps first, so only the first step of each case is considered.
-    steps.retain(|step| seen_cases.insert(step.case_id.clone()) && !step.confirmed);
+    steps
+        .retain(|step| seen_cases.insert(step.case_id.clone()) && !step.confirmed && !step.settled);
     steps
 }

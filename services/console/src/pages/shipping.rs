@@ -20,7 +20,7 @@ mod papers;
 mod selection;
 mod step_page;
 
-pub(super) use batches::{BatchRow, translate_warnings};
+pub(super) use batches::{BatchRow, identify_submission, list_warnings, translate_warnings};
 pub(super) use buyer_files::download_buyer_file;
 pub(super) use buyer_view::show_buyer_view;
 pub(super) use certificates::name_certificate_file;

@@ -129,6 +129,7 @@ async fn error_page_links_return_to_the_page_of_the_failed_form() {
 async fn cross_site_post_is_refused() {
     let env = test_env(Config::default(), |_| (200, json!({ "batchId": "b-1" })));
     let cookie = env.signed_in().await;
+    env.calls.lock().unwrap().clear();
     let post = || Request::post("/console/batches/b-1/submit").header("cookie", &cookie);
     for forged in [
         post().header("sec-fetch-site", "cross-site"),

@@ -171,6 +171,8 @@ fn audit_record_from_case_access(visit: clearance::AuthorityVisit) -> AuditRecor
 /// Returns the method behind an action in the history of a case. For reads, the action already is the method.
 fn rpc_name_for_case_action(action: &str) -> &str {
     match action {
+        "OVERRIDE_DROPPED" => "DropOverrideProposal",
+        "BATCH_RETURNED" => "ReturnLicenceBatch",
         "OVERRIDE_PROPOSED" | "OVERRIDDEN" => "OverrideDecision",
         "DECIDED_BY_OFFICER" | "CERTIFICATE_REINSTATED" => "DecideCase",
         "RESERVED" => "ReserveCertificate",

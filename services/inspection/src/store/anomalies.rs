@@ -2,6 +2,7 @@
 
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
+use std::fmt;
 use tongguan_access::Reach;
 
 use sqlx::types::Json;
@@ -17,7 +18,7 @@ use crate::domain::inspection::Inspection;
 use crate::domain::review::ReviewState;
 
 /// Filter of a list.
-#[derive(Debug, Clone, Default)]
+#[derive(Clone, Default)]
 pub(crate) struct AnomalyFilter {
     pub(crate) kind: Option<AnomalyKind>,
     pub(crate) inspection: Option<Uuid>,
@@ -26,6 +27,26 @@ pub(crate) struct AnomalyFilter {
     pub(crate) standing: Option<ReviewState>,
     pub(crate) found_from: Option<OffsetDateTime>,
     pub(crate) found_until: Option<OffsetDateTime>,
+    /// Only anomalies that keep their report from counting while they are open.
+    pub(crate) only_blocking: bool,
+}
+
+/// Page tokens contain this text. `only_blocking` appears only if it is set, so that tokens of version 0.3.0 stay valid.
+impl fmt::Debug for AnomalyFilter {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let mut filter = f.debug_struct("AnomalyFilter");
+        filter.field("kind", &self.kind);
+        filter.field("inspection", &self.inspection);
+        filter.field("body", &self.body);
+        filter.field("vin", &self.vin);
+        filter.field("standing", &self.standing);
+        filter.field("found_from", &self.found_from);
+        filter.field("found_until", &self.found_until);
+        if self.only_blocking {
+            filter.field("only_blocking", &self.only_blocking);
+        }
+        filter.finish()
+    }
 }
 
 #[derive(sqlx::FromRow)]
@@ -59,6 +80,12 @@ impl Store {
                     Reach::Nationwide => query.push(ALL_REAL_TENANTS),
                 };
 
+                if filter.only_blocking {
+                    query.push(" and (holds or coalesce(newer_kind, kind) = ");
+                    query
+                        .push_bind(AnomalyKind::ItemsReferred.as_str())
+                        .push(")");
+                }
                 push_optional_filter(&mut query, " and id < ", before);
                 push_optional_filter(&mut query, " and inspection_id = ", filter.inspection);
                 push_optional_filter(&mut query, " and body_id = ", filter.body);

@@ -5,7 +5,7 @@ use tongguan_vocabulary::Vin;
 
 use super::{ChangeMetadata, ExportBanView, Service, VehicleQuery};
 use crate::error::Error;
-use crate::store::{BanCommand, BanRequest};
+use crate::store::{AccessedVehicles, BanCommand, BanRequest};
 
 impl Service {
     /// Imposes or lifts one ban for an authority's officer, and returns the bans that then stand against the VIN.
@@ -51,7 +51,17 @@ impl Service {
         caller: &Caller,
         vin: Vin,
     ) -> Result<Vec<ExportBanView>, Error> {
-        if !self.may_see_other_tenants(caller) {
+        if self.may_read_all_tenants(caller) {
+            for tenant in self.find_tenants_with_vin(caller, vin, None).await? {
+                self.record_officer_reads(
+                    caller,
+                    "ListBars",
+                    &tenant,
+                    vec![AccessedVehicles::One(vin)],
+                )
+                .await?;
+            }
+        } else if !self.may_see_other_tenants(caller) {
             let query = VehicleQuery { vin, tenant: None };
             self.find_accessible_vehicle(caller, "ListBars", &query)
                 .await?;

@@ -3,7 +3,7 @@
 use tongguan_vocabulary::Tenant;
 
 use super::case::Case;
-use super::decision::{ChangeAfterDecision, ENGINE};
+use super::decision::{ChangeAfterDecision, DecisionOutcome, ENGINE};
 
 /// The authorities of an installation.
 #[derive(Debug, Clone)]
@@ -20,6 +20,13 @@ impl Authorities {
     /// Returns true if this tenant is an authority.
     pub fn is_authority(&self, office: &Tenant) -> bool {
         self.tenants.contains(office) && !office.is_sandbox()
+    }
+
+    /// The outcome that an authority's officer has proposed for this case, while it waits for the second person.
+    pub fn find_proposed_outcome(&self, case: &Case) -> Option<DecisionOutcome> {
+        let proposal = case.pending_override()?;
+        self.is_authority(proposal.proposed_at_office.as_ref()?)
+            .then_some(proposal.outcome)
     }
 
     /// Returns true if officers of `office` may take back an export that `tenant` recorded itself.

@@ -549,6 +549,13 @@ impl Case {
         Some((self.application_date()? - first).whole_days())
     }
 
+    /// The override that waits for its second person.
+    pub fn pending_override(&self) -> Option<&OverrideProposal> {
+        self.override_proposal
+            .as_ref()
+            .filter(|proposal| proposal.confirmed.is_none())
+    }
+
     /// True if the exporter can still change documents and facts, and submit the case.
     pub fn can_be_submitted(&self) -> bool {
         state_chart::next_state(self.state, self.history(), Event::Submit).is_ok()

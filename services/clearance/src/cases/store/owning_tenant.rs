@@ -12,11 +12,7 @@ pub(super) const SELECT_CASE_OWNER: &str = "
     from followed f
     cross join cases c
     where f.feed = 'vehicles' and c.tenant_id = f.tenant_id and c.id = $1";
-pub(super) const SELECT_BATCH_OWNER: &str = "
-    select f.tenant_id
-    from followed f
-    cross join licence_batches b
-    where f.feed = 'vehicles' and b.tenant_id = f.tenant_id and b.id = $1";
+pub(super) const SELECT_BATCH_OWNER: &str = "select tenant_id from licence_batches where id = $1";
 
 /// Condition for rows of the tenant bound as `$1`. An empty tenant means all tenants except sandboxes.
 macro_rules! tenant_filter {
@@ -55,7 +51,7 @@ impl RecordOwner {
 }
 
 impl CaseStore {
-    /// Returns the tenant that owns the record. Cases and batches are searched tenant by tenant in their primary keys, because an
+    /// Returns the tenant that owns the record. Cases are searched tenant by tenant in their primary key, because an
     /// index by id alone would slow every write.
     pub(crate) async fn find_owning_tenant(&self, record: RecordId) -> Result<Option<Tenant>> {
         const CERTIFICATE: &str = "select tenant_id from certificates where id = $1";

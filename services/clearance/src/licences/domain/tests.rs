@@ -24,6 +24,7 @@ fn sample_batch(declared_quantity: u32) -> Batch {
         declaration: String::new(),
         cancelled_because: String::new(),
         exporter_name: String::new(),
+        submitted_at: None,
         returned: None,
         vouched_numbers: std::collections::BTreeMap::new(),
         version: 0,

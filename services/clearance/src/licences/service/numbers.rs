@@ -3,11 +3,11 @@
 use tongguan_access::Caller;
 use uuid::Uuid;
 
-use super::Licences;
+use super::{Licences, ensure_state};
 use crate::cases::domain::Case;
 use crate::cases::domain::case::PermissionObstacle;
 use crate::error::Error;
-use crate::licences::domain::Batch;
+use crate::licences::domain::{Batch, BatchState};
 
 /// Who else has a licence number.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -96,6 +96,11 @@ impl Licences {
         }
 
         let note_officer = |batch: &mut Batch, _: &mut [Case]| {
+            // Only the exporter's own officers record a licence together with the submission.
+            if caller.office.is_some() && batch.state != BatchState::Licensed {
+                ensure_state(batch, BatchState::Submitted, "RecordLicence")?;
+            }
+
             let officers = batch.vouched_numbers.entry(number.to_owned()).or_default();
             officers.insert(caller.subject.clone());
             Ok(None)

@@ -7,8 +7,9 @@ use uuid::Uuid;
 
 use super::requests::RecordLicenceRequest;
 use super::{Licences, ensure_state, find_unready_cases};
+use crate::cases::domain::authorities::Authorities;
 use crate::cases::domain::case::Licence;
-use crate::cases::domain::{Case, Event, checks};
+use crate::cases::domain::{Case, DecisionOutcome, Event, checks};
 use crate::cases::store::AuditEvent;
 use crate::error::Error;
 use crate::licences::domain::{Batch, BatchState, LicenceScheduleLine, RecordedLicence};
@@ -65,6 +66,7 @@ impl Licences {
                 .await?
         };
 
+        let authorities = self.callers.authorities();
         let store = self.store.clone();
         let recorded = async move {
             let submit = |batch: &mut Batch, cases: &mut [Case]| match &submission {
@@ -88,21 +90,10 @@ impl Licences {
 
                 let licence = record.to_licence();
 
-                // A licence may be dated before its batch was submitted here, if the cases were ready on that day. Only if they
-                // were not does the day of submission count as its earliest allowed date.
-                let applied = cases
-                    .iter()
-                    .filter(|case| case.batch == Some(id))
-                    .find_map(|case| case.applied_on)
-                    .filter(|_| !date_problems.is_empty());
-                let mut problems = batch.find_licence_problems(&licence, applied, today);
-                problems.extend(find_unready_cases(batch, cases));
-                problems.extend(
-                    cases
-                        .iter()
-                        .filter(|case| case.batch == Some(id))
-                        .filter_map(|case| check_licence_covers_trip(case, &licence)),
-                );
+                let is_backdating_allowed = date_problems.is_empty();
+                let mut problems =
+                    find_licence_problems(batch, cases, &licence, is_backdating_allowed, today);
+                problems.extend(find_pending_refusals(batch, cases, &authorities));
                 problems.extend(date_problems.iter().cloned());
                 problems.extend(banned_cars.iter().cloned());
                 if !problems.is_empty() {
@@ -182,6 +173,36 @@ impl Licences {
         self.find_submission_problems(tenant, &remaining, issued_on)
             .await
     }
+}
+
+/// Checks a licence against its batch and the batch's cases.
+///
+/// A licence may be dated before its batch was submitted here, if the cases were ready on that day. Only if they were not does the
+/// day of submission count as its earliest allowed date.
+fn find_licence_problems(
+    batch: &Batch,
+    cases: &[Case],
+    licence: &RecordedLicence,
+    is_backdating_allowed: bool,
+    today: Date,
+) -> Vec<String> {
+    let in_batch = || cases.iter().filter(|case| case.batch == Some(batch.id));
+    let applied = in_batch()
+        .find_map(|case| case.applied_on)
+        .filter(|_| !is_backdating_allowed);
+
+    let mut problems = batch.find_licence_problems(licence, applied, today);
+    problems.extend(find_unready_cases(batch, cases));
+    problems.extend(in_batch().filter_map(|case| check_licence_covers_trip(case, licence)));
+    problems
+}
+
+/// Returns a problem for each car that an authority's officer has proposed to refuse. Such a car would get no certificate.
+fn find_pending_refusals(batch: &Batch, cases: &[Case], authorities: &Authorities) -> Vec<String> {
+    cases.iter()
+        .filter(|case| case.batch == Some(batch.id) && authorities.find_proposed_outcome(case) == Some(DecisionOutcome::Refused))
+        .map(|case| format!("an authority has proposed to refuse case {}: its officers must confirm or drop that first", case.id))
+        .collect()
 }
 
 /// Returns the problem if the licence ends too early for the planned trip of a case.

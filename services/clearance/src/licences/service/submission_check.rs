@@ -1,6 +1,6 @@
 //! Checks the cases of a batch once more, before it is submitted or licensed.
 
-use time::Date;
+use time::{Date, OffsetDateTime};
 use tongguan_access::Caller;
 use tongguan_vocabulary::{Tenant, Vin};
 use uuid::Uuid;
@@ -18,6 +18,7 @@ use crate::licences::domain::{Batch, BatchState, LicenceScheduleLine};
 /// The submission of a batch whose cases were judged for its day.
 pub(super) struct CheckedSubmission {
     caller: Caller,
+    at: OffsetDateTime,
     day: Date,
     case_ids: Vec<Uuid>,
     problems: Vec<String>,
@@ -43,6 +44,7 @@ impl CheckedSubmission {
             case.applied_on = Some(self.day);
         }
         batch.state = BatchState::Submitted;
+        batch.submitted_at = Some(self.at);
         Ok(Some(AuditEvent::with_reason(
             "BATCH_SUBMITTED",
             &batch.id.to_string(),
@@ -73,6 +75,7 @@ impl Licences {
                 .find_submission_problems(tenant, &case_ids, day)
                 .await?,
             caller: caller.clone(),
+            at: self.clock.now(),
             day,
             case_ids,
         })

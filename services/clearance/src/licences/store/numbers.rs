@@ -19,22 +19,18 @@ pub(crate) const MAX_CASES: usize = 5_000;
 
 impl LicenceStore {
     /// Finds the batches whose licence has this number: those of the tenant, and real licences of other tenants. Sandboxes
-    /// stay apart.
+    /// stay apart. Hyphens, spaces and letter case make no difference.
     pub(crate) async fn find_batches_with_licence_number(
         &self,
         tenant: &Tenant,
         number: &str,
     ) -> Result<Vec<(Tenant, Batch)>> {
-        // The query goes tenant by tenant, because the index begins with the tenant.
         const READ: &str = "
-            select b.tenant_id, b.id
-            from followed f
-            cross join licence_batches b
-            where f.feed = 'vehicles'
-              and b.tenant_id = f.tenant_id
-              and b.licence_number = $2
-              and b.licence_number <> ''
-              and (f.tenant_id = $1 or f.tenant_id not like 'sandbox-%' and $1 not like 'sandbox-%')";
+            select tenant_id, id
+            from licence_batches
+            where upper(replace(replace(licence_number, '-', ''), ' ', '')) = upper(replace(replace($2, '-', ''), ' ', ''))
+              and licence_number <> ''
+              and (tenant_id = $1 or tenant_id not like 'sandbox-%' and $1 not like 'sandbox-%')";
 
         let keys: Vec<BatchKey> = on!(&self.db, |pool| sqlx::query_as(READ)
             .bind(tenant.as_str())

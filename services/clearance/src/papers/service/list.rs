@@ -99,6 +99,10 @@ impl Papers {
         }
         violations.finish()?;
 
+        let caller = &self
+            .callers
+            .switch_to_owning_tenant(caller, selection.first_record())
+            .await?;
         let chosen = self.load_selected_cases(caller, selection).await?;
         self.ensure_may_prepare_all(&chosen)?;
 

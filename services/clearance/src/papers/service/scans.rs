@@ -77,7 +77,7 @@ impl Papers {
                 .any(|attached| is_same_document(attached, &document));
             if !is_attached && case.can_be_submitted() {
                 self.trade
-                    .replace_document(&chosen.caller, case.id, document)
+                    .replace_document(&chosen.caller, case, document)
                     .await?;
             }
             if is_attached || case.can_be_submitted() {
@@ -148,6 +148,10 @@ impl Papers {
             .ok_or_else(not_found)?;
 
         let selection = PaperSelection::Cases(stored.print.case_ids.clone());
+        let caller = &self
+            .callers
+            .switch_to_owning_tenant(caller, selection.first_record())
+            .await?;
         match self.load_selected_cases(caller, &selection).await {
             Err(Error::CaseNotFound { .. }) => Err(not_found()),
             chosen => Ok((stored, chosen?)),

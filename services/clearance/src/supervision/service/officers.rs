@@ -41,6 +41,12 @@ pub(crate) struct OfficerDecisionRequest {
     pub(crate) reason: String,
 }
 
+pub(crate) struct DropProposalRequest {
+    pub(crate) request_id: String,
+    pub(crate) case_id: Uuid,
+    pub(crate) reason: String,
+}
+
 /// The use cases in which officers decide.
 pub(crate) struct Officers {
     pub(crate) store: SupervisionStore,
@@ -135,6 +141,50 @@ impl Officers {
             .await?;
         self.revoke_certificates_that_lost(officer, &caller.tenant, &case)
             .await?;
+        Ok(case)
+    }
+
+    /// Drops an override that waits for its second person.
+    pub(crate) async fn drop_override_proposal(
+        &self,
+        caller: &Caller,
+        request: DropProposalRequest,
+    ) -> Result<Case, Error> {
+        let DropProposalRequest {
+            request_id,
+            case_id,
+            reason,
+        } = request;
+        if !caller.person {
+            return Err(Error::PersonRequired);
+        }
+
+        let idempotency = self.callers.idempotent_request(
+            caller,
+            "DropOverrideProposal",
+            &request_id,
+            &(case_id, &reason),
+        );
+        let action = self.build_officer_action(caller, reason);
+        let context = self.callers.change_context(caller);
+        let store = self.store.clone();
+        let dropping = async move {
+            let decide = |case: &mut Case,
+                          _: Option<&mut CertificateState>,
+                          record: &mut DecisionContext| {
+                if case.pending_override().is_none() {
+                    return Err(Error::NoPendingOverride);
+                }
+                officers::drop_override_proposal(case, record, &action)?;
+                Ok(AuditEvent::with_reason("OVERRIDE_DROPPED", &action.reason))
+            };
+            store
+                .decide_on_case(&idempotency, &context, case_id, &decide)
+                .await
+        };
+        let case = self.tasks.run_to_completion(dropping).await?;
+
+        self.wake_worker.notify_one();
         Ok(case)
     }
 

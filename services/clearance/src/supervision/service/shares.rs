@@ -81,7 +81,7 @@ impl Supervision {
         self.backfill_origins().await?;
         let counts = self
             .store
-            .count_similar_cars(filter, MAX_BANDED_DAYS + 1)
+            .count_similar_cars(filter, DAYS_PER_BAND, MAX_BANDED_DAYS + DAYS_PER_BAND)
             .await?;
 
         let owners = counts.iter().map(|similar| similar.owner.clone()).collect();

@@ -115,7 +115,7 @@ pub(crate) struct SimilarCars {
     pub(crate) seller: String,
     pub(crate) seller_name: String,
     pub(crate) maker: String,
-    /// Days from first registration to application, up to the limit of the query.
+    /// Days from first registration to application, rounded up.
     pub(crate) age: Option<i64>,
     pub(crate) is_zero_km: bool,
     pub(crate) cars: i64,
@@ -124,39 +124,56 @@ pub(crate) struct SimilarCars {
 }
 
 impl SupervisionStore {
-    /// Counts all submitted cars, each with its exporter's latest case. Cars older than `max_days` count as that old.
+    /// Counts all submitted cars, each with its exporter's latest case. Ages are rounded up to a multiple of `days_per_band`, and
+    /// end at `max_days`.
     pub(crate) async fn count_similar_cars(
         &self,
         filter: ZeroKmFilter<'_>,
+        days_per_band: i64,
         max_days: i64,
     ) -> Result<Vec<SimilarCars>> {
-        const SELECT: &str = concat!(
-            "select c.tenant_id, c.exporter, c.month, c.maker,
-                    coalesce(max(c.body -> 'exporter' ->> 'name'), '') as exporter_name,
-                    coalesce(nullif(c.seller_code, ''), c.seller_name, '') as seller,
-                    coalesce(max(c.seller_name), '') as seller_name,
-                    case when coalesce(w.days, c.days_registered) > $8 then $8
-                         else coalesce(w.days, c.days_registered) end as age,
-                    coalesce(w.odometer_km <= $4, false) as is_zero_km,
-                    count(c.id) as cars,
-                    count(c.exited) as exported,
-                    count(case when w.registration_corrected then 1 end) as registration_corrected
-             from cases c
-             left join watched_cars w on w.case_id = c.id and w.tenant_id = c.tenant_id
-             where c.maker is not null
-               and not c.is_strangers_car
-               and (c.exited is not null or c.open_case or not exists (
-                    select 1
-                    from cases other
-                    where other.tenant_id = c.tenant_id and other.vin = c.vin and other.exporter || '' = c.exporter
-                      and other.maker is not null and (other.exited is not null or other.open_case or other.id > c.id)))
-               and ",
-            selected_cases!(),
-            " group by c.tenant_id, c.exporter, c.month, c.maker, seller, age, is_zero_km"
-        );
+        // The query goes tenant by tenant, so that the cases of one exporter come from their index. The concatenation makes the
+        // subquery search by VIN instead.
+        macro_rules! count_where {
+            ($exporter:literal) => {
+                concat!(
+                    "select c.tenant_id, c.exporter, c.month, c.maker,
+                            coalesce(max(c.body -> 'exporter' ->> 'name'), '') as exporter_name,
+                            coalesce(nullif(c.seller_code, ''), c.seller_name, '') as seller,
+                            coalesce(max(c.seller_name), '') as seller_name,
+                            case when coalesce(w.days, c.days_registered) > $9 then $9
+                                 else (coalesce(w.days, c.days_registered) + $8 - 1) / $8 * $8 end as age,
+                            coalesce(w.odometer_km <= $4, false) as is_zero_km,
+                            count(c.id) as cars,
+                            count(c.exited) as exported,
+                            count(case when w.registration_corrected then 1 end) as registration_corrected
+                     from followed f
+                     cross join cases c
+                     left join watched_cars w on w.case_id = c.id and w.tenant_id = c.tenant_id
+                     where f.feed = 'vehicles' and c.tenant_id = f.tenant_id and ($1 = '' or f.tenant_id = $1)
+                       and c.maker is not null
+                       and not c.is_strangers_car
+                       and (c.exited is not null or c.open_case or not exists (
+                            select 1
+                            from cases other
+                            where other.tenant_id = c.tenant_id and other.vin = c.vin
+                              and other.exporter || '' = c.exporter and other.maker is not null
+                              and (other.exited is not null or other.open_case or other.id > c.id)))
+                       and ",
+                    selected_cases!(),
+                    $exporter,
+                    " group by c.tenant_id, c.exporter, c.month, c.maker, seller, age, is_zero_km"
+                )
+            };
+        }
 
-        // The concatenation in the subquery makes the database search by VIN, not through all cases of the exporter.
-        on!(&self.db, |pool| query_with_filter!(SELECT, filter)
+        let select = if filter.scope.exporter.is_empty() {
+            count_where!("")
+        } else {
+            count_where!(" and c.exporter = $2")
+        };
+        on!(&self.db, |pool| query_with_filter!(select, filter)
+            .bind(days_per_band)
             .bind(max_days)
             .fetch_all(pool)
             .await)

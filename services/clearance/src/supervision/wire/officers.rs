@@ -7,7 +7,7 @@ use crate::cases::domain::DecisionOutcome;
 use crate::certificates::service::requests::CertificateActionRequest;
 use crate::certificates::wire::decode_traced_certificate_id;
 use crate::supervision::domain::RevocationReason;
-use crate::supervision::service::officers::OfficerDecisionRequest;
+use crate::supervision::service::officers::{DropProposalRequest, OfficerDecisionRequest};
 use crate::wire::{decode_reason, decode_request_id, decode_uuid};
 
 pub(crate) fn decode_decide_case(
@@ -40,6 +40,19 @@ pub(crate) fn decode_override(
         is_ready: violations.finish_with(ready)?,
         reason,
     })
+}
+
+pub(crate) fn decode_dropped_proposal(
+    message: pb::DropOverrideProposalRequest,
+) -> Result<DropProposalRequest, Invalid> {
+    let mut violations = Violations::default();
+    let request = DropProposalRequest {
+        request_id: decode_request_id(&mut violations, message.request_id),
+        case_id: decode_uuid(&mut violations, "case_id", &message.case_id),
+        reason: decode_reason(&mut violations, &message.reason, 1),
+    };
+    violations.finish()?;
+    Ok(request)
 }
 
 /// Decodes a person's decision: true for READY, false for REFUSED.

@@ -292,6 +292,10 @@ pub fn is_decision_current(stored: &Case, current: &Case, gathered: &GatheredEvi
     let has_same_vehicle =
         vehicle.map_or(0, |vehicle| vehicle.version) == decision.reconciliation.vehicle_version;
 
+    // The officers' refusal is itself entered in the registry, and no change of the vehicle lifts it.
+    let is_refused_by_officers =
+        stored.state == State::Refused && !decision.officer_reason.is_empty();
+
     // A review changes the result of an inspection, but not its id.
     let passed_now = inspection.and_then(preparation::has_passed);
     let passed_then = decision.facts.get(Fact::InspectionPassed.name());
@@ -320,7 +324,7 @@ pub fn is_decision_current(stored: &Case, current: &Case, gathered: &GatheredEvi
 
     stored.suspended_because.is_none()
         && has_same_terms
-        && has_same_vehicle
+        && (has_same_vehicle || is_refused_by_officers)
         && has_same_inspection
         && has_same_documents
         && !is_letter_no_longer_required

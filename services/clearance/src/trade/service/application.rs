@@ -29,6 +29,7 @@ pub(crate) struct ApplicationCar {
     pub(crate) findings: Vec<CarFinding>,
     /// The documents whose file can be opened.
     pub(crate) stored_documents: Vec<Uuid>,
+    pub(crate) returned_because: Option<String>,
 }
 
 impl Trade {
@@ -74,6 +75,10 @@ impl Trade {
                 findings: disclose_findings(&case, &gathered, unreachable.is_empty()),
                 gathered: evidence_for_exporter(gathered, &batch.exporter),
                 stored_documents: list_stored_documents(&case, &files),
+                returned_because: self
+                    .store
+                    .find_reason_of_last_return(tenant, case.id)
+                    .await?,
                 case,
             });
         }

@@ -92,7 +92,23 @@ impl Trade {
         if is_repeated {
             return Ok(());
         }
-        self.replace_document(caller, car.case.id, document).await
+        self.replace_document(caller, &car.case, document).await
+    }
+
+    /// True if an officer has returned the car's application, and so expects new documents.
+    async fn is_in_returned_batch(&self, caller: &Caller, case: &Case) -> Result<bool, Error> {
+        match case
+            .batch
+            .filter(|_| case.state == State::Ready && case.applied_on.is_none())
+        {
+            Some(id) => Ok(self
+                .licences
+                .get_batch(caller, id)
+                .await?
+                .returned
+                .is_some()),
+            None => Ok(false),
+        }
     }
 
     /// The cars of a contract that can be submitted.
@@ -134,13 +150,19 @@ impl Trade {
         Ok(ids)
     }
 
-    /// Attaches a document in place of the case's documents with the same code.
+    /// Attaches a document in place of the case's documents with the same code. A car of a returned application leaves its batch.
     pub(crate) async fn replace_document(
         &self,
         caller: &Caller,
-        id: Uuid,
+        case: &Case,
         document: Document,
     ) -> Result<(), Error> {
+        let id = case.id;
+        let is_correction = self.is_in_returned_batch(caller, case).await?;
+        if is_correction {
+            self.leave_batch(caller, case).await?;
+        }
+
         let context = self.callers.change_context(caller);
         let idempotency = self
             .callers
@@ -150,6 +172,11 @@ impl Trade {
         let store = self.case_store.clone();
         let attaching = async move {
             let change = |case: &mut Case| {
+                if is_correction {
+                    reopen_for_changed_document(case, || {
+                        format!("the document {} was added", document.code)
+                    })?;
+                }
                 ensure_can_be_submitted(case)?;
 
                 for earlier in &mut case.documents {
@@ -195,14 +222,7 @@ impl Trade {
         let code = document.code.clone();
         let removing = async move {
             let change = |case: &mut Case| {
-                if case.state == State::Ready {
-                    case.apply_event(Event::EvidenceChanged)?;
-                }
-                ensure_can_be_submitted(case)?;
-                if case.decision.is_some() {
-                    case.suspended_because
-                        .get_or_insert_with(|| format!("the document {code} was removed"));
-                }
+                reopen_for_changed_document(case, || format!("the document {code} was removed"))?;
 
                 for document in case
                     .documents
@@ -219,6 +239,21 @@ impl Trade {
         self.tasks.run_to_completion(removing).await?;
         Ok(())
     }
+}
+
+/// Makes a case need a new submission. Fails if it has its licence already.
+fn reopen_for_changed_document(
+    case: &mut Case,
+    reason: impl FnOnce() -> String,
+) -> Result<(), Error> {
+    if case.state == State::Ready {
+        case.apply_event(Event::EvidenceChanged)?;
+    }
+    ensure_can_be_submitted(case)?;
+    if case.decision.is_some() {
+        case.suspended_because.get_or_insert_with(reason);
+    }
+    Ok(())
 }
 
 /// Builds the document for one car. A scan without a file stands for the report of the car's inspection.

@@ -31,6 +31,7 @@ fn encode_car(car: ApplicationCar) -> pb::ApplicationCar {
         gathered,
         findings,
         stored_documents,
+        returned_because,
     } = car;
     let summary = case.vehicle.as_ref();
     let inspection = gathered.inspection.as_ref();
@@ -57,6 +58,11 @@ fn encode_car(car: ApplicationCar) -> pb::ApplicationCar {
                 .as_ref()
                 .map(|decision| &decision.officer_reason),
         ),
+        returned_because: returned_because.unwrap_or_default(),
+        simulated: case
+            .decision
+            .as_ref()
+            .is_some_and(|decision| decision.simulated),
         export_case: Some(pb::Case {
             car_findings: encode_findings(findings),
             odometer_history: encode_car_readings(case.disclose_odometer_history(&gathered)),

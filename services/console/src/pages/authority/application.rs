@@ -1,5 +1,7 @@
 //! A licence application as an officer reads it: one row for each car, with the facts side by side.
 
+use std::time::Duration;
+
 use askama::Template;
 use axum::response::Response;
 use tongguan_api::clearance::v1::licence_batch::State;
@@ -15,8 +17,11 @@ use crate::documents::DocumentNames;
 use crate::page::{Layout, render_page};
 use crate::pages::PageContext;
 use crate::pages::exporter::form_page::label_code;
-use crate::pages::shipping::{BatchRow, translate_warnings};
+use crate::pages::shipping::{BatchRow, identify_submission, list_warnings};
 use crate::texts::text;
+
+/// The application is shown without the exporter's figures if they take longer.
+const SHARES_TIMEOUT: Duration = Duration::from_secs(5);
 
 #[derive(Template)]
 #[template(path = "authority/application.html")]
@@ -41,9 +46,29 @@ impl ApplicationPage {
         self.cars.iter().filter(|car| car.is_in_batch).count()
     }
 
+    fn has_pending_refusal(&self) -> bool {
+        self.cars
+            .iter()
+            .any(|car| car.is_in_batch && car.case.is_refusal_proposed())
+    }
+
+    /// True if this officer can propose to refuse the car, or confirm a colleague's proposal.
+    fn can_refuse(&self, car: &ApplicationRow) -> bool {
+        let proposer = car
+            .case
+            .pending_override()
+            .map(|proposal| &proposal.proposed_by);
+        car.case.may_be_refused_by("OverrideDecision")
+            && proposer != self.layout.user.as_ref().map(|user| &user.subject)
+    }
+
     fn grant_url(&self) -> Url {
         let quantity = self.count_remaining_cars().to_string();
-        address::Licences.with_query(&[("batch", &self.batch.batch_id), ("quantity", &quantity)])
+        address::Licences.with_query(&[
+            ("batch", &self.batch.batch_id),
+            ("quantity", &quantity),
+            ("submission", &identify_submission(&self.batch)),
+        ])
     }
 }
 
@@ -58,14 +83,18 @@ pub(in crate::pages) async fn show_application(
     let shares_query = selection.to_shares_request();
     let (names, shares, standing) = futures::join!(
         DocumentNames::fetch(&context.gateway, locale.language, &batch.destination),
-        context.gateway.call(&shares_query),
+        tokio::time::timeout(SHARES_TIMEOUT, context.gateway.call(&shares_query)),
         describe_bad_standing(context, &batch.exporter_code),
     );
 
-    let mut warnings = translate_warnings(&batch.warnings, &locale);
+    let mut warnings = list_warnings(&batch, &locale);
     warnings.extend(standing);
     if !application.unreachable.is_empty() {
         warnings.push(text!(locale.language, "authority-application-incomplete").to_owned());
+    }
+
+    if application.cars.iter().any(|car| car.simulated) {
+        warnings.push(text!(locale.language, "authority-simulated-records").to_owned());
     }
 
     let first_case = application
@@ -85,7 +114,7 @@ pub(in crate::pages) async fn show_application(
         layout: context.layout("batches"),
         row: BatchRow::new(&batch, &locale),
         exporter_name,
-        record: shares.ok().and_then(|shares| shares.total),
+        record: shares.ok().and_then(|shares| shares.ok()?.total),
         record_url: selection.url(),
         warnings,
         cars,

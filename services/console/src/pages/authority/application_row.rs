@@ -1,8 +1,7 @@
 //! One car of an application in words. A row states facts, and gives no verdict.
 
-use tongguan_api::clearance::v1::decision::Outcome;
 use tongguan_api::clearance::v1::document::Kind;
-use tongguan_api::clearance::v1::{ApplicationCar, Case, LicenceBatch};
+use tongguan_api::clearance::v1::{ApplicationCar, Case, CaseState, LicenceBatch};
 use tongguan_api::common::v1::CarReading;
 use tongguan_vocabulary::parse_day;
 
@@ -70,7 +69,7 @@ impl ApplicationRow {
                 .iter()
                 .map(|finding| locale.describe_car_finding(finding))
                 .collect(),
-            remarks: list_remarks(&car, &case, locale),
+            remarks: list_remarks(&car, &case, batch, locale),
             car,
             case,
         }
@@ -92,14 +91,22 @@ impl ApplicationRow {
         self.car.odometer_km.is_some_and(|km| km <= MAX_WATCHED_KM)
     }
 
-    pub(super) fn is_refusal_proposed(&self) -> bool {
-        self.case
-            .pending_override()
-            .is_some_and(|proposal| proposal.outcome() == Outcome::Refused)
+    /// True if the car has left the application, or has lost its certificate.
+    pub(super) fn has_dropped_out(&self) -> bool {
+        !self.is_in_batch
+            || matches!(
+                self.case.state(),
+                CaseState::Invalidated | CaseState::Expired
+            )
     }
 }
 
-fn list_remarks(car: &ApplicationCar, case: &Case, locale: &Locale) -> Vec<String> {
+fn list_remarks(
+    car: &ApplicationCar,
+    case: &Case,
+    batch: &LicenceBatch,
+    locale: &Locale,
+) -> Vec<String> {
     // A value that was retyped after the first submission is in both lists.
     let only_in_case = case.corrections.iter().filter(|correction| {
         !car.retyped_values
@@ -124,6 +131,16 @@ fn list_remarks(car: &ApplicationCar, case: &Case, locale: &Locale) -> Vec<Strin
             "authority-decided-by-people",
             reason = car.officer_reason.as_str()
         ));
+    }
+    if !["", batch.returned_because.as_str()].contains(&car.returned_because.as_str()) {
+        remarks.push(text!(
+            locale.language,
+            "authority-returned-before",
+            reason = car.returned_because.as_str()
+        ));
+    }
+    if case.state() == CaseState::Certified && !case.suspended_because.is_empty() {
+        remarks.push(text!(locale.language, "console-suspended").to_owned());
     }
     remarks
 }

@@ -6,8 +6,8 @@ use askama::Template;
 use http::Method;
 use tongguan_api::clearance::v1::decision::Outcome;
 use tongguan_api::clearance::v1::{
-    Car, InvalidateCertificateRequest, OverrideDecisionRequest, ReturnLicenceBatchRequest,
-    certificate,
+    Car, Case, DropOverrideProposalRequest, InvalidateCertificateRequest, OverrideDecisionRequest,
+    ReturnLicenceBatchRequest, certificate,
 };
 use tongguan_api::registry::v1::bar::Kind;
 use tongguan_api::registry::v1::{Bar, EnterBarRequest, LiftBarRequest, ListBarsRequest, Vehicle};
@@ -34,6 +34,7 @@ const DIRECT_BARS: [Kind; 5] = [
 // The API's limits for reasons.
 const MIN_OVERRIDE_CHARS: usize = 20;
 const MIN_REVOCATION_CHARS: usize = 10;
+/// The limit of the registry, which is below that of clearance.
 const MAX_REASON_CHARS: usize = 500;
 
 /// The part of a car's page that shows its bars, and the steps that this user may take.
@@ -48,7 +49,12 @@ pub(in crate::pages) struct Measures {
 }
 
 impl Measures {
-    pub(in crate::pages) fn new(context: &PageContext, car: &Car, vehicle: &Vehicle) -> Self {
+    pub(in crate::pages) fn new(
+        context: &PageContext,
+        car: &Car,
+        case: &Case,
+        vehicle: &Vehicle,
+    ) -> Self {
         use certificate::State::{Live, Reserved, Suspended, Used};
 
         // The registry names the tenants of a vehicle only to an authority.
@@ -57,14 +63,15 @@ impl Measures {
         let is_officer = context.user.has_scope("clearance.decide")
             && !context.user.has_scope("clearance.submit");
 
+        // The registry notes a proposed refusal as a bar too, but the page shows it as a proposal.
+        let is_only_proposed = case.is_refusal_proposed();
+        let mut bars = vehicle.bars.clone();
+        bars.retain(|bar| is_authority && !(is_only_proposed && bar.kind() == Kind::Refused));
+
         Self {
             locale: context.request.locale(),
             case_id: car.case_id.clone(),
-            bars: if is_authority {
-                vehicle.bars.clone()
-            } else {
-                Vec::new()
-            },
+            bars,
             can_revoke: has_certificate && is_officer,
             can_bar: is_authority && context.user.has_scope("registry.supervise"),
         }
@@ -210,6 +217,33 @@ pub(super) async fn refuse_car(
         let request = OverrideDecisionRequest {
             case_id,
             outcome: Outcome::Refused.into(),
+            reason,
+            ..Default::default()
+        };
+        context.post_idempotent_change(&request).await
+    })
+    .await
+}
+
+pub(super) async fn drop_proposal(
+    address::DropProposal(case_id): address::DropProposal,
+    context: PageContext,
+) -> Page {
+    let context = &context;
+    let language = context.request.language;
+    let case = context.gateway.get_case(validate_id(&case_id)?).await?;
+
+    let step = ReasonedStep {
+        name: text!(language, "authority-drop-proposal"),
+        subject: case.vin,
+        consequence: text!(language, "authority-drop-proposal-lead").to_owned(),
+        controls: Vec::new(),
+        min_reason_chars: 1,
+        next_page: redirect_target_after_save(context, address::Car(&case_id)),
+    };
+    step.run(context, |_, reason| async move {
+        let request = DropOverrideProposalRequest {
+            case_id,
             reason,
             ..Default::default()
         };

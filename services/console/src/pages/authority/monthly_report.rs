@@ -32,7 +32,11 @@ pub(super) async fn download_monthly_report(
     context: PageContext,
 ) -> Page {
     let locale = context.request.locale();
-    let mut selection = Selection::from_query(&context);
+    let mut selection = Selection {
+        month: context.request.field("report").to_owned(),
+        max_km: Selection::from_query(&context).max_km,
+        ..Selection::of_exporter(&context, "")
+    };
     if selection.month.is_empty() {
         selection.month = selection.recent_months.pop().unwrap_or_default();
     }
@@ -40,7 +44,6 @@ pub(super) async fn download_monthly_report(
     let exports_query = ListExportFiguresRequest {
         page_size: 10_000,
         month: selection.month.clone(),
-        exporter_code: selection.exporter.clone(),
         ..Default::default()
     };
     let gateway = &context.gateway;

@@ -12,7 +12,7 @@ use crate::pages::{Page, PageContext};
 use crate::texts::text;
 
 /// Groups in each table. The monthly report has the others.
-const MAX_GROUPS: usize = 20;
+const MAX_GROUPS: usize = 12;
 const CARS_PER_PAGE: i32 = 100;
 /// Every third band of the histogram has a label.
 const DAYS_PER_LABEL: u32 = 30;

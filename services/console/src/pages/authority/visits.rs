@@ -32,7 +32,7 @@ impl VisitRow {
             "GetLicenceBatch" | "GetLicenceApplication" => {
                 text!(language, "authority-viewed-application")
             }
-            "GetCertificate" | "GetDeclarationData" => {
+            "GetCertificate" | "CheckCertificate" | "GetDeclarationData" => {
                 text!(language, "authority-viewed-certificate")
             }
             _ if visit.case_id.is_empty() => text!(language, "authority-viewed-list"),

@@ -7,7 +7,7 @@ mod tasks;
 use askama::Template;
 use tongguan_api::clearance::v1::case_mandate::State as MandateState;
 use tongguan_api::clearance::v1::decision::Outcome;
-use tongguan_api::clearance::v1::{Car, Case, Document, ListCarsRequest};
+use tongguan_api::clearance::v1::{Car, Case, CaseState, Document, ListCarsRequest};
 
 use self::record::CaseRecord;
 use self::summary::{NumberRow, fetch_photographs, list_numbers, summarize_car};
@@ -72,6 +72,23 @@ impl CarPage {
         self.car.contract_id.is_empty()
             && self.case.allows("SubmitCase")
             && self.layout.has_scope("clearance.submit")
+    }
+
+    /// The reason for which officers refused the car, or revoked its certificate.
+    fn reason_of_stop(&self) -> Option<&str> {
+        let reason = match self.case.state() {
+            CaseState::Refused => &self.case.decision.as_ref()?.officer_reason,
+            CaseState::Invalidated => {
+                &self
+                    .record
+                    .events
+                    .iter()
+                    .rfind(|event| event.kind == "INVALIDATED")?
+                    .reason
+            }
+            _ => return None,
+        };
+        (!reason.is_empty() && self.layout.locale.can_read(reason)).then_some(reason)
     }
 
     /// True if the user decides on cases, and so reads the decision first.
@@ -144,7 +161,7 @@ pub(super) async fn show_car(address::Car(case_id): address::Car, context: PageC
         // A licensed case can wait for a service, for up to an hour at a time.
         is_in_progress: is_in_progress(&car) && case.parked_because.is_none(),
         record: CaseRecord::fetch(&context, &case, &names, &rules).await?,
-        measures: Measures::new(&context, &car, &vehicle),
+        measures: Measures::new(&context, &car, &case, &vehicle),
         changes: vehicle
             .corrections
             .iter()

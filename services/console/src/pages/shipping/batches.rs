@@ -40,7 +40,7 @@ pub(in crate::pages) struct BatchRow {
     pub(in crate::pages) id: String,
     pub(in crate::pages) title: String,
     pub(in crate::pages) created: String,
-    pub(in crate::pages) updated: String,
+    pub(in crate::pages) submitted: String,
     pub(in crate::pages) exporter_name: String,
     pub(in crate::pages) exporter_code: String,
     pub(in crate::pages) commodity_code: String,
@@ -60,7 +60,7 @@ impl BatchRow {
             id: batch.batch_id.clone(),
             title: batch_title(batch, locale),
             created: locale.format_timestamp(batch.create_time.as_ref()),
-            updated: locale.format_timestamp(batch.update_time.as_ref()),
+            submitted: locale.format_timestamp(batch.submit_time.or(batch.update_time).as_ref()),
             exporter_name: batch.exporter_name.clone(),
             exporter_code: batch.exporter_code.clone(),
             commodity_code: batch.commodity_code.clone(),
@@ -104,9 +104,23 @@ pub(super) fn awaits_licence(batch: &LicenceBatch) -> bool {
     matches!(batch.state(), State::Open | State::Submitted)
 }
 
-/// What the exporter should correct before applying, in the reader's language.
-pub(super) fn list_warnings(batch: &LicenceBatch, locale: &Locale) -> Vec<String> {
-    translate_warnings(&batch.warnings, locale)
+/// A text that changes whenever the batch is submitted anew.
+pub(in crate::pages) fn identify_submission(batch: &LicenceBatch) -> String {
+    let time = batch.submit_time.unwrap_or_default();
+    format!("{}.{}", time.seconds, time.nanos)
+}
+
+/// The things to check before the application and the licence, in the reader's language.
+pub(in crate::pages) fn list_warnings(batch: &LicenceBatch, locale: &Locale) -> Vec<String> {
+    let mut warnings = translate_warnings(&batch.warnings, locale);
+    warnings.extend(batch.numbers_to_confirm.iter().map(|number| {
+        text!(
+            locale.language,
+            "authority-number-to-confirm",
+            number = number
+        )
+    }));
+    warnings
 }
 
 pub(in crate::pages) fn translate_warnings(
@@ -306,6 +320,13 @@ impl BatchPage {
         let car = self.cars.iter().find(|car| car.case_id == case_id)?;
         let label = label_stage_of_car(car, &self.layout.locale);
         Some((label, stage_css_class(car)))
+    }
+
+    /// The cars that have a line in the schedule, but no longer belong to the batch.
+    fn departed_cars(&self) -> impl Iterator<Item = &Car> {
+        self.cars
+            .iter()
+            .filter(|car| car.batch_id != self.batch.batch_id)
     }
 
     fn has_cars_to_leave(&self) -> bool {

@@ -59,7 +59,7 @@ pub(super) async fn show_officer_work_queue(_: address::Desk, context: PageConte
         state: licence_batch::State::Submitted.into(),
         ..Default::default()
     };
-    let (batches, has_more_batches) = gateway
+    let (mut batches, has_more_batches) = gateway
         .list_across_pages(batches_query, MAX_RECORDS)
         .await?;
 
@@ -84,6 +84,7 @@ pub(super) async fn show_officer_work_queue(_: address::Desk, context: PageConte
     // The other work can go on while the inspection service is away.
     let anomalies_query = ListAnomaliesRequest {
         state: anomaly::State::Open.into(),
+        only_blocking: true,
         ..Default::default()
     };
     let anomalies = list_anomalies_to_review(&context, anomalies_query).await;
@@ -91,12 +92,17 @@ pub(super) async fn show_officer_work_queue(_: address::Desk, context: PageConte
 
     // The API lists the newest first, but whoever waits longest comes first here.
     cases.reverse();
+    batches.sort_by_key(|batch| {
+        batch
+            .submit_time
+            .or(batch.update_time)
+            .map(|time| time.seconds)
+    });
     Ok(render_page(&OfficerWorkQueuePage {
         layout: context.layout("desk"),
         notice: success_notice_from_query(&context),
         batches: batches
             .iter()
-            .rev()
             .map(|batch| BatchRow::new(batch, &locale))
             .collect(),
         cases,

@@ -7,7 +7,7 @@ use tongguan_api::clearance::v1::{
     LicenceBatch, ListLicenceBatchesRequest, RecordLicenceRequest, ReportLicenceRequest,
 };
 
-use super::batches::{awaits_licence, batch_title, list_warnings};
+use super::batches::{awaits_licence, batch_title, identify_submission, list_warnings};
 use super::licence_recorder::LicenceRecorder;
 use super::step_page::refuse_future_day;
 use super::with_success_notice;
@@ -29,6 +29,8 @@ struct LicencesPage {
     recorder: LicenceRecorder,
     batch_ids: Vec<String>,
     quantity: Option<u32>,
+    /// The submission that the officer read; empty if the form does not come from an application.
+    submission: String,
     form: Form,
 }
 
@@ -121,6 +123,7 @@ impl BatchesAwaitingLicence {
             notice,
             recorder: self.recorder,
             quantity: granted_quantity(context),
+            submission: context.request.field("submission").to_owned(),
             batch_ids: self
                 .batches
                 .into_iter()
@@ -170,6 +173,14 @@ pub(super) async fn enter_licences(_: address::Licences, context: PageContext) -
         .filter(|batch| !form.value(&licence_number_field_name(batch)).is_empty())
         .cloned()
         .collect();
+    let read_submission = context.request.field("submission");
+    if !read_submission.is_empty()
+        && numbered
+            .iter()
+            .any(|batch| identify_submission(batch) != read_submission)
+    {
+        form.add_problem(text!(language, "authority-application-changed"));
+    }
     if numbered.is_empty() {
         form.add_problem(text!(language, "shipping-licence-number-missing"));
     }

@@ -146,10 +146,7 @@ impl Case {
     /// Whether the case's own data allows an event that the state chart has for its state.
     fn allows_event(&self, event: Event) -> bool {
         let is_suspended = self.suspended_because.is_some();
-        let pending_override = self
-            .override_proposal
-            .as_ref()
-            .filter(|proposal| proposal.confirmed.is_none());
+        let pending_override = self.pending_override();
         // A second officer can only confirm the outcome that the first one proposed.
         let fits_pending_override = |outcome: DecisionOutcome| {
             pending_override.is_none_or(|proposal| proposal.outcome == outcome)

@@ -58,6 +58,7 @@ fn licensed_batch() -> Batch {
         declaration: WRONG.into(),
         cancelled_because: String::new(),
         exporter_name: String::new(),
+        submitted_at: None,
         returned: None,
         vouched_numbers: std::collections::BTreeMap::new(),
         version: 0,
