@@ -35,14 +35,14 @@ const TIMES: usize = 5;
 const COPY: &str = "with recursive n(i) as (select 1 union all select i + 1 from n where i < $1) \
     insert into cases (tenant_id, id, vin, destination, exporter, state, open_case, version, body, created_at, updated_at, \
     month, category, powertrain, value_usd, days_registered, clearing_seconds, exited, deregister_by, deregistered, make, \
-    maker, seller_code) \
+    maker, seller_code, packed) \
     select 'tenant' || (i % 50), randomblob(16), printf('LSVTGD01%09d', i), \
     case i % 5 when 0 then 'KZ' when 1 then 'RU' when 2 then 'AE' when 3 then 'UZ' else 'GE' end, \
     printf('91654004MA8T%06d', i % 500), state, 0, version, body, created_at, updated_at, month, category, powertrain, \
     value_usd, i * 37 % 3000, clearing_seconds, date(exited, '-' || (i % 365) || ' days'), \
     date(exited, '-' || (i % 365) || ' days', '60 days'), \
     case when i % 4 > 0 then date(exited, '-' || (i % 365) || ' days', '30 days') end, make || (i % 40), \
-    maker || (i % 40), 'seller' || (i % 3000) \
+    maker || (i % 40), 'seller' || (i % 3000), packed \
     from n, (select * from cases limit 1)";
 const OVERRIDES: &str = "insert into case_events (tenant_id, case_id, version, kind, state, actor, reason, recorded_at) \
     select tenant_id, id, 1000, 'OVERRIDDEN', 'REFUSED', 'officer', 'forged seal', created_at from cases \

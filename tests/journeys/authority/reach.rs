@@ -26,7 +26,7 @@ async fn authority_lists_every_tenant_on_postgres() {
     set_all_databases(&mut on_postgres, async |_| postgres_url().await).await;
 
     let platform = Platform::with_car_and_settings(sample_car(TO_KAZAKHSTAN), |settings| {
-        *settings = on_postgres
+        *settings = on_postgres;
     })
     .await;
 

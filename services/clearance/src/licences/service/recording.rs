@@ -67,6 +67,7 @@ impl Licences {
         };
 
         let authorities = self.callers.authorities();
+        let is_authority = authorities.is_authority(caller.home_tenant());
         let store = self.store.clone();
         let recorded = async move {
             let submit = |batch: &mut Batch, cases: &mut [Case]| match &submission {
@@ -93,7 +94,10 @@ impl Licences {
                 let is_backdating_allowed = date_problems.is_empty();
                 let mut problems =
                     find_licence_problems(batch, cases, &licence, is_backdating_allowed, today);
-                problems.extend(find_pending_refusals(batch, cases, &authorities));
+                // Other officers only report a licence that exists already. The car's certificate is then withheld.
+                if is_authority {
+                    problems.extend(find_pending_refusals(batch, cases, &authorities));
+                }
                 problems.extend(date_problems.iter().cloned());
                 problems.extend(banned_cars.iter().cloned());
                 if !problems.is_empty() {

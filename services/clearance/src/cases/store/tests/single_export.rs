@@ -122,7 +122,7 @@ async fn cross_tenant_queries_use_an_index() {
         ),
         (
             owning_tenant::SELECT_BATCH_OWNER.to_owned(),
-            "SEARCH b USING",
+            "USING INDEX licence_batches_by_id",
         ),
         (
             format!(
