@@ -194,7 +194,7 @@ impl Batch {
             .retain(|line| remaining.clone().any(|case| case.id == line.case));
     }
 
-    /// Those of the schedule's cases that have left this batch.
+    /// Returns the ids of the cases that no longer belong to this batch.
     pub fn list_departed_cases(&self, cases: &[Case]) -> Vec<Uuid> {
         cases
             .iter()

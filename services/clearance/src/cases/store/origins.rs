@@ -8,15 +8,9 @@ use uuid::Uuid;
 
 use super::CaseStore;
 use super::case_keys::{key_columns, nullable_text};
+use super::owning_tenant::RecordKey;
 use crate::cases::domain::Case;
 use crate::cases::domain::case::VehicleSummary;
-
-#[derive(sqlx::FromRow)]
-struct CaseKey {
-    #[sqlx(try_from = "String")]
-    tenant_id: Tenant,
-    id: Uuid,
-}
 
 /// The values of `maker`, `seller_code`, `seller_name` and `is_strangers_car`.
 pub(super) fn origin_columns<'a>(cases: impl Iterator<Item = &'a Case> + Clone) -> [Column<'a>; 4] {
@@ -42,7 +36,8 @@ impl CaseStore {
         const READ: &str =
             "select tenant_id, id from cases where maker is null and make is not null limit 200";
 
-        let keys: Vec<CaseKey> = on!(&self.db, |pool| sqlx::query_as(READ).fetch_all(pool).await)?;
+        let keys: Vec<RecordKey> =
+            on!(&self.db, |pool| sqlx::query_as(READ).fetch_all(pool).await)?;
         let mut by_tenant: BTreeMap<Tenant, Vec<Uuid>> = BTreeMap::new();
         for key in keys {
             by_tenant.entry(key.tenant_id).or_default().push(key.id);

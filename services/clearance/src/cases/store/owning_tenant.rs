@@ -2,6 +2,7 @@
 
 use tongguan_storage::{self as storage, Result, on};
 use tongguan_vocabulary::Tenant;
+use uuid::Uuid;
 
 use super::CaseStore;
 use crate::cases::domain::RecordId;
@@ -27,6 +28,14 @@ macro_rules! tenant_filter {
     };
 }
 pub(crate) use tenant_filter;
+
+/// The primary key of a case or a batch.
+#[derive(sqlx::FromRow)]
+pub(crate) struct RecordKey {
+    #[sqlx(try_from = "String")]
+    pub(crate) tenant_id: Tenant,
+    pub(crate) id: Uuid,
+}
 
 /// The exporter to which a record belongs, with its tenant.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, sqlx::FromRow)]

@@ -203,9 +203,17 @@ fn find_licence_problems(
 
 /// Returns a problem for each car that an authority's officer has proposed to refuse. Such a car would get no certificate.
 fn find_pending_refusals(batch: &Batch, cases: &[Case], authorities: &Authorities) -> Vec<String> {
-    cases.iter()
-        .filter(|case| case.batch == Some(batch.id) && authorities.find_proposed_outcome(case) == Some(DecisionOutcome::Refused))
-        .map(|case| format!("an authority has proposed to refuse case {}: its officers must confirm or drop that first", case.id))
+    cases
+        .iter()
+        .filter(|case| case.batch == Some(batch.id))
+        .filter(|case| authorities.find_proposed_outcome(case) == Some(DecisionOutcome::Refused))
+        .map(|case| {
+            format!(
+                "an authority has proposed to refuse case {}: \
+                 its officers must confirm or drop that first",
+                case.id
+            )
+        })
         .collect()
 }
 

@@ -5,14 +5,8 @@ use tongguan_vocabulary::Tenant;
 use uuid::Uuid;
 
 use super::LicenceStore;
+use crate::cases::store::owning_tenant::RecordKey;
 use crate::licences::domain::Batch;
-
-#[derive(sqlx::FromRow)]
-struct BatchKey {
-    #[sqlx(try_from = "String")]
-    tenant_id: Tenant,
-    id: Uuid,
-}
 
 /// Maximum number of cases found by one number.
 pub(crate) const MAX_CASES: usize = 5_000;
@@ -32,7 +26,7 @@ impl LicenceStore {
               and licence_number <> ''
               and (tenant_id = $1 or tenant_id not like 'sandbox-%' and $1 not like 'sandbox-%')";
 
-        let keys: Vec<BatchKey> = on!(&self.db, |pool| sqlx::query_as(READ)
+        let keys: Vec<RecordKey> = on!(&self.db, |pool| sqlx::query_as(READ)
             .bind(tenant.as_str())
             .bind(number)
             .fetch_all(pool)
