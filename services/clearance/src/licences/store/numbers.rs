@@ -1,6 +1,6 @@
 //! Searches the licences of all tenants by their official number.
 
-use tongguan_storage::{Error, Result, on};
+use tongguan_storage::{Result, on};
 use tongguan_vocabulary::Tenant;
 use uuid::Uuid;
 
@@ -12,25 +12,36 @@ use crate::licences::domain::Batch;
 pub(crate) const MAX_CASES: usize = 5_000;
 
 impl LicenceStore {
-    /// Finds the batches whose licence has this number: those of the tenant, and real licences of other tenants. Sandboxes
-    /// stay apart. Hyphens, spaces and letter case make no difference.
-    pub(crate) async fn find_batches_with_licence_number(
+    /// Finds the batches with this licence number in one tenant, or else in all but sandboxes. Hyphens, spaces and letter case make
+    /// no difference.
+    async fn find_batch_keys(
         &self,
-        tenant: &Tenant,
+        tenant: Option<&Tenant>,
         number: &str,
-    ) -> Result<Vec<(Tenant, Batch)>> {
+    ) -> Result<Vec<RecordKey>> {
         const READ: &str = "
             select tenant_id, id
             from licence_batches
             where upper(replace(replace(licence_number, '-', ''), ' ', '')) = upper(replace(replace($2, '-', ''), ' ', ''))
               and licence_number <> ''
-              and (tenant_id = $1 or tenant_id not like 'sandbox-%' and $1 not like 'sandbox-%')";
+              and case when $1 = '' then tenant_id not like 'sandbox-%' else tenant_id = $1 end";
 
-        let keys: Vec<RecordKey> = on!(&self.db, |pool| sqlx::query_as(READ)
-            .bind(tenant.as_str())
+        on!(&self.db, |pool| sqlx::query_as(READ)
+            .bind(tenant.map_or("", Tenant::as_str))
             .bind(number)
             .fetch_all(pool)
-            .await)?;
+            .await)
+    }
+
+    /// Finds the batches whose licence has this number: those of the tenant, and real licences of other tenants. Sandboxes
+    /// stay apart.
+    pub(crate) async fn find_batches_with_licence_number(
+        &self,
+        tenant: &Tenant,
+        number: &str,
+    ) -> Result<Vec<(Tenant, Batch)>> {
+        let scope = Some(tenant).filter(|tenant| tenant.is_sandbox());
+        let keys = self.find_batch_keys(scope, number).await?;
 
         let mut batches = Vec::new();
         for key in keys {
@@ -54,29 +65,12 @@ impl LicenceStore {
         tenant: Option<&Tenant>,
         number: &str,
     ) -> Result<Vec<Uuid>> {
-        // The query goes tenant by tenant, because the index begins with the tenant.
-        const READ: &str = "
-            select b.tenant_id, b.id
-            from followed f
-            cross join licence_batches b
-            where f.feed = 'vehicles'
-              and b.tenant_id = f.tenant_id
-              and b.licence_number = $2
-              and b.licence_number <> ''
-              and case when $1 = '' then f.tenant_id not like 'sandbox-%' else f.tenant_id = $1 end";
-
-        let batches: Vec<(String, Uuid)> = on!(&self.db, |pool| sqlx::query_as(READ)
-            .bind(tenant.map_or("", Tenant::as_str))
-            .bind(number)
-            .fetch_all(pool)
-            .await)?;
-
         let mut case_ids = Vec::new();
-        for (tenant, batch_id) in batches {
-            let tenant: Tenant = tenant
-                .parse()
-                .map_err(|error| Error::corrupt("licence_batches.tenant_id", error))?;
-
+        for RecordKey {
+            tenant_id: tenant,
+            id: batch_id,
+        } in self.find_batch_keys(tenant, number).await?
+        {
             let Some(batch) = self.find_batch(&tenant, batch_id).await? else {
                 continue;
             };
