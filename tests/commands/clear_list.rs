@@ -104,6 +104,46 @@ fn list_with_30_columns_certifies_a_car_despite_an_invalid_row() {
 }
 
 #[test]
+fn report_on_paper_in_a_cars_folder_certifies_it() {
+    let folder = fresh_folder();
+    let documents = folder.join("LSVTGD014N0000001");
+    write_documents(&documents);
+    let scan = "%PDF-1.4\n1 0 obj << >> stream\nBT (Passed) Tj ET\nendstream endobj\nstartxref\n9\n%%EOF\n";
+    let values = json!({ "paper_report": {
+        "issuer": "伊宁示例检测站", "number": "JC-17", "issued": "2026-02-20",
+        "statements": {
+            "owner_name": "新疆霍城丝途汽车进出口有限公司",
+            "standard": "WM/T 8-2022",
+            "odometer": { "value": 52340, "unit": "UNIT_KM" },
+            "inspection_result": { "passed": true, "identity_matches": true, "accreditation_number": "CMA 260001" },
+        },
+    } });
+    std::fs::write(documents.join("检测报告.pdf"), scan).unwrap();
+    std::fs::write(documents.join("inspection.json"), values.to_string()).unwrap();
+    std::fs::write(
+        folder.join("cars.csv"),
+        format!("{SHARED_VALUES}{HEADINGS}\n{CAR}\n"),
+    )
+    .unwrap();
+
+    let out = Command::new(env!("CARGO_BIN_EXE_tongguan"))
+        .args(["clear", "cars.csv", "--json", "--folder", "out"])
+        .current_dir(&folder)
+        .output()
+        .unwrap();
+
+    let stdout = String::from_utf8_lossy(&out.stdout);
+    assert_eq!(
+        out.status.code(),
+        Some(0),
+        "{}{stdout}",
+        String::from_utf8_lossy(&out.stderr)
+    );
+    assert!(stdout.contains("INSPECTION-ON-PAPER"), "{stdout}");
+    std::fs::remove_dir_all(folder).unwrap();
+}
+
+#[test]
 fn rerun_with_fewer_cars_deletes_only_the_leftover_output_folders() {
     let folder = fresh_folder();
     // Its VIN is wrong, so this car gets no certificate for any country.

@@ -4,5 +4,6 @@ mod actions;
 mod car;
 mod defects;
 mod methods;
+mod paper_reports;
 mod seeded;
 mod sequences;

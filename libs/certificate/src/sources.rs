@@ -14,6 +14,9 @@ pub use statement::Statement;
 /// Stands among the declared facts, in place of the facts of the repair records, if nobody looked the records up.
 pub const RECORDS_NOT_LOOKED_UP: &str = "maintenance.not_looked_up";
 
+/// Stands among the declared facts if the exporter entered the inspection from a report on paper.
+pub const REPORT_ON_PAPER: &str = "inspection.entered_by_exporter";
+
 /// How much stands behind a fact.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Level {

@@ -1,6 +1,7 @@
 //! Clearance cases as the gateway returns them.
 
 use tongguan_api::clearance::v1::decision::Outcome;
+use tongguan_api::clearance::v1::reason::Weight;
 use tongguan_api::clearance::v1::{Case, CaseState, Decision, Document, Override, Reason};
 
 use crate::api_date::ApiDate;
@@ -112,10 +113,18 @@ impl CaseExt for Case {
             return false;
         };
 
+        let lacks_blocking_fact = decision.reasons.iter().any(|reason| {
+            reason.weight() == Weight::Asks
+                && decision
+                    .missing_facts
+                    .iter()
+                    .any(|fact| fact.rule_ids.contains(&reason.rule_id))
+        });
+
         // Nothing is missing that the exporter could supply, and the car is still not ready.
         self.allows("DecideCase")
             && decision.outcome() != Outcome::Ready
-            && decision.missing_facts.is_empty()
+            && !lacks_blocking_fact
             && !decision
                 .missing_documents
                 .iter()

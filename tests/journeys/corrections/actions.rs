@@ -15,6 +15,7 @@ pub(super) enum Action {
     WithdrawReport,
     SupersedeReport,
     InspectAgain,
+    SwitchToPaperReport,
     RetypeRegistration,
     ClearHistory,
     ClearStatus,
@@ -33,7 +34,7 @@ pub(super) enum Action {
 }
 
 /// Each action, with the methods for which it stands.
-pub(super) const ACTIONS: [(Action, &[&str]); 18] = [
+pub(super) const ACTIONS: [(Action, &[&str]); 19] = [
     (Action::WithdrawReport, &["WithdrawInspection"]),
     (Action::SupersedeReport, &["SupersedeInspection"]),
     (Action::InspectAgain, &["SubmitInspection"]),
@@ -44,7 +45,8 @@ pub(super) const ACTIONS: [(Action, &[&str]); 18] = [
     (Action::ReplaceEngine, &["RecordIdentity"]),
     (Action::RedoTransfer, &["RecordTransferPendingExport"]),
     (Action::RemoveDocuments, &["RemoveCarDocument"]),
-    (Action::ReplacePrintout, &["BatchAttachScans"]),
+    (Action::ReplacePrintout, &[]),
+    (Action::SwitchToPaperReport, &["BatchAttachScans"]),
     (Action::AttachBlankLetter, &["UploadDocumentFile"]),
     (Action::AttachContractAsLetter, &["AttachDocument"]),
     (Action::RetypeFacts, &["SubmitCase", "BatchUpdateCars"]),
@@ -65,18 +67,25 @@ impl Car<'_> {
     pub(super) async fn play(&mut self, action: Action) {
         match action {
             Action::WithdrawReport => {
-                let path = self.take_oldest_report("withdraw");
+                let path = self.take_oldest_report("withdraw").await;
                 self.platform
                     .post(INSPECTOR, &path, json!({ "reason": REASON }))
                     .await;
             }
             Action::SupersedeReport => {
-                let path = self.take_oldest_report("supersede");
+                let path = self.take_oldest_report("supersede").await;
                 let request = json!({ "report": self.write_report(), "reason": REASON });
                 self.reports
                     .push(self.platform.post(INSPECTOR, &path, request).await);
             }
             Action::InspectAgain => self.inspect(self.write_report()).await,
+            Action::SwitchToPaperReport => {
+                while !self.reports.is_empty() {
+                    Box::pin(self.play(Action::WithdrawReport)).await;
+                }
+                self.enter_paper_report(self.scan_paper_report().await)
+                    .await;
+            }
             Action::RetypeRegistration => {
                 let day = self.data["vehicle"]["first_registered"].clone();
                 self.platform
@@ -149,7 +158,11 @@ impl Car<'_> {
     }
 
     /// The oldest report is the one that shows the defect.
-    fn take_oldest_report(&mut self, verb: &str) -> String {
+    async fn take_oldest_report(&mut self, verb: &str) -> String {
+        if self.reports.is_empty() {
+            self.inspect(self.write_report()).await;
+        }
+
         format!(
             "/v1/inspections/{}:{verb}",
             text(&self.reports.remove(0)["id"])

@@ -7,7 +7,7 @@ use tongguan::Settings;
 use tongguan_vocabulary::Vin;
 
 use crate::platform::{
-    AUTHORITY, EXPORTER, INSPECTOR, Platform, TO_KAZAKHSTAN, sample_car, text, today,
+    AUTHORITY, EXPORTER, INSPECTOR, Platform, SCAN, TO_KAZAKHSTAN, sample_car, text, today,
 };
 
 pub(super) const PRINTOUT: &str = "maintenance-printout";
@@ -45,6 +45,11 @@ pub(super) async fn start_platform(configure: impl FnOnce(&mut Settings)) -> Pla
     platform
 }
 
+/// Starts a company's own installation, where a report on paper needs no officer.
+pub(super) async fn start_without_authority() -> Platform {
+    start_platform(|settings| settings.clearance.service.no_authority = true).await
+}
+
 pub(super) struct Car<'a> {
     pub(super) platform: &'a Platform,
     /// The dossier of the flawless car that the exporter would like this one to be.
@@ -54,6 +59,8 @@ pub(super) struct Car<'a> {
     pub(super) case_id: String,
     /// The reports that stand under the present VIN, oldest first.
     pub(super) reports: Vec<Value>,
+    /// True if the next submission relies on the report on paper.
+    pub(super) relies_on_paper: bool,
 }
 
 impl<'a> Car<'a> {
@@ -65,6 +72,7 @@ impl<'a> Car<'a> {
             facts: Value::Null,
             case_id: String::new(),
             reports: Vec::new(),
+            relies_on_paper: false,
         };
         car.replace_text("/exporter/code", text(&platform.car["exporter"]["code"]));
         car.replace_text("/exporter/name", text(&platform.car["exporter"]["name"]));
@@ -187,6 +195,42 @@ impl<'a> Car<'a> {
         .await;
     }
 
+    /// Stores the file of a report on paper that passes the car, and returns its scan.
+    pub(super) async fn scan_paper_report(&self) -> Value {
+        let number = format!("P-{}", next_number());
+        let file = String::from_utf8_lossy(SCAN).replace("Sealed", &number);
+
+        json!({
+            "sha256": self.platform.upload_file(file.as_bytes()).await,
+            "code": "inspection-report",
+            "sealed": true,
+            "issuer": "伊宁示例检测站",
+            "number": number,
+            "issued": self.data["inspection"]["date"],
+            "statements": {
+                "ownerName": self.data["exporter"]["name"],
+                "standard": "wm/t8-2022",
+                "odometer": self.data["inspection"]["vehicle"]["odometer"],
+                "inspectionResult": { "passed": true, "identityMatches": true, "accreditationNumber": "CMA 260001" },
+            },
+        })
+    }
+
+    pub(super) async fn enter_paper_report(&mut self, mut scan: Value) {
+        scan["caseIds"] = json!([self.case_id]);
+        self.reopen_if_ready().await;
+        self.post("/v1/cars:batchAttachScans", json!({ "scans": [scan] }))
+            .await;
+        self.relies_on_paper = true;
+    }
+
+    /// Enters a report on paper that differs from a pass in one field of its result.
+    pub(super) async fn enter_paper_result(&mut self, field: &str, value: Value) {
+        let mut scan = self.scan_paper_report().await;
+        scan["statements"]["inspectionResult"][field] = value;
+        self.enter_paper_report(scan).await;
+    }
+
     /// Attaches a printout of repair records with one visit in June 2025.
     pub(super) async fn attach_printout(&self, reading_km: u32) {
         let readings = json!([{ "date": date(2025, 6, 10), "odometer": km(reading_km) }]);
@@ -197,7 +241,8 @@ impl<'a> Car<'a> {
     /// Supplies the report and the documents that are missing, except the maker's letter, and submits the case. Returns it once it
     /// is decided.
     pub(super) async fn submit(&mut self) -> Value {
-        if self.reports.is_empty() {
+        let relies_on_paper = std::mem::take(&mut self.relies_on_paper);
+        if self.reports.is_empty() && !relies_on_paper {
             self.inspect(self.write_report()).await;
         }
         let case = self.case().await;
@@ -206,9 +251,16 @@ impl<'a> Car<'a> {
             let is_attached = list_current_documents(&case).any(|attached| {
                 attached["sha256"] == document["sha256"] && attached["kind"] == document["kind"]
             });
-            if !is_attached && document["kind"] != LETTER {
-                self.attach(document).await;
+            let is_report = document["kind"] == "KIND_INSPECTION_REPORT";
+            if is_attached || document["kind"] == LETTER || is_report && relies_on_paper {
+                continue;
             }
+
+            let replaced = list_current_documents(&case).find(|attached| {
+                is_report && attached["statements"]["inspectionResult"].is_object()
+            });
+            let request = json!({ "document": document, "replaces": replaced.map_or("", |paper| text(&paper["documentId"])) });
+            self.post(&self.case_path("/documents"), request).await;
         }
         self.post(
             &self.case_path(":submit"),

@@ -14,6 +14,7 @@ pub(super) enum Defect {
     ClockedSincePrintout,
     ClockedSinceRegistry,
     FalseVin,
+    FailedOnPaper,
     /// A body found it, and the destination bans it.
     Flood,
     /// The exporter declared it, and the destination bans it.
@@ -28,11 +29,12 @@ pub(super) enum Defect {
 }
 
 impl Defect {
-    pub(super) const ALL: [Self; 11] = [
+    pub(super) const ALL: [Self; 12] = [
         Self::ClockedBetweenReports,
         Self::ClockedSincePrintout,
         Self::ClockedSinceRegistry,
         Self::FalseVin,
+        Self::FailedOnPaper,
         Self::Flood,
         Self::DeclaredFlood,
         Self::AdmittedFlood,
@@ -64,6 +66,7 @@ impl Defect {
                 car.inspect(report).await;
                 car.inspect(car.write_report()).await;
             }
+            Self::FailedOnPaper => car.enter_paper_result("passed", json!(false)).await,
             Self::FalseVin => car.report_unmet_item("identity.vin").await,
             Self::Flood | Self::AdmittedFlood => car.report_unmet_item("history.flood").await,
             Self::ClockedSincePrintout => car.attach_printout(150_321).await,

@@ -11,7 +11,7 @@ use rand::{Rng, SeedableRng};
 use tongguan_testkit::read_number;
 
 use super::actions::{ACTIONS, Action};
-use super::car::{Car, READY, list_objections, start_platform};
+use super::car::{Car, READY, list_objections, start_without_authority};
 use super::defects::Defect;
 use crate::platform::{Platform, TO_KAZAKHSTAN, TO_SAUDI_ARABIA, list_findings};
 
@@ -41,7 +41,7 @@ async fn no_sequence_of_corrections_certifies_a_defect_that_the_suite_has_seen()
     let seed = read_number("TONGGUAN_TEST_SEED").unwrap_or(8);
     let actions_per_round = read_number("TONGGUAN_TEST_ACTIONS").unwrap_or(6);
     let mut random = StdRng::seed_from_u64(seed);
-    let platform = start_platform(|_| {}).await;
+    let platform = start_without_authority().await;
 
     let mut certified = Vec::new();
     for defect in Defect::ALL {
@@ -70,7 +70,7 @@ async fn no_sequence_of_corrections_certifies_a_defect_that_the_suite_has_seen()
 /// A platform that held every corrected car would pass the test above.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn flawless_car_needs_no_person_after_any_correction() {
-    let platform = start_platform(|_| {}).await;
+    let platform = start_without_authority().await;
 
     for sample in [TO_KAZAKHSTAN, TO_SAUDI_ARABIA] {
         let mut car = Car::take_on(&platform, sample).await;

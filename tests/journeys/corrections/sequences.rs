@@ -6,7 +6,9 @@ use tongguan_access::Role;
 use tongguan_testkit::databases::postgres_url;
 
 use super::actions::Action;
-use super::car::{Car, READY, date, km, list_objections, start_platform, unique_hash};
+use super::car::{
+    Car, READY, date, km, list_objections, start_platform, start_without_authority, unique_hash,
+};
 use super::defects::{Defect, YOUNG_CAR};
 use crate::dossiers::TempFolder;
 use crate::platform::{
@@ -20,7 +22,7 @@ const UNCONFIRMED: &str = "CORRECTION-UNCONFIRMED";
 const TITLE: &str = "KIND_REGISTRATION_CERTIFICATE";
 
 impl Car<'_> {
-    async fn permit(&self, officer: Person) -> Value {
+    pub(super) async fn permit(&self, officer: Person) -> Value {
         self.platform
             .try_post(officer, &self.case_path(":decide"), permission())
             .await
@@ -322,7 +324,7 @@ async fn retracted_flood_asks_an_officer_and_stays_disclosed() {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn company_of_one_confirms_its_correction_on_a_new_file_and_the_certificate_says_so() {
-    let platform = start_platform(|settings| settings.clearance.service.no_authority = true).await;
+    let platform = start_without_authority().await;
     let owner = Person {
         role: Role::LicenceOfficer,
         ..EXPORTER

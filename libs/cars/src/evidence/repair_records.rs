@@ -173,10 +173,15 @@ pub fn build_history_request(gathered: &GatheredEvidence) -> maintenance::Lookup
         .readings
         .iter()
         .filter_map(|reading| to_request_reading(reading, REGISTRY_PARTY));
-    let inspected = gathered
-        .inspection
-        .iter()
-        .filter_map(|inspection| to_request_reading(&inspection.reading()?, "inspection"));
+    let inspected = gathered.inspection.iter().filter_map(|inspection| {
+        // The exporter typed a report on paper, as it typed the registry's readings.
+        let party = if inspection.is_on_paper() {
+            REGISTRY_PARTY
+        } else {
+            "inspection"
+        };
+        to_request_reading(&inspection.reading()?, party)
+    });
 
     maintenance::LookupHistoryRequest {
         readings: downsample_odometer_readings(registered.chain(inspected).collect()),

@@ -4,7 +4,8 @@ use tongguan_language::user_text::quote;
 use tongguan_language::{Language, Message, message, text};
 
 use super::{
-    AdmittedBy, Attestation, DecidedBy, Level, Party, RECORDS_NOT_LOOKED_UP, Recorder, Sources,
+    AdmittedBy, Attestation, DecidedBy, Level, Party, RECORDS_NOT_LOOKED_UP, REPORT_ON_PAPER,
+    Recorder, Sources,
 };
 
 /// The facts that are named in words, the most important first. The others are only counted.
@@ -68,6 +69,18 @@ const MAIN_FACTS: [(&str, Message); 15] = [
     ("trip.arrival", message!("certificate-fact-trip-arrival")),
 ];
 
+/// The names that stand among the declared facts to say what nobody checked.
+const MARKERS: [(&str, Message); 2] = [
+    (
+        REPORT_ON_PAPER,
+        message!("certificate-warning-report-on-paper"),
+    ),
+    (
+        RECORDS_NOT_LOOKED_UP,
+        message!("certificate-warning-records-not-looked-up"),
+    ),
+];
+
 /// One line about the sources, for people.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Line {
@@ -104,13 +117,11 @@ impl Sources {
                 text: summarise_facts(&self.documented, language),
             },
         ];
-        if self.lacks_repair_records() {
-            lines.push(Line {
-                level: Level::Declared,
-                label: text!(language, "certificate-sources-unchecked"),
-                text: text!(language, "certificate-warning-records-not-looked-up").to_owned(),
-            });
-        }
+        lines.extend(self.describe_markers(language).map(|text| Line {
+            level: Level::Declared,
+            label: text!(language, "certificate-sources-unchecked"),
+            text,
+        }));
         lines.extend(self.attested.iter().map(|party| party.describe(language)));
         lines.extend(
             [Recorder::Exporter, Recorder::Unknown, Recorder::Authority]
@@ -154,9 +165,7 @@ impl Sources {
             ));
         }
 
-        if self.lacks_repair_records() {
-            sentences.push(text!(language, "certificate-warning-records-not-looked-up").to_owned());
-        }
+        sentences.extend(self.describe_markers(language));
         if self
             .attested
             .iter()
@@ -174,10 +183,12 @@ impl Sources {
         sentences.join(" ")
     }
 
-    fn lacks_repair_records(&self) -> bool {
-        self.declared
-            .iter()
-            .any(|fact| fact == RECORDS_NOT_LOOKED_UP)
+    /// The sentences for the markers among the declared facts.
+    fn describe_markers(&self, language: Language) -> impl Iterator<Item = String> {
+        MARKERS
+            .into_iter()
+            .filter(|(marker, _)| self.declared.iter().any(|fact| fact == marker))
+            .map(move |(_, message)| message.text(language).to_owned())
     }
 
     /// One line that lists the steps of the export (licence, reinstatement, customs clearance, exit) that `recorder` recorded.

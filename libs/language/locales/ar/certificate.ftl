@@ -34,6 +34,7 @@ certificate-list-separator = {"، "}
 certificate-step-licence = رخصة التصدير
 certificate-warning-declared = بحسب قول المصدر فقط: { $facts }.
 certificate-warning-documented = بحسب قول المصدر مع ملف محفوظ لم يطابقه أحد: { $facts }.
+certificate-warning-report-on-paper = أدخل المصدر نتيجة الفحص من تقرير ورقي.
 certificate-warning-own-body = لا تعرف جهة رسمية تقف وراء تقرير الفحص.
 certificate-warning-records-not-looked-up = لم يتم الاطلاع على سجلات الصيانة.
 certificate-warning-own-officers = اتخذ القرار موظفو المصدر نفسه.

@@ -73,6 +73,7 @@ certificate-list-separator = {", "}
 certificate-step-licence = export licence
 certificate-warning-declared = The exporter's word only: { $facts }.
 certificate-warning-documented = The exporter's word; file on record, not compared: { $facts }.
+certificate-warning-report-on-paper = The exporter entered the inspection from a paper report.
 certificate-warning-own-body = No authority is known to stand behind the inspection report.
 certificate-warning-records-not-looked-up = Maintenance records were not looked up.
 certificate-warning-own-officers = The exporter's own officers decided.

@@ -34,6 +34,7 @@ certificate-list-separator = {", "}
 certificate-step-licence = licencia de exportación
 certificate-warning-declared = Solo según el exportador: { $facts }.
 certificate-warning-documented = Según el exportador; archivo guardado, sin cotejar: { $facts }.
+certificate-warning-report-on-paper = El exportador transcribió la inspección de un informe en papel.
 certificate-warning-own-body = No consta que una autoridad respalde el informe de inspección.
 certificate-warning-records-not-looked-up = No se consultó el historial de mantenimiento.
 certificate-warning-own-officers = Decidió el propio personal del exportador.

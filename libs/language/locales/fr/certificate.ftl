@@ -34,6 +34,7 @@ certificate-list-separator = {", "}
 certificate-step-licence = licence d'exportation
 certificate-warning-declared = Sur la seule parole de l'exportateur : { $facts }.
 certificate-warning-documented = Selon l'exportateur ; fichier conservé, non comparé : { $facts }.
+certificate-warning-report-on-paper = L'exportateur a saisi le contrôle d'après un rapport papier.
 certificate-warning-own-body = Aucune autorité connue ne répond du rapport de contrôle.
 certificate-warning-records-not-looked-up = L'historique d'entretien n'a pas été consulté.
 certificate-warning-own-officers = Les agents de l'exportateur ont décidé eux-mêmes.

@@ -71,6 +71,7 @@ certificate-list-separator = {", "}
 certificate-step-licence = экспортная лицензия
 certificate-warning-declared = Только со слов экспортёра: { $facts }.
 certificate-warning-documented = Со слов экспортёра; файл хранится, но не сверялся: { $facts }.
+certificate-warning-report-on-paper = Результат осмотра внёс экспортёр по бумажному отчёту.
 certificate-warning-own-body = Неизвестно, чтобы за отчётом об осмотре стоял госорган.
 certificate-warning-records-not-looked-up = История обслуживания не проверялась.
 certificate-warning-own-officers = Решение приняли сотрудники самого экспортёра.

@@ -71,6 +71,7 @@ certificate-list-separator = {"、"}
 certificate-step-licence = 出口许可证
 certificate-warning-declared = 仅为出口企业申报：{ $facts }.
 certificate-warning-documented = 出口企业申报；文件已存档，未经核对：{ $facts }.
+certificate-warning-report-on-paper = 检测结果由出口企业按纸质报告录入。
 certificate-warning-own-body = 未见主管机关为该检测报告背书。
 certificate-warning-records-not-looked-up = 未查询维修记录。
 certificate-warning-own-officers = 由出口企业自己的人员决定。

@@ -5,7 +5,7 @@ use tongguan_facts::Fact;
 
 use super::codes::inspection_standard_id;
 use super::facts::FactCollector;
-use super::{FactMap, Reading};
+use super::{CarReading, FactMap, Reading, ReadingOrigin};
 use crate::{Odometer, PartialDate};
 
 /// The current inspection.
@@ -63,6 +63,19 @@ pub struct Inspection {
     /// Number of axles that were tested; `None` in evidence that an earlier release gathered.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub axles: Option<u32>,
+    /// Present if the exporter entered the report from paper. Then `id` and `sha256` are those of its document, and no `body`
+    /// attests it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub paper: Option<PaperOrigin>,
+}
+
+/// The exporter's word about a report on paper.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct PaperOrigin {
+    /// Name of the inspection body.
+    pub issuer: String,
+    /// True if the report says that the car matches its registration certificate.
+    pub identity_matches: bool,
 }
 
 /// The body that issued a report, as it was registered at that time.
@@ -146,6 +159,35 @@ impl Inspection {
         !inspection_id.is_empty()
             && !self.under_review
             && (is_asked_to_confirm || is_referred_confirmation)
+    }
+
+    /// True if the exporter entered the report from paper.
+    pub fn is_on_paper(&self) -> bool {
+        self.paper.is_some()
+    }
+
+    /// The id under which the inspection service has the report; `None` for a report on paper.
+    pub fn submitted_id(&self) -> Option<&str> {
+        (!self.is_on_paper()).then_some(&self.id)
+    }
+
+    /// The name of the body; empty if it is unknown.
+    pub fn body_name(&self) -> &str {
+        match (&self.body, &self.paper) {
+            (Some(body), _) => &body.name,
+            (None, Some(paper)) => &paper.issuer,
+            (None, None) => "",
+        }
+    }
+
+    /// The reading as an entry of the car's odometer history.
+    pub fn car_reading(&self) -> Option<CarReading> {
+        let origin = if self.is_on_paper() {
+            ReadingOrigin::PaperReport
+        } else {
+            ReadingOrigin::Report
+        };
+        Some(CarReading::new(self.reading()?, origin))
     }
 
     /// The reading that the inspector took.

@@ -11,6 +11,8 @@ use super::{GatheredEvidence, Inspection, OdometerDrop, Reading, is_significantl
 pub enum ReadingOrigin {
     /// An inspection report.
     Report,
+    /// An inspection report that the exporter entered from paper.
+    PaperReport,
     /// The registry, in which the exporter can name any source.
     Registry,
     /// The exporter's printout of the repair records.
@@ -28,6 +30,7 @@ impl ReadingOrigin {
     pub const fn as_str(self) -> &'static str {
         match self {
             Self::Report => "REPORT",
+            Self::PaperReport => "PAPER_REPORT",
             Self::Registry => "REGISTRY",
             Self::Printout => "PRINTOUT",
             Self::RepairRecords => "REPAIR_RECORDS",
@@ -40,6 +43,7 @@ impl ReadingOrigin {
     pub fn from_code(code: &str) -> Self {
         [
             Self::Report,
+            Self::PaperReport,
             Self::Registry,
             Self::Printout,
             Self::RepairRecords,
@@ -91,11 +95,18 @@ impl CarReading {
         self.reading.date == other.date && self.reading.odometer.to_km() == other.odometer.to_km()
     }
 
+    fn is_from_report(&self) -> bool {
+        matches!(
+            self.origin,
+            ReadingOrigin::Report | ReadingOrigin::PaperReport
+        )
+    }
+
     /// True for a report's reading, and for one that the registry has from another party than the seller. The slips of repair shops
     /// in printouts and records are left to the analysis of the maintenance service.
     fn is_firm(&self) -> bool {
         match self.origin {
-            ReadingOrigin::Report => true,
+            ReadingOrigin::Report | ReadingOrigin::PaperReport => true,
             ReadingOrigin::Registry => self.reading.source != "DECLARED",
             _ => false,
         }
@@ -117,8 +128,7 @@ impl OdometerHistory {
         let inspected = gathered
             .inspection
             .iter()
-            .filter_map(Inspection::reading)
-            .map(|reading| CarReading::new(reading, ReadingOrigin::Report));
+            .filter_map(Inspection::car_reading);
         let mut entries: Vec<CarReading> = registered
             .chain(inspected)
             .chain(gathered.other_reports.readings.iter().cloned())
@@ -154,7 +164,7 @@ impl OdometerHistory {
             .0
             .iter()
             .filter(|entry| entry.reading.date.is_some() && entry.reading.odometer.value > 0)
-            .filter(|entry| entry.origin == ReadingOrigin::Report || !gathered.was_meter_replaced())
+            .filter(|entry| entry.is_from_report() || !gathered.was_meter_replaced())
             .collect();
         let find_between = |is_earlier: fn(&CarReading) -> bool,
                             is_later: fn(&CarReading) -> bool| {
@@ -178,23 +188,14 @@ impl OdometerHistory {
             let current = gathered.inspection.as_ref()?.reading()?;
             entries
                 .iter()
-                .filter(|entry| entry.origin == ReadingOrigin::Report)
+                .filter(|entry| entry.is_from_report())
                 .filter_map(|entry| to_drop(&entry.reading, &current))
                 .max_by_key(|found| found.before.odometer.to_km())
         };
 
         find_above_current_report()
-            .or_else(|| {
-                find_between(CarReading::is_firm, |entry| {
-                    entry.origin == ReadingOrigin::Report
-                })
-            })
-            .or_else(|| {
-                find_between(
-                    |entry| entry.origin == ReadingOrigin::Report,
-                    CarReading::is_firm,
-                )
-            })
+            .or_else(|| find_between(CarReading::is_firm, CarReading::is_from_report))
+            .or_else(|| find_between(CarReading::is_from_report, CarReading::is_firm))
             .or_else(|| find_between(|entry| entry.is_taken_back, |_| true))
             .or_else(|| find_between(CarReading::is_firm, |entry| entry.is_taken_back))
     }

@@ -188,6 +188,12 @@ impl BuyerLinks {
         let mut certificate = certificates.remove(&id);
 
         let mut evidence = self.cases.read_available_evidence(tenant, case.vin).await;
+        // During an outage, a body's own report may say otherwise.
+        if evidence.unreachable.is_empty() {
+            self.judge
+                .add_paper_report(tenant, &case, &mut evidence.gathered)
+                .await?;
+        }
         let findings = self
             .judge
             .disclose_findings_with_past(tenant, &mut case, &mut evidence)

@@ -195,15 +195,17 @@ fn is_first_registration_attested(case: &Case, date: Option<PartialDate>) -> boo
 }
 
 fn encode_inspection(inspection: InspectionEvidence) -> pb::BuyerInspection {
-    let body = inspection.body.unwrap_or_default();
     pb::BuyerInspection {
+        entered_by_exporter: inspection.is_on_paper(),
+        body_name: inspection.body_name().to_owned(),
         verdict: inspection.verdict,
         under_review: inspection.under_review,
         date: encode_partial_date(inspection.date),
         standard: inspection.standard,
         report_number: inspection.report_number,
-        body_name: body.name,
-        body_admitted_by_authority: body.admitted_by == AdmittedBy::Authority,
+        body_admitted_by_authority: inspection
+            .body
+            .is_some_and(|body| body.admitted_by == AdmittedBy::Authority),
         battery_health_percent: inspection.battery_soh_percent,
         damage: inspection.damage,
     }

@@ -21,6 +21,7 @@ pub mod judgement;
 pub mod maintenance_printout;
 pub mod mandate;
 pub(crate) mod named_enum;
+pub mod paper_report;
 pub mod peer_events;
 pub(crate) mod reason;
 pub mod reconcile;

@@ -291,7 +291,12 @@ impl Cases {
         let case = self.get_case(caller, id).await?;
 
         let evidence = self.read_available_evidence(&caller.tenant, case.vin).await;
-        let gathered = evidence.gathered;
+        let mut gathered = evidence.gathered;
+        let case = self
+            .judge
+            .add_paper_report(&caller.tenant, &case, &mut gathered)
+            .await?
+            .into_owned();
         let unreachable = evidence
             .unreachable
             .into_iter()

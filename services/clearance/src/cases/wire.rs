@@ -3,8 +3,9 @@
 pub(crate) mod compliance;
 mod decisions;
 pub(crate) mod document_files;
-mod documents;
+pub(crate) mod documents;
 mod enums;
+pub(crate) mod paper_report;
 pub(crate) mod requests;
 pub(crate) mod responses;
 pub(crate) mod sources;

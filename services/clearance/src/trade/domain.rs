@@ -60,6 +60,8 @@ named_enum! {
         Done "DONE",
         /// The car may not be exported.
         Refused "REFUSED",
+        /// The certificate expired, and the car has no later case. Only lists that ask for this stage have it.
+        Expired "EXPIRED",
         /// The case ended without an export.
         Closed "CLOSED",
     }

@@ -516,3 +516,4 @@ exporter-printout-readings = Odometer readings
 exporter-printout-more = More readings
 exporter-printout-date = Day of visit { $number }
 exporter-printout-kilometres = Kilometres at visit { $number }
+exporter-stage-expired = Licence expired

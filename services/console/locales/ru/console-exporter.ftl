@@ -516,3 +516,4 @@ exporter-printout-readings = Показания одометра
 exporter-printout-more = Ещё показания
 exporter-printout-date = Дата визита { $number }
 exporter-printout-kilometres = Пробег на визите { $number }, км
+exporter-stage-expired = Лицензия истекла

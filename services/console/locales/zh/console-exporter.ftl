@@ -516,3 +516,4 @@ exporter-printout-readings = 里程读数
 exporter-printout-more = 更多读数
 exporter-printout-date = 第{ $number }次进厂日期
 exporter-printout-kilometres = 第{ $number }次里程（公里）
+exporter-stage-expired = 许可证过期

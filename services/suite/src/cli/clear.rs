@@ -168,7 +168,10 @@ impl ClearArgs {
 
         for (index, group) in groups.iter().enumerate() {
             let folder = self.group_folder(index);
-            let env = DemoEnv::set_up(Settings::in_folder(&folder), group).await?;
+            // No officer of an authority can reach this run.
+            let mut settings = Settings::in_folder(&folder);
+            settings.clearance.service.no_authority = true;
+            let env = DemoEnv::set_up(settings, group).await?;
             let group_outcomes = env.run_all(group, || progress_bar.inc(1)).await;
 
             let first_of_group = outcomes.len();

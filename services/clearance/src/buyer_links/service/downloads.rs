@@ -73,8 +73,9 @@ impl BuyerLinks {
             .remove(&link.case_id)
             .ok_or(Error::BuyerLinkInvalid)?
             .case;
+        let reader = format!("buyer-link:{}", link.id);
         if kind == Kind::InspectionReport {
-            return self.print_report(tenant, &case).await;
+            return self.open_report(tenant, &case, &reader).await;
         }
 
         let language = match language.as_deref().unwrap_or(&link.language) {
@@ -86,21 +87,35 @@ impl BuyerLinks {
             .find_current_issues(tenant, case.id, &[kind])
             .await?;
         let issue = issues.pop().ok_or(NOT_FOUND)?;
-        let reader = format!("buyer-link:{}", link.id);
         self.papers
             .open_issue(tenant, &case, issue, &reader, language)
             .await
     }
 
     /// The report of the inspection that the buyer's page shows.
-    async fn print_report(&self, tenant: &Tenant, case: &Case) -> Result<PaperFile, Error> {
+    async fn open_report(
+        &self,
+        tenant: &Tenant,
+        case: &Case,
+        reader: &str,
+    ) -> Result<PaperFile, Error> {
         let vehicle = self.peers.get_vehicle(tenant, case.vin).await?;
         let history = self.peers.find_inspection(tenant, case.vin).await?;
-        let gathered = evidence_for_exporter(
-            GatheredEvidence::from_records(vehicle, history),
-            &case.exporter.code,
-        );
-        let inspection = gathered.inspection.ok_or(NOT_FOUND)?;
+        let mut gathered = GatheredEvidence::from_records(vehicle, history);
+        self.judge
+            .add_paper_report(tenant, case, &mut gathered)
+            .await?;
+        let inspection = evidence_for_exporter(gathered, &case.exporter.code)
+            .inspection
+            .ok_or(NOT_FOUND)?;
+
+        if inspection.is_on_paper() {
+            let name = format!("inspection-report-{}", case.vin.as_str());
+            return self
+                .papers
+                .open_scan_for_buyer(tenant, case, inspection.sha256, reader, &name)
+                .await;
+        }
 
         let report = self
             .peers

@@ -56,6 +56,8 @@ named_enum! {
         FalseIdentity "FALSE-IDENTITY",
         /// One body found a defect, and another body passed the car afterwards.
         PassedByOtherBody "PASSED-BY-OTHER-BODY",
+        /// The exporter entered the inspection from a report on paper.
+        PaperReport "PAPER-REPORT",
     }
 }
 
@@ -214,6 +216,10 @@ impl ExportBlocker {
                 "this car did not pass at one inspection body, and then passed at another",
                 "该车在一家检测机构未通过，后在另一家通过",
             ),
+            BlockerKind::PaperReport => (
+                "the exporter entered the result from a report on paper",
+                "检测结果由出口企业按纸质报告录入",
+            ),
             BlockerKind::SharedFile => (
                 "the file of the registration certificate or inspection report belongs to another car",
                 "登记证书或检测报告的文件属于另一车辆",
@@ -256,6 +262,10 @@ impl ExportBlocker {
             (BlockerOrigin::OwnTenant, false) => (
                 "Attach this car's own file and submit again; otherwise an officer decides.",
                 "请上传本车的文件后重新提交；否则由人工决定。",
+            ),
+            (BlockerOrigin::OwnReports, _) if self.kind == BlockerKind::PaperReport => (
+                "An authority's officer compares it with the file, and decides.",
+                "须由主管机关审核人员核对文件后决定。",
             ),
             (BlockerOrigin::OwnReports, _) => (
                 "Have the first body test the car again and submit again; otherwise an officer decides.",

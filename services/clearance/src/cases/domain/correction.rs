@@ -439,13 +439,14 @@ impl SubmissionChanges {
             }
         }
 
-        let gathered = current.gathered;
+        let mut gathered = current.gathered.clone();
+        case.add_paper_report(&mut gathered);
         let reconciliation = reconcile_sources(
             &case,
             gathered.vehicle.as_ref(),
             gathered.inspection.as_ref(),
         );
-        let mut facts = facts::build_facts(&case, gathered, &reconciliation);
+        let mut facts = facts::build_facts(&case, &gathered, &reconciliation);
         facts.extend(self.old_facts.clone());
         CaseWithOldValues {
             case,

@@ -180,6 +180,24 @@ pub struct DocumentContent {
     /// Odometer readings in a printout of the maintenance records.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub odometer_readings: Vec<PrintedReading>,
+    /// The result of an inspection report on paper.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub inspection_result: Option<InspectionResult>,
+}
+
+/// The result of an inspection report on paper, as the exporter entered it.
+#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
+pub struct InspectionResult {
+    /// True if the car passed.
+    pub passed: bool,
+    /// True if VIN and engine number match the registration certificate.
+    pub identity_matches: bool,
+    /// Values of the fact `vehicle.damage`.
+    pub damage: Vec<String>,
+    /// Number of the body's accreditation.
+    pub accreditation_number: String,
+    /// State of health of the traction battery.
+    pub battery_health_percent: Option<f64>,
 }
 
 /// An odometer reading in a printout of the maintenance records.

@@ -17,11 +17,11 @@ use super::evidence::{CarFinding, GatheredEvidence, Reading};
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
 pub struct EarlierEvidence {
-    /// The readings of printouts in other cases, and those under earlier VINs.
+    /// The readings of printouts and reports on paper in other cases, and those under earlier VINs.
     pub readings: Vec<CarReading>,
     /// The first two readings that contradicted each other in a submission. No reading that is added later settles them.
     pub odometer_drop: Option<Box<OdometerDrop>>,
-    /// The findings under earlier VINs.
+    /// The findings under earlier VINs, and those of reports on paper in other cases.
     pub findings: Vec<CarFinding>,
 }
 
@@ -49,6 +49,10 @@ impl EarlierEvidence {
             .flat_map(Case::submitted_readings)
             .chain(earlier_vins.iter().flat_map(EarlierVin::readings))
             .map(CarReading::taken_back);
+        // Anybody can open a draft for any VIN, so another exporter's entries count only if it submitted them as the holder.
+        let on_paper = earlier_cases()
+            .filter(|other| other.exporter.code == case.exporter.code || other.decision.is_some())
+            .flat_map(|other| other.find_retracted_paper_findings(case.paper_report()));
         let odometer_drop = earlier_cases()
             .chain([case])
             .find_map(|case| case.earlier_evidence.odometer_drop.clone())
@@ -57,7 +61,11 @@ impl EarlierEvidence {
         Self {
             readings: OdometerHistory::new(&GatheredEvidence::default(), readings).into_readings(),
             odometer_drop,
-            findings: earlier_vins.iter().flat_map(EarlierVin::findings).collect(),
+            findings: earlier_vins
+                .iter()
+                .flat_map(EarlierVin::findings)
+                .chain(on_paper)
+                .collect(),
         }
     }
 }
@@ -71,19 +79,24 @@ impl Case {
             .collect()
     }
 
-    /// The readings of every printout that was submitted. One that was removed before any submission costs nothing.
+    /// The readings of every printout and report on paper that was submitted. One that was removed before any submission costs
+    /// nothing.
     fn submitted_readings(&self) -> Vec<CarReading> {
-        // Nearly no case has a printout, which saves the copies of its submissions.
+        // A case without such documents saves the copies of its submissions.
         if self
             .documents
             .iter()
-            .all(|document| document.code != MAINTENANCE_PRINTOUT)
+            .all(|document| document.code != MAINTENANCE_PRINTOUT && !document.is_paper_report())
         {
             return Vec::new();
         }
 
         let submitted = self.submitted_documents();
-        self.printed_readings(|printout| submitted.contains(&printout.id))
+        let was_submitted = |document: &Document| submitted.contains(&document.id);
+        self.printed_readings(was_submitted)
+            .into_iter()
+            .chain(self.paper_readings(was_submitted))
+            .collect()
     }
 
     /// The readings of the selected printouts. All but the newest printout count as taken back.
@@ -115,6 +128,7 @@ impl Case {
         let further = self
             .printed_readings(Document::is_current)
             .into_iter()
+            .chain(self.paper_readings(|report| self.is_newest_of_its_code(report)))
             .chain(self.submitted_readings())
             .chain(self.earlier_evidence.readings.iter().cloned());
         OdometerHistory::new(gathered, further)

@@ -6,6 +6,7 @@
 
 mod documents;
 
+use serde_json::json;
 use tongguan_facts::Fact;
 use tongguan_vocabulary::PartialDate;
 use tongguan_vocabulary::evidence::{self, FactCollector};
@@ -37,7 +38,11 @@ pub fn build_facts(
             // Prohibited situation 5 compares the car with its certificate, so the inspector's readings of the car decide.
             facts.set(
                 Fact::CertificateMatches,
-                !reconciliation.has_inspection_mismatch(),
+                !reconciliation.has_inspection_mismatch()
+                    && inspection
+                        .paper
+                        .as_ref()
+                        .is_none_or(|paper| paper.identity_matches),
             );
         }
     }
@@ -45,8 +50,22 @@ pub fn build_facts(
     documents::add_document_facts(&mut facts, case, gathered.vehicle.as_ref(), reconciliation);
     let mut facts = facts.0;
     evidence::merge_declared_facts(&mut facts, &case.declared, gathered);
+    add_damage_on_paper(&mut facts, case);
     super::sources::add_source_level_facts(&mut facts, case, gathered, reconciliation);
     facts
+}
+
+/// Adds the damage that a report on paper states. It is a fact even where a body's own report counts as the inspection.
+fn add_damage_on_paper(facts: &mut FactMap, case: &Case) {
+    let result = case
+        .paper_report()
+        .and_then(|report| report.statements.inspection_result.as_ref());
+
+    if let Some(result) = result.filter(|result| !result.damage.is_empty()) {
+        let shown = json!({ "has": result.damage, "not": [] });
+        let damage = evidence::merge_damage(facts.get(Fact::Damage.name()), &shown);
+        facts.insert(Fact::Damage.name().to_owned(), damage);
+    }
 }
 
 /// Adds the facts about the planned trip: destination, mode of entry, dates, and whether the contract has after-sales terms.

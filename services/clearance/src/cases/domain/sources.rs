@@ -12,7 +12,7 @@ use std::collections::BTreeSet;
 use serde::{Deserialize, Serialize};
 use tongguan_certificate::record::is_invisible_character;
 use tongguan_certificate::sources::{
-    AdmittedBy, Attestation, DecidedBy, Party, RECORDS_NOT_LOOKED_UP,
+    AdmittedBy, Attestation, DecidedBy, Party, RECORDS_NOT_LOOKED_UP, REPORT_ON_PAPER,
 };
 pub use tongguan_certificate::sources::{Level, Sources};
 use tongguan_facts::Fact;
@@ -21,6 +21,7 @@ use super::case::Case;
 use super::decision::{Decider, Decision, ENGINE, Reason};
 use super::evidence::{FactMap, GatheredEvidence};
 use super::maintenance_printout::NOT_LOOKED_UP_REASON;
+use super::paper_report::ON_PAPER_REASON;
 use super::reconcile::Reconciliation;
 pub use certificate::{ExportStep, certificate_sources};
 pub use headline::certificate_headline;
@@ -186,8 +187,11 @@ impl Decision {
         if self.reasons.iter().any(is_not_looked_up) {
             declared.retain(|name| !name.starts_with("maintenance."));
             declared.push(RECORDS_NOT_LOOKED_UP.to_owned());
-            declared.sort_unstable();
         }
+        if self.rests_on_paper_report() {
+            declared.push(REPORT_ON_PAPER.to_owned());
+        }
+        declared.sort_unstable();
 
         Sources {
             declared,
@@ -196,6 +200,13 @@ impl Decision {
             decided_by: self.describe_decider(),
             ..Sources::default()
         }
+    }
+
+    /// True if the exporter entered the inspection from a report on paper.
+    pub fn rests_on_paper_report(&self) -> bool {
+        self.reasons
+            .iter()
+            .any(|reason| reason.rule_id() == ON_PAPER_REASON)
     }
 
     /// The sources of a decision from a release that did not store them. Only the repair records can still be attributed.

@@ -3,6 +3,7 @@
 pub(crate) mod current_evidence;
 pub(crate) mod evidence_set;
 pub(crate) mod judging;
+mod paper_report;
 mod past_of_car;
 pub(crate) mod reevaluation;
 pub(crate) mod screening;

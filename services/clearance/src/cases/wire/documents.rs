@@ -7,6 +7,7 @@ use tongguan_rpc::{Invalid, Violations, wire};
 use tongguan_vocabulary::Vin;
 use uuid::Uuid;
 
+use super::paper_report::{ReportHeader, check_paper_report, decode_inspection_result};
 use crate::cases::domain::document::MAX_FILE_NAME_CHARS;
 use crate::cases::domain::document::{
     Document, DocumentContent, DocumentKind, IssuerKind, PrintedReading, ServiceOutlet,
@@ -103,7 +104,19 @@ pub(super) fn decode_document(
         None => message.code,
     };
 
-    let statements = decode_statements(violations, message.statements.unwrap_or_default());
+    let mut statements = decode_statements(
+        violations,
+        "document",
+        message.statements.unwrap_or_default(),
+    );
+    let header = ReportHeader {
+        code: &code,
+        issuer: &message.issuer,
+        number: &message.number,
+        has_date: message.issued.is_some(),
+    };
+    check_paper_report(violations, "document", &header, &mut statements);
+
     Some(Document {
         id: Uuid::nil(),
         kind: kind?,
@@ -129,8 +142,13 @@ pub(super) fn decode_document(
     })
 }
 
-fn decode_statements(violations: &mut Violations, message: pb::Statements) -> DocumentContent {
-    let field = |name: &str| format!("document.statements.{name}");
+/// Decodes the statements of the document or scan at `path`.
+pub(crate) fn decode_statements(
+    violations: &mut Violations,
+    path: &str,
+    message: pb::Statements,
+) -> DocumentContent {
+    let field = |name: &str| format!("{path}.statements.{name}");
     violations.check(message.vins.len() <= 100, &field("vins"), || {
         format!("has {} VINs, at most 100 are allowed", message.vins.len())
     });
@@ -197,6 +215,9 @@ fn decode_statements(violations: &mut Violations, message: pb::Statements) -> Do
             .mandate
             .map(|stated| decode_mandate(violations, stated)),
         odometer_readings: decode_printed_readings(violations, message.odometer_readings),
+        inspection_result: message.inspection_result.map(|result| {
+            decode_inspection_result(violations, &field("inspection_result"), &result)
+        }),
     }
 }
 
@@ -315,6 +336,7 @@ impl From<DocumentContent> for pb::Statements {
             language: stated.language,
             standard: stated.standard,
             mandate: stated.mandate.map(encode_mandate),
+            inspection_result: stated.inspection_result.map(Into::into),
             odometer_readings: stated
                 .odometer_readings
                 .into_iter()

@@ -64,10 +64,11 @@ impl Papers {
                 let is_withheld = vehicle
                     .as_ref()
                     .is_some_and(|vehicle| vehicle.is_held_by_other_than(&case.exporter.code));
-                let gathered = evidence_for_exporter(
-                    GatheredEvidence::from_records(vehicle, inspection),
-                    &case.exporter.code,
-                );
+                let mut records = GatheredEvidence::from_records(vehicle, inspection);
+                self.judge
+                    .add_paper_report(tenant, &case, &mut records)
+                    .await?;
+                let gathered = evidence_for_exporter(records, &case.exporter.code);
                 let entered_values = entered.remove(&case.id).unwrap_or_default();
                 let car =
                     values::collect_paper_values(&case, &car.trade, &gathered, &entered_values);

@@ -10,7 +10,7 @@ use super::cars::CarsForPapers;
 use super::print::{PaperFile, render_file};
 use crate::cases::domain::Case;
 use crate::cases::domain::evidence::GatheredEvidence;
-use crate::cases::service::document_files::{OpenedFile, run_blocking};
+use crate::cases::service::document_files::run_blocking;
 use crate::error::Error;
 use crate::papers::domain::PrintedPaper;
 use crate::papers::domain::values::collect_paper_values;
@@ -34,17 +34,6 @@ pub(crate) struct CurrentIssue {
 impl CurrentIssue {
     pub(crate) fn kind(&self) -> Kind {
         self.draft.kind
-    }
-
-    fn into_scan_file(self, scan: OpenedFile) -> PaperFile {
-        let extension = scan.media_type.rsplit('/').next().unwrap_or_default();
-        PaperFile {
-            name: format!("{}-{}.{extension}", self.kind(), self.print.number),
-            content: scan.bytes.into(),
-            media_type: scan.media_type,
-            print_number: self.print.number,
-            issue: Some(self.mark),
-        }
     }
 
     async fn render_pdf(self, language: SecondLanguage) -> Result<PaperFile, Error> {
@@ -98,20 +87,48 @@ impl Papers {
             return issue.render_pdf(language).await;
         };
 
+        let name = format!("{}-{}", issue.kind(), issue.print.number);
+        match self
+            .open_scan_for_buyer(tenant, case, sha256, reader, &name)
+            .await
+        {
+            Err(Error::FileNotFound { .. }) => issue.render_pdf(language).await,
+            opened => Ok(PaperFile {
+                print_number: issue.print.number,
+                issue: Some(issue.mark),
+                ..opened?
+            }),
+        }
+    }
+
+    /// Opens a stored file for the reader of a link. `name` is its name without the extension.
+    pub(crate) async fn open_scan_for_buyer(
+        &self,
+        tenant: &Tenant,
+        case: &Case,
+        sha256: String,
+        reader: &str,
+        name: &str,
+    ) -> Result<PaperFile, Error> {
         // The exporter chose this paper for the link, so the link opens it with the exporter's right.
         let caller = Caller {
             organisation: Some(case.exporter.code.clone()),
             ..Caller::new(tenant.clone(), reader)
         };
         let purpose = "the buyer downloaded it by a link".to_owned();
-        match self
+        let scan = self
             .files
             .open_file_of_case(&caller, case, sha256, purpose)
-            .await
-        {
-            Err(Error::FileNotFound { .. }) => issue.render_pdf(language).await,
-            opened => Ok(issue.into_scan_file(opened?)),
-        }
+            .await?;
+
+        let extension = scan.media_type.rsplit('/').next().unwrap_or_default();
+        Ok(PaperFile {
+            name: format!("{name}.{extension}"),
+            content: scan.bytes.into(),
+            media_type: scan.media_type,
+            print_number: String::new(),
+            issue: None,
+        })
     }
 
     /// The latest issue of each of these kinds that names the case. One whose values have changed since is left out.

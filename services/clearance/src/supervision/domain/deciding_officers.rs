@@ -272,6 +272,9 @@ impl<'a> DecidingOfficers<'a> {
                 ) => {
                     matter_for_authority = Some(blocker.to_reason(case).rule.rule);
                 }
+                (BlockerOrigin::OwnReports, _) if blocker.kind == BlockerKind::PaperReport => {
+                    matter_for_authority = Some(blocker.to_reason(case).rule.rule);
+                }
                 // Allowed: two of an authority's officers lift its stop order, and any officer waives the tenant's own alarm.
                 (BlockerOrigin::Authority, true)
                 | (BlockerOrigin::OwnTenant, false)

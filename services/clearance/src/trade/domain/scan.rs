@@ -4,14 +4,12 @@
 //! they would seem to confirm it.
 
 use time::{Date, OffsetDateTime};
-use tongguan_vocabulary::{PartialDate, Vin};
+use tongguan_vocabulary::PartialDate;
 use uuid::Uuid;
 
 use super::Contract;
 use crate::cases::domain::case::Case;
-use crate::cases::domain::document::{
-    Document, DocumentContent, DocumentKind, IssuerKind, ServiceOutlet,
-};
+use crate::cases::domain::document::{Document, DocumentContent, DocumentKind, IssuerKind};
 use crate::cases::domain::evidence::InspectionEvidence;
 
 /// An uploaded scan of a document, as its sender describes it. Texts that are not stated are empty.
@@ -31,8 +29,8 @@ pub struct Scan {
     pub issued: Option<Date>,
     /// Last day of validity.
     pub valid_until: Option<Date>,
-    /// Overseas service outlets.
-    pub service_outlets: Vec<ServiceOutlet>,
+    /// The service outlets of a letter, or the contents of a report on paper.
+    pub statements: DocumentContent,
     /// Name of the file.
     pub file_name: String,
 }
@@ -74,7 +72,11 @@ impl Scan {
     /// Builds the document of one car from the scan, and fills in issuer, number and dates from the case, contract or inspection.
     /// The service sets id, time and author later.
     pub fn to_document(&self, file: ScannedFile, context: ScanContext<'_>) -> Document {
-        let vins: Vec<Vin> = vec![context.case.vin];
+        let mut statements = self.statements.clone();
+        if statements.vins.is_empty() {
+            statements.vins.push(context.case.vin);
+        }
+
         let mut document = Document {
             id: Uuid::nil(),
             kind: DocumentKind::from_code(&self.code),
@@ -88,11 +90,7 @@ impl Scan {
             media_type: file.media_type,
             size_bytes: file.size_bytes,
             sealed: self.sealed,
-            statements: DocumentContent {
-                vins,
-                service_outlets: self.service_outlets.clone(),
-                ..DocumentContent::default()
-            },
+            statements,
             attached_at: OffsetDateTime::UNIX_EPOCH,
             attached_by: String::new(),
             replaced_by: None,
@@ -111,7 +109,9 @@ impl Scan {
             }
             DocumentKind::InspectionReport | DocumentKind::InspectionBodyDeclaration => {
                 document.issuer_kind = IssuerKind::InspectionBody;
-                if let Some(inspection) = context.inspection {
+                if let Some(inspection) = context.inspection
+                    && !document.is_paper_report()
+                {
                     fill_from_inspection(&mut document, inspection);
                 }
             }

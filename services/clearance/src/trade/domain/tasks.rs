@@ -14,7 +14,7 @@ use crate::cases::domain::after_sales_letter;
 use crate::cases::domain::case::Case;
 use crate::cases::domain::decision::{Decision, DecisionResult, Reason};
 use crate::cases::domain::document::DocumentKind;
-use crate::cases::domain::evidence::GatheredEvidence;
+use crate::cases::domain::evidence::{GatheredEvidence, InspectionEvidence};
 use crate::cases::domain::reconcile::Reconciliation;
 use crate::cases::domain::state_chart::State;
 use crate::certificates::domain::certificate::CertificateState;
@@ -89,7 +89,7 @@ pub enum TaskAction {
     RecordPoliceStatus,
     /// Enter the transfer pending export.
     RecordTransfer,
-    /// Ask an inspection body.
+    /// Enter a report on paper, or ask an inspection body.
     RequestInspection,
     /// Inspect the car.
     Inspect,
@@ -299,7 +299,7 @@ pub fn is_decision_current(stored: &Case, current: &Case, gathered: &GatheredEvi
     // A review changes the result of an inspection, but not its id.
     let passed_now = inspection.and_then(preparation::has_passed);
     let passed_then = decision.facts.get(Fact::InspectionPassed.name());
-    let has_same_inspection = inspection.map(|inspection| inspection.id.as_str())
+    let has_same_inspection = inspection.and_then(InspectionEvidence::submitted_id)
         == stored.inspection_id_of_decision()
         && passed_now == passed_then.and_then(serde_json::Value::as_bool);
 

@@ -68,8 +68,14 @@ impl Trade {
         for mut case in cases {
             redact_case(caller, &mut case);
             let history = inspections.get(&case.vin).cloned().unwrap_or_default();
-            let gathered =
+            let mut gathered =
                 GatheredEvidence::from_records(vehicles.get(&case.vin).cloned(), history);
+            if unreachable.is_empty() {
+                self.cases
+                    .judge
+                    .add_paper_report(tenant, &case, &mut gathered)
+                    .await?;
+            }
 
             cars.push(ApplicationCar {
                 findings: disclose_findings(&case, &gathered, unreachable.is_empty()),

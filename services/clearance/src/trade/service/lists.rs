@@ -23,6 +23,7 @@ pub(crate) struct CarQuery {
     pub(crate) filter: CarFilter,
     pub(crate) stage: Option<Stage>,
     pub(crate) only_suspended: bool,
+    pub(crate) with_expired: bool,
     pub(crate) options: ViewOptions,
     pub(crate) page: PageRequest,
 }
@@ -49,7 +50,10 @@ impl Trade {
         caller: &Caller,
         query: CarQuery,
     ) -> Result<CarPage, Error> {
-        let scope = self.scope_of_lists(caller);
+        let scope = ListScope {
+            with_expired: query.with_expired || query.stage == Some(Stage::Expired),
+            ..self.scope_of_lists(caller)
+        };
         let mut filter = limit_to_caller(caller, query.filter)?;
 
         // A page token is valid only for the same filter. The filter's debug text masks VINs, so they are added in full.
@@ -93,8 +97,8 @@ impl Trade {
 
     fn scope_of_lists<'a>(&self, caller: &'a Caller) -> ListScope<'a> {
         ListScope {
-            own_tenant: &caller.tenant,
             reach: self.callers.reach(caller),
+            ..ListScope::within(&caller.tenant)
         }
     }
 

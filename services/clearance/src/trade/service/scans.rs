@@ -85,14 +85,20 @@ impl Trade {
     ) -> Result<(), Error> {
         let document = prepare_document(scan, car, inspection, files)?;
 
-        let is_repeated = car
-            .case
-            .current_documents()
-            .any(|attached| is_same_document(attached, &document));
-        if is_repeated {
-            return Ok(());
+        let is_repeated = car.case.current_documents().any(|attached| {
+            is_same_document(attached, &document) || is_bare_copy(&document, attached)
+        });
+        let ends_request = document.is_paper_report() && car.trade.terms.inspection.is_some();
+
+        if !is_repeated {
+            self.replace_document(caller, &car.case, document).await?;
         }
-        self.replace_document(caller, &car.case, document).await
+        if ends_request {
+            self.store
+                .change_car_terms(&caller.tenant, &car.case, &|terms| terms.inspection = None)
+                .await?;
+        }
+        Ok(())
     }
 
     /// True if an officer has returned the car's application, and so expects new documents.
@@ -299,4 +305,12 @@ fn find_own_file(
         media_type: file.media_type.clone(),
         size_bytes: file.size_bytes as u64,
     })
+}
+
+/// True if the file of a report on paper comes again without its values, as in an upload of a whole folder.
+fn is_bare_copy(new: &Document, attached: &Document) -> bool {
+    attached.is_paper_report()
+        && !new.is_paper_report()
+        && new.code == attached.code
+        && new.sha256 == attached.sha256
 }

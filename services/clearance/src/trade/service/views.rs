@@ -16,7 +16,7 @@ use crate::cases::domain::evidence::{
 };
 use crate::cases::domain::findings::disclose_findings;
 use crate::cases::domain::reconcile::reconcile_sources;
-use crate::cases::domain::{Case, State, checks, facts};
+use crate::cases::domain::{Case, Decision, State, checks, facts};
 use crate::cases::service::findings::evidence_for_exporter;
 use crate::cases::service::rights::{may_see_company, redact_case};
 use crate::certificates::store::IssuedCertificate;
@@ -47,6 +47,7 @@ pub(crate) struct CarView {
     pub(crate) stage: Stage,
     pub(crate) vehicle: Option<VehicleEvidence>,
     pub(crate) inspection_id: String,
+    pub(crate) is_inspection_on_paper: bool,
     /// The latest certificate in its current state.
     pub(crate) certificate: Option<IssuedCertificate>,
     pub(crate) tasks: Vec<Task>,
@@ -263,6 +264,13 @@ impl Trade {
         self.file_store
             .note_provenance(tenant, &mut in_preparation)
             .await?;
+
+        for car in records
+            .iter_mut()
+            .filter(|car| car.current.can_be_submitted() && car.unreachable.is_empty())
+        {
+            car.current.add_paper_report(&mut car.gathered);
+        }
         Ok(records)
     }
 
@@ -326,19 +334,29 @@ impl Trade {
             findings = disclose_findings(&case, &gathered, is_complete);
         }
 
-        let inspection_id = if case.can_be_submitted() {
-            gathered.inspection.map(|inspection| inspection.id)
+        let (inspection_id, is_inspection_on_paper) = if case.can_be_submitted() {
+            let inspection = gathered.inspection.as_ref();
+            (
+                inspection.and_then(InspectionEvidence::submitted_id),
+                inspection.is_some_and(InspectionEvidence::is_on_paper),
+            )
         } else {
-            case.inspection_id_of_decision().map(str::to_owned)
+            (
+                case.inspection_id_of_decision(),
+                case.decision
+                    .as_ref()
+                    .is_some_and(Decision::rests_on_paper_report),
+            )
         };
         let is_own_car = caller.organisation.as_deref() == Some(case.exporter.code.as_str());
         Ok(CarView {
+            inspection_id: inspection_id.unwrap_or_default().to_owned(),
+            is_inspection_on_paper,
             caller_prepares: is_own_car && caller.has_role(Role::Exporter),
             case,
             trade: car.trade,
             stage,
             vehicle: gathered.vehicle,
-            inspection_id: inspection_id.unwrap_or_default(),
             findings,
             certificate,
             tasks,

@@ -202,7 +202,8 @@ impl TradeStore {
 
             let earlier_request = terms.inspection.clone();
             change(&mut terms);
-            let awaits_inspection = was_awaiting || terms.inspection != earlier_request;
+            let awaits_inspection =
+                terms.inspection.is_some() && (was_awaiting || terms.inspection != earlier_request);
             save_terms(tx, tenant, case, &terms, awaits_inspection).await
         })
     }

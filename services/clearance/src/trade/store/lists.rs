@@ -49,6 +49,8 @@ impl CarFilter {
 pub(crate) struct ListScope<'a> {
     pub(crate) own_tenant: &'a Tenant,
     pub(crate) reach: Reach<'a>,
+    /// True if expired cars without a later case have a stage of their own.
+    pub(crate) with_expired: bool,
 }
 
 impl<'a> ListScope<'a> {
@@ -56,6 +58,7 @@ impl<'a> ListScope<'a> {
         Self {
             own_tenant: tenant,
             reach: Reach::Tenant(tenant),
+            with_expired: false,
         }
     }
 }
@@ -96,7 +99,17 @@ macro_rules! push_has_terms {
 macro_rules! push_cars {
     ($query:ident, $scope:expr, $filter:expr, $due_until:expr) => {
         $query.push(" from (select c.id, c.tenant_id, c.exporter,");
-        $query.push(" case when c.state in ('DRAFT', 'NEEDS_INFORMATION', 'REFUSED') and ");
+        $query.push(" case");
+        if $scope.with_expired {
+            $query.push(
+                " when c.state = 'EXPIRED' and not exists (
+                      select 1
+                      from cases later
+                      where later.tenant_id = c.tenant_id and later.vin = c.vin
+                        and later.id > c.id and later.state <> 'WITHDRAWN') then 'EXPIRED'",
+            );
+        }
+        $query.push(" when c.state in ('DRAFT', 'NEEDS_INFORMATION', 'REFUSED') and ");
         push_has_terms!($query, $scope.reach);
         $query.push(
             " and awaits_inspection) then 'INSPECTION'

@@ -5,7 +5,7 @@ use tongguan_cars::evidence::{encode_car_readings, encode_findings};
 use tongguan_vocabulary::Clock;
 use tongguan_vocabulary::evidence::AdmittedBy;
 
-use crate::cases::domain::evidence::VehicleEvidence;
+use crate::cases::domain::evidence::{InspectionEvidence, VehicleEvidence};
 use crate::licences::wire::encode_batch;
 use crate::trade::service::application::{Application, ApplicationCar};
 use crate::wire::text_or_empty;
@@ -43,8 +43,13 @@ fn encode_car(car: ApplicationCar) -> pb::ApplicationCar {
             .and_then(|days| days.try_into().ok()),
         odometer_km: summary.and_then(|vehicle| vehicle.odometer_km),
         seller_name: text_or_empty(summary.map(|vehicle| &vehicle.seller_name)),
-        inspection_id: text_or_empty(inspection.map(|inspection| &inspection.id)),
-        inspection_body_name: text_or_empty(body.map(|body| &body.name)),
+        inspection_id: text_or_empty(inspection.and_then(InspectionEvidence::submitted_id)),
+        paper_report_id: text_or_empty(
+            inspection
+                .filter(|report| report.is_on_paper())
+                .map(|report| &report.id),
+        ),
+        inspection_body_name: text_or_empty(inspection.map(InspectionEvidence::body_name)),
         body_admitted_by_authority: body
             .is_some_and(|body| body.admitted_by == AdmittedBy::Authority),
         stored_document_ids: stored_documents.iter().map(ToString::to_string).collect(),

@@ -5,6 +5,7 @@ use tongguan_cars::evidence::encode_findings;
 use tongguan_rpc::{convert_enum, wire};
 use tongguan_vocabulary::Clock;
 
+use crate::cases::domain::DocumentKind;
 use crate::cases::domain::evidence::VehicleEvidence;
 use crate::cases::service::Page;
 use crate::cases::wire::responses::encode_state;
@@ -23,7 +24,7 @@ use crate::trade::service::views::CarView;
 use crate::wire::{encode_day, encode_partial_date, text_or_empty};
 
 convert_enum!(Stage, pb::Stage {
-    Preparation Inspection LicenceApplication Licensed Exited DeregistrationDue Done Refused Closed
+    Preparation Inspection LicenceApplication Licensed Exited DeregistrationDue Done Refused Expired Closed
 });
 convert_enum!(TaskKind, pb::TaskKind {
     Vehicle PoliceStatus Transfer Inspection Facts Documents Decision Licence Exit Deregistration
@@ -120,10 +121,13 @@ fn encode_batches(batches: Vec<Batch>, clock: &Clock) -> Vec<pb::LicenceBatch> {
 }
 
 pub(crate) fn encode_car_page(page: CarPage, with_tasks: bool) -> pb::ListCarsResponse {
-    let counts = Stage::ALL.map(|stage| pb::StageCount {
-        stage: stage.into(),
-        cars: page.counts.get(&stage).copied().unwrap_or_default() as u32,
-    });
+    let counts = Stage::ALL
+        .into_iter()
+        .filter(|stage| *stage != Stage::Expired || page.counts.contains_key(stage))
+        .map(|stage| pb::StageCount {
+            stage: stage.into(),
+            cars: page.counts.get(&stage).copied().unwrap_or_default() as u32,
+        });
 
     pb::ListCarsResponse {
         cars: page
@@ -132,7 +136,7 @@ pub(crate) fn encode_car_page(page: CarPage, with_tasks: bool) -> pb::ListCarsRe
             .map(|car| encode_car(car, with_tasks))
             .collect(),
         next_page_token: page.next,
-        counts: counts.to_vec(),
+        counts: counts.collect(),
     }
 }
 
@@ -187,6 +191,12 @@ pub(crate) fn encode_car(view: CarView, with_tasks: bool) -> pb::Car {
         car_findings: encode_findings(view.findings),
         inspection_body: text_or_empty(terms.inspection.map(|request| request.body)),
         inspection_id: view.inspection_id,
+        inspection_on_paper: view.is_inspection_on_paper,
+        inspection_report: case
+            .latest_document(DocumentKind::InspectionReport)
+            .filter(|_| with_tasks)
+            .cloned()
+            .map(Into::into),
         batch_id: text_or_empty(case.batch),
         certificate_id: certificate.certificate_id,
         certificate_state: certificate.state,

@@ -13,7 +13,9 @@ use super::{decode_facts, decode_page};
 use crate::cases::domain::document::{MAX_FILE_NAME_CHARS, ServiceOutlet};
 use crate::cases::domain::exit::VehicleExit;
 use crate::cases::domain::text::normalise_text;
-use crate::cases::domain::{DocumentKind, State};
+use crate::cases::domain::{DocumentContent, DocumentKind, State};
+use crate::cases::wire::documents::decode_statements;
+use crate::cases::wire::paper_report::{ReportHeader, check_paper_report};
 use crate::cases::wire::requests::is_commodity_code;
 use crate::licences::domain::BatchState;
 use crate::licences::service::requests::LicenceInput;
@@ -277,12 +279,49 @@ fn decode_scan(violations: &mut Violations, path: &str, message: &pb::Scan) -> S
         number: violations.optional_text(&field("number"), &message.number, 100),
         issued,
         valid_until,
-        service_outlets: decode_service_outlets(
-            violations,
-            &field("service_outlets"),
-            &message.service_outlets,
-        ),
+        statements: DocumentContent {
+            service_outlets: decode_service_outlets(
+                violations,
+                &field("service_outlets"),
+                &message.service_outlets,
+            ),
+            ..decode_paper_report(violations, path, message)
+        },
     }
+}
+
+/// Decodes the statements of a scan, which only a report on paper has.
+fn decode_paper_report(
+    violations: &mut Violations,
+    path: &str,
+    scan: &pb::Scan,
+) -> DocumentContent {
+    let Some(message) = &scan.statements else {
+        return DocumentContent::default();
+    };
+
+    violations.required(
+        &format!("{path}.statements.inspection_result"),
+        message.inspection_result.as_ref(),
+    );
+    violations.check(!scan.sha256.is_empty(), &format!("{path}.sha256"), || {
+        "is required".to_owned()
+    });
+    violations.check(
+        scan.case_ids.len() == 1,
+        &format!("{path}.case_ids"),
+        || "must name one case, because a report is about one car".to_owned(),
+    );
+
+    let mut statements = decode_statements(violations, path, message.clone());
+    let header = ReportHeader {
+        code: &scan.code,
+        issuer: &scan.issuer,
+        number: &scan.number,
+        has_date: scan.issued.is_some(),
+    };
+    check_paper_report(violations, path, &header, &mut statements);
+    statements
 }
 
 fn decode_service_outlets(
@@ -348,6 +387,7 @@ pub(crate) fn decode_car_query(message: pb::ListCarsRequest) -> Result<CarQuery,
 
     Ok(CarQuery {
         only_suspended: message.only_suspended,
+        with_expired: message.with_expired,
         filter,
         stage,
         options: ViewOptions {

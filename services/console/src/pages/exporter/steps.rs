@@ -133,7 +133,7 @@ pub(in crate::pages) fn stage_css_class(car: &Car) -> &'static str {
         _ if is_blocked(car) || is_suspended(car) => "blocked",
         _ if first_day_to_apply(car).is_some() => "waiting",
         Stage::Refused => "blocked",
-        Stage::Preparation | Stage::LicenceApplication => "todo",
+        Stage::Preparation | Stage::LicenceApplication | Stage::Expired => "todo",
         Stage::Inspection | Stage::DeregistrationDue => "waiting",
         Stage::Licensed | Stage::Exited | Stage::Done => "done",
         Stage::Closed if car.next_step.is_some() => "todo",

@@ -274,7 +274,9 @@ fn summarize_inspection(inspection: &BuyerInspection, locale: &Locale) -> Inspec
         (locale.inspection_verdict_label(&inspection.verdict), class)
     };
 
-    let admission = if inspection.body_admitted_by_authority {
+    let admission = if inspection.entered_by_exporter {
+        text!(language, "report-entered-by-exporter")
+    } else if inspection.body_admitted_by_authority {
         text!(language, "certificate-admitted-by-authority")
     } else {
         text!(language, "shipping-body-unconfirmed")

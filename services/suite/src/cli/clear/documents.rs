@@ -8,7 +8,10 @@ use tongguan_certificate::Digest;
 use tongguan_lists::{CarRow, api};
 use tongguan_vocabulary::UsualDocument;
 
-/// File with the inspection body's report as data: `inspection_body` and `inspection` of a dossier.
+use super::lenient_json::normalise_document;
+
+/// File with the inspection body's report as data: `inspection_body` and `inspection` of a dossier, or under `paper_report`
+/// the fields of the report's document.
 const INSPECTION_FILE: &str = "inspection.json";
 /// Maximum number of files in a folder.
 const MAX_FILES: usize = 100;
@@ -22,6 +25,7 @@ pub(super) fn attach_documents_from_folder(
 ) -> Result<(), String> {
     let mut documents = Vec::new();
     let mut files = Vec::new();
+    let mut paper_report = None;
 
     for name in list_file_names(folder)? {
         let path = folder.join(&name);
@@ -36,6 +40,7 @@ pub(super) fn attach_documents_from_folder(
                     dossier[field] = value.clone();
                 }
             }
+            paper_report = report.get("paper_report").map(normalise_document);
             continue;
         }
 
@@ -48,8 +53,27 @@ pub(super) fn attach_documents_from_folder(
         files.push(path_text);
     }
 
+    if let Some(values) = paper_report {
+        add_values_of_paper_report(&mut documents, values)
+            .map_err(|problem| format!("{}: {problem}", folder.join(INSPECTION_FILE).display()))?;
+    }
+
     dossier["documents"] = json!(documents);
     dossier["files"] = json!(files);
+    Ok(())
+}
+
+fn add_values_of_paper_report(documents: &mut [Value], values: Value) -> Result<(), &'static str> {
+    let Value::Object(values) = values else {
+        return Err("paper_report must be an object with the fields of a document");
+    };
+    let report = documents
+        .iter_mut()
+        .rfind(|document| document["kind"] == "KIND_INSPECTION_REPORT")
+        .and_then(Value::as_object_mut)
+        .ok_or("paper_report needs inspection-report.pdf in the same folder")?;
+
+    report.extend(values);
     Ok(())
 }
 

@@ -23,6 +23,13 @@ struct ReadProblems {
     invalid_texts: Vec<(String, String)>,
 }
 
+/// Converts the everyday notations in the fields of a document, such as a date as text.
+pub(super) fn normalise_document(document: &Value) -> Value {
+    let mut dossier = serde_json::json!({ "documents": [document] });
+    normalise_value("", &mut dossier, &mut ReadProblems::default());
+    dossier["documents"][0].take()
+}
+
 /// Reads a dossier; an error names the line in the text.
 pub(super) fn parse_lenient_dossier(
     file_name: &str,

@@ -132,6 +132,10 @@ impl Case {
         if let Some(why) = self.suspended_because.clone() {
             return Err(PermissionObstacle::EvidenceChanged { why });
         }
+        if self.has_unjudged_paper_report() {
+            let why = "the inspection report was replaced".to_owned();
+            return Err(PermissionObstacle::EvidenceChanged { why });
+        }
 
         let unmet = decision
             .map(Decision::requirements_one_officer_cannot_waive)

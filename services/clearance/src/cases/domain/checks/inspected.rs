@@ -3,10 +3,11 @@
 use serde_json::{Value, json};
 use tongguan_language::Language;
 use tongguan_language::findings::name_finding;
-use tongguan_vocabulary::evidence::AttestedRegistration;
+use tongguan_vocabulary::evidence::{AttestedRegistration, FindingSource};
 
 use super::Explanation;
 use super::field::CaseValues;
+use crate::cases::domain::evidence::InspectionEvidence;
 
 /// Reports the values of the registry that the inspection report contradicts.
 pub(super) fn find_registry_unlike_inspection(values: &CaseValues<'_>) -> Option<Explanation> {
@@ -51,22 +52,40 @@ pub(super) fn find_registry_unlike_inspection(values: &CaseValues<'_>) -> Option
     })
 }
 
-/// Reports the findings of withdrawn and superseded reports, and those under earlier VINs. An exporter may control the account of a
-/// body that it invited.
+/// Reports the findings of withdrawn and superseded reports, of reports on paper that do not count, and under earlier VINs. An exporter
+/// may control the account of a body that it invited.
 pub(super) fn find_retracted_findings(values: &CaseValues<'_>) -> Option<Explanation> {
     let gathered = values.gathered?;
-    let stands = |kind| gathered.findings.iter().any(|finding| finding.kind == kind);
-    let under_earlier_vins = values
-        .case?
+    let case = values.case?;
+
+    // The rules judge the report on paper that counts as the inspection.
+    let is_on_paper = gathered
+        .inspection
+        .as_ref()
+        .is_some_and(InspectionEvidence::is_on_paper);
+    let (judged, unjudged): (Vec<_>, Vec<_>) = case
+        .paper_findings()
+        .into_iter()
+        .partition(|finding| is_on_paper && finding.source == FindingSource::Exporter);
+    let stands = |kind| {
+        gathered
+            .findings
+            .iter()
+            .chain(&judged)
+            .any(|finding| finding.kind == kind)
+    };
+
+    let outside_reports = case
         .earlier_evidence
         .findings
         .iter()
+        .chain(&unjudged)
         .filter(|finding| !stands(finding.kind));
     let retracted: Vec<_> = gathered
         .other_reports
         .retracted_findings
         .iter()
-        .chain(under_earlier_vins)
+        .chain(outside_reports)
         .collect();
     let name_all = |language| -> Vec<&str> {
         retracted

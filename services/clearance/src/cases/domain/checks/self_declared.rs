@@ -5,18 +5,24 @@ use tongguan_facts::Fact;
 
 use super::field::{APPLICATION, CaseValues, CheckedField, EMISSION_STAGE, field};
 use super::{Explanation, FILING_APPROVAL};
+use crate::cases::domain::text::normalise_text;
 
 const EURO_STAGE: CheckedField = field(Fact::EmissionEuro.name(), "Euro stage", "欧盟排放阶段");
 
 /// A filing lasts one year. A renewal may be approved some weeks before the old filing ends.
 const MAX_FILING: Duration = Duration::days(366 + 90);
 
-/// Reports an inspection that is not independent, because the inspection body has the exporter's own credit code.
+/// Reports an inspection that is not independent, because the inspection body has the exporter's own credit code or name.
 pub(super) fn find_inspection_by_exporter(values: &CaseValues<'_>) -> Option<Explanation> {
-    let code = &values.case?.exporter.code;
-    let body = values.gathered?.inspection.as_ref()?.body.as_ref()?;
+    let exporter = &values.case?.exporter;
+    let code = &exporter.code;
+    let inspection = values.gathered?.inspection.as_ref()?;
+    let is_exporter = match &inspection.paper {
+        Some(paper) => normalise_text(&paper.issuer) == normalise_text(&exporter.name),
+        None => inspection.body.as_ref()?.organisation == *code,
+    };
 
-    (body.organisation == *code).then(|| Explanation {
+    is_exporter.then(|| Explanation {
         facts: vec![
             format!("inspection.body = {code}"),
             format!("exporter.code = {code}"),

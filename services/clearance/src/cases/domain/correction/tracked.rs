@@ -164,9 +164,9 @@ fn is_backed_by_other_source(name: &str, current: CurrentSubmission<'_>) -> bool
     let inspection = current.gathered.inspection.as_ref();
 
     match Fact::from_name(name) {
-        Some(Fact::BatterySoh) => {
-            inspection.is_some_and(|inspection| inspection.battery_soh_percent.is_some())
-        }
+        Some(Fact::BatterySoh) => inspection.is_some_and(|inspection| {
+            !inspection.is_on_paper() && inspection.battery_soh_percent.is_some()
+        }),
         Some(Fact::CreditState) => compliance.is_some(),
         Some(Fact::UnrectifiedViolations) => {
             compliance.is_some_and(|compliance| compliance.unrectified_violations.is_some())
@@ -263,7 +263,10 @@ pub(super) fn stated_document_fields(document: &Document) -> BTreeMap<String, Va
         !value.is_null() && *value != "" && *value != "UNSTATED" && *value != json!([])
     };
 
-    [header_fields, json!(document.statements)]
+    let mut statements = json!(document.statements);
+    let result = statements["inspection_result"].take();
+
+    [header_fields, statements, result]
         .iter()
         .filter_map(Value::as_object)
         .flatten()

@@ -11,8 +11,10 @@ use super::{
     ReasonSeverity, RequestedDocument, UNDER_REVIEW,
 };
 use crate::cases::domain::evidence::{
-    FactMap, GatheredEvidence, MarketVerdict, MissingFact, NeededDocument, Notice, RuleReason,
+    FactMap, GatheredEvidence, InspectionEvidence, MarketVerdict, MissingFact, NeededDocument,
+    Notice, RuleReason,
 };
+use crate::cases::domain::paper_report::ON_PAPER_REASON;
 use crate::cases::domain::reconcile::{Difference, DocumentFault, Severity};
 use crate::cases::domain::verdict::{InspectionVerdict, MarketOutcome, RuleEffect, RuleVerdict};
 use crate::cases::domain::{checks, maintenance_printout};
@@ -63,6 +65,16 @@ impl DecisionBuilder {
             );
             let zh = format!("检测报告{report}正在复核：须先由复核人员审查，通过后请重新提交");
             self.require_information_if(true, UNDER_REVIEW, &en, &zh);
+        }
+
+        if inspection.is_some_and(InspectionEvidence::is_on_paper) {
+            self.add_own_reason(
+                ReasonSeverity::Informational,
+                ON_PAPER_REASON,
+                "the exporter entered the inspection from a report on paper",
+                "检测结果由出口企业按纸质报告录入",
+                Vec::new(),
+            );
         }
 
         if let Some(referred) = inspection

@@ -89,7 +89,10 @@ pub(in crate::cases::domain) fn find_change_after_decision(
     // A failed inspection bans the export, unless the decision was made with this very report.
     if let Some(failed) =
         inspection.filter(|current| InspectionVerdict::of(current) == InspectionVerdict::Failed)
-        && used_inspection.is_none_or(|evidence| evidence.id != failed.id)
+        && decision
+            .evidence
+            .iter()
+            .all(|evidence| evidence.id != failed.id)
     {
         return Some(ChangeAfterDecision::export_ban(format!(
             "the newest inspection failed, report {}",

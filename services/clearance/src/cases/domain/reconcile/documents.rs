@@ -58,6 +58,40 @@ impl Reconciler {
         }
 
         self.record_faults_of_files(case, letter_needed);
+        if inspection.is_none_or(InspectionEvidence::is_on_paper) {
+            self.record_faults_of_paper_report(case, vehicle);
+        }
+    }
+
+    /// Records what a report on paper lacks to stand for the inspection.
+    fn record_faults_of_paper_report(&mut self, case: &Case, vehicle: Option<&VehicleEvidence>) {
+        let Some(report) = case.paper_report() else {
+            return;
+        };
+        let mut add_fault = |fault, message: &str| {
+            self.faults.push(DocumentFault::for_document(
+                report,
+                Blocking,
+                fault,
+                message.to_owned(),
+            ));
+        };
+
+        if !case.has_usable_file(report) {
+            add_fault(
+                "FILE_NOT_STORED",
+                "a report on paper counts only with its file: upload a readable scan",
+            );
+        }
+
+        let has_odometer =
+            vehicle.is_some_and(|vehicle| !matches!(vehicle.powertrain.as_str(), "" | "NONE"));
+        if has_odometer && report.statements.odometer.is_none() {
+            add_fault(
+                "NO_ODOMETER",
+                "the odometer reading of the report on paper is not entered",
+            );
+        }
     }
 
     /// Records the files that document nothing. Our own print is known to lack its seal, so it cannot stand for a document that

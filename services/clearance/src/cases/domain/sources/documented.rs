@@ -3,7 +3,7 @@
 //! A file cannot show a value that was changed after its upload.
 
 use tongguan_facts::Fact;
-use tongguan_vocabulary::evidence::vehicle_facts;
+use tongguan_vocabulary::evidence::{inspection_facts, vehicle_facts};
 
 use super::attested::REGISTRY_FIELDS;
 use crate::cases::domain::case::Case;
@@ -86,6 +86,8 @@ fn is_retyped(document: &Document, earlier: &[Document]) -> bool {
     earlier
         .iter()
         .filter(|earlier| earlier.sha256 == document.sha256 && earlier.code == document.code)
+        // The result of a report is often entered after its file was attached.
+        .filter(|earlier| earlier.is_paper_report() || !document.is_paper_report())
         .any(|earlier| {
             earlier.statements != document.statements
                 || earlier.sealed != document.sealed
@@ -124,7 +126,7 @@ fn facts_shown_by_document(
                 .collect()
         }
         DocumentKind::Contract => vec![Fact::ContractAfterSales.name()],
-        DocumentKind::InspectionReport => vec![Fact::ReportSealed.name()],
+        DocumentKind::InspectionReport => facts_shown_by_report(gathered),
         DocumentKind::InspectionBodyDeclaration => vec![Fact::BodyDeclared.name()],
         DocumentKind::ModificationProof => vec![Fact::ModificationProved.name()],
         DocumentKind::AfterSalesConfirmation => {
@@ -142,4 +144,27 @@ fn facts_shown_by_document(
         | DocumentKind::ContractTranslation
         | DocumentKind::Other => Vec::new(),
     }
+}
+
+/// The file shows the seal, and all that the exporter entered from a report on paper.
+fn facts_shown_by_report(gathered: &GatheredEvidence) -> Vec<&'static str> {
+    let Some(report) = gathered
+        .inspection
+        .as_ref()
+        .filter(|report| report.is_on_paper())
+    else {
+        return vec![Fact::ReportSealed.name()];
+    };
+
+    inspection_facts(report)
+        .keys()
+        .filter_map(|name| Fact::from_name(name))
+        .chain([
+            Fact::ReportSealed,
+            Fact::ReportClientIsExporter,
+            Fact::CertificateMatches,
+        ])
+        .chain((!report.damage.is_empty()).then_some(Fact::Damage))
+        .map(Fact::name)
+        .collect()
 }

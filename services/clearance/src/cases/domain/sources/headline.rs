@@ -13,6 +13,7 @@ use crate::cases::domain::checks;
 use crate::cases::domain::decision::{
     Decision, NO_INSPECTION, NO_VEHICLE, Reason, ReasonSeverity, UNDER_REVIEW,
 };
+use crate::cases::domain::paper_report::ASKS_AUTHORITY_REASON;
 
 /// What officers can set aside, the gravest first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -34,7 +35,8 @@ impl WaiverKind {
     fn of_reason(reason: &Reason) -> Option<Self> {
         let id = reason.rule_id();
         Some(match (reason.severity, id) {
-            (ReasonSeverity::Informational, _) => return None,
+            // An officer who accepts a report on paper sets nothing aside.
+            (ReasonSeverity::Informational, _) | (_, ASKS_AUTHORITY_REASON) => return None,
             (_, NO_INSPECTION) => Self::Inspection,
             (_, UNDER_REVIEW) => Self::InspectionReview,
             (_, NO_VEHICLE) => Self::Registration,

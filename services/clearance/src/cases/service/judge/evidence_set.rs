@@ -74,7 +74,10 @@ impl EvidenceSet {
     pub(crate) fn add_output(&mut self, output: StepOutput, case: &Case) {
         match output {
             StepOutput::Vehicle(vehicle) => self.gathered.vehicle = *vehicle,
-            StepOutput::Inspection(history) => self.gathered.set_inspection_history(*history),
+            StepOutput::Inspection(history) => {
+                self.gathered.set_inspection_history(*history);
+                case.add_paper_report(&mut self.gathered);
+            }
             StepOutput::Maintenance(records) => self.gathered.maintenance = records,
             StepOutput::Reconciliation(reconciliation) => {
                 self.reconciliation = reconciliation;
@@ -154,7 +157,10 @@ impl EvidenceSet {
             references.push(reference(EvidenceOrigin::Registry, id, sha256));
         }
 
-        if let Some(inspection) = &self.gathered.inspection {
+        // A report on paper is among the documents.
+        if let Some(inspection) = &self.gathered.inspection
+            && !inspection.is_on_paper()
+        {
             let id = inspection.id.clone();
             let sha256 = inspection.sha256.clone();
             references.push(reference(EvidenceOrigin::Inspection, id, sha256));

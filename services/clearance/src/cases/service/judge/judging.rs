@@ -174,6 +174,9 @@ impl Judge {
         {
             current.gathered.inspection = decided_on.current;
         }
+        let case = &*self
+            .add_paper_report(context.tenant, case, &mut current.gathered)
+            .await?;
 
         if context.purpose != Purpose::Declaration {
             let judgement = current.judge_without_rules(context.tenant, case, context.day);

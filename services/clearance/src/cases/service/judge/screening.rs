@@ -19,7 +19,7 @@ use crate::cases::domain::earlier_evidence::EarlierEvidence;
 use crate::cases::domain::evidence::{FactMap, GatheredEvidence, RulesEvaluation};
 use crate::cases::domain::reconcile::Reconciliation;
 use crate::cases::domain::stop_order::{self, StopOrder};
-use crate::cases::domain::{Case, findings, sandbox};
+use crate::cases::domain::{Case, findings, paper_report, sandbox};
 use crate::cases::store::car_history::{FileOwner, vehicle_specific_files};
 use crate::cases::store::exports::DisputedExport;
 use crate::error::Error;
@@ -114,6 +114,12 @@ impl Judge {
             corrections: case.corrections.clone(),
             earlier_evidence: EarlierEvidence::default(),
         };
+        if self.callers.authorities().has_authority_for(tenant) {
+            findings
+                .blockers
+                .extend(paper_report::ask_authority(&evidence.gathered));
+        }
+
         // Unconfirmed corrections are dropped here. The comparison below finds them again, unless the exporter has undone them.
         findings
             .corrections
@@ -318,6 +324,7 @@ fn find_blockers(
         .flat_map(|(_, cases)| cases);
     for other in other_tenants_cases.filter(|other| other.vin == case.vin) {
         blockers.extend(other.to_award_blocker());
+        blockers.extend(findings::ask_about_paper_reports_elsewhere(other));
         if other.earlier_evidence.odometer_drop.is_some()
             && case.find_odometer_drop(gathered).is_none()
         {

@@ -167,9 +167,14 @@ fn inspection_task(situation: TaskListInput<'_>, assessment: &Assessment) -> Tas
     const KIND: TaskKind = TaskKind::Inspection;
     let inspection = assessment.gathered.inspection.as_ref();
 
-    let current_id = inspection.map(|inspection| inspection.id.as_str());
+    let current_id = inspection.and_then(InspectionEvidence::submitted_id);
+    let paper = situation
+        .case
+        .paper_report()
+        .filter(|_| inspection.is_some_and(InspectionEvidence::is_on_paper));
     if let Some(request) = &situation.trade.terms.inspection
         && request.is_open(current_id)
+        && paper.is_none_or(|report| report.attached_at <= request.requested_at)
     {
         return Task::waiting(KIND, TaskAction::Inspect, TaskParty::InspectionBody)
             .due_on(request.due);
