@@ -53,7 +53,7 @@ module.exports = async (page) => {
   });
 
   await check("charges of a list are shown and sort its cars", async () => {
-    await page.goto(`${origin}/console`);
+    await page.goto(`${origin}/console/check`);
     await page.setInputFiles("#list", { name: "priced.csv", mimeType: "text/csv", buffer: Buffer.from(list) });
     await page.selectOption("#list-importer", "individual");
     await page.click("form[action^='/console/lists'] button");
@@ -75,7 +75,7 @@ module.exports = async (page) => {
       mimeType: "text/csv",
       buffer: Buffer.from(`Item,Stage,Amount,Quote in\nmargin,China,7654 CNY,CNY\ncarrier,${stage},4000 CNY`),
     });
-    await page.goto(`${origin}/console`);
+    await page.goto(`${origin}/console/check`);
     await page.setInputFiles("#list", { name: "priced.csv", mimeType: "text/csv", buffer: Buffer.from(list) });
     await page.setInputFiles("#costs", sheet("by sea"));
     await page.click("form[action^='/console/lists'] button");

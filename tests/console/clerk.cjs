@@ -68,6 +68,15 @@ const button = ({ page }, name) => page.locator("main").getByRole("button", { na
 const link = ({ page }, name) => page.locator("main").getByRole("link", { name, exact: true });
 const section = ({ page }, name) => page.locator(".top").getByRole("link", { name, exact: true });
 
+/** Opens a section that is not part of the daily work. */
+const openFromMenu = async (user, name) => {
+  await user.click(user.page.locator(".menu summary"));
+  await user.click(section(user, name));
+};
+
+/** The control of a grid that answers a question for one car, or else for all. */
+const cell = ({ page }, question, car) => page.getByLabel(new RegExp(`^${question}.* · ${car ? `.*${car.vin}` : "统一填写"}`));
+
 /** The button by which a page offers a next step. */
 const nextStep = ({ page }, name) => page.locator("#next-steps .button, #next-steps button").filter({ hasText: name });
 
@@ -98,7 +107,7 @@ const completeCompany = async (user) => {
 
 /** The clerk invites an inspection body, and its inspector accepts. */
 const inviteInspectionBody = async (user, inspector) => {
-  await user.click(link(user, "邀请检测机构"));
+  await openFromMenu(user, "成员");
   await user.click(user.page.locator("#invite-body button"));
   const invitation = await user.page.inputValue("#link");
   await user.look("people");
@@ -196,11 +205,9 @@ const openDetails = (user) => user.click(nextStep(user, "录入机动车状态")
 
 /** Enters police status, transfer and commodity codes for all cars, in the first row of the grid. */
 const addDetails = async (user) => {
-  const forAll = (question) => user.page.getByLabel(new RegExp(`^${question}.* · 统一填写`));
-
-  await user.choose(forAll("机动车状态"), "正常");
-  await user.fill(forAll("转让待出口日期"), dayIn(-3));
-  await user.choose(forAll("欧洲排放等级"), "euro.6");
+  await user.choose(cell(user, "机动车状态"), "正常");
+  await user.fill(cell(user, "转让待出口日期"), dayIn(-3));
+  await user.choose(cell(user, "欧洲排放等级"), "euro.6");
   await user.click(field(user, "未填写的商品编码采用系统建议"));
   await user.look("details");
   await user.click(button(user, "保存"));
@@ -209,7 +216,6 @@ const addDetails = async (user) => {
 /** Saves the grid unchanged, and then with two cells that are pasted into the row of the last of three cars. */
 const fillOneRow = async (user, cars) => {
   const { page } = user;
-  const cell = (question, car) => page.getByLabel(new RegExp(`^${question} · .*${car.vin}`));
   const controlNames = () => page.locator(".grid [id][name]").evaluateAll((controls) => controls.map((control) => control.name));
 
   const grid = page.url();
@@ -218,7 +224,7 @@ const fillOneRow = async (user, cars) => {
   await page.goto(grid);
   assert.deepEqual(await controlNames(), before, "an unchanged form changes nothing");
 
-  await cell("机动车状态", cars[2]).focus();
+  await cell(user, "机动车状态", cars[2]).focus();
   await page.evaluate((text) => {
     const clipboardData = new DataTransfer();
     clipboardData.setData("text", text);
@@ -228,7 +234,7 @@ const fillOneRow = async (user, cars) => {
 
   await page.goto(grid);
   for (const question of ["机动车状态", "转让待出口日期"]) {
-    assert.deepEqual(await Promise.all(cars.map((car) => cell(question, car).count())), [1, 1, 0], question);
+    assert.deepEqual(await Promise.all(cars.map((car) => cell(user, question, car).count())), [1, 1, 0], question);
   }
 };
 
@@ -252,7 +258,8 @@ const changeOneTerm = async (user) => {
 };
 
 const requestInspections = async (user) => {
-  await user.click(nextStep(user, "预约检测"));
+  await user.click(nextStep(user, "录入检测报告"));
+  await user.click(link(user, "预约检测"));
   await user.look("inspection-request");
   await user.click(button(user, "预约检测"));
   await user.click(section(user, "待办"));
@@ -284,6 +291,34 @@ const uploadScans = async (user, cars) => {
   await user.look("scans-matched");
   assert.equal(await user.page.locator(".records tbody tr:not(:has(.tag))").count(), names.length + 1, "matched files");
   await user.click(button(user, "确认归档"));
+};
+
+/** Drops the sealed reports with all other scans, and enters one row for each car. */
+const enterPaperReports = async (user, cars, contracts = ["HT-0001"]) => {
+  const names = [
+    "检测机构自我声明",
+    ...contracts.map((number) => `出口合同 ${number}`),
+    ...cars.flatMap(({ vin }) => [`${vin.slice(-6)} 登记证书`, `${vin.slice(-6)} 检测报告`]),
+  ];
+  await user.click(nextStep(user, "录入检测报告"));
+  await user.upload(user.page.locator("#scans"), names.map(buildScan));
+  await user.look("report-files");
+  await user.click(button(user, "上传"));
+  await user.click(field(user, "这些单证已加盖签发单位公章"));
+  await user.click(button(user, "确认归档"));
+
+  await user.fill(field(user, "检测机构"), BODY.name);
+  await user.fill(user.page.getByLabel("资质证书编号"), "CMA-260001");
+  const only = cars.length === 1 ? cars[0] : undefined;
+  await user.fill(cell(user, "检测日期", only), dayIn(-1));
+  await user.choose(cell(user, "检测结论", only), "合格");
+  for (const car of cars) {
+    await user.fill(cell(user, "报告编号", car), `JC-${car.number}`);
+    await user.fill(cell(user, "里程表读数", car), String(car.kilometres + 30));
+  }
+  await user.look("report-results");
+  await user.click(button(user, "保存"));
+  await user.page.getByText(`已录入 ${cars.length} 辆车的检测结果`).waitFor();
 };
 
 /** Uploads the manufacturer's letter on the page of a young car. */
@@ -326,5 +361,5 @@ const submitCars = async (user, cars) => {
 module.exports = {
   actOnAllCars, addCarByForm, addDetails, awaitStage, buildCar, buildScan, button, changeOneTerm, completeCompany, enterContract,
   field, fillContract, fillOneRow, importCars, inviteInspectionBody, link, nextStep, openDetails, requestInspections, section, setUp,
-  submitCars, uploadLetter, uploadScans,
+  cell, dayIn, enterPaperReports, openFromMenu, submitCars, uploadLetter, uploadScans,
 };

@@ -8,6 +8,7 @@ const readline = require("node:readline");
 const { chromium } = require("playwright-core");
 const clerk = require("./clerk.cjs");
 const mistakes = require("./mistakes.cjs");
+const paperReports = require("./paper-reports.cjs");
 const shipping = require("./shipping.cjs");
 const { assert, check, folder, sound, widths } = require("./common.cjs");
 const { TIMEOUT_MS, awaitNewYearIfNear } = require("./waiting.cjs");
@@ -85,7 +86,6 @@ const onNewInstallation = async (browser, viewport, inspectPage, work) => {
   try {
     await clerk.setUp(user, printedLink);
     await clerk.completeCompany(user);
-    await clerk.inviteInspectionBody(user, inspector);
     await clerk.enterContract(user);
     await work(user, inspector);
   } catch (error) {
@@ -157,11 +157,15 @@ const completeCars = async (user, inspector, cars) => {
   await clerk.submitCars(user, cars);
 };
 
-/** Takes cars from their list through the check. */
-const prepareCars = async (user, inspector, cars) => {
+/** Takes cars with reports on paper from their list through the check. */
+const prepareCars = async (user, cars) => {
   await clerk.importCars(user, cars);
   await clerk.openDetails(user);
-  await completeCars(user, inspector, cars);
+  await clerk.addDetails(user);
+  await clerk.enterPaperReports(user, cars);
+  await clerk.actOnAllCars(user, "生成单证");
+  await shipping.sealDeclaration(user);
+  await clerk.submitCars(user, cars);
 };
 
 /** Takes cars that passed the check to their deregistration. No officer decides anything. */
@@ -194,6 +198,8 @@ const exportThreeCars = async (user, inspector) => {
   const listedCars = [clerk.buildCar("petrol", 1), clerk.buildCar("electric", 2)];
   const youngCar = clerk.buildCar("young", 3);
 
+  await clerk.inviteInspectionBody(user, inspector);
+  await user.click(clerk.section(user, "车辆"));
   await clerk.importCars(user, listedCars);
   await clerk.addCarByForm(user, youngCar);
   await clerk.changeOneTerm(user);
@@ -206,7 +212,11 @@ const exportThreeCars = async (user, inspector) => {
 const exportFiftyCars = async (user, inspector) => {
   const cars = Array.from({ length: 50 }, (_, index) => clerk.buildCar(index < 30 ? "petrol" : "electric", index + 1));
 
-  await prepareCars(user, inspector, cars);
+  await clerk.inviteInspectionBody(user, inspector);
+  await user.click(clerk.section(user, "车辆"));
+  await clerk.importCars(user, cars);
+  await clerk.openDetails(user);
+  await completeCars(user, inspector, cars);
   await exportCars(user, cars);
 
   const { clicks, fields } = user.effort;
@@ -223,9 +233,12 @@ module.exports = async (launchOptions) => {
   }
 
   for (const [name, scenario] of Object.entries(mistakes)) {
-    const work = (user, inspector) => scenario(user, (cars) => prepareCars(user, inspector, cars));
+    const work = (user) => scenario(user, (cars) => prepareCars(user, cars));
     await check(name, () => onNewInstallation(browser, widths.desk, inspectChinesePage("desk"), work));
   }
+
+  await check("ten cars for three countries go the whole way with reports on paper", () =>
+    onNewInstallation(browser, widths.desk, inspectChinesePage("paper"), paperReports));
 
   if (isThorough) {
     const name = `fifty cars take an exporter at most ${BUDGET.clicks} clicks and ${BUDGET.fields} typed fields`;

@@ -40,7 +40,7 @@ const measureSorting = async (page) => {
 
 module.exports = async (page) => {
   await check(`a list of ${CARS} cars scrolls and filters smoothly`, async () => {
-    await page.goto(`${origin}/console`);
+    await page.goto(`${origin}/console/check`);
     await page.setInputFiles("#list", { name: "many.csv", mimeType: "text/csv", buffer: Buffer.from(list) });
     await page.click("form[action^='/console/lists'] button");
     if (!page.url().includes("/console/lists/")) await page.click("main a.button");

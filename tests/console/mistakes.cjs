@@ -70,6 +70,8 @@ const uploadListTwice = async (user) => {
     await uploadStock(user, [{ ...first, price: 11_500, kilometres: first.kilometres + 200 }, flooded, added]);
     assert.match(await page.innerText("#list-counts"), /新增 1 辆，有变更 1 辆，无变化 1 辆/);
     assert.match(await rowOf(user, first).innerText(), /表显里程.*单价: 12050\.00 USD → 11500\.00 USD/s);
+    assert.ok(!(await rowOf(user, first).getByRole("checkbox").isChecked()), "a row that replaces a price");
+    await user.click(rowOf(user, first).getByRole("checkbox"));
     await user.look("take-on-again");
     await user.click(button(user, "应用到所选车辆"));
   });
@@ -84,6 +86,13 @@ const uploadListTwice = async (user) => {
     await user.click(button(user, "保存"));
   });
   assert.doesNotMatch(await mainText(user), /损伤：泡水/);
+
+  await user.click(link(user, "改签或取消销售"));
+  await user.choose(field(user, "改签到"), await page.locator("option", { hasText: "取消" }).getAttribute("value"));
+  await user.click(button(user, "确认"));
+  await uploadStock(user, [flooded]);
+  assert.match(await rowOf(user, flooded).innerText(), /销售已取消/);
+  assert.ok(!(await rowOf(user, flooded).getByRole("checkbox").isChecked()), "a cancelled car");
 };
 
 const correctBeforeLicence = async (user, prepareCars) => {
@@ -131,7 +140,7 @@ const correctBeforeLicence = async (user, prepareCars) => {
   assert.match(await mainText(user), new RegExp(`${right.vin}.*车架号已更正.*检测`, "s"));
 
   await correct(user, "a mistyped company code", async () => {
-    await user.click(section(user, "企业信息"));
+    await clerk.openFromMenu(user, "企业信息");
     await user.click(link(user, "更正信用代码"));
     await user.fill(field(user, "统一社会信用代码"), "91654004MA8TGD022K");
     await user.click(button(user, "更正信用代码"));
@@ -172,7 +181,7 @@ const correctReports = async (user, prepareCars) => {
   await correctNumber("许可证号", "26-65-1", "26-65-200002");
   await shipping.reportExits(user, cars.length);
   await correctNumber("报关单号", "123", "940420260000000009");
-  await user.click(section(user, "证书"));
+  await clerk.openFromMenu(user, "证书");
   await shipping.reportDeregistrations(user, cars.length);
   await correctNumber("注销证明编号", "1", "ZX-2026-0009");
 
@@ -227,6 +236,7 @@ const correctStatusAndMileage = async (user) => {
   await user.click(button(user, "加入合同"));
   await correct(user, "a mistyped mileage", async () => {
     await uploadStock(user, [{ ...car, kilometres: 34_000 }]);
+    await user.click(field(user, "全选"));
     await user.click(page.locator("main .actions button").first());
   });
   assert.match(await page.innerText(".summary"), /34000 公里/);
@@ -234,7 +244,7 @@ const correctStatusAndMileage = async (user) => {
   await enterStatus("录入机动车状态", "被盗抢");
   assert.equal(await page.innerText("h1 .tag"), "受阻");
   await correct(user, "a wrong police status", () => enterStatus("修改", "正常"));
-  assert.equal(await page.innerText("h1 .tag"), "资料");
+  assert.equal(await page.innerText("h1 .tag"), "准备中");
 };
 
 const uploadAndDownload = async (user) => {

@@ -65,6 +65,7 @@ const main = async () => {
 
   let answers = "";
   await check("a list is uploaded, checked, filtered and saved", async () => {
+    await page.click("main a[href='/console/check']");
     await page.setInputFiles("#list", { name: "cars.csv", mimeType: "text/csv", buffer: Buffer.from(list) });
     await page.click("form[action^='/console/lists'] button");
     if (!page.url().includes("/console/lists/")) await page.click("main a.button");

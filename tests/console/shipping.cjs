@@ -236,8 +236,8 @@ const shareWithBuyer = async (user, buyer, lookAsBuyer = async () => {}) => {
 /** Reports the exit of all certified cars, which must be this many. @param {User} user @param {number} cars */
 const reportExits = async (user, cars) => {
   const { page } = user;
-  await user.click(section(page, "证书"));
-  await user.click(link(page, "报告出境"));
+  await user.click(section(page, "待办"));
+  await user.click(page.locator("#next-steps .button"));
   await button(page, "确认已出境").waitFor();
   await user.look("exits");
 

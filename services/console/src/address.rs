@@ -45,6 +45,7 @@ addresses! {
 
 // Checks of one car or of a list.
 addresses! {
+    Check = "/console/check";
     CheckCar = "/console/car";
     Market(code) = "/console/markets/{code}";
     Odometer = "/console/odometer";
@@ -72,6 +73,8 @@ addresses! {
     NewCar = "/console/cars/new";
     CarDetails = "/console/cars/details";
     RequestInspection = "/console/cars/inspection";
+    PaperReports = "/console/cars/reports";
+    PaperReportFiles = "/console/cars/reports/files";
     Scans = "/console/cars/scans";
     AttachScans = "/console/cars/scans/attach";
     Letter = "/console/cars/letter";

@@ -165,7 +165,8 @@ impl BrowserRequest {
 
     /// Reads a form without files. Returns false if the form is too large or incomplete.
     pub(crate) async fn read_form(&mut self, body: Body) -> bool {
-        let is_grid = self.path == address::CarDetails::ROUTE;
+        let is_grid = [address::CarDetails::ROUTE, address::PaperReports::ROUTE]
+            .contains(&self.path.as_str());
         let limit = if is_grid {
             MAX_GRID_BYTES
         } else {

@@ -57,7 +57,7 @@ pub(crate) struct Control {
     hint: String,
     pub(crate) input: Input,
     /// The value that each option sends, and its label.
-    choices: Vec<(String, String)>,
+    pub(crate) choices: Vec<(String, String)>,
     is_required: bool,
     /// What a newly typed number must look like.
     shape: Option<Shape>,
@@ -414,7 +414,7 @@ impl Form {
                 control.values = vec![shape.normalise(control.value())];
             }
             if comma_groups_digits
-                && control.input == Input::Amount
+                && matches!(control.input, Input::Amount | Input::Integer)
                 && let Some(amount) = remove_thousands_separators(control.value())
             {
                 control.values = vec![amount];

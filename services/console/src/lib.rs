@@ -16,6 +16,7 @@ mod config;
 mod content;
 mod controls;
 mod documents;
+mod driven_wheels;
 mod facts;
 mod files;
 mod form;

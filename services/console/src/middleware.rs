@@ -12,9 +12,10 @@ use crate::address::{self, Address as _};
 use crate::api::{ApiError, refusal_error};
 use crate::browser_request::BrowserRequest;
 use crate::content::content_response;
+use crate::navigation::shows_waiting_review;
 use crate::page::render_error;
 use crate::pages::language::remember_language;
-use crate::pages::{PageContext, PublicContext, render_sign_in_page};
+use crate::pages::{PageContext, PublicContext, is_review_waiting, render_sign_in_page};
 use crate::texts::text;
 use crate::user::User;
 use crate::{ConsoleState, form};
@@ -129,7 +130,11 @@ pub(crate) async fn with_session<F: Future<Output: IntoResponse>>(
         Err(error) => return render_error(&request, None, error),
     };
 
-    let context = PageContext::new(public, user.clone());
+    let mut context = PageContext::new(public, user.clone());
+    if request.method == Method::GET && shows_waiting_review(&user, &request.path) {
+        context.user.is_review_waiting = Box::pin(is_review_waiting(&context)).await;
+    }
+
     let response = show_page(context).await.into_response();
     render_pending_error(response, &request, Some(user))
 }

@@ -11,7 +11,7 @@ use crate::locale::Locale;
 use crate::texts::text;
 
 /// The value of the checkbox that says that a set has no members.
-const EMPTY_SET: &str = "none";
+pub(crate) const EMPTY_SET: &str = "none";
 
 /// A missing fact that the user can enter.
 pub(crate) struct FactField {

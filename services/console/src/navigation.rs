@@ -12,16 +12,17 @@ pub(crate) struct Section {
     pub(crate) part: &'static str,
     pub(crate) path: &'static str,
     pub(crate) label: &'static str,
+    /// True if it stands in the menu, apart from the daily work.
+    pub(crate) is_in_menu: bool,
 }
 
-/// The sections that are visited rarely, and that stand apart from the daily work.
-const SETTINGS: [&str; 3] = ["company", "people", "integrator"];
-
-impl Section {
-    pub(crate) fn is_setting(&self) -> bool {
-        SETTINGS.contains(&self.part)
-    }
-}
+/// The sections of a clerk's daily work.
+const DAILY_WORK: [&str; 4] = [
+    address::Home::ROUTE,
+    address::Cars::ROUTE,
+    address::Contracts::ROUTE,
+    address::Batches::ROUTE,
+];
 
 /// A section with the condition under which a user sees it.
 struct NavigationEntry {
@@ -70,7 +71,7 @@ const ENTRIES: &[NavigationEntry] = &[
         part: "contracts",
         path: address::Contracts::ROUTE,
         label: message!("exporter-nav-contracts"),
-        is_shown: |user| user.is_granted("clearance.submit"),
+        is_shown: is_clerk,
     },
     NavigationEntry {
         part: "cases",
@@ -88,7 +89,13 @@ const ENTRIES: &[NavigationEntry] = &[
         part: "certificates",
         path: address::Certificates::ROUTE,
         label: message!("exporter-nav-certificates"),
-        is_shown: |user| user.is_granted("clearance.submit"),
+        is_shown: is_clerk,
+    },
+    NavigationEntry {
+        part: "check",
+        path: address::Check::ROUTE,
+        label: message!("console-check"),
+        is_shown: is_clerk,
     },
     NavigationEntry {
         part: "yard",
@@ -112,7 +119,7 @@ const ENTRIES: &[NavigationEntry] = &[
         part: "company",
         path: address::Company::ROUTE,
         label: message!("exporter-nav-company"),
-        is_shown: |user| user.is_granted("clearance.submit"),
+        is_shown: is_clerk,
     },
     NavigationEntry {
         part: "people",
@@ -127,6 +134,24 @@ const ENTRIES: &[NavigationEntry] = &[
         is_shown: |user| user.is_granted("gateway.write"),
     },
 ];
+
+/// True for those who prepare and submit their company's cars.
+pub(crate) fn is_clerk(user: &User) -> bool {
+    user.is_granted("clearance.submit")
+}
+
+/// True if the navigation of this page shows whether a review waits. Finding out takes several calls, so only the first page of a
+/// section does.
+pub(crate) fn shows_waiting_review(user: &User, path: &str) -> bool {
+    is_clerk(user)
+        && is_licensing_officer(user)
+        && (DAILY_WORK.contains(&path) || ["/", address::Desk::ROUTE].contains(&path))
+}
+
+fn is_in_menu(path: &str, user: &User) -> bool {
+    let is_due = path == address::Desk::ROUTE && user.is_review_waiting;
+    is_clerk(user) && !DAILY_WORK.contains(&path) && !is_due
+}
 
 /// True for exporters and their agents.
 pub(crate) fn is_exporter_or_agent(user: &User) -> bool {
@@ -147,6 +172,7 @@ pub(crate) fn sections_for(user: &User, language: Language) -> Vec<Section> {
             part: entry.part,
             path: entry.path,
             label: entry.label.text(language),
+            is_in_menu: is_in_menu(entry.path, user),
         })
         .collect()
 }

@@ -72,12 +72,14 @@ impl Layout {
         self
     }
 
-    /// The sections of the console that the user's role works in.
-    pub(crate) fn sections(&self) -> Vec<Section> {
+    /// The sections of the console that the user's role works in: those in the menu, and the others.
+    pub(crate) fn sections(&self) -> (Vec<Section>, Vec<Section>) {
         self.user
             .as_ref()
             .map(|user| navigation::sections_for(user, self.locale.language))
             .unwrap_or_default()
+            .into_iter()
+            .partition(|section| section.is_in_menu)
     }
 }
 

@@ -34,6 +34,7 @@ mod yard_work;
 
 pub(crate) use context::{PageContext, PublicContext};
 pub(crate) use home::{MarketNameCache, market_name_or_code};
+pub(crate) use shipping::is_review_waiting;
 pub(crate) use sign_in::render_sign_in_page;
 
 use std::future::{Ready, ready};
@@ -104,6 +105,7 @@ fn user_routes() -> Routes {
         .get(car::show_typed_car)
         .get(market::show_rules)
         .get_and_post(odometer::show_odometer_analysis)
+        .get(home::show_check_page)
         .get(home::download_template)
         .post(upload::receive_list)
         .get(list::show_list)

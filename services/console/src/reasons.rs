@@ -6,12 +6,13 @@
 use tongguan_answer::words::find_fact_label;
 use tongguan_api::clearance::v1::reason::Weight;
 use tongguan_api::clearance::v1::{Decision, Reason};
+use tongguan_api::destinations::v1::{Effect, Rule};
 use tongguan_language::{Arguments, Language};
 
 use crate::cases::ReasonExt as _;
 use crate::documents::DocumentNames;
 use crate::locale::Locale;
-use crate::rules::RuleIndex;
+use crate::rules::{CHINA_EXPORT, RuleIndex};
 use crate::texts::{TEXTS, text};
 
 /// Id of the reason for a missing document. Pages list these documents by themselves.
@@ -46,6 +47,8 @@ pub(crate) struct ReasonCard {
 pub(crate) struct ReasonCards {
     /// Reasons that refuse the car or ask for something.
     pub(crate) blocking: Vec<ReasonCard>,
+    /// Rules of the destination that are not met, and do not stand in the way of the licence.
+    pub(crate) conditions: Vec<ReasonCard>,
     pub(crate) informative: Vec<ReasonCard>,
     /// Number of rules that cannot be checked until a missing fact is known.
     pub(crate) awaiting_facts: usize,
@@ -74,11 +77,26 @@ impl ReasonCards {
             let card = build_reason_card(reason, decision, locale, names, rules);
             match reason.weight() {
                 Weight::Refuses | Weight::Asks => cards.blocking.push(card),
+                _ if is_open_condition(reason, rules) => cards.conditions.push(card),
                 Weight::Tells | Weight::Unspecified => cards.informative.push(card),
             }
         }
         cards
     }
+}
+
+fn is_open_condition(reason: &Reason, rules: &RuleIndex) -> bool {
+    let is_condition = |rule: &Rule| {
+        rule.market != CHINA_EXPORT
+            && matches!(
+                rule.otherwise(),
+                Effect::Prohibit | Effect::NotRegistrable | Effect::Require | Effect::Refer
+            )
+    };
+    matches!(
+        reason.result.as_str(),
+        "VIOLATED" | "UNDETERMINED" | "UNKNOWN"
+    ) && rules.find_rule(&reason.rule_id).is_some_and(is_condition)
 }
 
 /// One line on why a case does not proceed, for lists; empty if no reason is certain.

@@ -24,6 +24,9 @@ pub(crate) struct User {
     /// True on a page about the cars of another exporter, which the user sees only as an officer.
     #[serde(skip)]
     pub(crate) is_visiting: bool,
+    /// True if the user is a clerk and an officer, and something waits for an officer.
+    #[serde(skip)]
+    pub(crate) is_review_waiting: bool,
 }
 
 impl User {

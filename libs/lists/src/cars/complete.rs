@@ -60,6 +60,7 @@ impl RowDraft<'_> {
             }
             self.derive_category();
         }
+        self.derive_vehicle_type_from_body_column();
         self.settle_powertrain();
         self.settle_amounts();
         self.mark_rounded_displacement();

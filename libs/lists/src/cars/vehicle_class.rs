@@ -40,6 +40,26 @@ impl RowDraft<'_> {
         }
     }
 
+    /// Gives a vehicle that still has no type the usual one for the word in its column of bodies. Only a vehicle with a VIN is
+    /// registered, and so needs a type.
+    pub(crate) fn derive_vehicle_type_from_body_column(&mut self) {
+        let column = self
+            .row
+            .source(BODY)
+            .and_then(|source| source.column.as_ref());
+        let is_stated = !self.row.is_derived(BODY)
+            && column.is_none_or(|column| Some(column) == self.row.headings.get(BODY));
+        let is_light = matches!(self.row.text("category"), Some("M1" | "N1"));
+
+        if is_stated
+            && is_light
+            && !self.row.vin().is_empty()
+            && let Some(code) = self.row.text(BODY).and_then(vehicle_type_from_trade_word)
+        {
+            self.derive_value_from_field(Cell::code("vehicle_type", code), BODY, "");
+        }
+    }
+
     /// Sets the category if the row states none, and its vehicle type, body, mass or model code shows one.
     pub(crate) fn derive_category(&mut self) {
         self.derive_pickup_body();

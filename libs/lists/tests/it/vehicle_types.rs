@@ -22,6 +22,19 @@ fn register(plan: ReadPlan, headings: &str, cells: &str) -> (Value, String) {
 }
 
 #[test]
+fn column_of_bodies_gives_a_type_only_where_none_is_stated() {
+    for (headings, cells, code) in [
+        ("车身类型", "轿车", json!("K33")),
+        ("车身类型,车辆类型", "SUV,小型普通客车", json!("K31")),
+        ("车身类型,座位数", "MPV,12", Value::Null),
+    ] {
+        let (details, _) = register(REGISTRATIONS, headings, cells);
+
+        assert_eq!(details["vehicle_type"], code, "{details}");
+    }
+}
+
+#[test]
 fn vehicle_type_gives_code_category_and_body() {
     for (name, mass, code, category, body) in [
         ("重型自卸货车", "", "H17", "N3", "dump_truck"),

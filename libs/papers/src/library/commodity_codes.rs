@@ -40,6 +40,7 @@ impl TemplateLibrary {
             None => Some(bodies.len()),
         };
         let mut lines = Vec::new();
+        let mut may_depend_on_drive = false;
         for line in edition
             .codes
             .iter()
@@ -47,7 +48,10 @@ impl TemplateLibrary {
         {
             match line.match_vehicle(vehicle) {
                 TariffLineMatch::Yes => lines.push(line),
-                TariffLineMatch::Unknown(facts) => proposal.missing_facts.extend(facts),
+                TariffLineMatch::Unknown(facts) => {
+                    proposal.missing_facts.extend(facts);
+                    may_depend_on_drive |= line.body == Some(BodyStyle::FourWheelDrive);
+                }
                 TariffLineMatch::No => {}
             }
         }
@@ -56,6 +60,9 @@ impl TemplateLibrary {
         proposal.missing_facts.dedup();
 
         if lines.is_empty() {
+            if may_depend_on_drive && vehicle.has_four_wheel_drive.is_none() {
+                proposal.missing_facts.push("driven_wheels");
+            }
             let note = if proposal.missing_facts.is_empty() {
                 "no-code"
             } else {

@@ -23,6 +23,11 @@ pub(crate) struct VehicleKind {
 }
 
 impl VehicleKind {
+    /// True if the vehicle burns fuel, and it is not known which.
+    pub(crate) fn lacks_fuel(&self) -> bool {
+        self.fuel.is_empty() && matches!(self.drive.as_str(), "ICE" | "HEV" | "PHEV" | "EREV")
+    }
+
     /// Names and values for URLs and forms.
     pub(crate) fn query_pairs(&self) -> [(&'static str, &str); 5] {
         [

@@ -1,6 +1,7 @@
 //! The exporter's pages up to the decision: company, contracts, the cars, and what each car still needs.
 
 mod car_documents;
+mod car_grid;
 mod car_page;
 mod cars;
 mod company;
@@ -14,6 +15,7 @@ mod history;
 mod inspection;
 mod moves;
 mod outcome;
+mod paper_reports;
 mod printout;
 mod scan_names;
 mod scans;
@@ -21,6 +23,7 @@ mod selection;
 pub(super) mod steps;
 mod submission;
 mod take_on;
+mod transfer;
 mod vehicle;
 mod vehicle_form;
 mod vin;
@@ -48,6 +51,9 @@ pub(super) fn add_routes(routes: Routes) -> Routes {
         .post(details::save)
         .get(inspection::show_form)
         .post(inspection::request_inspections)
+        .get(paper_reports::show_form)
+        .post(paper_reports::save)
+        .get(scans::show_report_upload)
         .get(scans::show_scan_upload)
         .get(scans::show_letter_upload)
         .post(scans::receive_files)

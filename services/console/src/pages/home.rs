@@ -1,4 +1,4 @@
-//! Start page: check one car by its VIN, or upload a whole list.
+//! Start page: a clerk's to-do list. Other roles check one car by its VIN, or upload a whole list.
 
 use std::collections::HashMap;
 use std::sync::{Arc, Mutex, PoisonError};
@@ -25,7 +25,7 @@ use crate::content::download_response;
 use crate::facts::{self, Field};
 use crate::locale::{Language, Locale};
 use crate::middleware::with_session;
-use crate::navigation::is_exporter_or_agent;
+use crate::navigation::{is_clerk, is_exporter_or_agent};
 use crate::page::{Layout, redirect_to, render_page};
 use crate::recent_lists::{self, RecentList};
 use crate::texts::text;
@@ -44,7 +44,7 @@ const NAME_CACHE_TIME: Duration = Duration::from_mins(10);
 #[template(path = "home.html")]
 struct HomePage<'a> {
     layout: Layout,
-    /// What an exporter has to do; absent for other roles.
+    /// The next steps of an agent's cars; absent for other roles.
     dashboard: Option<Dashboard>,
     /// True if the exporter's cars cannot be read now.
     is_dashboard_unavailable: bool,
@@ -61,6 +61,13 @@ struct HomePage<'a> {
     /// Cases that need information.
     waiting: Vec<Case>,
     names: &'a MarketNameList,
+}
+
+#[derive(Template)]
+#[template(path = "exporter/home.html")]
+struct ToDoPage {
+    layout: Layout,
+    dashboard: Dashboard,
 }
 
 /// The upload of a list whose cars the exporter wants to take on.
@@ -126,13 +133,32 @@ pub(super) async fn show_start_page(_: address::Home, public: PublicContext) -> 
         if !context.user.has_scope("destinations.read") {
             return Ok(redirect_to(address::InspectorHome));
         }
-        show_home(&context, "").await
+
+        match fetch_dashboard(&context).await {
+            Ok(Some(dashboard)) if is_clerk(&context.user) => Ok(render_page(&ToDoPage {
+                layout: context.layout("home"),
+                dashboard,
+            })),
+            dashboard => render_check_forms(&context, "", dashboard).await,
+        }
     })
     .await
 }
 
-/// Shows the page. `problem` describes the error in the previous input.
+pub(super) async fn show_check_page(_: address::Check, context: PageContext) -> Page {
+    show_home(&context, "").await
+}
+
+/// Shows the forms that check a car or a list. `problem` describes the error in the previous input.
 pub(super) async fn show_home(context: &PageContext, problem: &'static str) -> Page {
+    render_check_forms(context, problem, Ok(None)).await
+}
+
+async fn render_check_forms(
+    context: &PageContext,
+    problem: &'static str,
+    dashboard: Result<Option<Dashboard>, ApiError>,
+) -> Page {
     let request = &context.request;
     let names = context
         .console
@@ -140,7 +166,6 @@ pub(super) async fn show_home(context: &PageContext, problem: &'static str) -> P
         .get_or_fetch(&context.gateway, request.language);
     let (names, waiting) = join(names, list_cases_needing_information(context)).await;
     let names = names?;
-    let dashboard = fetch_dashboard(context).await;
 
     let markets = names.iter();
     let (usual, others) = markets.partition(|(code, _)| DEFAULT_MARKETS.contains(&code.as_str()));
@@ -148,7 +173,11 @@ pub(super) async fn show_home(context: &PageContext, problem: &'static str) -> P
     fields.retain(|field| FIELDS.contains(&field.name));
 
     let mut response = render_page(&HomePage {
-        layout: context.layout("home"),
+        layout: context.layout(if is_clerk(&context.user) {
+            "check"
+        } else {
+            "home"
+        }),
         is_dashboard_unavailable: dashboard.is_err(),
         dashboard: dashboard.unwrap_or_default(),
         usual,

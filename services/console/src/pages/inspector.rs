@@ -77,10 +77,11 @@ struct InspectionFormPage {
     offline: bool,
 }
 
-/// Asks for the number of axles, on which the form of a heavy vehicle depends.
+/// Asks for the fuel or the number of axles, on which the fields of the form depend.
 #[derive(Template)]
-#[template(path = "axles.html")]
-struct AxlesPage {
+#[template(path = "vehicle_kind.html")]
+struct VehicleKindPage {
+    lacks_axles: bool,
     layout: Layout,
     kind: VehicleKind,
     vin: String,
@@ -226,6 +227,9 @@ pub(super) async fn show_form(_: address::InspectionForm, context: PageContext) 
     if kind.axles.is_empty() {
         kind.axles.clone_from(&registered_kind.axles);
     }
+    if kind.lacks_fuel() {
+        kind.fuel.clone_from(&registered_kind.fuel);
+    }
     if kind.category.is_empty() {
         let registered_kind = VehicleKind {
             axles: kind.axles,
@@ -249,8 +253,11 @@ pub(super) async fn show_form(_: address::InspectionForm, context: PageContext) 
     }
 
     let sheet = fetch_inspection_checklist(&context, &kind).await?;
-    if kind.axles.is_empty() && sheet.fields.iter().any(|field| field.item == AXLES_ITEM) {
-        return Ok(render_page(&AxlesPage {
+    let lacks_axles =
+        kind.axles.is_empty() && sheet.fields.iter().any(|field| field.item == AXLES_ITEM);
+    if lacks_axles || kind.lacks_fuel() {
+        return Ok(render_page(&VehicleKindPage {
+            lacks_axles,
             layout: inspector_layout(&context, offline),
             kind,
             vin,

@@ -24,6 +24,7 @@ pub(super) use batches::{BatchRow, identify_submission, list_warnings, translate
 pub(super) use buyer_files::download_buyer_file;
 pub(super) use buyer_view::show_buyer_view;
 pub(super) use certificates::name_certificate_file;
+pub(crate) use desk::is_review_waiting;
 pub(super) use exits::read_declaration_number;
 pub(super) use selection::{
     awaits_deregistration, awaits_exit, first_day_to_apply, format_car_name, join_car_name,

@@ -147,6 +147,14 @@ pub struct MissingItem {
 }
 
 impl MissingItem {
+    /// A fact that no rule asks for, and that a later paper prints.
+    fn needed_for_papers(fact: Fact) -> Self {
+        Self {
+            blocks: false,
+            ..Self::required_from_exporter(fact.name())
+        }
+    }
+
     /// Something that the exporter must enter before the car can become READY.
     fn required_from_exporter(code: &str) -> Self {
         Self {

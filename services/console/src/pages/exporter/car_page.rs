@@ -10,7 +10,9 @@ use tongguan_api::clearance::v1::decision::Outcome;
 use tongguan_api::clearance::v1::{Car, Case, CaseState, Document, ListCarsRequest};
 
 use self::record::CaseRecord;
-use self::summary::{NumberRow, fetch_photographs, list_numbers, summarize_car};
+use self::summary::{
+    NumberRow, fetch_photographs, list_numbers, summarize_car, summarize_paper_report,
+};
 use self::tasks::{Obstacle, TaskRow, TaskWriter};
 use super::car_documents::{DocumentRow, list_documents};
 use super::history::describe_history;
@@ -56,6 +58,7 @@ struct CarPage {
     warnings: Vec<String>,
     /// Labels and values of the car's data.
     summary: Vec<(&'static str, String)>,
+    paper_report: Vec<(&'static str, String)>,
     is_in_progress: bool,
     names: DocumentNames,
     record: CaseRecord,
@@ -147,12 +150,13 @@ pub(super) async fn show_car(address::Car(case_id): address::Car, context: PageC
         destination: context.market_name(&car.destination).await,
         stage: label_stage_of_car(&car, &locale),
         stage_class: stage_css_class(&car),
-        next_step: next_step.map(|task| Step::new(task, &context)),
+        next_step: next_step.map(|task| Step::new(task, &car, &context)),
         button: button.map(StepButton::primary),
         obstacle: writer.describe_obstacle(),
         successor,
         tasks: writer.list_tasks(),
         summary: summarize_car(&car, &vehicle, &context),
+        paper_report: summarize_paper_report(&car, &locale),
         numbers: list_numbers(&car, &context),
         warnings: translate_warnings(&car.warnings, &locale),
         documents,

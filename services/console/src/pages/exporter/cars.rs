@@ -21,7 +21,13 @@ use crate::texts::text;
 /// Cars per page. The API tries the rules on each car that is not submitted yet, so a longer page is slower.
 const PAGE_SIZE: i32 = 50;
 /// Stages that have a tab only while they have cars.
-const RARE_STAGES: [Stage; 3] = [Stage::Done, Stage::Refused, Stage::Closed];
+const RARE_STAGES: [Stage; 5] = [
+    Stage::Inspection,
+    Stage::Expired,
+    Stage::Done,
+    Stage::Refused,
+    Stage::Closed,
+];
 
 /// The link to the cars of one stage.
 pub(super) struct StageTab {
@@ -35,6 +41,7 @@ struct CarRow {
     case_id: String,
     name: String,
     vin: String,
+    has_wrong_check_digit: bool,
     destination: String,
     contract: String,
     stage: String,
@@ -129,6 +136,7 @@ pub(super) async fn show_list(_: address::Cars, context: PageContext) -> Page {
         page_size: PAGE_SIZE,
         page_token: request.field("page").to_owned(),
         with_charges: true,
+        with_expired: true,
         stage: stage.into(),
         contract_id: request.field("contract").to_owned(),
         query: request.field("text").to_owned(),
@@ -171,12 +179,13 @@ fn build_row(car: &Car, markets: &MarketNameList, context: &PageContext) -> CarR
         case_id: car.case_id.clone(),
         name: car.localized_name(&context.request.locale()),
         vin: car.vin.clone(),
+        has_wrong_check_digit: car.has_wrong_check_digit(),
         destination: market_name_or_code(markets, &car.destination).to_owned(),
         contract: car.contract_number.clone(),
         stage: label_stage_of_car(car, &context.request.locale()),
         stage_class: stage_css_class(car),
         step: (car.next_step.as_ref())
-            .map(|task| Step::new(task, context))
+            .map(|task| Step::new(task, car, context))
             .unwrap_or_default(),
         charges: describe_charges(car, context),
     }

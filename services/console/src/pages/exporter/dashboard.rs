@@ -10,7 +10,7 @@ use super::cars::{StageTab, list_stage_tabs};
 use super::form_page::Link;
 use super::selection::MAX_CARS;
 use super::steps::{StepGroup, group_by_next_step};
-use super::{company, contracts, inspection};
+use super::{company, contracts};
 use crate::address;
 use crate::api::{ApiError, default_if_refused};
 use crate::api_date::ApiDate;
@@ -45,6 +45,7 @@ struct OnboardingStep {
 pub(crate) struct Dashboard {
     locale: Locale,
     can_add_cars: bool,
+    is_review_waiting: bool,
     /// Empty once the exporter has a car and a complete company.
     first_steps: Vec<OnboardingStep>,
     /// Empty if there are no cars.
@@ -63,6 +64,7 @@ impl Dashboard {
         let language = context.request.language;
         let query = ListCarsRequest {
             page_size: 1,
+            with_expired: true,
             ..context.own_cars_query()
         };
         let overview = context.gateway.call(&query).await?;
@@ -81,7 +83,7 @@ impl Dashboard {
         if overview
             .counts
             .iter()
-            .any(|count| count.stage() == Stage::Closed && count.cars > 0)
+            .any(|count| matches!(count.stage(), Stage::Expired | Stage::Closed) && count.cars > 0)
         {
             cars_by_stage.push(fetch_recently_expired_cars(context).await?);
         }
@@ -98,6 +100,7 @@ impl Dashboard {
         let mut dashboard = Self {
             locale: context.request.locale(),
             can_add_cars,
+            is_review_waiting: context.user.is_review_waiting,
             first_steps: Vec::new(),
             stages: Vec::new(),
             groups,
@@ -167,7 +170,7 @@ async fn fetch_recently_expired_cars(context: &PageContext) -> Result<Vec<Car>, 
     Ok(response.cars)
 }
 
-/// The checklist for getting started: company, inspection body, contract, first list. Empty once the exporter has cars and its
+/// The checklist for getting started: company, contract, first list. Empty once the exporter has cars and its
 /// company is not incomplete.
 async fn list_onboarding_steps(
     context: &PageContext,
@@ -187,13 +190,6 @@ async fn list_onboarding_steps(
         hint: text!(language, "exporter-first-company-hint"),
         is_done: is_company_complete,
     }];
-    if context.user.has_scope("accounts.manage") {
-        steps.push(OnboardingStep {
-            link: Link::new(address::People, text!(language, "exporter-first-body")),
-            hint: text!(language, "exporter-first-body-hint"),
-            is_done: !inspection::list_body_choices(context).await?.is_empty(),
-        });
-    }
     steps.push(OnboardingStep {
         link: Link::new(
             address::NewContract,

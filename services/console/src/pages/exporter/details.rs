@@ -1,8 +1,9 @@
-//! One form for all that the selected cars still lack: police status, transfer, facts, commodity codes and prices.
+//! One form for all that the selected cars still lack: registered values, police status, transfer, facts, commodity codes and prices.
 
-mod entries;
 mod proposed_codes;
 mod questions;
+mod registration;
+mod sets;
 
 use std::collections::BTreeSet;
 
@@ -10,22 +11,22 @@ use axum::body::Body;
 use http::Response;
 use serde_json::Map;
 use tongguan_api::clearance::v1::{BatchUpdateCarsRequest, Car, CarUpdate, Company, TaskKind};
-use tongguan_api::registry::v1::{RecordStatusRequest, RecordTransferPendingExportRequest};
+use tongguan_api::registry::v1::RecordStatusRequest;
 
-use self::entries::Entries;
 use self::proposed_codes::{ProposedCodes, propose_commodity_codes};
 use self::questions::{
-    ACCEPT_CODES, COMMODITY_CODE, COMPANY_FACT_PREFIX, FACT_PREFIX, POLICE_STATUS, PRICE,
-    TRANSFER_DATE, asks_for_code, build_form, facts_behind_objections,
+    ACCEPT_CODES, COMMODITY_CODE, COMPANY_FACT_PREFIX, DRIVEN_WHEELS, FACT_PREFIX, POLICE_STATUS,
+    PRICE, TRANSFER_DATE, build_form, facts_behind_objections,
 };
-use super::company::build_export_transfer_record;
+use super::car_grid::Entries;
 use super::form_page::{FormPage, Link};
 use super::outcome::BulkActionOutcome;
-use super::selection::{CarExt as _, fetch_selected_cars};
+use super::selection::{CarExt as _, Vehicles, fetch_selected_cars, fetch_vehicles};
 use super::steps::url_with_selected_cars;
+use super::transfer::record_transfer_day;
 use crate::address::{self, Address as _};
 use crate::api::{ApiError, to_struct};
-use crate::controls::{Control, Form};
+use crate::controls::{Control, Form, Input};
 use crate::missing_facts::parse_fact_value;
 use crate::pages::{Page, PageContext};
 use crate::texts::text;
@@ -35,8 +36,9 @@ const COMMODITY_CODE_DIGITS: usize = 10;
 pub(super) async fn show_form(_: address::CarDetails, context: PageContext) -> Page {
     let cars = fetch_selected_cars(&context).await?;
     let company = context.gateway.find_company().await?.unwrap_or_default();
-    let proposals = propose_missing_codes(&context, &cars).await?;
-    let form = build_form(&context, &cars, &proposals).await;
+    let vehicles =
+        fetch_vehicles(&context, cars.iter().map(|car| car.vin.clone()).collect()).await?;
+    let form = build_form(&context, &cars, &vehicles).await?;
     Ok(render_form(&context, &cars, &company, form))
 }
 
@@ -46,9 +48,10 @@ pub(super) async fn save(_: address::CarDetails, context: PageContext) -> Page {
     let language = context.request.language;
     let cars = fetch_selected_cars(&context).await?;
     let company = context.gateway.find_company().await?.unwrap_or_default();
-    let proposals = propose_missing_codes(&context, &cars).await?;
+    let vehicles =
+        fetch_vehicles(&context, cars.iter().map(|car| car.vin.clone()).collect()).await?;
 
-    let mut form = build_form(&context, &cars, &proposals).await;
+    let mut form = build_form(&context, &cars, &vehicles).await?;
     form.read_submitted_fields(&context.request.fields);
     validate_transfer_dates_and_codes(&mut form, &company, &context);
     if !form.check() {
@@ -56,17 +59,23 @@ pub(super) async fn save(_: address::CarDetails, context: PageContext) -> Page {
     }
 
     let entries = Entries::new(&form, &context.request.fields);
-    let accepted = if form.value(ACCEPT_CODES).is_empty() {
-        ProposedCodes::new()
+    let mut outcome = BulkActionOutcome::new(language);
+    save_in_registry(&context, &cars, &vehicles, &company, &entries, &mut outcome).await?;
+
+    // A code depends on the values that were just saved.
+    let accepted = if entries.is_ticked(ACCEPT_CODES) {
+        propose_commodity_codes(&context, &cars, |car| {
+            entries.text(DRIVEN_WHEELS, car).parse().ok()
+        })
+        .await?
     } else {
-        proposals
+        ProposedCodes::new()
     };
     let updates: Vec<CarUpdate> = cars
         .iter()
         .filter_map(|car| build_update(car, &entries, &accepted))
         .collect();
 
-    let mut outcome = BulkActionOutcome::new(language);
     if !updates.is_empty() {
         let request = BatchUpdateCarsRequest { cars: updates };
         match outcome
@@ -81,19 +90,7 @@ pub(super) async fn save(_: address::CarDetails, context: PageContext) -> Page {
         }
     }
 
-    record_police_status_and_transfer(&context, &cars, &company, &entries, &mut outcome).await?;
     Ok(outcome.into_response(&context))
-}
-
-async fn propose_missing_codes(
-    context: &PageContext,
-    cars: &[Car],
-) -> Result<ProposedCodes, ApiError> {
-    let without_code: Vec<&Car> = cars
-        .iter()
-        .filter(|car| asks_for_code(car, cars) && car.commodity_code.is_empty())
-        .collect();
-    propose_commodity_codes(context, &without_code).await
 }
 
 /// Adds errors to the form for transfer dates that cannot be recorded, and for commodity codes that do not have ten digits.
@@ -139,10 +136,20 @@ fn build_update(car: &Car, entries: &Entries, accepted: &ProposedCodes) -> Optio
 
     let mut facts = Map::new();
     for fact in open_facts {
-        if let Some(control) = entries.answer(&format!("{FACT_PREFIX}{fact}"), car) {
-            let values: Vec<&str> = control.values.iter().map(String::as_str).collect();
-            facts.insert(fact.to_owned(), parse_fact_value(fact, &values));
-        }
+        let question = format!("{FACT_PREFIX}{fact}");
+        let (Some(cell), Some(answer)) =
+            (entries.cell(&question, car), entries.answer(&question, car))
+        else {
+            continue;
+        };
+
+        let value = if cell.input == Input::Checkboxes && car.lacks(TaskKind::Facts, fact) {
+            sets::read_set(fact, car, cell, &answer.values)
+        } else {
+            let values: Vec<&str> = answer.values.iter().map(String::as_str).collect();
+            parse_fact_value(fact, &values)
+        };
+        facts.insert(fact.to_owned(), value);
     }
 
     let price = entries.text(PRICE, car);
@@ -165,15 +172,23 @@ fn build_update(car: &Car, entries: &Entries, accepted: &ProposedCodes) -> Optio
     })
 }
 
-/// Records police status and transfer where they were entered.
-async fn record_police_status_and_transfer(
+/// Records registered values, police status and transfer where they were entered.
+async fn save_in_registry(
     context: &PageContext,
     cars: &[Car],
+    vehicles: &Vehicles,
     company: &Company,
     entries: &Entries<'_>,
     outcome: &mut BulkActionOutcome,
 ) -> Result<(), ApiError> {
     for car in cars {
+        // The values go first, because any other call outdates the etag.
+        if let Some(update) =
+            registration::build_update(car, vehicles, entries, &context.request.locale())?
+        {
+            outcome.add_response(car, context.post_change_without_key(&update).await)?;
+        }
+
         let letter = entries.text(POLICE_STATUS, car);
         if !letter.is_empty() {
             let request = RecordStatusRequest {
@@ -185,13 +200,10 @@ async fn record_police_status_and_transfer(
             outcome.add_response(car, response)?;
         }
 
-        if let Some(day) = entries.answer(TRANSFER_DATE, car).and_then(Control::day) {
-            let request = RecordTransferPendingExportRequest {
-                vin: car.vin.clone(),
-                transfer: Some(build_export_transfer_record(company, day)),
-                ..Default::default()
-            };
-            let response = context.post_idempotent_change(&request).await;
+        if let Some(day) = entries.answer(TRANSFER_DATE, car).and_then(Control::day)
+            && let Some(vehicle) = vehicles.0.get(&car.vin)
+        {
+            let response = record_transfer_day(context, vehicle, company, day).await;
             outcome.add_response(car, response)?;
         }
     }

@@ -101,7 +101,7 @@ fn render_form(
     bodies: &[(String, String)],
 ) -> Response<Body> {
     let language = context.request.language;
-    let title = text!(language, "exporter-task-action-request-inspection");
+    let title = text!(language, "report-ask-body");
 
     let mut page = FormPage::new(context, "cars", title, form, title).for_cars(cars);
     let lead = match bodies {

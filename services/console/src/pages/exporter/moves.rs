@@ -91,6 +91,7 @@ async fn build_form(context: &PageContext, cars: &[Car]) -> Result<Form, ApiErro
         .map(|car| GridRow {
             name: car.localized_name(&locale),
             code: car.vin.clone(),
+            file: None,
         })
         .collect();
     let price_control = |car: &Car| {

@@ -58,6 +58,10 @@ impl BulkActionOutcome {
         Self { action, ..self }
     }
 
+    pub(super) fn has_failures(&self) -> bool {
+        !self.failures.is_empty()
+    }
+
     pub(super) fn add_failure(&mut self, vin: &str, case_id: &str, reason: String) {
         let is_known = |failure: &FailedCar| failure.vin == vin && failure.reason == reason;
         if !self.failures.iter().any(is_known) {

@@ -5,6 +5,7 @@ use tongguan_vocabulary::UsualDocument;
 
 /// Code of the manufacturer's after-sales confirmation.
 pub(super) const LETTER: &str = "after-sales-confirmation";
+pub(super) const BODY_DECLARATION: &str = "inspection-body-declaration";
 pub(super) const INSPECTION_REPORT: &str = "inspection-report";
 /// Number of characters at the end of a VIN by which clerks usually name a car.
 const VIN_TAIL: usize = 6;
@@ -15,7 +16,7 @@ const SHARED_DOCUMENTS: [&str; 6] = [
     "sales-contract",
     "contract-translation",
     "exporter-declaration",
-    "inspection-body-declaration",
+    BODY_DECLARATION,
     "commercial-invoice",
     LETTER,
 ];
@@ -100,6 +101,10 @@ pub(super) fn guess_cars_from_file_name<'a>(
         ([], Some(car), _) => ScanOwner::Contract(&car.contract_id),
         ([], None, [car]) => ScanOwner::Car(&car.case_id),
         ([], None, _) if is_shared && is_one_contract && numbers.is_empty() => ScanOwner::AllCars,
+        // A body's declaration is about the body, whatever the contracts are.
+        ([], None, _) if document_code == BODY_DECLARATION && numbers.is_empty() => {
+            ScanOwner::AllCars
+        }
         _ => ScanOwner::Unknown,
     }
 }

@@ -9,7 +9,8 @@ use tongguan_api::clearance::v1::{BatchAttachScansRequest, Car, Scan, ServiceOut
 
 use super::outcome::BulkActionOutcome;
 use super::scan_names::{
-    INSPECTION_REPORT, LETTER, ScanOwner, guess_cars_from_file_name, guess_document_from_file_name,
+    BODY_DECLARATION, INSPECTION_REPORT, LETTER, ScanOwner, guess_cars_from_file_name,
+    guess_document_from_file_name,
 };
 use super::selection::{CarExt as _, describe_selection, fetch_cars, fetch_selected_cars};
 use super::steps::url_with_selected_cars;
@@ -20,7 +21,7 @@ use crate::controls::{Control, Form};
 use crate::documents::DocumentNames;
 use crate::form::shorten_file_name;
 use crate::form::{self, File, MultipartForm};
-use crate::page::{Layout, render_page};
+use crate::page::{Layout, redirect_to, render_page};
 use crate::pages::{Page, PageContext};
 use crate::texts::text;
 
@@ -31,7 +32,6 @@ const MAX_CONFIRMATION_BYTES: u64 = 2 << 20;
 const SCANS_PER_CALL: usize = 5;
 /// Value of the option for all selected cars.
 const ALL_CARS: &str = "all";
-const BODY_DECLARATION: &str = "inspection-body-declaration";
 /// Documents whose file belongs to one car only.
 const OWN_DOCUMENTS: [&str; 2] = ["registration-certificate", INSPECTION_REPORT];
 const LETTER_ISSUER: &str = "letter:issuer";
@@ -50,8 +50,9 @@ struct MissingDocument {
 #[template(path = "exporter/scans.html")]
 struct UploadPage {
     layout: Layout,
-    /// True on the page for the manufacturer's letter.
-    is_letter: bool,
+    /// The document that a file is taken for if its name says none; empty on the page for all documents.
+    expected: &'static str,
+    request_url: Url,
     selection: String,
     case_ids: Vec<String>,
     missing: Vec<MissingDocument>,
@@ -89,16 +90,20 @@ struct ScanConfirmationPage {
 }
 
 pub(super) async fn show_scan_upload(_: address::Scans, context: PageContext) -> Page {
-    show_upload(&context, false).await
+    show_upload(&context, "").await
 }
 
 pub(super) async fn show_letter_upload(_: address::Letter, context: PageContext) -> Page {
-    show_upload(&context, true).await
+    show_upload(&context, LETTER).await
 }
 
-/// Shows the page for uploading scans of the selected cars, with the documents that they lack. `is_letter` limits it to the
-/// manufacturer's after-sales confirmation.
-async fn show_upload(context: &PageContext, is_letter: bool) -> Page {
+pub(super) async fn show_report_upload(_: address::PaperReportFiles, context: PageContext) -> Page {
+    show_upload(&context, INSPECTION_REPORT).await
+}
+
+/// Shows the page for uploading scans of the selected cars, with the documents that they lack.
+async fn show_upload(context: &PageContext, expected: &'static str) -> Page {
+    let is_letter = expected == LETTER;
     let language = context.request.language;
     let cars = fetch_selected_cars(context).await?;
     let documents = list_documents(context, &cars).await;
@@ -106,7 +111,8 @@ async fn show_upload(context: &PageContext, is_letter: bool) -> Page {
 
     Ok(render_page(&UploadPage {
         layout: context.layout("cars"),
-        is_letter,
+        expected,
+        request_url: url_with_selected_cars(address::RequestInspection.into(), &selected),
         selection: describe_selection(&cars, language),
         case_ids: cars.iter().map(|car| car.case_id.clone()).collect(),
         missing: (documents.iter())
@@ -476,7 +482,7 @@ pub(super) async fn attach_files(
             .map(|row| row.to_attach_request(&cars, &form))
             .collect();
         match attach_scans(&context, &scans, &mut outcome).await {
-            Ok(()) => return Ok(outcome.into_response(&context)),
+            Ok(()) => return lead_to_next_step(&context, &case_ids, outcome).await,
             Err(ApiError::Refused(refusal)) => form.show_refusal(&refusal),
             Err(error) => return Err(error),
         }
@@ -491,6 +497,25 @@ pub(super) async fn attach_files(
         Vec::new(),
         form,
     ))
+}
+
+/// Asks for the results of the attached reports on paper, or else shows the outcome.
+async fn lead_to_next_step(
+    context: &PageContext,
+    case_ids: &[&str],
+    outcome: BulkActionOutcome,
+) -> Page {
+    // The files are attached, so an outage must not end on an error page.
+    let cars = fetch_cars(context, case_ids).await.unwrap_or_default();
+    if outcome.has_failures() || !cars.iter().any(Car::awaits_report_result) {
+        return Ok(outcome.into_response(context));
+    }
+
+    let uninspected: Vec<&Car> = cars.iter().filter(|car| car.needs_inspection()).collect();
+    Ok(redirect_to(url_with_selected_cars(
+        address::PaperReports.into(),
+        &uninspected,
+    )))
 }
 
 /// Adds a problem to the form for each scan without a car, for two scans that are the same document of one car, and for

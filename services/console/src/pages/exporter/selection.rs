@@ -1,10 +1,14 @@
 //! The cars that the user selected for an action.
 
+use std::collections::HashMap;
+
 use tongguan_api::clearance::v1::{
-    Car, CaseState, ListCarsRequest, ListedPrice, Requirement, Stage, Task, TaskAction, TaskKind,
-    TaskState,
+    Car, CaseState, InspectionResult, ListCarsRequest, ListedPrice, Requirement, Stage, Task,
+    TaskAction, TaskKind, TaskState,
 };
+use tongguan_api::registry::v1::{BatchGetVehiclesRequest, Vehicle, VehicleDetails};
 use tongguan_language::Language;
+use tongguan_vocabulary::{CheckDigit, Vin};
 
 use crate::address::{self, Url};
 use crate::api::{ApiError, refusal_error};
@@ -63,7 +67,44 @@ pub(super) async fn fetch_cars(
     if response.cars.iter().any(lacks_tasks) {
         return Err(ApiError::Unavailable);
     }
-    Ok(response.cars)
+
+    // The API lists the newest first. The order of the clerk's own list suits cells that are pasted from it.
+    Ok(response.cars.into_iter().rev().collect())
+}
+
+/// Registered vehicles by their VINs.
+#[derive(Default)]
+pub(super) struct Vehicles(pub(super) HashMap<String, Vehicle>);
+
+impl Vehicles {
+    /// The data of the car's registration certificate; empty if it is not registered.
+    pub(super) fn details_of(&self, car: &Car) -> VehicleDetails {
+        self.0
+            .get(&car.vin)
+            .and_then(|vehicle| vehicle.details.clone())
+            .unwrap_or_default()
+    }
+}
+
+pub(super) async fn fetch_vehicles(
+    context: &PageContext,
+    vins: Vec<String>,
+) -> Result<Vehicles, ApiError> {
+    if vins.is_empty() {
+        return Ok(Vehicles::default());
+    }
+
+    let request = BatchGetVehiclesRequest {
+        vins,
+        ..Default::default()
+    };
+    let results = context.gateway.call(&request).await?.results;
+    Ok(Vehicles(
+        results
+            .into_iter()
+            .filter_map(|result| Some((result.vin, result.vehicle?)))
+            .collect(),
+    ))
 }
 
 /// Names the first cars of a selection, and counts all.
@@ -120,6 +161,17 @@ pub(super) trait CarExt {
 
     /// True if a task lacks the fact or document with this code.
     fn lacks(&self, kind: TaskKind, code: &str) -> bool;
+
+    /// True if the car lacks an inspection that counts, and a report on paper could be one.
+    fn needs_inspection(&self) -> bool;
+
+    /// The result that was entered from the attached report on paper.
+    fn entered_result(&self) -> Option<&InspectionResult>;
+
+    /// True if the file of a report on paper is attached, and its result is not entered yet.
+    fn awaits_report_result(&self) -> bool;
+
+    fn has_wrong_check_digit(&self) -> bool;
 }
 
 impl CarExt for Car {
@@ -152,7 +204,7 @@ impl CarExt for Car {
     }
 
     fn is_closed(&self) -> bool {
-        self.stage() == Stage::Closed
+        matches!(self.stage(), Stage::Closed | Stage::Expired)
     }
 
     fn has_licence(&self) -> bool {
@@ -164,6 +216,37 @@ impl CarExt for Car {
 
     fn task(&self, kind: TaskKind) -> Option<&Task> {
         self.tasks.iter().find(|task| task.kind() == kind)
+    }
+
+    fn needs_inspection(&self) -> bool {
+        let is_open = self
+            .task(TaskKind::Inspection)
+            .is_some_and(|task| task.action() != TaskAction::Unspecified);
+        self.is_to_do(TaskKind::Inspection) || is_open && self.inspection_id.is_empty()
+    }
+
+    fn entered_result(&self) -> Option<&InspectionResult> {
+        self.inspection_report
+            .as_ref()?
+            .statements
+            .as_ref()?
+            .inspection_result
+            .as_ref()
+    }
+
+    fn awaits_report_result(&self) -> bool {
+        // A report that a body sent is attached without a file.
+        let has_file = self
+            .inspection_report
+            .as_ref()
+            .is_some_and(|report| report.media_type != "application/json");
+        has_file && self.needs_inspection() && self.entered_result().is_none()
+    }
+
+    fn has_wrong_check_digit(&self) -> bool {
+        self.vin.parse().is_ok_and(|vin: Vin| {
+            vin.check_digit_is_mandatory() && vin.check_digit() != CheckDigit::Matches
+        })
     }
 
     fn is_to_do(&self, kind: TaskKind) -> bool {

@@ -2,7 +2,9 @@
 
 use askama::Template;
 use tongguan_api::clearance::v1::certificate::State as CertificateState;
-use tongguan_api::clearance::v1::{Car, CaseState, Stage, Task, TaskAction, TaskParty, TaskState};
+use tongguan_api::clearance::v1::{
+    Car, CaseState, Stage, Task, TaskAction, TaskKind, TaskParty, TaskState,
+};
 use tongguan_language::Language;
 
 use super::form_page::{Link, label_code};
@@ -32,7 +34,7 @@ pub(super) struct Step {
 
 impl Step {
     /// Puts a task into words: its action, who must act, its last day and its state.
-    pub(super) fn new(task: &Task, context: &PageContext) -> Self {
+    pub(super) fn new(task: &Task, car: &Car, context: &PageContext) -> Self {
         let language = context.request.language;
         let due = task.due.as_ref().map(format_api_date);
         let has_action = task.action() != TaskAction::Unspecified;
@@ -46,7 +48,7 @@ impl Step {
 
         let format_day = |day: &str| context.request.locale().format_date(day);
 
-        let mut action = label_if_open(task.action().as_str_name());
+        let mut action = label_action(task, car, language);
         if let Some(first_day) = &task.not_before {
             let day = format_day(&format_api_date(first_day));
             action = text!(
@@ -86,6 +88,25 @@ impl Step {
     }
 }
 
+/// The action of a task in words; empty if it has none.
+fn label_action(task: &Task, car: &Car, language: Language) -> String {
+    match task.action() {
+        TaskAction::Unspecified => String::new(),
+        _ if needs_body_again(task, car) => text!(language, "report-ask-body").to_owned(),
+        TaskAction::RequestInspection if car.inspection_on_paper => {
+            text!(language, "report-upload-new").to_owned()
+        }
+        action => label_code("exporter", action.as_str_name(), language),
+    }
+}
+
+/// True if a body's own report has failed the car. No report on paper replaces that.
+fn needs_body_again(task: &Task, car: &Car) -> bool {
+    task.action() == TaskAction::RequestInspection
+        && task.state() == TaskState::Blocked
+        && !car.inspection_id.is_empty()
+}
+
 pub(super) fn label_stage(stage: Stage, language: Language) -> String {
     label_code("exporter", stage.as_str_name(), language)
 }
@@ -113,8 +134,19 @@ pub(in crate::pages) fn label_stage_of_car(car: &Car, locale: &Locale) -> String
         _ if is_blocked(car) && car.stage() != Stage::Refused => {
             text!(language, "exporter-task-state-blocked").to_owned()
         }
+        _ if car.stage() == Stage::Preparation && is_inspected(car) => {
+            text!(language, "exporter-stage-inspected").to_owned()
+        }
         _ => label_stage(car.stage(), language),
     }
+}
+
+fn is_inspected(car: &Car) -> bool {
+    let is_due_again = car
+        .next_step
+        .as_ref()
+        .is_some_and(|step| step.kind() == TaskKind::Inspection);
+    (car.inspection_on_paper || !car.inspection_id.is_empty()) && !is_due_again
 }
 
 fn is_suspended(car: &Car) -> bool {
@@ -185,13 +217,16 @@ impl StepButton {
             && cars.iter().all(|car| car.contract_id == first.contract_id);
         let url = match task.action() {
             TaskAction::Submit => None,
-            TaskAction::RegisterVehicle | TaskAction::CompleteVehicle => {
-                Some(address::CarRegistration(&first.case_id).into())
-            }
-            TaskAction::RecordPoliceStatus
+            TaskAction::RegisterVehicle => Some(address::CarRegistration(&first.case_id).into()),
+            TaskAction::CompleteVehicle
+            | TaskAction::RecordPoliceStatus
             | TaskAction::RecordTransfer
             | TaskAction::StateFacts => for_all(address::CarDetails.into()),
-            TaskAction::RequestInspection => for_all(address::RequestInspection.into()),
+            _ if needs_body_again(task, first) => for_all(address::RequestInspection.into()),
+            TaskAction::RequestInspection if first.inspection_on_paper => {
+                for_all(address::PaperReportFiles.into())
+            }
+            TaskAction::RequestInspection => for_all(address::PaperReports.into()),
             TaskAction::AttachDocuments => for_all(address::Scans.into()),
             TaskAction::FormBatch => for_all(address::NewBatches.into()),
             TaskAction::ApplyForLicence if is_one_batch => {
@@ -211,7 +246,7 @@ impl StepButton {
         let language = context.request.language;
         let label = match task.action() {
             TaskAction::SettleExpiry => text!(language, "exporter-expiry-answer").to_owned(),
-            action => label_code("exporter", action.as_str_name(), language),
+            _ => label_action(task, first, language),
         };
         Some(Self {
             label,
@@ -252,33 +287,56 @@ pub(super) struct StepGroup {
     pub(super) button: Option<StepButton>,
 }
 
+/// The actions that one grid takes count as the first of them.
+fn to_shared_action(action: TaskAction) -> TaskAction {
+    match action {
+        TaskAction::RecordPoliceStatus | TaskAction::RecordTransfer | TaskAction::StateFacts => {
+            TaskAction::CompleteVehicle
+        }
+        action => action,
+    }
+}
+
 /// Groups cars by their next step. What is due comes first, then what the exporter can do, in the order of the tasks.
 pub(super) fn group_by_next_step(cars: &[Car], context: &PageContext) -> Vec<StepGroup> {
     let mut steps: Vec<(&Task, &Car)> = cars
         .iter()
         .filter_map(|car| Some((car.next_step.as_ref()?, car)))
         .collect();
-    let group_key = |task: &Task| (state_for_exporter(task), task.action);
-    steps.sort_by_key(|(task, _)| {
+    let group_key = |task: &Task, car: &Car| {
+        (
+            state_for_exporter(task),
+            to_shared_action(task.action()),
+            needs_body_again(task, car),
+            task.state(),
+        )
+    };
+    steps.sort_by_key(|(task, car)| {
         let due = task.due.as_ref().map(format_api_date);
-        (group_key(task), due.is_none(), due)
+        (group_key(task, car), due.is_none(), due)
     });
 
     let mut groups: Vec<StepGroup> = steps
-        .chunk_by(|(left, _), (right, _)| group_key(left) == group_key(right))
+        .chunk_by(|(left, left_car), (right, right_car)| {
+            group_key(left, left_car) == group_key(right, right_car)
+        })
         .filter_map(|group| {
             let (task, first) = group.first()?;
             let cars: Vec<&Car> = group.iter().map(|(_, car)| *car).collect();
             let count = cars.len();
+            let mut task = (*task).clone();
+            if group.iter().any(|(other, _)| other.action != task.action) {
+                task.set_action(TaskAction::StateFacts);
+            }
 
             Some(StepGroup {
-                step: Step::new(task, context),
+                step: Step::new(&task, first, context),
                 count: text!(context.request.language, "count-cars", count = count),
                 url: match count {
                     1 => first.url(),
                     _ => url_with_selected_cars(address::Cars.into(), &cars),
                 },
-                button: StepButton::new(task, &cars, context),
+                button: StepButton::new(&task, &cars, context),
             })
         })
         .collect();

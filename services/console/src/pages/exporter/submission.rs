@@ -43,7 +43,7 @@ pub(super) async fn submit_cars(_: address::SubmitCars, context: PageContext) ->
                 text!(
                     language,
                     "exporter-submit-first",
-                    step = Step::new(task, &context).action
+                    step = Step::new(task, car, &context).action
                 )
             }
             _ => text!(language, "exporter-submit-already").to_owned(),

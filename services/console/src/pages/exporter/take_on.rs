@@ -9,7 +9,7 @@ use askama::Template;
 use serde_json::{Value, json};
 use tongguan_answer::MarketView;
 use tongguan_api::clearance::v1::{
-    BatchAddCarsRequest, BatchUpdateCarsRequest, Contract, GetContractRequest,
+    BatchAddCarsRequest, BatchUpdateCarsRequest, Car, Contract, GetContractRequest,
 };
 use tongguan_api::common::v1::ErrorReason;
 use tongguan_api::gateway::v1::{ReadReadinessResultsRequest, ReadinessJob, ReadinessRow};
@@ -25,7 +25,8 @@ use super::form_page::Link;
 use super::history::describe_history;
 use super::outcome::BulkActionOutcome;
 use super::selection::{CarExt as _, MAX_CARS, format_listed_price};
-use super::steps::url_with_selected_cars;
+use super::steps::{label_stage_of_car, url_with_selected_cars};
+use super::transfer::record_transfer_day;
 use super::vehicle_form::build_control;
 use crate::address::{self, Url};
 use crate::answers::CarAnswerExt as _;
@@ -72,6 +73,41 @@ struct CandidateCar {
     /// The page on which a warning is settled.
     remedy: Option<Link>,
     is_selected: bool,
+}
+
+impl CandidateCar {
+    fn compare_with_stored(&mut self, listed: &ListedCar, car: &Car, locale: &Locale) {
+        let language = locale.language;
+        let is_changed = !self.changes.is_empty();
+        self.kind = if is_changed {
+            RowKind::Changed
+        } else {
+            RowKind::Unchanged
+        };
+        self.contract.clone_from(&car.contract_id);
+        let replaces_values = self.changes.iter().any(|change| !change.old.is_empty());
+        self.is_selected = car.is_in_preparation() && !replaces_values;
+        if replaces_values {
+            self.warnings
+                .push(text!(language, "exporter-take-on-replaces").to_owned());
+        }
+
+        if is_changed && !car.is_in_preparation() {
+            self.warnings
+                .push(text!(language, "exporter-take-on-submitted").to_owned());
+        }
+        if !listed.destination.is_empty() && listed.destination != car.destination {
+            self.warnings.push(text!(
+                language,
+                "exporter-take-on-elsewhere",
+                country = locale.country_name(&listed.destination)
+            ));
+            self.remedy = Some(Link::new(
+                url_with_selected_cars(address::MoveCars.into(), &[car]),
+                text!(language, "exporter-move-title"),
+            ));
+        }
+    }
 }
 
 #[derive(Template)]
@@ -222,8 +258,8 @@ fn describe_unreadable_row(row: ReadinessRow, locale: &Locale) -> CandidateCar {
     }
 }
 
-/// Compares a row with what is stored. A new car is ticked at first if it has a `contract` and may go there, and a changed one
-/// until it is submitted.
+/// Compares a row with what is stored. A new car is ticked at first if it has a `contract` and may go there, unless its sale has
+/// ended. A stored car is ticked if the row only adds values, because the list may be older than a correction.
 fn build_candidate_car(
     row: ReadinessRow,
     listed: &ListedCar,
@@ -259,32 +295,16 @@ fn build_candidate_car(
     let country = locale.country_name(&listed.destination);
 
     if let Some(car) = stored_car {
-        let is_changed = !candidate.changes.is_empty();
-        candidate.kind = if is_changed {
-            RowKind::Changed
-        } else {
-            RowKind::Unchanged
-        };
-        candidate.contract.clone_from(&car.contract_id);
-        candidate.is_selected = car.is_in_preparation();
-
-        if is_changed && !car.is_in_preparation() {
-            candidate
-                .warnings
-                .push(text!(language, "exporter-take-on-submitted").to_owned());
-        }
-        if !listed.destination.is_empty() && listed.destination != car.destination {
-            candidate.warnings.push(text!(
-                language,
-                "exporter-take-on-elsewhere",
-                country = country
-            ));
-            candidate.remedy = Some(Link::new(
-                url_with_selected_cars(address::MoveCars.into(), &[car]),
-                text!(language, "exporter-move-title"),
-            ));
-        }
+        candidate.compare_with_stored(listed, car, locale);
         return candidate;
+    }
+
+    let closed = stored.closed.get(&listed.vin);
+    if let Some(car) = closed {
+        candidate
+            .warnings
+            .push(text!(language, "exporter-take-on-closed").to_owned());
+        candidate.remedy = Some(Link::new(car.url(), label_stage_of_car(car, locale)));
     }
 
     let history = listed.vehicle.known_facts().history;
@@ -315,10 +335,11 @@ fn build_candidate_car(
         ));
     }
     candidate.contract.clone_from(&contract.contract_id);
-    candidate.is_selected = !candidate
-        .answer
-        .as_ref()
-        .is_some_and(|answer| answer.main.verdict.is_refusal());
+    candidate.is_selected = closed.is_none()
+        && !candidate
+            .answer
+            .as_ref()
+            .is_some_and(|answer| answer.main.verdict.is_refusal());
     candidate
 }
 
@@ -352,6 +373,7 @@ pub(super) async fn add_list_rows_to_contract(
     let job = fetch_job(&context, &job).await?;
     let listed_cars = fetch_listed_cars(&context, &job, read_ticked_rows(&context)?).await?;
     let stored = StoredCars::fetch(&context, &listed_cars).await?;
+    let company = context.gateway.find_company().await?.unwrap_or_default();
     let mut outcome = BulkActionOutcome::new(context.request.language);
 
     let mut new_cars = Vec::new();
@@ -362,6 +384,11 @@ pub(super) async fn add_list_rows_to_contract(
             let case_id = car.map_or("", |car| &car.case_id);
             let updated = update_vehicle(&context, listed, vehicle).await;
             outcome.add_refusal(&listed.vin, case_id, updated)?;
+
+            if let Some(day) = stored.find_new_transfer_day(listed) {
+                let recorded = record_transfer_day(&context, vehicle, &company, day).await;
+                outcome.add_refusal(&listed.vin, case_id, recorded)?;
+            }
         }
 
         match car {

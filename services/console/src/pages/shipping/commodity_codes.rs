@@ -12,6 +12,7 @@ use super::selection::{
 };
 use crate::address::{self, Url};
 use crate::api::ApiError;
+use crate::driven_wheels::read_driven_wheels;
 use crate::locale::Locale;
 use crate::page::{Layout, redirect_to, render_page};
 use crate::pages::{Page, PageContext};
@@ -139,7 +140,7 @@ async fn fetch_proposals(
 
     let vehicles = cars.iter().map(|car| CommodityCodeQuery {
         vin: car.vin.clone(),
-        ..Default::default()
+        driven_wheels: read_driven_wheels(&car.name),
     });
     let body = ProposeCommodityCodesRequest {
         vehicles: vehicles.collect(),

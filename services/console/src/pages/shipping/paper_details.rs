@@ -137,6 +137,7 @@ fn build_form(records: &PaperRecords, locale: &Locale) -> Form {
                     .map(|car| CarRow::new(car, locale).name)
                     .unwrap_or_default(),
                 code: of_car.vin.clone(),
+                file: None,
             }
         })
         .collect();

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use tongguan_api::clearance::v1::missing_paper_value::Source;
 use tongguan_api::clearance::v1::{
-    Car, MissingPaperValue, Paper, PaperChoice, PaperValue, SetPaperValuesRequest,
+    Car, CaseState, MissingPaperValue, Paper, PaperChoice, PaperValue, SetPaperValuesRequest,
 };
 use tongguan_language::Language;
 
@@ -86,10 +86,13 @@ pub(super) struct MissingValues {
 impl MissingValues {
     pub(super) fn new(papers: &[Paper], cars: &[Car], locale: &Locale) -> Self {
         let mut missing = Self::default();
+        // One grid takes the registration data of several cars until they are submitted.
+        let are_drafts =
+            cars.len() > 1 && cars.iter().all(|car| car.case_state() == CaseState::Draft);
 
         for value in papers.iter().flat_map(|paper| &paper.missing) {
             match page_for_entering_value(value, cars, locale.language) {
-                Some(_) if REGISTRATION_VALUES.contains(&value.name.as_str()) => {
+                Some(_) if REGISTRATION_VALUES.contains(&value.name.as_str()) && !are_drafts => {
                     missing.add_registration_tasks(value, locale);
                 }
                 Some(task) => missing.add_task(task, value, locale),
@@ -225,6 +228,7 @@ fn page_for_entering_value(
         .iter()
         .find(|car| value.case_ids.contains(&car.case_id) && !car.contract_id.is_empty())
         .map(|car| car.contract_id.as_str());
+    let all_ids: Vec<String> = cars.iter().map(|car| car.case_id.clone()).collect();
     let selection = repeat_parameter("case", &value.case_ids);
 
     let (url, action) = match (value.source(), contract_id) {
@@ -242,7 +246,7 @@ fn page_for_entering_value(
         ),
         _ if value.settable => return None,
         _ => (
-            address::CarDetails.with_encoded_query(&selection),
+            address::CarDetails.with_encoded_query(&repeat_parameter("case", &all_ids)),
             text!(language, "shipping-complete-cars"),
         ),
     };

@@ -40,7 +40,7 @@ pub(super) fn attach_documents_from_folder(
                     dossier[field] = value.clone();
                 }
             }
-            paper_report = report.get("paper_report").map(normalise_document);
+            paper_report = report.get("paper_report").cloned();
             continue;
         }
 
@@ -63,9 +63,10 @@ pub(super) fn attach_documents_from_folder(
     Ok(())
 }
 
-fn add_values_of_paper_report(documents: &mut [Value], values: Value) -> Result<(), &'static str> {
+fn add_values_of_paper_report(documents: &mut [Value], mut values: Value) -> Result<(), String> {
+    normalise_document(&mut values)?;
     let Value::Object(values) = values else {
-        return Err("paper_report must be an object with the fields of a document");
+        return Err("paper_report must be an object with the fields of a document".to_owned());
     };
     let report = documents
         .iter_mut()

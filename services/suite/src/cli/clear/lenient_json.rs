@@ -23,11 +23,21 @@ struct ReadProblems {
     invalid_texts: Vec<(String, String)>,
 }
 
-/// Converts the everyday notations in the fields of a document, such as a date as text.
-pub(super) fn normalise_document(document: &Value) -> Value {
-    let mut dossier = serde_json::json!({ "documents": [document] });
-    normalise_value("", &mut dossier, &mut ReadProblems::default());
-    dossier["documents"][0].take()
+/// Converts the everyday notations in the fields of a document, such as a date as text. Fails if a field is unknown.
+pub(super) fn normalise_document(document: &mut Value) -> Result<(), String> {
+    const PATH: &str = "documents.0";
+
+    let mut problems = ReadProblems::default();
+    normalise_value(PATH, document, &mut problems);
+
+    if problems.ignored_fields.is_empty() {
+        return Ok(());
+    }
+    let names = problems
+        .ignored_fields
+        .join(", ")
+        .replace(&format!("{PATH}."), "");
+    Err(format!("a document has no such field: {names}"))
 }
 
 /// Reads a dossier; an error names the line in the text.

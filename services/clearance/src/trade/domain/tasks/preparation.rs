@@ -102,7 +102,8 @@ pub(super) fn list_preparation_tasks(situation: TaskListInput<'_>) -> Vec<Task> 
     tasks
 }
 
-/// The task to complete the vehicle in the registry with the values that the licence application needs.
+/// The task to complete the vehicle in the registry with the values that the licence application needs. It also names those of
+/// the commodity code, the invoice and the customs declaration. A value that was guessed from a title is still missing.
 fn vehicle_task(vehicle: &VehicleEvidence, assessment: &Assessment) -> Task {
     let needs_confirmation = assessment
         .result
@@ -111,20 +112,73 @@ fn vehicle_task(vehicle: &VehicleEvidence, assessment: &Assessment) -> Task {
         .any(|document| document.code == DocumentKind::AfterSalesConfirmation.code());
     let first_registered = vehicle.first_registered.and_then(PartialDate::exact);
 
-    let requirements: Vec<MissingItem> = [
-        (Fact::Make.name(), vehicle.brand.is_empty()),
-        (Fact::Model.name(), vehicle.model.is_empty()),
+    let is_guessed = |field: &str| {
+        vehicle
+            .guessed_fields
+            .iter()
+            .any(|guessed| guessed == field)
+    };
+    let is_unknown = |number: Option<u32>| number.unwrap_or_default() == 0;
+    let burns_fuel = matches!(vehicle.powertrain.as_str(), "ICE" | "HEV" | "PHEV" | "EREV");
+
+    let for_licence = [
+        (
+            Fact::Make.name(),
+            vehicle.brand.is_empty() || is_guessed("brand"),
+        ),
+        (
+            Fact::Model.name(),
+            vehicle.model.is_empty() || is_guessed("model"),
+        ),
         (Fact::FirstRegistered.name(), first_registered.is_none()),
         (
             "vehicle.manufacturer",
             needs_confirmation && vehicle.manufacturer.is_empty(),
         ),
-    ]
-    .into_iter()
-    .filter(|(_, is_missing)| *is_missing)
-    .map(|(name, _)| MissingItem::required_from_exporter(name))
-    .collect();
+    ];
+    let for_papers = [
+        (
+            Fact::Manufactured,
+            vehicle
+                .manufactured
+                .is_none_or(|date| date.first().month() != date.last().month()),
+        ),
+        (Fact::Powertrain, is_guessed("powertrain")),
+        (
+            Fact::Fuel,
+            burns_fuel && (vehicle.fuel.is_empty() || is_guessed("fuel")),
+        ),
+        (
+            Fact::EngineCc,
+            burns_fuel && (is_unknown(vehicle.engine_cc) || is_guessed("engine_cc")),
+        ),
+        (
+            Fact::PowerKw,
+            vehicle.powertrain == "BEV" && (vehicle.power_kw.is_none() || is_guessed("power_kw")),
+        ),
+        (
+            Fact::Seats,
+            !vehicle.category.starts_with('O')
+                && (is_unknown(vehicle.seats) || is_guessed("seats")),
+        ),
+        (Fact::CurbMassKg, is_unknown(vehicle.curb_mass_kg)),
+        (
+            Fact::GrossMassKg,
+            vehicle.category.starts_with('N') && is_unknown(vehicle.gross_mass_kg),
+        ),
+    ];
 
+    let requirements = for_licence
+        .into_iter()
+        .filter(|(_, is_missing)| *is_missing)
+        .map(|(name, _)| MissingItem::required_from_exporter(name))
+        .chain(
+            for_papers
+                .into_iter()
+                .filter(|(_, is_missing)| *is_missing)
+                .map(|(fact, _)| MissingItem::needed_for_papers(fact)),
+        )
+        .collect();
     task_with_requirements(TaskKind::Vehicle, TaskAction::CompleteVehicle, requirements)
 }
 
@@ -224,6 +278,20 @@ fn facts_task(situation: TaskListInput<'_>, assessment: &Assessment) -> Task {
             .filter(|fact| can_exporter_declare(&fact.name))
             .map(|fact| missing_fact_to_item(fact, assessment)),
     );
+
+    let for_customs = assessment.gathered.vehicle.as_ref().and_then(|vehicle| {
+        match (vehicle.category.as_str(), vehicle.powertrain.as_str()) {
+            ("M1", "BEV") => Some(Fact::BatteryKwh),
+            ("N1", "ICE") => Some(Fact::PayloadKg),
+            _ => None,
+        }
+    });
+    if let Some(fact) = for_customs
+        && !situation.case.declared.contains_key(fact.name())
+        && requirements.iter().all(|listed| listed.code != fact.name())
+    {
+        requirements.push(MissingItem::needed_for_papers(fact));
+    }
 
     task_with_requirements(TaskKind::Facts, TaskAction::StateFacts, requirements)
 }

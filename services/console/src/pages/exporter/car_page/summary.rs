@@ -8,6 +8,7 @@ use crate::api_date::format_api_date;
 use crate::locale::Locale;
 use crate::pages::PageContext;
 use crate::pages::exporter::cars::describe_charges;
+use crate::pages::exporter::form_page::label_code;
 use crate::pages::exporter::selection::{CarExt as _, format_listed_price};
 use crate::pages::exporter::steps::url_with_selected_cars;
 use crate::texts::text;
@@ -130,4 +131,72 @@ pub(super) async fn fetch_photographs(context: &PageContext, car: &Car) -> Vec<U
         .take(MAX_PHOTOGRAPHS)
         .map(|evidence| address::Photograph(&evidence.sha256).into())
         .collect()
+}
+
+/// Labels and values of all that was entered from the car's report on paper, for comparing it with the file.
+pub(super) fn summarize_paper_report(car: &Car, locale: &Locale) -> Vec<(&'static str, String)> {
+    let language = locale.language;
+    let (Some(report), Some(result)) = (car.inspection_report.clone(), car.entered_result()) else {
+        return Vec::new();
+    };
+
+    let statements = report.statements.unwrap_or_default();
+    let verdict = match (result.identity_matches(), result.passed()) {
+        (false, _) => text!(language, "report-result-mismatch"),
+        (true, true) => text!(language, "report-result-passed"),
+        (true, false) => text!(language, "report-result-failed"),
+    };
+    let mut damage: Vec<String> = result
+        .damage
+        .iter()
+        .map(|kind| label_code("console-damage", kind, language))
+        .collect();
+    if damage.is_empty() {
+        damage.push(text!(language, "console-damage-none").to_owned());
+    }
+    let reading = statements
+        .odometer
+        .map(|odometer| locale.describe_reading(&odometer, report.issued.as_ref()));
+
+    let mut summary = vec![
+        (
+            text!(language, "console-inspection-result"),
+            verdict.to_owned(),
+        ),
+        (
+            text!(language, "report-damage"),
+            damage.join(text!(language, "certificate-list-separator")),
+        ),
+        (
+            text!(language, "exporter-field-odometer"),
+            reading.unwrap_or_default(),
+        ),
+        (text!(language, "console-inspection-body"), report.issuer),
+        (
+            text!(language, "report-accreditation"),
+            result.accreditation_number.clone(),
+        ),
+        (text!(language, "report-client"), statements.owner_name),
+        (
+            text!(language, "console-report-number"),
+            format!("{} · {}", report.number, statements.standard),
+        ),
+        (
+            text!(language, "console-tested-on"),
+            locale.format_day(report.issued.as_ref()),
+        ),
+        (
+            text!(language, "report-last-day"),
+            locale.format_day(report.valid_until.as_ref()),
+        ),
+        (
+            text!(language, "report-battery"),
+            result
+                .battery_health_percent
+                .map(|percent| percent.to_string())
+                .unwrap_or_default(),
+        ),
+    ];
+    summary.retain(|(_, value)| !value.is_empty());
+    summary
 }

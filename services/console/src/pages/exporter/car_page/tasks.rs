@@ -15,6 +15,7 @@ use crate::pages::exporter::form_page::{Link, label_code};
 use crate::pages::exporter::scan_names::{INSPECTION_REPORT, LETTER};
 use crate::pages::exporter::selection::CarExt as _;
 use crate::pages::exporter::steps::{Step, StepButton, url_with_selected_cars};
+use crate::pages::exporter::transfer::can_correct_transfer;
 use crate::pages::exporter::vehicle_form::find_field_label;
 use crate::reasons::{ReasonCard, build_reason_card};
 use crate::rules::RuleIndex;
@@ -89,7 +90,7 @@ impl TaskWriter<'_> {
                 task.kind().as_str_name(),
                 context.request.language,
             ),
-            step: Step::new(task, context),
+            step: Step::new(task, car, context),
             needed: self.list_requirements(task, |requirement| requirement.blocks),
             later: self.list_requirements(task, |requirement| !requirement.blocks),
             reasons: Vec::new(),
@@ -223,7 +224,7 @@ fn list_task_links(car: &Car, task: &Task, context: &PageContext) -> Vec<Link> {
     let change = text!(language, "exporter-change");
     match task.kind() {
         TaskKind::Vehicle => add_link(
-            can_change && task.state() != TaskState::ToDo,
+            can_change,
             address::CarRegistration(&car.case_id).into(),
             change,
         ),
@@ -232,24 +233,12 @@ fn list_task_links(car: &Car, task: &Task, context: &PageContext) -> Vec<Link> {
             for_car(address::CarDetails.into()),
             change,
         ),
-        TaskKind::Inspection => {
-            let is_in_review = task.action() == TaskAction::ReviewInspection;
-            add_link(
-                is_in_review,
-                address::Inspection(&car.inspection_id).into(),
-                text!(language, "console-anomaly-open"),
-            );
-            add_link(
-                is_in_review && can_change,
-                for_car(address::RequestInspection.into()),
-                text!(language, "console-inspect-anew"),
-            );
-            add_link(
-                !car.inspection_id.is_empty(),
-                address::InspectionPdf(&car.inspection_id).into(),
-                text!(language, "exporter-open-report"),
-            );
-        }
+        TaskKind::Transfer => add_link(
+            is_exporter && can_correct_transfer(car) && task.state() == TaskState::Done,
+            for_car(address::CarDetails.into()),
+            change,
+        ),
+        TaskKind::Inspection => return list_inspection_links(car, task, context),
         TaskKind::Documents => {
             add_link(
                 can_change && task.state() != TaskState::ToDo,
@@ -295,5 +284,59 @@ fn list_task_links(car: &Car, task: &Task, context: &PageContext) -> Vec<Link> {
         address::Contract(&car.contract_id).into(),
         text!(language, "exporter-task-action-change-trip"),
     );
+    links
+}
+
+fn list_inspection_links(car: &Car, task: &Task, context: &PageContext) -> Vec<Link> {
+    let language = context.request.language;
+    let can_change = context.user.has_scope("clearance.submit") && car.is_in_preparation();
+    let for_car = |page: Url, label| Link::new(url_with_selected_cars(page, &[car]), label);
+    let open_report = text!(language, "exporter-open-report");
+
+    let mut links = Vec::new();
+    if task.action() == TaskAction::ReviewInspection {
+        links.push(Link::new(
+            address::Inspection(&car.inspection_id),
+            text!(language, "console-anomaly-open"),
+        ));
+        links.extend(can_change.then(|| {
+            for_car(
+                address::RequestInspection.into(),
+                text!(language, "console-inspect-anew"),
+            )
+        }));
+    }
+    if !car.inspection_id.is_empty() {
+        links.push(Link::new(
+            address::InspectionPdf(&car.inspection_id),
+            open_report,
+        ));
+    } else if let Some(report) = &car.inspection_report
+        && car.inspection_on_paper
+        && context.user.may_open_scans()
+    {
+        links.push(Link::new(
+            address::CaseDocument(&car.case_id, &report.document_id),
+            open_report,
+        ));
+    }
+
+    if can_change && car.entered_result().is_some() {
+        links.push(for_car(
+            address::PaperReports.into(),
+            text!(language, "report-correct"),
+        ));
+    } else if can_change && car.needs_inspection() {
+        links.push(match task.action() {
+            TaskAction::Inspect => for_car(
+                address::PaperReports.into(),
+                text!(language, "report-upload"),
+            ),
+            _ => for_car(
+                address::RequestInspection.into(),
+                text!(language, "report-ask-body"),
+            ),
+        });
+    }
     links
 }

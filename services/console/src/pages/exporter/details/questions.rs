@@ -7,19 +7,27 @@ use tongguan_api::clearance::v1::{Car, TaskKind};
 use tongguan_language::Language;
 use tongguan_rules::{Fact, Kind};
 
-use super::proposed_codes::ProposedCodes;
-use crate::controls::{Control, Form, GridColumn, GridRow, Input};
+use super::proposed_codes::{ProposedCodes, propose_commodity_codes};
+use super::registration;
+use super::sets::ask_for_set;
+use crate::api::ApiError;
+use crate::api_date::format_api_date;
+use crate::controls::{Control, Form, Input};
 use crate::missing_facts::{fact_type_by_name, list_choices};
 use crate::pages::PageContext;
+use crate::pages::exporter::car_grid::{Question, list_rows, to_columns};
 use crate::pages::exporter::form_page::label_choices;
 use crate::pages::exporter::selection::CarExt as _;
-use crate::pages::exporter::selection::format_listed_price;
+use crate::pages::exporter::selection::{Vehicles, format_listed_price};
+use crate::pages::exporter::transfer::{can_correct_transfer, transfer_day_of};
 use crate::pages::exporter::vehicle_form::list_emission_choices;
+use crate::rules::RuleIndex;
 use crate::texts::text;
 
 pub(super) const POLICE_STATUS: &str = "police_status";
 pub(super) const TRANSFER_DATE: &str = "transfer_date";
 pub(super) const COMMODITY_CODE: &str = "commodity_code";
+pub(super) const DRIVEN_WHEELS: &str = "driven_wheels";
 pub(super) const PRICE: &str = "price";
 /// The checkbox that accepts the proposed commodity codes.
 pub(super) const ACCEPT_CODES: &str = "accept_codes";
@@ -48,156 +56,108 @@ const STATUS_LETTERS: [&str; 16] = [
     "A", "B", "C", "D", "E", "G", "H", "I", "J", "K", "L", "M", "N", "O", "P", "Q",
 ];
 
-/// The name of the control that answers a question for one car. The one for all cars has the name of the question.
-pub(super) fn cell_name(question: &str, car: &Car) -> String {
-    format!("{question}:{}", car.case_id)
-}
-
-/// A question, with a control for each of the selected cars that is asked.
-struct Question {
-    common: Control,
-    hint: &'static str,
-    /// True if several cars can have the same answer.
-    has_common_answer: bool,
-    cells: Vec<Option<Control>>,
-}
-
-impl Question {
-    fn new(common: Control, cars: &[Car], is_asked: impl Fn(&Car) -> bool) -> Self {
-        let cells = cars.iter().map(|car| {
-            is_asked(car).then(|| {
-                let mut control = common.clone();
-                control.name = cell_name(&common.name, car);
-                control
-            })
-        });
-        Self {
-            cells: cells.collect(),
-            common,
-            hint: "",
-            has_common_answer: true,
-        }
-    }
-
-    fn with_hint(self, hint: &'static str) -> Self {
-        Self { hint, ..self }
-    }
-
-    /// Makes it a question that each car answers in its own way, with a control that `adapt` completes.
-    fn for_each_car(mut self, cars: &[Car], adapt: impl Fn(Control, &Car) -> Control) -> Self {
-        for (cell, car) in self.cells.iter_mut().zip(cars) {
-            *cell = cell.take().map(|control| adapt(control, car));
-        }
-        Self {
-            has_common_answer: false,
-            ..self
-        }
-    }
-
-    /// The control of the only selected car.
-    fn into_control(self) -> Option<Control> {
-        let control = self.cells.into_iter().flatten().next()?;
-        Some(if self.hint.is_empty() {
-            control
-        } else {
-            control.with_hint(self.hint)
-        })
-    }
-
-    /// The column, whose first cell is that for all cars; `None` if no car is asked.
-    fn into_column(self) -> Option<GridColumn> {
-        let asked = self.cells.iter().flatten().count();
-        let label = self.common.label.clone();
-        let common = Some(self.common).filter(|_| self.has_common_answer && asked > 1);
-
-        (asked > 0).then(|| GridColumn {
-            label,
-            hint: self.hint.to_owned(),
-            cells: std::iter::once(common).chain(self.cells).collect(),
-        })
-    }
-}
-
-/// Builds the form for everything that the selected cars still lack: a grid, unless it is one car. Facts that are needed only
-/// later are in a closed section.
+/// Builds the form for everything that the selected cars still lack: tables, unless it is one car. Facts that only refine an answer
+/// are in a closed section.
 pub(super) async fn build_form(
     context: &PageContext,
     cars: &[Car],
-    proposals: &ProposedCodes,
-) -> Form {
-    let language = context.request.language;
+    vehicles: &Vehicles,
+) -> Result<Form, ApiError> {
+    let locale = context.request.locale();
+    let language = locale.language;
     let markets = context.market_names().await;
-    let ask_for_fact = |fact: &str, is_asked: &dyn Fn(&Car) -> bool| {
-        Question::new(build_fact_control(fact, &markets, context), cars, is_asked)
-    };
+    let destinations: BTreeSet<&str> = cars.iter().map(|car| car.destination.as_str()).collect();
+    let rules = RuleIndex::fetch(&context.gateway, destinations).await?;
+    let proposals = propose_commodity_codes(context, cars, |_| None).await?;
 
-    let mut needed_now = Vec::from(list_registry_questions(language, cars));
-    let mut needed_later = Vec::new();
-    for (fact, blocks) in list_missing_facts(cars) {
-        let question = ask_for_fact(fact, &|car| car.lacks(TaskKind::Facts, fact));
-        if blocks {
-            needed_now.push(question);
-        } else {
-            needed_later.push(question);
+    let mut of_certificate = registration::list_questions(cars, vehicles, &locale);
+    let mut of_market = Vec::new();
+    let mut refining = Vec::new();
+    for (fact, need) in list_missing_facts(cars) {
+        let control = build_fact_control(fact, &markets, context);
+        let question = match control.input {
+            Input::Checkboxes => ask_for_set(&control, fact, cars, &rules),
+            _ => Question::new(control, cars, |car| {
+                car.lacks(TaskKind::Facts, fact) && !car.lacks(TaskKind::Vehicle, fact)
+            }),
+        };
+        match need {
+            Need::Decision => of_market.push(question),
+            Need::Papers => of_certificate.push(question),
+            Need::Refinement => refining.push(question),
         }
     }
-    needed_now.extend(list_sale_questions(language, cars, proposals));
+    let of_export = list_registry_questions(language, cars, vehicles)
+        .into_iter()
+        .chain(list_sale_questions(language, cars, &proposals))
+        .collect();
 
-    let needed_title = text!(language, "exporter-details-needed");
-    let later_title = text!(language, "exporter-details-later");
+    let rows = list_rows(context, cars);
+    let add_section = |form: Form, title, questions: Vec<Question>, is_folded| {
+        if cars.len() > 1 {
+            return form.grid_section(title, &rows, to_columns(questions), is_folded);
+        }
+        let controls = questions.into_iter().filter_map(Question::into_control);
+        if is_folded {
+            form.collapsed_section(title, controls)
+        } else {
+            form.section(title, controls)
+        }
+    };
+
+    let mut form = add_section(
+        Form::new(language),
+        text!(language, "exporter-details-needed"),
+        of_export,
+        false,
+    );
+    form = add_section(
+        form,
+        text!(language, "exporter-details-for-papers"),
+        of_certificate,
+        false,
+    );
+    form = add_section(
+        form,
+        text!(language, "exporter-details-for-market"),
+        of_market,
+        false,
+    );
+
+    // A mistyped value can block a car. Corrections are made for one car at a time.
+    if let [car] = cars {
+        let corrections = facts_behind_objections(car)
+            .into_iter()
+            .map(|fact| Question::new(build_fact_control(fact, &markets, context), cars, |_| true));
+        form = add_section(
+            form,
+            text!(language, "exporter-details-corrections"),
+            corrections.collect(),
+            false,
+        );
+    }
+
     let accept = (!proposals.is_empty()).then(|| {
         Control::checkbox(
             ACCEPT_CODES,
             text!(language, "exporter-details-accept-codes"),
         )
     });
-
-    if let [car] = cars {
-        // A mistyped value can block a car. Corrections are made for one car at a time.
-        let corrections = facts_behind_objections(car)
+    form = form.section(
+        "",
+        registration::build_confirmation(cars, vehicles, &locale)
             .into_iter()
-            .map(|fact| ask_for_fact(fact, &|_| true))
-            .collect();
-        let controls =
-            |questions: Vec<Question>| questions.into_iter().filter_map(Question::into_control);
-        return Form::new(language)
-            .section(needed_title, controls(needed_now).chain(accept))
-            .section(
-                text!(language, "exporter-details-corrections"),
-                controls(corrections),
-            )
-            .collapsed_section(later_title, controls(needed_later));
-    }
-
-    let rows = list_rows(context, cars);
-    let columns = |questions: Vec<Question>| {
-        questions
-            .into_iter()
-            .filter_map(Question::into_column)
-            .collect()
-    };
-    Form::new(language)
-        .grid_section(needed_title, &rows, columns(needed_now), false)
-        .section("", accept)
-        .grid_section(later_title, &rows, columns(needed_later), true)
+            .chain(accept),
+    );
+    Ok(add_section(
+        form,
+        text!(language, "exporter-details-later"),
+        refining,
+        true,
+    ))
 }
 
-/// The row for all cars, and one for each car.
-fn list_rows(context: &PageContext, cars: &[Car]) -> Vec<GridRow> {
-    let locale = context.request.locale();
-    let all = GridRow {
-        name: text!(locale.language, "exporter-details-all").to_owned(),
-        code: String::new(),
-    };
-    let each = cars.iter().map(|car| GridRow {
-        name: car.localized_name(&locale),
-        code: car.vin.clone(),
-    });
-
-    std::iter::once(all).chain(each).collect()
-}
-
-fn list_registry_questions(language: Language, cars: &[Car]) -> [Question; 2] {
+fn list_registry_questions(language: Language, cars: &[Car], vehicles: &Vehicles) -> [Question; 2] {
     let letters = label_choices("exporter-police", &STATUS_LETTERS, language);
     let status = Control::select(
         POLICE_STATUS,
@@ -206,29 +166,52 @@ fn list_registry_questions(language: Language, cars: &[Car]) -> [Question; 2] {
     );
     let transfer = Control::date(TRANSFER_DATE, text!(language, "exporter-field-transfer"));
 
-    // A single car can also change its status.
+    let show_stored_day =
+        |cell: Control, car: &Car| match vehicles.0.get(&car.vin).and_then(transfer_day_of) {
+            Some(day) => cell.with_stored_value(&format_api_date(&day)),
+            None => cell,
+        };
+
+    // A single car can also change both.
+    let asks_for_transfer = |car: &Car| {
+        car.is_to_do(TaskKind::Transfer) || cars.len() == 1 && can_correct_transfer(car)
+    };
     let asks_for_status = |car: &Car| {
         car.is_to_do(TaskKind::PoliceStatus) || cars.len() == 1 && car.is_in_preparation()
     };
     [
         Question::new(status, cars, asks_for_status)
             .with_hint(text!(language, "exporter-details-police-hint")),
-        Question::new(transfer, cars, |car| car.is_to_do(TaskKind::Transfer))
+        Question::new(transfer.clone(), cars, asks_for_transfer)
+            .for_each_car(cars, show_stored_day)
+            .with_common_answer(transfer)
             .with_hint(text!(language, "exporter-details-transfer-hint")),
     ]
 }
 
 /// True if the form asks for the commodity code of this selected car. A single car can also change its code.
-pub(super) fn asks_for_code(car: &Car, cars: &[Car]) -> bool {
+fn asks_for_code(car: &Car, cars: &[Car]) -> bool {
     car.is_in_preparation() && (cars.len() == 1 || car.commodity_code.is_empty())
 }
 
-/// The commodity code and the price. A single car can also change its price.
+/// The drive, the commodity code and the price. A single car can also change its price.
 fn list_sale_questions(
     language: Language,
     cars: &[Car],
     proposals: &ProposedCodes,
-) -> [Question; 2] {
+) -> [Question; 3] {
+    let drive = Control::select(
+        DRIVEN_WHEELS,
+        text!(language, "exporter-details-drive"),
+        label_choices("exporter-details-drive", &["2", "4"], language),
+    );
+    let drive = Question::new(drive, cars, |car| {
+        proposals
+            .get(&car.vin)
+            .is_some_and(|proposal| proposal.depends_on_drive)
+    })
+    .with_hint(text!(language, "exporter-details-drive-hint"));
+
     let code = Control::new(
         Input::Code,
         COMMODITY_CODE,
@@ -238,6 +221,9 @@ fn list_sale_questions(
         cars,
         |control, car| {
             let hint = proposals.get(&car.vin).map(|proposal| {
+                if proposal.code.is_empty() {
+                    return text!(language, "exporter-details-proposal-later").to_owned();
+                }
                 text!(
                     language,
                     "exporter-details-proposal",
@@ -272,12 +258,20 @@ fn list_sale_questions(
         control.with_stored_value(&car.price).with_hint(&hint)
     });
 
-    [code, price]
+    [drive, code, price]
 }
 
-/// Each missing fact that this page can take, and whether a car cannot be submitted without it.
-fn list_missing_facts(cars: &[Car]) -> BTreeMap<&str, bool> {
-    let mut missing: BTreeMap<&str, bool> = BTreeMap::new();
+/// Why a fact is asked, the most urgent reason last.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Need {
+    Refinement,
+    Papers,
+    Decision,
+}
+
+/// Each missing fact that this page can take, with the most urgent need of any car.
+fn list_missing_facts(cars: &[Car]) -> BTreeMap<&str, Need> {
+    let mut missing: BTreeMap<&str, Need> = BTreeMap::new();
 
     for fact in cars
         .iter()
@@ -286,7 +280,15 @@ fn list_missing_facts(cars: &[Car]) -> BTreeMap<&str, bool> {
         let has_own_place =
             fact.code == COMMODITY_CODE_FACT || fact.code.starts_with(COMPANY_FACT_PREFIX);
         if fact.caller_can_supply && !has_own_place {
-            *missing.entry(&fact.code).or_default() |= fact.blocks;
+            let need = match (fact.blocks, fact.rule_ids.is_empty()) {
+                (true, _) => Need::Decision,
+                (false, true) => Need::Papers,
+                (false, false) => Need::Refinement,
+            };
+            missing
+                .entry(&fact.code)
+                .and_modify(|known| *known = need.max(*known))
+                .or_insert(need);
         }
     }
     missing

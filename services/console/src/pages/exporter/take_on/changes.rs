@@ -4,9 +4,10 @@ use std::collections::HashMap;
 
 use serde_json::{Map, Value, json};
 use tongguan_answer::words::find_fact_label;
-use tongguan_api::clearance::v1::{Car, CarUpdate, ListCarsRequest};
+use tongguan_api::clearance::v1::{Car, CarUpdate, ListCarsRequest, Stage};
+use tongguan_api::google::r#type::Date;
+use tongguan_api::registry::v1::Vehicle;
 use tongguan_api::registry::v1::odometer_reading::Source;
-use tongguan_api::registry::v1::{BatchGetVehiclesRequest, Vehicle};
 use tongguan_cars::evidence::encode_history;
 use tongguan_cars::listed::comparison::{
     self, Difference, HISTORY_FIELD, MORTGAGE_FIELD, ODOMETER_FIELD, RegistryUpdate, STATUS_FIELD,
@@ -20,7 +21,10 @@ use crate::locale::Locale;
 use crate::pages::PageContext;
 use crate::pages::exporter::form_page::label_code;
 use crate::pages::exporter::history::describe_history;
-use crate::pages::exporter::selection::{CarExt as _, MAX_CARS, format_listed_price};
+use crate::pages::exporter::selection::{
+    CarExt as _, MAX_CARS, fetch_vehicles, format_listed_price,
+};
+use crate::pages::exporter::transfer::{can_correct_transfer, transfer_day_of};
 use crate::pages::exporter::vehicle_form::{build_control, find_field_label};
 use crate::texts::text;
 
@@ -47,6 +51,8 @@ pub(super) struct Change {
 pub(super) struct StoredCars {
     pub(super) vehicles: HashMap<String, Vehicle>,
     pub(super) cars: HashMap<String, Car>,
+    /// The newest closed case of each car that has one.
+    pub(super) closed: HashMap<String, Car>,
 }
 
 impl StoredCars {
@@ -54,20 +60,9 @@ impl StoredCars {
         context: &PageContext,
         listed: &[ListedCar],
     ) -> Result<Self, ApiError> {
-        if listed.is_empty() {
-            return Ok(Self::default());
-        }
-
-        let request = BatchGetVehiclesRequest {
-            vins: listed.iter().map(|car| car.vin.clone()).collect(),
-            ..Default::default()
-        };
-        let registered = context.gateway.call(&request).await?;
-        let vehicles: HashMap<String, Vehicle> = registered
-            .results
-            .into_iter()
-            .filter_map(|result| Some((result.vin, result.vehicle?)))
-            .collect();
+        let vehicles = fetch_vehicles(context, listed.iter().map(|car| car.vin.clone()).collect())
+            .await?
+            .0;
         if vehicles.is_empty() {
             return Ok(Self::default());
         }
@@ -78,14 +73,37 @@ impl StoredCars {
             vins: vehicles.keys().cloned().collect(),
             ..context.own_cars_query()
         };
-        let response = context.gateway.call(&query).await?;
+        let closed_query = ListCarsRequest {
+            stage: Stage::Closed.into(),
+            with_tasks: false,
+            ..query.clone()
+        };
+        let (open, closed) = futures::try_join!(
+            context.gateway.call(&query),
+            context.gateway.call(&closed_query)
+        )?;
 
-        let cars = response
-            .cars
-            .into_iter()
-            .map(|car| (car.vin.clone(), car))
-            .collect();
-        Ok(Self { vehicles, cars })
+        // The API lists the newest first, and a map keeps the last.
+        let by_vin = |cars: Vec<Car>| {
+            cars.into_iter()
+                .rev()
+                .map(|car| (car.vin.clone(), car))
+                .collect()
+        };
+        Ok(Self {
+            vehicles,
+            cars: by_vin(open.cars),
+            closed: by_vin(closed.cars),
+        })
+    }
+
+    /// The row's day of the transfer, if the registered vehicle has another or none, and can still get this one.
+    pub(super) fn find_new_transfer_day(&self, listed: &ListedCar) -> Option<Date> {
+        let stored = transfer_day_of(self.vehicles.get(&listed.vin)?);
+        let can_change = self.cars.get(&listed.vin).is_none_or(can_correct_transfer);
+        listed
+            .transfer_day()
+            .filter(|day| can_change && Some(*day) != stored)
     }
 
     /// All that the row would change.
@@ -95,6 +113,11 @@ impl StoredCars {
             let differences = comparison::find_differences(&listed.vehicle, vehicle);
             let describe = |difference| describe_difference(difference, listed, vehicle, locale);
             changes.extend(differences.into_iter().map(describe));
+            changes.extend(self.find_new_transfer_day(listed).map(|day| Change {
+                label: text!(locale.language, "exporter-field-transfer").to_owned(),
+                old: locale.format_day(transfer_day_of(vehicle).as_ref()),
+                new: locale.format_day(Some(&day)),
+            }));
         }
         if let Some(car) = self.cars.get(&listed.vin) {
             changes.extend(describe_update(&build_update(listed, car), car, locale));

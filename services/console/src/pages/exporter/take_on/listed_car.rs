@@ -8,6 +8,7 @@ use serde_json::{Map, Value, json};
 use tongguan_api::clearance::v1::{Company, Contract, ListedPrice, NewCar};
 use tongguan_api::common::v1::Powertrain;
 use tongguan_api::gateway::v1::{Listing, ReadinessJob};
+use tongguan_api::google::r#type::Date;
 use tongguan_api::registry::v1::{KnownFacts, VehicleDetails};
 use tongguan_cars::listed::ListedVehicle;
 use tongguan_rules::Fact;
@@ -150,11 +151,15 @@ impl ListedCar {
             || (states(Fact::UnspecifiedNewEnergy.name()) && !is_new_energy)
     }
 
+    pub(super) fn transfer_day(&self) -> Option<Date> {
+        self.text_fact(Fact::TransferPendingExport.name())
+            .and_then(parse_api_date)
+    }
+
     /// Mileage, police status, mortgage, history and transfer, as far as the row states them.
     pub(super) fn to_known_facts(&self, company: &Company) -> KnownFacts {
         let transfer_day = self
-            .text_fact(Fact::TransferPendingExport.name())
-            .and_then(parse_api_date)
+            .transfer_day()
             .filter(|_| company.filing_valid_until.is_some());
 
         KnownFacts {
