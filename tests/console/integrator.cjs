@@ -26,6 +26,7 @@ module.exports = async (page) => {
   try {
     await check("an integrator makes and revokes an API key of its sandbox", async () => {
       await signIn(page, "--role integrator --tenant sandbox-one", suite);
+      await page.click(".menu summary");
       await page.click(".top nav a:text('For programs')");
       await page.waitForLoadState();
       assert.ok((await page.locator("main table tr").count()) > 20);
@@ -86,6 +87,7 @@ module.exports = async (page) => {
 
   await check("the event log begins with the newest, and a badge tells today's answer", async () => {
     await signIn(page, "--role exporter --tenant demo --organisation 91654004MA8TGD002K");
+    await page.click(".menu summary");
     await page.click(".top nav a:text('For programs')");
     await page.click("text=Event log");
     await page.waitForLoadState();

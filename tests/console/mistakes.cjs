@@ -3,6 +3,7 @@
 const clerk = require("./clerk.cjs");
 const shipping = require("./shipping.cjs");
 const { assert } = require("./common.cjs");
+const { awaitWorkerResult } = require("./waiting.cjs");
 
 const { button, field, link, section } = clerk;
 
@@ -35,7 +36,7 @@ const sendStock = async (user, cars) => {
     car.price, car.country, car.remark,
   ]);
 
-  await user.click(section(user, "车辆"));
+  if (new URL(user.page.url()).pathname !== "/console/cars") await user.click(section(user, "车辆"));
   await user.click(link(user, "导入 Excel"));
   await user.upload(user.page.locator("#list"), [{ name: "库存.csv", mimeType: "text/csv", buffer: Buffer.from([headings, ...rows].join("\n")) }]);
   await user.click(button(user, "上传并查询"));
@@ -236,7 +237,6 @@ const correctStatusAndMileage = async (user) => {
   await user.click(button(user, "加入合同"));
   await correct(user, "a mistyped mileage", async () => {
     await uploadStock(user, [{ ...car, kilometres: 34_000 }]);
-    await user.click(field(user, "全选"));
     await user.click(page.locator("main .actions button").first());
   });
   assert.match(await page.innerText(".summary"), /34000 公里/);
@@ -355,7 +355,45 @@ const confirmGuessedValues = async (user) => {
   assert.ok((await declaration.getByRole("link", { name: /PDF/ }).count()) > 0);
 };
 
+const inspectAgainOnPaper = async (user) => {
+  const { page } = user;
+  const car = clerk.buildCar("petrol", 1);
+  const cell = (question) => clerk.cell(user, question, car);
+  await clerk.importCars(user, [car, clerk.buildCar("petrol", 2)]);
+  await clerk.openDetails(user);
+  await clerk.addDetails(user);
+  await openCar(user, car);
+  await clerk.enterPaperReports(user, [car]);
+
+  await user.click(link(user, "更正录入错误"));
+  await user.choose(cell("检测结论"), "不合格");
+  await user.fill(cell("里程表读数"), "3854");
+  await user.click(button(user, "保存"));
+  assert.match(await page.innerText(".field.invalid"), /已登记的里程为 38517 公里/);
+  await user.fill(cell("里程表读数"), "38,540");
+  await user.click(button(user, "保存"));
+
+  await user.click(clerk.nextStep(user, "上传复检报告"));
+  await user.upload(page.locator("#scans"), [clerk.buildScan("复检")]);
+  await user.click(button(user, "上传"));
+  await user.click(field(user, "这些单证已加盖签发单位公章"));
+  await user.click(button(user, "确认归档"));
+  for (const [question, text] of Object.entries({ 报告编号: "JC-9", 里程表读数: "38560", 检测日期: clerk.dayIn(0) })) await user.fill(cell(question), text);
+  await user.choose(cell("检测结论"), "合格");
+  await user.click(button(user, "保存"));
+  assert.match(await mainText(user), /检测不合格.{1,20}出口企业自报/);
+
+  await user.click(link(user, "生成单证"));
+  await shipping.sealDeclaration(user);
+  await user.click(page.locator(".next-step button"));
+  await awaitWorkerResult(page, clerk.nextStep(user, "人工审核"));
+  await user.look("car-inspected-again");
+  await user.click(section(user, "待办"));
+  assert.deepEqual(await page.locator(".sections > a").allTextContents(), ["待办", "待审", "车辆", "合同", "许可证"]);
+};
+
 module.exports = {
+  "a slip in a paper report is questioned, and a pass after a failure waits for a review": inspectAgainOnPaper,
   "a car with only a title is taken on, and its declaration waits for the registered brand and model": confirmGuessedValues,
   "a pro forma invoice is issued and revised, and the buyer gets it with the shipment": sendPapersAbroad,
   "a mistyped mileage and a wrong police status are corrected": correctStatusAndMileage,

@@ -43,6 +43,8 @@ const fillGrid = async (user) => {
   await user.choose(cell(user, "机动车状态"), "正常");
   await user.fill(cell(user, "核定载客"), "5");
   await user.choose(cell(user, "欧洲排放等级"), "euro.6");
+  await user.choose(cell(user, "品牌类型"), "1");
+  await user.choose(cell(user, "出口享惠情况"), "0");
   await user.fill(cell(user, "电池"), "45");
   for (const set of await page.locator("section tbody tr:first-child details").all()) {
     await user.click(set.locator("summary"));
@@ -91,6 +93,7 @@ module.exports = async (user) => {
   await clerk.submitCars(user, cars);
   await shipping.formBatches(user);
   await shipping.printPapers(user);
+  assert.doesNotMatch(await page.innerText("main"), /补充单证所需信息/, "the grid has asked for all values of the cars");
   await shipping.enterLicences(user, cars.length);
   await shipping.openCertificate(user);
   assert.match(await page.innerText("#sources"), /检测结果由出口企业按纸质报告录入/);

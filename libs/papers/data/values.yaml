@@ -192,6 +192,7 @@ shipment.preference:
   source: paper-values
   form: choice
   settable: true
+  offered: true
   choices:
     - { value: "0", label: { zh: "0 不享惠", en: "0 no preference", ru: "0 без преференции" } }
     - { value: "1", label: { zh: "1 享惠", en: "1 preference", ru: "1 с преференцией" } }
@@ -409,6 +410,7 @@ car.brand_type:
   source: paper-values
   form: choice
   settable: true
+  offered: true
   choices:
     - { value: "0", label: { zh: "0 无品牌", en: "0 no brand", ru: "0 без бренда" } }
     - { value: "1", label: { zh: "1 境内自主品牌", en: "1 Chinese own brand", ru: "1 собственный китайский бренд" } }

@@ -207,8 +207,16 @@ pub(crate) fn build_reason_card(
     }
 
     // The service names the code of a document for programs.
-    for document in &decision.missing_documents {
-        text = text.replace(&format!("（{}）", document.code), "");
+    let codes = decision
+        .missing_documents
+        .iter()
+        .map(|document| document.code.as_str());
+    for code in codes.chain([
+        "odometer-explanation",
+        "filing-approval",
+        "emission-certificate",
+    ]) {
+        text = text.replace(&format!("（{code}）"), "");
     }
 
     ReasonCard {

@@ -15,7 +15,7 @@ use crate::platform::{
     refusal_of, text,
 };
 
-const TAKEN_BACK: &str = "CHECK-FINDING-TAKEN-BACK";
+const ON_PAPER: &str = "CHECK-FINDING-ON-PAPER";
 
 impl Car<'_> {
     async fn submit_passed_paper(&mut self) -> Value {
@@ -184,7 +184,7 @@ async fn failure_and_damage_on_paper_outlast_another_file_and_another_case() {
         let case = car.submit_passed_paper().await;
         car.permit(OWN_OFFICER).await;
 
-        assert_eq!(list_objections(&case), [TAKEN_BACK]);
+        assert_eq!(list_objections(&case), [ON_PAPER]);
         assert_eq!(list_findings(&car.certify().await), [finding]);
     }
     platform.stop().await;
@@ -206,16 +206,46 @@ async fn typing_error_in_a_paper_report_is_free_only_before_the_submission() {
             car.submit().await;
         }
         car.enter_paper_report(right).await;
+        if !is_submitted {
+            car.enter_paper_report(car.scan_paper_report().await).await;
+        }
         let case = car.submit().await;
 
         assert_eq!(case["state"] != READY, is_submitted);
         for reason in [
-            TAKEN_BACK,
+            ON_PAPER,
             "CHECK-ODOMETER-WENT-BACK",
             "CORRECTION-UNCONFIRMED",
         ] {
             assert_eq!(names_rule(&case, reason), is_submitted, "{reason}");
         }
     }
+    platform.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn failure_and_mileage_on_paper_reach_the_authority_despite_a_bodys_pass() {
+    let platform = start_platform(|_| {}).await;
+    let mut car = Car::take_on(&platform, TO_KAZAKHSTAN).await;
+    let mut scan = car.scan_paper_report().await;
+    scan["statements"]["inspectionResult"]["passed"] = json!(false);
+    scan["statements"]["odometer"] = km(152_340);
+    car.enter_paper_report(scan).await;
+
+    car.relies_on_paper = false;
+    let case = car.submit().await;
+
+    assert_eq!(
+        list_objections(&case),
+        [
+            ON_PAPER,
+            "CHECK-ODOMETER-WENT-BACK",
+            "HOLD-PAPER-REPORT-IN-REPORTS"
+        ]
+    );
+    assert_eq!(
+        refusal_of(&car.permit(OWN_OFFICER).await),
+        "AUTHORITY_REQUIRED"
+    );
     platform.stop().await;
 }

@@ -70,6 +70,11 @@ async fn exit_within_the_certificates_life_is_reported_after_its_expiry(settings
     let expired = office.wait_for_expiry(&id).await;
     assert_eq!(expired["nextStep"]["action"], "TASK_ACTION_SETTLE_EXPIRY");
     assert_eq!(task(&expired, "EXIT")["state"], "TASK_STATE_TO_DO");
+    assert_eq!(
+        office.get("/v1/cars?withExpired=true").await["cars"][0]["stage"],
+        "STAGE_EXPIRED"
+    );
+    assert!(!office.get("/v1/cars").await.to_string().contains("EXPIRED"));
 
     let too_late = office.report_exit_on(&id, 21).await;
     assert_eq!(too_late["metadata"]["last_day"], "2026-03-20");

@@ -104,7 +104,7 @@ pub fn convert_inspection(inspection: inspection::Inspection) -> Inspection {
         body: inspection.issuing_body.map(convert_issuing_body),
         registration: report.registration.map(convert_attested_registration),
         axles: Some(car.axles).filter(|axles| *axles > 0),
-        paper: None,
+        paper_issuer: None,
     }
 }
 

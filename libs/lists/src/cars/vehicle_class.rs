@@ -49,7 +49,8 @@ impl RowDraft<'_> {
             .and_then(|source| source.column.as_ref());
         let is_stated = !self.row.is_derived(BODY)
             && column.is_none_or(|column| Some(column) == self.row.headings.get(BODY));
-        let is_light = matches!(self.row.text("category"), Some("M1" | "N1"));
+        let is_light = matches!(self.row.text("category"), None | Some("M1" | "N1"))
+            && !self.has_more_seats_than_a_car();
 
         if is_stated
             && is_light
@@ -57,6 +58,7 @@ impl RowDraft<'_> {
             && let Some(code) = self.row.text(BODY).and_then(vehicle_type_from_trade_word)
         {
             self.derive_value_from_field(Cell::code("vehicle_type", code), BODY, "");
+            self.derive_category();
         }
     }
 

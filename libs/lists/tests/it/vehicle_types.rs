@@ -25,6 +25,7 @@ fn register(plan: ReadPlan, headings: &str, cells: &str) -> (Value, String) {
 fn column_of_bodies_gives_a_type_only_where_none_is_stated() {
     for (headings, cells, code) in [
         ("车身类型", "轿车", json!("K33")),
+        ("车身类型", "皮卡", json!("H31")),
         ("车身类型,车辆类型", "SUV,小型普通客车", json!("K31")),
         ("车身类型,座位数", "MPV,12", Value::Null),
     ] {

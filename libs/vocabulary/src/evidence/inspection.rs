@@ -63,19 +63,10 @@ pub struct Inspection {
     /// Number of axles that were tested; `None` in evidence that an earlier release gathered.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub axles: Option<u32>,
-    /// Present if the exporter entered the report from paper. Then `id` and `sha256` are those of its document, and no `body`
-    /// attests it.
+    /// The body's name, if the exporter entered the report from paper. Then `id` and `sha256` are those of its document, and no
+    /// `body` attests it.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub paper: Option<PaperOrigin>,
-}
-
-/// The exporter's word about a report on paper.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-pub struct PaperOrigin {
-    /// Name of the inspection body.
-    pub issuer: String,
-    /// True if the report says that the car matches its registration certificate.
-    pub identity_matches: bool,
+    pub paper_issuer: Option<String>,
 }
 
 /// The body that issued a report, as it was registered at that time.
@@ -163,7 +154,7 @@ impl Inspection {
 
     /// True if the exporter entered the report from paper.
     pub fn is_on_paper(&self) -> bool {
-        self.paper.is_some()
+        self.paper_issuer.is_some()
     }
 
     /// The id under which the inspection service has the report; `None` for a report on paper.
@@ -173,9 +164,9 @@ impl Inspection {
 
     /// The name of the body; empty if it is unknown.
     pub fn body_name(&self) -> &str {
-        match (&self.body, &self.paper) {
+        match (&self.body, &self.paper_issuer) {
             (Some(body), _) => &body.name,
-            (None, Some(paper)) => &paper.issuer,
+            (None, Some(issuer)) => issuer,
             (None, None) => "",
         }
     }

@@ -534,3 +534,4 @@ exporter-details-drive-2 = Two wheels
 exporter-details-drive-4 = Four wheels
 exporter-details-drive-hint = The proposed commodity code depends on it.
 exporter-details-proposal-later = A proposal needs the other values on this page.
+exporter-take-on-lacking = Only for the cars that lack it ({ $count }): { $cars }

@@ -534,3 +534,4 @@ exporter-details-drive-2 = На одну ось
 exporter-details-drive-4 = Полный
 exporter-details-drive-hint = От него зависит предлагаемый код товара.
 exporter-details-proposal-later = Код предлагается по остальным данным этой страницы.
+exporter-take-on-lacking = Только для автомобилей без этого значения ({ $count }): { $cars }

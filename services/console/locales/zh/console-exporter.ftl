@@ -534,3 +534,4 @@ exporter-details-drive-2 = 两驱
 exporter-details-drive-4 = 四驱
 exporter-details-drive-hint = 用于建议商品编码。
 exporter-details-proposal-later = 将按本页所填信息建议。
+exporter-take-on-lacking = 仅用于未填写的 { $count } 辆：{ $cars }

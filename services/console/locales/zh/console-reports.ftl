@@ -29,3 +29,5 @@ report-battery = 电池健康度（%）
 report-number-twice = 与另一辆车的报告编号相同。每辆车应有各自的报告。
 report-ends-before-test = 不能早于检测日期。
 report-not-a-percentage = 请填写 1 至 100 的数字。
+report-mileage-differs = 已登记的里程为 { $known } 公里。请核对位数，或在下方确认。
+report-mileage-as-printed = 报告所载读数确实如此

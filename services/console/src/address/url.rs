@@ -16,6 +16,11 @@ impl Url {
         self.with_encoded_query(&encode_query(fields))
     }
 
+    /// Points at the element with this id. No query can follow.
+    pub(crate) fn with_fragment(self, id: &str) -> Self {
+        Self(format!("{self}#{id}"))
+    }
+
     /// Adds fields that are encoded already, such as `case=1&case=2`.
     pub(crate) fn with_encoded_query(mut self, query: &str) -> Self {
         if !query.is_empty() {

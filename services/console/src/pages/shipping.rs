@@ -26,6 +26,8 @@ pub(super) use buyer_view::show_buyer_view;
 pub(super) use certificates::name_certificate_file;
 pub(crate) use desk::is_review_waiting;
 pub(super) use exits::read_declaration_number;
+pub(super) use paper_values::build_control as build_paper_control;
+pub(super) use papers::MAX_CARS_ON_PAPER;
 pub(super) use selection::{
     awaits_deregistration, awaits_exit, first_day_to_apply, format_car_name, join_car_name,
     model_or_name,

@@ -149,15 +149,19 @@ fn truck_without_axles(call: &str) -> (u16, Value) {
 }
 
 #[tokio::test]
-async fn form_of_a_heavy_vehicle_asks_for_its_axles_first() {
+async fn form_of_a_heavy_vehicle_asks_for_its_axles_and_its_fuel_first() {
     const FORM: &str = "/console/yard/form?vin=LSVTGD014N0000001";
     let env = test_env(Config::default(), truck_without_axles);
 
     let unstated = env.open(&format!("{FORM}&category=N3&drive=ICE")).await;
     let chosen = env.open(&format!("{FORM}&axles=3")).await;
-    let stated = env.open(chosen.header("location")).await;
+    let without_fuel = env.open(chosen.header("location")).await;
+    let stated = env
+        .open(&format!("{}&fuel=DIESEL", chosen.header("location")))
+        .await;
 
     unstated.assert_shows(&["How many axles", r#"name="category" value="N3""#]);
     assert!(!unstated.text.contains(r#"id="inspection""#));
+    without_fuel.assert_shows(&[r#"<select id="fuel""#]);
     stated.assert_shows(&[r#"id="inspection""#, r#"name="axles" value="3""#]);
 }

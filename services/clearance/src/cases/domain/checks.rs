@@ -139,7 +139,12 @@ impl Contradiction {
     /// False for a car that only waits for the day of its application, and for the checks that compare no values.
     pub fn is_difference_in_papers(&self) -> bool {
         self.remedy != Remedy::Wait
-            && ![table::BLANK_FILE, table::FINDING_TAKEN_BACK].contains(&self.check)
+            && ![
+                table::BLANK_FILE,
+                table::FINDING_ON_PAPER,
+                table::FINDING_TAKEN_BACK,
+            ]
+            .contains(&self.check)
     }
 }
 

@@ -21,8 +21,11 @@ pub struct EarlierEvidence {
     pub readings: Vec<CarReading>,
     /// The first two readings that contradicted each other in a submission. No reading that is added later settles them.
     pub odometer_drop: Option<Box<OdometerDrop>>,
-    /// The findings under earlier VINs, and those of reports on paper in other cases.
+    /// The findings under earlier VINs.
     pub findings: Vec<CarFinding>,
+    /// The findings of reports on paper in other cases.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub paper_findings: Vec<CarFinding>,
 }
 
 impl EarlierEvidence {
@@ -45,14 +48,18 @@ impl EarlierEvidence {
                 .chain(earlier_vins.iter().flat_map(|earlier| &earlier.cases))
         };
 
+        // Anybody can open a draft for any VIN, so another exporter's papers count only if it submitted them as the holder.
+        let holders_cases = || {
+            earlier_cases().filter(|other| {
+                other.exporter.code == case.exporter.code || other.decision.is_some()
+            })
+        };
+
         let readings = earlier_cases()
             .flat_map(Case::submitted_readings)
+            .chain(holders_cases().flat_map(|other| other.paper_readings_for(case)))
             .chain(earlier_vins.iter().flat_map(EarlierVin::readings))
             .map(CarReading::taken_back);
-        // Anybody can open a draft for any VIN, so another exporter's entries count only if it submitted them as the holder.
-        let on_paper = earlier_cases()
-            .filter(|other| other.exporter.code == case.exporter.code || other.decision.is_some())
-            .flat_map(|other| other.find_retracted_paper_findings(case.paper_report()));
         let odometer_drop = earlier_cases()
             .chain([case])
             .find_map(|case| case.earlier_evidence.odometer_drop.clone())
@@ -61,10 +68,9 @@ impl EarlierEvidence {
         Self {
             readings: OdometerHistory::new(&GatheredEvidence::default(), readings).into_readings(),
             odometer_drop,
-            findings: earlier_vins
-                .iter()
-                .flat_map(EarlierVin::findings)
-                .chain(on_paper)
+            findings: earlier_vins.iter().flat_map(EarlierVin::findings).collect(),
+            paper_findings: holders_cases()
+                .flat_map(|other| other.paper_findings_for(case))
                 .collect(),
         }
     }
@@ -79,24 +85,19 @@ impl Case {
             .collect()
     }
 
-    /// The readings of every printout and report on paper that was submitted. One that was removed before any submission costs
-    /// nothing.
+    /// The readings of every printout that was submitted. One that was removed before any submission costs nothing.
     fn submitted_readings(&self) -> Vec<CarReading> {
-        // A case without such documents saves the copies of its submissions.
+        // Nearly no case has a printout, which saves the copies of its submissions.
         if self
             .documents
             .iter()
-            .all(|document| document.code != MAINTENANCE_PRINTOUT && !document.is_paper_report())
+            .all(|document| document.code != MAINTENANCE_PRINTOUT)
         {
             return Vec::new();
         }
 
         let submitted = self.submitted_documents();
-        let was_submitted = |document: &Document| submitted.contains(&document.id);
-        self.printed_readings(was_submitted)
-            .into_iter()
-            .chain(self.paper_readings(was_submitted))
-            .collect()
+        self.printed_readings(|printout| submitted.contains(&printout.id))
     }
 
     /// The readings of the selected printouts. All but the newest printout count as taken back.
@@ -128,8 +129,8 @@ impl Case {
         let further = self
             .printed_readings(Document::is_current)
             .into_iter()
-            .chain(self.paper_readings(|report| self.is_newest_of_its_code(report)))
             .chain(self.submitted_readings())
+            .chain(self.paper_readings_for(self))
             .chain(self.earlier_evidence.readings.iter().cloned());
         OdometerHistory::new(gathered, further)
     }

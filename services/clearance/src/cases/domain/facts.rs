@@ -39,9 +39,8 @@ pub fn build_facts(
             facts.set(
                 Fact::CertificateMatches,
                 !reconciliation.has_inspection_mismatch()
-                    && inspection
-                        .paper
-                        .as_ref()
+                    && case
+                        .paper_result()
                         .is_none_or(|paper| paper.identity_matches),
             );
         }
@@ -57,11 +56,10 @@ pub fn build_facts(
 
 /// Adds the damage that a report on paper states. It is a fact even where a body's own report counts as the inspection.
 fn add_damage_on_paper(facts: &mut FactMap, case: &Case) {
-    let result = case
-        .paper_report()
-        .and_then(|report| report.statements.inspection_result.as_ref());
-
-    if let Some(result) = result.filter(|result| !result.damage.is_empty()) {
+    if let Some(result) = case
+        .paper_result()
+        .filter(|result| !result.damage.is_empty())
+    {
         let shown = json!({ "has": result.damage, "not": [] });
         let damage = evidence::merge_damage(facts.get(Fact::Damage.name()), &shown);
         facts.insert(Fact::Damage.name().to_owned(), damage);

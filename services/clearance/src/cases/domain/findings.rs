@@ -54,23 +54,6 @@ pub fn to_blockers(findings: &[CarFinding]) -> impl Iterator<Item = ExportBlocke
     })
 }
 
-/// The questions that the reports on paper in another tenant's decided case raise about the same car.
-pub fn ask_about_paper_reports_elsewhere(other: &Case) -> Vec<ExportBlocker> {
-    if other.decision.is_none() || other.is_about_strangers_car() {
-        return Vec::new();
-    }
-
-    let findings: Vec<CarFinding> = summarise_findings(other.paper_findings())
-        .into_iter()
-        .map(|finding| CarFinding {
-            id: format!("{}-{}", other.id, finding.kind.as_str()),
-            source: FindingSource::OtherTenant,
-            ..finding
-        })
-        .collect();
-    to_blockers(&findings).collect()
-}
-
 /// Everything that a reader must be told about the car of a case, one finding of each kind. `is_complete` is false if the
 /// registry or the inspection service did not answer: the damage that the decision knew then stands in.
 pub fn disclose_findings(
@@ -98,7 +81,7 @@ pub fn disclose_findings(
         .flat_map(|report| &report.damage);
     let reported = reported.filter_map(|damage| FindingKind::of_damage(damage));
     findings.extend(reported.map(|kind| CarFinding::new(kind, FindingSource::Inspection)));
-    findings.extend(case.paper_findings());
+    findings.extend(case.paper_findings(&case.earlier_evidence));
     findings.extend(damage_in_fact(
         case.declared.get(DAMAGE_FACT),
         FindingSource::Exporter,

@@ -2,12 +2,17 @@
 //!
 //! Such a report is a document of the case. It stands in for the inspection where no body has submitted one, and attests nothing.
 
+use std::collections::BTreeSet;
+
 use tongguan_vocabulary::evidence::{
-    CarFinding, CarReading, FindingKind, FindingSource, PaperOrigin,
+    CarFinding, CarReading, FindingKind, FindingSource, is_significantly_lower, summarise_findings,
 };
 
 use super::blocker::{BlockerKind, BlockerOrigin, ExportBlocker};
+use super::document::InspectionResult;
+use super::earlier_evidence::EarlierEvidence;
 use super::evidence::{GatheredEvidence, InspectionEvidence};
+use super::findings::to_blockers;
 use super::verdict::InspectionVerdict;
 use super::{Case, Document, DocumentKind};
 
@@ -43,10 +48,7 @@ impl Document {
             odometer: self.statements.odometer,
             damage: result.damage.clone(),
             battery_soh_percent: result.battery_health_percent,
-            paper: Some(PaperOrigin {
-                issuer: self.issuer.clone(),
-                identity_matches: result.identity_matches,
-            }),
+            paper_issuer: Some(self.issuer.clone()),
             ..InspectionEvidence::default()
         })
     }
@@ -78,7 +80,12 @@ impl Case {
             .filter(|report| report.is_paper_report())
     }
 
-    fn all_paper_reports(&self) -> impl Iterator<Item = &Document> {
+    /// The result of the attached report on paper.
+    pub(super) fn paper_result(&self) -> Option<&InspectionResult> {
+        self.paper_report()?.statements.inspection_result.as_ref()
+    }
+
+    fn all_paper_reports(&self) -> impl DoubleEndedIterator<Item = &Document> {
         self.documents
             .iter()
             .filter(|document| document.is_paper_report())
@@ -90,11 +97,7 @@ impl Case {
         let Some(report) = self.paper_report() else {
             return;
         };
-        let has_passed = report
-            .statements
-            .inspection_result
-            .as_ref()
-            .is_some_and(|result| result.passed);
+        let has_passed = self.paper_result().is_some_and(|result| result.passed);
         if has_passed && !self.has_usable_file(report) {
             return;
         }
@@ -115,15 +118,19 @@ impl Case {
         gathered.inspection = report.to_inspection();
     }
 
-    /// True if a body's report is an undisputed pass that has expired, and the report on paper is of a later test.
+    /// True if a body's report is an undisputed pass that ends before the application, and the report on paper is of a later test.
     fn is_outdated_pass(&self, submitted: &InspectionEvidence, paper: &Document) -> bool {
         let has_passed = matches!(
             InspectionVerdict::of(submitted),
             InspectionVerdict::Passed | InspectionVerdict::PassedWithWarnings
         );
+        let applied_on = self
+            .application_date()
+            .max(self.trip.application_date)
+            .or(paper.issued);
         let has_expired = submitted
             .valid_until
-            .is_some_and(|last_day| Some(last_day.last()) < self.submitted_on.or(paper.issued));
+            .is_some_and(|last_day| Some(last_day.last()) < applied_on);
         let is_older = submitted
             .date
             .is_some_and(|day| Some(day.last()) < paper.issued);
@@ -140,68 +147,70 @@ impl Case {
             .any(|uploaded| uploaded.id == document.id)
     }
 
-    /// The findings of this case's reports on paper other than `present`, which is the car's report now.
+    /// This case's reports on paper that are evidence for `present`, which is this case or a later one of the car.
     ///
-    /// Only a typing error is forgotten: an entry that was never submitted, and whose file was entered again and is still in sight.
-    pub(super) fn find_retracted_paper_findings(
-        &self,
-        present: Option<&Document>,
-    ) -> Vec<CarFinding> {
-        let reports: Vec<&Document> = self.all_paper_reports().collect();
-        if reports.is_empty() {
+    /// Only a typing error is forgotten: an entry that was never submitted, and whose file was entered again.
+    fn list_lasting_paper_reports(&self, present: &Self) -> Vec<&Document> {
+        if self.all_paper_reports().next().is_none() {
             return Vec::new();
         }
 
         let submitted = self.submitted_documents();
-        let in_sight: Vec<&Document> = reports
-            .iter()
-            .copied()
-            .filter(|report| submitted.contains(&report.id))
-            .chain(self.paper_report())
-            .chain(present)
+        let mut entered_later: BTreeSet<&str> = present
+            .all_paper_reports()
+            .filter(|_| present.id != self.id)
+            .map(|report| report.sha256.as_str())
             .collect();
-        let was_mistyped = |report: &Document| {
-            let is_entered_again = |other: &&Document| {
-                other.id != report.id
-                    && other.sha256 == report.sha256
-                    && other.attached_at >= report.attached_at
-            };
-            !submitted.contains(&report.id) && in_sight.iter().any(is_entered_again)
+        self.all_paper_reports()
+            .rev()
+            .filter(|report| entered_later.insert(&report.sha256) || submitted.contains(&report.id))
+            .collect()
+    }
+
+    /// The findings of this case's reports on paper, as they count for `present`.
+    pub(super) fn paper_findings_for(&self, present: &Self) -> Vec<CarFinding> {
+        let newest = present.paper_report();
+        // A later test takes nothing back.
+        let stands = |report: &Document| {
+            newest.is_some_and(|newest| {
+                newest.id == report.id
+                    || newest.sha256 != report.sha256 && newest.issued > report.issued
+            })
         };
 
-        reports
+        self.list_lasting_paper_reports(present)
             .into_iter()
-            .filter(|report| {
-                present.is_none_or(|present| present.id != report.id) && !was_mistyped(report)
+            .flat_map(|report| {
+                report.to_findings(if stands(report) {
+                    FindingSource::Exporter
+                } else {
+                    FindingSource::TakenBack
+                })
             })
-            .flat_map(|report| report.to_findings(FindingSource::TakenBack))
             .collect()
     }
 
-    /// The findings of all reports on paper in this case.
-    pub fn paper_findings(&self) -> Vec<CarFinding> {
-        let present = self.paper_report();
-        present
+    /// The findings of the reports on paper in this case and in the car's `earlier` ones.
+    pub(super) fn paper_findings(&self, earlier: &EarlierEvidence) -> Vec<CarFinding> {
+        [
+            self.paper_findings_for(self),
+            earlier.paper_findings.clone(),
+        ]
+        .concat()
+    }
+
+    /// The readings of this case's reports on paper. All but that of the report of `present` count as taken back.
+    pub(super) fn paper_readings_for(&self, present: &Self) -> Vec<CarReading> {
+        let newest = present.paper_report().map(|report| report.id);
+        self.list_lasting_paper_reports(present)
             .into_iter()
-            .flat_map(|report| report.to_findings(FindingSource::Exporter))
-            .chain(self.find_retracted_paper_findings(present))
-            .collect()
-    }
-
-    /// The readings of the selected reports on paper. All but the present one count as taken back.
-    pub(super) fn paper_readings(
-        &self,
-        is_selected: impl Fn(&Document) -> bool,
-    ) -> impl Iterator<Item = CarReading> {
-        let present = self.paper_report().map(|report| report.id);
-        self.all_paper_reports()
-            .filter(move |report| is_selected(report))
-            .filter_map(move |report| {
+            .filter_map(|report| {
                 Some(CarReading {
-                    is_taken_back: Some(report.id) != present,
+                    is_taken_back: Some(report.id) != newest,
                     ..report.to_inspection()?.car_reading()?
                 })
             })
+            .collect()
     }
 
     /// True if a report on paper was entered or replaced since the decision, so that the rules have not read it.
@@ -219,15 +228,69 @@ impl Case {
     }
 }
 
-/// The question to an authority's officer whether the file says what was entered; `None` unless the inspection is on paper.
-pub fn ask_authority(gathered: &GatheredEvidence) -> Option<ExportBlocker> {
-    let report = gathered
+/// The question to an authority's officer, if the inspection is on paper or any paper has a finding. An answer covers no later entry.
+pub fn ask_authority(
+    case: &Case,
+    gathered: &GatheredEvidence,
+    earlier: &EarlierEvidence,
+) -> Option<ExportBlocker> {
+    let is_on_paper = gathered
         .inspection
         .as_ref()
-        .filter(|inspection| inspection.is_on_paper())?;
-    Some(ExportBlocker::new(
-        format!("paper-{}", report.id),
-        BlockerKind::PaperReport,
-        BlockerOrigin::OwnReports,
-    ))
+        .is_some_and(InspectionEvidence::is_on_paper);
+    let findings = case.paper_findings(earlier).len();
+
+    (is_on_paper || findings > 0).then(|| {
+        let counting = case
+            .paper_report()
+            .filter(|_| is_on_paper)
+            .map(|report| report.id)
+            .unwrap_or_default();
+        let id = format!(
+            "paper-{counting}-{}-{findings}",
+            case.all_paper_reports().count()
+        );
+        ExportBlocker::new(id, BlockerKind::PaperReport, BlockerOrigin::OwnReports)
+    })
+}
+
+/// The questions that the reports on paper in another tenant's decided case raise about the same car: their findings, and a
+/// reading above that of the present inspection.
+pub fn ask_about_other_tenants_case(
+    other: &Case,
+    gathered: &GatheredEvidence,
+) -> Vec<ExportBlocker> {
+    if other.decision.is_none() || other.is_about_strangers_car() {
+        return Vec::new();
+    }
+
+    let findings: Vec<CarFinding> =
+        summarise_findings(other.paper_findings(&other.earlier_evidence))
+            .into_iter()
+            .map(|finding| CarFinding {
+                id: format!("{}-{}", other.id, finding.kind.as_str()),
+                source: FindingSource::OtherTenant,
+                ..finding
+            })
+            .collect();
+    let has_dropped = gathered
+        .inspection
+        .as_ref()
+        .and_then(InspectionEvidence::reading)
+        .is_some_and(|present| {
+            other
+                .paper_readings_for(other)
+                .iter()
+                .any(|entry| is_significantly_lower(&present, &entry.reading))
+        });
+
+    to_blockers(&findings)
+        .chain(has_dropped.then(|| {
+            ExportBlocker::new(
+                format!("odometer-on-paper-{}", other.id),
+                BlockerKind::Alarm,
+                BlockerOrigin::OtherTenant,
+            )
+        }))
+        .collect()
 }

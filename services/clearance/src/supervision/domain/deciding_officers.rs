@@ -273,6 +273,13 @@ impl<'a> DecidingOfficers<'a> {
                     matter_for_authority = Some(blocker.to_reason(case).rule.rule);
                 }
                 (BlockerOrigin::OwnReports, _) if blocker.kind == BlockerKind::PaperReport => {
+                    if case
+                        .paper_report()
+                        .is_some_and(|report| !context.stored_files.contains(&report.sha256))
+                    {
+                        let matter = "the file of the report on paper is not stored".to_owned();
+                        return Err(PermissionObstacle::NewDocumentRequired { matter });
+                    }
                     matter_for_authority = Some(blocker.to_reason(case).rule.rule);
                 }
                 // Allowed: two of an authority's officers lift its stop order, and any officer waives the tenant's own alarm.

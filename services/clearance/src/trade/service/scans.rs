@@ -313,4 +313,5 @@ fn is_bare_copy(new: &Document, attached: &Document) -> bool {
         && !new.is_paper_report()
         && new.code == attached.code
         && new.sha256 == attached.sha256
+        && (attached.sealed || !new.sealed)
 }

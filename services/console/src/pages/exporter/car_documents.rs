@@ -37,22 +37,42 @@ pub(super) async fn list_documents(
     let stored = stored_hashes(context, &case.case_id).await?;
     let locale = context.request.locale();
 
-    let rows = case.documents.iter().map(|document| {
-        let (case_id, id) = (&case.case_id, &document.document_id);
+    // The bare file of a report was not taken back when its result was entered.
+    let has_result = |document: &Document| {
+        document
+            .statements
+            .as_ref()
+            .is_some_and(|stated| stated.inspection_result.is_some())
+    };
+    let was_completed = |document: &Document| {
+        !has_result(document)
+            && case.documents.iter().any(|other| {
+                other.document_id == document.replaced_by
+                    && other.sha256 == document.sha256
+                    && has_result(other)
+            })
+    };
 
-        DocumentRow {
-            name: names.name_of(&document.code),
-            file_name: document.file_name.clone(),
-            particulars: describe_particulars(document, &locale),
-            file: stored
-                .contains(&document.sha256)
-                .then(|| address::CaseDocument(case_id, id).into()),
-            is_picture: PICTURE_TYPES.contains(&document.media_type.as_str()),
-            is_current: document.replaced_by.is_empty(),
-            removal: (document.kind() != Kind::Mandate)
-                .then(|| address::RemoveDocument(case_id, id).into()),
-        }
-    });
+    let rows = case
+        .documents
+        .iter()
+        .filter(|document| !was_completed(document))
+        .map(|document| {
+            let (case_id, id) = (&case.case_id, &document.document_id);
+
+            DocumentRow {
+                name: names.name_of(&document.code),
+                file_name: document.file_name.clone(),
+                particulars: describe_particulars(document, &locale),
+                file: stored
+                    .contains(&document.sha256)
+                    .then(|| address::CaseDocument(case_id, id).into()),
+                is_picture: PICTURE_TYPES.contains(&document.media_type.as_str()),
+                is_current: document.replaced_by.is_empty(),
+                removal: (document.kind() != Kind::Mandate)
+                    .then(|| address::RemoveDocument(case_id, id).into()),
+            }
+        });
     Ok(rows.collect())
 }
 

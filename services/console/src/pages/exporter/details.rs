@@ -1,5 +1,6 @@
 //! One form for all that the selected cars still lack: registered values, police status, transfer, facts, commodity codes and prices.
 
+mod customs;
 mod proposed_codes;
 mod questions;
 mod registration;
@@ -61,6 +62,7 @@ pub(super) async fn save(_: address::CarDetails, context: PageContext) -> Page {
     let entries = Entries::new(&form, &context.request.fields);
     let mut outcome = BulkActionOutcome::new(language);
     save_in_registry(&context, &cars, &vehicles, &company, &entries, &mut outcome).await?;
+    customs::save(&context, &cars, &entries, &mut outcome).await?;
 
     // A code depends on the values that were just saved.
     let accepted = if entries.is_ticked(ACCEPT_CODES) {

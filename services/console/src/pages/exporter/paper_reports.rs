@@ -1,15 +1,17 @@
 //! The clerk enters the results of inspection reports whose files are attached: the body once, and one row for each car.
 
 mod form;
+mod mileage;
 
 use axum::body::Body;
 use http::Response;
-use tongguan_api::clearance::v1::{BatchAttachScansRequest, Car};
+use tongguan_api::clearance::v1::{BatchAttachScansRequest, Car, Document};
 
-use self::form::{build_form, read_scans};
+use self::form::{build_form, is_row_sent, read_scans};
+use self::mileage::check_mileages;
 use super::form_page::{FormPage, Link};
 use super::outcome::BulkActionOutcome;
-use super::selection::{CarExt as _, fetch_selected_cars, fetch_vehicles};
+use super::selection::{CarExt as _, Vehicles, fetch_selected_cars, fetch_vehicles};
 use super::steps::url_with_selected_cars;
 use crate::address;
 use crate::api::ApiError;
@@ -22,28 +24,58 @@ use crate::texts::text;
 struct SelectedReports {
     to_enter: Vec<Car>,
     others: Vec<Car>,
+    vehicles: Vehicles,
 }
 
 impl SelectedReports {
     /// A result that is entered already is corrected for one car at a time, because the form names one body.
     async fn fetch(context: &PageContext) -> Result<Self, ApiError> {
         let cars = fetch_selected_cars(context).await?;
+        let vehicles =
+            fetch_vehicles(context, cars.iter().map(|car| car.vin.clone()).collect()).await?;
+
         let is_single = cars.len() == 1;
-        let (to_enter, others) = cars.into_iter().partition(|car| {
-            car.awaits_report_result()
-                || is_single && car.is_in_preparation() && car.entered_result().is_some()
-        });
-        Ok(Self { to_enter, others })
+        // A form that is sent again corrects the rows that it has saved.
+        let can_be_corrected = |car: &Car| {
+            let has_usable_file = car.inspection_on_paper || !car.inspection_id.is_empty();
+            (is_single && has_usable_file || is_row_sent(car, context))
+                && car.is_in_preparation()
+                && car.entered_result().is_some()
+        };
+        let (to_enter, others) = cars
+            .into_iter()
+            .partition(|car| car.awaits_report_result() || can_be_corrected(car));
+        Ok(Self {
+            to_enter,
+            others,
+            vehicles,
+        })
     }
 
     async fn build_form(&self, context: &PageContext) -> Result<Form, ApiError> {
         let company = context.gateway.find_company().await?.unwrap_or_default();
-        let vehicles = fetch_vehicles(
+        Ok(build_form(
             context,
-            self.to_enter.iter().map(|car| car.vin.clone()).collect(),
-        )
-        .await?;
-        Ok(build_form(context, &self.to_enter, &vehicles, &company))
+            &self.to_enter,
+            &self.vehicles,
+            &company,
+            self.find_last_entry(context).await,
+        ))
+    }
+
+    /// The report that was entered last for the first car. A new scan or a second test mostly comes from the same body.
+    async fn find_last_entry(&self, context: &PageContext) -> Option<Document> {
+        let case = context
+            .gateway
+            .get_case(&self.to_enter.first()?.case_id)
+            .await
+            .ok()?;
+        case.documents.into_iter().rfind(|document| {
+            document
+                .statements
+                .as_ref()
+                .is_some_and(|stated| stated.inspection_result.is_some())
+        })
     }
 
     fn render(&self, context: &PageContext, form: Form) -> Response<Body> {
@@ -98,6 +130,7 @@ pub(super) async fn save(_: address::PaperReports, context: PageContext) -> Page
     form.read_submitted_fields(&context.request.fields);
 
     let scans = read_scans(&mut form, &reports.to_enter, &context);
+    form = check_mileages(form, &reports.to_enter, &reports.vehicles, &context);
     if !form.check() {
         return Ok(reports.render(&context, form));
     }

@@ -23,13 +23,15 @@ use crate::form::shorten_file_name;
 use crate::form::{self, File, MultipartForm};
 use crate::page::{Layout, redirect_to, render_page};
 use crate::pages::{Page, PageContext};
-use crate::texts::text;
+use crate::texts::{TEXTS, text};
 
 const MAX_FILES: usize = 500;
 /// Maximum size of the form that confirms the files, in bytes.
 const MAX_CONFIRMATION_BYTES: u64 = 2 << 20;
 /// Number of scans in one call. The API takes 1,000 documents a call, and a scan can be for 200 cars.
 const SCANS_PER_CALL: usize = 5;
+/// Up to this many selected cars, a file that was matched by its name can be given to another car.
+const MAX_CARS_TO_CHOOSE: usize = 20;
 /// Value of the option for all selected cars.
 const ALL_CARS: &str = "all";
 /// Documents whose file belongs to one car only.
@@ -159,12 +161,16 @@ fn describe_missing_document(
     let not_needed_from = (requirements.iter())
         .filter_map(|requirement| requirement.not_needed_from.as_ref().map(format_api_date))
         .max();
+    let fault = requirements
+        .iter()
+        .find_map(|requirement| TEXTS.for_code("cli-fault", &requirement.fault));
     let note = match not_needed_from {
         Some(day) => text!(
             locale.language,
             "exporter-not-needed-from",
             day = locale.format_date(&day)
         ),
+        None if let Some(fault) = fault => fault.text(locale.language).to_owned(),
         None if code == BODY_DECLARATION => {
             text!(locale.language, "exporter-scans-body-declaration").to_owned()
         }
@@ -241,6 +247,7 @@ pub(super) async fn receive_files(_: address::Scans, context: PageContext, body:
     if uses_reports && rows.iter().all(|row| row.document != INSPECTION_REPORT) {
         let mut reports = guess_scan_assignment("", String::new(), INSPECTION_REPORT, &[], &[]);
         text!(language, "exporter-scans-sent-reports").clone_into(&mut reports.name);
+        INSPECTION_REPORT.clone_into(&mut reports.document);
         ALL_CARS.clone_into(&mut reports.owner);
         rows.push(reports);
     }
@@ -279,11 +286,19 @@ fn guess_scan_assignment(
     documents: &[(String, String)],
     cars: &[Car],
 ) -> ScanRow {
-    let document = guess_document_from_file_name(name, documents).unwrap_or(expected);
+    let named = guess_document_from_file_name(name, documents);
+    let document = named.unwrap_or(expected);
     let owner = match guess_cars_from_file_name(name, document, cars) {
         ScanOwner::Car(id) | ScanOwner::Contract(id) => id,
         ScanOwner::AllCars => ALL_CARS,
         ScanOwner::Unknown => "",
+    };
+
+    // A file whose name says neither document nor car is left out until the user says what it is.
+    let document = if owner.is_empty() {
+        named.unwrap_or_default()
+    } else {
+        document
     };
 
     ScanRow {
@@ -408,7 +423,7 @@ fn render_scan_confirmation(
         row.owners.clone_from(&owners);
 
         // A list of all cars for each of hundreds of files would make the page slow.
-        if cars.iter().any(|car| car.case_id == row.owner) {
+        if cars.len() > MAX_CARS_TO_CHOOSE && cars.iter().any(|car| car.case_id == row.owner) {
             row.owners.retain(|(owner, _)| *owner == row.owner);
         }
     }

@@ -68,8 +68,10 @@ pub(super) async fn fetch_cars(
         return Err(ApiError::Unavailable);
     }
 
-    // The API lists the newest first. The order of the clerk's own list suits cells that are pasted from it.
-    Ok(response.cars.into_iter().rev().collect())
+    // Ids rise with time. That gives the order of the clerk's own list, which suits cells that are pasted from it.
+    let mut cars = response.cars;
+    cars.sort_by(|left, right| left.case_id.cmp(&right.case_id));
+    Ok(cars)
 }
 
 /// Registered vehicles by their VINs.

@@ -204,6 +204,18 @@ impl StepButton {
     /// The button for a task that these cars have in common; `None` if the user cannot do the task.
     pub(super) fn new(task: &Task, cars: &[&Car], context: &PageContext) -> Option<Self> {
         let first = cars.first()?;
+        // In a small company, the clerk is also the officer for whom the car waits.
+        if task.action() == TaskAction::Decide
+            && context.user.has_scope("clearance.submit")
+            && context.user.has_scope("clearance.decide")
+        {
+            return Some(Self {
+                label: text!(context.request.language, "console-decide").to_owned(),
+                url: Some(first.url().with_fragment("decide")),
+                case_ids: Vec::new(),
+                is_primary: false,
+            });
+        }
 
         if state_for_exporter(task) != TaskState::ToDo
             || !context.user.has_scope("clearance.submit")

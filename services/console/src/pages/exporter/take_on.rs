@@ -85,7 +85,7 @@ impl CandidateCar {
             RowKind::Unchanged
         };
         self.contract.clone_from(&car.contract_id);
-        let replaces_values = self.changes.iter().any(|change| !change.old.is_empty());
+        let replaces_values = self.changes.iter().any(Change::replaces_value);
         self.is_selected = car.is_in_preparation() && !replaces_values;
         if replaces_values {
             self.warnings
@@ -190,8 +190,7 @@ pub(super) async fn show_list_rows_to_add(
     let unregistered = listed_cars
         .iter()
         .filter(|car| !stored.vehicles.contains_key(&car.vin));
-    let form =
-        build_default_values_form(&find_missing_common_fields(unregistered), &request.locale());
+    let form = build_default_values_form(&unregistered.collect::<Vec<_>>(), &request.locale());
 
     let candidates = rows.into_iter().map(|row| {
         let Some(listed) = listed_cars.iter().find(|car| car.row == row.row) else {
@@ -343,25 +342,34 @@ fn build_candidate_car(
     candidate
 }
 
-/// The [`COMMON_FIELDS`] that at least one car lacks.
-fn find_missing_common_fields<'a>(cars: impl Iterator<Item = &'a ListedCar>) -> Vec<&'static str> {
-    let vehicles: Vec<Value> = cars.map(|car| json!(car.vehicle.details)).collect();
+/// A form for the vehicle fields that these rows lack; one value applies to all such rows. A field that only some lack names them.
+fn build_default_values_form(cars: &[&ListedCar], locale: &Locale) -> Form {
+    const MAX_NAMED: usize = 5;
 
-    COMMON_FIELDS
-        .into_iter()
-        .filter(|field| {
-            vehicles
-                .iter()
-                .any(|details| details[to_camel_case(field)].is_null())
-        })
-        .collect()
-}
+    let vehicles: Vec<Value> = cars.iter().map(|car| json!(car.vehicle.details)).collect();
+    let controls = COMMON_FIELDS.into_iter().filter_map(|field| {
+        let mut lacking: Vec<String> = cars
+            .iter()
+            .zip(&vehicles)
+            .filter(|(_, details)| details[to_camel_case(field)].is_null())
+            .map(|(car, _)| format!("{} {}", car.name, car.vin))
+            .collect();
+        let control = build_control(field, locale).required();
 
-/// A form for vehicle fields that rows of the list lack; one value applies to all such rows.
-fn build_default_values_form(fields: &[&str], locale: &Locale) -> Form {
-    let controls = fields
-        .iter()
-        .map(|field| build_control(field, locale).required());
+        match lacking.len() {
+            0 => None,
+            count if count == cars.len() => Some(control),
+            count => {
+                lacking.truncate(MAX_NAMED);
+                Some(control.with_hint(&text!(
+                    locale.language,
+                    "exporter-take-on-lacking",
+                    count = count,
+                    cars = lacking.join(", ")
+                )))
+            }
+        }
+    });
     Form::new(locale.language).section(text!(locale.language, "exporter-take-on-common"), controls)
 }
 
@@ -496,7 +504,7 @@ async fn register_vehicles(
     cars: &[&ListedCar],
 ) -> Result<BatchRegisterVehiclesResponse, ApiError> {
     let company = context.gateway.find_company().await?.unwrap_or_default();
-    let mut form = build_default_values_form(&COMMON_FIELDS, &context.request.locale());
+    let mut form = build_default_values_form(cars, &context.request.locale());
     form.read_submitted_fields(&context.request.fields);
     let common_values = form
         .to_request::<RegisterVehicleRequest>()?

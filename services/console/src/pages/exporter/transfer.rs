@@ -8,7 +8,7 @@ use tongguan_api::registry::v1::{
 
 use super::company::build_export_transfer_record;
 use super::selection::CarExt as _;
-use crate::api::ApiError;
+use crate::api::{ApiError, default_if_refused};
 use crate::pages::PageContext;
 use crate::texts::text;
 
@@ -60,10 +60,13 @@ pub(super) async fn record_transfer_day(
         ..recorded.clone()
     });
     let response = context.post_change_without_key(&corrected).await;
-    if matches!(response, Err(ApiError::Refused(_))) {
-        context
-            .post_change_without_key(&request_for(recorded.clone()))
-            .await?;
+    if response.is_err() {
+        // If the correction was stored after all, the registry refuses this call.
+        default_if_refused(
+            context
+                .post_change_without_key(&request_for(recorded.clone()))
+                .await,
+        )?;
     }
     response.map(drop)
 }

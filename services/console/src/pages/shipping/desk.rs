@@ -95,13 +95,13 @@ impl Reviews {
     }
 }
 
-/// True if a review waits, or may wait among more records than a page has time to search. An outage holds up no page.
+/// True if a review waits among the newest records. An outage holds up no page.
 pub(crate) async fn is_review_waiting(context: &PageContext) -> bool {
-    const LIMIT: usize = 20;
+    const LIMIT: usize = 200;
     const TIMEOUT: Duration = Duration::from_secs(2);
 
     let reviews = tokio::time::timeout(TIMEOUT, Reviews::fetch(context, LIMIT)).await;
-    matches!(reviews, Ok(Ok(reviews)) if !reviews.is_empty() || reviews.is_incomplete)
+    matches!(reviews, Ok(Ok(reviews)) if !reviews.is_empty())
 }
 
 /// Shows what waits for an officer: licence applications, cases, inspection reports, suspended certificates, and overrides.

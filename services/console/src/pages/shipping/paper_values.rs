@@ -260,7 +260,7 @@ fn page_for_entering_value(
 }
 
 /// The control for a value of this form, such as `date`.
-pub(super) fn build_control(
+pub(in crate::pages) fn build_control(
     form: &str,
     choices: &[PaperChoice],
     name: &str,

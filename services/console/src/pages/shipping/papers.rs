@@ -24,7 +24,7 @@ use crate::pages::{Page, PageContext, validate_id};
 use crate::texts::text;
 
 /// The most cars that one paper can name.
-const MAX_CARS_ON_PAPER: usize = 100;
+pub(in crate::pages) const MAX_CARS_ON_PAPER: usize = 100;
 /// Maximum size of a form with a scan, in bytes.
 const MAX_FORM_BYTES: u64 = 33 << 20;
 /// The kind of the maker's letter, whose scan comes with a service outlet.

@@ -3,7 +3,7 @@
 use serde_json::{Value, json};
 use tongguan_language::Language;
 use tongguan_language::findings::name_finding;
-use tongguan_vocabulary::evidence::{AttestedRegistration, FindingSource};
+use tongguan_vocabulary::evidence::{AttestedRegistration, FindingSource, summarise_findings};
 
 use super::Explanation;
 use super::field::CaseValues;
@@ -52,40 +52,22 @@ pub(super) fn find_registry_unlike_inspection(values: &CaseValues<'_>) -> Option
     })
 }
 
-/// Reports the findings of withdrawn and superseded reports, of reports on paper that do not count, and under earlier VINs. An exporter
-/// may control the account of a body that it invited.
+/// Reports the findings of withdrawn and superseded reports, and those under earlier VINs. An exporter may control the account of a
+/// body that it invited.
 pub(super) fn find_retracted_findings(values: &CaseValues<'_>) -> Option<Explanation> {
     let gathered = values.gathered?;
-    let case = values.case?;
-
-    // The rules judge the report on paper that counts as the inspection.
-    let is_on_paper = gathered
-        .inspection
-        .as_ref()
-        .is_some_and(InspectionEvidence::is_on_paper);
-    let (judged, unjudged): (Vec<_>, Vec<_>) = case
-        .paper_findings()
-        .into_iter()
-        .partition(|finding| is_on_paper && finding.source == FindingSource::Exporter);
-    let stands = |kind| {
-        gathered
-            .findings
-            .iter()
-            .chain(&judged)
-            .any(|finding| finding.kind == kind)
-    };
-
-    let outside_reports = case
+    let stands = |kind| gathered.findings.iter().any(|finding| finding.kind == kind);
+    let under_earlier_vins = values
+        .case?
         .earlier_evidence
         .findings
         .iter()
-        .chain(&unjudged)
         .filter(|finding| !stands(finding.kind));
     let retracted: Vec<_> = gathered
         .other_reports
         .retracted_findings
         .iter()
-        .chain(outside_reports)
+        .chain(under_earlier_vins)
         .collect();
     let name_all = |language| -> Vec<&str> {
         retracted
@@ -112,6 +94,56 @@ pub(super) fn find_retracted_findings(values: &CaseValues<'_>) -> Option<Explana
         zh: format!(
             "载有问题的检测报告已被撤回、更正，或记在原车架号下（{}）",
             name_all(Language::Chinese).join("；")
+        ),
+    })
+}
+
+/// Reports the findings of reports on paper that the rules do not judge, because another report counts as the inspection.
+pub(super) fn find_findings_of_other_papers(values: &CaseValues<'_>) -> Option<Explanation> {
+    let (case, gathered) = (values.case?, values.gathered?);
+    let is_on_paper = gathered
+        .inspection
+        .as_ref()
+        .is_some_and(InspectionEvidence::is_on_paper);
+    let mut judged = gathered.findings.clone();
+    if let Some(report) = case.paper_report().filter(|_| is_on_paper) {
+        judged.extend(report.to_findings(FindingSource::Exporter));
+    }
+
+    let mut findings = summarise_findings(case.paper_findings(&case.earlier_evidence));
+    findings.retain(|finding| judged.iter().all(|other| other.kind != finding.kind));
+    let name_all = |language| {
+        let names: Vec<String> = findings
+            .iter()
+            .map(|finding| {
+                format!(
+                    "{} {}",
+                    finding.day(),
+                    name_finding(finding.kind.as_str(), language)
+                )
+            })
+            .collect();
+        names.join("; ")
+    };
+
+    (!findings.is_empty()).then(|| Explanation {
+        facts: findings
+            .iter()
+            .map(|finding| {
+                format!(
+                    "finding on paper {} = {}",
+                    finding.day(),
+                    finding.kind.as_str()
+                )
+            })
+            .collect(),
+        en: format!(
+            "a report on paper was entered with a finding that the present report lacks ({})",
+            name_all(Language::English)
+        ),
+        zh: format!(
+            "该车录入过载有问题的纸质检测报告（{}），现行报告未记载该问题",
+            name_all(Language::Chinese)
         ),
     })
 }

@@ -17,8 +17,8 @@ pub(super) fn find_inspection_by_exporter(values: &CaseValues<'_>) -> Option<Exp
     let exporter = &values.case?.exporter;
     let code = &exporter.code;
     let inspection = values.gathered?.inspection.as_ref()?;
-    let is_exporter = match &inspection.paper {
-        Some(paper) => normalise_text(&paper.issuer) == normalise_text(&exporter.name),
+    let is_exporter = match &inspection.paper_issuer {
+        Some(issuer) => normalise_text(issuer) == normalise_text(&exporter.name),
         None => inspection.body.as_ref()?.organisation == *code,
     };
 

@@ -12,7 +12,9 @@ use super::field::{
     MODEL_YEAR, ODOMETER, POWER, POWERTRAIN, REGISTERED_ABROAD, REPORT_END, SEATS, SUBMITTED,
     TRANSFER, VALUE, field,
 };
-use super::inspected::{find_registry_unlike_inspection, find_retracted_findings};
+use super::inspected::{
+    find_findings_of_other_papers, find_registry_unlike_inspection, find_retracted_findings,
+};
 use super::records::{find_damage_missed_by_inspection, find_total_loss, find_unclear_damage};
 use super::{
     CheckRule, ConsistencyCheck, ContradictionSeverity, Explanation, FILING_APPROVAL, Remedy,
@@ -23,6 +25,7 @@ use ContradictionSeverity::{Doubtful, Impossible, Unusual};
 
 // The ids of the checks that other code treats specially.
 pub(super) const BLANK_FILE: &str = "BLANK-FILE";
+pub(super) const FINDING_ON_PAPER: &str = "FINDING-ON-PAPER";
 pub(super) const FINDING_TAKEN_BACK: &str = "FINDING-TAKEN-BACK";
 pub(super) const ODOMETER_WENT_BACK: &str = "ODOMETER-WENT-BACK";
 pub(super) const SHORT_LICENCE: &str = "LICENCE-ENDS-BEFORE-DEPARTURE";
@@ -117,6 +120,7 @@ pub(super) const CHECKS: &[ConsistencyCheck] = &[
     check("REPORT-ENDS-BEFORE-INSPECTION", Impossible, Order(INSPECTED, REPORT_END), Remedy::Inspection),
     ConsistencyCheck { since: 4, ..check("REGISTRY-UNLIKE-INSPECTION", Doubtful, Custom(find_registry_unlike_inspection), Remedy::Registration) },
     ConsistencyCheck { since: 5, ..check(FINDING_TAKEN_BACK, Doubtful, Custom(find_retracted_findings), Remedy::Decision) },
+    ConsistencyCheck { since: 5, ..check(FINDING_ON_PAPER, Doubtful, Custom(find_findings_of_other_papers), Remedy::Decision) },
     check("BATTERY-HEALTH", Doubtful, Outside(BATTERY_HEALTH, [1.0, 100.0], VehicleSelector::All), Remedy::Inspection),
     check("METER-FILLER", Doubtful, Outside(ODOMETER, [1.0, 1_500_000.0], VehicleSelector::All), Remedy::Inspection),
     check(ODOMETER_WENT_BACK, Doubtful, Custom(find_odometer_rollback), Remedy::Document("odometer-explanation")),

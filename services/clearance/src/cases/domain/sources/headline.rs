@@ -39,6 +39,8 @@ impl WaiverKind {
             (ReasonSeverity::Informational, _) | (_, ASKS_AUTHORITY_REASON) => return None,
             (_, NO_INSPECTION) => Self::Inspection,
             (_, UNDER_REVIEW) => Self::InspectionReview,
+            // A car that was repaired and tested again contradicts nothing.
+            (_, "CHECK-FINDING-ON-PAPER") => Self::OpenQuestions,
             (_, NO_VEHICLE) => Self::Registration,
             _ if id.starts_with("HOLD-") => Self::Stop,
             (ReasonSeverity::Refuses, _) => Self::Ban,

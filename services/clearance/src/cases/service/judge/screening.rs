@@ -114,12 +114,6 @@ impl Judge {
             corrections: case.corrections.clone(),
             earlier_evidence: EarlierEvidence::default(),
         };
-        if self.callers.authorities().has_authority_for(tenant) {
-            findings
-                .blockers
-                .extend(paper_report::ask_authority(&evidence.gathered));
-        }
-
         // Unconfirmed corrections are dropped here. The comparison below finds them again, unless the exporter has undone them.
         findings
             .corrections
@@ -138,6 +132,13 @@ impl Judge {
         let mut past = self
             .read_past_of_car(tenant, case, in_tenant, &evidence.gathered)
             .await?;
+        if self.callers.authorities().has_authority_for(tenant) {
+            findings.blockers.extend(paper_report::ask_authority(
+                case,
+                &evidence.gathered,
+                &past.evidence,
+            ));
+        }
         findings.earlier_evidence = past.evidence;
         findings.blockers.append(&mut past.blockers);
         cases.extend(
@@ -324,7 +325,7 @@ fn find_blockers(
         .flat_map(|(_, cases)| cases);
     for other in other_tenants_cases.filter(|other| other.vin == case.vin) {
         blockers.extend(other.to_award_blocker());
-        blockers.extend(findings::ask_about_paper_reports_elsewhere(other));
+        blockers.extend(paper_report::ask_about_other_tenants_case(other, gathered));
         if other.earlier_evidence.odometer_drop.is_some()
             && case.find_odometer_drop(gathered).is_none()
         {

@@ -19,6 +19,8 @@ use crate::cases::domain::verdict::{RuleEffect, RuleVerdict};
 
 /// The reason that warns of a blank file. It blocks nothing, so no missing document shows it.
 const BLANK_FILE_RULE: &str = "DOC-BLANK-FILE";
+/// The reason that a report on paper lacks a readable file.
+const NO_FILE_RULE: &str = "DOC-FILE-NOT-STORED";
 /// The tasks that come before the decision.
 const KINDS: [TaskKind; 6] = [
     TaskKind::Vehicle,
@@ -235,7 +237,10 @@ fn inspection_task(situation: TaskListInput<'_>, assessment: &Assessment) -> Tas
     }
 
     let Some(inspection) = inspection else {
-        return Task::to_do(KIND, TaskAction::RequestInspection);
+        return Task {
+            reasons: find_reasons(assessment, |reason| reason.rule_id() == NO_FILE_RULE),
+            ..Task::to_do(KIND, TaskAction::RequestInspection)
+        };
     };
     let has_expired = inspection
         .valid_until

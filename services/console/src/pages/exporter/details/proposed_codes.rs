@@ -44,26 +44,30 @@ pub(super) async fn propose_commodity_codes(
     let response = default_if_refused(context.gateway.call(&request).await)?;
 
     let locale = context.request.locale();
-    let proposals = response.proposals.into_iter().map(|proposal| {
-        let depends_on_drive = proposal
-            .missing_facts
-            .iter()
-            .any(|fact| fact == "driven_wheels");
-        let candidate = proposal
-            .candidates
-            .into_iter()
-            .next()
-            .filter(|_| !depends_on_drive)
-            .unwrap_or_default();
-        let goods = candidate.description.unwrap_or_default();
-        let proposed = ProposedCode {
-            depends_on_drive,
-            code: candidate.commodity_code,
-            description: locale
-                .select_translation(&goods.en, &goods.zh, &goods.ru)
-                .to_owned(),
-        };
-        (proposal.vin, proposed)
-    });
+    let proposals = response
+        .proposals
+        .into_iter()
+        .filter(|proposal| !proposal.candidates.is_empty() || !proposal.missing_facts.is_empty())
+        .map(|proposal| {
+            let depends_on_drive = proposal
+                .missing_facts
+                .iter()
+                .any(|fact| fact == "driven_wheels");
+            let candidate = proposal
+                .candidates
+                .into_iter()
+                .next()
+                .filter(|_| !depends_on_drive)
+                .unwrap_or_default();
+            let goods = candidate.description.unwrap_or_default();
+            let proposed = ProposedCode {
+                depends_on_drive,
+                code: candidate.commodity_code,
+                description: locale
+                    .select_translation(&goods.en, &goods.zh, &goods.ru)
+                    .to_owned(),
+            };
+            (proposal.vin, proposed)
+        });
     Ok(proposals.collect())
 }

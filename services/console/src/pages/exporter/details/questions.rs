@@ -8,8 +8,8 @@ use tongguan_language::Language;
 use tongguan_rules::{Fact, Kind};
 
 use super::proposed_codes::{ProposedCodes, propose_commodity_codes};
-use super::registration;
 use super::sets::ask_for_set;
+use super::{customs, registration};
 use crate::api::ApiError;
 use crate::api_date::format_api_date;
 use crate::controls::{Control, Form, Input};
@@ -87,6 +87,7 @@ pub(super) async fn build_form(
             Need::Refinement => refining.push(question),
         }
     }
+    of_certificate.extend(customs::list_questions(context, cars).await?);
     let of_export = list_registry_questions(language, cars, vehicles)
         .into_iter()
         .chain(list_sale_questions(language, cars, &proposals))
@@ -166,6 +167,14 @@ fn list_registry_questions(language: Language, cars: &[Car], vehicles: &Vehicles
     );
     let transfer = Control::date(TRANSFER_DATE, text!(language, "exporter-field-transfer"));
 
+    let show_stored_status = |cell: Control, car: &Car| match vehicles
+        .0
+        .get(&car.vin)
+        .map(|vehicle| vehicle.status_letters.as_slice())
+    {
+        Some([letter]) if !car.is_to_do(TaskKind::PoliceStatus) => cell.with_stored_value(letter),
+        _ => cell,
+    };
     let show_stored_day =
         |cell: Control, car: &Car| match vehicles.0.get(&car.vin).and_then(transfer_day_of) {
             Some(day) => cell.with_stored_value(&format_api_date(&day)),
@@ -180,7 +189,9 @@ fn list_registry_questions(language: Language, cars: &[Car], vehicles: &Vehicles
         car.is_to_do(TaskKind::PoliceStatus) || cars.len() == 1 && car.is_in_preparation()
     };
     [
-        Question::new(status, cars, asks_for_status)
+        Question::new(status.clone(), cars, asks_for_status)
+            .for_each_car(cars, show_stored_status)
+            .with_common_answer(status)
             .with_hint(text!(language, "exporter-details-police-hint")),
         Question::new(transfer.clone(), cars, asks_for_transfer)
             .for_each_car(cars, show_stored_day)

@@ -64,21 +64,14 @@ pub(super) fn ask_for_set(
         .with_common_answer(common)
 }
 
-/// The value of the fact. It says nothing about a member that the car's `cell` did not offer.
+/// The value of the fact. It denies only the members that the car's `cell` offered.
 pub(super) fn read_set(fact: &str, car: &Car, cell: &Control, ticked: &[String]) -> Value {
     let mut present = list_known_members(fact, car, "has");
     let mut absent = list_known_members(fact, car, "not");
 
-    for (member, _) in cell
-        .choices
-        .iter()
-        .filter(|(member, _)| member != EMPTY_SET)
-    {
-        if ticked.contains(member) {
-            present.insert(member.clone());
-        } else {
-            absent.insert(member.clone());
-        }
-    }
+    present.extend(ticked.iter().cloned());
+    absent.extend(cell.choices.iter().map(|(member, _)| member.clone()));
+    present.remove(EMPTY_SET);
+    absent.remove(EMPTY_SET);
     json!({ "has": present, "not": &absent - &present })
 }

@@ -2,7 +2,9 @@
 
 use std::collections::HashSet;
 
-use tongguan_api::clearance::v1::{Car, Company, InspectionResult, Scan, Statements, TaskKind};
+use tongguan_api::clearance::v1::{
+    Car, Company, Document, InspectionResult, Scan, Statements, TaskKind,
+};
 use tongguan_api::common::v1::odometer::Unit;
 use tongguan_api::common::v1::{Odometer, Powertrain, VehicleCategory};
 use tongguan_language::Language;
@@ -23,7 +25,7 @@ const CLIENT: &str = "client";
 const SEALED: &str = "sealed";
 const NUMBER: &str = "number";
 const DAY: &str = "day";
-const ODOMETER: &str = "odometer";
+pub(super) const ODOMETER: &str = "odometer";
 const RESULT: &str = "result";
 const DAMAGE: &str = "damage";
 const STANDARD: &str = "standard";
@@ -80,11 +82,16 @@ fn fill_control(mut control: Control, question: &str, car: &Car) -> Control {
 }
 
 /// The controls for what all reports share.
-fn list_body_controls(cars: &[Car], company: &Company, language: Language) -> Vec<Control> {
+fn list_body_controls(
+    cars: &[Car],
+    company: &Company,
+    last_entry: Document,
+    language: Language,
+) -> Vec<Control> {
     let Some(first) = cars.first() else {
         return Vec::new();
     };
-    let ask = |question, label, usual| {
+    let ask = |question, label, usual: &str| {
         fill_control(
             Control::text(question, label).with_value(usual).required(),
             question,
@@ -92,9 +99,21 @@ fn list_body_controls(cars: &[Car], company: &Company, language: Language) -> Ve
         )
     };
 
+    let last_result = last_entry
+        .statements
+        .and_then(|stated| stated.inspection_result)
+        .unwrap_or_default();
     let mut controls = vec![
-        ask(ISSUER, text!(language, "console-inspection-body"), ""),
-        ask(ACCREDITATION, text!(language, "report-accreditation"), ""),
+        ask(
+            ISSUER,
+            text!(language, "console-inspection-body"),
+            last_entry.issuer.as_str(),
+        ),
+        ask(
+            ACCREDITATION,
+            text!(language, "report-accreditation"),
+            &last_result.accreditation_number,
+        ),
         ask(CLIENT, text!(language, "report-client"), &company.name),
     ];
     if cars
@@ -113,6 +132,7 @@ pub(super) fn build_form(
     cars: &[Car],
     vehicles: &Vehicles,
     company: &Company,
+    last_entry: Option<Document>,
 ) -> Form {
     let language = context.request.language;
     let ask_some = |control: Control, is_asked: &dyn Fn(&Car) -> bool| {
@@ -192,7 +212,10 @@ pub(super) fn build_form(
     }
 
     Form::new(language)
-        .section("", list_body_controls(cars, company, language))
+        .section(
+            "",
+            list_body_controls(cars, company, last_entry.unwrap_or_default(), language),
+        )
         .grid_section("", &rows, to_columns(usual), false)
         .grid_section(
             text!(language, "report-rare"),
@@ -200,6 +223,14 @@ pub(super) fn build_form(
             to_columns(rare),
             !needs_battery_health,
         )
+}
+
+pub(super) fn is_row_sent(car: &Car, context: &PageContext) -> bool {
+    context
+        .request
+        .all(&cell_name(NUMBER, car))
+        .next()
+        .is_some()
 }
 
 /// The scans of the rows that the clerk has begun. Their faults become errors of the form.

@@ -44,6 +44,24 @@ pub(super) struct Change {
     /// Empty if nothing is stored.
     pub(super) old: String,
     pub(super) new: String,
+    /// True for a mileage. The registry keeps every reading, and one that it has already is no change.
+    is_reading: bool,
+}
+
+impl Change {
+    fn new(label: String, old: String, new: String) -> Self {
+        Self {
+            label,
+            old,
+            new,
+            is_reading: false,
+        }
+    }
+
+    /// True if an outdated list could undo a correction by it.
+    pub(super) fn replaces_value(&self) -> bool {
+        !self.old.is_empty() && !self.is_reading
+    }
 }
 
 /// The registered vehicles and the open cars of a list, by VIN.
@@ -113,10 +131,12 @@ impl StoredCars {
             let differences = comparison::find_differences(&listed.vehicle, vehicle);
             let describe = |difference| describe_difference(difference, listed, vehicle, locale);
             changes.extend(differences.into_iter().map(describe));
-            changes.extend(self.find_new_transfer_day(listed).map(|day| Change {
-                label: text!(locale.language, "exporter-field-transfer").to_owned(),
-                old: locale.format_day(transfer_day_of(vehicle).as_ref()),
-                new: locale.format_day(Some(&day)),
+            changes.extend(self.find_new_transfer_day(listed).map(|day| {
+                Change::new(
+                    text!(locale.language, "exporter-field-transfer").to_owned(),
+                    locale.format_day(transfer_day_of(vehicle).as_ref()),
+                    locale.format_day(Some(&day)),
+                )
             }));
         }
         if let Some(car) = self.cars.get(&listed.vin) {
@@ -183,7 +203,12 @@ fn describe_difference(
             (control.label.clone(), describe(&old), describe(&new))
         }
     };
-    Change { label, old, new }
+    Change {
+        label,
+        old,
+        new,
+        is_reading: field == ODOMETER_FIELD,
+    }
 }
 
 /// The values of the row that the car lacks or has differently. Commodity code and facts are fixed once the car is submitted.
@@ -219,10 +244,8 @@ fn describe_update(update: &CarUpdate, car: &Car, locale: &Locale) -> Vec<Change
         "" => String::new(),
         price => format!("{price} {}", car.currency),
     };
-    let change = |field: &str, old: String, new: String| Change {
-        label: label_code("exporter-field", field, language),
-        old,
-        new,
+    let change = |field: &str, old: String, new: String| {
+        Change::new(label_code("exporter-field", field, language), old, new)
     };
 
     let mut changes = vec![
@@ -251,11 +274,11 @@ fn describe_update(update: &CarUpdate, car: &Car, locale: &Locale) -> Vec<Change
         let repeats_registry =
             RENAMED_FIELDS.contains(&field) || find_field_label(field, language).is_some();
         if !repeats_registry {
-            changes.push(Change {
-                label: label_fact(name, locale),
-                old: describe_fact(name, &stored[name], locale),
-                new: describe_fact(name, value, locale),
-            });
+            changes.push(Change::new(
+                label_fact(name, locale),
+                describe_fact(name, &stored[name], locale),
+                describe_fact(name, value, locale),
+            ));
         }
     }
     changes
