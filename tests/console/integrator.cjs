@@ -26,7 +26,6 @@ module.exports = async (page) => {
   try {
     await check("an integrator makes and revokes an API key of its sandbox", async () => {
       await signIn(page, "--role integrator --tenant sandbox-one", suite);
-      await page.click(".menu summary");
       await page.click(".top nav a:text('For programs')");
       await page.waitForLoadState();
       assert.ok((await page.locator("main table tr").count()) > 20);

@@ -89,11 +89,16 @@ const uploadListTwice = async (user) => {
   assert.doesNotMatch(await mainText(user), /损伤：泡水/);
 
   await user.click(link(user, "改签或取消销售"));
-  await user.choose(field(user, "改签到"), await page.locator("option", { hasText: "取消" }).getAttribute("value"));
+  await user.choose(field(user, "改签到"), "暂无新买家：先关闭，以后再改签");
   await user.click(button(user, "确认"));
-  await uploadStock(user, [flooded]);
+  const mistyped = { ...added, vin: added.vin.replace(/3$/, "4") };
+  await uploadStock(user, [flooded, mistyped]);
   assert.match(await rowOf(user, flooded).innerText(), /销售已取消/);
   assert.ok(!(await rowOf(user, flooded).getByRole("checkbox").isChecked()), "a cancelled car");
+
+  await rowOf(user, mistyped).getByRole("checkbox").check();
+  await user.click(page.locator(".bulk button"));
+  assert.match(await mainText(user), /车架号校验位不符/);
 };
 
 const correctBeforeLicence = async (user, prepareCars) => {

@@ -4,6 +4,7 @@
 //! would read as an accusation. So a rule that waits for a fact is not shown as a reason, and every other one says its result.
 
 use tongguan_answer::words::find_fact_label;
+use tongguan_api::clearance::v1::decision::Outcome;
 use tongguan_api::clearance::v1::reason::Weight;
 use tongguan_api::clearance::v1::{Decision, Reason};
 use tongguan_api::destinations::v1::{Effect, Rule};
@@ -76,6 +77,13 @@ impl ReasonCards {
 
             let card = build_reason_card(reason, decision, locale, names, rules);
             match reason.weight() {
+                Weight::Asks if decision.outcome() == Outcome::Ready => {
+                    cards.blocking.push(ReasonCard {
+                        result: text!(locale.language, "console-result-settled"),
+                        class: "away",
+                        ..card
+                    })
+                }
                 Weight::Refuses | Weight::Asks => cards.blocking.push(card),
                 _ if is_open_condition(reason, rules) => cards.conditions.push(card),
                 Weight::Tells | Weight::Unspecified => cards.informative.push(card),

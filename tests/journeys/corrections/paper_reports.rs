@@ -10,12 +10,19 @@ use super::car::{
     Car, READY, date, km, list_objections, start_platform, start_without_authority, unique_hash,
 };
 use super::defects::Defect;
+use crate::pdf_text::extract_lines;
 use crate::platform::{
     AUTHORITY, EXPORTER, OWN_OFFICER, TO_KAZAKHSTAN, TO_SAUDI_ARABIA, list_findings, names_rule,
     refusal_of, text,
 };
 
 const ON_PAPER: &str = "CHECK-FINDING-ON-PAPER";
+
+fn decode_bytes(field: &Value) -> Vec<u8> {
+    base64::engine::general_purpose::STANDARD
+        .decode(text(field))
+        .unwrap()
+}
 
 impl Car<'_> {
     async fn submit_passed_paper(&mut self) -> Value {
@@ -50,15 +57,23 @@ async fn paper_report_is_documented_and_every_reader_learns_who_entered_it() {
         "{page}"
     );
 
+    let path = format!(
+        "/v1/certificates/{}?withPdf=true",
+        text(&car.case().await["certificateId"])
+    );
+    let print = extract_lines(&decode_bytes(&platform.get(EXPORTER, &path).await["pdf"])).concat();
+    assert!(
+        print.contains("检测结果由出口企业按纸质报告录入"),
+        "{print}"
+    );
+
     let path = format!("/v1/cars/{}/buyerLinks", car.case_id);
     let link = car
         .post(&path, json!({ "downloads": ["inspection-report"] }))
         .await;
     let request = json!({ "secret": link["secret"], "kind": "inspection-report" });
     let file = car.post("/v1/buyerLinks:download", request).await;
-    let bytes = base64::engine::general_purpose::STANDARD
-        .decode(text(&file["content"]))
-        .unwrap();
+    let bytes = decode_bytes(&file["content"]);
     assert_eq!(scan["sha256"], Digest::of(&bytes).to_string());
     platform.stop().await;
 }

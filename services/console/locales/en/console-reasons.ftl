@@ -146,3 +146,4 @@ console-anomaly-reports = Inspection reports to review
 console-anomaly-open = See the reason and the review
 console-inspect-anew = Inspect the car again
 console-inspection-hand-over = The exporter needs the sealed report, and your body's sealed declaration of no violations. One declaration serves all cars.
+console-result-settled = Decided by an officer

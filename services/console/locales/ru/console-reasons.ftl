@@ -453,3 +453,4 @@ console-anomaly-reports = Отчёты об осмотре на проверку
 console-anomaly-open = Причина и проверка
 console-inspect-anew = Осмотреть заново
 console-inspection-hand-over = Экспортёру нужны отчёт с печатью и декларация вашего органа об отсутствии нарушений с печатью. Одна декларация годится для всех машин.
+console-result-settled = Решено сотрудником
