@@ -82,7 +82,7 @@ impl ReasonCards {
                         result: text!(locale.language, "console-result-settled"),
                         class: "away",
                         ..card
-                    })
+                    });
                 }
                 Weight::Refuses | Weight::Asks => cards.blocking.push(card),
                 _ if is_open_condition(reason, rules) => cards.conditions.push(card),
