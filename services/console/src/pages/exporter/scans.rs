@@ -65,6 +65,7 @@ struct UploadPage {
 }
 
 /// A stored file, with what it is taken for.
+#[derive(Default)]
 struct ScanRow {
     name: String,
     /// Empty for the reports that the inspection bodies sent.
@@ -245,11 +246,12 @@ pub(super) async fn receive_files(_: address::Scans, context: PageContext, body:
     // Unless the user uploaded scans of inspection reports, add one row without a file. It stands for the reports that the
     // inspection bodies sent.
     if uses_reports && rows.iter().all(|row| row.document != INSPECTION_REPORT) {
-        let mut reports = guess_scan_assignment("", String::new(), INSPECTION_REPORT, &[], &[]);
-        text!(language, "exporter-scans-sent-reports").clone_into(&mut reports.name);
-        INSPECTION_REPORT.clone_into(&mut reports.document);
-        ALL_CARS.clone_into(&mut reports.owner);
-        rows.push(reports);
+        rows.push(ScanRow {
+            name: text!(language, "exporter-scans-sent-reports").to_owned(),
+            document: INSPECTION_REPORT.to_owned(),
+            owner: ALL_CARS.to_owned(),
+            ..ScanRow::default()
+        });
     }
 
     // The files that need a decision of the user come first.
@@ -294,8 +296,8 @@ fn guess_scan_assignment(
         ScanOwner::Unknown => "",
     };
 
-    // A file whose name says neither document nor car is left out until the user says what it is.
-    let document = if owner.is_empty() {
+    // Reports come with other scans, so a file whose name says neither document nor car is left out at first.
+    let document = if owner.is_empty() && expected == INSPECTION_REPORT {
         named.unwrap_or_default()
     } else {
         document
