@@ -5,7 +5,7 @@ use std::collections::HashMap;
 use futures::future::join;
 use tongguan_answer::words::{document_name, supplier_name};
 use tongguan_api::clearance::v1::document::Kind;
-use tongguan_api::clearance::v1::{CaseEvent, MissingDocument};
+use tongguan_api::clearance::v1::{CaseEvent, Document, InspectionResult, MissingDocument};
 use tongguan_vocabulary::UsualDocument;
 
 use crate::api::GatewayClient;
@@ -121,6 +121,11 @@ impl DocumentNames {
             _ => event.reason.clone(),
         }
     }
+}
+
+/// The result that the exporter entered from a report on paper; `None` for any other document.
+pub(crate) fn entered_result_of(document: &Document) -> Option<&InspectionResult> {
+    document.statements.as_ref()?.inspection_result.as_ref()
 }
 
 #[cfg(test)]

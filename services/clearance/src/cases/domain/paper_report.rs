@@ -1,6 +1,7 @@
 //! Inspection reports that a body sent on paper, and whose values the exporter entered.
 //!
-//! Such a report is a document of the case. It stands in for the inspection where no body has submitted one, and attests nothing.
+//! Such a report is a document of the case. The rules read it as the inspection if no body has submitted one. Its values never count as
+//! attested.
 
 use std::collections::BTreeSet;
 
@@ -78,6 +79,12 @@ impl Case {
     pub fn paper_report(&self) -> Option<&Document> {
         self.latest_document(DocumentKind::InspectionReport)
             .filter(|report| report.is_paper_report())
+    }
+
+    /// The attached report on paper, if the evidence has it as the car's inspection.
+    pub fn counting_paper_report(&self, gathered: &GatheredEvidence) -> Option<&Document> {
+        let inspection = gathered.inspection.as_ref()?;
+        self.paper_report().filter(|_| inspection.is_on_paper())
     }
 
     /// The result of the attached report on paper.
@@ -234,20 +241,13 @@ pub fn ask_authority(
     gathered: &GatheredEvidence,
     earlier: &EarlierEvidence,
 ) -> Option<ExportBlocker> {
-    let is_on_paper = gathered
-        .inspection
-        .as_ref()
-        .is_some_and(InspectionEvidence::is_on_paper);
+    let counting = case.counting_paper_report(gathered);
     let findings = case.paper_findings(earlier).len();
 
-    (is_on_paper || findings > 0).then(|| {
-        let counting = case
-            .paper_report()
-            .filter(|_| is_on_paper)
-            .map(|report| report.id)
-            .unwrap_or_default();
+    (counting.is_some() || findings > 0).then(|| {
+        let report_id = counting.map(|report| report.id).unwrap_or_default();
         let id = format!(
-            "paper-{counting}-{}-{findings}",
+            "paper-{report_id}-{}-{findings}",
             case.all_paper_reports().count()
         );
         ExportBlocker::new(id, BlockerKind::PaperReport, BlockerOrigin::OwnReports)

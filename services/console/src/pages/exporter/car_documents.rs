@@ -5,7 +5,7 @@ use tongguan_api::clearance::v1::{Case, Document, RemoveCarDocumentRequest};
 
 use crate::address::{self, Address as _, Url};
 use crate::api::ApiError;
-use crate::documents::DocumentNames;
+use crate::documents::{DocumentNames, entered_result_of};
 use crate::locale::Locale;
 use crate::page::redirect_to;
 use crate::pages::document_files::stored_hashes;
@@ -38,12 +38,7 @@ pub(super) async fn list_documents(
     let locale = context.request.locale();
 
     // The bare file of a report was not taken back when its result was entered.
-    let has_result = |document: &Document| {
-        document
-            .statements
-            .as_ref()
-            .is_some_and(|stated| stated.inspection_result.is_some())
-    };
+    let has_result = |document: &Document| entered_result_of(document).is_some();
     let was_completed = |document: &Document| {
         !has_result(document)
             && case.documents.iter().any(|other| {

@@ -16,6 +16,7 @@ use super::steps::url_with_selected_cars;
 use crate::address;
 use crate::api::ApiError;
 use crate::controls::Form;
+use crate::documents::entered_result_of;
 use crate::page::redirect_to;
 use crate::pages::{Page, PageContext};
 use crate::texts::text;
@@ -70,12 +71,9 @@ impl SelectedReports {
             .get_case(&self.to_enter.first()?.case_id)
             .await
             .ok()?;
-        case.documents.into_iter().rfind(|document| {
-            document
-                .statements
-                .as_ref()
-                .is_some_and(|stated| stated.inspection_result.is_some())
-        })
+        case.documents
+            .into_iter()
+            .rfind(|document| entered_result_of(document).is_some())
     }
 
     fn render(&self, context: &PageContext, form: Form) -> Response<Body> {

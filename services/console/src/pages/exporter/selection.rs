@@ -12,6 +12,7 @@ use tongguan_vocabulary::{CheckDigit, Vin};
 
 use crate::address::{self, Url};
 use crate::api::{ApiError, refusal_error};
+use crate::documents::entered_result_of;
 use crate::locale::Locale;
 use crate::pages::shipping::{format_car_name, join_car_name, model_or_name};
 use crate::pages::{PageContext, validate_id};
@@ -228,12 +229,7 @@ impl CarExt for Car {
     }
 
     fn entered_result(&self) -> Option<&InspectionResult> {
-        self.inspection_report
-            .as_ref()?
-            .statements
-            .as_ref()?
-            .inspection_result
-            .as_ref()
+        entered_result_of(self.inspection_report.as_ref()?)
     }
 
     fn awaits_report_result(&self) -> bool {

@@ -7,7 +7,6 @@ use tongguan_vocabulary::evidence::{AttestedRegistration, FindingSource, summari
 
 use super::Explanation;
 use super::field::CaseValues;
-use crate::cases::domain::evidence::InspectionEvidence;
 
 /// Reports the values of the registry that the inspection report contradicts.
 pub(super) fn find_registry_unlike_inspection(values: &CaseValues<'_>) -> Option<Explanation> {
@@ -101,12 +100,9 @@ pub(super) fn find_retracted_findings(values: &CaseValues<'_>) -> Option<Explana
 /// Reports the findings of reports on paper that the rules do not judge, because another report counts as the inspection.
 pub(super) fn find_findings_of_other_papers(values: &CaseValues<'_>) -> Option<Explanation> {
     let (case, gathered) = (values.case?, values.gathered?);
-    let is_on_paper = gathered
-        .inspection
-        .as_ref()
-        .is_some_and(InspectionEvidence::is_on_paper);
+
     let mut judged = gathered.findings.clone();
-    if let Some(report) = case.paper_report().filter(|_| is_on_paper) {
+    if let Some(report) = case.counting_paper_report(gathered) {
         judged.extend(report.to_findings(FindingSource::Exporter));
     }
 

@@ -224,10 +224,7 @@ fn inspection_task(situation: TaskListInput<'_>, assessment: &Assessment) -> Tas
     let inspection = assessment.gathered.inspection.as_ref();
 
     let current_id = inspection.and_then(InspectionEvidence::submitted_id);
-    let paper = situation
-        .case
-        .paper_report()
-        .filter(|_| inspection.is_some_and(InspectionEvidence::is_on_paper));
+    let paper = situation.case.counting_paper_report(&assessment.gathered);
     if let Some(request) = &situation.trade.terms.inspection
         && request.is_open(current_id)
         && paper.is_none_or(|report| report.attached_at <= request.requested_at)
