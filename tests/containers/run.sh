@@ -314,6 +314,7 @@ free_port() { python3 -c 'import socket; s = socket.socket(); s.bind(("127.0.0.1
 [[ $EUID -eq 0 ]] || { echo 'needs root' >&2; exit 2; }
 password=$(od -An -N12 -tx1 /dev/urandom | tr -d ' \n')
 declare -A port=([one]=$(free_port) [two]=$(free_port))
+while [ "${port[one]}" = "${port[two]}" ]; do port[two]=$(free_port); done
 install -d -m 700 -o 65532 "$work/backups"
 
 check 'install what is missing' set_up || finish

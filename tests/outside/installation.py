@@ -24,8 +24,13 @@ T = TypeVar("T")
 
 
 def free_port() -> int:
-    with socket.socket() as listener:
-        listener.bind(("127.0.0.1", 0))
+    """A port for a server that starts later.
+
+    A closed connection keeps the port in TIME_WAIT for a minute. Meanwhile the system offers it to nobody else,
+    but a server that names it can listen on it, because servers set SO_REUSEADDR.
+    """
+    with socket.create_server(("127.0.0.1", 0)) as listener, socket.create_connection(listener.getsockname()):
+        listener.accept()[0].close()
         return int(listener.getsockname()[1])
 
 
