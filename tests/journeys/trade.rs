@@ -50,6 +50,7 @@ mod papers;
 mod reports;
 mod selections;
 mod shipments;
+mod terms;
 mod trips;
 
 on_own_installation!(
@@ -171,7 +172,7 @@ async fn honest_cars_go_the_whole_way_without_an_officer(settings: Settings) {
 
     for id in &ids {
         let car = office.wait_for(id, "certificateState", "STATE_LIVE").await;
-        let declaration = format!("94022026{}", text(&car["licenceNumber"]).replace('-', ""));
+        let declaration = format!("940220260000{}", &text(&car["licenceNumber"])[6..]);
         for _repetition in 0..2 {
             let exit = office.report_exit(id, &declaration).await;
             assert_eq!(
@@ -231,7 +232,7 @@ async fn lists_are_searched_paged_and_private(settings: Settings) {
     let cars = json!({ "cars": [
         { "vin": vin_of(&petrol_car()) },
         { "vin": vin_of(&young_car()) },
-        { "vin": "123", "price": "1.234" },
+        { "vin": "123", "price": "1.2345" },
     ] });
     let added = office
         .post_as(CLERK, &format!("{contract}/cars:batchAdd"), cars)

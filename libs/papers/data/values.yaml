@@ -63,6 +63,13 @@ buyer.address:
   label: { zh: "买方地址", en: "Buyer's address", ru: "Адрес покупателя" }
   source: contract
   settable: true
+buyer.tax_number:
+  label: &tax_number { zh: "买方税号", en: "Buyer's tax number", ru: "Налоговый номер покупателя" }
+  source: contract
+  settable: true
+# The tax number with its label, as a line below the address.
+buyer.tax_line:
+  label: *tax_number
 buyer.country:
   label: { zh: "贸易国（地区）", en: "Buyer's country", ru: "Страна покупателя" }
   source: contract
@@ -236,6 +243,13 @@ total.freight:
   label: { zh: "运费", en: "Freight", ru: "Фрахт" }
   form: amount
 total.insurance:
+  label: { zh: "保费", en: "Insurance", ru: "Страховка" }
+  form: amount
+# The same totals, but only under an Incoterm whose price contains them.
+total.included_freight:
+  label: { zh: "运费", en: "Freight", ru: "Фрахт" }
+  form: amount
+total.included_insurance:
   label: { zh: "保费", en: "Insurance", ru: "Страховка" }
   form: amount
 total.mass_kg:

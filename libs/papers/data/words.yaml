@@ -1,4 +1,8 @@
 # Texts of the papers that belong to no single template. The program fills in the names in braces.
+to-be-sealed:
+  zh: "本声明由“通关”系统根据记录生成，加盖声明企业公章后有效。不是官方表式。"
+  en: "Written by Tongguan from the record, and valid with the seal of the declaring company. Not an official form."
+  ru: "Сформировано системой Tongguan по данным записи и действительно с печатью заявителя. Не является официальным бланком."
 draft:
   zh: "草稿：由“通关”系统根据记录生成，须经出具单位核对并盖章。不是官方表式。"
   en: "Draft written by Tongguan from the record, for its issuer to check and seal. Not an official form."
@@ -47,6 +51,8 @@ with-euro-stage: { zh: "欧{value}", en: "Euro {value}", ru: "Евро-{value}" 
 with-commodity-code: { zh: "商品编码 {value}", en: "HS code (China) {value}", ru: "код товара (КНР) {value}" }
 with-displacement: { zh: "{value} 毫升", en: "{value} cc", ru: "{value} см³" }
 with-power: { zh: "{value} 千瓦", en: "{value} kW", ru: "{value} кВт" }
+# The same in all languages, so that the buyer's name and address above it are printed once.
+with-tax-number: "TIN 税号: {value}"
 with-engine-number: { zh: "发动机号 {value}", en: "engine no. {value}", ru: "двигатель №{value}" }
 
 # What the declaration of conformity says of a met rule, by its category
@@ -138,6 +144,18 @@ revision-has-other-cars:
   zh: "{number} 上的车辆与所选车辆不同。单独下载本单证将修订 {number}，使其只包含所选车辆；压缩包中不含本单证。"
   en: "{number} has other cars than these. A download of this paper alone revises it, so that it has only these; the ZIP leaves it out."
   ru: "В документе {number} другой состав машин. Отдельное скачивание создаст его новую редакцию только с этими машинами; в ZIP он не входит."
+cost-not-in-price:
+  zh: "{terms} 价格不含{label}，已填写的{label}不予打印。如价格包含该项，请更改成交方式。"
+  en: "{label} is no part of a price under {terms}, so the entered amount is not printed. If the price contains it, change the Incoterm."
+  ru: "{label} не входит в цену на условиях {terms}, поэтому введённая сумма не печатается. Если цена её включает, измените условия поставки."
+terms-unknown-to-customs:
+  zh: "报关单“成交方式”栏没有 {terms}，可填 CIF、C&F、FOB、C&I 或 EXW。请与报关行确认按哪一种申报。"
+  en: "The declaration's box for the terms has no {terms}, but CIF, C&F, FOB, C&I and EXW. Agree with the broker which to declare."
+  ru: "В графе условий поставки декларации нет {terms}: есть CIF, C&F, FOB, C&I и EXW. Согласуйте с брокером, что заявить."
+too-many-decimals:
+  zh: "{label}：{amount}。{currency} 金额的小数位数为 {decimals}，请更正。"
+  en: "{label}: {amount}. An amount in {currency} has {decimals} decimals; correct it."
+  ru: "{label}: {amount}. Число знаков после запятой для {currency}: {decimals}. Исправьте сумму."
 freight-lacking:
   zh: "该成交方式的价格包含运费，报关时须申报运费（含保险的还须申报保费）。请逐车填写。"
   en: "Under these terms the price includes freight, which the broker must declare, and any insurance too. Enter it for each car."

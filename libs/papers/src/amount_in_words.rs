@@ -2,7 +2,6 @@
 
 use chinese_number::{ChineseCase, ChineseVariant, from_u64_to_chinese_ten_thousand};
 use rust_decimal::Decimal;
-use rust_decimal::prelude::ToPrimitive as _;
 
 use crate::text::Text;
 
@@ -52,27 +51,27 @@ const CURRENCIES: [CurrencyNames; 4] = [
 ];
 
 /// `None` for a negative amount, or one that is too large.
-pub(crate) fn amount_in_words(amount: Decimal, currency: &str) -> Option<Text> {
+pub(crate) fn amount_in_words(amount: Decimal, currency: &str, decimals: u32) -> Option<Text> {
     // This is how the figure beside the words is rounded.
-    let rounded: Decimal = format!("{amount:.2}").parse().ok()?;
-    let in_hundredths = rounded.checked_mul(Decimal::ONE_HUNDRED)?.to_u64()?;
-    let (whole, hundredths) = (in_hundredths / 100, in_hundredths % 100);
+    let figure = format!("{amount:.0$}", decimals as usize);
+    let (whole, fraction) = figure.split_once('.').unwrap_or((&figure, ""));
+    let whole: u64 = whole.parse().ok()?;
     let names = CURRENCIES.iter().find(|names| names.code == currency);
 
     Some(Text {
-        zh: in_chinese(whole, hundredths, names.map_or(currency, |names| names.zh)),
-        en: in_english(whole, hundredths, names.map_or(currency, |names| names.en)),
-        ru: in_russian(
-            whole.try_into().ok()?,
-            hundredths.try_into().ok()?,
-            currency,
-            names,
-        ),
+        zh: in_chinese(whole, fraction, names.map_or(currency, |names| names.zh)),
+        en: in_english(whole, fraction, names.map_or(currency, |names| names.en)),
+        ru: in_russian(whole.try_into().ok()?, fraction, currency, names),
     })
 }
 
+/// Writes the digits after the decimal point as `50/100` or `125/1000`.
+fn as_common_fraction(digits: &str) -> String {
+    format!("{digits}/1{}", "0".repeat(digits.len()))
+}
+
 /// In the capital numerals of Chinese bookkeeping, which no added stroke can change.
-fn in_chinese(whole: u64, hundredths: u64, currency: &str) -> String {
+fn in_chinese(whole: u64, fraction: &str, currency: &str) -> String {
     let numeral = |number| {
         from_u64_to_chinese_ten_thousand(ChineseVariant::Simple, ChineseCase::Upper, number)
     };
@@ -82,34 +81,48 @@ fn in_chinese(whole: u64, hundredths: u64, currency: &str) -> String {
     if units.starts_with('拾') {
         units.insert(0, '壹');
     }
-    let fraction = match (hundredths / 10, hundredths % 10) {
-        (0, 0) => "整".to_owned(),
-        (tenths, 0) => format!("{}角", numeral(tenths)),
-        (0, rest) => format!("零{}分", numeral(rest)),
-        (tenths, rest) => format!("{}角{}分", numeral(tenths), numeral(rest)),
-    };
-    format!("{currency} {units}元{fraction}")
+    let mut rest = String::new();
+    for (digit, unit) in fraction
+        .trim_end_matches('0')
+        .bytes()
+        .zip("角分厘毫".chars())
+    {
+        if digit != b'0' {
+            rest.push_str(&numeral(u64::from(digit - b'0')));
+            rest.push(unit);
+        } else if !rest.ends_with('零') {
+            rest.push('零');
+        }
+    }
+    if rest.is_empty() {
+        rest.push('整');
+    }
+    format!("{currency} {units}元{rest}")
 }
 
-fn in_english(whole: u64, hundredths: u64, currency: &str) -> String {
+fn in_english(whole: u64, fraction: &str, currency: &str) -> String {
     let units = num2en::u64_to_words(whole);
-    match hundredths {
-        0 => format!("{currency} {units} only"),
-        _ => format!("{currency} {units} and {hundredths:02}/100 only"),
+    match fraction.trim_end_matches('0') {
+        "" => format!("{currency} {units} only"),
+        _ => format!(
+            "{currency} {units} and {} only",
+            as_common_fraction(fraction)
+        ),
     }
 }
 
-fn in_russian(whole: i64, hundredths: i64, code: &str, names: Option<&CurrencyNames>) -> String {
+fn in_russian(whole: i64, fraction: &str, code: &str, names: Option<&CurrencyNames>) -> String {
     let decline = |number, [one, two, five]: RussianForms| chislo::decline(number, one, two, five);
 
     let units = chislo::int_to_words(whole);
     let text = match names {
         Some(names) => format!(
-            "{units} {} {hundredths:02} {}",
+            "{units} {} {fraction} {}",
             decline(whole, names.ru),
-            decline(hundredths, names.ru_hundredth)
+            decline(fraction.parse().unwrap_or_default(), names.ru_hundredth)
         ),
-        None => format!("{units} и {hundredths:02}/100 {code}"),
+        None if fraction.is_empty() => format!("{units} {code}"),
+        None => format!("{units} и {} {code}", as_common_fraction(fraction)),
     };
 
     let mut letters = text.chars();
@@ -122,7 +135,7 @@ mod tests {
     use super::*;
 
     fn words(amount: &str, currency: &str) -> Text {
-        amount_in_words(amount.parse().unwrap(), currency).unwrap()
+        amount_in_words(amount.parse().unwrap(), currency, 2).unwrap()
     }
 
     #[test]

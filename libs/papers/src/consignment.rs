@@ -3,6 +3,7 @@
 mod conformity;
 mod derived;
 mod editable;
+mod incoterms;
 mod shipment;
 mod warnings;
 
@@ -12,7 +13,9 @@ use std::sync::Arc;
 use time::Date;
 
 pub use conformity::{RuleCheck, RuleResult, RuleStatus};
+pub(crate) use derived::{TAX_LINE, add_total_in_words};
 pub use editable::EditableValue;
+pub(crate) use incoterms::COSTS;
 pub(crate) use shipment::shared_name_of;
 
 use crate::draft::Draft;
@@ -38,6 +41,12 @@ pub struct Car {
     pub conflicts: Vec<Conflict>,
     /// The names of the values that come from a sales title, not from the registration certificate.
     pub guessed: Vec<&'static str>,
+    /// The values with the terms under which the licence was granted; `None` unless a term was edited since.
+    pub licensed_values: Option<Values>,
+    /// The terms that were changed after the licence: the name of each value, and the warning for the papers that print it.
+    pub changes_after_licence: Vec<(&'static str, Text)>,
+    /// True if the sale was cancelled. The car stays on its licence, but leaves the other papers of its batch.
+    pub is_sale_cancelled: bool,
 }
 
 /// A value that the record and the clerk state differently. Each paper that needs the value warns of it.
@@ -157,10 +166,14 @@ impl TemplateLibrary {
     /// gets only the cars that are such goods. Unlike [`Self::draft_paper`], this keeps a car on an after-sales confirmation
     /// even if it is now too old to need one.
     pub fn draft_for_comparison(self: &Arc<Self>, consignment: &Consignment, kind: Kind) -> Draft {
+        let omits_cancelled = consignment.batch.is_some()
+            && !kind.is_part_of_application()
+            && consignment.cars.iter().any(|car| !car.is_sale_cancelled);
         let cars: Vec<&Car> = consignment
             .cars
             .iter()
             .filter(|car| kind != Kind::DangerousGoods || self.dangerous_goods_of(car).is_some())
+            .filter(|car| !(omits_cancelled && car.is_sale_cancelled))
             .collect();
         self.draft_paper_for_cars(consignment, kind, &cars)
     }
@@ -199,6 +212,8 @@ impl TemplateLibrary {
         draft
             .obstacles
             .extend(self.find_reasons_against_printing(consignment, kind, cars));
+        let impossible = warnings::describe_impossible_amounts(self, &draft);
+        draft.obstacles.extend(impossible);
         let warnings = warnings::find_warnings(self, consignment, &draft, cars);
         draft.warnings.extend(warnings);
 

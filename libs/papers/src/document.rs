@@ -1,44 +1,51 @@
-//! A filled template: what the PDF and the workbook show.
+//! A filled template: what the PDF and the workbook show. The names of its fields are part of the stored format of a
+//! [`FinishedPaper`](crate::FinishedPaper).
+
+use std::sync::Arc;
+
+use serde::{Deserialize, Serialize};
 
 use crate::record::Photograph;
 use crate::template::Letterhead;
 use crate::text::{Languages, Text};
 
 /// A template with all values filled in, ready to be written as a PDF or a workbook.
-#[derive(Debug)]
-pub(crate) struct FilledDocument<'a> {
+#[derive(Debug, Clone, Serialize, Deserialize)]
+pub(crate) struct FilledDocument {
     pub(crate) title: Text,
     pub(crate) letterhead: Option<Letterhead>,
     pub(crate) is_landscape: bool,
-    pub(crate) parts: Vec<DocumentPart<'a>>,
+    pub(crate) parts: Vec<DocumentPart>,
 }
 
-#[derive(Debug)]
-pub(crate) enum DocumentPart<'a> {
+#[derive(Debug, Clone, Serialize, Deserialize)]
+pub(crate) enum DocumentPart {
     Heading(Text),
     Paragraph(Text),
     Warning(Text),
     Fields(Vec<FilledField>),
     Table(FilledTable),
-    Photographs(&'a [Photograph]),
+    /// Only inspection reports have photographs, and no copy of them is stored.
+    #[serde(skip)]
+    Photographs(Arc<[Photograph]>),
     Signature(Vec<FilledField>),
     NewPage,
 }
 
-#[derive(Debug)]
+#[derive(Debug, Clone, Serialize, Deserialize)]
 pub(crate) struct FilledField {
     pub(crate) label: Text,
     pub(crate) value: Text,
     pub(crate) is_wide: bool,
 }
 
-#[derive(Debug)]
+#[derive(Debug, Clone, Serialize, Deserialize)]
 pub(crate) struct FilledTable {
     pub(crate) columns: Vec<FilledColumn>,
     pub(crate) row_count: usize,
 }
 
-#[derive(Debug)]
+#[derive(Debug, Clone, Serialize, Deserialize)]
 pub(crate) struct FilledColumn {
     pub(crate) label: Text,
     pub(crate) cells: Vec<Text>,
@@ -71,15 +78,15 @@ impl FilledTable {
 
 /// The lines that every page of a paper carries.
 pub(crate) struct PageNotices {
-    /// Says that the paper is a draft, unless it is issued.
-    pub(crate) draft: Option<Text>,
+    /// Says that the paper is a draft, or that it needs its seal; `None` if it is issued.
+    pub(crate) status: Option<Text>,
     /// Says that the data is simulated, if it is.
     pub(crate) simulated: Option<Text>,
     /// The paper's number and revision, and the labelled print number, as far as it has them.
     pub(crate) numbers: Vec<String>,
 }
 
-impl FilledDocument<'_> {
+impl FilledDocument {
     /// Leaves only the first language in the values of fields.
     pub(crate) fn drop_second_language_from_fields(&mut self, languages: Languages) {
         for part in &mut self.parts {

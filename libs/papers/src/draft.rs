@@ -1,5 +1,7 @@
 //! The draft of one paper: what it lacks, its file, and how it differs from an earlier print.
 
+mod earlier_print;
+
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
@@ -7,16 +9,16 @@ use serde::{Deserialize, Serialize};
 use time::Date;
 
 use crate::consignment::shared_name_of;
-use crate::document::PageNotices;
 use crate::error::Error;
 use crate::fill::{TemplateFiller, ValueKey};
+use crate::finished::FinishedPaper;
 use crate::kind::Kind;
 use crate::library::TemplateLibrary;
+use crate::pdf;
 use crate::record::{MissingCarValue, Record, TemplateValue};
 use crate::template::Template;
-use crate::text::{Languages, SecondLanguage, Text};
+use crate::text::{SecondLanguage, Text};
 use crate::values::{ValueDefinition, is_per_car};
-use crate::{pdf, workbook};
 
 /// Prefix of the names under which a print records the rules that a car met.
 pub(crate) const MET_RULE_PREFIX: &str = "met_rule.";
@@ -286,6 +288,7 @@ impl Draft {
                 current,
             });
         }
+        changes.extend(self.find_added_tax_number(earlier_print));
         changes
     }
 
@@ -319,51 +322,37 @@ impl Draft {
         }
     }
 
-    /// Writes the file. Fails unless the draft [is ready](Draft::is_ready), so that no missing value is ever printed as empty.
+    /// Writes the file of a draft that [is ready](Draft::is_ready).
     pub fn write(&self, imprint: &PrintOptions, format: Format) -> Result<Vec<u8>, Error> {
+        self.finish(imprint)?
+            .write(&self.library, imprint.language, format)
+    }
+
+    /// Puts in number and date. Fails unless the draft [is ready](Draft::is_ready), so that no missing value is ever printed as
+    /// empty.
+    pub fn finish(&self, imprint: &PrintOptions) -> Result<FinishedPaper, Error> {
         if !self.is_ready() {
             return Err(Error::NotReady);
         }
 
         let library = &*self.library;
-        let languages = Languages {
-            second: if self.has_russian() {
-                imprint.language
-            } else {
-                SecondLanguage::English
-            },
-            is_translation_first: self.template.translation_first,
-        };
         let record = self.record_with_imprint(imprint);
-        let mut document = TemplateFiller::new(library, &record).fill_template(&self.template);
-        // The cells of a workbook for a Chinese authority are pasted into its portal.
-        let is_copied_from = format == Format::Workbook && self.kind.is_for_authority();
-        if is_copied_from {
-            document.drop_second_language_from_fields(languages);
-        }
-        if is_copied_from || languages.is_translation_first {
-            document.drop_second_language_from_rows(languages);
-        }
-
-        let mut numbers = Vec::from_iter(imprint.issue.as_ref().map(|issue| issue.number.clone()));
-        numbers.extend(
-            self.describe_revision(imprint)
-                .map(|text| languages.in_order(&text).0.to_owned()),
-        );
-        if !imprint.number.is_empty() {
-            let label = library.phrase("print-number").side_by_side(languages, " ");
-            numbers.push(format!("{label} {}", imprint.number));
-        }
-        let notices = PageNotices {
-            draft: imprint.issue.is_none().then(|| library.phrase("draft")),
-            simulated: record.is_simulated.then(|| library.phrase("simulated")),
-            numbers,
+        let status = match self.kind {
+            Kind::ConformityDeclaration => "to-be-sealed",
+            _ => "draft",
         };
-
-        match format {
-            Format::Pdf => pdf::write_pdf(library, &document, &notices, languages),
-            Format::Workbook => workbook::write_workbook(library, &document, &notices, languages),
-        }
+        Ok(FinishedPaper {
+            print_number: imprint.number.clone(),
+            has_workbook: self.template.workbook,
+            document: TemplateFiller::new(library, &record).fill_template(&self.template),
+            has_russian: self.has_russian(),
+            is_translation_first: self.template.translation_first,
+            is_for_authority: self.kind.is_for_authority(),
+            paper_number: imprint.issue.as_ref().map(|issue| issue.number.clone()),
+            revision: self.describe_revision(imprint),
+            status: imprint.issue.is_none().then(|| library.phrase(status)),
+            simulated: record.is_simulated.then(|| library.phrase("simulated")),
+        })
     }
 
     /// The record with the values that are known only when the paper is written.

@@ -45,7 +45,7 @@ impl<'a> TemplateFiller<'a> {
         }
     }
 
-    pub(crate) fn fill_template(&mut self, template: &Template) -> FilledDocument<'a> {
+    pub(crate) fn fill_template(&mut self, template: &Template) -> FilledDocument {
         let letterhead = template.letterhead.as_ref().map(|letterhead| Letterhead {
             name: self.fill_text(&letterhead.name, None),
             details: self.fill_text(&letterhead.details, None),
@@ -64,7 +64,7 @@ impl<'a> TemplateFiller<'a> {
     }
 
     /// The parts that a block becomes. A block without content becomes none.
-    fn fill_block(&mut self, block: &TemplateBlock) -> Vec<DocumentPart<'a>> {
+    fn fill_block(&mut self, block: &TemplateBlock) -> Vec<DocumentPart> {
         let part = match block {
             TemplateBlock::Heading(text) => {
                 self.fill_text_unless_empty(text).map(DocumentPart::Heading)
@@ -84,7 +84,10 @@ impl<'a> TemplateFiller<'a> {
             TemplateBlock::Photographs(_) if self.record.photographs.is_empty() => None,
             TemplateBlock::Photographs(heading) => {
                 let heading = DocumentPart::Heading(self.fill_text(heading, None));
-                return vec![heading, DocumentPart::Photographs(&self.record.photographs)];
+                return vec![
+                    heading,
+                    DocumentPart::Photographs(self.record.photographs.as_slice().into()),
+                ];
             }
         };
         part.into_iter().collect()
@@ -104,7 +107,7 @@ impl<'a> TemplateFiller<'a> {
     }
 
     /// Fills a table with one row for each item of its list. An empty list gives the template's text for that case, or nothing.
-    fn fill_table(&mut self, table: &Table) -> Option<DocumentPart<'a>> {
+    fn fill_table(&mut self, table: &Table) -> Option<DocumentPart> {
         let rows = self
             .record
             .lists
@@ -225,7 +228,11 @@ impl<'a> TemplateFiller<'a> {
         match value.cloned() {
             Some(TemplateValue::Known(text)) => {
                 self.record_printed_value(name, vin, &text.zh);
-                return self.library.format_for_print(name, &text);
+                return self.library.format_with_decimals(
+                    name,
+                    &text,
+                    self.record.values.decimals_of_amounts(),
+                );
             }
             _ if placeholder.is_optional => {
                 let name = name.to_owned();

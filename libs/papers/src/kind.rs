@@ -90,6 +90,11 @@ impl Kind {
         )
     }
 
+    /// True for the papers on which a licence is granted.
+    pub(crate) const fn is_part_of_application(self) -> bool {
+        matches!(self, Self::LicenceApplication | Self::LicenceAnnex)
+    }
+
     /// True if the paper must name exactly the cars of its licence batch. The declaration of conformity and the manufacturer's
     /// letter stay true for their cars when the batch grows.
     pub const fn covers_whole_batch(self) -> bool {

@@ -3,6 +3,7 @@
 //! A [`TemplateLibrary`] holds the templates and tables. It turns a [`Consignment`] into a [`Draft`] of each paper. A draft names what it
 //! still lacks, writes the file, and tells whether an earlier print is outdated.
 
+mod amount;
 mod amount_in_words;
 mod archive;
 mod consignment;
@@ -11,6 +12,7 @@ mod document;
 mod draft;
 mod error;
 mod fill;
+mod finished;
 mod folder;
 mod kind;
 mod library;
@@ -22,6 +24,7 @@ mod text;
 mod values;
 mod workbook;
 
+pub use amount::decimals_of_currency;
 pub use archive::{ArchivedFile, write_archive};
 pub use consignment::{
     Batch, Car, Conflict, Consignment, EditableValue, RuleCheck, RuleResult, RuleStatus,
@@ -29,6 +32,7 @@ pub use consignment::{
 pub use dangerous_goods::DangerousGoods;
 pub use draft::{Change, Draft, Format, IssueMark, MissingValue, PrintOptions, PrintedValue};
 pub use error::Error;
+pub use finished::{COPY_FORMAT, FinishedPaper};
 pub use folder::ConfiguredLibrary;
 pub use kind::Kind;
 pub use library::TemplateLibrary;

@@ -24,7 +24,7 @@ use pages::picture_resource_name;
 /// Lays out a filled paper, and returns it as a PDF file with its fonts and pictures embedded.
 pub(crate) fn write_pdf(
     library: &TemplateLibrary,
-    document: &FilledDocument<'_>,
+    document: &FilledDocument,
     notices: &PageNotices,
     languages: Languages,
 ) -> Result<Vec<u8>, Error> {
@@ -57,10 +57,11 @@ pub(crate) fn write_pdf(
     }
 
     // The pages inherit their size and their resources.
+    let (width, height) = pages::sheet_size(document.is_landscape);
     let mut tree = pdf.pages(tree_id);
     tree.count(page_ids.len() as i32)
         .kids(page_ids)
-        .media_box(Rect::new(0.0, 0.0, pages.width, pages.height));
+        .media_box(Rect::new(0.0, 0.0, width, height));
     let mut resources = tree.resources();
     resources.fonts().pairs(fonts);
     let mut picture_names = resources.x_objects();

@@ -2,7 +2,11 @@
 
 use std::collections::BTreeMap;
 
+use crate::amount::decimals_of_currency;
 use crate::text::Text;
+
+/// The name of a number of decimals that replaces that of the currency.
+pub(crate) const DECIMALS: &str = "print.decimals";
 
 /// A value that one car lacks.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -46,6 +50,13 @@ impl Values {
         }
     }
 
+    /// Takes from `other` the values that are not set here.
+    pub fn fill_gaps_from(&mut self, other: &Self) {
+        for (name, value) in &other.0 {
+            self.0.entry(name.clone()).or_insert_with(|| value.clone());
+        }
+    }
+
     /// The value as it was set; its Chinese text if it is translated.
     pub fn get(&self, name: &str) -> Option<&str> {
         match self.0.get(name)? {
@@ -56,6 +67,15 @@ impl Values {
 
     pub(crate) fn insert(&mut self, name: &str, value: TemplateValue) {
         self.0.insert(name.to_owned(), value);
+    }
+
+    /// The number of decimals with which amounts are printed.
+    pub(crate) fn decimals_of_amounts(&self) -> u32 {
+        self.get(DECIMALS)
+            .and_then(|decimals| decimals.parse().ok())
+            .unwrap_or_else(|| {
+                decimals_of_currency(self.get("contract.currency").unwrap_or_default())
+            })
     }
 
     /// The VIN of the car that these values describe; empty if they describe none.

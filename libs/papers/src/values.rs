@@ -7,11 +7,13 @@ use serde::Deserialize;
 use time::Date;
 use time::macros::format_description;
 
+use crate::amount::USUAL_DECIMALS;
 use crate::text::Text;
 
 const MAX_TEXT_CHARACTERS: usize = 300;
 const MAX_WHOLE_DIGITS: usize = 12;
-const MAX_DECIMALS: usize = 2;
+/// A few currencies have three decimals. A paper checks its amounts against its currency.
+const MAX_DECIMALS: usize = 3;
 const COMMODITY_CODE_DIGITS: usize = 10;
 
 /// Names by country code, in English, Chinese, Russian and further languages. Certificates print the same names.
@@ -44,7 +46,7 @@ pub enum ValueFormat {
     Text,
     /// A decimal number.
     Number,
-    /// An amount of money, shown with two decimals.
+    /// An amount of money, shown with the decimals of its currency.
     Amount,
     /// A day, as YYYY-MM-DD.
     Date,
@@ -119,7 +121,7 @@ impl ValueDefinition {
             ValueFormat::Number | ValueFormat::Amount => (
                 is_positive_number(value),
                 format!(
-                    "a number above 0 with at most {MAX_WHOLE_DIGITS} digits and {MAX_DECIMALS} decimals, such as 9400.50"
+                    "a number above 0 with at most {MAX_WHOLE_DIGITS} digits and {USUAL_DECIMALS} decimals, such as 9400.50"
                 ),
             ),
             ValueFormat::Date => (
@@ -177,7 +179,9 @@ fn is_positive_number(text: &str) -> bool {
     let (whole, decimals) = text.split_once('.').unwrap_or((text, "0"));
     let is_short = whole.len() <= MAX_WHOLE_DIGITS && decimals.len() <= MAX_DECIMALS;
     let is_zero = text.bytes().all(|digit| matches!(digit, b'0' | b'.'));
-    is_digits(whole) && is_digits(decimals) && is_short && !is_zero
+    // In much of the world, 9.400 is nine thousand four hundred.
+    let may_be_thousands = whole.len() <= 3 && decimals.len() == 3 && decimals.ends_with('0');
+    is_digits(whole) && is_digits(decimals) && is_short && !is_zero && !may_be_thousands
 }
 
 pub(crate) fn country_name(code: &str) -> Option<Text> {

@@ -27,7 +27,7 @@ const PAPER_A4: u8 = 9;
 
 pub(crate) fn write_workbook(
     library: &TemplateLibrary,
-    document: &FilledDocument<'_>,
+    document: &FilledDocument,
     notices: &PageNotices,
     languages: Languages,
 ) -> Result<Vec<u8>, Error> {
@@ -62,7 +62,7 @@ impl SheetWriter<'_> {
     /// Writes the title, the notices and each part of the paper. Photographs are left out.
     fn write_document(
         &mut self,
-        document: &FilledDocument<'_>,
+        document: &FilledDocument,
         notices: &PageNotices,
     ) -> Result<(), XlsxError> {
         self.set_up_page(document)?;
@@ -77,14 +77,14 @@ impl SheetWriter<'_> {
             self.write_across_all_columns(&letterhead.details, &details)?;
         }
         self.write_title(&document.title)?;
-        if let Some(draft) = &notices.draft {
-            self.write_across_all_columns(draft, &plain)?;
+        if let Some(status) = &notices.status {
+            self.write_across_all_columns(status, &plain)?;
         }
         if let Some(simulated) = &notices.simulated {
             self.write_across_all_columns(simulated, &bold)?;
         }
 
-        let is_table = |part: &&DocumentPart<'_>| matches!(part, DocumentPart::Table(_));
+        let is_table = |part: &&DocumentPart| matches!(part, DocumentPart::Table(_));
         let table_count = document.parts.iter().filter(is_table).count();
         for part in &document.parts {
             self.row += 1;
@@ -111,7 +111,7 @@ impl SheetWriter<'_> {
     }
 
     /// Fits the sheet to the width of A4, and numbers its pages.
-    fn set_up_page(&mut self, document: &FilledDocument<'_>) -> Result<(), XlsxError> {
+    fn set_up_page(&mut self, document: &FilledDocument) -> Result<(), XlsxError> {
         let margin = MARGIN_INCHES;
         self.sheet
             .set_paper_size(PAPER_A4)
@@ -261,10 +261,11 @@ impl SheetWriter<'_> {
             .ok()
             .filter(|number| column.is_numeric && number.is_finite());
         if let Some(number) = number {
-            let pattern = if cell.zh.contains('.') {
-                "#,##0.00"
-            } else {
-                "0"
+            let pattern = match cell.zh.split_once('.') {
+                Some((_, decimals)) if decimals.len() == 3 => "#,##0.000",
+                Some(_) => "#,##0.00",
+                None if cell.zh.contains(',') => "#,##0",
+                None => "0",
             };
             let format = format.set_num_format(pattern).set_align(FormatAlign::Right);
             self.sheet

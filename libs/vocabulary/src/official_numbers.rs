@@ -33,6 +33,11 @@ pub fn is_declaration_number(text: &str) -> bool {
     text.len() == 18 && text.bytes().all(|byte| byte.is_ascii_digit())
 }
 
+/// True for the number of a declaration whose ninth digit is not the 0 of an export. Only a secondary source states this.
+pub fn is_import_declaration_number(text: &str) -> bool {
+    is_declaration_number(text) && text.as_bytes()[8] != b'0'
+}
+
 /// True for what can be the number of a deregistration document. No shape is published, so this only rules out a short text and
 /// one without digits.
 pub fn is_deregistration_number(text: &str) -> bool {

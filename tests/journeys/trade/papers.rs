@@ -109,10 +109,7 @@ async fn young_car_becomes_ready_on_generated_papers_alone(settings: Settings) {
         .await;
     let exporter = text(&petrol_car()["exporter"]["name"]);
     let maker = text(&car["vehicle"]["manufacturer"]);
-    assert_contains_all(
-        &declaration,
-        &[&exporter, vin_of(&car), "Казахстан", "KZ-STE-01"],
-    );
+    assert_contains_all(&declaration, &[&exporter, vin_of(&car), "Казахстан"]);
     assert!(
         !contains_text(&declaration, "【"),
         "a rule's text has the facts of one car"

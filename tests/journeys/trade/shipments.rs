@@ -31,14 +31,14 @@ impl Office {
         sheet.rows().flatten().map(ToString::to_string).collect()
     }
 
-    async fn download_as_buyer(&self, link: &Value, kind: &str) -> Value {
+    pub(super) async fn download_as_buyer(&self, link: &Value, kind: &str) -> Value {
         let body = json!({ "secret": link["secret"], "kind": kind }).to_string();
         self.send(None, Method::POST, "/v1/buyerLinks:download", body.into())
             .await
     }
 }
 
-fn bytes_of(file: &Value) -> Vec<u8> {
+pub(super) fn bytes_of(file: &Value) -> Vec<u8> {
     assert_eq!(refusal_of(file), "not refused", "{file}");
     let content = text(&file["content"]);
     base64::engine::general_purpose::STANDARD
@@ -46,7 +46,7 @@ fn bytes_of(file: &Value) -> Vec<u8> {
         .unwrap()
 }
 
-fn lines_of(file: &Value) -> Vec<String> {
+pub(super) fn lines_of(file: &Value) -> Vec<String> {
     extract_lines(&bytes_of(file))
 }
 

@@ -26,7 +26,6 @@ blocks:
       rows: met_rules
       if_empty: { zh: "目前没有可确认已符合的要求。", en: "No requirement is known to be met yet.", ru: "Пока нет требований, выполнение которых подтверждено." }
       columns:
-        - { value: "{rule.id}" }
         - { value: "{rule.text}" }
         - { value: "{rule.instrument?}" }
         - { value: "{rule.cars}" }
@@ -35,7 +34,6 @@ blocks:
       rows: open_rules
       if_empty: { zh: "无。", en: "None.", ru: "Нет." }
       columns:
-        - { value: "{rule.id}" }
         - { value: "{rule.text}" }
         - { value: "{rule.status}" }
         - { value: "{rule.cars}" }

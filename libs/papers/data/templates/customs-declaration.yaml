@@ -25,8 +25,8 @@ blocks:
       - { label: { zh: "包装种类、件数", en: "Packing, pieces" }, value: { zh: "裸装，{total.cars} 件", en: "unpacked, {total.cars}" } }
       - { label: { zh: "毛重、净重（千克）", en: "Gross and net weight (kg)" }, value: "{total.mass_kg}" }
       - { value: "{contract.incoterm}" }
-      - { label: { zh: "运费（{contract.currency}）", en: "Freight" }, value: "{total.freight?}" }
-      - { label: { zh: "保费（{contract.currency}）", en: "Insurance" }, value: "{total.insurance?}" }
+      - { label: { zh: "运费（{contract.currency}）", en: "Freight" }, value: "{total.included_freight?}" }
+      - { label: { zh: "保费（{contract.currency}）", en: "Insurance" }, value: "{total.included_insurance?}" }
       - { label: { zh: "境内货源地", en: "Domestic source" }, value: "{shipment.domestic_source}", otherwise: *by_broker }
       - { value: "{shipment.container?}" }
   - table:

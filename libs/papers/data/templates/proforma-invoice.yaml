@@ -14,7 +14,7 @@ blocks:
       - label: { zh: "卖方", en: "Seller", ru: "Продавец" }
         value: { zh: "{exporter.name}", en: "{exporter.name_en?}" }
         wide: true
-      - { value: "{buyer.name}\n{buyer.address?}", wide: true }
+      - { value: "{buyer.name}\n{buyer.address?}\n{buyer.tax_line?}", wide: true }
       - { value: "{contract.number?}" }
       - { value: "{contract.date?}" }
       - { value: "{contract.incoterm?} {contract.incoterm_place?}" }
@@ -40,8 +40,8 @@ blocks:
           total: "{total.price}"
   - fields:
       - { label: { zh: "总值", en: "Total amount", ru: "Общая стоимость" }, value: "{contract.currency} {total.price}", wide: true }
-      - { label: { zh: "其中运费", en: "Of which freight", ru: "В том числе фрахт" }, value: "{total.freight?}" }
-      - { label: { zh: "其中保费", en: "Of which insurance", ru: "В том числе страховка" }, value: "{total.insurance?}" }
+      - { label: { zh: "其中运费", en: "Of which freight", ru: "В том числе фрахт" }, value: "{total.included_freight?}" }
+      - { label: { zh: "其中保费", en: "Of which insurance", ru: "В том числе страховка" }, value: "{total.included_insurance?}" }
       - { value: "{total.price_in_words?}", wide: true }
       - { label: { zh: "付款条件", en: "Terms of payment", ru: "Условия оплаты" }, value: "{proforma.payment_terms?}", wide: true }
       - { value: "{exporter.bank?}", wide: true }

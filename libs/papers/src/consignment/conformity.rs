@@ -112,7 +112,17 @@ pub(super) fn add_met_and_open_rule_tables(
         row.set("rule.instrument", rule.instrument.as_str());
         row.set("rule.status", status);
         row.set("rule.cars", car_numbers);
-        record.lists.entry(list).or_default().push(row);
+
+        // Several rules of one law can give the same sentence.
+        let rows = record.lists.entry(list).or_default();
+        let repeats = |listed: &Values| {
+            ["rule.text", "rule.instrument", "rule.status", "rule.cars"]
+                .iter()
+                .all(|name| listed.get(name) == row.get(name))
+        };
+        if !rows.iter().any(repeats) {
+            rows.push(row);
+        }
     }
 
     let pack = cars.iter().find_map(|car| match &car.rule_check {

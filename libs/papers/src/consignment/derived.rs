@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use rust_decimal::Decimal;
 use time::Date;
 
+use super::incoterms::COSTS;
 use super::{Car, Consignment, shipment};
 use crate::amount_in_words::amount_in_words;
 use crate::dangerous_goods::DangerousGoods;
@@ -26,6 +27,9 @@ const TOTALS: [(&str, &str); 5] = [
 
 /// The values that only say which car is meant. Commercial papers print them even if they come from a sales title.
 const DESCRIPTIONS: [&str; 3] = ["car.brand", "car.model", "car.powertrain"];
+
+/// The buyer's tax number with its label.
+pub(crate) const TAX_LINE: &str = "buyer.tax_line";
 
 /// Customs separates the declaration elements by this sign.
 const ELEMENT_SEPARATOR: &str = "|";
@@ -95,8 +99,18 @@ pub(super) fn build_template_input(
     for (total, summand) in TOTALS {
         values.insert(total, sum_over_cars(&rows, summand));
     }
-    if let Some(words) = total_in_words(&values) {
-        values.insert("total.price_in_words", TemplateValue::Known(words));
+    add_total_in_words(&mut values);
+    let incoterm = values
+        .get("contract.incoterm")
+        .unwrap_or_default()
+        .to_owned();
+    for cost in COSTS.iter().filter(|cost| cost.can_be_in_price(&incoterm)) {
+        values.insert(cost.included_total, sum_over_cars(&rows, cost.of_car));
+    }
+    if let Some(line) =
+        phrase_with_value(library, "with-tax-number", values.get("buyer.tax_number"))
+    {
+        values.insert(TAX_LINE, TemplateValue::Known(line));
     }
 
     for row in &mut rows {
@@ -133,7 +147,12 @@ fn car_values_with_derived(
     car: &Car,
     index: usize,
 ) -> Values {
-    let mut values = car.values.clone();
+    let stated = car
+        .licensed_values
+        .as_ref()
+        .filter(|_| kind.is_part_of_application())
+        .unwrap_or(&car.values);
+    let mut values = stated.clone();
     // The car's row number in the paper, counted from 1.
     values.set("car.index", (index + 1).to_string());
     values.set_optional("car.engine_type", engine_type(car));
@@ -163,7 +182,7 @@ fn car_values_with_derived(
     if values.get("contract.currency") == Some("USD") {
         values.insert(
             "car.price_usd",
-            value_shared_by_all_cars(std::slice::from_ref(&car.values), "car.price"),
+            value_shared_by_all_cars(std::slice::from_ref(stated), "car.price"),
         );
     }
 
@@ -209,11 +228,13 @@ fn phrase_with_value(library: &TemplateLibrary, phrase: &str, value: Option<&str
     Some(library.phrase_with_arguments(phrase, &[("value", value?.into())]))
 }
 
-fn total_in_words(values: &Values) -> Option<Text> {
-    amount_in_words(
-        values.get("total.price")?.parse().ok()?,
-        values.get("contract.currency")?,
-    )
+pub(crate) fn add_total_in_words(values: &mut Values) {
+    if let Some(Ok(total)) = values.get("total.price").map(str::parse)
+        && let Some(currency) = values.get("contract.currency")
+        && let Some(words) = amount_in_words(total, currency, values.decimals_of_amounts())
+    {
+        values.insert("total.price_in_words", TemplateValue::Known(words));
+    }
 }
 
 /// The kind of engine as the forms name it, such as `diesel-hybrid`; `None` if the powertrain or the fuel is unknown.

@@ -2,9 +2,14 @@
 
 use std::collections::BTreeSet;
 
+use rust_decimal::Decimal;
+
 use super::conformity::describe_bars;
+use super::derived::TAX_LINE;
+use super::incoterms::{COSTS, is_known_to_customs};
 use super::shipment::is_container_number;
 use super::{Car, Conflict, Consignment, is_limited_to_one_licence};
+use crate::amount::decimals_of_currency;
 use crate::draft::Draft;
 use crate::kind::Kind;
 use crate::library::TemplateLibrary;
@@ -22,6 +27,11 @@ pub(super) fn find_warnings(
 ) -> Vec<Text> {
     let kind = draft.kind;
     let mut warnings = describe_conflicts(library, draft, cars);
+    for (name, warning) in cars.iter().flat_map(|car| &car.changes_after_licence) {
+        if draft.needs_value(name) && !warnings.contains(warning) {
+            warnings.push(warning.clone());
+        }
+    }
     if kind.is_for_authority() {
         warnings.extend(describe_guesses(library, draft, cars));
     }
@@ -55,13 +65,7 @@ pub(super) fn find_warnings(
         );
     }
 
-    let names_freight = |car: &&Car| {
-        let terms = car.values.get("contract.incoterm").unwrap_or_default();
-        !terms.starts_with(['C', 'D']) || car.values.get("car.freight").is_some()
-    };
-    if kind == Kind::CustomsDeclaration && !cars.iter().all(names_freight) {
-        warnings.push(library.phrase("freight-lacking"));
-    }
+    warnings.extend(check_terms_of_delivery(library, draft, cars));
 
     let mistyped: BTreeSet<&str> = cars
         .iter()
@@ -83,6 +87,72 @@ pub(super) fn find_warnings(
         warnings.push(library.phrase("battery-type-assumed"));
     }
     warnings
+}
+
+/// Compares the Incoterm with the entered costs, and with the terms that customs knows.
+fn check_terms_of_delivery(library: &TemplateLibrary, draft: &Draft, cars: &[&Car]) -> Vec<Text> {
+    let Some(incoterm) = draft
+        .shared_value("contract.incoterm")
+        .filter(|_| draft.needs_value("contract.incoterm"))
+    else {
+        return Vec::new();
+    };
+    let mut warnings = Vec::new();
+
+    for cost in COSTS.iter().filter(|cost| !cost.can_be_in_price(incoterm)) {
+        if cars.iter().any(|car| car.values.get(cost.of_car).is_some()) {
+            let label = library.value_definition(cost.total).label.clone();
+            warnings.push(library.phrase_with_arguments(
+                "cost-not-in-price",
+                &[("label", label), ("terms", incoterm.into())],
+            ));
+        }
+    }
+
+    if draft.kind == Kind::CustomsDeclaration {
+        if incoterm.starts_with(['C', 'D']) && draft.shared_value("total.freight").is_none() {
+            warnings.push(library.phrase("freight-lacking"));
+        }
+        if !is_known_to_customs(incoterm) {
+            warnings.push(
+                library.phrase_with_arguments(
+                    "terms-unknown-to-customs",
+                    &[("terms", incoterm.into())],
+                ),
+            );
+        }
+    }
+    warnings
+}
+
+/// Names each amount of a paper that has more decimals than its currency. Nobody could pay it.
+pub(super) fn describe_impossible_amounts(library: &TemplateLibrary, draft: &Draft) -> Vec<Text> {
+    let Some(currency) = draft.shared_value("contract.currency") else {
+        return Vec::new();
+    };
+    let decimals = decimals_of_currency(currency);
+
+    draft
+        .printed
+        .iter()
+        .filter(|(key, _)| {
+            key.name == "car.price" || COSTS.iter().any(|cost| cost.included_total == key.name)
+        })
+        .filter(|(_, amount)| {
+            amount
+                .parse::<Decimal>()
+                .is_ok_and(|amount| amount.normalize().scale() > decimals)
+        })
+        .map(|(key, amount)| {
+            let arguments = [
+                ("label", library.value_definition(&key.name).label.clone()),
+                ("amount", format!("{} {amount}", key.vin).trim().into()),
+                ("currency", currency.into()),
+                ("decimals", decimals.to_string().into()),
+            ];
+            library.phrase_with_arguments("too-many-decimals", &arguments)
+        })
+        .collect()
 }
 
 /// Says why a paper lacks values that the registry shows, and names the models that read like a sales title.
@@ -113,7 +183,8 @@ fn describe_chinese_values(library: &TemplateLibrary, draft: &Draft) -> Option<T
         .filter(|(key, value)| match key.name.as_str() {
             "exporter.name_en" | "exporter.address_en" if value.is_empty() => true,
             // These have a Latin twin, or a translation that the record of a print leaves out.
-            "exporter.name" | "exporter.address" | "car.engine" | "car.commodity_code" => false,
+            "exporter.name" | "exporter.address" | "car.engine" | "car.commodity_code"
+            | TAX_LINE => false,
             name => library
                 .format_for_print(name, &value.as_str().into())
                 .en

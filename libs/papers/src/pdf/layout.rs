@@ -27,7 +27,8 @@ const MAX_CROWDED_HEADING_WIDTH: f32 = 36.0;
 const ROOM_BELOW_HEADING: f32 = 110.0;
 /// Free room above and below the signature. A seal is stamped over the name.
 const ROOM_FOR_SEAL: f32 = 24.0;
-const ROOM_FOR_LAST_PART_AND_SIGNATURE: f32 = 150.0;
+/// A paper of two pages is printed at the first of these sizes at which it needs only one.
+const REDUCED_SCALES: [f32; 2] = [0.92, 0.85];
 const PHOTOGRAPHS_IN_ROW: usize = 2;
 const PHOTOGRAPH_HEIGHT: f32 = 170.0;
 
@@ -102,50 +103,31 @@ struct PageLayout<'a> {
 /// Lays out the title, the parts and the footers of a paper on as many pages as it needs.
 pub(super) fn draw_document<'a>(
     library: &'a TemplateLibrary,
-    document: &FilledDocument<'a>,
+    document: &'a FilledDocument,
     notices: &PageNotices,
     languages: Languages,
 ) -> Pages<'a> {
-    let mut layout = PageLayout {
-        pages: Pages::new(document.is_landscape),
-        library,
-        languages,
-        top: MARGIN,
+    let draw_at = |scale| {
+        let mut layout = PageLayout {
+            pages: Pages::new(document.is_landscape, scale),
+            library,
+            languages,
+            top: MARGIN,
+        };
+        layout.draw_content(document, notices);
+        layout.draw_footers(notices);
+        layout.pages
     };
 
-    if let Some(letterhead) = &document.letterhead {
-        layout.draw_letterhead(letterhead);
+    let full_size = draw_at(1.0);
+    if full_size.contents.len() != 2 {
+        return full_size;
     }
-    layout.draw_paragraph(&document.title, TITLE, Alignment::Centre);
-    if let Some(simulated) = &notices.simulated {
-        layout.draw_warning(simulated);
-    }
-    for (index, part) in document.parts.iter().enumerate() {
-        layout.start_page_unless_height_fits(height_to_keep_with_next(
-            part,
-            document.parts.get(index + 1),
-        ));
-        layout.draw_part(part);
-    }
-
-    layout.draw_footers(notices);
-    layout.pages
-}
-
-/// The free height that a page must have before `part` is drawn, so that `next` begins on the same page; 0 if they may be
-/// separated. This keeps a heading with its content, and a signature with the text that it signs.
-fn height_to_keep_with_next(part: &DocumentPart<'_>, next: Option<&DocumentPart<'_>>) -> f32 {
-    match (part, next) {
-        (DocumentPart::Heading(_), Some(DocumentPart::Photographs(_))) => {
-            ROOM_BELOW_HEADING + PHOTOGRAPH_HEIGHT
-        }
-        (DocumentPart::Heading(_), _) => ROOM_BELOW_HEADING,
-        (
-            DocumentPart::Paragraph(_) | DocumentPart::Fields(_),
-            Some(DocumentPart::Signature(_)),
-        ) => ROOM_FOR_LAST_PART_AND_SIGNATURE,
-        _ => 0.0,
-    }
+    REDUCED_SCALES
+        .into_iter()
+        .map(draw_at)
+        .find(|pages| pages.contents.len() == 1)
+        .unwrap_or(full_size)
 }
 
 /// The style of the second language below the first.
@@ -172,6 +154,10 @@ fn row_height(lines: usize) -> f32 {
     lines as f32 * CELL_LINE_HEIGHT + 2.0 * CELL_PADDING
 }
 
+fn height_of_row(row: &[Cell]) -> f32 {
+    row_height(count_lines_in_tallest_cell(row))
+}
+
 impl<'a> PageLayout<'a> {
     fn content_width(&self) -> f32 {
         self.pages.width - 2.0 * MARGIN
@@ -192,13 +178,64 @@ impl<'a> PageLayout<'a> {
         }
     }
 
-    fn draw_part(&mut self, part: &DocumentPart<'a>) {
+    fn draw_content(&mut self, document: &'a FilledDocument, notices: &PageNotices) {
+        if let Some(letterhead) = &document.letterhead {
+            self.draw_letterhead(letterhead);
+        }
+        self.draw_paragraph(&document.title, TITLE, Alignment::Centre);
+        if let Some(simulated) = &notices.simulated {
+            self.draw_warning(simulated);
+        }
+
+        for (index, part) in document.parts.iter().enumerate() {
+            // A heading stays with its content, and a signature with the text that it signs.
+            let height = match &document.parts[index..] {
+                [DocumentPart::Heading(_), DocumentPart::Photographs(_), ..] => {
+                    ROOM_BELOW_HEADING + PHOTOGRAPH_HEIGHT
+                }
+                [DocumentPart::Heading(_), ..] => ROOM_BELOW_HEADING,
+                closing @ [_, DocumentPart::Signature(_), ..] => {
+                    self.measure_up_to_signature(closing)
+                }
+                _ => 0.0,
+            };
+            self.start_page_unless_height_fits(height);
+            self.draw_part(part, &document.parts[index + 1..]);
+        }
+    }
+
+    /// The height of these parts, with their signature; 0 unless only fields and paragraphs come before it.
+    fn measure_up_to_signature(&mut self, parts: &[DocumentPart]) -> f32 {
+        let mut height = 0.0;
+        for part in parts {
+            height += PART_GAP
+                + match part {
+                    DocumentPart::Fields(fields) => self
+                        .make_rows_of_fields(fields)
+                        .iter()
+                        .map(|row| height_of_row(row))
+                        .sum(),
+                    DocumentPart::Paragraph(text) => {
+                        height_of_lines(&self.wrap_bilingual_text(text, BODY, self.content_width()))
+                    }
+                    DocumentPart::Signature(fields) => {
+                        return height
+                            + ROOM_FOR_SEAL
+                            + height_of_lines(&self.wrap_signature(fields));
+                    }
+                    _ => break,
+                };
+        }
+        0.0
+    }
+
+    fn draw_part(&mut self, part: &'a DocumentPart, following: &[DocumentPart]) {
         match part {
             DocumentPart::Heading(text) => self.draw_paragraph(text, HEADING, Alignment::Left),
             DocumentPart::Paragraph(text) => self.draw_paragraph(text, BODY, Alignment::Left),
             DocumentPart::Warning(text) => self.draw_warning(text),
             DocumentPart::Fields(fields) => self.draw_fields(fields),
-            DocumentPart::Table(table) => self.draw_table(table),
+            DocumentPart::Table(table) => self.draw_table(table, following),
             DocumentPart::Photographs(photographs) => self.draw_photographs(photographs),
             DocumentPart::Signature(fields) => self.draw_signature(fields),
             DocumentPart::NewPage => self.start_page(),
@@ -372,8 +409,16 @@ impl<'a> PageLayout<'a> {
         self.top += frame.height;
     }
 
-    /// Draws two fields in each row. A wide field, or one without a partner, takes a whole row.
     fn draw_fields(&mut self, fields: &[FilledField]) {
+        for row in self.make_rows_of_fields(fields) {
+            self.draw_row(&row, &[]);
+        }
+        self.top += PART_GAP;
+    }
+
+    /// Puts two fields in each row. A wide field, or one without a partner, takes a whole row.
+    fn make_rows_of_fields(&mut self, fields: &[FilledField]) -> Vec<Vec<Cell>> {
+        let mut rows = Vec::new();
         let groups = fields.chunk_by(|first, second| !first.is_wide && !second.is_wide);
         for fields_of_row in groups.flat_map(|group| group.chunks(2)) {
             let value_width = self.content_width() / fields_of_row.len() as f32 - LABEL_WIDTH;
@@ -383,13 +428,14 @@ impl<'a> PageLayout<'a> {
                 row.push(self.make_label_cell(&field.label, LABEL_WIDTH));
                 row.push(self.make_cell(&field.value, CELL, value_width));
             }
-            self.draw_row(&row, &[]);
+            rows.push(row);
         }
-        self.top += PART_GAP;
+        rows
     }
 
-    /// Draws a table over the whole width. The header is repeated on each page, and the totals come last.
-    fn draw_table(&mut self, table: &FilledTable) {
+    /// Draws a table over the whole width, with its header on each page. The last row shares its page with the totals and with a
+    /// signature that follows.
+    fn draw_table(&mut self, table: &FilledTable, following: &[DocumentPart]) {
         let totals = table.totals_row(&self.library.phrase("total"));
         // Headings widen their columns only while that makes no cell wrap.
         let mut ranges = self.measure_columns(table, &totals, MAX_HEADING_WIDTH);
@@ -404,27 +450,32 @@ impl<'a> PageLayout<'a> {
             .map(|(column, width)| self.make_label_cell(&column.label, *width))
             .collect();
 
+        let mut totals_row = Vec::new();
+        if table.has_totals() {
+            totals_row = self.make_table_row(table, totals.iter(), &widths);
+            for cell in &mut totals_row {
+                cell.is_shaded = true;
+            }
+        }
+
         for index in 0..table.row_count {
             let texts = table.columns.iter().map(|column| &column.cells[index]);
             let row = self.make_table_row(table, texts, &widths);
-            // Draw the header only where the first row fits below it.
-            if index == 0 {
-                self.start_page_unless_height_fits(
-                    row_height(count_lines_in_tallest_cell(&header))
-                        + row_height(count_lines_in_tallest_cell(&row)),
-                );
+
+            let is_last = index + 1 == table.row_count;
+            let mut height = height_of_row(&row);
+            if is_last {
+                height +=
+                    height_of_row(&totals_row) + PART_GAP + self.measure_up_to_signature(following);
+            }
+            if index == 0 || (is_last && height > self.free_height()) {
+                self.start_page_unless_height_fits(height_of_row(&header) + height);
                 self.draw_row(&header, &[]);
             }
             self.draw_row(&row, &header);
         }
 
-        if table.has_totals() {
-            let mut row = self.make_table_row(table, totals.iter(), &widths);
-            for cell in &mut row {
-                cell.is_shaded = true;
-            }
-            self.draw_row(&row, &header);
-        }
+        self.draw_row(&totals_row, &header);
         self.top += PART_GAP;
     }
 
@@ -500,6 +551,14 @@ impl<'a> PageLayout<'a> {
     /// Draws the signature block: one right-aligned `label：value` line per field, with blank space above and below for the
     /// company's stamp.
     fn draw_signature(&mut self, fields: &[FilledField]) {
+        let lines = self.wrap_signature(fields);
+        self.start_page_unless_height_fits(height_of_lines(&lines) + ROOM_FOR_SEAL);
+        self.top += ROOM_FOR_SEAL;
+        self.draw_lines(&lines, MARGIN, self.content_width(), Alignment::Right);
+        self.top += ROOM_FOR_SEAL;
+    }
+
+    fn wrap_signature(&mut self, fields: &[FilledField]) -> Vec<TextLine> {
         let width = self.content_width();
         let mut lines = Vec::new();
         for field in fields {
@@ -518,10 +577,7 @@ impl<'a> PageLayout<'a> {
             ));
         }
 
-        self.start_page_unless_height_fits(height_of_lines(&lines) + ROOM_FOR_SEAL);
-        self.top += ROOM_FOR_SEAL;
-        self.draw_lines(&lines, MARGIN, width, Alignment::Right);
-        self.top += ROOM_FOR_SEAL;
+        lines
     }
 
     /// Draws the photographs in rows under their captions. One that cannot be printed is listed with its SHA-256 instead.
@@ -537,9 +593,7 @@ impl<'a> PageLayout<'a> {
                 .map(|photograph| self.make_label_cell(&photograph.caption, width))
                 .collect();
             self.start_page_unless_height_fits(
-                row_height(count_lines_in_tallest_cell(&captions))
-                    + PHOTOGRAPH_HEIGHT
-                    + 2.0 * CELL_PADDING,
+                height_of_row(&captions) + PHOTOGRAPH_HEIGHT + 2.0 * CELL_PADDING,
             );
             self.draw_row(&captions, &[]);
 
@@ -600,9 +654,9 @@ impl<'a> PageLayout<'a> {
                 TextStyle { size: 7.5, ..CELL },
                 width,
             );
-            if let Some(draft) = &notices.draft {
-                let draft = draft.side_by_side(self.languages, "\n");
-                lines.extend(self.wrap_bilingual_text(&draft.into(), SMALL, width));
+            if let Some(status) = &notices.status {
+                let status = status.side_by_side(self.languages, "\n");
+                lines.extend(self.wrap_bilingual_text(&status.into(), SMALL, width));
             }
 
             self.pages.current = index;

@@ -34,6 +34,7 @@ pub(super) struct Area {
 pub(super) struct Pages<'a> {
     pub(super) width: f32,
     pub(super) height: f32,
+    scale: f32,
     pub(super) fonts: Fonts,
     pub(super) contents: Vec<Content>,
     pub(super) pictures: Vec<&'a Jpeg>,
@@ -41,34 +42,43 @@ pub(super) struct Pages<'a> {
     pub(super) current: usize,
 }
 
+/// The width and height of a sheet of A4.
+pub(super) fn sheet_size(is_landscape: bool) -> (f32, f32) {
+    if is_landscape {
+        (A4_LONG_SIDE, A4_SHORT_SIDE)
+    } else {
+        (A4_SHORT_SIDE, A4_LONG_SIDE)
+    }
+}
+
 pub(super) fn picture_resource_name(index: usize) -> String {
     format!("P{index}")
 }
 
 impl<'a> Pages<'a> {
-    /// Begins with one empty page.
-    pub(super) fn new(is_landscape: bool) -> Self {
-        Self {
-            width: if is_landscape {
-                A4_LONG_SIDE
-            } else {
-                A4_SHORT_SIDE
-            },
-            height: if is_landscape {
-                A4_SHORT_SIDE
-            } else {
-                A4_LONG_SIDE
-            },
+    /// Begins with one empty page. With a `scale` below 1, everything is printed smaller, and a page holds more.
+    pub(super) fn new(is_landscape: bool, scale: f32) -> Self {
+        let (width, height) = sheet_size(is_landscape);
+        let mut pages = Self {
+            width: width / scale,
+            height: height / scale,
+            scale,
             fonts: Fonts::default(),
-            contents: vec![Content::new()],
+            contents: Vec::new(),
             pictures: Vec::new(),
             current: 0,
-        }
+        };
+        pages.add_page();
+        pages
     }
 
     pub(super) fn add_page(&mut self) {
+        let mut content = Content::new();
+        if self.scale < 1.0 {
+            content.transform([self.scale, 0.0, 0.0, self.scale, 0.0, 0.0]);
+        }
         self.current = self.contents.len();
-        self.contents.push(Content::new());
+        self.contents.push(content);
     }
 
     /// Draws one line of text on the current page. `baseline` is measured from the top of the page.

@@ -21,7 +21,7 @@ const MAX_ROW_HEIGHT_POINTS: f64 = 409.0;
 
 /// Makes each column as wide as its widest cell in any table, within limits. A heading wraps between its words.
 pub(super) fn choose_column_widths(
-    document: &FilledDocument<'_>,
+    document: &FilledDocument,
     total_label: &Text,
     languages: Languages,
 ) -> Vec<f64> {

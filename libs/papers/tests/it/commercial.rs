@@ -11,7 +11,7 @@ use crate::pdf_text::{contains_text, extract_lines};
 use crate::sample::{check_with, consignment, consignment_with, imprint, rule, vin};
 use crate::templates::library_with;
 
-fn issued_as(revision: u32) -> PrintOptions {
+pub(crate) fn issued_as(revision: u32) -> PrintOptions {
     PrintOptions {
         issue: Some(IssueMark {
             number: "HY-2026-0041".to_owned(),

@@ -105,7 +105,10 @@ fn every_pdf_contains_its_input_values_for_one_and_for_twenty_cars() {
             let lines = print_lines(&draft, language);
 
             let (row, texts) = expected_content(draft.kind);
-            for text in texts.iter().chain(&[EXPORTER, "3FA94C0B71D2", "草稿"]) {
+            for text in texts
+                .iter()
+                .chain(&[EXPORTER, "3FA94C0B71D2", "不是官方表式"])
+            {
                 assert!(contains_text(&lines, text), "{} lacks {text}", draft.kind);
             }
             for index in 0..count {
@@ -121,8 +124,10 @@ fn every_pdf_contains_its_input_values_for_one_and_for_twenty_cars() {
                 );
                 assert!(lines.contains(&vin(index)), "{} breaks a VIN", draft.kind);
             }
-            assert!(
-                draft.warnings.is_empty(),
+            // Customs does not know the term DAP.
+            assert_eq!(
+                draft.warnings.len(),
+                usize::from(draft.kind == Kind::CustomsDeclaration),
                 "{}: {:?}",
                 draft.kind,
                 draft.warnings
@@ -329,7 +334,7 @@ fn conformity_declaration_lists_met_and_open_rules_with_their_cars() {
             .position(|line| line.starts_with("二、"))
             .unwrap(),
     );
-    assert!(contains_text(met, "KZ-STE-01") && contains_text(met, "item 19 1, 3"));
+    assert!(contains_text(met, "item 19 1, 3"));
     assert!(!contains_text(met, "EAEU-DOC-01"));
     assert!(
         contains_text(open, "待办理 To do 1, 3") && contains_text(open, "尚未确认 Not settled 2")

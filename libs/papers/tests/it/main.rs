@@ -7,6 +7,7 @@ mod commercial;
 mod content;
 mod outdated;
 mod pdf_text;
+mod prints;
 mod sample;
 mod templates;
 mod whole;

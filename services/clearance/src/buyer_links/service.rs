@@ -19,7 +19,7 @@ use crate::cases::domain::evidence::{CarFinding, GatheredEvidence};
 use crate::cases::service::Cases;
 use crate::cases::service::findings::evidence_for_exporter;
 use crate::cases::service::judge::Judge;
-use crate::cases::service::rights::ensure_exporter_of_record;
+use crate::cases::service::rights::{ensure_exporter_of_record, ensure_visible};
 use crate::certificates::service::Certificates;
 use crate::certificates::service::sources::Background;
 use crate::certificates::store::IssuedCertificate;
@@ -82,7 +82,8 @@ impl BuyerLinks {
         caller: &Caller,
         request: NewBuyerLink,
     ) -> Result<(BuyerLink, String), Error> {
-        let case = self.cases.get_case(caller, request.case_id).await?;
+        let Car { case, trade } = self.trade.read_car(&caller.tenant, request.case_id).await?;
+        ensure_visible(caller, &case)?;
         ensure_exporter_of_record(caller, &case.exporter.code)?;
 
         let links = self.store.list_buyer_links(&caller.tenant, case.id).await?;
@@ -104,6 +105,8 @@ impl BuyerLinks {
             created_by: caller.subject.clone(),
             handed_over_to: String::new(),
             downloads: request.downloads,
+            buyer: trade.terms_of_sale().buyer_name().to_owned(),
+            is_of_former_buyer: false,
         };
         let secret = generate_secret()?;
         self.store
@@ -117,13 +120,19 @@ impl BuyerLinks {
         caller: &Caller,
         case_id: Uuid,
     ) -> Result<Vec<BuyerLink>, Error> {
-        self.cases.get_case(caller, case_id).await?;
+        let car = self.trade.read_car(&caller.tenant, case_id).await?;
+        ensure_visible(caller, &car.case)?;
 
         // An authority's officer may read the case, but gets none of its exporter's links.
-        Ok(self
+        let mut links = self
             .store
             .list_buyer_links(caller.home_tenant(), case_id)
-            .await?)
+            .await?;
+        let sale = car.trade.terms_of_sale();
+        for link in &mut links {
+            link.compare_buyer(&sale);
+        }
+        Ok(links)
     }
 
     /// Withdraws a buyer's link, so that it no longer shows the car. Only the exporter may do so.
@@ -167,7 +176,7 @@ impl BuyerLinks {
         secret: &str,
         language: Option<String>,
     ) -> Result<BuyerView, Error> {
-        let link = self.open_link(secret).await?;
+        let (link, Car { mut case, trade }) = self.open_link(secret).await?;
         let tenant = &link.tenant_id;
         let id = link.case_id;
         let language = language.unwrap_or_else(|| link.language.clone());
@@ -176,8 +185,6 @@ impl BuyerLinks {
             .trade
             .find_case_with_stage(tenant, CarFilter::default(), id)
             .await?;
-        let mut cars = self.trade.read_cars(tenant, &[id]).await?;
-        let Car { mut case, trade } = cars.remove(&id).ok_or(Error::BuyerLinkInvalid)?;
         if case.can_be_submitted() {
             trade.fill_case(&mut case);
         }
@@ -220,10 +227,7 @@ impl BuyerLinks {
             default_on_outage(estimate, "destinations", &mut unreachable)
         };
 
-        let description = self
-            .papers
-            .describe_car(tenant, &case, &trade, &gathered)
-            .await?;
+        let description = self.papers.describe_car(&case, &trade, &gathered)?;
         let files = self.list_files(&link, &gathered, &mut unreachable).await?;
 
         let exporter_name = trade
@@ -248,13 +252,26 @@ impl BuyerLinks {
         })
     }
 
-    /// The active link that has this secret.
-    async fn open_link(&self, secret: &str) -> Result<BuyerLink, Error> {
-        self.store
+    /// The active link that has this secret, with its car.
+    async fn open_link(&self, secret: &str) -> Result<(BuyerLink, Car), Error> {
+        let mut link = self
+            .store
             .find_buyer_link_by_secret(&hash_secret(secret))
             .await?
-            .filter(|link| link.is_active(self.clock.now()))
-            .ok_or(Error::BuyerLinkInvalid)
+            .ok_or(Error::BuyerLinkInvalid)?;
+        let car = self.trade.read_car(&link.tenant_id, link.case_id).await?;
+
+        let sale = car.trade.terms_of_sale();
+        link.compare_buyer(&sale);
+        if !link.is_active(self.clock.now()) {
+            return Err(Error::BuyerLinkInvalid);
+        }
+
+        if link.buyer.is_empty() && !sale.buyer_name().is_empty() {
+            sale.buyer_name().clone_into(&mut link.buyer);
+            self.store.save_buyer(&link).await?;
+        }
+        Ok((link, car))
     }
 
     /// Judges the car of a usable certificate, and shows the certificate as suspended if anything stands against the car. The

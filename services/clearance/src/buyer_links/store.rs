@@ -7,6 +7,7 @@ use uuid::Uuid;
 
 use super::domain::Downloads;
 use crate::cases::store::CaseStore;
+use crate::trade::domain::kept_terms::{SaleTerms, may_be_same_buyer};
 
 /// A stored link, without its secret.
 #[derive(Debug, Clone, sqlx::FromRow)]
@@ -26,11 +27,20 @@ pub(crate) struct BuyerLink {
     pub(crate) handed_over_to: String,
     #[sqlx(try_from = "String")]
     pub(crate) downloads: Downloads,
+    /// The name of the buyer for whom it was made; empty until its car has one.
+    pub(crate) buyer: String,
+    /// True if the car has another buyer now.
+    #[sqlx(skip)]
+    pub(crate) is_of_former_buyer: bool,
 }
 
 impl BuyerLink {
     pub(crate) fn is_active(&self, now: OffsetDateTime) -> bool {
-        self.withdrawn_at.is_none() && now < self.expires_at.0
+        self.withdrawn_at.is_none() && now < self.expires_at.0 && !self.is_of_former_buyer
+    }
+
+    pub(crate) fn compare_buyer(&mut self, sale: &SaleTerms) {
+        self.is_of_former_buyer = !may_be_same_buyer(&self.buyer, sale.buyer_name());
     }
 }
 
@@ -48,7 +58,7 @@ macro_rules! select_links {
     ($condition:literal) => {
         concat!(
             "select tenant_id, id, case_id, language, without_charges, created_at, expires_at, withdrawn_at, created_by, handed_over_to,
-                    downloads
+                    downloads, buyer
              from buyer_links
              where ",
             $condition
@@ -76,8 +86,8 @@ impl BuyerLinkStore {
     ) -> Result<()> {
         const INSERT: &str = "
             insert into buyer_links (tenant_id, id, case_id, secret_sha256, language, created_at, expires_at, without_charges, created_by,
-                                     downloads)
-            values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10)";
+                                     downloads, buyer)
+            values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11)";
 
         storage::transaction!(self.db, storage::Error, |tx| {
             execute!(&mut *tx, |c| sqlx::query(INSERT)
@@ -91,6 +101,22 @@ impl BuyerLinkStore {
                 .bind(link.without_charges)
                 .bind(link.created_by.as_str())
                 .bind(link.downloads.names().join(" "))
+                .bind(&link.buyer)
+                .execute(&mut **c))?;
+            Ok(())
+        })
+    }
+
+    /// Stores the buyer of a link that has none.
+    pub(crate) async fn save_buyer(&self, link: &BuyerLink) -> Result<()> {
+        const UPDATE: &str =
+            "update buyer_links set buyer = $3 where tenant_id = $1 and id = $2 and buyer = ''";
+
+        storage::transaction!(self.db, storage::Error, |tx| {
+            execute!(&mut *tx, |c| sqlx::query(UPDATE)
+                .bind(link.tenant_id.as_str())
+                .bind(link.id)
+                .bind(&link.buyer)
                 .execute(&mut **c))?;
             Ok(())
         })

@@ -203,7 +203,9 @@ fn encode_warning(warning: &BatchWarning) -> pb::LicenceBatchWarning {
         BatchWarning::SeveralTransportModes(_) => "SEVERAL_TRANSPORT_MODES",
         BatchWarning::DestinationIsNoCountry => "DESTINATION_IS_NO_COUNTRY",
         BatchWarning::OddLicenceNumber(_) => "ODD_LICENCE_NUMBER",
-        BatchWarning::OddDeclarationNumber(_) => "ODD_DECLARATION_NUMBER",
+        BatchWarning::OddDeclarationNumber(_) | BatchWarning::ImportDeclarationNumber(_) => {
+            "ODD_DECLARATION_NUMBER"
+        }
         BatchWarning::OddDeregistrationNumber(_) => "ODD_DEREGISTRATION_NUMBER",
     };
 
@@ -250,6 +252,11 @@ fn describe_warning(warning: &BatchWarning, language: Language) -> String {
         BatchWarning::OddDeclarationNumber(number) => {
             text!(language, "licence-odd-declaration-number", number = number)
         }
+        BatchWarning::ImportDeclarationNumber(number) => text!(
+            language,
+            "licence-import-declaration-number",
+            number = number
+        ),
         BatchWarning::OddDeregistrationNumber(number) => text!(
             language,
             "licence-odd-deregistration-number",

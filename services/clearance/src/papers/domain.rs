@@ -1,6 +1,5 @@
 //! Printed papers, and the documents that their sealed scans become.
 
-pub mod entered;
 pub mod issue;
 pub mod price;
 pub mod rules;

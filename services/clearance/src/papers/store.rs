@@ -1,19 +1,18 @@
-//! Values that were entered for papers, and the records of printed papers.
+//! The records of printed papers.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use sqlx::types::Json;
 use time::OffsetDateTime;
 use tongguan_papers::Draft;
 use tongguan_storage::{
-    self as storage, Database, Instant, Result, Tx, build_query, chunks, execute, on, push_list,
+    self as storage, Database, Instant, Result, Tx, build_query, execute, on, push_list,
 };
 use tongguan_vocabulary::Tenant;
 use uuid::Uuid;
 
 use crate::cases::store::CaseStore;
 use crate::papers::domain::PrintedPaper;
-use crate::papers::domain::entered::EnteredValues;
 use crate::papers::domain::issue::{IssueHistory, KnownNumber};
 use crate::trade::domain::number_series::NumberSeries;
 use crate::trade::store::number_series::LockedSeries;
@@ -66,14 +65,7 @@ pub(crate) struct Numbering {
     pub(crate) dropped_cars: BTreeSet<Uuid>,
 }
 
-#[derive(sqlx::FromRow)]
-struct ValueRow {
-    case_id: Uuid,
-    name: String,
-    value: String,
-}
-
-/// The SQL of entered values and prints.
+/// The SQL of prints.
 #[derive(Clone)]
 pub(crate) struct PaperStore {
     db: Database,
@@ -84,63 +76,6 @@ impl PaperStore {
         Self {
             db: case_store.db.clone(),
         }
-    }
-
-    /// Stores the changed values of each case. An empty value removes the stored one.
-    pub(crate) async fn save_paper_values(
-        &self,
-        tenant: &Tenant,
-        changes: &BTreeMap<Uuid, EnteredValues>,
-    ) -> Result<()> {
-        const SAVE: &str = "
-            insert into paper_values (tenant_id, case_id, name, value)
-            values ($1, $2, $3, $4)
-            on conflict (tenant_id, case_id, name) do update set value = excluded.value";
-
-        // Every call writes its rows in the same order, so two calls cannot wait for each other.
-        storage::transaction!(self.db, storage::Error, |tx| {
-            for (case_id, values) in changes {
-                for (name, value) in &values.0 {
-                    execute!(&mut *tx, |c| sqlx::query(SAVE)
-                        .bind(tenant.as_str())
-                        .bind(*case_id)
-                        .bind(name)
-                        .bind(value)
-                        .execute(&mut **c))?;
-                }
-            }
-            Ok(())
-        })
-    }
-
-    /// The entered values by case. Cases without any are left out.
-    pub(crate) async fn find_paper_values(
-        &self,
-        tenant: &Tenant,
-        case_ids: &[Uuid],
-    ) -> Result<BTreeMap<Uuid, EnteredValues>> {
-        const READ: &str = "select case_id, name, value from paper_values where tenant_id = ";
-
-        let mut values: BTreeMap<Uuid, EnteredValues> = BTreeMap::new();
-        for chunk in chunks(case_ids) {
-            let rows: Vec<ValueRow> = build_query!(
-                &self.db,
-                READ,
-                |query| {
-                    query.push_bind(tenant.as_str()).push(" and case_id in (");
-                    push_list(&mut query, chunk.iter().copied());
-                },
-                |pool| query.build_query_as().fetch_all(pool).await
-            )?;
-            for row in rows {
-                values
-                    .entry(row.case_id)
-                    .or_default()
-                    .0
-                    .insert(row.name, row.value);
-            }
-        }
-        Ok(values)
     }
 
     pub(crate) async fn record_print(&self, new: &NewPrint) -> Result<()> {

@@ -67,8 +67,11 @@ impl ExportTrade for TradeHandlers {
         let caller = caller(&request)?;
         let (etag, terms) = contracts::decode_update_contract(request.into_inner())?;
 
-        let contract = self.service.update_contract(&caller, &etag, terms).await?;
-        Ok(Response::new(contract.into()))
+        let (contract, warnings) = self.service.update_contract(&caller, &etag, terms).await?;
+        Ok(Response::new(pb::Contract {
+            warnings: cars::encode_changed_terms(warnings),
+            ..contract.into()
+        }))
     }
 
     async fn get_contract(

@@ -1,13 +1,13 @@
 //! What an exporter enters once: its company, its contracts, and the terms of each car. A case receives these values when it is
 //! opened and whenever it is submitted.
 
+pub mod entered;
+pub mod kept_terms;
 pub mod number_series;
+mod price;
 pub mod replacement;
 pub mod scan;
 pub mod tasks;
-
-use std::fmt;
-use std::str::FromStr;
 
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
@@ -16,8 +16,13 @@ use tongguan_facts::Fact;
 use tongguan_vocabulary::{Country, PartialDate, latin_and_chinese_names_of_make};
 use uuid::Uuid;
 
+use self::entered::EnteredValues;
+use self::kept_terms::{KeptTerms, may_be_same_buyer};
 use self::number_series::NumberSeries;
-use crate::cases::domain::case::{Case, DeclaredFacts, Exporter, ExporterKind, Trip};
+pub use self::price::{Price, PriceError};
+use crate::cases::domain::case::{
+    Case, DeclaredFacts, Exporter, ExporterKind, Trip, is_about_sale,
+};
 use crate::cases::domain::evidence::VehicleEvidence;
 use crate::cases::domain::named_enum::named_enum;
 use crate::cases::domain::state_chart::State;
@@ -26,8 +31,8 @@ use crate::cases::domain::text::normalise_text;
 /// From this many days before its deadline, a deregistration counts as due.
 pub const DEREGISTRATION_NOTICE_DAYS: i64 = 30;
 
-/// The states between submission and licence. In them a case follows the trip of its contract without a new submission.
-pub const STATES_THAT_FOLLOW_TRIP: [State; 4] = [
+/// The states between submission and licence. In them a case follows its contract and its price without a new submission.
+pub const STATES_THAT_FOLLOW_TERMS: [State; 4] = [
     State::Submitted,
     State::Gathering,
     State::Parked,
@@ -40,6 +45,15 @@ const PRICE_FACTS: [&str; 3] = [
     Fact::Currency.name(),
     Fact::Incoterm.name(),
 ];
+
+/// What a submitted case got from its edited contract or price.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum TermsUpdate {
+    /// Other days or another route, and perhaps other terms too.
+    Trip,
+    /// Only another buyer, price or date of the contract.
+    Sale,
+}
 
 named_enum! {
     /// Stage of a car on its way out of China.
@@ -128,7 +142,7 @@ impl Company {
 }
 
 /// The buyer under a contract.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Buyer {
     /// Name.
     pub name: String,
@@ -140,6 +154,9 @@ pub struct Buyer {
     pub kind: String,
     /// A value of the fact `importer.purpose`; empty if not stated.
     pub purpose: String,
+    /// Tax number in the buyer's country; `None` if the client knows no such field.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub tax_number: Option<String>,
 }
 
 /// A sales contract. Texts that are not stated are empty.
@@ -202,6 +219,12 @@ impl Contract {
             self.facts.entry(name.clone()).or_insert(Value::Null);
         }
 
+        if self.buyer.tax_number.is_none()
+            && may_be_same_buyer(&self.buyer.name, &stored.buyer.name)
+        {
+            self.buyer.tax_number.clone_from(&stored.buyer.tax_number);
+        }
+
         Self {
             id: stored.id,
             exporter: stored.exporter.clone(),
@@ -238,43 +261,6 @@ impl Contract {
             (Fact::Incoterm.name(), text_or_null(&self.incoterm)),
             (Fact::Currency.name(), text_or_null(&self.currency)),
         ])
-    }
-}
-
-/// A price in the currency of its contract.
-#[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Price {
-    /// The amount in hundredths of the currency's unit.
-    pub hundredths: u64,
-}
-
-/// The text is not a price.
-#[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
-#[error("is not a price; use up to 12 digits and 2 decimals, such as 9400.50")]
-pub struct PriceError;
-
-impl FromStr for Price {
-    type Err = PriceError;
-
-    fn from_str(text: &str) -> Result<Self, PriceError> {
-        let text = text.trim();
-        let (units, decimals) = text.split_once('.').unwrap_or((text, ""));
-        // The decimals are padded to two digits, so "9400.5" becomes "940050" hundredths.
-        let digits = format!("{units}{decimals:0<2}");
-
-        let has_allowed_length = (1..=12).contains(&units.len()) && decimals.len() <= 2;
-        if !has_allowed_length || !digits.bytes().all(|byte| byte.is_ascii_digit()) {
-            return Err(PriceError);
-        }
-
-        let hundredths = digits.parse().map_err(|_| PriceError)?;
-        Ok(Self { hundredths })
-    }
-}
-
-impl fmt::Display for Price {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{}.{:02}", self.hundredths / 100, self.hundredths % 100)
     }
 }
 
@@ -359,10 +345,14 @@ pub fn search_text_of(vehicle: &VehicleEvidence) -> String {
 pub struct TradeData {
     /// The exporter's company, if it is stored.
     pub company: Option<Company>,
-    /// The car's contract.
+    /// The car's contract as it is today. [`TradeData::terms_of_sale`] has the one that holds for a licensed car.
     pub contract: Option<Contract>,
     /// The car's own terms.
     pub terms: CarTerms,
+    /// The values that were entered for papers alone.
+    pub entered: EnteredValues,
+    /// The earlier terms of a licensed car, if any was edited since.
+    pub kept: Option<KeptTerms>,
 }
 
 impl TradeData {
@@ -379,9 +369,8 @@ impl TradeData {
             merge_facts(&mut case.declared, &contract.facts);
 
             if let Some(price) = self.terms.price {
-                let amount = price.hundredths as f64 / 100.0;
                 case.declared
-                    .insert(Fact::Price.name().to_owned(), amount.into());
+                    .insert(Fact::Price.name().to_owned(), price.to_number().into());
                 if contract.currency == "USD" {
                     case.trip.value_usd = price.hundredths / 100;
                 }
@@ -396,40 +385,53 @@ impl TradeData {
         merge_facts(&mut case.declared, &self.terms.facts);
     }
 
-    /// Gives a submitted case the days and the route of its contract, and marks it to be judged again. Returns false, and changes
-    /// nothing, if the case has them already or is past its licence.
-    pub fn update_trip(&self, case: &mut Case) -> bool {
-        if !STATES_THAT_FOLLOW_TRIP.contains(&case.state) {
-            return false;
-        }
-
+    /// Gives a submitted case its current trip, buyer and price, and marks it to be judged again. Returns `None`, and changes
+    /// nothing, if the case has them already.
+    pub fn update_case(&self, case: &mut Case) -> Option<TermsUpdate> {
         let mut filled = case.clone();
         self.fill_case(&mut filled);
         let trip = Trip {
-            contract_date: case.trip.contract_date,
             commodity_code: case.trip.commodity_code.clone(),
-            value_usd: case.trip.value_usd,
             ..filled.trip
         };
 
-        let is_about_way = |name: &str| name.starts_with("trip.") && !PRICE_FACTS.contains(&name);
         let mut declared = case.declared.clone();
-        declared.retain(|name, _| !is_about_way(name));
+        declared.retain(|name, _| !is_about_sale(name));
         declared.extend(
             filled
                 .declared
                 .into_iter()
-                .filter(|(name, _)| is_about_way(name)),
+                .filter(|(name, _)| is_about_sale(name)),
         );
-
         if trip == case.trip && declared == case.declared {
-            return false;
+            return None;
         }
+
+        let has_same_way =
+            describe_way(&trip, &declared) == describe_way(&case.trip, &case.declared);
         case.trip = trip;
         case.declared = declared;
         case.has_unjudged_trip = true;
-        true
+        Some(if has_same_way {
+            TermsUpdate::Sale
+        } else {
+            TermsUpdate::Trip
+        })
     }
+}
+
+/// The days and the route of a case, without its price and its buyer.
+fn describe_way(trip: &Trip, declared: &DeclaredFacts) -> (Trip, DeclaredFacts) {
+    let mut facts = declared.clone();
+    facts.retain(|name, _| name.starts_with("trip.") && !PRICE_FACTS.contains(&name.as_str()));
+    (
+        Trip {
+            contract_date: None,
+            value_usd: 0,
+            ..trip.clone()
+        },
+        facts,
+    )
 }
 
 /// Adds or replaces facts. A null removes its fact.

@@ -4,13 +4,13 @@ pub(crate) mod application;
 pub(crate) mod cars;
 mod company_code;
 pub(crate) mod contracts;
+mod edits;
 pub(crate) mod inspections;
 pub(crate) mod lists;
 pub(crate) mod replacements;
 mod report_corrections;
 pub(crate) mod reports;
 pub(crate) mod scans;
-mod trips;
 pub(crate) mod views;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -18,6 +18,7 @@ use std::sync::Arc;
 
 use tokio::sync::Notify;
 use tongguan_access::Caller;
+use tongguan_papers::Text;
 use tongguan_rpc::{PageToken, Tasks};
 use tongguan_vocabulary::{Clock, Ids, Tenant, Vin};
 use uuid::Uuid;
@@ -46,6 +47,8 @@ pub(crate) struct CarResult {
     pub(crate) case_id: Option<Uuid>,
     pub(crate) vin: Option<Vin>,
     pub(crate) outcome: Result<(), Error>,
+    /// The terms that differ from the licence.
+    pub(crate) warnings: Vec<Text>,
 }
 
 /// The requested page of a list.
@@ -95,6 +98,7 @@ impl RequestedCars<'_> {
             case_id: Some(id),
             vin: self.by_id.get(&id).map(|car| car.case.vin),
             outcome,
+            warnings: Vec::new(),
         }
     }
 }
@@ -155,6 +159,15 @@ impl Trade {
             }
         }
 
+        let mut entered = self.store.find_paper_values(tenant, &distinct_ids).await?;
+        // These are stored before an edit, and read last, so no edit is seen without them.
+        let licensed: Vec<Uuid> = cases
+            .iter()
+            .filter(|case| case.licence.is_some())
+            .map(|case| case.id)
+            .collect();
+        let mut kept = self.store.find_kept_terms(tenant, &licensed).await?;
+
         let mut cars = BTreeMap::new();
         for case in cases {
             let terms = terms_by_case.remove(&case.id).unwrap_or_default();
@@ -162,10 +175,19 @@ impl Trade {
                 company: companies.get(&case.exporter.code).cloned(),
                 contract: terms.contract.and_then(|id| contracts.get(&id).cloned()),
                 terms,
+                entered: entered.remove(&case.id).unwrap_or_default(),
+                kept: kept.remove(&case.id).and_then(|kept| kept.for_case(&case)),
             };
             cars.insert(case.id, Car { case, trade });
         }
         Ok(cars)
+    }
+
+    pub(crate) async fn read_car(&self, tenant: &Tenant, id: Uuid) -> Result<Car, Error> {
+        self.read_cars(tenant, &[id])
+            .await?
+            .remove(&id)
+            .ok_or(Error::CaseNotFound { id })
     }
 
     /// Like [`Trade::read_cars`], without the parts that the caller may not see.

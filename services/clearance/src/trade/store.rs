@@ -2,6 +2,8 @@
 
 pub(crate) mod cars;
 mod contracts;
+mod entered;
+mod kept_terms;
 pub(crate) mod lists;
 pub(crate) mod number_series;
 

@@ -454,3 +454,4 @@ console-item-verdict-refer = a person decides
 console-item-verdict-fail = failed
 console-item-verdict-recorded = recorded
 console-item-verdict-not-applicable = has none
+console-case-event-terms-changed = Terms of sale changed

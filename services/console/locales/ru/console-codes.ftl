@@ -454,3 +454,4 @@ console-item-verdict-refer = решает человек
 console-item-verdict-fail = не годно
 console-item-verdict-recorded = записано
 console-item-verdict-not-applicable = нет такого
+console-case-event-terms-changed = Условия продажи изменены

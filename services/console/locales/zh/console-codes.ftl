@@ -454,3 +454,4 @@ console-item-verdict-refer = 人工判定
 console-item-verdict-fail = 不合格
 console-item-verdict-recorded = 已记录
 console-item-verdict-not-applicable = 无此项
+console-case-event-terms-changed = 销售条件已变更

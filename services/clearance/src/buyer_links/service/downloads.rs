@@ -11,6 +11,7 @@ use crate::cases::service::findings::evidence_for_exporter;
 use crate::error::Error;
 use crate::papers::service::print::PaperFile;
 use crate::peers::default_on_outage;
+use crate::trade::service::Car;
 
 const NOT_FOUND: Error = Error::TradeRecordNotFound { kind: "file" };
 
@@ -60,7 +61,7 @@ impl BuyerLinks {
         kind: &str,
         language: Option<String>,
     ) -> Result<PaperFile, Error> {
-        let link = self.open_link(secret).await?;
+        let (link, Car { case, .. }) = self.open_link(secret).await?;
         let offered = link
             .downloads
             .kinds()
@@ -68,11 +69,6 @@ impl BuyerLinks {
             .find(|offered| offered.as_str() == kind);
         let kind = *offered.ok_or(NOT_FOUND)?;
         let tenant = &link.tenant_id;
-        let mut cars = self.trade.read_cars(tenant, &[link.case_id]).await?;
-        let case = cars
-            .remove(&link.case_id)
-            .ok_or(Error::BuyerLinkInvalid)?
-            .case;
         let reader = format!("buyer-link:{}", link.id);
         if kind == Kind::InspectionReport {
             return self.open_report(tenant, &case, &reader).await;

@@ -43,6 +43,11 @@ pub fn has_room_for_facts(stored: &DeclaredFacts, added: &DeclaredFacts) -> bool
     count == 0 || stored.len() + count <= MAX_FACTS_OF_CAR
 }
 
+/// True for a fact about the trip, the price or the buyer.
+pub fn is_about_sale(fact: &str) -> bool {
+    fact.starts_with("trip.") || fact.starts_with("importer.")
+}
+
 /// Kinds of exporters defined by No. 6 of 2024.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
@@ -181,7 +186,7 @@ pub struct Case {
     pub has_attested_arrival: bool,
     /// The planned trip.
     pub trip: Trip,
-    /// True from a change of the trip until the case has been judged for it.
+    /// True from a change of the trip, the buyer or the price until the case has been judged for it.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub has_unjudged_trip: bool,
     /// Declared facts.

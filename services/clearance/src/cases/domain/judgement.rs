@@ -12,7 +12,7 @@ use time::Date;
 use tongguan_facts::Fact;
 use tongguan_vocabulary::Tenant;
 
-use super::case::{Case, VehicleSummary};
+use super::case::{Case, VehicleSummary, is_about_sale};
 use super::correction::{ChangedValues, Correction, CorrectionStatus};
 use super::decision::{
     ChangeAfterDecision, Decision, DecisionInput, DecisionOutcome, DecisionResult, ENGINE, Reason,
@@ -139,9 +139,9 @@ fn find_new_reasons(
     let known_reasons = decision.map_or(&[][..], |decision| &decision.reasons);
     let was_known = |reason: &Reason| {
         known_reasons.iter().any(|known| {
-            // Officers answered a question about the trip only for the days that they saw.
+            // Officers answered a question about the sale only for the days and the buyer that they saw.
             let is_same_question =
-                !input.case.has_unjudged_trip || cited_trip(known).eq(cited_trip(reason));
+                !input.case.has_unjudged_trip || cited_terms(known).eq(cited_terms(reason));
             let has_same_values = known.rule.facts == reason.rule.facts
                 || !checks::is_answered_by_value(version, reason.rule_id());
             known.rule_id() == reason.rule_id()
@@ -178,13 +178,13 @@ fn find_new_reasons(
     objections
 }
 
-/// The values of the planned trip that a reason cites, each as `name = value`.
-fn cited_trip(reason: &Reason) -> impl Iterator<Item = &String> {
+/// The values of the trip and the buyer that a reason cites, each as `name = value`.
+fn cited_terms(reason: &Reason) -> impl Iterator<Item = &String> {
     reason
         .rule
         .facts
         .iter()
-        .filter(|fact| fact.starts_with("trip.") && !fact.starts_with(Fact::ApplicationDate.name()))
+        .filter(|fact| is_about_sale(fact) && !fact.starts_with(Fact::ApplicationDate.name()))
 }
 
 /// Objects if new evidence or new rules have moved the last day to ship of a certified car before `day`. The last day that the

@@ -8,8 +8,8 @@ use std::collections::BTreeSet;
 use serde::{Deserialize, Serialize};
 use time::Date;
 use tongguan_vocabulary::{
-    PartialDate, Vin, is_declaration_number, is_deregistration_number, is_licence_number,
-    latest_licence_end_date,
+    PartialDate, Vin, is_declaration_number, is_deregistration_number,
+    is_import_declaration_number, is_licence_number, latest_licence_end_date,
 };
 
 use super::{Batch, BatchState};
@@ -89,6 +89,8 @@ pub enum BatchWarning {
     OddLicenceNumber(String),
     /// The declaration number has another shape than real ones.
     OddDeclarationNumber(String),
+    /// The declaration number seems to be that of an import.
+    ImportDeclarationNumber(String),
     /// The number of the deregistration document cannot be a real one.
     OddDeregistrationNumber(String),
 }
@@ -123,6 +125,10 @@ impl<'a> OfficialNumbers<'a> {
         let warnings = [
             if_odd(self.licence, is_licence_number).map(BatchWarning::OddLicenceNumber),
             if_odd(self.declaration, is_declaration_number).map(BatchWarning::OddDeclarationNumber),
+            if_odd(self.declaration, |number| {
+                !is_import_declaration_number(number)
+            })
+            .map(BatchWarning::ImportDeclarationNumber),
             if_odd(self.deregistration, is_deregistration_number)
                 .map(BatchWarning::OddDeregistrationNumber),
         ];

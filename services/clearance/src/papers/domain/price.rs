@@ -6,9 +6,9 @@ use serde_json::Value;
 use tongguan_facts::Fact;
 use tongguan_papers::{Conflict, Values};
 
-use super::entered::{CURRENCY, EnteredValues, PRICE, is_same_value};
 use crate::cases::domain::case::Case;
-use crate::trade::domain::TradeData;
+use crate::trade::domain::entered::{CURRENCY, PRICE, is_same_value};
+use crate::trade::domain::kept_terms::SaleTerms;
 
 /// The currency of a declared price that names none.
 const DEFAULT_CURRENCY: &str = "CNY";
@@ -26,20 +26,16 @@ impl fmt::Display for CarPrice {
 }
 
 /// The currency that the contract, or else the case, names.
-pub fn currency_on_record(case: &Case, trade: &TradeData) -> Option<String> {
-    contract_currency(trade).or_else(|| declared_currency(case))
+pub fn currency_on_record(case: &Case, sale: &SaleTerms) -> Option<String> {
+    contract_currency(sale).or_else(|| declared_currency(case))
 }
 
 /// Adds the currency of the paper, and the first price that is stated in it: that of the contract, the case or the clerk. Without
 /// one the price stays missing, so that the clerk is asked for it. Returns the conflict if the clerk's price and the record differ.
-pub(super) fn add_price(
-    values: &mut Values,
-    case: &Case,
-    trade: &TradeData,
-    entered: &EnteredValues,
-) -> Option<Conflict> {
-    let on_record = price_under_contract(trade).or_else(|| declared_price(case));
-    let currency = contract_currency(trade)
+pub(super) fn add_price(values: &mut Values, case: &Case, sale: &SaleTerms) -> Option<Conflict> {
+    let entered = &sale.entered;
+    let on_record = price_under_contract(sale).or_else(|| declared_price(case));
+    let currency = contract_currency(sale)
         .or_else(|| entered.price_currency().map(str::to_owned))
         .or_else(|| declared_currency(case))
         .or_else(|| entered.get(CURRENCY).map(str::to_owned))
@@ -73,7 +69,7 @@ pub(super) fn add_price(
         });
     }
 
-    let unused = currency_on_record(case, trade).filter(|on_record| *on_record != currency)?;
+    let unused = currency_on_record(case, sale).filter(|on_record| *on_record != currency)?;
     Some(Conflict {
         name: CURRENCY.to_owned(),
         used: currency,
@@ -81,8 +77,8 @@ pub(super) fn add_price(
     })
 }
 
-fn contract_currency(trade: &TradeData) -> Option<String> {
-    Some(trade.contract.as_ref()?.currency.clone())
+fn contract_currency(sale: &SaleTerms) -> Option<String> {
+    Some(sale.contract.as_ref()?.currency.clone())
 }
 
 fn declared_currency(case: &Case) -> Option<String> {
@@ -90,10 +86,10 @@ fn declared_currency(case: &Case) -> Option<String> {
     (!currency.is_empty()).then(|| currency.to_ascii_uppercase())
 }
 
-fn price_under_contract(trade: &TradeData) -> Option<CarPrice> {
+fn price_under_contract(sale: &SaleTerms) -> Option<CarPrice> {
     Some(CarPrice {
-        amount: trade.terms.price?.to_string(),
-        currency: contract_currency(trade)?,
+        amount: sale.price?.to_string(),
+        currency: contract_currency(sale)?,
     })
 }
 

@@ -1,15 +1,16 @@
 //! Collects the values that papers print about a car, from the record to which each belongs.
 
 use tongguan_facts::Fact;
-use tongguan_papers::{Car, Conflict, RuleCheck, Values};
+use tongguan_papers::{Car, Conflict, Values};
 use tongguan_vocabulary::{Odometer, PartialDate, find_type_code, latin_name_of_make};
 
-use super::entered::{EnteredValues, PRICE, is_same_value};
 use super::price::add_price;
 use crate::cases::domain::after_sales_letter;
 use crate::cases::domain::case::Case;
 use crate::cases::domain::document::DocumentKind;
 use crate::cases::domain::evidence::{GatheredEvidence, VehicleEvidence};
+use crate::trade::domain::entered::{EnteredValues, PRICE, is_same_value};
+use crate::trade::domain::kept_terms::SaleTerms;
 use crate::trade::domain::{Company, Contract, TradeData};
 
 /// The kind of trade (贸易方式) of an ordinary sale.
@@ -35,13 +36,30 @@ const GUESSABLE_VALUES: [(&str, &str); 8] = [
     ("seats", "car.seats"),
 ];
 
-/// Collects the values that the papers print about a car. The first source that has a value wins: company, contract, inspection,
-/// registry and case, then the clerk's entries, then the defaults.
-pub fn collect_paper_values(
+/// Collects the values that the papers print about a car.
+pub fn collect_paper_values(case: &Case, trade: &TradeData, gathered: &GatheredEvidence) -> Car {
+    let mut car = describe_car_under(&trade.terms_of_sale(), case, trade, gathered);
+
+    if let Some(terms) = trade.terms_of_licence() {
+        let mut licensed = describe_car_under(terms, case, trade, gathered).values;
+        licensed.fill_gaps_from(&car.values);
+        car.licensed_values = Some(licensed);
+    }
+    car.changes_after_licence = trade
+        .find_changes_after_licence()
+        .iter()
+        .map(|change| (change.name, change.describe(case.vin)))
+        .collect();
+    car
+}
+
+/// Describes a car under these terms. The first source that has a value wins: company, contract, inspection, registry and case,
+/// then the clerk's entries, then the defaults.
+fn describe_car_under(
+    sale: &SaleTerms,
     case: &Case,
     trade: &TradeData,
     gathered: &GatheredEvidence,
-    entered: &EnteredValues,
 ) -> Car {
     let vehicle = gathered.vehicle.as_ref();
     let mut values = Values::default();
@@ -49,7 +67,7 @@ pub fn collect_paper_values(
     if let Some(company) = &trade.company {
         add_company_values(&mut values, company);
     }
-    if let Some(contract) = &trade.contract {
+    if let Some(contract) = &sale.contract {
         add_contract_values(&mut values, contract);
     }
     if let Some(inspection) = &gathered.inspection {
@@ -61,8 +79,8 @@ pub fn collect_paper_values(
     }
     add_case_values(&mut values, case);
 
-    let mut conflicts = Vec::from_iter(add_price(&mut values, case, trade, entered));
-    conflicts.extend(add_entered_values(&mut values, entered));
+    let mut conflicts = Vec::from_iter(add_price(&mut values, case, sale));
+    conflicts.extend(add_entered_values(&mut values, &sale.entered));
     add_default_values(&mut values, case, vehicle);
 
     Car {
@@ -78,9 +96,9 @@ pub fn collect_paper_values(
                 case.application_date(),
             )
         }),
-        rule_check: RuleCheck::default(),
         conflicts,
         guessed: vehicle.map(list_guessed_values).unwrap_or_default(),
+        ..Car::default()
     }
 }
 
@@ -127,6 +145,7 @@ fn add_company_values(values: &mut Values, company: &Company) {
 fn add_contract_values(values: &mut Values, contract: &Contract) {
     values.set("buyer.name", contract.buyer.name.as_str());
     values.set("buyer.address", contract.buyer.address.as_str());
+    values.set_optional("buyer.tax_number", contract.buyer.tax_number.as_ref());
     values.set(
         "buyer.country",
         contract

@@ -13,8 +13,8 @@ use crate::cases::domain::evidence::GatheredEvidence;
 use crate::cases::service::findings::evidence_for_exporter;
 use crate::error::Error;
 use crate::licences::domain::{Batch, BatchState};
-use crate::papers::domain::entered::EnteredValues;
 use crate::papers::domain::{rules, values};
+use crate::trade::domain::entered::EnteredValues;
 
 /// Most vehicles in one call of a peer.
 const MAX_VINS_PER_CALL: usize = 100;
@@ -45,7 +45,6 @@ impl Papers {
 
         for chunk in ids.chunks(MAX_VINS_PER_CALL) {
             let cars = self.trade.read_cars_as(caller, chunk).await?;
-            let mut entered = self.store.find_paper_values(tenant, chunk).await?;
             let vins: Vec<Vin> = cars.values().map(|car| car.case.vin).collect();
             let vehicles = self.peers.get_vehicles(tenant, &vins).await?;
             let inspections = self.peers.find_inspections(tenant, &vins).await?;
@@ -69,15 +68,13 @@ impl Papers {
                     .add_paper_report(tenant, &case, &mut records)
                     .await?;
                 let gathered = evidence_for_exporter(records, &case.exporter.code);
-                let entered_values = entered.remove(&case.id).unwrap_or_default();
-                let car =
-                    values::collect_paper_values(&case, &car.trade, &gathered, &entered_values);
+                let printed = values::collect_paper_values(&case, &car.trade, &gathered);
                 described.insert(
                     case.id,
                     CarForPapers {
                         case,
-                        car,
-                        entered: entered_values,
+                        car: printed,
+                        entered: car.trade.entered,
                         is_withheld,
                     },
                 );

@@ -47,16 +47,13 @@ impl CurrentIssue {
 
 impl Papers {
     /// Describes a car from the records that the caller has read already.
-    pub(crate) async fn describe_car(
+    pub(crate) fn describe_car(
         &self,
-        tenant: &Tenant,
         case: &Case,
         trade: &TradeData,
         gathered: &GatheredEvidence,
     ) -> Result<CarDescription, Error> {
-        let mut entered = self.store.find_paper_values(tenant, &[case.id]).await?;
-        let entered = entered.remove(&case.id).unwrap_or_default();
-        let values = collect_paper_values(case, trade, gathered, &entered).values;
+        let values = collect_paper_values(case, trade, gathered).values;
         let value = |name| values.get(name).map(str::to_owned);
 
         let library = self.library.get()?;

@@ -15,10 +15,10 @@ use super::{PaperSelection, Papers, SelectedCases};
 use crate::cases::service::document_files::run_blocking;
 use crate::error::Error;
 use crate::papers::domain::PrintedPaper;
-use crate::papers::domain::entered::EnteredValues;
 use crate::papers::domain::issue::{IssueHistory, KnownNumber};
 use crate::papers::domain::price::currency_on_record;
 use crate::papers::store::StoredPrint;
+use crate::trade::domain::entered::EnteredValues;
 
 const MAX_PRINTS_PER_PAPER: usize = 20;
 
@@ -109,20 +109,25 @@ impl Papers {
         let tenant = chosen.caller.tenant.clone();
         let ids = chosen.ids();
         let values = EnteredValues(values.into_iter().collect());
-        let mut stored = self.store.find_paper_values(&tenant, &ids).await?;
+        let cars = self.trade.read_cars(&tenant, &ids).await?;
         let mut changes = BTreeMap::new();
-        for (id, car) in self.trade.read_cars(&tenant, &ids).await? {
-            let currency = currency_on_record(&car.case, &car.trade);
-            let stored = stored.remove(&id).unwrap_or_default();
+        for (id, car) in &cars {
+            let currency = currency_on_record(&car.case, &car.trade.terms_of_sale());
             changes.insert(
-                id,
+                *id,
                 values
                     .clone()
-                    .with_price_currency(&stored, currency.as_deref()),
+                    .with_price_currency(&car.trade.entered, currency.as_deref()),
             );
         }
 
-        let store = self.store.clone();
+        let licensed: Vec<_> = cars
+            .values()
+            .filter(|car| car.case.licence.is_some())
+            .collect();
+        self.trade.keep_terms(&tenant, &licensed).await?;
+
+        let store = self.trade.store.clone();
         let saving = async move {
             store
                 .save_paper_values(&tenant, &changes)

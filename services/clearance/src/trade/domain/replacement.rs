@@ -5,6 +5,7 @@ use tongguan_vocabulary::Vin;
 use uuid::Uuid;
 
 use super::{Company, Contract, ListedPrice, Price, TradeData};
+use crate::cases::domain::case::is_about_sale;
 use crate::cases::domain::checks::{EMISSION_CERTIFICATE, FILING_APPROVAL};
 use crate::cases::domain::document::MAINTENANCE_PRINTOUT;
 use crate::cases::domain::{Case, Document, DocumentKind};
@@ -52,12 +53,11 @@ impl Replacement<'_> {
 
         match self {
             Self::Sale { contract, price } => {
-                let is_about_sale =
-                    |name: &str| name.starts_with("trip.") || name.starts_with("importer.");
                 case.declared.retain(|name, _| !is_about_sale(name));
                 case.destination = contract.destination;
                 case.trip.value_usd = 0;
                 trade.terms.facts.retain(|name, _| !is_about_sale(name));
+                trade.entered.drop_values_of_sale();
                 trade.move_to(contract, price);
             }
             Self::Vin(vin) => {

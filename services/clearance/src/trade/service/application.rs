@@ -1,6 +1,7 @@
 //! Collects the evidence about the cars of a licence application, for the officer who decides on it.
 
 use tongguan_access::Caller;
+use tongguan_papers::Text;
 use tongguan_vocabulary::Vin;
 use uuid::Uuid;
 
@@ -14,6 +15,7 @@ use crate::cases::store::document_files::DocumentFile;
 use crate::error::Error;
 use crate::licences::domain::Batch;
 use crate::peers::default_on_outage;
+use crate::trade::domain::TradeData;
 
 pub(crate) struct Application {
     pub(crate) batch: Batch,
@@ -30,6 +32,8 @@ pub(crate) struct ApplicationCar {
     /// The documents whose file can be opened.
     pub(crate) stored_documents: Vec<Uuid>,
     pub(crate) returned_because: Option<String>,
+    /// The terms that were changed after the licence.
+    pub(crate) warnings: Vec<Text>,
 }
 
 impl Trade {
@@ -44,8 +48,12 @@ impl Trade {
         let batch = self.licences.get_visible_part_of_batch(caller, id).await?;
 
         let ids: Vec<Uuid> = batch.lines.iter().map(|line| line.case).collect();
-        let mut cases = self.case_store.find_cases(tenant, &ids).await?;
-        cases.sort_by_key(|case| ids.iter().position(|id| *id == case.id));
+        let mut by_id = self.read_cars(tenant, &ids).await?;
+        let (cases, trades): (Vec<Case>, Vec<TradeData>) = ids
+            .iter()
+            .filter_map(|id| by_id.remove(id))
+            .map(|car| (car.case, car.trade))
+            .unzip();
 
         let hashes = cases
             .iter()
@@ -65,7 +73,7 @@ impl Trade {
         let inspections = default_on_outage(inspections, "inspection", &mut unreachable);
 
         let mut cars = Vec::with_capacity(cases.len());
-        for mut case in cases {
+        for (mut case, trade) in cases.into_iter().zip(trades) {
             redact_case(caller, &mut case);
             let history = inspections.get(&case.vin).cloned().unwrap_or_default();
             let mut gathered =
@@ -85,6 +93,7 @@ impl Trade {
                     .store
                     .find_reason_of_last_return(tenant, case.id)
                     .await?,
+                warnings: trade.warn_of_changes_after_licence(case.vin),
                 case,
             });
         }

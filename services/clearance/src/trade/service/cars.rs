@@ -1,6 +1,7 @@
 //! Takes cars on under a contract, changes their terms, and submits them.
 
 use tongguan_access::Caller;
+use tongguan_papers::Text;
 use tongguan_rpc::Invalid;
 use tongguan_vocabulary::Vin;
 use uuid::Uuid;
@@ -69,6 +70,7 @@ impl Trade {
                 case_id: draft.as_ref().ok().map(|draft| draft.case.id),
                 vin,
                 outcome: draft.map(|draft| drafts.push(draft)),
+                warnings: Vec::new(),
             });
         }
 
@@ -102,6 +104,7 @@ impl Trade {
         vehicle: Option<&VehicleEvidence>,
         is_inspected: bool,
     ) -> Result<NewCarRows, Error> {
+        ensure_price_fits_currency(car.terms.price, contract)?;
         let vin = car.vin;
         let vehicle = vehicle
             .filter(|vehicle| !vehicle.is_held_by_other_than(&company.code))
@@ -125,6 +128,7 @@ impl Trade {
                 inspection,
                 ..car.terms
             },
+            ..TradeData::default()
         };
 
         let mut case = Case::open(
@@ -142,6 +146,7 @@ impl Trade {
         Ok(NewCarRows {
             case,
             terms: trade.terms,
+            entered: trade.entered,
             awaits_inspection: has_body && !is_inspected,
         })
     }
@@ -158,6 +163,7 @@ impl Trade {
             case_id: None,
             vin: Some(vin),
             outcome: Err(error),
+            warnings: Vec::new(),
         };
         let Some(id) = self.case_store.find_open_case(&caller.tenant, vin).await? else {
             return Ok(refused(Error::VehicleExported { vin }));
@@ -171,6 +177,7 @@ impl Trade {
             case_id: Some(id),
             vin: Some(vin),
             outcome: Ok(()),
+            warnings: Vec::new(),
         })
     }
 
@@ -211,6 +218,7 @@ impl Trade {
         let drafts = [NewCarRows {
             case,
             terms: car.trade.terms.clone(),
+            entered: car.trade.entered.clone(),
             awaits_inspection: false,
         }];
 
@@ -246,19 +254,22 @@ impl Trade {
                 Ok(car) => self.update_car(caller, car, update).await,
                 Err(error) => Err(error),
             };
-            results.push(cars.build_result(update.case_id, outcome));
+            results.push(CarResult {
+                warnings: outcome.as_ref().cloned().unwrap_or_default(),
+                ..cars.build_result(update.case_id, outcome.map(drop))
+            });
         }
         Ok(results)
     }
 
     /// Stores the new price, commodity code and facts of one car. Code and facts can change only while its case can be submitted,
-    /// and a price needs a contract.
+    /// and a price needs a contract. Returns the warnings about a price that changes after the licence.
     async fn update_car(
         &self,
         caller: &Caller,
         car: &Car,
         update: &CarUpdate,
-    ) -> Result<(), Error> {
+    ) -> Result<Vec<Text>, Error> {
         if !update.commodity_code.is_empty() || !update.facts.is_empty() {
             ensure_can_be_submitted(&car.case)?;
         }
@@ -269,7 +280,15 @@ impl Trade {
             ));
         }
 
+        if let Some(contract) = &car.trade.contract {
+            ensure_price_fits_currency(update.price, contract)?;
+        }
         ensure_room_for_facts("facts", &car.trade.terms.facts, &update.facts)?;
+
+        let edits_judged_price = update.price.is_some() && !car.case.can_be_submitted();
+        if edits_judged_price {
+            self.keep_terms(&caller.tenant, &[car]).await?;
+        }
 
         let change = |terms: &mut CarTerms| {
             terms.price = update.price.or(terms.price);
@@ -288,7 +307,11 @@ impl Trade {
         self.store
             .change_car_terms(&caller.tenant, &car.case, &change)
             .await?;
-        Ok(())
+
+        if !edits_judged_price {
+            return Ok(Vec::new());
+        }
+        self.apply_edited_terms(caller, &[car.case.id]).await
     }
 
     /// Submits the cases of several cars for a decision, and returns one result per car. One failure does not stop the others.
@@ -346,4 +369,13 @@ impl Trade {
 pub(super) fn ensure_can_be_submitted(case: &Case) -> Result<(), Error> {
     state_chart::next_state(case.state, case.history(), Event::Submit)?;
     Ok(())
+}
+
+pub(super) fn ensure_price_fits_currency(
+    price: Option<Price>,
+    contract: &Contract,
+) -> Result<(), Error> {
+    price
+        .map_or(Ok(()), |price| price.check_decimals(&contract.currency))
+        .map_err(|error| Error::invalid_field("price", error.to_string()))
 }

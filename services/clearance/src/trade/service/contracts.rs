@@ -1,14 +1,17 @@
 //! Use cases of companies and contracts.
 
 use tongguan_access::{Caller, Role};
+use tongguan_papers::Text;
 use tongguan_rpc::{PageToken, Violations};
 use uuid::Uuid;
 
-use super::{PageRequest, Trade};
+use super::{MAX_CARS, PageRequest, Trade};
 use crate::cases::service::Page;
 use crate::cases::service::rights::ensure_exporter_of_record;
 use crate::error::Error;
 use crate::trade::domain::{Company, Contract};
+
+const MAX_WARNINGS: usize = 20;
 
 /// A company, and whether it reports its licences and exits itself.
 pub(crate) struct CompanyView {
@@ -114,13 +117,14 @@ impl Trade {
         })
     }
 
-    /// Stores a new version of a contract, and gives its submitted cars the new trip. Fails if a non-empty `etag` is outdated.
+    /// Stores a new version of a contract, and returns it with the warnings about its licensed cars. Fails if a non-empty
+    /// `etag` is outdated.
     pub(crate) async fn update_contract(
         &self,
         caller: &Caller,
         etag: &str,
         terms: Contract,
-    ) -> Result<ContractView, Error> {
+    ) -> Result<(ContractView, Vec<Text>), Error> {
         let ContractView {
             contract: stored,
             car_count,
@@ -143,23 +147,43 @@ impl Trade {
         }
 
         let contract = terms.into_next_version_of(&stored);
-        // The store refuses the update if another one was stored since the contract was read.
-        if !self
+        let tenant = &caller.tenant;
+        let ids = self
             .store
-            .update_contract(&caller.tenant, &contract)
-            .await?
-        {
+            .list_cases_of_contract(tenant, contract.id)
+            .await?;
+        for chunk in ids.chunks(MAX_CARS) {
+            let cars = self.read_cars(tenant, chunk).await?;
+            self.keep_terms(tenant, &cars.values().collect::<Vec<_>>())
+                .await?;
+        }
+
+        let updated = self.store.update_contract(tenant, &contract).await;
+
+        // After a refusal too, because it removes the copies of the cars that have no licence.
+        let mut warnings = Vec::new();
+        for chunk in ids.chunks(MAX_CARS) {
+            for warning in self.apply_edited_terms(caller, chunk).await? {
+                if warnings.len() < MAX_WARNINGS && !warnings.contains(&warning) {
+                    warnings.push(warning);
+                }
+            }
+        }
+
+        // The store refuses the update if another one was stored since the contract was read.
+        if !updated? {
             return Err(Error::EtagMismatch {
                 requested: stored_etag,
                 now: contract.version.to_string(),
             });
         }
-
-        self.update_trips(caller, contract.id).await?;
-        Ok(ContractView {
-            contract,
-            car_count,
-        })
+        Ok((
+            ContractView {
+                contract,
+                car_count,
+            },
+            warnings,
+        ))
     }
 
     pub(super) async fn read_contract(&self, caller: &Caller, id: Uuid) -> Result<Contract, Error> {

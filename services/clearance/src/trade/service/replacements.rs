@@ -4,6 +4,7 @@ use tongguan_access::Caller;
 use tongguan_vocabulary::Vin;
 use uuid::Uuid;
 
+use super::cars::ensure_price_fits_currency;
 use super::{Car, CarResult, Trade};
 use crate::cases::domain::{Case, Event, State, state_chart};
 use crate::cases::service::rights::ensure_exporter_of_record;
@@ -62,6 +63,7 @@ impl Trade {
         contract: &Contract,
         price: Option<Price>,
     ) -> Result<Uuid, Error> {
+        ensure_price_fits_currency(price, contract)?;
         let open = self.find_open_car(caller, car.case.vin).await?;
         if let Some(open) = open.filter(|open| open.trade.terms.contract == Some(contract.id)) {
             return Ok(open.case.id);
@@ -157,6 +159,7 @@ impl Trade {
                 .as_ref()
                 .is_some_and(|request| request.is_open(inspection_id)),
             terms: trade.terms,
+            entered: trade.entered,
         };
         self.leave_batch(caller, &car.case).await?;
 

@@ -114,7 +114,12 @@ impl Trade {
         id: Uuid,
     ) -> Result<Batch, Error> {
         self.ensure_reported_own_licence(caller, id).await?;
-        self.certificates.take_back_licence(caller, id).await
+        let batch = self.certificates.take_back_licence(caller, id).await?;
+
+        // Terms that were edited under the licence have not been judged yet.
+        let ids: Vec<Uuid> = batch.lines.iter().map(|line| line.case).collect();
+        self.apply_edited_terms(caller, &ids).await?;
+        self.licences.get_batch(caller, id).await
     }
 
     #[tracing::instrument(skip_all)]

@@ -10,6 +10,8 @@ use tongguan_vocabulary::{Tenant, Vin};
 use uuid::Uuid;
 
 use super::TradeStore;
+use super::entered::save_entered_values;
+use super::kept_terms::delete_kept_terms;
 use crate::cases::domain::Case;
 use crate::cases::domain::peer_events::AffectedCases;
 use crate::cases::store::car_history::move_file_owners;
@@ -20,12 +22,14 @@ use crate::cases::store::write::withdraw_unless_in_batch;
 use crate::cases::store::write::{insert_cases, write_case, write_cases};
 use crate::cases::store::{AuditEvent, ChangeContext, follow};
 use crate::error::Error;
-use crate::trade::domain::CarTerms;
+use crate::trade::domain::entered::EnteredValues;
+use crate::trade::domain::{CarTerms, STATES_THAT_FOLLOW_TERMS, TermsUpdate};
 
 /// A draft case with the terms of its car.
 pub(crate) struct NewCarRows {
     pub(crate) case: Case,
     pub(crate) terms: CarTerms,
+    pub(crate) entered: EnteredValues,
     pub(crate) awaits_inspection: bool,
 }
 
@@ -137,6 +141,7 @@ impl TradeStore {
                 results.push(OpenCarOutcome::Exported);
             } else if opened.contains(&car.case.id) {
                 save_terms(tx, tenant, &car.case, &car.terms, car.awaits_inspection).await?;
+                save_entered_values(tx, tenant, car.case.id, &car.entered).await?;
                 results.push(OpenCarOutcome::Opened);
             } else {
                 results.push(OpenCarOutcome::AlreadyOpen);
@@ -145,23 +150,33 @@ impl TradeStore {
         Ok(results)
     }
 
-    /// Changes the trips of cases, and asks the worker to judge them again. `change` returns false for a case that it leaves alone.
-    pub(crate) async fn change_trips(
+    /// Gives those of the cases that are submitted and have no licence their current terms, and asks the worker to judge them again.
+    pub(crate) async fn update_submitted_cases(
         &self,
         context: &ChangeContext,
         ids: &[Uuid],
-        change: &(dyn Fn(&mut Case) -> bool + Send + Sync),
+        change: &(dyn Fn(&mut Case) -> Option<TermsUpdate> + Send + Sync),
     ) -> Result<(), Error> {
         let tenant = &context.tenant;
 
         storage::transaction!(self.db, Error, |tx| {
-            let mut changed = lock_cases(tx, tenant, ids, &[]).await?;
-            changed.retain_mut(|tracked| change(&mut tracked.case));
+            let mut changed = Vec::new();
+            let mut lines = Vec::new();
+            for mut tracked in lock_cases(tx, tenant, ids, &[]).await? {
+                if !STATES_THAT_FOLLOW_TERMS.contains(&tracked.case.state) {
+                    continue;
+                }
+                delete_kept_terms(tx, tenant, tracked.case.id).await?;
 
-            let lines: Vec<AuditEntry> = changed
-                .iter()
-                .map(|tracked| AuditEntry::new(&tracked.case, AuditEvent::new("TRIP_CHANGED")))
-                .collect();
+                let event = match change(&mut tracked.case) {
+                    Some(TermsUpdate::Trip) => AuditEvent::new("TRIP_CHANGED"),
+                    Some(TermsUpdate::Sale) => AuditEvent::new("TERMS_CHANGED"),
+                    None => continue,
+                };
+                lines.push(AuditEntry::new(&tracked.case, event));
+                changed.push(tracked);
+            }
+
             let vehicles: Vec<AffectedCases> = changed
                 .iter()
                 .map(|tracked| AffectedCases::Vin(tracked.case.vin.to_string()))
@@ -232,6 +247,20 @@ impl TradeStore {
             }
         }
         Ok(terms)
+    }
+
+    /// The cases of a contract, closed ones included.
+    pub(crate) async fn list_cases_of_contract(
+        &self,
+        tenant: &Tenant,
+        contract: Uuid,
+    ) -> Result<Vec<Uuid>> {
+        const READ: &str = "select case_id from car_terms where tenant_id = $1 and contract_id = $2 order by case_id";
+        on!(&self.db, |pool| sqlx::query_scalar(READ)
+            .bind(tenant.as_str())
+            .bind(contract)
+            .fetch_all(pool)
+            .await)
     }
 
     /// Those of these VINs for which an inspection body was asked.

@@ -5,6 +5,7 @@ use tongguan_cars::evidence::{encode_car_readings, encode_findings};
 use tongguan_vocabulary::Clock;
 use tongguan_vocabulary::evidence::AdmittedBy;
 
+use super::cars::encode_changed_terms;
 use crate::cases::domain::evidence::{InspectionEvidence, VehicleEvidence};
 use crate::licences::wire::encode_batch;
 use crate::trade::service::application::{Application, ApplicationCar};
@@ -32,12 +33,14 @@ fn encode_car(car: ApplicationCar) -> pb::ApplicationCar {
         findings,
         stored_documents,
         returned_because,
+        warnings,
     } = car;
     let summary = case.vehicle.as_ref();
     let inspection = gathered.inspection.as_ref();
     let body = inspection.and_then(|inspection| inspection.body.as_ref());
 
     pb::ApplicationCar {
+        warnings: encode_changed_terms(warnings),
         days: case
             .days_since_first_registration()
             .and_then(|days| days.try_into().ok()),

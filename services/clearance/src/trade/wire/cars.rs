@@ -2,6 +2,7 @@
 
 use tongguan_api::clearance::v1 as pb;
 use tongguan_cars::evidence::encode_findings;
+use tongguan_papers::Text;
 use tongguan_rpc::{convert_enum, wire};
 use tongguan_vocabulary::Clock;
 
@@ -46,10 +47,22 @@ pub(crate) fn encode_results(results: Vec<CarResult>) -> pb::CarResults {
             case_id: text_or_empty(result.case_id),
             vin: text_or_empty(result.vin),
             problem: result.outcome.err().as_ref().map(tongguan_rpc::problem),
-            warnings: Vec::new(),
+            warnings: encode_changed_terms(result.warnings),
         })
         .collect();
     pb::CarResults { results }
+}
+
+pub(crate) fn encode_changed_terms(warnings: Vec<Text>) -> Vec<pb::LicenceBatchWarning> {
+    warnings
+        .into_iter()
+        .map(|text| pb::LicenceBatchWarning {
+            code: "CHANGED_AFTER_LICENCE".to_owned(),
+            text: text.en,
+            text_zh: text.zh,
+            text_ru: text.ru,
+        })
+        .collect()
 }
 
 pub(crate) fn encode_exit_results(results: Vec<CarResult>, declaration: &str) -> pb::CarResults {
@@ -157,8 +170,14 @@ pub(crate) fn encode_car(view: CarView, with_tasks: bool) -> pb::Car {
     }
 
     let case = view.case;
+    let mut warnings = encode_number_warnings(OfficialNumbers::of_case(&case));
+    warnings.extend(encode_changed_terms(
+        view.trade.warn_of_changes_after_licence(case.vin),
+    ));
+
+    let sale = view.trade.terms_of_sale();
     let terms = view.trade.terms;
-    let contract = view.trade.contract.as_ref();
+    let contract = sale.contract.as_ref();
     let vehicle = view.vehicle.unwrap_or_default();
     let certificate = view
         .certificate
@@ -168,7 +187,8 @@ pub(crate) fn encode_car(view: CarView, with_tasks: bool) -> pb::Car {
     pb::Car {
         case_id: case.id.to_string(),
         vin: case.vin.to_string(),
-        warnings: encode_number_warnings(OfficialNumbers::of_case(&case)),
+        warnings,
+        buyer_name: sale.buyer_name().to_owned(),
         declaration_number: text_or_empty(case.exit.as_ref().map(|exit| &exit.declaration)),
         exited: encode_day(case.exit.as_ref().map(|exit| exit.date)),
         deregistered: encode_day(case.deregistered),

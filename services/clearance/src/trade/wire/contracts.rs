@@ -214,6 +214,10 @@ fn decode_buyer(violations: &mut Violations, message: &pb::Buyer) -> Buyer {
         country: violations.optional_parse("contract.buyer.country", &message.country),
         kind: violations.optional_text("contract.buyer.kind", &message.kind, 40),
         purpose: violations.optional_text("contract.buyer.purpose", &message.purpose, 40),
+        tax_number: message
+            .tax_number
+            .as_ref()
+            .map(|number| violations.optional_text("contract.buyer.tax_number", number, 40)),
     }
 }
 
@@ -234,7 +238,9 @@ impl From<ContractView> for pb::Contract {
                 country: text_or_empty(contract.buyer.country),
                 kind: contract.buyer.kind,
                 purpose: contract.buyer.purpose,
+                tax_number: contract.buyer.tax_number,
             }),
+            warnings: Vec::new(),
             destination: contract.destination.to_string(),
             currency: contract.currency,
             incoterm: contract.incoterm,

@@ -9,7 +9,8 @@ use super::*;
 use crate::cases::domain::evidence::GatheredEvidence;
 use crate::cases::domain::reconcile::tests::sample_case;
 use crate::papers::domain::values::collect_paper_values;
-use crate::trade::domain::{Buyer, CarTerms, Contract};
+use crate::trade::domain::entered::EnteredValues;
+use crate::trade::domain::{Buyer, CarTerms, Contract, TradeData};
 
 const DOLLARS: (&str, &str) = (CURRENCY, "USD");
 const AMOUNT: (&str, &str) = (PRICE, "18400");
@@ -27,11 +28,17 @@ fn car_after(facts: Value, trade: &TradeData, requests: &[&[(&str, &str)]]) -> C
             .iter()
             .map(|(name, value)| ((*name).to_owned(), (*value).to_owned()))
             .collect();
-        let changes = EnteredValues(changes)
-            .with_price_currency(&stored, currency_on_record(&case, trade).as_deref());
+        let changes = EnteredValues(changes).with_price_currency(
+            &stored,
+            currency_on_record(&case, &trade.terms_of_sale()).as_deref(),
+        );
         stored.0.extend(changes.0);
     }
-    collect_paper_values(&case, trade, &GatheredEvidence::default(), &stored)
+    let trade = TradeData {
+        entered: stored,
+        ..trade.clone()
+    };
+    collect_paper_values(&case, &trade, &GatheredEvidence::default())
 }
 
 /// The currency and the price on the papers; `-` stands for a missing value.
@@ -55,6 +62,7 @@ fn sale_in_dollars(price: Option<&str>) -> TradeData {
         number: "HT-1".to_owned(),
         date: time::macros::date!(2026 - 03 - 02),
         buyer: Buyer {
+            tax_number: None,
             name: String::new(),
             address: String::new(),
             country: None,
@@ -81,6 +89,8 @@ fn sale_in_dollars(price: Option<&str>) -> TradeData {
         created_at: time::OffsetDateTime::UNIX_EPOCH,
     };
     TradeData {
+        entered: EnteredValues::default(),
+        kept: None,
         company: None,
         contract: Some(contract),
         terms: CarTerms {

@@ -2,13 +2,15 @@
 
 use std::collections::BTreeMap;
 
-pub(super) const PRICE: &str = "car.price";
-pub(super) const CURRENCY: &str = "contract.currency";
+use serde::{Deserialize, Serialize};
+
+pub(crate) const PRICE: &str = "car.price";
+pub(crate) const CURRENCY: &str = "contract.currency";
 /// The currency in which [`PRICE`] was entered. It is stored beside the price, and cannot be entered itself.
 const PRICE_CURRENCY: &str = "car.price_currency";
 
 /// The entered values of one car, by name. An empty text stands for a value that is removed.
-#[derive(Debug, Clone, Default, PartialEq, Eq)]
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct EnteredValues(pub BTreeMap<String, String>);
 
 impl EnteredValues {
@@ -28,8 +30,21 @@ impl EnteredValues {
             .map(|(name, value)| (name.as_str(), value.as_str()))
     }
 
+    /// Keeps only the values that describe the car itself, whoever buys it.
+    pub fn drop_values_of_sale(&mut self) {
+        const AMOUNTS: [&str; 5] = [
+            PRICE,
+            PRICE_CURRENCY,
+            "car.price_usd",
+            "car.freight",
+            "car.insurance",
+        ];
+        self.0
+            .retain(|name, _| name.starts_with("car.") && !AMOUNTS.contains(&name.as_str()));
+    }
+
     /// The currency of the entered price; `None` if there is no such price, or nobody has named a currency.
-    pub(super) fn price_currency(&self) -> Option<&str> {
+    pub(crate) fn price_currency(&self) -> Option<&str> {
         self.get(PRICE)?;
         self.get(PRICE_CURRENCY).or_else(|| self.get(CURRENCY))
     }
@@ -58,7 +73,7 @@ impl EnteredValues {
 }
 
 /// True for equal texts, and for equal numbers such as 9400.5 and 9400.50.
-pub(super) fn is_same_value(first: &str, second: &str) -> bool {
+pub(crate) fn is_same_value(first: &str, second: &str) -> bool {
     let without_zeros = |text| match str::split_once(text, '.') {
         Some((whole, decimals)) => (whole, decimals.trim_end_matches('0')),
         None => (text, ""),
