@@ -19,7 +19,9 @@ use tongguan_testkit::databases::postgres_database;
 use tongguan_vocabulary::{Clock, ClockAndIds, Ids};
 
 use crate::dossiers::TempFolder;
+use crate::pdf_text::contains_text;
 use crate::split_suite::set_all_databases;
+use crate::trade::shipments::lines_of;
 
 /// Fields that are worked out for each answer, and may change: sentences for people, the steps that a case offers, and the
 /// compression of a QR text. The release's own QR text is verified instead.
@@ -419,6 +421,42 @@ async fn assert_routes_answer_alike(release: Release) {
     }
 
     assert!(differences.is_empty(), "{}", differences.join("\n"));
+    upgraded.stop().await;
+    folder.remove();
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn invoice_of_version_0_3_0_keeps_its_number_and_content_after_a_change() {
+    let (folder, calls) = unpack_release(VERSION_0_3_0, "sqlite");
+    let printed = calls
+        .writes
+        .iter()
+        .find(|call| call.path == "/v1/papers:print")
+        .unwrap();
+    let (exporter, request) = (&printed.caller, printed.body.clone().unwrap());
+    let upgraded = UpgradedSuite::start(Settings::in_folder(&folder.0)).await;
+
+    let new_price = json!({ "cars": [{ "caseId": request["case_ids"][0], "price": "9900" }] });
+    upgraded
+        .post(exporter, "/v1/cars:batchUpdate", new_price)
+        .await;
+    let revised = upgraded.post(exporter, &printed.path, request).await;
+    let path = format!(
+        "/v1/paperPrints/{}:download?language=en",
+        printed.answer["printNumber"].as_str().unwrap()
+    );
+    let (_, first) = upgraded.send(exporter, "GET", &path, None).await;
+
+    assert_eq!(revised["paperNumber"], printed.answer["paperNumber"]);
+    assert_eq!(revised["revision"], 1);
+    let lines = lines_of(&first);
+    for text in [
+        "Alatau Motors LLP",
+        "USD 9,400.50",
+        "nine thousand four hundred and 50/100",
+    ] {
+        assert!(contains_text(&lines, text), "{text} is not in {lines:?}");
+    }
     upgraded.stop().await;
     folder.remove();
 }

@@ -46,10 +46,11 @@ mod advice;
 mod corrections;
 mod expiry;
 mod invoices;
+mod issued;
 mod papers;
 mod reports;
 mod selections;
-mod shipments;
+pub(crate) mod shipments;
 mod terms;
 mod trips;
 

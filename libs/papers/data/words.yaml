@@ -133,17 +133,33 @@ only-in-chinese:
   en: "These values have no form in Latin letters, so the buyer and foreign customs may not be able to read them: {labels}."
   ru: "Эти данные не указаны латиницей, и покупатель или иностранная таможня могут их не прочесть: {labels}."
 on-other-invoice:
-  zh: "{vins} 已列入 {number}。单独下载本单证将另开一份，使用新编号；压缩包中不含本单证。"
-  en: "{number} already has {vins}. A download of this paper alone issues another, with a new number; the ZIP leaves it out."
-  ru: "{vins} уже есть в документе {number}. Отдельное скачивание выставит ещё один, с новым номером; в ZIP он не входит."
+  zh: "{vins} 已列入 {number}，不能重复开具。如需更改，请修订或作废该单证。"
+  en: "{number} already has {vins}. To change it, revise or void it."
+  ru: "{vins} уже есть в документе {number}. Чтобы изменить его, выпустите новую редакцию или аннулируйте его."
+on-invoice-of-cancelled-sale:
+  zh: "{vins} 的上一笔销售仍列在 {number} 上。出具新发票时，将从 {number} 中删去该车；没有其他车辆的，予以作废。"
+  en: "{number} still has {vins} from an earlier sale. A new invoice takes the car off it, and voids it if no car remains."
+  ru: "{vins} ещё числится в счёте {number} по прежней продаже. Новый счёт исключит машину из него, а пустой счёт будет аннулирован."
+sale-ended:
+  zh: "{vins} 的本次销售已结束或已重新办理，不再出具新单证。"
+  en: "This case of {vins} is closed, so no new paper is issued for it."
+  ru: "Это дело по {vins} закрыто, новые документы по нему не выставляются."
+as-issued:
+  zh: "压缩包中是已出具的版本，可能包含其他车辆，且不反映此后的变更。"
+  en: "This paper is here as it was issued. It can have further cars, and has no later changes."
+  ru: "Документ приложен в том виде, в каком выставлен. В нём могут быть другие машины и нет более поздних изменений."
+not-issued-for:
+  zh: "压缩包中没有 {vins} 的该单证，请为这些车辆另行出具。"
+  en: "The archive lacks this paper for {vins}. Issue one for these cars."
+  ru: "В архиве нет этого документа для {vins}. Выставьте его для этих машин."
+paper-erased:
+  zh: "{number} 的留存副本已删除。如需新单证，请先将其作废。"
+  en: "The copies of {number} were erased. Void it to issue another."
+  ru: "Копии документа {number} стёрты. Аннулируйте его, чтобы выставить другой."
 container-mistyped:
   zh: "集装箱号 {numbers} 不符合 ISO 6346（4 位字母加 7 位数字，末位为校验码），请核对。"
   en: "Check the container number {numbers}: it is not four letters and seven digits with the right check digit (ISO 6346)."
   ru: "Проверьте номер контейнера {numbers}: это не четыре буквы и семь цифр с верной контрольной цифрой (ISO 6346)."
-revision-has-other-cars:
-  zh: "{number} 上的车辆与所选车辆不同。单独下载本单证将修订 {number}，使其只包含所选车辆；压缩包中不含本单证。"
-  en: "{number} has other cars than these. A download of this paper alone revises it, so that it has only these; the ZIP leaves it out."
-  ru: "В документе {number} другой состав машин. Отдельное скачивание создаст его новую редакцию только с этими машинами; в ZIP он не входит."
 cost-not-in-price:
   zh: "{terms} 价格不含{label}，已填写的{label}不予打印。如价格包含该项，请更改成交方式。"
   en: "{label} is no part of a price under {terms}, so the entered amount is not printed. If the price contains it, change the Incoterm."
@@ -161,9 +177,9 @@ freight-lacking:
   en: "Under these terms the price includes freight, which the broker must declare, and any insurance too. Enter it for each car."
   ru: "При этих условиях цена включает фрахт: брокер должен заявить его, а также страховку, если она есть. Укажите их для каждой машины."
 number-in-use:
-  zh: "编号 {number} 已用于其他车辆。"
-  en: "The number {number} was already used for other cars."
-  ru: "Номер {number} уже использован для других машин."
+  zh: "编号 {number} 已被使用，请另填编号或留空。"
+  en: "The number {number} was already used. Enter another, or none."
+  ru: "Номер {number} уже использован. Введите другой или оставьте поле пустым."
 battery-type-assumed:
   zh: "电池类型未填写，按锂离子电池处理，请核对。"
   en: "The battery type is not stated, and counts as lithium-ion. Check it."

@@ -132,6 +132,8 @@ const EXEMPT: [(&str, &[&str]); 14] = [
             "UploadEvidence",
             "BatchRequestInspections",
             "PrintPaper",
+            "IssuePaper",
+            "VoidPaper",
             "SetPaperValues",
             "CreateSubscription",
             "DeleteSubscription",

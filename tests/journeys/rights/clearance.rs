@@ -13,7 +13,7 @@ const SERVICES: [&str; 3] = [
 ];
 
 /// Methods that name no stored record, that stream, or that need a record of another kind. Their own tests check the right.
-const ELSEWHERE: [&str; 31] = [
+const ELSEWHERE: [&str; 34] = [
     "OpenCase",
     "BatchFileCases",
     "SaveCompany",
@@ -26,6 +26,9 @@ const ELSEWHERE: [&str; 31] = [
     "EraseDocumentFile",
     "AttachPaperScan",
     "ReadPaperScan",
+    "VoidPaper",
+    "ListIssuedPapers",
+    "DownloadIssuedPaper",
     "BatchAttachScans",
     "ListInspectionOrders",
     "CreateSubscription",
@@ -203,6 +206,12 @@ fn preparing_rows(records: &Records, vin: &str) -> Vec<Row> {
             "SetPaperValues",
             "/v1/papers:setValues",
             &values,
+            &[EXPORTER, AGENT],
+        ),
+        Row::post(
+            "IssuePaper",
+            "/v1/papers:issue",
+            &json!({ "kind": "invoice", "caseIds": [case_id] }),
             &[EXPORTER, AGENT],
         ),
         holder(

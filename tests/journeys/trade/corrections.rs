@@ -16,7 +16,7 @@ on_own_installation!(
     removed_document_reopens_a_ready_car_and_its_submitted_batch,
 );
 
-async fn create_second_contract(office: &Office, currency: &str) -> String {
+pub(super) async fn create_second_contract(office: &Office, currency: &str) -> String {
     let mut terms = Office::contract_terms();
     terms["number"] = json!("HT-2026-0002");
     terms["date"]["day"] = json!(25);

@@ -20,7 +20,7 @@ on_own_installation!(
 
 impl Office {
     /// Certifies the electric car under a licence that ends on 20 March. Returns the id of its case.
-    async fn certify_until_20_march(&self) -> String {
+    pub(super) async fn certify_until_20_march(&self) -> String {
         let id = self.prepare_electric_car().await;
         let batch = self.submit_and_batch(&id).await;
         let licence =
@@ -36,7 +36,7 @@ impl Office {
     }
 
     /// Moves the clock to 25 March. Returns the car once its case has expired.
-    async fn wait_for_expiry(&self, id: &str) -> Value {
+    pub(super) async fn wait_for_expiry(&self, id: &str) -> Value {
         self.server.clock.advance(Duration::days(23));
         self.wait_for(id, "caseState", "CASE_STATE_EXPIRED").await
     }
@@ -48,7 +48,7 @@ impl Office {
         response["results"][0]["problem"].take()
     }
 
-    async fn renew(&self, id: &str) -> String {
+    pub(super) async fn renew(&self, id: &str) -> String {
         let renewed = self
             .post("/v1/cars:batchRenew", json!({ "caseIds": [id] }))
             .await;

@@ -13,7 +13,7 @@ on_own_installation!(
     invoice_keeps_its_number_and_a_changed_one_is_a_revision,
     series_gives_each_sale_one_number_and_skips_typed_ones,
     invoice_is_revised_when_a_car_drops_out,
-    zip_for_some_cars_leaves_the_invoice_of_their_sale_alone,
+    zip_for_some_cars_has_the_whole_invoice_of_their_sale,
     packing_list_follows_the_invoice_that_its_car_gets,
     pro_forma_invoice_needs_only_buyer_and_price_and_has_its_own_series,
 );
@@ -161,17 +161,14 @@ async fn series_gives_each_sale_one_number_and_skips_typed_ones(settings: Settin
     let next = office.issue("invoice", &[fourth]).await;
     let typed = office.issue("invoice", &[third]).await;
     let of_two_invoices = office.issue("packing-list", &[second, third]).await;
-    let second_invoice = office
+    let of_first = office
         .paper(&format!("/v1/papers?caseIds={first}"), "invoice")
         .await;
 
     assert_eq!(<[String; 3]>::from(at_once), ["HY-2026-0041/0"; 3]);
     assert_eq!([typed, next], ["HY-2026-0042/0", "HY-2026-0043/0"]);
     assert_eq!(of_two_invoices, "HY-2026-0041, HY-2026-0042/0");
-    assert!(
-        text(&second_invoice["warnings"][0]["en"]).starts_with("HY-2026-0041 already has"),
-        "{second_invoice}"
-    );
+    assert_eq!(of_first["issued"][0]["paperNumber"], "HY-2026-0041");
 
     let company = json!({ "company": { "code": CLERK.1, "name": "甲", "invoiceSeries": "HY-" } });
     assert_eq!(
@@ -279,7 +276,7 @@ async fn packing_list_follows_the_invoice_that_its_car_gets(settings: Settings) 
     office.server.stop().await;
 }
 
-async fn zip_for_some_cars_leaves_the_invoice_of_their_sale_alone(settings: Settings) {
+async fn zip_for_some_cars_has_the_whole_invoice_of_their_sale(settings: Settings) {
     let office = Office::open_for_invoices(settings).await;
     let first = office.take_on_for_invoice(&numbered_car(1)).await;
     let second = office.take_on_for_invoice(&numbered_car(2)).await;
@@ -298,10 +295,14 @@ async fn zip_for_some_cars_leaves_the_invoice_of_their_sale_alone(settings: Sett
         .await;
 
     let archive = String::from_utf8_lossy(&archive);
-    assert!(archive.contains("packing-list-") && !archive.contains("invoice-"));
-    assert!(
-        archive.contains("ST-7 has other cars") && archive.contains("PI-2026-0001 already has")
-    );
+    for paper in office.get("/v1/issuedPapers").await["papers"]
+        .as_array()
+        .unwrap()
+    {
+        let name = format!("{}-{}.pdf", text(&paper["kind"]), text(&paper["paperId"]));
+        assert!(archive.contains(&name), "{name}");
+    }
+    assert_eq!(office.list_invoices().await, ["ST-7/0"]);
     assert_eq!(office.issue("invoice", &both).await, "ST-7/0");
 
     office.server.stop().await;

@@ -46,7 +46,7 @@ pub(super) fn bytes_of(file: &Value) -> Vec<u8> {
         .unwrap()
 }
 
-pub(super) fn lines_of(file: &Value) -> Vec<String> {
+pub(crate) fn lines_of(file: &Value) -> Vec<String> {
     extract_lines(&bytes_of(file))
 }
 
@@ -190,7 +190,10 @@ async fn buyer_downloads_only_what_the_exporter_chose_and_issued(settings: Setti
 
     // A price that the exporter has not issued yet does not reach the buyer.
     office.set_price(&id, "9900").await;
-    assert!(is_refused(&link, "invoice").await);
+    assert_eq!(
+        lines_of(&office.download_as_buyer(&link, "invoice").await),
+        invoice
+    );
     office.issue("invoice", &[&id]).await;
     assert_eq!(
         office.download_as_buyer(&link, "invoice").await["revision"],

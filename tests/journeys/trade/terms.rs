@@ -2,7 +2,6 @@
 
 use serde_json::{Value, json};
 use tongguan::Settings;
-use tongguan_vocabulary::Vin;
 
 use super::invoices::numbered_car;
 use super::office::{CLERK, Office, petrol_car, refusal_of, text, vin_of};
@@ -48,27 +47,11 @@ impl Office {
 
 async fn ready_car_is_judged_again_for_a_new_price_and_buyer(settings: Settings) {
     let office = Office::open(settings).await;
-    let mut car = petrol_car();
-    car["vehicle"]["manufactured"]["year"] = json!(2019);
-    car["vehicle"]["first_registered"]["year"] = json!(2019);
-    car["vehicle"]["model_year"] = json!(2019);
-    let car = serde_json::from_str(
-        &car.to_string().replace(
-            vin_of(&car),
-            "LSVAB2011K0000001"
-                .parse::<Vin>()
-                .unwrap()
-                .with_check_digit()
-                .as_str(),
-        ),
-    )
-    .unwrap();
-    let id = office.prepare(&car).await;
-    let emissions =
-        json!({ "caseId": id, "facts": { "vehicle.emission_standard.euro": "euro.5" } });
+    // Kazakhstan limits a private person to one car a year.
     office
-        .post("/v1/cars:batchUpdate", json!({ "cars": [emissions] }))
+        .edit_contract(|contract| contract["facts"] = json!({ "importer.imports_this_period": 1 }))
         .await;
+    let id = office.prepare_electric_car().await;
     let batch = office.submit_and_batch(&id).await;
 
     office.set_price(&id, "9900").await;

@@ -228,7 +228,7 @@ impl BuyerLinks {
         };
 
         let description = self.papers.describe_car(&case, &trade, &gathered)?;
-        let files = self.list_files(&link, &gathered, &mut unreachable).await?;
+        let files = self.list_files(&link, &case, &gathered).await?;
 
         let exporter_name = trade
             .company

@@ -1,8 +1,11 @@
 //! Printed papers, and the documents that their sealed scans become.
 
+pub mod changes;
+pub mod history;
 pub mod issue;
 pub mod price;
 pub mod rules;
+pub mod sold_cars;
 pub mod values;
 
 use serde::{Deserialize, Serialize};
@@ -83,8 +86,16 @@ impl PrintedPaper {
     }
 
     /// A printed value that belongs to the whole paper; empty if the paper does not show it.
-    fn shared_value(&self, name: &str) -> String {
+    pub fn shared_value(&self, name: &str) -> String {
         self.car_value("", name)
+    }
+
+    /// The VINs that the paper shows.
+    pub fn vins(&self) -> impl Iterator<Item = &str> {
+        self.values
+            .iter()
+            .filter(|printed| printed.name == "car.vin")
+            .map(|printed| printed.value.as_str())
     }
 
     /// A printed value of one car; empty if the paper does not show it.
@@ -134,10 +145,6 @@ impl PrintedPaper {
             .filter(|_| kind == DocumentKind::Invoice)
             .map(|issue| issue.number);
         let vin = case.vin.as_str();
-        let printed_vins = self
-            .values
-            .iter()
-            .filter(|printed| printed.name == "car.vin");
 
         Some(Document {
             id: Uuid::nil(),
@@ -162,9 +169,7 @@ impl PrintedPaper {
             sealed: true,
             statements: DocumentContent {
                 owner_name: self.shared_value("exporter.name"),
-                vins: printed_vins
-                    .filter_map(|printed| printed.value.parse().ok())
-                    .collect(),
+                vins: self.vins().filter_map(|vin| vin.parse().ok()).collect(),
                 brand: self.car_value(vin, "car.brand"),
                 model: self.car_value(vin, "car.model"),
                 first_registered: self.car_value(vin, "car.first_registered").parse().ok(),

@@ -10,8 +10,9 @@ use tonic::{Request, Response};
 
 use crate::cases::wire::document_files::encode_chunks;
 use crate::papers::service::Papers;
-use crate::papers::wire;
+use crate::papers::wire::{self, issued};
 use crate::rpc::{ResponseStream, RpcResult};
+use crate::trade::wire::decode_page;
 
 /// The gRPC server of `ExportPapers`.
 pub(crate) struct PapersHandlers {
@@ -41,6 +42,64 @@ impl ExportPapers for PapersHandlers {
         let print_request = wire::decode_print_request(request.get_ref())?;
 
         let file = self.service.print_paper(&caller, print_request).await?;
+        Ok(Response::new(wire::encode_file(file)))
+    }
+
+    async fn issue_paper(
+        &self,
+        request: Request<pb::IssuePaperRequest>,
+    ) -> RpcResult<pb::IssuedPaper> {
+        let caller = caller(&request)?;
+        let issue = issued::decode_issue_request(request.get_ref())?;
+
+        let paper = self.service.issue_paper(&caller, issue).await?;
+        Ok(Response::new(issued::encode_paper(&paper)))
+    }
+
+    async fn void_paper(
+        &self,
+        request: Request<pb::VoidPaperRequest>,
+    ) -> RpcResult<pb::IssuedPaper> {
+        let caller = caller(&request)?;
+        let (paper_id, reason) = issued::decode_void_request(request.get_ref())?;
+
+        let paper = self.service.void_paper(&caller, &paper_id, &reason).await?;
+        Ok(Response::new(issued::encode_paper(&paper)))
+    }
+
+    async fn list_issued_papers(
+        &self,
+        request: Request<pb::ListIssuedPapersRequest>,
+    ) -> RpcResult<pb::ListIssuedPapersResponse> {
+        let caller = caller(&request)?;
+        let message = request.into_inner();
+        let kind = issued::decode_kind_filter(&message.kind)?;
+
+        let page = self
+            .service
+            .list_issued_papers(
+                &caller,
+                kind,
+                decode_page(message.page_token, message.page_size),
+            )
+            .await?;
+        Ok(Response::new(pb::ListIssuedPapersResponse {
+            papers: page.items.iter().map(issued::encode_paper).collect(),
+            next_page_token: page.next,
+        }))
+    }
+
+    async fn download_issued_paper(
+        &self,
+        request: Request<pb::DownloadIssuedPaperRequest>,
+    ) -> RpcResult<pb::PaperFile> {
+        let caller = caller(&request)?;
+        let download = issued::decode_download_request(request.get_ref())?;
+
+        let file = self
+            .service
+            .download_issued_paper(&caller, download)
+            .await?;
         Ok(Response::new(wire::encode_file(file)))
     }
 

@@ -1,8 +1,11 @@
-//! Use cases of the papers that Tongguan writes: list, print, complete, and take back as sealed scans.
+//! Use cases of the papers that Tongguan writes: list, print, issue, complete, and take back as sealed scans.
 
 mod cars;
 pub(crate) mod codes;
+mod copies;
 pub(crate) mod for_buyers;
+pub(crate) mod issued;
+mod issuing;
 pub(crate) mod list;
 pub(crate) mod print;
 mod records;
@@ -68,6 +71,17 @@ impl SelectedCases {
         self.cases
             .first()
             .map_or("", |case| case.exporter.code.as_str())
+    }
+
+    /// The VINs of these cases, for a message.
+    fn name_cars(&self, ids: &[Uuid]) -> String {
+        let vins: Vec<&str> = self
+            .cases
+            .iter()
+            .filter(|case| ids.contains(&case.id))
+            .map(|case| case.vin.as_str())
+            .collect();
+        vins.join(", ")
     }
 
     /// The ids of the cases of these VINs, in their order.

@@ -1,52 +1,84 @@
 //! The records of printed papers.
 
-use std::collections::BTreeSet;
+mod copies;
+pub(crate) mod issuing;
+mod outlines;
+pub(crate) mod register;
+
+use std::cmp::Reverse;
 
 use sqlx::types::Json;
 use time::OffsetDateTime;
-use tongguan_papers::Draft;
+use tongguan_papers::Kind;
 use tongguan_storage::{
-    self as storage, Database, Instant, Result, Tx, build_query, execute, on, push_list,
+    self as storage, Database, Instant, Result, Tx, build_query, chunks, execute, push_list,
 };
 use tongguan_vocabulary::Tenant;
 use uuid::Uuid;
 
 use crate::cases::store::CaseStore;
 use crate::papers::domain::PrintedPaper;
-use crate::papers::domain::issue::{IssueHistory, KnownNumber};
-use crate::trade::domain::number_series::NumberSeries;
-use crate::trade::store::number_series::LockedSeries;
+use crate::papers::domain::history::{PaperMarks, StoredPrint};
 
 const READ_PRINTS: &str = "
-    select body, printed_at, scan_sha256, scanned_at
-    from paper_prints
-    where tenant_id = ";
+    select p.body, p.latest_id, p.printed_at, p.scan_sha256, p.scanned_at, m.voided_at, m.void_reason, m.erased_at
+    from paper_prints p
+    left join paper_marks m on m.tenant_id = p.tenant_id and m.paper_id = coalesce(p.body ->> 'first_print', p.number)
+    where ";
 
-/// Completes [`READ_PRINTS`] to the prints that name one of some cases, or a case that shares a print with one of them, the
-/// newest first. The latter are needed to find the revision of a paper from which a car was taken.
-macro_rules! push_related_prints {
-    ($query:ident, $tenant:expr, $case_ids:expr) => {{
+/// Completes [`READ_PRINTS`] to the prints that name one of some cases, with the other revisions of their papers.
+macro_rules! push_prints_of_cases {
+    ($query:ident, $tenant:expr, $case_ids:expr, $kind:expr) => {{
         for step in [
+            "p.tenant_id = ",
+            " and coalesce(p.body ->> 'first_print', p.number) in (
+                  select coalesce(body ->> 'first_print', number) from paper_prints where tenant_id = ",
             " and number in (select number from paper_print_cases where tenant_id = ",
-            " and case_id in (select case_id from paper_print_cases where tenant_id = ",
-            " and number in (select number from paper_print_cases where tenant_id = ",
-            " and case_id in (",
         ] {
-            $query.push_bind($tenant.as_str()).push(step);
+            $query.push(step).push_bind($tenant.as_str());
         }
+        $query.push(" and case_id in (");
         push_list(&mut $query, $case_ids.iter().copied());
-        $query.push("))) order by latest_id desc");
+        $query.push("))");
+        if let Some(kind) = $kind.map(Kind::as_str) {
+            $query.push(" and p.body ->> 'kind' = ").push_bind(kind);
+        }
     }};
 }
 
-/// A print with its latest time and its scan.
-#[derive(Debug, Clone, sqlx::FromRow)]
-pub(crate) struct StoredPrint {
-    #[sqlx(rename = "body", json)]
-    pub(crate) print: PrintedPaper,
-    pub(crate) printed_at: Instant,
-    pub(crate) scan_sha256: Option<String>,
-    pub(crate) scanned_at: Option<Instant>,
+#[derive(sqlx::FromRow)]
+struct PrintRow {
+    #[sqlx(json)]
+    body: PrintedPaper,
+    latest_id: Uuid,
+    printed_at: Instant,
+    scan_sha256: Option<String>,
+    scanned_at: Option<Instant>,
+    voided_at: Option<Instant>,
+    void_reason: Option<String>,
+    erased_at: Option<Instant>,
+}
+
+impl From<PrintRow> for StoredPrint {
+    fn from(row: PrintRow) -> Self {
+        Self {
+            print: row.body,
+            printed_at: row.printed_at.0,
+            scan_sha256: row.scan_sha256,
+            scanned_at: row.scanned_at.map(|time| time.0),
+            marks: PaperMarks {
+                voided_at: row.voided_at.map(|time| time.0),
+                void_reason: row.void_reason.unwrap_or_default(),
+                is_erased: row.erased_at.is_some(),
+            },
+        }
+    }
+}
+
+fn sort_newest_first(mut rows: Vec<PrintRow>) -> Vec<StoredPrint> {
+    rows.sort_by_key(|row| Reverse(row.latest_id));
+    rows.dedup_by(|first, second| first.body.number == second.body.number);
+    rows.into_iter().map(Into::into).collect()
 }
 
 /// A print that is about to be recorded.
@@ -56,13 +88,6 @@ pub(crate) struct NewPrint {
     /// Orders the prints.
     pub(crate) id: Uuid,
     pub(crate) time: OffsetDateTime,
-}
-
-/// The exporter and the series that number a new paper, and the cars that have dropped out of the earlier ones.
-pub(crate) struct Numbering {
-    pub(crate) exporter: String,
-    pub(crate) series: NumberSeries,
-    pub(crate) dropped_cars: BTreeSet<Uuid>,
 }
 
 /// The SQL of prints.
@@ -81,42 +106,6 @@ impl PaperStore {
     pub(crate) async fn record_print(&self, new: &NewPrint) -> Result<()> {
         storage::transaction!(self.db, storage::Error, |tx| {
             save_print(tx, new, &new.print).await
-        })
-    }
-
-    /// Gives a print its number and revision, records it, and returns it. A new number comes from the exporter's series.
-    pub(crate) async fn issue_print(
-        &self,
-        new: &NewPrint,
-        draft: &Draft,
-        numbering: &Numbering,
-    ) -> Result<PrintedPaper> {
-        storage::transaction!(self.db, storage::Error, |tx| {
-            // The lock comes first, so that two downloads at once cannot give one sale two numbers.
-            let mut series =
-                LockedSeries::lock(tx, &new.tenant, &numbering.exporter, &numbering.series).await?;
-            let earlier: Vec<StoredPrint> = build_query!(
-                &mut *tx,
-                READ_PRINTS,
-                |query| { push_related_prints!(query, new.tenant, new.print.case_ids) },
-                |connection| query.build_query_as().fetch_all(&mut **connection).await
-            )?;
-            let history = IssueHistory::new(
-                earlier.into_iter().map(|stored| stored.print),
-                numbering.dropped_cars.clone(),
-            );
-
-            let number = match history.find_number(draft, &new.print) {
-                Some(number) => number,
-                None => KnownNumber::Own(take_untyped_number(tx, &mut series, new).await?),
-            };
-            if let KnownNumber::Own(own) = &number {
-                series.mark_as_used(tx, own).await?;
-            }
-
-            let issued = history.issue(draft, new.print.clone(), &number);
-            save_print(tx, new, &issued).await?;
-            Ok(issued)
         })
     }
 
@@ -149,62 +138,54 @@ impl PaperStore {
         tenant: &Tenant,
         number: &str,
     ) -> Result<Option<StoredPrint>> {
-        const READ: &str = "
-            select body, printed_at, scan_sha256, scanned_at
-            from paper_prints
-            where number = $1
-            order by (tenant_id = $2) desc
-            limit 1";
-
-        on!(&self.db, |pool| sqlx::query_as(READ)
-            .bind(number)
-            .bind(tenant.as_str())
-            .fetch_optional(pool)
-            .await)
+        let row: Option<PrintRow> = build_query!(
+            &self.db,
+            READ_PRINTS,
+            |query| {
+                query.push("p.number = ").push_bind(number);
+                query
+                    .push(" order by (p.tenant_id = ")
+                    .push_bind(tenant.as_str())
+                    .push(") desc limit 1");
+            },
+            |pool| query.build_query_as().fetch_optional(pool).await
+        )?;
+        Ok(row.map(Into::into))
     }
 
-    /// The prints that name one of these cases or of their fellows on a print, the newest first. A paper has few enough cases for
-    /// one statement.
-    pub(crate) async fn list_related_prints(
+    /// The prints that name one of these cases, with the other revisions of their papers, the newest first.
+    pub(crate) async fn list_prints_of_cases(
         &self,
         tenant: &Tenant,
         case_ids: &[Uuid],
+        only_kind: Option<Kind>,
     ) -> Result<Vec<StoredPrint>> {
-        if case_ids.is_empty() {
-            return Ok(Vec::new());
+        let mut rows: Vec<PrintRow> = Vec::new();
+        for chunk in chunks(case_ids) {
+            rows.append(&mut build_query!(
+                &self.db,
+                READ_PRINTS,
+                |query| { push_prints_of_cases!(query, tenant, chunk, only_kind) },
+                |pool| query.build_query_as().fetch_all(pool).await
+            )?);
         }
-        build_query!(
-            &self.db,
-            READ_PRINTS,
-            |query| { push_related_prints!(query, tenant, case_ids) },
-            |pool| query.build_query_as().fetch_all(pool).await
-        )
+        Ok(sort_newest_first(rows))
     }
 }
 
-/// Takes the next number of a series that nobody has typed for a paper, printed or not.
-async fn take_untyped_number(
+/// Like [`PaperStore::list_prints_of_cases`], for the few cases of one request.
+async fn read_prints_of_cases(
     tx: &mut Tx,
-    series: &mut LockedSeries<'_>,
-    new: &NewPrint,
-) -> Result<String> {
-    const FIND_TYPED: &str = "
-        select name
-        from paper_values
-        where tenant_id = $1 and value = $2 and name in ('invoice.number', 'proforma.number')
-        limit 1";
-
-    loop {
-        let number = series.take_next_number(tx, new.print.date.year()).await?;
-        let typed: Option<String> = on!(&mut *tx, |c| sqlx::query_scalar(FIND_TYPED)
-            .bind(new.tenant.as_str())
-            .bind(&number)
-            .fetch_optional(&mut **c)
-            .await)?;
-        if typed.is_none() {
-            return Ok(number);
-        }
-    }
+    tenant: &Tenant,
+    case_ids: &[Uuid],
+) -> Result<Vec<StoredPrint>> {
+    let rows = build_query!(
+        &mut *tx,
+        READ_PRINTS,
+        |query| { push_prints_of_cases!(query, tenant, case_ids, None) },
+        |connection| query.build_query_as().fetch_all(&mut **connection).await
+    )?;
+    Ok(sort_newest_first(rows))
 }
 
 /// Saves a print. One with the same number keeps its date and its scan, and becomes the latest.
@@ -232,5 +213,16 @@ async fn save_print(tx: &mut Tx, new: &NewPrint, print: &PrintedPaper) -> Result
             .bind(&print.number)
             .execute(&mut **c))?;
     }
+    Ok(())
+}
+
+async fn rewrite_print(tx: &mut Tx, tenant: &Tenant, print: &PrintedPaper) -> Result<()> {
+    const UPDATE: &str = "update paper_prints set body = $3 where number = $1 and tenant_id = $2";
+
+    execute!(&mut *tx, |c| sqlx::query(UPDATE)
+        .bind(&print.number)
+        .bind(tenant.as_str())
+        .bind(Json(print))
+        .execute(&mut **c))?;
     Ok(())
 }

@@ -1,10 +1,12 @@
 //! Converts papers, their prints and commodity codes from and to protobuf.
 
+pub(crate) mod issued;
+
 use time::Date;
 use tongguan_api::clearance::v1 as pb;
 use tongguan_papers::{
-    Confidence, DangerousGoods, Format, IssueMark, Kind, MissingValue, Proposal, SecondLanguage,
-    Source, Text, ValueDefinition,
+    Change, Confidence, DangerousGoods, Format, IssueMark, Kind, MissingValue, Proposal,
+    SecondLanguage, Source, Text, ValueDefinition,
 };
 use tongguan_rpc::{Invalid, Violations, wire};
 use tongguan_vocabulary::Vin;
@@ -39,18 +41,11 @@ pub(crate) fn decode_print_request(
     let selection = decode_selection(&mut violations, &request.batch_id, &request.case_ids);
     let target = decode_print_target(&mut violations, request);
 
-    let language = match request.language.as_str() {
-        "" => None,
-        "en" => Some(SecondLanguage::English),
-        "ru" => Some(SecondLanguage::Russian),
-        _ => {
-            violations.add("language", "must be one of en, ru");
-            None
-        }
-    };
+    let language = decode_language(&mut violations, &request.language);
     let mode = match (request.validate_only, request.preview) {
         (true, _) => PrintMode::ValidateOnly,
         (false, true) => PrintMode::Preview,
+        (false, false) if request.never_issue => PrintMode::NeverIssue,
         (false, false) => PrintMode::Record,
     };
     violations.finish_with(target.map(|target| PrintRequest {
@@ -59,6 +54,26 @@ pub(crate) fn decode_print_request(
         language,
         mode,
     }))
+}
+
+fn decode_language(violations: &mut Violations, text: &str) -> Option<SecondLanguage> {
+    match text {
+        "" => None,
+        "en" => Some(SecondLanguage::English),
+        "ru" => Some(SecondLanguage::Russian),
+        _ => {
+            violations.add("language", "must be one of en, ru");
+            None
+        }
+    }
+}
+
+fn find_format(name: &str) -> Option<Format> {
+    match name {
+        "" | "pdf" => Some(Format::Pdf),
+        "xlsx" => Some(Format::Workbook),
+        _ => None,
+    }
 }
 
 fn decode_print_target(
@@ -72,9 +87,7 @@ fn decode_print_target(
             });
             return Some(PrintTarget::Archive);
         }
-        "" | "pdf" => Some(Format::Pdf),
-        "xlsx" => Some(Format::Workbook),
-        _ => None,
+        name => find_format(name),
     };
     violations.check(format.is_some(), "format", || {
         "must be one of pdf, xlsx, zip".to_owned()
@@ -116,7 +129,7 @@ pub(crate) fn decode_attach_scan_request(
     request: &pb::AttachPaperScanRequest,
 ) -> Result<PaperScan, Invalid> {
     let mut violations = Violations::default();
-    let print_number = decode_print_number(&mut violations, &request.print_number);
+    let print_number = decode_print_number(&mut violations, "print_number", &request.print_number);
     let sha256 = decode_hash(&mut violations, &request.sha256);
     violations.check(request.sealed, "sealed", || {
         "must be true: have the paper sealed by its issuer, then scan it".to_owned()
@@ -152,7 +165,7 @@ pub(crate) fn decode_read_scan_request(
     request: &pb::ReadPaperScanRequest,
 ) -> Result<(String, String), Invalid> {
     let mut violations = Violations::default();
-    let number = decode_print_number(&mut violations, &request.print_number);
+    let number = decode_print_number(&mut violations, "print_number", &request.print_number);
     let mut purpose = violations.optional_text("purpose", &request.purpose, 200);
 
     if purpose.is_empty() {
@@ -223,9 +236,9 @@ fn decode_selection(
 }
 
 /// Decodes a print number in any letter case, because people copy it from the paper.
-fn decode_print_number(violations: &mut Violations, text: &str) -> String {
+fn decode_print_number(violations: &mut Violations, field: &str, text: &str) -> String {
     let is_valid = text.len() == 12 && text.bytes().all(|digit| digit.is_ascii_hexdigit());
-    violations.check(is_valid, "print_number", || {
+    violations.check(is_valid, field, || {
         "must be the 12 digits and letters at the foot of the paper".to_owned()
     });
     text.to_ascii_uppercase()
@@ -311,6 +324,8 @@ fn encode_paper(paper: &PaperView) -> pb::Paper {
         obstacles: draft.obstacles.iter().map(encode_text).collect(),
         warnings: draft.warnings.iter().map(encode_text).collect(),
         prints: paper.prints.iter().map(encode_print).collect(),
+        issued: paper.issued.iter().map(issued::encode_view).collect(),
+        unissued_case_ids: encode_ids(&paper.unissued),
         issued_by_printing: draft.kind.is_issued_by_printing(),
     }
 }
@@ -349,16 +364,18 @@ fn encode_missing_value(paper: &PaperView, value: &MissingValue) -> pb::MissingP
     }
 }
 
-fn encode_print(view: &PrintView) -> pb::PaperPrint {
-    let stored = &view.stored;
-    let changes = view.changes.iter().map(|change| pb::PaperChange {
+fn encode_change(change: &Change) -> pb::PaperChange {
+    pb::PaperChange {
         name: change.printed.name.clone(),
         label: Some(encode_text(&change.label)),
         vin: change.printed.vin.clone(),
         printed: change.printed.value.clone(),
         current: change.current.clone(),
-    });
+    }
+}
 
+fn encode_print(view: &PrintView) -> pb::PaperPrint {
+    let stored = &view.stored;
     let (paper_number, revision) = encode_issue(stored.print.issue_mark());
 
     pb::PaperPrint {
@@ -367,11 +384,11 @@ fn encode_print(view: &PrintView) -> pb::PaperPrint {
         print_number: stored.print.number.clone(),
         kind: stored.print.kind.clone(),
         case_ids: encode_ids(&stored.print.case_ids),
-        print_time: Some(wire::timestamp(stored.printed_at.0)),
+        print_time: Some(wire::timestamp(stored.printed_at)),
         outdated: !view.changes.is_empty(),
-        changes: changes.collect(),
+        changes: view.changes.iter().map(encode_change).collect(),
         scan_sha256: stored.scan_sha256.clone().unwrap_or_default(),
-        scan_time: stored.scanned_at.map(|time| wire::timestamp(time.0)),
+        scan_time: stored.scanned_at.map(wire::timestamp),
     }
 }
 
@@ -387,6 +404,7 @@ pub(crate) fn encode_file(file: PaperFile) -> pb::PaperFile {
     pb::PaperFile {
         paper_number,
         revision,
+        warnings: file.warnings.iter().map(encode_text).collect(),
         file_name: file.name,
         media_type: file.media_type,
         content: file.content.into(),

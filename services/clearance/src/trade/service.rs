@@ -58,7 +58,7 @@ pub(crate) struct PageRequest {
 }
 
 impl PageRequest {
-    fn clamped_size(&self) -> u32 {
+    pub(crate) fn clamped_size(&self) -> u32 {
         PageToken::clamp_size(self.size, DEFAULT_PAGE_SIZE, MAX_CARS as u32)
     }
 

@@ -10,7 +10,6 @@ use crate::cases::domain::evidence::GatheredEvidence;
 use crate::cases::service::findings::evidence_for_exporter;
 use crate::error::Error;
 use crate::papers::service::print::PaperFile;
-use crate::peers::default_on_outage;
 use crate::trade::service::Car;
 
 const NOT_FOUND: Error = Error::TradeRecordNotFound { kind: "file" };
@@ -24,26 +23,21 @@ pub(crate) struct BuyerFile {
 }
 
 impl BuyerLinks {
-    /// Lists the files of a link. During an outage its papers are not available, and `unreachable` says so.
+    /// Lists the files of a link.
     pub(super) async fn list_files(
         &self,
         link: &BuyerLink,
+        case: &Case,
         gathered: &GatheredEvidence,
-        unreachable: &mut Vec<&'static str>,
     ) -> Result<Vec<BuyerFile>, Error> {
         let kinds = link.downloads.kinds();
-        let issues = match self
+        let issues = self
             .papers
-            .find_current_issues(&link.tenant_id, link.case_id, kinds)
-            .await
-        {
-            Err(Error::Peer(_)) if !unreachable.is_empty() => Vec::new(),
-            Err(Error::Peer(outage)) => default_on_outage(Err(outage), "registry", unreachable),
-            issues => issues?,
-        };
+            .find_papers_of_buyer(&link.tenant_id, case, &link.buyer, kinds)
+            .await?;
 
         let files = kinds.iter().map(|kind| {
-            let issue = issues.iter().find(|issue| issue.kind() == *kind);
+            let issue = issues.iter().find(|issue| issue.kind == *kind);
             let has_report = *kind == Kind::InspectionReport && gathered.inspection.is_some();
             BuyerFile {
                 kind: *kind,
@@ -80,11 +74,11 @@ impl BuyerLinks {
         };
         let mut issues = self
             .papers
-            .find_current_issues(tenant, case.id, &[kind])
+            .find_papers_of_buyer(tenant, &case, &link.buyer, &[kind])
             .await?;
         let issue = issues.pop().ok_or(NOT_FOUND)?;
         self.papers
-            .open_issue(tenant, &case, issue, &reader, language)
+            .open_issue(tenant, &case, &issue, &reader, language)
             .await
     }
 
@@ -121,8 +115,7 @@ impl BuyerLinks {
             name: report.file_name,
             media_type: Format::Pdf.media_type().to_owned(),
             content: report.content,
-            print_number: String::new(),
-            issue: None,
+            ..PaperFile::default()
         })
     }
 }

@@ -1,10 +1,11 @@
-//! The numbers and revisions of the papers that the exporter issues. They follow from the earlier prints for the same cars.
+//! Decides what issuing a draft means: a new paper, a revision, or nothing. A car is on one live invoice.
 
 use std::collections::BTreeSet;
 
-use tongguan_papers::{Change, Draft, IssueMark, Kind};
+use tongguan_papers::{Draft, IssueMark, Kind};
 use uuid::Uuid;
 
+use super::history::{IssueHistory, IssuedPaper, has_same_cases};
 use super::{PrintedPaper, hash_to_print_number};
 
 /// The number that a paper already has.
@@ -25,339 +26,326 @@ impl KnownNumber {
     }
 }
 
-impl PrintedPaper {
-    /// The number and revision of an issued paper. An invoice from before the series has its typed number, or else its print
-    /// number, and keeps it.
-    pub fn issue_mark(&self) -> Option<IssueMark> {
-        self.issue.clone().or_else(|| {
-            let typed =
-                Some(self.shared_value("invoice.number")).filter(|number| !number.is_empty());
-            (self.kind == Kind::Invoice.as_str()).then(|| IssueMark {
-                number: typed.unwrap_or_else(|| self.number.clone()),
-                first_date: self.date,
-                revision: 0,
-            })
-        })
-    }
-
-    /// The printed values that differ from a draft. It is no change that the clerk types or removes the number that it has.
-    fn changes_in(&self, draft: &Draft) -> Vec<Change> {
-        let issued_number = self.issue_mark().map(|issue| issue.number);
-        let keeps_number = |change: &Change| {
-            draft.kind.number_name() == Some(change.printed.name.as_str())
-                && issued_number
-                    .as_ref()
-                    .is_some_and(|number| change.current.is_empty() || change.current == *number)
-        };
-
-        let mut changes = draft.changes_since(&self.values);
-        changes.retain(|change| !keeps_number(change));
-        changes
-    }
-
-    /// True if both are prints of the same revision of one paper.
-    pub fn is_same_issue(&self, other: &Self) -> bool {
-        self.first_print() == other.first_print() && self.issue_mark() == other.issue_mark()
-    }
-
-    /// The print number of the paper's first issue, which all its revisions and reprints share.
-    fn first_print(&self) -> &str {
-        self.first_print.as_deref().unwrap_or(&self.number)
-    }
+/// What the caller allows.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub enum IssueIntent {
+    /// A download issues a paper, or revises that of its sale.
+    IssueOrRevise,
+    /// Only a new paper.
+    Issue,
+    /// Only a revision of the paper with this id.
+    Revise(String),
 }
 
-/// One issued paper, with all its revisions.
-pub struct IssuedPaper {
-    kind: Kind,
-    /// The number, and the latest revision.
-    pub mark: IssueMark,
-    /// The newest print of that revision.
-    pub latest: PrintedPaper,
-    /// The cars and the batches for which any revision was printed.
-    earlier_cars: BTreeSet<Uuid>,
-    batches: BTreeSet<Uuid>,
+/// What issuing a draft does.
+pub enum IssuePlan<'a> {
+    /// This paper says the same already.
+    Unchanged(&'a IssuedPaper),
+    /// This paper gets its next revision.
+    Revise(&'a IssuedPaper),
+    /// A new paper is issued.
+    New {
+        /// `None` for the next of the series.
+        number: Option<KnownNumber>,
+        /// The paper of the same sale under another number, which becomes void.
+        replaces: Option<&'a IssuedPaper>,
+    },
 }
 
-impl IssuedPaper {
-    /// True if the latest revision has this car.
-    pub fn has_car(&self, id: &Uuid) -> bool {
-        self.latest.case_ids.contains(id)
-    }
-
-    /// True if any revision has a car of this print.
-    fn had_any_car_of(&self, print: &PrintedPaper) -> bool {
-        print
-            .case_ids
-            .iter()
-            .any(|id| self.earlier_cars.contains(id))
-    }
-
-    /// True if the latest revision has exactly the cars of this print.
-    fn has_cars_of(&self, print: &PrintedPaper) -> bool {
-        self.latest.case_ids.len() == print.case_ids.len()
-            && print.case_ids.iter().all(|id| self.has_car(id))
-    }
+/// A live paper that has some of the cars of a draft.
+#[derive(Debug, Clone)]
+pub struct Overlap {
+    /// The id of that paper.
+    pub paper_id: String,
+    /// Its number.
+    pub number: String,
+    /// The draft's cases whose cars it has.
+    pub case_ids: Vec<Uuid>,
 }
 
-/// Why the clerk should think before a download issues an invoice.
-pub enum NumberConflict<'a> {
-    /// The print would get a new number, although these invoices have some of its cars.
-    CarsOnOtherInvoices(Vec<&'a IssuedPaper>),
-    /// Its typed number is that of another sale with some of its cars, which it would revise.
-    RevisesOtherSale(&'a IssuedPaper),
-}
-
-/// The issued papers that concern some cars, the newest first.
-pub struct IssueHistory {
-    papers: Vec<IssuedPaper>,
-    /// The cases on these papers whose sale has failed.
-    dropped_cars: BTreeSet<Uuid>,
+/// Why a draft is not issued.
+#[derive(Debug, Clone)]
+pub enum IssueObstacle {
+    /// These papers have some of its cars.
+    OnOtherPapers(Vec<Overlap>),
+    /// These invoices have some of its cars, but only from sales that have ended.
+    OnInvoicesOfEndedSales(Vec<Overlap>),
+    /// These cases were cancelled or replaced.
+    CasesEnded(Vec<Uuid>),
+    /// Another paper has its typed number.
+    NumberInUse(String),
+    /// The copies of its paper, which has this number, were erased.
+    Erased(String),
+    /// The paper to revise is void, or has none of the cars.
+    NotRevisable,
 }
 
 impl IssueHistory {
-    /// Sorts prints into their papers, and leaves out drafts.
-    pub fn new(
-        newest_first: impl IntoIterator<Item = PrintedPaper>,
-        dropped_cars: BTreeSet<Uuid>,
-    ) -> Self {
-        let mut papers: Vec<IssuedPaper> = Vec::new();
-        for print in newest_first {
-            let (Some(kind), Some(mark)) = (Kind::from_name(&print.kind), print.issue_mark())
-            else {
-                continue;
-            };
-
-            match papers
-                .iter_mut()
-                .find(|paper| paper.latest.first_print() == print.first_print())
-            {
-                Some(paper) => {
-                    paper.earlier_cars.extend(&print.case_ids);
-                    paper.batches.extend(print.batch);
-                    if mark.revision > paper.mark.revision {
-                        (paper.mark, paper.latest) = (mark, print);
-                    }
-                }
-                None => papers.push(IssuedPaper {
-                    kind,
-                    mark,
-                    earlier_cars: print.case_ids.iter().copied().collect(),
-                    batches: print.batch.into_iter().collect(),
-                    latest: print,
-                }),
-            }
+    /// Plans the issue of a draft. `print` is its record, as yet without a number.
+    pub fn plan_issue(
+        &self,
+        draft: &Draft,
+        print: &PrintedPaper,
+        intent: &IssueIntent,
+    ) -> Result<IssuePlan<'_>, IssueObstacle> {
+        let ended: Vec<Uuid> = print
+            .case_ids
+            .iter()
+            .copied()
+            .filter(|id| self.cars.has_ended(*id))
+            .collect();
+        if !ended.is_empty() {
+            return Err(IssueObstacle::CasesEnded(ended));
         }
-        Self {
-            papers,
-            dropped_cars,
+
+        let mut number = self.find_number(draft, print);
+        let earlier = if let IssueIntent::Revise(id) = intent {
+            let named = self
+                .papers_with_any(draft.kind, &print.case_ids)
+                .into_iter()
+                .find(|paper| paper.id() == id)
+                .ok_or(IssueObstacle::NotRevisable)?;
+            if draft.kind != Kind::PackingList {
+                number = Some(KnownNumber::Own(
+                    typed_number(draft).unwrap_or(&named.mark.number).to_owned(),
+                ));
+            }
+            Some(named)
+        } else {
+            self.find_earlier_paper(draft.kind, number.as_ref(), print)
+        };
+
+        if draft.kind == Kind::Invoice {
+            self.ensure_no_car_is_billed_twice(print, earlier)?;
+        }
+        let Some(paper) = earlier else {
+            return Ok(IssuePlan::New {
+                number,
+                replaces: None,
+            });
+        };
+
+        let keeps_number = number
+            .as_ref()
+            .is_some_and(|number| number.as_str() == paper.mark.number);
+        if paper.marks.is_erased {
+            Err(IssueObstacle::Erased(paper.mark.number.clone()))
+        } else if keeps_number && paper.latest.changes_in(draft).is_empty() {
+            Ok(IssuePlan::Unchanged(paper))
+        } else if *intent == IssueIntent::Issue {
+            Err(IssueObstacle::OnOtherPapers(vec![
+                self.find_overlap(paper, &print.case_ids),
+            ]))
+        } else if keeps_number {
+            Ok(IssuePlan::Revise(paper))
+        } else {
+            Ok(IssuePlan::New {
+                number,
+                replaces: earlier,
+            })
         }
     }
 
-    /// The papers of one kind.
-    pub fn papers_of(&self, kind: Kind) -> impl Iterator<Item = &IssuedPaper> + Clone {
-        self.papers.iter().filter(move |paper| paper.kind == kind)
+    /// Checks only the cars that `earlier` lacks, so that the double invoices of version 0.3.0 can still be revised.
+    fn ensure_no_car_is_billed_twice(
+        &self,
+        print: &PrintedPaper,
+        earlier: Option<&IssuedPaper>,
+    ) -> Result<(), IssueObstacle> {
+        let added: Vec<Uuid> = print
+            .case_ids
+            .iter()
+            .copied()
+            .filter(|id| earlier.is_none_or(|paper| !self.is_on(paper, *id)))
+            .collect();
+
+        let of_same_sales: Vec<Overlap> = self
+            .papers_with_any(Kind::Invoice, &added)
+            .into_iter()
+            .map(|paper| self.find_overlap(paper, &added))
+            .collect();
+        if !of_same_sales.is_empty() {
+            return Err(IssueObstacle::OnOtherPapers(of_same_sales));
+        }
+
+        let of_ended_sales: Vec<Overlap> = self
+            .live_papers(Kind::Invoice)
+            .filter(|paper| earlier.is_none_or(|earlier| earlier.id() != paper.id()))
+            .map(|paper| self.find_overlap(paper, &added))
+            .filter(|overlap| !overlap.case_ids.is_empty())
+            .collect();
+        if !of_ended_sales.is_empty() {
+            return Err(IssueObstacle::OnInvoicesOfEndedSales(of_ended_sales));
+        }
+        Ok(())
+    }
+
+    /// Those of the cases whose cars are on a paper.
+    pub fn find_overlap(&self, paper: &IssuedPaper, ids: &[Uuid]) -> Overlap {
+        let is_on_paper = |id: &Uuid| {
+            paper
+                .cars
+                .iter()
+                .any(|car| self.cars.is_same_car(*car, *id))
+        };
+        Overlap {
+            paper_id: paper.id().to_owned(),
+            number: paper.mark.number.clone(),
+            case_ids: ids.iter().copied().filter(is_on_paper).collect(),
+        }
     }
 
     /// The number of a print; `None` if it needs the next of the series.
     pub fn find_number(&self, draft: &Draft, print: &PrintedPaper) -> Option<KnownNumber> {
-        if let Some(typed) = draft.shared_value(draft.kind.number_name()?) {
+        let own = |paper: &IssuedPaper| KnownNumber::Own(paper.mark.number.clone());
+        if let Some(typed) = typed_number(draft) {
             return Some(KnownNumber::Own(typed.to_owned()));
         }
         if draft.kind == Kind::ProformaInvoice {
-            return self.find_number_of_sale(self.papers_of(draft.kind), print);
+            return self
+                .find_paper_of_sale(self.live_papers(draft.kind), print)
+                .map(own);
         }
 
         // A packing list that is printed before its invoice takes the number that the invoice will have.
-        let invoices = self.papers_of(Kind::Invoice);
-        let early_lists = self.papers_of(Kind::PackingList).filter(|list| {
-            !list.latest.is_part_of_invoices
-                && invoices
-                    .clone()
-                    .all(|invoice| invoice.mark.number != list.mark.number)
+        let invoices = self.live_papers(Kind::Invoice);
+        let early_lists = self.live_papers(Kind::PackingList).filter(|list| {
+            let is_its_invoice = |paper: &IssuedPaper| {
+                paper.kind == Kind::Invoice && paper.mark.number == list.mark.number
+            };
+            !list.latest.is_part_of_invoices && !self.papers.iter().any(is_its_invoice)
         });
         let is_packing_list = draft.kind == Kind::PackingList;
 
-        self.find_number_of_sale(invoices.clone(), print)
-            .or_else(|| join_numbers_of_cars(&invoices, print).filter(|_| is_packing_list))
-            .or_else(|| self.find_number_of_sale(early_lists.clone(), print))
+        self.find_paper_of_sale(invoices.clone(), print)
+            .map(own)
             .or_else(|| {
-                join_numbers_of_cars(&invoices.clone().chain(early_lists), print)
+                self.join_numbers_of_cars(&invoices, print)
+                    .filter(|_| is_packing_list)
+            })
+            .or_else(|| self.find_paper_of_sale(early_lists.clone(), print).map(own))
+            .or_else(|| {
+                self.join_numbers_of_cars(&invoices.clone().chain(early_lists), print)
                     .filter(|_| is_packing_list)
             })
     }
 
-    /// The paper of which a print with this number is a reprint or a revision. One invoice can have several packing lists, so
-    /// for these a common car is not enough.
-    fn find_paper(
+    /// The live paper whose place a print takes. An invoice whose number is typed for further cars gains them.
+    fn find_earlier_paper(
         &self,
         kind: Kind,
-        number: &KnownNumber,
+        number: Option<&KnownNumber>,
         print: &PrintedPaper,
     ) -> Option<&IssuedPaper> {
-        self.papers_of(kind).find(|paper| {
-            let has_common_car = paper.had_any_car_of(print);
-            paper.mark.number == number.as_str()
-                && (self.is_of_sale(paper, print) || (has_common_car && kind != Kind::PackingList))
-        })
+        let mut with_number = self
+            .live_papers(kind)
+            .filter(|paper| number.is_some_and(|number| number.as_str() == paper.mark.number));
+
+        self.find_paper_of_sale(with_number.clone(), print)
+            .or_else(|| {
+                with_number
+                    .find(|paper| kind != Kind::PackingList && self.has_the_rest(paper, print))
+            })
+            .or_else(|| self.find_paper_of_sale(self.live_papers(kind), print))
     }
 
-    /// The conflict of a print with the invoices, or the pro forma invoices, that are issued.
-    pub fn find_conflict(&self, draft: &Draft, print: &PrintedPaper) -> Option<NumberConflict<'_>> {
-        if !matches!(draft.kind, Kind::Invoice | Kind::ProformaInvoice) {
-            return None;
-        }
-        if let Some(number) = self.find_number(draft, print) {
-            let paper = self.find_paper(draft.kind, &number, print)?;
-            return (!self.is_of_sale(paper, print))
-                .then_some(NumberConflict::RevisesOtherSale(paper));
-        }
-
-        let others: Vec<&IssuedPaper> = self
-            .papers_of(draft.kind)
-            .filter(|paper| print.case_ids.iter().any(|id| paper.has_car(id)))
-            .collect();
-        (!others.is_empty()).then_some(NumberConflict::CarsOnOtherInvoices(others))
-    }
-
-    /// True if a paper of any kind has this number and had one of the print's cars.
-    pub fn is_number_of_cars(&self, number: &KnownNumber, print: &PrintedPaper) -> bool {
-        self.papers
-            .iter()
-            .any(|paper| paper.mark.number == number.as_str() && paper.had_any_car_of(print))
-    }
-
-    /// The changes since a print. An issued paper also changes when a car drops out, and a packing list when its cars get another
-    /// invoice than it names.
-    pub fn find_changes(&self, draft: &Draft, print: &PrintedPaper) -> Vec<Change> {
-        let mut changes = print.changes_in(draft);
-
-        let is_left = |id: &&Uuid| !self.dropped_cars.contains(id);
-        let (printed_cars, cars_left) = (
-            print.case_ids.len(),
-            print.case_ids.iter().filter(is_left).count(),
-        );
-        if changes.is_empty() && draft.kind.is_issued_by_printing() && cars_left < printed_cars {
-            changes.push(draft.describe_change(
-                "total.cars",
-                printed_cars.to_string(),
-                &cars_left.to_string(),
-            ));
-        }
-
-        if changes.is_empty()
-            && draft.kind == Kind::PackingList
-            && let (Some(name), Some(mark)) = (draft.kind.number_name(), print.issue_mark())
-            && let Some(number) = self.find_number(draft, print)
-            && number.as_str() != mark.number
-        {
-            changes.push(draft.describe_change(name, mark.number, number.as_str()));
-        }
-        changes
-    }
-
-    /// The print as it was issued, if none of its values has changed since.
-    pub fn find_unchanged_issue(
+    /// The paper for the cars of a print or for its batch, or one from which the other cars have dropped out.
+    fn find_paper_of_sale<'a>(
         &self,
-        draft: &Draft,
+        papers: impl Iterator<Item = &'a IssuedPaper>,
         print: &PrintedPaper,
-    ) -> Option<PrintedPaper> {
-        let number = self.find_number(draft, print)?;
-        let paper = self.find_paper(draft.kind, &number, print)?;
-
-        let is_unchanged = paper.latest.changes_in(draft).is_empty();
-        is_unchanged.then(|| self.issue(draft, print.clone(), &number))
+    ) -> Option<&'a IssuedPaper> {
+        let cars = self.cars.current_cases(&print.case_ids);
+        let is_of_sale = |paper: &&IssuedPaper| {
+            let has_dropped_car = paper.cars.iter().any(|id| self.cars.is_dropped(*id));
+            let is_of_batch = print.batch.is_some()
+                && paper.prints.iter().any(|stored| {
+                    stored.print.batch == print.batch
+                        && has_same_cases(&stored.print.case_ids, &paper.latest.case_ids)
+                });
+            has_same_cases(&paper.cars, &cars)
+                || (has_dropped_car && self.has_the_rest(paper, print))
+                || is_of_batch
+        };
+        papers
+            .filter(is_of_sale)
+            .min_by_key(|paper| !has_same_cases(&paper.latest.case_ids, &print.case_ids))
     }
 
-    /// Issues a print under a number: unchanged, as the next revision, or for the first time.
-    pub fn issue(&self, draft: &Draft, print: PrintedPaper, number: &KnownNumber) -> PrintedPaper {
-        let paper = self.find_paper(draft.kind, number, &print);
-        let (mark, date) = match paper {
-            Some(paper) if paper.latest.changes_in(draft).is_empty() => {
-                (paper.mark.clone(), paper.latest.date)
-            }
-            Some(paper) => {
-                let revision = paper.mark.revision + 1;
-                (
-                    IssueMark {
-                        revision,
-                        ..paper.mark.clone()
-                    },
-                    print.date,
-                )
-            }
-            None => {
-                let first = IssueMark {
-                    number: number.as_str().to_owned(),
-                    first_date: print.date,
-                    revision: 0,
-                };
-                (first, print.date)
-            }
-        };
+    /// True if a print has all cars of a paper that have not dropped out, and there is such a car.
+    fn has_the_rest(&self, paper: &IssuedPaper, print: &PrintedPaper) -> bool {
+        let mut rest = paper
+            .cars
+            .iter()
+            .filter(|id| !self.cars.is_dropped(**id))
+            .peekable();
+        rest.peek().is_some() && rest.all(|id| print.case_ids.contains(id))
+    }
 
+    /// The numbers of the papers that have the cars of a print; `None` if a car is on none.
+    fn join_numbers_of_cars<'a>(
+        &self,
+        papers: &(impl Iterator<Item = &'a IssuedPaper> + Clone),
+        print: &PrintedPaper,
+    ) -> Option<KnownNumber> {
+        let mut numbers = BTreeSet::new();
+        for id in &print.case_ids {
+            let paper = papers.clone().find(|paper| self.is_on(paper, *id))?;
+            numbers.insert(paper.mark.number.as_str());
+        }
+        Some(KnownNumber::OfInvoices(Vec::from_iter(numbers).join(", ")))
+    }
+
+    /// The record of a new paper's first issue.
+    pub fn build_first_issue(&self, print: PrintedPaper, number: &KnownNumber) -> PrintedPaper {
+        let mark = IssueMark {
+            number: number.as_str().to_owned(),
+            first_date: print.date,
+            revision: 0,
+        };
         PrintedPaper {
-            // Each revision has a print number of its own, even if it returns to earlier values.
-            number: hash_to_print_number(&[
+            is_part_of_invoices: matches!(number, KnownNumber::OfInvoices(_)),
+            ..self.mark_print(print, mark)
+        }
+    }
+
+    /// The record of a paper's next revision.
+    pub fn build_revision(&self, print: PrintedPaper, paper: &IssuedPaper) -> PrintedPaper {
+        let mark = IssueMark {
+            revision: paper.mark.revision + 1,
+            ..paper.mark.clone()
+        };
+        PrintedPaper {
+            first_print: Some(paper.id().to_owned()),
+            is_part_of_invoices: paper.latest.is_part_of_invoices,
+            ..self.mark_print(print, mark)
+        }
+    }
+
+    /// Each issue has a print number of its own, even if it repeats an earlier revision or a void packing list.
+    fn mark_print(&self, mut print: PrintedPaper, mark: IssueMark) -> PrintedPaper {
+        loop {
+            print.number = hash_to_print_number(&[
                 print.number.as_bytes(),
                 mark.number.as_bytes(),
                 &mark.revision.to_be_bytes(),
-            ]),
-            date,
-            issue: Some(mark),
-            first_print: paper.map(|paper| paper.latest.first_print().to_owned()),
-            is_part_of_invoices: matches!(number, KnownNumber::OfInvoices(_)),
-            ..print
+            ]);
+            if self
+                .prints
+                .iter()
+                .all(|stored| stored.print.number != print.number)
+            {
+                return PrintedPaper {
+                    issue: Some(mark),
+                    ..print
+                };
+            }
         }
-    }
-
-    fn find_number_of_sale<'a>(
-        &self,
-        mut papers: impl Iterator<Item = &'a IssuedPaper>,
-        print: &PrintedPaper,
-    ) -> Option<KnownNumber> {
-        let paper = papers.find(|paper| self.is_of_sale(paper, print))?;
-        Some(KnownNumber::Own(paper.mark.number.clone()))
-    }
-
-    /// True if a print is for the paper's cars or its batch, or for the cars that remain after one has dropped out.
-    fn is_of_sale(&self, paper: &IssuedPaper, print: &PrintedPaper) -> bool {
-        let (dropped, remaining): (Vec<Uuid>, Vec<Uuid>) = paper
-            .latest
-            .case_ids
-            .iter()
-            .partition(|id| self.dropped_cars.contains(id));
-        let has_the_rest = !dropped.is_empty()
-            && !remaining.is_empty()
-            && remaining.iter().all(|id| print.case_ids.contains(id));
-
-        paper.has_cars_of(print)
-            || has_the_rest
-            || print
-                .batch
-                .is_some_and(|batch| paper.batches.contains(&batch))
     }
 }
 
-/// The numbers of the papers that have the cars of a print; `None` if a car is on none.
-fn join_numbers_of_cars<'a>(
-    papers: &(impl Iterator<Item = &'a IssuedPaper> + Clone),
-    print: &PrintedPaper,
-) -> Option<KnownNumber> {
-    let numbers: Option<BTreeSet<&str>> = print
-        .case_ids
-        .iter()
-        .map(|id| {
-            Some(
-                papers
-                    .clone()
-                    .find(|paper| paper.has_car(id))?
-                    .mark
-                    .number
-                    .as_str(),
-            )
-        })
-        .collect();
-    Some(KnownNumber::OfInvoices(Vec::from_iter(numbers?).join(", ")))
+fn typed_number(draft: &Draft) -> Option<&str> {
+    draft.shared_value(draft.kind.number_name()?)
 }
 
 #[cfg(test)]
@@ -367,6 +355,8 @@ mod tests {
     use tongguan_papers::{Car, Consignment, TemplateLibrary};
 
     use super::*;
+    use crate::papers::domain::history::{PaperMarks, StoredPrint};
+    use crate::papers::domain::sold_cars::SoldCars;
 
     const VIN: &str = "LSVTGE018N0001030";
 
@@ -386,32 +376,52 @@ mod tests {
             .draft_paper(&consignment, Kind::Invoice, "")
     }
 
-    #[test]
-    fn invoice_of_an_earlier_version_keeps_its_print_number_as_its_number() {
-        let stored: PrintedPaper = serde_json::from_value(json!({
-            "number": "D767AB610CE6", "kind": "invoice", "case_ids": [Uuid::nil()], "batch": null, "date": date!(2026 - 12 - 01),
+    /// An invoice as the version before the number series stored it.
+    fn earlier_invoice(number: &str, case_ids: &[Uuid]) -> StoredPrint {
+        let print = json!({
+            "number": number, "kind": "invoice", "case_ids": case_ids, "batch": null, "date": date!(2026 - 12 - 01),
             "values": [
                 { "vin": "", "name": "invoice.number", "value": "" },
                 { "vin": VIN, "name": "car.brand", "value": "大众" },
                 { "vin": VIN, "name": "car.price", "value": "9400.50" },
             ],
-        }))
-        .unwrap();
-        let history = IssueHistory::new([stored], BTreeSet::new());
+        });
+        StoredPrint {
+            print: serde_json::from_value(print).unwrap(),
+            printed_at: time::OffsetDateTime::UNIX_EPOCH,
+            scan_sha256: None,
+            scanned_at: None,
+            marks: PaperMarks::default(),
+        }
+    }
+
+    #[test]
+    fn double_invoice_of_an_earlier_version_keeps_its_print_number_as_its_number() {
+        let prints = vec![
+            earlier_invoice("AAAAAAAAAAAA", &[Uuid::nil(), Uuid::max()]),
+            earlier_invoice("D767AB610CE6", &[Uuid::nil()]),
+        ];
+        let history = IssueHistory::new(prints, SoldCars::default());
 
         for (price, revision) in [("9400.50", 0), ("9900.00", 1)] {
             let draft = invoice_at(price);
             let print = PrintedPaper::new(&draft, vec![Uuid::nil()], None, date!(2026 - 12 - 29));
 
-            let number = history.find_number(&draft, &print).unwrap();
-            let issued = history.issue(&draft, print, &number);
+            let mark = match history
+                .plan_issue(&draft, &print, &IssueIntent::IssueOrRevise)
+                .unwrap()
+            {
+                IssuePlan::Unchanged(paper) => paper.latest.issue_mark(),
+                IssuePlan::Revise(paper) => history.build_revision(print, paper).issue_mark(),
+                IssuePlan::New { .. } => None,
+            };
 
             let expected = IssueMark {
                 number: "D767AB610CE6".to_owned(),
                 first_date: date!(2026 - 12 - 01),
                 revision,
             };
-            assert_eq!(issued.issue_mark(), Some(expected));
+            assert_eq!(mark, Some(expected));
         }
     }
 }

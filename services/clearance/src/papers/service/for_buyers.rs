@@ -1,20 +1,20 @@
 //! Gives the buyer of a car its name, its shipment and its papers as they were issued.
 
+use std::collections::BTreeSet;
+
 use tongguan_access::Caller;
-use tongguan_papers::{Draft, Format, IssueMark, Kind, PrintOptions, SecondLanguage};
+use tongguan_papers::{Format, Kind, SecondLanguage};
 use tongguan_vocabulary::Tenant;
-use uuid::Uuid;
 
 use super::Papers;
-use super::cars::CarsForPapers;
-use super::print::{PaperFile, render_file};
+use super::print::PaperFile;
 use crate::cases::domain::Case;
 use crate::cases::domain::evidence::GatheredEvidence;
-use crate::cases::service::document_files::run_blocking;
 use crate::error::Error;
-use crate::papers::domain::PrintedPaper;
+use crate::papers::domain::history::IssuedPaper;
 use crate::papers::domain::values::collect_paper_values;
 use crate::trade::domain::TradeData;
+use crate::trade::domain::kept_terms::{BUYER_NAME, may_be_same_buyer};
 
 /// A car as its papers describe it. A text that is not known is empty.
 pub(crate) struct CarDescription {
@@ -22,27 +22,6 @@ pub(crate) struct CarDescription {
     pub(crate) vessel: String,
     pub(crate) container: String,
     pub(crate) waybill: String,
-}
-
-/// An issued paper whose values are all still true, so that it can be written again as it was.
-pub(crate) struct CurrentIssue {
-    pub(crate) mark: IssueMark,
-    print: PrintedPaper,
-    draft: Draft,
-}
-
-impl CurrentIssue {
-    pub(crate) fn kind(&self) -> Kind {
-        self.draft.kind
-    }
-
-    async fn render_pdf(self, language: SecondLanguage) -> Result<PaperFile, Error> {
-        let imprint = PrintOptions {
-            issue: Some(self.mark),
-            ..self.print.to_imprint(language)
-        };
-        run_blocking(move || render_file(&self.draft, &imprint, Format::Pdf)).await
-    }
 }
 
 impl Papers {
@@ -66,36 +45,36 @@ impl Papers {
         })
     }
 
-    /// The sealed scan of an issue, or else its PDF. The access log names `reader` as the one who opened a scan.
+    /// The sealed scan of a paper's latest revision, or else its PDF. The access log names `reader` as the one who opened a scan.
     pub(crate) async fn open_issue(
         &self,
         tenant: &Tenant,
         case: &Case,
-        issue: CurrentIssue,
+        paper: &IssuedPaper,
         reader: &str,
         language: SecondLanguage,
     ) -> Result<PaperFile, Error> {
-        let prints = self.store.list_related_prints(tenant, &[case.id]).await?;
-        let scan = prints
-            .into_iter()
-            .filter(|stored| stored.print.is_same_issue(&issue.print))
-            .find_map(|stored| stored.scan_sha256);
-        let Some(sha256) = scan else {
-            return issue.render_pdf(language).await;
-        };
-
-        let name = format!("{}-{}", issue.kind(), issue.print.number);
-        match self
-            .open_scan_for_buyer(tenant, case, sha256, reader, &name)
-            .await
+        if let Some(scanned) = paper.find_scanned_print(paper.mark.revision)
+            && let Some(sha256) = scanned.scan_sha256.clone()
         {
-            Err(Error::FileNotFound { .. }) => issue.render_pdf(language).await,
-            opened => Ok(PaperFile {
-                print_number: issue.print.number,
-                issue: Some(issue.mark),
-                ..opened?
-            }),
+            let name = format!("{}-{}", paper.kind, scanned.print.number);
+            match self
+                .open_scan_for_buyer(tenant, case, sha256, reader, &name)
+                .await
+            {
+                Err(Error::FileNotFound { .. }) => {}
+                opened => {
+                    return Ok(PaperFile {
+                        print_number: scanned.print.number.clone(),
+                        issue: Some(paper.mark.clone()),
+                        ..opened?
+                    });
+                }
+            }
         }
+
+        let copy = self.read_copy(tenant, paper.kind, &paper.latest).await?;
+        self.write_file(copy, Format::Pdf, language).await
     }
 
     /// Opens a stored file for the reader of a link. `name` is its name without the extension.
@@ -123,45 +102,38 @@ impl Papers {
             name: format!("{name}.{extension}"),
             content: scan.bytes.into(),
             media_type: scan.media_type,
-            print_number: String::new(),
-            issue: None,
+            ..PaperFile::default()
         })
     }
 
-    /// The latest issue of each of these kinds that names the case. One whose values have changed since is left out.
-    pub(crate) async fn find_current_issues(
+    /// The newest live paper of each of these kinds that was issued to this buyer for the sale of this case.
+    pub(crate) async fn find_papers_of_buyer(
         &self,
         tenant: &Tenant,
-        case_id: Uuid,
+        case: &Case,
+        buyer: &str,
         kinds: &[Kind],
-    ) -> Result<Vec<CurrentIssue>, Error> {
-        if kinds.is_empty() {
+    ) -> Result<Vec<IssuedPaper>, Error> {
+        if kinds.is_empty() || buyer.is_empty() {
             return Ok(Vec::new());
         }
-        let reader = Caller::new(tenant.clone(), "buyer-link");
-        let history = self.read_issue_history(tenant, &[case_id]).await?;
-        let mut cars = CarsForPapers::new();
+        let history = self
+            .read_prints_of_cars(tenant, &[case], BTreeSet::new(), None)
+            .await?;
 
-        let mut issues = Vec::new();
-        for kind in kinds {
-            let Some(paper) = history
-                .papers_of(*kind)
-                .find(|paper| paper.has_car(&case_id))
-            else {
-                continue;
-            };
-
-            let draft = self
-                .draft_again(&reader, *kind, &paper.latest, &mut cars)
-                .await?;
-            if draft.is_ready() && history.find_changes(&draft, &paper.latest).is_empty() {
-                issues.push(CurrentIssue {
-                    mark: paper.mark.clone(),
-                    print: paper.latest.clone(),
-                    draft,
-                });
-            }
-        }
-        Ok(issues)
+        let is_for_buyer = |paper: &&IssuedPaper| {
+            !paper.marks.is_erased
+                && may_be_same_buyer(&paper.latest.shared_value(BUYER_NAME), buyer)
+        };
+        Ok(kinds
+            .iter()
+            .filter_map(|kind| {
+                history
+                    .papers_with_any(*kind, &[case.id])
+                    .into_iter()
+                    .find(is_for_buyer)
+            })
+            .cloned()
+            .collect())
     }
 }

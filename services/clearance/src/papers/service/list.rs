@@ -14,10 +14,11 @@ use super::cars::CarsForPapers;
 use super::{PaperSelection, Papers, SelectedCases};
 use crate::cases::service::document_files::run_blocking;
 use crate::error::Error;
+use crate::licences::domain::Batch;
 use crate::papers::domain::PrintedPaper;
-use crate::papers::domain::issue::{IssueHistory, KnownNumber};
+use crate::papers::domain::history::{IssueHistory, IssuedPaper, StoredPrint};
+use crate::papers::domain::issue::{IssueIntent, IssueObstacle, KnownNumber};
 use crate::papers::domain::price::currency_on_record;
-use crate::papers::store::StoredPrint;
 use crate::trade::domain::entered::EnteredValues;
 
 const MAX_PRINTS_PER_PAPER: usize = 20;
@@ -47,6 +48,16 @@ pub(crate) struct PaperView {
     /// The case of each VIN of the draft, in the same order.
     pub(crate) case_ids: Vec<Uuid>,
     pub(crate) prints: Vec<PrintView>,
+    pub(crate) issued: Vec<IssuedView>,
+    /// The cases that are still sold, and on no live paper of this kind.
+    pub(crate) unissued: Vec<Uuid>,
+}
+
+/// An issued paper, and how it stands today.
+pub(crate) struct IssuedView {
+    pub(crate) paper: IssuedPaper,
+    pub(crate) remaining_cars: Vec<Uuid>,
+    pub(crate) changes: Vec<Change>,
 }
 
 /// A print, and the values on it that have changed since.
@@ -151,40 +162,22 @@ impl Papers {
         let consignment = self.build_consignment(tenant, &cars, &ids, chosen.batch.as_ref());
         let drafting = Arc::clone(&library);
         let drafts = run_blocking(move || Ok(drafting.draft_all_papers(&consignment))).await?;
-        let stored_prints = self.store.list_related_prints(tenant, &ids).await?;
-        let history = self
-            .build_issue_history(tenant, &stored_prints, &ids)
-            .await?;
+        let history = self.read_issue_history(tenant, &chosen.cases).await?;
 
         let mut views = Vec::with_capacity(drafts.len());
         let mut numbers = BTreeMap::new();
-        for mut draft in drafts {
-            let print = self.build_print(chosen, &draft);
-            let conflicts =
-                Self::describe_number_conflict(chosen, &draft, &print, &history, &library);
-            let used_number = self
-                .warn_of_used_number(chosen, &draft, &print, &history, &library)
-                .await?;
-            draft
-                .warnings
-                .extend(conflicts.into_iter().chain(used_number));
+        for draft in drafts {
             if let Some(name) = draft.kind.number_name()
-                && let Some(KnownNumber::Own(number)) = history.find_number(&draft, &print)
+                && let Some(KnownNumber::Own(number)) =
+                    history.find_number(&draft, &self.build_print(chosen, &draft))
             {
                 numbers.insert(name, number);
             }
 
             let case_ids = chosen.case_ids_of_vins(&draft.vins);
             let mut prints = Vec::new();
-            for stored in select_latest_prints(&stored_prints, draft.kind, &case_ids) {
-                // A print can name cars of which an agent must learn nothing.
-                let visible_ids = self
-                    .callers
-                    .retain_visible_to_agent(&chosen.caller, stored.print.case_ids.clone(), |id| {
-                        *id
-                    })
-                    .await?;
-                if visible_ids.len() == stored.print.case_ids.len() {
+            for stored in select_latest_prints(&history, draft.kind, &case_ids) {
+                if self.may_see_print(&chosen.caller, &stored.print).await? {
                     let changes = self
                         .find_changes_since_print(
                             &chosen.caller,
@@ -196,16 +189,78 @@ impl Papers {
                     prints.push(PrintView { stored, changes });
                 }
             }
-            views.push(PaperView {
+
+            let mut view = PaperView {
                 draft,
                 case_ids,
                 prints,
-            });
+                issued: Vec::new(),
+                unissued: Vec::new(),
+            };
+            if view.draft.kind.is_issued_by_printing() {
+                self.add_issued_papers(&mut view, chosen, &history, &mut cars)
+                    .await?;
+            }
+            views.push(view);
         }
         Ok(PaperList {
             papers: views,
             editable_values: list_editable_values(&library, chosen, &cars, &numbers),
         })
+    }
+
+    /// Adds the papers that are issued for the cars of a view, the cars without one, and what stands against issuing it.
+    async fn add_issued_papers(
+        &self,
+        view: &mut PaperView,
+        chosen: &SelectedCases,
+        history: &IssueHistory,
+        cars: &mut CarsForPapers,
+    ) -> Result<(), Error> {
+        let (caller, kind) = (&chosen.caller, view.draft.kind);
+        view.unissued = view
+            .case_ids
+            .iter()
+            .copied()
+            .filter(|id| {
+                !history.cars.has_ended(*id) && history.papers_with_any(kind, &[*id]).is_empty()
+            })
+            .collect();
+
+        for paper in history.papers.iter().filter(|paper| paper.kind == kind) {
+            let has_a_car = view.case_ids.iter().any(|id| history.is_on(paper, *id));
+            if !has_a_car || !self.may_see_print(caller, &paper.latest).await? {
+                continue;
+            }
+
+            let mut changes = Vec::new();
+            if paper.is_live() && !paper.marks.is_erased {
+                let draft = self
+                    .draft_for_cases(caller, kind, &paper.cars, None, cars)
+                    .await?;
+                changes = history.find_reasons_to_revise(&draft, paper);
+            }
+            view.issued.push(IssuedView {
+                paper: self.without_hidden_revisions(caller, paper.clone()).await?,
+                remaining_cars: history.remaining_cars(paper),
+                changes,
+            });
+        }
+
+        // Cars that all have their invoices need no warning.
+        match self
+            .plan_issue(chosen, &view.draft, history, &IssueIntent::IssueOrRevise)
+            .await?
+        {
+            Err(IssueObstacle::OnOtherPapers(_) | IssueObstacle::CasesEnded(_))
+                if view.unissued.is_empty() => {}
+            Err(obstacle) => view
+                .draft
+                .warnings
+                .extend(self.describe_obstacle(chosen, &obstacle)?),
+            Ok(_) => {}
+        }
+        Ok(())
     }
 
     /// Finds the values on a printed paper that would be printed differently now.
@@ -219,28 +274,33 @@ impl Papers {
         let Some(kind) = Kind::from_name(&print.kind) else {
             return Ok(Vec::new());
         };
-        let draft = self.draft_again(caller, kind, print, cars).await?;
+
+        // A paper whose cars were renewed has left its batch behind.
+        let mut ids = history.cases_of(print);
+        let batch = match print.batch.filter(|_| ids == print.case_ids) {
+            Some(id) => self.licence_store.find_batch(&caller.tenant, id).await?,
+            None => None,
+        };
+        if let Some(batch) = &batch {
+            ids = batch.lines.iter().map(|line| line.case).collect();
+        }
+
+        let draft = self
+            .draft_for_cases(caller, kind, &ids, batch.as_ref(), cars)
+            .await?;
         Ok(history.find_changes(&draft, print))
     }
 
-    /// Drafts a printed paper from today's values. Loads cars that the paper needs and `cars` lacks, and adds them to it.
-    pub(super) async fn draft_again(
+    /// Drafts a paper from today's values. Loads the cars that `cars` lacks, and adds them to it.
+    pub(super) async fn draft_for_cases(
         &self,
         caller: &Caller,
         kind: Kind,
-        print: &PrintedPaper,
+        ids: &[Uuid],
+        batch: Option<&Batch>,
         cars: &mut CarsForPapers,
     ) -> Result<Draft, Error> {
         let tenant = &caller.tenant;
-        let batch = match print.batch {
-            Some(id) => self.licence_store.find_batch(tenant, id).await?,
-            None => None,
-        };
-        let ids: Vec<Uuid> = match &batch {
-            Some(batch) => batch.lines.iter().map(|line| line.case).collect(),
-            None => print.case_ids.clone(),
-        };
-
         let further_ids: Vec<Uuid> = ids
             .iter()
             .copied()
@@ -253,7 +313,7 @@ impl Papers {
         cars.append(&mut further_cars);
 
         let library = self.library.get()?;
-        let consignment = self.build_consignment(tenant, cars, &ids, batch.as_ref());
+        let consignment = self.build_consignment(tenant, cars, ids, batch);
         run_blocking(move || Ok(library.draft_for_comparison(&consignment, kind))).await
     }
 }
@@ -301,24 +361,20 @@ fn list_editable_values(
 
 /// Picks from the prints of one kind of paper those that are, for at least one of the cases, the latest print or the latest
 /// scanned one.
-fn select_latest_prints(
-    newest_first: &[StoredPrint],
-    kind: Kind,
-    case_ids: &[Uuid],
-) -> Vec<StoredPrint> {
+fn select_latest_prints(history: &IssueHistory, kind: Kind, case_ids: &[Uuid]) -> Vec<StoredPrint> {
     let mut printed_cases = BTreeSet::new();
     let mut scanned_cases = BTreeSet::new();
     let mut latest = Vec::new();
 
-    for stored in newest_first
+    for stored in history
+        .prints
         .iter()
         .filter(|stored| stored.print.kind == kind.as_str())
     {
         let mut is_latest = false;
-        for id in stored
-            .print
-            .case_ids
-            .iter()
+        for id in history
+            .cases_of(&stored.print)
+            .into_iter()
             .filter(|id| case_ids.contains(id))
         {
             // `insert` is true the first time that a case is seen, which is in its newest print.

@@ -2,15 +2,17 @@
 
 use tongguan_access::Caller;
 use tongguan_papers::{
-    ArchivedFile, Draft, Format, IssueMark, Kind, MissingValue, PrintOptions, SecondLanguage,
-    write_archive,
+    ArchivedFile, Draft, Format, IssueMark, Kind, MissingValue, SecondLanguage, Text, write_archive,
 };
 use tongguan_rpc::Violation;
 use tracing::instrument;
 
+use super::copies::{PaperToWrite, ensure_format_is_offered};
 use super::{PaperSelection, Papers, SelectedCases};
 use crate::cases::service::document_files::run_blocking;
 use crate::error::Error;
+use crate::papers::domain::history::IssueHistory;
+use crate::papers::domain::issue::{IssueIntent, IssuePlan};
 
 /// Destinations whose commercial papers are in Russian unless the caller asks for English.
 const RUSSIAN_READING_MARKETS: [&str; 7] = ["RU", "BY", "KZ", "KG", "UZ", "TJ", "TM"];
@@ -32,6 +34,8 @@ pub(crate) struct PrintRequest {
 pub(crate) enum PrintMode {
     /// Records the print, if the caller prepares the cases.
     Record,
+    /// The same, but issues and revises nothing.
+    NeverIssue,
     /// Records nothing.
     Preview,
     /// Records nothing, and returns the file without its content.
@@ -49,14 +53,16 @@ pub(crate) enum PrintTarget {
     Archive,
 }
 
-/// What all papers of one request share.
+/// What a request may do to the records.
 #[derive(Clone, Copy)]
 struct PrintRun {
-    language: SecondLanguage,
-    /// False if the caller only looks at the papers.
-    is_recorded: bool,
+    records_drafts: bool,
+    issues: bool,
+    /// True if an outdated paper comes as it was issued, instead of as a draft.
+    prefers_issued: bool,
 }
 
+#[derive(Default)]
 pub(crate) struct PaperFile {
     pub(crate) name: String,
     pub(crate) media_type: String,
@@ -65,6 +71,8 @@ pub(crate) struct PaperFile {
     pub(crate) print_number: String,
     /// `None` for a draft and for an archive.
     pub(crate) issue: Option<IssueMark>,
+    /// Why it was not issued for the chosen cars.
+    pub(crate) warnings: Vec<Text>,
 }
 
 impl Papers {
@@ -82,13 +90,16 @@ impl Papers {
         let chosen = self.load_selected_cases(caller, &request.selection).await?;
         let tenant = &chosen.caller.tenant;
         let ids = chosen.ids();
+        let language = request
+            .language
+            .unwrap_or_else(|| language_of_destination(&chosen));
+        let prepares = chosen.caller.require_scope("clearance.write").is_ok()
+            && self.ensure_may_prepare_all(&chosen).is_ok();
         let run = PrintRun {
-            language: request
-                .language
-                .unwrap_or_else(|| language_of_destination(&chosen)),
-            is_recorded: request.mode == PrintMode::Record
-                && chosen.caller.require_scope("clearance.write").is_ok()
-                && self.ensure_may_prepare_all(&chosen).is_ok(),
+            records_drafts: prepares
+                && matches!(request.mode, PrintMode::Record | PrintMode::NeverIssue),
+            issues: prepares && request.mode == PrintMode::Record,
+            prefers_issued: request.mode == PrintMode::NeverIssue,
         };
 
         let mut cars = self.load_cars_for_papers(&chosen.caller, &ids).await?;
@@ -115,25 +126,25 @@ impl Papers {
                     Ok(library.draft_paper(&consignment, kind, &manufacturer))
                 })
                 .await?;
-                if !draft.formats().contains(&format) {
-                    return Err(Error::invalid_field(
-                        "format",
-                        format!("must be pdf, because {kind} is not a table"),
-                    ));
-                }
-                ensure_ready(&draft)?;
+                ensure_format_is_offered(
+                    kind,
+                    format,
+                    draft.formats().contains(&Format::Workbook),
+                )?;
 
-                let mut files = self
-                    .render_and_record_paper(&chosen, draft, vec![format], run)
-                    .await?;
-                files
-                    .pop()
-                    .ok_or(Error::Papers(tongguan_papers::Error::NotReady))?
+                let paper = if kind.is_issued_by_printing() {
+                    let history = self.read_issue_history(tenant, &chosen.cases).await?;
+                    self.choose_issue_or_draft(&chosen, &draft, &history, run)
+                        .await?
+                } else {
+                    self.finish_draft(&chosen, &draft, run).await?
+                };
+                self.write_file(paper, format, language).await?
             }
             PrintTarget::Archive => {
                 let drafts =
                     run_blocking(move || Ok(library.draft_all_papers(&consignment))).await?;
-                self.render_archive(&chosen, drafts, run).await?
+                self.render_archive(&chosen, drafts, run, language).await?
             }
         };
 
@@ -143,36 +154,30 @@ impl Papers {
         Ok(file)
     }
 
-    /// Renders every ready paper in every format, and zips them with a list of the papers that are not ready. An invoice whose
-    /// cars are on another one is left out, because a download for the broker must not change what the buyer has.
+    /// Renders every ready paper in every format, and zips them with a list of the papers that are not ready.
     async fn render_archive(
         &self,
         chosen: &SelectedCases,
         mut drafts: Vec<Draft>,
         run: PrintRun,
+        language: SecondLanguage,
     ) -> Result<PaperFile, Error> {
-        let library = self.library.get()?;
-        let history = self
-            .read_issue_history(&chosen.caller.tenant, &chosen.ids())
-            .await?;
+        let mut papers = Vec::new();
         for draft in &mut drafts {
-            let print = self.build_print(chosen, draft);
-            let conflicts =
-                Self::describe_number_conflict(chosen, draft, &print, &history, &library);
-            draft.obstacles.extend(conflicts);
+            if draft.kind.is_issued_by_printing() {
+                papers.extend(self.choose_issues_for_archive(chosen, draft, run).await?);
+            } else if draft.is_ready() {
+                papers.push(self.finish_draft(chosen, draft, run).await?);
+            }
         }
 
         let mut archived = Vec::new();
-        for draft in drafts.iter().filter(|draft| draft.is_ready()) {
-            let formats = draft.formats().to_vec();
-            for file in self
-                .render_and_record_paper(chosen, draft.clone(), formats, run)
-                .await?
-            {
-                archived.push(ArchivedFile {
-                    name: file.name,
-                    content: file.content,
-                });
+        for paper in papers {
+            let workbook = paper.content.has_workbook.then_some(Format::Workbook);
+            for format in [Format::Pdf].into_iter().chain(workbook) {
+                let PaperFile { name, content, .. } =
+                    self.write_file(paper.clone(), format, language).await?;
+                archived.push(ArchivedFile { name, content });
             }
         }
 
@@ -182,52 +187,132 @@ impl Papers {
                 |batch| format!("papers-{}.zip", batch.id),
             ),
             media_type: "application/zip".to_owned(),
-            content: write_archive(&library, &archived, &drafts)?,
-            print_number: String::new(),
-            issue: None,
+            content: write_archive(&*self.library.get()?, &archived, &drafts)?,
+            ..PaperFile::default()
         })
     }
 
-    /// Records the print of a paper, unless the caller only looks at it, and renders it in these formats.
-    async fn render_and_record_paper(
+    /// The papers of one issued kind for an archive. Cars that are on invoices with other cars bring those invoices, whole,
+    /// because a download for the broker must not change what the buyer has. Notes in the draft what the archive must say.
+    async fn choose_issues_for_archive(
         &self,
         chosen: &SelectedCases,
-        draft: Draft,
-        formats: Vec<Format>,
+        draft: &mut Draft,
         run: PrintRun,
-    ) -> Result<Vec<PaperFile>, Error> {
-        let print = if run.is_recorded {
-            self.record_print(chosen, &draft).await?
+    ) -> Result<Vec<PaperToWrite>, Error> {
+        let tenant = &chosen.caller.tenant;
+        let ids = chosen.case_ids_of_vins(&draft.vins);
+        let history = self.read_issue_history(tenant, &chosen.cases).await?;
+        let issued = history.papers_with_any(draft.kind, &ids);
+
+        let has_own_paper = match self
+            .plan_issue(chosen, draft, &history, &IssueIntent::IssueOrRevise)
+            .await?
+        {
+            Ok(IssuePlan::Unchanged(_)) => true,
+            Ok(IssuePlan::New { replaces: None, .. }) if draft.kind != Kind::PackingList => false,
+            plan => plan.is_ok() && !run.prefers_issued,
+        };
+        if draft.is_ready() && (has_own_paper || issued.is_empty()) {
+            let paper = self
+                .choose_issue_or_draft(chosen, draft, &history, run)
+                .await?;
+            draft.warnings.extend(paper.warnings.iter().cloned());
+            return Ok(vec![paper]);
+        }
+
+        let mut papers = Vec::new();
+        let mut lacking = ids.clone();
+        for paper in &issued {
+            if self.may_read_copy(chosen, paper).await? {
+                papers.push(self.read_copy(tenant, paper.kind, &paper.latest).await?);
+                lacking.retain(|id| !history.is_on(paper, *id));
+            }
+        }
+
+        let library = self.library.get()?;
+        if lacking.is_empty() && !papers.is_empty() {
+            draft.missing.clear();
+            draft.obstacles.clear();
+            draft
+                .warnings
+                .push(library.phrase_with_arguments("as-issued", &[]));
+        } else if !issued.is_empty() {
+            draft.obstacles.push(library.phrase_with_arguments(
+                "not-issued-for",
+                &[("vins", chosen.name_cars(&lacking).into())],
+            ));
+        }
+        Ok(papers)
+    }
+
+    /// Issues or revises a paper if the request may. Where that would bill a car twice, returns the paper that has all the cars,
+    /// or else a draft with a warning.
+    async fn choose_issue_or_draft(
+        &self,
+        chosen: &SelectedCases,
+        draft: &Draft,
+        history: &IssueHistory,
+        run: PrintRun,
+    ) -> Result<PaperToWrite, Error> {
+        let (tenant, kind) = (&chosen.caller.tenant, draft.kind);
+        let intent = IssueIntent::IssueOrRevise;
+
+        let obstacle = if run.issues {
+            match self.issue_draft(chosen, draft, history, intent).await? {
+                Ok(print) => return self.read_copy(tenant, kind, &print).await,
+                Err(obstacle) => Some(obstacle),
+            }
         } else {
-            self.look_up_print(chosen, &draft).await?
+            match self.plan_issue(chosen, draft, history, &intent).await? {
+                Ok(IssuePlan::Unchanged(paper)) => {
+                    return self.read_copy(tenant, kind, &paper.latest).await;
+                }
+                plan => plan.err(),
+            }
+        };
+        let warnings = match &obstacle {
+            Some(obstacle) => self.describe_obstacle(chosen, obstacle)?,
+            None => Vec::new(),
         };
 
-        let imprint = print.to_imprint(run.language);
-        run_blocking(move || {
-            formats
-                .into_iter()
-                .map(|format| render_file(&draft, &imprint, format))
-                .collect()
+        if (obstacle.is_some() || run.prefers_issued)
+            && let Some(paper) =
+                history.find_paper_with_all(kind, &chosen.case_ids_of_vins(&draft.vins))
+            && self.may_read_copy(chosen, paper).await?
+        {
+            let copy = self.read_copy(tenant, kind, &paper.latest).await?;
+            return Ok(PaperToWrite { warnings, ..copy });
+        }
+
+        let mut paper = self.finish_draft(chosen, draft, run).await?;
+        paper.content.add_warnings(&warnings);
+        Ok(PaperToWrite { warnings, ..paper })
+    }
+
+    /// Gives a draft its print number and date. Its print is recorded, unless only issuing does that for its kind.
+    async fn finish_draft(
+        &self,
+        chosen: &SelectedCases,
+        draft: &Draft,
+        run: PrintRun,
+    ) -> Result<PaperToWrite, Error> {
+        ensure_ready(draft)?;
+        let print = if run.records_drafts && !draft.kind.is_issued_by_printing() {
+            self.record_print(chosen, draft).await?
+        } else {
+            self.look_up_print(chosen, draft).await?
+        };
+        Ok(PaperToWrite {
+            kind: draft.kind,
+            content: draft.finish(&print.to_imprint(SecondLanguage::English))?,
+            issue: None,
+            warnings: Vec::new(),
         })
-        .await
     }
 }
 
-pub(super) fn render_file(
-    draft: &Draft,
-    imprint: &PrintOptions,
-    format: Format,
-) -> Result<PaperFile, Error> {
-    Ok(PaperFile {
-        name: format!("{}-{}.{}", draft.kind, imprint.number, format.extension()),
-        media_type: format.media_type().to_owned(),
-        content: draft.write(imprint, format)?,
-        print_number: imprint.number.clone(),
-        issue: imprint.issue.clone(),
-    })
-}
-
-fn language_of_destination(chosen: &SelectedCases) -> SecondLanguage {
+pub(super) fn language_of_destination(chosen: &SelectedCases) -> SecondLanguage {
     match chosen.cases.first() {
         Some(case) if RUSSIAN_READING_MARKETS.contains(&case.destination.as_str()) => {
             SecondLanguage::Russian
@@ -237,21 +322,25 @@ fn language_of_destination(chosen: &SelectedCases) -> SecondLanguage {
 }
 
 /// Fails if the paper does not apply to the cars, or lacks a value.
-fn ensure_ready(draft: &Draft) -> Result<(), Error> {
+pub(super) fn ensure_ready(draft: &Draft) -> Result<(), Error> {
     if !draft.obstacles.is_empty() {
-        let problems = draft
-            .obstacles
-            .iter()
-            .take(MAX_NAMED_OBSTACLES)
-            .map(|obstacle| obstacle.en.clone())
-            .collect();
-        return Err(Error::PaperNotOffered { problems });
+        return Err(refuse_paper(&draft.obstacles));
     }
     if !draft.missing.is_empty() {
         let missing = draft.missing.iter().map(describe_missing_value).collect();
         return Err(Error::PaperIncomplete { missing });
     }
     Ok(())
+}
+
+pub(super) fn refuse_paper(obstacles: &[Text]) -> Error {
+    Error::PaperNotOffered {
+        problems: obstacles
+            .iter()
+            .take(MAX_NAMED_OBSTACLES)
+            .map(|obstacle| obstacle.en.clone())
+            .collect(),
+    }
 }
 
 fn describe_missing_value(value: &MissingValue) -> Violation {

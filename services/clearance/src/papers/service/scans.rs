@@ -8,13 +8,13 @@ use tracing::instrument;
 use uuid::Uuid;
 
 use super::cars::CarsForPapers;
+use super::issued::OpenedPrint;
 use super::list::PrintView;
-use super::{PaperSelection, Papers, SelectedCases};
+use super::{Papers, SelectedCases};
 use crate::cases::domain::document::ServiceOutlet;
 use crate::cases::service::document_files::OpenedFile;
 use crate::error::Error;
 use crate::papers::domain::PrintedPaper;
-use crate::papers::store::StoredPrint;
 use crate::trade::domain::scan::{ScannedFile, is_same_document};
 
 /// Most changes that a refusal names. `ListPapers` names all.
@@ -43,7 +43,11 @@ impl Papers {
         caller: &Caller,
         scan: PaperScan,
     ) -> Result<AttachedScan, Error> {
-        let (stored, chosen) = self.read_print(caller, &scan.print_number).await?;
+        let OpenedPrint {
+            stored,
+            chosen,
+            history,
+        } = self.open_print(caller, &scan.print_number).await?;
         let print = &stored.print;
         let tenant = &chosen.caller.tenant;
         self.ensure_may_prepare_all(&chosen)?;
@@ -54,7 +58,6 @@ impl Papers {
             .find_scanned_file(&chosen, &exporter, &scan.sha256)
             .await?;
 
-        let history = self.read_issue_history(tenant, &print.case_ids).await?;
         let changes = self
             .find_changes_since_print(caller, print, &history, &mut CarsForPapers::new())
             .await?;
@@ -122,7 +125,7 @@ impl Papers {
         number: &str,
         purpose: String,
     ) -> Result<OpenedFile, Error> {
-        let (stored, chosen) = self.read_print(caller, number).await?;
+        let OpenedPrint { stored, chosen, .. } = self.open_print(caller, number).await?;
         let (Some(sha256), Some(case)) = (stored.scan_sha256, chosen.cases.first()) else {
             let number = number.to_owned();
             return Err(Error::PrintNotScanned { number });
@@ -130,32 +133,6 @@ impl Papers {
         self.files
             .open_file_of_case(&chosen.caller, case, sha256, purpose)
             .await
-    }
-
-    /// Reads a print with its cases. Returns "not found" unless the caller may see all of them.
-    async fn read_print(
-        &self,
-        caller: &Caller,
-        number: &str,
-    ) -> Result<(StoredPrint, SelectedCases), Error> {
-        let not_found = || Error::PrintNotFound {
-            number: number.to_owned(),
-        };
-        let stored = self
-            .store
-            .find_print(&caller.tenant, number)
-            .await?
-            .ok_or_else(not_found)?;
-
-        let selection = PaperSelection::Cases(stored.print.case_ids.clone());
-        let caller = &self
-            .callers
-            .switch_to_owning_tenant(caller, selection.first_record())
-            .await?;
-        match self.load_selected_cases(caller, &selection).await {
-            Err(Error::CaseNotFound { .. }) => Err(not_found()),
-            chosen => Ok((stored, chosen?)),
-        }
     }
 
     /// Finds a file that this exporter uploaded and that has not been erased.

@@ -3,7 +3,6 @@
 use tongguan_storage::{Result, Tx, execute, on};
 use tongguan_vocabulary::Tenant;
 
-use super::TradeStore;
 use crate::trade::domain::number_series::{NumberSeries, SeriesPosition};
 
 /// A series that is locked until its transaction ends, so that one paper after the other is numbered.
@@ -79,28 +78,6 @@ impl<'a> LockedSeries<'a> {
             .bind(number)
             .execute(&mut **c))?;
         Ok(inserted > 0)
-    }
-}
-
-impl TradeStore {
-    pub(crate) async fn is_number_used(
-        &self,
-        tenant: &Tenant,
-        exporter: &str,
-        number: &str,
-    ) -> Result<bool> {
-        const READ: &str = "
-            select number
-            from used_numbers
-            where tenant_id = $1 and exporter = $2 and number = $3";
-
-        let used: Option<String> = on!(&self.db, |pool| sqlx::query_scalar(READ)
-            .bind(tenant.as_str())
-            .bind(exporter)
-            .bind(number)
-            .fetch_optional(pool)
-            .await)?;
-        Ok(used.is_some())
     }
 }
 

@@ -26,7 +26,7 @@ impl VisitRow {
         let language = locale.language;
         let action = match visit.action.as_str() {
             event if visit.write => locale.case_event_label(event),
-            "ReadDocumentFile" | "PrintPaper" | "ListPapers" => {
+            "ReadDocumentFile" | "PrintPaper" | "DownloadIssuedPaper" | "ListPapers" => {
                 text!(language, "authority-viewed-papers")
             }
             "GetLicenceBatch" | "GetLicenceApplication" => {

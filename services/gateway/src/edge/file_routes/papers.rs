@@ -34,6 +34,11 @@ pub(super) enum PaperDownloadRoute<'a> {
         kind: &'a str,
         format: &'a str,
     },
+    /// One revision of an issued paper.
+    Revision {
+        print_number: &'a str,
+        format: &'a str,
+    },
     Scan {
         print_number: &'a str,
     },
@@ -48,6 +53,13 @@ impl<'a> PaperDownloadRoute<'a> {
         let segments: Vec<&str> = path.strip_prefix("/v1/")?.split('/').collect();
         let (batch_id, rest) = match segments.as_slice() {
             ["paperPrints", print_number, "file"] => return Some(Self::Scan { print_number }),
+            ["paperPrints", print_number, name] => {
+                let format = name.strip_prefix("paper.")?;
+                return Some(Self::Revision {
+                    print_number,
+                    format,
+                });
+            }
             ["inspections", id, "report.pdf"] => return Some(Self::InspectionReport { id }),
             ["licenceBatches", batch_id, rest @ ..] if !batch_id.is_empty() => (*batch_id, rest),
             rest => ("", rest),
@@ -91,13 +103,21 @@ pub(super) async fn serve_paper_download(
                 language: query_parameter(parts, &["language"]),
                 manufacturer: query_parameter(parts, &["manufacturer"]),
                 validate_only: was_sent_as_head(parts),
-                // An issue cannot be taken back, so a doubtful value counts as true.
-                preview: !matches!(
-                    query_parameter(parts, &["preview"]).as_str(),
-                    "" | "false" | "0"
-                ),
+                preview: is_switched_on(parts, &["preview"]),
+                never_issue: is_switched_on(parts, &["neverIssue", "never_issue"]),
             };
             download_paper(routes, parts, request).await
+        }
+        PaperDownloadRoute::Revision {
+            print_number,
+            format,
+        } => {
+            let request = pb::DownloadIssuedPaperRequest {
+                print_number: print_number.to_owned(),
+                format: format.to_owned(),
+                language: query_parameter(parts, &["language"]),
+            };
+            download_revision(routes, parts, request).await
         }
         PaperDownloadRoute::Scan { print_number } => {
             download_scan(routes, parts, print_number).await
@@ -113,12 +133,8 @@ async fn download_paper(
     parts: &Parts,
     request: pb::PrintPaperRequest,
 ) -> Result<Response<Body>, Status> {
-    let channel = channel_for_service(routes, export_papers_server::SERVICE_NAME)?;
-    let mut client =
-        ExportPapersClient::new(channel).max_decoding_message_size(MAX_PAPER_FILE_BYTES);
-
     let has_content = !request.validate_only;
-    let file = client
+    let file = papers_client(routes)?
         .print_paper(grpc_request_with_file_timeout(parts, request))
         .await?
         .into_inner();
@@ -133,15 +149,28 @@ async fn download_paper(
     Ok(response)
 }
 
+async fn download_revision(
+    routes: &Routes,
+    parts: &Parts,
+    request: pb::DownloadIssuedPaperRequest,
+) -> Result<Response<Body>, Status> {
+    let file = papers_client(routes)?
+        .download_issued_paper(grpc_request_with_file_timeout(parts, request))
+        .await?
+        .into_inner();
+    Ok(attachment_response(
+        &file.file_name,
+        file.media_type,
+        file.content,
+    ))
+}
+
 async fn download_scan(
     routes: &Routes,
     parts: &Parts,
     print_number: &str,
 ) -> Result<Response<Body>, Status> {
-    let mut client = ExportPapersClient::new(channel_for_service(
-        routes,
-        export_papers_server::SERVICE_NAME,
-    )?);
+    let mut client = papers_client(routes)?;
     let request = pb::ReadPaperScanRequest {
         print_number: print_number.to_owned(),
         purpose: query_parameter(parts, &["purpose"]),
@@ -174,6 +203,16 @@ async fn download_inspection_report(
         file.media_type,
         file.content,
     ))
+}
+
+fn papers_client(routes: &Routes) -> Result<ExportPapersClient<Channel>, Status> {
+    let channel = channel_for_service(routes, export_papers_server::SERVICE_NAME)?;
+    Ok(ExportPapersClient::new(channel).max_decoding_message_size(MAX_PAPER_FILE_BYTES))
+}
+
+/// Reads a switch that prevents an issue. A number cannot be taken back, so a doubtful value counts as true.
+fn is_switched_on(parts: &Parts, names: &[&str]) -> bool {
+    !matches!(query_parameter(parts, names).as_str(), "" | "false" | "0")
 }
 
 fn channel_for_service(routes: &Routes, service: &str) -> Result<Channel, Status> {
@@ -236,6 +275,10 @@ pub(super) fn openapi_paths() -> Vec<(String, Value)> {
         "name": "preview", "in": "query", "required": false, "schema": { "type": "boolean" },
         "description": "If true, no print is recorded, and no invoice is issued.",
     });
+    let never_issue = json!({
+        "name": "neverIssue", "in": "query", "required": false, "schema": { "type": "boolean" },
+        "description": "If true, an issued paper comes as it was issued, and none is issued or revised.",
+    });
     let print_number = openapi_string_parameter(
         "printNumber",
         "path",
@@ -268,7 +311,7 @@ pub(super) fn openapi_paths() -> Vec<(String, Value)> {
             download(
                 "getBatchPaper",
                 "Returns a paper of a licence batch, as `PrintPaper` does.",
-                json!([batch, kind, language, maker, preview]),
+                json!([batch, kind, language, maker, preview, never_issue]),
             ),
         ),
         (
@@ -276,7 +319,7 @@ pub(super) fn openapi_paths() -> Vec<(String, Value)> {
             download(
                 "getBatchPapers",
                 "Returns all ready papers of a licence batch as a ZIP.",
-                json!([batch, language, preview]),
+                json!([batch, language, preview, never_issue]),
             ),
         ),
         (
@@ -284,7 +327,7 @@ pub(super) fn openapi_paths() -> Vec<(String, Value)> {
             download(
                 "getPaper",
                 "Returns a paper of chosen cases, as `PrintPaper` does.",
-                json!([kind, cases, language, maker, preview]),
+                json!([kind, cases, language, maker, preview, never_issue]),
             ),
         ),
         (
@@ -292,7 +335,7 @@ pub(super) fn openapi_paths() -> Vec<(String, Value)> {
             download(
                 "getPapers",
                 "Returns all ready papers of chosen cases as a ZIP.",
-                json!([cases, language, preview]),
+                json!([cases, language, preview, never_issue]),
             ),
         ),
         (
@@ -308,7 +351,25 @@ pub(super) fn openapi_paths() -> Vec<(String, Value)> {
     paths
         .into_iter()
         .map(|(path, entry)| (path.to_owned(), entry))
+        .chain(openapi_revision_paths(&json!([print_number, language])))
         .collect()
+}
+
+fn openapi_revision_paths(parameters: &Value) -> [(String, Value); 2] {
+    const SUMMARY: &str = "Returns a revision of an issued paper, as `DownloadIssuedPaper` does.";
+
+    [("pdf", "getIssuedPdf"), ("xlsx", "getIssuedWorkbook")].map(|(extension, id)| {
+        (
+            format!("/v1/paperPrints/{{printNumber}}/paper.{extension}"),
+            openapi_download_path_item(
+                id,
+                "ExportPapers",
+                "clearance.read",
+                SUMMARY,
+                parameters.clone(),
+            ),
+        )
+    })
 }
 
 fn openapi_string_parameter(name: &str, location: &str, description: &str) -> Value {

@@ -1,0 +1,87 @@
+//! The changes that make a print outdated.
+
+use tongguan_papers::{Change, Draft, Kind};
+use uuid::Uuid;
+
+use super::PrintedPaper;
+use super::history::{IssueHistory, IssuedPaper};
+
+impl PrintedPaper {
+    /// The printed values that differ from a draft. It is no change that the clerk types or removes the number that it has.
+    pub(super) fn changes_in(&self, draft: &Draft) -> Vec<Change> {
+        let issued_number = self.issue_mark().map(|issue| issue.number);
+        let keeps_number = |change: &Change| {
+            draft.kind.number_name() == Some(change.printed.name.as_str())
+                && issued_number
+                    .as_ref()
+                    .is_some_and(|number| change.current.is_empty() || change.current == *number)
+        };
+
+        let mut changes = draft.changes_since(&self.values);
+        changes.retain(|change| !keeps_number(change));
+        changes
+    }
+}
+
+impl IssueHistory {
+    /// The changes since a print. A void paper has lost its number.
+    pub fn find_changes(&self, draft: &Draft, print: &PrintedPaper) -> Vec<Change> {
+        if let Some(void) = self
+            .find_paper(print.paper_id())
+            .filter(|paper| !paper.is_live())
+            && let Some(name) = draft.kind.number_name()
+        {
+            return vec![draft.describe_change(name, void.mark.number.clone(), "")];
+        }
+        self.compare(draft, print, |id| self.cars.is_dropped(id))
+    }
+
+    /// The changes that call for a revision of a live paper. A refused car stays on it until its sale is cancelled.
+    pub fn find_reasons_to_revise(&self, draft: &Draft, paper: &IssuedPaper) -> Vec<Change> {
+        self.compare(draft, &paper.latest, |id| self.cars.has_ended(id))
+    }
+
+    /// Besides its values, an issued paper changes when a car is gone, and a packing list when its cars get another invoice.
+    fn compare(
+        &self,
+        draft: &Draft,
+        print: &PrintedPaper,
+        is_gone: impl Fn(Uuid) -> bool,
+    ) -> Vec<Change> {
+        let mut changes = print.changes_in(draft);
+        if draft.kind == Kind::ProformaInvoice {
+            changes.retain(changes_the_offer);
+        }
+
+        let cars = self.cars.current_cases(&print.case_ids);
+        let cars_left = cars.iter().filter(|id| !is_gone(**id)).count();
+        if changes.is_empty() && draft.kind.is_issued_by_printing() && cars_left < cars.len() {
+            changes.push(draft.describe_change(
+                "total.cars",
+                cars.len().to_string(),
+                &cars_left.to_string(),
+            ));
+        }
+
+        if changes.is_empty()
+            && draft.kind == Kind::PackingList
+            && let (Some(name), Some(mark)) = (draft.kind.number_name(), print.issue_mark())
+            && let Some(number) = self.find_number(draft, print)
+            && number.as_str() != mark.number
+        {
+            changes.push(draft.describe_change(name, mark.number, number.as_str()));
+        }
+        changes
+    }
+}
+
+/// False for the ordinary progress after a pro forma invoice: the car is measured and described, and its route is settled.
+fn changes_the_offer(change: &Change) -> bool {
+    let printed = &change.printed;
+    match printed.name.split_once('.') {
+        Some(("car", value)) => matches!(value, "vin" | "price"),
+        Some(("shipment", _)) => false,
+        Some(("proforma", _) | ("exporter", "bank")) => true,
+        _ => !printed.value.is_empty(),
+    }
+}

@@ -1,0 +1,220 @@
+//! The one way in which a draft is issued, by a download or by `IssuePaper`.
+
+use tongguan_access::Caller;
+use tongguan_papers::{Draft, Kind, Text};
+
+use super::cars::CarsForPapers;
+use super::print::ensure_ready;
+use super::{PaperSelection, Papers, SelectedCases};
+use crate::error::Error;
+use crate::papers::domain::PrintedPaper;
+use crate::papers::domain::history::{IssueHistory, IssuedPaper};
+use crate::papers::domain::issue::{IssueIntent, IssueObstacle, IssuePlan, KnownNumber, Overlap};
+use crate::papers::store::issuing::NewIssue;
+use crate::trade::domain::number_series::NumberSeries;
+
+impl Papers {
+    /// Says what issuing a draft would do, or what stands against it. Changes nothing.
+    pub(super) async fn plan_issue<'a>(
+        &self,
+        chosen: &SelectedCases,
+        draft: &Draft,
+        history: &'a IssueHistory,
+        intent: &IssueIntent,
+    ) -> Result<Result<IssuePlan<'a>, IssueObstacle>, Error> {
+        let print = self.build_print(chosen, draft);
+        let plan = history.plan_issue(draft, &print, intent);
+
+        if let Ok(
+            IssuePlan::Revise(paper)
+            | IssuePlan::New {
+                replaces: Some(paper),
+                ..
+            },
+        ) = &plan
+            && !self.may_see_print(&chosen.caller, &paper.latest).await?
+        {
+            return Ok(Err(IssueObstacle::OnOtherPapers(vec![
+                history.find_overlap(paper, &print.case_ids),
+            ])));
+        }
+        if let Ok(IssuePlan::New {
+            number: Some(KnownNumber::Own(number)),
+            ..
+        }) = &plan
+            && self
+                .store
+                .is_number_issued(
+                    &chosen.caller.tenant,
+                    chosen.exporter_code(),
+                    draft.kind,
+                    number,
+                )
+                .await?
+        {
+            return Ok(Err(IssueObstacle::NumberInUse(number.clone())));
+        }
+        Ok(plan)
+    }
+
+    /// Issues a draft for a caller who prepares its cases. Its cars first leave the invoices of their earlier sales.
+    pub(super) async fn issue_draft(
+        &self,
+        chosen: &SelectedCases,
+        draft: &Draft,
+        history: &IssueHistory,
+        intent: IssueIntent,
+    ) -> Result<Result<PrintedPaper, IssueObstacle>, Error> {
+        match self.plan_issue(chosen, draft, history, &intent).await? {
+            Ok(IssuePlan::Unchanged(_)) => {}
+            Ok(_) => ensure_ready(draft)?,
+            Err(IssueObstacle::OnInvoicesOfEndedSales(overlaps)) => {
+                ensure_ready(draft)?;
+                for paper in overlaps
+                    .iter()
+                    .filter_map(|overlap| history.find_paper(&overlap.paper_id))
+                {
+                    self.remove_ended_sales(&chosen.caller, history, paper)
+                        .await?;
+                }
+            }
+            Err(obstacle) => return Ok(Err(obstacle)),
+        }
+        self.store_issue(chosen, draft.clone(), history, intent)
+            .await
+    }
+
+    /// Revises a paper without the cars whose sale has ended, or voids it if none remains. A paper that the caller may not change,
+    /// or whose revision lacks a value, stays as it is, and is listed as outdated.
+    pub(super) async fn remove_ended_sales(
+        &self,
+        caller: &Caller,
+        history: &IssueHistory,
+        paper: &IssuedPaper,
+    ) -> Result<(), Error> {
+        let remaining = history.remaining_cars(paper);
+        if remaining.len() == paper.cars.len() || !self.may_see_print(caller, &paper.latest).await?
+        {
+            return Ok(());
+        }
+        if remaining.is_empty() {
+            return Ok(self
+                .store
+                .void_papers(
+                    &caller.tenant,
+                    &history.papers_voided_with(paper),
+                    "",
+                    self.clock.now(),
+                )
+                .await?);
+        }
+
+        let chosen = self
+            .load_selected_cases(caller, &PaperSelection::Cases(remaining))
+            .await?;
+        let draft = self.draft_for_selection(&chosen, paper.kind).await?;
+        if draft.is_ready()
+            && self.ensure_may_prepare_all(&chosen).is_ok()
+            && let Err(obstacle) = self
+                .store_issue(
+                    &chosen,
+                    draft,
+                    history,
+                    IssueIntent::Revise(paper.id().to_owned()),
+                )
+                .await?
+        {
+            tracing::debug!(?obstacle, "a paper keeps the car of a sale that has ended");
+        }
+        Ok(())
+    }
+
+    pub(super) async fn draft_for_selection(
+        &self,
+        chosen: &SelectedCases,
+        kind: Kind,
+    ) -> Result<Draft, Error> {
+        self.draft_for_cases(
+            &chosen.caller,
+            kind,
+            &chosen.ids(),
+            chosen.batch.as_ref(),
+            &mut CarsForPapers::new(),
+        )
+        .await
+    }
+
+    async fn store_issue(
+        &self,
+        chosen: &SelectedCases,
+        draft: Draft,
+        history: &IssueHistory,
+        intent: IssueIntent,
+    ) -> Result<Result<PrintedPaper, IssueObstacle>, Error> {
+        let issue = NewIssue {
+            new: self.to_new_print(chosen, self.build_print(chosen, &draft)),
+            exporter: chosen.exporter_code().to_owned(),
+            series: self.find_series(chosen, draft.kind).await?,
+            cars: history.cars.clone(),
+            draft,
+            intent,
+        };
+        let store = self.store.clone();
+        self.tasks
+            .run_to_completion(async move { store.issue_print(&issue).await })
+            .await
+    }
+
+    pub(super) fn describe_obstacle(
+        &self,
+        chosen: &SelectedCases,
+        obstacle: &IssueObstacle,
+    ) -> Result<Vec<Text>, Error> {
+        let library = self.library.get()?;
+        let describe = |phrase, number: &str, case_ids: &[_]| {
+            library.phrase_with_arguments(
+                phrase,
+                &[
+                    ("number", number.into()),
+                    ("vins", chosen.name_cars(case_ids).into()),
+                ],
+            )
+        };
+        let describe_each = |phrase, overlaps: &[Overlap]| {
+            overlaps
+                .iter()
+                .map(|overlap| describe(phrase, &overlap.number, &overlap.case_ids))
+                .collect()
+        };
+
+        Ok(match obstacle {
+            IssueObstacle::OnOtherPapers(overlaps) => describe_each("on-other-invoice", overlaps),
+            IssueObstacle::OnInvoicesOfEndedSales(overlaps) => {
+                describe_each("on-invoice-of-cancelled-sale", overlaps)
+            }
+            IssueObstacle::CasesEnded(ids) => vec![describe("sale-ended", "", ids)],
+            IssueObstacle::NumberInUse(number) => vec![describe("number-in-use", number, &[])],
+            IssueObstacle::Erased(number) => vec![describe("paper-erased", number, &[])],
+            IssueObstacle::NotRevisable => {
+                return Err(Error::invalid_field(
+                    "paper_id",
+                    "names a paper that is void, or has none of these cars",
+                ));
+            }
+        })
+    }
+
+    /// The company's series for this kind of paper, or else the usual one.
+    async fn find_series(&self, chosen: &SelectedCases, kind: Kind) -> Result<NumberSeries, Error> {
+        let company = self
+            .trade
+            .store
+            .find_company(&chosen.caller.tenant, chosen.exporter_code())
+            .await?;
+        let (own, usual_letters) = match kind {
+            Kind::ProformaInvoice => (company.and_then(|company| company.proforma_series), "PI"),
+            _ => (company.and_then(|company| company.invoice_series), "INV"),
+        };
+        Ok(own.unwrap_or_else(|| NumberSeries::with_letters(usual_letters)))
+    }
+}

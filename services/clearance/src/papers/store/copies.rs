@@ -1,0 +1,65 @@
+//! The stored copies of issued papers.
+
+use tongguan_papers::{COPY_FORMAT, FinishedPaper};
+use tongguan_storage::packed::to_json;
+use tongguan_storage::{self as storage, Result, Tx, execute, on};
+use tongguan_vocabulary::Tenant;
+
+use super::PaperStore;
+use crate::error::Error;
+use crate::papers::domain::PrintedPaper;
+
+impl PaperStore {
+    /// The copy of a print's revision; `None` if version 0.3.0 issued it, or if it was erased.
+    pub(crate) async fn find_copy(
+        &self,
+        tenant: &Tenant,
+        print: &PrintedPaper,
+    ) -> Result<Option<FinishedPaper>, Error> {
+        const READ: &str = "select format, content from paper_copies where tenant_id = $1 and paper_id = $2 and revision = $3";
+
+        let row: Option<(i32, String)> = on!(&self.db, |pool| sqlx::query_as(READ)
+            .bind(tenant.as_str())
+            .bind(print.paper_id())
+            .bind(i64::from(print.revision()))
+            .fetch_optional(pool)
+            .await)?;
+        Ok(row
+            .map(|(format, content)| FinishedPaper::from_stored(format, &content))
+            .transpose()?)
+    }
+
+    pub(crate) async fn save_copy(
+        &self,
+        tenant: &Tenant,
+        print: &PrintedPaper,
+        copy: &FinishedPaper,
+    ) -> Result<()> {
+        storage::transaction!(self.db, storage::Error, |tx| {
+            insert_copy(tx, tenant, print, copy).await
+        })
+    }
+}
+
+/// Stores the copy of a revision, unless it has one.
+pub(super) async fn insert_copy(
+    tx: &mut Tx,
+    tenant: &Tenant,
+    print: &PrintedPaper,
+    copy: &FinishedPaper,
+) -> Result<()> {
+    const INSERT: &str = "
+        insert into paper_copies (tenant_id, paper_id, revision, format, content)
+        values ($1, $2, $3, $4, $5)
+        on conflict (tenant_id, paper_id, revision) do nothing";
+
+    let content = to_json(copy)?;
+    execute!(&mut *tx, |c| sqlx::query(INSERT)
+        .bind(tenant.as_str())
+        .bind(print.paper_id())
+        .bind(i64::from(print.revision()))
+        .bind(COPY_FORMAT)
+        .bind(&content)
+        .execute(&mut **c))?;
+    Ok(())
+}

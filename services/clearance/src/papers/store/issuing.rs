@@ -1,0 +1,207 @@
+//! Issues, revises and voids papers.
+
+use time::OffsetDateTime;
+use tongguan_papers::{Draft, Kind, SecondLanguage};
+use tongguan_storage::{self as storage, Instant, Result, Tx, execute, on};
+use tongguan_vocabulary::Tenant;
+
+use super::copies::insert_copy;
+use super::{NewPrint, PaperStore, read_prints_of_cases, rewrite_print, save_print};
+use crate::error::Error;
+use crate::papers::domain::PrintedPaper;
+use crate::papers::domain::history::{IssueHistory, IssuedPaper};
+use crate::papers::domain::issue::{IssueIntent, IssueObstacle, IssuePlan, KnownNumber};
+use crate::papers::domain::sold_cars::SoldCars;
+use crate::trade::domain::number_series::NumberSeries;
+use crate::trade::store::number_series::LockedSeries;
+
+/// Finds an exporter's paper of one kind by its number. Packing lists share the number of their invoice.
+const FIND_NUMBER: &str = "
+    select p.number
+    from paper_prints p
+    join paper_print_cases pc on pc.tenant_id = p.tenant_id and pc.number = p.number
+    join cases c on c.tenant_id = pc.tenant_id and c.id = pc.case_id
+    where p.tenant_id = $1
+      and c.exporter = $2
+      and p.body ->> 'kind' = $3 and $3 <> 'packing-list'
+      and coalesce(p.body -> 'issue' ->> 'number', p.number) = $4
+    limit 1";
+
+/// A draft that is about to be issued.
+pub(crate) struct NewIssue {
+    pub(crate) new: NewPrint,
+    pub(crate) draft: Draft,
+    pub(crate) intent: IssueIntent,
+    pub(crate) exporter: String,
+    pub(crate) series: NumberSeries,
+    pub(crate) cars: SoldCars,
+}
+
+impl PaperStore {
+    /// Gives a draft its number and revision, and stores it with its copy. A new number comes from the exporter's series.
+    pub(crate) async fn issue_print(
+        &self,
+        issue: &NewIssue,
+    ) -> Result<Result<PrintedPaper, IssueObstacle>, Error> {
+        let NewIssue { new, draft, .. } = issue;
+        let tenant = &new.tenant;
+        let case_ids = issue.cars.all_cases_of(&new.print.case_ids);
+
+        storage::transaction!(self.db, Error, |tx| {
+            // The lock comes first, so that two calls at once cannot put one car on two invoices.
+            let mut series = LockedSeries::lock(tx, tenant, &issue.exporter, &issue.series).await?;
+            let history = IssueHistory::new(
+                read_prints_of_cases(tx, tenant, &case_ids).await?,
+                issue.cars.clone(),
+            );
+
+            let issued = match history.plan_issue(draft, &new.print, &issue.intent) {
+                Err(obstacle) => return Ok(Err(obstacle)),
+                Ok(IssuePlan::Unchanged(paper)) => {
+                    return Ok(Ok(record_reprint(tx, new, paper).await?));
+                }
+                Ok(IssuePlan::Revise(paper)) => history.build_revision(new.print.clone(), paper),
+                Ok(IssuePlan::New { number, replaces }) => {
+                    let number = match number {
+                        Some(number) => number,
+                        None => KnownNumber::Own(take_untyped_number(tx, &mut series, new).await?),
+                    };
+                    if let KnownNumber::Own(own) = &number {
+                        if is_number_issued(tx, issue, own).await? {
+                            return Ok(Err(IssueObstacle::NumberInUse(own.clone())));
+                        }
+                        series.mark_as_used(tx, own).await?;
+                    }
+                    for paper in replaces
+                        .into_iter()
+                        .flat_map(|paper| history.papers_voided_with(paper))
+                    {
+                        mark_as_void(tx, tenant, paper, "", new.time).await?;
+                    }
+                    history.build_first_issue(new.print.clone(), &number)
+                }
+            };
+
+            let copy = draft.finish(&issued.to_imprint(SecondLanguage::English))?;
+            save_print(tx, new, &issued).await?;
+            insert_copy(tx, tenant, &issued, &copy).await?;
+            Ok(Ok(issued))
+        })
+    }
+
+    /// True if a new paper of this kind cannot have this number.
+    pub(crate) async fn is_number_issued(
+        &self,
+        tenant: &Tenant,
+        exporter: &str,
+        kind: Kind,
+        number: &str,
+    ) -> Result<bool> {
+        let print: Option<String> = on!(&self.db, |pool| sqlx::query_scalar(FIND_NUMBER)
+            .bind(tenant.as_str())
+            .bind(exporter)
+            .bind(kind.as_str())
+            .bind(number)
+            .fetch_optional(pool)
+            .await)?;
+        Ok(print.is_some())
+    }
+
+    pub(crate) async fn void_papers(
+        &self,
+        tenant: &Tenant,
+        papers: &[&IssuedPaper],
+        reason: &str,
+        now: OffsetDateTime,
+    ) -> Result<()> {
+        storage::transaction!(self.db, storage::Error, |tx| {
+            for paper in papers {
+                mark_as_void(tx, tenant, paper, reason, now).await?;
+            }
+            Ok(())
+        })
+    }
+}
+
+async fn is_number_issued(tx: &mut Tx, issue: &NewIssue, number: &str) -> Result<bool> {
+    let print: Option<String> = on!(&mut *tx, |c| sqlx::query_scalar(FIND_NUMBER)
+        .bind(issue.new.tenant.as_str())
+        .bind(&issue.exporter)
+        .bind(issue.draft.kind.as_str())
+        .bind(number)
+        .fetch_optional(&mut **c)
+        .await)?;
+    Ok(print.is_some())
+}
+
+/// Makes the latest revision the newest print. A paper that is printed for a batch follows that batch from then on.
+async fn record_reprint(tx: &mut Tx, new: &NewPrint, paper: &IssuedPaper) -> Result<PrintedPaper> {
+    let mut print = paper.latest.clone();
+    if new.print.batch.is_some() && new.print.batch != print.batch {
+        print.batch = new.print.batch;
+        rewrite_print(tx, &new.tenant, &print).await?;
+    }
+    save_print(tx, new, &print).await?;
+    Ok(print)
+}
+
+/// Voids a live paper. If the number of an invoice was typed, its cars forget it, because their next one needs another.
+async fn mark_as_void(
+    tx: &mut Tx,
+    tenant: &Tenant,
+    paper: &IssuedPaper,
+    reason: &str,
+    now: OffsetDateTime,
+) -> Result<()> {
+    const MARK: &str = "
+        insert into paper_marks (tenant_id, paper_id, voided_at, void_reason)
+        values ($1, $2, $3, $4)
+        on conflict (tenant_id, paper_id) do update
+        set voided_at = excluded.voided_at, void_reason = excluded.void_reason
+        where paper_marks.voided_at is null";
+    const FORGET_NUMBER: &str = "delete from paper_values where tenant_id = $1 and case_id = $2 and name = $3 and value = $4";
+
+    execute!(&mut *tx, |c| sqlx::query(MARK)
+        .bind(tenant.as_str())
+        .bind(paper.id())
+        .bind(Instant(now))
+        .bind(reason)
+        .execute(&mut **c))?;
+
+    if paper.kind != Kind::PackingList {
+        for case_id in &paper.cars {
+            execute!(&mut *tx, |c| sqlx::query(FORGET_NUMBER)
+                .bind(tenant.as_str())
+                .bind(*case_id)
+                .bind(paper.kind.number_name())
+                .bind(&paper.mark.number)
+                .execute(&mut **c))?;
+        }
+    }
+    Ok(())
+}
+
+/// Takes the next number of a series that nobody has typed for a paper, printed or not.
+async fn take_untyped_number(
+    tx: &mut Tx,
+    series: &mut LockedSeries<'_>,
+    new: &NewPrint,
+) -> Result<String> {
+    const FIND_TYPED: &str = "
+        select name
+        from paper_values
+        where tenant_id = $1 and value = $2 and name in ('invoice.number', 'proforma.number')
+        limit 1";
+
+    loop {
+        let number = series.take_next_number(tx, new.print.date.year()).await?;
+        let typed: Option<String> = on!(&mut *tx, |c| sqlx::query_scalar(FIND_TYPED)
+            .bind(new.tenant.as_str())
+            .bind(&number)
+            .fetch_optional(&mut **c)
+            .await)?;
+        if typed.is_none() {
+            return Ok(number);
+        }
+    }
+}
