@@ -23,6 +23,12 @@ const correct = async (user, name, work) => {
 const mainText = ({ page }) => page.innerText("main");
 const rowOf = ({ page }, car) => page.locator(".records tbody tr", { hasText: car.vin });
 
+/** Returns the name of the file that a click downloads. */
+const download = async (target) => {
+  const [file] = await Promise.all([target.page().waitForEvent("download"), target.click()]);
+  return file.suggestedFilename();
+};
+
 const openCar = async (user, car) => {
   await user.click(section(user, "车辆"));
   await user.click(rowOf(user, car).locator("th a"));
@@ -256,10 +262,6 @@ const uploadAndDownload = async (user) => {
   const { page } = user;
   const car = { ...clerk.buildCar("petrol", 1), country: "哈萨克斯坦" };
   const switchLanguage = (name) => user.click(page.locator("#languages").getByText(name));
-  const download = async (locator) => {
-    const [file] = await Promise.all([page.waitForEvent("download"), locator.click()]);
-    return file.suggestedFilename();
-  };
 
   await sendStock(user, [car]);
   await switchLanguage("English");
@@ -298,10 +300,6 @@ const uploadAndDownload = async (user) => {
 const sendPapersAbroad = async (user) => {
   const { page } = user;
   const cars = [1, 2].map((number) => ({ ...clerk.buildCar("petrol", number), country: "哈萨克斯坦" }));
-  const download = async (target) => {
-    const [file] = await Promise.all([page.waitForEvent("download"), target.click()]);
-    return file.suggestedFilename();
-  };
   await uploadStock(user, cars);
   await user.click(button(user, "加入合同"));
   const ids = await page.locator("#cars input[name=case]").evaluateAll((boxes) => boxes.map((box) => `case=${box.value}`));
@@ -309,15 +307,20 @@ const sendPapersAbroad = async (user) => {
   const offer = page.locator("li[data-kind=proforma-invoice]");
 
   await page.goto(papers);
-  assert.equal(await download(offer.getByRole("link", { name: /俄文/ })), "形式发票 PI-2026-0001.pdf");
+  await download(link(user, "全部下载（ZIP）"));
+  await page.reload();
+  await user.click(offer.getByRole("button", { name: "出具（2 辆）" }));
+  assert.equal(await download(offer.getByRole("link", { name: "下载 PDF" })), "形式发票 PI-2026-0001.pdf");
   await user.click(link(user, "运输信息、编号及英文车名"));
   await user.fill(page.getByLabel("运输工具名称及航次号", { exact: true }), "X9012");
   await user.fill(page.getByLabel(new RegExp(`^集装箱号.*${cars[0].vin}`)), "CSQU3054383");
   await user.fill(page.getByLabel(new RegExp(`^英文品牌及车型.*${cars[0].vin}`)), "Volkswagen Passat");
   await user.look("paper-details");
   await user.click(button(user, "保存"));
-  assert.match(await offer.innerText(), /编号 PI-2026-0001.*Volkswagen Magotan.*Volkswagen Passat/s);
-  assert.equal(await download(offer.getByRole("link", { name: /俄文/ })), "形式发票 PI-2026-0001 第 1 次修订.pdf");
+  assert.equal(await offer.locator(".tag").innerText(), "已出具");
+  await user.click(offer.locator("summary"));
+  await user.click(offer.getByRole("button", { name: "出具修订版" }));
+  assert.equal(await download(offer.getByRole("link", { name: "下载 PDF" })), "形式发票 PI-2026-0001 第 1 次修订.pdf");
 
   await openCar(user, cars[0]);
   await page.goto(`${page.url().replace("/cars/", "/cases/")}/buyer`);
@@ -329,6 +332,61 @@ const sendPapersAbroad = async (user) => {
   assert.match(await download(page.locator("#files a")), /^Счёт-проформа PI-2026-0001 редакция 1\.pdf$/);
   await page.goto(`${page.url()}?lang=zh`);
   await user.look("buyer-with-papers");
+};
+
+const cancelLicensedSale = async (user, prepareCars) => {
+  const { page } = user;
+  const cars = [1, 2].map((number) => clerk.buildCar("petrol", number));
+  const [staying, cancelled] = cars;
+  const invoice = page.locator("li[data-kind=invoice]");
+  await prepareCars(cars);
+  await shipping.formBatches(user);
+  await shipping.printPapers(user);
+  const batch = page.url();
+  await user.click(invoice.getByRole("link", { name: "去补填" }));
+  await user.click(page.locator("#missing .tasks li", { hasText: "买方地址" }).getByRole("link"));
+  await page.locator("main details").evaluateAll((folds) => folds.forEach((fold) => fold.setAttribute("open", "")));
+  await user.fill(field(user, "买方地址"), "Almaty");
+  await user.fill(field(user, "买方税号"), "990140000385");
+  await user.choose(page.locator("[name='contract.incoterm']"), "FCA");
+  await user.click(button(user, "保存"));
+  await page.goto(batch);
+  await user.click(invoice.getByRole("button", { name: "出具（2 辆）" }));
+  await shipping.enterLicences(user, cars.length);
+
+  await openCar(user, staying);
+  await user.click(link(user, "归档出运单据"));
+  await user.upload(page.locator("#bill-of-lading"), [clerk.buildScan("提单")]);
+  await user.look("filing");
+  await user.click(button(user, "保存"));
+  assert.match(await download(link(user, "提单.pdf")), /^提单.*\.pdf$/);
+
+  await correct(user, "a licensed sale", async () => {
+    await openCar(user, cancelled);
+    await user.click(link(user, "改签或取消销售"));
+    await user.choose(field(user, "改签到"), "暂无新买家：先关闭，以后再改签");
+    await user.click(page.getByLabel("确认撤销证书"));
+    await user.look("cancel-licensed");
+    await user.click(button(user, "确认"));
+  });
+  assert.match(await mainText(user), /取消了本次销售，证书已撤销/);
+
+  await user.click(section(user, "车辆"));
+  await user.fill(page.getByRole("searchbox"), "INV-2026-0001");
+  assert.match(await download(button(user, "导出 Excel")), /^车辆 .*\.xlsx$/);
+  assert.match(await rowOf(user, staying).innerText(), /USD\s+INV-2026-0001/);
+  await user.look("cars-with-invoices");
+
+  await page.goto(batch);
+  assert.match(await invoice.innerText(), /INV-2026-0001 第 1 次修订.*1 辆/s);
+  await user.click(invoice.locator("summary"));
+  await user.look("issued-invoice");
+  await user.fill(invoice.getByLabel("作废原因"), "抬头有误");
+  await user.click(invoice.getByRole("button", { name: "作废" }));
+  await user.click(section(user, "车辆"));
+  await user.click(link(user, "发票台账"));
+  await user.look("register");
+  assert.equal(await download(page.getByRole("link", { name: "初版" })), "商业发票 INV-2026-0001 已作废.pdf");
 };
 
 const confirmGuessedValues = async (user) => {
@@ -401,6 +459,7 @@ module.exports = {
   "a slip in a paper report is questioned, and a pass after a failure waits for a review": inspectAgainOnPaper,
   "a car with only a title is taken on, and its declaration waits for the registered brand and model": confirmGuessedValues,
   "a pro forma invoice is issued and revised, and the buyer gets it with the shipment": sendPapersAbroad,
+  "a licensed sale is cancelled, and its invoice is revised, voided and still listed": cancelLicensedSale,
   "a mistyped mileage and a wrong police status are corrected": correctStatusAndMileage,
   "an upload outlasts a change of language, a large one is refused in words, and downloads have names": uploadAndDownload,
   "a blocked car has one status, and its page starts with the rule and the remedies": readBlockedCar,

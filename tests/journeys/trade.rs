@@ -49,6 +49,7 @@ mod invoices;
 mod issued;
 mod papers;
 mod reports;
+mod sales;
 mod selections;
 pub(crate) mod shipments;
 mod terms;

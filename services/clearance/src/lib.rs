@@ -16,6 +16,7 @@ mod metrics;
 pub mod papers;
 mod peers;
 mod rpc;
+mod sales;
 mod services;
 pub mod supervision;
 pub mod trade;
@@ -52,6 +53,8 @@ use worker::publish_mandates::run_mandate_publisher;
 use worker::publish_stop_orders::run_stop_order_publisher;
 use worker::queue_length::sample_queue_length;
 use worker::{follow, run_worker};
+
+use crate::sales::service::Sales;
 
 /// Writes, reads and deletes a test object in the bucket of documents.
 pub async fn try_document_bucket(config: &Config) -> Result<(), Error> {
@@ -140,6 +143,13 @@ fn route_services(services: Services, access: &Access, max_bytes: usize) -> Chan
     let trade = TradeHandlers {
         service: Arc::clone(&services.trade),
         buyer_links: Arc::clone(&services.buyer_links),
+        papers: Arc::clone(&services.papers),
+        sales: Sales {
+            trade: Arc::clone(&services.trade),
+            papers: Arc::clone(&services.papers),
+            buyer_links: Arc::clone(&services.buyer_links),
+            officers: Arc::clone(&services.officers),
+        },
     };
     let papers = PapersHandlers {
         service: Arc::clone(&services.papers),

@@ -80,6 +80,8 @@ addresses! {
     Letter = "/console/cars/letter";
     SubmitCars = "/console/cars/submit";
     ExpiredCars = "/console/cars/expired";
+    CarWorkbook = "/console/cars/workbook";
+    FileDocuments = "/console/cars/file";
     MoveCars = "/console/cars/move";
     Car(case) = "/console/cars/{case}";
     CarPrintout(case) = "/console/cars/{case}/printout";
@@ -135,6 +137,10 @@ addresses! {
     ConfirmCommodityCodes = "/console/commodity-codes/confirm";
     Papers = "/console/papers";
     PaperFile = "/console/papers/file";
+    IssuedPapers = "/console/papers/issued";
+    IssuePaper = "/console/papers/issue";
+    VoidPaper = "/console/papers/void";
+    PaperRevision(print) = "/console/papers/revisions/{print}";
     PaperValues = "/console/papers/values";
     PaperDetails = "/console/papers/details";
     PaperScans = "/console/papers/scans";

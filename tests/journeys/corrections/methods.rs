@@ -14,7 +14,7 @@ const PACKAGES: [&str; 3] = [
 const NO_SIDE_EFFECTS: i32 = 1;
 
 /// Why a method cannot hide a defect, and the methods for which that holds.
-const EXEMPT: [(&str, &[&str]); 14] = [
+const EXEMPT: [(&str, &[&str]); 15] = [
     (
         "every round plays it on the way to a certificate",
         &["CreateLicenceBatch", "SubmitLicenceBatch", "RecordLicence"],
@@ -60,11 +60,15 @@ const EXEMPT: [(&str, &[&str]); 14] = [
         ],
     ),
     (
+        "it closes a case as BatchMoveCars or an expiry does, and lifts nothing",
+        &["BatchCancelSales"],
+    ),
+    (
         "it replaces a document as BatchAttachScans does",
         &["AttachPaperScan"],
     ),
     (
-        "it submits as SubmitCase does, or changes only what the next submission declares",
+        "it submits as SubmitCase does, or changes only what the next judgement reads about the company or the sale",
         &["BatchSubmitCars", "SaveCompany", "UpdateContract"],
     ),
     (
@@ -115,7 +119,7 @@ const EXEMPT: [(&str, &[&str]); 14] = [
     ),
     (
         "only the operator calls it, and what was typed from the erased papers stays",
-        &["ErasePerson", "EraseDocumentFile"],
+        &["ErasePerson", "EraseDocumentFile", "BatchEraseBuyers"],
     ),
     (
         "only services call it, to copy their own records",

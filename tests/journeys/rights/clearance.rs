@@ -13,7 +13,7 @@ const SERVICES: [&str; 3] = [
 ];
 
 /// Methods that name no stored record, that stream, or that need a record of another kind. Their own tests check the right.
-const ELSEWHERE: [&str; 34] = [
+const ELSEWHERE: [&str; 36] = [
     "OpenCase",
     "BatchFileCases",
     "SaveCompany",
@@ -26,6 +26,8 @@ const ELSEWHERE: [&str; 34] = [
     "EraseDocumentFile",
     "AttachPaperScan",
     "ReadPaperScan",
+    "BatchCancelSales",
+    "BatchEraseBuyers",
     "VoidPaper",
     "ListIssuedPapers",
     "DownloadIssuedPaper",

@@ -17,6 +17,10 @@ const CLEARANCE: Features = &[
     ("papers", &["cases", "licences", "trade"]),
     ("buyer_links", &["cases", "certificates", "trade", "papers"]),
     ("supervision", &["cases", "certificates"]),
+    (
+        "sales",
+        &["cases", "trade", "papers", "buyer_links", "supervision"],
+    ),
     ("worker", &["cases", "certificates", "trade"]),
     ("invariants", &["cases", "certificates"]),
 ];

@@ -156,6 +156,18 @@ impl BuyerLinks {
         Ok(link)
     }
 
+    /// Withdraws all links of a car, and forgets for whom they were made.
+    pub(crate) async fn end_links_of_car(
+        &self,
+        tenant: &Tenant,
+        case_id: Uuid,
+    ) -> Result<(), Error> {
+        Ok(self
+            .store
+            .end_links_of_case(tenant, case_id, self.clock.now())
+            .await?)
+    }
+
     /// Passes on the links of a person whose account is removed or reset.
     pub(crate) async fn hand_over_buyer_links(
         &self,

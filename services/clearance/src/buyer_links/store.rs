@@ -143,6 +143,27 @@ impl BuyerLinkStore {
         })
     }
 
+    pub(crate) async fn end_links_of_case(
+        &self,
+        tenant: &Tenant,
+        case_id: Uuid,
+        now: OffsetDateTime,
+    ) -> Result<()> {
+        const UPDATE: &str = "
+            update buyer_links
+            set withdrawn_at = coalesce(withdrawn_at, $3), buyer = ''
+            where tenant_id = $1 and case_id = $2";
+
+        storage::transaction!(self.db, storage::Error, |tx| {
+            execute!(&mut *tx, |c| sqlx::query(UPDATE)
+                .bind(tenant.as_str())
+                .bind(case_id)
+                .bind(Instant(now))
+                .execute(&mut **c))?;
+            Ok(())
+        })
+    }
+
     /// Passes the open links that a person created or took over to a successor. A withdrawal ends only those that the person
     /// created, because nobody else ever saw their secrets.
     pub(crate) async fn hand_over_buyer_links(

@@ -13,6 +13,7 @@ mod decision_body;
 pub(crate) mod document_files;
 pub(crate) mod events;
 pub(crate) mod exports;
+mod filed_documents;
 pub(crate) mod follow;
 pub(crate) mod list;
 pub(crate) mod mandates;

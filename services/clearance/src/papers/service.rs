@@ -7,6 +7,7 @@ pub(crate) mod for_buyers;
 pub(crate) mod issued;
 mod issuing;
 pub(crate) mod list;
+mod of_sales;
 pub(crate) mod print;
 mod records;
 pub(crate) mod scans;

@@ -3,16 +3,19 @@
 
 use std::sync::Arc;
 
-use tongguan_access::caller;
+use tongguan_access::{Caller, caller};
 use tongguan_api::clearance::v1 as pb;
 use tongguan_api::clearance::v1::export_trade_server::ExportTrade;
 use tonic::{Request, Response};
+use uuid::Uuid;
 
 use crate::buyer_links::rpc as buyer_links;
 use crate::buyer_links::service::BuyerLinks;
 use crate::cases::service::callers::RecordId;
 use crate::licences::wire::encode_batch;
+use crate::papers::service::Papers;
 use crate::rpc::RpcResult;
+use crate::sales::service::Sales;
 use crate::trade::service::Trade;
 use crate::trade::wire::{cars, contracts, decode_page, requests};
 use crate::wire::decode_id;
@@ -21,6 +24,18 @@ use crate::wire::decode_id;
 pub(crate) struct TradeHandlers {
     pub(crate) service: Arc<Trade>,
     pub(crate) buyer_links: Arc<BuyerLinks>,
+    pub(crate) papers: Arc<Papers>,
+    pub(crate) sales: Sales,
+}
+
+impl TradeHandlers {
+    async fn respond_with_car(&self, caller: &Caller, id: Uuid) -> RpcResult<pb::Car> {
+        let mut car = self.service.get_car(caller, id).await?;
+        self.papers
+            .add_invoice_numbers(&caller.tenant, std::slice::from_mut(&mut car))
+            .await?;
+        Ok(Response::new(cars::encode_car(car, true)))
+    }
 }
 
 #[tonic::async_trait]
@@ -176,6 +191,28 @@ impl ExportTrade for TradeHandlers {
         Ok(Response::new(cars::encode_results(results)))
     }
 
+    async fn batch_cancel_sales(
+        &self,
+        request: Request<pb::BatchCancelSalesRequest>,
+    ) -> RpcResult<pb::CarResults> {
+        let caller = caller(&request)?;
+        let ids = requests::decode_case_ids(&request.get_ref().case_ids)?;
+
+        let results = self.sales.cancel_sales(&caller, ids).await?;
+        Ok(Response::new(cars::encode_results(results)))
+    }
+
+    async fn batch_erase_buyers(
+        &self,
+        request: Request<pb::BatchEraseBuyersRequest>,
+    ) -> RpcResult<pb::CarResults> {
+        let caller = caller(&request)?;
+        let ids = requests::decode_case_ids(&request.get_ref().case_ids)?;
+
+        let results = self.sales.erase_buyers(&caller, ids).await?;
+        Ok(Response::new(cars::encode_results(results)))
+    }
+
     async fn correct_car_vin(
         &self,
         request: Request<pb::CorrectCarVinRequest>,
@@ -184,8 +221,7 @@ impl ExportTrade for TradeHandlers {
         let (id, vin) = requests::decode_vin_correction(request.get_ref())?;
 
         let new_id = self.service.correct_vin(&caller, id, vin).await?;
-        let car = self.service.get_car(&caller, new_id).await?;
-        Ok(Response::new(cars::encode_car(car, true)))
+        self.respond_with_car(&caller, new_id).await
     }
 
     async fn remove_car_document(
@@ -197,8 +233,7 @@ impl ExportTrade for TradeHandlers {
         let document = decode_id("document_id", &request.get_ref().document_id)?;
 
         self.service.remove_document(&caller, id, document).await?;
-        let car = self.service.get_car(&caller, id).await?;
-        Ok(Response::new(cars::encode_car(car, true)))
+        self.respond_with_car(&caller, id).await
     }
 
     async fn remove_from_licence_batch(
@@ -236,10 +271,16 @@ impl ExportTrade for TradeHandlers {
         request: Request<pb::ListCarsRequest>,
     ) -> RpcResult<pb::ListCarsResponse> {
         let caller = caller(&request)?;
+        let with_invoices = request.get_ref().with_invoices;
         let query = requests::decode_car_query(request.into_inner())?;
         let with_tasks = query.options.with_tasks;
 
-        let page = self.service.list_cars(&caller, query).await?;
+        let mut page = self.service.list_cars(&caller, query).await?;
+        if with_invoices {
+            self.papers
+                .add_invoice_numbers(&caller.tenant, &mut page.cars)
+                .await?;
+        }
         Ok(Response::new(cars::encode_car_page(page, with_tasks)))
     }
 
@@ -252,8 +293,7 @@ impl ExportTrade for TradeHandlers {
             .switch_for_reading(&caller, "GetCar", RecordId::Case(id))
             .await?;
 
-        let car = self.service.get_car(&caller, id).await?;
-        Ok(Response::new(cars::encode_car(car, true)))
+        self.respond_with_car(&caller, id).await
     }
 
     async fn list_inspection_orders(
@@ -397,8 +437,7 @@ impl ExportTrade for TradeHandlers {
         self.service
             .correct_reported_exit(&caller, id, request.declaration_number)
             .await?;
-        let car = self.service.get_car(&caller, id).await?;
-        Ok(Response::new(cars::encode_car(car, true)))
+        self.respond_with_car(&caller, id).await
     }
 
     async fn batch_take_back_exits(
@@ -423,8 +462,7 @@ impl ExportTrade for TradeHandlers {
         self.service
             .correct_deregistration(&caller, id, request.document)
             .await?;
-        let car = self.service.get_car(&caller, id).await?;
-        Ok(Response::new(cars::encode_car(car, true)))
+        self.respond_with_car(&caller, id).await
     }
 
     async fn batch_take_back_deregistrations(

@@ -5,6 +5,7 @@ pub(crate) mod cars;
 mod company_code;
 pub(crate) mod contracts;
 mod edits;
+mod filing;
 pub(crate) mod inspections;
 pub(crate) mod lists;
 pub(crate) mod replacements;
@@ -76,15 +77,19 @@ pub(crate) struct Car {
 }
 
 /// The cars of a request that the caller may see.
-struct RequestedCars<'a> {
+pub(crate) struct RequestedCars<'a> {
     caller: &'a Caller,
     by_id: BTreeMap<Uuid, Car>,
 }
 
 impl RequestedCars<'_> {
+    pub(crate) fn get(&self, id: Uuid) -> Result<&Car, Error> {
+        self.by_id.get(&id).ok_or(Error::CaseNotFound { id })
+    }
+
     /// Returns the car with this id. Fails unless the caller is its exporter of record.
-    fn get_as_exporter(&self, id: Uuid) -> Result<&Car, Error> {
-        let car = self.by_id.get(&id).ok_or(Error::CaseNotFound { id })?;
+    pub(crate) fn get_as_exporter(&self, id: Uuid) -> Result<&Car, Error> {
+        let car = self.get(id)?;
         ensure_exporter_of_record(self.caller, &car.case.exporter.code)?;
         Ok(car)
     }
@@ -93,7 +98,7 @@ impl RequestedCars<'_> {
         self.by_id.values().map(|car| car.case.vin).collect()
     }
 
-    fn build_result(&self, id: Uuid, outcome: Result<(), Error>) -> CarResult {
+    pub(crate) fn build_result(&self, id: Uuid, outcome: Result<(), Error>) -> CarResult {
         CarResult {
             case_id: Some(id),
             vin: self.by_id.get(&id).map(|car| car.case.vin),
@@ -206,7 +211,7 @@ impl Trade {
     }
 
     /// Reads the cases with these ids and their trade data, leaving out those that do not exist or that the caller may not see.
-    async fn read_requested_cars<'a>(
+    pub(crate) async fn read_requested_cars<'a>(
         &self,
         caller: &'a Caller,
         ids: &[Uuid],

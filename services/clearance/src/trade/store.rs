@@ -6,6 +6,7 @@ mod entered;
 mod kept_terms;
 pub(crate) mod lists;
 pub(crate) mod number_series;
+pub(crate) mod search;
 
 use tongguan_storage::{Database, StorageFormat};
 

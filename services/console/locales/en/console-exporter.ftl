@@ -318,7 +318,6 @@ exporter-stage-done = Done
 exporter-stage-refused = May not leave
 exporter-stage-closed = Closed
 exporter-next-step = Next step
-exporter-who = Who
 exporter-next-step-is = Next step: { $step }
 exporter-due-on = By: { $day }
 exporter-step-not-before = { $step }, from { $day }: an earlier licence would end before the departure
@@ -418,7 +417,7 @@ exporter-closed-revoked = Certificate revoked
 ## The list of cars, and one car
 
 exporter-cars-empty = No car yet
-exporter-search = VIN, plate, make or stock number
+exporter-search = VIN, plate, make, buyer, price, invoice or licence
 exporter-all-contracts = All contracts
 exporter-charges = Import charges, about
 exporter-charges-hint = Charges are estimates; only customs assesses them. A total needs the car's price.

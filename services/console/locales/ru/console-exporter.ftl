@@ -318,7 +318,6 @@ exporter-stage-done = Завершено
 exporter-stage-refused = Вывоз запрещён
 exporter-stage-closed = Закрыто
 exporter-next-step = Следующий шаг
-exporter-who = Кто
 exporter-next-step-is = Следующий шаг: { $step }
 exporter-due-on = Срок: { $day }
 exporter-step-not-before = { $step }, начиная с { $day }: лицензия, выданная раньше, закончится до отправки
@@ -418,7 +417,7 @@ exporter-closed-revoked = Сертификат отозван
 ## The list of cars, and one car
 
 exporter-cars-empty = Автомобилей пока нет
-exporter-search = VIN, госномер, марка или складской номер
+exporter-search = VIN, госномер, марка, покупатель, цена, счёт или лицензия
 exporter-all-contracts = Все контракты
 exporter-charges = Платежи при ввозе, около
 exporter-charges-hint = Платежи — оценка; начисляет их только таможня. Для итога нужна цена автомобиля.

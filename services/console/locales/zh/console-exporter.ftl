@@ -318,7 +318,6 @@ exporter-stage-done = 已完成
 exporter-stage-refused = 不可出口
 exporter-stage-closed = 已关闭
 exporter-next-step = 下一步
-exporter-who = 负责
 exporter-next-step-is = 下一步：{ $step }
 exporter-due-on = 期限：{ $day }
 exporter-step-not-before = { $step }（自{ $day }起办理：此前签发的许可证在启运前即失效）
@@ -418,7 +417,7 @@ exporter-closed-revoked = 证书已撤销
 ## The list of cars, and one car
 
 exporter-cars-empty = 还没有车辆
-exporter-search = 车架号、号牌、品牌或库存编号
+exporter-search = 车架号、车牌、品牌、买方、价格、发票号或许可证号
 exporter-all-contracts = 全部合同
 exporter-charges = 进口税费（约）
 exporter-charges-hint = 税费仅为估算，以海关核定为准。须有单价才能显示合计。

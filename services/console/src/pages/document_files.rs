@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use axum::body::Body;
 use bytes::Bytes;
 use http::Response;
-use tongguan_api::clearance::v1::ListDocumentFilesRequest;
+use tongguan_api::clearance::v1::{Document, ListDocumentFilesRequest};
 
 use super::{Page, PageContext, validate_id};
 use crate::address;
@@ -62,8 +62,15 @@ pub(super) async fn download_document_file(
         &case.destination,
     )
     .await;
-    let mut documents = case.documents.iter();
-    let document = documents.find(|document| document.document_id == document_id);
+    let find = |documents: Vec<Document>| {
+        documents
+            .into_iter()
+            .find(|document| document.document_id == document_id)
+    };
+    let document = match find(case.documents) {
+        None => find(context.gateway.get_car(case_id).await?.filed_documents),
+        attached => attached,
+    };
     let title = document.map(|document| names.name_of(&document.code));
 
     let name = format!("{} {}", title.unwrap_or_default(), case.vin);

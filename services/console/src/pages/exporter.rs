@@ -3,6 +3,7 @@
 mod car_documents;
 mod car_grid;
 mod car_page;
+mod car_workbook;
 mod cars;
 mod company;
 mod company_code;
@@ -10,6 +11,7 @@ mod contracts;
 pub(super) mod dashboard;
 mod details;
 mod expiry;
+mod filing;
 pub(super) mod form_page;
 mod history;
 mod inspection;
@@ -45,6 +47,9 @@ pub(super) fn add_routes(routes: Routes) -> Routes {
         .get(take_on::show_list_rows_to_add)
         .post(take_on::add_list_rows_to_contract)
         .get(cars::show_list)
+        .get(car_workbook::download)
+        .get(filing::show_form)
+        .post(filing::file_documents)
         .get(vehicle::show_new_form)
         .post(vehicle::add_car)
         .get(details::show_form)

@@ -11,10 +11,12 @@ mod corrections;
 mod deregistrations;
 mod desk;
 mod exits;
+mod issued_papers;
 mod licence_recorder;
 mod licences;
 mod paper_details;
 mod paper_files;
+mod paper_rows;
 mod paper_values;
 mod papers;
 mod selection;
@@ -29,8 +31,8 @@ pub(super) use exits::read_declaration_number;
 pub(super) use paper_values::build_control as build_paper_control;
 pub(super) use papers::MAX_CARS_ON_PAPER;
 pub(super) use selection::{
-    awaits_deregistration, awaits_exit, first_day_to_apply, format_car_name, join_car_name,
-    model_or_name,
+    awaits_deregistration, awaits_exit, first_day_to_apply, format_car_name, format_price,
+    join_car_name, model_or_name,
 };
 
 use tongguan_language::Arguments;
@@ -48,6 +50,10 @@ pub(super) fn add_routes(routes: Routes) -> Routes {
         .get(papers::show_papers)
         .post(papers::redirect_to_selection)
         .get_with_effect(paper_files::download_paper)
+        .get(paper_files::download_revision)
+        .get(issued_papers::show_register)
+        .post(issued_papers::issue_paper)
+        .post(issued_papers::void_paper)
         .post(papers::save_values)
         .get(paper_details::show_form)
         .post(paper_details::save)

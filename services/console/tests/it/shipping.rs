@@ -167,7 +167,8 @@ async fn outdated_printed_document_names_the_value_that_changed() {
         let change =
             json!({ "label": { "en": "Buyer" }, "printed": "Old Ltd", "current": "New Ltd" });
         let print = json!({ "printNumber": "AB12", "outdated": true, "scanSha256": "ab", "changes": [change] });
-        let paper = json!({ "kind": "invoice", "state": "STATE_READY", "prints": [print] });
+        let paper =
+            json!({ "kind": "customs-declaration", "state": "STATE_READY", "prints": [print] });
         (200, json!({ "papers": [paper] }))
     });
 

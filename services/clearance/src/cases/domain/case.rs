@@ -229,6 +229,9 @@ pub struct Case {
     /// True if the exit was entered only after the certificate had expired.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub is_exit_reported_afterwards: bool,
+    /// True if the certificate was revoked because the exporter cancelled the sale.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_sale_cancelled: bool,
     /// Last day for the deregistration.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub deregister_by: Option<Date>,
@@ -367,6 +370,7 @@ impl Case {
             is_certificate_used: false,
             exit: None,
             is_exit_reported_afterwards: false,
+            is_sale_cancelled: false,
             deregister_by: None,
             deregistered: None,
             deregistration_document: String::new(),

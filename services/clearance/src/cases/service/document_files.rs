@@ -252,10 +252,15 @@ impl DocumentFiles {
         purpose: String,
     ) -> Result<OpenedFile, Error> {
         let case = self.cases.get_case(caller, case_id).await?;
+        let filed = self
+            .store
+            .list_filed_documents(&caller.tenant, case_id)
+            .await?;
 
         let document = case
             .documents
             .iter()
+            .chain(&filed)
             .find(|document| document.id == document_id)
             .ok_or(Error::DocumentNotFound { id: document_id })?;
         self.open_file_of_case(caller, &case, document.sha256.clone(), purpose)
@@ -368,10 +373,15 @@ impl DocumentFiles {
         case_id: Uuid,
     ) -> Result<Vec<(DocumentFile, Vec<AccessRecord>)>, Error> {
         let case = self.cases.get_case(caller, case_id).await?;
+        let filed = self
+            .store
+            .list_filed_documents(&caller.tenant, case_id)
+            .await?;
 
         let hashes = case
             .documents
             .iter()
+            .chain(&filed)
             .map(|document| document.sha256.as_str())
             .collect();
         let mut files = self

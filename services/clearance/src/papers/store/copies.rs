@@ -1,11 +1,12 @@
 //! The stored copies of issued papers.
 
+use time::OffsetDateTime;
 use tongguan_papers::{COPY_FORMAT, FinishedPaper};
 use tongguan_storage::packed::to_json;
-use tongguan_storage::{self as storage, Result, Tx, execute, on};
+use tongguan_storage::{self as storage, Instant, Result, Tx, execute, on};
 use tongguan_vocabulary::Tenant;
 
-use super::PaperStore;
+use super::{PaperStore, rewrite_print};
 use crate::error::Error;
 use crate::papers::domain::PrintedPaper;
 
@@ -27,6 +28,36 @@ impl PaperStore {
         Ok(row
             .map(|(format, content)| FinishedPaper::from_stored(format, &content))
             .transpose()?)
+    }
+
+    /// Stores these records in place of the earlier ones, and deletes the copies of their papers.
+    pub(crate) async fn erase_copies(
+        &self,
+        tenant: &Tenant,
+        prints: &[PrintedPaper],
+        now: OffsetDateTime,
+    ) -> Result<()> {
+        const DELETE: &str = "delete from paper_copies where tenant_id = $1 and paper_id = $2";
+        const MARK: &str = "
+            insert into paper_marks (tenant_id, paper_id, erased_at)
+            values ($1, $2, $3)
+            on conflict (tenant_id, paper_id) do update set erased_at = coalesce(paper_marks.erased_at, excluded.erased_at)";
+
+        storage::transaction!(self.db, storage::Error, |tx| {
+            for print in prints {
+                rewrite_print(tx, tenant, print).await?;
+                execute!(&mut *tx, |c| sqlx::query(DELETE)
+                    .bind(tenant.as_str())
+                    .bind(print.paper_id())
+                    .execute(&mut **c))?;
+                execute!(&mut *tx, |c| sqlx::query(MARK)
+                    .bind(tenant.as_str())
+                    .bind(print.paper_id())
+                    .bind(Instant(now))
+                    .execute(&mut **c))?;
+            }
+            Ok(())
+        })
     }
 
     pub(crate) async fn save_copy(

@@ -30,6 +30,13 @@ impl EnteredValues {
             .map(|(name, value)| (name.as_str(), value.as_str()))
     }
 
+    /// Removes the values about the buyer.
+    pub fn erase_buyer(&mut self) {
+        for (_, value) in self.0.iter_mut().filter(|(name, _)| is_about_buyer(name)) {
+            value.clear();
+        }
+    }
+
     /// Keeps only the values that describe the car itself, whoever buys it.
     pub fn drop_values_of_sale(&mut self) {
         const AMOUNTS: [&str; 5] = [
@@ -79,4 +86,9 @@ pub(crate) fn is_same_value(first: &str, second: &str) -> bool {
         None => (text, ""),
     };
     without_zeros(first) == without_zeros(second)
+}
+
+/// True for the name of a value that describes the buyer.
+pub fn is_about_buyer(name: &str) -> bool {
+    name.starts_with("buyer.")
 }

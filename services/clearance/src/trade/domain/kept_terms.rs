@@ -6,7 +6,7 @@ use tongguan_language::{Language, text};
 use tongguan_papers::Text;
 use tongguan_vocabulary::Vin;
 
-use super::entered::{EnteredValues, PRICE, is_same_value};
+use super::entered::{EnteredValues, PRICE, is_about_buyer, is_same_value};
 use super::{Contract, Price, TradeData};
 use crate::cases::domain::Case;
 use crate::cases::domain::text::normalise_text;
@@ -98,6 +98,18 @@ impl KeptTerms {
         (case.licence.is_some() && case.round == self.round).then_some(self)
     }
 
+    /// Forgets who the buyer was.
+    pub fn erase_buyer(&mut self) {
+        for terms in [&mut self.licensed, &mut self.latest] {
+            terms.entered.erase_buyer();
+            if let Some(contract) = &mut terms.contract {
+                contract.buyer.name.clear();
+                contract.buyer.address.clear();
+                contract.buyer.tax_number = None;
+            }
+        }
+    }
+
     /// The name of the buyer whom the car keeps.
     pub fn buyer_name(&self) -> &str {
         self.latest.buyer_name()
@@ -129,7 +141,7 @@ impl ChangedTerm {
                         );
                     }
                     PRICE => text!(language, "licence-term-price", vin = vin.as_str()),
-                    name if name.starts_with("buyer.") => {
+                    name if is_about_buyer(name) => {
                         text!(language, "licence-term-buyer").to_owned()
                     }
                     _ => text!(language, "licence-term-contract").to_owned(),
@@ -178,11 +190,8 @@ impl TradeData {
                     .0
                     .clone()
                     .into_iter()
-                    .filter(|(name, _)| name.starts_with("buyer."));
-                terms
-                    .entered
-                    .0
-                    .retain(|name, _| !name.starts_with("buyer."));
+                    .filter(|(name, _)| is_about_buyer(name));
+                terms.entered.0.retain(|name, _| !is_about_buyer(name));
                 terms.entered.0.extend(of_buyer);
             }
             _ => {}

@@ -3,12 +3,14 @@
 use tongguan_access::{Caller, Role};
 use tongguan_papers::Text;
 use tongguan_rpc::{PageToken, Violations};
+use tongguan_vocabulary::Tenant;
 use uuid::Uuid;
 
-use super::{MAX_CARS, PageRequest, Trade};
+use super::{Car, MAX_CARS, PageRequest, Trade};
 use crate::cases::service::Page;
 use crate::cases::service::rights::ensure_exporter_of_record;
 use crate::error::Error;
+use crate::trade::domain::kept_terms::KeptTerms;
 use crate::trade::domain::{Company, Contract};
 
 const MAX_WARNINGS: usize = 20;
@@ -184,6 +186,20 @@ impl Trade {
             },
             warnings,
         ))
+    }
+
+    /// Erases the buyer from what is kept and entered for a car. Its contract stays as it is.
+    pub(crate) async fn erase_buyer(&self, tenant: &Tenant, car: &Car) -> Result<(), Error> {
+        let mut kept = self.store.find_kept_terms(tenant, &[car.case.id]).await?;
+        kept.values_mut().for_each(KeptTerms::erase_buyer);
+        self.store.save_kept_terms(tenant, &kept).await?;
+
+        let mut entered = car.trade.entered.clone();
+        entered.erase_buyer();
+        Ok(self
+            .store
+            .save_paper_values(tenant, &[(car.case.id, entered)].into())
+            .await?)
     }
 
     pub(super) async fn read_contract(&self, caller: &Caller, id: Uuid) -> Result<Contract, Error> {

@@ -64,6 +64,9 @@ impl Trade {
         let size = query.page.clamped_size();
         let due_until = self.deregistration_notice_horizon();
 
+        self.store
+            .prepare_search(scope.reach, &mut filter.words)
+            .await?;
         if query.only_suspended {
             let mut suspended = self.store.list_suspended_cases(scope.reach).await?;
             suspended.retain(|id| filter.case_ids.is_empty() || filter.case_ids.contains(id));

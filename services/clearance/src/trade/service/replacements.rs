@@ -72,7 +72,7 @@ impl Trade {
             .await
     }
 
-    async fn take_off_sale(&self, caller: &Caller, case: &Case) -> Result<(), Error> {
+    pub(crate) async fn take_off_sale(&self, caller: &Caller, case: &Case) -> Result<(), Error> {
         self.leave_batch(caller, case).await?;
 
         let store = self.store.clone();

@@ -6,6 +6,7 @@ use tongguan_access::Caller;
 use uuid::Uuid;
 
 use super::cars::ensure_can_be_submitted;
+use super::filing::is_only_filed;
 use super::{Car, CarResult, MAX_CARS, Trade};
 use crate::cases::domain::evidence::InspectionEvidence;
 use crate::cases::domain::{Case, Document, DocumentKind, Event, State};
@@ -88,6 +89,13 @@ impl Trade {
         let is_repeated = car.case.current_documents().any(|attached| {
             is_same_document(attached, &document) || is_bare_copy(&document, attached)
         });
+        if !is_repeated
+            && is_only_filed(&document, &car.case)
+            && !self.is_in_returned_batch(caller, &car.case).await?
+        {
+            return self.file_document(caller, &car.case, document).await;
+        }
+
         let ends_request = document.is_paper_report() && car.trade.terms.inspection.is_some();
 
         if !is_repeated {
@@ -213,8 +221,10 @@ impl Trade {
         let document = case
             .documents
             .iter()
-            .find(|document| document.id == document_id && document.kind != DocumentKind::Mandate)
-            .ok_or(Error::DocumentNotFound { id: document_id })?;
+            .find(|document| document.id == document_id && document.kind != DocumentKind::Mandate);
+        let Some(document) = document else {
+            return self.remove_filed_document(caller, case, document_id).await;
+        };
         if !document.is_current() {
             return Ok(());
         }

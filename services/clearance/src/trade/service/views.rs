@@ -16,7 +16,7 @@ use crate::cases::domain::evidence::{
 };
 use crate::cases::domain::findings::disclose_findings;
 use crate::cases::domain::reconcile::reconcile_sources;
-use crate::cases::domain::{Case, Decision, State, checks, facts};
+use crate::cases::domain::{Case, Decision, Document, State, checks, facts};
 use crate::cases::service::findings::evidence_for_exporter;
 use crate::cases::service::rights::{may_see_company, redact_case};
 use crate::certificates::store::IssuedCertificate;
@@ -51,6 +51,9 @@ pub(crate) struct CarView {
     /// The latest certificate in its current state.
     pub(crate) certificate: Option<IssuedCertificate>,
     pub(crate) tasks: Vec<Task>,
+    pub(crate) filed_documents: Vec<Document>,
+    /// Empty until the papers add them.
+    pub(crate) invoice_numbers: Vec<String>,
     pub(crate) findings: Vec<CarFinding>,
     pub(crate) charges: Option<ChargeEstimate>,
     /// True if the caller may enter facts and documents of this car.
@@ -348,8 +351,19 @@ impl Trade {
                     .is_some_and(Decision::rests_on_paper_report),
             )
         };
+        let mut filed_documents = Vec::new();
+        if options.with_tasks && case.submitted_at.is_some() {
+            filed_documents = self
+                .file_store
+                .list_filed_documents(&caller.tenant, case.id)
+                .await?;
+            filed_documents.retain(Document::is_current);
+        }
+
         let is_own_car = caller.organisation.as_deref() == Some(case.exporter.code.as_str());
         Ok(CarView {
+            filed_documents,
+            invoice_numbers: Vec::new(),
             inspection_id: inspection_id.unwrap_or_default().to_owned(),
             is_inspection_on_paper,
             caller_prepares: is_own_car && caller.has_role(Role::Exporter),

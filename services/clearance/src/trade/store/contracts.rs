@@ -145,7 +145,7 @@ impl TradeStore {
     ) -> Result<bool, Error> {
         const UPDATE: &str = "
             update contracts
-            set number = $3, version = $4, body = $5
+            set number = $3, version = $4, body = $5, search_text = ''
             where tenant_id = $1 and id = $2 and version + 1 = $4";
 
         let updated = storage::transaction!(self.db, storage::Error, |tx| {

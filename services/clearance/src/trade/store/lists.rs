@@ -16,6 +16,7 @@ use uuid::Uuid;
 
 use super::TradeStore;
 use super::cars::TermsRow;
+use super::search::{SearchWord, push_reach, push_search_word};
 use crate::cases::domain::State;
 use crate::cases::store::list::{ALL_REAL_TENANTS, IS_AGENT_OR_EXPORTER};
 use crate::cases::store::owning_tenant::{RecordOwner, tenant_filter};
@@ -29,8 +30,8 @@ pub(crate) struct CarFilter {
     /// Only the cases that this agent may see.
     pub(crate) agent: Option<String>,
     pub(crate) contract: Option<Uuid>,
-    /// Folded words, each of which must occur in the car's VIN, plate, brand, model or reference.
-    pub(crate) words: Vec<String>,
+    /// Each of these must match the car or its sale.
+    pub(crate) words: Vec<SearchWord>,
     pub(crate) vins: Vec<Vin>,
     pub(crate) case_ids: Vec<Uuid>,
     pub(crate) with_certificate: bool,
@@ -79,18 +80,11 @@ struct CarRow {
     owner: RecordOwner,
 }
 
-/// The text of a case in which a search looks.
-const SEARCHED_TEXT: &str =
-    "lower(c.vin || ' ' || coalesce(c.make, '') || ' ' || coalesce(c.body ->> 'reference', ''))";
-
 /// Opens a condition on the terms of a case. The condition follows, beginning with `and`.
 macro_rules! push_has_terms {
     ($query:ident, $reach:expr) => {
         $query.push("c.id in (select case_id from car_terms where ");
-        match $reach {
-            Reach::Tenant(tenant) => $query.push("tenant_id = ").push_bind(tenant.as_str()),
-            Reach::Nationwide => $query.push("true"),
-        };
+        push_reach!($query, $reach);
     };
 }
 
@@ -165,25 +159,10 @@ macro_rules! push_cars {
             push_list(&mut $query, $filter.case_ids.iter().copied());
         }
         for word in &$filter.words {
-            $query.push(" and (").push(SEARCHED_TEXT).push(" like ");
-            $query.push_bind(pattern_containing(word));
-            $query.push(" escape '!' or ");
-            push_has_terms!($query, $scope.reach);
-            $query.push(" and search_text like ");
-            $query.push_bind(pattern_containing(word));
-            $query.push(" escape '!'))");
+            push_search_word!($query, $scope.reach, word);
         }
         $query.push(") as cars");
     };
-}
-
-/// A `like` pattern for texts that contain this word.
-fn pattern_containing(word: &str) -> String {
-    let escaped = word
-        .replace('!', "!!")
-        .replace('%', "!%")
-        .replace('_', "!_");
-    format!("%{escaped}%")
 }
 
 fn parse_stage(name: &str) -> Result<Stage> {

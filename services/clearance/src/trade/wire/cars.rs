@@ -229,6 +229,9 @@ pub(crate) fn encode_car(view: CarView, with_tasks: bool) -> pb::Car {
         commodity_code: case.trip.commodity_code,
         reference: case.reference,
         name: terms.name,
+        sale_cancelled: case.is_sale_cancelled,
+        invoice_numbers: view.invoice_numbers,
+        filed_documents: view.filed_documents.into_iter().map(Into::into).collect(),
         listed_price: terms.listed_price.map(|price| pb::ListedPrice {
             amount: price.amount.to_string(),
             currency: price.currency,

@@ -12,7 +12,6 @@ use uuid::Uuid;
 use super::{decode_facts, decode_page};
 use crate::cases::domain::document::{MAX_FILE_NAME_CHARS, ServiceOutlet};
 use crate::cases::domain::exit::VehicleExit;
-use crate::cases::domain::text::normalise_text;
 use crate::cases::domain::{DocumentContent, DocumentKind, State};
 use crate::cases::wire::documents::decode_statements;
 use crate::cases::wire::paper_report::{ReportHeader, check_paper_report};
@@ -30,6 +29,7 @@ use crate::trade::service::reports::{DeregistrationReport, LicenceReport};
 use crate::trade::service::scans::ScanRequest;
 use crate::trade::service::views::ViewOptions;
 use crate::trade::store::lists::CarFilter;
+use crate::trade::store::search::SearchWord;
 use crate::wire::{decode_request_id, decode_uuid};
 
 const MAX_SERVICE_OUTLETS: usize = 50;
@@ -371,7 +371,7 @@ pub(crate) fn decode_car_query(message: pb::ListCarsRequest) -> Result<CarQuery,
     let mut filter = CarFilter {
         exporter,
         contract: violations.optional_parse("contract_id", &message.contract_id),
-        words: search.split_whitespace().map(normalise_text).collect(),
+        words: search.split_whitespace().map(SearchWord::new).collect(),
         with_certificate: message.with_certificate,
         state,
         vins: violations.parse_each("vins", &message.vins, MAX_CARS),

@@ -1,5 +1,6 @@
 //! A licence application as an officer reads it: one row for each car, with the facts side by side.
 
+use std::collections::BTreeSet;
 use std::time::Duration;
 
 use askama::Template;
@@ -17,7 +18,7 @@ use crate::documents::DocumentNames;
 use crate::page::{Layout, render_page};
 use crate::pages::PageContext;
 use crate::pages::exporter::form_page::label_code;
-use crate::pages::shipping::{BatchRow, identify_submission, list_warnings};
+use crate::pages::shipping::{BatchRow, identify_submission, list_warnings, translate_warnings};
 use crate::texts::text;
 
 /// The application is shown without the exporter's figures if they take longer.
@@ -88,6 +89,12 @@ pub(in crate::pages) async fn show_application(
     );
 
     let mut warnings = list_warnings(&batch, &locale);
+    let changed_terms: BTreeSet<String> = application
+        .cars
+        .iter()
+        .flat_map(|car| translate_warnings(&car.warnings, &locale))
+        .collect();
+    warnings.extend(changed_terms);
     warnings.extend(standing);
     if !application.unreachable.is_empty() {
         warnings.push(text!(locale.language, "authority-application-incomplete").to_owned());

@@ -14,7 +14,7 @@ use super::steps::{
 use crate::address::{self, Address as _, Url};
 use crate::page::{Layout, render_page};
 use crate::pages::home::MarketNameList;
-use crate::pages::shipping::{awaits_deregistration, awaits_exit};
+use crate::pages::shipping::{awaits_deregistration, awaits_exit, format_price};
 use crate::pages::{Page, PageContext, market_name_or_code};
 use crate::texts::text;
 
@@ -44,6 +44,9 @@ struct CarRow {
     has_wrong_check_digit: bool,
     destination: String,
     contract: String,
+    buyer: String,
+    price: String,
+    invoice: String,
     stage: String,
     stage_class: &'static str,
     step: Step,
@@ -55,7 +58,7 @@ struct CarRow {
 struct BulkActions {
     prepare: bool,
     form_batch: bool,
-    /// The pages that report, or correct, an exit or a deregistration, with their labels.
+    /// The pages for the steps after the licence, with their labels.
     reports: Vec<(Url, &'static str)>,
 }
 
@@ -76,6 +79,11 @@ impl BulkActions {
             awaits_deregistration,
             address::Deregistrations.into(),
             text!(language, "exporter-task-action-enter-deregistration"),
+        );
+        offer(
+            Car::has_licence,
+            address::FileDocuments.into(),
+            text!(language, "exporter-file-documents"),
         );
         offer(
             |car| car.exited.is_some(),
@@ -121,28 +129,18 @@ struct CarsPage<'a> {
 /// Shows one page of the exporter's cars, filtered by stage, contract and search text, and grouped by their next step.
 pub(super) async fn show_list(_: address::Cars, context: PageContext) -> Page {
     let request = &context.request;
-    let stage = Stage::from_str_name(request.field("stage")).unwrap_or_default();
     let filters = [
         ("contract", request.field("contract")),
         ("text", request.field("text")),
     ];
 
-    let case_ids = request
-        .all("case")
-        .filter(|id| !id.is_empty())
-        .map(str::to_owned)
-        .collect();
     let query = ListCarsRequest {
         page_size: PAGE_SIZE,
         page_token: request.field("page").to_owned(),
         with_charges: true,
-        with_expired: true,
-        stage: stage.into(),
-        contract_id: request.field("contract").to_owned(),
-        query: request.field("text").to_owned(),
-        case_ids,
-        ..context.own_cars_query()
+        ..build_query(&context)
     };
+    let stage = query.stage();
     let response = context.gateway.call(&query).await?;
 
     let markets = context.market_names().await;
@@ -174,6 +172,26 @@ pub(super) async fn show_list(_: address::Cars, context: PageContext) -> Page {
     }))
 }
 
+/// The request for the cars that the page's filters name.
+pub(super) fn build_query(context: &PageContext) -> ListCarsRequest {
+    let request = &context.request;
+    ListCarsRequest {
+        with_expired: true,
+        with_invoices: true,
+        stage: Stage::from_str_name(request.field("stage"))
+            .unwrap_or_default()
+            .into(),
+        contract_id: request.field("contract").to_owned(),
+        query: request.field("text").to_owned(),
+        case_ids: request
+            .all("case")
+            .filter(|id| !id.is_empty())
+            .map(str::to_owned)
+            .collect(),
+        ..context.own_cars_query()
+    }
+}
+
 fn build_row(car: &Car, markets: &MarketNameList, context: &PageContext) -> CarRow {
     CarRow {
         case_id: car.case_id.clone(),
@@ -182,6 +200,9 @@ fn build_row(car: &Car, markets: &MarketNameList, context: &PageContext) -> CarR
         has_wrong_check_digit: car.has_wrong_check_digit(),
         destination: market_name_or_code(markets, &car.destination).to_owned(),
         contract: car.contract_number.clone(),
+        buyer: car.buyer_name.clone(),
+        price: format_price(&car.price, &car.currency),
+        invoice: car.invoice_numbers.join(", "),
         stage: label_stage_of_car(car, &context.request.locale()),
         stage_class: stage_css_class(car),
         step: (car.next_step.as_ref())

@@ -15,6 +15,7 @@ use tongguan_rules::Fact;
 use super::company::link_to_company;
 use super::form_page::{FormPage, Link, label_choices, redirect_target_after_save};
 use super::inspection::list_body_choices;
+use super::outcome::render_warnings;
 use crate::address::{self, Address as _, Url};
 use crate::api::{ApiError, default_if_refused, to_struct};
 use crate::api_date::{ApiDate, format_api_date};
@@ -183,6 +184,16 @@ async fn build_filled_form(context: &PageContext, contract: &Value) -> Result<Fo
     {
         rates.set_from_json(&contract["facts"][RATES_FACT]);
     }
+    if contract["carCount"].as_u64().is_some_and(|cars| cars > 0)
+        && let Some(name) = form
+            .controls_mut()
+            .find(|control| control.name == "contract.buyer.name")
+    {
+        *name = name.clone().with_hint(text!(
+            context.request.language,
+            "exporter-contract-new-buyer-hint"
+        ));
+    }
     Ok(form)
 }
 
@@ -208,6 +219,12 @@ async fn save(context: &PageContext, id: Option<&str>) -> Page {
     // An update replaces all terms, and programs can state some that the form does not show.
     let request: CreateContractRequest = form.to_request_over(json!({ "contract": stored }))?;
     let mut contract = request.contract.unwrap_or_default();
+    // An absent tax number would keep the stored one.
+    contract
+        .buyer
+        .get_or_insert_default()
+        .tax_number
+        .get_or_insert_default();
     contract.facts = Some(facts_with_exchange_rates(&stored["facts"], &form));
 
     let response = if let Some(id) = id {
@@ -226,7 +243,12 @@ async fn save(context: &PageContext, id: Option<&str>) -> Page {
     };
 
     match response {
-        Ok(_) => Ok(saved()),
+        Ok(contract) if contract.warnings.is_empty() => Ok(saved()),
+        Ok(contract) => Ok(render_warnings(
+            context,
+            text!(context.request.language, "exporter-contract-saved"),
+            &contract.warnings,
+        )),
         Err(ApiError::Refused(refusal)) => {
             if refusal.reason == "CONTRACT_NUMBER_TAKEN" {
                 form.add_error("contract.number", refusal.headline());
@@ -483,6 +505,10 @@ fn list_printed_document_controls(context: &PageContext, markets: &MarketNameLis
         Control::text(
             "contract.buyer.address",
             text!(language, "exporter-contract-buyer-address"),
+        ),
+        Control::text(
+            "contract.buyer.tax_number",
+            text!(language, "exporter-contract-buyer-tax-number"),
         ),
         Control::select(
             "contract.buyer.country",

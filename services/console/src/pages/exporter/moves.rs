@@ -2,7 +2,9 @@
 
 use axum::body::Body;
 use http::Response;
-use tongguan_api::clearance::v1::{BatchMoveCarsRequest, Car, CarMove};
+use tongguan_api::clearance::v1::{
+    BatchCancelSalesRequest, BatchMoveCarsRequest, Car, CarMove, Stage,
+};
 
 use super::contracts::{fetch_contracts, label_contracts};
 use super::form_page::{FormPage, Link};
@@ -12,10 +14,12 @@ use super::steps::url_with_selected_cars;
 use crate::address::{self, Address as _};
 use crate::api::ApiError;
 use crate::controls::{Control, Form, GridColumn, GridRow, Input};
+use crate::pages::shipping::format_price;
 use crate::pages::{Page, PageContext};
 use crate::texts::text;
 
 const CONTRACT: &str = "move:contract";
+const REVOKE: &str = "move:revoke";
 /// The choice for cars that have no new buyer yet.
 const NO_CONTRACT: &str = "none";
 
@@ -43,20 +47,26 @@ pub(super) async fn move_cars(_: address::MoveCars, context: PageContext) -> Pag
         id => (id, "move"),
     };
     let mut outcome = BulkActionOutcome::new(language).with_notice_for(action);
-    let (licensed, movable): (Vec<&Car>, Vec<&Car>) =
-        cars.iter().partition(|car| car.has_licence());
-    for car in licensed {
+    for car in cars.iter().filter(|car| has_left(car)) {
         outcome.add_failure(
             &car.vin,
             &car.case_id,
-            text!(language, "exporter-after-licence").to_owned(),
+            text!(language, "exporter-move-after-exit").to_owned(),
         );
     }
 
+    // Only a cancelled sale lets a licensed car move. The others move first, so that a refused move leaves their sale as it is.
+    let (first, afterwards): (Vec<&Car>, Vec<&Car>) = cars
+        .iter()
+        .filter(|car| car.has_licence() || contract_id.is_empty() || car.contract_id != contract_id)
+        .partition(|car| car.has_licence() || contract_id.is_empty());
+    cancel_sales(&context, &mut outcome, &first).await?;
+
     let request = BatchMoveCarsRequest {
         contract_id: contract_id.to_owned(),
-        cars: movable
-            .into_iter()
+        cars: cars
+            .iter()
+            .filter(|car| !outcome.has_failed(car))
             .map(|car| CarMove {
                 case_id: car.case_id.clone(),
                 price: form.value(&price_control_name(car)).to_owned(),
@@ -68,7 +78,40 @@ pub(super) async fn move_cars(_: address::MoveCars, context: PageContext) -> Pag
             .post_batch_and_record_results(&context, &request)
             .await?;
     }
+
+    cancel_sales(&context, &mut outcome, &afterwards).await?;
     Ok(outcome.into_response(&context))
+}
+
+/// Cancels the sales of those cars for which nothing has failed, and records the refusals.
+async fn cancel_sales(
+    context: &PageContext,
+    outcome: &mut BulkActionOutcome,
+    cars: &[&Car],
+) -> Result<(), ApiError> {
+    let case_ids: Vec<String> = cars
+        .iter()
+        .filter(|car| !outcome.has_failed(car))
+        .map(|car| car.case_id.clone())
+        .collect();
+    if case_ids.is_empty() {
+        return Ok(());
+    }
+
+    for result in context
+        .post_change_without_key(&BatchCancelSalesRequest { case_ids })
+        .await?
+        .results
+    {
+        if let Some(problem) = &result.problem {
+            outcome.add_problem(&result.vin, &result.case_id, problem);
+        }
+    }
+    Ok(())
+}
+
+fn has_left(car: &Car) -> bool {
+    car.has_licence() && car.stage() != Stage::Licensed
 }
 
 async fn build_form(context: &PageContext, cars: &[Car]) -> Result<Form, ApiError> {
@@ -83,8 +126,13 @@ async fn build_form(context: &PageContext, cars: &[Car]) -> Result<Form, ApiErro
         NO_CONTRACT.to_owned(),
         text!(language, "exporter-move-no-contract").to_owned(),
     ));
-    let contract =
-        Control::select(CONTRACT, text!(language, "exporter-move-contract"), choices).required();
+    let contract = Control::select(CONTRACT, text!(language, "exporter-move-contract"), choices)
+        .required()
+        .with_hint(text!(language, "exporter-move-papers"));
+    let confirmation = cars
+        .iter()
+        .any(|car| car.stage() == Stage::Licensed)
+        .then(|| Control::checkbox(REVOKE, text!(language, "exporter-move-licensed")).required());
 
     let rows: Vec<GridRow> = cars
         .iter()
@@ -95,31 +143,28 @@ async fn build_form(context: &PageContext, cars: &[Car]) -> Result<Form, ApiErro
         })
         .collect();
     let price_control = |car: &Car| {
-        let control = Control::new(Input::Amount, &price_control_name(car), "");
-        match car.price.as_str() {
-            "" => control,
-            price => control.with_hint(&format!("{price} {}", car.currency)),
-        }
+        Control::new(Input::Amount, &price_control_name(car), "")
+            .with_hint(&format_price(&car.price, &car.currency))
     };
     let prices = GridColumn {
         label: text!(language, "exporter-move-price").to_owned(),
         hint: text!(language, "exporter-move-price-hint").to_owned(),
         cells: cars
             .iter()
-            .map(|car| (!car.has_licence()).then(|| price_control(car)))
+            .map(|car| (!has_left(car)).then(|| price_control(car)))
             .collect(),
     };
 
     Ok(Form::new(language)
-        .section("", [contract])
+        .section("", [contract].into_iter().chain(confirmation))
         .grid_section("", &rows, vec![prices], false))
 }
 
 fn render_form(context: &PageContext, cars: &[Car], form: Form) -> Response<Body> {
     let language = context.request.language;
     let title = text!(language, "exporter-move-title");
-    if cars.iter().all(Car::has_licence) {
-        let obstacle = text!(language, "exporter-after-licence");
+    if cars.iter().all(has_left) {
+        let obstacle = text!(language, "exporter-move-after-exit");
         return FormPage::explain_obstacle(context, "cars", title, obstacle)
             .for_cars(cars)
             .into_response();

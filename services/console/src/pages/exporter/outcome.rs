@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use askama::Template;
 use axum::body::Body;
 use http::Response;
-use tongguan_api::clearance::v1::{Car, CarResults};
+use tongguan_api::clearance::v1::{Car, CarResults, LicenceBatchWarning};
 use tongguan_api::common::v1::Problem;
 use tongguan_api::rest::UnaryRequest;
 use tongguan_language::{Arguments, Language};
@@ -15,6 +15,7 @@ use crate::api::ApiError;
 use crate::locale::Locale;
 use crate::page::{Layout, redirect_to, render_page};
 use crate::pages::PageContext;
+use crate::pages::shipping::translate_warnings;
 use crate::texts::{TEXTS, text};
 
 /// A car for which nothing or not everything was done.
@@ -31,6 +32,7 @@ struct OutcomePage {
     layout: Layout,
     summary: String,
     failures: Vec<FailedCar>,
+    warnings: BTreeSet<String>,
 }
 
 /// Collects the results of the calls for one action.
@@ -41,6 +43,7 @@ pub(super) struct BulkActionOutcome {
     /// IDs of the cases for which a call succeeded.
     changed: BTreeSet<String>,
     failures: Vec<FailedCar>,
+    warnings: BTreeSet<String>,
 }
 
 impl BulkActionOutcome {
@@ -50,6 +53,7 @@ impl BulkActionOutcome {
             action: "",
             changed: BTreeSet::new(),
             failures: Vec::new(),
+            warnings: BTreeSet::new(),
         }
     }
 
@@ -60,6 +64,12 @@ impl BulkActionOutcome {
 
     pub(super) fn has_failures(&self) -> bool {
         !self.failures.is_empty()
+    }
+
+    pub(super) fn has_failed(&self, car: &Car) -> bool {
+        self.failures
+            .iter()
+            .any(|failure| failure.case_id == car.case_id)
     }
 
     pub(super) fn add_failure(&mut self, vin: &str, case_id: &str, reason: String) {
@@ -125,6 +135,10 @@ impl BulkActionOutcome {
             if let Some(problem) = &result.problem {
                 self.add_problem(&result.vin, &result.case_id, problem);
             } else {
+                self.warnings.extend(translate_warnings(
+                    &result.warnings,
+                    &context.request.locale(),
+                ));
                 self.changed.insert(result.case_id);
             }
         }
@@ -138,11 +152,13 @@ impl BulkActionOutcome {
         }
 
         let count = self.changed.len();
-        if !self.failures.is_empty() {
+        // The page of one car shows its warnings itself.
+        if !self.failures.is_empty() || (count > 1 && !self.warnings.is_empty()) {
             return render_page(&OutcomePage {
                 layout: context.layout("cars"),
                 summary: describe_success(self.action, count, self.language),
                 failures: self.failures,
+                warnings: self.warnings,
             });
         }
 
@@ -169,4 +185,20 @@ fn describe_success(action: &str, count: usize, language: Language) -> String {
         Some(message) => message.format(language, &Arguments::from_iter([("count", count)])),
         None => text!(language, "exporter-saved-cars", count = count),
     }
+}
+
+/// The page that says that something was saved, and what to know about it.
+pub(super) fn render_warnings(
+    context: &PageContext,
+    summary: &str,
+    warnings: &[LicenceBatchWarning],
+) -> Response<Body> {
+    render_page(&OutcomePage {
+        layout: context.layout("cars"),
+        summary: summary.to_owned(),
+        failures: Vec::new(),
+        warnings: translate_warnings(warnings, &context.request.locale())
+            .into_iter()
+            .collect(),
+    })
 }

@@ -10,6 +10,7 @@ use tongguan_api::clearance::v1::{
 use tongguan_language::Language;
 
 use super::licence_recorder::{LicenceRecorder, fetch_licence_recorder_role};
+use super::paper_rows::{MainAction, ScanUpload};
 use super::papers::{PaperList, PaperScope};
 use super::selection::{
     CarRow, awaits_deregistration, awaits_exit, case_ids, fetch_cars, fetch_selected_cars,

@@ -6,7 +6,7 @@ use tongguan_api::clearance::v1::{BuyerFile, DownloadBuyerFileRequest};
 use tongguan_language::Language;
 
 use super::buyer_view::render_unavailable_link;
-use super::papers::number_with_revision;
+use super::paper_rows::number_with_revision;
 use crate::address::{self, Address as _, Url};
 use crate::locale::Locale;
 use crate::pages::PublicContext;

@@ -1,9 +1,10 @@
 //! Downloads of papers, of their scans and of inspection reports.
 
-use tongguan_api::clearance::v1::PrintPaperRequest;
+use tongguan_api::clearance::v1::{DownloadIssuedPaperRequest, PrintPaperRequest};
 
 use super::archive::rename_entries;
-use super::papers::{PaperRecords, PaperScope, number_with_revision};
+use super::paper_rows::number_with_revision;
+use super::papers::{PaperRecords, PaperScope};
 use super::selection::name_cars_for_file;
 use crate::address;
 use crate::api::not_found;
@@ -11,17 +12,19 @@ use crate::content::download_response;
 use crate::inspection_form::InspectionReportExt as _;
 use crate::locale::Locale;
 use crate::pages::document_files::download_scan_file;
+use crate::pages::exporter::form_page::label_code;
+use crate::pages::list::WORKBOOK_TYPE;
 use crate::pages::{Page, PageContext, validate_id};
 use crate::texts::text;
 
 const PDF: &str = "application/pdf";
 
-/// Downloads one paper, or a ZIP of all that are ready. The gateway records the print.
+/// Downloads one paper, or a ZIP of all that are ready. The print of a draft is recorded, but nothing is issued.
 pub(super) async fn download_paper(_: address::PaperFile, context: PageContext) -> Page {
     let request = &context.request;
     let media_type = match request.field("format") {
         "pdf" => PDF,
-        "xlsx" => "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet",
+        "xlsx" => WORKBOOK_TYPE,
         "zip" => "application/zip",
         _ => return Err(not_found()),
     };
@@ -32,6 +35,7 @@ pub(super) async fn download_paper(_: address::PaperFile, context: PageContext) 
         language: request.field("language").to_owned(),
         manufacturer: request.field("manufacturer").to_owned(),
         preview: !request.field("preview").is_empty(),
+        never_issue: true,
         ..Default::default()
     };
     let scope = PaperScope::from_request(&context)?;
@@ -41,7 +45,6 @@ pub(super) async fn download_paper(_: address::PaperFile, context: PageContext) 
     }
     let file = context.gateway.call(&body).await?;
 
-    // The names need the numbers that this print has just issued.
     let records = PaperRecords::fetch(&context, &scope).await?;
     let locale = request.locale();
     let rename = |api_name: &str| name_paper_file(api_name, &records, &locale);
@@ -62,19 +65,65 @@ pub(super) async fn download_paper(_: address::PaperFile, context: PageContext) 
 /// The title of a paper with its number, or else its cars, in place of the API's name, such as `invoice-3FA94C0B71D2.pdf`.
 fn name_paper_file(api_name: &str, records: &PaperRecords, locale: &Locale) -> Option<String> {
     let (stem, extension) = api_name.rsplit_once('.')?;
-    let (kind, print_number) = stem.rsplit_once('-')?;
+    let Some((kind, print_number)) = stem.rsplit_once('-') else {
+        return Some(format!(
+            "{}.{extension}",
+            label_code("shipping-archive-note", stem, locale.language)
+        ));
+    };
 
     let paper = records.papers.iter().find(|paper| paper.kind == kind)?;
     let title = locale.translate_paper_text(paper.title.as_ref());
-    let subject = paper
-        .prints
-        .iter()
-        .find(|print| print.print_number == print_number && !print.paper_number.is_empty())
-        .map_or_else(
-            || name_cars_for_file(&records.cars),
-            |print| number_with_revision(&print.paper_number, print.revision, locale),
-        );
+    let number = paper.issued.iter().find_map(|issued| {
+        let revision = issued
+            .revisions
+            .iter()
+            .find(|revision| revision.print_number == print_number)?;
+        Some(number_with_revision(
+            &issued.paper_number,
+            revision.revision,
+            locale,
+        ))
+    });
+    let subject = match number {
+        Some(number) => number,
+        None if paper.issued_by_printing => {
+            text!(locale.language, "shipping-paper-not-issued").to_owned()
+        }
+        None => name_cars_for_file(&records.cars),
+    };
     Some(format!("{title} {subject}.{extension}"))
+}
+
+/// Downloads one revision of an issued paper, as it was.
+pub(super) async fn download_revision(
+    address::PaperRevision(print_number): address::PaperRevision,
+    context: PageContext,
+) -> Page {
+    let request = &context.request;
+    let (extension, media_type) = match request.field("format") {
+        "xlsx" => ("xlsx", WORKBOOK_TYPE),
+        _ => ("pdf", PDF),
+    };
+    let query = DownloadIssuedPaperRequest {
+        print_number: validate_id(&print_number)?.to_owned(),
+        format: extension.to_owned(),
+        language: request.field("language").to_owned(),
+    };
+    let file = context.gateway.call(&query).await?;
+
+    let mut name = vec![
+        label_code("shipping-file", request.field("kind"), request.language),
+        number_with_revision(&file.paper_number, file.revision, &request.locale()),
+    ];
+    if !request.field("void").is_empty() {
+        name.push(text!(request.language, "shipping-paper-void").to_owned());
+    }
+    Ok(download_response(
+        media_type,
+        &format!("{}.{extension}", name.join(" ")),
+        file.content,
+    ))
 }
 
 pub(super) async fn download_scan(

@@ -5,12 +5,12 @@ use std::collections::BTreeMap;
 use askama::Template;
 use axum::body::Body;
 use http::StatusCode;
-use tongguan_api::clearance::v1::paper::State;
 use tongguan_api::clearance::v1::{
     AttachPaperScanRequest, Car, CaseState, EditablePaperValue, ListPapersRequest,
-    ListPapersResponse, Paper, PaperPrint, ServiceOutlet,
+    ListPapersResponse, Paper, ServiceOutlet,
 };
 
+use super::paper_rows::{MainAction, PaperRow, ScanUpload, list_rows};
 use super::paper_values::{MissingValues, MissingValuesLink, send_values};
 use super::selection::{CarRow, fetch_cars, repeat_parameter, selected_ids};
 use super::success_notice_from_query;
@@ -20,6 +20,7 @@ use crate::controls::Form;
 use crate::form::{self, MultipartForm};
 use crate::locale::Locale;
 use crate::page::{Layout, redirect_to, render_page};
+use crate::pages::exporter::form_page::Link;
 use crate::pages::{Page, PageContext, validate_id};
 use crate::texts::text;
 
@@ -28,7 +29,7 @@ pub(in crate::pages) const MAX_CARS_ON_PAPER: usize = 100;
 /// Maximum size of a form with a scan, in bytes.
 const MAX_FORM_BYTES: u64 = 33 << 20;
 /// The kind of the maker's letter, whose scan comes with a service outlet.
-const MAKERS_LETTER: &str = "after-sales-confirmation";
+pub(super) const MAKERS_LETTER: &str = "after-sales-confirmation";
 /// The papers that are written for one licence, and so make no sense for cars without a batch.
 const BATCH_PAPERS: [&str; 3] = [
     "licence-application",
@@ -93,181 +94,6 @@ impl PaperScope {
     }
 }
 
-pub(super) struct Link {
-    pub(super) url: Url,
-    pub(super) label: String,
-}
-
-/// One print of a paper.
-pub(super) struct PrintRow {
-    pub(super) number: String,
-    /// The number and revision of an issued paper, in words; empty for a draft.
-    pub(super) issue: String,
-    pub(super) time: String,
-    pub(super) is_outdated: bool,
-    /// The values that changed since, in words.
-    pub(super) changes: Vec<String>,
-    pub(super) has_scan: bool,
-}
-
-impl PrintRow {
-    fn new(print: &PaperPrint, locale: &Locale) -> Self {
-        let changes = print.changes.iter().map(|change| {
-            let label = locale.translate_paper_text(change.label.as_ref());
-            text!(
-                locale.language,
-                "shipping-paper-change",
-                value = format!("{} {label}", change.vin).trim().to_owned(),
-                printed = change.printed.as_str(),
-                current = change.current.as_str()
-            )
-        });
-
-        Self {
-            number: print.print_number.clone(),
-            issue: describe_issue(print, locale),
-            time: locale.format_timestamp(print.print_time.as_ref()),
-            is_outdated: print.outdated,
-            changes: changes.collect(),
-            has_scan: !print.scan_sha256.is_empty(),
-        }
-    }
-}
-
-/// The number of an issued print with its revision, if it is one; empty for a draft.
-fn describe_issue(print: &PaperPrint, locale: &Locale) -> String {
-    if print.paper_number.is_empty() {
-        return String::new();
-    }
-    text!(
-        locale.language,
-        "shipping-issued-as",
-        number = number_with_revision(&print.paper_number, print.revision, locale)
-    )
-}
-
-pub(super) fn number_with_revision(number: &str, revision: u32, locale: &Locale) -> String {
-    if revision == 0 {
-        return number.to_owned();
-    }
-    let revision = text!(locale.language, "shipping-revision", revision = revision);
-    format!("{number} {revision}")
-}
-
-/// One paper as the page shows it.
-pub(super) struct PaperRow {
-    pub(super) kind: String,
-    pub(super) manufacturer: String,
-    pub(super) title: String,
-    pub(super) state: &'static str,
-    pub(super) class: &'static str,
-    pub(super) is_ready: bool,
-    pub(super) files: Vec<Link>,
-    /// What the paper lacks, why it is not offered, and what to check.
-    pub(super) remarks: Vec<String>,
-    pub(super) prints: Vec<PrintRow>,
-    pub(super) needs_outlet: bool,
-    /// True if a case cannot be submitted without the sealed scan, and there is no current one.
-    pub(super) awaits_scan: bool,
-}
-
-impl PaperRow {
-    /// Describes a printable document for the page: its state, what it lacks, its downloads and its earlier prints.
-    fn new(paper: &Paper, scope_query: &str, locale: &Locale) -> Self {
-        let language = locale.language;
-        let has_current_scan = paper
-            .prints
-            .iter()
-            .any(|print| !print.outdated && !print.scan_sha256.is_empty());
-        let is_outdated = paper.prints.first().is_some_and(|print| print.outdated);
-        let is_issued = paper
-            .prints
-            .first()
-            .is_some_and(|print| !print.paper_number.is_empty());
-
-        let (state, class) = match paper.state() {
-            State::Incomplete => (text!(language, "shipping-paper-incomplete"), "waiting"),
-            State::NotOffered | State::Unspecified => {
-                (text!(language, "shipping-paper-not-offered"), "blocked")
-            }
-            State::Ready if is_outdated => (text!(language, "shipping-paper-outdated"), "blocked"),
-            State::Ready if has_current_scan => (text!(language, "shipping-paper-sealed"), "done"),
-            State::Ready if is_issued => (text!(language, "shipping-paper-issued"), "done"),
-            State::Ready => (text!(language, "shipping-paper-ready"), "todo"),
-        };
-
-        let mut remarks = Vec::new();
-        if !paper.missing.is_empty() {
-            let labels: Vec<&str> = paper
-                .missing
-                .iter()
-                .map(|value| locale.translate_paper_text(value.label.as_ref()))
-                .collect();
-            let values = labels.join(text!(language, "certificate-list-separator"));
-            remarks.push(text!(language, "shipping-paper-lacks", values = values));
-        }
-        for remark in paper.obstacles.iter().chain(&paper.warnings) {
-            remarks.push(locale.translate_paper_text(Some(remark)).to_owned());
-        }
-
-        let is_ready = paper.state() == State::Ready;
-        let needs_seal = [MAKERS_LETTER, "conformity-declaration"].contains(&paper.kind.as_str());
-        Self {
-            kind: paper.kind.clone(),
-            manufacturer: paper.manufacturer.clone(),
-            title: locale.translate_paper_text(paper.title.as_ref()).to_owned(),
-            state,
-            class,
-            is_ready,
-            files: list_files(paper, scope_query, locale),
-            remarks,
-            prints: paper
-                .prints
-                .iter()
-                .map(|print| PrintRow::new(print, locale))
-                .collect(),
-            needs_outlet: paper.kind == MAKERS_LETTER,
-            awaits_scan: needs_seal && !has_current_scan,
-        }
-    }
-}
-
-/// Links to the files of a paper: a PDF in each of its languages, and its workbook.
-fn list_files(paper: &Paper, scope_query: &str, locale: &Locale) -> Vec<Link> {
-    let link = |format: &str, language: &str, label: &str| {
-        let file = address::PaperFile.with_query(&[
-            ("kind", &paper.kind),
-            ("manufacturer", &paper.manufacturer),
-            ("format", format),
-            ("language", language),
-        ]);
-        Link {
-            url: file.with_encoded_query(scope_query),
-            label: label.to_owned(),
-        }
-    };
-
-    let mut files = if paper.languages.iter().any(|language| language == "ru") {
-        vec![
-            link("pdf", "en", text!(locale.language, "shipping-pdf-english")),
-            link("pdf", "ru", text!(locale.language, "shipping-pdf-russian")),
-        ]
-    } else {
-        vec![link("pdf", "", "PDF")]
-    };
-    if paper.formats.iter().any(|format| format == "xlsx") {
-        files.push(link("xlsx", "", "Excel"));
-    }
-    if paper.issued_by_printing {
-        let pdf = link("pdf", "", text!(locale.language, "shipping-paper-preview"));
-        files.push(Link {
-            url: pdf.url.with_query(&[("preview", "1")]),
-            ..pdf
-        });
-    }
-    files
-}
-
 /// The papers of some cars, for `shipping/paper_list.html`.
 #[derive(Default)]
 pub(super) struct PaperList {
@@ -297,7 +123,7 @@ impl PaperList {
     }
 
     pub(super) fn has_ready_papers(&self) -> bool {
-        self.rows.iter().any(|row| row.is_ready)
+        self.rows.iter().any(|row| !row.files.is_empty())
     }
 
     pub(super) fn awaits_scans(&self) -> bool {
@@ -368,7 +194,7 @@ impl PaperRecords {
             rows: self
                 .papers
                 .iter()
-                .map(|paper| PaperRow::new(paper, &scope_query, &locale))
+                .flat_map(|paper| list_rows(paper, &scope_query, &locale))
                 .collect(),
             scope: scope_query,
             form: missing.build_form(locale.language),
@@ -499,10 +325,22 @@ pub(super) async fn attach_scan(_: address::PaperScans, context: PageContext, bo
     let form = form::read_multipart(&context.request, body, MAX_FORM_BYTES).await?;
     let records = PaperRecords::fetch(&context, &scope).await?;
 
-    match send_scan(&context, &records, &form).await {
-        Ok(()) => Ok(redirect_to(scope.return_url_after_step("scan"))),
+    let sent = send_scan(&context, &records, &form).await;
+    finish_step(&context, &scope, "scan", sent).await
+}
+
+/// Returns to the papers after a step, or shows them with the reason for its refusal.
+pub(super) async fn finish_step(
+    context: &PageContext,
+    scope: &PaperScope,
+    step: &str,
+    result: Result<(), ApiError>,
+) -> Page {
+    match result {
+        Ok(()) => Ok(redirect_to(scope.return_url_after_step(step))),
         Err(ApiError::Refused(refusal)) => {
-            let mut page = PapersPage::new(&context, &scope, &records);
+            let records = PaperRecords::fetch(context, scope).await?;
+            let mut page = PapersPage::new(context, scope, &records);
             page.problem = context.request.locale().describe_refusal(&refusal);
             page.render_as_bad_request()
         }
@@ -530,21 +368,20 @@ async fn send_scan(
         .ok_or_else(not_found)?;
 
     // The page does not know a print that the user downloaded after opening it. The scan is then of the newest print.
-    let chosen = form.field("print");
-    let print = paper
-        .prints
-        .iter()
-        .find(|print| chosen.is_empty() || print.print_number == chosen)
-        .ok_or_else(|| refusal_error(400, text!(language, "shipping-print-first")))?;
+    let print_number = match (validate_id(form.field("print"))?, paper.prints.first()) {
+        ("", Some(newest)) => &newest.print_number,
+        ("", None) => return Err(refusal_error(400, text!(language, "shipping-print-first"))),
+        (chosen, _) => chosen,
+    };
 
-    let case_id = print.case_ids.first().ok_or_else(not_found)?;
+    let case_id = paper.case_ids.first().ok_or_else(not_found)?;
     let sha256 = context
         .gateway
         .store_document_file(case_id, file.bytes.clone())
         .await?;
 
     let mut body = AttachPaperScanRequest {
-        print_number: print.print_number.clone(),
+        print_number: print_number.to_owned(),
         sha256,
         sealed: !form.field("sealed").is_empty(),
         ..Default::default()

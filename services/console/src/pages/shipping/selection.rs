@@ -239,6 +239,14 @@ pub(super) fn case_ids(cars: &[Car]) -> Vec<String> {
     cars.iter().map(|car| car.case_id.clone()).collect()
 }
 
+/// An exact amount with at least two decimals, and its currency; empty if there is no amount.
+pub(in crate::pages) fn format_price(amount: &str, currency: &str) -> String {
+    match amount.split_once('.').unwrap_or((amount, "")) {
+        ("", _) => String::new(),
+        (whole, decimals) => format!("{whole}.{decimals:0<2} {currency}"),
+    }
+}
+
 /// A query with one parameter for each value, such as `case=1&case=2`.
 pub(super) fn repeat_parameter(name: &str, values: &[impl AsRef<str>]) -> String {
     let mut query = form_urlencoded::Serializer::new(String::new());

@@ -11,6 +11,7 @@ use crate::pages::exporter::cars::describe_charges;
 use crate::pages::exporter::form_page::label_code;
 use crate::pages::exporter::selection::{CarExt as _, format_listed_price};
 use crate::pages::exporter::steps::url_with_selected_cars;
+use crate::pages::shipping::format_price;
 use crate::texts::text;
 
 /// Number of photographs on the page. The inspection report has all.
@@ -64,10 +65,6 @@ pub(super) fn summarize_car(
     let first_registered = (car.first_registered.as_ref())
         .map(|day| locale.format_date(&format_api_date(day)))
         .unwrap_or_default();
-    let price = match car.price.as_str() {
-        "" => String::new(),
-        price => format!("{price} {}", car.currency),
-    };
 
     let mut summary = vec![
         (
@@ -86,7 +83,18 @@ pub(super) fn summarize_car(
             text!(language, "exporter-field-reference"),
             car.reference.clone(),
         ),
-        (text!(language, "exporter-field-price"), price),
+        (
+            text!(language, "exporter-contract-buyer"),
+            car.buyer_name.clone(),
+        ),
+        (
+            text!(language, "exporter-field-price"),
+            format_price(&car.price, &car.currency),
+        ),
+        (
+            text!(language, "exporter-invoice"),
+            car.invoice_numbers.join(", "),
+        ),
         (
             text!(language, "exporter-field-listed-price"),
             format_listed_price(car.listed_price.as_ref()),

@@ -26,6 +26,7 @@ use crate::pages::exporter::selection::{
 };
 use crate::pages::exporter::transfer::{can_correct_transfer, transfer_day_of};
 use crate::pages::exporter::vehicle_form::{build_control, find_field_label};
+use crate::pages::shipping::format_price;
 use crate::texts::text;
 
 /// Facts that repeat a field of the registry under another name.
@@ -240,10 +241,7 @@ pub(super) fn build_update(listed: &ListedCar, car: &Car) -> CarUpdate {
 
 fn describe_update(update: &CarUpdate, car: &Car, locale: &Locale) -> Vec<Change> {
     let language = locale.language;
-    let with_currency = |price: &str| match price {
-        "" => String::new(),
-        price => format!("{price} {}", car.currency),
-    };
+    let with_currency = |price| format_price(price, &car.currency);
     let change = |field: &str, old: String, new: String| {
         Change::new(label_code("exporter-field", field, language), old, new)
     };

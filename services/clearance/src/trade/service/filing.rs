@@ -1,0 +1,79 @@
+//! Files the documents that a car gets after its decision. They are the exporter's archive, and nobody judges them.
+
+use tongguan_access::Caller;
+use uuid::Uuid;
+
+use super::Trade;
+use crate::cases::domain::{Case, Document};
+use crate::error::Error;
+
+const SHIPPING_DOCUMENTS: [&str; 3] = ["bill-of-lading", "export-licence", "export-declaration"];
+/// Most filed documents of one car, removed ones included.
+const MAX_FILED_DOCUMENTS: usize = 30;
+
+/// True if the document is filed beside the case, instead of becoming its evidence.
+pub(super) fn is_only_filed(document: &Document, case: &Case) -> bool {
+    SHIPPING_DOCUMENTS.contains(&document.code.as_str())
+        && case.submitted_at.is_some()
+        && !case.can_be_submitted()
+}
+
+impl Trade {
+    /// A document can have several files, such as photographs of its pages, so none replaces another.
+    pub(super) async fn file_document(
+        &self,
+        caller: &Caller,
+        case: &Case,
+        document: Document,
+    ) -> Result<(), Error> {
+        let tenant = &caller.tenant;
+        let document = self
+            .cases
+            .set_document_metadata(&self.callers.change_context(caller), document);
+        let filed = self
+            .file_store
+            .list_filed_documents(tenant, case.id)
+            .await?;
+
+        let is_repeated = |other: &Document| {
+            other.is_current() && other.code == document.code && other.sha256 == document.sha256
+        };
+        if !filed.iter().any(is_repeated) {
+            if filed.len() >= MAX_FILED_DOCUMENTS {
+                return Err(Error::invalid_field(
+                    "case_ids",
+                    format!("has more than {MAX_FILED_DOCUMENTS} documents"),
+                ));
+            }
+            self.file_store
+                .save_filed_document(tenant, case.id, &document)
+                .await?;
+        }
+        Ok(self
+            .file_store
+            .release_upload_quota(tenant, &[(&case.exporter.code, &document.sha256)])
+            .await?)
+    }
+
+    pub(super) async fn remove_filed_document(
+        &self,
+        caller: &Caller,
+        case: &Case,
+        id: Uuid,
+    ) -> Result<(), Error> {
+        let filed = self
+            .file_store
+            .list_filed_documents(&caller.tenant, case.id)
+            .await?;
+        let mut document = filed
+            .into_iter()
+            .find(|document| document.id == id)
+            .ok_or(Error::DocumentNotFound { id })?;
+
+        document.replaced_by = Some(id);
+        Ok(self
+            .file_store
+            .save_filed_document(&caller.tenant, case.id, &document)
+            .await?)
+    }
+}

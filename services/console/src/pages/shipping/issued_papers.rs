@@ -1,0 +1,117 @@
+//! Issues, revises and voids papers, and lists all that the company has issued.
+
+use askama::Template;
+use tongguan_api::clearance::v1::{
+    IssuePaperRequest, IssuedPaper, ListIssuedPapersRequest, VoidPaperRequest,
+};
+
+use super::paper_rows::{label_state, link_to_revision};
+use super::papers::{PaperScope, finish_step};
+use super::selection::format_price;
+use crate::address::{self, Address as _, Url};
+use crate::locale::Locale;
+use crate::page::{Layout, render_page};
+use crate::pages::exporter::form_page::{Link, label_choices};
+use crate::pages::{Page, PageContext, validate_id};
+use crate::texts::text;
+
+const KINDS: [&str; 3] = ["invoice", "proforma-invoice", "packing-list"];
+
+pub(super) async fn issue_paper(_: address::IssuePaper, context: PageContext) -> Page {
+    let scope = PaperScope::from_request(&context)?;
+    let request = IssuePaperRequest {
+        kind: context.request.field("kind").to_owned(),
+        paper_id: context.request.field("paper").to_owned(),
+        case_ids: context.request.all("car").map(str::to_owned).collect(),
+        ..Default::default()
+    };
+
+    let issued = context.post_change_without_key(&request).await;
+    finish_step(&context, &scope, "issue", issued.map(drop)).await
+}
+
+pub(super) async fn void_paper(_: address::VoidPaper, context: PageContext) -> Page {
+    let scope = PaperScope::from_request(&context)?;
+    let request = VoidPaperRequest {
+        paper_id: validate_id(context.request.field("paper"))?.to_owned(),
+        reason: context.request.field("reason").to_owned(),
+    };
+
+    let voided = context.post_change_without_key(&request).await;
+    finish_step(&context, &scope, "void", voided.map(drop)).await
+}
+
+struct RegisterRow {
+    number: String,
+    date: String,
+    buyer: String,
+    vins: Vec<String>,
+    total: String,
+    state: &'static str,
+    class: &'static str,
+    void_reason: String,
+    revisions: Vec<Link>,
+}
+
+impl RegisterRow {
+    fn new(paper: &IssuedPaper, locale: &Locale) -> Option<Self> {
+        let (latest, first) = (paper.revisions.first()?, paper.revisions.last()?);
+        let (state, class) = label_state(paper, locale);
+        Some(Self {
+            number: paper.paper_number.clone(),
+            date: locale.format_day(first.date.as_ref()),
+            buyer: latest.buyer_name.clone(),
+            vins: latest.vins.clone(),
+            total: format_price(&latest.total, &latest.currency),
+            state,
+            class,
+            void_reason: paper.void_reason.clone(),
+            revisions: paper
+                .revisions
+                .iter()
+                .filter(|_| !paper.erased)
+                .map(|revision| link_to_revision(paper, revision, locale))
+                .collect(),
+        })
+    }
+}
+
+#[derive(Template)]
+#[template(path = "shipping/issued_papers.html")]
+struct RegisterPage {
+    layout: Layout,
+    kind: &'static str,
+    kinds: Vec<(String, String)>,
+    rows: Vec<RegisterRow>,
+    next_page: Option<Url>,
+}
+
+pub(super) async fn show_register(_: address::IssuedPapers, context: PageContext) -> Page {
+    let request = &context.request;
+    let locale = request.locale();
+    let kind = KINDS
+        .into_iter()
+        .find(|kind| *kind == request.field("kind"))
+        .unwrap_or(KINDS[0]);
+
+    let query = ListIssuedPapersRequest {
+        kind: kind.to_owned(),
+        page_token: request.field("page").to_owned(),
+        ..Default::default()
+    };
+    let response = context.gateway.call(&query).await?;
+
+    let token = response.next_page_token.as_str();
+    Ok(render_page(&RegisterPage {
+        layout: context.layout("cars"),
+        kind,
+        kinds: label_choices("shipping-file", &KINDS, locale.language),
+        rows: response
+            .papers
+            .iter()
+            .filter_map(|paper| RegisterRow::new(paper, &locale))
+            .collect(),
+        next_page: (!token.is_empty())
+            .then(|| address::IssuedPapers.with_query(&[("kind", kind), ("page", token)])),
+    }))
+}
