@@ -369,7 +369,7 @@ const cancelLicensedSale = async (user, prepareCars) => {
     await user.look("cancel-licensed");
     await user.click(button(user, "确认"));
   });
-  assert.match(await mainText(user), /取消了本次销售，证书已撤销/);
+  assert.match(await mainText(user), /取消了本次销售，证书已失效/);
 
   await user.click(section(user, "车辆"));
   await user.fill(page.getByRole("searchbox"), "INV-2026-0001");

@@ -37,8 +37,9 @@ const PAGES: [&str; 13] = [
     "/.well-known/tongguan/status-list",
     "/.well-known/tongguan/checkpoint",
 ];
-/// Reads for which the demo has no data: standings, companies, contracts, stored files, drafts, webhooks and sandboxes. All other reads must succeed.
-const READS_WITHOUT_DATA: [&str; 8] = [
+/// Reads for which the demo has no data: standings, companies, contracts, stored files, prints, drafts, webhooks and sandboxes. All other reads must succeed.
+const READS_WITHOUT_DATA: [&str; 9] = [
+    "/v1/paperPrints/",
     "/standing",
     "/v1/company",
     "/v1/contracts/",

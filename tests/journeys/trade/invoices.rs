@@ -60,13 +60,17 @@ impl Office {
     /// Takes a car on with its mileage, and returns the id of its case.
     pub(super) async fn take_on_for_invoice(&self, car: &Value) -> String {
         let id = self.take_on(car).await;
+        self.record_mileage(car).await;
+        id
+    }
+
+    pub(super) async fn record_mileage(&self, car: &Value) {
         let reading = json!({ "odometer": { "value": 45_200, "unit": "UNIT_KM" }, "date": super::today(), "source": "SOURCE_DECLARED" });
         self.post(
             &format!("/v1/vehicles/{}/odometerReadings", vin_of(car)),
             json!({ "reading": reading }),
         )
         .await;
-        id
     }
 
     /// Prints a paper, and returns its number and revision, such as `HY-2026-0041/1`.

@@ -5,7 +5,7 @@ use tongguan::Settings;
 
 use super::corrections::create_second_contract;
 use super::invoices::numbered_car;
-use super::office::{CLERK, Office, refusal_of, text};
+use super::office::{CLERK, Office, refusal_of, text, vin_of};
 use super::papers::assert_contains_all;
 use super::shipments::lines_of;
 use super::{RIVAL, TempFolder, own_installation, own_installation_on_postgres};
@@ -14,6 +14,8 @@ on_own_installation!(
     download_never_bills_a_car_twice,
     revisions_stay_as_issued_and_a_void_number_is_not_used_again,
     renewed_car_keeps_its_invoice,
+    car_renewed_for_another_buyer_gets_another_invoice,
+    invoice_follows_a_corrected_vin,
     resold_car_leaves_its_first_invoice,
     ordinary_progress_leaves_the_pro_forma_invoice_with_the_buyer,
 );
@@ -233,5 +235,55 @@ async fn ordinary_progress_leaves_the_pro_forma_invoice_with_the_buyer(settings:
     );
     office.set_price(&id, "9900").await;
     assert_eq!(list_changes().await[0]["name"], "total.price");
+    office.server.stop().await;
+}
+
+async fn car_renewed_for_another_buyer_gets_another_invoice(settings: Settings) {
+    let office = Office::open_for_invoices(settings).await;
+    let expired = office.certify_until_20_march().await;
+    office.issue("invoice", &[&expired]).await;
+    office
+        .edit_contract(|contract| contract["buyer"]["name"] = json!("ООО Второй"))
+        .await;
+    office.wait_for_expiry(&expired).await;
+
+    office
+        .issue("invoice", &[&office.renew(&expired).await])
+        .await;
+
+    assert_eq!(
+        office.list_invoices().await,
+        ["HY-2026-0042/0", "HY-2026-0041/0 void"]
+    );
+    office.server.stop().await;
+}
+
+async fn invoice_follows_a_corrected_vin(settings: Settings) {
+    let office = Office::open_for_invoices(settings).await;
+    let mistyped = office.take_on_for_invoice(&numbered_car(1)).await;
+    let other = office.take_on_for_invoice(&numbered_car(2)).await;
+    office.issue("invoice", &[&mistyped, &other]).await;
+    let right = numbered_car(3);
+    office
+        .post("/v1/vehicles", json!({ "vehicle": right["vehicle"] }))
+        .await;
+    office.record_mileage(&right).await;
+
+    let corrected = office
+        .post(
+            &format!("/v1/cars/{mistyped}:correctVin"),
+            json!({ "vin": vin_of(&right) }),
+        )
+        .await;
+    office
+        .post("/v1/cars:batchCancelSales", json!({ "caseIds": [other] }))
+        .await;
+
+    assert_eq!(corrected["invoiceNumbers"], json!(["HY-2026-0041"]));
+    assert_eq!(office.list_invoices().await, ["HY-2026-0041/1"]);
+    assert_eq!(
+        office.get("/v1/issuedPapers").await["papers"][0]["revisions"][0]["vins"],
+        json!([vin_of(&right)])
+    );
     office.server.stop().await;
 }

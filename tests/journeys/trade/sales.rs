@@ -12,6 +12,8 @@ use super::{RIVAL, TempFolder, own_installation, own_installation_on_postgres, r
 on_own_installation!(
     licensed_sale_is_cancelled_and_the_car_sold_again_without_an_officer,
     cancelling_is_no_way_around_a_theft,
+    sale_of_an_expired_car_is_cancelled,
+    officers_revocation_leaves_the_car_on_its_invoice,
     car_is_found_by_its_sale_and_takes_its_shipping_documents,
     erased_buyer_leaves_only_number_and_amount,
 );
@@ -179,7 +181,7 @@ async fn erased_buyer_leaves_only_number_and_amount(settings: Settings) {
     let paper_id = text(&office.try_to_issue_invoice(&[&id]).await["paperId"]);
     office
         .edit_contract(|contract| {
-            contract["buyer"] = json!({ "name": "erased", "address": "erased" })
+            contract["buyer"] = json!({ "name": "erased", "address": "erased" });
         })
         .await;
     let cars = json!({ "caseIds": [id] });
@@ -214,5 +216,41 @@ async fn erased_buyer_leaves_only_number_and_amount(settings: Settings) {
             .status(),
         404
     );
+    office.server.stop().await;
+}
+
+async fn sale_of_an_expired_car_is_cancelled(settings: Settings) {
+    let office = Office::open_for_invoices(settings).await;
+    let id = office.certify_until_20_march().await;
+    office.issue("invoice", &[&id]).await;
+    office.wait_for_expiry(&id).await;
+
+    assert_eq!(office.cancel_sale_as(CLERK, &id).await, Value::Null);
+
+    assert_eq!(office.list_invoices().await, ["HY-2026-0041/0 void"]);
+    assert!(office.find_cars("&withExpired=true").await.is_empty());
+    office.server.stop().await;
+}
+
+async fn officers_revocation_leaves_the_car_on_its_invoice(settings: Settings) {
+    let office = Office::open_for_invoices(settings).await;
+    let id = office.certify_until_20_march().await;
+    let other = office.take_on_for_invoice(&numbered_car(1)).await;
+    office.issue("invoice", &[&id, &other]).await;
+
+    let path = format!(
+        "/v1/certificates/{}:invalidate",
+        text(&office.car(&id).await["certificateId"])
+    );
+    let revoked = office
+        .post_as(
+            (Role::LicenceOfficer, EXPORTER),
+            &path,
+            json!({ "reason": "the colour is wrong", "clericalError": true }),
+        )
+        .await;
+
+    assert_eq!(revoked["state"], "STATE_REVOKED", "{revoked}");
+    assert_eq!(office.issue("invoice", &[&other]).await, "HY-2026-0041/0");
     office.server.stop().await;
 }

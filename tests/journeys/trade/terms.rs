@@ -2,9 +2,10 @@
 
 use serde_json::{Value, json};
 use tongguan::Settings;
+use tongguan_access::Role;
 
 use super::invoices::numbered_car;
-use super::office::{CLERK, Office, petrol_car, refusal_of, text, vin_of};
+use super::office::{CLERK, EXPORTER, Office, petrol_car, refusal_of, text, vin_of};
 use super::papers::assert_contains_all;
 use super::shipments::lines_of;
 use super::{TempFolder, own_installation, own_installation_on_postgres, read_as_buyer};
@@ -15,6 +16,7 @@ on_own_installation!(
     licensed_car_keeps_its_application_and_its_buyer,
     contract_does_not_rewrite_the_invoice_of_a_car_that_left,
     link_reaches_only_the_sale_of_its_buyer,
+    officer_cannot_permit_a_car_for_a_buyer_that_it_no_longer_has,
     third_decimal_needs_a_currency_that_has_one,
 );
 
@@ -199,5 +201,41 @@ async fn third_decimal_needs_a_currency_that_has_one(settings: Settings) {
         .read_pdf(&format!("/v1/papers/proforma-invoice?caseIds={id}"))
         .await;
     assert_contains_all(&offer, &["KWD 3,250.125"]);
+    office.server.stop().await;
+}
+
+async fn officer_cannot_permit_a_car_for_a_buyer_that_it_no_longer_has(settings: Settings) {
+    let office = Office::open(settings).await;
+    let id = office.prepare_electric_car().await;
+    // So long a trip is a question for an officer.
+    office
+        .edit_contract(|contract| contract["arrival"]["month"] = json!(10))
+        .await;
+    office
+        .post("/v1/cars:batchSubmit", json!({ "caseIds": [id] }))
+        .await;
+    office
+        .wait_for(&id, "caseState", "CASE_STATE_NEEDS_INFORMATION")
+        .await;
+
+    office
+        .edit_contract(|contract| {
+            contract["buyer"] =
+                json!({ "name": "A private buyer", "kind": "individual", "purpose": "personal" });
+            contract["facts"] = json!({ "importer.imports_this_period": 1 });
+        })
+        .await;
+    let permission =
+        json!({ "outcome": "OUTCOME_READY", "reason": "the car is exhibited on its way" });
+    let decided = office
+        .post_as(
+            (Role::LicenceOfficer, EXPORTER),
+            &format!("/v1/cases/{id}:decide"),
+            permission,
+        )
+        .await;
+
+    assert_eq!(refusal_of(&decided), "ILLEGAL_TRANSITION");
+    assert!(text(&decided["message"]).contains("KZ-OTH-01"), "{decided}");
     office.server.stop().await;
 }

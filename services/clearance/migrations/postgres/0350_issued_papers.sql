@@ -21,3 +21,14 @@ create table paper_marks (
     erased_at timestamptz,
     primary key (tenant_id, paper_id)
 );
+
+-- The VIN that the car of a case has today, if the case was replaced because its VIN was mistyped.
+create table corrected_vins (
+    tenant_id text not null,
+    case_id uuid not null,
+    exporter text not null,
+    vin text not null,
+    primary key (tenant_id, case_id)
+);
+
+create index corrected_vins_by_vin on corrected_vins (tenant_id, vin);

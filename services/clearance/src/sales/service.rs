@@ -49,13 +49,16 @@ impl Sales {
     }
 
     async fn cancel_sale(&self, caller: &Caller, case: &Case) -> Result<(), Error> {
-        match case.certificate.filter(|_| case.state != State::Expired) {
-            Some(certificate) => {
+        match (case.state, case.certificate) {
+            (State::Expired | State::Invalidated, _) => {
+                self.trade.end_sale_of_closed_case(caller, case).await?;
+            }
+            (_, Some(certificate)) => {
                 self.officers
                     .revoke_for_cancelled_sale(caller, certificate)
                     .await?;
             }
-            None => self.trade.take_off_sale(caller, case).await?,
+            (_, None) => self.trade.take_off_sale(caller, case).await?,
         }
         self.buyer_links
             .end_links_of_car(&caller.tenant, case.id)

@@ -31,8 +31,11 @@ use crate::cases::domain::text::normalise_text;
 /// From this many days before its deadline, a deregistration counts as due.
 pub const DEREGISTRATION_NOTICE_DAYS: i64 = 30;
 
-/// The states between submission and licence. In them a case follows its contract and its price without a new submission.
-pub const STATES_THAT_FOLLOW_TERMS: [State; 4] = [
+/// The states between submission and licence. In them a case follows its contract and its price without a new submission,
+/// because the engine or an officer can make it READY without one.
+pub const STATES_THAT_FOLLOW_TERMS: [State; 6] = [
+    State::NeedsInformation,
+    State::Refused,
     State::Submitted,
     State::Gathering,
     State::Parked,

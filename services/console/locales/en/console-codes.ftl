@@ -455,3 +455,4 @@ console-item-verdict-fail = failed
 console-item-verdict-recorded = recorded
 console-item-verdict-not-applicable = has none
 console-case-event-terms-changed = Terms of sale changed
+console-case-event-sale-cancelled = Sale cancelled

@@ -455,3 +455,4 @@ console-item-verdict-fail = не годно
 console-item-verdict-recorded = записано
 console-item-verdict-not-applicable = нет такого
 console-case-event-terms-changed = Условия продажи изменены
+console-case-event-sale-cancelled = Продажа отменена

@@ -455,3 +455,4 @@ console-item-verdict-fail = 不合格
 console-item-verdict-recorded = 已记录
 console-item-verdict-not-applicable = 无此项
 console-case-event-terms-changed = 销售条件已变更
+console-case-event-sale-cancelled = 销售已取消

@@ -229,7 +229,7 @@ pub struct Case {
     /// True if the exit was entered only after the certificate had expired.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub is_exit_reported_afterwards: bool,
-    /// True if the certificate was revoked because the exporter cancelled the sale.
+    /// True if the exporter cancelled the sale after its licence. The case is then INVALIDATED or EXPIRED.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub is_sale_cancelled: bool,
     /// Last day for the deregistration.

@@ -12,6 +12,7 @@ mod table;
 
 use time::Date;
 
+pub(crate) use self::table::FINDING_ON_PAPER;
 use super::case::{Case, Trip};
 use super::evidence::{FactMap, GatheredEvidence, RuleReason};
 use super::reason::{BilingualSentence, Reason, ReasonSeverity};
@@ -141,7 +142,7 @@ impl Contradiction {
         self.remedy != Remedy::Wait
             && ![
                 table::BLANK_FILE,
-                table::FINDING_ON_PAPER,
+                FINDING_ON_PAPER,
                 table::FINDING_TAKEN_BACK,
             ]
             .contains(&self.check)

@@ -24,6 +24,8 @@ pub(super) struct EncodedCase {
 #[derive(Serialize)]
 struct SqlVisibleFields<'a> {
     packed: bool,
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    is_sale_cancelled: bool,
     #[serde(skip_serializing_if = "Option::is_none")]
     certificate: Option<Uuid>,
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -53,6 +55,7 @@ impl<'a> SqlVisibleFields<'a> {
     fn from_case(case: &'a Case) -> Self {
         Self {
             packed: true,
+            is_sale_cancelled: case.is_sale_cancelled,
             certificate: case.certificate,
             applied_on: case.applied_on,
             reference: &case.reference,

@@ -7,11 +7,6 @@ use uuid::Uuid;
 
 use crate::cases::domain::State;
 
-/// True for the states in which a case has ended together with its sale.
-pub fn is_cancelled(state: State) -> bool {
-    matches!(state, State::Withdrawn | State::Invalidated)
-}
-
 /// The part of a case that says to which sale it belongs.
 #[derive(Debug, Clone)]
 pub struct CaseOutline {
@@ -27,19 +22,25 @@ pub struct CaseOutline {
     pub contract: Option<Uuid>,
     /// The state.
     pub state: State,
+    /// True if its sale was cancelled after the licence. An officer's revocation alone ends no sale.
+    pub is_sale_cancelled: bool,
 }
 
 impl CaseOutline {
     fn is_closed(&self) -> bool {
-        is_cancelled(self.state) || self.state == State::Expired
+        matches!(
+            self.state,
+            State::Withdrawn | State::Invalidated | State::Expired
+        )
     }
 
     /// True if another case of the car belongs to the sale of this closed one.
     fn goes_on_in(&self, other: &Self) -> bool {
-        let is_renewal = self.state == State::Expired
+        let is_renewal = self.state != State::Withdrawn
             && self.exporter == other.exporter
             && self.destination == other.destination;
         self.is_closed()
+            && !self.is_sale_cancelled
             && self.contract == other.contract
             && (self.contract.is_some() || is_renewal)
     }
@@ -65,16 +66,23 @@ impl SoldCars {
         let mut cars = Self::default();
         for case in cases {
             let of_car = &by_vin[&case.vin];
-            let current = of_car
-                .iter()
-                .filter(|other| case.goes_on_in(other))
-                .max_by_key(|other| (!other.is_closed(), other.id));
+            let of_sale = of_car.iter().filter(|other| case.goes_on_in(other));
+            let cancelled = of_sale
+                .clone()
+                .filter(|other| other.is_sale_cancelled && other.id > case.id)
+                .min_by_key(|other| other.id);
+            let current = of_sale.max_by_key(|other| (!other.is_closed(), other.id));
             cars.vins.insert(case.id, case.vin);
-            cars.current_cases
-                .insert(case.id, current.map_or(case.id, |current| current.id));
+            cars.current_cases.insert(
+                case.id,
+                cancelled.or(current).map_or(case.id, |current| current.id),
+            );
 
-            let has_open_case = of_car.iter().any(|other| !other.is_closed());
-            if is_cancelled(case.state) || (case.is_closed() && has_open_case) {
+            let is_replaced = case.is_closed()
+                && of_car
+                    .iter()
+                    .any(|other| !other.is_closed() || other.id > case.id);
+            if case.state == State::Withdrawn || case.is_sale_cancelled || is_replaced {
                 cars.ended.insert(case.id);
             } else if case.state == State::Refused && !selected.contains(&case.id) {
                 cars.refused.insert(case.id);

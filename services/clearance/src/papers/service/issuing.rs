@@ -48,6 +48,7 @@ impl Papers {
                     &chosen.caller.tenant,
                     chosen.exporter_code(),
                     draft.kind,
+                    history,
                     number,
                 )
                 .await?
@@ -67,7 +68,8 @@ impl Papers {
     ) -> Result<Result<PrintedPaper, IssueObstacle>, Error> {
         match self.plan_issue(chosen, draft, history, &intent).await? {
             Ok(IssuePlan::Unchanged(_)) => {}
-            Ok(_) => ensure_ready(draft)?,
+            // Another call may just have issued the number for these cars. Only the store can tell, under its lock.
+            Ok(_) | Err(IssueObstacle::NumberInUse(_)) => ensure_ready(draft)?,
             Err(IssueObstacle::OnInvoicesOfEndedSales(overlaps)) => {
                 ensure_ready(draft)?;
                 for paper in overlaps

@@ -1,6 +1,6 @@
 //! Records the prints of drafts, and reads what was printed for some cars.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use tongguan_access::Caller;
 use tongguan_papers::{Draft, Kind};
@@ -8,7 +8,7 @@ use tongguan_vocabulary::{Tenant, Vin};
 use uuid::Uuid;
 
 use super::{Papers, SelectedCases};
-use crate::cases::domain::{Case, State};
+use crate::cases::domain::Case;
 use crate::error::Error;
 use crate::papers::domain::PrintedPaper;
 use crate::papers::domain::history::IssueHistory;
@@ -96,16 +96,8 @@ impl Papers {
         mut vins: BTreeSet<Vin>,
         only_kind: Option<Kind>,
     ) -> Result<IssueHistory, Error> {
-        let corrected_vins: BTreeMap<Vin, Vin> = cases
-            .iter()
-            .flat_map(|case| case.former_vins.iter().map(|former| (*former, case.vin)))
-            .collect();
         vins.extend(cases.iter().map(|case| case.vin));
-        vins.extend(corrected_vins.keys());
-        let mut outlines = self
-            .store
-            .list_cases_of_vins(tenant, &Vec::from_iter(vins))
-            .await?;
+        let mut outlines = self.store.list_cases_of_cars(tenant, vins).await?;
 
         // A contract stays with a company whose credit code is corrected.
         let selected: Vec<Uuid> = cases.iter().map(|case| case.id).collect();
@@ -122,16 +114,6 @@ impl Papers {
                     .iter()
                     .any(|case| case.exporter.code == outline.exporter)
         });
-
-        // A mistyped VIN may be that of another car, whose cases keep it.
-        for outline in &mut outlines {
-            if outline.state == State::Withdrawn
-                && has_their_contract(outline)
-                && let Some(vin) = corrected_vins.get(&outline.vin)
-            {
-                outline.vin = *vin;
-            }
-        }
 
         let ids: Vec<Uuid> = outlines.iter().map(|outline| outline.id).collect();
         let prints = self

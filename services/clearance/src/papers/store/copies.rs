@@ -72,7 +72,7 @@ impl PaperStore {
     }
 }
 
-/// Stores the copy of a revision, unless it has one.
+/// Stores the copy of a revision, unless it has one or its paper was erased meanwhile.
 pub(super) async fn insert_copy(
     tx: &mut Tx,
     tenant: &Tenant,
@@ -81,7 +81,8 @@ pub(super) async fn insert_copy(
 ) -> Result<()> {
     const INSERT: &str = "
         insert into paper_copies (tenant_id, paper_id, revision, format, content)
-        values ($1, $2, $3, $4, $5)
+        select $1, $2, $3, $4, $5
+        where not exists (select 1 from paper_marks where tenant_id = $1 and paper_id = $2 and erased_at is not null)
         on conflict (tenant_id, paper_id, revision) do nothing";
 
     let content = to_json(copy)?;

@@ -31,11 +31,14 @@ impl PaperStore {
             where body ->> 'first_print' is null
               and (body ->> 'issue' is not null or body ->> 'kind' = 'invoice')
               and tenant_id = ";
+        // A contract follows the correction of a credit code, but a closed case does not.
         const OF_EXPORTER: &str = "
               and exists (select 1
                           from paper_print_cases pc
                           join cases c on c.tenant_id = pc.tenant_id and c.id = pc.case_id
-                          where pc.tenant_id = p.tenant_id and pc.number = p.number and c.exporter = ";
+                          left join car_terms t on t.tenant_id = c.tenant_id and t.case_id = c.id
+                          left join contracts k on k.tenant_id = t.tenant_id and k.id = t.contract_id
+                          where pc.tenant_id = p.tenant_id and pc.number = p.number and coalesce(k.exporter, c.exporter) = ";
 
         let ids: Vec<String> = build_query!(
             &self.db,

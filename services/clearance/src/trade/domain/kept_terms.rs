@@ -13,6 +13,8 @@ use crate::cases::domain::text::normalise_text;
 
 /// The name under which papers print the buyer.
 pub const BUYER_NAME: &str = "buyer.name";
+/// Stands for an erased text. An empty one would be filled from the contract, which may have another buyer by then.
+const ERASED: &str = "—";
 
 /// True unless both names are known and differ in more than spaces and letter case.
 pub fn may_be_same_buyer(first: &str, second: &str) -> bool {
@@ -103,8 +105,8 @@ impl KeptTerms {
         for terms in [&mut self.licensed, &mut self.latest] {
             terms.entered.erase_buyer();
             if let Some(contract) = &mut terms.contract {
-                contract.buyer.name.clear();
-                contract.buyer.address.clear();
+                ERASED.clone_into(&mut contract.buyer.name);
+                ERASED.clone_into(&mut contract.buyer.address);
                 contract.buyer.tax_number = None;
             }
         }
@@ -207,9 +209,17 @@ impl TradeData {
     /// The copy to store before an edit.
     pub fn terms_to_keep(&self, case: &Case) -> KeptTerms {
         let latest = self.terms_of_sale();
+
+        // A term that was not on record at the licence counts as it was first entered.
+        let mut licensed = self.terms_of_licence().unwrap_or(&latest).clone();
+        licensed.price = licensed.price.or(latest.price);
+        if let Some(later) = &latest.contract {
+            licensed.contract = licensed.contract.map(|contract| fill_gaps(contract, later));
+        }
+
         KeptTerms {
             round: case.round,
-            licensed: self.terms_of_licence().unwrap_or(&latest).clone(),
+            licensed,
             latest,
             has_left: case.is_certificate_used,
         }

@@ -360,7 +360,9 @@ pub struct TaskListInput<'a> {
 /// All tasks of a car, in order; none if its case is known to have ended without an export.
 pub fn list_tasks(situation: TaskListInput<'_>) -> Vec<Task> {
     match situation.case.state {
-        State::Expired if !situation.has_successor => progress::list_tasks_after_expiry(situation),
+        State::Expired if !situation.has_successor && !situation.case.is_sale_cancelled => {
+            progress::list_tasks_after_expiry(situation)
+        }
         State::Withdrawn | State::Invalidated | State::Expired => Vec::new(),
         _ => {
             let mut tasks = preparation::list_preparation_tasks(situation);

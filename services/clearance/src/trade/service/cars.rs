@@ -14,6 +14,7 @@ use crate::cases::service::ensure_room_for_facts;
 use crate::cases::service::rights::ensure_exporter_of_record;
 use crate::cases::store::AuditEvent;
 use crate::error::Error;
+use crate::trade::domain::kept_terms::may_be_same_buyer;
 use crate::trade::domain::{
     CarTerms, Company, Contract, InspectionRequest, ListedPrice, Price, TradeData, search_text_of,
 };
@@ -212,6 +213,15 @@ impl Trade {
             });
         }
 
+        // If the contract has another buyer by now, this is another sale, which must not get the papers of the first.
+        if let Some(contract) = &car.trade.contract
+            && !may_be_same_buyer(&contract.buyer.name, car.trade.terms_of_sale().buyer_name())
+        {
+            let id = self.move_car(caller, car, contract, None).await?;
+            self.end_sale_of_closed_case(caller, &car.case).await?;
+            return Ok(id);
+        }
+
         let mut case = car.case.renew(|| self.ids.next(), self.clock.now());
         car.trade.fill_case(&mut case);
         let (id, vin) = (case.id, case.vin);
@@ -285,7 +295,7 @@ impl Trade {
         }
         ensure_room_for_facts("facts", &car.trade.terms.facts, &update.facts)?;
 
-        let edits_judged_price = update.price.is_some() && !car.case.can_be_submitted();
+        let edits_judged_price = update.price.is_some() && car.case.state != State::Draft;
         if edits_judged_price {
             self.keep_terms(&caller.tenant, &[car]).await?;
         }

@@ -8,6 +8,7 @@ use super::cars::ensure_price_fits_currency;
 use super::{Car, CarResult, Trade};
 use crate::cases::domain::{Case, Event, State, state_chart};
 use crate::cases::service::rights::ensure_exporter_of_record;
+use crate::cases::store::AuditEvent;
 use crate::error::Error;
 use crate::trade::domain::replacement::Replacement;
 use crate::trade::domain::{Contract, Price};
@@ -56,7 +57,7 @@ impl Trade {
         Ok(results)
     }
 
-    async fn move_car(
+    pub(super) async fn move_car(
         &self,
         caller: &Caller,
         car: &Car,
@@ -84,6 +85,33 @@ impl Trade {
                 .await
         };
         self.tasks.run_to_completion(withdrawing).await
+    }
+
+    /// Records that the sale of a case whose certificate has expired or was revoked does not go on in a later case.
+    pub(crate) async fn end_sale_of_closed_case(
+        &self,
+        caller: &Caller,
+        case: &Case,
+    ) -> Result<(), Error> {
+        if case.is_sale_cancelled {
+            return Ok(());
+        }
+        let context = self.callers.change_context(caller);
+        let idempotency = self
+            .callers
+            .idempotent_request(caller, "BatchCancelSales", "", &());
+
+        let cancel = |case: &mut Case| {
+            if case.is_certificate_used && case.state != State::Invalidated {
+                return Err(Error::VehicleExported { vin: case.vin });
+            }
+            case.is_sale_cancelled = true;
+            Ok(AuditEvent::new("SALE_CANCELLED"))
+        };
+        self.case_store
+            .change_case(&idempotency, &context, case.id, &cancel)
+            .await?;
+        Ok(())
     }
 
     /// Gives a car the VIN of another registered vehicle. Returns the id of its new case.

@@ -88,6 +88,7 @@ impl TradeStore {
             let vin = successor.case.vin;
             if vin != tracked.case.vin {
                 move_file_owners(tx, &context.tenant, tracked.case.vin, &successor.case).await?;
+                record_corrected_vin(tx, &context.tenant, &tracked.case, vin).await?;
             }
 
             match self
@@ -316,6 +317,30 @@ impl TradeStore {
             Ok(())
         })
     }
+}
+
+/// Lets the papers of a replaced case, and of those that it had replaced, find their car under its new VIN.
+async fn record_corrected_vin(tx: &mut Tx, tenant: &Tenant, old: &Case, vin: Vin) -> Result<()> {
+    const INSERT: &str = "
+        insert into corrected_vins (tenant_id, exporter, vin, case_id)
+        values ($1, $2, $3, $4)
+        on conflict (tenant_id, case_id) do nothing";
+    const FORWARD: &str =
+        "update corrected_vins set vin = $3 where tenant_id = $1 and exporter = $2 and vin = $4";
+
+    execute!(&mut *tx, |c| sqlx::query(INSERT)
+        .bind(tenant.as_str())
+        .bind(&old.exporter.code)
+        .bind(vin.as_str())
+        .bind(old.id)
+        .execute(&mut **c))?;
+    execute!(&mut *tx, |c| sqlx::query(FORWARD)
+        .bind(tenant.as_str())
+        .bind(&old.exporter.code)
+        .bind(vin.as_str())
+        .bind(old.vin.as_str())
+        .execute(&mut **c))?;
+    Ok(())
 }
 
 async fn save_terms(

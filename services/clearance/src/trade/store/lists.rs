@@ -96,7 +96,7 @@ macro_rules! push_cars {
         $query.push(" case");
         if $scope.with_expired {
             $query.push(
-                " when c.state = 'EXPIRED' and not exists (
+                " when c.state = 'EXPIRED' and (c.body ->> 'is_sale_cancelled') is null and not exists (
                       select 1
                       from cases later
                       where later.tenant_id = c.tenant_id and later.vin = c.vin

@@ -85,6 +85,10 @@ macro_rules! push_search_word {
         $query.push(" except select case_id from kept_terms where ");
         push_reach!($query, $reach).push(")");
 
+        $query.push(" or c.id in (select case_id from paper_values where name = 'buyer.name' and ");
+        push_reach!($query, $reach).push(" and lower(value) like lower(");
+        $query.push_bind($word.typed_pattern()).push(") escape '!')");
+
         // The latest revision of a live invoice. It may name an earlier case of the car.
         $query.push(
             " or (c.tenant_id, c.exporter, c.vin) in (

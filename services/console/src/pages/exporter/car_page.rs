@@ -79,9 +79,15 @@ impl CarPage {
 
     /// The reason for which officers refused the car, or revoked its certificate.
     fn reason_of_stop(&self) -> Option<&str> {
+        // A cancellation has an event of its own only if the certificate had ended before.
+        let is_cancelled_later = self
+            .record
+            .events
+            .iter()
+            .any(|event| event.kind == "SALE_CANCELLED");
         let reason = match self.case.state() {
             CaseState::Refused => &self.case.decision.as_ref()?.officer_reason,
-            CaseState::Invalidated => {
+            CaseState::Invalidated if !self.car.sale_cancelled || is_cancelled_later => {
                 &self
                     .record
                     .events

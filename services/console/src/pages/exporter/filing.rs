@@ -6,7 +6,8 @@ use tongguan_api::clearance::v1::{BatchAttachScansRequest, Scan};
 
 use super::outcome::BulkActionOutcome;
 use super::selection::{describe_selection, fetch_selected_cars};
-use crate::address;
+use super::steps::url_with_selected_cars;
+use crate::address::{self, Url};
 use crate::api::{not_found, refusal_error};
 use crate::documents::DocumentNames;
 use crate::form;
@@ -21,7 +22,7 @@ const MAX_FORM_BYTES: u64 = 33 << 20;
 #[template(path = "exporter/filing.html")]
 struct FilingPage {
     layout: Layout,
-    path: String,
+    path: Url,
     selection: String,
     /// The code and the name of each document.
     documents: [(&'static str, String); 3],
@@ -35,7 +36,10 @@ pub(super) async fn show_form(_: address::FileDocuments, context: PageContext) -
 
     Ok(render_page(&FilingPage {
         layout: context.layout("cars"),
-        path: context.request.path.clone(),
+        path: url_with_selected_cars(
+            address::FileDocuments.into(),
+            &cars.iter().collect::<Vec<_>>(),
+        ),
         selection: describe_selection(&cars, language),
         documents: CODES.map(|code| (code, names.name_of(code))),
     }))

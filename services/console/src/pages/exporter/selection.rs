@@ -6,7 +6,9 @@ use tongguan_api::clearance::v1::{
     Car, CaseState, InspectionResult, ListCarsRequest, ListedPrice, Requirement, Stage, Task,
     TaskAction, TaskKind, TaskState,
 };
-use tongguan_api::registry::v1::{BatchGetVehiclesRequest, Vehicle, VehicleDetails};
+use tongguan_api::registry::v1::{
+    BatchGetVehiclesRequest, OdometerReading, Vehicle, VehicleDetails,
+};
 use tongguan_language::Language;
 use tongguan_vocabulary::{CheckDigit, Vin};
 
@@ -78,6 +80,14 @@ pub(super) async fn fetch_cars(
 /// Registered vehicles by their VINs.
 #[derive(Default)]
 pub(super) struct Vehicles(pub(super) HashMap<String, Vehicle>);
+
+/// The latest odometer reading that nobody disputes.
+pub(super) fn latest_reading_of(vehicle: &Vehicle) -> Option<&OdometerReading> {
+    vehicle
+        .odometer_readings
+        .iter()
+        .rfind(|reading| !reading.disputed)
+}
 
 impl Vehicles {
     /// The data of the car's registration certificate; empty if it is not registered.

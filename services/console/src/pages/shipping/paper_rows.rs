@@ -247,16 +247,8 @@ impl PaperRow {
             row.files
                 .push(link_to_preview(paper, &issued.case_ids, locale));
         }
-        if !paper.unissued_case_ids.is_empty() {
-            row.further_issues.push(IssueButton {
-                label: text!(
-                    language,
-                    "shipping-add-to-paper",
-                    count = paper.unissued_case_ids.len()
-                ),
-                case_ids: [issued.case_ids.as_slice(), &paper.unissued_case_ids].concat(),
-            });
-        }
+        row.further_issues
+            .extend(offer_other_cars(paper, issued, locale));
         Some(row)
     }
 
@@ -291,6 +283,31 @@ impl PaperRow {
     pub(super) fn has_more(&self) -> bool {
         !self.files.is_empty() || !self.scans.is_empty() || !self.paper_id.is_empty()
     }
+}
+
+/// The revision that gives a paper the chosen cars that lack one, or else leaves it only the chosen ones.
+fn offer_other_cars(paper: &Paper, issued: &IssuedPaper, locale: &Locale) -> Option<IssueButton> {
+    let language = locale.language;
+    if !paper.unissued_case_ids.is_empty() {
+        return Some(IssueButton {
+            label: text!(
+                language,
+                "shipping-add-to-paper",
+                count = paper.unissued_case_ids.len()
+            ),
+            case_ids: [issued.case_ids.as_slice(), &paper.unissued_case_ids].concat(),
+        });
+    }
+
+    let (chosen, others): (Vec<String>, Vec<String>) = issued
+        .case_ids
+        .iter()
+        .cloned()
+        .partition(|id| paper.case_ids.contains(id));
+    (!chosen.is_empty() && !others.is_empty()).then(|| IssueButton {
+        label: text!(language, "shipping-keep-on-paper", count = others.len()),
+        case_ids: chosen,
+    })
 }
 
 /// The state of an issued paper in words, and its CSS class.

@@ -96,6 +96,7 @@ impl Case {
         self.reserved_until = None;
         self.is_certificate_used = true;
         self.is_exit_reported_afterwards = true;
+        self.is_sale_cancelled = false;
         self.set_deregistration_deadline(exit.date, reminder_days, now);
         self.exit = Some(exit);
     }

@@ -7,6 +7,7 @@ use tongguan_vocabulary::evidence::{AttestedRegistration, FindingSource, summari
 
 use super::Explanation;
 use super::field::CaseValues;
+use crate::cases::domain::evidence::CarFinding;
 
 /// Reports the values of the registry that the inspection report contradicts.
 pub(super) fn find_registry_unlike_inspection(values: &CaseValues<'_>) -> Option<Explanation> {
@@ -76,16 +77,7 @@ pub(super) fn find_retracted_findings(values: &CaseValues<'_>) -> Option<Explana
     };
 
     (!retracted.is_empty()).then(|| Explanation {
-        facts: retracted
-            .iter()
-            .map(|finding| {
-                format!(
-                    "retracted finding {} = {}",
-                    finding.day(),
-                    finding.kind.as_str()
-                )
-            })
-            .collect(),
+        facts: cite_findings("retracted finding", retracted.iter().copied()),
         en: format!(
             "a report with a finding was withdrawn or superseded, or names an earlier VIN of the car ({})",
             name_all(Language::English).join("; ")
@@ -95,6 +87,16 @@ pub(super) fn find_retracted_findings(values: &CaseValues<'_>) -> Option<Explana
             name_all(Language::Chinese).join("；")
         ),
     })
+}
+
+fn cite_findings<'a>(
+    label: &str,
+    findings: impl IntoIterator<Item = &'a CarFinding>,
+) -> Vec<String> {
+    findings
+        .into_iter()
+        .map(|finding| format!("{label} {} = {}", finding.day(), finding.kind.as_str()))
+        .collect()
 }
 
 /// Reports the findings of reports on paper that the rules do not judge, because another report counts as the inspection.
@@ -123,16 +125,7 @@ pub(super) fn find_findings_of_other_papers(values: &CaseValues<'_>) -> Option<E
     };
 
     (!findings.is_empty()).then(|| Explanation {
-        facts: findings
-            .iter()
-            .map(|finding| {
-                format!(
-                    "finding on paper {} = {}",
-                    finding.day(),
-                    finding.kind.as_str()
-                )
-            })
-            .collect(),
+        facts: cite_findings("finding on paper", &findings),
         en: format!(
             "a report on paper was entered with a finding that the present report lacks ({})",
             name_all(Language::English)

@@ -25,7 +25,7 @@ use ContradictionSeverity::{Doubtful, Impossible, Unusual};
 
 // The ids of the checks that other code treats specially.
 pub(super) const BLANK_FILE: &str = "BLANK-FILE";
-pub(super) const FINDING_ON_PAPER: &str = "FINDING-ON-PAPER";
+pub(crate) const FINDING_ON_PAPER: &str = "FINDING-ON-PAPER";
 pub(super) const FINDING_TAKEN_BACK: &str = "FINDING-TAKEN-BACK";
 pub(super) const ODOMETER_WENT_BACK: &str = "ODOMETER-WENT-BACK";
 pub(super) const SHORT_LICENCE: &str = "LICENCE-ENDS-BEFORE-DEPARTURE";

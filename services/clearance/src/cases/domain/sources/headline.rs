@@ -40,7 +40,9 @@ impl WaiverKind {
             (_, NO_INSPECTION) => Self::Inspection,
             (_, UNDER_REVIEW) => Self::InspectionReview,
             // A car that was repaired and tested again contradicts nothing.
-            (_, "CHECK-FINDING-ON-PAPER") => Self::OpenQuestions,
+            _ if id.strip_prefix(checks::RULE_ID_PREFIX) == Some(checks::FINDING_ON_PAPER) => {
+                Self::OpenQuestions
+            }
             (_, NO_VEHICLE) => Self::Registration,
             _ if id.starts_with("HOLD-") => Self::Stop,
             (ReasonSeverity::Refuses, _) => Self::Ban,

@@ -9,7 +9,7 @@ use crate::locale::Locale;
 use crate::pages::PageContext;
 use crate::pages::exporter::cars::describe_charges;
 use crate::pages::exporter::form_page::label_code;
-use crate::pages::exporter::selection::{CarExt as _, format_listed_price};
+use crate::pages::exporter::selection::{CarExt as _, format_listed_price, latest_reading_of};
 use crate::pages::exporter::steps::url_with_selected_cars;
 use crate::pages::shipping::format_price;
 use crate::texts::text;
@@ -119,8 +119,7 @@ pub(super) fn summarize_car(
 
 /// The latest odometer reading that nobody disputes, with its day.
 fn describe_mileage(vehicle: &Vehicle, locale: &Locale) -> Option<String> {
-    let mut readings = vehicle.odometer_readings.iter();
-    let reading = readings.rfind(|reading| !reading.disputed)?;
+    let reading = latest_reading_of(vehicle)?;
     Some(locale.describe_reading(reading.odometer.as_ref()?, reading.date.as_ref()))
 }
 

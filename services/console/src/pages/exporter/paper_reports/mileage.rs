@@ -7,7 +7,7 @@ use super::form::ODOMETER;
 use crate::controls::{Control, Form};
 use crate::pages::PageContext;
 use crate::pages::exporter::car_grid::cell_name;
-use crate::pages::exporter::selection::Vehicles;
+use crate::pages::exporter::selection::{Vehicles, latest_reading_of};
 use crate::texts::text;
 
 /// The checkbox that lets a differing reading pass.
@@ -16,12 +16,7 @@ const AS_PRINTED: &str = "odometer_as_printed";
 const MIN_DIFFERENCE_KM: u32 = 1_000;
 
 fn find_known_km(car: &Car, vehicles: &Vehicles) -> Option<u32> {
-    let reading = vehicles
-        .0
-        .get(&car.vin)?
-        .odometer_readings
-        .iter()
-        .rfind(|reading| !reading.disputed)?;
+    let reading = latest_reading_of(vehicles.0.get(&car.vin)?)?;
     Some(parse_odometer(reading.odometer.as_ref()?).ok()?.to_km())
 }
 
