@@ -20,6 +20,8 @@ const correct = async (user, name, work) => {
   assert.ok(clicks <= MAX_CLICKS, `${name} takes ${clicks} clicks`);
 };
 
+/** The year in China, which the numbers of invoices have. */
+const year = () => clerk.dayIn(0).slice(0, 4);
 const mainText = ({ page }) => page.innerText("main");
 const rowOf = ({ page }, car) => page.locator(".records tbody tr", { hasText: car.vin });
 
@@ -310,7 +312,7 @@ const sendPapersAbroad = async (user) => {
   await download(link(user, "全部下载（ZIP）"));
   await page.reload();
   await user.click(offer.getByRole("button", { name: "出具（2 辆）" }));
-  assert.equal(await download(offer.getByRole("link", { name: "下载 PDF" })), "形式发票 PI-2026-0001.pdf");
+  assert.equal(await download(offer.getByRole("link", { name: "下载 PDF" })), `形式发票 PI-${year()}-0001.pdf`);
   await user.click(link(user, "运输信息、编号及英文车名"));
   await user.fill(page.getByLabel("运输工具名称及航次号", { exact: true }), "X9012");
   await user.fill(page.getByLabel(new RegExp(`^集装箱号.*${cars[0].vin}`)), "CSQU3054383");
@@ -320,7 +322,7 @@ const sendPapersAbroad = async (user) => {
   assert.equal(await offer.locator(".tag").innerText(), "已出具");
   await user.click(offer.locator("summary"));
   await user.click(offer.getByRole("button", { name: "出具修订版" }));
-  assert.equal(await download(offer.getByRole("link", { name: "下载 PDF" })), "形式发票 PI-2026-0001 第 1 次修订.pdf");
+  assert.equal(await download(offer.getByRole("link", { name: "下载 PDF" })), `形式发票 PI-${year()}-0001 第 1 次修订.pdf`);
 
   await openCar(user, cars[0]);
   await page.goto(`${page.url().replace("/cars/", "/cases/")}/buyer`);
@@ -329,7 +331,7 @@ const sendPapersAbroad = async (user) => {
   await user.click(page.locator("main form button").first());
   await page.goto(await page.inputValue("#link"));
   assert.match(await mainText(user), /Volkswagen Passat.*X9012.*CSQU3054383.*инвойс\) готовится/s);
-  assert.match(await download(page.locator("#files a")), /^Счёт-проформа PI-2026-0001 редакция 1\.pdf$/);
+  assert.match(await download(page.locator("#files a")), /^Счёт-проформа PI-\d{4}-0001 редакция 1\.pdf$/);
   await page.goto(`${page.url()}?lang=zh`);
   await user.look("buyer-with-papers");
 };
@@ -355,6 +357,11 @@ const cancelLicensedSale = async (user, prepareCars) => {
   await shipping.enterLicences(user, cars.length);
 
   await openCar(user, staying);
+  await user.click(link(user, "修改价格"));
+  await user.fill(page.getByLabel("单价"), "11000");
+  await user.look("licensed-price");
+  await user.click(button(user, "保存"));
+  assert.match(await mainText(user), /取得许可证后.*改为“11000.00”/);
   await user.click(link(user, "归档出运单据"));
   await user.upload(page.locator("#bill-of-lading"), [clerk.buildScan("提单")]);
   await user.look("filing");
@@ -372,13 +379,15 @@ const cancelLicensedSale = async (user, prepareCars) => {
   assert.match(await mainText(user), /取消了本次销售，证书已失效/);
 
   await user.click(section(user, "车辆"));
-  await user.fill(page.getByRole("searchbox"), "INV-2026-0001");
+  await user.fill(page.getByRole("searchbox"), `INV-${year()}-0001`);
   assert.match(await download(button(user, "导出 Excel")), /^车辆 .*\.xlsx$/);
-  assert.match(await rowOf(user, staying).innerText(), /USD\s+INV-2026-0001/);
+  assert.match(await rowOf(user, staying).innerText(), /USD\s+INV-\d{4}-0001/);
   await user.look("cars-with-invoices");
 
   await page.goto(batch);
-  assert.match(await invoice.innerText(), /INV-2026-0001 第 1 次修订.*1 辆/s);
+  assert.match(await invoice.innerText(), /INV-\d{4}-0001 第 1 次修订.*1 辆/s);
+  assert.match(await mainText(user), /销售已取消，但许可证仍包含该车/);
+  assert.doesNotMatch(await page.innerText("li[data-kind=conformity-declaration]"), /需重新打印/);
   await user.click(invoice.locator("summary"));
   await user.look("issued-invoice");
   await user.fill(invoice.getByLabel("作废原因"), "抬头有误");
@@ -386,7 +395,7 @@ const cancelLicensedSale = async (user, prepareCars) => {
   await user.click(section(user, "车辆"));
   await user.click(link(user, "发票台账"));
   await user.look("register");
-  assert.equal(await download(page.getByRole("link", { name: "初版" })), "商业发票 INV-2026-0001 已作废.pdf");
+  assert.equal(await download(page.getByRole("link", { name: "初版" })), `商业发票 INV-${year()}-0001 已作废.pdf`);
 };
 
 const confirmGuessedValues = async (user) => {

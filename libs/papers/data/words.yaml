@@ -164,6 +164,10 @@ cost-not-in-price:
   zh: "{terms} 价格不含{label}，已填写的{label}不予打印。如价格包含该项，请更改成交方式。"
   en: "{label} is no part of a price under {terms}, so the entered amount is not printed. If the price contains it, change the Incoterm."
   ru: "{label} не входит в цену на условиях {terms}, поэтому введённая сумма не печатается. Если цена её включает, измените условия поставки."
+cost-of-some-cars:
+  zh: "只有部分车辆填写了{label}，因此不打印{label}合计。请逐车填写。"
+  en: "{label} is entered for only some of the cars, so its total is not printed. Enter it for each."
+  ru: "{label}: сумма указана не для всех машин, поэтому итог не печатается. Укажите её для каждой."
 terms-unknown-to-customs:
   zh: "报关单“成交方式”栏没有 {terms}，可填 CIF、C&F、FOB、C&I 或 EXW。请与报关行确认按哪一种申报。"
   en: "The declaration's box for the terms has no {terms}, but CIF, C&F, FOB, C&I and EXW. Agree with the broker which to declare."

@@ -182,7 +182,8 @@ pub(super) fn add_rule_results(library: &TemplateLibrary, cars: &[&Car], draft: 
         };
 
         let obstacles = find_reasons_against_declaring(library, car);
-        if obstacles.is_empty() {
+        // A declaration stays true for its other cars when the sale of one is cancelled.
+        if obstacles.is_empty() || car.is_sale_cancelled {
             draft
                 .printed
                 .insert(key(NOT_BARRED.to_owned()), YES.to_owned());

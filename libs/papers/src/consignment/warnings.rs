@@ -99,14 +99,21 @@ fn check_terms_of_delivery(library: &TemplateLibrary, draft: &Draft, cars: &[&Ca
     };
     let mut warnings = Vec::new();
 
-    for cost in COSTS.iter().filter(|cost| !cost.can_be_in_price(incoterm)) {
-        if cars.iter().any(|car| car.values.get(cost.of_car).is_some()) {
-            let label = library.value_definition(cost.total).label.clone();
-            warnings.push(library.phrase_with_arguments(
-                "cost-not-in-price",
-                &[("label", label), ("terms", incoterm.into())],
-            ));
-        }
+    for cost in &COSTS {
+        let entered = cars
+            .iter()
+            .filter(|car| car.values.get(cost.of_car).is_some())
+            .count();
+        let phrase = match entered {
+            0 => continue,
+            _ if !cost.can_be_in_price(incoterm) => "cost-not-in-price",
+            _ if entered < cars.len() => "cost-of-some-cars",
+            _ => continue,
+        };
+        let label = library.value_definition(cost.total).label.clone();
+        warnings.push(
+            library.phrase_with_arguments(phrase, &[("label", label), ("terms", incoterm.into())]),
+        );
     }
 
     if draft.kind == Kind::CustomsDeclaration {

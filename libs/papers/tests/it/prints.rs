@@ -93,6 +93,18 @@ fn invoice_names_only_the_costs_that_its_incoterm_includes() {
 }
 
 #[test]
+fn freight_of_only_some_cars_is_not_dropped_in_silence() {
+    let cars = consignment_with(2, |index, values| {
+        values.retain(|name, _| index == 0 || *name != "car.freight");
+    });
+
+    assert!(warns(
+        &draft(&cars, Kind::Invoice),
+        "Freight is entered for only some"
+    ));
+}
+
+#[test]
 fn broker_is_warned_of_terms_that_customs_does_not_know() {
     for (terms, is_unknown) in [("DAP", true), ("FCA", true), ("CFR", false), ("FOB", false)] {
         let sheet = draft_with(Kind::CustomsDeclaration, 1, &[("contract.incoterm", terms)]);

@@ -200,16 +200,6 @@ impl IssueHistory {
             .collect()
     }
 
-    /// True if these cars have papers with this number, but none of this kind.
-    pub fn may_share_number(&self, kind: Kind, number: &str) -> bool {
-        let mut with_number = self
-            .papers
-            .iter()
-            .filter(|paper| paper.mark.number == number)
-            .peekable();
-        with_number.peek().is_some() && with_number.all(|paper| paper.kind != kind)
-    }
-
     /// The papers that become void with this one: itself, and the packing lists of an invoice.
     pub fn papers_voided_with<'a>(&'a self, paper: &'a IssuedPaper) -> Vec<&'a IssuedPaper> {
         let lists = self

@@ -48,7 +48,6 @@ impl Papers {
                     &chosen.caller.tenant,
                     chosen.exporter_code(),
                     draft.kind,
-                    history,
                     number,
                 )
                 .await?

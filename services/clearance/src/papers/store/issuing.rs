@@ -15,21 +15,18 @@ use crate::papers::domain::sold_cars::SoldCars;
 use crate::trade::domain::number_series::NumberSeries;
 use crate::trade::store::number_series::LockedSeries;
 
-/// Finds the use of a number that a new paper of one kind cannot have. Papers of other kinds for the same cars may share it, as
-/// the last parameter says, and packing lists may share any.
+/// Finds an exporter's paper of one kind by its number. Packing lists share the number of their invoice.
 const FIND_NUMBER: &str = "
     select p.number
     from paper_prints p
     join paper_print_cases pc on pc.tenant_id = p.tenant_id and pc.number = p.number
     join cases c on c.tenant_id = pc.tenant_id and c.id = pc.case_id
+    left join car_terms t on t.tenant_id = c.tenant_id and t.case_id = c.id
+    left join contracts k on k.tenant_id = t.tenant_id and k.id = t.contract_id
     where p.tenant_id = $1
-      and c.exporter = $2
+      and coalesce(k.exporter, c.exporter) = $2
       and p.body ->> 'kind' = $3 and $3 <> 'packing-list'
       and coalesce(p.body -> 'issue' ->> 'number', p.number) = $4
-    union all
-    select number
-    from used_numbers
-    where tenant_id = $1 and exporter = $2 and $3 <> 'packing-list' and number = $4 and not $5
     limit 1";
 
 /// A draft that is about to be issued.
@@ -68,15 +65,13 @@ impl PaperStore {
                 Ok(IssuePlan::Revise(paper)) => history.build_revision(new.print.clone(), paper),
                 Ok(IssuePlan::New { number, replaces }) => {
                     let number = match number {
-                        Some(KnownNumber::Own(own))
-                            if is_number_issued(tx, issue, &history, &own).await? =>
-                        {
-                            return Ok(Err(IssueObstacle::NumberInUse(own)));
-                        }
                         Some(number) => number,
                         None => KnownNumber::Own(take_untyped_number(tx, &mut series, new).await?),
                     };
                     if let KnownNumber::Own(own) = &number {
+                        if is_number_issued(tx, issue, own).await? {
+                            return Ok(Err(IssueObstacle::NumberInUse(own.clone())));
+                        }
                         series.mark_as_used(tx, own).await?;
                     }
                     for paper in replaces
@@ -102,7 +97,6 @@ impl PaperStore {
         tenant: &Tenant,
         exporter: &str,
         kind: Kind,
-        history: &IssueHistory,
         number: &str,
     ) -> Result<bool> {
         let print: Option<String> = on!(&self.db, |pool| sqlx::query_scalar(FIND_NUMBER)
@@ -110,7 +104,6 @@ impl PaperStore {
             .bind(exporter)
             .bind(kind.as_str())
             .bind(number)
-            .bind(history.may_share_number(kind, number))
             .fetch_optional(pool)
             .await)?;
         Ok(print.is_some())
@@ -132,18 +125,12 @@ impl PaperStore {
     }
 }
 
-async fn is_number_issued(
-    tx: &mut Tx,
-    issue: &NewIssue,
-    history: &IssueHistory,
-    number: &str,
-) -> Result<bool> {
+async fn is_number_issued(tx: &mut Tx, issue: &NewIssue, number: &str) -> Result<bool> {
     let print: Option<String> = on!(&mut *tx, |c| sqlx::query_scalar(FIND_NUMBER)
         .bind(issue.new.tenant.as_str())
         .bind(&issue.exporter)
         .bind(issue.draft.kind.as_str())
         .bind(number)
-        .bind(history.may_share_number(issue.draft.kind, number))
         .fetch_optional(&mut **c)
         .await)?;
     Ok(print.is_some())

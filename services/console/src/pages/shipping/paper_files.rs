@@ -90,7 +90,11 @@ fn name_paper_file(api_name: &str, records: &PaperRecords, locale: &Locale) -> O
         None if paper.issued_by_printing => {
             text!(locale.language, "shipping-paper-not-issued").to_owned()
         }
-        None => name_cars_for_file(&records.cars),
+        None => {
+            let mut cars = records.cars.clone();
+            cars.retain(|car| !car.sale_cancelled || paper.case_ids.contains(&car.case_id));
+            name_cars_for_file(&cars)
+        }
     };
     Some(format!("{title} {subject}.{extension}"))
 }

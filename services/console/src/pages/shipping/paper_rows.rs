@@ -21,9 +21,11 @@ pub(super) enum MainAction {
     Issue(IssueButton),
 }
 
-/// A button that issues a paper, or revises that of its row.
+/// A button that issues or revises a paper.
 pub(super) struct IssueButton {
     pub(super) label: String,
+    /// The paper to revise; empty for a new one.
+    pub(super) paper_id: String,
     /// Empty for a revision that keeps its cars.
     pub(super) case_ids: Vec<String>,
 }
@@ -62,8 +64,12 @@ pub(super) fn list_rows(paper: &Paper, scope_query: &str, locale: &Locale) -> Ve
     let mut rows = Vec::new();
     if !paper.issued_by_printing {
         rows.push(PaperRow::for_draft(paper, scope_query, locale));
-    } else if let Some(case_ids) = find_cars_to_issue_for(paper) {
-        rows.push(PaperRow::for_new_issue(paper, case_ids, locale));
+    } else if !paper.unissued_case_ids.is_empty() {
+        rows.push(PaperRow::for_new_issue(
+            paper,
+            &paper.unissued_case_ids,
+            locale,
+        ));
     }
 
     let mut issued: Vec<&IssuedPaper> = paper.issued.iter().collect();
@@ -78,24 +84,6 @@ pub(super) fn list_rows(paper: &Paper, scope_query: &str, locale: &Locale) -> Ve
         first.remarks.extend(list_remarks(paper, locale));
     }
     rows
-}
-
-/// The cars without this paper. Some cars of a packing list, such as those of one container, can get a list of their own.
-fn find_cars_to_issue_for(paper: &Paper) -> Option<&[String]> {
-    if !paper.unissued_case_ids.is_empty() {
-        return Some(&paper.unissued_case_ids);
-    }
-
-    let fewest_cars = paper
-        .issued
-        .iter()
-        .filter(|issued| {
-            issued.void_time.is_none()
-                && paper.case_ids.iter().all(|id| issued.case_ids.contains(id))
-        })
-        .map(|issued| issued.case_ids.len())
-        .min()?;
-    (paper.kind == "packing-list" && fewest_cars > paper.case_ids.len()).then_some(&paper.case_ids)
 }
 
 impl PaperRow {
@@ -179,6 +167,7 @@ impl PaperRow {
 
         row.state = text!(language, "shipping-paper-not-issued");
         row.action = MainAction::Issue(IssueButton {
+            paper_id: String::new(),
             label: text!(language, "shipping-issue", count = case_ids.len()),
             case_ids: case_ids.to_vec(),
         });
@@ -232,6 +221,7 @@ impl PaperRow {
         }
 
         let revise = IssueButton {
+            paper_id: issued.paper_id.clone(),
             label: text!(language, "shipping-revise").to_owned(),
             case_ids: Vec::new(),
         };
@@ -290,6 +280,7 @@ fn offer_other_cars(paper: &Paper, issued: &IssuedPaper, locale: &Locale) -> Opt
     let language = locale.language;
     if !paper.unissued_case_ids.is_empty() {
         return Some(IssueButton {
+            paper_id: issued.paper_id.clone(),
             label: text!(
                 language,
                 "shipping-add-to-paper",
@@ -304,7 +295,20 @@ fn offer_other_cars(paper: &Paper, issued: &IssuedPaper, locale: &Locale) -> Opt
         .iter()
         .cloned()
         .partition(|id| paper.case_ids.contains(id));
-    (!chosen.is_empty() && !others.is_empty()).then(|| IssueButton {
+    if chosen.is_empty() || others.is_empty() {
+        return None;
+    }
+
+    // Some cars of a packing list, such as those of one container, get a list of their own.
+    if paper.kind == "packing-list" {
+        return Some(IssueButton {
+            paper_id: String::new(),
+            label: text!(language, "shipping-issue-own-list", count = chosen.len()),
+            case_ids: chosen,
+        });
+    }
+    Some(IssueButton {
+        paper_id: issued.paper_id.clone(),
         label: text!(language, "shipping-keep-on-paper", count = others.len()),
         case_ids: chosen,
     })

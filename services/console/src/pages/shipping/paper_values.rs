@@ -244,7 +244,12 @@ fn page_for_entering_value(
             address::Contract(id).into(),
             text!(language, "shipping-complete-contract"),
         ),
-        _ if value.settable => return None,
+        // A price under a contract belongs to its car, where the list and the rules read it too.
+        (source, contract)
+            if value.settable && (source != Source::Contract || contract.is_none()) =>
+        {
+            return None;
+        }
         _ => (
             address::CarDetails.with_encoded_query(&repeat_parameter("case", &all_ids)),
             text!(language, "shipping-complete-cars"),

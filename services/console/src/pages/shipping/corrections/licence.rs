@@ -73,10 +73,10 @@ pub(in crate::pages::shipping) async fn correct(
         context.post_change_without_key(&request).await
     };
     match response {
-        Ok(batch) => Ok(redirect_to(with_success_notice(
+        Ok(_) => Ok(redirect_to(with_success_notice(
             address::Batch(&id),
             "licence-corrected",
-            batch.schedule.len(),
+            1,
         ))),
         Err(ApiError::Refused(refusal)) => {
             let locale = context.request.locale();
