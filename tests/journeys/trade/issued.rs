@@ -14,6 +14,7 @@ on_own_installation!(
     download_never_bills_a_car_twice,
     revisions_stay_as_issued_and_a_void_number_is_not_used_again,
     renewed_car_keeps_its_invoice,
+    invoice_outlasts_a_renewal_and_a_corrected_vin,
     car_renewed_for_another_buyer_gets_another_invoice,
     invoice_follows_a_corrected_vin,
     resold_car_leaves_its_first_invoice,
@@ -285,5 +286,22 @@ async fn invoice_follows_a_corrected_vin(settings: Settings) {
         office.get("/v1/issuedPapers").await["papers"][0]["revisions"][0]["vins"],
         json!([vin_of(&right)])
     );
+    office.server.stop().await;
+}
+
+async fn invoice_outlasts_a_renewal_and_a_corrected_vin(settings: Settings) {
+    let office = Office::open_for_invoices(settings).await;
+    let expired = office.certify_until_20_march().await;
+    office.issue("invoice", &[&expired]).await;
+    office.wait_for_expiry(&expired).await;
+    let renewed = office.renew(&expired).await;
+    let right = numbered_car(3);
+    office.post("/v1/vehicles", json!({ "vehicle": right["vehicle"] })).await;
+
+    let refusal = office.cancel_sale_as(CLERK, &expired).await;
+    let corrected = office.post(&format!("/v1/cars/{renewed}:correctVin"), json!({ "vin": vin_of(&right) })).await;
+
+    assert_eq!(refusal, "ERROR_REASON_CASE_OPEN");
+    assert_eq!(corrected["invoiceNumbers"], json!(["HY-2026-0041"]));
     office.server.stop().await;
 }

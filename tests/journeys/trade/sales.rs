@@ -20,7 +20,7 @@ on_own_installation!(
 
 impl Office {
     /// Returns the reason of the refusal, which is null if there is none.
-    async fn cancel_sale_as(&self, party: Party, id: &str) -> Value {
+    pub(super) async fn cancel_sale_as(&self, party: Party, id: &str) -> Value {
         let mut response = self
             .post_as(
                 party,

@@ -24,7 +24,7 @@ impl Draft {
             }
         }
 
-        // Those versions printed no tax number, two decimals in every currency, and the costs under every Incoterm.
+        // A print of 0.3.0 or earlier has no tax number, two decimals in every currency, and the costs under every Incoterm.
         let values = &mut record.values;
         restore_value(values, TAX_LINE, "");
         restore_value(values, DECIMALS, &USUAL_DECIMALS.to_string());

@@ -51,6 +51,9 @@ impl Sales {
     async fn cancel_sale(&self, caller: &Caller, case: &Case) -> Result<(), Error> {
         match (case.state, case.certificate) {
             (State::Expired | State::Invalidated, _) => {
+                if self.papers.is_sale_continued(&caller.tenant, case).await? {
+                    return Err(Error::CaseOpen { vin: case.vin });
+                }
                 self.trade.end_sale_of_closed_case(caller, case).await?;
             }
             (_, Some(certificate)) => {

@@ -49,7 +49,7 @@ const PRICE_FACTS: [&str; 3] = [
     Fact::Incoterm.name(),
 ];
 
-/// What a submitted case got from its edited contract or price.
+/// The kind of change that an edited contract or price made to a submitted case.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum TermsUpdate {
     /// Other days or another route, and perhaps other terms too.

@@ -26,7 +26,7 @@ impl KnownNumber {
     }
 }
 
-/// What the caller allows.
+/// Whether the caller allows a new paper, a revision, or both.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum IssueIntent {
     /// A download issues a paper, or revises that of its sale.
@@ -37,7 +37,7 @@ pub enum IssueIntent {
     Revise(String),
 }
 
-/// What issuing a draft does.
+/// The effect of issuing a draft.
 pub enum IssuePlan<'a> {
     /// This paper says the same already.
     Unchanged(&'a IssuedPaper),
@@ -180,7 +180,7 @@ impl IssueHistory {
         Ok(())
     }
 
-    /// Those of the cases whose cars are on a paper.
+    /// Selects the cases whose cars are on a paper.
     pub fn find_overlap(&self, paper: &IssuedPaper, ids: &[Uuid]) -> Overlap {
         let is_on_paper = |id: &Uuid| {
             paper

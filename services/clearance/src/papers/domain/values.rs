@@ -5,7 +5,7 @@ use tongguan_papers::{Car, Conflict, Values};
 use tongguan_vocabulary::{Odometer, PartialDate, find_type_code, latin_name_of_make};
 
 use super::price::add_price;
-use crate::cases::domain::after_sales_letter;
+use crate::cases::domain::{State, after_sales_letter};
 use crate::cases::domain::case::Case;
 use crate::cases::domain::document::DocumentKind;
 use crate::cases::domain::evidence::{GatheredEvidence, VehicleEvidence};
@@ -50,7 +50,7 @@ pub fn collect_paper_values(case: &Case, trade: &TradeData, gathered: &GatheredE
         .iter()
         .map(|change| (change.name, change.describe(case.vin)))
         .collect();
-    car.is_sale_cancelled = case.is_sale_cancelled;
+    car.is_sale_cancelled = case.is_sale_cancelled || case.state == State::Withdrawn;
     car
 }
 

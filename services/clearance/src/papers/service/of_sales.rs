@@ -1,4 +1,4 @@
-//! What other features need of the papers of a sale: its invoice, and their end.
+//! Finds the invoice of a sale, and settles its papers when the sale ends.
 
 use std::collections::BTreeSet;
 
@@ -7,6 +7,7 @@ use tongguan_papers::Kind;
 use tongguan_vocabulary::Tenant;
 use uuid::Uuid;
 
+use crate::papers::domain::sold_cars::SoldCars;
 use super::Papers;
 use crate::cases::domain::Case;
 use crate::error::Error;
@@ -50,6 +51,15 @@ impl Papers {
             }
         }
         Ok(())
+    }
+
+    /// True if the sale of a closed case goes on in a later case, as it does after a renewal.
+    pub(crate) async fn is_sale_continued(&self, tenant: &Tenant, case: &Case) -> Result<bool, Error> {
+        let cases = self.store.list_cases_of_cars(tenant, [case.vin].into()).await?;
+        let cars = SoldCars::new(&cases, &[]);
+
+        let current = cars.current_case(case.id);
+        Ok(current != case.id && !cars.has_ended(current))
     }
 
     /// Erases the copies of every paper that ever had this case, and the buyer in the records of its prints.

@@ -53,7 +53,7 @@ pub(crate) enum PrintTarget {
     Archive,
 }
 
-/// What a request may do to the records.
+/// Whether a request may record drafts and issue papers.
 #[derive(Clone, Copy)]
 struct PrintRun {
     records_drafts: bool,

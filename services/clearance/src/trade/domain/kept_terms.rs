@@ -184,7 +184,7 @@ impl TradeData {
         match (&mut terms.contract, &latest.contract) {
             (Some(contract), Some(kept)) if has_other_buyer => contract.clone_from(kept),
             (Some(contract), Some(kept)) if *has_left => {
-                *contract = fill_gaps(kept.clone(), contract);
+                *contract = fill_gaps(kept.clone(), &latest.entered, contract);
             }
             (None, _) if has_other_buyer => {
                 let of_buyer = latest
@@ -212,9 +212,11 @@ impl TradeData {
 
         // A term that was not on record at the licence counts as it was first entered.
         let mut licensed = self.terms_of_licence().unwrap_or(&latest).clone();
-        licensed.price = licensed.price.or(latest.price);
+        if licensed.entered.get(PRICE).is_none_or(str::is_empty) {
+            licensed.price = licensed.price.or(latest.price);
+        }
         if let Some(later) = &latest.contract {
-            licensed.contract = licensed.contract.map(|contract| fill_gaps(contract, later));
+            licensed.contract = licensed.contract.map(|contract| fill_gaps(contract, &licensed.entered, later));
         }
 
         KeptTerms {
@@ -263,16 +265,16 @@ impl TradeData {
     }
 }
 
-/// Gives a kept contract the texts that it never had, so that a paper which lacks one can still be completed.
-fn fill_gaps(mut kept: Contract, today: &Contract) -> Contract {
-    for (text, todays_text) in [
-        (&mut kept.buyer.address, &today.buyer.address),
-        (&mut kept.incoterm, &today.incoterm),
-        (&mut kept.payment, &today.payment),
-        (&mut kept.transport_mode, &today.transport_mode),
-        (&mut kept.customs_office, &today.customs_office),
+/// Gives a kept contract the texts that neither it nor an entered value had, so that a paper which lacks one can be completed.
+fn fill_gaps(mut kept: Contract, entered: &EnteredValues, today: &Contract) -> Contract {
+    for (name, text, todays_text) in [
+        ("buyer.address", &mut kept.buyer.address, &today.buyer.address),
+        ("contract.incoterm", &mut kept.incoterm, &today.incoterm),
+        ("contract.payment", &mut kept.payment, &today.payment),
+        ("shipment.transport_mode", &mut kept.transport_mode, &today.transport_mode),
+        ("shipment.customs_office", &mut kept.customs_office, &today.customs_office),
     ] {
-        if text.is_empty() {
+        if text.is_empty() && entered.get(name).is_none_or(str::is_empty) {
             text.clone_from(todays_text);
         }
     }

@@ -217,9 +217,8 @@ impl Trade {
         if let Some(contract) = &car.trade.contract
             && !may_be_same_buyer(&contract.buyer.name, car.trade.terms_of_sale().buyer_name())
         {
-            let id = self.move_car(caller, car, contract, None).await?;
             self.end_sale_of_closed_case(caller, &car.case).await?;
-            return Ok(id);
+            return self.move_car(caller, car, contract, None).await;
         }
 
         let mut case = car.case.renew(|| self.ids.next(), self.clock.now());

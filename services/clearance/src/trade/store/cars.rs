@@ -319,11 +319,18 @@ impl TradeStore {
     }
 }
 
-/// Lets the papers of a replaced case, and of those that it had replaced, find their car under its new VIN.
+/// Lets the papers of a replaced case, and of the earlier cases of its sale, find their car under its new VIN.
 async fn record_corrected_vin(tx: &mut Tx, tenant: &Tenant, old: &Case, vin: Vin) -> Result<()> {
     const INSERT: &str = "
         insert into corrected_vins (tenant_id, exporter, vin, case_id)
-        values ($1, $2, $3, $4)
+        select tenant_id, exporter, $3, id
+        from cases
+        where tenant_id = $1 and exporter = $2 and vin = $5
+          and (id = $4 or state in ('EXPIRED', 'INVALIDATED', 'WITHDRAWN') and id in (
+              select earlier.case_id
+              from car_terms earlier
+              join car_terms own on own.tenant_id = earlier.tenant_id and own.contract_id = earlier.contract_id
+              where own.tenant_id = $1 and own.case_id = $4))
         on conflict (tenant_id, case_id) do nothing";
     const FORWARD: &str =
         "update corrected_vins set vin = $3 where tenant_id = $1 and exporter = $2 and vin = $4";
@@ -333,6 +340,7 @@ async fn record_corrected_vin(tx: &mut Tx, tenant: &Tenant, old: &Case, vin: Vin
         .bind(&old.exporter.code)
         .bind(vin.as_str())
         .bind(old.id)
+        .bind(old.vin.as_str())
         .execute(&mut **c))?;
     execute!(&mut *tx, |c| sqlx::query(FORWARD)
         .bind(tenant.as_str())

@@ -47,7 +47,7 @@ pub(super) struct PaperRow {
     pub(super) state: &'static str,
     pub(super) class: &'static str,
     pub(super) action: MainAction,
-    /// What the paper is about, what it lacks, and what to check.
+    /// The paper's subject, its missing values, and its warnings.
     pub(super) remarks: Vec<String>,
     /// The values that changed since the print, in words.
     pub(super) changes: Vec<String>,
@@ -346,7 +346,7 @@ fn summarize_revision(revision: &PaperRevision, void_reason: &str, locale: &Loca
     parts.join(" · ")
 }
 
-/// What a paper lacks, why it is not offered, and what to check.
+/// Lists a paper's missing values, the reasons why it is not offered, and its warnings.
 fn list_remarks(paper: &Paper, locale: &Locale) -> Vec<String> {
     let language = locale.language;
     let mut remarks = Vec::new();
