@@ -296,25 +296,53 @@ async fn job_is_priced_when_it_is_read_and_keeps_no_price() {
 }
 
 #[tokio::test(flavor = "multi_thread")]
-async fn job_that_left_its_purchase_price_unread_is_not_priced() {
+async fn job_and_command_line_choose_between_both_prices_alike() {
     let api = SellerApi::start().await;
-    let (_, started) = api
-        .post(
-            "lists:check?markets=AE&language=en",
-            list_with_both_prices(),
-        )
-        .await;
+    let list = list_with_both_prices()
+        .replace("Toyota Camry 2.0 8.7654万", "\"Camry 87654\nOman: may go\"");
+    std::fs::write(api.folder.0.join("cars.csv"), &list).unwrap();
+    let (_, started) = api.post("lists:check?markets=AE&language=en", list).await;
     let started: Value = serde_json::from_slice(&started).unwrap();
-
     let path = format!("{}/prices.xlsx", started["name"].as_str().unwrap());
-    let (status, refusal) = api.post(&path, EXAMPLE_SHEET.to_owned()).await;
 
-    assert_eq!(status, StatusCode::BAD_REQUEST);
-    assert!(
-        String::from_utf8(refusal)
-            .unwrap()
-            .contains("column 采购价(万)=price")
-    );
+    // The sale price of 135,000 yuan is 19,286 dollars.
+    for (sheet, fob) in [
+        (EXAMPLE_SHEET, "14,238 USD"),
+        ("Item,Stage,Amount\nnothing,China,0 CNY", "19,286 USD"),
+    ] {
+        std::fs::write(api.folder.0.join("costs.csv"), sheet).unwrap();
+
+        let (_, workbook) = api.post(&path, sheet.to_owned()).await;
+        let (_, output) =
+            tokio::task::block_in_place(|| api.folder.check(&["--all", "--no-result"]));
+
+        for text in [workbook_to_text(workbook), output] {
+            assert!(
+                text.contains(fob) && text.contains("Camry Oman: may go"),
+                "{text}"
+            );
+            assert!(
+                SECRETS.iter().all(|secret| !text.contains(secret)),
+                "{text}"
+            );
+        }
+    }
+    api.server.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread")]
+async fn largest_sheet_prices_a_job() {
+    let api = SellerApi::start().await;
+    let (_, started) = api.post("lists:check?markets=AE", LIST.to_owned()).await;
+    let started: Value = serde_json::from_slice(&started).unwrap();
+    let sheet = format!("{EXAMPLE_SHEET}# {}", "x".repeat(255 * 1024));
+
+    let path = format!("{}:price", started["name"].as_str().unwrap());
+    let rows = api
+        .post_json(&path, &json!({ "costs": { "text": sheet } }))
+        .await;
+
+    assert_is_for_buyer(&rows);
     api.server.stop().await;
 }
 

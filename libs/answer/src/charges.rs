@@ -4,6 +4,7 @@ mod detail;
 mod disclaimer;
 mod facts;
 mod likely;
+mod offered_car;
 mod price;
 mod summary;
 mod terminal;

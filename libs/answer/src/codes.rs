@@ -25,6 +25,8 @@ pub(crate) const UNREAD_COLUMN: &str = "unread-column";
 pub(crate) const UNREAD_FACT: &str = "unread-fact";
 pub(crate) const POWER_WITHOUT_UNIT: &str = "power-without-unit";
 pub(crate) const ASSESSED_VALUE_UNUSED: &str = "assessed-value-unused";
+/// The price is DDP, so the buyer does not pay the charges on top of it.
+pub(crate) const DUTY_PAID: &str = "duty-paid";
 pub(crate) const PRIVATE_IMPORT: &str = Fact::ImporterKind.name();
 pub(crate) const COMPANY_IMPORT: &str = "company-import";
 /// The market admits the car, but charges a penalty for its age.

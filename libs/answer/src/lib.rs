@@ -53,7 +53,9 @@ pub use outage::{unavailable_answer, withhold_unless_refused};
 pub use render::render_answer;
 pub use sentence::describe_rule;
 pub use summary::is_refused;
-pub use terminal::{Estimates, format_for_seller, format_for_terminal, format_with_explanation};
+pub use terminal::{
+    Estimates, format_for_seller, format_for_terminal, format_message, format_with_explanation,
+};
 pub use tongguan_api::common::v1::{
     Amount, Answer, Buyer, CarAnswer, ChargeSummary, CostStage, LandedPrice, MarketAnswer, Need,
     Outlook, RuleNotice,
@@ -63,7 +65,7 @@ pub use tongguan_language::{Language, UnknownLanguage};
 pub use verdict::{AnswerOrder, AnswerRank, Verdict};
 pub use view::{
     BuyerView, MarketView, PricedBuyer, describe_price, describe_price_gap, describe_price_terms,
-    find_private_answer, list_caveats, list_overdue_warnings, list_priced_buyers,
+    find_private_answer, list_caveats, list_overdue_warnings, list_priced_buyers, name_incoterms,
 };
 pub use vin::{VinFacts, vin_model_year};
 

@@ -8,10 +8,10 @@ use tongguan_vocabulary::latest_licence_end_date;
 use crate::charges::describe_overdue_tariff;
 use crate::codes::{
     AGE_PENALTY, APPLY_BY, APPLY_FROM, ASSESSED_VALUE_UNUSED, COMPANY_IMPORT, DEPARTS_TOO_LATE,
-    EARLY_ARRIVAL, EASIER_IF_EARLIER, EASIER_IF_LATER, EMISSION_DOUBTFUL, EMISSION_UNLIKELY,
-    FUTURE_REGISTRATION, HAS_LEFT, IMPLIED_BY_REGISTRATION, LATE_LICENCE, NO_EXPORT,
-    NOT_REGISTERED, POWER_WITHOUT_UNIT, PRIVATE_IMPORT, TARIFF_OVERDUE, UNREAD_COLUMN, UNREAD_FACT,
-    VIN_PLACEHOLDER,
+    DUTY_PAID, EARLY_ARRIVAL, EASIER_IF_EARLIER, EASIER_IF_LATER, EMISSION_DOUBTFUL,
+    EMISSION_UNLIKELY, FUTURE_REGISTRATION, HAS_LEFT, IMPLIED_BY_REGISTRATION, LATE_LICENCE,
+    NO_EXPORT, NOT_REGISTERED, POWER_WITHOUT_UNIT, PRIVATE_IMPORT, TARIFF_OVERDUE, UNREAD_COLUMN,
+    UNREAD_FACT, VIN_PLACEHOLDER,
 };
 use crate::dates::{format_day, format_month, parse_day};
 use crate::{Language, words};
@@ -34,6 +34,7 @@ pub(crate) fn render_remark(remark: &mut Need, language: Language) {
         POWER_WITHOUT_UNIT => text!(language, "answer-remark-power-without-unit", power = value),
         ASSESSED_VALUE_UNUSED => text!(language, "answer-remark-assessed-value-unused").to_owned(),
         PRIVATE_IMPORT => text!(language, "answer-remark-private-import").to_owned(),
+        DUTY_PAID => text!(language, "answer-remark-duty-paid").to_owned(),
         AGE_PENALTY => text!(language, "answer-remark-age-penalty").to_owned(),
         COMPANY_IMPORT => text!(language, "answer-remark-company-import").to_owned(),
         EARLY_ARRIVAL => text!(

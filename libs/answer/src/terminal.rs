@@ -3,6 +3,7 @@
 use tongguan_api::common::v1::{CarAnswer, MarketAnswer, Need};
 use tongguan_api::destinations::v1::ChargeEstimate;
 use tongguan_language::text;
+use tongguan_language::user_text::to_single_line;
 
 use crate::Language;
 use crate::charges::format_estimate;
@@ -47,6 +48,16 @@ pub fn format_for_terminal(answer: &CarAnswer, language: Language) -> String {
 
     lines.extend(describe_main_assumptions(answer, language));
     finish_with_caveats(lines, answer, language)
+}
+
+/// The answer to send, under the name of its car.
+pub fn format_message(name: &str, answer: &CarAnswer, language: Language) -> String {
+    let message = format!(
+        "{}\n{}",
+        to_single_line(name),
+        format_for_terminal(answer, language)
+    );
+    message.trim().to_owned()
 }
 
 /// The same lines as [`format_for_terminal`], each followed by its rule, its papers and its charges.

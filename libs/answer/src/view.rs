@@ -15,6 +15,7 @@ pub use self::footnotes::{list_caveats, list_overdue_warnings};
 pub(crate) use self::price::describe_seller_costs;
 pub use self::price::{
     PricedBuyer, describe_price, describe_price_gap, describe_price_terms, list_priced_buyers,
+    name_incoterms,
 };
 
 /// The answer for one market, or for leaving China, as a buyer reads it.

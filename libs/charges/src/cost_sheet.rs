@@ -38,23 +38,37 @@ impl Route {
         self.lines.iter().filter(move |line| line.stage == stage)
     }
 
-    /// The sum of the percentages that the lines of a stage take of a base.
-    pub fn sum_percentages(&self, stage: CostStage, of: CostBase) -> Decimal {
-        self.lines_at(stage)
-            .filter_map(|line| match line.cost {
-                Cost::Share { percent, base } if base == of => Some(percent),
-                _ => None,
-            })
-            .sum()
-    }
+    /// The lines that count for a car which has one of these bodies. `None` if a cost has no rate that surely fits it.
+    pub(crate) fn select_lines(
+        &self,
+        bodies: &[BodyKind],
+        counts: impl Fn(&CostLine) -> bool,
+    ) -> Option<Vec<&CostLine>> {
+        let lines: Vec<&CostLine> = self.lines.iter().filter(|line| counts(line)).collect();
+        let is_certain = |line: &CostLine| bodies.iter().all(|body| line.is_for(*body));
 
-    /// True if the buyer sees the amount of a line. After China the buyer knows the sum of each stage, so its lines are shown
-    /// all or none: otherwise a subtraction would give the hidden one.
-    pub fn shows_to_buyer(&self, line: &CostLine) -> bool {
-        match line.stage {
-            CostStage::China => line.is_shown,
-            stage => self.lines_at(stage).all(|line| line.is_shown),
+        let mut selected = Vec::new();
+        for &line in &lines {
+            let Some(choice) = line.choice else {
+                selected.push(line);
+                continue;
+            };
+            let mut rates = lines
+                .iter()
+                .filter(|other| other.choice == Some(choice) && is_certain(other));
+
+            if is_certain(line) {
+                // The rate for SUVs beats that for all cars.
+                if rates.all(|other| other.bodies.len() >= line.bodies.len()) {
+                    selected.push(line);
+                }
+            } else if bodies.iter().any(|body| line.is_for(*body))
+                || rates.next().is_none() && !line.is_surcharge
+            {
+                return None;
+            }
         }
+        Some(selected)
     }
 }
 
@@ -65,6 +79,12 @@ pub struct RouteTerms {
     pub fob_place: String,
     /// The place of delivery, such as Almaty.
     pub door_place: String,
+    /// The place to which the freight is paid, such as Aktau.
+    pub cif_place: String,
+    /// How the car travels; `None` if the sheet does not show it.
+    pub transport: Option<Transport>,
+    /// True if the seller has chosen to quote sale prices, whatever the costs in China are.
+    pub quotes_sale_price: bool,
     /// The currency of the FOB and the CIF price; US dollars if it is not stated.
     pub currency: Option<Currency>,
     /// The last day on which all costs hold.
@@ -84,8 +104,76 @@ pub struct CostLine {
     pub cost: Cost,
     /// True if the seller lets the buyer see it.
     pub is_shown: bool,
-    /// True for an insurance, which does not say what the carrier takes.
+    /// The least amount for one car.
+    pub minimum: Option<Money>,
+    /// True if it pays for an insurance, alone or with the carriage.
+    pub insures: bool,
+    /// True for an insurance alone, which does not say what the carrier takes.
     pub is_insurance: bool,
+    /// The kinds of body for which it counts.
+    pub bodies: Vec<BodyKind>,
+    /// Lines with the same number are the rates of one cost for different bodies.
+    pub choice: Option<usize>,
+    /// True if other bodies do not pay this cost, and so need no rate for it.
+    pub is_surcharge: bool,
+}
+
+impl CostLine {
+    /// True if it counts for this kind of body.
+    pub fn is_for(&self, body: BodyKind) -> bool {
+        self.bodies.contains(&body)
+    }
+
+    /// True if it is not zero for every car.
+    pub fn has_amount(&self) -> bool {
+        !self.cost.number().is_zero() || self.minimum.is_some()
+    }
+}
+
+/// The kinds of body by which forwarders set their rates.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum BodyKind {
+    /// A saloon, or another low passenger car.
+    Saloon,
+    /// An SUV or a crossover.
+    Suv,
+    /// An MPV.
+    Mpv,
+    /// A pickup.
+    Pickup,
+    /// A van or a minibus.
+    Van,
+    /// A bus or a coach.
+    Bus,
+    /// A truck with any equipment.
+    Truck,
+    /// A trailer or a semi-trailer.
+    Trailer,
+}
+
+impl BodyKind {
+    /// Every kind.
+    pub const ALL: &[Self] = &[
+        Self::Saloon,
+        Self::Suv,
+        Self::Mpv,
+        Self::Pickup,
+        Self::Van,
+        Self::Bus,
+        Self::Truck,
+        Self::Trailer,
+    ];
+    /// The kinds of passenger cars.
+    pub const PASSENGER: &[Self] = &[Self::Saloon, Self::Suv, Self::Mpv];
+}
+
+/// How a car travels. Incoterms 2020 keep FOB, CFR and CIF for water.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Transport {
+    /// By ship alone.
+    Water,
+    /// By road, rail or air, at least in part.
+    Other,
 }
 
 /// The part of a route in which a cost arises.
@@ -125,6 +213,14 @@ pub enum Cost {
 }
 
 impl Cost {
+    /// The percentage that it takes of this base; `None` for a sum, or a share of another base.
+    pub fn percent_of(self, of: CostBase) -> Option<Decimal> {
+        match self {
+            Self::Share { percent, base } if base == of => Some(percent),
+            _ => None,
+        }
+    }
+
     /// The sum or the percentage.
     pub const fn number(self) -> Decimal {
         match self {
@@ -137,7 +233,7 @@ impl Cost {
 /// A price of which a line can be a share.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum CostBase {
-    /// The price of the listing.
+    /// The purchase price.
     Purchase,
     /// The purchase price with the lines in China that are fixed or a share of it.
     Cost,

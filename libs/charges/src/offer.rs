@@ -1,4 +1,4 @@
-//! Adds the costs of a route to a purchase price: FOB, CIF, and the price to the door.
+//! Adds the costs of a route to a car's price: FOB, CIF, and the price to the door.
 //!
 //! Each line is rounded once, to a whole unit, and a price is the sum of its lines.
 
@@ -6,7 +6,8 @@ use rust_decimal::Decimal;
 use time::Date;
 
 use crate::bounds::round_to_whole;
-use crate::cost_sheet::{Cost, CostBase, CostLine, CostStage, Route};
+use crate::cost_sheet::{BodyKind, Cost, CostBase, CostLine, CostStage, Route, Transport};
+use crate::incoterm::FreightTerm;
 use crate::money::{Currency, Money};
 use crate::rates::Rates;
 
@@ -22,6 +23,57 @@ pub enum PriceError {
     /// A price is not positive, or is too large.
     #[error("the costs add up to an impossible amount")]
     ImpossibleSum,
+    /// The listing has no price to which the costs could be added.
+    #[error("the purchase price is missing")]
+    NoPurchasePrice,
+    /// The route adds nothing in China, and a purchase price must not be quoted.
+    #[error("the sale price is missing")]
+    NoSalePrice,
+    /// A cost depends on the body, and has no rate that surely fits the car.
+    #[error("the route has no rate for this body")]
+    NoRateForBody,
+}
+
+/// The part of a listing from which a route makes its price.
+#[derive(Debug, Clone, Copy)]
+pub struct OfferedCar {
+    /// The sale price, or the only price of the listing.
+    pub price: Option<Money>,
+    /// The purchase price. It is zero if the list has purchase prices, but none for this car.
+    pub purchase: Option<Money>,
+    /// Freight and insurance, as the listing states them.
+    pub freight: Option<Money>,
+    /// The term of `price`, if that includes the freight.
+    pub term: Option<FreightTerm>,
+    /// The kinds of body that the car may have.
+    pub bodies: &'static [BodyKind],
+    /// How the car travels, unless the route says so.
+    pub transport: Transport,
+}
+
+impl OfferedCar {
+    /// Chooses the price from which a quote starts, with its term if it includes the freight.
+    fn choose_start(
+        &self,
+        has_costs_in_china: bool,
+    ) -> Result<(Money, Option<FreightTerm>), PriceError> {
+        let is_stated = |money: &Money| !money.amount.is_zero();
+
+        match (self.purchase, self.price.filter(is_stated)) {
+            (Some(purchase), _) if has_costs_in_china => {
+                // The term describes `price`, which is usually the other one.
+                let term = self
+                    .term
+                    .filter(|_| self.price.is_none_or(|price| price == purchase));
+                is_stated(&purchase)
+                    .then_some((purchase, term))
+                    .ok_or(PriceError::NoPurchasePrice)
+            }
+            (purchase, Some(price)) if purchase != Some(price) => Ok((price, self.term)),
+            (Some(_), _) => Err(PriceError::NoSalePrice),
+            (None, _) => Err(PriceError::NoPurchasePrice),
+        }
+    }
 }
 
 /// A line of a route with its amount for one car.
@@ -31,15 +83,29 @@ pub struct PricedLine<'a> {
     pub line: &'a CostLine,
     /// Its amount, in the currency of its stage.
     pub amount: Money,
+    /// The line's minimum in that currency.
+    minimum: Option<Decimal>,
+}
+
+impl PricedLine<'_> {
+    fn set_amount(&mut self, amount: Decimal) {
+        self.amount.amount = round_to_whole(amount).max(self.minimum.unwrap_or(Decimal::MIN));
+    }
 }
 
 /// The sale price of a car, and its freight.
 #[derive(Debug, Clone)]
 pub struct Offer<'a> {
-    /// The route that gave the prices.
-    pub route: &'a Route,
-    /// The price of the listing.
-    pub purchase: Money,
+    route: &'a Route,
+    bodies: &'static [BodyKind],
+    /// The purchase price, or the only price of the listing.
+    pub purchase: Option<Money>,
+    /// How the car travels.
+    pub transport: Transport,
+    /// The term of the price with the freight.
+    pub term: FreightTerm,
+    /// True if `fob` contains a freight of unknown size, so that it must not be shown as FOB.
+    pub has_freight_in_fob: bool,
     /// The sale price.
     pub fob: Money,
     /// Freight and insurance, in the currency of `fob`; `None` if nobody stated them.
@@ -64,21 +130,27 @@ pub struct Delivery<'a> {
 }
 
 impl Route {
-    /// Prices a car up to the border. The freight of the listing counts only if the route has none but insurance.
-    pub fn make_offer(
-        &self,
-        purchase: Money,
-        listed_freight: Option<Money>,
-        rates: &Rates,
-    ) -> Result<Offer<'_>, PriceError> {
+    /// Prices a car up to the border. The freight of the listing counts if its price includes it, or if the route has no carrier.
+    pub fn make_offer(&self, car: &OfferedCar, rates: &Rates) -> Result<Offer<'_>, PriceError> {
         let mut converter = Converter {
             rates,
             oldest_day: None,
         };
         let currency = self.terms.currency.unwrap_or(Currency::USD);
 
-        let mut china = StageSum::begin(self, CostStage::China, purchase, &mut converter)?;
-        china.add_shares(CostBase::Purchase, purchase.amount);
+        let china_lines = self
+            .select_lines(car.bodies, |line| {
+                line.stage == CostStage::China && !self.terms.quotes_sale_price
+            })
+            .ok_or(PriceError::NoRateForBody)?;
+        let (mut start, paid_term) =
+            car.choose_start(china_lines.iter().any(|line| line.has_amount()))?;
+        if let Some(freight) = car.freight.filter(|_| paid_term.is_some()) {
+            start.amount -= converter.convert(freight, start.currency)?.amount;
+        }
+
+        let mut china = StageSum::begin(&china_lines, start, &mut converter)?;
+        china.add_shares(CostBase::Purchase, start.amount);
         china.add_shares(CostBase::Cost, china.total().amount);
         china.add_shares_of_own_total(CostBase::Fob)?;
         let fob = converter.convert(china.total(), currency)?;
@@ -86,53 +158,87 @@ impl Route {
             return Err(PriceError::ImpossibleSum);
         }
 
-        let shipping = self.price_shipping(fob, listed_freight, &mut converter)?;
-        let freight = shipping.as_ref().map(|shipping| Money {
-            amount: shipping.total().amount - fob.amount,
-            currency,
-        });
-        if freight.is_some_and(|freight| freight.amount < Decimal::ZERO) {
-            return Err(PriceError::ImpossibleSum);
-        }
-
-        let mut lines = china.lines;
-        lines.extend(shipping.into_iter().flat_map(|shipping| shipping.lines));
-        Ok(Offer {
+        let transport = self.terms.transport.unwrap_or(car.transport);
+        let mut offer = Offer {
             route: self,
-            purchase,
+            bodies: car.bodies,
+            purchase: car
+                .purchase
+                .or(car.price)
+                .filter(|price| !price.amount.is_zero()),
+            transport,
+            term: paid_term.unwrap_or(FreightTerm::for_carriage_by(transport)),
+            has_freight_in_fob: paid_term.is_some() && car.freight.is_none(),
             fob,
-            freight,
-            lines,
-            rates_day: converter.oldest_day,
-        })
-    }
-
-    /// The stage from FOB to CIF; `None` if nobody stated what the carrier takes.
-    fn price_shipping(
-        &self,
-        fob: Money,
-        listed_freight: Option<Money>,
-        converter: &mut Converter<'_>,
-    ) -> Result<Option<StageSum<'_>>, PriceError> {
-        let mut price_before = fob;
-        if self
-            .lines_at(CostStage::Freight)
-            .all(|line| line.is_insurance)
-        {
-            let Some(freight) = listed_freight else {
-                return Ok(None);
-            };
-            price_before.amount += converter.convert(freight, fob.currency)?.amount;
-        }
-
-        let mut shipping = StageSum::begin(self, CostStage::Freight, price_before, converter)?;
-        shipping.add_shares(CostBase::Fob, fob.amount);
-        shipping.add_shares_of_own_total(CostBase::Cif)?;
-        Ok(Some(shipping))
+            freight: None,
+            lines: china.lines,
+            rates_day: None,
+        };
+        offer.add_shipping(car.freight, paid_term, &mut converter)?;
+        offer.rates_day = converter.oldest_day;
+        Ok(offer)
     }
 }
 
 impl<'a> Offer<'a> {
+    /// Adds the stage from FOB to CIF, unless nobody stated what the carrier takes. It leaves out what `paid_term` already covers.
+    fn add_shipping(
+        &mut self,
+        listed_freight: Option<Money>,
+        paid_term: Option<FreightTerm>,
+        converter: &mut Converter<'_>,
+    ) -> Result<(), PriceError> {
+        let is_due = |line: &CostLine| {
+            line.stage == CostStage::Freight
+                && paid_term.is_none_or(|term| line.is_insurance && term.lacks_insurance())
+        };
+        let lines = self
+            .route
+            .select_lines(self.bodies, is_due)
+            .ok_or(PriceError::NoRateForBody)?;
+        let mut is_insured = lines.iter().any(|line| line.insures && line.has_amount());
+
+        let mut price_before = self.fob;
+        if lines.iter().all(|line| line.is_insurance) && !self.has_freight_in_fob {
+            let Some(freight) = listed_freight else {
+                return Ok(());
+            };
+            price_before.amount += converter.convert(freight, self.fob.currency)?.amount;
+            // The freight of a listing is defined with its insurance.
+            is_insured |= paid_term.is_none();
+        }
+
+        let mut shipping = StageSum::begin(&lines, price_before, converter)?;
+        shipping.add_shares(CostBase::Fob, self.fob.amount);
+        shipping.add_shares_of_own_total(CostBase::Cif)?;
+        let amount = shipping.total().amount - self.fob.amount;
+        if amount < Decimal::ZERO {
+            return Err(PriceError::ImpossibleSum);
+        }
+
+        self.freight = Some(Money { amount, ..self.fob });
+        self.lines.extend(shipping.lines);
+        if is_insured {
+            self.term = self.term.with_insurance();
+        }
+        Ok(())
+    }
+
+    /// True if the buyer sees the amount of a line. No subtraction may give the purchase price or a hidden line: in China some
+    /// cost must stay hidden, and a later stage shows all its lines or none.
+    pub fn shows_to_buyer(&self, line: &CostLine) -> bool {
+        let hides_cost_in_china = |priced: &PricedLine<'_>| {
+            priced.line.stage == CostStage::China
+                && !priced.line.is_shown
+                && priced.line.has_amount()
+        };
+
+        match line.stage {
+            CostStage::China => line.is_shown && self.lines.iter().any(hides_cost_in_china),
+            stage => self.route.lines_at(stage).all(|line| line.is_shown),
+        }
+    }
+
     /// The price with freight and insurance; `None` if the freight is not known.
     pub fn cif(&self) -> Option<Money> {
         Some(Money {
@@ -155,13 +261,16 @@ impl<'a> Offer<'a> {
         let currency = charges.currency;
         let local_fob = converter.convert(self.fob, currency)?;
         let local_cif = converter.convert(cif, currency)?;
-        let cleared = Money {
-            amount: local_cif.amount + converter.convert(charges, currency)?.amount,
-            currency,
-        };
+        let mut cleared = local_cif;
+        if self.term != FreightTerm::Ddp {
+            cleared.amount += converter.convert(charges, currency)?.amount;
+        }
 
-        let mut stage =
-            StageSum::begin(self.route, CostStage::Destination, cleared, &mut converter)?;
+        let lines = self
+            .route
+            .select_lines(self.bodies, |line| line.stage == CostStage::Destination)
+            .ok_or(PriceError::NoRateForBody)?;
+        let mut stage = StageSum::begin(&lines, cleared, &mut converter)?;
         stage.add_shares(CostBase::Fob, local_fob.amount);
         stage.add_shares(CostBase::Cif, local_cif.amount);
         stage.add_shares(CostBase::Charges, charges.amount);
@@ -207,8 +316,6 @@ impl Converter<'_> {
 
 /// The lines of one stage on top of the price before it, in that price's currency.
 struct StageSum<'a> {
-    route: &'a Route,
-    stage: CostStage,
     price_before: Money,
     /// In the order of the sheet. A share is zero until its base is known.
     lines: Vec<PricedLine<'a>>,
@@ -217,26 +324,32 @@ struct StageSum<'a> {
 impl<'a> StageSum<'a> {
     /// Begins with the fixed lines.
     fn begin(
-        route: &'a Route,
-        stage: CostStage,
+        counted: &[&'a CostLine],
         price_before: Money,
         converter: &mut Converter<'_>,
     ) -> Result<Self, PriceError> {
+        let mut convert = |money| {
+            converter
+                .convert(money, price_before.currency)
+                .map(|money| money.amount)
+        };
+
         let mut lines = Vec::new();
-        for line in route.lines_at(stage) {
-            let amount = match line.cost {
-                Cost::Fixed(money) => converter.convert(money, price_before.currency)?,
-                Cost::Share { .. } => Money {
+        for line in counted {
+            let mut priced = PricedLine {
+                line,
+                amount: Money {
                     amount: Decimal::ZERO,
                     ..price_before
                 },
+                minimum: line.minimum.map(&mut convert).transpose()?,
             };
-            lines.push(PricedLine { line, amount });
+            if let Cost::Fixed(money) = line.cost {
+                priced.set_amount(convert(money)?);
+            }
+            lines.push(priced);
         }
-
         Ok(Self {
-            route,
-            stage,
             price_before,
             lines,
         })
@@ -244,21 +357,40 @@ impl<'a> StageSum<'a> {
 
     fn add_shares(&mut self, of: CostBase, base_amount: Decimal) {
         for priced in &mut self.lines {
-            if let Cost::Share { percent, base } = priced.line.cost
-                && base == of
-            {
-                priced.amount.amount = round_to_whole(base_amount * percent / Decimal::ONE_HUNDRED);
+            if let Some(percent) = priced.line.cost.percent_of(of) {
+                priced.set_amount(base_amount * percent / Decimal::ONE_HUNDRED);
             }
         }
     }
 
     /// Adds the shares of the price that they are part of: with a margin of 20 % of FOB, the rest is 80 % of it.
     fn add_shares_of_own_total(&mut self, of: CostBase) -> Result<(), PriceError> {
-        let percent_of_rest = Decimal::ONE_HUNDRED - self.route.sum_percentages(self.stage, of);
-        let own_total = (self.total().amount * Decimal::ONE_HUNDRED)
-            .checked_div(percent_of_rest)
-            .filter(|total| (Decimal::ZERO..=MAX_AMOUNT.into()).contains(total))
-            .ok_or(PriceError::ImpossibleSum)?;
+        // Each round takes as fixed the shares that stay below their minimum. The total only grows, so their number only falls.
+        let mut own_total = Decimal::ZERO;
+        loop {
+            let mut rest = self.total().amount;
+            let mut percent_of_rest = Decimal::ONE_HUNDRED;
+            for priced in &self.lines {
+                match (priced.line.cost.percent_of(of), priced.minimum) {
+                    (Some(percent), Some(minimum))
+                        if own_total * percent < minimum * Decimal::ONE_HUNDRED =>
+                    {
+                        rest += minimum;
+                    }
+                    (Some(percent), _) => percent_of_rest -= percent,
+                    (None, _) => {}
+                }
+            }
+
+            let total = (rest * Decimal::ONE_HUNDRED)
+                .checked_div(percent_of_rest)
+                .filter(|total| (Decimal::ZERO..=MAX_AMOUNT.into()).contains(total))
+                .ok_or(PriceError::ImpossibleSum)?;
+            if total <= own_total {
+                break;
+            }
+            own_total = total;
+        }
 
         self.add_shares(of, own_total);
         Ok(())

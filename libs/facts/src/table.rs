@@ -126,6 +126,8 @@ facts! {
     Incoterm "trip.incoterm" Kind::Code(INCOTERM), "Incoterm", "贸易术语";
     Price "trip.price" MONEY, "price", "价格";
     Currency "trip.currency" Kind::Text, "currency of price and freight (CNY if not stated)", "价格和运费的币种（默认人民币）";
+    PurchasePrice "trip.purchase_price" MONEY, "seller's purchase price", "采购价";
+    PurchaseCurrency "trip.purchase_currency" Kind::Text, "currency of the purchase price", "采购价的币种";
     Freight "trip.freight" MONEY, "freight and insurance", "运费和保险费";
     ListPrice "trip.list_price" MONEY, "authority's new price, in the destination's currency", "官方新车价（目的国货币）";
     CustomsValue "trip.customs_value" MONEY, "assessed customs value, in the destination's currency", "海关核定完税价格（目的国货币）";

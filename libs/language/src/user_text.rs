@@ -18,6 +18,13 @@ pub fn without_direction_controls(text: &str) -> Cow<'_, str> {
     }
 }
 
+/// Makes a name fit for one line, so that it can neither begin a line of its own nor turn the one that it stands in.
+pub fn to_single_line(text: &str) -> String {
+    let breaks_line =
+        |character: char| character.is_control() || matches!(character, '\u{2028}' | '\u{2029}');
+    without_direction_controls(text).replace(breaks_line, " ")
+}
+
 /// Puts a user's text in quotation marks. Its own ones become apostrophes, so that it cannot seem to end sooner.
 pub fn quote(text: &str, language: Language) -> String {
     const QUOTATION_MARKS: [char; 14] = [

@@ -3,7 +3,10 @@
 //! Any file is first turned into CSV. [`parse_cost_sheet`] reads that text and reports all its faults at once.
 
 mod amount;
+mod choices;
 mod faults;
+mod items;
+mod rate;
 mod routes;
 mod rows;
 mod table;

@@ -19,7 +19,6 @@ mod limits;
 mod models;
 mod notes;
 mod proposed_setting;
-mod purchase_price;
 mod quotes;
 mod template;
 mod values;
@@ -43,7 +42,6 @@ pub use formats::json::to_strict_json;
 pub use limits::{MAX_BYTES, MAX_ROWS, MAX_UNPACKED};
 pub use models::{AssumedModel, ModelCatalogue};
 pub use proposed_setting::{ProposedSetting, SettingFormat};
-pub use purchase_price::{find_unread_purchase_price, remove_prices_from_title};
 pub use template::template_workbook;
 pub use tongguan_language::Language;
 pub use tongguan_vocabulary::is_placeholder_vin;
@@ -51,7 +49,9 @@ pub use values::cell::Cell;
 pub use values::fact_fields::fact_kind;
 pub use values::fields::{FIELDS, Field, find_field};
 pub use values::kind::FieldKind;
+pub use values::money::names_purchase_price;
 pub use values::size_class::is_size_class;
+pub use values::title_prices::remove_prices_from_title;
 pub use values::units::{
     COUNT, DISTANCE, MASS, MONEY, PLAIN, POWER, Quantity, VOLUME, WHOLE, YEAR,
 };

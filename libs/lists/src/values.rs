@@ -17,6 +17,7 @@ pub(crate) mod powertrain;
 pub(crate) mod size_class;
 pub(crate) mod spelling;
 pub(crate) mod title;
+pub(crate) mod title_prices;
 pub(crate) mod units;
 pub(crate) mod value;
 pub(crate) mod value_json;

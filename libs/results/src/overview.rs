@@ -3,7 +3,7 @@
 use rust_xlsxwriter::{Format, Worksheet, XlsxError};
 use tongguan_answer::{
     AnswerOrder, Buyer, CarAnswer, MarketAnswer, MarketView, Verdict, find_private_answer,
-    format_for_terminal, list_caveats,
+    format_message, list_caveats,
 };
 use tongguan_language::{Language, text};
 
@@ -64,7 +64,7 @@ pub(super) fn write_overview(
         let message = match &car.answer {
             Ok(answer) => {
                 write_answer(sheet, row, answer, &groups, language)?;
-                format!("{}\n{}", car.name, format_for_terminal(answer, language))
+                format_message(&car.name, answer, language)
             }
             Err(refusal) => refusal.clone(),
         };

@@ -5,7 +5,7 @@ use std::collections::HashMap;
 use rust_xlsxwriter::{Format, Worksheet, XlsxError};
 use tongguan_answer::{
     Amount, CarAnswer, CostStage, LandedPrice, MarketAnswer, MarketView, PricedBuyer, Verdict,
-    describe_price_gap, format_for_terminal, list_caveats, list_priced_buyers,
+    describe_price_gap, format_message, list_caveats, list_priced_buyers, name_incoterms,
 };
 use tongguan_language::{Language, text};
 
@@ -88,11 +88,7 @@ impl PriceWriter<'_> {
         let Ok(answer) = &car.answer else {
             return self.begin_row(car, Verdict::Unavailable);
         };
-        let message = format!(
-            "{}\n{}",
-            car.name,
-            format_for_terminal(answer, self.language)
-        );
+        let message = format_message(&car.name, answer, self.language);
 
         for market in &answer.markets {
             let buyers = list_priced_buyers(answer, market, self.language);
@@ -132,6 +128,12 @@ impl PriceWriter<'_> {
 
         let mut notes =
             Vec::from_iter(price.and_then(|price| describe_price_gap(price, self.language)));
+        // The headings say FOB and CIF, whatever the terms are.
+        notes.extend(
+            price
+                .into_iter()
+                .flat_map(|price| name_incoterms(price, self.language)),
+        );
         notes.extend(price.map(|price| price.note.clone()));
         notes.push(view.note());
         notes.retain(|note| !note.is_empty());
@@ -139,7 +141,7 @@ impl PriceWriter<'_> {
         self.write_text(2, &view.name)?;
         self.write_text(3, buyer.map_or("", |buyer| buyer.name))?;
         self.write_text(NOTES_COLUMN, &notes.join(" · "))?;
-        self.write_text(MESSAGE_COLUMN, message.trim())
+        self.write_text(MESSAGE_COLUMN, message)
     }
 
     /// Writes the amounts as numbers, each group followed by its currency.
@@ -166,7 +168,8 @@ impl PriceWriter<'_> {
                 self.write_amount(column, amount)?;
                 column += 1;
             }
-            self.write_text(column, amounts[0].map_or("", |amount| &amount.currency))?;
+            let first = amounts.into_iter().flatten().next();
+            self.write_text(column, first.map_or("", |amount| &amount.currency))?;
             column += 1;
         }
         self.write_text(column, &price.valid_until)
@@ -203,7 +206,10 @@ impl PriceWriter<'_> {
         name: &str,
         amount: Option<&Amount>,
     ) -> Result<(), XlsxError> {
-        let title = format!("{name}, {}", amount.map_or("", |amount| &amount.currency));
+        let Some(Amount { currency, .. }) = amount else {
+            return Ok(());
+        };
+        let title = format!("{name}, {currency}");
         let next_column = FIRST_SELLER_COLUMN + self.seller_columns.len() as u16;
         let column = *self
             .seller_columns

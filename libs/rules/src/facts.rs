@@ -282,7 +282,7 @@ impl Facts {
     /// For a set, `value` becomes its one member; see [`Facts::set_members`].
     pub fn set_text(&mut self, fact: Fact, value: &str) -> Result<(), ValueError> {
         match fact {
-            Fact::Currency | Fact::AssessedCurrency => {
+            Fact::Currency | Fact::PurchaseCurrency | Fact::AssessedCurrency => {
                 value.trim().parse::<Currency>()?;
             }
             Fact::ExchangeRates => {

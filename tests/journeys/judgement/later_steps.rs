@@ -21,7 +21,7 @@ fn declaration_path(platform: &Platform) -> String {
 async fn flooded_car_is_neither_reinstated_nor_declared_conforming() {
     let platform = Platform::with_car(sample_car(TO_SAUDI_ARABIA)).await;
     let declaration = platform.read_pdf(&declaration_path(&platform)).await;
-    assert!(contains_text(&declaration, "submerged"));
+    assert!(contains_text(&declaration, "ZATCA import conditions"));
 
     platform.report_defect("history.flood").await;
     platform.wait_for_suspension(FLOOD_RULE).await;

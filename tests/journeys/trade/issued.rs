@@ -296,10 +296,17 @@ async fn invoice_outlasts_a_renewal_and_a_corrected_vin(settings: Settings) {
     office.wait_for_expiry(&expired).await;
     let renewed = office.renew(&expired).await;
     let right = numbered_car(3);
-    office.post("/v1/vehicles", json!({ "vehicle": right["vehicle"] })).await;
+    office
+        .post("/v1/vehicles", json!({ "vehicle": right["vehicle"] }))
+        .await;
 
     let refusal = office.cancel_sale_as(CLERK, &expired).await;
-    let corrected = office.post(&format!("/v1/cars/{renewed}:correctVin"), json!({ "vin": vin_of(&right) })).await;
+    let corrected = office
+        .post(
+            &format!("/v1/cars/{renewed}:correctVin"),
+            json!({ "vin": vin_of(&right) }),
+        )
+        .await;
 
     assert_eq!(refusal, "ERROR_REASON_CASE_OPEN");
     assert_eq!(corrected["invoiceNumbers"], json!(["HY-2026-0041"]));

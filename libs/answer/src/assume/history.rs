@@ -1,6 +1,7 @@
 //! The history of a car: what its stated facts imply, and the conditions that stand for what nobody stated.
 
 use time::Date;
+use tongguan_language::user_text::to_single_line;
 use tongguan_rules::{Fact, Facts, day};
 
 use super::CarWithAssumptions;
@@ -61,10 +62,9 @@ impl CarWithAssumptions {
 
     /// The heading of a column that can bar the car and was not understood, fit to be shown.
     pub(crate) fn unreadable_column_heading(&self) -> Option<String> {
-        let letters = self.facts.text(Fact::UnreadColumn)?.chars();
-        let printable = letters.filter(|letter| !letter.is_control());
+        let heading = to_single_line(self.facts.text(Fact::UnreadColumn)?);
 
-        Some(printable.take(MAX_HEADING_CHARS).collect())
+        Some(heading.chars().take(MAX_HEADING_CHARS).collect())
     }
 
     /// Whether the car is stated to have never been registered.

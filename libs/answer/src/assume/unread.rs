@@ -1,5 +1,6 @@
 //! What the reader of a listing left open: facts that an unread column may state, and a power without its unit.
 
+use tongguan_language::user_text::to_single_line;
 use tongguan_rules::Fact;
 
 use super::CarWithAssumptions;
@@ -15,7 +16,7 @@ impl CarWithAssumptions {
             if let Some(fact) = Fact::from_name(name.trim())
                 && !self.facts.is_known(fact)
             {
-                let heading = heading.replace(char::is_control, " ");
+                let heading = to_single_line(heading);
                 let value = format!("{} {heading}", fact.name());
                 self.remarks.push(remark_with_value(UNREAD_FACT, &value));
                 self.unread.push(fact);

@@ -16,7 +16,7 @@ use tongguan_rules::{Fact, Facts, Pack};
 use super::disclaimer::describe_disclaimer;
 use super::facts::{ChargeInputs, range_of_rounded_displacement, to_schema_fact};
 use super::likely::render_likely_details;
-use super::price::price_car;
+use super::price::{is_duty_paid, price_car};
 use super::summary::{find_applicable_levy_rules, rank_by_charges, summarize_estimate};
 use super::wording::{
     charge_label, describe_calculation, describe_overdue_tariff, describe_total, format_amount,
@@ -90,6 +90,11 @@ pub fn estimate_charges<'a>(
         };
         let mut estimate = estimator.estimate_market(market);
         estimate.price = price_car(&market.market, estimate.likely.as_ref(), estimator.inputs);
+        if is_duty_paid(estimate.price.as_ref(), &inputs) {
+            estimate
+                .notes
+                .push(text!(language, "answer-remark-duty-paid").to_owned());
+        }
         estimates.push(estimate);
     }
     if request.sort_by_total {
@@ -179,9 +184,7 @@ impl ChargeEstimator<'_> {
                 header_fields,
             );
         };
-        let car = self
-            .inputs
-            .car_for_market(&market.market, tariff.currency());
+        let car = self.inputs.car_for_market(&market.market, tariff);
         let reason = match tariff.estimate(&car, &self.inputs.rates) {
             Ok(estimate) => {
                 let mut described = self.to_api_estimate(tariff, &car, &estimate, header_fields);

@@ -5,7 +5,8 @@ use std::ops::RangeInclusive;
 
 use time::Date;
 use tongguan_charges::{
-    Amount, Body, Car, CarFact, Currency, Decimal, Money, Powertrain, Rates, VehicleClass,
+    Amount, Body, Car, CarFact, Currency, Decimal, FreightTerm, Money, Powertrain, Rates, Tariff,
+    VehicleClass,
 };
 use tongguan_rules::{Fact, Facts, Kind, Pack, day};
 
@@ -15,8 +16,6 @@ use crate::assume::{CarWithAssumptions, known_set_members};
 use crate::dates::add_days;
 use crate::emission::{china_level_if_euro_class_unknown, read_level};
 
-/// Incoterms whose price includes the freight.
-const FREIGHT_PAID: [&str; 7] = ["CFR", "CIF", "CPT", "CIP", "DAP", "DPU", "DDP"];
 /// Currencies in which cars are valued anywhere, so that they do not show which market assessed a value.
 const TRADE_CURRENCIES: [&str; 3] = ["USD", "EUR", "CNY"];
 /// Displacements above which taxes rise in many countries. Makers keep engines of these nominal sizes just below them.
@@ -75,15 +74,6 @@ impl<'a> ChargeInputs<'a> {
         self.car.declared_on
     }
 
-    /// The car with the price and the freight of its listing.
-    pub(super) fn listed_car(&self) -> &Car {
-        &self.car
-    }
-
-    pub(super) fn price_includes_freight(&self) -> bool {
-        price_includes_freight(self.facts)
-    }
-
     /// True for a truck, a bus or a trailer.
     pub(super) fn is_commercial_vehicle(&self) -> bool {
         self.car
@@ -103,10 +93,7 @@ impl<'a> ChargeInputs<'a> {
     /// The currency of the list price and the customs value, if they count for this market. They count for the market that
     /// the facts name, else for the one in whose own currency they are, else for the only market of the question.
     fn assessed_currency_in(&self, market: &str, local: Option<Currency>) -> Option<Currency> {
-        let stated: Option<Currency> = self
-            .facts
-            .text(Fact::AssessedCurrency)
-            .and_then(|code| code.parse().ok());
+        let stated = read_currency(self.facts, Fact::AssessedCurrency);
         let national = stated.filter(|currency| !TRADE_CURRENCIES.contains(&currency.as_str()));
         let assessed_by = self
             .facts
@@ -140,9 +127,9 @@ impl<'a> ChargeInputs<'a> {
         is_stated && !markets.iter().any(counts_for)
     }
 
-    /// The car with the prices and the customs value that count for a market, whose own currency is `local`.
-    pub(super) fn car_for_market(&self, market: &str, local: Option<Currency>) -> Cow<'_, Car> {
-        let currency = self.assessed_currency_in(market, local);
+    /// The car with the prices and the customs value that count for a market with this tariff.
+    pub(super) fn car_for_market(&self, market: &str, tariff: &Tariff) -> Cow<'_, Car> {
+        let currency = self.assessed_currency_in(market, tariff.currency());
         let read_assessed = |fact| read_money(self.facts, fact, currency?);
         let list_price = read_assessed(Fact::ListPrice);
         let customs_value = read_assessed(Fact::CustomsValue);
@@ -153,20 +140,30 @@ impl<'a> ChargeInputs<'a> {
             car.to_mut().customs_value = customs_value;
         }
 
+        let mut term = read_freight_term(self.facts);
         // Without an offer the price is unknown: charges on the purchase price would reveal it to the buyer.
         if let Some(pricing) = self.pricing {
             let offer = pricing.make_offer(market, self).ok();
+            term = offer.as_ref().map(|offer| offer.term);
             car.to_mut().price = offer.as_ref().map(|offer| offer.fob);
             car.to_mut().freight = offer.and_then(|offer| offer.freight);
+        }
+        if term == Some(FreightTerm::Ddp)
+            && let Some(price) = tariff.find_price_before_charges(&car, &self.rates)
+        {
+            car.to_mut().price = Some(price);
         }
         car
     }
 }
 
-fn price_includes_freight(facts: &Facts) -> bool {
-    facts
-        .word(Fact::Incoterm)
-        .is_some_and(|term| FREIGHT_PAID.contains(&term))
+/// The Incoterm of the car's price, if that includes the freight.
+pub(super) fn read_freight_term(facts: &Facts) -> Option<FreightTerm> {
+    FreightTerm::from_code(facts.word(Fact::Incoterm)?)
+}
+
+pub(super) fn read_currency(facts: &Facts, fact: Fact) -> Option<Currency> {
+    facts.text(fact)?.parse().ok()
 }
 
 /// The rates among the facts, followed by the loaded ones.
@@ -239,14 +236,11 @@ fn read_car(facts: &Facts, today: Date) -> Car {
     let manufactured = facts
         .is_known(Fact::Manufactured)
         .then(|| facts.slot(Fact::Manufactured));
-    let currency = facts
-        .text(Fact::Currency)
-        .and_then(|code| code.parse().ok())
-        .unwrap_or(Currency::CNY);
+    let currency = read_currency(facts, Fact::Currency).unwrap_or(Currency::CNY);
 
     let mut price = read_money(facts, Fact::Price, currency);
     let mut freight = read_money(facts, Fact::Freight, currency);
-    if price_includes_freight(facts) {
+    if read_freight_term(facts).is_some() {
         let included_freight = freight.get_or_insert(Money {
             amount: Decimal::ZERO,
             currency,
@@ -317,7 +311,7 @@ fn find_likely_manufacture_day(car: &CarWithAssumptions) -> Option<Date> {
 }
 
 /// `None` for a body that leaves the class open: a van may carry passengers or goods.
-fn parse_body(code: &str) -> Option<Body> {
+pub(super) fn parse_body(code: &str) -> Option<Body> {
     Some(match code {
         "van" | "mpv" | "minibus" | "other" => return None,
         "tractor_unit" => Body::TractorUnit,
@@ -401,7 +395,7 @@ fn read_number(facts: &Facts, fact: Fact) -> Option<Amount> {
 }
 
 /// A numeric fact as a sum in this currency, if it is known.
-fn read_money(facts: &Facts, fact: Fact, currency: Currency) -> Option<Money> {
+pub(super) fn read_money(facts: &Facts, fact: Fact, currency: Currency) -> Option<Money> {
     read_number(facts, fact).map(|amount| Money {
         amount: amount.low,
         currency,

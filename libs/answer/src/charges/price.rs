@@ -3,10 +3,12 @@
 use time::Date;
 use tongguan_api::common::v1::{self as api, LandedPrice, PriceGap, SellerCosts};
 use tongguan_charges::{
-    Amount, CostSheet, CostStage, Money, Offer, PriceError, PricedLine, RateTable, Route,
+    Amount, CostSheet, CostStage, Currency, FreightTerm, Money, Offer, PriceError, PricedLine,
+    RateTable, Route, Transport,
 };
 
-use super::facts::ChargeInputs;
+use super::facts::{ChargeInputs, read_freight_term};
+use super::offered_car::read_offered_car;
 use super::{parse_money, to_api_amount};
 
 /// A cost sheet, and who will read the prices.
@@ -41,12 +43,18 @@ impl PriceView {
 /// The reason why a car has no landed price.
 pub(super) enum NoPrice {
     Gap(PriceGap),
-    Error(PriceError),
+    MissingRate(Currency, Currency),
 }
 
 impl From<PriceError> for NoPrice {
     fn from(error: PriceError) -> Self {
-        Self::Error(error)
+        Self::Gap(match error {
+            PriceError::MissingRate(from, to) => return Self::MissingRate(from, to),
+            PriceError::ImpossibleSum => PriceGap::ImpossibleSum,
+            PriceError::NoPurchasePrice => PriceGap::PurchasePrice,
+            PriceError::NoSalePrice => PriceGap::SalePrice,
+            PriceError::NoRateForBody => PriceGap::Body,
+        })
     }
 }
 
@@ -68,17 +76,17 @@ impl Pricing {
         {
             return Err(NoPrice::Gap(PriceGap::Expired));
         }
-        if inputs.price_includes_freight() {
-            return Err(NoPrice::Gap(PriceGap::Incoterm));
-        }
-
-        let listed = inputs.listed_car();
-        let purchase = listed
-            .price
-            .filter(|price| !price.amount.is_zero())
-            .ok_or(NoPrice::Gap(PriceGap::PurchasePrice))?;
-        Ok(route.make_offer(purchase, listed.freight, &inputs.rates)?)
+        Ok(route.make_offer(&read_offered_car(inputs.facts, market), &inputs.rates)?)
     }
+}
+
+/// True if the quoted price, or without a cost sheet the listed one, contains the import charges.
+pub(super) fn is_duty_paid(price: Option<&LandedPrice>, inputs: &ChargeInputs<'_>) -> bool {
+    let term = match price {
+        Some(price) => FreightTerm::from_code(&price.cif_term),
+        None => read_freight_term(inputs.facts),
+    };
+    term == Some(FreightTerm::Ddp)
 }
 
 /// The price of a car in a market whose likely charges are known, or as much of it as there is. `None` without a cost sheet.
@@ -101,8 +109,7 @@ pub(super) fn price_car(
     match added {
         Ok(()) => {}
         Err(NoPrice::Gap(gap)) => price.set_gap(gap),
-        Err(NoPrice::Error(PriceError::ImpossibleSum)) => price.set_gap(PriceGap::ImpossibleSum),
-        Err(NoPrice::Error(PriceError::MissingRate(from, to))) => {
+        Err(NoPrice::MissingRate(from, to)) => {
             price.set_gap(PriceGap::ExchangeRate);
             price.missing_rate = format!("{from}/{to}");
         }
@@ -115,6 +122,7 @@ fn describe_route(route: &Route) -> LandedPrice {
 
     LandedPrice {
         fob_place: terms.fob_place.clone(),
+        cif_place: terms.cif_place.clone(),
         door_place: terms.door_place.clone(),
         valid_until: terms
             .valid_until
@@ -126,15 +134,24 @@ fn describe_route(route: &Route) -> LandedPrice {
 }
 
 fn add_offer(price: &mut LandedPrice, offer: &Offer<'_>, view: PriceView, today: Date) {
-    price.fob = Some(to_api(offer.fob));
-    price.freight = offer.freight.map(to_api);
-    price.cif = offer.cif().map(to_api);
+    if !offer.has_freight_in_fob {
+        price.fob = Some(to_api(offer.fob));
+        price.freight = offer.freight.map(to_api);
+        price.fob_term = String::from(match offer.transport {
+            Transport::Water => "FOB",
+            Transport::Other => "FCA",
+        });
+    }
+    if let Some(cif) = offer.cif() {
+        price.cif = Some(to_api(cif));
+        price.cif_term = offer.term.code().into();
+    }
     price.seller = (view == PriceView::Seller).then(|| SellerCosts {
-        purchase: Some(to_api(offer.purchase)),
+        purchase: offer.purchase.map(to_api),
         lines: Vec::new(),
     });
 
-    add_lines(price, offer.route, &offer.lines);
+    add_lines(price, offer, &offer.lines);
     set_rates_day(price, offer.rates_day, today);
 }
 
@@ -152,15 +169,15 @@ fn add_delivery(
 
     price.destination_costs = (!delivery.lines.is_empty()).then(|| to_api(delivery.costs));
     price.landed = Some(to_api(delivery.landed));
-    add_lines(price, offer.route, &delivery.lines);
+    add_lines(price, offer, &delivery.lines);
     set_rates_day(price, delivery.rates_day, inputs.today);
     Ok(())
 }
 
-fn add_lines(price: &mut LandedPrice, route: &Route, lines: &[PricedLine<'_>]) {
+fn add_lines(price: &mut LandedPrice, offer: &Offer<'_>, lines: &[PricedLine<'_>]) {
     let shown = lines
         .iter()
-        .filter(|priced| route.shows_to_buyer(priced.line));
+        .filter(|priced| offer.shows_to_buyer(priced.line));
     price.lines.extend(shown.map(to_api_line));
 
     if let Some(seller) = &mut price.seller {

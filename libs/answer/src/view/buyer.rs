@@ -8,13 +8,14 @@ use tongguan_vocabulary::CN_EXPORT;
 use super::reason::describe_reason;
 use crate::charges::{format_amount, format_figure};
 use crate::codes::{
-    AGE_PENALTY, APPLY_BY, APPLY_FROM, COMPANY_IMPORT, DEPARTS_TOO_LATE, EARLY_ARRIVAL,
+    AGE_PENALTY, APPLY_BY, APPLY_FROM, COMPANY_IMPORT, DEPARTS_TOO_LATE, DUTY_PAID, EARLY_ARRIVAL,
     LATE_LICENCE,
 };
 use crate::verdict::Verdict;
 
-/// The remarks that say on which days, for which importer or with what penalty the car can go.
-pub(crate) const ADVICE: [&str; 7] = [
+/// The remarks that say on which days, for which importer or with what penalty the car can go, and who pays its charges.
+pub(crate) const ADVICE: [&str; 8] = [
+    DUTY_PAID,
     APPLY_FROM,
     APPLY_BY,
     LATE_LICENCE,
@@ -73,7 +74,7 @@ impl BuyerView {
         let is_unpriced = market
             .price
             .as_ref()
-            .is_some_and(|price| price.fob.is_none());
+            .is_some_and(|price| price.fob.is_none() && price.cif.is_none());
         notes.extend(
             charges
                 .into_iter()

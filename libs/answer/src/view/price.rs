@@ -3,6 +3,7 @@
 use tongguan_api::common::v1::{
     Amount, CarAnswer, CostLine, CostStage, LandedPrice, MarketAnswer, PriceGap,
 };
+use tongguan_charges::FreightTerm;
 use tongguan_language::{Language, text};
 
 use super::find_private_answer;
@@ -71,13 +72,13 @@ pub fn describe_price(car: &CarAnswer, market: &MarketAnswer, language: Language
                 CostStage::China,
             ),
             describe_sum(
-                text!(language, "costs-freight"),
+                name_freight(price, language),
                 price.freight.as_ref(),
                 CostStage::Freight,
             ),
             price.cif.as_ref().map(|cif| {
                 label_text(
-                    text!(language, "costs-cif"),
+                    &name_cif(price, language),
                     &format_amount(cif, language),
                     language,
                 )
@@ -113,7 +114,7 @@ pub(crate) fn describe_seller_costs(
                 label_text(text!(language, "costs-purchase"), &amount, language)
             }),
             describe_stage(text!(language, "costs-in-china"), CostStage::China),
-            describe_stage(text!(language, "costs-freight"), CostStage::Freight),
+            describe_stage(name_freight(price, language), CostStage::Freight),
             describe_stage(
                 text!(language, "costs-at-destination"),
                 CostStage::Destination,
@@ -149,11 +150,36 @@ fn merge_buyers<const LINES: usize>(
     merged
 }
 
+/// The Incoterm of each sum that the price has, with its place.
+pub fn name_incoterms(price: &LandedPrice, language: Language) -> Vec<String> {
+    let fob = price.fob.as_ref().map(|_| name_fob(price, language));
+    let cif = price.cif.as_ref().map(|_| name_cif(price, language));
+    fob.into_iter().chain(cif).collect()
+}
+
 fn name_fob(price: &LandedPrice, language: Language) -> String {
-    let fob = text!(language, "costs-fob");
-    match price.fob_place.as_str() {
-        "" => fob.to_owned(),
-        place => text!(language, "costs-at-place", price = fob, place = place),
+    name_term(&price.fob_term, "FOB", &price.fob_place, language)
+}
+
+fn name_cif(price: &LandedPrice, language: Language) -> String {
+    name_term(&price.cif_term, "CIF", &price.cif_place, language)
+}
+
+/// A price from a suite of 0.3.0 has no term, and gets the `fallback`.
+fn name_term(term: &str, fallback: &str, place: &str, language: Language) -> String {
+    let term = if term.is_empty() { fallback } else { term };
+    let name = text!(language, "costs-term", term = term);
+    match place {
+        "" => name,
+        place => text!(language, "costs-at-place", price = name, place = place),
+    }
+}
+
+fn name_freight(price: &LandedPrice, language: Language) -> &'static str {
+    if FreightTerm::from_code(&price.cif_term).is_some_and(FreightTerm::lacks_insurance) {
+        text!(language, "costs-carriage")
+    } else {
+        text!(language, "costs-freight")
     }
 }
 
@@ -179,6 +205,8 @@ pub fn describe_price_gap(price: &LandedPrice, language: Language) -> Option<Str
             day = format_day(&price.valid_until, language)
         ),
         PriceGap::PurchasePrice => text!(language, "costs-gap-purchase-price").to_owned(),
+        PriceGap::SalePrice => text!(language, "costs-gap-sale-price").to_owned(),
+        PriceGap::Body => text!(language, "costs-gap-body").to_owned(),
         PriceGap::Incoterm => text!(language, "costs-gap-incoterm").to_owned(),
         PriceGap::ExchangeRate => {
             text!(
@@ -204,7 +232,8 @@ pub fn describe_price_terms(price: &LandedPrice, language: Language) -> Option<S
         terms.push(price.note.clone());
     }
 
-    (price.fob.is_some() && !terms.is_empty()).then(|| terms.join(" · "))
+    let is_priced = price.fob.is_some() || price.cif.is_some();
+    (is_priced && !terms.is_empty()).then(|| terms.join(" · "))
 }
 
 /// The lines of one stage with their amounts; `None` if it has none.

@@ -305,3 +305,4 @@ answer-rule-age-limit = { $limit ->
     [calendar] in calendar years
    *[other] to the day
 }.
+answer-remark-duty-paid = The price is DDP, so it already contains the import charges.

@@ -153,3 +153,5 @@ answer-fact-case-letter-names-vin = confirmation names VIN and destination
 answer-fact-case-letter-by-manufacturer = confirmation issued by the manufacturer itself
 answer-fact-case-documented = facts shown by a stored file, or attested
 answer-fact-case-attested = facts attested by a party other than the exporter
+answer-fact-trip-purchase-price = seller's purchase price
+answer-fact-trip-purchase-currency = currency of the purchase price

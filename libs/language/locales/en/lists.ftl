@@ -219,3 +219,5 @@ lists-template-hint-odometer = kilometres, or with a unit: 28,000 miles
 lists-template-hint-number = a number
 lists-template-hint-papers = folder with the scanned papers; empty means the folder named by the VIN
 lists-template-hint-certificate = as on the registration certificate
+lists-note-only-purchase-price = the list has a purchase price and no sale price; only a cost sheet uses a purchase price
+lists-note-unread-purchase-price = a cost sheet starts from the column that you set as the price, not from { $heading }; to change that, set { $setting }

@@ -450,3 +450,4 @@ answer-rule-age-limit = { $limit ->
     [calendar] по календарным годам
    *[other] день в день
 }.
+answer-remark-duty-paid = Цена указана на условиях DDP и уже включает платежи при ввозе.

@@ -151,3 +151,5 @@ answer-fact-case-letter-names-vin = в подтверждении указаны
 answer-fact-case-letter-by-manufacturer = подтверждение выдано самим изготовителем
 answer-fact-case-documented = факты, подтверждённые файлом или третьей стороной
 answer-fact-case-attested = факты, подтверждённые не экспортёром
+answer-fact-trip-purchase-price = закупочная цена
+answer-fact-trip-purchase-currency = валюта закупки

@@ -246,3 +246,5 @@ lists-template-hint-odometer = километры или с единицей: 45
 lists-template-hint-number = число
 lists-template-hint-papers = папка со сканами документов; если не указана, то папка с именем VIN
 lists-template-hint-certificate = как в свидетельстве о регистрации
+lists-note-only-purchase-price = в списке есть закупочная цена, но нет цены продажи; закупочная цена учитывается только с таблицей расходов
+lists-note-unread-purchase-price = расходы прибавляются к столбцу, который вы задали как цену, а не к { $heading }; чтобы изменить это, задайте { $setting }

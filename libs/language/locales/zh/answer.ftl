@@ -267,3 +267,4 @@ answer-rule-age-limit = 自{ $start ->
     [calendar] 按日历年计算
    *[other] 按日计算
 }。
+answer-remark-duty-paid = 价格为DDP价，已含进口税费。

@@ -151,3 +151,5 @@ answer-fact-case-letter-names-vin = 确认书列明车架号和目的国
 answer-fact-case-letter-by-manufacturer = 确认书由生产企业出具
 answer-fact-case-documented = 有存档单证或已证实的事实
 answer-fact-case-attested = 经第三方证实的事实
+answer-fact-trip-purchase-price = 采购价
+answer-fact-trip-purchase-currency = 采购价的币种

@@ -207,3 +207,5 @@ lists-template-hint-odometer = 公里数；注明单位也可：4.5万公里
 lists-template-hint-number = 数字
 lists-template-hint-papers = 单证扫描件所在文件夹；不填则为以车架号命名的文件夹
 lists-template-hint-certificate = 按登记证书填写
+lists-note-only-purchase-price = 清单只有采购价，没有售价；采购价仅在使用成本表时参与计算
+lists-note-unread-purchase-price = 成本表以您指定的价格列为起点，而不是{ $heading } 列；如需更改，请设置 { $setting }

@@ -29,7 +29,9 @@ use crate::values::fields::{
 };
 use crate::values::kind::FieldKind;
 use crate::values::mentions::RestrictionQuestion;
-use crate::values::money::{CURRENCY, CUSTOMS_VALUE, FREIGHT, LIST_PRICE, PRICE};
+use crate::values::money::{
+    CURRENCY, CUSTOMS_VALUE, FREIGHT, LIST_PRICE, PRICE, PURCHASE_CURRENCY, PURCHASE_PRICE,
+};
 use crate::values::number::is_bare_number;
 use crate::values::phrases::normalise_case;
 use crate::values::units::{EXACT_POWER, POWER};
@@ -106,7 +108,7 @@ impl<'a> RowDraft<'a> {
     /// True for a column of amounts that are read with their currency. Lists that need a VIN have no dealer's prices.
     fn is_money(&self, column: &Column) -> bool {
         match &*column.field {
-            PRICE | FREIGHT => !self.plan.needs_vin,
+            PRICE | PURCHASE_PRICE | FREIGHT => !self.plan.needs_vin,
             field => matches!(field, CUSTOMS_VALUE | LIST_PRICE),
         }
     }
@@ -124,7 +126,7 @@ impl<'a> RowDraft<'a> {
                 self.titles.push(cell_with_heading(column, text));
             }
             UNIT_COLUMN => {}
-            CURRENCY => self.read_currency(column, text),
+            CURRENCY | PURCHASE_CURRENCY => self.read_currency(column, text),
             _ if self.is_money(column) => self.read_money(column, text, &[]),
             _ => match value::parse_cell(self.effective_field_kind(column), text, column.format) {
                 Ok(None) => {}

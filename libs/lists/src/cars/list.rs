@@ -24,7 +24,7 @@ use crate::limits::MAX_ROWS;
 use crate::notes::ListNotes;
 use crate::proposed_setting::ProposedSetting;
 use crate::quotes::in_quotes;
-use crate::values::money::{PRICE, find_unit_of_prices};
+use crate::values::money::find_unit_of_prices;
 use crate::values::wording::field_label;
 use crate::values::written::clean_cell;
 
@@ -302,7 +302,7 @@ impl List {
                 .unit_cells(record)
                 .map(|(heading, unit)| Place::new(heading, &unit))
                 .collect();
-            if &*column.field == PRICE {
+            if column.follows_currency_of_list() {
                 units.extend(price_units.iter().cloned());
             }
             draft.read_cell_with_units(column, &text, &units);

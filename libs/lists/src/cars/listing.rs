@@ -3,6 +3,7 @@
 use std::fmt;
 
 use serde_json::{Map, Value as Json, json};
+use tongguan_language::user_text::to_single_line;
 use tongguan_language::{Language, text};
 use tongguan_rules::{Fact, Facts};
 use tongguan_vocabulary::{
@@ -13,6 +14,8 @@ use crate::cars::row::{CarRow, CellFault, ValueSource};
 use crate::quotes::in_quotes;
 use crate::values::cell::Cell;
 use crate::values::fields::find_field;
+use crate::values::money::PURCHASE_PRICE;
+use crate::values::title_prices::{mentions_purchase, remove_prices_from_title};
 use crate::values::value::{SetMembers, Value};
 use crate::values::value_json::{registry_code_to_fact_word, value_to_fact_json};
 use crate::values::wording::{describe_refused_value, describe_value, field_label};
@@ -96,13 +99,16 @@ impl Listing {
             facts.insert(Fact::VinPlaceholder.name().to_owned(), json!(true));
         }
 
-        let name = name_of_car(row);
+        let mut name = to_single_line(&name_of_car(row));
+        if facts.contains_key(PURCHASE_PRICE) || mentions_purchase(&name) {
+            name = remove_prices_from_title(&name, |fact| facts.get(fact.name())?.as_f64());
+        }
         if faults.is_empty() && facts.is_empty() && vin.is_empty() && name.is_empty() {
             faults.push(unreadable_row_fault(row));
         }
 
         let key = match row.text("key") {
-            Some(key) => key.chars().take(MAX_KEY_LENGTH).collect(),
+            Some(key) => to_single_line(key).chars().take(MAX_KEY_LENGTH).collect(),
             None if vin.is_empty() => format!("line {}", row.line),
             None => vin.to_owned(),
         };

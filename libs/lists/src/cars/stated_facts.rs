@@ -13,7 +13,7 @@ use crate::columns::{Column, ColumnLookup, lenient};
 use crate::formats::flatten::json_to_cell_text;
 use crate::notes::ListNotes;
 use crate::values::fields::{HeadingConfidence, can_block_export};
-use crate::values::money::{FREIGHT, PRICE};
+use crate::values::money::{FREIGHT, is_price_of_car};
 use crate::values::units::BareUnit;
 use crate::values::written::clean_cell;
 
@@ -154,7 +154,7 @@ impl FactWordingConverter<'_> {
             .filter_map(|(name, value)| {
                 let mut column = self.lookup.find_column(0, name).ok()?;
                 // The API states that a price is in yuan unless `trip.currency` names another currency.
-                if &*column.field == PRICE && column.format.bare_unit == BareUnit::Open {
+                if is_price_of_car(&column.field) && column.format.bare_unit == BareUnit::Open {
                     column.format.bare_unit = BareUnit::Api;
                 }
                 let text = clean_cell(&json_to_cell_text(value)?);

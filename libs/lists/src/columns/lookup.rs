@@ -12,8 +12,11 @@ use crate::values::fact_fields::{ALL_FIELDS, fact_kind, list_field_for_fact};
 use crate::values::fields::{FIELDS, HISTORY, HeadingConfidence, MOTOR_POWER, can_block_export};
 use crate::values::kind::FieldKind;
 use crate::values::mentions::{self, RestrictionQuestion};
-use crate::values::money::{FREIGHT, PRICE};
+use crate::values::money::{
+    FREIGHT, PRICE, PURCHASE_CURRENCY, PURCHASE_PRICE, names_purchase_price,
+};
 use crate::values::spelling::normalize;
+use crate::values::units::AMOUNT;
 use crate::values::value::ColumnFormat;
 use crate::values::written::clean_cell;
 
@@ -98,6 +101,9 @@ impl<'a> ColumnLookup<'a> {
 
         let mut column = match column_for_fact_name(index, &heading_text) {
             Some(column) => column,
+            None if names_purchase_price(&heading_text) => {
+                column_for_purchase_price(index, &heading_text)
+            }
             None => {
                 column_for_worded_heading(index, &heading_text).map_err(|error| match error {
                     UnrecognisedHeading::Doubtful(field) if is_wanted(field) => error,
@@ -114,7 +120,10 @@ impl<'a> ColumnLookup<'a> {
         // A list of cars to be registered has no use for a dealer's prices.
         let is_unwanted_money =
             self.plan.needs_vin && column.is_optional && matches!(&*column.field, PRICE | FREIGHT);
-        if !is_wanted(&column.field) || is_unwanted_money {
+        // A cost sheet starts from the column that the caller has set as the price.
+        let is_unwanted_purchase = matches!(&*column.field, PURCHASE_PRICE | PURCHASE_CURRENCY)
+            && (self.plan.needs_vin || self.options.sets_column_as(PRICE));
+        if !is_wanted(&column.field) || is_unwanted_money || is_unwanted_purchase {
             return Err(UnrecognisedHeading::Unknown);
         }
         Ok(column)
@@ -141,6 +150,14 @@ fn column_for_fact_name(index: usize, heading: &str) -> Option<Column> {
     };
     column.find_unit_in_own_heading();
     Some(column)
+}
+
+fn column_for_purchase_price(index: usize, heading: &str) -> Column {
+    let mut column = Column::new(index, heading, PURCHASE_PRICE, FieldKind::Number(AMOUNT));
+    column.is_optional = true;
+    column.format.unit = heading::find_unit_in_heading(column.kind, heading);
+    column.doubt_bare_numbers();
+    column
 }
 
 /// Finds the column for a heading in words. A heading that names no field may still ask about restrictions or hold remarks.

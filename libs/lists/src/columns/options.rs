@@ -48,6 +48,14 @@ pub(crate) struct StatedDefault {
 }
 
 impl Options {
+    /// True if the caller has named a column for this field.
+    pub(crate) fn sets_column_as(&self, field: &str) -> bool {
+        self.mappings
+            .iter()
+            .flat_map(|mapping| &mapping.target)
+            .any(|column| &*column.field == field)
+    }
+
     /// The highest column that a setting names by its number, as `#2`. Only a file without headings is addressed so.
     pub(crate) fn highest_column_number(&self) -> Option<usize> {
         self.mappings

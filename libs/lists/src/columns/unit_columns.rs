@@ -8,7 +8,7 @@ use crate::formats::records::Record;
 use crate::values::fact_fields::ALL_FIELDS;
 use crate::values::fields::UNIT_COLUMN;
 use crate::values::kind::FieldKind;
-use crate::values::money::{CURRENCY, PRICE, names_rate};
+use crate::values::money::{CURRENCY, PRICE, PURCHASE_PRICE, is_price_of_car, names_rate};
 use crate::values::phrases::normalise_case;
 use crate::values::spelling::normalize;
 use crate::values::written::{clean_cell, is_blank_value};
@@ -44,7 +44,7 @@ impl Columns {
                     .any(|record| names_rate(&normalise_case(record.get(index))))
             };
             if owners.is_empty() && (is_currency || field.is_some() && names_rates()) {
-                owners = self.positions_of(|column| &*column.field == PRICE);
+                owners = self.positions_of(Column::follows_currency_of_list);
             } else if subject.is_empty() {
                 owners.extend(self.find_column_that_fits_units(index, records));
             }
@@ -58,7 +58,7 @@ impl Columns {
             let stays_currency = is_currency
                 && owners
                     .iter()
-                    .all(|position| &*self.recognised[*position].field == PRICE);
+                    .all(|position| is_price_of_car(&self.recognised[*position].field));
             if !owners.is_empty() && !stays_currency {
                 self.mark_as_unit_column(index, heading);
             }
@@ -135,6 +135,18 @@ impl Columns {
 }
 
 impl Column {
+    /// True for a price that a banner or a column of currencies speaks about. A car is often bought in another currency than it is
+    /// sold in, so the heading of a purchase price may name its own.
+    pub(crate) fn follows_currency_of_list(&self) -> bool {
+        match &*self.field {
+            PURCHASE_PRICE => {
+                self.format.unit.is_none()
+                    && heading::find_currency_in_heading(&self.heading).is_none()
+            }
+            field => field == PRICE,
+        }
+    }
+
     /// The cells of a row that name the unit or the currency of this column, each after its heading.
     pub(crate) fn unit_cells(&self, record: &Record) -> impl Iterator<Item = (&Arc<str>, String)> {
         self.unit_columns

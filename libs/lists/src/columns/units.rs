@@ -17,7 +17,7 @@ use crate::notes::ListNotes;
 use crate::proposed_setting::ProposedSetting;
 use crate::values::fields::MOTOR_POWER;
 use crate::values::kind::FieldKind;
-use crate::values::money::{MIN_PRICE, PRICE, find_currency};
+use crate::values::money::{MIN_PRICE, PRICE, find_currency, is_price_of_car};
 use crate::values::number::{self, is_bare_number};
 use crate::values::phrases::normalise_case;
 use crate::values::spelling::{is_chinese, normalize};
@@ -61,7 +61,7 @@ impl Columns {
 
         for position in 0..self.recognised.len() {
             let column = &self.recognised[position];
-            let bare_unit = if &*column.field == PRICE {
+            let bare_unit = if is_price_of_car(&column.field) {
                 column.find_bare_currency(records, self)
             } else {
                 self.find_bare_unit(plan, column, records)
@@ -278,7 +278,7 @@ impl Column {
                 || &*self.field == POWER_30_MIN;
             let kilowatts = POWER.find_unit("kw").filter(|_| is_usually_kw);
             self.format.bare_unit = kilowatts.map_or(BareUnit::Open, by_convention);
-        } else if &*self.field == PRICE
+        } else if is_price_of_car(&self.field)
             && heading::find_currency_in_heading(&self.heading).is_none()
         {
             let is_implied = |unit: &mut Unit| {

@@ -12,7 +12,7 @@ use crate::formats::records::Record;
 use crate::notes::ListNotes;
 use crate::proposed_setting::ProposedSetting;
 use crate::quotes::in_quotes;
-use crate::values::money::{EXPORT_VALUE, PRICE};
+use crate::values::money::{EXPORT_VALUE, PRICE, PURCHASE_PRICE, names_purchase_price};
 use crate::values::written::clean_cell;
 
 /// Maximum number of columns that the question for the price names.
@@ -54,6 +54,9 @@ impl Columns {
         notes: &mut ListNotes,
     ) {
         self.unread = self.guess_unread_columns(records);
+        if !lookup.plan.needs_vin {
+            self.note_unread_purchase_price(notes);
+        }
 
         let has_default_price = lookup
             .options
@@ -144,6 +147,24 @@ impl Columns {
             .collect()
     }
 
+    /// Names a purchase price that is left out, and keeps it from being proposed as the sale price.
+    fn note_unread_purchase_price(&mut self, notes: &mut ListNotes) {
+        for column in self
+            .unread
+            .iter_mut()
+            .filter(|column| names_purchase_price(&column.heading))
+        {
+            column.guess = None;
+            let note = text!(
+                notes.language,
+                "lists-note-unread-purchase-price",
+                heading = in_quotes(&column.heading, notes.language),
+                setting = notes.setting("column", &format!("{}=purchase_price", column.heading))
+            );
+            notes.add("unread purchase price", note);
+        }
+    }
+
     /// Names the columns that may hold a price, and says so if no price is read.
     fn note_unread_prices(&self, notes: &mut ListNotes) {
         let language = notes.language;
@@ -178,6 +199,10 @@ impl Columns {
                     headings = headings,
                     setting = setting.unwrap_or_default()
                 ),
+            ),
+            (false, true) if self.states(PURCHASE_PRICE) => notes.add(
+                "no price",
+                text!(language, "lists-note-only-purchase-price").to_owned(),
             ),
             (false, true) => notes.add(
                 "no price",

@@ -49,15 +49,15 @@ impl WrittenCurrency {
     }
 }
 
-/// Reads a sum or a share. If the line `counts_percent`, a share needs no sign.
-pub(super) fn parse_amount(
-    text: &str,
-    counts_percent: bool,
-    language: Language,
-) -> Result<WrittenAmount, String> {
+/// Reads a sum or a share.
+pub(super) fn parse_amount(text: &str, language: Language) -> Result<WrittenAmount, String> {
     let text = normalise_case(text);
-    if counts_percent || text.ends_with('%') {
-        let percent = text.trim_end_matches('%');
+    if let Some(per_mille) = text.strip_suffix('‰') {
+        return Ok(WrittenAmount::Percent(
+            parse_signed(per_mille, PERCENT, language)? / Decimal::TEN,
+        ));
+    }
+    if let Some(percent) = text.strip_suffix('%') {
         return parse_signed(percent, PERCENT, language).map(WrittenAmount::Percent);
     }
 

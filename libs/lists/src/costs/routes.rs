@@ -1,13 +1,17 @@
 //! Groups the rows of a cost sheet into routes, and finds the faults that only several rows have together.
 
-use std::collections::{BTreeSet, HashMap};
+use std::collections::BTreeSet;
 
-use tongguan_charges::{Cost, CostBase, CostLine, CostStage, Decimal, Route, RouteTerms};
+use tongguan_charges::{
+    BodyKind, CostBase, CostLine, CostStage, Decimal, Route, RouteTerms, Transport,
+};
 use tongguan_language::text;
 
+use super::choices::{check_alternatives, name_without_body, settle_bodies};
 use super::faults::Faults;
+use super::items::{ItemName, ItemWord, is_land_crossing};
 use super::rows::{Row, RowMarket, Stated};
-use super::words::{BASES, names_margin};
+use super::words::BASES;
 
 /// One route for each market that a row names, or else a single route for any market.
 pub(super) fn build_routes(rows: &[Row<'_>], faults: &mut Faults) -> Vec<Route> {
@@ -51,15 +55,27 @@ fn build_route(market: Option<&str>, all_rows: &[Row<'_>], faults: &mut Faults) 
             RowMarket::All | RowMarket::Unstated => true,
         })
         .collect();
-    let lines: Vec<&Stated<'_, CostLine>> = rows.iter().flat_map(|row| &row.line).collect();
+    let mut lines: Vec<Stated<'_, CostLine>> =
+        rows.iter().filter_map(|row| row.line.clone()).collect();
+    settle_bodies(&mut lines, faults);
 
-    let route = Route {
+    let mut route = Route {
         market: market.map(str::to_owned),
         lines: lines.iter().map(|(_, line)| line.clone()).collect(),
         terms: read_terms(&rows, faults),
     };
+    route.terms.transport = route.terms.transport.or_else(|| infer_transport(&route));
+    // The freight ends at the door's place, unless a line carries the car on from the port.
+    if route.terms.cif_place.is_empty()
+        && !route
+            .lines_at(CostStage::Destination)
+            .any(|line| ItemName::read(&line.name).names_carriage())
+    {
+        route.terms.cif_place = route.terms.door_place.clone();
+    }
 
-    check_repeated_lines(&lines, faults);
+    check_alternatives(&lines, faults);
+    check_totals(&lines, faults);
     check_shares_of_own_total(&route, &lines, faults);
     // A faulty line may be the hidden one that keeps the secret.
     if rows.iter().all(|row| !row.has_faulty_cost) {
@@ -69,6 +85,7 @@ fn build_route(market: Option<&str>, all_rows: &[Row<'_>], faults: &mut Faults) 
             .iter()
             .find(|row| matches!(row.market, RowMarket::Only(_)));
         if let Some(row) = own_row.or(rows.first())
+            && !route.terms.quotes_sale_price
             && route.lines_at(CostStage::China).next().is_none()
         {
             faults.add(
@@ -92,6 +109,11 @@ fn read_terms(rows: &[&Row<'_>], faults: &mut Faults) -> RouteTerms {
         fob_place: read_term(rows.iter().flat_map(|row| &row.fob_place), faults)
             .unwrap_or_default(),
         door_place: read_term(rows.iter().flat_map(|row| &row.door_place), faults)
+            .unwrap_or_default(),
+        cif_place: read_term(rows.iter().flat_map(|row| &row.cif_place), faults)
+            .unwrap_or_default(),
+        transport: read_term(rows.iter().flat_map(|row| &row.transport), faults),
+        quotes_sale_price: read_term(rows.iter().flat_map(|row| &row.quotes_sale_price), faults)
             .unwrap_or_default(),
         currency: read_term(rows.iter().flat_map(|row| &row.quote_currency), faults),
         valid_until: rows.iter().filter_map(|row| row.valid_until).min(),
@@ -117,31 +139,66 @@ fn read_term<'a, T: Clone + PartialEq + 'a>(
     Some(first.clone())
 }
 
-fn check_repeated_lines(lines: &[&Stated<'_, CostLine>], faults: &mut Faults) {
-    let mut first_lines = HashMap::new();
+/// The transport that the place of departure and the names of the freight show.
+fn infer_transport(route: &Route) -> Option<Transport> {
+    if is_land_crossing(&route.terms.fob_place) {
+        return Some(Transport::Other);
+    }
 
-    for (cell, line) in lines {
-        let key = (line.stage, line.name.to_lowercase());
-        let first = *first_lines.entry(key).or_insert(cell.line);
-        if first != cell.line {
-            let reason = text!(faults.language, "costs-fault-repeated-item", line = first);
-            faults.add_for_cell(*cell, &reason);
+    let names: Vec<ItemName> = route
+        .lines_at(CostStage::Freight)
+        .map(|line| ItemName::read(&name_without_body(line)))
+        .collect();
+    // In "RoRo truck", the truck is the cargo.
+    let by_water = |name: &ItemName| name.has(ItemWord::By(Transport::Water));
+    if names
+        .iter()
+        .any(|name| name.has(ItemWord::By(Transport::Other)) && !by_water(name))
+    {
+        return Some(Transport::Other);
+    }
+    names.iter().any(by_water).then_some(Transport::Water)
+}
+
+/// Refuses a row such as "Total freight" beside other costs of its stage. Alone, it is the forwarder's one rate.
+fn check_totals(lines: &[Stated<'_, CostLine>], faults: &mut Faults) {
+    let (totals, parts): (Vec<_>, Vec<_>) = lines.iter().partition(|(_, line)| {
+        let name = ItemName::read(&line.name);
+        name.has(ItemWord::Total) && !name.is_margin()
+    });
+
+    for (cell, total) in totals {
+        let may_be_part = |line: &CostLine| {
+            line.stage == total.stage
+                && !line.is_insurance
+                && !ItemName::read(&line.name).is_margin()
+        };
+        let name = ItemName::read(&total.name);
+        if name.has(ItemWord::WholePrice) || parts.iter().any(|(_, line)| may_be_part(line)) {
+            faults.add_for_cell(*cell, text!(faults.language, "costs-fault-total"));
         }
     }
 }
 
-fn check_shares_of_own_total(route: &Route, lines: &[&Stated<'_, CostLine>], faults: &mut Faults) {
+fn check_shares_of_own_total(route: &Route, lines: &[Stated<'_, CostLine>], faults: &mut Faults) {
     let language = faults.language;
 
     for (stage, total) in [
         (CostStage::China, CostBase::Fob),
         (CostStage::Freight, CostBase::Cif),
     ] {
-        let last_share = lines.iter().rfind(|(_, line)| {
-            line.stage == stage && matches!(line.cost, Cost::Share { base, .. } if base == total)
-        });
+        let last_share = lines
+            .iter()
+            .rfind(|(_, line)| line.stage == stage && line.cost.percent_of(total).is_some());
+        let takes_whole_price = |body: &BodyKind| {
+            let shares = route
+                .lines_at(stage)
+                .filter(|line| line.is_for(*body))
+                .filter_map(|line| line.cost.percent_of(total));
+            shares.sum::<Decimal>() >= Decimal::ONE_HUNDRED
+        };
         if let Some((cell, _)) = last_share
-            && route.sum_percentages(stage, total) >= Decimal::ONE_HUNDRED
+            && BodyKind::ALL.iter().any(takes_whole_price)
         {
             let base = BASES.list(language, |base| base == total);
             faults.add(
@@ -153,14 +210,10 @@ fn check_shares_of_own_total(route: &Route, lines: &[&Stated<'_, CostLine>], fau
 }
 
 /// Refuses a route whose prices would give the buyer the purchase price or the margin by a subtraction.
-fn check_secrecy(route: &Route, lines: &[&Stated<'_, CostLine>], faults: &mut Faults) {
+fn check_secrecy(route: &Route, lines: &[Stated<'_, CostLine>], faults: &mut Faults) {
     let language = faults.language;
-    let counted_lines_at = |stage| {
-        route
-            .lines_at(stage)
-            .filter(|line| !line.cost.number().is_zero())
-    };
-    let is_margin = |line: &CostLine| names_margin(&line.name);
+    let counted_lines_at = |stage| route.lines_at(stage).filter(|line| line.has_amount());
+    let is_margin = |line: &CostLine| ItemName::read(&line.name).is_margin();
 
     let first_shown_in_china = lines
         .iter()

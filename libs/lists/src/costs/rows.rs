@@ -1,13 +1,18 @@
 //! Reads each row of a cost sheet by itself.
 
+use tongguan_language::user_text::to_single_line;
+mod cost;
+
 use time::Date;
-use tongguan_charges::{Cost, CostBase, CostLine, CostStage, Currency, Decimal, Money};
+use tongguan_charges::{Cost, CostBase, CostLine, Currency, Decimal, Transport};
 use tongguan_language::{Language, text};
 
-use super::amount::{WrittenAmount, WrittenCurrency, parse_amount, parse_currency};
+use super::amount::parse_currency;
+use super::choices::parse_bodies;
 use super::faults::{Faults, SheetCell};
+use super::items::{ItemName, ItemWord};
 use super::table::Table;
-use super::words::{ALL_MARKETS, BASES, Column, ItemKind, STAGES};
+use super::words::{ALL_MARKETS, Column, STAGES, STARTS, TRANSPORTS};
 use crate::formats::records::Record;
 use crate::values::fields::find_field;
 use crate::values::kind::FieldKind;
@@ -33,11 +38,15 @@ pub(super) struct Row<'a> {
     /// Its line in the file.
     pub(super) number: u64,
     pub(super) market: RowMarket,
-    /// The cost, with the cell of its name. `None` if the row has none, or a faulty one.
+    /// The cost, with the cell of its name. `None` if the row has none, or a faulty one. Its bodies are empty unless
+    /// a cell states them: the route settles them.
     pub(super) line: Option<Stated<'a, CostLine>>,
     pub(super) has_faulty_cost: bool,
     pub(super) fob_place: Option<Stated<'a, String>>,
     pub(super) door_place: Option<Stated<'a, String>>,
+    pub(super) cif_place: Option<Stated<'a, String>>,
+    pub(super) transport: Option<Stated<'a, Transport>>,
+    pub(super) quotes_sale_price: Option<Stated<'a, bool>>,
     pub(super) quote_currency: Option<Stated<'a, Currency>>,
     pub(super) note: Option<Stated<'a, String>>,
     pub(super) valid_until: Option<Date>,
@@ -93,6 +102,12 @@ impl<'a> RowReader<'a, '_> {
             line,
             fob_place: self.read(Column::FobPlace, parse_name),
             door_place: self.read(Column::DoorPlace, parse_name),
+            cif_place: self.read(Column::CifPlace, parse_name),
+            transport: self.read(Column::Transport, |text, language| {
+                TRANSPORTS.parse(text, language)
+            }),
+            quotes_sale_price: self
+                .read(Column::Start, |text, language| STARTS.parse(text, language)),
             quote_currency: self.read(Column::QuoteCurrency, parse_currency),
             note: self.read(Column::BuyerNote, parse_note),
             valid_until: self.read(Column::ValidUntil, parse_day).map(|(_, day)| day),
@@ -139,11 +154,13 @@ impl<'a> RowReader<'a, '_> {
             .require(Column::Stage, |text, language| STAGES.parse(text, language))
             .map(|(_, stage)| stage);
         let cost = self.read_cost(stage);
+        let minimum = self.read_minimum(cost);
+        let bodies = self.read(Column::Body, parse_bodies);
         let is_shown = self.read(Column::BuyerSees, parse_flag);
 
         let (name_cell, name) = name?;
-        let kind = ItemKind::of(&name);
-        if kind == ItemKind::Total {
+        let item = ItemName::read(&name);
+        if item.is_bare_total() {
             self.faults
                 .add_for_cell(name_cell, text!(self.language, "costs-fault-total"));
             return None;
@@ -154,100 +171,23 @@ impl<'a> RowReader<'a, '_> {
             stage: stage?,
             cost: cost?,
             is_shown: is_shown.is_some_and(|(_, is_shown)| is_shown),
-            is_insurance: kind == ItemKind::Insurance,
+            minimum,
+            insures: item.has(ItemWord::Insurance),
+            is_insurance: item.is_only_insurance(),
+            bodies: bodies.map(|(_, bodies)| bodies).unwrap_or_default(),
+            choice: None,
+            is_surcharge: item.has(ItemWord::Surcharge),
         };
-        if let Some(reason) = find_mistake(&line, kind, self.language) {
+        if let Some(reason) = find_mistake(&line, &item, self.language) {
             self.faults.add_for_cell(name_cell, reason);
             return None;
         }
         Some((name_cell, line))
     }
-
-    fn read_cost(&mut self, stage: Option<CostStage>) -> Option<Cost> {
-        // Some sheets have the sign of a share in the column of currencies.
-        let counts_percent = self
-            .cell(Column::Currency)
-            .is_some_and(|cell| matches!(cell.text, "%" | "％"));
-        let amount = self.require(Column::Amount, |text, language| {
-            parse_amount(text, counts_percent, language)
-        });
-        let base = self.read(Column::Base, |text, language| BASES.parse(text, language));
-        let currency = if counts_percent {
-            None
-        } else {
-            self.read(Column::Currency, parse_currency)
-        };
-
-        match amount? {
-            (cell, WrittenAmount::Percent(percent)) => self.read_share(cell, percent, base, stage?),
-            (cell, WrittenAmount::Sum(amount, written)) => {
-                self.read_fixed_cost(cell, amount, written, currency.map(|(_, code)| code))
-            }
-        }
-    }
-
-    fn read_share(
-        &mut self,
-        amount_cell: SheetCell<'_>,
-        percent: Decimal,
-        base: Option<Stated<'_, CostBase>>,
-        stage: CostStage,
-    ) -> Option<Cost> {
-        let language = self.language;
-        let choices = BASES.list(language, |base| stage.bases().contains(&base));
-
-        match base {
-            Some((_, base)) if stage.bases().contains(&base) => {
-                return Some(Cost::Share { percent, base });
-            }
-            Some((cell, _)) => {
-                let reason = text!(language, "costs-fault-wrong-base", choices = choices);
-                self.faults.add_for_cell(cell, &reason);
-            }
-            None if self.cell(Column::Base).is_none() => {
-                let reason = text!(language, "costs-fault-no-base", choices = choices);
-                self.faults.add_for_cell(amount_cell, &reason);
-            }
-            // The base has a fault of its own.
-            None => {}
-        }
-        None
-    }
-
-    fn read_fixed_cost(
-        &mut self,
-        amount_cell: SheetCell<'_>,
-        amount: Decimal,
-        written: Option<WrittenCurrency>,
-        of_line: Option<Currency>,
-    ) -> Option<Cost> {
-        let language = self.language;
-        let currency = match (written, of_line) {
-            _ if self.cell(Column::Base).is_some() => {
-                Err(text!(language, "costs-fault-no-percent").to_owned())
-            }
-            _ if !amount.is_zero() && amount.abs() < Decimal::ONE => {
-                Err(text!(language, "costs-fault-fraction").to_owned())
-            }
-            (Some(written), Some(currency)) if !written.can_mean(currency) => Err(text!(
-                language,
-                "costs-fault-other-currency",
-                currency = currency.as_str()
-            )),
-            (_, Some(currency)) => Ok(currency),
-            // The currency has a fault of its own.
-            (_, None) if self.cell(Column::Currency).is_some() => return None,
-            (Some(written), None) => Ok(written.currency),
-            (None, None) => Err(text!(language, "costs-fault-no-currency").to_owned()),
-        };
-
-        let currency = self.faults.check(amount_cell, currency)?;
-        Some(Cost::Fixed(Money { amount, currency }))
-    }
 }
 
 /// Why a line that can be read would give a wrong price, or would reveal the purchase price or the margin.
-fn find_mistake(line: &CostLine, kind: ItemKind, language: Language) -> Option<&'static str> {
+fn find_mistake(line: &CostLine, item: &ItemName, language: Language) -> Option<&'static str> {
     let follows_purchase = matches!(
         line.cost,
         Cost::Share {
@@ -256,16 +196,20 @@ fn find_mistake(line: &CostLine, kind: ItemKind, language: Language) -> Option<&
         }
     );
 
-    Some(match kind {
-        ItemKind::Margin if line.is_shown => text!(language, "costs-fault-shown-margin"),
-        _ if line.is_shown && follows_purchase => text!(language, "costs-fault-shown-share"),
-        ItemKind::Rebate if line.cost.number() > Decimal::ZERO => {
-            text!(language, "costs-fault-positive-rebate")
-        }
-        ItemKind::StateCharge if line.stage == CostStage::Destination => {
-            text!(language, "costs-fault-state-charge")
-        }
-        _ => return None,
+    Some(if line.is_shown && item.is_margin() {
+        text!(language, "costs-fault-shown-margin")
+    } else if line.is_shown && follows_purchase {
+        text!(language, "costs-fault-shown-share")
+    } else if line.cost.number() <= Decimal::ZERO {
+        return None;
+    } else if item.is_rebate() {
+        text!(language, "costs-fault-positive-rebate")
+    } else if item.is_state_charge(line.stage) {
+        text!(language, "costs-fault-state-charge")
+    } else if item.is_option() {
+        text!(language, "costs-fault-option")
+    } else {
+        return None;
     })
 }
 
@@ -294,7 +238,7 @@ fn parse_text(text: &str, max_chars: usize, language: Language) -> Result<String
     if text.chars().count() > max_chars {
         return Err(text!(language, "costs-fault-too-long", count = max_chars));
     }
-    Ok(text.replace(char::is_control, " "))
+    Ok(to_single_line(text))
 }
 
 fn parse_flag(text: &str, language: Language) -> Result<bool, String> {

@@ -1,6 +1,6 @@
 //! The headings and words of a cost sheet in English, Chinese and Russian.
 
-use tongguan_charges::{CostBase, CostStage};
+use tongguan_charges::{CostBase, CostStage, Transport};
 use tongguan_language::{Language, text};
 
 use crate::values::spelling::normalize;
@@ -14,6 +14,13 @@ pub(super) enum Column {
     Amount,
     Currency,
     Base,
+    Body,
+    Per,
+    Cars,
+    Minimum,
+    Start,
+    Transport,
+    CifPlace,
     BuyerSees,
     FobPlace,
     DoorPlace,
@@ -32,9 +39,16 @@ pub(super) const COLUMNS: Vocabulary<Column> = Vocabulary(&[
     (Column::Market, ["Market|Destination|Country", "目的国|目的地|市场|国家", "Страна|Страна назначения|Рынок"]),
     (Column::Item, ["Item|Name|Description", "项目|费用项目|费用名称|名称", "Статья|Статья расходов|Наименование"]),
     (Column::Stage, ["Stage", "阶段|环节", "Этап"]),
-    (Column::Amount, ["Amount", "金额|金额或比例", "Сумма"]),
+    (Column::Amount, ["Amount|Rate|Price|Unit price", "金额|金额或比例|单价|价格|运价|费率", "Сумма|Цена|Тариф|Ставка|Стоимость"]),
     (Column::Currency, ["Currency", "币种|货币", "Валюта"]),
     (Column::Base, ["Of|Base|Share of", "基数|计算基数", "База"]),
+    (Column::Body, ["Body|Body type|Vehicle type|Vehicle|For", "车型|车身类型|车辆类型|适用车型", "Кузов|Тип кузова|Тип ТС|Тип авто"]),
+    (Column::Per, ["Per|Unit", "单位|计费单位|计价单位", "Единица|Ед. изм.|Единица измерения"]),
+    (Column::Cars, ["Cars|Cars per container", "台数|装载台数|每柜台数|装柜台数", "Автомобилей|Авто в контейнере"]),
+    (Column::Minimum, ["Minimum|Min|Minimum charge|At least", "最低收费|最低|最低金额", "Минимум|Мин|Не менее"]),
+    (Column::Start, ["Start|Start from|Starts from", "起算价", "Исходная цена"]),
+    (Column::Transport, ["Transport|Mode", "运输方式", "Транспорт|Вид транспорта"]),
+    (Column::CifPlace, ["Freight to|Port of discharge|CIF place", "目的港|卸货港|到站", "Фрахт до|Порт назначения"]),
     (Column::BuyerSees, ["Buyer sees|Shown|Visible", "买家可见|客户可见", "Видит покупатель"]),
     (Column::FobPlace, ["From|FOB place|Port", "起运地|口岸|起运港", "Откуда"]),
     (Column::DoorPlace, ["To|Door|City", "送达地|目的城市", "Куда"]),
@@ -60,7 +74,20 @@ pub(super) const BASES: Vocabulary<CostBase> = Vocabulary(&[
     (CostBase::Charges, ["charges|import charges|state charges", "税费|进口税费", "платежи|платежи при ввозе"]),
 ]);
 
-/// Words for a line that counts in every market.
+/// The prices from which a route can start: true for the sale price.
+#[rustfmt::skip]
+pub(super) const STARTS: Vocabulary<bool> = Vocabulary(&[
+    (false, ["purchase|purchase price", "采购价|收车价|进价", "закупка|закупочная цена"]),
+    (true, ["sale|sale price", "售价|销售价", "продажа|цена продажи"]),
+]);
+
+#[rustfmt::skip]
+pub(super) const TRANSPORTS: Vocabulary<Transport> = Vocabulary(&[
+    (Transport::Water, ["sea|by sea|ship|ocean|RoRo", "海运|水运|滚装", "море|морем|морской"]),
+    (Transport::Other, ["land|by land|road|truck|rail|air|multimodal", "陆运|公路|汽运|铁路|空运|多式联运", "суша|авто|автовоз|жд|авиа|мультимодальный"]),
+]);
+
+/// Words for a line that counts in every market, or for every body.
 pub(super) const ALL_MARKETS: Vocabulary<()> =
     Vocabulary(&[((), ["all|any", "全部|所有|通用", "все|любая"])]);
 
@@ -97,54 +124,4 @@ impl<T: Copy + PartialEq> Vocabulary<T> {
             text!(language, "lists-cell-unknown-word", choices = choices)
         })
     }
-}
-
-/// What the name of a line says about it.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum ItemKind {
-    Margin,
-    Rebate,
-    Insurance,
-    /// The sum of other rows.
-    Total,
-    /// A duty or a tax that the estimate of the charges has.
-    StateCharge,
-    Other,
-}
-
-impl ItemKind {
-    pub(super) fn of(name: &str) -> Self {
-        #[rustfmt::skip]
-        const WHOLE_NAMES: Vocabulary<ItemKind> = Vocabulary(&[
-            (ItemKind::Total, ["total|subtotal|sum", "合计|小计|总计|总额", "итого|всего"]),
-            (ItemKind::StateCharge, [
-                "duty|customs duty|import duty|VAT|import VAT|excise|recycling fee",
-                "关税|进口关税|增值税|进口增值税|消费税|报废税|回收费|进口税费",
-                "пошлина|таможенная пошлина|НДС|акциз|утильсбор|утилизационный сбор",
-            ]),
-            (ItemKind::Rebate, [
-                "rebate|tax rebate|VAT rebate|export rebate|export tax rebate|tax refund|VAT refund",
-                "退税|出口退税|增值税退税",
-                "возврат НДС|возврат налога",
-            ]),
-            (ItemKind::Insurance, [
-                "insurance|cargo insurance|marine insurance|transport insurance",
-                "保险|保险费|保费|运输保险|货运险|海运保险",
-                "страховка|страхование|страхование груза",
-            ]),
-        ]);
-
-        if names_margin(name) {
-            return Self::Margin;
-        }
-        WHOLE_NAMES.find(name).unwrap_or(Self::Other)
-    }
-}
-
-/// True if the name of a line says that it is the seller's profit.
-pub(super) fn names_margin(name: &str) -> bool {
-    const WORDS: &str = "margin|profit|markup|利润|毛利|加价|差价|марж|наценк|прибыл";
-
-    let letters = normalize(name);
-    WORDS.split('|').any(|word| letters.contains(word))
 }

@@ -76,11 +76,7 @@ static BODIES: LazyLock<PhraseMatcher<&str>> = LazyLock::new(|| {
 
 /// The body that a text names, or else the category of its class.
 pub(crate) fn read_body_or_category(text: &str) -> Option<Cell> {
-    let bodies: Vec<&str> = BODIES
-        .find(text)
-        .iter()
-        .map(|phrase| phrase.meaning)
-        .collect();
+    let bodies: Vec<&str> = BODIES.find_meanings(text);
 
     // A "pickup truck" is a pickup, a "coupe SUV" is an SUV, and a "semi-trailer tractor unit" is no trailer.
     let body = ["pickup", "suv", "mpv", "tractor_unit"]

@@ -5,8 +5,11 @@ use std::sync::LazyLock;
 use tongguan_rules::Fact;
 
 use crate::values::phrases::{PhraseMatcher, is_non_chinese_letter, normalise_case};
+use crate::values::spelling::normalize;
 
 pub(crate) const PRICE: &str = Fact::Price.name();
+pub(crate) const PURCHASE_PRICE: &str = Fact::PurchasePrice.name();
+pub(crate) const PURCHASE_CURRENCY: &str = Fact::PurchaseCurrency.name();
 pub(crate) const FREIGHT: &str = Fact::Freight.name();
 pub(crate) const CURRENCY: &str = Fact::Currency.name();
 /// The price in US dollars that is declared for the export.
@@ -85,6 +88,25 @@ const SHARED_WORDS: [(&str, &[&str]); 6] = [
         &["AED", "MAD"],
     ),
 ];
+
+/// True for the fields of the sale price and the purchase price.
+pub(crate) fn is_price_of_car(field: &str) -> bool {
+    matches!(field, PRICE | PURCHASE_PRICE)
+}
+
+/// True for the heading of a purchase price, with whatever unit or remark.
+pub fn names_purchase_price(heading: &str) -> bool {
+    const BEGINNINGS: &str = "采购价|采购单价|采购成本|采购金额|进价|进货价|进货成本|成本价|收购价|收车价|收车成本|购入价|买入价|拿车价|车辆成本|\
+        purchaseprice|purchasecost|purchasingprice|pricepurchase|buyingprice|buyprice|costprice|dealercost|acquisitionprice|acquisitioncost|\
+        закупка|закупочнаяцена|закупочнаястоимость|закупцена|ценазакупки|ценапокупки|себестоимость";
+    const OTHER_SUBJECTS: &str = "币种|货币|单位|日期|currency|currencycode|date|валюта|дата";
+
+    let letters = normalize(heading);
+    BEGINNINGS.split('|').any(|word| letters.starts_with(word))
+        && !OTHER_SUBJECTS
+            .split('|')
+            .any(|word| letters.ends_with(word))
+}
 
 /// The currencies that a sign or a word can mean; `None` if it means only one.
 pub(crate) fn currencies_sharing(word: &str) -> Option<&'static [&'static str]> {

@@ -1,6 +1,7 @@
 //! Finds known words and phrases in free text of any of the three languages.
 
 use aho_corasick::{AhoCorasick, AhoCorasickKind, MatchKind};
+use regex::Regex;
 use tongguan_vocabulary::half_width;
 
 use crate::values::spelling::is_chinese;
@@ -79,6 +80,14 @@ impl<T: Copy> PhraseMatcher<T> {
         matches
     }
 
+    /// The meanings of the phrases in a text, in their order.
+    pub(crate) fn find_meanings(&self, text: &str) -> Vec<T> {
+        self.find(text)
+            .iter()
+            .map(|phrase| phrase.meaning)
+            .collect()
+    }
+
     /// The text without its phrases.
     pub(crate) fn remove(&self, text: &str) -> String {
         let mut rest = String::new();
@@ -89,6 +98,15 @@ impl<T: Copy> PhraseMatcher<T> {
         }
         rest + &text[position..]
     }
+}
+
+/// Compiles a pattern of this crate.
+#[expect(
+    clippy::expect_used,
+    reason = "the patterns are constants, which the tests compile"
+)]
+pub(crate) fn compile(pattern: &str) -> Regex {
+    Regex::new(pattern).expect("the pattern is valid")
 }
 
 /// A text in lower case and half width, with е for ё.

@@ -113,11 +113,7 @@ pub(crate) fn read_powertrain(
     location: TextLocation,
     has_displacement: bool,
 ) -> Vec<Cell> {
-    let drives: Vec<DriveTerm> = DRIVES
-        .find(text)
-        .iter()
-        .map(|phrase| phrase.meaning)
-        .collect();
+    let drives: Vec<DriveTerm> = DRIVES.find_meanings(text);
     let is_drive_column = location == TextLocation::DriveColumn;
 
     let fuel = drives.iter().find_map(|drive| match drive {

@@ -187,3 +187,49 @@ fn file_that_is_no_cost_sheet_or_too_large_gets_one_message() {
         assert!(faults.len() == 1 && faults[0].contains(fault), "{faults:?}");
     }
 }
+
+const SHIPPED: &str =
+    "项目,阶段,单价,单位\nmargin,China,4000元,台\nRoRo,freight,$900\nbroker,destination,$200";
+
+#[test]
+fn duty_total_alternative_or_unclear_unit_is_never_just_added() {
+    for (row, fault) in [
+        (
+            "Таможенные платежи (оценка),destination,$900",
+            "state charge",
+        ),
+        ("关税及代理费,destination,$900", "state charge"),
+        ("Import duty 5%,freight,$900", "state charge"),
+        ("Total shipping,freight,$900", "is a total"),
+        ("运费合计,freight,$900", "is a total"),
+        ("CIF price,freight,$900", "is a total"),
+        ("Container freight,freight,$900", "alternative to line 3"),
+        ("Option B: via Poti,freight,$900", "an option"),
+        ("lashing 40HQ,freight,$900", "how many cars"),
+        ("loading (8 cars),freight,$900", "how many cars"),
+        ("loading,freight,$900,3-4 cars", "how many cars"),
+        ("loading,freight,$900/car,4", "differs from the number"),
+        ("loading,freight,$90/cbm", "no number of cars"),
+        ("pickup surcharge,freight,$90", "column Body"),
+    ] {
+        assert_faults(format!("{SHIPPED}\n{row}").as_bytes(), &[(5, fault)]);
+    }
+}
+
+#[test]
+fn ordinary_cost_with_a_word_of_a_duty_or_a_body_is_read() {
+    for row in [
+        "parking incl. VAT,destination,$90",
+        "Услуги по растаможке,destination,$90",
+        "customs clearance,destination,$90",
+        "VAT on the invoice,China,$90",
+        "pickup from the dealer,China,$90",
+        "FOB costs,China,$90",
+        "total loss insurance,freight,$90",
+        "rail from Poti,freight,$90",
+    ] {
+        let sheet = read(format!("{SHIPPED}\n{row}").as_bytes()).unwrap();
+
+        assert_eq!(sheet.routes[0].lines[3].choice, None, "{row}");
+    }
+}

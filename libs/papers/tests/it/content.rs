@@ -111,7 +111,12 @@ fn every_pdf_contains_its_input_values_for_one_and_for_twenty_cars() {
             {
                 assert!(contains_text(&lines, text), "{} lacks {text}", draft.kind);
             }
-            assert_eq!(contains_text(&lines, "草稿"), draft.kind != Kind::ConformityDeclaration, "{}", draft.kind);
+            assert_eq!(
+                contains_text(&lines, "草稿"),
+                draft.kind != Kind::ConformityDeclaration,
+                "{}",
+                draft.kind
+            );
             for index in 0..count {
                 let values = car_values(index);
                 let row: String = row

@@ -3,7 +3,7 @@
 costs-title = 到门价
 costs-file = 您的成本表
 costs-file-optional = 您的成本表，用于计算FOB价、CIF价和到门价（可不填）
-costs-file-hint = 清单中的车价视为您的采购价。成本表不会保存。
+costs-file-hint = 国内费用加在清单的采购价（或唯一的价格）上；国内费用为0时按售价报价。成本表不会被保存。
 costs-example = 下载示例
 costs-submit = 查看报价
 costs-refused = 以下问题导致无法报价。请修改后重新选择成本表。

@@ -8,6 +8,7 @@ use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use http::Response;
 use tongguan_api::gateway::v1::{CarList, ListOption};
+use tongguan_language::user_text::to_single_line;
 
 use super::PageContext;
 use super::list_settings::ListSettings;
@@ -104,7 +105,7 @@ pub(super) async fn show_columns(
     let columns = headings
         .filter(|(_, heading)| !heading.trim().is_empty())
         .map(|(index, heading)| ColumnRow {
-            heading: heading.replace(char::is_control, " "),
+            heading: to_single_line(heading),
             example: cells.get(index).cloned().unwrap_or_default(),
             meaning: (read.list.columns.iter())
                 .find(|column| column.index as usize == index)

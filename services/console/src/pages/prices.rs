@@ -6,7 +6,7 @@ use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use bytes::Bytes;
 use http::StatusCode;
-use tongguan_answer::{MarketAnswer, describe_price, format_for_terminal, list_caveats};
+use tongguan_answer::{MarketAnswer, describe_price, format_message, list_caveats};
 use tongguan_api::common::v1::CostSheet;
 use tongguan_api::gateway::v1::PriceReadinessResultsRequest;
 use tongguan_language::Language;
@@ -144,8 +144,7 @@ impl<'a> PricesPage<'a> {
     }
 
     fn format_message(&self, car: &ListedCar) -> String {
-        let answer = format_for_terminal(&car.answer, self.layout.locale.language);
-        format!("{}\n{answer}", car.name).trim().to_owned()
+        format_message(&car.name, &car.answer, self.layout.locale.language)
     }
 
     fn caveats(&self) -> String {

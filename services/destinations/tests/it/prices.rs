@@ -224,10 +224,24 @@ fn missing_part_gives_no_landed_price_and_is_named() {
             false,
         ),
         (
+            with_freight,
+            "AE",
+            &json!({ "trip.price": null, "trip.purchase_price": 56_000 }),
+            PriceGap::SalePrice,
+            false,
+        ),
+        (
+            with_freight,
+            "AE",
+            &json!({ "trip.purchase_price": 70_000 }),
+            PriceGap::SalePrice,
+            false,
+        ),
+        (
             TO_DUBAI,
             "AE",
-            &json!({ "trip.incoterm": "CIF" }),
-            PriceGap::Incoterm,
+            &json!({ "trip.purchase_price": 0 }),
+            PriceGap::PurchasePrice,
             false,
         ),
         (unquoted, "AE", &no_change, PriceGap::ExchangeRate, false),
@@ -257,4 +271,153 @@ fn each_kind_of_buyer_has_a_price_and_a_refused_car_has_none() {
         "{text}"
     );
     assert_eq!(answer.markets[1].price, None);
+}
+
+fn price_to_dubai(sheet: &str, changes: &Value) -> CarAnswer {
+    price_saloon(sheet, PriceView::Buyer, &["AE"], changes)
+}
+
+/// The freight in US dollars by these rows; empty if there is none.
+fn freight_by(rows: &str, changes: &Value) -> String {
+    let sheet = format!("Item,Stage,Amount,Of,Per,Body,Minimum\nnothing,China,0 CNY\n{rows}");
+    first_price(&price_to_dubai(&sheet, changes))
+        .freight
+        .clone()
+        .unwrap_or_default()
+        .value
+}
+
+#[test]
+fn sale_price_is_the_fob_unless_costs_in_china_are_added_to_the_purchase_price() {
+    let both = json!({ "trip.price": 12_500, "trip.currency": "USD", "trip.purchase_price": 56_000, "trip.purchase_currency": "CNY" });
+
+    for (rows, fob) in [
+        ("margin,China,7000 CNY", "9000 USD"),
+        ("margin,China,0 CNY", "12500 USD"),
+        ("margin,China,7000 CNY,sale", "12500 USD"),
+        ("ship,freight,900 USD,售价", "12500 USD"),
+    ] {
+        let answer = price_to_dubai(&format!("Item,Stage,Amount,Start\n{rows}"), &both);
+
+        assert_eq!(list_sums(&answer)[0], fob, "{rows}");
+    }
+}
+
+#[test]
+fn car_pays_only_the_rate_of_its_body() {
+    let bodies = [json!("hatchback"), json!("suv"), json!("mpv"), Value::Null];
+
+    for (rows, expected) in [
+        (
+            "ship saloon,freight,$900\nship (SUV),freight,$1200\nship truck,freight,$4100\nBAF,freight,$50",
+            ["950", "1250", "", ""],
+        ),
+        (
+            "轿车海运费,freight,$900\nSUV/MPV海运费,freight,$1200",
+            ["900", "1200", "1200", ""],
+        ),
+        (
+            "ship,freight,$900\nship,freight,$1200,,,SUV",
+            ["900", "1200", "900", ""],
+        ),
+        (
+            "ship,freight,$900\nSUV surcharge,freight,$200",
+            ["900", "1100", "900", ""],
+        ),
+        (
+            "паром легковой,freight,$900\nпаром грузовик,freight,$4100",
+            ["900"; 4],
+        ),
+        ("truck to Dubai,freight,$900", ["900"; 4]),
+    ] {
+        let freights = bodies
+            .each_ref()
+            .map(|body| freight_by(rows, &json!({ "vehicle.body": body })));
+
+        assert_eq!(freights, expected, "{rows}");
+    }
+}
+
+#[test]
+fn containers_units_and_minimums_give_the_amount_for_one_car() {
+    for (rows, expected) in [
+        ("sea freight per 40HQ (3 cars),freight,3600 USD", "1200"),
+        ("海运费（一柜三车）,freight,3600美元/柜", "1200"),
+        ("контейнер,freight,3600 USD,,3 авто", "1200"),
+        ("40HQ (3 cars),freight,1200 USD per car", "1200"),
+        ("笼车,freight,8400元/台", "1200"),
+        ("笼车,freight,8400,,元/台", "1200"),
+        ("ship,freight,$1200,,台\n保险,freight,3‰,FOB", "1230"),
+        (
+            "ship,freight,$1200\ninsurance,freight,0.3% min $80,CIF",
+            "1280",
+        ),
+        (
+            "ship,freight,$1200\ninsurance (min. 80 USD),freight,0.3%,FOB",
+            "1280",
+        ),
+        // 11,200 / 0.98 is 11,429.
+        (
+            "ship,freight,$1200\ninsurance,freight,2%,CIF,,,80 USD",
+            "1429",
+        ),
+    ] {
+        assert_eq!(freight_by(rows, &json!({})), expected, "{rows}");
+    }
+}
+
+#[test]
+fn incoterm_fits_transport_and_insurance() {
+    for (rows, market, terms) in [
+        (
+            "ship,freight,$900\ncargo insurance,freight,$30",
+            "AE",
+            ["FOB", "CIF"],
+        ),
+        ("ship,freight,$900", "AE", ["FOB", "CFR"]),
+        ("truck,freight,$900", "RU", ["FCA", "CPT"]),
+        ("carrier,freight,$900,Suifenhe", "RU", ["FCA", "CPT"]),
+        ("carrier,freight,$900,,rail", "RU", ["FCA", "CPT"]),
+        ("freight and insurance,freight,$900", "KZ", ["FCA", "CIP"]),
+    ] {
+        let sheet = format!(
+            "Item,Stage,Amount,From,Transport,To\nnothing,China,0 CNY,,,Town\u{202e}\n{rows}"
+        );
+
+        let answer = price_saloon(&sheet, PriceView::Buyer, &[market], &json!({}));
+
+        let (price, line) = (first_price(&answer), &answer.markets[0].line);
+        assert_eq!([&price.fob_term, &price.cif_term], terms, "{rows}");
+        assert!(line.contains(&format!("{} Town: ", terms[1])), "{line}");
+        assert_eq!(
+            line.contains("freight and insurance"),
+            rows.contains("insurance"),
+            "{line}"
+        );
+    }
+}
+
+#[test]
+fn price_is_not_charged_again_for_what_its_incoterm_includes() {
+    let sheet = "Item,Stage,Amount\nnothing,China,0 CNY\nship,freight,$900\ninsurance,freight,$100\nbroker,destination,2000 AED";
+
+    // 10,000 USD are 36,700 AED. Duty is 5 % of that, 1,835, and VAT 5 % of both, 1,927.
+    for (term, dollars, sums) in [
+        ("DAP", 10_000, ["", "10000 USD", "3762 AED", "42462 AED"]),
+        ("CFR", 9_900, ["", "10000 USD", "3762 AED", "42462 AED"]),
+        ("DDP", 11_026, ["", "11026 USD", "3762 AED", "42465 AED"]),
+    ] {
+        let answer = price_to_dubai(
+            sheet,
+            &json!({ "trip.price": dollars, "trip.currency": "USD", "trip.incoterm": term }),
+        );
+
+        assert_eq!(list_sums(&answer), sums, "{term}");
+        assert_eq!(
+            answer.markets[0]
+                .line
+                .contains("already contains the import charges"),
+            term == "DDP"
+        );
+    }
 }

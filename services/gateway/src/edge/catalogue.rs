@@ -240,6 +240,8 @@ impl ApiMethod {
 
         const MAX_BULK_BYTES: u64 = 8 * 1024 * 1024;
         const MAX_BYTES_WITH_LISTS: u64 = 256 * 1024;
+        /// JSON may write a Cyrillic letter of two bytes as six.
+        const MAX_ENCODED_SHEET_BYTES: u64 = 3 * tongguan_lists::MAX_COST_SHEET_BYTES as u64;
         const MAX_PLAIN_BYTES: u64 = 64 * 1024;
 
         // A rule pack, the rules of one market, is a large document.
@@ -253,7 +255,9 @@ impl ApiMethod {
         }
 
         let can_be_long = |field: &FieldDescriptor| field.is_list() || field.kind() == Kind::Bytes;
-        if self.input.fields().any(|field| can_be_long(&field)) {
+        if self.input.get_field_by_name("costs").is_some() {
+            MAX_BYTES_WITH_LISTS + MAX_ENCODED_SHEET_BYTES
+        } else if self.input.fields().any(|field| can_be_long(&field)) {
             MAX_BYTES_WITH_LISTS
         } else {
             MAX_PLAIN_BYTES

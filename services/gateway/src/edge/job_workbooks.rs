@@ -16,6 +16,7 @@ use tongguan_answer::PriceView;
 use tongguan_api::common::v1::CostSheet;
 use tongguan_api::gateway::v1 as pb;
 use tongguan_language::{Language, text};
+use tongguan_lists::CheckedCostSheet;
 use tongguan_results::{AnsweredCar, AnsweredList, answers_workbook};
 use tongguan_rpc::{Body, Routes, Violations};
 use tonic::{Status, Streaming};
@@ -81,7 +82,7 @@ pub(super) async fn serve_workbook(
 ) -> Result<Response<Body>, Status> {
     let request = receive_request(access, &mut parts, body).await?;
     let job = wait_for_job_to_end(routes, &parts, &request.job).await?;
-    check_size(&request, &job)?;
+    check_size(&request, &job, count_cost_columns(&request).await?)?;
 
     let list = job.list.unwrap_or_default();
     let language = request
@@ -184,16 +185,42 @@ async fn receive_request(
     Ok(request)
 }
 
+/// The most costs that a row of the seller's workbook has. A faulty sheet has none: the service refuses it.
+async fn count_cost_columns(request: &WorkbookRequest) -> Result<usize, Error> {
+    let Some(costs) = request.costs.clone().filter(|costs| costs.seller) else {
+        return Ok(0);
+    };
+
+    let count = move || {
+        let checked = CheckedCostSheet::from_file(&costs.file, Language::default()).ok()?;
+        checked
+            .sheet
+            .routes
+            .iter()
+            .map(|route| route.lines.len())
+            .max()
+    };
+    let columns = tokio::task::spawn_blocking(count)
+        .await
+        .map_err(|_| Error::Interrupted)?;
+    Ok(columns.unwrap_or_default())
+}
+
 /// Refuses a workbook of more than [`MAX_CELLS`] cells, which must be fetched in parts.
-fn check_size(request: &WorkbookRequest, job: &pb::ReadinessJob) -> Result<(), Status> {
+fn check_size(
+    request: &WorkbookRequest,
+    job: &pb::ReadinessJob,
+    cost_columns: usize,
+) -> Result<(), Status> {
     const COLUMNS_PER_MARKET: usize = 5;
     /// A market has a row of prices for each kind of buyer.
-    const PRICE_CELLS_PER_MARKET: usize = 40;
+    const BUYERS: usize = 2;
+    const PRICE_COLUMNS: usize = 20;
     const FIXED_COLUMNS: usize = 10;
 
     let headings = job.list.as_ref().map_or(0, |list| list.headings.len());
     let cells_per_market = match request.costs {
-        Some(_) => COLUMNS_PER_MARKET + PRICE_CELLS_PER_MARKET,
+        Some(_) => COLUMNS_PER_MARKET + BUYERS * (PRICE_COLUMNS + cost_columns),
         None => COLUMNS_PER_MARKET,
     };
     let cells_per_car = (headings + cells_per_market * job.markets.len() + FIXED_COLUMNS) as u64;

@@ -22,7 +22,8 @@ use tongguan_answer::{
 };
 use tongguan_destinations::Catalogue;
 use tongguan_language::Language;
-use tongguan_lists::ModelCatalogue;
+use tongguan_language::user_text::to_single_line;
+use tongguan_lists::{ModelCatalogue, remove_prices_from_title};
 use tongguan_rules::{Fact, Facts};
 use tongguan_vocabulary::{CN_EXPORT, Clock, Vin, parse_day};
 
@@ -239,7 +240,11 @@ impl CheckArgs {
             charges::add_estimates_to_json(&mut objects, &estimates.main);
             output::print_json(&objects);
         } else {
-            self.print_answer(&car_name(&facts, language), &answer, estimate);
+            let mut name = car_name(&facts, language);
+            if judge.pricing.is_some() || facts.is_known(Fact::PurchasePrice) {
+                name = remove_prices_from_title(&name, |fact| facts.show(fact).value?.parse().ok());
+            }
+            self.print_answer(&name, &answer, estimate);
             self.print_hints(catalogue, [&answer]);
         }
 
@@ -279,7 +284,7 @@ impl CheckArgs {
     fn print_answer(&self, name: &str, answer: &CarAnswer, estimate: impl FnOnce() -> Estimates) {
         let language = self.language_args.language();
         if !name.is_empty() {
-            output::print_line(name);
+            output::print_line(&to_single_line(name));
         }
 
         output::print(&if self.why {

@@ -136,10 +136,9 @@ impl ReportFormatter<'_> {
             text!(self.language, "cli-check-heading-car").to_owned(),
         ]];
         for car in cars {
-            let name = car.name.replace(char::is_control, " ");
             rows.push(vec![
                 car.line.to_string(),
-                truncate_to_width(&name, name_width),
+                truncate_to_width(car.name, name_width),
             ]);
         }
         rows

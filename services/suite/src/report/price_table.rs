@@ -82,7 +82,12 @@ impl ReportFormatter<'_> {
             cells.push(format(seller.and_then(|seller| seller.purchase.as_ref())));
             cells.push(format(seller.and_then(sum_costs_in_china).as_ref()));
         }
-        cells.extend([format(price.fob.as_ref()), format(price.cif.as_ref())]);
+        for (amount, term) in [(&price.fob, &price.fob_term), (&price.cif, &price.cif_term)] {
+            cells.push(match term.as_str() {
+                "" | "FOB" | "CIF" => format(amount.as_ref()),
+                other => format!("{} {other}", format(amount.as_ref())),
+            });
+        }
         cells.push(self.describe_landed_prices(buyers));
         cells
     }
@@ -113,7 +118,7 @@ impl ReportFormatter<'_> {
     }
 }
 
-/// What lies between the purchase price and FOB, in the currency of the purchase.
+/// The costs between the purchase price and FOB, in the currency of the purchase; `None` if the sale price is quoted.
 fn sum_costs_in_china(seller: &SellerCosts) -> Option<Amount> {
     let sum: Decimal = seller
         .lines
@@ -122,7 +127,7 @@ fn sum_costs_in_china(seller: &SellerCosts) -> Option<Amount> {
         .filter_map(|line| line.amount.as_ref()?.value.parse::<Decimal>().ok())
         .sum();
 
-    Some(Amount {
+    (!sum.is_zero()).then_some(Amount {
         value: sum.to_string(),
         ..seller.purchase.clone()?
     })

@@ -11,8 +11,8 @@ use crate::columns::Column;
 use crate::columns::heading::find_currency_in_heading;
 use crate::values::fields::HeadingConfidence;
 use crate::values::money::{
-    MIN_PRICE, PRICE, currencies_sharing, find_currency, first_of_several_currencies,
-    is_above_usual_prices, names_rate, to_currency_code,
+    MIN_PRICE, PURCHASE_PRICE, currencies_sharing, find_currency, first_of_several_currencies,
+    is_above_usual_prices, is_price_of_car, names_rate, to_currency_code,
 };
 use crate::values::number;
 use crate::values::phrases::normalise_case;
@@ -113,7 +113,12 @@ impl RowDraft<'_> {
 
     /// Reads an amount, beside which other places name these `units`.
     pub(super) fn read_money(&mut self, column: &Column, text: &str, units: &[Place]) {
-        let is_price = &*column.field == PRICE;
+        // Zero says that the purchase price is missing, so that no cost sheet takes the sale price for it.
+        if &*column.field == PURCHASE_PRICE {
+            self.row.set(PURCHASE_PRICE, Value::Number(0.0));
+        }
+
+        let is_price = is_price_of_car(&column.field);
         if text.is_empty()
             || is_blank_value(text)
             || is_price && NO_PRICE.contains(&normalize(text).as_str())
@@ -218,7 +223,7 @@ impl RowDraft<'_> {
             is_asking_price: column.confidence < HeadingConfidence::Firm,
             is_default: false,
         };
-        if &*column.field == PRICE && amount.value < MIN_PRICE {
+        if is_price_of_car(&column.field) && amount.value < MIN_PRICE {
             let is_bare = number.unit.is_none() && amount.currencies.is_empty();
             self.scale_small_price(column, is_bare, &mut amount)?;
         }

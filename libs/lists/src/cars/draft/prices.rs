@@ -11,7 +11,8 @@ use crate::quotes::in_quotes;
 use crate::values::cell::Cell;
 use crate::values::kind::FieldKind;
 use crate::values::money::{
-    CURRENCY, CUSTOMS_VALUE, EXPORT_VALUE, FREIGHT, LIST_PRICE, MIN_PRICE, PRICE, is_possible_price,
+    CURRENCY, CUSTOMS_VALUE, EXPORT_VALUE, FREIGHT, LIST_PRICE, MIN_PRICE, PRICE,
+    PURCHASE_CURRENCY, PURCHASE_PRICE, is_possible_price, names_purchase_price,
 };
 use crate::values::units::{AMOUNT, BareUnit, UnitEvidence};
 use crate::values::value::{CellConversion, Value};
@@ -49,8 +50,13 @@ impl Price {
 impl RowDraft<'_> {
     /// Writes price, freight and assessed values into the row, each with its currency. The defaults must be in the row.
     pub(crate) fn settle_amounts(&mut self) {
+        if !self.plan.needs_vin {
+            self.settle_purchase_price();
+        }
+
         let (prices, others): (Vec<_>, Vec<_>) = std::mem::take(&mut self.amounts)
             .into_iter()
+            .filter(|amount| &*amount.field != PURCHASE_PRICE)
             .partition(|amount| &*amount.field == PRICE);
 
         // Lists that need a VIN have no dealer's prices.
@@ -66,6 +72,39 @@ impl RowDraft<'_> {
         }
     }
 
+    /// Stores the purchase price in its own currency. It stays one even if the caller has set its column as the price.
+    fn settle_purchase_price(&mut self) {
+        let stated = self.amounts.iter().find(|amount| match &*amount.field {
+            PRICE => !amount.is_asking_price && names_purchase_price(&amount.place.column),
+            field => field == PURCHASE_PRICE,
+        });
+        let Some(mut amount) = stated.cloned() else {
+            return;
+        };
+
+        amount.field = PURCHASE_PRICE.into();
+        if let Some(code) = self.row.text(PURCHASE_CURRENCY) {
+            amount.currencies.push(Statement::exactly(
+                code.to_owned(),
+                self.place_of_field(PURCHASE_CURRENCY),
+            ));
+        }
+        let price = Price {
+            currency: self.combine_currencies_of_price(&amount),
+            amount,
+        };
+
+        match price.currency_code().filter(|_| price.is_usable()) {
+            Some(code) => {
+                self.store_amount(&price.amount);
+                self.note_inferred_currency(&price);
+                self.row
+                    .set(PURCHASE_CURRENCY, Value::Text(code.to_owned()));
+            }
+            None => self.ask_about_price(price),
+        }
+    }
+
     /// Combines what the amount's own places say with the currency of its row, and with the conventions of its column.
     fn combine_currencies_of_price(&self, amount: &StatedAmount) -> Combined<String> {
         let suggest = |code: &str| Statement::suggesting(code.to_owned(), amount.place.clone());
@@ -78,7 +117,9 @@ impl RowDraft<'_> {
         {
             statements.extend(unit.currency.map(suggest));
         }
-        if let Some(code) = self.row.text(CURRENCY) {
+        let has_own_currency = &*amount.field == PURCHASE_PRICE
+            && (amount.counts_ten_thousands || !amount.currencies.is_empty());
+        if let Some(code) = self.row.text(CURRENCY).filter(|_| !has_own_currency) {
             let place = Place::new(&self.row.heading(CURRENCY), code);
             let is_default = self.row.source(CURRENCY).is_some();
             if is_default {
@@ -171,12 +212,31 @@ impl RowDraft<'_> {
 
     /// Stores a price with its currency. A heading such as "CIF price" also gives the Incoterm.
     fn store_price(&mut self, price: &Price) {
+        self.store_amount(&price.amount);
+        self.note_inferred_currency(price);
+        if let Some(code) = price.currency.value() {
+            self.set_currency(code);
+        }
+
+        let heading = &price.amount.place.column;
+        if heading_has_stem(heading, "cif|cfr|cip|cpt|dap|dpu|ddp")
+            && let Some(term) = Fact::Incoterm
+                .kind()
+                .words()
+                .iter()
+                .rfind(|term| heading_has_stem(heading, &term.to_lowercase()))
+        {
+            self.add_derived_value(Cell::code(Fact::Incoterm.name(), term), heading, term);
+        }
+    }
+
+    /// Says once for each column which currency its bare numbers are read in.
+    fn note_inferred_currency(&mut self, price: &Price) {
         let amount = &price.amount;
         let Place {
             column: heading,
             text,
         } = &amount.place;
-        self.store_amount(amount);
 
         match (&price.currency, amount.bare_unit) {
             (Combined::Usual(code, _), BareUnit::Inferred(unit, evidence))
@@ -202,16 +262,6 @@ impl RowDraft<'_> {
                 self.notes.add(CURRENCY, note);
             }
             _ => {}
-        }
-        if let Some(code) = price.currency.value() {
-            self.set_currency(code);
-        }
-
-        if let Some(term) = ["CIF", "CFR"]
-            .into_iter()
-            .find(|term| heading_has_stem(heading, &term.to_lowercase()))
-        {
-            self.add_derived_value(Cell::code(Fact::Incoterm.name(), term), heading, term);
         }
     }
 
@@ -267,7 +317,7 @@ impl RowDraft<'_> {
             (_, Some(code)) => self.warn_of_impossible_price(place, code),
             (_, None) => self.ask_for_currency(place),
         }
-        self.remember_unread_cell(PRICE, price.amount.place);
+        self.remember_unread_cell(&price.amount.field, price.amount.place);
     }
 
     fn ask_for_currency(&mut self, Place { column, text }: &Place) {
@@ -309,6 +359,7 @@ impl RowDraft<'_> {
             .row
             .text(CURRENCY)
             .or(has_price.then_some(YUAN))
+            .or(self.row.text(PURCHASE_CURRENCY))
             .map(str::to_owned);
         if let Some(code) = &of_row {
             freight.currencies.insert(

@@ -7,11 +7,11 @@ use tongguan_papers::Kind;
 use tongguan_vocabulary::Tenant;
 use uuid::Uuid;
 
-use crate::papers::domain::sold_cars::SoldCars;
 use super::Papers;
 use crate::cases::domain::Case;
 use crate::error::Error;
 use crate::papers::domain::PrintedPaper;
+use crate::papers::domain::sold_cars::SoldCars;
 use crate::trade::domain::entered::is_about_buyer;
 use crate::trade::service::views::CarView;
 
@@ -54,8 +54,15 @@ impl Papers {
     }
 
     /// True if the sale of a closed case goes on in a later case, as it does after a renewal.
-    pub(crate) async fn is_sale_continued(&self, tenant: &Tenant, case: &Case) -> Result<bool, Error> {
-        let cases = self.store.list_cases_of_cars(tenant, [case.vin].into()).await?;
+    pub(crate) async fn is_sale_continued(
+        &self,
+        tenant: &Tenant,
+        case: &Case,
+    ) -> Result<bool, Error> {
+        let cases = self
+            .store
+            .list_cases_of_cars(tenant, [case.vin].into())
+            .await?;
         let cars = SoldCars::new(&cases, &[]);
 
         let current = cars.current_case(case.id);

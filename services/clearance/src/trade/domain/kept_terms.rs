@@ -216,7 +216,9 @@ impl TradeData {
             licensed.price = licensed.price.or(latest.price);
         }
         if let Some(later) = &latest.contract {
-            licensed.contract = licensed.contract.map(|contract| fill_gaps(contract, &licensed.entered, later));
+            licensed.contract = licensed
+                .contract
+                .map(|contract| fill_gaps(contract, &licensed.entered, later));
         }
 
         KeptTerms {
@@ -268,11 +270,23 @@ impl TradeData {
 /// Gives a kept contract the texts that neither it nor an entered value had, so that a paper which lacks one can be completed.
 fn fill_gaps(mut kept: Contract, entered: &EnteredValues, today: &Contract) -> Contract {
     for (name, text, todays_text) in [
-        ("buyer.address", &mut kept.buyer.address, &today.buyer.address),
+        (
+            "buyer.address",
+            &mut kept.buyer.address,
+            &today.buyer.address,
+        ),
         ("contract.incoterm", &mut kept.incoterm, &today.incoterm),
         ("contract.payment", &mut kept.payment, &today.payment),
-        ("shipment.transport_mode", &mut kept.transport_mode, &today.transport_mode),
-        ("shipment.customs_office", &mut kept.customs_office, &today.customs_office),
+        (
+            "shipment.transport",
+            &mut kept.transport_mode,
+            &today.transport_mode,
+        ),
+        (
+            "shipment.customs_office",
+            &mut kept.customs_office,
+            &today.customs_office,
+        ),
     ] {
         if text.is_empty() && entered.get(name).is_none_or(str::is_empty) {
             text.clone_from(todays_text);

@@ -74,6 +74,8 @@ pub(crate) struct ParsedListDetails {
     pub(crate) notes: Vec<String>,
     pub(crate) proposals: Vec<ProposedReadOption>,
     pub(crate) columns: Vec<ListColumn>,
+    /// False for a list of 0.3.0 or earlier, whose listings have at most one price.
+    pub(crate) has_both_prices: bool,
 }
 
 /// The meaning of a column that was read.

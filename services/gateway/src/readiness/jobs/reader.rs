@@ -17,6 +17,7 @@ use crate::readiness::peers::{CostSheet, Verdict};
 use crate::readiness::service::VerdictInputs;
 use crate::readiness::wire::MAX_OWN_MARKETS;
 use crate::readiness::wire::jobs::storage_format;
+use crate::readiness::wire::prices::remove_prices_from_listing;
 
 /// Time limit for the sentences of one page. A failure would cut the stream of a whole job.
 const RENDER_TIMEOUT: Duration = Duration::from_secs(15);
@@ -128,7 +129,7 @@ impl JobResultReader {
 
         let rows = (first_row..).zip(encoded_listings).zip(results);
         let priced = rows.map(|((row, listing), result)| StoredResult::Packed {
-            listing,
+            listing: remove_prices_from_listing(listing),
             answer: storage_format::encode_result_for_storage(row, result).answer,
         });
         Ok(priced.collect())

@@ -112,10 +112,8 @@ impl ResultCursor {
         if options.short {
             rows.iter_mut().for_each(wire::shorten_row);
         }
-        if let Some(costs) = costs {
-            for row in &mut rows {
-                hide_purchase_price(row, costs.seller);
-            }
+        if costs.is_some_and(|costs| !costs.seller) {
+            rows.iter_mut().for_each(hide_purchase_price);
         }
 
         Ok(rows

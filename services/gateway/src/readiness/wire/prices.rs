@@ -1,9 +1,11 @@
 //! The cost sheet of a request, and the rows that a buyer may see.
 
+use pbjson_types::value::Kind;
+use prost::Message as _;
 use tongguan_api::common::v1::{CostSheet, Problem};
 use tongguan_api::gateway::v1 as pb;
 use tongguan_language::{Language, text};
-use tongguan_lists::{CheckedCostSheet, find_unread_purchase_price, remove_prices_from_title};
+use tongguan_lists::{CheckedCostSheet, names_purchase_price, remove_prices_from_title};
 use tongguan_rpc::Invalid;
 
 use crate::Error;
@@ -32,13 +34,22 @@ pub(crate) async fn check_cost_sheet(
     }))
 }
 
-/// Refuses to add costs to another price of a list that also has the purchase price.
+/// Refuses to price a list that 0.3.0 stored without its purchase prices.
 pub(crate) fn check_purchase_price_is_read(
     list: &ParsedListDetails,
     language: Language,
 ) -> Result<(), Invalid> {
-    let read_columns = list.columns.iter().map(|column| column.index as usize);
-    let Some(heading) = find_unread_purchase_price(&list.headings, read_columns) else {
+    let is_read = list.has_both_prices
+        || list
+            .columns
+            .iter()
+            .filter_map(|column| list.headings.get(column.index as usize))
+            .any(|heading| names_purchase_price(heading));
+    let Some(heading) = list
+        .headings
+        .iter()
+        .find(|heading| !is_read && names_purchase_price(heading))
+    else {
         return Ok(());
     };
 
@@ -46,16 +57,25 @@ pub(crate) fn check_purchase_price_is_read(
     Err(Invalid::of_field("job", vec![fault]))
 }
 
-/// Removes every text that may quote the seller's list, which has the purchase price. Even the seller gets the title without
-/// a price, because the text to send begins with it.
-pub(crate) fn hide_purchase_price(row: &mut pb::ReadinessRow, is_for_seller: bool) {
-    if let Some(source) = &mut row.source {
-        source.name = remove_prices_from_title(&source.name);
-    }
-    if is_for_seller {
-        return;
-    }
+/// Removes the prices from the title of a stored listing. Even the seller gets this title, because the text to send begins with it.
+pub(crate) fn remove_prices_from_listing(stored: Vec<u8>) -> Vec<u8> {
+    let Ok(mut listing) = pb::Listing::decode(stored.as_slice()) else {
+        return stored;
+    };
 
+    if let Some(source) = &mut listing.source {
+        source.name = remove_prices_from_title(&source.name, |fact| {
+            match listing.facts.as_ref()?.fields.get(fact.name())?.kind {
+                Some(Kind::NumberValue(price)) => Some(price),
+                _ => None,
+            }
+        });
+    }
+    listing.encode_to_vec()
+}
+
+/// Removes every text that may quote the seller's list, which has the purchase price.
+pub(crate) fn hide_purchase_price(row: &mut pb::ReadinessRow) {
     row.source = row.source.take().map(|source| pb::ListRow {
         line: source.line,
         name: source.name,

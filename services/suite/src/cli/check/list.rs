@@ -114,11 +114,6 @@ impl CheckArgs {
 
         // The whole list is read first, so that a damaged file is refused before any answer is printed.
         let mut list = open_list(path, &options)?;
-        if judge.pricing.is_some()
-            && let Some(options) = options.with_purchase_price_of(&list)
-        {
-            list = open_list(path, &options)?;
-        }
         let cars =
             read_listings_with_cells(&mut list, judge.today).map_err(list_error_mapper(path))?;
         if cars.is_empty() {
@@ -250,7 +245,9 @@ impl ListCheckRun<'_> {
         let mut answers = Vec::new();
         for ListingWithCells { mut listing, cells } in cars {
             if self.judge.pricing.is_some() {
-                listing.name = remove_prices_from_title(&listing.name);
+                listing.name = remove_prices_from_title(&listing.name, |fact| {
+                    listing.facts.get(fact.name())?.as_f64()
+                });
             }
             let answer = self.answer_car(&listing);
             progress_bar.inc(1);
@@ -384,8 +381,7 @@ impl ListCheckRun<'_> {
             &listing.vin,
             &listing.name,
         ];
-        let name = join_texts(parts.iter().filter(|part| !part.is_empty()), " · ")
-            .replace(char::is_control, " ");
+        let name = join_texts(parts.iter().filter(|part| !part.is_empty()), " · ");
 
         self.check
             .print_answer(&name, answer, || self.judge.estimate(car, answer));

@@ -130,6 +130,7 @@ pub(crate) fn read_list(
     let mut notes = notes_on_dropped_columns(&headings, language);
     notes.extend(list.notes());
     let details = ParsedListDetails {
+        has_both_prices: true,
         headings: (headings.iter().take(MAX_USER_COLUMNS))
             .map(|heading| truncate_text(heading, MAX_NAME_LENGTH))
             .collect(),
@@ -195,7 +196,7 @@ pub(crate) fn listing_to_proto(listing: Listing) -> pb::Listing {
         faults: texts(&listing.faults),
         derived: truncate_notes(listing.derived.iter().map(ToString::to_string).collect()),
     };
-    let key = listing.key.replace(char::is_control, " ");
+    let key = listing.key;
 
     // A worker of an earlier version does not know `source`. Without VIN and facts, it refuses an unreadable row too.
     if !source.faults.is_empty() {

@@ -1,0 +1,182 @@
+//! Reads the name of a cost: whether it is a total, a duty or an option, and which transport it pays for.
+
+use std::sync::LazyLock;
+
+use tongguan_charges::{CostStage, Transport};
+
+use crate::values::phrases::{PhraseMatcher, normalise_case};
+use crate::values::spelling::normalize;
+
+/// The meaning of a word in the name of a cost.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum ItemWord {
+    Total,
+    /// A whole price, such as FOB.
+    WholePrice,
+    /// A charge that only an import has.
+    Duty,
+    /// A tax that China levies too.
+    Tax,
+    Export,
+    /// Work that is paid for, even if it concerns a duty.
+    Service,
+    /// Joins two costs in one row.
+    And,
+    Option,
+    Surcharge,
+    Insurance,
+    Carriage,
+    By(Transport),
+    /// A size, a drive or a kind of shipment, by which the rates of one cost differ.
+    Variant,
+    /// A word that the name of any cost may have.
+    Filler,
+    /// A phrase that only seems to contain one of the other words.
+    Neutral,
+}
+
+#[rustfmt::skip]
+static WORDS: LazyLock<PhraseMatcher<ItemWord>> = LazyLock::new(|| PhraseMatcher::new([
+    (ItemWord::Total, "total|totals|subtotal|sub-total|sub total|grand total|sum|合计|小计|总计|共计|总额|总价|总费用|总成本|汇总|总运费|итог*|подытог|всего|общая сумма|общая стоимость"),
+    (ItemWord::WholePrice, "fob|fca|cif|cfr|cip|cpt|dap|ddp|landed|to the door|to door|离岸价|到岸价|落地价|到门价|под ключ"),
+    (ItemWord::Duty, "duty|duties|customs tariff|import tariff|import tax*|import vat|import charges|customs tax*|customs payment*|recycling|utilisation|utilization|\
+        关税|进口税|进口增值税|报废税|回收费|пошлин*|утил*|растамож*|таможенные платежи|таможенный платеж|таможенных платежей|таможенный сбор|таможенные сборы|платежи при ввозе"),
+    (ItemWord::Tax, "vat|tax|taxes|excise|增值税|消费税|税费|税金|税款|ндс|акциз*|налоги"),
+    (ItemWord::Export, "export|出口|экспорт*|вывозн*"),
+    (ItemWord::Service, "broker*|agen*|service*|handling|processing|advance|disbursement|代理|代办|服务|手续|垫付|услуг*|брокер*|комисси*"),
+    (ItemWord::And, "and|with|incl|including|plus|+|&|及|和|含|、|и|со|включая"),
+    (ItemWord::Option, "option|optional|alternative*|alt|instead|on request|if needed|if required|方案|备选|可选|二选一|如需|вариант*|альтернатив*|опци*|по желанию|при необходимости"),
+    (ItemWord::Surcharge, "surcharge*|extra|supplement|additional|附加|加收|另加|доплат*|надбавк*"),
+    (ItemWord::Insurance, "insurance|insured|保险|保费|货运险|运输险|海运险|一切险|страхов*"),
+    (ItemWord::Carriage, "freight|shipping|transport*|carriage|carrier|delivery|运费|运输|送车|配送|фрахт*|перевозк*|доставк*"),
+    (ItemWord::By(Transport::Water), "sea|ocean|ship|vessel|ferry|roro|ro-ro|ro/ro|海运|滚装|船|мор*|паром*|ро-ро"),
+    (ItemWord::By(Transport::Other), "truck|trucking|lorry|road|land|overland|rail|railway|train|air|笼车|轿运车|板车|卡车|陆运|汽运|公路|铁路|班列|空运|автовоз*|автоперевоз*|жд|ж/д|железнодорож*|авиа*"),
+    (ItemWord::Variant, "container|gp|hq|hc|ft|flat rack|open|enclosed|express|standard|economy|small|medium|large|up to|under|below|over|above|<|>|≤|≥|ev|electric|hybrid|petrol|ice|\
+        集装箱|柜|框架箱|加急|普通|小型|中型|大型|以下|以内|以上|新能源|电动车|燃油车|контейнер*|экспресс|стандарт*|свыше|более|менее|электромобил*|двс"),
+    (ItemWord::Filler, "cost|costs|price|amount|value|rate|by|via|per|for|car|cars|m|费用|费|价格|价|金额|车|台|米|цена|стоимость|сумма|для|за|авто|м"),
+    (ItemWord::Neutral, "total loss|lump sum|heavy duty|heavy-duty|road tax|registration tax|port tax|incl. vat|incl vat|including vat|with vat|excl. vat|excl vat|without vat|vat included|\
+        excl. duty|excluding duty|without duty|without insurance|no insurance|excl. insurance|excluding insurance|insurance not included|not insured|\
+        含增值税|不含关税|不含税费|不含保险|с ндс|без ндс|вкл. ндс|включая ндс|без пошлин*|без страхов*"),
+]));
+
+/// The name of a cost, with the meanings of its words.
+pub(super) struct ItemName {
+    /// In lower case.
+    text: String,
+    words: Vec<ItemWord>,
+}
+
+impl ItemName {
+    pub(super) fn read(name: &str) -> Self {
+        let text = normalise_case(name).replace("运保费", "运费和保费");
+        Self {
+            words: WORDS.find_meanings(&text),
+            text,
+        }
+    }
+
+    pub(super) fn has(&self, word: ItemWord) -> bool {
+        self.words.contains(&word)
+    }
+
+    /// The letters that remain without the words that `is_removed` selects, and without fillers.
+    fn letters_without(&self, is_removed: impl Fn(ItemWord) -> bool) -> String {
+        let mut rest = self.text.clone();
+        for phrase in WORDS.find(&self.text).iter().rev() {
+            if phrase.meaning == ItemWord::Filler || is_removed(phrase.meaning) {
+                rest.replace_range(phrase.start..phrase.end, "");
+            }
+        }
+        rest.retain(char::is_alphabetic);
+        rest
+    }
+
+    /// The name without numbers, punctuation and fillers.
+    pub(super) fn essential_letters(&self) -> String {
+        self.letters_without(|_| false)
+    }
+
+    /// True for a name such as "Grand total" or "CIF price", which cannot be a cost of its own. "FOB costs" can be one.
+    pub(super) fn is_bare_total(&self) -> bool {
+        let is_price = self.has(ItemWord::WholePrice)
+            && !["costs", "费", "door"]
+                .iter()
+                .any(|word| self.text.contains(word));
+        (is_price || self.has(ItemWord::Total) && !self.text.contains("运费"))
+            && self
+                .letters_without(|word| matches!(word, ItemWord::Total | ItemWord::WholePrice))
+                .is_empty()
+    }
+
+    /// True for a duty or a tax that the estimate of the charges has.
+    pub(super) fn is_state_charge(&self, stage: CostStage) -> bool {
+        let is_only_service = self.has(ItemWord::Service) && !self.has(ItemWord::And);
+        let names_charge =
+            self.has(ItemWord::Duty) || self.has(ItemWord::Tax) && stage == CostStage::Destination;
+        names_charge && !is_only_service && !self.has(ItemWord::Export)
+    }
+
+    pub(super) fn is_option(&self) -> bool {
+        self.has(ItemWord::Option)
+            || ["or ", "or:", "或", "или ", "либо "]
+                .iter()
+                .any(|word| self.text.starts_with(word))
+    }
+
+    /// True for the seller's profit.
+    pub(super) fn is_margin(&self) -> bool {
+        const STEMS: &str = "margin|profit|markup|利润|毛利|加价|差价|марж|наценк|прибыл";
+
+        let letters = normalize(&self.text);
+        STEMS.split('|').any(|stem| letters.contains(stem))
+    }
+
+    pub(super) fn is_rebate(&self) -> bool {
+        const NAMES: &str = "rebate|taxrebate|vatrebate|exportrebate|exporttaxrebate|taxrefund|vatrefund|退税|出口退税|增值税退税|возвратндс|возвратналога";
+
+        let letters = normalize(&self.text);
+        NAMES.split('|').any(|name| letters == name)
+    }
+
+    /// True for "transport insurance", and false for "freight and insurance".
+    pub(super) fn is_only_insurance(&self) -> bool {
+        self.has(ItemWord::Insurance)
+            && !(self.names_carriage()
+                && (self.has(ItemWord::And)
+                    || self.text.contains([',', '/'])
+                    || self.text.contains("insured")))
+    }
+
+    pub(super) fn names_carriage(&self) -> bool {
+        self.words
+            .iter()
+            .any(|word| matches!(word, ItemWord::Carriage | ItemWord::By(_)))
+    }
+
+    /// The name without its transport, size or drive. Two rates with the same rest are alternatives. `None` if it names none of these.
+    pub(super) fn without_variant(&self, stage: CostStage) -> Option<String> {
+        // In China and at the destination, a truck and a train are more often two legs.
+        let is_variant = |word| {
+            word == ItemWord::Variant
+                || stage == CostStage::Freight && matches!(word, ItemWord::By(_))
+        };
+        self.words
+            .iter()
+            .copied()
+            .any(is_variant)
+            .then(|| self.letters_without(|word| is_variant(word) || word == ItemWord::Carriage))
+    }
+}
+
+/// True for a crossing of China's land border.
+pub(super) fn is_land_crossing(place: &str) -> bool {
+    static CROSSINGS: LazyLock<PhraseMatcher<()>> = LazyLock::new(|| {
+        PhraseMatcher::new([(
+            (),
+            "khorgos|horgos|alashankou|kashgar|irkeshtam|torugart|erenhot|manzhouli|heihe|suifenhe|dongning|hunchun|\
+            霍尔果斯|阿拉山口|巴克图|吉木乃|喀什|伊尔克什坦|吐尔尕特|二连浩特|满洲里|黑河|绥芬河|东宁|珲春|\
+            хоргос*|алашанькоу|кашгар*|иркештам*|торугарт*|эрлянь|маньчжури*|хэйхэ|суйфэньхэ|дуннин|хуньчун*",
+        )])
+    });
+    !CROSSINGS.find(&normalise_case(place)).is_empty()
+}

@@ -1,0 +1,126 @@
+//! Reads what forwarders write beside an amount: `/台`, `per 40HQ (4 cars)`, `min 50 USD`.
+
+use std::sync::LazyLock;
+
+use regex::Regex;
+
+use crate::values::phrases::{compile, normalise_case};
+
+/// No truck, container or railway wagon holds more cars.
+const MAX_CARS: u32 = 50;
+const CHINESE_DIGITS: &str = "一二三四五六七八九十";
+
+static COUNT: LazyLock<Regex> = LazyLock::new(|| {
+    compile(
+        r"(?<number>[0-9]+(?:[-~–/.][0-9]+)?|[一二三四五六七八九十]+)[ -]?(?:[台辆车]|(?:cars?|units?|vehicles?|sedans|suvs|авто|автомобил[а-я]+|машин[а-я]*|шт)\b)",
+    )
+});
+static PER_CAR: LazyLock<Regex> = LazyLock::new(|| {
+    compile(
+        r"(?:/ ?|\bper |\bза |[每单])(?:[台辆车]|(?:car|unit|vehicle|vin|авто|автомобиль|машину|шт|ед|единицу)\.?(?:$|[,;)]| ?\())|\beach\b",
+    )
+});
+static PER_CONTAINER: LazyLock<Regex> = LazyLock::new(|| {
+    compile(
+        r"(?:20|40|45)['’ -]*(?:gp|hq|hc|dc|fr|ft|foot|尺|фут)|(?:20|40|45)'|\b(?:fcl|feu|teu)\b|(?:/ ?|\bper |\bза |[每整一])(?:container|контейнер|автовоз|柜|箱|板)",
+    )
+});
+
+/// How many cars share an amount.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum Sharing {
+    Cars(u32),
+    /// The text suggests several cars, but does not settle their number.
+    Open,
+}
+
+impl Sharing {
+    /// `None` for a name that says nothing about it. "Carrier (8 cars)" may be the price of the truck or of one place on it.
+    pub(super) fn from_name(name: &str) -> Option<Self> {
+        const WHOLE_LOAD: &str = "container|per |for |контейнер|за |柜|箱|每|/";
+
+        let name = normalise_case(name);
+        if PER_CAR.is_match(&name) {
+            return Some(Self::Cars(1));
+        }
+
+        let is_per_container = PER_CONTAINER.is_match(&name);
+        match read_count(&name) {
+            Some(count)
+                if is_per_container
+                    || count == Self::Cars(1)
+                    || WHOLE_LOAD.split('|').any(|word| name.contains(word)) =>
+            {
+                Some(count)
+            }
+            Some(_) => Some(Self::Open),
+            None => is_per_container.then_some(Self::Open),
+        }
+    }
+
+    /// Reads a unit such as 台, `4` or `40HQ (4 cars)`; `None` if it is none that counts cars.
+    pub(super) fn from_unit(unit: &str) -> Option<Self> {
+        /// A document or a shipment may serve one car or several.
+        const LOTS: &str = "shipment|bl|b/l|set|lot|票|单|批|партия";
+        const PIECES: &str = "pcs|pc|次|份|套|项";
+
+        let unit = normalise_case(unit);
+        let is_among = |words: &str| {
+            words
+                .split('|')
+                .any(|word| unit.trim_start_matches("per ") == word)
+        };
+        if let Some(count) = read_count(&unit) {
+            Some(count)
+        } else if unit.parse::<u32>().is_ok() {
+            read_count(&format!("{unit} cars"))
+        } else if is_among(PIECES) {
+            Some(Self::Cars(1))
+        } else {
+            Self::from_name(&format!("/{unit}")).or(is_among(LOTS).then_some(Self::Open))
+        }
+    }
+}
+
+fn read_count(text: &str) -> Option<Sharing> {
+    let text = text.replace('两', "二");
+    let number = &COUNT.captures(&text)?["number"];
+    let in_chinese = || {
+        (1..)
+            .zip(CHINESE_DIGITS.chars())
+            .find(|(_, digit)| number.chars().eq([*digit]))
+            .map(|(count, _)| count)
+    };
+
+    Some(match number.parse().ok().or_else(in_chinese) {
+        Some(count @ 1..=MAX_CARS) => Sharing::Cars(count),
+        _ => Sharing::Open,
+    })
+}
+
+/// Splits `600 USD/car` into the amount and its unit.
+pub(super) fn split_off_unit(text: &str) -> (&str, Option<&str>) {
+    static PER: LazyLock<Regex> = LazyLock::new(|| compile(r"(?i)[/／每]| per | for | за "));
+
+    match PER.find(text) {
+        Some(word) => (text[..word.start()].trim(), Some(text[word.end()..].trim())),
+        None => (text, None),
+    }
+}
+
+/// Splits `0.3% (min 50 USD)` into the rest and the minimum.
+pub(super) fn split_off_minimum(text: &str) -> (&str, Option<&str>) {
+    static MINIMUM: LazyLock<Regex> = LazyLock::new(|| {
+        compile(
+            r"(?i)[ ,;(，；（]*(?:\b(?:minimum|min|at least|минимум|мин|не менее)\b|最低收费|最低|至少|保底)[ .:：]*(?<sum>[^0-9()（）]{0,4}[0-9][^()（）]*)[)）]?$",
+        )
+    });
+
+    match MINIMUM.captures(text) {
+        Some(found) => (
+            &text[..found.get_match().start()],
+            found.name("sum").map(|sum| sum.as_str()),
+        ),
+        None => (text, None),
+    }
+}

@@ -1,0 +1,158 @@
+//! Removes the prices that sellers note in the title of a car, because a buyer reads that title.
+
+use std::sync::LazyLock;
+
+use regex::{Captures, Regex};
+use tongguan_rules::Fact;
+
+use crate::values::phrases::{compile, normalise_case};
+use crate::values::written::clean_cell;
+
+/// A number with the words around it that make it a price, or something else.
+static NUMBER: LazyLock<Regex> = LazyLock::new(|| {
+    compile(
+        r"(?xi)
+        (?<label>
+            (?: (?:收车|收购|采购|进货|购入|买入|拿车|成本)价? | (?:新车|指导|批发|[进底收售报车原])价 | 价格
+              | (?-u:\b)(?:(?:purchase|buying|buy|cost)\ price|price|cost|paid|bought\ (?:for|at))
+              | закуп[а-я]*(?:\ цена)? | цена(?:\ закупки)? | себестоимость | куплен[ао]?\ за )
+            [\ :：=]* )?
+        (?<sign> (?:[¥￥$€₽] | (?-u:\b)(?:us\$|cny|rmb|usd|eur|rub)) \ ? )?
+        (?: (?<digits> [0-9]{1,3}(?:[，'’_][0-9]{3})+ | [0-9]+(?:[.,][0-9]+)* )
+            (?<groups> (?:\s[0-9]{3}(?-u:\b))+ )?
+          | [一二两三四五六七八九十百点壹贰叁肆伍陆柒捌玖拾佰]+[万萬][零一二两三四五六七八九十百千壹贰叁肆伍陆柒捌玖拾佰仟]* )
+        (?: (?<myriads> \ ?[万萬](?:[0-9]+千?)? | w[0-9]*(?-u:\b) ) | (?<thousands> k(?-u:\b) | \ ?тыс[а-я]*\.? ) )?
+        (?: (?<measure> \ ?(?:多?公里|千米|км|(?:km|kms|mi|miles|cc|ml|kg|kw|kwh|hp|ps|mm)(?-u:\b)) | [款年座] | [lt](?-u:\b) )
+          | (?<currency> [元块$€₽¥￥] | \ ?(?:美元|美金|人民币|юан[а-я]*|руб[а-я]*|долл[а-я]*|(?:cny|rmb|yuan|usd|eur|rub)(?-u:\b)) ) )?",
+    )
+});
+
+/// A title without sums of money, and without any bare number that is one of the prices which `read_fact` gives.
+pub fn remove_prices_from_title(title: &str, read_fact: impl Fn(Fact) -> Option<f64>) -> String {
+    let prices: Vec<f64> = [Fact::PurchasePrice, Fact::Price]
+        .into_iter()
+        .filter_map(read_fact)
+        .collect();
+    let title = clean_cell(title);
+
+    let mut cleaned = String::new();
+    let mut position = 0;
+    while let Some(number) = NUMBER.captures_at(&title, position) {
+        let whole = number.get_match();
+        // In "K3 61234" the 3 belongs to a name, and the next digits may be a number of their own.
+        let end = match number.name("groups") {
+            Some(groups) if !is_price(&number, &prices) && number.name("measure").is_none() => {
+                groups.start()
+            }
+            _ => whole.end(),
+        };
+        cleaned += &title[position..if is_price(&number, &prices) {
+            whole.start()
+        } else {
+            end
+        }];
+        position = end;
+    }
+    cleaned += &title[position..];
+    if cleaned == title {
+        return title;
+    }
+
+    let words: Vec<&str> = cleaned.split_whitespace().collect();
+    let tidy = ["()", "（）", "[]", "【】"]
+        .iter()
+        .fold(words.join(" "), |text, brackets| text.replace(brackets, ""));
+    tidy.trim_matches([' ', ',', '，', '/', '|', '-'])
+        .to_owned()
+}
+
+/// True if a title may name a purchase price, which no answer should repeat.
+pub(crate) fn mentions_purchase(title: &str) -> bool {
+    const WORDS: &str = "收车|收购|收价|采购|进货|进价|购入|买入|拿车|成本|底价|purchase|cost|paid|bought|закуп|себестоим|куплен";
+
+    let title = normalise_case(title);
+    WORDS.split('|').any(|word| title.contains(word))
+}
+
+fn is_price(number: &Captures<'_>, prices: &[f64]) -> bool {
+    let has = |part: &str| number.name(part).is_some();
+    if has("measure") {
+        return false;
+    }
+    if ["label", "sign", "myriads", "currency"]
+        .into_iter()
+        .any(has)
+        || !has("digits")
+    {
+        return true;
+    }
+
+    let digits = &number["digits"];
+    let with_groups = [
+        digits,
+        number.name("groups").map_or("", |groups| groups.as_str()),
+    ]
+    .concat();
+    prices.iter().any(|price| {
+        [digits, &with_groups]
+            .into_iter()
+            .any(|digits| spells_price(digits, has("thousands"), *price))
+    })
+}
+
+/// True if the digits are near this price: whole, or with decimals in thousands or ten thousands.
+fn spells_price(digits: &str, counts_thousands: bool, price: f64) -> bool {
+    /// Sellers round the price that they note.
+    const TOLERANCE: f64 = 0.02;
+
+    let is_near = |amount: f64| (amount - price).abs() < TOLERANCE * price;
+    let whole = digits.replace(|mark: char| !mark.is_ascii_digit(), "");
+    let decimal = digits.replace(',', ".").parse::<f64>().unwrap_or_default();
+
+    // A year and an engine's litres stay, unless they are the very price.
+    let may_describe_car =
+        (1990.0..2040.0).contains(&decimal) || digits.len() == 3 && decimal < 4.1;
+    if may_describe_car && !counts_thousands {
+        return (decimal - price).abs() < 1.0;
+    }
+
+    let may_be_scaled = counts_thousands || whole != digits;
+    whole.parse().is_ok_and(is_near)
+        || digits.replace(',', "").parse().is_ok_and(is_near)
+        || may_be_scaled && (is_near(decimal * 1_000.0) || is_near(decimal * 10_000.0))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn clean(title: &str) -> String {
+        remove_prices_from_title(title, |_| Some(58_765.0))
+    }
+
+    #[test]
+    fn title_loses_a_price_in_any_spelling() {
+        let spellings = "7.6万|¥76,000|76000元|收车价58765|进价：5.5|58765|58,765|58 765|58.765|58,765.00|５８７６５|5.8765|5.88|5.9w|5万8|\
+            58.8k|59000|(cost 8,300 USD)|RMB58765|закупка 58 765 юаней|五万八千七百六十五|【成本5.9万元】";
+
+        for price in spellings.split('|') {
+            assert_eq!(
+                clean(&format!("远行 2022款 K3 {price}")),
+                "远行 2022款 K3",
+                "{price}"
+            );
+        }
+    }
+
+    #[test]
+    fn title_keeps_its_other_numbers() {
+        for title in [
+            "远行 3.2万公里 2.0T",
+            "比亚迪 2021款 元Pro",
+            "Acme 3008 1.6, 2021, 58 500 км",
+            "Acme 6 4WD 110kW 59k miles",
+        ] {
+            assert_eq!(clean(title), title);
+        }
+    }
+}
