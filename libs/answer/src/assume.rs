@@ -101,7 +101,8 @@ pub fn with_usual_trip(facts: &Facts, today: Date) -> Facts {
 fn categories_of_body(body: &str) -> Option<(i64, i64)> {
     let (first, last) = match body {
         "bus" | "coach" | "double_deck_bus" | "articulated_bus" => ("M2", "M3"),
-        "truck" | "tractor_unit" => ("N1", "N3"),
+        "truck" | "tractor_unit" | "crane_truck" | "garbage_truck" | "tow_truck"
+        | "fire_engine" => ("N1", "N3"),
         "dump_truck" | "tanker" | "refrigerated_truck" | "concrete_mixer" => ("N1", "O4"),
         "trailer" | "semi_trailer" => ("O1", "O4"),
         _ => return None,
@@ -184,7 +185,7 @@ impl CarWithAssumptions {
     }
 
     /// Assumes the category M1 (passenger car), or N1 (light goods vehicle) for a pickup, and the heaviest category
-    /// for a tractor unit, a concrete mixer or a semi-trailer. Assumes nothing for another large vehicle, or if the body is
+    /// for a tractor unit, a mixer, a crane or a semi-trailer. Assumes nothing for another large vehicle, or if the body is
     /// unknown and mass, use or fuel hint at a commercial one. An M1 also gets the ranges of body and seats that it can have.
     fn assume_category(&mut self) {
         let is_large = self.facts.slot(Fact::Seats).lo > MAX_PASSENGER_SEATS
@@ -200,7 +201,7 @@ impl CarWithAssumptions {
             );
 
         match self.facts.word(Fact::Body) {
-            Some("tractor_unit" | "concrete_mixer") if may_be_heavy => {
+            Some("tractor_unit" | "concrete_mixer" | "crane_truck") if may_be_heavy => {
                 self.assume_text(Fact::Category, "N3");
             }
             Some("semi_trailer") if may_be_heavy => self.assume_text(Fact::Category, "O4"),
@@ -314,6 +315,11 @@ impl CarWithAssumptions {
             (None, Some(year)) => (day::pack(year.lo - 1, 1, 1), end_of_usual_sale(year.hi)),
             (None, None) => return,
         };
+        let latest = if self.has_been_in_use_for_a_year(today) {
+            latest.min(day::add_months(today, -12))
+        } else {
+            latest
+        };
         self.assume_range(Fact::FirstRegistered, earliest, latest.min(today));
 
         // A model this old must have been registered by now.
@@ -322,6 +328,21 @@ impl CarWithAssumptions {
                 facts.set_flag(Fact::EverRegistered, true)
             });
         }
+    }
+
+    /// True for a car from before last year that has been driven as far as cars are in a year.
+    fn has_been_in_use_for_a_year(&self, today: i64) -> bool {
+        const MIN_KM: i64 = 10_000;
+        const MIN_YEARS: i64 = 2;
+
+        let made = self
+            .known_range(Fact::Manufactured)
+            .filter(|_| !self.assumptions.contains(&Fact::Manufactured));
+        let year = made
+            .map(|made| day::year(made.hi))
+            .or(self.known_range(Fact::ModelYear).map(|year| year.hi));
+        self.facts.slot(Fact::OdometerKm).lo >= MIN_KM
+            && year.is_some_and(|year| day::year(today) - year >= MIN_YEARS)
     }
 
     /// The facts on which a market judges the car: with that destination, and the usual documents of a shipment.

@@ -11,7 +11,7 @@ use tongguan_vocabulary::{add_months, parse_day};
 use crate::VinFacts;
 use crate::assume::{CarWithAssumptions, assume_facts, format_assumption, is_assumption_about};
 use crate::cache::AnswerCache;
-use crate::charges::{ChargeInputs, Pricing, Tariffs, add_charge_summary};
+use crate::charges::{ChargeInputs, Pricing, Tariffs, add_charge_summary, check_plausibility};
 use crate::codes::{
     ASSESSED_VALUE_UNUSED, CHECK_COLUMN, IMPLIED_BY_REGISTRATION, NO_EXPORT, need_from_code,
     remark_with_value,
@@ -209,6 +209,7 @@ impl CarJudge<'_> {
         tariffs: &dyn Tariffs,
     ) {
         let inputs = self.read_charge_inputs(car, stated, tariffs);
+        answer.remarks.extend(check_plausibility(&inputs));
         if inputs.has_unused_assessed_value(&self.markets, tariffs) {
             answer.remarks.push(need_from_code(ASSESSED_VALUE_UNUSED));
         }

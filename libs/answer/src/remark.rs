@@ -5,7 +5,7 @@ use tongguan_language::text;
 use tongguan_rules::Fact;
 use tongguan_vocabulary::latest_licence_end_date;
 
-use crate::charges::describe_overdue_tariff;
+use crate::charges::{describe_implausible, describe_overdue_tariff};
 use crate::codes::{
     AGE_PENALTY, APPLY_BY, APPLY_FROM, ASSESSED_VALUE_UNUSED, COMPANY_IMPORT, DEPARTS_TOO_LATE,
     DUTY_PAID, EARLY_ARRIVAL, EASIER_IF_EARLIER, EASIER_IF_LATER, EMISSION_DOUBTFUL,
@@ -68,7 +68,10 @@ pub(crate) fn render_remark(remark: &mut Need, language: Language) {
         TARIFF_OVERDUE => describe_overdue_tariff(value, language),
         EASIER_IF_LATER => describe_easier_months("later", value, language).unwrap_or_default(),
         EASIER_IF_EARLIER => describe_easier_months("earlier", value, language).unwrap_or_default(),
-        _ => return,
+        _ => match describe_implausible(name, value, language) {
+            Some(warning) => warning,
+            None => return,
+        },
     };
     name.clone_into(&mut remark.code);
 }

@@ -6,7 +6,7 @@ use tongguan_language::text;
 use tongguan_language::user_text::to_single_line;
 
 use crate::Language;
-use crate::charges::format_estimate;
+use crate::charges::{format_estimate, is_implausible};
 use crate::codes::{LEAVE_BY, NOT_REGISTERED, TARIFF_OVERDUE};
 use crate::notice::split_off_overdue_review;
 use crate::view::{
@@ -26,11 +26,11 @@ pub struct Estimates {
 
 /// A rendered answer as a seller can send it: a line for each market and for leaving China, then the assumptions.
 pub fn format_for_terminal(answer: &CarAnswer, language: Language) -> String {
-    // The line about leaving China already says that the car is not registered.
+    // The line about leaving China already says that the car is not registered, and each market has the warnings.
     let remarks = answer
         .remarks
         .iter()
-        .filter(|remark| remark.code != NOT_REGISTERED);
+        .filter(|remark| remark.code != NOT_REGISTERED && !is_implausible(remark));
     let mut lines: Vec<String> = remarks.map(|remark| remark.what.clone()).collect();
 
     for market in answer.markets.iter().chain(&answer.leaving_china) {
@@ -69,6 +69,7 @@ pub fn format_with_explanation(
     let mut lines: Vec<String> = answer
         .remarks
         .iter()
+        .filter(|remark| !is_implausible(remark))
         .map(|remark| remark.what.clone())
         .collect();
 

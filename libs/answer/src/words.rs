@@ -8,6 +8,7 @@ use std::sync::LazyLock;
 
 use tongguan_api::common::v1::{Need, Outlook, SourceKind};
 use tongguan_language::{SHARED_TEXTS, text};
+use tongguan_rules::words::word_names;
 use tongguan_rules::{COMMON, Fact, Pack};
 use tongguan_vocabulary::{is_chinese, latin_and_chinese_names_of_make};
 
@@ -113,6 +114,19 @@ pub fn fact_label(fact: Fact, language: Language) -> &'static str {
     find_message_for_code("answer-fact", definition.name, language)
         .or_else(|| select_translation(definition.en, definition.zh, language))
         .unwrap_or(definition.en)
+}
+
+/// The name of a body by its code in the schema.
+pub(crate) fn body_name(code: &str, language: Language) -> Option<String> {
+    let codes = Fact::Body.kind().words();
+    let (english, chinese) = word_names(codes, codes.iter().find(|listed| **listed == code)?);
+    let name = select_translation(english, chinese, language).unwrap_or(english);
+    Some(text!(
+        language,
+        "lists-value-name",
+        code = code,
+        name = name
+    ))
 }
 
 /// A fact's name by its name in the schema, such as `vehicle.steering`.

@@ -45,7 +45,7 @@ pub use estimate::{ChargeRow, Estimate, EstimateBasis, NoEstimateReason};
 pub use file::{Confidence, Source, SourceKind, Text, Unit};
 pub use incoterm::FreightTerm;
 pub use likely::{Assumption, Circumstance, LikelyTotal, OtherTotal};
-pub use money::{Amount, Currency, CurrencyError, Money};
+pub use money::{Amount, Currency, CurrencyError, Money, UNUSUAL_PRICE_FACTOR};
 pub use offer::{Delivery, Offer, OfferedCar, PriceError, PricedLine};
 pub use rates::{RateError, RateJump, RateTable, Rates};
 pub use rust_decimal::{Decimal, RoundingStrategy};

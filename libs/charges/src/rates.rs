@@ -13,6 +13,8 @@ const STATED_SOURCE: &str = "request";
 const MAX_DAYS_BETWEEN_TABLES: Duration = Duration::days(14);
 /// A rate that rises or falls by more than this factor, 1.25, is more likely a mistake than news.
 const MAX_PLAUSIBLE_CHANGE: Decimal = Decimal::from_parts(125, 0, 0, false, 2);
+/// A stated rate may differ more, by a factor of 1.5, because the reference rates may be a year old.
+const MAX_STATED_DEVIATION: Decimal = Decimal::from_parts(15, 0, 0, false, 1);
 
 /// The rates of one day from one source.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -174,6 +176,37 @@ impl Rates {
             cross_rate(table, reference, shared, from, to)
                 .or_else(|| cross_rate(reference, table, shared, from, to))
         })
+    }
+
+    /// The rates that a caller stated and that are far from those of the banks or the program, each after its base currency.
+    pub fn find_unlikely_stated_rates(&self) -> Vec<(Currency, RateJump)> {
+        let is_stated = |table: &&RateTable| table.source == STATED_SOURCE;
+        if !self.tables.iter().any(|table| is_stated(&table)) {
+            return Vec::new();
+        }
+
+        let published = Self {
+            tables: self
+                .tables
+                .iter()
+                .filter(|table| !is_stated(table))
+                .cloned()
+                .collect(),
+            reference: self.reference,
+        };
+        self.tables
+            .iter()
+            .filter(is_stated)
+            .flat_map(|table| {
+                published
+                    .find_jumps(table)
+                    .into_iter()
+                    .map(|jump| (table.base, jump))
+            })
+            .filter(|(_, jump)| {
+                jump.last.max(jump.new) / MAX_STATED_DEVIATION > jump.last.min(jump.new)
+            })
+            .collect()
     }
 
     /// The prices of a new table that are far from these rates. Only currencies with a reference rate are compared: the fall

@@ -116,6 +116,12 @@ facts! {
     UnreadFacts "vehicle.unread_facts" Kind::Text, "facts that unread columns may state", "未读取的列可能包含的信息";
     PowerWithoutUnit "vehicle.power_without_unit" Kind::Number(0, 5_000), "peak power that may be in kW or in hp", "未注明单位的峰值功率";
     VinPlaceholder "vehicle.vin_placeholder" Kind::Flag, "the stated VIN is a placeholder", "所填车架号为占位符";
+    // the listing: second opinions, which only the check of plausibility reads
+    TitleEngineCc "listing.title_engine_cc" Kind::Int(0, 60_000), "displacement in the title", "标题中的排量";
+    TitlePowerKw "listing.title_power_kw" Kind::Number(0, 5_000), "power in the title", "标题中的功率";
+    TitleBody "listing.title_body" Kind::Code(BODY), "body in the title", "标题中的车身形式";
+    UsualPrice "listing.usual_price" MONEY, "price of like cars", "同类车辆的价格";
+    UsualPurchasePrice "listing.usual_purchase_price" MONEY, "what like cars were bought for", "同类车辆的采购价";
     // the trip
     Destination "trip.destination" Kind::Country, "destination", "目的国";
     Region "trip.region" Kind::Text, "region of the destination", "目的地区";

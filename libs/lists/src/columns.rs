@@ -9,6 +9,7 @@ mod feed_headings;
 pub(crate) mod heading;
 pub(crate) mod lenient;
 mod lookup;
+mod month_columns;
 pub(crate) mod options;
 mod plain_columns;
 pub(crate) mod plan;
@@ -34,6 +35,7 @@ use crate::values::written::{clean_cell, is_blank_value};
 
 pub use self::lookup::field_of_heading;
 pub(crate) use self::lookup::{ColumnLookup, UnrecognisedHeading};
+pub(crate) use self::plain_columns::PlainBy;
 pub(crate) use self::preamble::{join_heading_lines, read_list_wide_values};
 pub(crate) use self::unread::UnreadColumn;
 
@@ -62,6 +64,8 @@ pub(crate) struct Column {
     pub(crate) question: Option<Arc<RestrictionQuestion>>,
     /// The columns that name its unit or its currency row by row, each with its heading.
     unit_columns: Vec<(usize, Arc<str>)>,
+    /// The position of the column that has the months of its years.
+    month_index: Option<usize>,
 }
 
 impl Column {
@@ -76,6 +80,7 @@ impl Column {
             is_optional: false,
             question: None,
             unit_columns: Vec::new(),
+            month_index: None,
         }
     }
 

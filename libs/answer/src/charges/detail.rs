@@ -16,6 +16,7 @@ use tongguan_rules::{Fact, Facts, Pack};
 use super::disclaimer::describe_disclaimer;
 use super::facts::{ChargeInputs, range_of_rounded_displacement, to_schema_fact};
 use super::likely::render_likely_details;
+use super::plausibility::check_plausibility;
 use super::price::{is_duty_paid, price_car};
 use super::summary::{find_applicable_levy_rules, rank_by_charges, summarize_estimate};
 use super::wording::{
@@ -25,6 +26,7 @@ use super::{COMMON_TARIFF, Pricing, Tariffs, to_api_amount, to_api_money, to_api
 use crate::assume::{assume_facts, format_assumption};
 use crate::dates::parse_day;
 use crate::early_arrival::{find_last_possible_arrival, is_refused};
+use crate::remark::render_remark;
 use crate::render::describe_assumptions;
 use crate::{VinFacts, words};
 
@@ -68,6 +70,10 @@ pub fn estimate_charges<'a>(
         )
     };
     let inputs = read_inputs(&car);
+    let mut warnings = check_plausibility(&inputs);
+    for warning in &mut warnings {
+        render_remark(warning, language);
+    }
 
     // A car that a market admits only if it arrives early pays the charges of that day.
     let early_cars: Vec<_> = markets
@@ -90,6 +96,9 @@ pub fn estimate_charges<'a>(
         };
         let mut estimate = estimator.estimate_market(market);
         estimate.price = price_car(&market.market, estimate.likely.as_ref(), estimator.inputs);
+        estimate
+            .notes
+            .extend(warnings.iter().map(|warning| warning.what.clone()));
         if is_duty_paid(estimate.price.as_ref(), &inputs) {
             estimate
                 .notes

@@ -16,6 +16,7 @@ use crate::assume::{CarWithAssumptions, known_set_members};
 use crate::dates::add_days;
 use crate::emission::{china_level_if_euro_class_unknown, read_level};
 
+pub(super) const KW_PER_HORSEPOWER: Decimal = Decimal::from_parts(73_549_875, 0, 0, false, 8);
 /// Currencies in which cars are valued anywhere, so that they do not show which market assessed a value.
 const TRADE_CURRENCIES: [&str; 3] = ["USD", "EUR", "CNY"];
 /// Displacements above which taxes rise in many countries. Makers keep engines of these nominal sizes just below them.
@@ -326,12 +327,11 @@ pub(super) fn parse_body(code: &str) -> Option<Body> {
 }
 
 /// The range of kW between the two readings of a power without a unit: horsepower and kilowatts.
-fn read_power_without_unit(facts: &Facts) -> Option<Amount> {
-    let kw_per_horsepower = Decimal::new(73_549_875, 8);
+pub(super) fn read_power_without_unit(facts: &Facts) -> Option<Amount> {
     let power = read_number(facts, Fact::PowerWithoutUnit)?.low;
 
     Some(Amount::between(
-        (power * kw_per_horsepower).round_dp(2),
+        (power * KW_PER_HORSEPOWER).round_dp(2),
         power,
     ))
 }
@@ -377,7 +377,7 @@ fn read_flag(facts: &Facts, fact: Fact) -> Option<bool> {
 }
 
 /// The value or range of a numeric fact, if it is known.
-fn read_number(facts: &Facts, fact: Fact) -> Option<Amount> {
+pub(super) fn read_number(facts: &Facts, fact: Fact) -> Option<Amount> {
     // A slot holds a decimal number in thousandths.
     let decimals = if matches!(fact.kind(), Kind::Number(..)) {
         3

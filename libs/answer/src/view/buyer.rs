@@ -6,7 +6,7 @@ use tongguan_language::{Language, text};
 use tongguan_vocabulary::CN_EXPORT;
 
 use super::reason::describe_reason;
-use crate::charges::{format_amount, format_figure};
+use crate::charges::{format_amount, format_figure, list_data_warnings};
 use crate::codes::{
     AGE_PENALTY, APPLY_BY, APPLY_FROM, COMPANY_IMPORT, DEPARTS_TOO_LATE, DUTY_PAID, EARLY_ARRIVAL,
     LATE_LICENCE,
@@ -63,6 +63,9 @@ impl BuyerView {
 
         let reason = describe_reason(car, market, language);
         let mut notes = vec![reason.clone()];
+        if market.market != CN_EXPORT && !verdict.is_refusal() {
+            notes.extend(list_data_warnings(car).map(str::to_owned));
+        }
         if verdict != Verdict::HeldInChina {
             let advice = market
                 .remarks

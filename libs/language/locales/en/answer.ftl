@@ -306,3 +306,13 @@ answer-rule-age-limit = { $limit ->
    *[other] to the day
 }.
 answer-remark-duty-paid = The price is DDP, so it already contains the import charges.
+answer-implausible-displacement = Check the displacement: { $cc } cc is unusual for such a vehicle.
+answer-implausible-power = Check the power: { $kw } kW ({ $hp } hp) is unusual for such a vehicle.
+answer-implausible-engine = Check power and displacement: { $kw } kW ({ $hp } hp) do not fit { $cc } cc.
+answer-implausible-title-displacement = Check the displacement: { $stated } cc are stated, but the title says { $title } cc.
+answer-implausible-title-power = Check the power and its unit: { $stated } kW are stated, but the title says { $title } kW.
+answer-implausible-title-body = Check the body: it is stated as { $stated }, but the title says { $title }.
+answer-implausible-category = Check the category: { $category } does not fit the body { $body }.
+answer-implausible-price = Check the price: it is far from what such a car costs.
+answer-implausible-rate = Check the exchange rate { $pair }={ $stated }: the reference rate is about { $reference }.
+answer-implausible-legend = ! marks a car whose data must be checked before its figures are sent.

@@ -221,3 +221,7 @@ lists-template-hint-papers = folder with the scanned papers; empty means the fol
 lists-template-hint-certificate = as on the registration certificate
 lists-note-only-purchase-price = the list has a purchase price and no sale price; only a cost sheet uses a purchase price
 lists-note-unread-purchase-price = a cost sheet starts from the column that you set as the price, not from { $heading }; to change that, set { $setting }
+lists-cell-unusual-price = is far from the { $usual } of like cars in this list; it is used as it stands
+lists-note-month-column = the column { $month } is read as the month of { $year }; if that is wrong, set { $setting }
+lists-note-thousands-point = { $heading }: the point in numbers such as { $text } is read as a mark between thousands
+lists-note-read-by-heading = the column { $heading } is read as { $field }, because its heading and its values fit; if that is wrong, set { $setting }

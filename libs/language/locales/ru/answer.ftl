@@ -451,3 +451,13 @@ answer-rule-age-limit = { $limit ->
    *[other] день в день
 }.
 answer-remark-duty-paid = Цена указана на условиях DDP и уже включает платежи при ввозе.
+answer-implausible-displacement = Проверьте объём двигателя: { $cc } см³ необычно для такого автомобиля.
+answer-implausible-power = Проверьте мощность: { $kw } кВт ({ $hp } л. с.) необычно для такого автомобиля.
+answer-implausible-engine = Проверьте мощность и объём: { $kw } кВт ({ $hp } л. с.) не соответствуют { $cc } см³.
+answer-implausible-title-displacement = Проверьте объём двигателя: указано { $stated } см³, а в названии { $title } см³.
+answer-implausible-title-power = Проверьте мощность и её единицу: указано { $stated } кВт, а в названии { $title } кВт.
+answer-implausible-title-body = Проверьте кузов: указан { $stated }, а в названии { $title }.
+answer-implausible-category = Проверьте категорию: { $category } не соответствует кузову «{ $body }».
+answer-implausible-price = Проверьте цену: она сильно отличается от обычной для такого автомобиля.
+answer-implausible-rate = Проверьте курс { $pair }={ $stated }: справочный курс около { $reference }.
+answer-implausible-legend = ! отмечает автомобиль, данные которого нужно проверить до отправки расчёта.

@@ -248,3 +248,7 @@ lists-template-hint-papers = папка со сканами документов
 lists-template-hint-certificate = как в свидетельстве о регистрации
 lists-note-only-purchase-price = в списке есть закупочная цена, но нет цены продажи; закупочная цена учитывается только с таблицей расходов
 lists-note-unread-purchase-price = расходы прибавляются к столбцу, который вы задали как цену, а не к { $heading }; чтобы изменить это, задайте { $setting }
+lists-cell-unusual-price = сильно отличается от { $usual } у похожих автомобилей в списке; расчёт идёт по указанному значению
+lists-note-month-column = столбец { $month } прочитан как месяц к { $year }; если это не так, задайте { $setting }
+lists-note-thousands-point = { $heading }: точка в числах вида { $text } прочитана как разделитель тысяч
+lists-note-read-by-heading = столбец { $heading } прочитан как «{ $field }», судя по заголовку и значениям; если это не так, задайте { $setting }

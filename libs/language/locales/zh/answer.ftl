@@ -268,3 +268,13 @@ answer-rule-age-limit = 自{ $start ->
    *[other] 按日计算
 }。
 answer-remark-duty-paid = 价格为DDP价，已含进口税费。
+answer-implausible-displacement = 请核对排量：{ $cc } cc 对这类车辆不合常理。
+answer-implausible-power = 请核对功率：{ $kw } kW（{ $hp } 马力）对这类车辆不合常理。
+answer-implausible-engine = 请核对功率和排量：{ $kw } kW（{ $hp } 马力）与 { $cc } cc 不相称。
+answer-implausible-title-displacement = 请核对排量：所填为 { $stated } cc，标题中为 { $title } cc。
+answer-implausible-title-power = 请核对功率及其单位：所填为 { $stated } kW，标题中为 { $title } kW。
+answer-implausible-title-body = 请核对车身形式：所填为{ $stated }，标题中为{ $title }。
+answer-implausible-category = 请核对车辆类别：{ $category } 与车身形式“{ $body }”不符。
+answer-implausible-price = 请核对价格：与同类车辆相差悬殊。
+answer-implausible-rate = 请核对汇率 { $pair }={ $stated }：参考汇率约为 { $reference }。
+answer-implausible-legend = ! 表示该车数据存疑，发送金额前请先核对。

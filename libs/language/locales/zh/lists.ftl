@@ -209,3 +209,7 @@ lists-template-hint-papers = 单证扫描件所在文件夹；不填则为以车
 lists-template-hint-certificate = 按登记证书填写
 lists-note-only-purchase-price = 清单只有采购价，没有售价；采购价仅在使用成本表时参与计算
 lists-note-unread-purchase-price = 成本表以您指定的价格列为起点，而不是{ $heading } 列；如需更改，请设置 { $setting }
+lists-cell-unusual-price = 与清单中同类车辆的 { $usual } 相差悬殊；仍按所填数值计算
+lists-note-month-column = { $month } 列按 { $year } 列的月份读取；如有误，请设置 { $setting }
+lists-note-thousands-point = { $heading }：{ $text } 这类数字中的点按千位分隔符读取
+lists-note-read-by-heading = { $heading } 列的表头和内容符合“{ $field }”，已按此读取；如有误，请设置 { $setting }

@@ -17,6 +17,7 @@ use crate::values::cell::Cell;
 use crate::values::descriptions::{SteeringMention, find_steering_mention, find_true_mileage};
 use crate::values::fields::{HISTORY, MOTOR_POWER};
 use crate::values::phrases::normalise_case;
+use crate::values::units::HORSEPOWER;
 use crate::values::value::Value;
 use crate::values::{makes, title};
 
@@ -91,12 +92,25 @@ impl RowDraft<'_> {
         // A body says less than the vehicle type that the same cell names.
         let is_stated = match &*cell.field {
             "vehicle_type" => self.row.get("vehicle_type").is_some(),
+            "power_kw" if self.contradicts_horsepower(&cell.value) => true,
             field => self.has_value_for(field),
         };
         if (self.plan.wants_field)(&cell.field) && !is_stated {
             self.row
                 .record_source(&cell.field, source_heading, source_text);
             self.row.cells.push(cell);
+        }
+    }
+
+    /// True if a column of horsepower states another power than these kilowatts.
+    fn contradicts_horsepower(&self, kilowatts: &Value) -> bool {
+        const TOLERANCE: f64 = 0.05;
+
+        match (self.row.get(Fact::PowerHp.name()), kilowatts) {
+            (Some(Value::Number(hp)), Value::Number(kw)) => {
+                *hp > 0.0 && (hp * HORSEPOWER - kw).abs() > TOLERANCE * kw
+            }
+            _ => false,
         }
     }
 
@@ -365,6 +379,10 @@ impl RowDraft<'_> {
                 let is_model_name =
                     index >= title_count && &*cell.field == "year" && !text.contains(' ');
                 if !is_model_name && !self.conflicts_with_row(&cell) {
+                    if !self.plan.needs_vin {
+                        self.row.title_values.push(cell.clone());
+                    }
+                    self.forget_vaguer_body(&cell);
                     self.add_derived_value(cell, &column, &text);
                 }
             }

@@ -9,6 +9,7 @@ use tongguan_vocabulary::is_placeholder_vin;
 use crate::cars::defaults::ListDefault;
 use crate::cars::ditto::fill_dittos;
 use crate::cars::draft::RowDraft;
+use crate::cars::like_cars::compare_prices;
 use crate::cars::outside_text::{OutsideText, place_of_line};
 use crate::cars::row::{CarRow, abbreviate_cell};
 use crate::cars::row_kind::RowKind;
@@ -34,6 +35,8 @@ pub struct List {
     pub(crate) records: CarRecords,
     /// Records that were read in advance.
     pub(crate) ahead: VecDeque<Record>,
+    /// Rows that were read together, so that their prices could be compared, and the error that ended them.
+    pub(crate) compared: VecDeque<Result<CarRow, ListError>>,
     pub(crate) columns: Columns,
     pub(crate) headings_by_field: Arc<HashMap<Arc<str>, Arc<str>>>,
     /// Values that the file states for all cars.
@@ -298,6 +301,7 @@ impl List {
         let mut draft = RowDraft::new(self.plan, row, &mut self.notes);
         for column in &self.columns.recognised {
             let text = clean_cell(&markup_to_text(record.get(column.index)));
+            let text = column.join_with_month(&text, record).unwrap_or(text);
             let mut units: Vec<Place> = column
                 .unit_cells(record)
                 .map(|(heading, unit)| Place::new(heading, &unit))
@@ -367,12 +371,8 @@ impl List {
             self.notes.add(note_key, note);
         }
     }
-}
 
-impl Iterator for List {
-    type Item = Result<CarRow, ListError>;
-
-    fn next(&mut self) -> Option<Self::Item> {
+    fn next_counted_car(&mut self) -> Option<Result<CarRow, ListError>> {
         let row = self.next_car();
         self.rows += 1;
         if let Ok(Some(row)) = &row {
@@ -383,5 +383,49 @@ impl Iterator for List {
             Ok(Some(_)) if self.rows > MAX_ROWS => Some(Err(ListError::Long)),
             row => row.transpose(),
         }
+    }
+
+    /// Reads the next rows, and compares their prices. The limits keep the memory of a long list small.
+    fn read_and_compare_rows(&mut self) {
+        const MAX_COMPARED_ROWS: usize = 1_000;
+        const MAX_COMPARED_BYTES: usize = 4 << 20;
+
+        let mut rows = Vec::new();
+        let mut bytes = 0;
+        let mut failure = None;
+        while rows.len() < MAX_COMPARED_ROWS && bytes < MAX_COMPARED_BYTES && failure.is_none() {
+            match self.next_counted_car() {
+                Some(Ok(row)) => {
+                    bytes += row
+                        .written
+                        .iter()
+                        .map(|cell| size_of::<String>() + cell.len())
+                        .sum::<usize>();
+                    rows.push(row);
+                }
+                Some(Err(error)) => failure = Some(Err(error)),
+                None => break,
+            }
+        }
+
+        compare_prices(&mut rows);
+        self.compared
+            .extend(rows.into_iter().map(Ok).chain(failure));
+    }
+}
+
+impl Iterator for List {
+    type Item = Result<CarRow, ListError>;
+
+    fn next(&mut self) -> Option<Self::Item> {
+        // Lists that need a VIN have no dealer's prices.
+        if self.plan.needs_vin {
+            return self.next_counted_car();
+        }
+
+        if self.compared.is_empty() {
+            self.read_and_compare_rows();
+        }
+        self.compared.pop_front()
     }
 }

@@ -11,10 +11,14 @@ use tongguan_vocabulary::{
 };
 
 use crate::cars::row::{CarRow, CellFault, ValueSource};
+use crate::cars::title_facts::find_differing_values;
 use crate::quotes::in_quotes;
 use crate::values::cell::Cell;
 use crate::values::fields::find_field;
+use crate::values::makes::find_make;
 use crate::values::money::PURCHASE_PRICE;
+use crate::values::spelling::normalize;
+use crate::values::title::join_title_with_model;
 use crate::values::title_prices::{mentions_purchase, remove_prices_from_title};
 use crate::values::value::{SetMembers, Value};
 use crate::values::value_json::{registry_code_to_fact_word, value_to_fact_json};
@@ -139,15 +143,24 @@ fn add_kind_of_semi_trailer(row: &CarRow, facts: &mut Map<String, Json>) {
     }
 }
 
-/// The title of a row, or else its make and model. A model that begins with the make stands alone.
-fn name_of_car(row: &CarRow) -> String {
-    if let Some(title) = row.text("title") {
-        return title.to_owned();
-    }
+/// The title of a row, or else its model, after the make and the model where it lacks them, as a mere trim does.
+pub(crate) fn name_of_car(row: &CarRow) -> String {
+    let has = |name: &str, part: &str| normalize(name).contains(&normalize(part));
 
-    match (row.text("brand"), row.text("model")) {
-        (Some(make), Some(model)) if !model.starts_with(make) => format!("{make} {model}"),
-        (make, model) => model.or(make).unwrap_or_default().to_owned(),
+    let name = match (row.text("title"), row.text("model")) {
+        // A title with a make names the car, perhaps in another language than the columns.
+        (Some(title), _)
+            if row.is_derived("brand") && row.text("model").is_none()
+                || find_make(title).is_some() =>
+        {
+            return title.to_owned();
+        }
+        (Some(title), Some(model)) => join_title_with_model(title, model),
+        (title, model) => title.or(model).unwrap_or_default().to_owned(),
+    };
+    match row.text("brand") {
+        Some(make) if !has(&name, make) => format!("{make} {name}").trim_end().to_owned(),
+        _ => name,
     }
 }
 
@@ -227,6 +240,10 @@ impl RowFacts {
                 result.facts.insert(name, value);
             }
         }
+
+        result
+            .facts
+            .extend(find_differing_values(&row.title_values, &schema));
 
         // Chinese papers give the type code as the model, and bans name types by that code.
         let name = Fact::TypeCode.name();

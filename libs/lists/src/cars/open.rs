@@ -16,7 +16,9 @@ use crate::columns::feed::Feed;
 use crate::columns::heading::is_known_heading;
 use crate::columns::options::{Options, StatedDefault};
 use crate::columns::plan::ReadPlan;
-use crate::columns::{self, ColumnLookup, Columns, TableOrigin, UnrecognisedHeading, proposals};
+use crate::columns::{
+    self, ColumnLookup, Columns, PlainBy, TableOrigin, UnrecognisedHeading, proposals,
+};
 use crate::error::ListError;
 use crate::formats::file_format::FileFormat;
 use crate::formats::input::{ListSource, TextStatistics, Upload};
@@ -25,6 +27,9 @@ use crate::formats::records::{DELIMITERS, HEAD_RECORDS, Record};
 use crate::formats::workbook::{self, Comments, Sheet};
 use crate::limits::{MAX_COLUMNS, MAX_ROWS};
 use crate::notes::ListNotes;
+use crate::values::money::find_currency;
+use crate::values::number::is_bare_number;
+use crate::values::phrases::normalise_case;
 
 /// Number of cars that are read in advance to detect the order of day and month and the decimal mark.
 const SAMPLE_CARS: usize = 1_000;
@@ -474,6 +479,10 @@ impl HeadingsAndFirstRows {
         }
 
         notes.format_setting = lookup.options.format_setting;
+        if !plan.needs_vin {
+            self.columns
+                .read_plain_columns(PlainBy::Heading, lookup, sample, &mut notes);
+        }
         self.columns.apply_settings(lookup, notes.language)?;
         self.columns
             .detect_formats(plan, sample, origin, &mut notes);
@@ -504,6 +513,7 @@ impl HeadingsAndFirstRows {
             defaults,
             notes,
             identifiers: HashMap::new(),
+            compared: VecDeque::new(),
             previous: None,
             other_headings_line: None,
             is_sheet: matches!(origin, TableOrigin::Sheet { .. }),
@@ -531,7 +541,12 @@ fn merge_heading_lines(
     let mut index = (0..first_records.len())
         .rev()
         .max_by_key(|index| {
-            Columns::from_headings(lookup, &first_records[*index]).heading_line_score()
+            let score = Columns::from_headings(lookup, &first_records[*index]).heading_line_score();
+            if *index > 0 && is_car_with_labels(&first_records[*index], score) {
+                0
+            } else {
+                score
+            }
         })
         .ok_or(ListError::Empty)?;
 
@@ -551,6 +566,23 @@ fn merge_heading_lines(
     }
 
     Ok(index)
+}
+
+/// True for a row with a price and few headings. Scrapers copy labels such as "Price, USD" into the cells of a car.
+fn is_car_with_labels(record: &Record, known_headings: usize) -> bool {
+    const MIN_PRICE_DIGITS: usize = 4;
+
+    let is_price = |text: &str| {
+        let text = normalise_case(text);
+        let digits = text.chars().filter(char::is_ascii_digit).count();
+        match find_currency(&text) {
+            Some((_, word)) => {
+                digits >= MIN_PRICE_DIGITS && is_bare_number(&text.replace(word, ""))
+            }
+            None => digits > MIN_PRICE_DIGITS && text.replace([' ', ','], "").len() == digits,
+        }
+    };
+    2 * known_headings <= record.non_empty_cells().count() && record.cells().any(is_price)
 }
 
 /// The headings `#1`, `#2` and so on, for a file that has none.

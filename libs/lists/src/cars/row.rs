@@ -94,6 +94,8 @@ pub struct CarRow {
     pub warnings: Vec<CellFault>,
     /// The fields of the vehicle whose values come from a sales title, not from the registration certificate.
     pub guessed_fields: Vec<&'static str>,
+    /// The values that its titles state, whether or not a column beat them.
+    pub(crate) title_values: Vec<Cell>,
     pub(crate) sources: Vec<ValueSource>,
     /// The heading of the first column of each field.
     pub(crate) headings: Arc<HashMap<Arc<str>, Arc<str>>>,

@@ -7,6 +7,7 @@ use tongguan_rules::{Fact, Facts};
 use crate::cars::draft::RowDraft;
 use crate::cars::listing::{RowFacts, cell_to_facts};
 use crate::cars::row::{CarRow, CellFault};
+use crate::cars::title_facts::find_differing_values;
 use crate::columns::options::Options;
 use crate::columns::plan::ReadPlan;
 use crate::columns::{Column, ColumnLookup, lenient};
@@ -14,6 +15,7 @@ use crate::formats::flatten::json_to_cell_text;
 use crate::notes::ListNotes;
 use crate::values::fields::{HeadingConfidence, can_block_export};
 use crate::values::money::{FREIGHT, is_price_of_car};
+use crate::values::title::parse_title;
 use crate::values::units::BareUnit;
 use crate::values::written::clean_cell;
 
@@ -36,6 +38,11 @@ pub fn read_facts(facts: &mut Map<String, Json>, language: Language) -> Vec<Cell
 
     reader.convert_values("", facts, 1);
     reader.replace_headings_with_facts(facts);
+    if let Some(model) = reader.schema.text(Fact::Model) {
+        reader
+            .implied
+            .extend(find_differing_values(&parse_title(model), &reader.schema));
+    }
 
     for (name, value) in reader.implied {
         let is_stated = reader.stated_names.contains(&name);
@@ -76,6 +83,7 @@ impl FactWordingConverter<'_> {
                 _ if is_fact => {
                     if self.schema.read_fact(&name, value).is_err() {
                         self.convert_value(&name, value);
+                        let _refused_later = self.schema.read_fact(&name, value);
                     }
                     if !value.is_null() {
                         self.stated_names.push(name);
@@ -181,6 +189,8 @@ impl FactWordingConverter<'_> {
 
         let row_facts = RowFacts::from_row(&row);
         self.implied.extend(row_facts.facts);
+        self.implied
+            .extend(find_differing_values(&row.title_values, &self.schema));
         if let Some(destination) = row.text("destination") {
             self.implied
                 .insert(Fact::Destination.name().to_owned(), json!(destination));

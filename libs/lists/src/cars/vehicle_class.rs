@@ -116,6 +116,31 @@ impl RowDraft<'_> {
         self.derive_value_from_field(Cell::code("category", category), "vehicle_type", code);
     }
 
+    /// A shop's section "special vehicles" yields to a title that says which one the vehicle is.
+    pub(crate) fn forget_vaguer_body(&mut self, of_title: &Cell) {
+        const SPECIAL_BODIES: [&str; 9] = [
+            "crane_truck",
+            "concrete_mixer",
+            "dump_truck",
+            "tanker",
+            "tractor_unit",
+            "garbage_truck",
+            "tow_truck",
+            "fire_engine",
+            "machinery",
+        ];
+
+        if self.row.text(BODY) == Some("special_purpose")
+            && self.row.get("vehicle_type").is_none()
+            && SPECIAL_BODIES
+                .iter()
+                .any(|body| *of_title == Cell::code(BODY, body))
+        {
+            self.row.remove(BODY);
+            self.row.sources.retain(|source| &*source.field != BODY);
+        }
+    }
+
     /// A pickup (多用途货车) has the type code of an ordinary truck, so only the words of its cell give the body.
     fn derive_pickup_body(&mut self) {
         let is_truck = self
@@ -168,7 +193,8 @@ fn category_by_mass(body: &str, mass: f64) -> Option<&'static str> {
     let categories: &[(&str, f64)] = match body {
         "bus" | "coach" => &[("M2", 5_000.0), ("M3", f64::MAX)],
         "truck" | "dump_truck" | "tanker" | "panel_van" | "refrigerated_truck"
-        | "concrete_mixer" | "tractor_unit" | "special_purpose" => {
+        | "concrete_mixer" | "tractor_unit" | "special_purpose" | "crane_truck"
+        | "garbage_truck" | "tow_truck" | "fire_engine" => {
             &[("N1", 3_500.0), ("N2", 12_000.0), ("N3", f64::MAX)]
         }
         "trailer" | "semi_trailer" => &[

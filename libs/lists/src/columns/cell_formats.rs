@@ -2,15 +2,17 @@
 
 use tongguan_language::text;
 
-use super::{Columns, TableOrigin};
+use super::{Column, Columns, FIT_SAMPLE, TableOrigin};
 use crate::columns::heading;
 use crate::columns::plan::ReadPlan;
+use crate::columns::units::describe_chinese_cars;
 use crate::formats::records::Record;
 use crate::notes::ListNotes;
 use crate::values::date::DateOrder;
 use crate::values::kind::FieldKind;
 use crate::values::number;
-use crate::values::spelling::normalize;
+use crate::values::spelling::{is_chinese, normalize};
+use crate::values::units::VOLUME;
 
 impl Columns {
     /// Some tables have a line of units, such as "km" and "kW", below the headings. If `record` is such a line, sets the
@@ -71,6 +73,13 @@ impl Columns {
             column.format.has_timestamps = matches!(origin, TableOrigin::Json);
             column.format.order = column.format.order.or(date_order.map(|(order, _)| order));
         }
+        // A value that is to be stored is not guessed.
+        if !plan.needs_vin {
+            self.attach_month_columns(records, notes);
+            for column in &mut self.recognised {
+                column.detect_thousands_points(records, origin, notes);
+            }
+        }
         self.find_units(plan, records, notes);
 
         if let Some((order, example)) = date_order {
@@ -110,5 +119,69 @@ impl Columns {
             .iter()
             .filter(move |column| has_kind(column.kind))
             .flat_map(move |column| records.iter().map(|record| record.get(column.index)))
+    }
+}
+
+impl Column {
+    /// Reads 41.000 as 41000 in a column of prices, distances or masses whose points all stand before three digits.
+    fn detect_thousands_points(
+        &mut self,
+        records: &[Record],
+        origin: TableOrigin,
+        notes: &mut ListNotes,
+    ) {
+        // 4.125 may count ten thousands, and 1.840 tonnes.
+        let counts_single_units = match self.format.unit {
+            Some(unit) => unit.factor < 100.0,
+            None => {
+                !describe_chinese_cars(&records[..records.len().min(FIT_SAMPLE)])
+                    && !self.heading.contains(is_chinese)
+            }
+        };
+        let Some(quantity) = self
+            .kind
+            .quantity()
+            .filter(|quantity| quantity.whole || quantity.is_money)
+        else {
+            return;
+        };
+        if !counts_single_units || self.format.has_decimal_comma || quantity == VOLUME {
+            return;
+        }
+
+        let is_mark = |character: char| matches!(character, '.' | ',');
+        let numbers: Vec<String> = self
+            .non_blank_cells(records)
+            .map(|text| {
+                text.trim_matches(|edge: char| !edge.is_ascii_digit())
+                    .to_owned()
+            })
+            .filter(|digits| digits.contains(is_mark))
+            .collect();
+        let have_multiples = self.non_blank_cells(records).any(|text| {
+            number::parse_number(&text, quantity, None, false)
+                .is_ok_and(|number| number.own_unit.is_some_and(|unit| unit.factor >= 100.0))
+        });
+        // Sheets and JSON store numbers, which never end in a zero after the point.
+        let example = numbers.iter().find(|digits| {
+            digits.ends_with('0')
+                || matches!(origin, TableOrigin::Text) && self.format.unit.is_some()
+        });
+
+        if let Some(example) = example
+            && !have_multiples
+            && numbers
+                .iter()
+                .all(|digits| number::has_groups_of_three(digits, '.') && !digits.contains(','))
+        {
+            self.format.has_decimal_comma = true;
+            let note = text!(
+                notes.language,
+                "lists-note-thousands-point",
+                heading = &*self.heading,
+                text = example
+            );
+            notes.add(&format!("{} points", self.heading), note);
+        }
     }
 }

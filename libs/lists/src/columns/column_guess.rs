@@ -1,7 +1,9 @@
 //! Guesses the field of a column that is not read, from its values and its heading together.
 
 use std::collections::HashSet;
+use std::sync::LazyLock;
 
+use regex::Regex;
 use tongguan_vocabulary::{PartialDate, latin_and_chinese_names_of_make};
 
 use crate::columns::heading::heading_has_stem;
@@ -9,7 +11,7 @@ use crate::formats::records::Record;
 use crate::values::descriptions::find_steering_mention;
 use crate::values::kind::FieldKind;
 use crate::values::money::{MIN_PRICE, PRICE, find_currency};
-use crate::values::phrases::normalise_case;
+use crate::values::phrases::{compile, normalise_case};
 use crate::values::spelling::normalize;
 use crate::values::units::{AMOUNT, POWER};
 use crate::values::value::{self, ColumnFormat, find_code_for_text, parse_yes_or_no};
@@ -25,7 +27,8 @@ const STEERING_STEMS: &str =
     "steer|wheeltype|wheelside|rhd|lhd|righthand|lefthand|driverside|舵|方向盘|рул";
 const NOT_STEERING: &str = "power|heat|heated|adjust|leather|multi|control|assist|tilt|mount|button|lock|paddle|mirror|door|damage|\
                             助力|加热|功能|调节|换挡|记忆|材质|皮|усил|грев|мульти|кож|регул";
-const PRICE_STEMS: &str = "price|cost|fob|cif|cfr|exw|amount|preis|价|金额|цен|стоимост";
+const PRICE_STEMS: &str =
+    "price|cost|fob|fca|cif|cfr|cip|cpt|dap|ddp|exw|amount|preis|价|金额|цен|стоимост";
 const NOT_PRICE: &str = "new|msrp|rrp|original|guide|retail|old|previous|discount|saving|drop|diff|month|deposit|down|loan|credit|lease|\
                          tax|fee|duty|customs|shipping|freight|delivery|insurance|repair|service|fuel|rating|score|id|\
                          新车|原价|指导|厂商|便宜|优惠|降|省|首付|月供|定金|税|费|评价|抵押|贷|保|维修|нов|скидк|кредит|достав|пошлин|утил|оценк|ремонт";
@@ -159,6 +162,43 @@ pub(crate) fn find_plain_field(
     } else {
         (all(is_make) && !has(PLACE_STEMS) && !has(NOT_MAKE)).then_some("brand")
     }
+}
+
+/// The field of a column whose heading names the first registration, the manufacture or the sale price in words of its own, and
+/// whose values fit that field.
+pub(crate) fn find_plainly_named_field(
+    heading: &str,
+    records: &[Record],
+    index: usize,
+) -> Option<&'static str> {
+    const SALE_STEMS: &str =
+        "fob|fca|exw|cif|cfr|cip|cpt|dap|ddp|sale|sell|selling|asking|export|售价|продаж";
+    const OTHER_AMOUNTS: &str = "cost|costs|charge|total|min|max|avg|average|last|sold|margin|profit|成本|最低|最高|平均|利润";
+
+    // Any other word may make it another date, such as that of a transfer.
+    static DATE: LazyLock<Regex> = LazyLock::new(|| {
+        let filler = "(?:first|initial|1st|car|vehicle|date|time|year|yr|month|ym|of|at|on|首次|初次|车辆|日期|时间|年份|年|月|дата|год|первой)*";
+        compile(&format!(
+            "^{filler}(?:(?<registration>reg|regist|register|registered|registration|上牌|注册|登记|регистрации)|mfg|prod|production|manufacture|manufactured|build|出厂|生产|制造|выпуска){filler}$"
+        ))
+    });
+
+    if let Some(words) = DATE.captures(&normalize(heading)) {
+        let field = if words.name("registration").is_some() {
+            "first_registered"
+        } else {
+            "manufactured"
+        };
+        // The values are judged under the field's own name.
+        return guess_column(field, records, index)
+            .filter(|guess| guess.is_readable && guess.field == field)
+            .map(|guess| guess.field);
+    }
+
+    let names_sale =
+        heading_has_stem(heading, SALE_STEMS) && !heading_has_stem(heading, OTHER_AMOUNTS);
+    let guess = names_sale.then(|| guess_column(heading, records, index))??;
+    (guess.is_readable && guess.field == PRICE).then_some(PRICE)
 }
 
 impl ColumnSample<'_> {

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use tongguan_language::text;
 
 use super::{Column, ColumnLookup, Columns, FIT_SAMPLE, TableOrigin};
-use crate::columns::lenient;
+use crate::columns::{PlainBy, lenient};
 use crate::error::ListError;
 use crate::formats::records::Record;
 use crate::notes::ListNotes;
@@ -86,7 +86,7 @@ impl Columns {
         }
 
         if !plan.needs_vin {
-            self.read_plain_columns(lookup, records, notes);
+            self.read_plain_columns(PlainBy::Values, lookup, records, notes);
         }
         self.note_omitted_columns(notes);
         Ok(())

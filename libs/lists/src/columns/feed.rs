@@ -519,7 +519,7 @@ fn find_feed_column(
     path: &str,
 ) -> Result<Column, UnrecognisedHeading> {
     let element = dialect.and_then(|dialect| dialect.find_element(path));
-    let Some(element) = element.filter(|_| !is_mapped_by_caller(lookup, path)) else {
+    let Some(element) = element.filter(|_| !lookup.options.names_column(path)) else {
         return find_path_column(lookup, index, path);
     };
 
@@ -532,11 +532,6 @@ fn find_feed_column(
     })
 }
 
-fn is_mapped_by_caller(lookup: ColumnLookup, path: &str) -> bool {
-    let mut mappings = lookup.options.mappings.iter();
-    mappings.any(|mapping| mapping.normalized_heading == normalize(path))
-}
-
 /// Finds the column for a JSON path such as `specs.fuel`: by the whole path, or else by its end, if the parent describes the
 /// car or the end has only one meaning.
 fn find_path_column(
@@ -547,7 +542,7 @@ fn find_path_column(
     let by_whole_path = lookup.find_column(index, path);
     let Some((parent, rest)) = path
         .split_once('.')
-        .filter(|_| by_whole_path.is_err() && !is_mapped_by_caller(lookup, path))
+        .filter(|_| by_whole_path.is_err() && !lookup.options.names_column(path))
     else {
         return by_whole_path;
     };

@@ -7,6 +7,7 @@ use tongguan_language::Language;
 
 use crate::columns::Column;
 use crate::proposed_setting::SettingFormat;
+use crate::values::spelling::normalize;
 
 /// A caller's settings for one file.
 #[derive(Debug, Clone, Default)]
@@ -48,6 +49,13 @@ pub(crate) struct StatedDefault {
 }
 
 impl Options {
+    /// True if the caller has said what the column with this heading is.
+    pub(crate) fn names_column(&self, heading: &str) -> bool {
+        self.mappings
+            .iter()
+            .any(|mapping| mapping.normalized_heading == normalize(heading))
+    }
+
     /// True if the caller has named a column for this field.
     pub(crate) fn sets_column_as(&self, field: &str) -> bool {
         self.mappings

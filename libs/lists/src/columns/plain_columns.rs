@@ -2,19 +2,35 @@
 
 use tongguan_language::text;
 
-use super::column_guess::find_plain_field;
+use super::column_guess::{find_plain_field, find_plainly_named_field};
 use super::{Column, ColumnLookup, Columns, lenient};
+use crate::columns::heading::{
+    find_currency_in_heading, find_unit, find_unit_in_heading, heading_has_stem,
+};
 use crate::formats::records::Record;
 use crate::notes::ListNotes;
 use crate::quotes::in_quotes;
 use crate::values::fields::{HeadingConfidence, can_block_export};
 use crate::values::kind::FieldKind;
+use crate::values::money::PRICE;
 use crate::values::spelling::normalize;
 use crate::values::wording::field_label;
 use crate::values::words::SALE_STATES;
 
 /// Fields whose headings are everyday words, which sites also use for other things.
 const LOOSELY_NAMED_FIELDS: [&str; 2] = ["category", "colour"];
+
+/// Words with which a shop promotes a car, as [`normalize`] writes them.
+const SHOP_LABELS: &str = "bestseller|bestsellers|bestselling|featured|popular|hot|hotsale|hotdeal|newarrival|newarrivals|recommended|specialoffer|sale|\
+    热销|热卖|推荐|特价|精品|хит|хитпродаж|акция|новинка|популярное";
+
+/// The part of a column that shows its field to anybody.
+#[derive(Clone, Copy)]
+pub(crate) enum PlainBy {
+    /// Dates and amounts never say by themselves what they are about.
+    Heading,
+    Values,
+}
 
 impl Columns {
     /// Leaves out each column of words that has no value of the field which its heading names, such as `category: "used"`.
@@ -29,22 +45,27 @@ impl Columns {
         }
     }
 
-    /// Reads each column that is left out although all its values name a field which the list lacks, and says so.
-    pub(super) fn read_plain_columns(
+    /// Reads each column that is left out although it plainly has a field which the list lacks, and says so.
+    pub(crate) fn read_plain_columns(
         &mut self,
+        evidence: PlainBy,
         lookup: ColumnLookup,
         records: &[Record],
         notes: &mut ListNotes,
     ) {
+        let find_field = match evidence {
+            PlainBy::Heading => find_plainly_named_field,
+            PlainBy::Values => find_plain_field,
+        };
         let plain: Vec<(usize, String, &str)> = self
             .unknown
             .iter()
-            .filter(|(index, _)| !self.is_set_aside(*index))
+            .filter(|(_, heading)| !lookup.options.names_column(heading))
             .filter_map(|(index, heading)| {
                 Some((
                     *index,
                     heading.clone(),
-                    find_plain_field(heading, records, *index)?,
+                    find_field(heading, records, *index)?,
                 ))
             })
             .collect();
@@ -57,23 +78,41 @@ impl Columns {
                 .find_column(*index, field)
                 .ok()
                 .filter(|_| !has_rival && !self.states(field));
-            let Some(column) = column else { continue };
+            let Some(mut column) = column else { continue };
 
+            column.heading = heading.as_str().into();
+            column.is_optional = true;
+            if *field == PRICE {
+                let is_in_dollars = heading_has_stem(heading, "fob|cif|cfr")
+                    && find_currency_in_heading(heading).is_none();
+                column.format.unit =
+                    find_unit_in_heading(column.kind, heading)
+                        .or(find_unit(column.kind, "usd").filter(|_| is_in_dollars));
+                column.doubt_bare_numbers();
+            }
             self.unknown.retain(|(unknown, _)| unknown != index);
-            self.recognised.push(Column {
-                heading: heading.as_str().into(),
-                is_optional: true,
-                ..column
-            });
+            self.recognised.push(column);
 
-            let note = text!(
-                notes.language,
-                "lists-note-read-by-values",
-                heading = in_quotes(heading, notes.language),
-                field = field_label(field, notes.language),
-                setting = notes.setting("column", &format!("{heading}=ignore"))
-            );
-            notes.add(&format!("{heading} by values"), note);
+            let language = notes.language;
+            let (quoted, field) = (in_quotes(heading, language), field_label(field, language));
+            let setting = notes.setting("column", &format!("{heading}=ignore"));
+            let note = match evidence {
+                PlainBy::Heading => text!(
+                    language,
+                    "lists-note-read-by-heading",
+                    heading = quoted,
+                    field = field,
+                    setting = setting
+                ),
+                PlainBy::Values => text!(
+                    language,
+                    "lists-note-read-by-values",
+                    heading = quoted,
+                    field = field,
+                    setting = setting
+                ),
+            };
+            notes.add(&format!("{heading} plain"), note);
         }
     }
 }
@@ -100,9 +139,9 @@ impl Column {
             cells.push(text);
         }
 
-        let are_sale_states = cells
-            .iter()
-            .all(|text| SALE_STATES.contains(&normalize(text)));
+        let are_sale_states = cells.iter().map(|text| normalize(text)).all(|word| {
+            SALE_STATES.contains(&word) || SHOP_LABELS.split('|').any(|label| label == word)
+        });
         let is_loosely_named =
             LOOSELY_NAMED_FIELDS.contains(&&*self.field) && self.heading.is_ascii();
         !cells.is_empty()

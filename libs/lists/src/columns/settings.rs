@@ -31,13 +31,7 @@ impl Columns {
         self.set_aside = self
             .unknown
             .iter()
-            .filter(|(_, heading)| {
-                let heading = normalize(heading);
-                options
-                    .mappings
-                    .iter()
-                    .any(|mapping| mapping.normalized_heading == heading)
-            })
+            .filter(|(_, heading)| options.names_column(heading))
             .map(|(index, _)| *index)
             .collect();
 

@@ -317,6 +317,22 @@ impl Column {
             return Some(BareUnit::Open);
         }
 
+        // No car costs 7.2, and the sellers of cars with Chinese names count ten thousands.
+        let numbers = self.bare_numbers(records);
+        if self.format.bare_unit == BareUnit::Open
+            && self.format.unit.is_none()
+            && !has_other_currency
+            && numbers.iter().any(|price| price.fract() != 0.0)
+            && numbers.iter().all(|price| *price < MIN_PRICE)
+            && describe_chinese_cars(records)
+            && !columns.suggest_other_currency(records)
+        {
+            return Some(BareUnit::Inferred(
+                AMOUNT.find_unit("万元")?,
+                UnitEvidence::Values,
+            ));
+        }
+
         let is_yuan = !has_other_currency
             && match columns.detect_language() {
                 Language::Chinese => true,
@@ -409,7 +425,7 @@ impl Column {
     }
 }
 
-fn describe_chinese_cars(records: &[Record]) -> bool {
+pub(super) fn describe_chinese_cars(records: &[Record]) -> bool {
     records
         .iter()
         .flat_map(Record::cells)

@@ -1,12 +1,13 @@
 //! Reduces the title of a listing to what names its model: series, model year and trim.
 
 use tongguan_rules::{Fact, Facts};
-use tongguan_vocabulary::{find_type_code, latin_and_chinese_names_of_make};
+use tongguan_vocabulary::latin_and_chinese_names_of_make;
 
 use crate::values::descriptions::read_emission_stages;
 use crate::values::makes::find_make;
 use crate::values::phrases::normalise_case;
 use crate::values::spelling::normalize;
+use crate::values::title::join_title_with_model;
 
 /// Some sites add this word for "imported" to a title.
 const IMPORTED: &str = "进口";
@@ -24,7 +25,8 @@ impl ModelName {
     /// `None` for a car of which no more than the make is named.
     pub(super) fn parse(title: &str, facts: &Facts) -> Option<Self> {
         // "Pro+" is another trim than "Pro".
-        let title = &join_with_model(title, facts).replace(['+', '＋'], "plus");
+        let title = &join_title_with_model(title, facts.text(Fact::Model).unwrap_or_default())
+            .replace(['+', '＋'], "plus");
         let make_names = find_make(title).and_then(latin_and_chinese_names_of_make);
 
         let lower_case = normalise_case(title);
@@ -45,24 +47,6 @@ impl ModelName {
             core,
             make: make_names.map(|(latin, _)| latin),
         })
-    }
-}
-
-/// Some lists have the series in one column and the trim in another, so that the title is only one of them.
-fn join_with_model(title: &str, facts: &Facts) -> String {
-    let model = facts
-        .text(Fact::Model)
-        .filter(|model| find_type_code(model).is_none())
-        .unwrap_or_default();
-
-    if normalize(title).contains(&normalize(model)) {
-        title.to_owned()
-    } else if normalize(model).contains(&normalize(title)) {
-        model.to_owned()
-    } else if model.contains('款') {
-        format!("{title} {model}")
-    } else {
-        format!("{model} {title}")
     }
 }
 

@@ -64,6 +64,27 @@ static BODIES: LazyLock<PhraseMatcher<&str>> = LazyLock::new(|| {
             "semi_trailer",
             "半挂车|semi-trailer|semi trailer|semitrailer|полуприцеп*",
         ),
+        (
+            "crane_truck",
+            "起重车|汽车起重机|汽车吊|crane truck|truck crane|mobile crane|автокран*",
+        ),
+        (
+            "garbage_truck",
+            "垃圾车|garbage truck|refuse truck|мусоровоз*",
+        ),
+        ("tow_truck", "清障车|tow truck|wrecker|эвакуатор"),
+        (
+            "fire_engine",
+            "消防车|fire engine|fire truck|пожарная машина|пожарный автомобиль",
+        ),
+        (
+            "machinery",
+            "工程机械|挖掘机|装载机|推土机|excavator*|bulldozer*|wheel loader|экскаватор*|бульдозер*|погрузчик*",
+        ),
+        (
+            "special_purpose",
+            "专用车|特种车|专用汽车|special vehicle*|special-purpose|special purpose|спецтехник*|специальная техника|спецавтомобил*",
+        ),
         ("trailer", "全挂车|full trailer"),
         ("motorhome", "旅居车|motorhome*|автодом*"),
         ("motorcycle", "摩托车|motorcycle*|motorbike*|мотоцикл*"),
@@ -84,7 +105,7 @@ pub(crate) fn read_body_or_category(text: &str) -> Option<Cell> {
         .find(|body| bodies.contains(body))
         .or_else(|| {
             let named = bodies.iter().copied().filter(|body| *body != PASSENGER_CAR);
-            named.min_by_key(|body| *body == "truck")
+            named.min_by_key(|body| matches!(*body, "truck" | "special_purpose"))
         });
 
     match body {

@@ -207,7 +207,7 @@ fn parse_decimal(
 }
 
 /// True if `separator` splits the digits into groups of three, as a thousands separator does.
-fn has_groups_of_three(text: &str, separator: char) -> bool {
+pub(crate) fn has_groups_of_three(text: &str, separator: char) -> bool {
     const GROUP_DIGITS: usize = 3;
 
     let mut groups = text.trim_start_matches(['-', '+']).split(separator);

@@ -76,7 +76,10 @@ static DRIVES: LazyLock<PhraseMatcher<DriveTerm>> = LazyLock::new(|| {
             DriveTerm::Powertrain("HEV"),
             "油电|双擎|汽油电驱|锐·混动|锐混动|hev|full hybrid|self-charging|e-power|i-mmd|200h|250h|260h|300h|350h|400h|450h|500h|полный гибрид",
         ),
-        (DriveTerm::Hybrid, "混动|混合动力|汽电混合|hybrid|гибрид*"),
+        (
+            DriveTerm::Hybrid,
+            "混动|混合动力|汽电混合|hybrid|dht|dmh|hi·p|hi·f|hi·x|гибрид*",
+        ),
         (DriveTerm::HybridWithFuel("DIESEL"), "柴电"),
         (DriveTerm::HybridWithFuel("CNG"), "气电混合|气电混动"),
         (

@@ -1,11 +1,11 @@
 //! Reads the title of a listing, such as `大众 朗逸 2019款 1.5L 自动舒适版 国VI` or `Kia Rio 1.6 AT, 2019, 85 000 км`.
 
 use tongguan_rules::Fact;
-use tongguan_vocabulary::PartialDate;
+use tongguan_vocabulary::{PartialDate, find_type_code};
 
 use crate::values::cell::Cell;
 use crate::values::phrases::{is_non_chinese_letter, normalise_case};
-use crate::values::powertrain::{TextLocation, read_powertrain};
+use crate::values::powertrain::{HYBRID, TextLocation, read_powertrain};
 use crate::values::spelling::normalize;
 use crate::values::units::{DISTANCE, EXACT_POWER, MILE};
 use crate::values::value::{Value, values_agree};
@@ -105,6 +105,19 @@ pub(crate) fn parse_title_of_make(title: &str, make: &str) -> Vec<Cell> {
     cells
 }
 
+/// Some lists have the series in one column and the trim in another, so that the title is only one of them.
+pub(crate) fn join_title_with_model(title: &str, model: &str) -> String {
+    if find_type_code(model).is_some() || normalize(title).contains(&normalize(model)) {
+        title.to_owned()
+    } else if normalize(model).contains(&normalize(title)) {
+        model.to_owned()
+    } else if model.contains('款') {
+        format!("{title} {model}")
+    } else {
+        format!("{model} {title}")
+    }
+}
+
 /// The make, if it has a model that looks like a year and the title does not name the make itself.
 fn omitted_name_before_model(title: &str, make: &str) -> Option<&'static str> {
     MODELS_LIKE_YEARS
@@ -119,6 +132,14 @@ pub(crate) fn read_engine_description(text: &str, location: TextLocation) -> Vec
     let displacement = numbers.iter().find_map(NumberInText::as_displacement);
     let mut cells = read_powertrain(text, location, displacement.is_some());
 
+    // An engine beside an electric range is that of a hybrid.
+    if let Some(powertrain) = cells
+        .iter_mut()
+        .find(|cell| **cell == Cell::code("powertrain", "ICE"))
+        && numbers.iter().any(NumberInText::is_electric_range)
+    {
+        *powertrain = HYBRID.to_cell();
+    }
     if let Some(displacement) = displacement {
         cells.push(Cell::new("engine_cc", Value::Number(displacement)));
     }
@@ -366,6 +387,28 @@ impl NumberInText<'_> {
             miles,
         };
         is_mileage.then(|| Cell::new("odometer", reading))
+    }
+
+    /// True for a distance that a hybrid drives on its battery: called a range, or inside the name of a trim, as in `1.5T 110km Max`.
+    fn is_electric_range(&self) -> bool {
+        const RANGES_KM: std::ops::RangeInclusive<u16> = 40..=350;
+
+        let Some(unit) = self.following_unit(&["km", "км", "公里"]) else {
+            return false;
+        };
+        let follows_engine = self
+            .before
+            .trim_end()
+            .strip_suffix(['t', 'l'])
+            .is_some_and(|size| size.ends_with(|digit: char| digit.is_ascii_digit()));
+        let is_in_trim = follows_engine
+            && self
+                .after
+                .strip_prefix("km")
+                .is_some_and(|trim| trim.trim_start().starts_with(char::is_alphabetic));
+
+        self.digits.parse().is_ok_and(|km| RANGES_KM.contains(&km))
+            && (is_in_trim || self.is_range(unit) && self.preceding_thousands().is_empty())
     }
 
     /// True if a word beside this distance calls it the car's range, as in 综合续航2100km or "2,100 km range".

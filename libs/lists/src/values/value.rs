@@ -350,7 +350,11 @@ fn parse_quantity(
     {
         return Ok(ParsedValue {
             value: Value::Number((litres * 1_000.0).round()),
-            conversion: Some(CellConversion::Litres),
+            // 1,498 is the same in litres and in cubic centimetres.
+            conversion: text
+                .split_once(',')
+                .is_none_or(|(_, decimals)| decimals.len() != 3)
+                .then_some(CellConversion::Litres),
         });
     }
 

@@ -117,3 +117,104 @@ fn json_with_too_many_rows_or_values_is_refused_before_it_is_parsed() {
     assert!(matches!(read_with(rows, ""), Err(ListError::Long)));
     assert!(matches!(read_with(pages, ""), Err(ListError::ManyValues)));
 }
+
+#[test]
+fn year_and_month_in_two_columns_are_one_date() {
+    for (headings, cells, fact) in [
+        ("year,month", "2021,3", "first_registered"),
+        (
+            "firstRegYear,firstRegMonth",
+            "2021年,3月",
+            "first_registered",
+        ),
+        (
+            "Month of manufacture,Year of manufacture",
+            "March,2021",
+            "manufactured",
+        ),
+        ("Год выпуска,Месяц", "2021,03", "manufactured"),
+    ] {
+        let list = read_listings(format!("Make,{headings}\nAcme,{cells}\nAcme,{cells}"));
+
+        assert_vehicle(&list.cars[1], json!({ fact: "2021-03" }));
+        assert!(!list.notes.contains("left out"), "{}", list.notes);
+    }
+
+    let list = read_listings("Make,Year,Warranty months,transferRegYear\nAcme,2021,6,2024");
+    assert_vehicle(&list.cars[0], json!({ "first_registered": null }));
+}
+
+#[test]
+fn plain_price_is_read_with_one_note() {
+    for (file, price, note) in [
+        (
+            "Make;Price (EUR)\nAcme;18.500\nAcme;9.000",
+            json!([18_500, "EUR"]),
+            "mark between thousands",
+        ),
+        (
+            "carname,price\n远行 2021款,8.35\n远行 2020款,7",
+            json!([83_500, "CNY"]),
+            "is read as 万",
+        ),
+        (
+            "make,fobTianjinUsd\nAcme,8400\nAcme,9100",
+            json!([8_400, "USD"]),
+            "is read as price",
+        ),
+    ] {
+        let list = read_listings(file);
+
+        assert_eq!(price_of(&list.cars[0]), price);
+        assert_eq!(list.notes.matches(note).count(), 1, "{}", list.notes);
+        assert_eq!(list.cars[1].notes, []);
+    }
+}
+
+#[test]
+fn words_of_the_trade_give_body_and_drive() {
+    let crane = read_listings("Наименование,Категория\nAcme автокран 16 т,Спецтехника");
+
+    assert_vehicle(
+        &crane.cars[0],
+        json!({ "body": "crane_truck", "unread_facts": null }),
+    );
+    assert_vehicle(
+        &car_with("Category", "Best seller"),
+        json!({ "unread_facts": null }),
+    );
+    for title in [
+        "Swift 1.5T DHT 105km",
+        "Swift 1.5L 110km Max",
+        "Swift 1.5T 纯电续航150km",
+    ] {
+        assert_vehicle(
+            &car_with("Title", title),
+            json!({ "powertrain": null, "unspecified_hybrid": true }),
+        );
+    }
+    assert_vehicle(
+        &car_with("Title", "Swift 1.5L, 90 km"),
+        json!({ "powertrain": "ICE" }),
+    );
+}
+
+#[test]
+fn label_in_the_row_of_a_car_is_no_heading() {
+    let file = "a_1,b_1,c_1\nAcme Swift,$8400,\"Price, USD\"\nAcme Swift,$9100,\"Price, USD\"";
+
+    assert!(matches!(
+        read_with(file, ""),
+        Err(ListError::NoHeadings { .. })
+    ));
+    assert_eq!(read_with(file, "column a_1=title").unwrap().cars.len(), 2);
+}
+
+#[test]
+fn trim_is_named_with_make_and_model() {
+    let list =
+        read_listings("brand,model,trim\nAcme,Swift,1.6 AT Plus\nAcme,Swift,Acme Swift Plus");
+
+    assert_eq!(list.cars[0].name, "Acme Swift 1.6 AT Plus");
+    assert_eq!(list.cars[1].name, "Acme Swift Plus");
+}

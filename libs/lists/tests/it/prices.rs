@@ -39,7 +39,7 @@ fn price_takes_its_unit_and_currency_from_the_cell_or_the_heading() {
 
 #[test]
 fn implausibly_low_price_is_ignored_and_a_unit_is_proposed() {
-    let list = read_listings("Make,Price\n甲牌,23.5\n");
+    let list = read_listings("Make,Price\n甲牌,23\n");
 
     assert_eq!(price_of(&list.cars[0]), json!([null, null]));
     assert_eq!(list.cars[0].notes.len(), 1);

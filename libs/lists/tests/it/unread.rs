@@ -127,7 +127,7 @@ fn file_without_headings_gets_no_proposal_for_its_city_or_its_prices() {
 
 #[test]
 fn file_without_a_price_says_so_and_names_the_likely_column() {
-    let file = "Make,fobHorgosUsd\nAcme,9400\n";
+    let file = "Make,horgosPriceUsd\nAcme,9400\n";
 
     let without = read_listings("Make,Year\nAcme,2021\n");
     let beside_price = read_listings("Make,usdPrice,localPrice\nAcme,9400,67000\n");
@@ -143,7 +143,7 @@ fn file_without_a_price_says_so_and_names_the_likely_column() {
     assert!(
         likely
             .notes
-            .starts_with("no price was found: is it the column \"fobHorgosUsd\"?")
+            .starts_with("no price was found: is it the column \"horgosPriceUsd\"?")
     );
     assert_eq!(mapped.cars[0].facts["trip.price"], 9_400);
     assert_eq!(mapped.cars[0].facts["trip.currency"], "USD");

@@ -24,6 +24,7 @@ mod matrix;
 mod missing;
 mod mutations;
 mod packs;
+mod plausibility;
 mod prices;
 mod publishing;
 mod questions;

@@ -211,7 +211,7 @@ impl CheckArgs {
             language,
             ..
         } = *judge;
-        let facts = facts_file::read_facts_file(path, language)?;
+        let facts = facts_file::read_facts_file(path, judge.today, language)?;
         let markets = self.requested_markets(catalogue);
 
         let title = join_texts(

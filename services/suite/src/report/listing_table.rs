@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 
 use tongguan_answer::{
     BuyerView, CarAnswer, MarketAnswer, MarketView, Verdict, format_amount, list_caveats,
+    list_data_warnings,
 };
 use tongguan_api::common::v1::Amount;
 use tongguan_charges::Decimal;
@@ -19,6 +20,18 @@ use crate::texts::text;
 const MAX_CARS: usize = 15;
 /// A narrower column of reasons would say nothing.
 const MIN_REASON_WIDTH: usize = 24;
+
+impl AnsweredListing<'_> {
+    fn has_data_warning(&self) -> bool {
+        list_data_warnings(self.answer).next().is_some()
+    }
+
+    /// The number of its line, with a mark if its figures rest on unlikely facts.
+    pub(super) fn format_line(&self) -> String {
+        let mark = if self.has_data_warning() { " !" } else { "" };
+        format!("{}{mark}", self.line)
+    }
+}
 
 impl ReportFormatter<'_> {
     /// A table of the first cars, and what holds for the answers of all.
@@ -35,6 +48,10 @@ impl ReportFormatter<'_> {
             self.tabulate_markets(shown)
         };
         text += &self.tabulate_prices(shown);
+        if shown.iter().any(AnsweredListing::has_data_warning) {
+            text +=
+                &self.wrap_paragraphs(&[text!(language, "answer-implausible-legend").to_owned()]);
+        }
         text += &self.wrap_paragraphs(&list_caveats(cars.iter().map(|car| car.answer), language));
 
         if cars.len() > shown.len() {
@@ -137,7 +154,7 @@ impl ReportFormatter<'_> {
         ]];
         for car in cars {
             rows.push(vec![
-                car.line.to_string(),
+                car.format_line(),
                 truncate_to_width(car.name, name_width),
             ]);
         }

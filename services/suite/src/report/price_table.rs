@@ -20,7 +20,7 @@ impl ReportFormatter<'_> {
             for market in &car.answer.markets {
                 let buyers = list_priced_buyers(car.answer, market, language);
                 if !buyers.is_empty() {
-                    markets.push((car.line, buyers));
+                    markets.push((car.format_line(), buyers));
                 }
             }
         }
@@ -32,7 +32,7 @@ impl ReportFormatter<'_> {
         let is_for_seller = buyers().any(|buyer| buyer.price.seller.is_some());
         let mut rows = vec![self.list_price_titles(is_for_seller)];
         for (line, buyers) in &markets {
-            rows.push(self.list_price_cells(*line, buyers, is_for_seller));
+            rows.push(self.list_price_cells(line, buyers, is_for_seller));
         }
 
         let mut terms = Vec::new();
@@ -64,7 +64,7 @@ impl ReportFormatter<'_> {
     /// The cells of one car in one market. Its buyers differ only in the price to the door.
     fn list_price_cells(
         &self,
-        line: u64,
+        line: &str,
         buyers: &[PricedBuyer<'_>],
         is_for_seller: bool,
     ) -> Vec<String> {
@@ -76,7 +76,7 @@ impl ReportFormatter<'_> {
                 .unwrap_or_default()
         };
 
-        let mut cells = vec![line.to_string(), answer.market.clone()];
+        let mut cells = vec![line.to_owned(), answer.market.clone()];
         if is_for_seller {
             let seller = price.seller.as_ref();
             cells.push(format(seller.and_then(|seller| seller.purchase.as_ref())));

@@ -17,7 +17,7 @@ use crate::values::money::{
 use crate::values::number;
 use crate::values::phrases::normalise_case;
 use crate::values::spelling::{is_chinese, normalize};
-use crate::values::units::{AMOUNT, BareUnit, Unit};
+use crate::values::units::{AMOUNT, BareUnit, Unit, UnitEvidence};
 use crate::values::value::Value;
 use crate::values::written::is_blank_value;
 
@@ -241,12 +241,17 @@ impl RowDraft<'_> {
         let language = self.notes.language;
         let heading = &*column.heading;
         let may_be_foreign = matches!(column.format.bare_unit, BareUnit::Inferred(unit, _) if unit.currency != Some("CNY"));
-        if !is_bare || may_be_foreign || !heading.contains(is_chinese) {
+        // The note on the currency states this reading.
+        let is_shown_by_values = matches!(
+            column.format.bare_unit,
+            BareUnit::Inferred(_, UnitEvidence::Values)
+        );
+        if !is_bare || !is_shown_by_values && (may_be_foreign || !heading.contains(is_chinese)) {
             return Err(text!(language, "lists-cell-price-too-low").to_owned());
         }
 
         let key = format!("{heading} ten thousands");
-        if !self.notes.has(&key) {
+        if !is_shown_by_values && !self.notes.has(&key) {
             let note = text!(
                 language,
                 "lists-note-price-in-ten-thousands",

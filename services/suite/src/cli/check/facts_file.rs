@@ -3,17 +3,60 @@
 use std::path::Path;
 
 use serde_json::{Map, Value};
+use time::Date;
 use tongguan_language::Language;
-use tongguan_lists::{read_text, to_strict_json};
+use tongguan_lists::{List, Listing, Options, ReadPlan, read_text, to_strict_json};
 use tongguan_rules::{FACTS, Facts, nearest_name};
 
+use super::list::parse_listing_facts;
 use crate::cli::{CommandError, join_texts, output};
 
-/// Reads the facts as they are stated. The error names every value that cannot be used.
-pub(super) fn read_facts_file(path: &Path, language: Language) -> Result<Facts, CommandError> {
+/// Reads the facts as they are stated. A car in the words of a list loses an unclear value, as a row does. In the names of the
+/// schema, every value that cannot be used is an error.
+pub(super) fn read_facts_file(
+    path: &Path,
+    today: Date,
+    language: Language,
+) -> Result<Facts, CommandError> {
+    let json = read_lenient_json_file(path)?;
+
+    parse_facts(path, json.clone(), language)
+        .or_else(|error| read_as_row(path, &json, today, language).ok_or(error))
+}
+
+/// Reads an object as the only row of a list, and prints its notes. `None` if it has names of the schema, or gives no answer.
+fn read_as_row(path: &Path, json: &Value, today: Date, language: Language) -> Option<Facts> {
+    let is_of_schema = |(name, value): (&String, &Value)| {
+        name.contains('.')
+            || value.is_object()
+                && FACTS
+                    .iter()
+                    .any(|definition| definition.fact.group() == name)
+    };
+    if json.as_object()?.iter().any(is_of_schema) {
+        return None;
+    }
+
+    let mut options = Options::default();
+    options.language = Some(language);
+    let mut list =
+        List::read_with(format!("[{json}]").as_bytes(), ReadPlan::LISTINGS, &options).ok()?;
+    let listing = Listing::from_row(&list.next()?.ok()?, today.into());
+    let facts = parse_listing_facts(&listing).ok()?;
+
+    for note in list
+        .notes()
+        .into_iter()
+        .chain(listing.notes.iter().map(ToString::to_string))
+    {
+        output::print_notice(&format!("{}: {note}", path.display()));
+    }
+    Some(facts)
+}
+
+fn parse_facts(path: &Path, mut json: Value, language: Language) -> Result<Facts, CommandError> {
     let input_error =
         |problems: String| CommandError::Input(format!("{}:\n  {problems}", path.display()));
-    let mut json = read_lenient_json_file(path)?;
 
     if let Value::Object(facts) = &mut json {
         let faults = tongguan_lists::read_facts(facts, language);
@@ -74,7 +117,11 @@ mod tests {
     fn read_facts_from_text(stated: &Value) -> Result<Facts, CommandError> {
         let path = std::env::temp_dir().join(format!("{}-car.json", Ids::random().next()));
         std::fs::write(&path, stated.to_string()).unwrap();
-        let facts = read_facts_file(&path, Language::English);
+        let facts = read_facts_file(
+            &path,
+            time::macros::date!(2026 - 10 - 01),
+            Language::English,
+        );
         std::fs::remove_file(path).unwrap();
         facts
     }
@@ -122,6 +169,20 @@ mod tests {
         for part in ["water", "petrol", "many"] {
             assert!(message.contains(part), "{message}");
         }
+    }
+
+    #[test]
+    fn car_in_the_words_of_a_list_loses_only_its_unclear_value() {
+        let car = json!({ "title": "Acme Swift 1.6L", "fuel": "petrol", "mileage": "low", "steering": "either" });
+
+        let facts = read_facts_from_text(&car).unwrap();
+
+        assert_eq!(facts.word(Fact::Fuel), Some("petrol"));
+        assert!(!facts.is_known(Fact::OdometerKm));
+        assert_eq!(
+            facts.text(Fact::UnreadFacts),
+            Some("vehicle.steering=steering")
+        );
     }
 
     #[test]

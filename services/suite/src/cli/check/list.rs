@@ -4,7 +4,7 @@ use std::path::Path;
 
 use serde_json::{Value, json};
 use time::Date;
-use tongguan_answer::{CarAnswer, is_refused};
+use tongguan_answer::{CarAnswer, is_refused, list_data_warnings};
 use tongguan_language::Language;
 use tongguan_lists::{
     DerivedFact, List, ListError, Listing, Options, ReadPlan, remove_prices_from_title,
@@ -292,6 +292,9 @@ impl ListCheckRun<'_> {
             .judge
             .complete(&listing.name, &facts, listing.vin.parse().ok());
         let answer = self.judge.answer(&car, &markets);
+        for warning in list_data_warnings(&answer) {
+            self.notes.add(listing.line, warning);
+        }
         self.completed += usize::from(car.assumption.is_some());
 
         self.has_prohibited_car = self.has_prohibited_car

@@ -2,6 +2,7 @@
 
 use tongguan_answer::{
     Answer, Buyer, CarAnswer, ChargeSummary, HAS_LEFT, MarketAnswer, NO_EXPORT, Outlook,
+    keep_first_data_warning,
 };
 use tongguan_facts::Fact;
 
@@ -10,7 +11,7 @@ use tongguan_facts::Fact;
 pub(super) fn minimise_answer_for_programs(answer: &mut CarAnswer) {
     answer.assumed.clear();
     answer.exporter_steps.clear();
-    answer.remarks.clear();
+    keep_first_data_warning(answer);
     answer.private_buyer.clear();
     answer.set_only_buyer(Buyer::Unspecified);
     answer
@@ -45,7 +46,7 @@ const BYTES_PER_MARKET: usize = 106;
 const MAX_CHARGE_BYTES: usize = 289;
 
 /// Drops details from a short answer until its JSON fits [`BYTES_PER_MARKET`]: first the ids of the rules behind deadlines,
-/// then missing facts beyond the first, then the ids of rules that do not refuse the car.
+/// then missing facts beyond the first, then the ids of rules that do not refuse the car, and last the warning.
 fn shrink_to_size_limit(answer: &mut CarAnswer) {
     const MIN_MARKETS: usize = 5;
 
@@ -67,7 +68,7 @@ fn shrink_to_size_limit(answer: &mut CarAnswer) {
         let mut markets = answer.markets.iter_mut();
         match markets.find(|market| market.answer() != Answer::No && !market.rule.is_empty()) {
             Some(market) => market.rule.clear(),
-            None => return,
+            None => return answer.remarks.clear(),
         }
     }
 }

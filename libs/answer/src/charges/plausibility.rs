@@ -1,0 +1,267 @@
+//! Checks the facts behind the figures against each other. It only warns: a stated value is used as it stands.
+//!
+//! The limits lie beyond series cars, so that they catch a slipped digit or a wrong unit, and no ordinary car.
+
+use tongguan_api::common::v1::{CarAnswer, Need};
+use tongguan_charges::{Amount, BodyKind, Decimal, UNUSUAL_PRICE_FACTOR};
+use tongguan_language::{Language, text};
+use tongguan_rules::{Fact, Facts};
+
+use super::facts::{ChargeInputs, KW_PER_HORSEPOWER, read_number, read_power_without_unit};
+use super::offered_car::{list_kinds_of_body, read_offered_car};
+use super::wording::format_number;
+use crate::codes::{need_from_code, remark_with_value};
+use crate::words::body_name;
+
+const CODE_PREFIX: &str = "implausible-";
+const DISPLACEMENT: &str = "implausible-displacement";
+const POWER: &str = "implausible-power";
+const ENGINE: &str = "implausible-engine";
+const BODY: &str = "implausible-body";
+const CATEGORY: &str = "implausible-category";
+/// It has no value, because a buyer reads it.
+const PRICE: &str = "implausible-price";
+const RATE: &str = "implausible-rate";
+
+/// A remark for each group of facts that can hardly be true together.
+pub(crate) fn check_plausibility(inputs: &ChargeInputs<'_>) -> Vec<Need> {
+    let facts = inputs.facts;
+
+    // A wrong displacement also spoils the power per litre, which is no second mistake.
+    let engine = check_displacement(facts).or_else(|| check_power(facts));
+    let rates = inputs
+        .rates
+        .find_unlikely_stated_rates()
+        .into_iter()
+        .map(|(base, jump)| {
+            let reference = jump.last.round_sf(3).unwrap_or(jump.last).normalize();
+            remark_with_value(
+                RATE,
+                &format!("{}/{base} {} {reference}", jump.currency, jump.new),
+            )
+        });
+
+    [engine, check_body(facts), check_price(inputs)]
+        .into_iter()
+        .flatten()
+        .chain(rates)
+        .collect()
+}
+
+/// The warnings of a rendered answer about the facts behind its figures.
+pub fn list_data_warnings(answer: &CarAnswer) -> impl Iterator<Item = &str> {
+    answer
+        .remarks
+        .iter()
+        .filter(|remark| is_implausible(remark))
+        .map(|remark| remark.what.as_str())
+}
+
+/// Reduces the remarks of an answer without sentences to the bare code of its first warning.
+pub fn keep_first_data_warning(answer: &mut CarAnswer) {
+    let first = answer.remarks.iter().find(|remark| is_implausible(remark));
+    let code = first.and_then(|remark| remark.code.split(' ').next());
+    answer.remarks = Vec::from_iter(code.map(need_from_code));
+}
+
+pub(crate) fn is_implausible(remark: &Need) -> bool {
+    remark.code.starts_with(CODE_PREFIX)
+}
+
+/// Sites write 0 for a value that they lack.
+fn read_positive(facts: &Facts, fact: Fact) -> Option<Amount> {
+    read_number(facts, fact).filter(|amount| !amount.low.is_zero())
+}
+
+/// True if every value of the range lies outside these limits.
+fn is_outside(amount: Amount, min: impl Into<Decimal>, max: impl Into<Decimal>) -> bool {
+    amount.high.unwrap_or(amount.low) < min.into() || amount.low > max.into()
+}
+
+fn differs_by(factor: Decimal, amount: Amount, other: Decimal) -> bool {
+    is_outside(amount, other / factor, other.saturating_mul(factor))
+}
+
+fn is_light(facts: &Facts) -> bool {
+    matches!(facts.word(Fact::Category), Some("M1" | "N1"))
+}
+
+fn check_displacement(facts: &Facts) -> Option<Need> {
+    let cc = read_positive(facts, Fact::EngineCc)?;
+
+    // A title rounds to a tenth of a litre, and not always to the nearest.
+    if let Some(title) = read_positive(facts, Fact::TitleEngineCc)
+        && differs_by(Decimal::new(110, 2), cc, title.low)
+    {
+        return Some(remark_with_value(
+            DISPLACEMENT,
+            &format!("{} {}", cc.low, title.low),
+        ));
+    }
+
+    let (min, max) = match facts.word(Fact::Powertrain) {
+        Some("BEV" | "FCEV") => (0, 0),
+        _ if is_light(facts) => (500, 8_500),
+        _ => (40, 20_000),
+    };
+    is_outside(cc, min, max).then(|| remark_with_value(DISPLACEMENT, &cc.low.to_string()))
+}
+
+fn check_power(facts: &Facts) -> Option<Need> {
+    let kw = read_positive(facts, Fact::PowerKw).or_else(|| read_power_without_unit(facts))?;
+    let stated = kw.low.round_dp(1);
+    // A hybrid's power may be that of its engine, its motors or both.
+    let has_only_engine = matches!(facts.word(Fact::Powertrain), Some("ICE" | "MHEV"));
+
+    if let Some(title) = read_positive(facts, Fact::TitlePowerKw)
+        && has_only_engine
+        && differs_by(Decimal::new(125, 2), kw, title.low)
+    {
+        return Some(remark_with_value(
+            POWER,
+            &format!("{stated} {}", title.low.round_dp(1)),
+        ));
+    }
+
+    if let Some(cc) = read_positive(facts, Fact::EngineCc) {
+        let min_kw_per_litre = if is_light(facts) { 17 } else { 10 };
+        let max_kw_per_litre = match (has_only_engine, facts.word(Fact::Category)) {
+            (false, _) => 600,
+            (true, Some("N2" | "N3" | "M3")) => 90,
+            (true, _) => 180,
+        };
+        let to_kw =
+            |cc: Decimal, per_litre: i32| cc * Decimal::from(per_litre) / Decimal::ONE_THOUSAND;
+        if is_outside(
+            kw,
+            to_kw(cc.low, min_kw_per_litre),
+            to_kw(cc.high.unwrap_or(cc.low), max_kw_per_litre),
+        ) {
+            return Some(remark_with_value(ENGINE, &format!("{stated} {}", cc.low)));
+        }
+    }
+
+    let min_kw = if is_light(facts) { 10 } else { 1 };
+    let max_kw = if has_only_engine { 750 } else { 1_200 };
+    is_outside(kw, min_kw, max_kw).then(|| remark_with_value(POWER, &stated.to_string()))
+}
+
+/// The categories that a body can have; `None` for one that may have many, as a van does.
+fn list_categories(body: &str) -> Option<&'static [&'static str]> {
+    Some(match list_kinds_of_body(body) {
+        [BodyKind::Saloon | BodyKind::Suv] => &["M1"],
+        [BodyKind::Mpv] => &["M1", "M2"],
+        [BodyKind::Pickup] => &["N1", "N2"],
+        [BodyKind::Bus] => &["M2", "M3"],
+        // A tanker or a tipper may be a trailer.
+        [BodyKind::Truck] if body != "special_purpose" => &["N1", "N2", "N3", "O3", "O4"],
+        [BodyKind::Trailer] => &["O1", "O2", "O3", "O4"],
+        _ => return None,
+    })
+}
+
+/// Bodies of one category, such as saloon and SUV, pay the same charges, so only a difference between categories counts.
+fn check_body(facts: &Facts) -> Option<Need> {
+    let body = facts.word(Fact::Body)?;
+    let categories = list_categories(body)?;
+
+    if let Some(title) = facts.word(Fact::TitleBody)
+        && list_categories(title)
+            .is_some_and(|others| !others.iter().any(|other| categories.contains(other)))
+    {
+        return Some(remark_with_value(BODY, &format!("{body} {title}")));
+    }
+
+    let category = facts.word(Fact::Category)?;
+    (!categories.contains(&category))
+        .then(|| remark_with_value(CATEGORY, &format!("{category} {body}")))
+}
+
+fn check_price(inputs: &ChargeInputs<'_>) -> Option<Need> {
+    let facts = inputs.facts;
+    let is_far = |price: Fact, usual: Option<Decimal>| {
+        read_positive(facts, price)
+            .zip(usual)
+            .is_some_and(|(price, usual)| differs_by(UNUSUAL_PRICE_FACTOR.into(), price, usual))
+    };
+    let read_usual = |fact| read_positive(facts, fact).map(|usual| usual.low);
+    let purchase_in_sale_currency = || {
+        let car = read_offered_car(facts, "");
+        inputs
+            .rates
+            .convert(car.purchase?, car.price?.currency)
+            .filter(|amount| !amount.is_zero())
+    };
+
+    // Without a cost sheet, no figure rests on the purchase price.
+    let is_unusual = is_far(Fact::Price, read_usual(Fact::UsualPrice))
+        || inputs.pricing.is_some()
+            && (is_far(Fact::PurchasePrice, read_usual(Fact::UsualPurchasePrice))
+                || is_far(Fact::Price, purchase_in_sale_currency()));
+    is_unusual.then(|| need_from_code(PRICE))
+}
+
+/// Puts a remark of this check into words; `None` for any other code.
+pub(crate) fn describe_implausible(code: &str, values: &str, language: Language) -> Option<String> {
+    let whole = |number: &str, unit: Decimal| {
+        let number = number.parse::<Decimal>().ok()?.checked_div(unit)?;
+        Some(format_number(&number.round().to_string(), language))
+    };
+    let number = |text| whole(text, Decimal::ONE);
+    let horsepower = |kw| whole(kw, KW_PER_HORSEPOWER);
+
+    let values: Vec<&str> = values.split_whitespace().collect();
+    Some(match (code, values.as_slice()) {
+        (DISPLACEMENT, &[cc]) => text!(
+            language,
+            "answer-implausible-displacement",
+            cc = number(cc)?
+        ),
+        (DISPLACEMENT, &[stated, title]) => text!(
+            language,
+            "answer-implausible-title-displacement",
+            stated = number(stated)?,
+            title = number(title)?
+        ),
+        (POWER, &[kw]) => text!(
+            language,
+            "answer-implausible-power",
+            kw = number(kw)?,
+            hp = horsepower(kw)?
+        ),
+        (POWER, &[stated, title]) => text!(
+            language,
+            "answer-implausible-title-power",
+            stated = number(stated)?,
+            title = number(title)?
+        ),
+        (ENGINE, &[kw, cc]) => text!(
+            language,
+            "answer-implausible-engine",
+            kw = number(kw)?,
+            hp = horsepower(kw)?,
+            cc = number(cc)?
+        ),
+        (BODY, &[stated, title]) => text!(
+            language,
+            "answer-implausible-title-body",
+            stated = body_name(stated, language)?,
+            title = body_name(title, language)?
+        ),
+        (CATEGORY, &[category, body]) => text!(
+            language,
+            "answer-implausible-category",
+            category = category,
+            body = body_name(body, language)?
+        ),
+        (PRICE, []) => text!(language, "answer-implausible-price").to_owned(),
+        (RATE, &[pair, stated, reference]) => text!(
+            language,
+            "answer-implausible-rate",
+            pair = pair,
+            stated = stated,
+            reference = reference
+        ),
+        _ => return None,
+    })
+}
