@@ -38,6 +38,11 @@ impl Route {
         self.lines.iter().filter(move |line| line.stage == stage)
     }
 
+    /// True if it adds costs to the purchase price, for some body at least.
+    pub fn starts_from_purchase(&self) -> bool {
+        !self.terms.quotes_sale_price && self.lines_at(CostStage::China).any(CostLine::has_amount)
+    }
+
     /// The lines that count for a car which has one of these bodies. `None` if a cost has no rate that surely fits it.
     pub(crate) fn select_lines(
         &self,

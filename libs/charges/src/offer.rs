@@ -143,8 +143,12 @@ impl Route {
                 line.stage == CostStage::China && !self.terms.quotes_sale_price
             })
             .ok_or(PriceError::NoRateForBody)?;
-        let (mut start, paid_term) =
-            car.choose_start(china_lines.iter().any(|line| line.has_amount()))?;
+        let has_costs_in_china = china_lines.iter().any(|line| line.has_amount());
+        // For the other bodies, the list's only price is a purchase price.
+        if !has_costs_in_china && self.starts_from_purchase() && car.purchase.is_none() {
+            return Err(PriceError::NoRateForBody);
+        }
+        let (mut start, paid_term) = car.choose_start(has_costs_in_china)?;
         if let Some(freight) = car.freight.filter(|_| paid_term.is_some()) {
             start.amount -= converter.convert(freight, start.currency)?.amount;
         }
@@ -264,6 +268,8 @@ impl<'a> Offer<'a> {
         let mut cleared = local_cif;
         if self.term != FreightTerm::Ddp {
             cleared.amount += converter.convert(charges, currency)?.amount;
+        } else if charges.amount >= cleared.amount {
+            return Err(PriceError::ImpossibleSum);
         }
 
         let lines = self

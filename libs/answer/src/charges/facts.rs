@@ -5,8 +5,8 @@ use std::ops::RangeInclusive;
 
 use time::Date;
 use tongguan_charges::{
-    Amount, Body, Car, CarFact, Currency, Decimal, FreightTerm, Money, Powertrain, Rates, Tariff,
-    VehicleClass,
+    Amount, Body, Car, CarFact, Currency, Decimal, FreightTerm, Money, Powertrain, Rates, Route,
+    Tariff, VehicleClass,
 };
 use tongguan_rules::{Fact, Facts, Kind, Pack, day};
 
@@ -73,6 +73,22 @@ impl<'a> ChargeInputs<'a> {
 
     pub(crate) fn declared_on(&self) -> Date {
         self.car.declared_on
+    }
+
+    /// True if a route of the cost sheet starts from a purchase price that the car states.
+    pub(super) fn reads_purchase_price(&self) -> bool {
+        self.facts.is_known(Fact::PurchasePrice) && self.routes().any(Route::starts_from_purchase)
+    }
+
+    /// False if every figure starts from the purchase price.
+    pub(super) fn reads_sale_price(&self) -> bool {
+        !self.reads_purchase_price() || !self.routes().all(Route::starts_from_purchase)
+    }
+
+    fn routes(&self) -> impl Iterator<Item = &Route> {
+        self.pricing
+            .iter()
+            .flat_map(|pricing| &pricing.sheet.routes)
     }
 
     /// True for a truck, a bus or a trailer.

@@ -8,7 +8,7 @@ use tongguan_charges::{
 use tongguan_language::{Language, text};
 use tongguan_rules::{Fact, Pack};
 
-use super::facts::{ChargeInputs, to_schema_fact};
+use super::facts::{ChargeInputs, read_freight_term, to_schema_fact};
 use super::to_api_amount;
 use super::wording::{
     charge_label, format_figure, format_number, round_down_to_three_digits, round_to_three_digits,
@@ -61,6 +61,11 @@ pub(super) fn add_likely_total(
         inputs.facts.is_known(Fact::Price) && !inputs.facts.is_known(Fact::Currency);
     let assumed_currency = lacks_currency.then(|| format!("{} = CNY", Fact::Currency.name()));
 
+    // A listing does not say to which port its freight is paid.
+    let assumed_port = read_freight_term(inputs.facts)
+        .filter(|_| inputs.reads_sale_price())
+        .map(|term| format!("{} = {}", Fact::Incoterm.name(), term.code()));
+
     summary.likely = Some(to_money(likely.amount));
     summary.likely_details = Some(LikelyDetails {
         in_cny: in_yuan.map(|yuan| {
@@ -74,6 +79,7 @@ pub(super) fn add_likely_total(
             .into_iter()
             .map(encode_assumption)
             .chain(assumed_currency)
+            .chain(assumed_port)
             .collect(),
         other: likely.other.map(|other| to_money(other.amount)),
         other_if: likely
@@ -263,6 +269,7 @@ fn describe_assumption(code: &str, language: Language) -> Option<String> {
             month = format_month(parse_day(value)?, language)
         ),
         Fact::Currency => text!(language, "charges-assumed-currency", currency = value),
+        Fact::Incoterm => text!(language, "charges-assumed-freight-paid", term = value),
         Fact::EngineCc => text!(language, "charges-assumed-engine", cc = number()),
         Fact::Power30MinKw => text!(language, "charges-assumed-power", kw = number()),
         Fact::EmissionEuro => text!(language, "charges-assumed-euro-class", class = value),

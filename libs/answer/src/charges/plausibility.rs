@@ -89,8 +89,9 @@ fn is_light(facts: &Facts) -> bool {
 fn check_displacement(facts: &Facts) -> Option<Need> {
     let cc = read_positive(facts, Fact::EngineCc)?;
 
-    // A title rounds to a tenth of a litre, and not always to the nearest.
+    // A title rounds to a tenth of a litre, and not always to the nearest. In that of a truck, 3.5T are tonnes.
     if let Some(title) = read_positive(facts, Fact::TitleEngineCc)
+        && facts.word(Fact::Body).map(list_kinds_of_body) != Some(&[BodyKind::Truck])
         && differs_by(Decimal::new(110, 2), cc, title.low)
     {
         return Some(remark_with_value(
@@ -126,6 +127,7 @@ fn check_power(facts: &Facts) -> Option<Need> {
     if let Some(cc) = read_positive(facts, Fact::EngineCc) {
         let min_kw_per_litre = if is_light(facts) { 17 } else { 10 };
         let max_kw_per_litre = match (has_only_engine, facts.word(Fact::Category)) {
+            (false, _) if facts.word(Fact::Powertrain) == Some("HEV") => 250,
             (false, _) => 600,
             (true, Some("N2" | "N3" | "M3")) => 90,
             (true, _) => 180,
@@ -193,11 +195,18 @@ fn check_price(inputs: &ChargeInputs<'_>) -> Option<Need> {
             .filter(|amount| !amount.is_zero())
     };
 
-    // Without a cost sheet, no figure rests on the purchase price.
-    let is_unusual = is_far(Fact::Price, read_usual(Fact::UsualPrice))
-        || inputs.pricing.is_some()
-            && (is_far(Fact::PurchasePrice, read_usual(Fact::UsualPurchasePrice))
-                || is_far(Fact::Price, purchase_in_sale_currency()));
+    // Like cars show which of the two prices is wrong. Without them, it may be either.
+    let is_unusual = match (
+        is_far(Fact::Price, read_usual(Fact::UsualPrice)),
+        is_far(Fact::PurchasePrice, read_usual(Fact::UsualPurchasePrice)),
+    ) {
+        (false, false) => {
+            inputs.pricing.is_some() && is_far(Fact::Price, purchase_in_sale_currency())
+        }
+        (sale, purchase) => {
+            sale && inputs.reads_sale_price() || purchase && inputs.reads_purchase_price()
+        }
+    };
     is_unusual.then(|| need_from_code(PRICE))
 }
 

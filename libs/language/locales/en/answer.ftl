@@ -315,4 +315,4 @@ answer-implausible-title-body = Check the body: it is stated as { $stated }, but
 answer-implausible-category = Check the category: { $category } does not fit the body { $body }.
 answer-implausible-price = Check the price: it is far from what such a car costs.
 answer-implausible-rate = Check the exchange rate { $pair }={ $stated }: the reference rate is about { $reference }.
-answer-implausible-legend = ! marks a car whose data must be checked before its figures are sent.
+answer-implausible-legend = ⚠ marks a car whose data must be checked before its figures are sent.

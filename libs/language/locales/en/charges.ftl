@@ -122,3 +122,4 @@ cli-rates-jump = held back, because rates are far from the last ones ({ $jumps }
 cli-rates-ahead = the file has the rates of { $day }, which no bank can know yet
 cli-rates-older = the file has the rates of { $day }, but newer ones are in use
 cli-rates-stale = the file has the rates of { $day }, which are out of date
+charges-assumed-freight-paid = the listed { $term } price is for this destination

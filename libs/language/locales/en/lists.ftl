@@ -225,3 +225,6 @@ lists-cell-unusual-price = is far from the { $usual } of like cars in this list;
 lists-note-month-column = the column { $month } is read as the month of { $year }; if that is wrong, set { $setting }
 lists-note-thousands-point = { $heading }: the point in numbers such as { $text } is read as a mark between thousands
 lists-note-read-by-heading = the column { $heading } is read as { $field }, because its heading and its values fit; if that is wrong, set { $setting }
+lists-note-may-be-purchase-price = a buyer may see the price; if { $heading } is what you paid, set { $setting }
+lists-cell-below-purchase-price = is below the purchase price
+lists-note-empty-purchase-price = line { $line }: { $heading } is empty; such a car gets no quote from a sheet with costs in China

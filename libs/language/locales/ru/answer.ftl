@@ -460,4 +460,4 @@ answer-implausible-title-body = Проверьте кузов: указан { $s
 answer-implausible-category = Проверьте категорию: { $category } не соответствует кузову «{ $body }».
 answer-implausible-price = Проверьте цену: она сильно отличается от обычной для такого автомобиля.
 answer-implausible-rate = Проверьте курс { $pair }={ $stated }: справочный курс около { $reference }.
-answer-implausible-legend = ! отмечает автомобиль, данные которого нужно проверить до отправки расчёта.
+answer-implausible-legend = ⚠ отмечает автомобиль, данные которого нужно проверить до отправки расчёта.

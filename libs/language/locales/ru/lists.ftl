@@ -252,3 +252,6 @@ lists-cell-unusual-price = сильно отличается от { $usual } у 
 lists-note-month-column = столбец { $month } прочитан как месяц к { $year }; если это не так, задайте { $setting }
 lists-note-thousands-point = { $heading }: точка в числах вида { $text } прочитана как разделитель тысяч
 lists-note-read-by-heading = столбец { $heading } прочитан как «{ $field }», судя по заголовку и значениям; если это не так, задайте { $setting }
+lists-note-may-be-purchase-price = цену может увидеть покупатель; если { $heading } — ваша закупочная цена, задайте { $setting }
+lists-cell-below-purchase-price = ниже закупочной цены
+lists-note-empty-purchase-price = строка { $line }: столбец { $heading } пуст; такой автомобиль не получит цену по таблице с расходами в Китае

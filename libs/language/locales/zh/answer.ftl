@@ -277,4 +277,4 @@ answer-implausible-title-body = 请核对车身形式：所填为{ $stated }，�
 answer-implausible-category = 请核对车辆类别：{ $category } 与车身形式“{ $body }”不符。
 answer-implausible-price = 请核对价格：与同类车辆相差悬殊。
 answer-implausible-rate = 请核对汇率 { $pair }={ $stated }：参考汇率约为 { $reference }。
-answer-implausible-legend = ! 表示该车数据存疑，发送金额前请先核对。
+answer-implausible-legend = ⚠ 表示该车数据存疑，发送金额前请先核对。

@@ -120,3 +120,4 @@ cli-rates-jump = 汇率与上次相差过大（{ $jumps }），未予采用；�
 cli-rates-ahead = 文件的汇率日期为 { $day }，银行不可能已经公布
 cli-rates-older = 文件的汇率日期为 { $day }，早于现用汇率
 cli-rates-stale = 文件的汇率日期为 { $day }，已经过时
+charges-assumed-freight-paid = 清单中的 { $term } 价适用于该目的地

@@ -213,3 +213,6 @@ lists-cell-unusual-price = 与清单中同类车辆的 { $usual } 相差悬殊�
 lists-note-month-column = { $month } 列按 { $year } 列的月份读取；如有误，请设置 { $setting }
 lists-note-thousands-point = { $heading }：{ $text } 这类数字中的点按千位分隔符读取
 lists-note-read-by-heading = { $heading } 列的表头和内容符合“{ $field }”，已按此读取；如有误，请设置 { $setting }
+lists-note-may-be-purchase-price = 价格可能被买家看到；如 { $heading } 是您的采购价，请设置 { $setting }
+lists-cell-below-purchase-price = 低于采购价
+lists-note-empty-purchase-price = 第 { $line } 行：{ $heading } 为空；成本表含国内费用时，这类车辆无法报价

@@ -17,6 +17,9 @@ use crate::values::value::Value;
 const MAX_YEARS_APART: i32 = 2;
 /// A car is compared with at most this many older and this many younger ones.
 const NEIGHBOURS: usize = 12;
+/// Old and very strong cars are compared only within their series, because their make decides their price.
+const MAX_AGE_IN_CLASS: i32 = 10;
+const MAX_KW_IN_CLASS: f64 = 250.0;
 
 /// The ways in which cars are alike, the closest first.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -80,12 +83,14 @@ fn group_cars(
     currency: &str,
     likeness: Likeness,
 ) -> Vec<Vec<PricedCar>> {
+    let newest_year = rows.iter().filter_map(read_year).max().unwrap_or_default();
     let mut groups: HashMap<_, Vec<PricedCar>> = HashMap::new();
 
     for (index, row) in rows.iter().enumerate() {
         let Some(price) = read_positive(row, field) else {
             continue;
         };
+        let year = read_year(row).unwrap_or_default();
         let horsepower = read_positive(row, Fact::PowerHp.name());
         let engine = [
             read_positive(row, "power_kw").or(horsepower.map(|hp| hp * HORSEPOWER)),
@@ -93,7 +98,13 @@ fn group_cars(
         ];
         let group = match likeness {
             Likeness::Series => name_series(row),
-            Likeness::Class if engine == [None, None] => continue,
+            Likeness::Class
+                if engine == [None, None]
+                    || year + MAX_AGE_IN_CLASS < newest_year
+                    || engine[0] > Some(MAX_KW_IN_CLASS) =>
+            {
+                continue;
+            }
             Likeness::Class => [
                 row.text("category").unwrap_or("M1"),
                 row.text("powertrain").unwrap_or("ICE"),
@@ -103,7 +114,7 @@ fn group_cars(
         if !group.is_empty() {
             let car = PricedCar {
                 index,
-                year: read_year(row).unwrap_or_default(),
+                year,
                 price,
                 engine,
             };

@@ -177,7 +177,7 @@ pub(crate) fn find_plainly_named_field(
 
     // Any other word may make it another date, such as that of a transfer.
     static DATE: LazyLock<Regex> = LazyLock::new(|| {
-        let filler = "(?:first|initial|1st|car|vehicle|date|time|year|yr|month|ym|of|at|on|首次|初次|车辆|日期|时间|年份|年|月|дата|год|первой)*";
+        let filler = "(?:first|initial|1st|car|vehicle|date|time|year|yr|month|ym|of|首次|初次|车辆|日期|时间|年份|年|月|дата|год|первой)*";
         compile(&format!(
             "^{filler}(?:(?<registration>reg|regist|register|registered|registration|上牌|注册|登记|регистрации)|mfg|prod|production|manufacture|manufactured|build|出厂|生产|制造|выпуска){filler}$"
         ))

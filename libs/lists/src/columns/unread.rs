@@ -213,5 +213,15 @@ impl Columns {
                 text!(language, "lists-question-price-column", headings = headings)
             }),
         }
+
+        if let Some(column) = columns.first().filter(|_| !self.states(PURCHASE_PRICE)) {
+            let note = text!(
+                language,
+                "lists-note-may-be-purchase-price",
+                heading = in_quotes(&column.heading, language),
+                setting = notes.setting("column", &format!("{}=purchase_price", column.heading))
+            );
+            notes.add("may be purchase price", note);
+        }
     }
 }

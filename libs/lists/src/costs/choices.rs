@@ -6,7 +6,7 @@ use std::sync::LazyLock;
 use tongguan_charges::{BodyKind, CostLine, CostStage};
 use tongguan_language::{Language, text};
 
-use super::faults::{Faults, SheetCell};
+use super::faults::Faults;
 use super::items::ItemName;
 use super::rows::Stated;
 use super::words::ALL_MARKETS;
@@ -15,7 +15,7 @@ use crate::values::phrases::{PhraseMatcher, normalise_case};
 #[rustfmt::skip]
 static BODIES: LazyLock<PhraseMatcher<&[BodyKind]>> = LazyLock::new(|| PhraseMatcher::new([
     (BodyKind::PASSENGER, "passenger car*|乘用车|легков*"),
-    (&[BodyKind::Saloon], "sedan*|saloon*|hatchback*|小轿车|轿车|三厢车|两厢车|седан*|хэтчбек*"),
+    (&[BodyKind::Saloon], "sedan*|saloon*|hatchback*|小轿车|小车|轿车|三厢车|两厢车|седан*|хэтчбек*"),
     (&[BodyKind::Suv], "suv|suvs|crossover*|jeep|越野车|越野|внедорожник*|кроссовер*|джип*"),
     (&[BodyKind::Mpv], "mpv|mpvs|minivan*|商务车|минивэн*|минивен*"),
     (&[BodyKind::Pickup], "pickup truck*|pickup*|pick-up|皮卡车|皮卡|пикап*"),
@@ -23,8 +23,8 @@ static BODIES: LazyLock<PhraseMatcher<&[BodyKind]>> = LazyLock::new(|| PhraseMat
     (&[BodyKind::Bus], "bus|buses|coach|客车|大巴|автобус*"),
     (&[BodyKind::Truck], "truck|trucks|lorry|卡车|货车|重卡|грузовик*|грузовой|грузовые"),
     (&[BodyKind::Trailer], "trailer*|semi-trailer*|半挂车|挂车|прицеп*|полуприцеп*"),
-    // A car transporter.
-    (&[], "轿车运输车"),
+    // These mean the transport of any car.
+    (&[], "轿车运输车|轿车托运"),
 ]));
 
 fn find_bodies(text: &str) -> Vec<BodyKind> {
@@ -156,18 +156,12 @@ fn number_choices(lines: &mut [Stated<'_, CostLine>], costs: &[(CostStage, Strin
 
 /// Refuses a line that one car would pay together with its twin, or with another variant of the same cost.
 pub(super) fn check_alternatives(lines: &[Stated<'_, CostLine>], faults: &mut Faults) {
-    #[derive(PartialEq, Eq, Hash)]
-    enum Likeness {
-        Name(String),
-        Variant(String),
-    }
+    check_one_kind_of_shipment(lines, faults);
 
-    let mut earlier: HashMap<_, Vec<(SheetCell<'_>, &CostLine)>> = HashMap::new();
+    let mut earlier: HashMap<_, Vec<(u64, &CostLine, ItemName)>> = HashMap::new();
+
     for (cell, line) in lines {
-        let name = name_without_body(line);
-        let variant = ItemName::read(&name)
-            .without_variant(line.stage)
-            .filter(|_| line.has_amount());
+        let name = ItemName::read(&name_without_body(line));
         let is_paid_with = |other: &CostLine| {
             let is_replaced = line.choice.is_some()
                 && line.choice == other.choice
@@ -175,35 +169,50 @@ pub(super) fn check_alternatives(lines: &[Stated<'_, CostLine>], faults: &mut Fa
             !is_replaced && line.bodies.iter().any(|body| other.is_for(*body))
         };
 
-        let letters = name.replace(
-            |letter: char| !letter.is_alphanumeric() && !"<>≤≥".contains(letter),
-            "",
-        );
-        for likeness in
-            std::iter::once(Likeness::Name(letters)).chain(variant.map(Likeness::Variant))
-        {
-            let is_twin = matches!(likeness, Likeness::Name(_));
-            let alike = earlier.entry((line.stage, likeness)).or_default();
-            let Some((first, _)) = alike.iter().find(|(_, other)| is_paid_with(other)) else {
-                alike.push((*cell, line));
-                continue;
-            };
-
-            let reason = if is_twin {
-                text!(
-                    faults.language,
-                    "costs-fault-repeated-item",
-                    line = first.line
-                )
-            } else {
-                text!(
-                    faults.language,
-                    "costs-fault-alternative",
-                    line = first.line
-                )
-            };
-            faults.add_for_cell(*cell, &reason);
-            break;
+        let alike = earlier
+            .entry((line.stage, name.without_variant(line.stage)))
+            .or_default();
+        let fault = alike
+            .iter()
+            .filter(|(_, other, _)| is_paid_with(other))
+            .find_map(|(number, other, other_name)| {
+                if name == *other_name {
+                    return Some(text!(
+                        faults.language,
+                        "costs-fault-repeated-item",
+                        line = *number
+                    ));
+                }
+                (line.has_amount() && other.has_amount() && name.excludes(other_name, line.stage))
+                    .then(|| text!(faults.language, "costs-fault-alternative", line = *number))
+            });
+        match fault {
+            Some(reason) => faults.add_for_cell(*cell, &reason),
+            None => alike.push((cell.line, line, name)),
         }
+    }
+}
+
+/// A car is shipped on its wheels or in a container, whatever else the names of the two rates say.
+fn check_one_kind_of_shipment(lines: &[Stated<'_, CostLine>], faults: &mut Faults) {
+    let find = |words| {
+        lines.iter().find(|(_, line)| {
+            line.stage == CostStage::Freight
+                && line.has_amount()
+                && ItemName::read(&line.name).contains_any(words)
+        })
+    };
+
+    if let Some((rolled_cell, rolled)) = find("roro|ro-ro|ro/ro|滚装|ро-ро")
+        && let Some((boxed_cell, boxed)) = find("container|40hq|40hc|20gp|40gp|集装箱|柜|контейнер")
+        && rolled_cell.line != boxed_cell.line
+        && rolled.bodies.iter().any(|body| boxed.is_for(*body))
+    {
+        let reason = text!(
+            faults.language,
+            "costs-fault-alternative",
+            line = rolled_cell.line
+        );
+        faults.add_for_cell(*boxed_cell, &reason);
     }
 }

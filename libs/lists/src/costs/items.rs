@@ -4,6 +4,7 @@ use std::sync::LazyLock;
 
 use tongguan_charges::{CostStage, Transport};
 
+use super::rate::remove_count;
 use crate::values::phrases::{PhraseMatcher, normalise_case};
 use crate::values::spelling::normalize;
 
@@ -27,8 +28,10 @@ pub(super) enum ItemWord {
     Insurance,
     Carriage,
     By(Transport),
-    /// A size, a drive or a kind of shipment, by which the rates of one cost differ.
+    /// A kind of shipment, by which the rates of one cost differ.
     Variant,
+    /// A size or a drive, which only some cars have.
+    Condition,
     /// A word that the name of any cost may have.
     Filler,
     /// A phrase that only seems to contain one of the other words.
@@ -40,26 +43,29 @@ static WORDS: LazyLock<PhraseMatcher<ItemWord>> = LazyLock::new(|| PhraseMatcher
     (ItemWord::Total, "total|totals|subtotal|sub-total|sub total|grand total|sum|合计|小计|总计|共计|总额|总价|总费用|总成本|汇总|总运费|итог*|подытог|всего|общая сумма|общая стоимость"),
     (ItemWord::WholePrice, "fob|fca|cif|cfr|cip|cpt|dap|ddp|landed|to the door|to door|离岸价|到岸价|落地价|到门价|под ключ"),
     (ItemWord::Duty, "duty|duties|customs tariff|import tariff|import tax*|import vat|import charges|customs tax*|customs payment*|recycling|utilisation|utilization|\
-        关税|进口税|进口增值税|报废税|回收费|пошлин*|утил*|растамож*|таможенные платежи|таможенный платеж|таможенных платежей|таможенный сбор|таможенные сборы|платежи при ввозе"),
+        关税|进口税|进口增值税|包税|报废税|回收费|пошлин*|утил*|растамож*|таможенные платежи|таможенный платеж|таможенных платежей|таможенный сбор|таможенные сборы|платежи при ввозе"),
     (ItemWord::Tax, "vat|tax|taxes|excise|增值税|消费税|税费|税金|税款|ндс|акциз*|налоги"),
     (ItemWord::Export, "export|出口|экспорт*|вывозн*"),
     (ItemWord::Service, "broker*|agen*|service*|handling|processing|advance|disbursement|代理|代办|服务|手续|垫付|услуг*|брокер*|комисси*"),
-    (ItemWord::And, "and|with|incl|including|plus|+|&|及|和|含|、|и|со|включая"),
+    (ItemWord::And, "and|with|incl|including|plus|+|&|及|和|含|、|包|included|includes|и|с|со|вкл|включ*|paid by"),
     (ItemWord::Option, "option|optional|alternative*|alt|instead|on request|if needed|if required|方案|备选|可选|二选一|如需|вариант*|альтернатив*|опци*|по желанию|при необходимости"),
     (ItemWord::Surcharge, "surcharge*|extra|supplement|additional|附加|加收|另加|доплат*|надбавк*"),
     (ItemWord::Insurance, "insurance|insured|保险|保费|货运险|运输险|海运险|一切险|страхов*"),
     (ItemWord::Carriage, "freight|shipping|transport*|carriage|carrier|delivery|运费|运输|送车|配送|фрахт*|перевозк*|доставк*"),
     (ItemWord::By(Transport::Water), "sea|ocean|ship|vessel|ferry|roro|ro-ro|ro/ro|海运|滚装|船|мор*|паром*|ро-ро"),
     (ItemWord::By(Transport::Other), "truck|trucking|lorry|road|land|overland|rail|railway|train|air|笼车|轿运车|板车|卡车|陆运|汽运|公路|铁路|班列|空运|автовоз*|автоперевоз*|жд|ж/д|железнодорож*|авиа*"),
-    (ItemWord::Variant, "container|gp|hq|hc|ft|flat rack|open|enclosed|express|standard|economy|small|medium|large|up to|under|below|over|above|<|>|≤|≥|ev|electric|hybrid|petrol|ice|\
-        集装箱|柜|框架箱|加急|普通|小型|中型|大型|以下|以内|以上|新能源|电动车|燃油车|контейнер*|экспресс|стандарт*|свыше|более|менее|электромобил*|двс"),
-    (ItemWord::Filler, "cost|costs|price|amount|value|rate|by|via|per|for|car|cars|m|费用|费|价格|价|金额|车|台|米|цена|стоимость|сумма|для|за|авто|м"),
+    (ItemWord::Variant, "container|gp|hq|hc|ft|flat rack|open|enclosed|express|standard|economy|集装箱|柜|框架箱|加急|普通|контейнер*|экспресс|стандарт*"),
+    (ItemWord::Condition, "small|compact|medium|mid-size|full-size|large|oversize*|up to|under|below|over|above|<|>|≤|≥|ev|electric|hybrid|petrol|\
+        小型|紧凑型|中型|大型|超长|超高|以下|以内|以上|新能源|电动车|燃油车|свыше|более|менее|негабарит*|электромобил*|двс"),
+    (ItemWord::Filler, "cost|costs|price|amount|value|rate|by|via|per|for|car|cars|m|费用|费|价格|价|金额|车|台|米|цена|стоимость|сумма|для|за|авто|автомобил*|м"),
     (ItemWord::Neutral, "total loss|lump sum|heavy duty|heavy-duty|road tax|registration tax|port tax|incl. vat|incl vat|including vat|with vat|excl. vat|excl vat|without vat|vat included|\
         excl. duty|excluding duty|without duty|without insurance|no insurance|excl. insurance|excluding insurance|insurance not included|not insured|\
+        stamp duty|incl. tax|incl tax|including tax|tax included|duty not included|duties not included|duty excluded|报关|в т.ч. ндс|в т. ч. ндс|в том числе ндс|\
         含增值税|不含关税|不含税费|不含保险|с ндс|без ндс|вкл. ндс|включая ндс|без пошлин*|без страхов*"),
 ]));
 
 /// The name of a cost, with the meanings of its words.
+#[derive(PartialEq, Eq)]
 pub(super) struct ItemName {
     /// In lower case.
     text: String,
@@ -96,28 +102,54 @@ impl ItemName {
         self.letters_without(|_| false)
     }
 
-    /// True for a name such as "Grand total" or "CIF price", which cannot be a cost of its own. "FOB costs" can be one.
-    pub(super) fn is_bare_total(&self) -> bool {
-        let is_price = self.has(ItemWord::WholePrice)
-            && !["costs", "费", "door"]
-                .iter()
-                .any(|word| self.text.contains(word));
-        (is_price || self.has(ItemWord::Total) && !self.text.contains("运费"))
+    pub(super) fn contains_any(&self, parts: &str) -> bool {
+        parts.split('|').any(|part| self.text.contains(part))
+    }
+
+    /// True for a name such as "Grand total" or "CIF Dubai", which cannot be a cost of its own. "FOB costs" and "Total freight" can.
+    pub(super) fn is_whole_price(&self) -> bool {
+        const COSTS: &str = "cost|charge|fee|doc|door|费|расход|сбор";
+        const STAGES: &str = "destination|local|port|china|运费|港|国内|目的|порт|кита";
+
+        let names_work = self.names_carriage()
+            || self.is_margin()
+            || [ItemWord::Service, ItemWord::Insurance, ItemWord::Surcharge]
+                .into_iter()
+                .any(|word| self.has(word));
+        if self.has(ItemWord::Total) {
+            return self.has(ItemWord::WholePrice) || !names_work && !self.contains_any(STAGES);
+        }
+
+        let begins_with_price = WORDS
+            .find(&self.text)
+            .first()
+            .is_some_and(|word| word.start == 0 && word.meaning == ItemWord::WholePrice);
+        let is_only_price = self.has(ItemWord::WholePrice)
             && self
-                .letters_without(|word| matches!(word, ItemWord::Total | ItemWord::WholePrice))
-                .is_empty()
+                .letters_without(|word| word == ItemWord::WholePrice)
+                .is_empty();
+        (begins_with_price || is_only_price)
+            && !names_work
+            && (!self.contains_any(COSTS) || self.text.contains("landed"))
+    }
+
+    /// True for a name that may sum up the other rows of its stage.
+    pub(super) fn is_total(&self) -> bool {
+        self.has(ItemWord::Total) && !self.is_margin() || self.essential_letters() == "allin"
     }
 
     /// True for a duty or a tax that the estimate of the charges has.
     pub(super) fn is_state_charge(&self, stage: CostStage) -> bool {
         let is_only_service = self.has(ItemWord::Service) && !self.has(ItemWord::And);
-        let names_charge =
-            self.has(ItemWord::Duty) || self.has(ItemWord::Tax) && stage == CostStage::Destination;
+        let is_tax = self.has(ItemWord::Tax)
+            || ["customs", "tariff", "таможня"].contains(&self.essential_letters().as_str());
+        let names_charge = self.has(ItemWord::Duty) || is_tax && stage == CostStage::Destination;
         names_charge && !is_only_service && !self.has(ItemWord::Export)
     }
 
     pub(super) fn is_option(&self) -> bool {
         self.has(ItemWord::Option)
+            || self.has(ItemWord::Surcharge) && self.has(ItemWord::Condition)
             || ["or ", "or:", "或", "или ", "либо "]
                 .iter()
                 .any(|word| self.text.starts_with(word))
@@ -153,18 +185,26 @@ impl ItemName {
             .any(|word| matches!(word, ItemWord::Carriage | ItemWord::By(_)))
     }
 
-    /// The name without its transport, size or drive. Two rates with the same rest are alternatives. `None` if it names none of these.
-    pub(super) fn without_variant(&self, stage: CostStage) -> Option<String> {
-        // In China and at the destination, a truck and a train are more often two legs.
-        let is_variant = |word| {
-            word == ItemWord::Variant
-                || stage == CostStage::Freight && matches!(word, ItemWord::By(_))
-        };
-        self.words
-            .iter()
-            .copied()
-            .any(is_variant)
-            .then(|| self.letters_without(|word| is_variant(word) || word == ItemWord::Carriage))
+    /// The name without its transport, size or drive. Rates with the same rest may be alternatives.
+    pub(super) fn without_variant(&self, stage: CostStage) -> String {
+        Self::read(&remove_count(&self.text))
+            .letters_without(|word| self.is_variant(word, stage) || word == ItemWord::Carriage)
+    }
+
+    /// True if a car pays only one of two rates that are the same [without their variants](Self::without_variant).
+    pub(super) fn excludes(&self, other: &Self, stage: CostStage) -> bool {
+        let has_variant = |name: &Self| name.words.iter().any(|word| name.is_variant(*word, stage));
+        self.has(ItemWord::Condition)
+            || other.has(ItemWord::Condition)
+            || has_variant(self) && has_variant(other)
+    }
+
+    fn is_variant(&self, word: ItemWord, stage: CostStage) -> bool {
+        match word {
+            // "Trucking", and any transport before or after the freight, is more often a leg of its own.
+            ItemWord::By(_) => stage == CostStage::Freight && !self.text.contains("trucking"),
+            _ => matches!(word, ItemWord::Variant | ItemWord::Condition),
+        }
     }
 }
 

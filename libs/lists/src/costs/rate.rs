@@ -8,21 +8,24 @@ use crate::values::phrases::{compile, normalise_case};
 
 /// No truck, container or railway wagon holds more cars.
 const MAX_CARS: u32 = 50;
-const CHINESE_DIGITS: &str = "一二三四五六七八九十";
+const NUMBER_WORDS: [&str; 2] = [
+    "一|二|三|四|五|六|七|八|九|十",
+    "one|two|three|four|five|six",
+];
 
 static COUNT: LazyLock<Regex> = LazyLock::new(|| {
     compile(
-        r"(?<number>[0-9]+(?:[-~–/.][0-9]+)?|[一二三四五六七八九十]+)[ -]?(?:[台辆车]|(?:cars?|units?|vehicles?|sedans|suvs|авто|автомобил[а-я]+|машин[а-я]*|шт)\b)",
+        r"装(?<loaded>[0-9二三四五六七八九十]+)|(?<number>[0-9]+(?:[-~–/.][0-9]+)?|[一二三四五六七八九十]+|\b(?:two|three|four|five|six))[ -]?(?:[台辆车]|(?:cars?|units?|vehicles?|sedans|suvs|авто|а/м|автомобил[а-я]+|машин[а-я]*|шт)\b)",
     )
 });
 static PER_CAR: LazyLock<Regex> = LazyLock::new(|| {
     compile(
-        r"(?:/ ?|\bper |\bза |[每单])(?:[台辆车]|(?:car|unit|vehicle|vin|авто|автомобиль|машину|шт|ед|единицу)\.?(?:$|[,;)]| ?\())|\beach\b",
+        r"(?:/ ?|\bper |\bза |[每单])(?:[台辆车]|(?:car|unit|vehicle|vin|авто|автомобиль|машину|шт|ед|единицу|а/м)\b)|\beach\b",
     )
 });
 static PER_CONTAINER: LazyLock<Regex> = LazyLock::new(|| {
     compile(
-        r"(?:20|40|45)['’ -]*(?:gp|hq|hc|dc|fr|ft|foot|尺|фут)|(?:20|40|45)'|\b(?:fcl|feu|teu)\b|(?:/ ?|\bper |\bза |[每整一])(?:container|контейнер|автовоз|柜|箱|板)",
+        r"(?:20|40|45)['’ -]*(?:gp|hq|hc|dc|fr|ft|foot|尺|фут)|(?:20|40|45)'|\b(?:fcl|feu|teu)\b|(?:/ ?|\bper |\bза |[每整一])(?:container|load|контейнер|автовоз|柜|箱|板)|[1一]装",
     )
 });
 
@@ -32,27 +35,26 @@ pub(super) enum Sharing {
     Cars(u32),
     /// The text suggests several cars, but does not settle their number.
     Open,
+    /// One piece of whatever the row names: a car, or a container.
+    Piece,
 }
 
 impl Sharing {
     /// `None` for a name that says nothing about it. "Carrier (8 cars)" may be the price of the truck or of one place on it.
     pub(super) fn from_name(name: &str) -> Option<Self> {
-        const WHOLE_LOAD: &str = "container|per |for |контейнер|за |柜|箱|每|/";
+        const CONTAINERS: &str = "container|контейнер|柜|箱";
+        const PARTS_OF_LOAD: &str = "share|slot|place|space|мест|доля|拼|分摊|均摊";
 
-        let name = normalise_case(name);
+        let name = normalise_case(name).replace("per car carrier", "per load");
         if PER_CAR.is_match(&name) {
             return Some(Self::Cars(1));
         }
 
+        let has_any = |words: &str| words.split('|').any(|word| name.contains(word));
         let is_per_container = PER_CONTAINER.is_match(&name);
+        let is_whole_load = (is_per_container || has_any(CONTAINERS)) && !has_any(PARTS_OF_LOAD);
         match read_count(&name) {
-            Some(count)
-                if is_per_container
-                    || count == Self::Cars(1)
-                    || WHOLE_LOAD.split('|').any(|word| name.contains(word)) =>
-            {
-                Some(count)
-            }
+            Some(count) if is_whole_load || count == Self::Cars(1) => Some(count),
             Some(_) => Some(Self::Open),
             None => is_per_container.then_some(Self::Open),
         }
@@ -62,7 +64,7 @@ impl Sharing {
     pub(super) fn from_unit(unit: &str) -> Option<Self> {
         /// A document or a shipment may serve one car or several.
         const LOTS: &str = "shipment|bl|b/l|set|lot|票|单|批|партия";
-        const PIECES: &str = "pcs|pc|次|份|套|项";
+        const PIECES: &str = "pcs|pc|шт|шт.|次|份|套|项";
 
         let unit = normalise_case(unit);
         let is_among = |words: &str| {
@@ -75,7 +77,7 @@ impl Sharing {
         } else if unit.parse::<u32>().is_ok() {
             read_count(&format!("{unit} cars"))
         } else if is_among(PIECES) {
-            Some(Self::Cars(1))
+            Some(Self::Piece)
         } else {
             Self::from_name(&format!("/{unit}")).or(is_among(LOTS).then_some(Self::Open))
         }
@@ -84,18 +86,35 @@ impl Sharing {
 
 fn read_count(text: &str) -> Option<Sharing> {
     let text = text.replace('两', "二");
-    let number = &COUNT.captures(&text)?["number"];
-    let in_chinese = || {
-        (1..)
-            .zip(CHINESE_DIGITS.chars())
-            .find(|(_, digit)| number.chars().eq([*digit]))
+    let found = COUNT.captures(&text)?;
+    let number = found.name("number").or(found.name("loaded"))?.as_str();
+    let in_words = || {
+        NUMBER_WORDS
+            .iter()
+            .flat_map(|words| (1..).zip(words.split('|')))
+            .find(|(_, word)| *word == number)
             .map(|(count, _)| count)
     };
 
-    Some(match number.parse().ok().or_else(in_chinese) {
+    Some(match number.parse().ok().or_else(in_words) {
         Some(count @ 1..=MAX_CARS) => Sharing::Cars(count),
         _ => Sharing::Open,
     })
+}
+
+/// True for a name that makes its amount a rate by size, mass or time.
+pub(super) fn names_other_measure(name: &str) -> bool {
+    static PER_MEASURE: LazyLock<Regex> = LazyLock::new(|| {
+        compile(
+            r"(?:/ ?|\bper |\bза |每)(?:立方|方|吨|天|公里|(?:cbm|m3|m³|cubic|ton|tonne|kg|km|day|куб|м3|тонну|км|день|сутки)\b)",
+        )
+    });
+    PER_MEASURE.is_match(&normalise_case(name))
+}
+
+/// A name in lower case without its number of cars.
+pub(super) fn remove_count(name: &str) -> String {
+    COUNT.replace_all(name, "").replace("一柜", "柜")
 }
 
 /// Splits `600 USD/car` into the amount and its unit.

@@ -162,19 +162,15 @@ fn infer_transport(route: &Route) -> Option<Transport> {
 
 /// Refuses a row such as "Total freight" beside other costs of its stage. Alone, it is the forwarder's one rate.
 fn check_totals(lines: &[Stated<'_, CostLine>], faults: &mut Faults) {
-    let (totals, parts): (Vec<_>, Vec<_>) = lines.iter().partition(|(_, line)| {
-        let name = ItemName::read(&line.name);
-        name.has(ItemWord::Total) && !name.is_margin()
-    });
+    let (totals, parts): (Vec<_>, Vec<_>) = lines
+        .iter()
+        .partition(|(_, line)| ItemName::read(&line.name).is_total());
 
     for (cell, total) in totals {
-        let may_be_part = |line: &CostLine| {
-            line.stage == total.stage
-                && !line.is_insurance
-                && !ItemName::read(&line.name).is_margin()
-        };
-        let name = ItemName::read(&total.name);
-        if name.has(ItemWord::WholePrice) || parts.iter().any(|(_, line)| may_be_part(line)) {
+        if parts
+            .iter()
+            .any(|(_, line)| line.stage == total.stage && !line.is_insurance && line.has_amount())
+        {
             faults.add_for_cell(*cell, text!(faults.language, "costs-fault-total"));
         }
     }

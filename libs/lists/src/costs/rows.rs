@@ -160,7 +160,7 @@ impl<'a> RowReader<'a, '_> {
 
         let (name_cell, name) = name?;
         let item = ItemName::read(&name);
-        if item.is_bare_total() {
+        if item.is_whole_price() {
             self.faults
                 .add_for_cell(name_cell, text!(self.language, "costs-fault-total"));
             return None;

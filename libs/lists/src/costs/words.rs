@@ -44,7 +44,7 @@ pub(super) const COLUMNS: Vocabulary<Column> = Vocabulary(&[
     (Column::Base, ["Of|Base|Share of", "基数|计算基数", "База"]),
     (Column::Body, ["Body|Body type|Vehicle type|Vehicle|For", "车型|车身类型|车辆类型|适用车型", "Кузов|Тип кузова|Тип ТС|Тип авто"]),
     (Column::Per, ["Per|Unit", "单位|计费单位|计价单位", "Единица|Ед. изм.|Единица измерения"]),
-    (Column::Cars, ["Cars|Cars per container", "台数|装载台数|每柜台数|装柜台数", "Автомобилей|Авто в контейнере"]),
+    (Column::Cars, ["Cars per container", "装载台数|每柜台数|装柜台数", "Авто в контейнере"]),
     (Column::Minimum, ["Minimum|Min|Minimum charge|At least", "最低收费|最低|最低金额", "Минимум|Мин|Не менее"]),
     (Column::Start, ["Start|Start from|Starts from", "起算价", "Исходная цена"]),
     (Column::Transport, ["Transport|Mode", "运输方式", "Транспорт|Вид транспорта"]),

@@ -75,7 +75,7 @@ static BODIES: LazyLock<PhraseMatcher<&str>> = LazyLock::new(|| {
         ("tow_truck", "清障车|tow truck|wrecker|эвакуатор"),
         (
             "fire_engine",
-            "消防车|fire engine|fire truck|пожарная машина|пожарный автомобиль",
+            "消防车|fire truck|пожарная машина|пожарный автомобиль",
         ),
         (
             "machinery",
@@ -105,7 +105,11 @@ pub(crate) fn read_body_or_category(text: &str) -> Option<Cell> {
         .find(|body| bodies.contains(body))
         .or_else(|| {
             let named = bodies.iter().copied().filter(|body| *body != PASSENGER_CAR);
-            named.min_by_key(|body| matches!(*body, "truck" | "special_purpose"))
+            named.min_by_key(|body| {
+                ["truck", "machinery", "special_purpose"]
+                    .iter()
+                    .position(|vague| vague == body)
+            })
         });
 
     match body {

@@ -80,7 +80,7 @@ const WORDINGS: &[(Fact, [&str; 3])] = &[
     (Fact::Power30MinKw, ["30分钟功率|30分钟最大功率|最大30分钟功率|三十分钟功率|电机30分钟功率", "30-minute power|30 min power|Max 30-minute power", "30-минутная мощность|Максимальная 30-минутная мощность|Тридцатиминутная мощность"]),
     (Fact::EngineCcRounded, ["", "", "объём округлён до десятой доли литра"]),
     (Fact::Price, ["~价格|~报价|~售价|~单价|~车价|~现价|~销售价|~销售价格|~批发价|成交价|发票价|发票金额|合同价|出口价|出口价格|出口报价|FOB价=usd|FOB价格=usd|FOB报价=usd|离岸价=usd|CIF价=usd", "~Price|~Asking price|~Sale price|~Selling price|~Unit price|Invoice price|Invoice value|Export price|FOB=usd|FOB price=usd|Price FOB=usd|CIF=usd|CIF price=usd|CFR=usd|CFR price=usd", "~Цена|~Стоимость|~Цена продажи|Цена по инвойсу|Цена FOB=usd"]),
-    (Fact::PurchasePrice, ["成本", "Purchase price", "Закупочная цена"]),
+    (Fact::PurchasePrice, ["", "", "Закупочная цена"]),
     (Fact::PurchaseCurrency, ["采购币种", "Purchase currency", "Валюта закупки"]),
     (Fact::Currency, ["币种|货币|价格和运费的币种", "Currency", "Валюта|валюта цены и фрахта"]),
     (Fact::Freight, ["运费|海运费|国际运费|运保费|运费和保险费", "Freight|Freight cost|Shipping cost|freight and insurance", "Фрахт|Стоимость доставки|фрахт и страховка"]),

@@ -96,16 +96,22 @@ pub(crate) fn is_price_of_car(field: &str) -> bool {
 
 /// True for the heading of a purchase price, with whatever unit or remark.
 pub fn names_purchase_price(heading: &str) -> bool {
-    const BEGINNINGS: &str = "采购价|采购单价|采购成本|采购金额|进价|进货价|进货成本|成本价|收购价|收车价|收车成本|购入价|买入价|拿车价|车辆成本|\
-        purchaseprice|purchasecost|purchasingprice|pricepurchase|buyingprice|buyprice|costprice|dealercost|acquisitionprice|acquisitioncost|\
-        закупка|закупочнаяцена|закупочнаястоимость|закупцена|ценазакупки|ценапокупки|себестоимость";
+    const PURCHASE: &str = "采购|进价|进货|成本价|车辆成本|收购|收车|购入|买入|拿车|purchas|buying|buyprice|costprice|dealercost|acquisition|закуп|покупки|себестоим";
+    const PRICES: &str = "价|成本|金额|万|price|cost|цен|стоим|закупка";
+    const OTHER_AMOUNTS: &str = "新车|同类|运费|差价|评价|usual|original|purchasetax|похожих";
     const OTHER_SUBJECTS: &str = "币种|货币|单位|日期|currency|currencycode|date|валюта|дата";
 
     let letters = normalize(heading);
-    BEGINNINGS.split('|').any(|word| letters.starts_with(word))
+    let has_any = |words: &str| words.split('|').any(|word| letters.contains(word));
+    let before_remark = normalize(heading.split(['(', '（']).next().unwrap_or_default());
+    has_any(PURCHASE)
+        && has_any(PRICES)
+        && !OTHER_AMOUNTS
+            .split('|')
+            .any(|word| before_remark.contains(word))
         && !OTHER_SUBJECTS
             .split('|')
-            .any(|word| letters.ends_with(word))
+            .any(|word| letters.starts_with(word) || letters.ends_with(word))
 }
 
 /// The currencies that a sign or a word can mean; `None` if it means only one.

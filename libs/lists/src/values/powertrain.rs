@@ -84,7 +84,7 @@ static DRIVES: LazyLock<PhraseMatcher<DriveTerm>> = LazyLock::new(|| {
         (DriveTerm::HybridWithFuel("CNG"), "气电混合|气电混动"),
         (
             DriveTerm::Powertrain("BEV"),
-            "纯电|电动版|电动车|ev|bev|электро|электромобил*|特斯拉|蔚来|tesla|model 3|model y|model s|model x",
+            "纯电|电动版|电动车|ev|bev|электро|электромобил*|特斯拉|蔚来|tesla|model 3|model y|model s|model x|edrive35l|edrive40l|edrive40|id.3|id.4|id.6|id.7",
         ),
         (
             DriveTerm::Fuel("PETROL"),

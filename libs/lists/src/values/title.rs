@@ -84,7 +84,9 @@ pub(crate) fn parse_title_of_make(title: &str, make: &str) -> Vec<Cell> {
 
     let mut cells = read_engine_description(&text, TextLocation::Title);
     cells.extend(descriptions::read_emission_stages(&text));
-    cells.extend(descriptions::read_body_or_category(&text));
+    // In a title, 专用车 says what an ordinary car was used for.
+    let special = Cell::code(Fact::Body.name(), "special_purpose");
+    cells.extend(descriptions::read_body_or_category(&text).filter(|body| *body != special));
 
     if let Some(year) = numbers.iter().find_map(NumberInText::as_model_year) {
         cells.push(Cell::new("model_year", Value::Number(f64::from(year))));
@@ -401,7 +403,11 @@ impl NumberInText<'_> {
             .trim_end()
             .strip_suffix(['t', 'l'])
             .is_some_and(|size| size.ends_with(|digit: char| digit.is_ascii_digit()));
+        let is_mileage = ["only", "driven", "mileage", "new", "准新", "新车", "пробег"]
+            .iter()
+            .any(|word| self.after.contains(word));
         let is_in_trim = follows_engine
+            && !is_mileage
             && self
                 .after
                 .strip_prefix("km")

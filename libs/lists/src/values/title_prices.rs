@@ -16,14 +16,14 @@ static NUMBER: LazyLock<Regex> = LazyLock::new(|| {
             (?: (?:收车|收购|采购|进货|购入|买入|拿车|成本)价? | (?:新车|指导|批发|[进底收售报车原])价 | 价格
               | (?-u:\b)(?:(?:purchase|buying|buy|cost)\ price|price|cost|paid|bought\ (?:for|at))
               | закуп[а-я]*(?:\ цена)? | цена(?:\ закупки)? | себестоимость | куплен[ао]?\ за )
-            [\ :：=]* )?
+            [\ :：=~≈约]* )?
         (?<sign> (?:[¥￥$€₽] | (?-u:\b)(?:us\$|cny|rmb|usd|eur|rub)) \ ? )?
         (?: (?<digits> [0-9]{1,3}(?:[，'’_][0-9]{3})+ | [0-9]+(?:[.,][0-9]+)* )
             (?<groups> (?:\s[0-9]{3}(?-u:\b))+ )?
           | [一二两三四五六七八九十百点壹贰叁肆伍陆柒捌玖拾佰]+[万萬][零一二两三四五六七八九十百千壹贰叁肆伍陆柒捌玖拾佰仟]* )
         (?: (?<myriads> \ ?[万萬](?:[0-9]+千?)? | w[0-9]*(?-u:\b) ) | (?<thousands> k(?-u:\b) | \ ?тыс[а-я]*\.? ) )?
         (?: (?<measure> \ ?(?:多?公里|千米|км|(?:km|kms|mi|miles|cc|ml|kg|kw|kwh|hp|ps|mm)(?-u:\b)) | [款年座] | [lt](?-u:\b) )
-          | (?<currency> [元块$€₽¥￥] | \ ?(?:美元|美金|人民币|юан[а-я]*|руб[а-я]*|долл[а-я]*|(?:cny|rmb|yuan|usd|eur|rub)(?-u:\b)) ) )?",
+          | (?<currency> 元?收的? | [元块$€₽¥￥] | \ [$€₽](?:$|[\ ,]) | \ ?(?:美元|美金|人民币|юан[а-я]*|руб[а-я]*|долл[а-я]*|(?:cny|rmb|yuan|usd|eur|rub)(?-u:\b)) ) )?",
     )
 });
 
@@ -37,20 +37,25 @@ pub fn remove_prices_from_title(title: &str, read_fact: impl Fn(Fact) -> Option<
 
     let mut cleaned = String::new();
     let mut position = 0;
-    while let Some(number) = NUMBER.captures_at(&title, position) {
+    while let Some(mut number) = NUMBER.captures_at(&title, position) {
+        // In "K3 610 km" and "61234 150 hp", the digits after the space are a number of their own.
+        if let Some(groups) = number.name("groups")
+            && (number["digits"].len() > 3 || !is_price(&number, &prices))
+            && let Some(alone) = NUMBER.captures_at(&title[..groups.start()], position)
+        {
+            number = alone;
+        }
+
         let whole = number.get_match();
-        // In "K3 61234" the 3 belongs to a name, and the next digits may be a number of their own.
-        let end = match number.name("groups") {
-            Some(groups) if !is_price(&number, &prices) && number.name("measure").is_none() => {
-                groups.start()
-            }
-            _ => whole.end(),
-        };
-        cleaned += &title[position..if is_price(&number, &prices) {
+        let end = number
+            .name("measure")
+            .map_or(whole.end(), |measure| measure.start());
+        let kept_until = if is_price(&number, &prices) {
             whole.start()
         } else {
             end
-        }];
+        };
+        cleaned += &title[position..kept_until];
         position = end;
     }
     cleaned += &title[position..];
@@ -76,8 +81,11 @@ pub(crate) fn mentions_purchase(title: &str) -> bool {
 
 fn is_price(number: &Captures<'_>, prices: &[f64]) -> bool {
     let has = |part: &str| number.name(part).is_some();
-    if has("measure") {
-        return false;
+    if has("measure") && !has("label") && !has("sign") {
+        let digits = number.name("digits").map_or("", |digits| digits.as_str());
+        return prices
+            .iter()
+            .any(|price| *price > 0.0 && price.to_string() == digits);
     }
     if ["label", "sign", "myriads", "currency"]
         .into_iter()
@@ -96,6 +104,7 @@ fn is_price(number: &Captures<'_>, prices: &[f64]) -> bool {
     prices.iter().any(|price| {
         [digits, &with_groups]
             .into_iter()
+            .chain(digits.split([',', '.']))
             .any(|digits| spells_price(digits, has("thousands"), *price))
     })
 }
@@ -133,7 +142,7 @@ mod tests {
     #[test]
     fn title_loses_a_price_in_any_spelling() {
         let spellings = "7.6万|¥76,000|76000元|收车价58765|进价：5.5|58765|58,765|58 765|58.765|58,765.00|５８７６５|5.8765|5.88|5.9w|5万8|\
-            58.8k|59000|(cost 8,300 USD)|RMB58765|закупка 58 765 юаней|五万八千七百六十五|【成本5.9万元】";
+            58.8k|8300 $|cost ~8300|59000|(cost 8,300 USD)|RMB58765|закупка 58 765 юаней|五万八千七百六十五|【成本5.9万元】";
 
         for price in spellings.split('|') {
             assert_eq!(
@@ -141,6 +150,17 @@ mod tests {
                 "远行 2022款 K3",
                 "{price}"
             );
+        }
+    }
+
+    #[test]
+    fn price_before_a_measure_is_removed_too() {
+        for (title, expected) in [
+            ("远行 收车价5.9万 公里数少", "远行 公里数少"),
+            ("Acme cost 58765 150 hp", "Acme 150 hp"),
+            ("Acme 58765年底清仓", "Acme 年底清仓"),
+        ] {
+            assert_eq!(clean(title), expected);
         }
     }
 

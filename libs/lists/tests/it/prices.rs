@@ -218,3 +218,31 @@ fn bare_price_is_in_yuan_unless_its_size_or_the_file_says_otherwise() {
         assert_eq!(price_of(&list.cars[0]), json!([null, null]), "{file}");
     }
 }
+
+#[test]
+fn purchase_price_under_any_heading_is_no_sale_price() {
+    for heading in [
+        "EXW purchase price (CNY)",
+        "车辆采购价(元)",
+        "价格(采购)",
+        "Цена (закупочная) CNY",
+    ] {
+        let car = &read_listings(format!("Make,{heading}\nAcme,58000")).cars[0];
+
+        assert_eq!(price_of(car), json!([null, null]), "{heading}");
+        assert_eq!(car.facts["trip.purchase_price"], 58_000, "{heading}");
+    }
+}
+
+#[test]
+fn seller_is_told_of_a_loss_and_of_a_column_that_may_be_the_purchase_price() {
+    let at_a_loss = read_listings("品牌,采购价,售价\n甲牌,58000,52000");
+    let mistyped = read_listings("品牌,采够价,售价\n甲牌,58000,69000");
+
+    assert_eq!(at_a_loss.cars[0].notes[0].value, "52000");
+    assert!(
+        mistyped.notes.contains("采够价=purchase_price"),
+        "{}",
+        mistyped.notes
+    );
+}

@@ -28,7 +28,7 @@ impl AnsweredListing<'_> {
 
     /// The number of its line, with a mark if its figures rest on unlikely facts.
     pub(super) fn format_line(&self) -> String {
-        let mark = if self.has_data_warning() { " !" } else { "" };
+        let mark = if self.has_data_warning() { " ⚠" } else { "" };
         format!("{}{mark}", self.line)
     }
 }

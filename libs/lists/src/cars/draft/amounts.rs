@@ -116,6 +116,15 @@ impl RowDraft<'_> {
         // Zero says that the purchase price is missing, so that no cost sheet takes the sale price for it.
         if &*column.field == PURCHASE_PRICE {
             self.row.set(PURCHASE_PRICE, Value::Number(0.0));
+            if text.is_empty() && !self.notes.has(PURCHASE_PRICE) {
+                let note = text!(
+                    self.notes.language,
+                    "lists-note-empty-purchase-price",
+                    line = self.row.line,
+                    heading = &*column.heading
+                );
+                self.notes.add(PURCHASE_PRICE, note);
+            }
         }
 
         let is_price = is_price_of_car(&column.field);

@@ -74,34 +74,46 @@ impl RowDraft<'_> {
 
     /// Stores the purchase price in its own currency. It stays one even if the caller has set its column as the price.
     fn settle_purchase_price(&mut self) {
-        let stated = self.amounts.iter().find(|amount| match &*amount.field {
+        let is_purchase = |amount: &&StatedAmount| match &*amount.field {
             PRICE => !amount.is_asking_price && names_purchase_price(&amount.place.column),
             field => field == PURCHASE_PRICE,
-        });
-        let Some(mut amount) = stated.cloned() else {
-            return;
         };
-
-        amount.field = PURCHASE_PRICE.into();
-        if let Some(code) = self.row.text(PURCHASE_CURRENCY) {
-            amount.currencies.push(Statement::exactly(
-                code.to_owned(),
-                self.place_of_field(PURCHASE_CURRENCY),
-            ));
-        }
-        let price = Price {
-            currency: self.combine_currencies_of_price(&amount),
-            amount,
-        };
-
-        match price.currency_code().filter(|_| price.is_usable()) {
-            Some(code) => {
-                self.store_amount(&price.amount);
-                self.note_inferred_currency(&price);
-                self.row
-                    .set(PURCHASE_CURRENCY, Value::Text(code.to_owned()));
+        let to_price = |mut amount: StatedAmount| {
+            amount.field = PURCHASE_PRICE.into();
+            if let Some(code) = self.row.text(PURCHASE_CURRENCY) {
+                amount.currencies.push(Statement::exactly(
+                    code.to_owned(),
+                    self.place_of_field(PURCHASE_CURRENCY),
+                ));
             }
-            None => self.ask_about_price(price),
+            Price {
+                currency: self.combine_currencies_of_price(&amount),
+                amount,
+            }
+        };
+
+        let mut prices = self
+            .amounts
+            .iter()
+            .filter(is_purchase)
+            .cloned()
+            .map(to_price);
+        let Some(price) = prices.next() else { return };
+        let others: Vec<Price> = prices.collect();
+        let Some(code) = price.currency_code().filter(|_| price.is_usable()) else {
+            return self.ask_about_price(price);
+        };
+
+        self.store_amount(&price.amount);
+        self.row
+            .set(PURCHASE_CURRENCY, Value::Text(code.to_owned()));
+        self.note_inferred_currency(&price);
+        self.note_other_price(&price, &others);
+        // The facts have one Incoterm, which is that of the sale price if there is one.
+        if self.amounts.iter().all(|amount| &*amount.field != PRICE)
+            && self.row.get(EXPORT_VALUE).is_none()
+        {
+            self.derive_incoterm(&price.amount.place);
         }
     }
 
@@ -210,7 +222,7 @@ impl RowDraft<'_> {
         false
     }
 
-    /// Stores a price with its currency. A heading such as "CIF price" also gives the Incoterm.
+    /// Stores a price with its currency. It warns of a sale at a loss.
     fn store_price(&mut self, price: &Price) {
         self.store_amount(&price.amount);
         self.note_inferred_currency(price);
@@ -218,7 +230,19 @@ impl RowDraft<'_> {
             self.set_currency(code);
         }
 
-        let heading = &price.amount.place.column;
+        self.derive_incoterm(&price.amount.place);
+
+        if matches!(self.row.get(PURCHASE_PRICE), Some(Value::Number(paid)) if *paid > price.amount.value)
+            && self.row.text(PURCHASE_CURRENCY) == price.currency_code()
+        {
+            let reason = text!(self.notes.language, "lists-cell-below-purchase-price");
+            self.warn_about(PRICE, &price.amount.place, reason.to_owned());
+        }
+    }
+
+    /// A heading such as "CIF price" gives the Incoterm.
+    fn derive_incoterm(&mut self, place: &Place) {
+        let heading = &place.column;
         if heading_has_stem(heading, "cif|cfr|cip|cpt|dap|dpu|ddp")
             && let Some(term) = Fact::Incoterm
                 .kind()

@@ -1,12 +1,12 @@
 //! Reads the amount of a row for one car, from the cells of amount, currency, base, unit and minimum.
 
 use tongguan_charges::{Cost, CostBase, CostStage, Currency, Decimal, Money};
-use tongguan_language::text;
+use tongguan_language::{Language, text};
 
 use super::{RowReader, Stated};
 use crate::costs::amount::{WrittenAmount, WrittenCurrency, parse_amount, parse_currency};
 use crate::costs::faults::SheetCell;
-use crate::costs::rate::{Sharing, split_off_minimum, split_off_unit};
+use crate::costs::rate::{Sharing, names_other_measure, split_off_minimum, split_off_unit};
 use crate::costs::words::{BASES, Column};
 
 const SHARE_SIGNS: [char; 3] = ['%', '％', '‰'];
@@ -25,11 +25,19 @@ impl<'a> RowReader<'a, '_> {
                 None => parse_amount(amount, language),
             }
         });
-        let base = self.read(Column::Base, |text, language| BASES.parse(text, language));
+        let base = self.read(Column::Base, parse_base);
         let currency = self.read_currency();
 
         match amount? {
-            (cell, WrittenAmount::Percent(percent)) => self.read_share(cell, percent, base, stage?),
+            (cell, WrittenAmount::Percent(percent)) => {
+                let factor = base.map_or(Decimal::ONE, |(_, (_, factor))| factor);
+                self.read_share(
+                    cell,
+                    percent * factor,
+                    base.map(|(cell, (base, _))| (cell, base)),
+                    stage?,
+                )
+            }
             (cell, WrittenAmount::Sum(amount, written)) => {
                 let cars = self.count_cars();
                 let sum = self.read_sum(cell, amount, written, currency)?;
@@ -74,6 +82,7 @@ impl<'a> RowReader<'a, '_> {
                 continue;
             };
             match Sharing::from_unit(unit) {
+                Some(Sharing::Piece) => {}
                 Some(Sharing::Open) => open_cell = Some(cell),
                 Some(Sharing::Cars(cars)) if *count.get_or_insert(cars) == cars => {}
                 Some(Sharing::Cars(_)) => {
@@ -85,6 +94,12 @@ impl<'a> RowReader<'a, '_> {
 
         let name = self.cell(Column::Item)?;
         match (count, Sharing::from_name(name.text), open_cell) {
+            (None, ..) if names_other_measure(name.text) => {
+                self.refuse(name, text!(language, "costs-fault-no-unit"))
+            }
+            (Some(2..), Some(Sharing::Cars(1)), _) => {
+                self.refuse(name, text!(language, "costs-fault-other-count"))
+            }
             (Some(cars), ..) | (None, Some(Sharing::Cars(cars)), _) => Some(cars),
             (None, None, None) => Some(1),
             (.., cell) => self.refuse(
@@ -194,4 +209,15 @@ impl<'a> RowReader<'a, '_> {
 
 fn is_share_sign(text: &str) -> bool {
     text.strip_prefix(SHARE_SIGNS) == Some("")
+}
+
+/// Reads a base with its factor. Insurers write `CIF × 110%`.
+fn parse_base(text: &str, language: Language) -> Result<(CostBase, Decimal), String> {
+    if let Some((base, factor)) = text.split_once(['*', '×', 'x'])
+        && let Ok(WrittenAmount::Percent(percent)) = parse_amount(factor, language)
+        && percent > Decimal::ZERO
+    {
+        return Ok((BASES.parse(base, language)?, percent / Decimal::ONE_HUNDRED));
+    }
+    Ok((BASES.parse(text, language)?, Decimal::ONE))
 }

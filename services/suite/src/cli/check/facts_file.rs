@@ -6,7 +6,7 @@ use serde_json::{Map, Value};
 use time::Date;
 use tongguan_language::Language;
 use tongguan_lists::{List, Listing, Options, ReadPlan, read_text, to_strict_json};
-use tongguan_rules::{FACTS, Facts, nearest_name};
+use tongguan_rules::{FACTS, Fact, Facts, nearest_name};
 
 use super::list::parse_listing_facts;
 use crate::cli::{CommandError, join_texts, output};
@@ -37,8 +37,17 @@ fn read_as_row(path: &Path, json: &Value, today: Date, language: Language) -> Op
         return None;
     }
 
-    let mut options = Options::default();
-    options.language = Some(language);
+    // A bare price is in yuan, as it would be without the unclear value.
+    let mut clear = json.as_object()?.clone();
+    tongguan_lists::read_facts(&mut clear, language);
+    let has_bare_price =
+        clear.contains_key(Fact::Price.name()) && !clear.contains_key(Fact::Currency.name());
+    let options = Options::parse(
+        has_bare_price.then_some(("default", "currency=CNY")),
+        Some(language),
+    )
+    .ok()?;
+
     let mut list =
         List::read_with(format!("[{json}]").as_bytes(), ReadPlan::LISTINGS, &options).ok()?;
     let listing = Listing::from_row(&list.next()?.ok()?, today.into());
@@ -109,7 +118,6 @@ fn remove_unknown_facts(facts: &mut Map<String, Value>) -> Vec<String> {
 #[cfg(test)]
 mod tests {
     use serde_json::json;
-    use tongguan_rules::Fact;
     use tongguan_vocabulary::Ids;
 
     use super::*;
@@ -173,15 +181,17 @@ mod tests {
 
     #[test]
     fn car_in_the_words_of_a_list_loses_only_its_unclear_value() {
-        let car = json!({ "title": "Acme Swift 1.6L", "fuel": "petrol", "mileage": "low", "steering": "either" });
+        let car = json!({ "title": "Acme Swift 1.6L", "fuel": "petrol", "price": 20_000, "mileage": "low", "steering": "either" });
 
         let facts = read_facts_from_text(&car).unwrap();
 
         assert_eq!(facts.word(Fact::Fuel), Some("petrol"));
-        assert!(!facts.is_known(Fact::OdometerKm));
-        assert_eq!(
-            facts.text(Fact::UnreadFacts),
-            Some("vehicle.steering=steering")
+        assert!(facts.is_known(Fact::Price) && !facts.is_known(Fact::OdometerKm));
+        assert!(
+            facts
+                .text(Fact::UnreadFacts)
+                .unwrap()
+                .contains("vehicle.steering")
         );
     }
 
