@@ -19,7 +19,7 @@ const POWER: &str = "implausible-power";
 const ENGINE: &str = "implausible-engine";
 const BODY: &str = "implausible-body";
 const CATEGORY: &str = "implausible-category";
-/// It has no value, because a buyer reads it.
+/// This warning names no amount, because a buyer must not learn the purchase price from it.
 const PRICE: &str = "implausible-price";
 const RATE: &str = "implausible-rate";
 

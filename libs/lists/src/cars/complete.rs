@@ -13,6 +13,7 @@ use crate::cars::draft::{RowDraft, ValueForOtherField};
 use crate::cars::powertrain::PowertrainOrigin;
 use crate::cars::row::{CarRow, CellFault, ValueSource};
 use crate::cars::statements::Place;
+use crate::cars::title_facts::differs_from_title;
 use crate::values::cell::Cell;
 use crate::values::descriptions::{SteeringMention, find_steering_mention, find_true_mileage};
 use crate::values::fields::{HISTORY, MOTOR_POWER};
@@ -104,11 +105,9 @@ impl RowDraft<'_> {
 
     /// True if a column of horsepower states another power than these kilowatts.
     fn contradicts_horsepower(&self, kilowatts: &Value) -> bool {
-        const TOLERANCE: f64 = 0.05;
-
         match (self.row.get(Fact::PowerHp.name()), kilowatts) {
             (Some(Value::Number(hp)), Value::Number(kw)) => {
-                *hp > 0.0 && (hp * HORSEPOWER - kw).abs() > TOLERANCE * kw
+                *hp > 0.0 && differs_from_title(hp * HORSEPOWER, *kw)
             }
             _ => false,
         }

@@ -18,9 +18,6 @@ pub(crate) fn find_differing_values(
     of_title: &[Cell],
     stated: &Facts,
 ) -> Vec<(String, serde_json::Value)> {
-    /// Titles round their numbers.
-    const TOLERANCE: f64 = 0.05;
-
     let read_number = |fact| stated.show(fact).value?.parse::<f64>().ok();
     let differs = |fact: Fact, value: &serde_json::Value| match value.as_f64() {
         Some(number) => read_number(fact)
@@ -29,7 +26,7 @@ pub(crate) fn find_differing_values(
                     .filter(|_| fact == Fact::PowerKw)
                     .map(|hp| hp * HORSEPOWER)
             })
-            .is_some_and(|own| (own - number).abs() > TOLERANCE * number),
+            .is_some_and(|own| differs_from_title(own, number)),
         None => stated.word(fact).is_some_and(|word| value != word),
     };
 
@@ -43,4 +40,11 @@ pub(crate) fn find_differing_values(
             is_kept.then(|| (of_title.name().to_owned(), value))
         })
         .collect()
+}
+
+/// True if a stated number differs from that of a title by more than the title's rounding.
+pub(crate) fn differs_from_title(stated: f64, of_title: f64) -> bool {
+    const TOLERANCE: f64 = 0.05;
+
+    (stated - of_title).abs() > TOLERANCE * of_title
 }

@@ -10,7 +10,7 @@ use super::faults::Faults;
 use super::items::ItemName;
 use super::rows::Stated;
 use super::words::ALL_MARKETS;
-use crate::values::phrases::{PhraseMatcher, normalise_case};
+use crate::values::phrases::{PhraseMatcher, contains_any, normalise_case};
 
 #[rustfmt::skip]
 static BODIES: LazyLock<PhraseMatcher<&[BodyKind]>> = LazyLock::new(|| PhraseMatcher::new([
@@ -199,7 +199,7 @@ fn check_one_kind_of_shipment(lines: &[Stated<'_, CostLine>], faults: &mut Fault
         lines.iter().find(|(_, line)| {
             line.stage == CostStage::Freight
                 && line.has_amount()
-                && ItemName::read(&line.name).contains_any(words)
+                && contains_any(&normalise_case(&line.name), words)
         })
     };
 

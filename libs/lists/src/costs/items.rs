@@ -5,7 +5,7 @@ use std::sync::LazyLock;
 use tongguan_charges::{CostStage, Transport};
 
 use super::rate::remove_count;
-use crate::values::phrases::{PhraseMatcher, normalise_case};
+use crate::values::phrases::{PhraseMatcher, contains_any, normalise_case};
 use crate::values::spelling::normalize;
 
 /// The meaning of a word in the name of a cost.
@@ -102,10 +102,6 @@ impl ItemName {
         self.letters_without(|_| false)
     }
 
-    pub(super) fn contains_any(&self, parts: &str) -> bool {
-        parts.split('|').any(|part| self.text.contains(part))
-    }
-
     /// True for a name such as "Grand total" or "CIF Dubai", which cannot be a cost of its own. "FOB costs" and "Total freight" can.
     pub(super) fn is_whole_price(&self) -> bool {
         const COSTS: &str = "cost|charge|fee|doc|door|费|расход|сбор";
@@ -117,7 +113,8 @@ impl ItemName {
                 .into_iter()
                 .any(|word| self.has(word));
         if self.has(ItemWord::Total) {
-            return self.has(ItemWord::WholePrice) || !names_work && !self.contains_any(STAGES);
+            return self.has(ItemWord::WholePrice)
+                || !names_work && !contains_any(&self.text, STAGES);
         }
 
         let begins_with_price = WORDS
@@ -130,7 +127,7 @@ impl ItemName {
                 .is_empty();
         (begins_with_price || is_only_price)
             && !names_work
-            && (!self.contains_any(COSTS) || self.text.contains("landed"))
+            && (!contains_any(&self.text, COSTS) || self.text.contains("landed"))
     }
 
     /// True for a name that may sum up the other rows of its stage.
@@ -159,8 +156,7 @@ impl ItemName {
     pub(super) fn is_margin(&self) -> bool {
         const STEMS: &str = "margin|profit|markup|利润|毛利|加价|差价|марж|наценк|прибыл";
 
-        let letters = normalize(&self.text);
-        STEMS.split('|').any(|stem| letters.contains(stem))
+        contains_any(&normalize(&self.text), STEMS)
     }
 
     pub(super) fn is_rebate(&self) -> bool {

@@ -4,7 +4,7 @@ use std::sync::LazyLock;
 
 use regex::Regex;
 
-use crate::values::phrases::{compile, normalise_case};
+use crate::values::phrases::{compile, contains_any, normalise_case};
 
 /// No truck, container or railway wagon holds more cars.
 const MAX_CARS: u32 = 50;
@@ -50,9 +50,9 @@ impl Sharing {
             return Some(Self::Cars(1));
         }
 
-        let has_any = |words: &str| words.split('|').any(|word| name.contains(word));
         let is_per_container = PER_CONTAINER.is_match(&name);
-        let is_whole_load = (is_per_container || has_any(CONTAINERS)) && !has_any(PARTS_OF_LOAD);
+        let is_whole_load = (is_per_container || contains_any(&name, CONTAINERS))
+            && !contains_any(&name, PARTS_OF_LOAD);
         match read_count(&name) {
             Some(count) if is_whole_load || count == Self::Cars(1) => Some(count),
             Some(_) => Some(Self::Open),

@@ -4,7 +4,7 @@ use std::sync::LazyLock;
 
 use tongguan_rules::Fact;
 
-use crate::values::phrases::{PhraseMatcher, is_non_chinese_letter, normalise_case};
+use crate::values::phrases::{PhraseMatcher, contains_any, is_non_chinese_letter, normalise_case};
 use crate::values::spelling::normalize;
 
 pub(crate) const PRICE: &str = Fact::Price.name();
@@ -102,13 +102,10 @@ pub fn names_purchase_price(heading: &str) -> bool {
     const OTHER_SUBJECTS: &str = "币种|货币|单位|日期|currency|currencycode|date|валюта|дата";
 
     let letters = normalize(heading);
-    let has_any = |words: &str| words.split('|').any(|word| letters.contains(word));
     let before_remark = normalize(heading.split(['(', '（']).next().unwrap_or_default());
-    has_any(PURCHASE)
-        && has_any(PRICES)
-        && !OTHER_AMOUNTS
-            .split('|')
-            .any(|word| before_remark.contains(word))
+    contains_any(&letters, PURCHASE)
+        && contains_any(&letters, PRICES)
+        && !contains_any(&before_remark, OTHER_AMOUNTS)
         && !OTHER_SUBJECTS
             .split('|')
             .any(|word| letters.starts_with(word) || letters.ends_with(word))

@@ -100,6 +100,11 @@ impl<T: Copy> PhraseMatcher<T> {
     }
 }
 
+/// True if a text has one of these parts, even inside a word. The parts are separated by `|`.
+pub(crate) fn contains_any(text: &str, parts: &str) -> bool {
+    parts.split('|').any(|part| text.contains(part))
+}
+
 /// Compiles a pattern of this crate.
 #[expect(
     clippy::expect_used,

@@ -138,7 +138,7 @@ pub(crate) fn read_engine_description(text: &str, location: TextLocation) -> Vec
     if let Some(powertrain) = cells
         .iter_mut()
         .find(|cell| **cell == Cell::code("powertrain", "ICE"))
-        && numbers.iter().any(NumberInText::is_electric_range)
+        && has_electric_range(text, &numbers)
     {
         *powertrain = HYBRID.to_cell();
     }
@@ -153,6 +153,18 @@ pub(crate) fn read_engine_description(text: &str, location: TextLocation) -> Vec
         cells.push(Cell::new("power_kw", Value::Number(power)));
     }
     cells
+}
+
+fn has_electric_range(text: &str, numbers: &[NumberInText<'_>]) -> bool {
+    const MILEAGE_WORDS: [&str; 7] = ["only", "driven", "mileage", "new", "准新", "新车", "пробег"];
+
+    let last_word = MILEAGE_WORDS
+        .iter()
+        .filter_map(|word| text.rfind(word))
+        .max();
+    numbers.iter().any(|number| {
+        number.is_electric_range(last_word.is_some_and(|start| start > number.before.len()))
+    })
 }
 
 /// A number in a text, with the text on both sides.
@@ -392,7 +404,7 @@ impl NumberInText<'_> {
     }
 
     /// True for a distance that a hybrid drives on its battery: called a range, or inside the name of a trim, as in `1.5T 110km Max`.
-    fn is_electric_range(&self) -> bool {
+    fn is_electric_range(&self, precedes_mileage_word: bool) -> bool {
         const RANGES_KM: std::ops::RangeInclusive<u16> = 40..=350;
 
         let Some(unit) = self.following_unit(&["km", "км", "公里"]) else {
@@ -403,11 +415,8 @@ impl NumberInText<'_> {
             .trim_end()
             .strip_suffix(['t', 'l'])
             .is_some_and(|size| size.ends_with(|digit: char| digit.is_ascii_digit()));
-        let is_mileage = ["only", "driven", "mileage", "new", "准新", "新车", "пробег"]
-            .iter()
-            .any(|word| self.after.contains(word));
         let is_in_trim = follows_engine
-            && !is_mileage
+            && !precedes_mileage_word
             && self
                 .after
                 .strip_prefix("km")

@@ -5,7 +5,7 @@ use std::sync::LazyLock;
 use regex::{Captures, Regex};
 use tongguan_rules::Fact;
 
-use crate::values::phrases::{compile, normalise_case};
+use crate::values::phrases::{compile, contains_any, normalise_case};
 use crate::values::written::clean_cell;
 
 /// A number with the words around it that make it a price, or something else.
@@ -75,8 +75,7 @@ pub fn remove_prices_from_title(title: &str, read_fact: impl Fn(Fact) -> Option<
 pub(crate) fn mentions_purchase(title: &str) -> bool {
     const WORDS: &str = "收车|收购|收价|采购|进货|进价|购入|买入|拿车|成本|底价|purchase|cost|paid|bought|закуп|себестоим|куплен";
 
-    let title = normalise_case(title);
-    WORDS.split('|').any(|word| title.contains(word))
+    contains_any(&normalise_case(title), WORDS)
 }
 
 fn is_price(number: &Captures<'_>, prices: &[f64]) -> bool {

@@ -194,6 +194,10 @@ fn words_of_the_trade_give_body_and_drive() {
         );
     }
     assert_vehicle(
+        &car_with("Title", "Swift 1.5L 90km only"),
+        json!({ "powertrain": "ICE" }),
+    );
+    assert_vehicle(
         &car_with("Title", "Swift 1.5L, 90 km"),
         json!({ "powertrain": "ICE" }),
     );

@@ -187,11 +187,9 @@ mod tests {
 
         assert_eq!(facts.word(Fact::Fuel), Some("petrol"));
         assert!(facts.is_known(Fact::Price) && !facts.is_known(Fact::OdometerKm));
-        assert!(
-            facts
-                .text(Fact::UnreadFacts)
-                .unwrap()
-                .contains("vehicle.steering")
+        assert_eq!(
+            facts.text(Fact::UnreadFacts),
+            Some("vehicle.steering=steering")
         );
     }
 
