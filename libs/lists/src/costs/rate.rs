@@ -15,7 +15,7 @@ const NUMBER_WORDS: [&str; 2] = [
 
 static COUNT: LazyLock<Regex> = LazyLock::new(|| {
     compile(
-        r"装(?<loaded>[0-9二三四五六七八九十]+)|(?<number>[0-9]+(?:[-~–/.][0-9]+)?|[一二三四五六七八九十]+|\b(?:two|three|four|five|six))[ -]?(?:[台辆车]|(?:cars?|units?|vehicles?|sedans|suvs|авто|а/м|автомобил[а-я]+|машин[а-я]*|шт)\b)",
+        r"[1一]装(?<loaded>[0-9二三四五六七八九十]+(?:[-~–/或至到][0-9二三四五六七八九十]+)?)|(?<number>[0-9]+(?:[-~–/.][0-9]+)?|[一二三四五六七八九十]+|\b(?:two|three|four|five|six))[ -]?(?:[台辆车]|(?:cars?|units?|vehicles?|sedans|suvs|авто|а/м|автомобил[а-я]+|машин[а-я]*|шт)\b)",
     )
 });
 static PER_CAR: LazyLock<Regex> = LazyLock::new(|| {
@@ -141,5 +141,22 @@ pub(super) fn split_off_minimum(text: &str) -> (&str, Option<&str>) {
             found.name("sum").map(|sum| sum.as_str()),
         ),
         None => (text, None),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_one_exact_number_of_cars_divides_a_load() {
+        for (name, expected) in [
+            ("40HQ装3台", Some(Sharing::Cars(3))),
+            ("40HQ装3-4台", Some(Sharing::Open)),
+            ("海运费(一装3-4)", Some(Sharing::Open)),
+            ("滚装5米以下", None),
+        ] {
+            assert_eq!(Sharing::from_name(name), expected, "{name}");
+        }
     }
 }

@@ -160,17 +160,25 @@ fn infer_transport(route: &Route) -> Option<Transport> {
     names.iter().any(by_water).then_some(Transport::Water)
 }
 
-/// Refuses a row such as "Total freight" beside other costs of its stage. Alone, it is the forwarder's one rate.
+/// Refuses a total beside another cost of its stage, which may be a second total.
 fn check_totals(lines: &[Stated<'_, CostLine>], faults: &mut Faults) {
-    let (totals, parts): (Vec<_>, Vec<_>) = lines
-        .iter()
-        .partition(|(_, line)| ItemName::read(&line.name).is_total());
+    for (index, (cell, total)) in lines.iter().enumerate() {
+        if !ItemName::read(&total.name).is_total() {
+            continue;
+        }
 
-    for (cell, total) in totals {
-        if parts
-            .iter()
-            .any(|(_, line)| line.stage == total.stage && !line.is_insurance && line.has_amount())
-        {
+        let mut others = lines[..index].iter().chain(&lines[index + 1..]);
+        let shares_a_car = |line: &CostLine| {
+            BodyKind::ALL
+                .iter()
+                .any(|body| line.is_for(*body) && total.is_for(*body))
+        };
+        if others.any(|(_, line)| {
+            line.stage == total.stage
+                && !line.is_insurance
+                && line.has_amount()
+                && shares_a_car(line)
+        }) {
             faults.add_for_cell(*cell, text!(faults.language, "costs-fault-total"));
         }
     }

@@ -22,7 +22,7 @@ static NUMBER: LazyLock<Regex> = LazyLock::new(|| {
             (?<groups> (?:\s[0-9]{3}(?-u:\b))+ )?
           | [一二两三四五六七八九十百点壹贰叁肆伍陆柒捌玖拾佰]+[万萬][零一二两三四五六七八九十百千壹贰叁肆伍陆柒捌玖拾佰仟]* )
         (?: (?<myriads> \ ?[万萬](?:[0-9]+千?)? | w[0-9]*(?-u:\b) ) | (?<thousands> k(?-u:\b) | \ ?тыс[а-я]*\.? ) )?
-        (?: (?<measure> \ ?(?:多?公里|千米|км|(?:km|kms|mi|miles|cc|ml|kg|kw|kwh|hp|ps|mm)(?-u:\b)) | [款年座] | [lt](?-u:\b) )
+        (?: (?<measure> \ ?(?:多?公里|千米|км|(?:km|kms|mi|miles|cc|ml|kg|kw|kwh|hp|ps|mm)(?-u:\b)) | [款年座] | 收[藏官] | [lt](?-u:\b) )
           | (?<currency> 元?收的? | [元块$€₽¥￥] | \ [$€₽](?:$|[\ ,]) | \ ?(?:美元|美金|人民币|юан[а-я]*|руб[а-я]*|долл[а-я]*|(?:cny|rmb|yuan|usd|eur|rub)(?-u:\b)) ) )?",
     )
 });
@@ -168,6 +168,7 @@ mod tests {
         for title in [
             "远行 3.2万公里 2.0T",
             "比亚迪 2021款 元Pro",
+            "远行 2021收藏版",
             "Acme 3008 1.6, 2021, 58 500 км",
             "Acme 6 4WD 110kW 59k miles",
         ] {

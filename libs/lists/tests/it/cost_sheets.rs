@@ -248,3 +248,10 @@ fn ordinary_cost_with_a_word_of_a_duty_or_a_body_is_read() {
         assert_eq!(sheet.routes[0].lines[3].choice, None, "{row}");
     }
 }
+
+#[test]
+fn two_totals_of_a_stage_are_not_added_up() {
+    let sheet = SHIPPED.replace("RoRo", "Total freight") + "\nTotal shipping,freight,$900";
+
+    assert_faults(sheet.as_bytes(), &[(3, "is a total"), (5, "is a total")]);
+}
