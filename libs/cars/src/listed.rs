@@ -11,7 +11,7 @@ use tongguan_api::registry::v1 as pb;
 use tongguan_facts::Fact;
 use tongguan_vocabulary::evidence::DeclaredHistory;
 
-use crate::evidence::encode_history;
+use crate::evidence::{decode_doubt, encode_history};
 
 /// A vehicle to register, and which of its fields the list states.
 #[derive(Debug, Clone, Default, PartialEq)]
@@ -47,7 +47,10 @@ impl ListedVehicle {
             reading: row.odometer_reading,
             status_letters: row.status_letters,
             mortgage: stated_mortgage(facts, today),
-            history: DeclaredHistory::from_facts(facts),
+            history: DeclaredHistory::from_facts(
+                facts,
+                row.doubts.iter().map(decode_doubt).collect(),
+            ),
             headings,
             transfer: None,
             stated: row.stated_fields.into_iter().map(Into::into).collect(),

@@ -13,6 +13,7 @@ mod facts;
 mod finding;
 mod inspection;
 mod inspection_history;
+mod list_doubt;
 mod maintenance;
 mod odometer_drop;
 mod odometer_history;
@@ -38,6 +39,7 @@ pub use facts::{FactCollector, facts_from_evidence, merge_declared_facts};
 pub use finding::{CarFinding, FindingKind, FindingSource, summarise_findings};
 pub use inspection::{AdmittedBy, AttestedRegistration, Inspection, IssuingBody, inspection_facts};
 pub use inspection_history::{InspectionHistory, OtherReports};
+pub use list_doubt::ListDoubt;
 pub use maintenance::{Maintenance, maintenance_facts};
 pub use odometer_drop::{
     OdometerDrop, find_odometer_drop, is_significantly_lower, reading_tolerance_km,

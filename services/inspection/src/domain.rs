@@ -39,6 +39,7 @@ pub(crate) mod inspection_body;
 pub(crate) mod item_verdict;
 pub(crate) mod lossless_float;
 pub(crate) mod notice;
+pub(crate) mod omission;
 pub(crate) mod other_reports;
 pub(crate) mod picture;
 pub(crate) mod printed_report;

@@ -166,3 +166,19 @@ fn reported_damage_counts_regardless_of_the_inspectors_comment() {
     assert!(damage_of(Warn, "not reported").is_empty(), "a missing item");
     assert!(damage_of(Pass, "").is_empty());
 }
+
+#[test]
+fn wording_of_a_reason_does_not_decide_whether_a_car_was_flooded() {
+    let damage_of = |unanswered: bool, reason: &str| {
+        reported_damage(&[inspection::ItemResult {
+            item: "history.flood".to_owned(),
+            verdict: inspection::ItemVerdict::Warn.into(),
+            reason: reason.to_owned(),
+            unanswered: Some(unanswered),
+            ..Default::default()
+        }])
+    };
+
+    assert!(damage_of(true, "left out").is_empty());
+    assert_eq!(damage_of(false, "not reported"), ["flood"]);
+}

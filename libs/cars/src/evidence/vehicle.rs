@@ -6,11 +6,11 @@ use tongguan_api::registry::v1 as registry;
 use tongguan_api::registry::v1::scrapping::Verdict as Scrapping;
 use tongguan_rpc::wire::{enum_name, parse_odometer};
 use tongguan_vocabulary::PartialDate;
-use tongguan_vocabulary::evidence::DeclaredHistory;
 use tongguan_vocabulary::evidence::{
     Author, BanKind, BanOrigin, CarFinding, Correction, ExportBan, Notice, Prohibition, Reading,
     Transfer, Vehicle,
 };
+use tongguan_vocabulary::evidence::{DeclaredHistory, ListDoubt};
 
 use super::convert_date;
 
@@ -117,7 +117,11 @@ pub fn convert_vehicle(vehicle: registry::Vehicle) -> Vehicle {
             .collect(),
         status_known: vehicle.status_time.is_some(),
         status_letters: vehicle.status_letters,
-        history: vehicle.history.map(decode_history).unwrap_or_default(),
+        // Evidence is hashed, and no rule reads the parts of a doubt.
+        history: DeclaredHistory {
+            doubts: Vec::new(),
+            ..vehicle.history.map(decode_history).unwrap_or_default()
+        },
         readings: vehicle
             .odometer_readings
             .into_iter()
@@ -253,6 +257,7 @@ pub fn decode_history(history: registry::DeclaredHistory) -> DeclaredHistory {
         previous_uses: history.previous_uses,
         odometer_tampered: history.odometer_tampered,
         unread_column: history.unread_column,
+        doubts: history.doubts.iter().map(decode_doubt).collect(),
     }
 }
 
@@ -263,5 +268,19 @@ pub fn encode_history(history: DeclaredHistory) -> Option<registry::DeclaredHist
         previous_uses: history.previous_uses,
         odometer_tampered: history.odometer_tampered,
         unread_column: history.unread_column,
+        doubts: history.doubts.iter().map(encode_doubt).collect(),
     })
+}
+
+/// Converts a doubt of a list from the API.
+pub fn decode_doubt(doubt: &registry::ListDoubt) -> ListDoubt {
+    ListDoubt::new(&doubt.place, doubt.is_line)
+}
+
+/// Converts a doubt of a list for the API.
+pub fn encode_doubt(doubt: &ListDoubt) -> registry::ListDoubt {
+    registry::ListDoubt {
+        place: doubt.place.clone(),
+        is_line: doubt.is_line,
+    }
 }

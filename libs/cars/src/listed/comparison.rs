@@ -216,21 +216,18 @@ pub fn combined_history(car: &ListedVehicle, vehicle: &pb::Vehicle) -> DeclaredH
 
     history.odometer_tampered |= car.history.odometer_tampered;
 
-    // The number of a line means nothing in another list.
-    let is_unchecked = |place: &&str| {
-        !car.headings.iter().any(|heading| heading == place)
-            && !place.contains(|digit: char| digit.is_ascii_digit())
-    };
-    let unchecked: Vec<&str> = history
-        .unread_column
-        .split(", ")
-        .filter(is_unchecked)
-        .collect();
-    history.unread_column = if car.history.unread_column.is_empty() {
-        unchecked.join(", ")
-    } else {
-        car.history.unread_column.clone()
-    };
+    // An earlier doubt stays if this list repeats it, or lacks the column that could end it.
+    let (earlier, listed) = (history.list_doubts(), car.history.list_doubts());
+    let remaining = earlier.iter().filter(|doubt| {
+        listed.contains(doubt) || !doubt.is_line && !car.headings.contains(&doubt.place)
+    });
+    let added = listed.iter().filter(|doubt| !earlier.contains(doubt));
+    let doubts: Vec<_> = remaining.chain(added).cloned().collect();
+
+    // The same text is the same doubt, even if the registry lacks its parts.
+    if doubts != earlier && history.unread_column != car.history.unread_column {
+        history.set_doubts(doubts);
+    }
     history
 }
 
@@ -396,6 +393,8 @@ fn to_camel_case(name: &str) -> String {
 
 #[cfg(test)]
 mod tests {
+    use tongguan_vocabulary::evidence::ListDoubt;
+
     use tongguan_api::google::r#type::Date;
 
     use super::*;
@@ -526,5 +525,56 @@ mod tests {
 
         assert_eq!(doubt_after("Colour"), "Remarks");
         assert_eq!(doubt_after("Remarks"), "");
+    }
+
+    fn history_with_doubts(doubts: &[(&str, bool)]) -> DeclaredHistory {
+        let mut history = DeclaredHistory::default();
+        history.set_doubts(
+            doubts
+                .iter()
+                .map(|(place, is_line)| ListDoubt::new(place, *is_line))
+                .collect(),
+        );
+        history
+    }
+
+    #[test]
+    fn doubt_about_a_column_outlasts_other_lists_whatever_its_heading_looks_like() {
+        let earlier = [
+            ("备注1", false),
+            ("line 2", false),
+            ("Damage, if any", false),
+            ("row 7", true),
+        ];
+        let vehicle = pb::Vehicle {
+            history: encode_history(history_with_doubts(&earlier)),
+            ..Default::default()
+        };
+        let car = ListedVehicle {
+            headings: ["Damage, if any".to_owned(), "Notes".to_owned()].into(),
+            history: history_with_doubts(&[("Notes", false)]),
+            ..ListedVehicle::default()
+        };
+
+        assert_eq!(
+            combined_history(&car, &vehicle).unread_column,
+            "备注1, line 2, Notes"
+        );
+    }
+
+    #[test]
+    fn doubts_that_were_stored_as_one_text_lose_only_their_lines() {
+        let vehicle = pb::Vehicle {
+            history: Some(pb::DeclaredHistory {
+                unread_column: "第 3 行, 备注1, line 12, строка 4".into(),
+                ..Default::default()
+            }),
+            ..Default::default()
+        };
+
+        assert_eq!(
+            combined_history(&ListedVehicle::default(), &vehicle).unread_column,
+            "备注1"
+        );
     }
 }

@@ -121,7 +121,7 @@ impl RowDraft<'_> {
         source_field: &str,
         fallback_text: &str,
     ) {
-        let Place { column, text } = self.place_of_field(source_field);
+        let Place { column, text, .. } = self.place_of_field(source_field);
         let text = if text.is_empty() {
             fallback_text
         } else {
@@ -204,7 +204,7 @@ impl RowDraft<'_> {
                 // A cell with several facts may have the date of an advertisement for a car that was never registered.
                 Some(_) if &*cell.field == "first_registered" && self.conflicts_with_row(&cell) => {
                 }
-                Some(Place { column, text }) => {
+                Some(Place { column, text, .. }) => {
                     self.add_derived_value(cell, &column, &text);
                 }
                 None if &*cell.field == "powertrain" => {
@@ -251,7 +251,7 @@ impl RowDraft<'_> {
         };
         let limit = f64::from(shown_km) + TOLERANCE_KM;
 
-        for Place { column, text } in &self.free_texts {
+        for Place { column, text, .. } in &self.free_texts {
             if find_true_mileage(&normalise_case(text)).is_some_and(|distance| distance > limit) {
                 let reason = text!(self.row.language, "lists-cell-unclear-remark");
                 let warning = CellFault {
@@ -267,7 +267,7 @@ impl RowDraft<'_> {
     /// Reads the steering side from free text. Answers assume left-hand drive, so a mention that is unclear, or that contradicts
     /// another cell, must not pass as a plain yes.
     fn derive_steering(&mut self) {
-        for Place { column, text } in std::mem::take(&mut self.free_texts) {
+        for Place { column, text, .. } in std::mem::take(&mut self.free_texts) {
             let stated_side = self.row.text("steering");
 
             match find_steering_mention(&normalise_case(&text)) {
@@ -363,16 +363,13 @@ impl RowDraft<'_> {
             .row
             .text("model")
             .filter(|model| !is_manufacturer_type_code(model))
-            .map(|model| Place {
-                column: self.row.heading("model"),
-                text: model.to_owned(),
-            });
+            .map(|model| Place::new(&self.row.heading("model"), model));
         let title_count = self.titles.len();
         self.titles.extend(model);
 
         let make = self.row.text("brand").unwrap_or_default().to_owned();
 
-        for (index, Place { column, text }) in self.titles.clone().into_iter().enumerate() {
+        for (index, Place { column, text, .. }) in self.titles.clone().into_iter().enumerate() {
             for cell in title::parse_title_of_make(&text, &make) {
                 // In the model column, a number alone is a name and not a year, as in the Peugeot 2008.
                 let is_model_name =
@@ -406,15 +403,15 @@ impl RowDraft<'_> {
             return;
         }
 
-        let manufacturer = self.row.text("manufacturer").map(|name| Place {
-            column: self.row.heading("manufacturer"),
-            text: name.to_owned(),
-        });
+        let manufacturer = self
+            .row
+            .text("manufacturer")
+            .map(|name| Place::new(&self.row.heading("manufacturer"), name));
         // A title is more exact than a manufacturer of several makes.
         let candidates = std::mem::take(&mut self.titles)
             .into_iter()
             .chain(manufacturer);
-        for Place { column, text } in candidates {
+        for Place { column, text, .. } in candidates {
             if let Some(make) = makes::find_make(&text) {
                 self.add_derived_value(Cell::code("brand", make), &column, &text);
                 return;

@@ -522,8 +522,5 @@ fn read_fuel_or_powertrain_in_wrong_column(field: &str, text: &str) -> Option<Ce
 }
 
 fn cell_with_heading(column: &Column, text: &str) -> Place {
-    Place {
-        column: column.heading.clone(),
-        text: text.to_owned(),
-    }
+    Place::new(&column.heading, text)
 }

@@ -3,8 +3,10 @@
 use std::sync::Arc;
 
 use tongguan_rules::Fact;
+use tongguan_vocabulary::evidence::ListDoubt;
 
 use crate::cars::row::CarRow;
+use crate::cars::statements::Place;
 use crate::values::mentions::{
     self, MentionPolarity, Restriction, RestrictionMention, RestrictionQuestion, TextTopic,
 };
@@ -15,16 +17,14 @@ use crate::values::written::is_blank_value;
 
 /// The fact that names the columns which were not understood.
 pub(crate) const UNREAD_COLUMN: &str = Fact::UnreadColumn.name();
-/// Maximum length of a text fact in characters.
-const MAX_FACT_LENGTH: usize = 200;
 
 /// The restrictions, such as theft or a mortgage, that the cells of one row affirm or deny.
 #[derive(Debug, Clone, Default)]
 pub(crate) struct StatedRestrictions {
     affirmed: Vec<AffirmedRestriction>,
     denied: Vec<Restriction>,
-    /// Headings of the cells that were not understood.
-    unread: Vec<Arc<str>>,
+    /// The texts that were not understood.
+    unread: Vec<ListDoubt>,
 }
 
 /// A restriction that a cell affirms, with that cell as evidence.
@@ -37,9 +37,9 @@ struct AffirmedRestriction {
 
 impl StatedRestrictions {
     /// Nothing but a doubt about the text at this place.
-    pub(crate) fn doubting(place: &Arc<str>) -> Self {
+    pub(crate) fn doubting(place: &Place) -> Self {
         Self {
-            unread: vec![place.clone()],
+            unread: vec![ListDoubt::new(&place.column, place.is_line)],
             ..Self::default()
         }
     }
@@ -177,8 +177,16 @@ impl StatedRestrictions {
 
     /// Records a column that can bar the car and was not understood.
     pub(crate) fn record_unreadable_column(&mut self, heading: &Arc<str>) {
-        if !self.unread.contains(heading) {
-            self.unread.push(heading.clone());
+        let doubt = ListDoubt::new(heading, false);
+        if !self.unread.contains(&doubt) {
+            self.unread.push(doubt);
+        }
+    }
+
+    /// Notes that all its texts stand on a line outside the table.
+    pub(crate) fn mark_as_line(&mut self) {
+        for doubt in &mut self.unread {
+            doubt.is_line = true;
         }
     }
 
@@ -229,9 +237,16 @@ impl StatedRestrictions {
         synchronise_police_status_fields(row);
 
         if !self.unread.is_empty() {
-            let headings = self.unread.join(", ");
-            let headings = headings.chars().take(MAX_FACT_LENGTH).collect();
-            row.set(UNREAD_COLUMN, Value::Text(headings));
+            row.doubts = self
+                .unread
+                .iter()
+                .take(ListDoubt::MAX_COUNT)
+                .cloned()
+                .collect();
+            row.set(
+                UNREAD_COLUMN,
+                Value::Text(ListDoubt::join_places(&row.doubts)),
+            );
         }
     }
 }

@@ -34,7 +34,10 @@ pub(crate) struct OutsideText {
 pub(crate) fn place_of_line(record: &Record, language: Language) -> Place {
     let cells: Vec<&str> = record.non_empty_cells().map(|(_, text)| text).collect();
     let name: Arc<str> = text!(language, "lists-place-line", line = record.line).into();
-    Place::new(&name, &cells.join("; "))
+    Place {
+        is_line: true,
+        ..Place::new(&name, &cells.join("; "))
+    }
 }
 
 impl OutsideText {
@@ -46,7 +49,7 @@ impl OutsideText {
 
         let text = normalise_case(&place.text);
         if outside.history.is_alarming() && !is_plain_clause(&text) {
-            outside.history = StatedRestrictions::doubting(&place.column);
+            outside.history = StatedRestrictions::doubting(place);
         }
 
         match find_steering_mention(&text) {
@@ -61,6 +64,10 @@ impl OutsideText {
                 outside.steering.push(Place::new(&place.column, word));
             }
             Some(_) => outside.history.record_unreadable_column(&place.column),
+        }
+
+        if place.is_line {
+            outside.history.mark_as_line();
         }
 
         let unit = find_unit_of_prices(&place.text);
@@ -88,7 +95,7 @@ impl OutsideText {
     pub(crate) fn add_footnote(&mut self, place: &Place, notes: &mut ListNotes) {
         let mut footnote = Self::read(place);
         if footnote.history.is_alarming() {
-            footnote.history = StatedRestrictions::doubting(&place.column);
+            footnote.history = StatedRestrictions::doubting(place);
             ask_about(place, notes);
         } else {
             footnote.history = StatedRestrictions::default();
@@ -132,7 +139,7 @@ impl OutsideText {
                 .iter()
                 .any(|side| side.text != LEFT_HAND_DRIVE)
         {
-            section.history = StatedRestrictions::doubting(&place.column);
+            section.history = StatedRestrictions::doubting(place);
             ask_about(place, notes);
         } else if !section.price_units.is_empty() {
             let text = abbreviate_cell(&place.text);

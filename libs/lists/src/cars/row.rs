@@ -4,6 +4,7 @@ use std::collections::HashMap;
 use std::sync::Arc;
 
 use tongguan_language::{Language, text};
+use tongguan_vocabulary::evidence::ListDoubt;
 
 use crate::quotes::in_quotes;
 use crate::values::cell::Cell;
@@ -94,6 +95,8 @@ pub struct CarRow {
     pub warnings: Vec<CellFault>,
     /// The fields of the vehicle whose values come from a sales title, not from the registration certificate.
     pub guessed_fields: Vec<&'static str>,
+    /// The texts that may bar the car and were not understood.
+    pub doubts: Vec<ListDoubt>,
     /// The values that its titles state, whether or not a column beat them.
     pub(crate) title_values: Vec<Cell>,
     pub(crate) sources: Vec<ValueSource>,

@@ -10,6 +10,8 @@ use std::sync::Arc;
 pub(crate) struct Place {
     pub(crate) column: Arc<str>,
     pub(crate) text: String,
+    /// True for a line outside the table.
+    pub(crate) is_line: bool,
 }
 
 impl Place {
@@ -17,6 +19,7 @@ impl Place {
         Self {
             column: column.clone(),
             text: text.to_owned(),
+            is_line: false,
         }
     }
 }

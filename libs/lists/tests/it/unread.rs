@@ -174,3 +174,20 @@ fn heading_with_wide_spaces_is_quoted_as_written() {
         car.derived
     );
 }
+
+#[test]
+fn doubt_says_whether_it_is_about_a_line_or_a_column() {
+    let file = "some of these may be flooded\nMake,Year,Misc1\nAcme,2021,flooded\n";
+    let options = Options::parse_lines("", Some(Language::English)).unwrap();
+
+    let mut list = List::read_with(file.as_bytes(), ReadPlan::LISTINGS, &options).unwrap();
+    let row = list.next().unwrap().unwrap();
+
+    let mut doubts: Vec<_> = row
+        .doubts
+        .iter()
+        .map(|doubt| (doubt.place.as_str(), doubt.is_line))
+        .collect();
+    doubts.sort_unstable();
+    assert_eq!(doubts, [("Misc1", false), ("line 1", true)]);
+}

@@ -4,8 +4,8 @@ use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 use tongguan_facts::Fact;
 
-use super::FactMap;
 use super::damage::{DAMAGE_FACT, merge_damage};
+use super::{FactMap, ListDoubt};
 
 const PREVIOUS_USE_FACT: &str = Fact::PreviousUse.name();
 const ODOMETER_TAMPERED_FACT: &str = Fact::OdometerTampered.name();
@@ -23,6 +23,9 @@ pub struct DeclaredHistory {
     pub odometer_tampered: bool,
     /// Heading of a column that may bar the vehicle and was not understood; empty if there is none.
     pub unread_column: String,
+    /// The parts of `unread_column`. Read them with [`Self::list_doubts`].
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub doubts: Vec<ListDoubt>,
 }
 
 impl DeclaredHistory {
@@ -68,7 +71,7 @@ impl DeclaredHistory {
     ];
 
     /// Takes from the facts of a listing what speaks against the vehicle.
-    pub fn from_facts(facts: &serde_json::Map<String, Value>) -> Self {
+    pub fn from_facts(facts: &serde_json::Map<String, Value>, doubts: Vec<ListDoubt>) -> Self {
         let members = |fact: &str, words: &[&str]| -> Vec<String> {
             let set = facts.get(fact).map(|set| set.get("has").unwrap_or(set));
             let present = set
@@ -86,12 +89,34 @@ impl DeclaredHistory {
             damage: members(DAMAGE_FACT, Self::DAMAGE),
             previous_uses: members(PREVIOUS_USE_FACT, Self::PREVIOUS_USES),
             odometer_tampered: facts.get(ODOMETER_TAMPERED_FACT) == Some(&Value::Bool(true)),
+            doubts,
             unread_column: facts
                 .get(UNREAD_COLUMN_FACT)
                 .and_then(Value::as_str)
                 .unwrap_or_default()
                 .to_owned(),
         }
+    }
+
+    /// True if `doubts` are the parts of `unread_column`. A client that does not know them changes only that text.
+    pub fn has_current_doubts(&self) -> bool {
+        ListDoubt::join_places(&self.doubts) == self.unread_column
+    }
+
+    /// The places that `unread_column` names.
+    pub fn list_doubts(&self) -> Vec<ListDoubt> {
+        if self.has_current_doubts() {
+            self.doubts.clone()
+        } else {
+            ListDoubt::from_released_text(&self.unread_column)
+        }
+    }
+
+    /// Replaces the doubts, and the text that names them.
+    pub fn set_doubts(&mut self, mut doubts: Vec<ListDoubt>) {
+        doubts.truncate(ListDoubt::MAX_COUNT);
+        self.unread_column = ListDoubt::join_places(&doubts);
+        self.doubts = doubts;
     }
 
     /// True if nothing is declared.

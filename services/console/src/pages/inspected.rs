@@ -4,6 +4,7 @@ use askama::Template;
 use tongguan_api::inspection::v1::{
     Inspection, InspectionReport, ItemResult, ItemVerdict, ListAnomaliesRequest, Verdict, finding,
 };
+use tongguan_cars::evidence::is_unanswered;
 use tongguan_language::Language;
 use tongguan_language::findings::describe_unmet_item;
 
@@ -117,7 +118,7 @@ fn name_result(
         .findings
         .iter()
         .any(|found| found.item == item.item && found.result() == finding::Result::Nonconforming);
-    let is_taken_over = !item.taken_from.is_empty() && item.reason != "not reported";
+    let is_taken_over = !item.taken_from.is_empty() && !is_unanswered(item);
     if is_marked_not_met || is_taken_over {
         describe_unmet_item(&item.item, label, language)
     } else {

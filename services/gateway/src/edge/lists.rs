@@ -161,7 +161,10 @@ fn add_restrictions(known: &mut Value, row: &CarRow, listing: &Listing, today: P
     if let Some(mortgage) = stated_mortgage(&listing.facts, Some(wire::date(today))) {
         known["encumbrances"] = json!([mortgage]);
     }
-    if let Some(history) = encode_history(DeclaredHistory::from_facts(&listing.facts)) {
+    if let Some(history) = encode_history(DeclaredHistory::from_facts(
+        &listing.facts,
+        row.doubts.clone(),
+    )) {
         known["history"] = json!(history);
     }
 }

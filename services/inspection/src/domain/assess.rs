@@ -10,17 +10,12 @@ use super::FieldError;
 use super::catalogue::{Catalogue, InspectionItem, InspectionStandard, ItemKind, ItemRequirement};
 use super::condition::VehicleFacts;
 use super::item_verdict::{ItemResult, judge_value_against_limits};
+use super::omission::Omission;
 use super::report::{Finding, FindingResult, Report, Vehicle};
 use super::verdict::{ItemVerdict, Verdict};
 use retest::EarlierInspectionResults;
 use values::{MeasuredValues, read_measured_values};
 
-/// Reason to refer an item that was measured but has no value.
-const NOT_STATED: &str = "no value is stated: where the instrument showed 0, send 0 or a conforming finding of this item";
-/// Reason for an expected item that the report leaves out.
-const NOT_REPORTED: &str = "not reported";
-/// Reason to refer an assumed number of axles.
-const AXLES_ASSUMED: &str = "the number of axles is not stated, and 2 were measured: a vehicle of this category can have more, so correct the report and state vehicle.axles";
 /// The item that asks for the axles. It applies only to categories that often have more than two.
 const AXLES_ITEM: &str = "vehicle.axles";
 
@@ -46,18 +41,24 @@ impl Assessment {
             .items
             .iter()
             .any(|result| result.item == AXLES_ITEM && result.verdict == ItemVerdict::Pass);
-        if is_confirmed {
-            self.refer_axles(catalogue, AXLES_ASSUMED);
+        if is_confirmed && let Some(item) = catalogue.item(AXLES_ITEM) {
+            self.set_axles_result(ItemResult::omitted(
+                item,
+                "",
+                ItemVerdict::Refer,
+                Omission::AxleCount,
+            ));
         }
     }
 
     /// Refers the number of axles to a person.
     pub(crate) fn refer_axles(&mut self, catalogue: &Catalogue, reason: &str) {
-        let Some(item) = catalogue.item(AXLES_ITEM) else {
-            return;
-        };
+        if let Some(item) = catalogue.item(AXLES_ITEM) {
+            self.set_axles_result(ItemResult::new(item, "", ItemVerdict::Refer, reason));
+        }
+    }
 
-        let referral = ItemResult::new(item, "", ItemVerdict::Refer, reason);
+    fn set_axles_result(&mut self, referral: ItemResult) {
         match self
             .items
             .iter_mut()
@@ -67,13 +68,6 @@ impl Assessment {
             None => self.items.push(referral),
         }
         self.verdict = overall_verdict(&self.items);
-    }
-}
-
-impl ItemResult {
-    /// True if the report leaves out this item, although the standard asks for it.
-    pub(crate) fn is_unanswered(&self) -> bool {
-        self.reason == NOT_REPORTED
     }
 }
 
@@ -168,10 +162,13 @@ fn assess_checklist_item(
     }
 
     let is_unanswered = finding.is_none_or(|finding| finding.found == FindingResult::NotApplicable);
-    if is_unanswered
-        && let Some(reason) = referral_reason_for_missing_vehicle_fact(item, &report.vehicle)
-    {
-        return Ok(Some(ItemResult::new(item, "", ItemVerdict::Refer, reason)));
+    if is_unanswered && let Some(omission) = find_missing_vehicle_fact(item, &report.vehicle) {
+        return Ok(Some(ItemResult::omitted(
+            item,
+            "",
+            ItemVerdict::Refer,
+            omission,
+        )));
     }
 
     match finding {
@@ -188,8 +185,10 @@ fn judge_inspector_finding(
     let (verdict, reason) = match finding.found {
         FindingResult::Conforming => (ItemVerdict::Pass, ""),
         FindingResult::Nonconforming => {
-            // A note must not make the defect look like a missing answer.
-            let reason = if finding.note.is_empty() || finding.note == NOT_REPORTED {
+            // An older replica reads only the reason, and must not take a note on a defect for a missing answer.
+            let reason = if finding.note.is_empty()
+                || Omission::from_released_reason(&finding.note) != Omission::Nothing
+            {
                 "found not in order"
             } else {
                 &finding.note
@@ -223,7 +222,7 @@ fn judge_missing_finding(
         ItemRequirement::Optional => Ok(None),
         ItemRequirement::Expected => {
             let verdict = item.verdict_if_unanswered();
-            Ok(Some(ItemResult::new(item, "", verdict, NOT_REPORTED)))
+            Ok(Some(ItemResult::omitted(item, "", verdict, Omission::Item)))
         }
         ItemRequirement::Mandatory => {
             let text = format!("{} is missing: {}", item.id, item.text.en);
@@ -234,13 +233,10 @@ fn judge_missing_finding(
 
 /// The reason to refer an item to a person because the report omits the odometer reading or the number of axles; `None` for
 /// every other item.
-fn referral_reason_for_missing_vehicle_fact(
-    item: &InspectionItem,
-    vehicle: &Vehicle,
-) -> Option<&'static str> {
+fn find_missing_vehicle_fact(item: &InspectionItem, vehicle: &Vehicle) -> Option<Omission> {
     match item.id.as_str() {
-        "vehicle.odometer" if vehicle.stated_odometer().is_none() => Some(NOT_STATED),
-        AXLES_ITEM if vehicle.axles_assumed => Some(AXLES_ASSUMED),
+        "vehicle.odometer" if vehicle.stated_odometer().is_none() => Some(Omission::Value),
+        AXLES_ITEM if vehicle.axles_assumed => Some(Omission::AxleCount),
         _ => None,
     }
 }
@@ -286,9 +282,12 @@ fn assess_measured_item(
         ItemVerdict::Warn
     };
     for (_, position) in values.blank.iter().filter(|(id, _)| *id == item.id) {
-        assessment
-            .results
-            .push(ItemResult::new(item, position, blank_verdict, NOT_STATED));
+        assessment.results.push(ItemResult::omitted(
+            item,
+            position,
+            blank_verdict,
+            Omission::Value,
+        ));
     }
     if !is_required {
         return assessment;
@@ -307,9 +306,12 @@ fn assess_measured_item(
                 .push(missing_measurement_error(item, &position));
         } else {
             let verdict = item.verdict_if_unanswered();
-            assessment
-                .results
-                .push(ItemResult::new(item, &position, verdict, NOT_REPORTED));
+            assessment.results.push(ItemResult::omitted(
+                item,
+                &position,
+                verdict,
+                Omission::Item,
+            ));
         }
     }
     assessment

@@ -5,6 +5,7 @@ use uuid::Uuid;
 
 use super::catalogue::{Confidence, InspectionItem, Limit};
 use super::condition::{ConditionResult, VehicleFacts};
+use super::omission::Omission;
 use super::verdict::ItemVerdict;
 
 /// The verdict on one catalogue item at one position, with the value and the limit behind it.
@@ -26,6 +27,9 @@ pub(crate) struct ItemResult {
     pub(crate) source: String,
     /// Reason, unless the item simply passes.
     pub(crate) reason: String,
+    /// Absent without a reason, and in results of versions up to 0.3.0. Read it with [`Self::omission`].
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub(super) omission: Option<Omission>,
     /// The earlier inspection that the result was taken from.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) taken_from: Option<Uuid>,
@@ -39,6 +43,7 @@ impl ItemResult {
         verdict: ItemVerdict,
         reason: impl Into<String>,
     ) -> Self {
+        let reason = reason.into();
         Self {
             item: item.id.clone(),
             position: position.to_owned(),
@@ -49,9 +54,33 @@ impl ItemResult {
             limit: String::new(),
             confidence: Some(item.confidence),
             source: item.source.clone(),
-            reason: reason.into(),
+            omission: (!reason.is_empty()).then_some(Omission::Nothing),
+            reason,
             taken_from: None,
         }
+    }
+
+    /// Creates the result of an item for which the report lacks a statement.
+    pub(super) fn omitted(
+        item: &InspectionItem,
+        position: &str,
+        verdict: ItemVerdict,
+        omission: Omission,
+    ) -> Self {
+        Self {
+            omission: Some(omission),
+            ..Self::new(item, position, verdict, omission.describe())
+        }
+    }
+
+    pub(super) fn omission(&self) -> Omission {
+        self.omission
+            .unwrap_or_else(|| Omission::from_released_reason(&self.reason))
+    }
+
+    /// True if the report leaves out this item, although the standard asks for it.
+    pub(crate) fn is_unanswered(&self) -> bool {
+        self.omission() == Omission::Item
     }
 }
 

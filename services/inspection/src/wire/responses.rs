@@ -184,6 +184,7 @@ pub(super) fn encode_report(report: Report, stored_hashes: &[String]) -> pb::Ins
 impl From<ItemResult> for pb::ItemResult {
     fn from(item: ItemResult) -> Self {
         Self {
+            unanswered: (!item.reason.is_empty()).then(|| item.is_unanswered()),
             item: item.item,
             position: item.position,
             verdict: item.verdict.into(),

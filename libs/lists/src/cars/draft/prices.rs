@@ -260,6 +260,7 @@ impl RowDraft<'_> {
         let Place {
             column: heading,
             text,
+            ..
         } = &amount.place;
 
         match (&price.currency, amount.bare_unit) {
@@ -318,7 +319,7 @@ impl RowDraft<'_> {
         };
 
         for other in others.iter().filter(differs) {
-            let Place { column, text } = &other.amount.place;
+            let Place { column, text, .. } = &other.amount.place;
             let note = text!(
                 language,
                 "lists-note-second-price",
@@ -344,7 +345,7 @@ impl RowDraft<'_> {
         self.remember_unread_cell(&price.amount.field, price.amount.place);
     }
 
-    fn ask_for_currency(&mut self, Place { column, text }: &Place) {
+    fn ask_for_currency(&mut self, Place { column, text, .. }: &Place) {
         let [setting, other] =
             [YUAN, "USD"].map(|code| self.notes.setting("unit", &format!("{column}={code}")));
         self.notes.ask(&format!("unit {column}"), |language| {

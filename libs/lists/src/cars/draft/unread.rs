@@ -59,10 +59,7 @@ impl RowDraft<'_> {
             return;
         }
 
-        let cell = Place {
-            column: column.heading.clone(),
-            text: clean_cell(text),
-        };
+        let cell = Place::new(&column.heading, &clean_cell(text));
         let names_right_side = matches!(
             find_steering_mention(&normalise_case(text)),
             Some(SteeringMention::Side("RIGHT"))

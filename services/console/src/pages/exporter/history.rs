@@ -76,6 +76,7 @@ pub(super) fn remove_ticked_statements(history: &DeclaredHistory, form: &Form) -
     history.odometer_tampered &= stays(ODOMETER_TAMPERED);
     if !stays(UNREAD_COLUMN) {
         history.unread_column.clear();
+        history.doubts.clear();
     }
     history
 }

@@ -4,13 +4,14 @@ use time::{Date, Duration};
 use tongguan_vocabulary::PartialDate;
 use uuid::Uuid;
 
-use super::{AXLES_ASSUMED, ItemResult, NOT_STATED, ReportErrors, positions};
+use super::{ItemResult, ReportErrors, positions};
 use crate::domain::FieldError;
 use crate::domain::catalogue::{Catalogue, InspectionItem, ItemKind, ItemRequirement};
 use crate::domain::condition::VehicleFacts;
 use crate::domain::inspection::{Inspection, InspectionState};
 use crate::domain::inspection_body::InspectionBody;
 use crate::domain::item_verdict::judge_value_against_limits;
+use crate::domain::omission::Omission;
 use crate::domain::report::{Report, Vehicle};
 use crate::domain::verdict::ItemVerdict;
 
@@ -197,7 +198,7 @@ fn is_measured_substitute_for(result: &ItemResult, item: &InspectionItem) -> boo
 /// supplies that field, so no retest is needed.
 fn was_referred_for_missing_vehicle_fact(result: &ItemResult) -> bool {
     result.item.starts_with("vehicle.")
-        && [NOT_STATED, AXLES_ASSUMED].contains(&result.reason.as_str())
+        && matches!(result.omission(), Omission::Value | Omission::AxleCount)
 }
 
 /// The error for an item that did not pass in the earlier inspection, and that the retest omits.

@@ -1,13 +1,12 @@
 //! Decodes what a holder declares about the past of a vehicle.
 
 use tongguan_api::registry::v1 as pb;
+use tongguan_cars::evidence::decode_doubt;
 use tongguan_rpc::{Invalid, Violations};
-use tongguan_vocabulary::evidence::DeclaredHistory;
+use tongguan_vocabulary::evidence::{DeclaredHistory, ListDoubt};
 
 use super::{ChangeRequest, decode_change_metadata};
 use crate::domain::VehicleChange;
-
-const MAX_COLUMN_CHARS: usize = 200;
 
 pub(crate) fn decode_record_history_request(
     request: pb::RecordHistoryRequest,
@@ -28,7 +27,7 @@ pub(super) fn decode_history(
     violations: &mut Violations,
     history: &pb::DeclaredHistory,
 ) -> DeclaredHistory {
-    DeclaredHistory {
+    let mut declared = DeclaredHistory {
         damage: decode_words(
             violations,
             "history.damage",
@@ -45,9 +44,20 @@ pub(super) fn decode_history(
         unread_column: violations.optional_text(
             "history.unread_column",
             &history.unread_column,
-            MAX_COLUMN_CHARS,
+            ListDoubt::MAX_CHARS,
         ),
+        doubts: history
+            .doubts
+            .iter()
+            .take(ListDoubt::MAX_COUNT)
+            .map(decode_doubt)
+            .collect(),
+    };
+
+    if !declared.has_current_doubts() {
+        declared.doubts.clear();
     }
+    declared
 }
 
 /// Each of the allowed words that is among the given ones, once.

@@ -226,7 +226,7 @@ fn vehicle_from_row(
         reading: vehicle.reading.map(serde_json::from_value).transpose()?,
         status_letters: api::police_status_letters(row),
         mortgage: stated_mortgage(&facts, Some(wire::date(today))),
-        history: DeclaredHistory::from_facts(&facts),
+        history: DeclaredHistory::from_facts(&facts, row.doubts.clone()),
         headings,
         transfer: transfer_from_row(row, today),
         stated: vehicle.stated,

@@ -163,7 +163,7 @@ fn check_powertrain_subheading(
             "EREV" => first_digit == "8",
             _ => false,
         };
-        let is_residual_subheading = described_powertrain == "other cars";
+        let is_residual_subheading = !("2"..="8").contains(&first_digit);
         return problem(if is_debatable || is_residual_subheading {
             Severity::Warning
         } else {

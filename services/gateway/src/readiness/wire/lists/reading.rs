@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use prost::Message as _;
 use tongguan_api::gateway::v1 as pb;
+use tongguan_cars::evidence::encode_doubt;
 use tongguan_language::{Language, text};
 use tongguan_lists::{
     CarRow, CellFault, List, ListError, Listing, Options, ProposedSetting, ReadPlan, Value, api,
@@ -178,6 +179,7 @@ fn to_listed_vehicle(row: &CarRow, today: PartialDate) -> Option<pb::ListedVehic
         stated_fields: vehicle.stated.iter().map(ToString::to_string).collect(),
         status_letters: api::police_status_letters(row),
         contract_number: cell_text("contract_number"),
+        doubts: row.doubts.iter().map(encode_doubt).collect(),
     };
     (listed.encoded_len() <= MAX_ROW_BYTES).then_some(listed)
 }
