@@ -5,6 +5,7 @@ use std::str::FromStr;
 
 use rust_decimal::Decimal;
 use serde::Deserialize;
+use tongguan_vocabulary::FieldFault;
 
 use crate::bounds::round_to_whole;
 
@@ -34,6 +35,12 @@ impl Currency {
     /// The code in capitals.
     pub fn as_str(&self) -> &str {
         str::from_utf8(&self.0).unwrap_or_default()
+    }
+}
+
+impl From<CurrencyError> for FieldFault {
+    fn from(error: CurrencyError) -> Self {
+        Self::wrong_format("USD", error.to_string())
     }
 }
 

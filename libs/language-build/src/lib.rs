@@ -45,6 +45,25 @@ pub fn compile_locales() -> Result<(), Box<dyn Error>> {
     Ok(())
 }
 
+/// Fails if one of these languages lacks a message whose id begins with `prefix`.
+pub fn require_translations(prefix: &str, languages: &[&str]) -> Result<(), Box<dyn Error>> {
+    let locales = Path::new("locales");
+    let english = read_messages(&locales.join("en"))?;
+
+    for language in languages {
+        let translated = read_messages(&locales.join(language))?;
+        let missing: Vec<&str> = english
+            .keys()
+            .map(String::as_str)
+            .filter(|id| id.starts_with(prefix) && !translated.contains_key(*id))
+            .collect();
+        if !missing.is_empty() {
+            return Err(format!("locales/{language} lacks {}", missing.join(", ")).into());
+        }
+    }
+    Ok(())
+}
+
 fn list_folder(folder: &Path) -> Result<Vec<PathBuf>, Box<dyn Error>> {
     let mut paths = Vec::new();
     for entry in fs::read_dir(folder)? {

@@ -11,7 +11,7 @@ use fluent_bundle::{FluentError, FluentResource};
 
 use crate::{Language, MessageTable};
 
-const SHARED_MESSAGES: MessageTable =
+pub(crate) const SHARED_MESSAGES: MessageTable =
     MessageTable(include!(concat!(env!("OUT_DIR"), "/messages.rs")));
 
 /// The texts of the libraries and the services.

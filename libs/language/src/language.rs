@@ -2,6 +2,8 @@
 
 use std::str::FromStr;
 
+use tongguan_vocabulary::FieldFault;
+
 /// Defines [`Language`]. A line names the variant and the language's folder in `locales/`.
 macro_rules! languages {
     ($($(#[$attribute:meta])* $variant:ident => $code:literal,)*) => {
@@ -97,6 +99,13 @@ fn describe_offered_codes() -> String {
     let mut codes: Vec<_> = Language::offered().map(Language::code).collect();
     let last = codes.pop().unwrap_or_default();
     format!("{} and {last}", codes.join(", "))
+}
+
+impl From<UnknownLanguage> for FieldFault {
+    fn from(error: UnknownLanguage) -> Self {
+        let codes: Vec<&str> = Language::offered().map(Language::code).collect();
+        Self::not_a_choice(codes.join(", "), error.to_string())
+    }
 }
 
 impl FromStr for Language {

@@ -23,6 +23,7 @@ pub mod headline;
 mod language;
 mod message_table;
 pub mod user_text;
+pub mod violations;
 
 pub use catalogue::{Arguments, Catalogue, Message, SHARED_TEXTS, Value};
 pub use language::{Language, UnknownLanguage};

@@ -59,11 +59,11 @@ const fn compare(left: &str, right: &str) -> Ordering {
 }
 
 /// True if two lists have the same names in any order. Runs at compile time.
-const fn have_same_elements(mut expected: &[&str], actual: &[&str]) -> bool {
-    if expected.len() != actual.len() {
-        return false;
-    }
+const fn have_same_elements(expected: &[&str], actual: &[&str]) -> bool {
+    expected.len() == actual.len() && is_subset(expected, actual)
+}
 
+pub(crate) const fn is_subset(mut expected: &[&str], actual: &[&str]) -> bool {
     while let [name, rest @ ..] = expected {
         if !contains(actual, name) {
             return false;

@@ -10,7 +10,8 @@ use tongguan_vocabulary::StorageErrorKind;
 use tonic::{Code, Status};
 use tonic_types::{ErrorDetails, StatusExt};
 
-use crate::status_size::limit_text;
+use crate::status_size::{limit_text, shorten_violation};
+use crate::violation_details::write_violations;
 use crate::{Violation, redact_message};
 
 /// Describes a service's `Error` to callers. The `Display` text is the message.
@@ -60,9 +61,7 @@ pub fn status(failure: &impl Failure) -> Status {
 
     let mut details = ErrorDetails::new();
     details.set_error_info(reason_name(failure.reason()), "tongguan", problem.metadata);
-    for violation in problem.field_violations {
-        details.add_bad_request_violation(violation.field, violation.description);
-    }
+    write_violations(&mut details, &problem.field_violations);
     for step in failure.legal_transitions() {
         details.add_precondition_failure_violation(
             "LEGAL_TRANSITION",
@@ -81,10 +80,10 @@ pub fn status(failure: &impl Failure) -> Status {
 pub fn problem(failure: &impl Failure) -> Problem {
     log_causes(failure, failure.code());
 
-    let violations = failure.violations().into_iter().map(|violation| Violation {
-        field: limit_text(&violation.field),
-        description: limit_text(&violation.description),
-    });
+    let violations = failure
+        .violations()
+        .into_iter()
+        .map(|violation| shorten_violation(violation, limit_text));
     Problem {
         code: failure.code() as i32,
         reason: failure.reason() as i32,

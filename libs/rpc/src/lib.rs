@@ -27,6 +27,7 @@ mod status_size;
 mod tasks;
 mod trace;
 mod transport;
+mod violation_details;
 mod violations;
 pub mod wire;
 
@@ -52,7 +53,8 @@ pub use trace::{
     tag_trace,
 };
 pub use transport::{Authorities, Body, PeerTls, root_cause};
-pub use violations::{Invalid, Violations};
+pub use violation_details::{assign_arguments, read_violations};
+pub use violations::{Invalid, Violations, violation};
 
 /// Maximum size of an HTTP request's body, in bytes.
 pub const MAX_BODY_BYTES: usize = 50 << 20;

@@ -10,9 +10,10 @@ use http::header::CONTENT_TYPE;
 use http_body::Frame;
 use http_body_util::BodyExt as _;
 use tongguan_api::common::v1::ErrorReason;
+use tongguan_vocabulary::FieldFault;
 use tonic::{Code, Status};
 
-use crate::{Body, Failure, Violation};
+use crate::{Body, Failure, Violation, violation};
 
 /// Beginning of every decoding error of prost.
 const DECODE_ERROR_PREFIX: &str = "failed to decode Protobuf message: ";
@@ -152,10 +153,9 @@ impl Failure for MalformedMessage {
 
     fn violations(&self) -> Vec<Violation> {
         match self {
-            Self::Undecoded { field, .. } | Self::TooDeep { field } => vec![Violation {
-                field: field.clone(),
-                description: self.to_string(),
-            }],
+            Self::Undecoded { field, .. } | Self::TooDeep { field } => {
+                vec![violation(field, FieldFault::malformed(self.to_string()))]
+            }
             Self::Misframed { .. } | Self::TooLarge => Vec::new(),
         }
     }

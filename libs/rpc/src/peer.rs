@@ -6,10 +6,10 @@ use tongguan_api::common::v1::ErrorReason;
 use tonic::{Code, Status};
 use tonic_types::StatusExt;
 
-use crate::{Failure, Violation};
+use crate::{Failure, Violation, read_violations};
 
 /// Details of a peer's refusal, to pass on to the caller.
-#[derive(Debug, Clone, PartialEq, Eq, Default)]
+#[derive(Debug, Clone, PartialEq, Default)]
 pub struct PeerDetails {
     /// Metadata of the refusal, such as `nearest` with similar market codes.
     pub metadata: BTreeMap<String, String>,
@@ -121,20 +121,11 @@ impl PeerError {
 /// The reason and the details of a peer's status.
 fn read_details(status: &Status) -> (String, PeerDetails) {
     let details = status.get_error_details();
-    let (reason, metadata) = details
+    let reason = details
         .error_info()
-        .map(|info| (info.reason.clone(), info.metadata.clone()))
+        .map(|info| info.reason.clone())
         .unwrap_or_default();
-
-    let violations = details
-        .bad_request()
-        .into_iter()
-        .flat_map(|request| &request.field_violations)
-        .map(|violation| Violation {
-            field: violation.field.clone(),
-            description: violation.description.clone(),
-        })
-        .collect();
+    let (violations, metadata) = read_violations(&details);
 
     let details = PeerDetails {
         metadata: metadata.into_iter().collect(),
@@ -214,6 +205,7 @@ mod tests {
             vec![Violation {
                 field: "markets[0]".to_owned(),
                 description: "is unknown".to_owned(),
+                ..Violation::default()
             }]
         }
     }

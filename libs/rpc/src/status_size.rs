@@ -3,10 +3,12 @@
 
 use http::{HeaderMap, Response};
 use http_body_util::BodyExt as _;
+use tongguan_vocabulary::FieldFault;
 use tonic::Status;
-use tonic_types::{ErrorDetails, FieldViolation, StatusExt as _};
+use tonic_types::{ErrorDetails, StatusExt as _};
 
-use crate::Body;
+use crate::violation_details::write_violations;
+use crate::{Body, Violation, read_violations, violation};
 
 /// Maximum size of a status between our own processes, which accept 16 KiB of headers.
 pub const MAX_PEER_STATUS_BYTES: usize = 15_000;
@@ -23,6 +25,20 @@ const STATUS_HEADERS: [&str; 2] = ["grpc-message", "grpc-status-details-bin"];
 /// Shortens a text of an error that quotes a very long value.
 pub(crate) fn limit_text(text: &str) -> String {
     omit_middle(text, MAX_TEXT_BYTES)
+}
+
+/// Shortens each text of a violation.
+pub(crate) fn shorten_violation(
+    mut violation: Violation,
+    shorten: fn(&str) -> String,
+) -> Violation {
+    for text in [&mut violation.field, &mut violation.description]
+        .into_iter()
+        .chain(violation.arguments.values_mut())
+    {
+        *text = shorten(text);
+    }
+    violation
 }
 
 /// Keeps the beginning of a text, which names the value, and its end, which says what is allowed.
@@ -80,24 +96,21 @@ fn limit_status_headers(headers: &mut HeaderMap, max_bytes: usize) {
 
     let shorten = |text: &str| omit_middle(text, MAX_TEXT_BYTES_IN_LARGE_STATUS);
     let mut details = status.get_error_details();
-    if let Some(mut info) = details.error_info().cloned() {
-        for value in info.metadata.values_mut() {
+    let (violations, mut metadata) = read_violations(&details);
+    if let Some(info) = details.error_info().cloned() {
+        for value in metadata.values_mut() {
             *value = shorten(value);
         }
-        details.set_error_info(info.reason, info.domain, info.metadata);
+        details.set_error_info(info.reason, info.domain, metadata);
     }
     if let Some(localized) = details.localized_message().cloned() {
         details.set_localized_message(localized.locale, shorten(&localized.message));
     }
 
-    // A wrong field keeps its name and its description, and loses its translation.
-    let violations: Vec<FieldViolation> = details
-        .bad_request()
+    // A wrong field loses its translation.
+    let violations: Vec<Violation> = violations
         .into_iter()
-        .flat_map(|request| &request.field_violations)
-        .map(|violation| {
-            FieldViolation::new(shorten(&violation.field), shorten(&violation.description))
-        })
+        .map(|violation| shorten_violation(violation, shorten))
         .collect();
 
     let mut write_and_check_size = |details: ErrorDetails| {
@@ -111,10 +124,9 @@ fn limit_status_headers(headers: &mut HeaderMap, max_bytes: usize) {
         (*count > 1).then_some(count * 9 / 10)
     });
     for count in counts {
-        if count > 0 {
-            details.set_bad_request(list_first_violations(&violations, count));
-        }
-        if write_and_check_size(details.clone()) {
+        let mut details = details.clone();
+        write_violations(&mut details, &list_first_violations(&violations, count));
+        if write_and_check_size(details) {
             return;
         }
     }
@@ -126,12 +138,12 @@ fn limit_status_headers(headers: &mut HeaderMap, max_bytes: usize) {
 }
 
 /// The first `count` wrong fields. If there are more, a last entry says where they begin.
-fn list_first_violations(violations: &[FieldViolation], count: usize) -> Vec<FieldViolation> {
+fn list_first_violations(violations: &[Violation], count: usize) -> Vec<Violation> {
     const MORE: &str = "is the first of further faults that do not fit into this error; correct the listed ones and send the request again";
 
     let more = violations
         .get(count)
-        .map(|next| FieldViolation::new(&next.field, MORE));
+        .map(|next| violation(&next.field, FieldFault::further_faults(MORE)));
     violations[..count].iter().cloned().chain(more).collect()
 }
 
@@ -155,7 +167,7 @@ mod tests {
     fn error_with_many_long_values_keeps_its_reason_and_first_faults() {
         let description = format!("\"{}\" is not petrol or diesel", "油".repeat(5_000));
 
-        let received = send(Invalid::of_field("fuel", vec![description; 300]).into());
+        let received = send(Invalid::of_file("fuel", vec![description; 300]).into());
 
         assert_eq!(received.code(), Code::InvalidArgument);
         assert_eq!(

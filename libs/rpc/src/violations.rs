@@ -1,11 +1,10 @@
 //! Collects every wrong field of a request before refusing it once.
 
-use std::fmt::Display;
 use std::str::FromStr;
 
 use tongguan_api::common::v1::ErrorReason;
 use tongguan_api::google::r#type::Date;
-use tongguan_vocabulary::PartialDate;
+use tongguan_vocabulary::{FieldFault, PartialDate};
 use tonic::{Code, Status};
 
 use crate::{Failure, Violation, wire};
@@ -39,30 +38,62 @@ fn join_field_names(violations: &[Violation]) -> String {
     names.join(", ")
 }
 
+/// The fault of a field, as the API reports it.
+pub fn violation(field: impl Into<String>, fault: impl Into<FieldFault>) -> Violation {
+    let fault = fault.into();
+    Violation {
+        field: field.into(),
+        reason: fault.kind().code().to_owned(),
+        arguments: fault
+            .arguments()
+            .map(|(name, value)| (name.to_owned(), value.to_owned()))
+            .collect(),
+        description: fault.description,
+    }
+}
+
 impl Invalid {
-    /// Several faults of one field, such as those of a file.
-    pub fn of_field(field: &str, descriptions: Vec<String>) -> Self {
-        let to_violation = |description| Violation {
-            field: field.to_owned(),
-            description,
-        };
-        Self(descriptions.into_iter().map(to_violation).collect())
+    /// The error for one wrong field.
+    pub fn of_field(field: impl Into<String>, fault: impl Into<FieldFault>) -> Self {
+        Self(vec![violation(field, fault)])
+    }
+
+    /// The faults of the file in a field, which are in the reader's language already.
+    pub fn of_file(field: &str, descriptions: impl IntoIterator<Item = String>) -> Self {
+        Self(
+            descriptions
+                .into_iter()
+                .map(|description| violation(field, FieldFault::file_content(description)))
+                .collect(),
+        )
     }
 }
 
 impl Violations {
     /// Notes that `field` is wrong.
-    pub fn add(&mut self, field: impl Into<String>, description: impl Into<String>) {
-        self.0.push(Violation {
-            field: field.into(),
-            description: description.into(),
-        });
+    pub fn add(&mut self, field: impl Into<String>, fault: impl Into<FieldFault>) {
+        self.0.push(violation(field, fault));
+    }
+
+    /// Takes over a violation of a part of the request, under its path in the whole.
+    pub fn add_at(&mut self, field: String, violation: Violation) {
+        self.0.push(Violation { field, ..violation });
+    }
+
+    /// Takes over violations that another check found.
+    pub fn extend(&mut self, violations: impl IntoIterator<Item = Violation>) {
+        self.0.extend(violations);
     }
 
     /// Notes that `field` is wrong unless `is_valid`.
-    pub fn check(&mut self, is_valid: bool, field: &str, description: impl FnOnce() -> String) {
+    pub fn check<F: Into<FieldFault>>(
+        &mut self,
+        is_valid: bool,
+        field: &str,
+        fault: impl FnOnce() -> F,
+    ) {
         if !is_valid {
-            self.add(field, description());
+            self.add(field, fault());
         }
     }
 
@@ -70,10 +101,10 @@ impl Violations {
     pub fn parse<T>(&mut self, field: &str, text: &str) -> Option<T>
     where
         T: FromStr,
-        T::Err: Display,
+        T::Err: Into<FieldFault>,
     {
         if text.is_empty() {
-            self.add(field, "is required");
+            self.add(field, FieldFault::missing());
             return None;
         }
         self.optional_parse(field, text)
@@ -83,13 +114,13 @@ impl Violations {
     pub fn optional_parse<T>(&mut self, field: &str, text: &str) -> Option<T>
     where
         T: FromStr,
-        T::Err: Display,
+        T::Err: Into<FieldFault>,
     {
         if text.is_empty() {
             return None;
         }
         text.parse::<T>()
-            .inspect_err(|error| self.add(field, error.to_string()))
+            .map_err(|error| self.add(field, error))
             .ok()
     }
 
@@ -97,7 +128,7 @@ impl Violations {
     pub fn parse_each<T>(&mut self, field: &str, texts: &[String], max_count: usize) -> Vec<T>
     where
         T: FromStr,
-        T::Err: Display,
+        T::Err: Into<FieldFault>,
     {
         texts
             .iter()
@@ -110,7 +141,7 @@ impl Violations {
     /// Checks a required message field.
     pub fn required<T>(&mut self, field: &str, value: Option<T>) -> Option<T> {
         if value.is_none() {
-            self.add(field, "is required");
+            self.add(field, FieldFault::missing());
         }
         value
     }
@@ -118,7 +149,7 @@ impl Violations {
     /// Checks a required text: at most `max_chars` characters and no control characters.
     pub fn text(&mut self, field: &str, text: &str, max_chars: usize) -> String {
         if text.trim().is_empty() {
-            self.add(field, "is required");
+            self.add(field, FieldFault::missing());
         }
         self.optional_text(field, text, max_chars)
     }
@@ -127,10 +158,13 @@ impl Violations {
     pub fn optional_text(&mut self, field: &str, text: &str, max_chars: usize) -> String {
         let length = text.chars().count();
         self.check(length <= max_chars, field, || {
-            format!("has {length} characters; at most {max_chars} are allowed")
+            FieldFault::too_long(
+                max_chars,
+                format!("has {length} characters; at most {max_chars} are allowed"),
+            )
         });
         self.check(!text.chars().any(char::is_control), field, || {
-            "has control characters".to_owned()
+            FieldFault::control_characters("has control characters")
         });
         text.trim().to_owned()
     }
@@ -138,7 +172,7 @@ impl Violations {
     /// Checks a required unified social credit code (GB 32100-2015): 18 digits and capitals without I, O, S, V, Z.
     pub fn credit_code(&mut self, field: &str, text: &str) -> String {
         if text.is_empty() {
-            self.add(field, "is required");
+            self.add(field, FieldFault::missing());
             return String::new();
         }
 
@@ -150,8 +184,7 @@ impl Violations {
             text.chars().count() == 18 && text.chars().all(is_allowed),
             field,
             || {
-                "is not a unified social credit code (18 digits and capitals without I, O, S, V, Z)"
-                    .to_owned()
+                FieldFault::invalid_credit_code("is not a unified social credit code (18 digits and capitals without I, O, S, V, Z)")
             },
         );
         text.to_owned()
@@ -166,7 +199,7 @@ impl Violations {
     /// Checks an optional date, whole or partial.
     pub fn optional_date(&mut self, field: &str, date: Option<Date>) -> Option<PartialDate> {
         wire::partial_date(&date?)
-            .inspect_err(|error| self.add(field, error.to_string()))
+            .map_err(|error| self.add(field, error))
             .ok()
     }
 
@@ -181,14 +214,14 @@ impl Violations {
         let date = self.optional_date(field, date)?;
         let day = date.exact();
         self.check(day.is_some(), field, || {
-            format!("{date} must be known to the day")
+            FieldFault::day_needed(date, format!("{date} must be known to the day"))
         });
         day
     }
 
     /// Checks a required enum field: unspecified and unknown values are wrong.
     pub fn enumeration<E: TryFrom<i32>>(&mut self, field: &str, value: i32) -> Option<E> {
-        self.check(value != 0, field, || "is required".to_owned());
+        self.check(value != 0, field, FieldFault::missing);
         self.optional_enumeration(field, value)
     }
 
@@ -199,7 +232,7 @@ impl Violations {
         }
         let variant = E::try_from(value).ok();
         self.check(variant.is_some(), field, || {
-            format!("{value} is not a known value")
+            FieldFault::unknown_value(format!("{value} is not a known value"))
         });
         variant
     }
@@ -220,7 +253,7 @@ impl Violations {
             Some(value) if self.0.is_empty() => Ok(value),
             _ => {
                 if self.0.is_empty() {
-                    self.add("", "is incomplete");
+                    self.add("", FieldFault::malformed("is incomplete"));
                 }
                 Err(Invalid(self.0))
             }

@@ -6,7 +6,7 @@ use serde_json::Value as Json;
 use time::OffsetDateTime;
 use tongguan_api::common::v1 as pb;
 use tongguan_api::google::r#type::Date;
-use tongguan_vocabulary::{Odometer, OdometerUnit, PartialDate, PartialDateError};
+use tongguan_vocabulary::{FieldFault, Odometer, OdometerUnit, PartialDate, PartialDateError};
 
 /// Converts a date into `google.type.Date`; unknown parts are 0.
 pub fn date(date: PartialDate) -> Date {
@@ -56,15 +56,20 @@ pub fn odometer(odometer: Odometer) -> pb::Odometer {
 
 /// Converts an odometer reading, or returns what is wrong with it. A missing number is read as 0, because some clients can not
 /// send a 0.
-pub fn parse_odometer(odometer: &pb::Odometer) -> Result<Odometer, &'static str> {
+pub fn parse_odometer(odometer: &pb::Odometer) -> Result<Odometer, FieldFault> {
     let unit = match odometer.unit() {
         pb::odometer::Unit::Km => OdometerUnit::Km,
         pb::odometer::Unit::Mile => OdometerUnit::Mile,
-        pb::odometer::Unit::Unspecified => return Err("needs a unit: UNIT_KM or UNIT_MILE"),
+        pb::odometer::Unit::Unspecified => {
+            return Err(FieldFault::wrong_unit("needs a unit: UNIT_KM or UNIT_MILE"));
+        }
     };
     let value = odometer.value.unwrap_or_default();
     if value > Odometer::MAX {
-        return Err("is more than 9,999,999");
+        return Err(FieldFault::too_large(
+            Odometer::MAX,
+            "is more than 9,999,999",
+        ));
     }
     Ok(Odometer { value, unit })
 }

@@ -20,6 +20,7 @@ mod storage_error_kind;
 mod tenant;
 mod type_code;
 mod vin;
+mod violation;
 mod width;
 mod working_days;
 
@@ -53,6 +54,7 @@ pub use type_code::{
     GUESSABLE_FIELDS, GUESSED_FIELDS, find_type_code, has_type_code, is_manufacturer_type_code,
 };
 pub use vin::{CheckDigit, Vin, VinError, is_placeholder_vin, is_sample_vin};
+pub use violation::{FieldFault, ViolationKind};
 pub use width::half_width;
 pub use working_days::HOLIDAYS_KNOWN_UNTIL;
 

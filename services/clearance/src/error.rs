@@ -2,7 +2,9 @@
 
 use tongguan_api::common::v1::ErrorReason;
 use tongguan_certificate as certificate;
-use tongguan_rpc::{Failure, Invalid, PageTokenError, PeerError, Violation, storage_error_code};
+use tongguan_rpc::{
+    Failure, Invalid, PageTokenError, PeerError, Violation, storage_error_code, violation,
+};
 use tongguan_storage as storage;
 use tongguan_vocabulary::Vin;
 use tonic::{Code, Status};
@@ -410,10 +412,7 @@ impl Error {
 
     /// The error for one wrong field.
     pub(crate) fn invalid_field(field: &str, description: impl Into<String>) -> Self {
-        Self::Invalid(Invalid(vec![Violation {
-            field: field.to_owned(),
-            description: description.into(),
-        }]))
+        Self::Invalid(Invalid::of_field(field, description.into()))
     }
 
     /// The gRPC code, and the reason in the public catalogue.
@@ -567,10 +566,7 @@ impl Failure for Error {
             _ => return Vec::new(),
         };
 
-        let violation = |problem: &String| Violation {
-            field: field.to_owned(),
-            description: problem.clone(),
-        };
+        let violation = |problem: &String| violation(field, problem.clone());
         problems.iter().map(violation).collect()
     }
 

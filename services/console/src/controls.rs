@@ -523,17 +523,18 @@ impl Form {
 
     /// Shows each invalid field of a refusal at its control.
     pub(crate) fn show_refusal(&mut self, refusal: &ApiRefusal) {
-        if refusal.fields.is_empty() {
+        let locale = Locale::new(self.language);
+        if locale.prefers_headline(&refusal.fields) {
             self.add_problem(refusal.headline());
+            return;
         }
 
-        let locale = Locale::new(self.language);
         for violation in &refusal.fields {
             if self
                 .controls()
                 .any(|control| control.name == violation.field)
             {
-                self.add_error(&violation.field, locale.describe_fault(violation));
+                self.add_error(&violation.field, &locale.describe_fault(violation));
             } else {
                 self.add_problem(&locale.describe_violation(violation));
             }

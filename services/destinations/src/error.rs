@@ -2,7 +2,7 @@
 
 use time::{Date, OffsetDateTime};
 use tongguan_api::common::v1::ErrorReason;
-use tongguan_rpc::{Failure, Invalid, PageTokenError, Violation, storage_error_code};
+use tongguan_rpc::{Failure, Invalid, PageTokenError, Violation, storage_error_code, violation};
 use tongguan_storage as storage;
 use tongguan_vocabulary::Tenant;
 use tonic::{Code, Status};
@@ -183,12 +183,14 @@ impl Failure for Error {
             Self::Invalid(invalid) => invalid.violations(),
             Self::PackRefused(problems) => problems
                 .iter()
-                .map(|error| Violation {
-                    field: format!("yaml:{}:{}", error.problem.line, error.problem.column),
-                    description: format!(
-                        "{} {}: {}",
-                        error.market, error.problem.path, error.problem.message
-                    ),
+                .map(|error| {
+                    violation(
+                        format!("yaml:{}:{}", error.problem.line, error.problem.column),
+                        format!(
+                            "{} {}: {}",
+                            error.market, error.problem.path, error.problem.message
+                        ),
+                    )
                 })
                 .collect(),
             _ => Vec::new(),

@@ -3,7 +3,9 @@
 use std::collections::BTreeMap;
 
 use tongguan_api::common::v1::ErrorReason;
-use tongguan_rpc::{Failure, Invalid, PeerDetails, PeerError, Violation, storage_error_code};
+use tongguan_rpc::{
+    Failure, Invalid, PeerDetails, PeerError, Violation, storage_error_code, violation,
+};
 use tongguan_storage as storage;
 use tongguan_vocabulary::StorageErrorKind;
 use tonic::{Code, Status};
@@ -312,7 +314,7 @@ impl Failure for Error {
                     .iter()
                     .map(|violation| Violation {
                         field: format!("listing.{}", violation.field),
-                        description: violation.description.clone(),
+                        ..violation.clone()
                     })
                     .collect();
             }
@@ -327,10 +329,7 @@ impl Failure for Error {
             _ => return Vec::new(),
         };
 
-        vec![Violation {
-            field: field.to_owned(),
-            description: self.to_string(),
-        }]
+        vec![violation(field, self.to_string())]
     }
 
     fn retry_after(&self) -> Option<std::time::Duration> {

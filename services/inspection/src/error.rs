@@ -1,7 +1,9 @@
 //! Errors of the inspection intake and their gRPC codes.
 
 use tongguan_api::common::v1::ErrorReason;
-use tongguan_rpc::{Failure, Invalid, PageTokenError, PeerError, Violation, storage_error_code};
+use tongguan_rpc::{
+    Failure, Invalid, PageTokenError, PeerError, Violation, storage_error_code, violation,
+};
 use tongguan_storage as storage;
 use tonic::{Code, Status};
 use uuid::Uuid;
@@ -268,16 +270,15 @@ impl Failure for Error {
             Self::Invalid(invalid) => invalid.violations(),
             Self::Incomplete(missing) => missing.clone(),
             Self::VerdictMismatch { items, .. } => items.clone(),
-            Self::SignatureRefused { why, .. } => vec![Violation {
-                field: "signature".to_owned(),
-                description: why.clone(),
-            }],
+            Self::SignatureRefused { why, .. } => vec![violation("signature", why.clone())],
             // Only the names: the body may not read the registered values.
             Self::VehicleMismatch(fields) => fields
                 .iter()
-                .map(|field| Violation {
-                    field: format!("report.vehicle.{field}"),
-                    description: "differs from the registry".to_owned(),
+                .map(|field| {
+                    violation(
+                        format!("report.vehicle.{field}"),
+                        "differs from the registry".to_owned(),
+                    )
                 })
                 .collect(),
             _ => Vec::new(),

@@ -654,10 +654,7 @@ fn build_configured_sources(
             }
             Err(Invalid(source_violations)) => {
                 for violation in source_violations {
-                    violations.add(
-                        format!("{section}.{}", violation.field),
-                        violation.description,
-                    );
+                    violations.add_at(format!("{section}.{}", violation.field), violation);
                 }
             }
         }

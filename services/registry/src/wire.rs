@@ -45,7 +45,7 @@ fn decode_with_path_prefix<T>(
 
     if let Err(invalid) = nested.finish() {
         for violation in invalid.0 {
-            violations.add(format!("{path}.{}", violation.field), violation.description);
+            violations.add_at(format!("{path}.{}", violation.field), violation);
         }
     }
     value

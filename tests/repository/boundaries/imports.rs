@@ -26,7 +26,11 @@ const SERVICES: [&str; 7] = [
 const LIBRARIES: [(&str, &[&str], &[&str]); 21] = [
     ("facts", &[], &["tokio", "tonic", "sqlx"]),
     ("language-build", &[], &["tokio", "tonic", "sqlx"]),
-    ("language", &["language-build"], &["tokio", "tonic", "sqlx"]),
+    (
+        "language",
+        &["language-build", "vocabulary"],
+        &["tokio", "tonic", "sqlx"],
+    ),
     (
         "charges",
         &["vocabulary"],

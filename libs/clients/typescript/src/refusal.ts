@@ -20,23 +20,25 @@ export interface Refusal {
   readonly metadata: Readonly<Record<string, string>>;
   /** All wrong fields. */
   readonly violations: readonly Violation[];
+  /** The code of each wrong field, such as "TOO_LONG", in the same order. */
+  readonly violationReasons?: readonly string[];
   /** Milliseconds to wait before the next try; undefined if the server named no time. */
   readonly retryAfterMs: number | undefined;
 }
 
 /** Returns the details of a caught error: `catch (error) { const { reason, violations } = refusal(error); … }`. */
-export function refusal(error: unknown): Refusal {
+export function refusal(error: unknown): Required<Refusal> {
   const failed = ConnectError.from(error);
   const info = failed.findDetails(ErrorInfoSchema).find(({ domain }) => domain === "tongguan");
   const delay = failed.findDetails(RetryInfoSchema)[0]?.retryDelay;
+  const violations = failed.findDetails(BadRequestSchema).flatMap(({ fieldViolations }) => fieldViolations);
   return {
     code: failed.code,
     message: failed.rawMessage,
     reason: info?.reason ?? "",
     metadata: info?.metadata ?? {},
-    violations: failed
-      .findDetails(BadRequestSchema)
-      .flatMap(({ fieldViolations }) => fieldViolations.map(({ field, description }) => ({ field, description }))),
+    violations: violations.map(({ field, description }) => ({ field, description })),
+    violationReasons: violations.map(({ reason }) => reason),
     retryAfterMs: delay && durationMs(delay),
   };
 }

@@ -118,42 +118,6 @@ refusal-metadata-next-row = Next row: { $value }.
 refusal-metadata-oldest-cursor = Oldest cursor: { $value }.
 refusal-metadata-newest-cursor = Newest cursor: { $value }.
 
-## Wrong fields. The name of the field stands beside the text.
-
-violation-further-faults = More faults begin here. Correct the listed ones, and send the request again.
-violation-required = This field is required. Fill it in.
-violation-required-with = This field is required together with { $other }. Fill in both.
-violation-too-long = The text is too long. Shorten it; the most characters allowed: { $max }.
-violation-too-short = The text is too short. Write more; the fewest characters allowed: { $min }.
-violation-too-many-bytes = The value is too large. Shorten it; the most bytes allowed: { $max }.
-violation-too-many = There are too many entries. Send at most { $max }.
-violation-count = The number of entries is { $count }. Send { $min } to { $max }.
-violation-range = The value is out of range. Use a value from { $min } to { $max }.
-violation-too-large = The value is too large. Use at most { $max }.
-violation-negative = The value is negative. Use 0 or more.
-violation-not-a-number = This is not a number. Write digits, with a point before decimals.
-violation-control-characters = The text has line breaks or other control characters. Remove them.
-violation-unknown-value = This value is not known. Choose one of the values in the reference at /docs.
-violation-unknown-field = There is no field with this name. Check the spelling, or remove the field.
-violation-twice = This is given twice. Give it once.
-violation-vin-length = A VIN has 17 characters, but this one has { $count }. Compare it with the registration certificate.
-violation-vin-character = A VIN cannot have { $value } (position { $position }). Use digits and capitals without I, O and Q.
-violation-vin-cyrillic = { $value } (position { $position }) is a Cyrillic letter. Type the VIN in Latin letters.
-violation-vin-placeholder = This is a placeholder. Enter the VIN of the registration certificate.
-violation-credit-code = This is not a unified social credit code. Use 18 digits and capitals without I, O, S, V and Z.
-violation-country = { $value } is not a country code. Use two capitals, such as KZ.
-violation-commodity-code = This is not a commodity code. Use ten digits.
-violation-sha256 = This is not a SHA-256 digest. Use 64 characters of 0-9 and a-f.
-violation-date-form = { $value } is not a date. Use YYYY, YYYY-MM or YYYY-MM-DD.
-violation-no-such-day = { $value } is not in the calendar. Check day and month.
-violation-day-needed = { $value } names no day. Give year, month and day.
-violation-future = { $value } is in the future. Use { $today } (today in China) or an earlier day.
-violation-too-early = { $value } is before { $other }, which cannot be. Check both dates.
-violation-after-registration = { $value } is after the first registration on { $other }. Check both dates.
-violation-timestamp = This is not a valid time. Use a form such as 2026-03-02T04:00:00Z.
-violation-differs-from-registry = This differs from the registry. Compare it with the registration certificate.
-violation-not-declarable = Only evidence can establish this fact. Remove it from the declared facts.
-
 ## Accounts
 
 refusal-wrong-password = The login or the password is wrong. Type both again.
@@ -166,7 +130,3 @@ refusal-too-many-accounts = There are 1,000 accounts or open invitations. Remove
 refusal-body-registered = This inspection body is registered already. Ask for an invitation that names it.
 refusal-body-of-authority = An authority admitted this inspection body, so the exporter cannot give access in its name. Ask the operator of the installation.
 refusal-body-of-another-company = The platform or another company brought this inspection body in, so you cannot give access in its name. Ask whoever registered it.
-violation-login-characters = Use only letters, digits and . _ - @ +, without spaces.
-violation-password-guessable = This password is easy to guess: it is common, follows a pattern, or repeats the login or the company. Use several unrelated words.
-violation-past = { $value } is in the past. Use { $today } (today in China) or a later day.
-violation-body-is-company = This is the code of the company that invites you. Enter the code of the inspection body.

@@ -116,42 +116,6 @@ refusal-metadata-next-row = 下一行：{ $value }。
 refusal-metadata-oldest-cursor = 最早的游标：{ $value }。
 refusal-metadata-newest-cursor = 最新的游标：{ $value }。
 
-## Wrong fields. The name of the field stands beside the text.
-
-violation-further-faults = 从此处起还有更多错误。请先更正已列出的错误，再重新提交。
-violation-required = 此项为必填项，请填写。
-violation-required-with = 填写 { $other } 时此项也必须填写。
-violation-too-long = 内容过长，请缩短至 { $max } 个字符以内。
-violation-too-short = 内容过短，请至少填写 { $min } 个字符。
-violation-too-many-bytes = 内容过大，请缩减至 { $max } 字节以内。
-violation-too-many = 条目过多，最多可提交 { $max } 条。
-violation-count = 现有 { $count } 条，请提交 { $min } 至 { $max } 条。
-violation-range = 数值超出范围，请填写 { $min } 至 { $max } 之间的值。
-violation-too-large = 数值过大，最大为 { $max }。
-violation-negative = 数值不能为负，请填写 0 或更大的数。
-violation-not-a-number = 这不是数字，请用阿拉伯数字填写，小数用小数点。
-violation-control-characters = 内容含有换行符或其他控制字符，请删除。
-violation-unknown-value = 无法识别该值，请从 /docs 接口文档所列的值中选择。
-violation-unknown-field = 没有此名称的字段，请核对拼写或删除该字段。
-violation-twice = 此项重复，请只填写一次。
-violation-vin-length = 车架号应为 17 位，此处为 { $count } 位。请对照登记证书核对。
-violation-vin-character = 车架号不能含有 { $value }（第 { $position } 位）。请使用数字和除 I、O、Q 以外的大写字母。
-violation-vin-cyrillic = { $value }（第 { $position } 位）是西里尔字母。请用拉丁字母输入车架号。
-violation-vin-placeholder = 这是占位符。请填写登记证书上的车架号。
-violation-credit-code = 这不是统一社会信用代码。应为 18 位数字或除 I、O、S、V、Z 以外的大写字母。
-violation-country = { $value } 不是国家代码，请使用两位大写字母，如 KZ。
-violation-commodity-code = 这不是商品编码，请填写 10 位数字。
-violation-sha256 = 这不是 SHA-256 摘要，应为 64 位 0-9、a-f 字符。
-violation-date-form = { $value } 不是日期，请使用 YYYY、YYYY-MM 或 YYYY-MM-DD 格式。
-violation-no-such-day = 日历中没有 { $value }，请核对月和日。
-violation-day-needed = { $value } 未精确到日，请填写年、月、日。
-violation-future = { $value } 是未来的日期，请填写 { $today }（中国当日）或更早的日期。
-violation-too-early = { $value } 不能早于 { $other }，请核对这两个日期。
-violation-after-registration = { $value } 晚于初次登记日期 { $other }，请核对这两个日期。
-violation-timestamp = 这不是有效的时间，请使用类似 2026-03-02T04:00:00Z 的格式。
-violation-differs-from-registry = 此项与登记信息不一致，请对照登记证书核对。
-violation-not-declarable = 该事实只能由证据确定，请从申报的事实中删除。
-
 ## Accounts
 
 refusal-wrong-password = 登录名或密码不正确。请重新输入。
@@ -164,7 +128,3 @@ refusal-too-many-accounts = 账号或待接受的邀请已达 1000 个。请先�
 refusal-body-registered = 该检测机构已登记。请邀请人选择该机构后重新生成邀请链接。
 refusal-body-of-authority = 该检测机构由主管部门登记，出口企业不能以其名义开通账号。请联系系统运营方。
 refusal-body-of-another-company = 该检测机构由平台或其他企业引入，您不能以其名义开通账号。请联系登记该机构的一方。
-violation-login-characters = 只能使用汉字、字母、数字和 . _ - @ +，不能有空格。
-violation-password-guessable = 此密码容易被猜到：过于常见、有规律，或与登录名、公司信息重复。请使用几个互不相关的词。
-violation-past = { $value } 已经过去，请填写 { $today }（中国当日）或更晚的日期。
-violation-body-is-company = 这是邀请方公司的代码。请填写检测机构自己的代码。

@@ -24,7 +24,7 @@ fn decode_facts(violations: &mut Violations, path: &str, facts: Option<Struct>) 
     if let Err(Invalid(found)) = inner.finish() {
         for violation in found {
             let field = violation.field.replacen("declared_facts", path, 1);
-            violations.add(field, violation.description);
+            violations.add_at(field, violation);
         }
     }
     declared

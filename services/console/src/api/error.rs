@@ -4,6 +4,8 @@ use std::collections::BTreeMap;
 
 use serde::Deserialize;
 use tongguan_api::common::v1::FieldViolation;
+use tongguan_rpc::assign_arguments;
+use tongguan_vocabulary::ViolationKind;
 
 /// Why a call to the gateway failed.
 #[derive(Debug, Clone)]
@@ -39,7 +41,7 @@ pub(crate) struct ApiRefusal {
     pub(crate) localized_message: String,
     /// Reason from the API's catalogue, such as `INVALID_FIELDS`.
     pub(crate) reason: String,
-    /// Invalid fields, each with a description, which is in the user's language if the gateway has one.
+    /// Invalid fields. `Locale::describe_fault` puts them into the user's words.
     pub(crate) fields: Vec<FieldViolation>,
     /// Values that belong to the reason, such as `oldest_cursor`.
     pub(crate) metadata: BTreeMap<String, String>,
@@ -87,14 +89,22 @@ impl ApiRefusal {
             refusal.metadata.extend(detail.metadata);
 
             for violation in detail.field_violations {
+                // Only a newer gateway can translate a kind that this version does not know.
+                let is_known = ViolationKind::from_code(&violation.reason).is_some();
+                let translation = violation.localized_message.filter(|_| !is_known);
                 refusal.fields.push(FieldViolation {
                     field: violation.field,
-                    description: violation
-                        .localized_message
+                    description: translation
                         .map_or(violation.description, |localized| localized.message),
+                    reason: violation.reason,
+                    ..Default::default()
                 });
             }
         }
+
+        refusal.metadata = assign_arguments(&mut refusal.fields, refusal.metadata)
+            .into_iter()
+            .collect();
         refusal
     }
 }
@@ -130,6 +140,7 @@ struct ErrorDetail {
 struct JsonFieldViolation {
     field: String,
     description: String,
+    reason: String,
     localized_message: Option<LocalizedMessage>,
 }
 

@@ -82,15 +82,6 @@ impl Locale {
         }
     }
 
-    /// What is wrong with a field. An English description is replaced by a general sentence for readers of other languages.
-    pub(crate) fn describe_fault<'a>(&self, violation: &'a FieldViolation) -> &'a str {
-        if self.can_read(&violation.description) {
-            &violation.description
-        } else {
-            text!(self.language, "console-field-refused")
-        }
-    }
-
     /// The label of a field such as `vehicles[3].use_nature` or `cars[0].facts.vehicle.doors`.
     pub(crate) fn label_field_path(&self, path: &str) -> Option<&'static str> {
         let fact = path.split_once("facts.").map_or(path, |(_, fact)| fact);
@@ -116,7 +107,7 @@ impl Locale {
                 field = label,
                 problem = problem
             ),
-            None => problem.to_owned(),
+            None => problem,
         }
     }
 

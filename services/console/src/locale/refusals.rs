@@ -1,12 +1,47 @@
 //! Refusals and problems of the API in the user's words.
 
 use tongguan_api::common::v1::{FieldViolation, Problem};
+use tongguan_language::violations::KnownViolation;
+use tongguan_vocabulary::ViolationKind;
 
 use super::Locale;
 use crate::api::ApiRefusal;
 use crate::texts::{TEXTS, text};
 
+/// The kind and the arguments of an invalid field; `None` if this version does not know them.
+pub(crate) fn read_violation(violation: &FieldViolation) -> Option<KnownViolation> {
+    KnownViolation::read(
+        &violation.reason,
+        &violation.arguments,
+        &violation.description,
+    )
+}
+
 impl Locale {
+    /// What is wrong with a field; `None` if there are only words that the user cannot read.
+    pub(crate) fn translate_fault(&self, violation: &FieldViolation) -> Option<String> {
+        read_violation(violation)
+            .and_then(|known| known.translate(self.language))
+            .or_else(|| {
+                self.can_read(&violation.description)
+                    .then(|| violation.description.clone())
+            })
+    }
+
+    /// What is wrong with a field, or else a general sentence.
+    pub(crate) fn describe_fault(&self, violation: &FieldViolation) -> String {
+        self.translate_fault(violation)
+            .unwrap_or_else(|| text!(self.language, "console-field-refused").to_owned())
+    }
+
+    /// True if the reason of a refusal tells the user more than its fields, which may be none.
+    pub(crate) fn prefers_headline(&self, violations: &[FieldViolation]) -> bool {
+        violations.iter().all(|violation| {
+            violation.reason == ViolationKind::UnmetCondition.code()
+                && !self.can_read(&violation.description)
+        })
+    }
+
     /// Explains in the user's language why a bulk request failed for one car. The gateway does not translate such problems.
     pub(crate) fn describe_problem(&self, problem: &Problem) -> String {
         let reason = problem
@@ -49,16 +84,17 @@ impl Locale {
         self.describe_violations(refusal.headline(), &refusal.fields)
     }
 
-    /// The invalid fields, or the headline if there are none.
+    /// The invalid fields, or the headline if it says more.
     fn describe_violations(&self, headline: &str, violations: &[FieldViolation]) -> String {
-        if violations.is_empty() {
+        if self.prefers_headline(violations) {
             return headline.to_owned();
         }
 
-        let descriptions: Vec<String> = violations
+        let mut descriptions: Vec<String> = violations
             .iter()
             .map(|violation| self.describe_violation(violation))
             .collect();
+        descriptions.dedup();
         descriptions.join(" ")
     }
 }

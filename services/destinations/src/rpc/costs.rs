@@ -23,7 +23,7 @@ pub(super) async fn read_pricing(
     let language = language.parse().unwrap_or_default();
     let checked = run_blocking(move || CheckedCostSheet::from_request(text, &file, language))
         .await
-        .map_err(|error| Invalid::of_field(field, error.faults))?;
+        .map_err(|error| Invalid::of_file(field, error.faults))?;
 
     Ok(Some(Arc::new(Pricing {
         sheet: checked.sheet,

@@ -7,6 +7,8 @@ mod schema;
 use std::sync::LazyLock;
 
 use serde_json::{Value, json};
+use tongguan_language::violations::describe_kind;
+use tongguan_vocabulary::ViolationKind;
 
 use crate::edge::catalogue::catalogue;
 use crate::edge::text::join_paragraph_lines;
@@ -54,6 +56,7 @@ fn build_document() -> Value {
         },
         "security": [{"token": []}],
         "x-error-catalogue": catalogue().reasons.iter().map(|reason| json!({"reason": reason.name, "meaning": reason.comment})).collect::<Vec<_>>(),
+        "x-violation-catalogue": ViolationKind::ALL.iter().map(|kind| json!({"reason": kind.code(), "arguments": kind.argument_names(), "meaning": describe_kind(*kind)})).collect::<Vec<_>>(),
     })
 }
 
@@ -84,7 +87,7 @@ fn error_status_schema() -> Value {
                     "reason": {"type": "string", "description": "One of `x-error-catalogue`, which may grow."},
                     "domain": {"type": "string"},
                     "metadata": {"type": "object", "additionalProperties": {"type": "string"}},
-                    "fieldViolations": {"type": "array", "items": {"type": "object", "properties": {"field": {"type": "string"}, "description": {"type": "string"}, "localizedMessage": localized_message}}},
+                    "fieldViolations": {"type": "array", "items": {"type": "object", "properties": {"field": {"type": "string"}, "description": {"type": "string"}, "reason": {"type": "string", "description": "One of `x-violation-catalogue`, which may grow."}, "localizedMessage": localized_message}}},
                     "violations": {"type": "array", "items": {"type": "object"}},
                     "retryDelay": {"type": "string"},
                     "locale": {"type": "string"},
@@ -97,7 +100,7 @@ fn error_status_schema() -> Value {
             "message": "one field of the request is wrong: vin",
             "details": [
                 {"@type": "type.googleapis.com/google.rpc.ErrorInfo", "reason": "INVALID_FIELDS", "domain": "tongguan", "metadata": {}},
-                {"@type": "type.googleapis.com/google.rpc.BadRequest", "fieldViolations": [{"field": "vin", "description": "is required"}]},
+                {"@type": "type.googleapis.com/google.rpc.BadRequest", "fieldViolations": [{"field": "vin", "description": "is required", "reason": "REQUIRED"}]},
             ],
         },
     })

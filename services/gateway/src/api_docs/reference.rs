@@ -9,6 +9,8 @@ use std::fmt::Write as _;
 use std::sync::LazyLock;
 
 use prost_reflect::{Kind, MessageDescriptor};
+use tongguan_language::violations::describe_kind;
+use tongguan_vocabulary::ViolationKind;
 
 use super::examples::{example_path_value, example_query, example_request, example_response};
 use super::guide::guide_sections;
@@ -20,6 +22,7 @@ const STYLE: &str = include_str!("manual/style.css");
 const FIRST_CALL: &str = include_str!("manual/first-call.md");
 const INTRODUCTION: &str = include_str!("manual/introduction.md");
 const ERRORS_INTRODUCTION: &str = include_str!("manual/errors.md");
+const VIOLATIONS_INTRODUCTION: &str = include_str!("manual/violations.md");
 const LLMS_INTRODUCTION: &str = include_str!("manual/llms.md");
 
 /// The part of the side bar in which a chapter stands.
@@ -142,6 +145,22 @@ fn render_error_reasons() -> String {
             page,
             "<tr id='{0}'><td><code>{0}</code><td>{comment}",
             reason.name
+        );
+    }
+    page + "</table>" + &render_violation_kinds()
+}
+
+fn render_violation_kinds() -> String {
+    let mut page = "<h3 id=violations>Wrong fields</h3>".to_owned();
+    page.push_str(&markdown_to_html(VIOLATIONS_INTRODUCTION, |_| None));
+
+    page.push_str("<table><tr><th>Reason<th>Arguments<th>Meaning");
+    for kind in ViolationKind::ALL {
+        let (code, arguments) = (kind.code(), kind.argument_names().join(", "));
+        let meaning = escape_html(&describe_kind(*kind));
+        let _ = write!(
+            page,
+            "<tr id='violation-{code}'><td><code>{code}</code><td>{arguments}<td>{meaning}"
         );
     }
     page + "</table>"

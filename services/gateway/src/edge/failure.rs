@@ -229,6 +229,9 @@ fn details_to_json(details: &ErrorDetails) -> Vec<Value> {
 
 fn violation_to_json(violation: &FieldViolation) -> Value {
     let mut object = json!({"field": violation.field, "description": violation.description});
+    if !violation.reason.is_empty() {
+        object["reason"] = json!(violation.reason);
+    }
     if let Some(localized) = &violation.localized_message {
         object["localizedMessage"] =
             json!({"locale": localized.locale, "message": localized.message});

@@ -1,11 +1,10 @@
 //! Adds a text in the caller's language to a refusal, as `google.rpc.LocalizedMessage`. The English `message` stays as it is.
 
-mod violations;
-
 use http::{HeaderMap, Response, header};
 use http_body_util::BodyExt as _;
+use tongguan_language::violations::KnownViolation;
 use tongguan_language::{Arguments, Language, SHARED_TEXTS, text};
-use tongguan_rpc::Body;
+use tongguan_rpc::{Body, Violation, read_violations};
 use tonic::{Code, Status};
 use tonic_types::{ErrorDetails, ErrorInfo, LocalizedMessage, StatusExt as _};
 
@@ -56,9 +55,11 @@ fn localize_status(status: &Status, language: Language) -> Status {
 
     if let Some(bad_request) = details.bad_request() {
         let mut violations = bad_request.field_violations.clone();
-        for violation in &mut violations {
+        let (with_arguments, _) = read_violations(&details);
+        for (violation, Violation { arguments, .. }) in violations.iter_mut().zip(with_arguments) {
             violation.localized_message =
-                violations::translate_violation(&violation.description, language)
+                KnownViolation::read(&violation.reason, &arguments, &violation.description)
+                    .and_then(|known| known.translate(language))
                     .map(|text| LocalizedMessage::new(language.code(), text));
         }
         details.set_bad_request(violations);

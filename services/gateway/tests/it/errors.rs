@@ -45,6 +45,7 @@ impl Failure for RulesRefusal {
         let violation = |name: &str| Violation {
             field: format!("facts.{name}"),
             description: "is no number".to_owned(),
+            ..Violation::default()
         };
         match self.code() {
             Code::InvalidArgument => {

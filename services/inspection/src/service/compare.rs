@@ -1,6 +1,6 @@
 //! Compares a judged report with the registered vehicle, the body's own verdict, and the required photographs.
 
-use tongguan_rpc::Violation;
+use tongguan_rpc::{Violation, violation};
 
 use super::validation::ReportValidator;
 use crate::config::MismatchPolicy;
@@ -211,18 +211,20 @@ fn describe_failed_items(assessment: &Assessment) -> Vec<Violation> {
         .items
         .iter()
         .filter(|item| item.verdict == ItemVerdict::Fail)
-        .map(|item| Violation {
-            field: if item.position.is_empty() {
-                format!("report[{}]", item.item)
-            } else {
-                format!("report[{}@{}]", item.item, item.position)
-            },
-            description: format!("{} (limit: {})", item.reason, item.limit),
+        .map(|item| {
+            violation(
+                if item.position.is_empty() {
+                    format!("report[{}]", item.item)
+                } else {
+                    format!("report[{}@{}]", item.item, item.position)
+                },
+                format!("{} (limit: {})", item.reason, item.limit),
+            )
         });
-    let claimed = Violation {
-        field: "report.claimed_verdict".to_owned(),
-        description: "differs from the computed verdict".to_owned(),
-    };
+    let claimed = violation(
+        "report.claimed_verdict",
+        "differs from the computed verdict".to_owned(),
+    );
 
     std::iter::once(claimed).chain(failures).collect()
 }

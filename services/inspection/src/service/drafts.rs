@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use tongguan_access::{Caller, Role};
-use tongguan_rpc::{Failure as _, PageToken, Tasks, Violation};
+use tongguan_rpc::{Failure as _, PageToken, Tasks, Violation, violation};
 use tongguan_storage as storage;
 use uuid::Uuid;
 
@@ -189,10 +189,7 @@ impl Drafts {
 
         let mut violations = error.violations();
         if violations.is_empty() {
-            violations.push(Violation {
-                field: "report".to_owned(),
-                description: error.to_string(),
-            });
+            violations.push(violation("report", error.to_string()));
         }
         violations
     }

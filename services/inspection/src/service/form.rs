@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use time::Date;
 use tongguan_access::Caller;
-use tongguan_rpc::{Invalid, Violation};
+use tongguan_rpc::Invalid;
 use tongguan_vocabulary::{ClockAndIds, Vin};
 use uuid::Uuid;
 
@@ -267,8 +267,5 @@ impl Forms {
 
 fn required_field_error(field: &str) -> Error {
     let description = "is required, because neither the registry nor an earlier inspection has it";
-    Error::Invalid(Invalid(vec![Violation {
-        field: field.to_owned(),
-        description: description.to_owned(),
-    }]))
+    Error::Invalid(Invalid::of_field(field, description.to_owned()))
 }

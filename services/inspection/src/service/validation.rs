@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use time::{Date, Duration};
 use tongguan_access::Caller;
-use tongguan_rpc::{Invalid, Violation};
+use tongguan_rpc::{Invalid, Violation, violation};
 use tongguan_storage as storage;
 use tongguan_vocabulary::{ClockAndIds, PartialDate, Vin};
 use uuid::Uuid;
@@ -638,8 +638,5 @@ fn check_referenced_inspections(
 }
 
 fn to_report_violation(error: FieldError) -> Violation {
-    Violation {
-        field: format!("report.{}", error.field),
-        description: error.description,
-    }
+    violation(format!("report.{}", error.field), error.description)
 }

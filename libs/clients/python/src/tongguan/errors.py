@@ -20,8 +20,8 @@ class TongguanError(grpc.RpcError):
     """A refused or failed call.
 
     `reason` is a name of `ErrorReason` without its prefix, as the server's `/docs` lists them. It is empty if the
-    server did not answer. `violations` lists all wrong fields. `retry_after` is in seconds, or None if the server named
-    no time.
+    server did not answer. `violations` lists all wrong fields, and `violation_reasons` their codes, such as "TOO_LONG",
+    in the same order. `retry_after` is in seconds, or None if the server named no time.
     """
 
     def __init__(self, error: Any) -> None:
@@ -30,6 +30,7 @@ class TongguanError(grpc.RpcError):
         self.reason = ""
         self.metadata: dict[str, str] = {}
         self.violations: list[Violation] = []
+        self.violation_reasons: list[str] = []
         self.retry_after: float | None = None
         for detail in _details(error):
             self._take(detail)
@@ -44,6 +45,8 @@ class TongguanError(grpc.RpcError):
             self.metadata = dict(info.metadata)
         elif detail.Unpack(bad):
             self.violations += [Violation(each.field, each.description) for each in bad.field_violations]
+            # Old versions of googleapis-common-protos lack this field.
+            self.violation_reasons += [getattr(each, "reason", "") for each in bad.field_violations]
         elif detail.Unpack(retry):
             self.retry_after = retry.retry_delay.seconds + retry.retry_delay.nanos / 1e9
 

@@ -46,7 +46,7 @@ pub(super) fn decode_document_at(
                     .field
                     .strip_prefix("document")
                     .unwrap_or(&violation.field);
-                violations.add(format!("{path}{rest}"), violation.description);
+                violations.add_at(format!("{path}{rest}"), violation);
             }
             None
         }

@@ -4,7 +4,7 @@ use tongguan_access::Caller;
 use tongguan_papers::{
     ArchivedFile, Draft, Format, IssueMark, Kind, MissingValue, SecondLanguage, Text, write_archive,
 };
-use tongguan_rpc::Violation;
+use tongguan_rpc::{Violation, violation};
 use tracing::instrument;
 
 use super::copies::{PaperToWrite, ensure_format_is_offered};
@@ -349,8 +349,8 @@ fn describe_missing_value(value: &MissingValue) -> Violation {
         ..=MAX_NAMED_VINS => value.vins.join(", "),
         count => format!("{count} cars"),
     };
-    Violation {
-        field: value.name.clone(),
-        description: format!("{} ({}) is missing for {cars}", label.en, label.zh),
-    }
+    violation(
+        value.name.clone(),
+        format!("{} ({}) is missing for {cars}", label.en, label.zh),
+    )
 }

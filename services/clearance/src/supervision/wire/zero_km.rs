@@ -86,9 +86,7 @@ fn decode_request(
     let list = match list {
         Ok(list) => Some(list),
         Err(Invalid(others)) => {
-            for violation in others {
-                violations.add(violation.field, violation.description);
-            }
+            violations.extend(others);
             None
         }
     };

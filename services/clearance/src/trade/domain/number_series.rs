@@ -3,6 +3,7 @@
 use std::str::FromStr;
 
 use serde::{Deserialize, Serialize};
+use tongguan_vocabulary::FieldFault;
 
 const YEAR: &str = "{year}";
 const MAX_CHARACTERS: usize = 30;
@@ -25,6 +26,12 @@ pub struct SeriesPosition {
     pub prefix: String,
     /// The counter.
     pub counter: i64,
+}
+
+impl From<NumberSeriesError> for FieldFault {
+    fn from(error: NumberSeriesError) -> Self {
+        Self::wrong_format(format!("INV-{YEAR}-0001"), error.to_string())
+    }
 }
 
 impl FromStr for NumberSeries {

@@ -5,6 +5,7 @@ use std::str::FromStr;
 
 use serde::{Deserialize, Serialize};
 use tongguan_papers::decimals_of_currency;
+use tongguan_vocabulary::FieldFault;
 
 /// A price in the currency of its contract.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
@@ -33,6 +34,12 @@ impl Price {
     /// The amount as the rules read it.
     pub fn to_number(self) -> f64 {
         (self.hundredths * 10 + self.third_decimal.unwrap_or(0)) as f64 / 1000.0
+    }
+}
+
+impl From<PriceError> for FieldFault {
+    fn from(error: PriceError) -> Self {
+        Self::invalid_price(error.to_string())
     }
 }
 

@@ -115,7 +115,7 @@ fn validate_transfer_dates_and_codes(form: &mut Form, company: &Company, context
                     text!(language, "exporter-details-company-first")
                 }
                 COMMODITY_CODE if !is_code(control.value()) => {
-                    text!(language, "violation-commodity-code")
+                    text!(language, "violation-invalid-commodity-code")
                 }
                 _ => return None,
             };

@@ -176,7 +176,7 @@ pub(super) async fn save_commodity_codes(
         let code = entered_code(&context, &car.case_id).replace(['.', ' '], "");
         if code.len() != CODE_DIGITS || !code.bytes().all(|byte| byte.is_ascii_digit()) {
             failures.push(CarRow {
-                problem: text!(locale.language, "violation-commodity-code").to_owned(),
+                problem: text!(locale.language, "violation-invalid-commodity-code").to_owned(),
                 ..CarRow::new(car, &locale)
             });
         } else if code != car.commodity_code {

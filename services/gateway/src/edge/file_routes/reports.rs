@@ -107,7 +107,7 @@ fn find_report_parse_problem(report: &Value) -> Option<Value> {
 fn problem_json(message: &str, violations: &[Violation]) -> Value {
     let violations = violations
         .iter()
-        .map(|violation| json!({ "field": violation.field, "description": violation.description }));
+        .map(|violation| { let Violation { field, description, reason, arguments } = violation; json!({ "field": field, "description": description, "reason": reason, "arguments": arguments }) });
 
     json!({
         "code": Code::InvalidArgument as i32,

@@ -3,7 +3,7 @@
 use percent_encoding::percent_decode_str;
 use prost_reflect::{FieldDescriptor, Kind, MessageDescriptor};
 use serde_json::{Map, Value, json};
-use tongguan_rpc::{Invalid, Violation, Violations};
+use tongguan_rpc::{Invalid, Violations};
 
 use super::super::catalogue::FACTS;
 use super::message::find_field_by_json_or_proto_name;
@@ -117,10 +117,7 @@ pub(super) fn apply_path_variables<'a>(
 }
 
 pub(super) fn invalid_field(field: impl Into<String>, description: impl Into<String>) -> Error {
-    Error::Invalid(Invalid(vec![Violation {
-        field: field.into(),
-        description: description.into(),
-    }]))
+    Error::Invalid(Invalid::of_field(field.into(), description.into()))
 }
 
 /// True if each percent escape has two hexadecimal digits, and the decoded text is UTF-8.

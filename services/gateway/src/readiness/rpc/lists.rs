@@ -3,7 +3,7 @@
 use tongguan_api::gateway::v1 as pb;
 use tongguan_api::gateway::v1::check_list_request::Part;
 use tongguan_language::Language;
-use tongguan_rpc::{Invalid, Violation};
+use tongguan_rpc::Invalid;
 use tonic::{Status, Streaming};
 
 use crate::readiness::wire::lists::ListUpload;
@@ -45,5 +45,5 @@ pub(super) async fn receive_list_upload(
 
 fn invalid_field(field: &str, description: String) -> Status {
     let field = field.to_owned();
-    Invalid(vec![Violation { field, description }]).into()
+    Invalid::of_field(field, description).into()
 }

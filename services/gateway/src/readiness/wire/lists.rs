@@ -56,9 +56,7 @@ impl ListUpload {
         let options = match parse_options(&header.options, language.or(preferred_language)) {
             Ok(options) => options,
             Err(Invalid(faults)) => {
-                for fault in faults {
-                    violations.add(fault.field, fault.description);
-                }
+                violations.extend(faults);
                 Options::default()
             }
         };

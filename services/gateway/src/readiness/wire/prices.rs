@@ -25,7 +25,7 @@ pub(crate) async fn check_cost_sheet(
     let checked = tokio::task::spawn_blocking(read)
         .await
         .map_err(|_| Error::Interrupted)?
-        .map_err(|error| Invalid::of_field("costs", error.faults))?;
+        .map_err(|error| Invalid::of_file("costs", error.faults))?;
 
     Ok(Some(CostSheet {
         text: checked.text,
@@ -54,7 +54,7 @@ pub(crate) fn check_purchase_price_is_read(
     };
 
     let fault = text!(language, "costs-fault-purchase-column", heading = heading);
-    Err(Invalid::of_field("job", vec![fault]))
+    Err(Invalid::of_file("job", vec![fault]))
 }
 
 /// Removes the prices from the title of a stored listing. Even the seller gets this title, because the text to send begins with it.

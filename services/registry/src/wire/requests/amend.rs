@@ -135,7 +135,7 @@ fn check_masked_fields(
     for violation in invalid.0 {
         let name = violation.field.strip_prefix("vehicle.").unwrap_or_default();
         if fields.iter().any(|field| field == name) {
-            violations.add(violation.field, violation.description);
+            violations.extend([violation]);
         }
     }
 }

@@ -3,6 +3,7 @@
 use tongguan_api::common::v1::{ErrorReason, Problem};
 use tongguan_cars::listed::ListedVehicle;
 use tongguan_cars::listed::comparison::has_value_for_field;
+use tongguan_language::violations::KnownViolation;
 use tongguan_language::{Language, Message};
 
 use super::headings::{column_heading_for_field, last_path_segment};
@@ -59,7 +60,14 @@ pub(super) fn describe_row_refusal(
         .filter(|violation| !missing_fields.contains(&last_path_segment(&violation.field)));
     for violation in invalid {
         let heading = column_heading_for_field(&violation.field, language);
-        let description = &violation.description;
+        let description = KnownViolation::read(
+            &violation.reason,
+            &violation.arguments,
+            &violation.description,
+        )
+        .filter(|_| language != Language::English)
+        .and_then(|known| known.translate(language))
+        .unwrap_or_else(|| violation.description.clone());
         parts.push(text!(
             language,
             "cli-import-invalid-field",

@@ -46,15 +46,11 @@ pub(crate) fn parse_options(
     let pairs = options.iter().map(|option| (&option.name, &option.value));
 
     Options::parse(pairs, language).map_err(|faults| {
-        let violations =
-            faults
-                .iter()
-                .take(MAX_REFUSAL_PROPOSALS)
-                .map(|fault| tongguan_rpc::Violation {
-                    field: "options".to_owned(),
-                    description: truncate_text(fault, MAX_REFUSAL_LENGTH),
-                });
-        Invalid(violations.collect())
+        let descriptions = faults
+            .iter()
+            .take(MAX_REFUSAL_PROPOSALS)
+            .map(|fault| truncate_text(fault, MAX_REFUSAL_LENGTH));
+        Invalid::of_file("options", descriptions)
     })
 }
 

@@ -1,0 +1,101 @@
+### What is wrong with a field, and what to do. Each `ViolationKind` has one text, which may use its arguments.
+
+## Presence and size
+
+violation-required = Это обязательное поле. Заполните его.
+violation-required-with = Это поле обязательно вместе с { $other }. Заполните оба.
+violation-duplicate = Это указано дважды. Укажите один раз.
+violation-too-long = Текст слишком длинный. Сократите его; наибольшее число знаков: { $max }.
+violation-too-short = Текст слишком короткий. Дополните его; наименьшее число знаков: { $min }.
+violation-too-many-bytes = Значение слишком велико. Сократите его; наибольший размер в байтах: { $max }.
+violation-too-many = Слишком много записей. Отправьте не более { $max }.
+violation-wrong-count = Число записей: { $count }. Отправьте от { $min } до { $max }.
+
+## Numbers
+
+violation-not-a-number = Это не число. Введите цифры, дробную часть отделите точкой.
+violation-ambiguous-number = { $value } можно прочитать двояко. Напишите число без запятой.
+violation-negative = Значение отрицательное. Укажите 0 или больше.
+violation-too-large = Значение слишком велико. Укажите не более { $max }.
+violation-out-of-range = Значение вне допустимых пределов. Укажите значение от { $min } до { $max }.
+violation-wrong-unit = Единица измерения не указана или не подходит. Используйте единицу этого поля.
+violation-invalid-price = Это не цена. Укажите до 12 цифр и до 2 знаков после точки, например 9400.50.
+
+## Texts and codes
+
+violation-wrong-format = Неверный формат. Заполните по образцу: { $example }
+violation-wrong-characters = Используйте только эти символы: { $allowed }
+violation-control-characters = В тексте есть переводы строки или другие управляющие знаки. Удалите их.
+violation-wrong-digit-count = Число цифр в этом номере должно быть ровно { $digits }. Сверьте его с документом.
+violation-not-a-choice = Это значение недопустимо. Выберите одно из следующих: { $choices }
+violation-unknown-value = Это значение неизвестно. Выберите одно из значений в справочнике /docs.
+violation-unknown-field = Поля с таким именем нет. Проверьте написание или удалите поле.
+violation-invalid-country = { $value } — не код страны. Укажите две заглавные латинские буквы, например KZ.
+violation-invalid-commodity-code = Это не код товара. Укажите десять цифр.
+violation-invalid-credit-code = Это не единый код социального кредита. Нужны 18 цифр и заглавных латинских букв, кроме I, O, S, V и Z.
+violation-wrong-check-character = Единый код социального кредита неверен. Сверьте все 18 знаков со свидетельством о регистрации.
+violation-invalid-sha256 = Это не хеш SHA-256. Нужны 64 знака из 0-9 и a-f.
+violation-vin-length = В VIN 17 знаков, а здесь { $count }. Сверьте его со свидетельством о регистрации.
+violation-vin-character = В VIN не может быть знака { $value } (позиция { $position }). Используйте цифры и заглавные латинские буквы, кроме I, O и Q.
+violation-vin-cyrillic = { $value } (позиция { $position }) — кириллическая буква. Наберите VIN латинскими буквами.
+violation-vin-placeholder = Это заглушка. Укажите VIN из свидетельства о регистрации.
+violation-login-characters = Используйте только буквы, цифры и знаки . _ - @ +, без пробелов.
+violation-password-guessable = Этот пароль легко угадать: он распространён, построен по шаблону или повторяет логин либо данные компании. Возьмите несколько не связанных между собой слов.
+violation-url-not-allowed = Укажите общедоступный адрес, который начинается с https:// и не содержит пароля.
+
+## Dates
+
+violation-invalid-date = { $value } — не дата. Используйте формат ГГГГ, ГГГГ-ММ или ГГГГ-ММ-ДД.
+violation-invalid-timestamp = Время указано неверно. Используйте формат вида 2026-03-02T04:00:00Z.
+violation-no-such-day = Даты { $value } нет в календаре. Проверьте день и месяц.
+violation-day-needed = В дате { $value } нет дня. Укажите год, месяц и день.
+violation-in-future = Дата { $value } ещё не наступила. Укажите { $today } (сегодня в Китае) или более раннюю.
+violation-in-past = Дата { $value } уже прошла. Укажите { $today } (сегодня в Китае) или более позднюю.
+violation-too-early = Дата { $value } не может быть раньше { $other }. Проверьте обе даты.
+violation-too-late = Дата слишком поздняя. Укажите { $latest } или более ранний день.
+violation-after-registration = Дата { $value } позже первой регистрации { $other }. Проверьте обе даты.
+violation-dates-out-of-order = Нарушен порядок дат: прибытие или окончание не может быть раньше начала. Проверьте даты.
+
+## Values that do not fit the records
+
+violation-contradictory = Это противоречит другому введённому значению. Исправьте одно из двух.
+violation-differs-from-registry = Это значение отличается от реестра. Сверьте его со свидетельством о регистрации.
+violation-not-declarable = Этот факт устанавливается только доказательствами. Удалите его из заявленных сведений.
+violation-unchanged = Это значение уже записано. Введите исправленное.
+violation-unchangeable = Здесь это уже нельзя изменить. Обратитесь к оператору системы.
+violation-number-taken = Этот номер уже указан в другой записи. Сверьте его с документом.
+violation-contract-has-cars = Это нельзя изменить, пока в контракте есть автомобили.
+violation-file-missing = Не хватает обязательной фотографии или файла. Загрузите недостающее.
+
+## Inspections
+
+violation-item-missing = Стандарт требует этот пункт. Проверьте его и внесите результат.
+violation-item-failed = Этот пункт не пройден. Проверьте его результат и заключение отчёта.
+violation-retest-required = Этот пункт не пройден при прежнем осмотре. Проверьте его снова.
+violation-not-retestable = Этот отчёт не может быть повторной проверкой того осмотра. Проведите полный осмотр заново.
+violation-differs-from-category = Это не подходит машине категории { $category }. Проверьте значение и категорию.
+violation-differs-from-earlier-report = Это расходится с прежним отчётом. Верните значение или проведите полный осмотр заново.
+violation-not-inspected = Автомобиль ещё не осмотрен. Дождитесь отчёта или загрузите его скан.
+violation-body-is-company = Это код пригласившей вас компании. Укажите код инспекционной организации.
+violation-body-of-other-company = Этот орган по осмотру пригласила другая компания. Выберите другой или попросите сотрудника проверить этот.
+
+## Licences
+
+violation-car-not-ready = Машина с VIN на { $vin_ending } в этот день не готова к лицензии. Откройте её, чтобы узнать причину.
+violation-car-in-batch = Машина с VIN на { $vin_ending } уже входит в партию. Исключите её или сначала отмените ту партию.
+violation-car-does-not-fit-batch = Машине с VIN на { $vin_ending } нужна другая партия. В партии один экспортёр, одна страна, один код товара и одно подтверждение сервиса от каждого изготовителя.
+violation-car-deregistered = Машина снята с учёта. Сначала нужно отменить снятие с учёта.
+violation-wrong-quantity = Число машин — { $count }, а в партии заявлено { $declared }. Числа должны совпадать.
+violation-licence-too-long = Лицензия действует не дольше шести месяцев и не позже 31 декабря. Эта заканчивается не позднее { $latest }.
+violation-licence-ends-before-departure = Лицензия истекает до плановой отправки. Измените дату в контракте или отмените партию и подайте заявление позже.
+violation-other-declaration = Её лицензия использована с другой декларацией. Если машина была в той декларации, укажите тот номер. Если она осталась, ей нужна новая лицензия.
+
+## The last entry of an error that is too large
+
+violation-further-faults = С этого места есть и другие ошибки. Исправьте перечисленные и повторите запрос.
+
+## Faults that only their description explains
+
+violation-malformed = Запрос нарушает правила API. Подробности — в описании на английском.
+violation-file-content = В загруженном файле или параметрах его чтения есть ошибка. Подробности — в описании.
+violation-unmet-condition = Условие этого шага не выполнено. Что делать, сказано в причине ошибки.
