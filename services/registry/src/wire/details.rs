@@ -9,8 +9,8 @@ use tongguan_api::registry::v1 as pb;
 use tongguan_rpc::Violations;
 use tongguan_rpc::wire::{self, enum_name};
 use tongguan_vocabulary::{
-    GUESSABLE_FIELDS, GUESSED_FIELDS, StatedIdentity, use_nature_from_name, vehicle_type_from_name,
-    vehicle_type_from_trade_word,
+    FieldFault, GUESSABLE_FIELDS, GUESSED_FIELDS, StatedIdentity, use_nature_from_name,
+    vehicle_type_from_name, vehicle_type_from_trade_word,
 };
 
 use super::decode_with_path_prefix;
@@ -42,7 +42,7 @@ pub(crate) fn decode_new_details(
             manufactured: ignored.optional_date("", vehicle.manufactured),
         };
         for doubt in identity.doubts(today) {
-            violations.add(format!("{path}.{}", doubt.field()), doubt.to_string());
+            violations.add(format!("{path}.{}", doubt.field()), doubt);
         }
     }
     decode_details(violations, path, vehicle.map(with_code_for_trade_word))
@@ -113,7 +113,13 @@ fn decode_certificate_fields(
         violations.check(
             manufactured_on.first() <= registered.last(),
             "manufactured",
-            || format!("{manufactured_on} is after the first registration {registered}"),
+            || {
+                FieldFault::after_registration(
+                    manufactured_on,
+                    registered,
+                    format!("{manufactured_on} is after the first registration {registered}"),
+                )
+            },
         );
     }
 
@@ -121,7 +127,7 @@ fn decode_certificate_fields(
     violations.check(
         nature.len() == 1 && USE_NATURES.contains(nature.as_str()),
         "use_nature",
-        || "must be one letter from A to U (GA/T 24)".to_owned(),
+        || FieldFault::not_a_choice("A–U", "must be one letter from A to U (GA/T 24)"),
     );
     violations.check(
         vehicle
@@ -129,16 +135,14 @@ fn decode_certificate_fields(
             .chars()
             .all(|letter| COLOURS.contains(letter)),
         "colour",
-        || "must contain only letters from A to J (GA/T 24)".to_owned(),
+        || FieldFault::wrong_characters("A–J", "must contain only letters from A to J (GA/T 24)"),
     );
     let code = &vehicle.vehicle_type;
     let is_type_code = (2..=4).contains(&code.len())
         && code
             .bytes()
             .all(|byte| byte.is_ascii_uppercase() || byte.is_ascii_digit());
-    violations.check(is_type_code, "vehicle_type", || {
-        "must be a code of GA 802, such as K33, or its name on the certificate, such as 小型轿车".to_owned()
-    });
+    violations.check(is_type_code, "vehicle_type",|| FieldFault::wrong_format("K33", "must be a code of GA 802, such as K33, or its name on the certificate, such as 小型轿车"));
 
     // The stages of stored vehicles may end with a line break.
     let emission_stage = violations.optional_text(
@@ -149,14 +153,19 @@ fn decode_certificate_fields(
     violations.check(
         is_valid_emission_stage(&emission_stage),
         "emission_stage",
-        || "must name family and stage, such as china.6b or euro.5".to_owned(),
+        || {
+            FieldFault::wrong_format(
+                "china.6b",
+                "must name family and stage, such as china.6b or euro.5",
+            )
+        },
     );
 
     let is_guessable = |field: &String| GUESSABLE_FIELDS.contains(&field.as_str());
     violations.check(
         vehicle.guessed_fields.iter().all(is_guessable),
         GUESSED_FIELDS,
-        || format!("must be one of {}", GUESSABLE_FIELDS.join(", ")),
+        || FieldFault::not_one_of(&GUESSABLE_FIELDS),
     );
     let guessed_fields = GUESSABLE_FIELDS
         .map(str::to_owned)
@@ -228,7 +237,11 @@ fn check_range<T: PartialOrd + Display>(
 ) -> Option<T> {
     let is_in_range = value.as_ref().is_none_or(|value| range.contains(value));
     violations.check(is_in_range, field, || {
-        format!("is outside {} to {}", range.start(), range.end())
+        FieldFault::out_of_range(
+            range.start(),
+            range.end(),
+            format!("is outside {} to {}", range.start(), range.end()),
+        )
     });
     value
 }

@@ -2,8 +2,8 @@
 
 use tongguan_api::registry::v1 as pb;
 use tongguan_rpc::{Invalid, Violations, wire};
-use tongguan_vocabulary::Vin;
 use tongguan_vocabulary::evidence::{BanKind, BanOrigin};
+use tongguan_vocabulary::{FieldFault, Vin};
 
 use super::decode_with_path_prefix;
 use crate::domain::{BanChange, BanOwner};
@@ -46,14 +46,13 @@ fn decode_officer_ban_request(state: &pb::BarState) -> Result<BanRequest, Invali
     let mut violations = Violations::default();
     let request = decode_ban_request(&mut violations, state);
 
-    violations.check(!state.reason.trim().is_empty(), "reason", || {
-        "is required".to_owned()
-    });
+    violations.check(
+        !state.reason.trim().is_empty(),
+        "reason",
+        FieldFault::missing,
+    );
     let is_decision = [pb::bar::Kind::Refused, pb::bar::Kind::Revoked].contains(&state.kind());
-    violations.check(!is_decision, "kind", || {
-        "follows from a decision on a case: use DecideCase, InvalidateCertificate or OverrideDecision"
-            .to_owned()
-    });
+    violations.check(!is_decision, "kind",|| FieldFault::malformed("follows from a decision on a case: use DecideCase, InvalidateCertificate or OverrideDecision"));
 
     violations.finish_with(request)
 }
@@ -64,7 +63,10 @@ pub(crate) fn decode_record_bans_request(
     let mut violations = Violations::default();
     let count = request.bars.len();
     violations.check(count <= MAX_BANS, "bars", || {
-        format!("has {count} entries; at most {MAX_BANS} are allowed")
+        FieldFault::too_many(
+            MAX_BANS,
+            format!("has {count} entries; at most {MAX_BANS} are allowed"),
+        )
     });
 
     let mut requests = Vec::new();
@@ -87,7 +89,7 @@ fn decode_ban_request(violations: &mut Violations, state: &pb::BarState) -> Opti
 
     let kind = BanKind::from_code(&wire::enum_name(state.kind().as_str_name(), "KIND_"));
     violations.check(kind.is_some(), "kind", || {
-        "is required; use a value such as KIND_STOLEN".to_owned()
+        FieldFault::required("is required; use a value such as KIND_STOLEN")
     });
 
     let owner = if state.by_authority && state.lifted {

@@ -2,6 +2,7 @@
 
 use tongguan_api::registry::v1 as pb;
 use tongguan_rpc::{Invalid, Violations};
+use tongguan_vocabulary::FieldFault;
 
 use crate::domain::MandateTerms;
 use crate::service::CaseMandate;
@@ -17,12 +18,17 @@ pub(crate) fn decode_mandate(message: pb::RecordMandateRequest) -> Result<CaseMa
     violations.check(
         message.agent_code.is_empty() || valid_until.is_some(),
         "valid_until",
-        || "is required with agent_code".to_owned(),
+        || FieldFault::required("is required with agent_code"),
     );
     violations.check(
         message.revoked_agent_codes.len() <= MAX_REVOKED_AGENTS,
         "revoked_agent_codes",
-        || format!("has more than {MAX_REVOKED_AGENTS} entries"),
+        || {
+            FieldFault::too_many(
+                MAX_REVOKED_AGENTS,
+                format!("has more than {MAX_REVOKED_AGENTS} entries"),
+            )
+        },
     );
 
     let (vin, case_id) = violations.finish_with(vin.zip(case_id))?;

@@ -3,7 +3,7 @@
 use time::OffsetDateTime;
 use tongguan_api::registry::v1 as pb;
 use tongguan_rpc::{Invalid, Violations, wire};
-use tongguan_vocabulary::Vin;
+use tongguan_vocabulary::{FieldFault, Vin};
 use uuid::Uuid;
 
 use crate::domain::Owner;
@@ -22,7 +22,10 @@ pub(super) fn decode_owner(violations: &mut Violations, owner: Option<pb::Owner>
     let owner = owner.filter(|owner| *owner != pb::Owner::default())?;
     let is_document_complete = owner.document_number.is_empty() == owner.document_type.is_empty();
     violations.check(is_document_complete, "owner.document_type", || {
-        "must be given together with document_number".to_owned()
+        FieldFault::required_with(
+            "document_number",
+            "must be given together with document_number",
+        )
     });
 
     Some(Owner {
@@ -49,7 +52,10 @@ fn decode_access_justification(violations: &mut Violations, field: &str, text: &
 
     let text = violations.text(field, text, MAX_CHARS);
     violations.check(text.chars().count() >= MIN_CHARS, field, || {
-        format!("must have at least {MIN_CHARS} characters")
+        FieldFault::too_short(
+            MIN_CHARS,
+            format!("must have at least {MIN_CHARS} characters"),
+        )
     });
     text
 }
@@ -84,7 +90,7 @@ pub(crate) fn decode_owner_reads_filter(
     let mut violations = Violations::default();
     let person = violations.optional_parse("person", &request.person);
     violations.check(request.page_size >= 0, "page_size", || {
-        "is negative".to_owned()
+        FieldFault::negative("is negative")
     });
     violations.finish()?;
     Ok(person)

@@ -10,7 +10,7 @@ use time::{Date, OffsetDateTime};
 use tongguan_api::common::v1 as common;
 use tongguan_api::registry::v1 as pb;
 use tongguan_rpc::{Invalid, Violations, wire};
-use tongguan_vocabulary::{PartialDate, Tenant, Vin};
+use tongguan_vocabulary::{FieldFault, PartialDate, Tenant, Vin};
 use uuid::Uuid;
 
 pub(crate) use amend::{apply_amendment, decode_amendment};
@@ -81,7 +81,7 @@ pub(crate) fn decode_get_vehicle_request(
     // `Some(None)` means that a time was given but is invalid.
     let as_of = request.as_of.as_ref().map(wire::instant);
     violations.check(as_of != Some(None), "as_of", || {
-        "is out of range".to_owned()
+        FieldFault::invalid_timestamp("is out of range")
     });
     let tenant = violations.optional_parse("tenant", &request.tenant);
 
@@ -102,7 +102,7 @@ pub(crate) fn decode_list_filter(
     let from = violations.optional_date("registered_from", request.registered_from);
     let until = violations.optional_date("registered_until", request.registered_until);
     violations.check(request.page_size >= 0, "page_size", || {
-        "is negative".to_owned()
+        FieldFault::negative("is negative")
     });
     violations.finish()?;
 
@@ -184,7 +184,9 @@ fn decode_transfer(
     // A seller's name needs a credit code: only companies are named here, because persons belong in the vault.
     let is_company = seller_name.is_empty() || !transfer.seller_code.is_empty();
     violations.check(is_company, "seller_code", || {
-        "is required with seller_name; send a person who sold the car as owner".to_owned()
+        FieldFault::required(
+            "is required with seller_name; send a person who sold the car as owner",
+        )
     });
 
     Some(Transfer {
@@ -234,7 +236,11 @@ fn decode_encumbrance(
     let lifted = violations.optional_date("lifted", encumbrance.lifted);
     if let (Some(since), Some(lifted)) = (since, lifted) {
         violations.check(since.first() <= lifted.last(), "lifted", || {
-            format!("{lifted} is before the start {since}")
+            FieldFault::too_early(
+                lifted,
+                since,
+                format!("{lifted} is before the start {since}"),
+            )
         });
     }
 
@@ -273,7 +279,7 @@ pub(crate) fn decode_record_status_request(
     let metadata = decode_change_metadata(&mut violations, &request.request_id, &request.document);
     let vin = violations.parse("vin", &request.vin);
     violations.check(!request.letters.is_empty(), "letters", || {
-        "is required; for a normal status, send only A".to_owned()
+        FieldFault::required("is required; for a normal status, send only A")
     });
     let letters = decode_status_letters(&mut violations, "letters", &request.letters);
 
@@ -293,7 +299,7 @@ fn decode_status_letters(violations: &mut Violations, field: &str, texts: &[Stri
             Ok(letter) if STATUS_LETTERS.contains(letter) => letters.push(letter),
             _ => violations.add(
                 format!("{field}[{index}]"),
-                format!("{text:?} is not a status letter of GA/T 24"),
+                FieldFault::unknown_value(format!("{text:?} is not a status letter of GA/T 24")),
             ),
         }
     }
@@ -302,7 +308,7 @@ fn decode_status_letters(violations: &mut Violations, field: &str, texts: &[Stri
     letters.dedup();
     let is_consistent = letters.len() < 2 || !letters.contains(&'A');
     violations.check(is_consistent, field, || {
-        "A (normal) cannot be combined with other letters".to_owned()
+        FieldFault::contradictory("A (normal) cannot be combined with other letters")
     });
     letters
 }
@@ -377,7 +383,10 @@ pub(crate) fn decode_deregistration(
     let date = violations.day("date", request.date);
     let reason = DeregistrationReason::from_code(&request.reason);
     violations.check(reason.is_some(), "reason", || {
-        "must be EXPORTED, SCRAPPED or OTHER".to_owned()
+        FieldFault::not_a_choice(
+            "EXPORTED, SCRAPPED, OTHER",
+            "must be EXPORTED, SCRAPPED or OTHER",
+        )
     });
 
     let ((vin, date), reason) = violations.finish_with(vin.zip(date).zip(reason))?;
@@ -462,7 +471,9 @@ fn decode_undo_reason(violations: &mut Violations, reason: &str, document: &str)
     let reason = violations.optional_text("undo_because", reason, MAX_UNDO_BECAUSE_CHARS);
     let has_document = reason.is_empty() || !document.trim().is_empty();
     violations.check(has_document, "document", || {
-        "is required with undo_because: name the document that shows the mistake".to_owned()
+        FieldFault::required(
+            "is required with undo_because: name the document that shows the mistake",
+        )
     });
     reason
 }

@@ -5,7 +5,7 @@ use prost_reflect::{DynamicMessage, FieldDescriptor, MessageDescriptor};
 use time::Date;
 use tongguan_api::registry::v1 as pb;
 use tongguan_rpc::{Invalid, Violations};
-use tongguan_vocabulary::GUESSED_FIELDS;
+use tongguan_vocabulary::{FieldFault, GUESSED_FIELDS};
 
 use super::decode_request_id;
 use crate::domain::VehicleDetails;
@@ -70,7 +70,7 @@ pub(crate) fn apply_amendment(
 
     for doubt in merged.iter().flat_map(|merged| merged.doubts(today)) {
         if !stored_doubts.contains(&doubt) {
-            violations.add(format!("vehicle.{}", doubt.field()), doubt.to_string());
+            violations.add(format!("vehicle.{}", doubt.field()), doubt);
         }
     }
     violations.finish_with(merged)
@@ -90,11 +90,14 @@ pub(crate) fn decode_amendment(request: pb::UpdateVehicleRequest) -> Result<Amen
         .map(|mask| mask.paths)
         .unwrap_or_default();
     violations.check(!fields.is_empty(), "update_mask", || {
-        "names no field".to_owned()
+        FieldFault::required("names no field")
     });
     for field in &fields {
         if find_amendable_field(field).is_none() {
-            violations.add("update_mask", format!("{field:?} cannot be amended"));
+            violations.add(
+                "update_mask",
+                FieldFault::malformed(format!("{field:?} cannot be amended")),
+            );
         }
     }
 

@@ -2,7 +2,7 @@
 
 use tongguan_api::registry::v1 as pb;
 use tongguan_rpc::{Invalid, Violations, problem};
-use tongguan_vocabulary::Vin;
+use tongguan_vocabulary::{FieldFault, Vin};
 
 use super::parse_vin;
 use crate::error::Error;
@@ -16,9 +16,12 @@ pub(crate) fn decode_batch_get_request(
 ) -> Result<RequestedVins, Invalid> {
     let mut violations = Violations::default();
     let count = request.vins.len();
-    violations.check(count > 0, "vins", || "is required".to_owned());
+    violations.check(count > 0, "vins", FieldFault::missing);
     violations.check(count <= 1_000, "vins", || {
-        format!("holds {count} VINs, at most 1,000 are taken")
+        FieldFault::too_many(
+            1_000,
+            format!("holds {count} VINs, at most 1,000 are taken"),
+        )
     });
     violations.finish()?;
 

@@ -4,6 +4,7 @@ use prost::Message;
 use time::Date;
 use tongguan_api::registry::v1 as pb;
 use tongguan_rpc::{Invalid, Violations, problem};
+use tongguan_vocabulary::FieldFault;
 
 use super::{decode_request_id, known_facts};
 use crate::service::{BatchRequest, BulkRegistrationResult, NewVehicle, RowResult};
@@ -32,7 +33,7 @@ pub(crate) fn decode_batch_registration(
     let mut violations = Violations::default();
     let request_id = decode_request_id(&mut violations, &request.request_id);
     let count = request.vehicles.len();
-    violations.check(count > 0, "vehicles", || "is required".to_owned());
+    violations.check(count > 0, "vehicles", FieldFault::missing);
     check_vehicle_count(&mut violations, count, MAX_BATCH_ROWS);
     check_facts_match_vehicle_count(&mut violations, count, request.known.len());
     violations.finish()?;
@@ -79,7 +80,7 @@ pub(crate) fn decode_import_message(
     violations.check(
         last.is_some_and(|last| i64::try_from(last).is_ok()),
         "first_row",
-        || "is out of range".to_owned(),
+        || FieldFault::malformed("is out of range"),
     );
     violations.finish()?;
 
@@ -98,15 +99,18 @@ pub(crate) fn decode_import_message(
 
 fn check_vehicle_count(violations: &mut Violations, count: usize, max: usize) {
     violations.check(count <= max, "vehicles", || {
-        format!("holds {count} vehicles, at most {max} are taken")
+        FieldFault::too_many(
+            max,
+            format!("holds {count} vehicles, at most {max} are taken"),
+        )
     });
 }
 
 fn check_facts_match_vehicle_count(violations: &mut Violations, count: usize, fact_count: usize) {
     violations.check(fact_count == 0 || fact_count == count, "known", || {
-        format!(
+        FieldFault::malformed(format!(
             "holds {fact_count} entries for {count} vehicles: send none, or one for each vehicle"
-        )
+        ))
     });
 }
 

@@ -3,6 +3,7 @@
 use tongguan_api::registry::v1 as pb;
 use tongguan_cars::evidence::decode_doubt;
 use tongguan_rpc::{Invalid, Violations};
+use tongguan_vocabulary::FieldFault;
 use tongguan_vocabulary::evidence::{DeclaredHistory, ListDoubt};
 
 use super::{ChangeRequest, decode_change_metadata};
@@ -69,7 +70,10 @@ fn decode_words(
 ) -> Vec<String> {
     let are_known = given.iter().all(|word| allowed.contains(&word.as_str()));
     violations.check(are_known, field, || {
-        format!("has an unknown word; allowed: {}", allowed.join(", "))
+        FieldFault::not_a_choice(
+            allowed.join(", "),
+            format!("has an unknown word; allowed: {}", allowed.join(", ")),
+        )
     });
 
     allowed

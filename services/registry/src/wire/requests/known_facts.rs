@@ -2,6 +2,7 @@
 
 use tongguan_api::registry::v1 as pb;
 use tongguan_rpc::Violations;
+use tongguan_vocabulary::FieldFault;
 
 use super::history::decode_history;
 use super::{decode_encumbrance, decode_reading, decode_status_letters, decode_transfer};
@@ -24,7 +25,7 @@ pub(super) fn decode_known_facts(
         let description = format!(
             "holds {readings} odometer readings and {encumbrances} encumbrances, at most {MAX_READINGS} and {MAX_ENCUMBRANCES} are taken"
         );
-        violations.add(path, description);
+        violations.add(path, FieldFault::malformed(description));
     }
 
     decode_with_path_prefix(violations, path, |violations| {
