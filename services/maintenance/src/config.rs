@@ -8,6 +8,7 @@ use reqwest::Url;
 use serde::{Deserialize, Serialize};
 use time::Duration;
 use tongguan_rpc::Violations;
+use tongguan_vocabulary::FieldFault;
 
 use crate::domain::outcome::ResponseTtls;
 use crate::upstream::provinces;
@@ -228,7 +229,10 @@ impl Config {
             let field = format!("maintenance.service.{section}.base_url");
             // The description leaves out the value, which can contain a password.
             violations.check(is_http, &field, || {
-                "must be an http or https URL, such as https://api.example.cn".to_owned()
+                FieldFault::wrong_format(
+                    "https://api.example.cn",
+                    "must be an http or https URL, such as https://api.example.cn",
+                )
             });
         };
 

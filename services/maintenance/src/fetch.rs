@@ -14,7 +14,7 @@ use tongguan_meters::{SOURCE_ANSWERS, label};
 use tongguan_rpc::{Invalid, Tasks};
 use tongguan_storage as storage;
 use tongguan_storage::seal::Sealer;
-use tongguan_vocabulary::{ClockAndIds, ClockOffset, Tenant, Vin};
+use tongguan_vocabulary::{ClockAndIds, ClockOffset, FieldFault, Tenant, Vin};
 
 use crate::config::Config;
 use crate::domain::findings::{HistoryChanges, detect_record_changes};
@@ -639,7 +639,10 @@ fn build_configured_sources(
     for (id, source) in &config.sources {
         let section = format!("maintenance.service.sources.{id}");
         let Some(province) = provinces::find(id) else {
-            violations.add(section, "is not listed in data/provinces.json");
+            violations.add(
+                section,
+                FieldFault::unknown_value("is not listed in data/provinces.json"),
+            );
             continue;
         };
 

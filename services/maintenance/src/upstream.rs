@@ -21,7 +21,7 @@ use time::{Date, OffsetDateTime};
 use tokio::sync::Mutex;
 use tokio::time::Instant;
 use tongguan_rpc::{Invalid, Violations};
-use tongguan_vocabulary::ClockAndIds;
+use tongguan_vocabulary::{ClockAndIds, FieldFault};
 
 use self::http::SourceRequestError;
 pub(crate) use self::http::{Transport, build_client};
@@ -84,10 +84,13 @@ impl SourceClient {
         let mut violations = Violations::default();
         let profile = profile::profile_by_name(name, &province.dialect);
         violations.check(profile.is_some(), "profile", || {
-            format!("{name:?} is not one of {}", profile::NAMES.join(", "))
+            FieldFault::not_a_choice(
+                profile::NAMES.join(", "),
+                format!("{name:?} is not one of {}", profile::NAMES.join(", ")),
+            )
         });
         let policy = SourceLimits::new(&config, clock_and_ids.clock.clone())
-            .map_err(|detail| violations.add("hours", detail))
+            .map_err(|detail| violations.add("hours", FieldFault::malformed(detail)))
             .ok();
         let (profile, policy) = violations.finish_with(profile.zip(policy))?;
 

@@ -11,7 +11,7 @@ use std::time::Duration;
 use prost::Message;
 use tongguan_api::maintenance::v1 as pb;
 use tongguan_rpc::{Violations, wire as shared};
-use tongguan_vocabulary::{PartialDate, Vin};
+use tongguan_vocabulary::{FieldFault, PartialDate, Vin};
 use uuid::Uuid;
 
 use crate::domain::history::CallerSuppliedFacts;
@@ -45,7 +45,9 @@ pub(crate) fn decode_start_request(
 
     let deadline = message.deadline.as_ref().and_then(|deadline| {
         let instant = shared::instant(deadline);
-        violations.check(instant.is_some(), "deadline", || "out of range".to_owned());
+        violations.check(instant.is_some(), "deadline", || {
+            FieldFault::malformed("out of range")
+        });
         instant
     });
 
@@ -80,7 +82,7 @@ fn decode_lookup_fields(
     violations.check(
         message.sources.len() <= MAX_SOURCES,
         &field_path("sources"),
-        || format!("has more than {MAX_SOURCES} ids"),
+        || FieldFault::too_many(MAX_SOURCES, format!("has more than {MAX_SOURCES} ids")),
     );
 
     let wait_ms = decode_duration_as_millis(
@@ -139,7 +141,12 @@ fn decode_consent(
     violations.check(
         message.id.chars().all(is_allowed),
         &format!("{field}.id"),
-        || "holds characters other than letters, digits, \"-\", \"_\", \".\" and \":\"".to_owned(),
+        || {
+            FieldFault::wrong_characters(
+                "A–Z a–z 0–9 - _ . :",
+                "holds characters other than letters, digits, \"-\", \"_\", \".\" and \":\"",
+            )
+        },
     );
 
     let basis = violations.enumeration(&format!("{field}.basis"), message.basis);
@@ -151,7 +158,7 @@ fn decode_consent(
     violations.check(
         matches!(length, 0 | 32),
         &format!("{field}.document_sha256"),
-        || format!("has {length} bytes, a SHA-256 has 32"),
+        || FieldFault::malformed(format!("has {length} bytes, a SHA-256 has 32")),
     );
 
     Some(Consent {
@@ -176,7 +183,11 @@ fn decode_duration_as_millis(
         .filter(|millis| *millis <= max_ms);
 
     violations.check(millis.is_some(), field, || {
-        format!("must be 0 to {} s", max_ms / 1_000)
+        FieldFault::out_of_range(
+            0,
+            max_ms / 1_000,
+            format!("must be 0 to {} s", max_ms / 1_000),
+        )
     });
     millis
 }

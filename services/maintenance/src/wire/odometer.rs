@@ -3,7 +3,7 @@
 use tongguan_api::maintenance::v1 as pb;
 use tongguan_language::{Language, Message, message, text};
 use tongguan_rpc::{Violations, wire as shared};
-use tongguan_vocabulary::PartialDate;
+use tongguan_vocabulary::{FieldFault, PartialDate};
 
 use crate::domain::odometer::{
     FaultExplanation, HighMileageWarning, JudgedReading, NoVerdictReason, OdometerAnalysis,
@@ -48,7 +48,7 @@ pub(crate) fn decode_readings(
 ) -> Vec<Reading> {
     let count = messages.len();
     violations.check(count <= max, field, || {
-        format!("has {count}, at most {max} are taken")
+        FieldFault::too_many(max, format!("has {count}, at most {max} are taken"))
     });
 
     messages
@@ -89,7 +89,10 @@ fn decode_reading(
                 }
             }),
         Err(_) => {
-            violations.add(field_path("result"), "is not a known value");
+            violations.add(
+                field_path("result"),
+                FieldFault::unknown_value("is not a known value"),
+            );
             None
         }
     };
