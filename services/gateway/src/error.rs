@@ -7,7 +7,7 @@ use tongguan_rpc::{
     Failure, Invalid, PeerDetails, PeerError, Violation, storage_error_code, violation,
 };
 use tongguan_storage as storage;
-use tongguan_vocabulary::StorageErrorKind;
+use tongguan_vocabulary::{FieldFault, StorageErrorKind};
 use tonic::{Code, Status};
 
 use crate::accounts::domain::AccountError;
@@ -329,7 +329,14 @@ impl Failure for Error {
             _ => return Vec::new(),
         };
 
-        vec![violation(field, self.to_string())]
+        let description = self.to_string();
+        let fault = match self {
+            Self::BasisUnknown(_) => FieldFault::unknown_value(description),
+            Self::Account(AccountError::InspectorRole) => FieldFault::contradictory(description),
+            Self::Account(AccountError::BodyIsCompany) => FieldFault::body_is_company(description),
+            _ => FieldFault::malformed(description),
+        };
+        vec![violation(field, fault)]
     }
 
     fn retry_after(&self) -> Option<std::time::Duration> {

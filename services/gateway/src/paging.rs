@@ -1,6 +1,7 @@
 //! Pages of a list that is ordered by id, and their tokens.
 
 use tongguan_rpc::{PageToken, PageTokenError, Violations};
+use tongguan_vocabulary::FieldFault;
 use uuid::Uuid;
 
 use crate::Error;
@@ -26,7 +27,7 @@ impl PageRequest {
     ) -> Result<Self, Error> {
         let mut violations = Violations::default();
         violations.check(page_size >= 0, "page_size", || {
-            format!("is {page_size}, below 0")
+            FieldFault::negative(format!("is {page_size}, below 0"))
         });
         violations.finish()?;
 

@@ -8,7 +8,7 @@ mod passwords;
 use aws_lc_rs::rand;
 use time::OffsetDateTime;
 use tongguan_rpc::Violations;
-use tongguan_vocabulary::ClockAndIds;
+use tongguan_vocabulary::{ClockAndIds, FieldFault};
 use tracing::instrument;
 
 pub(crate) use self::administration::InvitationRequest;
@@ -235,9 +235,7 @@ impl AccountService {
                 .await?;
 
         let mut violations = Violations::default();
-        violations.check(!is_refused, field, || {
-            "is easy to guess: it is common, follows a pattern, or repeats the login or the company; use several unrelated words".to_owned()
-        });
+        violations.check(!is_refused, field,|| FieldFault::password_guessable("is easy to guess: it is common, follows a pattern, or repeats the login or the company; use several unrelated words"));
         Ok(violations.finish()?)
     }
 

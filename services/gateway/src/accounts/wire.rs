@@ -5,6 +5,7 @@ use tongguan_access::Role;
 use tongguan_api::gateway::v1 as pb;
 use tongguan_api::inspection::v1::InspectionBody;
 use tongguan_rpc::{Invalid, Violations, wire};
+use tongguan_vocabulary::FieldFault;
 use uuid::Uuid;
 
 use crate::accounts::domain::{
@@ -105,7 +106,10 @@ pub(crate) fn parse_invitation_request(
         violations.credit_code("inspection_body", &request.inspection_body);
         let is_inspector = roles.contains(&Role::InspectionBody);
         violations.check(is_inspector, "inspection_body", || {
-            "must be given together with the role inspection_body".to_owned()
+            FieldFault::required_with(
+                "roles",
+                "must be given together with the role inspection_body",
+            )
         });
     }
 
@@ -140,7 +144,11 @@ pub(crate) fn parse_corrected_code(code: &str) -> Result<&str, Invalid> {
     violations.check(
         tongguan_vocabulary::is_credit_code(code),
         "company_code",
-        || "is not a unified social credit code with a matching check character".to_owned(),
+        || {
+            FieldFault::wrong_check_character(
+                "is not a unified social credit code with a matching check character",
+            )
+        },
     );
     violations.finish_with(Some(code))
 }
@@ -172,12 +180,16 @@ fn check_accreditations_are_current(
 
         if let Some(first_day) = accreditation.valid_from.as_ref().and_then(to_day) {
             violations.check(first_day <= today, &format!("{path}.valid_from"), || {
-                format!("{first_day} is in the future: today in China is {today}")
+                FieldFault::after_today(first_day, today)
             });
         }
         if let Some(last_day) = accreditation.valid_until.as_ref().and_then(to_day) {
             violations.check(last_day >= today, &format!("{path}.valid_until"), || {
-                format!("{last_day} is in the past: today in China is {today}")
+                FieldFault::in_past(
+                    last_day,
+                    today,
+                    format!("{last_day} is in the past: today in China is {today}"),
+                )
             });
         }
     }
@@ -190,9 +202,7 @@ fn parse_sign_in_credentials(
     password: &str,
 ) -> Credentials {
     let login = violations.text("login", &normalise_login(login), MAX_LOGIN_CHARS);
-    violations.check(!password.is_empty(), "password", || {
-        "is required".to_owned()
-    });
+    violations.check(!password.is_empty(), "password", FieldFault::missing);
     check_max_length(violations, "password", password, MAX_PASSWORD_CHARS);
 
     Credentials {
@@ -214,7 +224,7 @@ fn parse_new_credentials(
     // A colon is left out, because it marks the subjects of services and of API keys.
     let is_allowed = |character: char| character.is_alphanumeric() || "._-@+".contains(character);
     violations.check(login.chars().all(is_allowed), "login", || {
-        "may have only letters, digits and . _ - @ +".to_owned()
+        FieldFault::login_characters("may have only letters, digits and . _ - @ +")
     });
 
     check_new_password(violations, "password", password, policy);
@@ -245,22 +255,24 @@ fn check_new_password(
 
 fn check_min_length(violations: &mut Violations, field: &str, text: &str, min: usize) {
     violations.check(text.chars().count() >= min, field, || {
-        format!("must have at least {min} characters")
+        FieldFault::too_short(min, format!("must have at least {min} characters"))
     });
 }
 
 fn check_max_length(violations: &mut Violations, field: &str, text: &str, max: usize) {
     violations.check(text.chars().count() <= max, field, || {
-        format!("has more than {max} characters")
+        FieldFault::too_long(max, format!("has more than {max} characters"))
     });
 }
 
 /// Returns the roles in their usual order, each once.
 fn parse_roles(violations: &mut Violations, names: &[String]) -> Vec<Role> {
     let max = Role::ALL.len();
-    violations.check(!names.is_empty(), "roles", || "are required".to_owned());
+    violations.check(!names.is_empty(), "roles", || {
+        FieldFault::required("are required")
+    });
     violations.check(names.len() <= max, "roles", || {
-        format!("has more than {max} roles")
+        FieldFault::too_many(max, format!("has more than {max} roles"))
     });
 
     let mut roles: Vec<Role> = names

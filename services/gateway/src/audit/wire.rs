@@ -2,6 +2,7 @@
 
 use tongguan_api::gateway::v1 as pb;
 use tongguan_rpc::{Invalid, Violations, wire};
+use tongguan_vocabulary::FieldFault;
 
 use crate::audit::domain::{AuditRecord, HashChainEntry, normalize_audit_subject};
 use crate::audit::service::{ChainVerification, CrossBorderReport};
@@ -20,7 +21,10 @@ pub(crate) fn parse_list_request(
     let subject = violations.optional_text("subject", &request.subject, MAX_SUBJECT_CHARS);
     let size = request.page_size;
     violations.check(size <= MAX_SIZE, "page_size", || {
-        format!("is {size}, at most {MAX_SIZE} entries are listed at once")
+        FieldFault::too_large(
+            MAX_SIZE,
+            format!("is {size}, at most {MAX_SIZE} entries are listed at once"),
+        )
     });
     violations.finish()?;
 
@@ -85,14 +89,20 @@ pub(crate) fn parse_year_and_legal_basis(
     violations.check(
         year == 0 || (FIRST_YEAR..=LAST_YEAR).contains(&year),
         "year",
-        || format!("is {year}, must be 0 or from {FIRST_YEAR} to {LAST_YEAR}"),
+        || {
+            FieldFault::out_of_range(
+                FIRST_YEAR,
+                LAST_YEAR,
+                format!("is {year}, must be 0 or from {FIRST_YEAR} to {LAST_YEAR}"),
+            )
+        },
     );
     let basis = pb::LegalBasis::try_from(request.legal_basis);
     violations.check(basis.is_ok(), "legal_basis", || {
-        format!(
+        FieldFault::unknown_value(format!(
             "is {}, which is not a known legal basis",
             request.legal_basis
-        )
+        ))
     });
     violations.finish()?;
 

@@ -19,6 +19,7 @@ use tongguan_language::{Language, text};
 use tongguan_lists::CheckedCostSheet;
 use tongguan_results::{AnsweredCar, AnsweredList, answers_workbook};
 use tongguan_rpc::{Body, Routes, Violations};
+use tongguan_vocabulary::FieldFault;
 use tonic::{Status, Streaming};
 
 use super::caller::authenticate_with_scope;
@@ -174,10 +175,10 @@ async fn receive_request(
             }
             (unknown, costs) => violations.add(
                 truncate_text(unknown, MAX_QUOTED_NAME_LENGTH),
-                match costs {
+                FieldFault::unknown_field(match costs {
                     Some(_) => "is no parameter; use seller, language, firstRow or maxRows",
                     None => "is no parameter; use language, firstRow or maxRows",
-                },
+                }),
             ),
         }
     }
@@ -233,7 +234,7 @@ fn check_size(
     let mut violations = Violations::default();
     violations.check(rows * cells_per_car <= MAX_CELLS, "maxRows", || {
         let max_rows = MAX_CELLS / cells_per_car;
-        format!("a workbook of this job holds {max_rows} rows; fetch it in parts with firstRow and maxRows")
+        FieldFault::too_large(max_rows, format!("a workbook of this job holds {max_rows} rows; fetch it in parts with firstRow and maxRows"))
     });
     Ok(violations.finish()?)
 }

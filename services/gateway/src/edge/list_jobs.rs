@@ -14,6 +14,7 @@ use tongguan_api::gateway::v1::check_list_request::Part;
 use tongguan_api::gateway::v1::export_readiness_client::ExportReadinessClient;
 use tongguan_lists::MAX_BYTES;
 use tongguan_rpc::{Body, Channel, Routes, Violations};
+use tongguan_vocabulary::FieldFault;
 use tonic::metadata::MetadataMap;
 use tonic::{Request, Status};
 
@@ -117,7 +118,9 @@ fn build_check_list_header(
             option if tongguan_lists::Options::NAMES.contains(&option) => {}
             unknown => violations.add(
                 truncate_text(unknown, MAX_QUOTED_NAME_LENGTH),
-                "is no parameter; use markets, language, name, key, column, unit or default",
+                FieldFault::unknown_field(
+                    "is no parameter; use markets, language, name, key, column, unit or default",
+                ),
             ),
         }
     }

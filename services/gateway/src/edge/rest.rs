@@ -18,6 +18,7 @@ use http_body_util::{BodyExt as _, Full, LengthLimitError, Limited, StreamBody};
 use prost_reflect::DynamicMessage;
 use serde_json::json;
 use tongguan_rpc::{Body, ErrorReason, Routes};
+use tongguan_vocabulary::FieldFault;
 use tonic::metadata::MetadataMap;
 use tonic::{Code, Request, Status, Streaming};
 
@@ -169,8 +170,9 @@ fn build_request_message(
         && method.idempotent
         && !["requestId", "request_id"].into_iter().any(has_id)
     {
-        let key = std::str::from_utf8(key.as_bytes())
-            .map_err(|_| query::invalid_field(IDEMPOTENCY_KEY, "is not UTF-8"))?;
+        let key = std::str::from_utf8(key.as_bytes()).map_err(|_| {
+            query::invalid_field(IDEMPOTENCY_KEY, FieldFault::malformed("is not UTF-8"))
+        })?;
         fields.remove("request_id");
         fields.insert("requestId".to_owned(), json!(key));
     }

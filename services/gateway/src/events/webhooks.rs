@@ -12,7 +12,7 @@ use tongguan_access::Caller;
 use tongguan_rpc::{Invalid, Violations};
 use tongguan_storage as storage;
 use tongguan_storage::seal::Sealer;
-use tongguan_vocabulary::{ClockAndIds, Tenant};
+use tongguan_vocabulary::{ClockAndIds, FieldFault, Tenant};
 use uuid::Uuid;
 
 use crate::events::domain::{
@@ -157,12 +157,15 @@ impl WebhookService {
     async fn validate_url(&self, text: &str) -> Result<(), Invalid> {
         let mut violations = Violations::default();
         match ssrf_guard::parse_endpoint_url(text, self.allows_private_addresses) {
-            Err(reason) => violations.add("url", reason),
+            Err(reason) => violations.add("url", FieldFault::url_not_allowed(reason)),
             Ok(url) => {
                 let is_private = !self.allows_private_addresses
                     && ssrf_guard::resolves_to_private_network(&url).await;
                 violations.check(!is_private, "url", || {
-                    format!("leads into a private network; {}", ssrf_guard::HOW_TO_ALLOW)
+                    FieldFault::url_not_allowed(format!(
+                        "leads into a private network; {}",
+                        ssrf_guard::HOW_TO_ALLOW
+                    ))
                 });
             }
         }

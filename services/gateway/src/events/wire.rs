@@ -6,6 +6,7 @@ use pbjson_types::Struct;
 use serde_json::{Map, Value};
 use tongguan_api::gateway::v1 as pb;
 use tongguan_rpc::{Invalid, PageToken, Violations, wire};
+use tongguan_vocabulary::FieldFault;
 
 use crate::events::domain::Event;
 use crate::events::store::EventPage;
@@ -25,7 +26,11 @@ pub(crate) fn parse_list_request(request: pb::ListEventsRequest) -> Result<Event
     let size = request.page_size;
     let mut violations = Violations::default();
     violations.check((0..=1_000).contains(&size), "page_size", || {
-        format!("is {size}; 1 to 1,000 are taken, 0 means 100")
+        FieldFault::out_of_range(
+            0,
+            1_000,
+            format!("is {size}; 1 to 1,000 are taken, 0 means 100"),
+        )
     });
     let kind_prefix =
         violations.optional_text("kind_prefix", &request.kind_prefix, MAX_KIND_PREFIX_CHARS);

@@ -14,6 +14,7 @@ use tongguan_api::gateway::v1::source_state;
 use tongguan_facts::Fact;
 use tongguan_language::Language;
 use tongguan_rpc::{Invalid, Violations, convert_enum, wire};
+use tongguan_vocabulary::FieldFault;
 
 use self::lists::reading::{report_unreadable_cells, truncate_text};
 use crate::Error;
@@ -95,7 +96,12 @@ pub(crate) fn parse_stream_request(
     let wait = parse_timeout(&mut violations, request.wait);
     let count = request.listings.len();
     violations.check((1..=MAX_LISTINGS).contains(&count), "listings", || {
-        format!("has {count} cars; 1 to {MAX_LISTINGS} are taken")
+        FieldFault::wrong_count(
+            count,
+            1,
+            MAX_LISTINGS,
+            format!("has {count} cars; 1 to {MAX_LISTINGS} are taken"),
+        )
     });
     violations.finish()?;
 
@@ -145,7 +151,7 @@ fn parse_listing(violations: &mut Violations, field_prefix: &str, listing: pb::L
     match listing.source.filter(|source| !source.faults.is_empty()) {
         Some(source) => report_unreadable_cells(violations, &field("source"), &source),
         None => violations.check(has_facts || !typed_vin.is_empty(), &field("vin"), || {
-            "give a VIN, facts, or both".to_owned()
+            FieldFault::required("give a VIN, facts, or both")
         }),
     }
 
@@ -183,14 +189,17 @@ fn parse_facts(
         .map(|(name, value)| Some((name, fact_to_json(value)?)))
         .collect();
     violations.check(object.is_some(), field, || {
-        format!(
+        FieldFault::malformed(format!(
             "is nested more than {MAX_FACT_DEPTH} levels deep, or has a number that is not finite"
-        )
+        ))
     });
 
     let flat = flatten_facts(object.unwrap_or_default());
     if flat.len() > MAX_FACTS {
-        violations.add(field, format!("has more than {MAX_FACTS} facts"));
+        violations.add(
+            field,
+            FieldFault::too_many(MAX_FACTS, format!("has more than {MAX_FACTS} facts")),
+        );
         return flat;
     }
 
@@ -247,7 +256,10 @@ fn parse_market_codes(
 ) -> Vec<String> {
     let count = requested.len();
     violations.check(count <= max_count, field, || {
-        format!("has {count} markets, at most {max_count} are taken")
+        FieldFault::too_many(
+            max_count,
+            format!("has {count} markets, at most {max_count} are taken"),
+        )
     });
 
     let mut markets: Vec<String> = Vec::new();
@@ -257,7 +269,12 @@ fn parse_market_codes(
         violations.check(
             (2..=16).contains(&market.len()) && market.bytes().all(is_code_character),
             &format!("{field}[{index}]"),
-            || "must be one code such as KE; send each market as its own value".to_owned(),
+            || {
+                FieldFault::wrong_format(
+                    "KE",
+                    "must be one code such as KE; send each market as its own value",
+                )
+            },
         );
 
         // China's rules are in every answer, and a repeated market counts once.
@@ -280,7 +297,7 @@ fn parse_timeout(
     });
 
     violations.check(timeout.is_some(), "wait", || {
-        "must be 0.05s to 30s".to_owned()
+        FieldFault::out_of_range("0.05s", "30s", "must be 0.05s to 30s")
     });
     timeout
 }

@@ -6,6 +6,7 @@ use time::OffsetDateTime;
 use tongguan_access::Role;
 use tongguan_api::gateway::v1 as pb;
 use tongguan_rpc::{Invalid, Violations, wire};
+use tongguan_vocabulary::FieldFault;
 use uuid::Uuid;
 
 use crate::idempotency::{IdempotencyKey, parse_idempotency_key};
@@ -32,7 +33,7 @@ pub(crate) fn parse_set_clock_request(
     let key = parse_idempotency_key(&mut violations, take(&mut request.request_id), &request);
     let time = request.time.as_ref().and_then(wire::instant);
     violations.check(time.is_some(), "time", || {
-        "is required: the new time of the clock".to_owned()
+        FieldFault::required("is required: the new time of the clock")
     });
     Ok((key, violations.finish_with(time)?))
 }
@@ -62,7 +63,12 @@ pub(crate) fn parse_create_key_request(
 
     let count = request.roles.len();
     violations.check((1..=MAX_ROLES).contains(&count), "roles", || {
-        format!("has {count} roles, must have 1 to {MAX_ROLES}")
+        FieldFault::wrong_count(
+            count,
+            1,
+            MAX_ROLES,
+            format!("has {count} roles, must have 1 to {MAX_ROLES}"),
+        )
     });
     let mut roles = Vec::new();
     for (index, role) in request.roles.iter().take(MAX_ROLES).enumerate() {

@@ -2,6 +2,7 @@
 
 use tongguan_access::{Caller, Role};
 use tongguan_rpc::Violations;
+use tongguan_vocabulary::FieldFault;
 use tracing::instrument;
 
 use super::AccountService;
@@ -37,7 +38,7 @@ impl AccountService {
                 .iter()
                 .all(|account| account.membership.organisation.code != code),
             "company_code",
-            || "is that of an inspection body".to_owned(),
+            || FieldFault::number_taken("is that of an inspection body"),
         );
         violations.finish()?;
 

@@ -9,6 +9,7 @@ use time::OffsetDateTime;
 use time::format_description::well_known::Rfc3339;
 use tongguan_access::UniqueKeysJson;
 use tongguan_rpc::{Invalid, Violations};
+use tongguan_vocabulary::FieldFault;
 
 use crate::Error;
 
@@ -109,7 +110,8 @@ impl JsonValidator {
         path: JsonPath<'_>,
     ) {
         let Value::Object(fields) = value else {
-            self.violations.add(path.to_string(), "must be an object");
+            self.violations
+                .add(path.to_string(), FieldFault::malformed("must be an object"));
             return;
         };
 
@@ -117,13 +119,17 @@ impl JsonValidator {
         for (name, value) in fields {
             let path = JsonPath::Field(&path, name);
             let Some(field) = find_field_by_json_or_proto_name(message_type, name) else {
-                self.violations
-                    .add(path.to_string(), describe_unknown_field(message_type, name));
+                self.violations.add(
+                    path.to_string(),
+                    FieldFault::unknown_field(describe_unknown_field(message_type, name)),
+                );
                 continue;
             };
             if !seen.insert(field.number()) {
-                self.violations
-                    .add(path.to_string(), "is there twice, in two spellings");
+                self.violations.add(
+                    path.to_string(),
+                    FieldFault::duplicate("is there twice, in two spellings"),
+                );
                 continue;
             }
 
@@ -134,7 +140,9 @@ impl JsonValidator {
                         self.check_value(&field, value, JsonPath::Entry(&path, index));
                     }
                 }
-                _ if field.is_list() => self.violations.add(path.to_string(), "must be a list"),
+                _ if field.is_list() => self
+                    .violations
+                    .add(path.to_string(), FieldFault::malformed("must be a list")),
                 value => self.check_value(&field, value, path),
             }
         }
@@ -160,8 +168,10 @@ impl JsonValidator {
                         .map(|text| OffsetDateTime::parse(text, &Rfc3339));
                     if !matches!(instant, Some(Ok(_))) {
                         let example = "is not a timestamp such as 2026-03-02T04:00:00Z";
-                        self.violations
-                            .add(path.to_string(), format!("is {value}, which {example}"));
+                        self.violations.add(
+                            path.to_string(),
+                            FieldFault::not_a_number(format!("is {value}, which {example}")),
+                        );
                     }
                     return;
                 }
@@ -185,7 +195,7 @@ impl JsonValidator {
             {
                 self.violations.add(
                     path.to_string(),
-                    describe_invalid_value(field, value, &error.to_string()),
+                    FieldFault::malformed(describe_invalid_value(field, value, &error.to_string())),
                 );
             }
         }

@@ -4,6 +4,7 @@ use percent_encoding::percent_decode_str;
 use prost_reflect::{FieldDescriptor, Kind, MessageDescriptor};
 use serde_json::{Map, Value, json};
 use tongguan_rpc::{Invalid, Violations};
+use tongguan_vocabulary::FieldFault;
 
 use super::super::catalogue::FACTS;
 use super::message::find_field_by_json_or_proto_name;
@@ -27,11 +28,17 @@ pub(super) fn apply_query_parameters(
     if query.len() > MAX_QUERY_BYTES {
         return Err(invalid_field(
             "query",
-            format!("is longer than {MAX_QUERY_BYTES} bytes"),
+            FieldFault::too_many_bytes(
+                MAX_QUERY_BYTES,
+                format!("is longer than {MAX_QUERY_BYTES} bytes"),
+            ),
         ));
     }
     if !has_valid_percent_escapes(query) {
-        return Err(invalid_field("query", "has a wrong percent-encoding"));
+        return Err(invalid_field(
+            "query",
+            FieldFault::malformed("has a wrong percent-encoding"),
+        ));
     }
 
     let mut overrides = Map::new();
@@ -44,7 +51,7 @@ pub(super) fn apply_query_parameters(
         let is_consistent =
             try_set_nested_field(&mut overrides, message_type, &name, &name, &texts);
         violations.check(is_consistent, &name, || {
-            "contradicts another parameter".to_owned()
+            FieldFault::contradictory("contradicts another parameter")
         });
     }
     violations.finish()?;
@@ -84,7 +91,10 @@ fn group_query_values_by_name(query: &str) -> Result<Vec<(String, Vec<String>)>,
             let description = format!(
                 "has more than {MAX_PARAMETERS} parameters, or more than {MAX_NAME_BYTES} bytes of names"
             );
-            return Err(invalid_field("query", description));
+            return Err(invalid_field(
+                "query",
+                FieldFault::too_many(MAX_PARAMETERS, description),
+            ));
         }
 
         match groups.iter_mut().find(|(group, _)| *group == name) {
@@ -106,7 +116,7 @@ pub(super) fn apply_path_variables<'a>(
     let mut violations = Violations::default();
     for (name, text) in variables {
         violations.check(has_valid_percent_escapes(text), name, || {
-            "has a wrong percent-encoding".to_owned()
+            FieldFault::malformed("has a wrong percent-encoding")
         });
         let text = percent_decode_str(text).decode_utf8_lossy().into_owned();
         try_set_nested_field(&mut overrides, message, name, name, &[text]);
@@ -116,8 +126,8 @@ pub(super) fn apply_path_variables<'a>(
     merge_overrides_into_fields(fields, message, overrides)
 }
 
-pub(super) fn invalid_field(field: impl Into<String>, description: impl Into<String>) -> Error {
-    Error::Invalid(Invalid::of_field(field.into(), description.into()))
+pub(super) fn invalid_field(field: impl Into<String>, fault: FieldFault) -> Error {
+    Error::Invalid(Invalid::of_field(field, fault))
 }
 
 /// True if each percent escape has two hexadecimal digits, and the decoded text is UTF-8.
@@ -201,7 +211,7 @@ fn merge_overrides_into_fields(
             }
             (Some(existing), Value::Object(_)) if !existing.is_null() => {
                 let description = "must be an object, because the query names parts of it";
-                return Err(invalid_field(name, description));
+                return Err(invalid_field(name, FieldFault::malformed(description)));
             }
             (_, value) => value,
         };

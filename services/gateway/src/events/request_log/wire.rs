@@ -5,6 +5,7 @@ use std::time::Duration;
 use tongguan_access::Caller;
 use tongguan_api::gateway::v1 as pb;
 use tongguan_rpc::{Violations, wire};
+use tongguan_vocabulary::FieldFault;
 
 use crate::Error;
 use crate::events::request_log::store::{LoggedRequest, RequestLogFilter};
@@ -23,7 +24,11 @@ pub(crate) fn parse_list_request(
     let request_id =
         violations.optional_text("request_id", &request.request_id, MAX_REQUEST_ID_CHARS);
     violations.check((0..=1_000).contains(&size), "page_size", || {
-        format!("is {size}; 1 to 1,000 are taken, 0 means 50")
+        FieldFault::out_of_range(
+            0,
+            1_000,
+            format!("is {size}; 1 to 1,000 are taken, 0 means 50"),
+        )
     });
     violations.finish()?;
 

@@ -7,7 +7,7 @@ use time::{Duration, OffsetDateTime};
 use tongguan_api::gateway::v1 as pb;
 use tongguan_api::gateway::v1::{delivery, endpoint};
 use tongguan_rpc::{Invalid, Violations, convert_enum, wire};
-use tongguan_vocabulary::Tenant;
+use tongguan_vocabulary::{FieldFault, Tenant};
 use uuid::Uuid;
 
 use super::encode_event;
@@ -41,7 +41,10 @@ pub(crate) fn parse_create_endpoint_request(
 
     let count = request.kind_prefixes.len();
     violations.check(count <= MAX_PREFIXES, "kind_prefixes", || {
-        format!("has {count} prefixes, at most {MAX_PREFIXES} are taken")
+        FieldFault::too_many(
+            MAX_PREFIXES,
+            format!("has {count} prefixes, at most {MAX_PREFIXES} are taken"),
+        )
     });
     let mut kind_prefixes = Vec::new();
     for (index, prefix) in request.kind_prefixes.iter().take(MAX_PREFIXES).enumerate() {
@@ -50,7 +53,9 @@ pub(crate) fn parse_create_endpoint_request(
         let matches_a_kind = prefix.is_empty()
             || event_kinds_with_descriptions().any(|(kind, _)| kind.starts_with(&prefix));
         violations.check(matches_a_kind, &field, || {
-            format!("is {prefix}, and no kind of event starts with that; /docs lists them")
+            FieldFault::unknown_value(format!(
+                "is {prefix}, and no kind of event starts with that; /docs lists them"
+            ))
         });
         kind_prefixes.push(prefix);
     }
@@ -80,7 +85,7 @@ fn parse_signature_schemes(violations: &mut Violations, numbers: &[i32]) -> Vec<
             Ok(signature) => signatures.push(signature),
             Err(()) => violations.add(
                 format!("signatures[{index}]"),
-                "is not SIGNATURE_V1A, SIGNATURE_V2A or SIGNATURE_V1",
+                FieldFault::unknown_value("is not SIGNATURE_V1A, SIGNATURE_V2A or SIGNATURE_V1"),
             ),
         }
     }
@@ -108,7 +113,7 @@ pub(crate) fn parse_rotate_secret_request(
     };
     let is_in_range = (Duration::ZERO..=Duration::days(7)).contains(&overlap);
     violations.check(is_in_range, "overlap", || {
-        "is not between 0 and 7 days".to_owned()
+        FieldFault::out_of_range("0s", "604800s", "is not between 0 and 7 days")
     });
 
     let rotation = KeyRotation {
@@ -166,7 +171,7 @@ pub(crate) fn parse_resend_since_request(
     let since = violations.required("since", request.since);
     let instant = since.as_ref().and_then(wire::instant);
     violations.check(since.is_none() || instant.is_some(), "since", || {
-        "is not a valid timestamp".to_owned()
+        FieldFault::invalid_timestamp("is not a valid timestamp")
     });
     Ok((key, violations.finish_with(id.zip(instant))?))
 }
@@ -194,7 +199,7 @@ pub(crate) fn parse_list_deliveries_request(
     let id = violations.parse::<Uuid>("endpoint", &request.endpoint);
     let state = DeliveryState::try_from(request.state).ok();
     violations.check(request.state == 0 || state.is_some(), "state", || {
-        "is no state of a delivery".to_owned()
+        FieldFault::unknown_value("is no state of a delivery")
     });
     let id = violations.finish_with(id)?;
 

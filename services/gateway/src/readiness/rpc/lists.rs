@@ -4,6 +4,7 @@ use tongguan_api::gateway::v1 as pb;
 use tongguan_api::gateway::v1::check_list_request::Part;
 use tongguan_language::Language;
 use tongguan_rpc::Invalid;
+use tongguan_vocabulary::FieldFault;
 use tonic::{Status, Streaming};
 
 use crate::readiness::wire::lists::ListUpload;
@@ -17,7 +18,7 @@ pub(super) async fn receive_list_upload(
     let Some(Part::Header(header)) = first else {
         return Err(invalid_field(
             "header",
-            "must be the first message".to_owned(),
+            FieldFault::malformed("must be the first message"),
         ));
     };
     let size = header.size;
@@ -27,7 +28,7 @@ pub(super) async fn receive_list_upload(
     while let Some(message) = messages.message().await? {
         let Some(Part::Chunk(chunk)) = message.part else {
             let description = "is required in every message after the first".to_owned();
-            return Err(invalid_field("chunk", description));
+            return Err(invalid_field("chunk", FieldFault::required(description)));
         };
         file.extend_from_slice(&chunk);
         if file.len() as u64 > size {
@@ -38,12 +39,14 @@ pub(super) async fn receive_list_upload(
     // A stream that its client cancels just ends. Half a list must not pass for the whole.
     if file.len() as u64 != size {
         let description = format!("is {size}, but {} bytes arrived", file.len());
-        return Err(invalid_field("header.size", description));
+        return Err(invalid_field(
+            "header.size",
+            FieldFault::malformed(description),
+        ));
     }
     Ok(upload.with_file(file))
 }
 
-fn invalid_field(field: &str, description: String) -> Status {
-    let field = field.to_owned();
-    Invalid::of_field(field, description).into()
+fn invalid_field(field: &str, fault: FieldFault) -> Status {
+    Invalid::of_field(field, fault).into()
 }

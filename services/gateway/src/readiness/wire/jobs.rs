@@ -17,6 +17,7 @@ use tongguan_api::common::v1::Operation;
 use tongguan_api::gateway::v1 as pb;
 use tongguan_language::Language;
 use tongguan_rpc::{Invalid, Violations, wire};
+use tongguan_vocabulary::FieldFault;
 use uuid::Uuid;
 
 use super::lists::encode_car_list;
@@ -65,7 +66,7 @@ pub(crate) fn parse_start_request(
     check_listing_count(&mut violations, count);
     let empty = rows.is_empty() && !trailing_fields.more;
     violations.check(!empty, "listings", || {
-        "is empty; send cars, or set `more` if they follow later".to_owned()
+        FieldFault::required("is empty; send cars, or set `more` if they follow later")
     });
     violations.finish()?;
 
@@ -150,7 +151,10 @@ fn encode_listings(listings: Vec<pb::Listing>) -> Vec<Vec<u8>> {
 
 fn check_listing_count(violations: &mut Violations, count: usize) {
     violations.check(count <= MAX_LISTINGS, "listings", || {
-        format!("has {count} cars, at most {MAX_LISTINGS} are taken")
+        FieldFault::too_many(
+            MAX_LISTINGS,
+            format!("has {count} cars, at most {MAX_LISTINGS} are taken"),
+        )
     });
 }
 

@@ -12,7 +12,7 @@ use tongguan_lists::{
 };
 use tongguan_results::{MAX_USER_COLUMNS, truncate_to_cell};
 use tongguan_rpc::{Invalid, Violations, wire::object};
-use tongguan_vocabulary::PartialDate;
+use tongguan_vocabulary::{FieldFault, PartialDate};
 
 use super::parts::ListingParts;
 use crate::Error;
@@ -261,7 +261,10 @@ pub(crate) fn report_unreadable_cells(
     source: &pb::ListRow,
 ) {
     for fault in source.faults.iter().take(MAX_NOTES) {
-        violations.add(field, truncate_text(fault, MAX_NOTE_LENGTH));
+        violations.add(
+            field,
+            FieldFault::file_content(truncate_text(fault, MAX_NOTE_LENGTH)),
+        );
     }
 }
 
