@@ -2,7 +2,7 @@
 
 mod kind;
 
-use tongguan_api::common::v1::{Odometer, Steering, odometer};
+use tongguan_api::common::v1::{FieldViolation, Odometer, Steering, odometer};
 use tongguan_api::inspection::v1::{
     Evidence, Finding, FormField, FormShot, InspectedVehicle, InspectionForm, InspectionReport,
     Measurement, RegistrationAttestation, catalogue_item, finding,
@@ -10,7 +10,7 @@ use tongguan_api::inspection::v1::{
 
 use crate::api_date::{ApiDate, format_api_date};
 use crate::form::MultipartForm;
-use crate::locale::Locale;
+use crate::locale::{Locale, read_violation};
 
 pub(crate) use kind::{AXLES_ITEM, VehicleKind};
 
@@ -247,7 +247,7 @@ pub(crate) trait InspectionReportExt {
 
     /// Finds the name of the form's input for a field that the gateway refused, such as `measurements[0].typed`. Empty if
     /// there is no such input.
-    fn violated_input(&self, checklist: &InspectionForm, field: &str, description: &str) -> String;
+    fn violated_input(&self, checklist: &InspectionForm, violation: &FieldViolation) -> String;
 }
 
 impl InspectionReportExt for InspectionReport {
@@ -317,17 +317,14 @@ impl InspectionReportExt for InspectionReport {
             .collect()
     }
 
-    fn violated_input(&self, checklist: &InspectionForm, field: &str, description: &str) -> String {
-        let path = field.trim_start_matches("report.");
+    fn violated_input(&self, checklist: &InspectionForm, violation: &FieldViolation) -> String {
+        let path = violation.field.trim_start_matches("report.");
 
-        // A missing item is named in the description: "brake.force_left at axle1 is missing".
-        if let Some((item, rest)) = description.split_once(' ')
-            && ["findings", "measurements"].contains(&path)
+        // A missing item has no place in the report, so the arguments name it.
+        if let Some(known) = read_violation(violation)
+            && let Some(item) = known.argument("item")
         {
-            let position = rest
-                .strip_prefix("at ")
-                .and_then(|rest| rest.split(' ').next());
-            let name = format!("{item}@{}", position.unwrap_or_default());
+            let name = format!("{item}@{}", known.argument("position").unwrap_or_default());
             return if checklist
                 .fields
                 .iter()
@@ -450,7 +447,14 @@ mod tests {
             ("report.client", "is wrong", ""),
         ] {
             assert_eq!(
-                filled.violated_input(&sheet(), field, description),
+                filled.violated_input(
+                    &sheet(),
+                    &FieldViolation {
+                        field: field.to_owned(),
+                        description: description.to_owned(),
+                        ..Default::default()
+                    }
+                ),
                 name,
                 "{field}"
             );

@@ -21,6 +21,7 @@ use tongguan_api::google::r#type::Date as ProtoDate;
 pub(crate) use tongguan_language::Language;
 use tongguan_rules::Fact;
 
+pub(crate) use self::refusals::read_violation;
 use crate::api_date::format_api_date;
 use crate::texts::{TEXTS, text};
 

@@ -1,5 +1,7 @@
 //! Domain logic of the inspection intake without I/O: bodies, catalogue, reports, verdicts and anomalies.
 
+use tongguan_vocabulary::FieldFault;
+
 /// Defines an enum whose values have the same name in JSON, in tables and in answers.
 macro_rules! named_enum {
     ($(#[$meta:meta])* $name:ident { $($(#[$doc:meta])* $variant:ident $text:literal,)* }) => {
@@ -61,14 +63,14 @@ pub(crate) use tongguan_files::media as evidence;
 pub(crate) struct FieldError {
     /// Path of the field in the report, such as `measurements[3].unit`.
     pub(crate) field: String,
-    pub(crate) description: String,
+    pub(crate) fault: FieldFault,
 }
 
 impl FieldError {
-    pub(crate) fn new(field: impl Into<String>, description: impl Into<String>) -> Self {
+    pub(crate) fn new(field: impl Into<String>, fault: FieldFault) -> Self {
         Self {
             field: field.into(),
-            description: description.into(),
+            fault,
         }
     }
 }

@@ -5,6 +5,7 @@ use tongguan_rpc::{
     Failure, Invalid, PageTokenError, PeerError, Violation, storage_error_code, violation,
 };
 use tongguan_storage as storage;
+use tongguan_vocabulary::FieldFault;
 use tonic::{Code, Status};
 use uuid::Uuid;
 
@@ -270,14 +271,16 @@ impl Failure for Error {
             Self::Invalid(invalid) => invalid.violations(),
             Self::Incomplete(missing) => missing.clone(),
             Self::VerdictMismatch { items, .. } => items.clone(),
-            Self::SignatureRefused { why, .. } => vec![violation("signature", why.clone())],
+            Self::SignatureRefused { why, .. } => {
+                vec![violation("signature", FieldFault::unmet_condition(why))]
+            }
             // Only the names: the body may not read the registered values.
             Self::VehicleMismatch(fields) => fields
                 .iter()
                 .map(|field| {
                     violation(
                         format!("report.vehicle.{field}"),
-                        "differs from the registry".to_owned(),
+                        FieldFault::differs_from_registry("differs from the registry"),
                     )
                 })
                 .collect(),

@@ -19,6 +19,7 @@ mod vin_plate;
 
 use tongguan_api::inspection::v1 as pb;
 use tongguan_rpc::{Invalid, Violations, wire};
+use tongguan_vocabulary::FieldFault;
 use uuid::Uuid;
 
 use crate::domain::inspection::Inspection;
@@ -49,7 +50,9 @@ fn check_period(
     until: Option<time::Date>,
 ) {
     if let (Some(from), Some(until)) = (from, until) {
-        violations.check(from <= until, field, || format!("{until} is before {from}"));
+        violations.check(from <= until, field, || {
+            FieldFault::too_early(until, from, format!("{until} is before {from}"))
+        });
     }
 }
 
@@ -62,7 +65,10 @@ fn check_and_truncate_list<T>(
 ) -> Vec<T> {
     let count = entries.len();
     violations.check(count <= max_entries, field, || {
-        format!("has {count} entries; at most {max_entries} are allowed")
+        FieldFault::too_many(
+            max_entries,
+            format!("has {count} entries; at most {max_entries} are allowed"),
+        )
     });
     entries.truncate(max_entries);
     entries
@@ -146,7 +152,7 @@ fn decode_signed_report(
 
     let canonical = canonical::to_canonical_json(&report);
     violations.check(canonical.is_some(), "report", || {
-        "cannot be converted to JSON for signing".to_owned()
+        FieldFault::malformed("cannot be converted to JSON for signing")
     });
 
     // Only a signature shows in which form the body sent its zeros.

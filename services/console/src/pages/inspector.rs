@@ -12,6 +12,7 @@ use tongguan_api::inspection::v1::{
     SubmitInspectionDraftRequest, VinPlateReading,
 };
 use tongguan_api::registry::v1::VehicleDetails;
+use tongguan_vocabulary::ViolationKind;
 
 use super::yard_work::{InspectorWorkload, find_ordering_exporter};
 use super::{Page, PageContext, home, validate_id};
@@ -24,6 +25,7 @@ use crate::inspection_form::{
     AXLES_ITEM, FormFieldExt as _, FormShotExt as _, InspectionFormExt as _,
     InspectionReportExt as _, VehicleKind, build_report,
 };
+use crate::locale::read_violation;
 use crate::page::{Layout, redirect_to, render_page};
 use crate::session::random_uuid;
 use crate::texts::text;
@@ -268,7 +270,7 @@ pub(super) async fn show_form(_: address::InspectionForm, context: PageContext) 
     let filled = draft.report.unwrap_or_default();
     // Turn each fault of the draft into the input's name, its label and a message in the user's language.
     let missing = draft.missing.into_iter().map(|violation| {
-        let name = filled.violated_input(&sheet, &violation.field, &violation.description);
+        let name = filled.violated_input(&sheet, &violation);
         let field = sheet.fields.iter().find(|field| field.input_name() == name);
         let label = field.map_or_else(
             || locale.report_field_label(&name),
@@ -279,15 +281,18 @@ pub(super) async fn show_form(_: address::InspectionForm, context: PageContext) 
         } else {
             label
         };
-        let is_missing = ["is required", " is missing: "]
-            .iter()
-            .any(|words| violation.description.contains(words));
+        let is_missing = read_violation(&violation).is_some_and(|known| {
+            matches!(
+                known.kind,
+                ViolationKind::Required | ViolationKind::ItemMissing
+            )
+        });
         let problem = if is_missing {
             text!(locale.language, "console-is-missing").to_owned()
         } else if locale.is_english() {
             violation.description
         } else {
-            text!(locale.language, "console-field-refused").to_owned()
+            locale.describe_fault(&violation)
         };
         (name, label.to_owned(), problem)
     });

@@ -5,6 +5,7 @@ pub(crate) mod retest;
 mod values;
 
 use serde::{Deserialize, Serialize};
+use tongguan_vocabulary::FieldFault;
 
 use super::FieldError;
 use super::catalogue::{Catalogue, InspectionItem, InspectionStandard, ItemKind, ItemRequirement};
@@ -92,7 +93,10 @@ pub(crate) fn assess_report(
             "{} is not for category {}",
             standard.id, report.vehicle.category
         );
-        errors.invalid.push(FieldError::new("standard", text));
+        errors.invalid.push(FieldError::new(
+            "standard",
+            FieldFault::differs_from_category(report.vehicle.category, text),
+        ));
     }
     errors.invalid.extend(report.vehicle.validate());
 
@@ -200,7 +204,10 @@ fn judge_inspector_finding(
                 "{} is mandatory: it cannot be reported as not applicable",
                 item.id
             );
-            return Err(FieldError::new("findings", text));
+            return Err(FieldError::new(
+                "findings",
+                FieldFault::item_missing(&item.id, "", text),
+            ));
         }
         FindingResult::NotApplicable => (ItemVerdict::NotApplicable, ""),
     };
@@ -226,7 +233,10 @@ fn judge_missing_finding(
         }
         ItemRequirement::Mandatory => {
             let text = format!("{} is missing: {}", item.id, item.text.en);
-            Err(FieldError::new("findings", text))
+            Err(FieldError::new(
+                "findings",
+                FieldFault::item_missing(&item.id, "", text),
+            ))
         }
     }
 }
@@ -402,7 +412,11 @@ fn missing_measurement_error(item: &InspectionItem, position: &str) -> FieldErro
     };
     FieldError::new(
         "measurements",
-        format!("{subject} is missing: {} ({})", item.text.en, item.unit),
+        FieldFault::item_missing(
+            &item.id,
+            position,
+            format!("{subject} is missing: {} ({})", item.text.en, item.unit),
+        ),
     )
 }
 

@@ -1,6 +1,6 @@
 //! Parses numbers as inspectors type them and instruments print them: `61,5`, `2,5 kN`, `1 250`.
 
-use tongguan_vocabulary::half_width;
+use tongguan_vocabulary::{FieldFault, half_width};
 
 use super::item_verdict::format_number;
 use super::unit;
@@ -22,7 +22,7 @@ fn is_digit_group_separator(character: char) -> bool {
 }
 
 /// Parses a number as an inspector typed it, such as `2,5 kN`. The error says what is wrong and what to write instead.
-pub(crate) fn parse_entered_number(text: &str) -> Result<EnteredNumber, String> {
+pub(crate) fn parse_entered_number(text: &str) -> Result<EnteredNumber, FieldFault> {
     let normalise_character = |letter: char| match half_width(letter) {
         '\u{2010}'..='\u{2015}' | '\u{2212}' => '-',
         other => other,
@@ -32,10 +32,14 @@ pub(crate) fn parse_entered_number(text: &str) -> Result<EnteredNumber, String> 
     let (digits, unit) = split_off_unit(&text);
     let Some(value) = parse_number_with_separators(digits.trim_matches(is_digit_group_separator))?
     else {
-        return Err(format!("{text:?} is no number: write one such as 61.5"));
+        return Err(FieldFault::not_a_number(format!(
+            "{text:?} is no number: write one such as 61.5"
+        )));
     };
     if !unit.is_empty() && !unit::is_known_unit(unit) {
-        return Err(format!("{unit:?} is not a known unit"));
+        return Err(FieldFault::wrong_unit(format!(
+            "{unit:?} is not a known unit"
+        )));
     }
 
     Ok(EnteredNumber {
@@ -64,7 +68,7 @@ fn split_off_unit(text: &str) -> (&str, &str) {
 
 /// Parses a number that may have a sign, thousands separators and a decimal point or comma. Returns `None` if the text is
 /// no number, and an error if it is ambiguous, as `1,250` is.
-fn parse_number_with_separators(text: &str) -> Result<Option<f64>, String> {
+fn parse_number_with_separators(text: &str) -> Result<Option<f64>, FieldFault> {
     let (sign, unsigned) = match text.strip_prefix('-') {
         Some(rest) => (-1.0, rest),
         None => (1.0, text.strip_prefix('+').unwrap_or(text)),
@@ -82,8 +86,11 @@ fn parse_number_with_separators(text: &str) -> Result<Option<f64>, String> {
     // One comma before three digits is a decimal comma in Moscow, and separates thousands in Shanghai.
     let is_ambiguous = text.matches(',').count() == 1 && has_thousands_groups(&text, ',');
     if is_ambiguous {
-        return Err(format!(
-            "{text:?} can be {whole}{fraction} or {value}: write the one that is meant, without a comma"
+        return Err(FieldFault::ambiguous_number(
+            &text,
+            format!(
+                "{text:?} can be {whole}{fraction} or {value}: write the one that is meant, without a comma"
+            ),
         ));
     }
 
@@ -196,7 +203,7 @@ mod tests {
 
     #[test]
     fn ambiguous_or_invalid_number_is_refused_with_a_hint() {
-        let refused = |text: &str| parse_entered_number(text).unwrap_err();
+        let refused = |text: &str| parse_entered_number(text).unwrap_err().description;
         assert_eq!(
             refused("1,250"),
             "\"1,250\" can be 1250 or 1.25: write the one that is meant, without a comma"

@@ -3,7 +3,7 @@
 use aws_lc_rs::digest::{SHA256, digest};
 use serde::{Deserialize, Serialize};
 use time::{Date, OffsetDateTime};
-use tongguan_vocabulary::{Odometer, PartialDate, Vin};
+use tongguan_vocabulary::{FieldFault, Odometer, PartialDate, Vin};
 use uuid::Uuid;
 
 use super::FieldError;
@@ -141,37 +141,55 @@ impl Vehicle {
     /// Fields of the vehicle that are missing or contradict each other.
     pub(crate) fn validate(&self) -> Vec<FieldError> {
         let mut errors = Vec::new();
-        let mut reject = |field: &str, description: &str| {
-            errors.push(FieldError::new(format!("vehicle.{field}"), description));
+        let mut reject = |field: &str, fault: FieldFault| {
+            errors.push(FieldError::new(format!("vehicle.{field}"), fault));
         };
         let category = self.category;
         let is_trailer = category.is_trailer();
 
         if !is_trailer && self.engine_number.is_empty() {
-            reject("engine_number", "is required for all but trailers");
+            reject(
+                "engine_number",
+                FieldFault::required("is required for all but trailers"),
+            );
         }
         if !is_trailer && self.odometer.is_none() {
-            reject("odometer", "is required for all but trailers");
+            reject(
+                "odometer",
+                FieldFault::required("is required for all but trailers"),
+            );
         }
 
         if is_trailer != (self.powertrain == Powertrain::None) {
             reject(
                 "powertrain",
-                &format!("does not belong to category {category}"),
+                FieldFault::differs_from_category(
+                    category,
+                    format!("does not belong to category {category}"),
+                ),
             );
         }
         if self.powertrain.burns_fuel() && self.fuel.is_none() {
-            reject("fuel", "is required where fuel is burnt");
+            reject(
+                "fuel",
+                FieldFault::required("is required where fuel is burnt"),
+            );
         }
 
         if !is_trailer && self.axles < 2 {
             reject(
                 "axles",
-                &format!("{} is not possible for category {category}", self.axles),
+                FieldFault::differs_from_category(
+                    category,
+                    format!("{} is not possible for category {category}", self.axles),
+                ),
             );
         }
         if self.front_axles > self.axles {
-            reject("front_axles", "are more than the axles");
+            reject(
+                "front_axles",
+                FieldFault::too_large(self.axles, "are more than the axles"),
+            );
         }
 
         if let Some(mass) = self.gross_mass_kg {
@@ -181,11 +199,17 @@ impl Vehicle {
             if is_too_light || is_too_heavy {
                 reject(
                     "gross_mass_kg",
-                    &format!("{mass} kg does not belong to category {category}"),
+                    FieldFault::differs_from_category(
+                        category,
+                        format!("{mass} kg does not belong to category {category}"),
+                    ),
                 );
             }
             if self.curb_mass_kg.is_some_and(|curb_mass| curb_mass > mass) {
-                reject("curb_mass_kg", "is more than the gross mass");
+                reject(
+                    "curb_mass_kg",
+                    FieldFault::too_large(mass, "is more than the gross mass"),
+                );
             }
         }
 

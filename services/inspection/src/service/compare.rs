@@ -1,6 +1,7 @@
 //! Compares a judged report with the registered vehicle, the body's own verdict, and the required photographs.
 
 use tongguan_rpc::{Violation, violation};
+use tongguan_vocabulary::FieldFault;
 
 use super::validation::ReportValidator;
 use crate::config::MismatchPolicy;
@@ -218,12 +219,12 @@ fn describe_failed_items(assessment: &Assessment) -> Vec<Violation> {
                 } else {
                     format!("report[{}@{}]", item.item, item.position)
                 },
-                format!("{} (limit: {})", item.reason, item.limit),
+                FieldFault::item_failed(format!("{} (limit: {})", item.reason, item.limit)),
             )
         });
     let claimed = violation(
         "report.claimed_verdict",
-        "differs from the computed verdict".to_owned(),
+        FieldFault::contradictory("differs from the computed verdict"),
     );
 
     std::iter::once(claimed).chain(failures).collect()

@@ -5,6 +5,7 @@ use std::sync::Arc;
 use tongguan_access::{Caller, Role};
 use tongguan_rpc::{Failure as _, PageToken, Tasks, Violation, violation};
 use tongguan_storage as storage;
+use tongguan_vocabulary::FieldFault;
 use uuid::Uuid;
 
 use super::bodies::Bodies;
@@ -189,7 +190,10 @@ impl Drafts {
 
         let mut violations = error.violations();
         if violations.is_empty() {
-            violations.push(violation("report", error.to_string()));
+            violations.push(violation(
+                "report",
+                FieldFault::unmet_condition(error.to_string()),
+            ));
         }
         violations
     }

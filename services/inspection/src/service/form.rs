@@ -6,7 +6,7 @@ use std::sync::Arc;
 use time::Date;
 use tongguan_access::Caller;
 use tongguan_rpc::Invalid;
-use tongguan_vocabulary::{ClockAndIds, Vin};
+use tongguan_vocabulary::{ClockAndIds, FieldFault, Vin};
 use uuid::Uuid;
 
 use super::bodies::Bodies;
@@ -267,5 +267,5 @@ impl Forms {
 
 fn required_field_error(field: &str) -> Error {
     let description = "is required, because neither the registry nor an earlier inspection has it";
-    Error::Invalid(Invalid::of_field(field, description.to_owned()))
+    Error::Invalid(Invalid::of_field(field, FieldFault::required(description)))
 }

@@ -8,7 +8,7 @@ use time::{Date, Duration};
 use tongguan_access::Caller;
 use tongguan_rpc::{Invalid, Violation, violation};
 use tongguan_storage as storage;
-use tongguan_vocabulary::{ClockAndIds, PartialDate, Vin};
+use tongguan_vocabulary::{ClockAndIds, FieldFault, PartialDate, Vin};
 use uuid::Uuid;
 
 use super::check_caller_may_act_for_body;
@@ -226,13 +226,20 @@ impl ReportValidator {
         if report.test_date() > today {
             errors.push(FieldError::new(
                 "date",
-                format!("{} is in the future", report.date),
+                FieldFault::in_future(
+                    report.date,
+                    today,
+                    format!("{} is in the future", report.date),
+                ),
             ));
         }
 
         let latest = self.clock_and_ids.clock.now() + MAX_CLOCK_SKEW;
         if report.times.is_some_and(|(_, end)| end > latest) {
-            errors.push(FieldError::new("end_time", "is in the future"));
+            errors.push(FieldError::new(
+                "end_time",
+                FieldFault::dates_out_of_order("is in the future"),
+            ));
         }
     }
 
@@ -253,7 +260,7 @@ impl ReportValidator {
                 let description = format!("{hash} is not stored here: upload it first");
                 errors.push(FieldError::new(
                     format!("evidence[{index}].sha256"),
-                    description,
+                    FieldFault::file_missing(description),
                 ));
             }
         }
@@ -285,7 +292,7 @@ impl ReportValidator {
             {
                 errors.push(FieldError::new(
                     "evidence",
-                    format!("the required shot {shot} is missing"),
+                    FieldFault::file_missing(format!("the required shot {shot} is missing")),
                 ));
             }
         }
@@ -301,9 +308,15 @@ impl ReportValidator {
     ) -> Result<JudgedReport, Error> {
         let report = &request.report;
         let first_registered = registered.registration.first_registered;
-        if first_registered.is_some_and(|date| report.test_date() < date.first()) {
+        if let Some(first_registered) = first_registered
+            && report.test_date() < first_registered.first()
+        {
             let text = "is before the first registration of the vehicle";
-            return Err(Invalid(vec![to_report_violation(FieldError::new("date", text))]).into());
+            return Err(Invalid(vec![to_report_violation(FieldError::new(
+                "date",
+                FieldFault::too_early(report.date, first_registered, text),
+            ))])
+            .into());
         }
 
         self.refer_doubtful_axles(request, registered, stored, &mut checked.assessment);
@@ -496,7 +509,10 @@ impl ReportValidator {
                 .map(|standard| standard.id.as_str())
                 .collect();
             let message = format!("is not one of {}", standards.join(", "));
-            errors.push(FieldError::new("standard", message));
+            errors.push(FieldError::new(
+                "standard",
+                FieldFault::not_a_choice(standards.join(", "), message),
+            ));
         }
 
         // Stands in for an unknown standard, so that every other field is still checked.
@@ -517,9 +533,10 @@ impl ReportValidator {
         if !report_errors.missing.is_empty()
             && let Some(retest_refusal) = retest_refusal
         {
-            report_errors
-                .missing
-                .push(FieldError::new("reinspection_of", retest_refusal));
+            report_errors.missing.push(FieldError::new(
+                "reinspection_of",
+                FieldFault::not_retestable(retest_refusal),
+            ));
         }
 
         errors.extend(report_errors.invalid);
@@ -606,12 +623,15 @@ fn check_referenced_inspections(
         if replaced.report.body != report.body {
             errors.push(FieldError::new(
                 "body",
-                "differs from the report it replaces",
+                FieldFault::differs_from_earlier_report("differs from the report it replaces"),
             ));
         }
         if replaced.report.vehicle.vin != vin {
             let text = "differs from the report it replaces";
-            errors.push(FieldError::new("vehicle.vin", text));
+            errors.push(FieldError::new(
+                "vehicle.vin",
+                FieldFault::differs_from_earlier_report(text),
+            ));
         }
     }
 
@@ -633,10 +653,13 @@ fn check_referenced_inspections(
         }
         Some(_) => return Ok(()),
     };
-    errors.push(FieldError::new("reinspection_of", text));
+    errors.push(FieldError::new(
+        "reinspection_of",
+        FieldFault::not_retestable(text),
+    ));
     Ok(())
 }
 
 fn to_report_violation(error: FieldError) -> Violation {
-    violation(format!("report.{}", error.field), error.description)
+    violation(format!("report.{}", error.field), error.fault)
 }

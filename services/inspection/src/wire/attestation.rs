@@ -3,8 +3,8 @@
 use tongguan_api::common::v1 as common;
 use tongguan_api::inspection::v1 as pb;
 use tongguan_rpc::{Violations, convert_enum, wire};
-use tongguan_vocabulary::PartialDate;
 use tongguan_vocabulary::evidence::{AdmittedBy, IssuingBody};
+use tongguan_vocabulary::{FieldFault, PartialDate};
 
 use crate::domain::attestation::{AttestedRegistration, SteeringSide};
 
@@ -26,7 +26,7 @@ pub(super) fn decode_registration(
         let date = violations.optional_date(&field, date)?;
         let is_past = tested_on.is_none_or(|day| date.first() <= day);
         violations.check(is_past, &field, || {
-            format!("{date} is after the day of the test")
+            FieldFault::dates_out_of_order(format!("{date} is after the day of the test"))
         });
         Some(date)
     };
@@ -36,7 +36,10 @@ pub(super) fn decode_registration(
     let use_nature = attested.use_nature;
     let is_letter = use_nature.len() <= 1 && USE_NATURES.contains(&use_nature);
     violations.check(is_letter, "report.registration.use_nature", || {
-        "must be one letter of GA/T 24, from A to U, such as A (non-operating)".to_owned()
+        FieldFault::not_a_choice(
+            "A–U",
+            "must be one letter of GA/T 24, from A to U, such as A (non-operating)",
+        )
     });
 
     Some(AttestedRegistration {

@@ -5,7 +5,7 @@ use std::collections::HashMap;
 use tongguan_api::inspection::v1 as pb;
 use tongguan_cars::evidence::{encode_car_readings, encode_findings};
 use tongguan_rpc::{Invalid, Violations, problem};
-use tongguan_vocabulary::Vin;
+use tongguan_vocabulary::{FieldFault, Vin};
 
 use crate::domain::inspection::Inspection;
 use crate::error::Error;
@@ -22,9 +22,12 @@ pub(crate) struct VinBatch(Vec<(String, Result<Vin, Invalid>)>);
 
 fn check_batch_size(field: &str, count: usize) -> Result<(), Invalid> {
     let mut violations = Violations::default();
-    violations.check(count > 0, field, || "is required".to_owned());
+    violations.check(count > 0, field, FieldFault::missing);
     violations.check(count <= MAX_BATCH_SIZE, field, || {
-        format!("has {count} entries; at most {MAX_BATCH_SIZE} are allowed")
+        FieldFault::too_many(
+            MAX_BATCH_SIZE,
+            format!("has {count} entries; at most {MAX_BATCH_SIZE} are allowed"),
+        )
     });
     violations.finish()
 }

@@ -2,7 +2,7 @@
 
 use tongguan_api::inspection::v1 as pb;
 use tongguan_rpc::{Invalid, Violations};
-use tongguan_vocabulary::PartialDate;
+use tongguan_vocabulary::{FieldFault, PartialDate};
 use uuid::Uuid;
 
 use super::{check_and_truncate_list, check_period, decode_request_id};
@@ -82,9 +82,7 @@ pub(crate) fn decode_inspection_body_update(
         .update_mask
         .map(|mask| mask.paths)
         .unwrap_or_default();
-    violations.check(!paths.is_empty(), "update_mask", || {
-        "is required".to_owned()
-    });
+    violations.check(!paths.is_empty(), "update_mask", FieldFault::missing);
     for path in &paths {
         if UPDATABLE_FIELDS.contains(&path.as_str()) {
             continue;
@@ -93,7 +91,10 @@ pub(crate) fn decode_inspection_body_update(
             "{path} cannot be changed; allowed: {}",
             UPDATABLE_FIELDS.join(", ")
         );
-        violations.add("update_mask", message);
+        violations.add(
+            "update_mask",
+            FieldFault::not_a_choice(UPDATABLE_FIELDS.join(", "), message),
+        );
     }
 
     let is_in_mask = |field: &str| paths.iter().any(|path| path == field);
@@ -157,7 +158,10 @@ fn decode_retest_days(violations: &mut Violations, days: u32) -> u16 {
     const MAX_DAYS: u16 = 90;
     let valid_days = u16::try_from(days).ok().filter(|days| *days <= MAX_DAYS);
     violations.check(valid_days.is_some(), "body.retest_days", || {
-        format!("is {days}; at most {MAX_DAYS} is allowed")
+        FieldFault::too_large(
+            MAX_DAYS,
+            format!("is {days}; at most {MAX_DAYS} is allowed"),
+        )
     });
     valid_days.unwrap_or_default()
 }
@@ -178,7 +182,7 @@ fn decode_signing_keys(
 
         let is_duplicate = keys.iter().any(|other| other.id == key.id);
         violations.check(!is_duplicate, &format!("{path}.id"), || {
-            format!("{:?} is given twice", key.id)
+            FieldFault::duplicate(format!("{:?} is given twice", key.id))
         });
         keys.push(key);
     }
@@ -196,11 +200,16 @@ fn decode_signing_key(
         .bytes()
         .all(|byte| byte.is_ascii_alphanumeric() || matches!(byte, b'.' | b'-' | b'_'));
     violations.check(has_valid_id, &format!("{path}.id"), || {
-        "has other characters than letters, digits, dots, dashes and underscores".to_owned()
+        FieldFault::wrong_characters(
+            "A–Z a–z 0–9 . - _",
+            "has other characters than letters, digits, dots, dashes and underscores",
+        )
     });
 
     let public_key = parse_public_key(&message.public_key)
-        .map_err(|reason| violations.add(format!("{path}.public_key"), reason))
+        .map_err(|reason| {
+            violations.add(format!("{path}.public_key"), FieldFault::malformed(reason));
+        })
         .ok();
     let from = violations.day(&format!("{path}.valid_from"), message.valid_from);
     let until = violations.optional_day(&format!("{path}.valid_until"), message.valid_until);
@@ -220,7 +229,12 @@ fn decode_accreditations(
 ) -> Vec<Accreditation> {
     let count = messages.len();
     violations.check((1..=20).contains(&count), "body.accreditations", || {
-        format!("has {count} entries; 1 to 20 are allowed")
+        FieldFault::wrong_count(
+            count,
+            1,
+            20,
+            format!("has {count} entries; 1 to 20 are allowed"),
+        )
     });
     messages
         .into_iter()
@@ -253,7 +267,14 @@ fn decode_accreditation(
     violations.check(
         (1..=MAX_SCOPES).contains(&count),
         &format!("{path}.scopes"),
-        || format!("has {count} entries; 1 to {MAX_SCOPES} are allowed"),
+        || {
+            FieldFault::wrong_count(
+                count,
+                1,
+                MAX_SCOPES,
+                format!("has {count} entries; 1 to {MAX_SCOPES} are allowed"),
+            )
+        },
     );
 
     let mut scopes = Vec::with_capacity(count);
@@ -267,7 +288,7 @@ fn decode_accreditation(
         violations.check(
             !scope.categories.is_empty(),
             &format!("{path}.categories"),
-            || "are required".to_owned(),
+            || FieldFault::required("are required"),
         );
         let mut categories = Vec::new();
         for (index, value) in scope.categories.into_iter().enumerate() {

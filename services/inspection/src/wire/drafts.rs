@@ -3,6 +3,7 @@
 use tongguan_api::inspection::v1 as pb;
 use tongguan_rpc::{Invalid, Violation, Violations, wire};
 use tongguan_storage as storage;
+use tongguan_vocabulary::FieldFault;
 use uuid::Uuid;
 
 use crate::error::Error;
@@ -22,7 +23,7 @@ pub(crate) fn decode_draft(message: pb::SaveInspectionDraftRequest) -> Result<Ne
     let id: Option<Uuid> = violations.parse("draft.id", &draft.id);
     let revision = i64::try_from(draft.revision).unwrap_or_default();
     violations.check(revision > 0, "draft.revision", || {
-        "is required: start at 1 and increase it with each change".to_owned()
+        FieldFault::required("is required: start at 1 and increase it with each change")
     });
 
     let report = violations.required("draft.report", draft.report);
@@ -33,10 +34,13 @@ pub(crate) fn decode_draft(message: pb::SaveInspectionDraftRequest) -> Result<Ne
     // Unknown enum values cannot be written as JSON, and times after the year 9999 cannot be read again.
     let readable = serde_json::from_str::<Option<pb::InspectionReport>>(&json).is_ok();
     violations.check(readable, "draft.report", || {
-        "has an unknown enum value, or a time outside the years 0 to 9999".to_owned()
+        FieldFault::malformed("has an unknown enum value, or a time outside the years 0 to 9999")
     });
     violations.check(json.len() <= MAX_DRAFT_BYTES, "draft.report", || {
-        format!("has more than {MAX_DRAFT_BYTES} bytes as JSON")
+        FieldFault::too_many_bytes(
+            MAX_DRAFT_BYTES,
+            format!("has more than {MAX_DRAFT_BYTES} bytes as JSON"),
+        )
     });
 
     let (id, body) = violations.finish_with(id.zip(body))?;

@@ -2,6 +2,7 @@
 
 use tongguan_api::inspection::v1 as pb;
 use tongguan_rpc::Violations;
+use tongguan_vocabulary::FieldFault;
 
 use crate::domain::entered_number::{describe_conversion, parse_entered_number};
 use crate::domain::notice::{Notice, NoticeCode};
@@ -26,14 +27,17 @@ pub(super) fn parse_entered_measurements(
         if measurement.value.is_some() {
             violations.add(
                 field,
-                "cannot be combined with value: send only one of them",
+                FieldFault::contradictory("cannot be combined with value: send only one of them"),
             );
             continue;
         }
         if typed.chars().count() > MAX_TYPED_CHARACTERS {
             violations.add(
                 field,
-                format!("has more than {MAX_TYPED_CHARACTERS} characters"),
+                FieldFault::too_long(
+                    MAX_TYPED_CHARACTERS,
+                    format!("has more than {MAX_TYPED_CHARACTERS} characters"),
+                ),
             );
             continue;
         }

@@ -3,6 +3,7 @@
 use futures::stream::{self, BoxStream, StreamExt as _};
 use tongguan_api::inspection::v1 as pb;
 use tongguan_rpc::{Invalid, Violations};
+use tongguan_vocabulary::FieldFault;
 use tonic::Status;
 
 use super::is_sha256;
@@ -19,7 +20,10 @@ pub(crate) fn decode_upload_header(
     let mut violations = Violations::default();
     let part = message.and_then(|message| message.part);
     let Some(pb::upload_evidence_request::Part::Header(header)) = part else {
-        violations.add("header", "is required in the first message");
+        violations.add(
+            "header",
+            FieldFault::required("is required in the first message"),
+        );
         return violations.finish_with(None);
     };
 
@@ -27,12 +31,15 @@ pub(crate) fn decode_upload_header(
     // For a resumed upload, the earlier bytes show the type.
     let is_inferred = header.media_type.is_empty() && header.offset > 0;
     violations.check(media.is_some() || is_inferred, "header.media_type", || {
-        "is not image/jpeg, image/heic, image/png or application/pdf".to_owned()
+        FieldFault::not_a_choice(
+            "image/jpeg, image/heic, image/png, application/pdf",
+            "is not image/jpeg, image/heic, image/png or application/pdf",
+        )
     });
 
     let is_valid_hash = header.sha256.is_empty() || is_sha256(&header.sha256);
     violations.check(is_valid_hash, "header.sha256", || {
-        "is not 64 lower-case hexadecimal digits".to_owned()
+        FieldFault::invalid_sha256("is not 64 lower-case hexadecimal digits")
     });
 
     let is_resumable = header.resumable || header.offset > 0;
@@ -40,10 +47,13 @@ pub(crate) fn decode_upload_header(
     violations.check(
         has_size_and_hash || !is_resumable,
         "header.resumable",
-        || "needs size and sha256".to_owned(),
+        || FieldFault::malformed("needs size and sha256"),
     );
     violations.check(header.offset <= header.size, "header.offset", || {
-        format!("is beyond the {} bytes of the file", header.size)
+        FieldFault::too_large(
+            header.size,
+            format!("is beyond the {} bytes of the file", header.size),
+        )
     });
 
     violations.finish()?;
@@ -59,12 +69,18 @@ pub(crate) fn decode_upload_header(
 pub(crate) fn decode_chunk(message: pb::UploadEvidenceRequest) -> Result<bytes::Bytes, Invalid> {
     let mut violations = Violations::default();
     let Some(pb::upload_evidence_request::Part::Chunk(chunk)) = message.part else {
-        violations.add("chunk", "is required in every message after the first");
+        violations.add(
+            "chunk",
+            FieldFault::required("is required in every message after the first"),
+        );
         return violations.finish_with(None);
     };
     let fits = chunk.len() <= MAX_CHUNK_BYTES;
     violations.check(fits, "chunk", || {
-        format!("has more than {MAX_CHUNK_BYTES} bytes")
+        FieldFault::too_many_bytes(
+            MAX_CHUNK_BYTES,
+            format!("has more than {MAX_CHUNK_BYTES} bytes"),
+        )
     });
     violations.finish_with(Some(chunk))
 }
@@ -74,7 +90,7 @@ pub(crate) fn decode_sha256(text: &str) -> Result<String, Invalid> {
     let mut violations = Violations::default();
     let text = text.to_ascii_lowercase();
     violations.check(is_sha256(&text), "sha256", || {
-        "is not 64 hexadecimal digits".to_owned()
+        FieldFault::invalid_sha256("is not 64 hexadecimal digits")
     });
     violations.finish()?;
     Ok(text)

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use tongguan_api::inspection::v1 as pb;
 use tongguan_rpc::{Invalid, Violations, wire};
-use tongguan_vocabulary::Vin;
+use tongguan_vocabulary::{FieldFault, Vin};
 use uuid::Uuid;
 
 use super::responses::encode_optional_id;
@@ -28,7 +28,10 @@ pub(crate) fn decode_form_request(
         .ok()
         .filter(|axles| *axles <= MAX_AXLES);
     violations.check(axles.is_some(), "axles", || {
-        format!("{} are more than {MAX_AXLES}", message.axles)
+        FieldFault::too_large(
+            MAX_AXLES,
+            format!("{} are more than {MAX_AXLES}", message.axles),
+        )
     });
 
     let fuel = violations.optional_enumeration("fuel", message.fuel);
@@ -117,7 +120,14 @@ pub(crate) fn decode_comparison_request(
     violations.check(
         matches!(count, 0 | 2..=MAX_INSPECTIONS),
         "inspections",
-        || format!("has {count} entries; give 2 to {MAX_INSPECTIONS}, or none for the latest"),
+        || {
+            FieldFault::wrong_count(
+                count,
+                2,
+                MAX_INSPECTIONS,
+                format!("has {count} entries; give 2 to {MAX_INSPECTIONS}, or none for the latest"),
+            )
+        },
     );
 
     let ids = message

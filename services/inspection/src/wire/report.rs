@@ -3,7 +3,7 @@
 use time::{Date, OffsetDateTime};
 use tongguan_api::inspection::v1 as pb;
 use tongguan_rpc::{Violations, wire};
-use tongguan_vocabulary::{PartialDate, day_in_china};
+use tongguan_vocabulary::{FieldFault, PartialDate, day_in_china};
 
 use super::{attestation, check_and_truncate_list, is_sha256, vehicle};
 use crate::domain::report::{Evidence, Finding, FindingResult, Measurement, Report};
@@ -44,7 +44,10 @@ pub(super) fn decode_report(
         .bytes()
         .all(|byte| byte.is_ascii_alphanumeric() || byte == b'-');
     violations.check(is_code, "report.inspector", || {
-        "must be a code of letters, digits and dashes, not a name".to_owned()
+        FieldFault::wrong_characters(
+            "A–Z a–z 0–9 -",
+            "must be a code of letters, digits and dashes, not a name",
+        )
     });
 
     let vehicle = violations
@@ -61,7 +64,7 @@ pub(super) fn decode_report(
     let valid_until = violations.optional_day("report.valid_until", message.valid_until);
     if let (Some(date), Some(until)) = (date, valid_until) {
         violations.check(date <= until, "report.valid_until", || {
-            format!("{until} is before the test of {date}")
+            FieldFault::too_early(until, date, format!("{until} is before the test of {date}"))
         });
     }
     if !message.client.is_empty() {
@@ -98,11 +101,17 @@ fn decode_start_and_end_time(
         (None, None) => return None,
         (Some(start), Some(end)) => (start, end),
         (Some(_), None) => {
-            violations.add("report.end_time", "is required with start_time");
+            violations.add(
+                "report.end_time",
+                FieldFault::required("is required with start_time"),
+            );
             return None;
         }
         (None, Some(_)) => {
-            violations.add("report.start_time", "is required with end_time");
+            violations.add(
+                "report.start_time",
+                FieldFault::required("is required with end_time"),
+            );
             return None;
         }
     };
@@ -110,13 +119,15 @@ fn decode_start_and_end_time(
     let start = violations.required("report.start_time", wire::instant(start))?;
     let end = violations.required("report.end_time", wire::instant(end))?;
     violations.check(start < end, "report.end_time", || {
-        "is not after start_time".to_owned()
+        FieldFault::dates_out_of_order("is not after start_time")
     });
 
     let day = day_in_china(start);
     let is_same_day = date.is_none_or(|date| date == day);
     violations.check(is_same_day, "report.start_time", || {
-        format!("is on {day} in China, not on the day of the report")
+        FieldFault::contradictory(format!(
+            "is on {day} in China, not on the day of the report"
+        ))
     });
     Some((start, end))
 }
@@ -141,7 +152,7 @@ fn decode_measurements(
         let path = format!("report.measurements[{index}]");
         let value = message.value.unwrap_or_default();
         violations.check(value.is_finite(), &format!("{path}.value"), || {
-            "is not a number".to_owned()
+            FieldFault::not_a_number("is not a number")
         });
 
         Measurement {
@@ -195,11 +206,11 @@ fn decode_evidence(violations: &mut Violations, messages: Vec<pb::Evidence>) -> 
         violations.check(
             is_sha256(&message.sha256),
             &format!("{path}.sha256"),
-            || "is not 64 lower-case hexadecimal digits".to_owned(),
+            || FieldFault::invalid_sha256("is not 64 lower-case hexadecimal digits"),
         );
         let is_duplicate = evidence.iter().any(|other| other.sha256 == message.sha256);
         violations.check(!is_duplicate, &format!("{path}.sha256"), || {
-            "is given twice".to_owned()
+            FieldFault::duplicate("is given twice")
         });
 
         evidence.push(Evidence {

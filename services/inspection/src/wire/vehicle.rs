@@ -3,7 +3,7 @@
 use tongguan_api::common::v1 as common;
 use tongguan_api::inspection::v1 as pb;
 use tongguan_rpc::{Violations, wire};
-use tongguan_vocabulary::Vin;
+use tongguan_vocabulary::{FieldFault, Vin};
 
 use crate::domain::report::Vehicle;
 use crate::domain::vehicle::{Category, Chemistry};
@@ -30,7 +30,7 @@ pub(super) fn decode_vehicle(
     let colour = violations.text("report.vehicle.colour", &message.colour, MAX_COLOUR_CHARS);
     let has_valid_letters = colour.bytes().all(|letter| matches!(letter, b'A'..=b'J'));
     violations.check(has_valid_letters, "report.vehicle.colour", || {
-        "has letters outside A to J (GA/T 24)".to_owned()
+        FieldFault::wrong_characters("A–J", "has letters outside A to J (GA/T 24)")
     });
 
     let odometer_shows_zero = message
@@ -46,11 +46,13 @@ pub(super) fn decode_vehicle(
         ("report.vehicle.axles", message.axles),
         ("report.vehicle.front_axles", message.front_axles),
     ] {
-        violations.check(axles <= 10, field, || format!("{axles} are more than 10"));
+        violations.check(axles <= 10, field, || {
+            FieldFault::too_large(10, format!("{axles} are more than 10"))
+        });
     }
     let has_valid_lamps = matches!(message.headlamps, None | Some(2 | 4));
     violations.check(has_valid_lamps, "report.vehicle.headlamps", || {
-        "must be 2 or 4".to_owned()
+        FieldFault::not_a_choice("2, 4", "must be 2 or 4")
     });
     for (field, number, max) in [
         ("report.vehicle.curb_mass_kg", message.curb_mass_kg, 100_000),
@@ -62,13 +64,15 @@ pub(super) fn decode_vehicle(
         ("report.vehicle.max_speed_kmh", message.max_speed_kmh, 500),
     ] {
         let fits = number.is_none_or(|number| (1..=max).contains(&number));
-        violations.check(fits, field, || format!("is not between 1 and {max}"));
+        violations.check(fits, field, || {
+            FieldFault::out_of_range(1, max, format!("is not between 1 and {max}"))
+        });
     }
 
     let chemistry: Option<Chemistry> = message.battery_chemistry.parse().ok();
     let is_known = message.battery_chemistry.is_empty() || chemistry.is_some();
     violations.check(is_known, "report.vehicle.battery_chemistry", || {
-        "is not lfp, ternary or other".to_owned()
+        FieldFault::not_a_choice("lfp, ternary, other", "is not lfp, ternary or other")
     });
 
     let engine_number = violations.optional_text(

@@ -3,7 +3,7 @@
 use tongguan_api::inspection::v1 as pb;
 use tongguan_api::inspection::v1::vin_plate_reading::Record;
 use tongguan_rpc::{Invalid, Violations};
-use tongguan_vocabulary::{CheckDigit, Vin};
+use tongguan_vocabulary::{CheckDigit, FieldFault, Vin};
 
 use super::is_sha256;
 use crate::service::PlateReading;
@@ -15,7 +15,7 @@ pub(crate) fn decode_plate_request(
     let mut violations = Violations::default();
     let sha256 = message.sha256.to_ascii_lowercase();
     violations.check(is_sha256(&sha256), "sha256", || {
-        "is not 64 hexadecimal digits: upload the photograph first".to_owned()
+        FieldFault::invalid_sha256("is not 64 hexadecimal digits: upload the photograph first")
     });
     let vin = violations.optional_parse("vin", &message.vin);
     violations.finish()?;

@@ -1,7 +1,7 @@
 //! Retests after a failure: only items that did not pass are tested again. Other results come from the earlier inspection.
 
 use time::{Date, Duration};
-use tongguan_vocabulary::PartialDate;
+use tongguan_vocabulary::{FieldFault, PartialDate};
 use uuid::Uuid;
 
 use super::{ItemResult, ReportErrors, positions};
@@ -214,7 +214,10 @@ fn missing_retest_error(item: &InspectionItem, failure: &ItemResult) -> FieldErr
         subject.trim(),
         item.text.en
     );
-    FieldError::new(field, description)
+    FieldError::new(
+        field,
+        FieldFault::retest_required(&failure.item, &failure.position, description),
+    )
 }
 
 /// True if `result` must be tested again because of `failure`: it is the same item at the same position, or another
@@ -281,7 +284,10 @@ fn find_vehicle_changes_that_worsen_reused_results(
             "differs from the earlier inspection: test {} again",
             worsened.item
         );
-        Some(FieldError::new(format!("vehicle.{field}"), description))
+        Some(FieldError::new(
+            format!("vehicle.{field}"),
+            FieldFault::differs_from_earlier_report(description),
+        ))
     })
     .collect()
 }

@@ -285,7 +285,7 @@ fn brake_ratios_are_computed_from_forces_and_stated_ratios_must_match() {
     add_measurement(&mut car, "brake.axle_ratio", "axle1", 70.0, "%");
     let errors = assess_alone(&car).unwrap_err().invalid;
     assert_eq!(errors.len(), 1);
-    assert!(errors[0].description.contains("62.5"), "{errors:?}");
+    assert!(errors[0].fault.description.contains("62.5"), "{errors:?}");
 }
 
 #[test]
@@ -348,7 +348,7 @@ fn measurement_at_one_position_leaves_other_positions_missing() {
         measurements.next().unwrap().position = to.to_owned();
         let expected = format!("{item} at {missing} is missing");
         let errors = assess_alone(&report).unwrap_err();
-        let named = |errors: &FieldError| errors.description.starts_with(&expected);
+        let named = |errors: &FieldError| errors.fault.description.starts_with(&expected);
         assert!(errors.missing.iter().any(named), "{expected}: {errors:?}");
         assert_eq!(errors.invalid, []);
     }

@@ -2,6 +2,8 @@
 
 use std::collections::BTreeSet;
 
+use tongguan_vocabulary::FieldFault;
+
 use super::positions;
 use super::retest::{EarlierInspectionResults, TOTAL_RATIO};
 use crate::domain::brake_ratios::{self, TOLERANCE, ValuesByItemAndPosition};
@@ -46,10 +48,10 @@ fn read_submitted_measurements(
 ) -> MeasuredValues {
     let mut values = MeasuredValues::default();
     for (index, measurement) in report.measurements.iter().enumerate() {
-        let mut add_error = |part: &str, message: String| {
+        let mut add_error = |part: &str, fault: FieldFault| {
             errors.push(FieldError::new(
                 format!("measurements[{index}].{part}"),
-                message,
+                fault,
             ));
         };
 
@@ -57,38 +59,38 @@ fn read_submitted_measurements(
             .item(&measurement.item)
             .filter(|item| item.kind != ItemKind::Checked)
         else {
-            let message = format!(
+            let fault = FieldFault::unknown_value(format!(
                 "{:?} is not a measured item of the catalogue",
                 measurement.item
-            );
-            add_error("item", message);
+            ));
+            add_error("item", fault);
             continue;
         };
 
         if !positions::is_valid_position(item.place, &measurement.position, report.vehicle.axles) {
             let positions =
                 positions::required_positions(item.place, report.vehicle.axles).join(", ");
-            let message = format!(
+            let fault = FieldFault::unknown_value(format!(
                 "{:?} is not a position of {} (such as {positions:?})",
                 measurement.position, item.id
-            );
-            add_error("position", message);
+            ));
+            add_error("position", fault);
         }
 
         let Some(value) = unit::convert(measurement.value, &measurement.unit, &item.unit) else {
-            let message = format!(
+            let fault = FieldFault::wrong_unit(format!(
                 "{:?} does not measure {}, which is in {}",
                 measurement.unit, item.id, item.unit
-            );
-            add_error("unit", message);
+            ));
+            add_error("unit", fault);
             continue;
         };
 
         // A 0 counts as no value, unless the client marked it as measured or a finding confirms it.
         let is_blank =
             measurement.stated_value().is_none() && !report.has_conforming_finding(&item.id);
-        if let Err(message) = check_value_is_measurable(item, value, is_blank) {
-            add_error("value", message);
+        if let Err(fault) = check_value_is_measurable(item, value, is_blank) {
+            add_error("value", fault);
         }
 
         let key = (item.id.clone(), measurement.position.clone());
@@ -99,8 +101,11 @@ fn read_submitted_measurements(
             values.stated.insert(key, value);
         }
         if is_duplicate {
-            let message = format!("{} at {:?} is given twice", item.id, measurement.position);
-            add_error("position", message);
+            let fault = FieldFault::duplicate(format!(
+                "{} at {:?} is given twice",
+                item.id, measurement.position
+            ));
+            add_error("position", fault);
         }
     }
     values
@@ -112,7 +117,7 @@ fn check_value_is_measurable(
     item: &InspectionItem,
     value: f64,
     is_blank: bool,
-) -> Result<(), String> {
+) -> Result<(), FieldFault> {
     let is_plausible = item
         .plausible
         .is_some_and(|(low, high)| (low..=high).contains(&value));
@@ -120,13 +125,17 @@ fn check_value_is_measurable(
         return Ok(());
     }
     if is_blank {
-        return Err("is not stated".to_owned());
+        return Err(FieldFault::required("is not stated"));
     }
 
     let (low, high) = item.plausible.unwrap_or_default();
-    Err(format!(
-        "{value} {} is not possible (an instrument shows {low} to {high})",
-        item.unit
+    Err(FieldFault::out_of_range(
+        low,
+        high,
+        format!(
+            "{value} {} is not possible (an instrument shows {low} to {high})",
+            item.unit
+        ),
     ))
 }
 
@@ -151,14 +160,17 @@ fn check_findings(catalogue: &Catalogue, report: &Report, errors: &mut Vec<Field
             .iter()
             .any(|other| other.item == finding.item);
 
-        let message = if !is_allowed {
-            format!("{:?} is not a checked item of the catalogue", finding.item)
+        let fault = if !is_allowed {
+            FieldFault::unknown_value(format!(
+                "{:?} is not a checked item of the catalogue",
+                finding.item
+            ))
         } else if is_duplicate {
-            format!("{} is given twice", finding.item)
+            FieldFault::duplicate(format!("{} is given twice", finding.item))
         } else {
             continue;
         };
-        errors.push(FieldError::new(format!("findings[{index}].item"), message));
+        errors.push(FieldError::new(format!("findings[{index}].item"), fault));
     }
 }
 
@@ -196,13 +208,12 @@ fn add_computed_brake_ratios(
         let key = (item.to_owned(), position.clone());
         match measured.all.get(&key) {
             Some(stated) if (stated - ratio).abs() > TOLERANCE => errors.push(FieldError::new(
-                format!("measurements[{item}@{position}]"),
-                format!(
+                format!("measurements[{item}@{position}]"),FieldFault::contradictory(format!(
                     "{} {unit} does not follow from the forces and loads, which give {} {unit}{hint}",
                     format_number(*stated),
                     format_number(ratio),
                     unit = definition.unit
-                ),
+                )),
             )),
             Some(_) => {}
             None => {

@@ -196,7 +196,12 @@ fn item_added_to_the_catalogue_applies_from_its_effective_date() {
         Verdict::Failed
     );
     let unknown = judged(before, &report_with_worn_towbar("2026-12-31")).unwrap_err();
-    assert!(unknown.invalid[0].description.contains("towbar.ball_wear"));
+    assert!(
+        unknown.invalid[0]
+            .fault
+            .description
+            .contains("towbar.ball_wear")
+    );
     let item = after.item("towbar.ball_wear").unwrap();
     assert_eq!(item.since.as_deref(), Some("2027.1.1"));
 }

@@ -71,7 +71,7 @@ fn a_worn_twin_tyre_is_tested_again() {
 
     let missing = assess_retest(&first, &[]).unwrap_err().missing;
     assert_eq!(missing.len(), 1, "{missing:?}");
-    let description = &missing[0].description;
+    let description = &missing[0].fault.description;
     assert!(description.starts_with("tyre.tread at axle2.left is missing"));
 
     let second = assess_retest(&first, &["axle2.left.inner"]).unwrap();
@@ -165,11 +165,11 @@ fn retest_judges_new_brake_forces_even_if_the_axle_passed_before() {
         .unwrap_err()
         .missing;
     assert_eq!(missing.len(), 1, "{missing:?}");
-    let description = &missing[0].description;
+    let description = &missing[0].fault.description;
     assert!(description.starts_with("brake.axle_ratio at axle1 is missing"));
 
     add_measurement(&mut again, "brake.axle_ratio", "axle1", 70.0, "%");
     let errors = assess_after_failure(&sent, &again).unwrap_err().invalid;
     assert_eq!(errors.len(), 1, "{errors:?}");
-    assert!(errors[0].description.contains("51.02"), "{errors:?}");
+    assert!(errors[0].fault.description.contains("51.02"), "{errors:?}");
 }

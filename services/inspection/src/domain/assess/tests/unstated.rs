@@ -131,7 +131,7 @@ fn missing_optional_value_gives_a_warning_and_implausible_zero_is_refused() {
     add_measurement(&mut car, "axle.load", "axle1", 1.0, "kg");
     clear_value(&mut car, "axle.load", "axle1");
     let errors = assess_alone(&car).unwrap_err().invalid;
-    assert_eq!(errors[0].description, "is not stated");
+    assert_eq!(errors[0].fault.description, "is not stated");
 }
 
 #[test]
@@ -171,7 +171,12 @@ fn inspectors_finding_cannot_replace_a_required_measurement() {
     let mut car = passing_report(Category::M1);
     add_conforming_finding(&mut car, "glass.transmittance");
     let unmeasured = assess_alone(&car).unwrap_err().invalid;
-    assert!(unmeasured[0].description.contains("glass.transmittance"));
+    assert!(
+        unmeasured[0]
+            .fault
+            .description
+            .contains("glass.transmittance")
+    );
 
     let mut car = passing_report(Category::M1);
     add_conforming_finding(&mut car, "tyre.tread");
