@@ -15,7 +15,7 @@ use std::sync::{Arc, LazyLock};
 
 use tongguan_charges::{Currency, CurrencyError, RateError, Rates};
 use tongguan_facts::{FACTS, Fact, Kind};
-use tongguan_vocabulary::{PartialDate, latin_name_of_make};
+use tongguan_vocabulary::{FieldFault, PartialDate, latin_name_of_make};
 
 use crate::day;
 use crate::emission::Stage;
@@ -97,6 +97,21 @@ pub enum ValueError {
     /// An empty text, or one above 200 characters.
     #[error("a text has 1 to 200 characters")]
     Text,
+}
+
+impl From<ValueError> for FieldFault {
+    fn from(error: ValueError) -> Self {
+        let description = error.to_string();
+        match error {
+            ValueError::Currency(error) => error.into(),
+            ValueError::Date(error) => error.into(),
+            ValueError::ExchangeRates(_) => Self::wrong_format("USD/KZT=505", description),
+            ValueError::Type { .. } => Self::malformed(description),
+            ValueError::Range { min, max, .. } => Self::out_of_range(min, max, description),
+            ValueError::Word { .. } | ValueError::Stage { .. } => Self::unknown_value(description),
+            ValueError::Text => Self::too_long(200, description),
+        }
+    }
 }
 
 /// The slot of each fact while nothing is known about it.

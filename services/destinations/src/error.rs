@@ -4,7 +4,7 @@ use time::{Date, OffsetDateTime};
 use tongguan_api::common::v1::ErrorReason;
 use tongguan_rpc::{Failure, Invalid, PageTokenError, Violation, storage_error_code, violation};
 use tongguan_storage as storage;
-use tongguan_vocabulary::Tenant;
+use tongguan_vocabulary::{FieldFault, Tenant};
 use tonic::{Code, Status};
 
 use crate::domain::PackProblem;
@@ -186,10 +186,10 @@ impl Failure for Error {
                 .map(|error| {
                     violation(
                         format!("yaml:{}:{}", error.problem.line, error.problem.column),
-                        format!(
+                        FieldFault::file_content(format!(
                             "{} {}: {}",
                             error.market, error.problem.path, error.problem.message
-                        ),
+                        )),
                     )
                 })
                 .collect(),

@@ -22,6 +22,7 @@ use tongguan_api::common::v1::CarAnswer;
 use tongguan_api::destinations::v1 as pb;
 use tongguan_rpc::{Invalid, Violations, wire};
 use tongguan_rules::{DetailLevel, Facts};
+use tongguan_vocabulary::FieldFault;
 
 use crate::domain::{AdviceLevel, Proposal, SimulatedVehicle};
 use crate::service::{EvaluationRequest, ShortAnswerOptions};
@@ -125,7 +126,13 @@ fn decode_model_year(violations: &mut Violations, field: &str, year: u32) -> Opt
     violations.check(
         year == 0 || (FIRST_YEAR..=LAST_YEAR).contains(&year),
         field,
-        || format!("{year} is no model year from {FIRST_YEAR} to {LAST_YEAR}"),
+        || {
+            FieldFault::out_of_range(
+                FIRST_YEAR,
+                LAST_YEAR,
+                format!("{year} is no model year from {FIRST_YEAR} to {LAST_YEAR}"),
+            )
+        },
     );
     i32::try_from(year).ok().filter(|year| *year != 0)
 }
@@ -138,7 +145,10 @@ pub(crate) fn decode_render_request(
     let language = violations.parse("language", &request.language);
     let count = request.answers.len();
     violations.check(count <= MAX_ITEMS, "answers", || {
-        format!("has {count} answers, at most {MAX_ITEMS} are taken")
+        FieldFault::too_many(
+            MAX_ITEMS,
+            format!("has {count} answers, at most {MAX_ITEMS} are taken"),
+        )
     });
     violations.finish_with(language.map(|language| (request.answers, language)))
 }
@@ -158,9 +168,12 @@ pub(crate) fn check_batch_and_inherit_markets(
 
     check_markets(&mut violations, last_markets);
     violations.check(request.items.len() <= MAX_ITEMS, "items", || {
-        format!(
-            "has {} items, at most {MAX_ITEMS} are taken",
-            request.items.len()
+        FieldFault::too_many(
+            MAX_ITEMS,
+            format!(
+                "has {} items, at most {MAX_ITEMS} are taken",
+                request.items.len()
+            ),
         )
     });
     violations.finish()?;
@@ -197,14 +210,14 @@ fn decode_key_and_facts(mut violations: Violations, item: pb::MatrixItem) -> Dec
 
 /// Reports a list of markets that is empty or too long.
 fn check_markets(violations: &mut Violations, markets: &[String]) {
-    violations.check(!markets.is_empty(), "markets", || "is required".to_owned());
+    violations.check(!markets.is_empty(), "markets", FieldFault::missing);
     check_max_len(violations, "markets", markets, MAX_MARKETS);
 }
 
 /// Reports a list that has more than `max` items.
 fn check_max_len<T>(violations: &mut Violations, field: &str, list: &[T], max: usize) {
     violations.check(list.len() <= max, field, || {
-        format!("at most {max} are taken")
+        FieldFault::too_many(max, format!("at most {max} are taken"))
     });
 }
 
@@ -217,11 +230,14 @@ pub(crate) fn validate_pack_yaml_size(text: &str) -> Result<(), Invalid> {
 
 /// Reports the text of a pack that is empty or too long.
 fn check_pack_yaml_size(violations: &mut Violations, text: &str) {
-    violations.check(!text.trim().is_empty(), "yaml", || "is required".to_owned());
+    violations.check(!text.trim().is_empty(), "yaml", FieldFault::missing);
     violations.check(text.len() <= MAX_YAML_BYTES, "yaml", || {
-        format!(
-            "has {} bytes, at most {MAX_YAML_BYTES} are taken",
-            text.len()
+        FieldFault::too_many_bytes(
+            MAX_YAML_BYTES,
+            format!(
+                "has {} bytes, at most {MAX_YAML_BYTES} are taken",
+                text.len()
+            ),
         )
     });
 }
@@ -248,13 +264,13 @@ pub(crate) fn decode_publish_request(
     );
     let reason = violations.optional_text("reason", &request.reason, MAX_REASON_CHARS);
     violations.check(!request.emergency || !reason.is_empty(), "reason", || {
-        "is required if `emergency` is set".to_owned()
+        FieldFault::required("is required if `emergency` is set")
     });
 
     let effective_at = request.effective_time.as_ref().and_then(|time| {
         let instant = wire::instant(time);
         violations.check(instant.is_some(), "effective_time", || {
-            "is not a valid timestamp".to_owned()
+            FieldFault::invalid_timestamp("is not a valid timestamp")
         });
         instant
     });

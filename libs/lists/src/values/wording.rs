@@ -4,6 +4,7 @@ use serde_json::Value as Json;
 use tongguan_language::{Language, text};
 use tongguan_rules::words::word_names;
 use tongguan_rules::{Fact, Kind as FactKind};
+use tongguan_vocabulary::FieldFault;
 
 use crate::values::fact_fields::{
     ALL_FIELDS, first_word_table_entry_for_value, list_field_for_fact,
@@ -91,8 +92,16 @@ fn describe_code(fact: Fact, code: &str, language: Language) -> String {
 }
 
 /// Why the schema refuses the value of a fact. `reasons` are the schema's own, in English.
-pub(crate) fn describe_refused_value(fact: &str, reasons: &[String], language: Language) -> String {
-    let reasons = reasons.join("; ");
+pub(crate) fn describe_refused_value(
+    fact: &str,
+    reasons: &[FieldFault],
+    language: Language,
+) -> String {
+    let reasons = reasons
+        .iter()
+        .map(ToString::to_string)
+        .collect::<Vec<_>>()
+        .join("; ");
 
     match Fact::from_name(fact).map(Fact::kind) {
         Some(FactKind::Int(minimum, maximum) | FactKind::Number(minimum, maximum)) => {

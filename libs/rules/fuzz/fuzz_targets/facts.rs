@@ -8,6 +8,6 @@ fuzz_target!(|text: &str| {
     let Ok(json) = serde_json::from_str::<serde_json::Value>(text) else { return };
     match Facts::from_json(&json) {
         Ok(facts) => assert_eq!(Facts::from_json(&facts.to_json()).as_ref(), Ok(&facts), "{json}"),
-        Err(faults) => assert!(faults.iter().all(|fault| !fault.message.is_empty()) && !faults.is_empty()),
+        Err(faults) => assert!(faults.iter().all(|error| !error.fault.description.is_empty()) && !faults.is_empty()),
     }
 });

@@ -2,6 +2,7 @@
 
 use serde_json::{Map, Value};
 use tongguan_facts::{EMISSION_STANDARD, FACTS, Fact, Kind};
+use tongguan_vocabulary::FieldFault;
 
 use super::{Document, Facts, ValueError};
 use crate::emission::Stage;
@@ -9,12 +10,12 @@ use crate::nearest::suggest_fact_name;
 
 /// A fact that was refused.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
-#[error("{path}: {message}")]
+#[error("{path}: {fault}")]
 pub struct FactError {
     /// The dotted name as given.
     pub path: String,
     /// What is wrong with it.
-    pub message: String,
+    pub fault: FieldFault,
 }
 
 /// Maximum number of documents per vehicle.
@@ -32,7 +33,7 @@ impl Facts {
             Value::Object(object) => facts.read_json_object("", object, &mut errors),
             _ => errors.push(FactError {
                 path: String::new(),
-                message: "facts must be a JSON object".to_owned(),
+                fault: FieldFault::malformed("facts must be a JSON object"),
             }),
         }
 
@@ -62,10 +63,10 @@ impl Facts {
                     self.read_json_object(&path, inner, errors);
                 }
                 _ => {
-                    if let Err(messages) = self.read_fact(&path, value) {
-                        errors.extend(messages.into_iter().map(|message| FactError {
+                    if let Err(faults) = self.read_fact(&path, value) {
+                        errors.extend(faults.into_iter().map(|fault| FactError {
                             path: path.clone(),
-                            message,
+                            fault,
                         }));
                     }
                 }
@@ -76,18 +77,18 @@ impl Facts {
     /// Sets the value of one dotted name: a fact, `documents`, or `vehicle.emission_standard`.
     ///
     /// Returns all errors of the value. Readers of other formats call this function for each name.
-    pub fn read_fact(&mut self, path: &str, value: &Value) -> Result<(), Vec<String>> {
+    pub fn read_fact(&mut self, path: &str, value: &Value) -> Result<(), Vec<FieldFault>> {
         match path {
             "documents" => self.read_documents(value),
             EMISSION_STANDARD => self.read_emission_stages(value),
             _ => match Fact::from_name(path) {
                 Some(fact) => self
                     .set_json(fact, value)
-                    .map_err(|error| vec![error.to_string()]),
-                None => Err(vec![format!(
+                    .map_err(|error| vec![error.into()]),
+                None => Err(vec![FieldFault::unknown_field(format!(
                     "is not a fact of the schema{}",
                     suggest_fact_name(path)
-                )]),
+                ))]),
             },
         }
     }
@@ -123,7 +124,7 @@ impl Facts {
     }
 
     /// Sets the emission stages from one text such as `euro.5`, or from a list of them.
-    fn read_emission_stages(&mut self, value: &Value) -> Result<(), Vec<String>> {
+    fn read_emission_stages(&mut self, value: &Value) -> Result<(), Vec<FieldFault>> {
         let list = match value {
             Value::Null => return Ok(()),
             Value::Array(list) => list.as_slice(),
@@ -134,8 +135,12 @@ impl Facts {
         for item in list {
             match item.as_str().map(Stage::parse) {
                 Some(Ok(stage)) => self.set_stage(stage),
-                Some(Err(error)) => faults.push(error.to_string()),
-                None => faults.push("must be an emission stage or a list of them".to_owned()),
+                Some(Err(error)) => {
+                    faults.push(FieldFault::wrong_format("euro.5", error.to_string()));
+                }
+                None => faults.push(FieldFault::malformed(
+                    "must be an emission stage or a list of them",
+                )),
             }
         }
 
@@ -147,17 +152,20 @@ impl Facts {
     }
 
     /// Adds the documents of a JSON list, and returns a message for each invalid one.
-    fn read_documents(&mut self, value: &Value) -> Result<(), Vec<String>> {
+    fn read_documents(&mut self, value: &Value) -> Result<(), Vec<FieldFault>> {
         let list = match value {
             Value::Null => return Ok(()),
             Value::Array(list) => list,
-            _ => return Err(vec!["must be a list of documents".to_owned()]),
+            _ => return Err(vec![FieldFault::malformed("must be a list of documents")]),
         };
 
         if list.len() > MAX_DOCUMENTS {
-            return Err(vec![format!(
-                "has {} documents; at most {MAX_DOCUMENTS} are allowed",
-                list.len()
+            return Err(vec![FieldFault::too_many(
+                MAX_DOCUMENTS,
+                format!(
+                    "has {} documents; at most {MAX_DOCUMENTS} are allowed",
+                    list.len()
+                ),
             )]);
         }
 
@@ -165,7 +173,7 @@ impl Facts {
         for item in list {
             match read_document(item) {
                 Ok(document) => self.add_document(document),
-                Err(fault) => faults.push(fault),
+                Err(fault) => faults.push(FieldFault::malformed(fault)),
             }
         }
 

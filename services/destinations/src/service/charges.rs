@@ -10,7 +10,7 @@ use tongguan_answer::{
 use tongguan_charges::{RateTable, Rates};
 use tongguan_rpc::Violations;
 use tongguan_rules::{Facts, Pack, tariff_code};
-use tongguan_vocabulary::CN_EXPORT;
+use tongguan_vocabulary::{CN_EXPORT, FieldFault};
 use tracing::instrument;
 
 use super::Service;
@@ -88,10 +88,10 @@ impl Service {
             if pack.tariff.is_none() {
                 violations.add(
                     format!("tariff_digests[{index}]"),
-                    format!(
+                    FieldFault::malformed(format!(
                         "is the digest of the rules of {}; use `tariff.digest` of an estimate",
                         pack.market
-                    ),
+                    )),
                 );
             }
             pins.push(pack);
@@ -115,9 +115,13 @@ impl Service {
         let today = self.world.clock.today_in_china();
         let mut violations = Violations::default();
         violations.check(!table.is_too_far_ahead(today), "file", || {
-            format!(
-                "has the rates of {}, but today is {today}; load the file of the current day",
-                table.day
+            FieldFault::in_future(
+                table.day,
+                today,
+                format!(
+                    "has the rates of {}, but today is {today}; load the file of the current day",
+                    table.day
+                ),
             )
         });
         violations.finish()?;

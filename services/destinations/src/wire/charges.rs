@@ -6,6 +6,7 @@ use tongguan_answer::{Language, Pricing};
 use tongguan_api::destinations::v1 as pb;
 use tongguan_charges::RateTable;
 use tongguan_rpc::{Invalid, Violations};
+use tongguan_vocabulary::FieldFault;
 
 use super::facts::decode_facts;
 use super::{MAX_MARKETS, check_markets, check_max_len};
@@ -47,7 +48,7 @@ pub(crate) fn decode_rate_file(
     violations.optional_text("request_id", &request.request_id, MAX_REQUEST_ID_CHARS);
 
     let table = RateTable::from_bank_file(&request.file)
-        .map_err(|error| violations.add("file", error.to_string()))
+        .map_err(|error| violations.add("file", FieldFault::file_content(error.to_string())))
         .ok();
     violations.finish_with(table)
 }

@@ -3,7 +3,8 @@
 use pbjson_types::value::Kind;
 use pbjson_types::{Struct, Value};
 use tongguan_rpc::{Violations, wire};
-use tongguan_rules::{FACTS, Fact, FactSet, Facts};
+use tongguan_rules::{FACTS, Fact, FactError, FactSet, Facts};
+use tongguan_vocabulary::FieldFault;
 
 /// Maximum number of names for one vehicle: each fact of the schema in two parts, such as `has` and `not` of a set.
 const MAX_NAMES: usize = 2 * FACTS.len();
@@ -22,7 +23,10 @@ pub(crate) fn decode_facts(
     if names > MAX_NAMES {
         violations.add(
             field,
-            format!("has {names} names; at most {MAX_NAMES} are taken"),
+            FieldFault::too_many(
+                MAX_NAMES,
+                format!("has {names} names; at most {MAX_NAMES} are taken"),
+            ),
         );
         return None;
     }
@@ -45,11 +49,11 @@ pub(crate) fn decode_facts(
         }
         Err(faults) => {
             let unlisted = faults.len().saturating_sub(MAX_LISTED_ERRORS);
-            for fault in faults.into_iter().take(MAX_LISTED_ERRORS) {
-                violations.add(format!("{field}.{}", fault.path), fault.message);
+            for FactError { path, fault } in faults.into_iter().take(MAX_LISTED_ERRORS) {
+                violations.add(format!("{field}.{path}"), fault);
             }
             violations.check(unlisted == 0, field, || {
-                format!("has {unlisted} more faults")
+                FieldFault::further_faults(format!("has {unlisted} more faults"))
             });
             None
         }
