@@ -27,9 +27,6 @@ impl KnownViolation {
     ) -> Option<Self> {
         let (kind, arguments) = match code {
             "" => released::recognise(description)?,
-            "MALFORMED" if released::recognise(description).is_some() => {
-                released::recognise(description)?
-            }
             _ => (ViolationKind::from_code(code)?, arguments.clone()),
         };
         Some(Self { kind, arguments })

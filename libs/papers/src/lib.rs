@@ -39,4 +39,4 @@ pub use library::TemplateLibrary;
 pub use record::{Jpeg, Photograph, Record, Values};
 pub use tariff::{Candidate, Confidence, Edition, Proposal, Vehicle};
 pub use text::{SecondLanguage, Text};
-pub use values::{Choice, Source, ValueDefinition, ValueFormat};
+pub use values::{Choice, MAX_TEXT_CHARACTERS, Source, ValueDefinition, ValueFormat};

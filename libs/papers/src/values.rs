@@ -10,7 +10,8 @@ use time::macros::format_description;
 use crate::amount::USUAL_DECIMALS;
 use crate::text::Text;
 
-const MAX_TEXT_CHARACTERS: usize = 300;
+/// Maximum length of an entered text.
+pub const MAX_TEXT_CHARACTERS: usize = 300;
 const MAX_WHOLE_DIGITS: usize = 12;
 /// A few currencies have three decimals. A paper checks its amounts against its currency.
 const MAX_DECIMALS: usize = 3;

@@ -86,12 +86,7 @@ impl Violations {
     }
 
     /// Notes that `field` is wrong unless `is_valid`.
-    pub fn check<F: Into<FieldFault>>(
-        &mut self,
-        is_valid: bool,
-        field: &str,
-        fault: impl FnOnce() -> F,
-    ) {
+    pub fn check(&mut self, is_valid: bool, field: &str, fault: impl FnOnce() -> FieldFault) {
         if !is_valid {
             self.add(field, fault());
         }

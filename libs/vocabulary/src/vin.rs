@@ -70,6 +70,11 @@ impl Vin {
         std::str::from_utf8(&self.0).unwrap_or_default()
     }
 
+    /// The last six characters, by which clerks tell their cars apart.
+    pub fn ending(&self) -> &str {
+        self.as_str().get(11..).unwrap_or_default()
+    }
+
     /// Corrects a character that was misread or mistyped: no VIN has the letters I, O and Q, so they stand for 1 and 0.
     pub fn correct_look_alike(character: char) -> char {
         match character {

@@ -124,16 +124,3 @@ impl From<ParseBoolError> for FieldFault {
         Self::not_a_choice("true, false", error.to_string())
     }
 }
-
-/// For the services that do not name their kinds yet.
-impl From<String> for FieldFault {
-    fn from(description: String) -> Self {
-        Self::malformed(description)
-    }
-}
-
-impl From<&str> for FieldFault {
-    fn from(description: &str) -> Self {
-        Self::malformed(description)
-    }
-}

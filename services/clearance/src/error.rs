@@ -6,7 +6,7 @@ use tongguan_rpc::{
     Failure, Invalid, PageTokenError, PeerError, Violation, storage_error_code, violation,
 };
 use tongguan_storage as storage;
-use tongguan_vocabulary::Vin;
+use tongguan_vocabulary::{FieldFault, Vin};
 use tonic::{Code, Status};
 use uuid::Uuid;
 
@@ -201,16 +201,16 @@ pub enum Error {
         legal: Vec<String>,
     },
     /// The change breaks a rule of licence batches.
-    #[error("this breaks a rule of licence batches: {}", .problems.join("; "))]
+    #[error("this breaks a rule of licence batches: {}", join_faults(.problems))]
     BatchRule {
         /// All problems found.
-        problems: Vec<String>,
+        problems: Vec<FieldFault>,
     },
     /// The licence or the declaration does not match the batch or the case.
-    #[error("the licence or declaration does not match: {}", .problems.join("; "))]
+    #[error("the licence or declaration does not match: {}", join_faults(.problems))]
     LicenceRule {
         /// All problems found.
-        problems: Vec<String>,
+        problems: Vec<FieldFault>,
     },
     /// The certificate does not allow the step.
     #[error(transparent)]
@@ -406,13 +406,15 @@ impl From<ApprovedStepError> for Error {
 impl Error {
     pub(crate) fn licence_number_taken() -> Self {
         Self::LicenceRule {
-            problems: vec!["the licence number is recorded for another batch".to_owned()],
+            problems: vec![FieldFault::number_taken(
+                "the licence number is recorded for another batch",
+            )],
         }
     }
 
     /// The error for one wrong field.
-    pub(crate) fn invalid_field(field: &str, description: impl Into<String>) -> Self {
-        Self::Invalid(Invalid::of_field(field, description.into()))
+    pub(crate) fn invalid_field(field: &str, fault: FieldFault) -> Self {
+        Self::Invalid(Invalid::of_field(field, fault))
     }
 
     /// The gRPC code, and the reason in the public catalogue.
@@ -554,20 +556,29 @@ impl Failure for Error {
     }
 
     fn violations(&self) -> Vec<Violation> {
-        let (field, problems) = match self {
-            Self::Invalid(invalid) => return invalid.violations(),
-            Self::PaperIncomplete { missing } => return missing.clone(),
-            Self::BatchRule { problems } | Self::PaperNotOffered { problems } => {
-                ("case_ids", problems)
-            }
-            Self::PaperOutdated { problems } => ("print_number", problems),
-            Self::MandateMissing { problems } => ("mandate", problems),
-            Self::LicenceRule { problems } => ("licence", problems),
-            _ => return Vec::new(),
+        let of_faults = |field: &str, faults: &[FieldFault]| {
+            faults
+                .iter()
+                .map(|fault| violation(field, fault.clone()))
+                .collect()
+        };
+        let of_conditions = |field: &str, problems: &[String]| {
+            problems
+                .iter()
+                .map(|problem| violation(field, FieldFault::unmet_condition(problem)))
+                .collect()
         };
 
-        let violation = |problem: &String| violation(field, problem.clone());
-        problems.iter().map(violation).collect()
+        match self {
+            Self::Invalid(invalid) => invalid.violations(),
+            Self::PaperIncomplete { missing } => missing.clone(),
+            Self::BatchRule { problems } => of_faults("case_ids", problems),
+            Self::LicenceRule { problems } => of_faults("licence", problems),
+            Self::PaperNotOffered { problems } => of_conditions("case_ids", problems),
+            Self::PaperOutdated { problems } => of_conditions("print_number", problems),
+            Self::MandateMissing { problems } => of_conditions("mandate", problems),
+            _ => Vec::new(),
+        }
     }
 
     fn retry_after(&self) -> Option<std::time::Duration> {
@@ -623,4 +634,9 @@ impl From<Error> for Status {
     fn from(error: Error) -> Self {
         tongguan_rpc::status(&error)
     }
+}
+
+fn join_faults(faults: &[FieldFault]) -> String {
+    let descriptions: Vec<String> = faults.iter().map(ToString::to_string).collect();
+    descriptions.join("; ")
 }

@@ -5,7 +5,7 @@ pub(crate) mod pages;
 use time::Date;
 use tongguan_api::google::r#type::Date as PbDate;
 use tongguan_rpc::{Invalid, Violations, wire};
-use tongguan_vocabulary::PartialDate;
+use tongguan_vocabulary::{FieldFault, PartialDate};
 use uuid::Uuid;
 
 const MAX_REQUEST_ID_CHARS: usize = 64;
@@ -34,7 +34,10 @@ pub(crate) fn decode_reason(violations: &mut Violations, text: &str, min_length:
     let text = violations.text("reason", text, MAX_REASON_CHARS);
     let length = text.chars().count();
     violations.check(length == 0 || length >= min_length, "reason", || {
-        format!("has {length} characters, at least {min_length} are required")
+        FieldFault::too_short(
+            min_length,
+            format!("has {length} characters, at least {min_length} are required"),
+        )
     });
     text
 }

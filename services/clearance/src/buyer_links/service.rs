@@ -8,7 +8,7 @@ use time::Duration;
 use tongguan_access::Caller;
 use tongguan_certificate::{Digest, HexBytes};
 use tongguan_storage::Instant;
-use tongguan_vocabulary::{Clock, Ids, Tenant};
+use tongguan_vocabulary::{Clock, FieldFault, Ids, Tenant};
 use uuid::Uuid;
 
 pub(crate) use self::downloads::BuyerFile;
@@ -89,7 +89,10 @@ impl BuyerLinks {
         let links = self.store.list_buyer_links(&caller.tenant, case.id).await?;
         if links.len() >= MAX_LINKS {
             let description = format!("has more than {MAX_LINKS} links");
-            return Err(Error::invalid_field("case_id", description));
+            return Err(Error::invalid_field(
+                "case_id",
+                FieldFault::too_many(MAX_LINKS, description),
+            ));
         }
 
         let now = self.clock.now();

@@ -8,8 +8,8 @@ use tongguan_language::Language;
 use tongguan_language::headline::HeadlineKind;
 use tongguan_papers::Kind;
 use tongguan_rpc::{Invalid, Violations, wire};
-use tongguan_vocabulary::PartialDate;
 use tongguan_vocabulary::evidence::{AdmittedBy, CarReading, ReadingOrigin};
+use tongguan_vocabulary::{FieldFault, PartialDate};
 
 use super::domain::{DOWNLOADABLE, Downloads};
 use super::service::{BuyerFile, BuyerView, NewBuyerLink};
@@ -46,7 +46,7 @@ pub(crate) fn decode_new_link(
         days => days,
     };
     violations.check(days <= MAX_VALID_DAYS, "valid_days", || {
-        format!("is more than {MAX_VALID_DAYS}")
+        FieldFault::too_large(MAX_VALID_DAYS, format!("is more than {MAX_VALID_DAYS}"))
     });
 
     let downloadable = DOWNLOADABLE.map(Kind::as_str);
@@ -54,7 +54,7 @@ pub(crate) fn decode_new_link(
     violations.check(
         downloads.iter().all(|kind| downloadable.contains(kind)),
         "downloads",
-        || format!("must be one of {}", downloadable.join(", ")),
+        || FieldFault::not_one_of(&downloadable),
     );
     violations.finish()?;
 

@@ -21,7 +21,7 @@ use tokio::sync::Notify;
 use tongguan_access::Caller;
 use tongguan_rpc::{PageToken, Tasks};
 use tongguan_storage::StreamWatch;
-use tongguan_vocabulary::{Clock, Country, Ids, Vin};
+use tongguan_vocabulary::{Clock, Country, FieldFault, Ids, Vin};
 use uuid::Uuid;
 
 use crate::cases::domain::case::{
@@ -111,7 +111,10 @@ pub(crate) fn ensure_room_for_facts(
         return Ok(());
     }
     let description = format!("would give the car more than {MAX_FACTS_OF_CAR} facts");
-    Err(Error::invalid_field(field, description))
+    Err(Error::invalid_field(
+        field,
+        FieldFault::too_many(MAX_FACTS_OF_CAR, description),
+    ))
 }
 
 /// The use cases of a case, up to its submission, and the compliance status of its exporter.

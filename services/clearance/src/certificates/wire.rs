@@ -10,6 +10,7 @@ use time::{Duration, OffsetDateTime};
 use tongguan_api::clearance::v1 as pb;
 use tongguan_certificate::{Certificate, MatchResult, SeenOnCar, SignedCheckpoint, TrustBundle};
 use tongguan_rpc::{Invalid, Violations, tag_trace, wire};
+use tongguan_vocabulary::FieldFault;
 use uuid::Uuid;
 
 use crate::certificates::domain::certificate::{CertificateState, Reservation};
@@ -79,7 +80,7 @@ pub(crate) fn decode_reserve_request(
     violations.check(
         duration > Duration::ZERO && duration <= MAX_RESERVATION,
         "hold",
-        || "must be more than 0 and at most 72 hours".to_owned(),
+        || FieldFault::out_of_range("1s", "72h", "must be more than 0 and at most 72 hours"),
     );
 
     let override_reason = violations.optional_text(
@@ -91,7 +92,12 @@ pub(crate) fn decode_reserve_request(
     violations.check(
         length == 0 || length >= MIN_REASON_CHARS,
         "override_reason",
-        || format!("has {length} characters, at least {MIN_REASON_CHARS} are required"),
+        || {
+            FieldFault::too_short(
+                MIN_REASON_CHARS,
+                format!("has {length} characters, at least {MIN_REASON_CHARS} are required"),
+            )
+        },
     );
     let input = CustomsInput {
         seen: decode_observed_values(&mut violations, message.seen),

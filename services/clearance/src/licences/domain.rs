@@ -7,7 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use serde::{Deserialize, Serialize};
 use time::{Date, OffsetDateTime};
-use tongguan_vocabulary::{Country, Vin, latest_licence_end_date};
+use tongguan_vocabulary::{Country, FieldFault, Vin, latest_licence_end_date};
 use uuid::Uuid;
 
 pub use self::warnings::{BatchWarning, OfficialNumbers, Shipment};
@@ -223,8 +223,8 @@ impl Batch {
         }
     }
 
-    /// Adds the cases to the licence schedule, all or none. On failure, returns one sentence for each problem.
-    pub fn add_cases(&mut self, cases: &[Case]) -> Result<(), Vec<String>> {
+    /// Adds the cases to the licence schedule, all or none. On failure, returns one fault for each problem.
+    pub fn add_cases(&mut self, cases: &[Case]) -> Result<(), Vec<FieldFault>> {
         let mut problems = Vec::new();
 
         let mut lines = self.lines.clone();
@@ -233,22 +233,25 @@ impl Batch {
         let added_count = cases.iter().filter(|case| !is_in_batch(case)).count();
         let capacity = MAX_VEHICLES.min(self.declared_quantity as usize);
         if current_count + added_count > capacity {
-            problems.push(format!(
+            problems.push(FieldFault::too_many(capacity, format!(
                 "the batch holds {current_count} of at most {capacity} vehicles, {added_count} more do not fit"
-            ));
+            )));
         }
 
         for case in cases {
             let id = case.id;
             if lines.iter().any(|line| line.case == id) {
-                problems.push(format!("case {id} is in the batch already"));
+                problems.push(FieldFault::car_in_batch(
+                    case.vin.ending(),
+                    format!("case {id} is in the batch already"),
+                ));
                 continue;
             }
 
             problems.extend(self.find_reasons_to_reject_case(case));
             match build_schedule_line(case) {
                 Some(line) => lines.push(line),
-                None => problems.push(format!("case {id} lacks a full first-registration or transfer-pending-export date for the licence schedule")),
+                None => problems.push(FieldFault::car_not_ready(case.vin.ending(), format!("case {id} lacks a full first-registration or transfer-pending-export date for the licence schedule"))),
             }
         }
         problems.extend(find_after_sales_letter_conflicts(&lines));
@@ -266,24 +269,36 @@ impl Batch {
 
     /// The reasons why a case cannot join this batch: it is not READY, is in another batch, or has another exporter, destination
     /// or commodity code.
-    fn find_reasons_to_reject_case(&self, case: &Case) -> Vec<String> {
+    fn find_reasons_to_reject_case(&self, case: &Case) -> Vec<FieldFault> {
         let id = case.id;
         let mut problems = Vec::new();
 
         if case.state != State::Ready {
-            problems.push(format!("case {id} is {}, not READY", case.state));
+            problems.push(FieldFault::car_not_ready(
+                case.vin.ending(),
+                format!("case {id} is {}, not READY", case.state),
+            ));
         }
         if let Some(other) = case.batch.filter(|other| *other != self.id) {
-            problems.push(format!("case {id} is in batch {other}"));
+            problems.push(FieldFault::car_in_batch(
+                case.vin.ending(),
+                format!("case {id} is in batch {other}"),
+            ));
         }
 
         if case.exporter.code != self.exporter {
-            problems.push(format!("case {id} is of another exporter"));
+            problems.push(FieldFault::car_does_not_fit_batch(
+                case.vin.ending(),
+                format!("case {id} is of another exporter"),
+            ));
         }
         if case.destination != self.destination {
-            problems.push(format!(
-                "case {id} goes to {}, the batch to {}",
-                case.destination, self.destination
+            problems.push(FieldFault::car_does_not_fit_batch(
+                case.vin.ending(),
+                format!(
+                    "case {id} goes to {}, the batch to {}",
+                    case.destination, self.destination
+                ),
             ));
         }
         if case.trip.commodity_code != self.commodity_code {
@@ -291,9 +306,12 @@ impl Batch {
                 "" => "none",
                 code => code,
             };
-            problems.push(format!(
-                "case {id} has commodity code {code}, the batch {}",
-                self.commodity_code
+            problems.push(FieldFault::car_does_not_fit_batch(
+                case.vin.ending(),
+                format!(
+                    "case {id} has commodity code {code}, the batch {}",
+                    self.commodity_code
+                ),
             ));
         }
         problems
@@ -301,61 +319,77 @@ impl Batch {
 
     /// The reason why the batch cannot be submitted for its licence yet. `checked_cases` are those that were re-evaluated for
     /// today; a case that was added since has not been.
-    pub fn find_submission_problem(&self, checked_cases: &[Uuid]) -> Option<String> {
+    pub fn find_submission_problem(&self, checked_cases: &[Uuid]) -> Option<FieldFault> {
         if self
             .lines
             .iter()
             .any(|line| !checked_cases.contains(&line.case))
         {
             let changed = "cases were added while the batch was being submitted: submit it again";
-            return Some(changed.to_owned());
+            return Some(FieldFault::unmet_condition(changed));
         }
 
         let count = self.lines.len();
         (count != self.declared_quantity as usize || count == 0)
-            .then(|| format!("the batch holds {count} vehicles and declares {}; the licence quantity must equal the declared quantity", self.declared_quantity))
+            .then(|| FieldFault::wrong_quantity(count,self.declared_quantity, format!("the batch holds {count} vehicles and declares {}; the licence quantity must equal the declared quantity", self.declared_quantity)))
     }
 
-    /// Checks the quantity and the dates of an export licence against this batch, and returns one sentence for each problem.
+    /// Checks the quantity and the dates of an export licence against this batch, and returns one fault for each problem.
     /// `submitted_on` is the earliest allowed date of issue, if there is one.
     pub fn find_licence_problems(
         &self,
         licence: &RecordedLicence,
         submitted_on: Option<Date>,
         today: Date,
-    ) -> Vec<String> {
+    ) -> Vec<FieldFault> {
         let mut problems = Vec::new();
         if licence.quantity != self.declared_quantity {
-            problems.push(format!(
-                "the licence is for {} vehicles, the batch declares {}",
-                licence.quantity, self.declared_quantity
+            problems.push(FieldFault::wrong_quantity(
+                licence.quantity,
+                self.declared_quantity,
+                format!(
+                    "the licence is for {} vehicles, the batch declares {}",
+                    licence.quantity, self.declared_quantity
+                ),
             ));
         }
 
         if licence.issued > today {
-            problems.push(format!(
-                "the licence is dated {}, which is in the future: today in China is {today}",
-                licence.issued
+            problems.push(FieldFault::in_future(
+                licence.issued,
+                today,
+                format!(
+                    "the licence is dated {}, which is in the future: today in China is {today}",
+                    licence.issued
+                ),
             ));
         }
         if let Some(submitted_on) =
             submitted_on.filter(|submitted_on| licence.issued < *submitted_on)
         {
-            problems.push(format!(
+            problems.push(FieldFault::too_early(licence.issued,submitted_on, format!(
                 "the licence is dated {}, before its batch was submitted here on {submitted_on} (dates in China)",
                 licence.issued
-            ));
+            )));
         }
 
         if licence.valid_until < today {
-            problems.push(format!("the licence ended on {}", licence.valid_until));
+            problems.push(FieldFault::in_past(
+                licence.valid_until,
+                today,
+                format!("the licence ended on {}", licence.valid_until),
+            ));
         }
         let latest_end = latest_licence_end_date(licence.issued);
         if licence.valid_until > latest_end {
-            problems.push(format!("a licence issued on {} can be valid until {latest_end} at the latest (6 months, within the calendar year), not until {}", licence.issued, licence.valid_until));
+            problems.push(FieldFault::licence_too_long(latest_end, format!("a licence issued on {} can be valid until {latest_end} at the latest (6 months, within the calendar year), not until {}", licence.issued, licence.valid_until)));
         }
         if licence.valid_until < licence.issued {
-            problems.push("the licence ends before it begins".to_owned());
+            problems.push(FieldFault::too_early(
+                licence.valid_until,
+                licence.issued,
+                "the licence ends before it begins",
+            ));
         }
         problems
     }
@@ -366,7 +400,7 @@ impl Batch {
         &mut self,
         declaration: &str,
         is_final_use: bool,
-    ) -> Result<bool, String> {
+    ) -> Result<bool, FieldFault> {
         if self.declaration.is_empty() {
             if is_final_use {
                 declaration.clone_into(&mut self.declaration);
@@ -376,16 +410,16 @@ impl Batch {
         if self.declaration == declaration {
             return Ok(false);
         }
-        Err(format!(
+        Err(FieldFault::other_declaration(format!(
             "the licence was already used for declaration {}, and covers only one; a car that was not on that declaration needs a new licence",
             self.declaration
-        ))
+        )))
     }
 }
 
 /// Within one licence, each manufacturer must have exactly one after-sales letter, and each letter one manufacturer (guidelines
-/// of 11 December 2025). Returns one sentence for each line that breaks this.
-fn find_after_sales_letter_conflicts(lines: &[LicenceScheduleLine]) -> Vec<String> {
+/// of 11 December 2025). Returns one fault for each line that breaks this.
+fn find_after_sales_letter_conflicts(lines: &[LicenceScheduleLine]) -> Vec<FieldFault> {
     let mut problems = Vec::new();
     let mut manufacturer_by_letter: BTreeMap<&str, &str> = BTreeMap::new();
     let mut letter_by_manufacturer: BTreeMap<&str, &str> = BTreeMap::new();
@@ -394,15 +428,15 @@ fn find_after_sales_letter_conflicts(lines: &[LicenceScheduleLine]) -> Vec<Strin
         let manufacturer = line.manufacturer.as_str();
         // Each map keeps the first pairing that it sees, so another value means that an earlier line disagrees.
         if *manufacturer_by_letter.entry(letter).or_insert(manufacturer) != manufacturer {
-            problems.push(format!(
+            problems.push(FieldFault::car_does_not_fit_batch(line.vin.ending(), format!(
                 "case {} uses the after-sales confirmation of another manufacturer, not of {manufacturer}",
                 line.case
-            ));
+            )));
         } else if *letter_by_manufacturer.entry(manufacturer).or_insert(letter) != letter {
-            problems.push(format!(
+            problems.push(FieldFault::car_does_not_fit_batch(line.vin.ending(), format!(
                 "case {} has a second after-sales confirmation of {manufacturer}; one confirmation must list all vehicles",
                 line.case
-            ));
+            )));
         }
     }
     problems

@@ -13,7 +13,7 @@ use std::sync::Arc;
 use tokio::sync::Notify;
 use tongguan_access::Caller;
 use tongguan_rpc::Tasks;
-use tongguan_vocabulary::{Clock, Ids};
+use tongguan_vocabulary::{Clock, FieldFault, Ids};
 use uuid::Uuid;
 
 use crate::cases::domain::{Case, State};
@@ -292,7 +292,7 @@ fn add_visible_cases_to_batch(
 }
 
 /// Returns a problem for each case of the schedule that is no longer READY or no longer in the batch.
-fn find_unready_cases(batch: &Batch, cases: &[Case]) -> Vec<String> {
+fn find_unready_cases(batch: &Batch, cases: &[Case]) -> Vec<FieldFault> {
     cases
         .iter()
         .filter(|case| batch.lines.iter().any(|line| line.case == case.id))
@@ -308,7 +308,10 @@ fn find_unready_cases(batch: &Batch, cases: &[Case]) -> Vec<String> {
                 BatchState::Open => "add another case in its place, or cancel the batch",
                 _ => "cancel the batch and form another",
             };
-            format!("case {} is {now}: {remedy}", case.id)
+            FieldFault::car_not_ready(
+                case.vin.ending(),
+                format!("case {} is {now}: {remedy}", case.id),
+            )
         })
         .collect()
 }

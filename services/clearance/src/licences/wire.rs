@@ -3,7 +3,7 @@
 use tongguan_api::clearance::v1::{self as pb, licence_batch};
 use tongguan_language::{Language, text};
 use tongguan_rpc::{Invalid, Violations, convert_enum, wire};
-use tongguan_vocabulary::{Clock, Vin};
+use tongguan_vocabulary::{Clock, FieldFault, Vin};
 use uuid::Uuid;
 
 use crate::cases::domain::Case;
@@ -27,13 +27,19 @@ pub(crate) fn decode_create_batch(
     violations.check(
         is_commodity_code(&message.commodity_code),
         "commodity_code",
-        || "is not ten digits".to_owned(),
+        || FieldFault::invalid_commodity_code("is not ten digits"),
     );
     let quantity = message.declared_quantity;
     violations.check(
         (1..=MAX_VEHICLES as u32).contains(&quantity),
         "declared_quantity",
-        || format!("is {quantity}, a batch declares 1 to {MAX_VEHICLES} vehicles"),
+        || {
+            FieldFault::out_of_range(
+                1,
+                MAX_VEHICLES,
+                format!("is {quantity}, a batch declares 1 to {MAX_VEHICLES} vehicles"),
+            )
+        },
     );
     let cases = decode_case_ids(&mut violations, &message.case_ids);
 
@@ -52,9 +58,11 @@ pub(crate) fn decode_add_to_batch(
     let mut violations = Violations::default();
     let request_id = decode_request_id(&mut violations, message.request_id);
     let id = decode_uuid(&mut violations, "batch_id", &message.batch_id);
-    violations.check(!message.case_ids.is_empty(), "case_ids", || {
-        "is required".to_owned()
-    });
+    violations.check(
+        !message.case_ids.is_empty(),
+        "case_ids",
+        FieldFault::missing,
+    );
     let cases = decode_case_ids(&mut violations, &message.case_ids);
     violations.finish()?;
     Ok(AddToBatchRequest {
@@ -66,9 +74,12 @@ pub(crate) fn decode_add_to_batch(
 
 fn decode_case_ids(violations: &mut Violations, texts: &[String]) -> Vec<Uuid> {
     violations.check(texts.len() <= MAX_VEHICLES, "case_ids", || {
-        format!(
-            "has {} cases, a batch holds at most {MAX_VEHICLES}",
-            texts.len()
+        FieldFault::too_many(
+            MAX_VEHICLES,
+            format!(
+                "has {} cases, a batch holds at most {MAX_VEHICLES}",
+                texts.len()
+            ),
         )
     });
     texts
@@ -93,9 +104,7 @@ pub(crate) fn decode_record_licence(
     let issuer = violations.text("issuer", &message.issuer, MAX_ISSUER_CHARS);
     let valid_until = violations.optional_day("valid_until", message.valid_until);
     let issued = violations.day("issued", message.issued);
-    violations.check(message.quantity > 0, "quantity", || {
-        "is required".to_owned()
-    });
+    violations.check(message.quantity > 0, "quantity", FieldFault::missing);
 
     let record = issued.map(|issued| LicenceInput {
         number,

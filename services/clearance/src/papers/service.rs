@@ -18,7 +18,7 @@ use std::sync::Arc;
 use tongguan_access::Caller;
 use tongguan_papers::ConfiguredLibrary;
 use tongguan_rpc::Tasks;
-use tongguan_vocabulary::{Clock, Ids};
+use tongguan_vocabulary::{Clock, FieldFault, Ids};
 use uuid::Uuid;
 
 use crate::cases::domain::Case;
@@ -178,7 +178,7 @@ fn ensure_one_exporter_and_distinct_vins(cases: &[Case]) -> Result<(), Error> {
     if exporters.len() > 1 {
         return Err(Error::invalid_field(
             "case_ids",
-            "names cases of several exporters; choose those of one",
+            FieldFault::contradictory("names cases of several exporters; choose those of one"),
         ));
     }
 
@@ -186,7 +186,7 @@ fn ensure_one_exporter_and_distinct_vins(cases: &[Case]) -> Result<(), Error> {
     if vins.len() < cases.len() {
         return Err(Error::invalid_field(
             "case_ids",
-            "names two cases of the same vehicle; choose one of them",
+            FieldFault::duplicate("names two cases of the same vehicle; choose one of them"),
         ));
     }
     Ok(())

@@ -9,7 +9,7 @@ use tongguan_papers::{
     SecondLanguage, Source, Text, ValueDefinition,
 };
 use tongguan_rpc::{Invalid, Violations, wire};
-use tongguan_vocabulary::Vin;
+use tongguan_vocabulary::{FieldFault, Vin};
 use uuid::Uuid;
 
 use crate::cases::domain::document::ServiceOutlet;
@@ -62,7 +62,7 @@ fn decode_language(violations: &mut Violations, text: &str) -> Option<SecondLang
         "en" => Some(SecondLanguage::English),
         "ru" => Some(SecondLanguage::Russian),
         _ => {
-            violations.add("language", "must be one of en, ru");
+            violations.add("language", FieldFault::not_one_of(&["en", "ru"]));
             None
         }
     }
@@ -83,22 +83,19 @@ fn decode_print_target(
     let format = match request.format.as_str() {
         "zip" => {
             violations.check(request.kind.is_empty(), "kind", || {
-                "must be empty, because a ZIP holds all papers".to_owned()
+                FieldFault::contradictory("must be empty, because a ZIP holds all papers")
             });
             return Some(PrintTarget::Archive);
         }
         name => find_format(name),
     };
     violations.check(format.is_some(), "format", || {
-        "must be one of pdf, xlsx, zip".to_owned()
+        FieldFault::not_one_of(&["pdf", "xlsx", "zip"])
     });
 
     let kind = Kind::from_name(&request.kind);
     violations.check(kind.is_some(), "kind", || {
-        format!(
-            "must be one of {}",
-            Kind::OF_CONSIGNMENT.map(Kind::as_str).join(", ")
-        )
+        FieldFault::not_one_of(&Kind::OF_CONSIGNMENT.map(Kind::as_str))
     });
     let manufacturer = violations.optional_text("manufacturer", &request.manufacturer, 200);
 
@@ -132,7 +129,7 @@ pub(crate) fn decode_attach_scan_request(
     let print_number = decode_print_number(&mut violations, "print_number", &request.print_number);
     let sha256 = decode_hash(&mut violations, &request.sha256);
     violations.check(request.sealed, "sealed", || {
-        "must be true: have the paper sealed by its issuer, then scan it".to_owned()
+        FieldFault::required("must be true: have the paper sealed by its issuer, then scan it")
     });
     if !request.service_outlets.is_empty() {
         check_count(
@@ -192,7 +189,7 @@ pub(crate) fn decode_code_queries(
         violations.check(
             matches!(wheels, 0 | 2 | 4),
             &format!("vehicles[{index}].driven_wheels"),
-            || "must be one of 0, 2, 4".to_owned(),
+            || FieldFault::not_one_of(&["0", "2", "4"]),
         );
 
         if let Some(vin) = violations.parse(&format!("vehicles[{index}].vin"), &vehicle.vin) {
@@ -215,7 +212,7 @@ fn decode_selection(
 ) -> PaperSelection {
     if !batch_id.is_empty() {
         violations.check(case_ids.is_empty(), "case_ids", || {
-            "must be empty if batch_id is given".to_owned()
+            FieldFault::contradictory("must be empty if batch_id is given")
         });
         return PaperSelection::Batch(decode_uuid(violations, "batch_id", batch_id));
     }
@@ -239,15 +236,21 @@ fn decode_selection(
 fn decode_print_number(violations: &mut Violations, field: &str, text: &str) -> String {
     let is_valid = text.len() == 12 && text.bytes().all(|digit| digit.is_ascii_hexdigit());
     violations.check(is_valid, field, || {
-        "must be the 12 digits and letters at the foot of the paper".to_owned()
+        FieldFault::wrong_format(
+            "0123456789AB",
+            "must be the 12 digits and letters at the foot of the paper",
+        )
     });
     text.to_ascii_uppercase()
 }
 
 fn check_count(violations: &mut Violations, field: &str, count: usize, max: usize) {
-    violations.check(count > 0, field, || "is required".to_owned());
+    violations.check(count > 0, field, FieldFault::missing);
     violations.check(count <= max, field, || {
-        format!("has {count} entries; at most {max} are allowed")
+        FieldFault::too_many(
+            max,
+            format!("has {count} entries; at most {max} are allowed"),
+        )
     });
 }
 

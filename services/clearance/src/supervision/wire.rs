@@ -9,7 +9,7 @@ use time::Date;
 use tongguan_api::clearance::v1 as pb;
 use tongguan_rpc::{Invalid, Violations, wire};
 use tongguan_storage::outbox::StoredEvent;
-use tongguan_vocabulary::PartialDate;
+use tongguan_vocabulary::{FieldFault, PartialDate};
 
 use crate::cases::domain::DocumentKind;
 use crate::cases::service::Page;
@@ -60,7 +60,7 @@ fn decode_month(violations: &mut Violations, field: &str, month: &str) -> Option
     let is_whole_month =
         first_day.is_none_or(|first_day| first_day.to_string()[.."YYYY-MM".len()] == *month);
     violations.check(is_whole_month, field, || {
-        format!("{month:?} is no month such as 2026-03")
+        FieldFault::wrong_format("2026-03", format!("{month:?} is no month such as 2026-03"))
     });
     first_day
 }

@@ -7,6 +7,7 @@ pub(crate) mod requests;
 
 use pbjson_types::Struct;
 use tongguan_rpc::{Invalid, Violations};
+use tongguan_vocabulary::FieldFault;
 
 use crate::cases::domain::DeclaredFacts;
 use crate::cases::wire::requests::decode_declared_facts;
@@ -42,9 +43,12 @@ pub(crate) fn decode_choice(
         word.is_empty() || choices.contains(&word.as_str()),
         field,
         || {
-            format!(
-                "takes {}; {word:?} is not a known value",
-                choices.join(", ")
+            FieldFault::not_a_choice(
+                choices.join(", "),
+                format!(
+                    "takes {}; {word:?} is not a known value",
+                    choices.join(", ")
+                ),
             )
         },
     );

@@ -178,7 +178,6 @@ shipping-certificate-state-suspended = The certificate is suspended, because som
 
 shipping-report-exit = Report the exit
 shipping-report-exit-lead = Enter the declaration of each licence whose cars have left, and leave the others empty. One licence serves one declaration, so a car that stays behind needs a new licence. This uses the certificates; a wrong report can be taken back. It does not check that your papers are complete.
-shipping-one-declaration = Its licence was used with another declaration. If this car was on that declaration, report it with that number. If it stayed behind, it needs a new licence.
 shipping-report-exit-empty = A car needs a valid certificate first. It gets one when you enter its licence.
 shipping-report-exit-button = The cars have left
 shipping-customs-records-exit = On this platform, customs records the exit. You need not report it.

@@ -178,7 +178,6 @@ shipping-certificate-state-suspended = 核验依据发生变化，证书已暂�
 
 shipping-report-exit = 报告出境
 shipping-report-exit-lead = 请为已出境的许可证填写报关单号，其余留空。一份许可证只对应一份报关单，未随行的车辆须另行申领许可证。报告后证书即被使用；误报可以撤回。此处不检查单证是否齐全。
-shipping-one-declaration = 该车的许可证已用于另一份报关单。如果该车就在那份报关单上，请填写那个号码；如果未随行，须另行申领许可证。
 shipping-report-exit-empty = 车辆须先持有有效证书。录入许可证后即签发证书。
 shipping-report-exit-button = 确认已出境
 shipping-customs-records-exit = 本平台由海关登记出境，企业无需报告。

@@ -7,6 +7,7 @@ use tongguan_storage::{
     self as storage, Column, Instant, On, PushRows as _, Result, StorageFormat, Tx, build_query,
     chunks_for_bulk_insert,
 };
+use tongguan_vocabulary::FieldFault;
 use uuid::Uuid;
 
 use super::audit::{record_changes, sync_cases_awaiting_confirmation, sync_refusal_rule_ids};
@@ -131,9 +132,12 @@ pub(crate) fn withdraw_unless_in_batch(case: &mut Case) -> Result<(), Error> {
     let Some(batch) = batch else {
         return Ok(());
     };
-    let problem = format!(
-        "case {} is in licence batch {batch}: cancel that first",
-        case.id
+    let problem = FieldFault::car_in_batch(
+        case.vin.ending(),
+        format!(
+            "case {} is in licence batch {batch}: cancel that first",
+            case.id
+        ),
     );
     Err(Error::BatchRule {
         problems: vec![problem],

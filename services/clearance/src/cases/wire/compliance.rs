@@ -2,6 +2,7 @@
 
 use tongguan_api::clearance::v1 as pb;
 use tongguan_rpc::{Invalid, Violations, wire};
+use tongguan_vocabulary::FieldFault;
 
 use crate::cases::domain::compliance::{ComplianceStatus, RecordedComplianceStatus};
 use crate::cases::service::requests::RecordComplianceRequest;
@@ -23,7 +24,7 @@ pub(crate) fn decode_compliance_request(
     let filing_valid_until = violations.optional_day("filing_valid_until", until);
     let appraisers = message.appraisers;
     violations.check(appraisers <= Some(MAX_APPRAISERS), "appraisers", || {
-        format!("is more than {MAX_APPRAISERS}")
+        FieldFault::too_large(MAX_APPRAISERS, format!("is more than {MAX_APPRAISERS}"))
     });
     let reason = decode_reason(&mut violations, &message.reason, 10);
 

@@ -5,7 +5,7 @@ use tongguan_api::clearance::v1 as pb;
 use tongguan_certificate::Digest;
 use tongguan_rpc::{Invalid, Violations, wire};
 use tongguan_storage::vault::AccessRecord;
-use tongguan_vocabulary::Tenant;
+use tongguan_vocabulary::{FieldFault, Tenant};
 use uuid::Uuid;
 
 use crate::cases::service::document_files::{OpenedFile, UploadHeader};
@@ -69,7 +69,9 @@ pub(crate) fn decode_erasure(
 pub(crate) fn decode_hash(violations: &mut Violations, text: &str) -> String {
     let hash = text.to_ascii_lowercase();
     violations.check(hash.parse::<Digest>().is_ok(), "sha256", || {
-        "is not a SHA-256 of 64 hex characters; `sha256sum FILE` prints it".to_owned()
+        FieldFault::invalid_sha256(
+            "is not a SHA-256 of 64 hex characters; `sha256sum FILE` prints it",
+        )
     });
     hash
 }

@@ -4,7 +4,7 @@ use time::OffsetDateTime;
 use tongguan_api::clearance::v1 as pb;
 use tongguan_api::clearance::v1::document::IssuerKind as Issuer;
 use tongguan_rpc::{Invalid, Violations, wire};
-use tongguan_vocabulary::Vin;
+use tongguan_vocabulary::{FieldFault, Vin};
 use uuid::Uuid;
 
 use super::paper_report::{ReportHeader, check_paper_report, decode_inspection_result};
@@ -69,8 +69,9 @@ pub(super) fn decode_document(
         message.sha256.len() == 64 && message.sha256.bytes().all(is_hex),
         "document.sha256",
         || {
-            "is not a SHA-256 of 64 lower-case hex characters; `sha256sum FILE` prints it"
-                .to_owned()
+            FieldFault::invalid_sha256(
+                "is not a SHA-256 of 64 lower-case hex characters; `sha256sum FILE` prints it",
+            )
         },
     );
 
@@ -78,7 +79,7 @@ pub(super) fn decode_document(
     let valid_until = violations.optional_day("document.valid_until", message.valid_until);
     if let (Some(from), Some(to)) = (issued, valid_until) {
         violations.check(from <= to, "document.valid_until", || {
-            format!("{to} is before the date of issue {from}")
+            FieldFault::too_early(to, from, format!("{to} is before the date of issue {from}"))
         });
     }
 
@@ -89,7 +90,12 @@ pub(super) fn decode_document(
             violations.check(
                 (1..=64).contains(&message.code.len()) && message.code.chars().all(is_code_char),
                 "document.code",
-                || "is not a document code (1 to 64 of a-z, 0-9, - and _)".to_owned(),
+                || {
+                    FieldFault::wrong_format(
+                        "sales-contract",
+                        "is not a document code (1 to 64 of a-z, 0-9, - and _)",
+                    )
+                },
             );
             message.code
         }
@@ -97,7 +103,12 @@ pub(super) fn decode_document(
             violations.check(
                 message.code.is_empty() || message.code == kind.code(),
                 "document.code",
-                || format!("must be empty or {} for this kind", kind.code()),
+                || {
+                    FieldFault::contradictory(format!(
+                        "must be empty or {} for this kind",
+                        kind.code()
+                    ))
+                },
             );
             kind.code().to_owned()
         }
@@ -150,12 +161,15 @@ pub(crate) fn decode_statements(
 ) -> DocumentContent {
     let field = |name: &str| format!("{path}.statements.{name}");
     violations.check(message.vins.len() <= 100, &field("vins"), || {
-        format!("has {} VINs, at most 100 are allowed", message.vins.len())
+        FieldFault::too_many(
+            100,
+            format!("has {} VINs, at most 100 are allowed", message.vins.len()),
+        )
     });
     violations.check(
         message.service_outlets.len() <= 50,
         &field("service_outlets"),
-        || "has more than 50 entries".to_owned(),
+        || FieldFault::too_many(50, "has more than 50 entries"),
     );
 
     let vins: Vec<Vin> = violations.parse_each(&field("vins"), &message.vins, 100);
@@ -227,7 +241,10 @@ fn decode_printed_readings(
 ) -> Vec<PrintedReading> {
     const FIELD: &str = "document.statements.odometer_readings";
     violations.check(messages.len() <= MAX_PRINTED_READINGS, FIELD, || {
-        format!("has more than {MAX_PRINTED_READINGS} entries")
+        FieldFault::too_many(
+            MAX_PRINTED_READINGS,
+            format!("has more than {MAX_PRINTED_READINGS} entries"),
+        )
     });
 
     let mut readings = Vec::new();

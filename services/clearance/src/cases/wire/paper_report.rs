@@ -2,6 +2,7 @@
 
 use tongguan_api::clearance::v1 as pb;
 use tongguan_rpc::Violations;
+use tongguan_vocabulary::FieldFault;
 use tongguan_vocabulary::evidence::normalise_identifier;
 
 use crate::cases::domain::document::InspectionResult;
@@ -31,7 +32,7 @@ pub(crate) fn check_paper_report(
     if header.code != DocumentKind::InspectionReport.code() {
         violations.add(
             format!("{path}.statements.inspection_result"),
-            "belongs only to an inspection-report",
+            FieldFault::contradictory("belongs only to an inspection-report"),
         );
         return;
     }
@@ -67,13 +68,13 @@ pub(super) fn decode_inspection_result(
         .iter()
         .all(|kind| DAMAGE_KINDS.contains(&kind.as_str()));
     violations.check(are_kinds_known, &field("damage"), || {
-        format!("must be one of {}", DAMAGE_KINDS.join(", "))
+        FieldFault::not_one_of(&DAMAGE_KINDS)
     });
     let is_percentage = message
         .battery_health_percent
         .is_none_or(|percent| (1.0..=100.0).contains(&percent));
     violations.check(is_percentage, &field("battery_health_percent"), || {
-        "is not between 1 and 100".to_owned()
+        FieldFault::out_of_range(1, 100, "is not between 1 and 100")
     });
 
     InspectionResult {

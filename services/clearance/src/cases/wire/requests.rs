@@ -7,6 +7,7 @@ use pbjson_types::{Struct, Value};
 use tongguan_api::clearance::v1 as pb;
 use tongguan_facts::is_declarable;
 use tongguan_rpc::{Invalid, Violations, wire};
+use tongguan_vocabulary::FieldFault;
 
 use super::documents;
 use crate::cases::domain::case::{DeclaredFacts, Exporter, Trip};
@@ -75,7 +76,10 @@ pub(crate) fn decode_open_case(message: pb::OpenCaseRequest) -> Result<OpenCaseR
 fn decode_reference(violations: &mut Violations, text: String) -> String {
     let is_short = text.chars().count() <= MAX_REFERENCE_LENGTH;
     violations.check(is_short, "reference", || {
-        format!("is longer than {MAX_REFERENCE_LENGTH} characters")
+        FieldFault::too_long(
+            MAX_REFERENCE_LENGTH,
+            format!("is longer than {MAX_REFERENCE_LENGTH} characters"),
+        )
     });
     text
 }
@@ -98,16 +102,21 @@ fn decode_trip(violations: &mut Violations, message: pb::Trip) -> Trip {
     violations.check(
         mode.is_empty() || ENTRY_MODES.contains(&mode.as_str()),
         "trip.entry_mode",
-        || format!("{mode:?} is none of {}", ENTRY_MODES.join(", ")),
+        || {
+            FieldFault::not_a_choice(
+                ENTRY_MODES.join(", "),
+                format!("{mode:?} is none of {}", ENTRY_MODES.join(", ")),
+            )
+        },
     );
     let code = message.commodity_code;
     violations.check(
         code.is_empty() || is_commodity_code(&code),
         "trip.commodity_code",
-        || "is not ten digits".to_owned(),
+        || FieldFault::invalid_commodity_code("is not ten digits"),
     );
     violations.check(message.value_usd <= MAX_VALUE_USD, "trip.value_usd", || {
-        "is more than a billion".to_owned()
+        FieldFault::too_large(1_000_000_000, "is more than a billion")
     });
 
     let trip = Trip {
@@ -138,7 +147,7 @@ fn decode_trip(violations: &mut Violations, message: pb::Trip) -> Trip {
     };
 
     for problem in checks::find_impossible_dates(&trip) {
-        violations.add(problem.field, problem.en);
+        violations.add(problem.field, FieldFault::dates_out_of_order(problem.en));
     }
     trip
 }
@@ -157,7 +166,10 @@ pub(crate) fn decode_declared_facts(
         flatten_fact(violations, name, value, 0, &mut flat);
     }
     violations.check(flat.len() <= MAX_FACTS, "declared_facts", || {
-        format!("has {} facts, at most {MAX_FACTS} are allowed", flat.len())
+        FieldFault::too_many(
+            MAX_FACTS,
+            format!("has {} facts, at most {MAX_FACTS} are allowed", flat.len()),
+        )
     });
 
     // Callers cannot declare facts that the service establishes itself.
@@ -165,7 +177,7 @@ pub(crate) fn decode_declared_facts(
         violations.check(
             is_declarable(name),
             &format!("declared_facts.{name}"),
-            || "is established by evidence and cannot be declared".to_owned(),
+            || FieldFault::not_declarable("is established by evidence and cannot be declared"),
         );
     }
     flat
@@ -188,7 +200,7 @@ fn flatten_fact(
     let is_valid_name = name.len() <= MAX_NAME_LENGTH && name.chars().all(is_name_char);
     violations.check(is_valid_name, "declared_facts", || {
         let shortened: String = name.chars().take(MAX_NAME_LENGTH).collect();
-        format!("{shortened:?} is not a fact name")
+        FieldFault::unknown_field(format!("{shortened:?} is not a fact name"))
     });
 
     match value.kind {
@@ -260,7 +272,12 @@ pub(crate) fn decode_file_cases(
         .and_then(|exporter| decode_exporter(&mut violations, exporter));
     let count = message.cases.len();
     violations.check((1..=MAX_CASES).contains(&count), "cases", || {
-        format!("has {count} cases, 1 to {MAX_CASES} are allowed")
+        FieldFault::wrong_count(
+            count,
+            1,
+            MAX_CASES,
+            format!("has {count} cases, 1 to {MAX_CASES} are allowed"),
+        )
     });
     let exporter = violations.finish_with(exporter)?;
 
@@ -281,7 +298,10 @@ fn decode_filing(message: pb::CaseFiling) -> Result<CaseFiling, Invalid> {
 
     let count = message.documents.len();
     violations.check(count <= MAX_DOCUMENTS, "documents", || {
-        format!("has {count} documents, at most {MAX_DOCUMENTS} are allowed")
+        FieldFault::too_many(
+            MAX_DOCUMENTS,
+            format!("has {count} documents, at most {MAX_DOCUMENTS} are allowed"),
+        )
     });
     let mut documents = Vec::with_capacity(count);
     for (index, document) in message.documents.into_iter().enumerate() {
@@ -351,7 +371,10 @@ pub(crate) fn decode_vins(texts: &[String]) -> Result<Vec<tongguan_vocabulary::V
 
     let mut violations = Violations::default();
     violations.check(texts.len() <= MAX_VINS, "vins", || {
-        format!("has {} VINs, at most {MAX_VINS} are taken", texts.len())
+        FieldFault::too_many(
+            MAX_VINS,
+            format!("has {} VINs, at most {MAX_VINS} are taken", texts.len()),
+        )
     });
     let vins = violations.parse_each("vins", texts, MAX_VINS);
     violations.finish_with(Some(vins))

@@ -4,6 +4,7 @@ use time::{Date, OffsetDateTime};
 use tongguan_access::Caller;
 use tongguan_certificate::Certificate;
 use tongguan_rpc::{Invalid, Violations};
+use tongguan_vocabulary::{FieldFault, day_in_china};
 use uuid::Uuid;
 
 use super::Certificates;
@@ -181,7 +182,14 @@ fn choose_expiry(
             }
             _ => "is over already".to_owned(),
         };
-        return Err(Error::invalid_field("valid_until", problem));
+        return Err(Error::invalid_field(
+            "valid_until",
+            FieldFault::in_past(
+                day_in_china(end - time::Duration::SECOND),
+                day_in_china(now),
+                problem,
+            ),
+        ));
     }
     ensure_validity_within_limit(case, replaced_end, requested_day)?;
     Ok(end)
@@ -239,10 +247,10 @@ fn ensure_validity_within_limit(
     violations.check(requested_end <= end_of_day(last), "valid_until", || {
         let limit = limit.description();
         match requested_day {
-            Some(day) => format!("is {day}, and {limit} ends on {last}: that day is the latest"),
-            None => format!(
+            Some(day) => FieldFault::too_late(last, format!("is {day}, and {limit} ends on {last}: that day is the latest")),
+            None => FieldFault::too_late(last, format!(
                 "is missing: {limit} ends on {last}, before the certificate that is replaced; state that day or an earlier one"
-            ),
+            )),
         }
     });
     violations.finish()

@@ -2,6 +2,7 @@
 
 use tongguan_access::{Caller, Role};
 use tongguan_certificate::{Reason, SeenOnCar, Side};
+use tongguan_vocabulary::FieldFault;
 use uuid::Uuid;
 
 use super::abroad::{caller_country, ensure_not_stolen};
@@ -145,7 +146,7 @@ pub(super) fn verification_to_error(verified: Verification) -> Error {
         Reason::Superseded => "SUPERSEDED",
         other => {
             let description = format!("is not a valid certificate: {}", other.code());
-            return Error::invalid_field("presented", description);
+            return Error::invalid_field("presented", FieldFault::unmet_condition(description));
         }
     };
     CertificateRefusal::NotLive { state }.into()

@@ -4,7 +4,7 @@ use time::Date;
 use tongguan_access::Caller;
 use tongguan_rpc::Violations;
 use tongguan_storage::IdempotentRequest;
-use tongguan_vocabulary::day_in_china;
+use tongguan_vocabulary::{FieldFault, day_in_china};
 use uuid::Uuid;
 
 use super::Certificates;
@@ -138,10 +138,10 @@ impl Certificates {
                 if let Some(recorded) = recorded_declaration
                     && recorded != exit.declaration
                 {
-                    let problem = format!(
+                    let problem = FieldFault::other_declaration(format!(
                         "declaration {recorded} cleared the car, not {}. If {recorded} was mistyped, correct it with CorrectDeclaration",
                         exit.declaration
-                    );
+                    ));
                     return Err(Error::LicenceRule {
                         problems: vec![problem],
                     });
@@ -196,7 +196,7 @@ impl Certificates {
                     certificate_state.and_then(|state| find_doubt_about_exit(case, state))
                 {
                     return Err(Error::LicenceRule {
-                        problems: vec![problem],
+                        problems: vec![FieldFault::unmet_condition(problem)],
                     });
                 }
 
@@ -238,11 +238,15 @@ pub(crate) fn check_event_date(
 ) -> Result<(), Error> {
     let mut violations = Violations::default();
     violations.check(date <= today, "date", || {
-        format!("{date} is in the future: today in China is {today}")
+        FieldFault::after_today(date, today)
     });
     if let Some((earliest_day, earlier_event)) = earliest {
         violations.check(date >= earliest_day, "date", || {
-            format!("{date} is before {earliest_day}, when {earlier_event}")
+            FieldFault::too_early(
+                date,
+                earliest_day,
+                format!("{date} is before {earliest_day}, when {earlier_event}"),
+            )
         });
     }
     Ok(violations.finish()?)

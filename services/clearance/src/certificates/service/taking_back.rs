@@ -1,7 +1,7 @@
 //! Takes back what the exporter reported by mistake. The caller has checked that the exporter may do so.
 
 use tongguan_access::Caller;
-use tongguan_vocabulary::day_in_china;
+use tongguan_vocabulary::{FieldFault, day_in_china};
 use uuid::Uuid;
 
 use super::Certificates;
@@ -61,7 +61,9 @@ impl Certificates {
                 if case.state == State::Deregistered {
                     return Err(Error::invalid_field(
                         "case_ids",
-                        "names a deregistered car: take its deregistration back first",
+                        FieldFault::car_deregistered(
+                            "names a deregistered car: take its deregistration back first",
+                        ),
                     ));
                 }
                 if issued.arrival.is_some() {
@@ -138,7 +140,7 @@ impl Certificates {
                 if case.state != State::Deregistered {
                     return Err(Error::invalid_field(
                         "case_id",
-                        "names a car that is not deregistered",
+                        FieldFault::unmet_condition("names a car that is not deregistered"),
                     ));
                 }
                 Ok(change(case, issued.as_deref()))

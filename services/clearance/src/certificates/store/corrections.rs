@@ -3,7 +3,7 @@
 use tongguan_storage::{
     IdempotentRequest, Result, Tx, build_query, chunks, push_list, transaction,
 };
-use tongguan_vocabulary::Tenant;
+use tongguan_vocabulary::{FieldFault, Tenant};
 use uuid::Uuid;
 
 use super::{CaseAndCertificateChange, CertificateChange, CertificateStore, IssuedCertificate};
@@ -43,7 +43,10 @@ impl CertificateStore {
                 .to_owned();
             if recorded_number == correct_number {
                 let description = format!("{correct_number} is the number on record already");
-                return Err(Error::invalid_field("declaration_number", description));
+                return Err(Error::invalid_field(
+                    "declaration_number",
+                    FieldFault::unchanged(description),
+                ));
             }
 
             // One declaration covers the whole licence, so all its cases may carry the mistake.

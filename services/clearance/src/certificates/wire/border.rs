@@ -3,7 +3,7 @@
 use tongguan_api::clearance::v1 as pb;
 use tongguan_certificate::SeenOnCar;
 use tongguan_rpc::{Invalid, Violations, convert_enum, wire};
-use tongguan_vocabulary::Vin;
+use tongguan_vocabulary::{FieldFault, Vin};
 
 use super::verified::{decode_observed_values, normalise_scanned_code};
 use super::{decode_traced_certificate_id, encode_without_envelope};
@@ -50,8 +50,9 @@ pub(crate) fn decode_certificate_filter(
         numbers.iter().any(|number| !number.is_empty()),
         "vin",
         || {
-            "is empty, and so are licence_number and declaration_number: give one of them"
-                .to_owned()
+            FieldFault::required(
+                "is empty, and so are licence_number and declaration_number: give one of them",
+            )
         },
     );
     violations.finish()?;

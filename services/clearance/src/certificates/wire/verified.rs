@@ -8,6 +8,7 @@ use tongguan_certificate::verify::Outcome as CheckOutcome;
 use tongguan_certificate::{Comparison, Condition, MatchResult, Report, SeenOnCar, Side, Verdict};
 use tongguan_meters::count_answer;
 use tongguan_rpc::{Invalid, Violations, wire};
+use tongguan_vocabulary::FieldFault;
 
 use super::alerts::{VerificationOutcome, encode_alerts};
 use super::background::{encode_background, encode_conditions, encode_headline};
@@ -71,7 +72,9 @@ fn decode_border_side(violations: &mut Violations, side: i32) -> Option<Side> {
         Err(_) => {
             violations.add(
                 "side",
-                format!("{side} is no side: 1 is SIDE_EXPORT, 2 is SIDE_IMPORT"),
+                FieldFault::unknown_value(format!(
+                    "{side} is no side: 1 is SIDE_EXPORT, 2 is SIDE_IMPORT"
+                )),
             );
             None
         }
@@ -113,10 +116,15 @@ pub(crate) fn decode_manifest(
     let mut violations = Violations::default();
     let count = message.qr_texts.len();
     violations.check((1..=MAX_QR_TEXTS).contains(&count), "qr_texts", || {
-        format!("has {count} texts, 1 to {MAX_QR_TEXTS} are allowed")
+        FieldFault::wrong_count(
+            count,
+            1,
+            MAX_QR_TEXTS,
+            format!("has {count} texts, 1 to {MAX_QR_TEXTS} are allowed"),
+        )
     });
     violations.check(message.vins.len() <= MAX_QR_TEXTS, "vins", || {
-        format!("has more than {MAX_QR_TEXTS} VINs")
+        FieldFault::too_many(MAX_QR_TEXTS, format!("has more than {MAX_QR_TEXTS} VINs"))
     });
     violations.parse_each::<tongguan_vocabulary::Vin>("vins", &message.vins, MAX_QR_TEXTS);
     let side = decode_border_side(&mut violations, message.side);

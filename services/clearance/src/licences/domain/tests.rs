@@ -68,9 +68,15 @@ fn batch_holds_at_most_twenty_vehicles_and_the_declared_quantity() {
     let cases: Vec<Case> = (0..21).map(|id| ready_case(id, "M", "")).collect();
     assert!(sample_batch(20).add_cases(&cases[..20]).is_ok());
     let problems = sample_batch(21).add_cases(&cases).unwrap_err();
-    assert!(problems[0].contains("at most 20"), "{problems:?}");
+    assert!(
+        problems[0].description.contains("at most 20"),
+        "{problems:?}"
+    );
     let problems = sample_batch(2).add_cases(&cases[..3]).unwrap_err();
-    assert!(problems[0].contains("at most 2 "), "{problems:?}");
+    assert!(
+        problems[0].description.contains("at most 2 "),
+        "{problems:?}"
+    );
 }
 
 #[test]
@@ -96,7 +102,7 @@ fn batch_accepts_only_ready_cases_of_one_exporter_destination_and_code() {
         change(&mut case);
         let problems = sample_batch(1).add_cases(&[case]).unwrap_err();
         assert!(
-            problems.len() == 1 && problems[0].contains(part),
+            problems.len() == 1 && problems[0].description.contains(part),
             "{part}: {problems:?}"
         );
     }
@@ -167,13 +173,19 @@ fn each_manufacturer_has_exactly_one_confirmation_letter() {
     assert_eq!(both.lines[2].letter, "bb");
 
     let shared = sample_batch(2).add_cases(&[ready_case(1, "M", "aa"), ready_case(2, "N", "aa")]);
-    assert!(shared.unwrap_err()[0].contains("another manufacturer"));
+    assert!(
+        shared.unwrap_err()[0]
+            .description
+            .contains("another manufacturer")
+    );
 
     let mut open = sample_batch(2);
     open.add_cases(&[ready_case(1, "M", "aa")]).unwrap();
     let second = open.add_cases(&[ready_case(2, "M", "cc")]).unwrap_err();
     assert!(
-        second[0].contains("a second after-sales confirmation"),
+        second[0]
+            .description
+            .contains("a second after-sales confirmation"),
         "{second:?}"
     );
     assert_eq!(open.lines.len(), 1, "all or none");
@@ -196,7 +208,13 @@ fn removed_case_frees_its_place_in_the_batch() {
     case.batch = Some(open.id);
     open.drop_schedule_lines_of_departed_cases(from_ref(&case));
     let twice = open.add_cases(from_ref(&case)).unwrap_err();
-    assert_eq!(twice, [format!("case {} is in the batch already", case.id)]);
+    assert_eq!(
+        twice,
+        [FieldFault::car_in_batch(
+            case.vin.ending(),
+            format!("case {} is in the batch already", case.id)
+        )]
+    );
 
     case.batch = None;
     case.documents.last_mut().unwrap().sha256 = "bb".into();
@@ -217,12 +235,13 @@ fn licence_must_match_the_declared_quantity_and_valid_dates() {
     assert!(
         full.find_submission_problem(&[one])
             .unwrap()
+            .description
             .contains("declares 2")
     );
     full.add_cases(&[ready_case(2, "M", "")]).unwrap();
     assert_eq!(full.find_submission_problem(&[one, other]), None);
     let since = full.find_submission_problem(&[one]).unwrap();
-    assert!(since.contains("were added while"), "{since}");
+    assert!(since.description.contains("were added while"), "{since}");
 
     let licence = RecordedLicence {
         number: "26-AB-1".into(),
@@ -254,8 +273,12 @@ fn licence_must_match_the_declared_quantity_and_valid_dates() {
     };
     let problems = full.find_licence_problems(&wrong_year, applied, today);
     assert_eq!(problems.len(), 2);
-    assert!(problems[0].contains("before its batch was submitted here on 2026-08-31"));
-    assert!(problems[1].contains("ended on 2025-12-31"));
+    assert!(
+        problems[0]
+            .description
+            .contains("before its batch was submitted here on 2026-08-31")
+    );
+    assert!(problems[1].description.contains("ended on 2025-12-31"));
 }
 
 #[test]
@@ -270,7 +293,10 @@ fn batch_takes_its_declaration_number_from_the_first_certificate_that_customs_us
     assert_eq!(batch.record_customs_declaration("D-2", true), Ok(false));
     for used in [false, true] {
         let refused = batch.record_customs_declaration("D-1", used).unwrap_err();
-        assert!(refused.contains("used for declaration D-2"), "{refused}");
+        assert!(
+            refused.description.contains("used for declaration D-2"),
+            "{refused}"
+        );
     }
 }
 

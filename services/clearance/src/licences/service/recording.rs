@@ -2,7 +2,7 @@
 
 use time::Date;
 use tongguan_access::Caller;
-use tongguan_vocabulary::Tenant;
+use tongguan_vocabulary::{FieldFault, Tenant};
 use uuid::Uuid;
 
 use super::requests::RecordLicenceRequest;
@@ -157,7 +157,7 @@ impl Licences {
         batch_id: Uuid,
         schedule: &[LicenceScheduleLine],
         issued_on: Date,
-    ) -> Result<Vec<String>, Error> {
+    ) -> Result<Vec<FieldFault>, Error> {
         let case_ids: Vec<Uuid> = schedule.iter().map(|line| line.case).collect();
         let mut cases = self
             .case_store
@@ -189,7 +189,7 @@ fn find_licence_problems(
     licence: &RecordedLicence,
     is_backdating_allowed: bool,
     today: Date,
-) -> Vec<String> {
+) -> Vec<FieldFault> {
     let in_batch = || cases.iter().filter(|case| case.batch == Some(batch.id));
     let applied = in_batch()
         .find_map(|case| case.applied_on)
@@ -202,26 +202,33 @@ fn find_licence_problems(
 }
 
 /// Returns a problem for each car that an authority's officer has proposed to refuse. Such a car would get no certificate.
-fn find_pending_refusals(batch: &Batch, cases: &[Case], authorities: &Authorities) -> Vec<String> {
+fn find_pending_refusals(
+    batch: &Batch,
+    cases: &[Case],
+    authorities: &Authorities,
+) -> Vec<FieldFault> {
     cases
         .iter()
         .filter(|case| case.batch == Some(batch.id))
         .filter(|case| authorities.find_proposed_outcome(case) == Some(DecisionOutcome::Refused))
         .map(|case| {
-            format!(
-                "an authority has proposed to refuse case {}: \
+            FieldFault::car_not_ready(
+                case.vin.ending(),
+                format!(
+                    "an authority has proposed to refuse case {}: \
                  its officers must confirm or drop that first",
-                case.id
+                    case.id
+                ),
             )
         })
         .collect()
 }
 
 /// Returns the problem if the licence ends too early for the planned trip of a case.
-fn check_licence_covers_trip(case: &Case, licence: &RecordedLicence) -> Option<String> {
+fn check_licence_covers_trip(case: &Case, licence: &RecordedLicence) -> Option<FieldFault> {
     let contradiction = checks::check_licence_covers_departure(&case.trip, licence.valid_until)?;
-    Some(format!(
+    Some(FieldFault::licence_ends_before_departure(format!(
         "case {}: {}; give its contract a departure that fits, or cancel the batch and apply later",
         case.id, contradiction.en
-    ))
+    )))
 }

@@ -2,7 +2,7 @@
 
 use time::{Date, OffsetDateTime};
 use tongguan_access::Caller;
-use tongguan_vocabulary::{Tenant, Vin};
+use tongguan_vocabulary::{FieldFault, Tenant, Vin};
 use uuid::Uuid;
 
 use super::{Licences, ensure_own_batch, ensure_state, find_unready_cases};
@@ -21,7 +21,7 @@ pub(super) struct CheckedSubmission {
     at: OffsetDateTime,
     day: Date,
     case_ids: Vec<Uuid>,
-    problems: Vec<String>,
+    problems: Vec<FieldFault>,
 }
 
 impl CheckedSubmission {
@@ -103,7 +103,7 @@ impl Licences {
         tenant: &Tenant,
         cases: &[Uuid],
         day: Date,
-    ) -> Result<Vec<String>, Error> {
+    ) -> Result<Vec<FieldFault>, Error> {
         let cases = self
             .case_store
             .find_cases_without_documents(tenant, cases)
@@ -118,7 +118,10 @@ impl Licences {
         for (case, is_exported) in cases.iter().zip(exported) {
             if is_exported {
                 let reason = Error::VehicleExported { vin: case.vin };
-                problems.push(format!("case {} is not READY on {day}: {reason}", case.id));
+                problems.push(FieldFault::car_not_ready(
+                    case.vin.ending(),
+                    format!("case {} is not READY on {day}: {reason}", case.id),
+                ));
             }
         }
 
@@ -158,7 +161,10 @@ impl Licences {
         for (case, result) in changed.iter().zip(results) {
             if let Reevaluation::Invalid(change) = result? {
                 let reason = change.reason;
-                problems.push(format!("case {} is not READY on {day}: {reason}", case.id));
+                problems.push(FieldFault::car_not_ready(
+                    case.vin.ending(),
+                    format!("case {} is not READY on {day}: {reason}", case.id),
+                ));
             }
         }
         Ok(problems)
@@ -172,7 +178,7 @@ impl Licences {
         tenant: &Tenant,
         schedule: &[LicenceScheduleLine],
         day: Date,
-    ) -> Result<Vec<String>, Error> {
+    ) -> Result<Vec<FieldFault>, Error> {
         if schedule.is_empty() {
             return Ok(Vec::new());
         }
@@ -198,9 +204,12 @@ impl Licences {
                 judgement => judgement?.find_ban(),
             };
             problems.extend(ban.map(|ban| {
-                format!(
-                    "case {} may no longer leave: {ban}; cancel the batch and form another",
-                    case.id
+                FieldFault::car_not_ready(
+                    case.vin.ending(),
+                    format!(
+                        "case {} may no longer leave: {ban}; cancel the batch and form another",
+                        case.id
+                    ),
                 )
             }));
         }

@@ -2,7 +2,7 @@
 
 use tongguan_access::Caller;
 use tongguan_papers::{FinishedPaper, Format, IssueMark, Kind, PrintOptions, SecondLanguage, Text};
-use tongguan_vocabulary::Tenant;
+use tongguan_vocabulary::{FieldFault, Tenant};
 
 use super::cars::CarsForPapers;
 use super::print::{PaperFile, ensure_ready};
@@ -120,7 +120,7 @@ pub(super) fn ensure_format_is_offered(
     if format == Format::Workbook && !has_workbook {
         return Err(Error::invalid_field(
             "format",
-            format!("must be pdf, because {kind} is not a table"),
+            FieldFault::not_a_choice("pdf", format!("must be pdf, because {kind} is not a table")),
         ));
     }
     Ok(())

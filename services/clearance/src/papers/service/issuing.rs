@@ -2,6 +2,7 @@
 
 use tongguan_access::Caller;
 use tongguan_papers::{Draft, Kind, Text};
+use tongguan_vocabulary::FieldFault;
 
 use super::cars::CarsForPapers;
 use super::print::ensure_ready;
@@ -199,7 +200,9 @@ impl Papers {
             IssueObstacle::NotRevisable => {
                 return Err(Error::invalid_field(
                     "paper_id",
-                    "names a paper that is void, or has none of these cars",
+                    FieldFault::unmet_condition(
+                        "names a paper that is void, or has none of these cars",
+                    ),
                 ));
             }
         })

@@ -4,9 +4,12 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use tongguan_access::Caller;
-use tongguan_papers::{Change, Draft, EditableValue, Kind, TemplateLibrary};
+use tongguan_papers::{
+    Change, Draft, EditableValue, Kind, MAX_TEXT_CHARACTERS, TemplateLibrary, ValueDefinition,
+    ValueFormat,
+};
 use tongguan_rpc::Violations;
-use tongguan_vocabulary::Vin;
+use tongguan_vocabulary::{FieldFault, Vin};
 use tracing::instrument;
 use uuid::Uuid;
 
@@ -93,17 +96,18 @@ impl Papers {
         let library = self.library.get()?;
         let mut violations = Violations::default();
         for (index, (name, value)) in values.iter().enumerate() {
-            match library
-                .find_settable_value(name)
-                .map(|definition| definition.check_entry(value))
-            {
+            match library.find_settable_value(name).map(|definition| {
+                definition
+                    .check_entry(value)
+                    .map_err(|description| classify_wrong_entry(definition, value, description))
+            }) {
                 None => violations.add(
                     format!("values[{index}].name"),
-                    format!("must be one of {}", library.settable_names().join(", ")),
+                    FieldFault::not_one_of(&library.settable_names()),
                 ),
                 // An empty value is always allowed. The error describes what else is.
-                Some(Err(allowed)) if !value.is_empty() => {
-                    violations.add(format!("values[{index}].value"), allowed);
+                Some(Err(fault)) if !value.is_empty() => {
+                    violations.add(format!("values[{index}].value"), fault);
                 }
                 Some(_) => {}
             }
@@ -388,4 +392,33 @@ fn select_latest_prints(history: &IssueHistory, kind: Kind, case_ids: &[Uuid]) -
 
     latest.truncate(MAX_PRINTS_PER_PAPER);
     latest
+}
+
+/// The kind of fault of an entry that does not have the form of its value.
+fn classify_wrong_entry(
+    definition: &ValueDefinition,
+    entry: &str,
+    description: String,
+) -> FieldFault {
+    match definition.form {
+        _ if entry.contains(char::is_control) => FieldFault::control_characters(description),
+        ValueFormat::Text | ValueFormat::Place | ValueFormat::Colour => {
+            FieldFault::too_long(MAX_TEXT_CHARACTERS, description)
+        }
+        ValueFormat::Number | ValueFormat::Amount => {
+            FieldFault::wrong_format("9400.50", description)
+        }
+        ValueFormat::Date => FieldFault::wrong_format("2026-03-02", description),
+        ValueFormat::Country => FieldFault::invalid_country(entry, description),
+        ValueFormat::Currency => FieldFault::wrong_format("USD", description),
+        ValueFormat::CommodityCode => FieldFault::invalid_commodity_code(description),
+        ValueFormat::Choice => {
+            let choices: Vec<&str> = definition
+                .choices
+                .iter()
+                .map(|choice| choice.value.as_str())
+                .collect();
+            FieldFault::not_a_choice(choices.join(", "), description)
+        }
+    }
 }

@@ -5,6 +5,7 @@ use tongguan_papers::{
     ArchivedFile, Draft, Format, IssueMark, Kind, MissingValue, SecondLanguage, Text, write_archive,
 };
 use tongguan_rpc::{Violation, violation};
+use tongguan_vocabulary::FieldFault;
 use tracing::instrument;
 
 use super::copies::{PaperToWrite, ensure_format_is_offered};
@@ -351,6 +352,6 @@ fn describe_missing_value(value: &MissingValue) -> Violation {
     };
     violation(
         value.name.clone(),
-        format!("{} ({}) is missing for {cars}", label.en, label.zh),
+        FieldFault::unmet_condition(format!("{} ({}) is missing for {cars}", label.en, label.zh)),
     )
 }

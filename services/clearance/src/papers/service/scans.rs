@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use tongguan_access::Caller;
 use tongguan_papers::{Change, Kind};
+use tongguan_vocabulary::FieldFault;
 use tracing::instrument;
 use uuid::Uuid;
 
@@ -168,7 +169,10 @@ fn merge_service_outlets(
 ) -> Result<Vec<ServiceOutlet>, Error> {
     let outlets: Vec<ServiceOutlet> = print.service_outlet().into_iter().chain(written).collect();
     if outlets.is_empty() && print.kind == Kind::AfterSalesConfirmation.as_str() {
-        return Err(Error::invalid_field("service_outlets", "is required"));
+        return Err(Error::invalid_field(
+            "service_outlets",
+            FieldFault::missing(),
+        ));
     }
     Ok(outlets)
 }

@@ -3,6 +3,7 @@
 use tongguan_api::clearance::v1 as pb;
 use tongguan_papers::Kind;
 use tongguan_rpc::{Invalid, Violations, wire};
+use tongguan_vocabulary::FieldFault;
 
 use super::{
     decode_language, decode_print_number, decode_selection, encode_change, encode_ids, find_format,
@@ -60,7 +61,7 @@ pub(crate) fn decode_download_request(
     let language = decode_language(&mut violations, &request.language);
     let format = find_format(&request.format);
     violations.check(format.is_some(), "format", || {
-        "must be one of pdf, xlsx".to_owned()
+        FieldFault::not_one_of(&["pdf", "xlsx"])
     });
     violations.finish_with(format.map(|format| DownloadRequest {
         print_number,
@@ -72,7 +73,7 @@ pub(crate) fn decode_download_request(
 fn decode_kind(violations: &mut Violations, name: &str) -> Option<Kind> {
     let kind = Kind::from_name(name).filter(|kind| kind.is_issued_by_printing());
     violations.check(kind.is_some(), "kind", || {
-        "must be one of invoice, proforma-invoice, packing-list".to_owned()
+        FieldFault::not_one_of(&["invoice", "proforma-invoice", "packing-list"])
     });
     kind
 }

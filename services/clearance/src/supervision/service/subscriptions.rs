@@ -2,6 +2,7 @@
 
 use tongguan_access::{Caller, Role};
 use tongguan_rpc::PageToken;
+use tongguan_vocabulary::FieldFault;
 use uuid::Uuid;
 
 use super::Supervision;
@@ -44,7 +45,10 @@ impl Supervision {
                     "is {}, but this office can subscribe only to cars for {country}",
                     subscription.destination
                 );
-                return Err(Error::invalid_field("destination", description));
+                return Err(Error::invalid_field(
+                    "destination",
+                    FieldFault::not_a_choice(country, description),
+                ));
             }
             country.clone_into(&mut subscription.destination);
             subscription.abroad = true;

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use time::Date;
 use tongguan_api::clearance::v1 as pb;
 use tongguan_rpc::{Invalid, Violations};
-use tongguan_vocabulary::PartialDate;
+use tongguan_vocabulary::{FieldFault, PartialDate};
 
 use crate::cases::domain::State;
 use crate::cases::domain::exit::DeregistrationScore;
@@ -94,7 +94,7 @@ pub(crate) fn decode_statistics_period(
         .map(PartialDate::last);
     if let (Some(from), Some(until)) = (from, until) {
         violations.check(from <= until, "until", || {
-            format!("{until} is before {from}")
+            FieldFault::too_early(until, from, format!("{until} is before {from}"))
         });
     }
     violations.finish()?;

@@ -2,6 +2,7 @@
 
 use tongguan_api::clearance::v1 as pb;
 use tongguan_rpc::{Invalid, Violations};
+use tongguan_vocabulary::FieldFault;
 
 use crate::cases::domain::DecisionOutcome;
 use crate::certificates::service::requests::CertificateActionRequest;
@@ -61,7 +62,10 @@ fn decode_officer_outcome(violations: &mut Violations, outcome: i32) -> Option<b
         DecisionOutcome::Ready => Some(true),
         DecisionOutcome::Refused => Some(false),
         DecisionOutcome::NeedsInformation => {
-            violations.add("outcome", "must be READY or REFUSED");
+            violations.add(
+                "outcome",
+                FieldFault::not_a_choice("READY, REFUSED", "must be READY or REFUSED"),
+            );
             None
         }
     }
@@ -74,9 +78,7 @@ pub(crate) fn decode_invalidate_request(
     let request_id = decode_request_id(&mut violations, message.request_id);
     let id = decode_traced_certificate_id(&mut violations, &message.certificate_id);
     let reason = decode_reason(&mut violations, &message.reason, 10);
-    violations.check(!(message.after_use && message.clerical_error), "after_use", || {
-        "cannot be set together with clerical_error: a car that has left gets no new certificate".to_owned()
-    });
+    violations.check(!(message.after_use && message.clerical_error), "after_use",|| FieldFault::contradictory("cannot be set together with clerical_error: a car that has left gets no new certificate"));
     violations.finish()?;
 
     let revocation = if message.after_use {

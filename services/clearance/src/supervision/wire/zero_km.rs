@@ -2,6 +2,7 @@
 
 use tongguan_api::clearance::v1 as pb;
 use tongguan_rpc::{Invalid, Violations};
+use tongguan_vocabulary::FieldFault;
 
 use super::{decode_month, decode_supervision_query};
 use crate::cases::domain::zero_km::{CONFIRMATION_DAYS, JUST_PAST_DAYS, MAX_WATCHED_KM, ZERO_KM};
@@ -68,7 +69,10 @@ fn decode_request(
         km => km,
     };
     violations.check(max_km <= MAX_WATCHED_KM, "max_odometer_km", || {
-        format!("is {max_km}; use at most {MAX_WATCHED_KM}")
+        FieldFault::too_large(
+            MAX_WATCHED_KM,
+            format!("is {max_km}; use at most {MAX_WATCHED_KM}"),
+        )
     });
 
     decode_month(&mut violations, "from_month", &message.from_month);

@@ -3,7 +3,7 @@
 use tongguan_access::Caller;
 use tongguan_papers::Text;
 use tongguan_rpc::Invalid;
-use tongguan_vocabulary::Vin;
+use tongguan_vocabulary::{FieldFault, Vin};
 use uuid::Uuid;
 
 use super::{Car, CarResult, Trade};
@@ -285,7 +285,7 @@ impl Trade {
         if update.price.is_some() && car.trade.contract.is_none() {
             return Err(Error::invalid_field(
                 "price",
-                "must be given together with contract_id",
+                FieldFault::required_with("contract_id", "must be given together with contract_id"),
             ));
         }
 
@@ -361,7 +361,10 @@ impl Trade {
 
                 // A licence batch needs the commodity code, and it cannot be added once the case is READY.
                 if case.trip.commodity_code.is_empty() {
-                    return Err(Error::invalid_field("commodity_code", "is required"));
+                    return Err(Error::invalid_field(
+                        "commodity_code",
+                        FieldFault::missing(),
+                    ));
                 }
                 Ok(AuditEvent::new("SUBMITTED"))
             };
@@ -386,5 +389,5 @@ pub(super) fn ensure_price_fits_currency(
 ) -> Result<(), Error> {
     price
         .map_or(Ok(()), |price| price.check_decimals(&contract.currency))
-        .map_err(|error| Error::invalid_field("price", error.to_string()))
+        .map_err(|error| Error::invalid_field("price", error.into()))
 }

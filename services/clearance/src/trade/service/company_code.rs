@@ -1,6 +1,7 @@
 //! Moves a company whose credit code was mistyped to the right one.
 
 use tongguan_access::Caller;
+use tongguan_vocabulary::FieldFault;
 use uuid::Uuid;
 
 use super::{MAX_CARS, Trade};
@@ -20,7 +21,12 @@ impl Trade {
         code: &str,
     ) -> Result<(), Error> {
         let tenant = &caller.tenant;
-        let refuse = |problem: &str| Err(Error::invalid_field("company_code", problem));
+        let refuse = |problem: &str| {
+            Err(Error::invalid_field(
+                "company_code",
+                FieldFault::unchangeable(problem),
+            ))
+        };
         if !self.reports_own_steps(tenant) {
             return refuse("can be corrected only by the operator where an authority works");
         }

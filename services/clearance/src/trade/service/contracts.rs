@@ -3,7 +3,7 @@
 use tongguan_access::{Caller, Role};
 use tongguan_papers::Text;
 use tongguan_rpc::{PageToken, Violations};
-use tongguan_vocabulary::Tenant;
+use tongguan_vocabulary::{FieldFault, Tenant};
 use uuid::Uuid;
 
 use super::{Car, MAX_CARS, PageRequest, Trade};
@@ -270,7 +270,7 @@ fn ensure_destination_and_currency_unchanged(
         ("contract.currency", stored.currency == changed.currency),
     ] {
         violations.check(is_unchanged, field, || {
-            "cannot change while the contract has cars".to_owned()
+            FieldFault::contract_has_cars("cannot change while the contract has cars")
         });
     }
     Ok(violations.finish()?)

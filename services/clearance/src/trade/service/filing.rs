@@ -1,6 +1,7 @@
 //! Files the documents that a car gets after its decision. They are the exporter's archive, and nobody judges them.
 
 use tongguan_access::Caller;
+use tongguan_vocabulary::FieldFault;
 use uuid::Uuid;
 
 use super::Trade;
@@ -42,7 +43,10 @@ impl Trade {
             if filed.len() >= MAX_FILED_DOCUMENTS {
                 return Err(Error::invalid_field(
                     "case_ids",
-                    format!("has more than {MAX_FILED_DOCUMENTS} documents"),
+                    FieldFault::too_many(
+                        MAX_FILED_DOCUMENTS,
+                        format!("has more than {MAX_FILED_DOCUMENTS} documents"),
+                    ),
                 ));
             }
             self.file_store

@@ -3,7 +3,7 @@
 use time::Date;
 use tongguan_access::{Caller, Role};
 use tongguan_rpc::PageToken;
-use tongguan_vocabulary::{Tenant, Vin};
+use tongguan_vocabulary::{FieldFault, Tenant, Vin};
 use uuid::Uuid;
 
 use super::cars::ensure_can_be_submitted;
@@ -52,7 +52,10 @@ impl Trade {
             return Ok(());
         }
         let problem = "was invited by another company: choose another body, or ask an officer to check this one and clear its invited_by";
-        Err(Error::invalid_field(field, problem))
+        Err(Error::invalid_field(
+            field,
+            FieldFault::body_of_other_company(problem),
+        ))
     }
 
     /// Asks one inspection body to inspect several cars, and returns one result per car. For a car that has an inspection

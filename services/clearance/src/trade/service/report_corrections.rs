@@ -1,6 +1,7 @@
 //! Corrects the numbers of licence, exit and deregistration, and takes mistaken reports back.
 
 use tongguan_access::Caller;
+use tongguan_vocabulary::FieldFault;
 use uuid::Uuid;
 
 use super::{CarResult, Trade};
@@ -218,7 +219,9 @@ impl Trade {
                 // The worker would copy it from there again.
                 Ok(car) if is_in_registry(&car.case) => Err(Error::invalid_field(
                     "case_ids",
-                    "names a car that the registry has as deregistered: an officer undoes that first, with DeregisterVehicle",
+                    FieldFault::car_deregistered(
+                        "names a car that the registry has as deregistered: an officer undoes that first, with DeregisterVehicle",
+                    ),
                 )),
                 Ok(_) => self.certificates.take_back_deregistration(caller, id).await,
                 Err(error) => Err(error),

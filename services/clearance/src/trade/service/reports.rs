@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 
 use time::{Date, Duration};
 use tongguan_access::Caller;
-use tongguan_vocabulary::{Country, day_in_china};
+use tongguan_vocabulary::{Country, FieldFault, day_in_china};
 use uuid::Uuid;
 
 use super::{Car, CarResult, Trade};
@@ -159,7 +159,7 @@ impl Trade {
             record.issuer = company
                 .map(|company| company.commerce_authority)
                 .filter(|authority| !authority.is_empty())
-                .ok_or_else(|| Error::invalid_field("issuer", "is required"))?;
+                .ok_or_else(|| Error::invalid_field("issuer", FieldFault::missing()))?;
         }
 
         let request = RecordLicenceRequest {
@@ -318,14 +318,22 @@ impl Trade {
 /// Fails unless the car is READY, has a commodity code and is in no batch yet.
 fn ensure_can_join_batch(car: &Car) -> Result<&Car, Error> {
     let case = &car.case;
+    let (id, vin_ending) = (case.id, case.vin.ending());
     let problem = match case.batch {
-        _ if case.state != State::Ready => format!("is {}, not READY", case.state),
-        _ if case.trip.commodity_code.is_empty() => "has no commodity code".to_owned(),
-        Some(batch) => format!("is in batch {batch}"),
+        _ if case.state != State::Ready => FieldFault::car_not_ready(
+            vin_ending,
+            format!("case {id} is {}, not READY", case.state),
+        ),
+        _ if case.trip.commodity_code.is_empty() => {
+            FieldFault::car_not_ready(vin_ending, format!("case {id} has no commodity code"))
+        }
+        Some(batch) => {
+            FieldFault::car_in_batch(vin_ending, format!("case {id} is in batch {batch}"))
+        }
         None => return Ok(car),
     };
 
-    let problems = vec![format!("case {} {problem}", case.id)];
+    let problems = vec![problem];
     Err(Error::BatchRule { problems })
 }
 

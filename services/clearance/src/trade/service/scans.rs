@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use tongguan_access::Caller;
+use tongguan_vocabulary::FieldFault;
 use uuid::Uuid;
 
 use super::cars::ensure_can_be_submitted;
@@ -42,7 +43,10 @@ impl Trade {
             ids.extend_from_slice(&request.case_ids);
             if ids.len() > MAX_DOCUMENTS {
                 let description = format!("has more than {MAX_DOCUMENTS} documents");
-                return Err(Error::invalid_field("scans", description));
+                return Err(Error::invalid_field(
+                    "scans",
+                    FieldFault::too_many(MAX_DOCUMENTS, description),
+                ));
             }
         }
 
@@ -158,7 +162,10 @@ impl Trade {
 
         if ids.len() > MAX_CARS {
             let description = format!("has more than {MAX_CARS} cars; name them in case_ids");
-            return Err(Error::invalid_field("contract_id", description));
+            return Err(Error::invalid_field(
+                "contract_id",
+                FieldFault::too_many(MAX_CARS, description),
+            ));
         }
         ids.sort_unstable();
         Ok(ids)
@@ -283,7 +290,10 @@ fn prepare_document(
         inspection
             .map(ScannedFile::from_inspection)
             .ok_or_else(|| {
-                Error::invalid_field("sha256", "is required until the car is inspected")
+                Error::invalid_field(
+                    "sha256",
+                    FieldFault::not_inspected("is required until the car is inspected"),
+                )
             })?
     } else {
         find_own_file(files, &scan.sha256, &car.case.exporter.code)?

@@ -3,6 +3,7 @@
 use time::OffsetDateTime;
 use tongguan_api::clearance::v1 as pb;
 use tongguan_rpc::{Invalid, Violations, wire};
+use tongguan_vocabulary::FieldFault;
 use uuid::Uuid;
 
 use super::{decode_choice, decode_facts};
@@ -36,7 +37,7 @@ fn decode_company_fields(violations: &mut Violations, message: &pb::Company) -> 
     violations.check(
         message.appraisers <= Some(MAX_APPRAISERS),
         "company.appraisers",
-        || format!("is more than {MAX_APPRAISERS}"),
+        || FieldFault::too_large(MAX_APPRAISERS, format!("is more than {MAX_APPRAISERS}")),
     );
 
     Company {
@@ -137,7 +138,10 @@ fn decode_contract_terms(violations: &mut Violations, message: pb::Contract) -> 
         ..Trip::default()
     };
     for problem in checks::find_impossible_dates(&trip) {
-        violations.add("contract.arrival", problem.en);
+        violations.add(
+            "contract.arrival",
+            FieldFault::dates_out_of_order(problem.en),
+        );
     }
 
     let currency = violations.text("contract.currency", &message.currency, 40);
@@ -145,7 +149,14 @@ fn decode_contract_terms(violations: &mut Violations, message: pb::Contract) -> 
     violations.check(
         currency.is_empty() || is_currency,
         "contract.currency",
-        || format!("takes three capital letters, such as USD; {currency:?} is not a known value"),
+        || {
+            FieldFault::wrong_format(
+                "USD",
+                format!(
+                    "takes three capital letters, such as USD; {currency:?} is not a known value"
+                ),
+            )
+        },
     );
 
     let mut inspection_body = message.inspection_body;

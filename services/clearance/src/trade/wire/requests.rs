@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use tongguan_api::clearance::v1 as pb;
 use tongguan_rpc::{Invalid, Violations};
 use tongguan_vocabulary::{
-    Vin, is_declaration_number, is_deregistration_number, is_licence_number,
+    FieldFault, Vin, is_declaration_number, is_deregistration_number, is_licence_number,
 };
 use uuid::Uuid;
 
@@ -38,13 +38,21 @@ const MAX_NAME_CHARS: usize = 200;
 /// Checks that a list has at least one item, and not more than a request may have.
 fn check_count(violations: &mut Violations, field: &str, count: usize) {
     violations.check((1..=MAX_CARS).contains(&count), field, || {
-        format!("has {count} items, 1 to {MAX_CARS} are allowed")
+        FieldFault::wrong_count(
+            count,
+            1,
+            MAX_CARS,
+            format!("has {count} items, 1 to {MAX_CARS} are allowed"),
+        )
     });
 }
 
 fn check_filter_count(violations: &mut Violations, field: &str, count: usize) {
     violations.check(count <= MAX_CARS, field, || {
-        format!("has {count} items, at most {MAX_CARS} are allowed")
+        FieldFault::too_many(
+            MAX_CARS,
+            format!("has {count} items, at most {MAX_CARS} are allowed"),
+        )
     });
 }
 
@@ -56,7 +64,9 @@ fn decode_case_id_list(violations: &mut Violations, field: &str, texts: &[String
     for (index, text) in texts.iter().take(MAX_CARS).enumerate() {
         let item = format!("{field}[{index}]");
         if let Some(id) = violations.parse::<Uuid>(&item, text) {
-            violations.check(seen.insert(id), &item, || "is given twice".to_owned());
+            violations.check(seen.insert(id), &item, || {
+                FieldFault::duplicate("is given twice")
+            });
             ids.push(id);
         }
     }
@@ -73,7 +83,7 @@ pub(crate) fn decode_case_ids(texts: &[String]) -> Result<Vec<Uuid>, Invalid> {
 fn decode_commodity_code(violations: &mut Violations, field: &str, text: &str) -> String {
     let code = text.trim();
     violations.check(code.is_empty() || is_commodity_code(code), field, || {
-        "is not ten digits".to_owned()
+        FieldFault::invalid_commodity_code("is not ten digits")
     });
     code.to_owned()
 }
@@ -87,7 +97,10 @@ fn decode_listed_price(
 
     let is_currency = currency.len() == 3 && currency.bytes().all(|byte| byte.is_ascii_uppercase());
     violations.check(is_currency, &format!("{path}.currency"), || {
-        "is not a currency code of three capital letters, such as CNY".to_owned()
+        FieldFault::wrong_format(
+            "CNY",
+            "is not a currency code of three capital letters, such as CNY",
+        )
     });
     let amount = violations.parse(&format!("{path}.amount"), &amount)?;
     Some(ListedPrice { amount, currency })
@@ -216,7 +229,7 @@ pub(crate) fn decode_scans(
             case_ids = decode_case_id_list(&mut violations, &case_ids_field, &scan.case_ids);
         } else {
             violations.check(scan.case_ids.is_empty(), &case_ids_field, || {
-                "must be empty if contract_id is given".to_owned()
+                FieldFault::contradictory("must be empty if contract_id is given")
             });
         }
 
@@ -237,10 +250,13 @@ fn decode_scan(violations: &mut Violations, path: &str, message: &pb::Scan) -> S
         |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || c == '-' || c == '_';
     let is_code = (1..=64).contains(&message.code.len()) && message.code.chars().all(is_code_char);
     violations.check(is_code, &field("code"), || {
-        "is not a document code (1 to 64 of a-z, 0-9, - and _)".to_owned()
+        FieldFault::wrong_format(
+            "sales-contract",
+            "is not a document code (1 to 64 of a-z, 0-9, - and _)",
+        )
     });
     violations.check(kind != DocumentKind::Mandate, &field("code"), || {
-        "names a mandate, whose terms only AttachDocument takes".to_owned()
+        FieldFault::malformed("names a mandate, whose terms only AttachDocument takes")
     });
 
     let sha256 = message.sha256.to_ascii_lowercase();
@@ -249,14 +265,18 @@ fn decode_scan(violations: &mut Violations, path: &str, message: &pb::Scan) -> S
     violations.check(
         is_hash || refers_to_stored_inspection,
         &field("sha256"),
-        || "is not 64 hexadecimal digits".to_owned(),
+        || FieldFault::invalid_sha256("is not 64 hexadecimal digits"),
     );
 
     let issued = violations.optional_day(&field("issued"), message.issued);
     let valid_until = violations.optional_day(&field("valid_until"), message.valid_until);
     if let (Some(first), Some(last)) = (issued, valid_until) {
         violations.check(first <= last, &field("valid_until"), || {
-            format!("{last} is before the date of issue {first}")
+            FieldFault::too_early(
+                last,
+                first,
+                format!("{last} is before the date of issue {first}"),
+            )
         });
     }
 
@@ -304,13 +324,15 @@ fn decode_paper_report(
         &format!("{path}.statements.inspection_result"),
         message.inspection_result.as_ref(),
     );
-    violations.check(!scan.sha256.is_empty(), &format!("{path}.sha256"), || {
-        "is required".to_owned()
-    });
+    violations.check(
+        !scan.sha256.is_empty(),
+        &format!("{path}.sha256"),
+        FieldFault::missing,
+    );
     violations.check(
         scan.case_ids.len() == 1,
         &format!("{path}.case_ids"),
-        || "must name one case, because a report is about one car".to_owned(),
+        || FieldFault::too_many(1, "must name one case, because a report is about one car"),
     );
 
     let mut statements = decode_statements(violations, path, message.clone());
@@ -330,7 +352,10 @@ fn decode_service_outlets(
     messages: &[pb::ServiceOutlet],
 ) -> Vec<ServiceOutlet> {
     violations.check(messages.len() <= MAX_SERVICE_OUTLETS, path, || {
-        format!("has more than {MAX_SERVICE_OUTLETS} entries")
+        FieldFault::too_many(
+            MAX_SERVICE_OUTLETS,
+            format!("has more than {MAX_SERVICE_OUTLETS} entries"),
+        )
     });
 
     let mut outlets = Vec::new();
@@ -467,7 +492,10 @@ pub(crate) fn decode_licence_correction(batch_id: &str, number: &str) -> Result<
     let mut violations = Violations::default();
     let id = decode_uuid(&mut violations, "batch_id", batch_id);
     violations.check(is_licence_number(number), "licence_number", || {
-        "is not a licence number such as 26-65-123456".to_owned()
+        FieldFault::wrong_format(
+            "26-65-123456",
+            "is not a licence number such as 26-65-123456",
+        )
     });
     violations.finish_with(Some(id))
 }
@@ -481,7 +509,7 @@ pub(crate) fn decode_exit_correction(
     violations.check(
         is_declaration_number(&message.declaration_number),
         "declaration_number",
-        || "is not 18 digits".to_owned(),
+        || FieldFault::wrong_digit_count(18, "is not 18 digits"),
     );
     violations.finish_with(Some(id))
 }
@@ -496,7 +524,12 @@ pub(crate) fn decode_deregistration_correction(
     violations.check(
         is_deregistration_number(&message.document),
         "document",
-        || "is not a document number: it has at least 6 characters, with digits".to_owned(),
+        || {
+            FieldFault::wrong_format(
+                "ZX20260001",
+                "is not a document number: it has at least 6 characters, with digits",
+            )
+        },
     );
     violations.finish_with(Some(id))
 }

@@ -266,23 +266,29 @@ async fn send_licence(
 fn show_refusal(context: &PageContext, form: &mut Form, number_field: &str, refusal: &ApiRefusal) {
     let locale = context.request.locale();
 
-    // The particulars of these refusals are English sentences, so other readers get the rule in full.
+    // A reader who cannot read the particulars of these refusals gets the rule in full.
     let rule = match refusal.reason.as_str() {
         "LICENCE_RULE" => Some(text!(locale.language, "shipping-licence-refused")),
         "SECOND_PERSON_REQUIRED" => Some(text!(locale.language, "authority-number-in-use")),
         "BATCH_RULE" => Some(text!(locale.language, "shipping-batch-refused")),
         _ => None,
     };
-    if refusal.fields.is_empty() || (rule.is_some() && !locale.is_english()) {
+    let is_unreadable = |violation| locale.translate_fault(violation).is_none();
+    if refusal.fields.is_empty() || (rule.is_some() && refusal.fields.iter().any(is_unreadable)) {
         form.add_error(number_field, rule.unwrap_or(refusal.headline()));
         return;
     }
 
+    let mut faults_of_licence = Vec::new();
     for violation in &refusal.fields {
-        let field = SHARED_FIELDS
-            .into_iter()
-            .find(|shared| *shared == violation.field)
-            .unwrap_or(number_field);
-        form.add_error(field, &locale.describe_violation(violation));
+        let fault = locale.describe_fault(violation);
+        if SHARED_FIELDS.contains(&violation.field.as_str()) {
+            form.add_error(&violation.field, &fault);
+        } else if !faults_of_licence.contains(&fault) {
+            faults_of_licence.push(fault);
+        }
+    }
+    if !faults_of_licence.is_empty() {
+        form.add_error(number_field, &faults_of_licence.join(" "));
     }
 }

@@ -215,12 +215,6 @@ fn explain_problem(problem: &Problem, locale: &Locale) -> String {
         [violation] if violation.field == "date" && !locale.is_english() => {
             text!(locale.language, "shipping-day-too-early").to_owned()
         }
-        [violation]
-            if problem.reason() == ErrorReason::LicenceRule
-                && violation.description.contains("declaration") =>
-        {
-            text!(locale.language, "shipping-one-declaration").to_owned()
-        }
         _ if problem.reason() == ErrorReason::CaseOpen => {
             text!(locale.language, "shipping-newer-case-open").to_owned()
         }
