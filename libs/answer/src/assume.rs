@@ -10,6 +10,7 @@ use time::Date;
 use tongguan_api::common::v1::Need;
 use tongguan_rules::{Fact, Facts, Pack, Slot, ValueError, day};
 use tongguan_vocabulary::find_type_code;
+use tongguan_vocabulary::stored_text::{read_value_of, split_named_value};
 
 use crate::VinFacts;
 use crate::dates::parse_day;
@@ -469,13 +470,12 @@ pub(crate) fn format_assumption(facts: &Facts, fact: Fact) -> String {
 
 /// Whether an assumption as written in an answer is about this fact.
 pub(crate) fn is_assumption_about(assumption: &str, fact: Fact) -> bool {
-    let rest = assumption.strip_prefix(fact.name());
-    rest.is_some_and(|rest| rest.starts_with(" = "))
+    read_value_of(fact.name(), assumption).is_some()
 }
 
 /// Splits an assumption of the form `name = value` into its fact and its value.
 pub(crate) fn parse_assumption(code: &str) -> Option<(Fact, &str)> {
-    let (name, value) = code.split_once(" = ")?;
+    let (name, value) = split_named_value(code)?;
     Some((Fact::from_name(name)?, value))
 }
 

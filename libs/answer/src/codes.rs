@@ -4,6 +4,7 @@ use time::Date;
 use tongguan_api::common::v1::Need;
 use tongguan_rules::Fact;
 use tongguan_vocabulary::parse_day;
+use tongguan_vocabulary::stored_text::{join_named_value, read_value_of};
 
 /// Code of a written confirmation by the destination's authority, needed if a rule itself is in doubt.
 pub(crate) const CONFIRMATION: &str = "authority-confirmation";
@@ -64,10 +65,10 @@ pub(crate) fn need_from_code(code: &str) -> Need {
 
 /// Creates a remark that carries a value, encoded in its code as `name = value` until it is rendered.
 pub(crate) fn remark_with_value(remark_code: &str, value: &str) -> Need {
-    need_from_code(&format!("{remark_code} = {value}"))
+    need_from_code(&join_named_value(remark_code, value))
 }
 
 /// The day in an item with this code that is not rendered yet; `None` for another item.
 pub(crate) fn read_day(item: &Need, code: &str) -> Option<Date> {
-    parse_day(item.code.strip_prefix(code)?.strip_prefix(" = ")?)
+    parse_day(read_value_of(code, &item.code)?)
 }

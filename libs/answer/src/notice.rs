@@ -187,17 +187,12 @@ fn describe_overdue_review(notice: &RuleNotice, language: Language) -> String {
     text!(language, "answer-notice-review-overdue", day = day)
 }
 
-/// Splits the rendered reason of an answer into the reason proper and the sentence about an overdue review, which may be empty.
-pub(crate) fn split_off_overdue_review(answer: &MarketAnswer, language: Language) -> (&str, &str) {
-    let reason = answer
-        .notice
-        .as_ref()
-        .filter(|notice| !notice.overdue_since.is_empty())
-        .map(|notice| describe_overdue_review(notice, language))
-        .and_then(|sentence| answer.because.strip_suffix(&sentence))
-        .unwrap_or(&answer.because);
-
-    (reason.trim_end(), &answer.because[reason.len()..])
+/// The reason of a rendered answer, without the sentence about an overdue review.
+pub(crate) fn reason_without_overdue_review(answer: &MarketAnswer) -> &str {
+    match &answer.notice {
+        Some(notice) if notice.changes_on.is_empty() => reason_and_notice(answer).0,
+        _ => &answer.because,
+    }
 }
 
 /// One sentence that names all markets of these rendered answers whose rules are overdue for review; `None` if none is.
@@ -259,31 +254,13 @@ pub(crate) fn describe_notice(notice: &RuleNotice, pack: &Pack, language: Langua
     )
 }
 
-/// Splits the reason of a rendered answer into the deciding rule and the sentence of its notice.
-pub(crate) fn split_off_notice(answer: &MarketAnswer, language: Language) -> (&str, &str) {
-    /// The categories that the sentence tells apart. A rendered answer does not have that of its notice.
-    const CATEGORIES: [&str; 5] = ["unknown", CALENDAR_AGE, "age", "emissions", "other"];
-
-    let Some(change) = answer
-        .notice
-        .as_ref()
-        .filter(|notice| !notice.changes_on.is_empty())
-    else {
-        return split_off_overdue_review(answer, language);
-    };
-    let reason = CATEGORIES
-        .iter()
-        .find_map(|category| {
-            answer.because.strip_suffix(&describe_rule_change(
-                change,
-                &answer.name,
-                category,
-                language,
-            ))
-        })
-        .unwrap_or(&answer.because);
-
-    (reason.trim_end(), &answer.because[reason.len()..])
+/// The two parts of a rendered reason: the deciding rule, and the sentence of its notice. The reason of an older replica
+/// stays whole.
+pub(crate) fn reason_and_notice(answer: &MarketAnswer) -> (&str, &str) {
+    match &answer.notice {
+        Some(notice) if !notice.text.is_empty() => (&notice.because_without_notice, &notice.text),
+        _ => (&answer.because, ""),
+    }
 }
 
 fn describe_rule_change(

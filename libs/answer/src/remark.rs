@@ -4,6 +4,7 @@ use tongguan_api::common::v1::Need;
 use tongguan_language::text;
 use tongguan_rules::Fact;
 use tongguan_vocabulary::latest_licence_end_date;
+use tongguan_vocabulary::stored_text::split_named_value;
 
 use crate::charges::{describe_implausible, describe_overdue_tariff};
 use crate::codes::{
@@ -19,7 +20,7 @@ use crate::{Language, words};
 /// Puts a remark into words, and removes the value from its code.
 pub(crate) fn render_remark(remark: &mut Need, language: Language) {
     let code = remark.code.clone();
-    let (name, value) = code.split_once(" = ").unwrap_or((&code, ""));
+    let (name, value) = split_named_value(&code).unwrap_or((&code, ""));
 
     remark.what = match name {
         NOT_REGISTERED => text!(language, "answer-remark-not-registered").to_owned(),

@@ -3,6 +3,7 @@
 use tongguan_api::common::v1::{Answer, CarAnswer, MarketAnswer, Need, Outlook, SourceKind};
 use tongguan_language::{message, text};
 use tongguan_rules::{Fact, Pack, Rule, day, tariff_code};
+use tongguan_vocabulary::stored_text::split_named_value;
 
 use crate::assume::{parse_assumption, parse_first_and_last_day};
 use crate::charges::{COMMON_TARIFF, render_summary};
@@ -75,6 +76,10 @@ pub fn render_answer<P: std::ops::Deref<Target = Pack>>(
         && export_answer.answer() == Answer::No
     {
         export_answer.because.clone_from(&remark.what);
+        if let Some(notice) = &mut export_answer.notice {
+            notice.text.clear();
+            notice.because_without_notice.clear();
+        }
     }
 
     let main_assumptions: Vec<_> = answer
@@ -101,11 +106,13 @@ pub(crate) fn render_market(answer: &mut MarketAnswer, pack: Option<&Pack>, lang
                 answer.disputed_category.clone_from(&rule.category);
             }
         }
-        if let Some(notice) = &answer.notice {
+        if let Some(notice) = &mut answer.notice {
+            notice.text = describe_notice(notice, pack, language);
+            notice.because_without_notice.clone_from(&answer.because);
             if !answer.because.is_empty() {
                 answer.because += text!(language, "answer-sentence-separator");
             }
-            answer.because += &describe_notice(notice, pack, language);
+            answer.because += &notice.text;
         }
     }
 
@@ -176,9 +183,7 @@ fn describe_reason(answer: &MarketAnswer, pack: Option<&Pack>, language: Languag
     match (answer.answer(), pack) {
         _ if has_left(answer) => text!(language, "answer-remark-has-left").to_owned(),
         (Answer::Yes, _) => text!(language, "answer-reason-no-rule-against").to_owned(),
-        (Answer::YesIf, _) if needs_only_usual_papers(answer) => {
-            text!(language, "answer-reason-routine").to_owned()
-        }
+        _ if needs_only_usual_papers(answer) => text!(language, "answer-reason-routine").to_owned(),
         (Answer::Unavailable, _) => text!(language, "answer-reason-unavailable").to_owned(),
         (_, Some(pack)) if pack.rules.is_empty() => {
             text!(language, "answer-reason-no-rules").to_owned()
@@ -192,16 +197,19 @@ fn describe_reason(answer: &MarketAnswer, pack: Option<&Pack>, language: Languag
 }
 
 /// True if the deciding rule is one that the car will meet, and does not set its last day either.
-fn needs_only_usual_papers(answer: &MarketAnswer) -> bool {
+pub(crate) fn needs_only_usual_papers(answer: &MarketAnswer) -> bool {
     let sets_last_day = !answer.until.is_empty() && answer.until_rule.is_empty();
-    answer.outlook() == Outlook::Routine && !answer.needs.is_empty() && !sets_last_day
+    answer.answer() == Answer::YesIf
+        && answer.outlook() == Outlook::Routine
+        && !answer.needs.is_empty()
+        && !sets_last_day
 }
 
 /// Fills in the texts of something that the answer asks for: what it is, who supplies it, and when. Its code may name a step,
 /// a fact, a document or a rule.
 fn render_need(need: &mut Need, pack: Option<&Pack>, language: Language) {
     let code = need.code.clone();
-    let (name, heading) = code.split_once(" = ").unwrap_or((&code, ""));
+    let (name, heading) = split_named_value(&code).unwrap_or((&code, ""));
     if name == LEAVE_BY {
         name.clone_into(&mut need.code);
         let last_day = format_day(heading, language);

@@ -1,7 +1,7 @@
 //! Describes a rule in one sentence: its own text, or a sentence built from its requirement if the pack lacks the language.
 
-use tongguan_language::{Message, message, text};
-use tongguan_rules::{Fact, Pack, Rule};
+use tongguan_language::text;
+use tongguan_rules::{Fact, Pack, Rule, UsualRequirement};
 
 use crate::Language;
 use crate::words;
@@ -9,40 +9,6 @@ use crate::words;
 /// Maximum length of a sentence in bytes of UTF-8, because a short answer has 2 kB. A longer text is cut at the last word or
 /// clause that fits.
 const MAX_SENTENCE_BYTES: usize = 240;
-
-/// Requirements that need no value to be described, by the beginning of their expression.
-const FIXED_REQUIREMENTS: [(&str, Message); 9] = [
-    (
-        r#"vehicle.steering == "LHD""#,
-        message!("answer-rule-left-hand-drive"),
-    ),
-    (
-        r#"vehicle.steering == "RHD""#,
-        message!("answer-rule-right-hand-drive"),
-    ),
-    (
-        r#"vehicle.powertrain == "BEV""#,
-        message!("answer-rule-electric"),
-    ),
-    ("!vehicle.ever_registered", message!("answer-rule-new")),
-    ("none_of(vehicle.damage", message!("answer-rule-damage")),
-    (
-        "none_of(vehicle.title_brand",
-        message!("answer-rule-title-brand"),
-    ),
-    (
-        "any_of(vehicle.specifications",
-        message!("answer-rule-specifications"),
-    ),
-    (
-        "vehicle.fuel_km_per_litre >=",
-        message!("answer-rule-fuel-economy"),
-    ),
-    (
-        "vehicle.battery_soh_percent >=",
-        message!("answer-rule-battery-health"),
-    ),
-];
 
 /// The marks that end a sentence and a clause in a script.
 #[derive(Clone, Copy)]
@@ -121,10 +87,8 @@ fn find_sentence_end(text: &str, punctuation: Punctuation) -> usize {
 /// Describes a rule that has no text in this language: from its requirement or its documents if possible, otherwise by
 /// quoting the English text.
 fn describe_untranslated_rule(pack: &Pack, rule: &Rule, language: Language) -> String {
-    if let Some(requirement) = &rule.require
-        && let Some(sentence) = describe_requirement(requirement, language)
-    {
-        return sentence;
+    if let Some(requirement) = &rule.usual_requirement {
+        return describe_requirement(requirement, language);
     }
 
     if rule.require.is_none() && !rule.needs.is_empty() {
@@ -146,69 +110,68 @@ fn describe_untranslated_rule(pack: &Pack, rule: &Rule, language: Language) -> S
     )
 }
 
-/// The sentence for a requirement that is one of the usual comparisons.
-fn describe_requirement(requirement: &str, language: Language) -> Option<String> {
-    if let Some((_, message)) = FIXED_REQUIREMENTS
-        .iter()
-        .find(|(start, _)| requirement.starts_with(start))
-    {
-        return Some(message.text(language).to_owned());
+fn describe_requirement(requirement: &UsualRequirement, language: Language) -> String {
+    match requirement {
+        UsualRequirement::LeftHandDrive => {
+            text!(language, "answer-rule-left-hand-drive").to_owned()
+        }
+        UsualRequirement::RightHandDrive => {
+            text!(language, "answer-rule-right-hand-drive").to_owned()
+        }
+        UsualRequirement::Electric => text!(language, "answer-rule-electric").to_owned(),
+        UsualRequirement::New => text!(language, "answer-rule-new").to_owned(),
+        UsualRequirement::NoDamage => text!(language, "answer-rule-damage").to_owned(),
+        UsualRequirement::NoTitleBrand => text!(language, "answer-rule-title-brand").to_owned(),
+        UsualRequirement::Specifications => {
+            text!(language, "answer-rule-specifications").to_owned()
+        }
+        UsualRequirement::FuelEconomy => text!(language, "answer-rule-fuel-economy").to_owned(),
+        UsualRequirement::BatteryHealth => text!(language, "answer-rule-battery-health").to_owned(),
+        UsualRequirement::EuroClass(class) => {
+            text!(language, "answer-rule-emission-class", class = class)
+        }
+        UsualRequirement::MadeSince(year) => {
+            text!(language, "answer-rule-made-since", year = *year)
+        }
+        UsualRequirement::AgeLimit {
+            start,
+            years,
+            is_inclusive,
+            in_calendar_years,
+        } => text!(
+            language,
+            "answer-rule-age-limit",
+            limit = if *is_inclusive {
+                "inclusive"
+            } else {
+                "exclusive"
+            },
+            years = *years,
+            start = if *start == Fact::Manufactured {
+                "manufacture"
+            } else {
+                "registration"
+            },
+            counting = if *in_calendar_years {
+                "calendar"
+            } else {
+                "exact"
+            }
+        ),
     }
-
-    if let Some(rest) = requirement.strip_prefix(r#"vehicle.emission_standard >= stage("euro."#) {
-        let class = rest.split('"').next()?;
-        return Some(text!(language, "answer-rule-emission-class", class = class));
-    }
-
-    if let Some(year) = requirement.strip_prefix("year(vehicle.manufactured) >= ") {
-        let year: u32 = year.trim().parse().ok()?;
-        return Some(text!(language, "answer-rule-made-since", year = year));
-    }
-
-    describe_age_limit(requirement, language)
-}
-
-/// The sentence for a requirement such as `years(vehicle.manufactured, trip.arrival) <= 8`.
-fn describe_age_limit(requirement: &str, language: Language) -> Option<String> {
-    let (function, arguments) = requirement.split_once('(')?;
-    let counting = match function {
-        "calendar_years" => "calendar",
-        "years" => "exact",
-        _ => return None,
-    };
-
-    let start = if arguments.starts_with(Fact::Manufactured.name()) {
-        "manufacture"
-    } else if arguments.starts_with(Fact::FirstRegistered.name()) {
-        "registration"
-    } else {
-        return None;
-    };
-
-    // Only a number may follow the comparison sign.
-    let (_, bound) = arguments.rsplit_once(") <")?;
-    let (limit, bound) = match bound.strip_prefix('=') {
-        Some(bound) => ("inclusive", bound),
-        None => ("exclusive", bound),
-    };
-    let years: u32 = bound.trim().parse().ok()?;
-
-    Some(text!(
-        language,
-        "answer-rule-age-limit",
-        limit = limit,
-        years = years,
-        start = start,
-        counting = counting
-    ))
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
-    fn in_russian(requirement: &str) -> Option<String> {
-        describe_requirement(requirement, Language::Russian)
+    fn exact_age(years: i64) -> UsualRequirement {
+        UsualRequirement::AgeLimit {
+            start: Fact::Manufactured,
+            years,
+            is_inclusive: true,
+            in_calendar_years: false,
+        }
     }
 
     #[test]
@@ -235,40 +198,35 @@ mod tests {
     fn usual_requirements_are_described_in_russian() {
         for (requirement, expected) in [
             (
-                "years(vehicle.manufactured, trip.arrival) <= 8",
+                exact_age(8),
                 "Не старше 8 лет от даты выпуска, день в день.",
             ),
             (
-                "calendar_years(vehicle.first_registered, trip.arrival) < 22",
+                UsualRequirement::AgeLimit {
+                    start: Fact::FirstRegistered,
+                    years: 22,
+                    is_inclusive: false,
+                    in_calendar_years: true,
+                },
                 "Моложе 22 лет от первой регистрации, по календарным годам.",
             ),
             (
-                "years(vehicle.manufactured, trip.arrival) <= 21",
+                exact_age(21),
                 "Не старше 21 года от даты выпуска, день в день.",
             ),
             (
-                r#"vehicle.emission_standard >= stage("euro.5") || x"#,
+                UsualRequirement::EuroClass("5".to_owned()),
                 "Нужен экологический класс не ниже Евро-5.",
             ),
             (
-                "year(vehicle.manufactured) >= 2013",
+                UsualRequirement::MadeSince(2013),
                 "Только машины, выпущенные с 2013 года.",
             ),
         ] {
             assert_eq!(
-                in_russian(requirement).as_deref(),
-                Some(expected),
-                "{requirement}"
+                describe_requirement(&requirement, Language::Russian),
+                expected
             );
         }
-
-        assert_eq!(
-            in_russian("years(vehicle.manufactured, trip.arrival) <= 3 || true"),
-            None
-        );
-        let earlier = "earliest(vehicle.manufactured, vehicle.first_registered)";
-        let requirement = format!("years({earlier}, trip.arrival) < 5");
-        assert_eq!(in_russian(&requirement), None);
-        assert_eq!(in_russian("trip.quota_open"), None);
     }
 }

@@ -8,7 +8,8 @@ use tongguan_language::user_text::to_single_line;
 use crate::Language;
 use crate::charges::{format_estimate, is_implausible};
 use crate::codes::{LEAVE_BY, NOT_REGISTERED, TARIFF_OVERDUE};
-use crate::notice::split_off_overdue_review;
+use crate::notice::reason_without_overdue_review;
+use crate::render::needs_only_usual_papers;
 use crate::view::{
     ADVICE, MarketView, describe_main_assumptions, describe_price, describe_seller_costs,
     find_private_answer, list_caveats,
@@ -140,9 +141,9 @@ fn explain_market(
     estimates: &[ChargeEstimate],
     language: Language,
 ) -> Vec<String> {
-    let (reason, _) = split_off_overdue_review(answer, language);
+    let reason = reason_without_overdue_review(answer);
     let mut lines = vec![match source_kind_name(answer.source_kind(), language) {
-        Some(source) if !reason.starts_with(text!(language, "answer-reason-routine")) => {
+        Some(source) if !needs_only_usual_papers(answer) => {
             let rule = text!(
                 language,
                 "answer-rule-and-source",

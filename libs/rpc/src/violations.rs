@@ -179,7 +179,9 @@ impl Violations {
             text.chars().count() == 18 && text.chars().all(is_allowed),
             field,
             || {
-                FieldFault::invalid_credit_code("is not a unified social credit code (18 digits and capitals without I, O, S, V, Z)")
+                FieldFault::invalid_credit_code(
+                    "is not a unified social credit code (18 digits and capitals without I, O, S, V, Z)",
+                )
             },
         );
         text.to_owned()

@@ -14,6 +14,7 @@ pub(crate) mod parse;
 pub(crate) mod satisfiability;
 pub(crate) mod scope;
 mod types;
+pub(crate) mod usual_requirement;
 pub(crate) mod valid_documents;
 
 pub use parse::{MAX_BYTES, MAX_NESTING, MAX_TOKENS};

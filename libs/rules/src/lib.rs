@@ -50,6 +50,7 @@ pub use facts::{Document, FactDisplay, FactError, Facts, ValueError};
 pub use kleene::Kleene;
 pub use lang::eval::FactSet;
 pub use lang::fingerprint::Fingerprint;
+pub use lang::usual_requirement::UsualRequirement;
 pub use lang::{MAX_BYTES, MAX_NESTING, MAX_TOKENS};
 pub use nearest::nearest_name;
 pub use pack::{

@@ -4,6 +4,7 @@ use std::borrow::Cow;
 
 use serde::Serialize;
 use tongguan_facts::{FACTS, Fact};
+use tongguan_vocabulary::stored_text::FactBrackets;
 
 use crate::bilingual::Bilingual;
 use crate::decide::{Outcome, RuleJudgement, Value, ValueReason, decide, judge_rule};
@@ -375,7 +376,7 @@ fn rule_text_with_fact_values(rule: &Rule, texts: &mut FactTextCache<'_>) -> Bil
     for (index, fact) in rule.reads.iter().enumerate() {
         let (_, sentence) = texts.get_or_format(fact);
         let (english_separator, chinese_separator) = if index == 0 {
-            (" [", "【")
+            (FactBrackets::ENGLISH.opening, FactBrackets::CHINESE.opening)
         } else {
             ("; ", "；")
         };
@@ -384,8 +385,8 @@ fn rule_text_with_fact_values(rule: &Rule, texts: &mut FactTextCache<'_>) -> Bil
     }
 
     if !rule.reads.is_empty() {
-        text.en.push(']');
-        text.zh.push('】');
+        text.en.push(FactBrackets::ENGLISH.closing);
+        text.zh.push(FactBrackets::CHINESE.closing);
     }
     text
 }

@@ -17,6 +17,7 @@ mod partial_date;
 mod registration_words;
 mod scan_names;
 mod storage_error_kind;
+pub mod stored_text;
 mod tenant;
 mod type_code;
 mod vin;

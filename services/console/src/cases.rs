@@ -3,6 +3,7 @@
 use tongguan_api::clearance::v1::decision::Outcome;
 use tongguan_api::clearance::v1::reason::Weight;
 use tongguan_api::clearance::v1::{Case, CaseState, Decision, Document, Override, Reason};
+use tongguan_vocabulary::stored_text::split_refused_field;
 
 use crate::api_date::ApiDate;
 use crate::locale::Locale;
@@ -162,7 +163,7 @@ pub(crate) trait DecisionExt {
 impl DecisionExt for Decision {
     fn unreadable_facts(&self) -> impl Iterator<Item = (&str, &str)> {
         let facts = self.reasons.iter().flat_map(|reason| &reason.facts);
-        facts.filter_map(|fact| fact.strip_prefix("facts.")?.split_once(": "))
+        facts.filter_map(|fact| split_refused_field(fact.strip_prefix("facts.")?))
     }
 }
 

@@ -19,7 +19,6 @@ use tongguan_api::common::v1::Amount;
 use tongguan_api::destinations::v1::Text;
 use tongguan_api::google::r#type::Date as ProtoDate;
 pub(crate) use tongguan_language::Language;
-use tongguan_rules::Fact;
 
 pub(crate) use self::refusals::read_violation;
 use crate::api_date::format_api_date;
@@ -109,21 +108,8 @@ impl Locale {
         )
     }
 
-    /// A note on an uploaded list, with words in place of the facts that the upload form sets.
-    pub(crate) fn format_list_note(&self, note: &str) -> String {
-        let rates = format!("{} = ", text!(self.language, "exporter-rates"));
-        let mut note = note.replace("trip.exchange_rates = ", &rates);
-
-        let importer = self.car_fact_label("importer");
-        for (code, name) in self.fact_choices(Fact::ImporterKind.name()) {
-            let words = format!("{importer} = {name}");
-            note = note.replace(&format!("importer.kind = {code}"), &words);
-        }
-        self.label_fields_of_assignment(&note)
-    }
-
-    /// Puts labels in place of the field names on both sides of `=`, as in `category=M1` and `已开=odometer`.
-    fn label_fields_of_assignment(&self, text: &str) -> String {
+    /// Puts labels in place of the field names in the value of an option, such as `category=M1` and `已开=odometer`.
+    pub(crate) fn format_list_option(&self, text: &str) -> String {
         let Some((left, right)) = text.split_once('=').filter(|_| !self.is_english()) else {
             return text.to_owned();
         };
@@ -134,10 +120,7 @@ impl Locale {
                 .to_owned()
         };
 
-        let left = left.trim_end();
-        let prefix = left.trim_end_matches(|last: char| last.is_ascii_lowercase() || last == '_');
-        let name = &left[prefix.len()..];
-        format!("{prefix}{} = {}", label(name), label(right.trim_start()))
+        format!("{} = {}", label(left.trim_end()), label(right.trim_start()))
     }
 
     /// Formats a date that is given as YYYY-MM-DD.
@@ -226,14 +209,9 @@ mod tests {
     }
 
     #[test]
-    fn list_note_names_the_upload_forms_facts_in_words() {
+    fn proposed_option_names_its_field_in_words() {
         let locale = Locale::new(Language::Chinese);
 
-        let rates = locale.format_list_note("trip.exchange_rates = USD/KZT=505");
-        let importer = locale.format_list_note("importer.kind = company");
-
-        assert_eq!(rates, "汇率（用于估算税费） = USD/KZT=505");
-        assert_eq!(locale.format_list_note("category=M1"), "车辆类别 = M1");
-        assert!(!importer.contains(|letter: char| letter.is_ascii_alphabetic()));
+        assert_eq!(locale.format_list_option("category=M1"), "车辆类别 = M1");
     }
 }

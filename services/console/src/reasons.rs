@@ -9,6 +9,7 @@ use tongguan_api::clearance::v1::reason::Weight;
 use tongguan_api::clearance::v1::{Decision, Reason};
 use tongguan_api::destinations::v1::{Effect, Rule};
 use tongguan_language::{Arguments, Language};
+use tongguan_vocabulary::stored_text::{ChangedFact, read_value_of, remove_document_codes};
 
 use crate::cases::ReasonExt as _;
 use crate::documents::DocumentNames;
@@ -214,17 +215,8 @@ pub(crate) fn build_reason_card(
         original.clone_from(&reason.text_en);
     }
 
-    // The service names the code of a document for programs.
-    let codes = decision
-        .missing_documents
-        .iter()
-        .map(|document| document.code.as_str());
-    for code in codes.chain([
-        "odometer-explanation",
-        "filing-approval",
-        "emission-certificate",
-    ]) {
-        text = text.replace(&format!("（{code}）"), "");
+    if !is_rule {
+        text = remove_document_codes(&text);
     }
 
     ReasonCard {
@@ -241,16 +233,15 @@ pub(crate) fn build_reason_card(
 
 /// For a value that was changed after a submission, puts its name and both values before the text.
 fn name_changed_value(reason: &Reason, text: &str, language: Language) -> Option<String> {
-    let [before, after] = reason.facts.as_slice() else {
-        return None;
-    };
-    let (fact, before) = before.split_once(" (before) = ")?;
-    let (_, after) = after.split_once(" = ")?;
-
+    let ChangedFact {
+        name: fact,
+        before,
+        after,
+    } = ChangedFact::from_facts(&reason.facts)?;
     let label = find_fact_label(fact, language)
         .or_else(|| Some(TEXTS.for_code("certificate-fact", fact)?.text(language)))
         .unwrap_or(fact);
-    let text = text.replacen(fact, label, 1);
+    let text = translate_by_id(reason, text, language);
     Some(format!("{label}: {before} → {after} · {text}"))
 }
 
@@ -318,7 +309,7 @@ fn describe_document_reason(
     let document = reason
         .facts
         .iter()
-        .find_map(|fact| fact.strip_prefix("document = "));
+        .find_map(|fact| read_value_of("document", fact));
 
     if let Some(document) = document {
         let fault = TEXTS.for_code("cli-fault", code)?.text(language);

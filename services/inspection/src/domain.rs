@@ -39,6 +39,7 @@ pub(crate) mod form;
 pub(crate) mod inspection;
 pub(crate) mod inspection_body;
 pub(crate) mod item_verdict;
+pub(crate) mod limit_text;
 pub(crate) mod lossless_float;
 pub(crate) mod notice;
 pub(crate) mod omission;

@@ -15,6 +15,7 @@ use tongguan_api::clearance::v1 as clearance;
 use tongguan_api::clearance::v1::CaseState;
 use tongguan_certificate::Report;
 use tongguan_rpc::Channel;
+use tongguan_vocabulary::stored_text::join_refused_field;
 use tongguan_vocabulary::{Clock, Tenant};
 use tonic::{Code, Request, Status};
 use tonic_types::StatusExt;
@@ -315,7 +316,7 @@ impl Refusal {
             .get_details_bad_request()
             .into_iter()
             .flat_map(|details| details.field_violations)
-            .map(|violation| format!("{}: {}", violation.field, violation.description));
+            .map(|violation| join_refused_field(&violation.field, &violation.description));
 
         Self {
             step: rpc_name,

@@ -7,6 +7,7 @@ use tongguan_charges::{
 };
 use tongguan_language::{Language, text};
 use tongguan_rules::{Fact, Pack};
+use tongguan_vocabulary::stored_text::split_named_value;
 
 use super::facts::{ChargeInputs, read_freight_term, to_schema_fact};
 use super::to_api_amount;
@@ -251,7 +252,7 @@ pub(super) fn render_likely_details(
 }
 
 fn describe_assumption(code: &str, language: Language) -> Option<String> {
-    let (name, value) = code.split_once(" = ")?;
+    let (name, value) = split_named_value(code)?;
     if name == SOURCES {
         return Some(text!(language, "charges-assumed-dearer-reading").to_owned());
     }

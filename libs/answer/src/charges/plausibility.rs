@@ -6,6 +6,7 @@ use tongguan_api::common::v1::{CarAnswer, Need};
 use tongguan_charges::{Amount, BodyKind, Decimal, UNUSUAL_PRICE_FACTOR};
 use tongguan_language::{Language, text};
 use tongguan_rules::{Fact, Facts};
+use tongguan_vocabulary::stored_text::split_named_value;
 
 use super::facts::{ChargeInputs, KW_PER_HORSEPOWER, read_number, read_power_without_unit};
 use super::offered_car::{list_kinds_of_body, read_offered_car};
@@ -60,7 +61,9 @@ pub fn list_data_warnings(answer: &CarAnswer) -> impl Iterator<Item = &str> {
 /// Reduces the remarks of an answer without sentences to the bare code of its first warning.
 pub fn keep_first_data_warning(answer: &mut CarAnswer) {
     let first = answer.remarks.iter().find(|remark| is_implausible(remark));
-    let code = first.and_then(|remark| remark.code.split(' ').next());
+    let code = first.map(|remark| {
+        split_named_value(&remark.code).map_or(remark.code.as_str(), |(name, _)| name)
+    });
     answer.remarks = Vec::from_iter(code.map(need_from_code));
 }
 

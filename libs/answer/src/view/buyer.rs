@@ -50,6 +50,8 @@ pub struct BuyerView {
     pub reason: String,
     /// The reason, and what there is to say about the charges.
     pub(super) notes: Vec<String>,
+    /// The codes of the market's remarks that the notes hold.
+    pub quoted_remarks: Vec<String>,
     /// The charge that dominates the figure. It is worth a note only if nothing else is.
     pub(super) dominant_charge: Option<String>,
 }
@@ -61,7 +63,8 @@ impl BuyerView {
         let details = charges.and_then(|charges| charges.likely_details.as_ref());
         let shows_deadline = !verdict.is_refusal() && !market.until_is_far;
 
-        let reason = describe_reason(car, market, language);
+        let mut quoted_remarks = Vec::new();
+        let reason = describe_reason(car, market, language, &mut quoted_remarks);
         let mut notes = vec![reason.clone()];
         if market.market != CN_EXPORT && !verdict.is_refusal() {
             notes.extend(list_data_warnings(car).map(str::to_owned));
@@ -71,7 +74,10 @@ impl BuyerView {
                 .remarks
                 .iter()
                 .filter(|remark| ADVICE.contains(&remark.code.as_str()));
-            notes.extend(advice.map(|remark| remark.what.clone()));
+            for remark in advice {
+                notes.push(remark.what.clone());
+                quoted_remarks.push(remark.code.clone());
+            }
         }
         // Without a sale price the charges ask for one, but the price's own line says what is missing.
         let is_unpriced = market
@@ -122,6 +128,7 @@ impl BuyerView {
             may_jump: details.is_some_and(|details| details.other.is_some()),
             reason,
             notes,
+            quoted_remarks,
             dominant_charge: details
                 .filter(|details| details.other.is_none() && details.dominant.is_some())
                 .map(|details| details.text.clone()),

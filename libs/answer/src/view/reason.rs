@@ -10,17 +10,19 @@ use crate::codes::{
     NO_RULES, NOT_REGISTERED,
 };
 use crate::dates::{format_month, parse_day};
-use crate::notice::split_off_notice;
+use crate::notice::reason_and_notice;
 use crate::verdict::Verdict;
 use crate::words::join_need_texts;
 
 /// Empty for a routine yes, and for a market that would admit a car which may not leave China.
+/// The code of each remark that it quotes is added to `quoted_remarks`.
 pub(super) fn describe_reason(
     car: &CarAnswer,
     market: &MarketAnswer,
     language: Language,
+    quoted_remarks: &mut Vec<String>,
 ) -> String {
-    let (rule, notice) = split_off_notice(market, language);
+    let (rule, notice) = reason_and_notice(market);
     let better_months = market
         .better_months
         .as_ref()
@@ -32,7 +34,7 @@ pub(super) fn describe_reason(
         (_, Verdict::HeldInChina | Verdict::MayGo) => String::new(),
         (Verdict::MayGo, _) => text!(language, "answer-reason-export-in-doubt").to_owned(),
         (Verdict::Doubtful | Verdict::Unlikely, _) => {
-            better_months.unwrap_or_else(|| describe_doubt(market, rule, language))
+            better_months.unwrap_or_else(|| describe_doubt(market, rule, language, quoted_remarks))
         }
         // The rule would read as a no, although the car may well meet it.
         (Verdict::NeedFact, _) if find_text(&market.needs, &[NO_RULES]).is_none() => better_months
@@ -58,12 +60,19 @@ pub(super) fn describe_reason(
     }
 }
 
-fn describe_doubt(market: &MarketAnswer, rule: &str, language: Language) -> String {
+fn describe_doubt(
+    market: &MarketAnswer,
+    rule: &str,
+    language: Language,
+    quoted_remarks: &mut Vec<String>,
+) -> String {
     // These steps are a doubt of their own, whichever rule the answer names.
     if let Some(step) = find_text(&market.needs, &[CHECK_COLUMN, CHECK_DAMAGE, LEAVE_BY]) {
         return step.to_owned();
     }
-    if let Some(prediction) = find_text(&market.remarks, &[EMISSION_DOUBTFUL, EMISSION_UNLIKELY]) {
+    let predictions = [EMISSION_DOUBTFUL, EMISSION_UNLIKELY];
+    if let Some(prediction) = find_text(&market.remarks, &predictions) {
+        quoted_remarks.extend(predictions.map(str::to_owned));
         return join_sentences(rule, prediction, language);
     }
     if find_text(&market.needs, &[CONFIRMATION]).is_none() {

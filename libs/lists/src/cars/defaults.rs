@@ -1,5 +1,8 @@
 //! Values that a file or a caller states once for all cars.
 
+use tongguan_language::{Language, text};
+use tongguan_rules::Fact;
+
 use crate::cars::draft::{RowDraft, StatedAmount};
 use crate::cars::history::StatedRestrictions;
 use crate::cars::row::{CarRow, CellFault};
@@ -7,6 +10,7 @@ use crate::columns::options::StatedDefault;
 use crate::columns::plan::ReadPlan;
 use crate::notes::ListNotes;
 use crate::values::cell::Cell;
+use crate::values::wording::{describe_value, field_label};
 use crate::values::written::clean_cell;
 
 /// Values for all cars: from above the headings, from another sheet, or from the caller.
@@ -47,4 +51,29 @@ impl ListDefault {
             fault: row.faults.into_iter().chain(row.warnings).next(),
         }
     }
+}
+
+/// The note that a value holds for all cars. A field that an option names by its code gets its label.
+pub(crate) fn describe_default(stated: &StatedDefault, language: Language) -> String {
+    let StatedDefault { line, column, text } = stated;
+    let fact = Fact::from_name(&column.heading);
+    let is_code = *line == 0
+        && column.heading.is_ascii()
+        && (fact.is_some() || language != Language::English);
+
+    let heading = if is_code {
+        field_label(&column.field, language)
+    } else {
+        column.heading.to_string()
+    };
+    let value = match fact {
+        Some(fact) => describe_value(fact, &text.as_str().into(), language),
+        None => text.clone(),
+    };
+    text!(
+        language,
+        "lists-note-value-for-all-cars",
+        heading = heading,
+        text = value
+    )
 }

@@ -7,7 +7,7 @@ use std::sync::Arc;
 use encoding_rs::UTF_8;
 use tongguan_language::text;
 
-use crate::cars::defaults::ListDefault;
+use crate::cars::defaults::{ListDefault, describe_default};
 use crate::cars::details::propose_details;
 use crate::cars::list::{CarRecords, List};
 use crate::cars::outside_text::{OutsideText, place_of_line};
@@ -668,12 +668,7 @@ fn read_list_defaults(
             }
             None => notes.add(
                 &format!("all {heading}"),
-                text!(
-                    notes.language,
-                    "lists-note-value-for-all-cars",
-                    heading = &**heading,
-                    text = text
-                ),
+                describe_default(stated_default, notes.language),
             ),
         }
         defaults.push(default);

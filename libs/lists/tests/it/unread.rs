@@ -191,3 +191,24 @@ fn doubt_says_whether_it_is_about_a_line_or_a_column() {
     doubts.sort_unstable();
     assert_eq!(doubts, [("Misc1", false), ("line 1", true)]);
 }
+
+#[test]
+fn note_on_a_value_for_all_cars_names_it_in_the_lists_language() {
+    let lines = "default trip.exchange_rates=USD/KZT=505\ndefault importer.kind=company";
+    let options = Options::parse_lines(lines, Some(Language::Chinese)).unwrap();
+
+    let mut list = List::read_with(
+        "品牌,车型\n甲牌,乙型\n".as_bytes(),
+        ReadPlan::LISTINGS,
+        &options,
+    )
+    .unwrap();
+
+    let mut notes = list.notes();
+    notes.retain(|note| note.starts_with("所有车辆"));
+    assert_eq!(notes[0], "所有车辆：汇率 = USD/KZT=505");
+    assert!(
+        !notes[1].contains(|letter: char| letter.is_ascii_alphabetic()),
+        "{notes:?}"
+    );
+}

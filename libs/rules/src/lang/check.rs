@@ -17,6 +17,7 @@ use super::eval::FactSet;
 use super::parse::{self, ExpressionError, MAX_NESTING};
 use super::scope::PackDeclarations;
 use super::types::{CheckedValue, ValueType};
+use crate::UsualRequirement;
 use crate::events::is_trip_event;
 use crate::nearest::did_you_mean_hint;
 use crate::nearest::suggest_fact_name;
@@ -42,6 +43,7 @@ pub(crate) struct CompiledPredicate {
     pub(crate) reads: ExpressionInputs,
     /// Whether it is the constant `true` or `false`.
     pub(crate) constant: Option<bool>,
+    pub(crate) usual_form: Option<UsualRequirement>,
 }
 
 /// The two sides of an operator, converted to one type.
@@ -82,6 +84,7 @@ pub(crate) fn check_and_compile_predicate(
             position,
             reads,
             constant,
+            usual_form: UsualRequirement::recognise(&tree),
         });
     }
 
@@ -386,7 +389,7 @@ fn negate_if(is_negated: bool, test: Op) -> Vec<Op> {
 }
 
 /// The text of a field selection such as `vehicle.seats`; `None` for any other expression.
-fn dotted_name(node: &IdedExpr) -> Option<String> {
+pub(super) fn dotted_name(node: &IdedExpr) -> Option<String> {
     let mut parts = Vec::new();
     let mut current = node;
 

@@ -6,6 +6,7 @@ use serde::Serialize;
 use tongguan_facts::Fact;
 
 use super::review_schedule::ReviewSchedule;
+use crate::UsualRequirement;
 use crate::bilingual::Bilingual;
 use crate::lang::eval::FactSet;
 use crate::slot::Slot;
@@ -225,6 +226,9 @@ pub struct Rule {
     pub exempt: Option<String>,
     /// The requirement, as written; `None` if the rule only requires documents or is not expressible.
     pub require: Option<String>,
+    /// What `require` asks for, if it has one of the usual forms.
+    #[serde(skip)]
+    pub usual_requirement: Option<UsualRequirement>,
     /// Other interpretations of `require`, as written.
     pub alternatives: Vec<String>,
     /// The consequence of a violation.

@@ -233,9 +233,10 @@ impl Batch {
         let added_count = cases.iter().filter(|case| !is_in_batch(case)).count();
         let capacity = MAX_VEHICLES.min(self.declared_quantity as usize);
         if current_count + added_count > capacity {
-            problems.push(FieldFault::too_many(capacity, format!(
-                "the batch holds {current_count} of at most {capacity} vehicles, {added_count} more do not fit"
-            )));
+            problems.push(FieldFault::too_many(
+                capacity,
+                format!("the batch holds {current_count} of at most {capacity} vehicles, {added_count} more do not fit"),
+            ));
         }
 
         for case in cases {
@@ -251,7 +252,10 @@ impl Batch {
             problems.extend(self.find_reasons_to_reject_case(case));
             match build_schedule_line(case) {
                 Some(line) => lines.push(line),
-                None => problems.push(FieldFault::car_not_ready(case.vin.ending(), format!("case {id} lacks a full first-registration or transfer-pending-export date for the licence schedule"))),
+                None => problems.push(FieldFault::car_not_ready(
+                    case.vin.ending(),
+                    format!("case {id} lacks a full first-registration or transfer-pending-export date for the licence schedule"),
+                )),
             }
         }
         problems.extend(find_after_sales_letter_conflicts(&lines));
@@ -330,8 +334,16 @@ impl Batch {
         }
 
         let count = self.lines.len();
-        (count != self.declared_quantity as usize || count == 0)
-            .then(|| FieldFault::wrong_quantity(count,self.declared_quantity, format!("the batch holds {count} vehicles and declares {}; the licence quantity must equal the declared quantity", self.declared_quantity)))
+        (count != self.declared_quantity as usize || count == 0).then(|| {
+            FieldFault::wrong_quantity(
+                count,
+                self.declared_quantity,
+                format!(
+                    "the batch holds {count} vehicles and declares {}; the licence quantity must equal the declared quantity",
+                    self.declared_quantity
+                ),
+            )
+        })
     }
 
     /// Checks the quantity and the dates of an export licence against this batch, and returns one fault for each problem.
@@ -367,10 +379,14 @@ impl Batch {
         if let Some(submitted_on) =
             submitted_on.filter(|submitted_on| licence.issued < *submitted_on)
         {
-            problems.push(FieldFault::too_early(licence.issued,submitted_on, format!(
-                "the licence is dated {}, before its batch was submitted here on {submitted_on} (dates in China)",
-                licence.issued
-            )));
+            problems.push(FieldFault::too_early(
+                licence.issued,
+                submitted_on,
+                format!(
+                    "the licence is dated {}, before its batch was submitted here on {submitted_on} (dates in China)",
+                    licence.issued
+                ),
+            ));
         }
 
         if licence.valid_until < today {
@@ -382,7 +398,13 @@ impl Batch {
         }
         let latest_end = latest_licence_end_date(licence.issued);
         if licence.valid_until > latest_end {
-            problems.push(FieldFault::licence_too_long(latest_end, format!("a licence issued on {} can be valid until {latest_end} at the latest (6 months, within the calendar year), not until {}", licence.issued, licence.valid_until)));
+            problems.push(FieldFault::licence_too_long(
+                latest_end,
+                format!(
+                    "a licence issued on {} can be valid until {latest_end} at the latest (6 months, within the calendar year), not until {}",
+                    licence.issued, licence.valid_until
+                ),
+            ));
         }
         if licence.valid_until < licence.issued {
             problems.push(FieldFault::too_early(
@@ -428,15 +450,21 @@ fn find_after_sales_letter_conflicts(lines: &[LicenceScheduleLine]) -> Vec<Field
         let manufacturer = line.manufacturer.as_str();
         // Each map keeps the first pairing that it sees, so another value means that an earlier line disagrees.
         if *manufacturer_by_letter.entry(letter).or_insert(manufacturer) != manufacturer {
-            problems.push(FieldFault::car_does_not_fit_batch(line.vin.ending(), format!(
-                "case {} uses the after-sales confirmation of another manufacturer, not of {manufacturer}",
-                line.case
-            )));
+            problems.push(FieldFault::car_does_not_fit_batch(
+                line.vin.ending(),
+                format!(
+                    "case {} uses the after-sales confirmation of another manufacturer, not of {manufacturer}",
+                    line.case
+                ),
+            ));
         } else if *letter_by_manufacturer.entry(manufacturer).or_insert(letter) != letter {
-            problems.push(FieldFault::car_does_not_fit_batch(line.vin.ending(), format!(
-                "case {} has a second after-sales confirmation of {manufacturer}; one confirmation must list all vehicles",
-                line.case
-            )));
+            problems.push(FieldFault::car_does_not_fit_batch(
+                line.vin.ending(),
+                format!(
+                    "case {} has a second after-sales confirmation of {manufacturer}; one confirmation must list all vehicles",
+                    line.case
+                ),
+            ));
         }
     }
     problems

@@ -5,6 +5,7 @@ use tongguan_cars::evidence;
 use tongguan_facts::Fact;
 use tongguan_rpc::wire::enum_name;
 use tongguan_vocabulary::PartialDate;
+use tongguan_vocabulary::stored_text::join_refused_field;
 use tonic::Status;
 use tonic_types::StatusExt as _;
 
@@ -115,7 +116,7 @@ pub(super) fn decode_refusal(status: &Status) -> RulesEvaluation {
             bad_request
                 .field_violations
                 .iter()
-                .map(|violation| format!("{}: {}", violation.field, violation.description))
+                .map(|violation| join_refused_field(&violation.field, &violation.description))
                 .collect()
         })
         .unwrap_or_default();

@@ -91,6 +91,7 @@ console-document-named-odometer-explanation = explanation of the odometer readin
 ## The service's own reasons, by their ids. $text is the best text that the service has for the reader.
 
 console-service-reason = { $id ->
+    [CORRECTION-UNCONFIRMED] This was changed after a submission. Attach a new document that shows it. Then an inspection body attests it, or an officer who did not make the change decides.
    *[other] { $text }
 }
 

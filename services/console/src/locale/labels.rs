@@ -64,22 +64,10 @@ impl Locale {
         Some(text!(self.language, "console-rule-source", kind = label))
     }
 
-    /// Translates the API's English message about a field that differs between two documents. An unknown message stays as it
-    /// is.
-    pub(crate) fn describe_difference<'a>(&self, field: &str, message: &'a str) -> &'a str {
-        match message.strip_prefix(field).unwrap_or(message).trim_start() {
-            "is the same, written differently" => {
-                text!(self.language, "console-difference-spelling")
-            }
-            "is written in another script: a person must compare it" => {
-                text!(self.language, "console-difference-script")
-            }
-            "agrees as far as it is known; one of the two is less exact" => {
-                text!(self.language, "console-difference-precision")
-            }
-            "differs" => text!(self.language, "console-difference-value"),
-            _ => message,
-        }
+    /// How a field differs between two documents. Without a known kind, the API's English message stays.
+    pub(crate) fn describe_difference<'a>(&self, kind: &str, message: &'a str) -> &'a str {
+        self.find_label("console-difference", kind)
+            .unwrap_or(message)
     }
 
     /// The label of a field such as `vehicles[3].use_nature` or `cars[0].facts.vehicle.doors`.

@@ -235,7 +235,11 @@ impl AccountService {
                 .await?;
 
         let mut violations = Violations::default();
-        violations.check(!is_refused, field,|| FieldFault::password_guessable("is easy to guess: it is common, follows a pattern, or repeats the login or the company; use several unrelated words"));
+        violations.check(!is_refused, field, || {
+            FieldFault::password_guessable(
+                "is easy to guess: it is common, follows a pattern, or repeats the login or the company; use several unrelated words",
+            )
+        });
         Ok(violations.finish()?)
     }
 

@@ -234,7 +234,10 @@ fn check_size(
     let mut violations = Violations::default();
     violations.check(rows * cells_per_car <= MAX_CELLS, "maxRows", || {
         let max_rows = MAX_CELLS / cells_per_car;
-        FieldFault::too_large(max_rows, format!("a workbook of this job holds {max_rows} rows; fetch it in parts with firstRow and maxRows"))
+        FieldFault::too_large(
+            max_rows,
+            format!("a workbook of this job holds {max_rows} rows; fetch it in parts with firstRow and maxRows"),
+        )
     });
     Ok(violations.finish()?)
 }

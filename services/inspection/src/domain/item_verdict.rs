@@ -5,6 +5,7 @@ use uuid::Uuid;
 
 use super::catalogue::{Confidence, InspectionItem, Limit};
 use super::condition::{ConditionResult, VehicleFacts};
+use super::limit_text::describe_limit;
 use super::omission::Omission;
 use super::verdict::ItemVerdict;
 
@@ -216,27 +217,6 @@ fn explain_verdict(limit: &Limit, verdict: ItemVerdict, value: f64, unit: &str) 
             )
         }
         _ => format!("{} {unit} is outside the limit", format_number(value)),
-    }
-}
-
-/// The limit in words.
-pub(crate) fn describe_limit(limit: &Limit, unit: &str) -> String {
-    let main = describe_bounds(limit.min, limit.max, unit);
-    match &limit.dispute {
-        Some(dispute) => format!(
-            "{main} (disputed: {})",
-            describe_bounds(dispute.min, dispute.max, unit)
-        ),
-        None => main,
-    }
-}
-
-fn describe_bounds(min: Option<f64>, max: Option<f64>, unit: &str) -> String {
-    match (min, max) {
-        (Some(min), Some(max)) => format!("{min} to {max} {unit}"),
-        (Some(min), None) => format!("at least {min} {unit}"),
-        (None, Some(max)) => format!("at most {max} {unit}"),
-        (None, None) => "no limit".to_owned(),
     }
 }
 

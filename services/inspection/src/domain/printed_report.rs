@@ -9,19 +9,9 @@ use super::catalogue::{Catalogue, LocalisedText};
 use super::form::localised_item_label;
 use super::inspection::{Inspection, InspectionState};
 use super::item_verdict::{ItemResult, format_number};
+use super::limit_text::{RATIO_UNIT, format_limit_for_print};
 use super::registry_comparison::RegisteredVehicle;
 use super::verdict::ItemVerdict;
-
-/// The words in which a stored result states its limit, and the signs that print it in every language.
-const LIMIT_SIGNS: [(&str, &str); 4] = [
-    ("at least ", "≥ "),
-    ("at most ", "≤ "),
-    (" to ", " – "),
-    ("no limit", "—"),
-];
-
-/// The unit of a ratio, which is not printed.
-const RATIO_UNIT: &str = "1";
 
 impl From<&LocalisedText> for Text {
     fn from(text: &LocalisedText) -> Self {
@@ -190,25 +180,6 @@ fn name_result(inspection: &Inspection, catalogue: &Catalogue, result: &ItemResu
         &describe(&label.en, Language::English),
         &describe(&label.ru, Language::Russian),
     )
-}
-
-/// Rewrites a stored limit such as "at least 60 %" with signs, as "≥ 60 %", which need no translation.
-fn format_limit_for_print(limit: &str, unit: &str) -> Text {
-    let mut limit = LIMIT_SIGNS
-        .iter()
-        .fold(limit.to_owned(), |limit, (words, sign)| {
-            limit.replace(words, sign)
-        });
-    if unit == RATIO_UNIT {
-        // A ratio has the unit "1", which is not printed: "≤ 3 1 (disputed: ≤ 4 1)" becomes "≤ 3 (disputed: ≤ 4)".
-        limit = limit
-            .strip_suffix(" 1")
-            .unwrap_or(&limit)
-            .replace(" 1 (", " (")
-            .replace(" 1)", ")");
-    }
-    // Chinese, English and Russian. Only the word "disputed" is left to translate, and there is no separate Russian text.
-    Text::new(&limit.replace("disputed:", "另有来源："), &limit, "")
 }
 
 #[cfg(test)]

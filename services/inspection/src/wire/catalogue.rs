@@ -4,7 +4,7 @@ use tongguan_api::inspection::v1 as pb;
 use tongguan_rpc::wire;
 
 use crate::domain::catalogue::{self, Catalogue, InspectionStandard};
-use crate::domain::item_verdict::describe_limit;
+use crate::domain::limit_text::describe_limit;
 use crate::domain::vehicle::Category;
 
 /// Encodes a standard's part of the catalogue. With `only_category`, only what can apply to that category.

@@ -142,7 +142,12 @@ fn decode_certificate_fields(
         && code
             .bytes()
             .all(|byte| byte.is_ascii_uppercase() || byte.is_ascii_digit());
-    violations.check(is_type_code, "vehicle_type",|| FieldFault::wrong_format("K33", "must be a code of GA 802, such as K33, or its name on the certificate, such as 小型轿车"));
+    violations.check(is_type_code, "vehicle_type", || {
+        FieldFault::wrong_format(
+            "K33",
+            "must be a code of GA 802, such as K33, or its name on the certificate, such as 小型轿车",
+        )
+    });
 
     // The stages of stored vehicles may end with a line break.
     let emission_stage = violations.optional_text(

@@ -52,7 +52,9 @@ fn decode_officer_ban_request(state: &pb::BarState) -> Result<BanRequest, Invali
         FieldFault::missing,
     );
     let is_decision = [pb::bar::Kind::Refused, pb::bar::Kind::Revoked].contains(&state.kind());
-    violations.check(!is_decision, "kind",|| FieldFault::malformed("follows from a decision on a case: use DecideCase, InvalidateCertificate or OverrideDecision"));
+    violations.check(!is_decision, "kind", || {
+        FieldFault::malformed("follows from a decision on a case: use DecideCase, InvalidateCertificate or OverrideDecision")
+    });
 
     violations.finish_with(request)
 }

@@ -4,6 +4,7 @@ use time::Date;
 use tongguan_answer::{describe_rule, words};
 use tongguan_language::{Arguments, Value};
 use tongguan_rules::Pack;
+use tongguan_vocabulary::stored_text::split_refused_field;
 use tongguan_vocabulary::{CN_EXPORT, PartialDate};
 
 use super::words::{abbreviate_status, action_message, field_name, translate_code};
@@ -172,12 +173,11 @@ impl ReportFormatter<'_> {
             return details;
         };
 
-        // A violation has the form "path: description".
         let fields: Vec<&str> = refusal
             .fields
             .iter()
-            .map(|violation| violation.split(':').next().unwrap_or_default())
-            .map(|path| field_name(path, self.language))
+            .filter_map(|violation| split_refused_field(violation))
+            .map(|(path, _)| field_name(path, self.language))
             .collect();
         let fields = fields.join(text!(self.language, "cli-list-separator"));
 

@@ -205,6 +205,10 @@ impl RuleReader<'_> {
             unless: source_text(&expressions.unless),
             exempt: source_text(&expressions.exempt),
             require: source_text(&expressions.require),
+            usual_requirement: expressions
+                .require
+                .as_ref()
+                .and_then(|clause| clause.compiled.usual_form.clone()),
             alternatives: expressions
                 .alternatives
                 .iter()

@@ -11,6 +11,7 @@ mod self_declared;
 mod table;
 
 use time::Date;
+use tongguan_vocabulary::stored_text::join_named_value;
 
 pub(crate) use self::table::FINDING_ON_PAPER;
 use super::case::{Case, Trip};
@@ -102,7 +103,7 @@ enum VehicleSelector {
 /// Compared values, each as `name = value`, and the explanation in English and Chinese.
 #[derive(Debug, Clone, PartialEq, Eq)]
 struct Explanation {
-    facts: Vec<String>,
+    facts: Vec<(String, String)>,
     en: String,
     zh: String,
 }
@@ -128,8 +129,8 @@ pub struct Contradiction {
     pub remedy: Remedy,
     /// The field to check first.
     pub field: &'static str,
-    /// The compared values, as `name = value`.
-    pub facts: Vec<String>,
+    /// The name and the value of everything that was compared.
+    pub facts: Vec<(String, String)>,
     /// Explanation in English.
     pub en: String,
     /// Explanation in Chinese.
@@ -409,7 +410,7 @@ impl Explanation {
             facts: fields
                 .iter()
                 .map(|field: &&CheckedField| {
-                    format!("{} = {}", field.name, values.display_text_of(field))
+                    (field.name.to_string(), values.display_text_of(field))
                 })
                 .collect(),
             en,
@@ -511,7 +512,11 @@ impl From<Contradiction> for Reason {
                 en: format!("{}: {}{fallback_en}", contradiction.en, remedy.en),
                 zh: format!("{}：{}{fallback_zh}", contradiction.zh, remedy.zh),
                 confidence: "high".to_owned(),
-                facts: contradiction.facts,
+                facts: contradiction
+                    .facts
+                    .iter()
+                    .map(|(name, value)| join_named_value(name, value))
+                    .collect(),
                 missing_documents,
                 cure: responsible_party.to_owned(),
                 ..RuleReason::default()
@@ -529,14 +534,8 @@ impl From<Contradiction> for Difference {
             ContradictionSeverity::Unusual => Severity::Note,
         };
 
-        // Each fact has the form `source = value`.
-        let split_fact = |fact: Option<&String>| {
-            let source_and_value = fact.and_then(|fact| fact.split_once(" = "));
-            let (source, value) = source_and_value.unwrap_or_default();
-            (source.to_owned(), value.to_owned())
-        };
-        let (expected_source, expected) = split_fact(contradiction.facts.first());
-        let (actual_source, actual) = split_fact(contradiction.facts.last());
+        let (expected_source, expected) = contradiction.facts.first().cloned().unwrap_or_default();
+        let (actual_source, actual) = contradiction.facts.last().cloned().unwrap_or_default();
 
         Self {
             field: contradiction.field.to_owned(),

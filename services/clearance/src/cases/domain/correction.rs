@@ -11,6 +11,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use tongguan_facts::Fact;
+use tongguan_vocabulary::stored_text::ChangedFact;
 use uuid::Uuid;
 
 use super::case::Case;
@@ -145,10 +146,12 @@ impl Correction {
             zh: format!("{fact}在提交后被修改。{}", remedy.zh),
         };
         let mut reason = sentence.into_reason(rule.to_owned(), severity);
-        reason.rule.facts = vec![
-            format!("{fact} (before) = {before}"),
-            format!("{fact} = {after}"),
-        ];
+        reason.rule.facts = ChangedFact {
+            name: fact,
+            before,
+            after,
+        }
+        .to_facts();
         Some(reason)
     }
 }

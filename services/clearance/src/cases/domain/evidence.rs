@@ -7,6 +7,7 @@ pub use tongguan_vocabulary::evidence::{
     Maintenance as MaintenanceEvidence, Notice, Prohibition, Reading, Transfer,
     Vehicle as VehicleEvidence,
 };
+use tongguan_vocabulary::stored_text::FactBrackets;
 
 use super::verdict::{MarketOutcome, RuleEffect, RuleVerdict};
 
@@ -88,23 +89,15 @@ pub struct RuleReason {
     pub cure: String,
 }
 
-/// A rule's text without the facts of the car, which follow it in these brackets.
-fn strip_facts<'a>(text: &'a str, opening_bracket: &str, closing_bracket: char) -> &'a str {
-    match text.rfind(opening_bracket) {
-        Some(start) if text.ends_with(closing_bracket) => text[..start].trim_end(),
-        _ => text.trim_end(),
-    }
-}
-
 impl RuleReason {
     /// The English text, which then holds for every car.
     pub fn english_without_facts(&self) -> &str {
-        strip_facts(&self.en, " [", ']')
+        FactBrackets::ENGLISH.remove_facts(&self.en)
     }
 
     /// The Chinese text, which then holds for every car.
     pub fn chinese_without_facts(&self) -> &str {
-        strip_facts(&self.zh, "【", '】')
+        FactBrackets::CHINESE.remove_facts(&self.zh)
     }
 
     /// True if the car violates a rule that prohibits its export or registration, and this rule determined the outcome.

@@ -101,7 +101,43 @@ pub struct Reconciliation {
     pub unreachable: Vec<String>,
 }
 
+/// How two values of a field differ.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum DifferenceKind {
+    /// They are the same, written differently.
+    Spelling,
+    /// They are written in different scripts.
+    Script,
+    /// One is less exact than the other.
+    Precision,
+    /// They are not the same.
+    Value,
+}
+
+impl DifferenceKind {
+    /// The message of such a difference. It is hashed, so these words never change.
+    fn to_message(self, field: &str) -> String {
+        let words = match self {
+            Self::Spelling => "is the same, written differently",
+            Self::Script => "is written in another script: a person must compare it",
+            Self::Precision => "agrees as far as it is known; one of the two is less exact",
+            Self::Value => "differs",
+        };
+        format!("{field} {words}")
+    }
+}
+
 impl Difference {
+    /// `None` for a difference with a message of its own. The message is the stored form of the kind, because a new field would
+    /// change the hash of a decision.
+    pub fn kind(&self) -> Option<DifferenceKind> {
+        use DifferenceKind::{Precision, Script, Spelling, Value};
+
+        [Spelling, Script, Precision, Value]
+            .into_iter()
+            .find(|kind| kind.to_message(&self.field) == self.message)
+    }
+
     fn is_about_holder(&self) -> bool {
         self.field == "exporter" && self.actual_source == "REGISTRY"
     }

@@ -4,7 +4,7 @@ use tongguan_api::clearance::v1 as pb;
 use tongguan_rpc::wire;
 
 use crate::cases::domain::decision::{Decision, Reason};
-use crate::cases::domain::reconcile::Reconciliation;
+use crate::cases::domain::reconcile::{DifferenceKind, Reconciliation};
 use crate::wire::{encode_day, text_or_empty};
 
 impl From<Decision> for pb::Decision {
@@ -103,6 +103,10 @@ impl From<Reconciliation> for pb::Reconciliation {
                 .differences
                 .into_iter()
                 .map(|difference| pb::Difference {
+                    kind: difference
+                        .kind()
+                        .map_or("", encode_difference_kind)
+                        .to_owned(),
                     field: difference.field,
                     severity: difference.severity.into(),
                     expected_source: difference.expected_source,
@@ -129,5 +133,14 @@ impl From<Reconciliation> for pb::Reconciliation {
             vehicle_version: reconciliation.vehicle_version,
             unreachable: reconciliation.unreachable,
         }
+    }
+}
+
+fn encode_difference_kind(kind: DifferenceKind) -> &'static str {
+    match kind {
+        DifferenceKind::Spelling => "SPELLING",
+        DifferenceKind::Script => "SCRIPT",
+        DifferenceKind::Precision => "PRECISION",
+        DifferenceKind::Value => "VALUE",
     }
 }

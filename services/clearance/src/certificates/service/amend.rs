@@ -247,10 +247,14 @@ fn ensure_validity_within_limit(
     violations.check(requested_end <= end_of_day(last), "valid_until", || {
         let limit = limit.description();
         match requested_day {
-            Some(day) => FieldFault::too_late(last, format!("is {day}, and {limit} ends on {last}: that day is the latest")),
-            None => FieldFault::too_late(last, format!(
-                "is missing: {limit} ends on {last}, before the certificate that is replaced; state that day or an earlier one"
-            )),
+            Some(day) => FieldFault::too_late(
+                last,
+                format!("is {day}, and {limit} ends on {last}: that day is the latest"),
+            ),
+            None => FieldFault::too_late(
+                last,
+                format!("is missing: {limit} ends on {last}, before the certificate that is replaced; state that day or an earlier one"),
+            ),
         }
     });
     violations.finish()

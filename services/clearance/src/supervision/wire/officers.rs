@@ -78,7 +78,15 @@ pub(crate) fn decode_invalidate_request(
     let request_id = decode_request_id(&mut violations, message.request_id);
     let id = decode_traced_certificate_id(&mut violations, &message.certificate_id);
     let reason = decode_reason(&mut violations, &message.reason, 10);
-    violations.check(!(message.after_use && message.clerical_error), "after_use",|| FieldFault::contradictory("cannot be set together with clerical_error: a car that has left gets no new certificate"));
+    violations.check(
+        !(message.after_use && message.clerical_error),
+        "after_use",
+        || {
+            FieldFault::contradictory(
+                "cannot be set together with clerical_error: a car that has left gets no new certificate",
+            )
+        },
+    );
     violations.finish()?;
 
     let revocation = if message.after_use {

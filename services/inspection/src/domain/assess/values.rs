@@ -208,7 +208,8 @@ fn add_computed_brake_ratios(
         let key = (item.to_owned(), position.clone());
         match measured.all.get(&key) {
             Some(stated) if (stated - ratio).abs() > TOLERANCE => errors.push(FieldError::new(
-                format!("measurements[{item}@{position}]"),FieldFault::contradictory(format!(
+                format!("measurements[{item}@{position}]"),
+                FieldFault::contradictory(format!(
                     "{} {unit} does not follow from the forces and loads, which give {} {unit}{hint}",
                     format_number(*stated),
                     format_number(ratio),

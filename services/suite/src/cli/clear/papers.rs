@@ -51,7 +51,7 @@ fn parse_name_value_pair(text: &str) -> Result<(String, String), String> {
 /// Why papers were not written.
 #[derive(Debug, thiserror::Error)]
 enum PaperError {
-    #[error("{}", describe_status(.0))]
+    #[error("{}", describe_status(.0, &[]))]
     Call(#[from] Status),
     #[error("{0}")]
     WrongValues(String),
@@ -248,9 +248,7 @@ impl PaperWriter {
             .await
         {
             Ok(_) => Ok(()),
-            Err(status) => Err(PaperError::WrongValues(describe_refused_values(
-                &status, &names,
-            ))),
+            Err(status) => Err(PaperError::WrongValues(describe_status(&status, &names))),
         }
     }
 
@@ -371,7 +369,7 @@ fn find_inspection_id(case: &clearance::Case) -> Option<String> {
 }
 
 /// The wrong fields of a refusal, or else its message.
-fn describe_status(status: &Status) -> String {
+fn describe_status(status: &Status, value_names: &[String]) -> String {
     let violations = status
         .get_details_bad_request()
         .map(|details| details.field_violations)
@@ -382,21 +380,25 @@ fn describe_status(status: &Status) -> String {
 
     let problems: Vec<String> = violations
         .iter()
-        .map(|violation| format!("{} {}", violation.field, violation.description))
+        .map(|violation| {
+            format!(
+                "{} {}",
+                name_field(&violation.field, value_names),
+                violation.description
+            )
+        })
         .collect();
     problems.join("; ")
 }
 
-/// Names the wrong values as the user wrote them, not by their places in the request.
-fn describe_refused_values(status: &Status, value_names: &[String]) -> String {
-    let mut message = describe_status(status);
+/// Names a wrong value as the user wrote it, not by its place in the request.
+fn name_field(field: &str, value_names: &[String]) -> String {
     for (index, name) in value_names.iter().enumerate() {
-        message = message
-            .replace(
-                &format!("values[{index}].name"),
-                &format!("the name {name:?} of a paper value"),
-            )
-            .replace(&format!("values[{index}].value"), name);
+        match field.strip_prefix(&format!("values[{index}].")) {
+            Some("name") => return format!("the name {name:?} of a paper value"),
+            Some(_) => return name.clone(),
+            None => {}
+        }
     }
-    message
+    field.to_owned()
 }

@@ -8,8 +8,9 @@ use tongguan_api::registry::v1 as pb;
 use tongguan_api::registry::v1::vehicle_registry_client::VehicleRegistryClient;
 use tongguan_cars::listed::ListedVehicle;
 use tongguan_cars::listed::comparison::{self, Difference, RegistryUpdate};
-use tongguan_rpc::Channel;
+use tongguan_rpc::{Channel, ErrorReason, reason_name};
 use tonic::Status;
+use tonic_types::StatusExt as _;
 
 use super::{ImportRun, output};
 use crate::cli::join_texts;
@@ -118,7 +119,7 @@ impl ImportRun {
                 self.print_differences(*row, vin, "UPDATED", &differences);
             }
             Err(status) if is_refusal(status.code()) => {
-                let message = explain_refused_update(status.message(), vin);
+                let message = explain_refused_update(&status, vin);
                 self.count_and_print_refusal(*row, vin, "UPDATE_REFUSED", &message);
             }
             Err(status) => return Err(status),
@@ -185,8 +186,12 @@ impl ImportRun {
 }
 
 /// The registry's message. If it asks for a field that no list has, the call that takes the field is added.
-fn explain_refused_update(message: &str, vin: &str) -> String {
-    if message.contains("lower_because") {
+fn explain_refused_update(status: &Status, vin: &str) -> String {
+    let message = status.message();
+    if status
+        .get_details_error_info()
+        .is_some_and(|info| info.reason == reason_name(ErrorReason::OdometerWentBack))
+    {
         format!(
             "{message}. A list cannot give that reason: send `reading` and `lower_because` to POST /v1/vehicles/{vin}/odometerReadings"
         )
@@ -197,13 +202,21 @@ fn explain_refused_update(message: &str, vin: &str) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::explain_refused_update;
+    use super::*;
 
     #[test]
     fn lower_reading_names_the_call_that_takes_a_reason() {
-        let message = explain_refused_update("say in lower_because why", "VIN1");
+        let details =
+            tonic_types::ErrorDetails::with_error_info("ODOMETER_WENT_BACK", "tongguan", []);
+        let status =
+            Status::with_error_details(tonic::Code::FailedPrecondition, "is lower", details);
+
+        let message = explain_refused_update(&status, "VIN1");
 
         assert!(message.ends_with("POST /v1/vehicles/VIN1/odometerReadings"));
-        assert_eq!(explain_refused_update("no scope", "VIN1"), "no scope");
+        assert_eq!(
+            explain_refused_update(&Status::aborted("no scope"), "VIN1"),
+            "no scope"
+        );
     }
 }

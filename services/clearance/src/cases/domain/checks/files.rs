@@ -18,7 +18,7 @@ pub(super) fn find_blank_file(values: &CaseValues<'_>) -> Option<Explanation> {
         .find(|document| is_needed(document, case, values))?;
 
     Some(Explanation {
-        facts: vec![format!("document = {}", blank.code)],
+        facts: vec![("document".to_owned(), blank.code.clone())],
         en: format!("the file of {} is blank", blank.code),
         zh: format!("{}的文件为空白", blank.code),
     })
@@ -53,7 +53,7 @@ pub(super) fn find_file_used_for_many_documents(values: &CaseValues<'_>) -> Opti
             .find(|second| second.sha256 == first.sha256 && has_other_issuer(first, second))?;
         Some(Explanation {
             facts: [first, second]
-                .map(|document| format!("{} = {}", document.code, document.sha256))
+                .map(|document| (document.code.clone(), document.sha256.clone()))
                 .into(),
             en: format!("{} and {} are the same file", first.code, second.code),
             zh: format!("{}与{}为同一文件", first.code, second.code),

@@ -92,10 +92,15 @@ pub(super) fn find_retracted_findings(values: &CaseValues<'_>) -> Option<Explana
 fn cite_findings<'a>(
     label: &str,
     findings: impl IntoIterator<Item = &'a CarFinding>,
-) -> Vec<String> {
+) -> Vec<(String, String)> {
     findings
         .into_iter()
-        .map(|finding| format!("{label} {} = {}", finding.day(), finding.kind.as_str()))
+        .map(|finding| {
+            (
+                format!("{label} {}", finding.day()),
+                finding.kind.as_str().to_string(),
+            )
+        })
         .collect()
 }
 
@@ -167,15 +172,15 @@ impl Difference {
         )
     }
 
-    fn to_facts(&self) -> [String; 2] {
+    fn to_facts(&self) -> [(String, String); 2] {
         let Self {
             field,
             registered,
             inspected,
         } = self;
         [
-            format!("vehicle.{field} = {registered}"),
-            format!("inspection.{field} = {inspected}"),
+            (format!("vehicle.{field}"), registered.to_string()),
+            (format!("inspection.{field}"), inspected.to_string()),
         ]
     }
 }

@@ -7,7 +7,7 @@ use crate::cases::domain::evidence::MaintenanceEvidence;
 /// Reports that the repair records show a total loss. Few markets have a rule for that, so an officer decides.
 pub(super) fn find_total_loss(values: &CaseValues<'_>) -> Option<Explanation> {
     repair_records_have_finding(values, "TOTAL_LOSS").then(|| Explanation {
-        facts: vec!["maintenance finding = TOTAL_LOSS".to_owned()],
+        facts: vec![("maintenance finding".to_owned(), "TOTAL_LOSS".to_owned())],
         en: "the repair records say that the vehicle was a total loss".to_owned(),
         zh: "维修记录显示车辆曾被认定全损".to_owned(),
     })
@@ -16,7 +16,10 @@ pub(super) fn find_total_loss(values: &CaseValues<'_>) -> Option<Explanation> {
 /// Reports a repair record whose wording may or may not mean serious damage.
 pub(super) fn find_unclear_damage(values: &CaseValues<'_>) -> Option<Explanation> {
     repair_records_have_finding(values, "UNCLEAR_DAMAGE").then(|| Explanation {
-        facts: vec!["maintenance finding = UNCLEAR_DAMAGE".to_owned()],
+        facts: vec![(
+            "maintenance finding".to_owned(),
+            "UNCLEAR_DAMAGE".to_owned(),
+        )],
         en: "a repair record may mean flood, fire, total loss or structural damage".to_owned(),
         zh: "有维修记录可能涉及泡水、火烧、全损或结构损伤".to_owned(),
     })
@@ -39,7 +42,7 @@ pub(super) fn find_damage_missed_by_inspection(values: &CaseValues<'_>) -> Optio
     })?;
 
     Some(Explanation {
-        facts: vec![format!("maintenance damage = {kind}")],
+        facts: vec![("maintenance damage".to_owned(), kind.to_string())],
         en: format!("the repair records show {kind} damage, but the inspection report does not"),
         zh: format!("维修记录显示{kind_zh}，检测报告却未记载"),
     })

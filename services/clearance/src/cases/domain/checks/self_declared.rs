@@ -24,8 +24,8 @@ pub(super) fn find_inspection_by_exporter(values: &CaseValues<'_>) -> Option<Exp
 
     is_exporter.then(|| Explanation {
         facts: vec![
-            format!("inspection.body = {code}"),
-            format!("exporter.code = {code}"),
+            ("inspection.body".to_owned(), code.clone()),
+            ("exporter.code".to_owned(), code.clone()),
         ],
         en: format!("the inspection body is the exporter itself ({code})"),
         zh: format!("检测机构即出口企业本身（{code}）"),
@@ -53,8 +53,8 @@ pub(super) fn find_unproven_filing_renewal(values: &CaseValues<'_>) -> Option<Ex
 
     (claims_renewal && !is_recorded_by_officer && !is_documented).then(|| Explanation {
         facts: vec![
-            format!("registry.filing_valid_until = {registry_end}"),
-            format!("exporter.filing_valid_until = {claimed_end}"),
+            ("registry.filing_valid_until".to_owned(), registry_end.to_string()),
+            ("exporter.filing_valid_until".to_owned(), claimed_end.to_string()),
         ],
         en: format!("the filing ended on {registry_end} by the transfer, and ends on {claimed_end} by the exporter's word; a filing lasts one year"),
         zh: format!("转让登记所载备案有效期至{registry_end}，出口企业自报至{claimed_end}；备案有效期为一年"),

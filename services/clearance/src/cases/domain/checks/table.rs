@@ -141,7 +141,7 @@ fn find_placeholder_vin(values: &CaseValues<'_>) -> Option<Explanation> {
     let is_repetitive = characters.len() < MIN_DISTINCT_CHARACTERS;
     let is_placeholder = !vin.is_empty() && (has_only_digits || is_repetitive);
     is_placeholder.then(|| Explanation {
-        facts: vec![format!("vin = {vin}")],
+        facts: vec![("vin".to_owned(), vin.to_string())],
         en: format!("{vin} stands in the place of a VIN and is none"),
         zh: format!("{vin}为占位内容，并非车架号"),
     })
@@ -202,10 +202,10 @@ impl QuotedOdometerReading {
         }
     }
 
-    fn to_fact(&self) -> String {
-        format!(
-            "odometer {} {} = {}",
-            self.source_en, self.day, self.odometer
+    fn to_fact(&self) -> (String, String) {
+        (
+            format!("odometer {} {}", self.source_en, self.day),
+            self.odometer.clone(),
         )
     }
 }

@@ -4,7 +4,7 @@ use tongguan_vocabulary::{PartialDate, Vin};
 use uuid::Uuid;
 
 use super::reference::{ReferenceValues, SourcedValue};
-use super::{Difference, DocumentFault, Reconciliation, Severity};
+use super::{Difference, DifferenceKind, DocumentFault, Reconciliation, Severity};
 use crate::cases::domain::case::Case;
 use crate::cases::domain::document::Document;
 use crate::cases::domain::evidence::VehicleEvidence;
@@ -145,16 +145,16 @@ impl Reconciler {
             TextSimilarity::Same => return self.record_agreement(field),
             TextSimilarity::SameAfterNormalising => {
                 self.record_agreement(field);
-                let message = format!("{field} is the same, written differently");
+                let message = DifferenceKind::Spelling.to_message(field);
                 (Severity::Note, message)
             }
-            TextSimilarity::OtherScript => (
-                Severity::Warning,
-                format!("{field} is written in another script: a person must compare it"),
-            ),
-            TextSimilarity::Different => {
-                (severity_of_difference_in(field), format!("{field} differs"))
+            TextSimilarity::OtherScript => {
+                (Severity::Warning, DifferenceKind::Script.to_message(field))
             }
+            TextSimilarity::Different => (
+                severity_of_difference_in(field),
+                DifferenceKind::Value.to_message(field),
+            ),
         };
         let actual = ObservedValue {
             source,
@@ -187,12 +187,12 @@ impl Reconciler {
             && actual_date.first() <= expected_date.last();
         let (severity, message) = if overlap {
             self.record_agreement(field);
-            (
-                Severity::Note,
-                format!("{field} agrees as far as it is known; one of the two is less exact"),
-            )
+            (Severity::Note, DifferenceKind::Precision.to_message(field))
         } else {
-            (severity_of_difference_in(field), format!("{field} differs"))
+            (
+                severity_of_difference_in(field),
+                DifferenceKind::Value.to_message(field),
+            )
         };
 
         let expected = (source, expected_date.to_string());
@@ -214,7 +214,7 @@ impl Reconciler {
         if same {
             self.record_agreement(field);
         } else {
-            let message = format!("{field} differs");
+            let message = DifferenceKind::Value.to_message(field);
             self.record_difference(
                 field,
                 severity_of_difference_in(field),

@@ -6,6 +6,7 @@ use tongguan_answer::words::find_fact_label;
 use tongguan_api::clearance::v1::{Car, TaskKind};
 use tongguan_language::Language;
 use tongguan_rules::{Fact, Kind};
+use tongguan_vocabulary::stored_text::split_named_value;
 
 use super::proposed_codes::{ProposedCodes, propose_commodity_codes};
 use super::sets::ask_for_set;
@@ -315,7 +316,7 @@ pub(super) fn facts_behind_objections(car: &Car) -> BTreeSet<&str> {
     reasons
         .flat_map(|reason| &reason.facts)
         // A reason lists its facts as `name = value`.
-        .filter_map(|fact| fact.split_once(" = "))
+        .filter_map(|fact| split_named_value(fact))
         .map(|(name, _)| name)
         .filter(|name| name.starts_with("vehicle.") || name.starts_with("importer."))
         .filter(|name| !FACTS_OF_OTHER_PAGES.contains(name) && !car.lacks(TaskKind::Facts, name))
