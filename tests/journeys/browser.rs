@@ -47,6 +47,7 @@ impl Session {
         self.client
             .post(format!("{}{path}", self.origin))
             .header("cookie", &self.cookie)
+            .header("accept-language", self.language)
             .header("content-type", "application/x-www-form-urlencoded")
             .body(fields.to_owned())
             .send()

@@ -175,7 +175,17 @@ async fn jobs_stored_compressed_and_uncompressed_give_the_same_results() {
             let packed_rows = read_results(&test_server, &packed.name, short, language).await;
             let plain_rows = read_results(&test_server, &plain.name, short, language).await;
             assert_eq!(packed_rows.len(), listings.len());
-            for (packed_row, plain_row) in packed_rows.into_iter().zip(plain_rows) {
+            for (mut packed_row, plain_row) in packed_rows.into_iter().zip(plain_rows) {
+                // JSON rows lack the codes of violations, which older replicas could not read.
+                for violation in packed_row
+                    .problem
+                    .iter_mut()
+                    .flat_map(|problem| &mut problem.field_violations)
+                {
+                    assert_ne!(std::mem::take(&mut violation.reason), "");
+                    violation.arguments.clear();
+                }
+
                 let context = format!(
                     "row {} for {markets:?}, short {short}, {language:?}",
                     packed_row.row

@@ -45,6 +45,7 @@ macro_rules! on_own_installation {
 mod advice;
 mod corrections;
 mod expiry;
+mod form_mistakes;
 mod invoices;
 mod issued;
 mod papers;

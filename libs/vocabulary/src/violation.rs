@@ -42,6 +42,16 @@ impl FieldFault {
         )
     }
 
+    /// Makes it the fault of a missing value if `text` is empty. The description stays.
+    #[must_use]
+    pub fn or_required(self, text: &str) -> Self {
+        if text.is_empty() {
+            Self::required(self.description)
+        } else {
+            self
+        }
+    }
+
     /// Its kind.
     pub fn kind(&self) -> ViolationKind {
         self.kind

@@ -10,6 +10,7 @@ use tongguan_language::Language;
 
 use crate::answers::{AnswerKind, CarAnswerExt as _, MarketAnswerExt as _};
 use crate::api::{ApiError, GatewayClient};
+use crate::locale::Locale;
 use crate::texts::TEXTS;
 
 /// Maximum number of lists in the cache.
@@ -67,9 +68,14 @@ impl ListedCar {
     }
 }
 
-/// Explains why the API refused one car of a list. Its details are in English, so other languages get a translated summary
-/// first.
+/// Explains why the API refused one car of a list. Details that exist only in English follow a translated summary.
 fn describe_problem(problem: Problem, language: Language) -> String {
+    let locale = Locale::new(language);
+    let is_translated = |violation| locale.translate_fault(violation).is_some();
+    if !locale.is_english() && problem.field_violations.first().is_some_and(is_translated) {
+        return locale.describe_problem(&problem);
+    }
+
     let reason = problem
         .reason()
         .as_str_name()

@@ -45,4 +45,4 @@ pub(crate) use rights::{AgentMandate, ChangeAuthor, Permissions, VehicleParties}
 pub(crate) use scrapping::{ScrappingTable, ServiceLife};
 pub(crate) use transfer::Transfer;
 pub use vehicle::Vehicle;
-pub(crate) use vehicle::VehicleState;
+pub(crate) use vehicle::{MAX_TEMPORARY_PLATE_VALIDITY, VehicleState};

@@ -1,11 +1,12 @@
 //! Errors of the registry, and the gRPC status of each.
 
 use tongguan_api::common::v1::ErrorReason;
-use tongguan_rpc::{Failure, Invalid, PageTokenError, Violation, storage_error_code};
+use tongguan_rpc::{Failure, Invalid, PageTokenError, Violation, storage_error_code, violation};
 use tongguan_storage as storage;
-use tongguan_vocabulary::Vin;
+use tongguan_vocabulary::{FieldFault, Vin};
 use tonic::{Code, Status};
 
+use crate::domain::MAX_TEMPORARY_PLATE_VALIDITY;
 use crate::domain::{ChangeRefusal, SUPERVISE_SCOPE};
 
 /// Why the registry refused a request.
@@ -134,6 +135,7 @@ impl Failure for Error {
     fn violations(&self) -> Vec<Violation> {
         match self {
             Self::Invalid(invalid) => invalid.violations(),
+            Self::Refused(refusal) => Vec::from_iter(find_wrong_date(refusal)),
             _ => Vec::new(),
         }
     }
@@ -143,4 +145,26 @@ impl From<Error> for Status {
     fn from(error: Error) -> Self {
         tongguan_rpc::status(&error)
     }
+}
+
+/// The violation behind a refusal of a date that does not fit the vehicle's record.
+fn find_wrong_date(refusal: &ChangeRefusal) -> Option<Violation> {
+    let description = refusal.to_string();
+    Some(match refusal {
+        ChangeRefusal::TooEarly { date, registered } => violation(
+            "date",
+            FieldFault::before_registration(date, registered, description),
+        ),
+        ChangeRefusal::Future { date, today } => {
+            violation("date", FieldFault::in_future(date, today, description))
+        }
+        ChangeRefusal::BeforeEncumbrance { date, since } => {
+            violation("date", FieldFault::too_early(date, since, description))
+        }
+        ChangeRefusal::PlateTooLong { from, .. } => violation(
+            "transfer.temporary_plate_until",
+            FieldFault::too_late(*from + MAX_TEMPORARY_PLATE_VALIDITY, description),
+        ),
+        _ => return None,
+    })
 }

@@ -10,12 +10,14 @@ violation-too-short = The text is too short. Write more; the fewest characters a
 violation-too-many-bytes = The value is too large. Shorten it; the most bytes allowed: { $max }.
 violation-too-many = There are too many entries. Send at most { $max }.
 violation-wrong-count = The number of entries is { $count }. Send { $min } to { $max }.
+violation-limit-reached = With those on record, there would be more than the { $max } that are allowed.
 
 ## Numbers
 
 violation-not-a-number = This is not a number. Write digits, with a point before decimals.
 violation-ambiguous-number = { $value } can be read in two ways. Write the number without a comma.
 violation-negative = The value is negative. Use 0 or more.
+violation-not-positive = Use a number above 0 with at most two decimals, such as 9400.50.
 violation-too-large = The value is too large. Use at most { $max }.
 violation-out-of-range = The value is out of range. Use a value from { $min } to { $max }.
 violation-wrong-unit = The unit is missing, or does not fit this value. Use the unit of the field.
@@ -50,9 +52,10 @@ violation-invalid-timestamp = This is not a valid time. Use a form such as 2026-
 violation-no-such-day = { $value } is not in the calendar. Check day and month.
 violation-day-needed = { $value } names no day. Give year, month and day.
 violation-in-future = { $value } is in the future. Use { $today } (today in China) or an earlier day.
-violation-in-past = { $value } is in the past. Use { $today } (today in China) or a later day.
+violation-in-past = { $value } is in the past: today in China is { $today }. Compare it with the document; an expired one cannot be used.
 violation-too-early = { $value } is before { $other }, which cannot be. Check both dates.
 violation-too-late = This day is too late. Use { $latest } or an earlier day.
+violation-before-registration = { $value } is before the first registration on { $other }. Check both dates.
 violation-after-registration = { $value } is after the first registration on { $other }. Check both dates.
 violation-dates-out-of-order = These dates are in the wrong order: an arrival or an end cannot precede the start. Check them.
 
@@ -62,7 +65,7 @@ violation-contradictory = This contradicts another value that you entered. Corre
 violation-differs-from-registry = This differs from the registry. Compare it with the registration certificate.
 violation-not-declarable = Only evidence can establish this fact. Remove it from the declared facts.
 violation-unchanged = This value is on record already. Enter the corrected one.
-violation-unchangeable = This cannot be changed here any more. Ask the operator of this installation.
+violation-unchangeable = This cannot be changed here, because a licence, an authority or another company relies on it.
 violation-number-taken = This number is on record for something else. Compare it with the document.
 violation-contract-has-cars = This cannot change while the contract has cars.
 violation-file-missing = A required photograph or file is missing. Upload it.
@@ -81,7 +84,7 @@ violation-body-of-other-company = Another company invited this inspection body. 
 
 ## Licences
 
-violation-car-not-ready = The car whose VIN ends in { $vin_ending } is not ready for a licence on this day. Open the car to see why.
+violation-car-not-ready = The car whose VIN ends in { $vin_ending } cannot get a licence for this day. Check the day, and the car's open tasks and decisions, or form a batch without it.
 violation-car-in-batch = The car whose VIN ends in { $vin_ending } is in a licence batch already. Leave it out, or cancel that batch first.
 violation-car-does-not-fit-batch = The car whose VIN ends in { $vin_ending } needs another batch. A batch has one exporter, one destination, one commodity code, and one after-sales confirmation for each manufacturer.
 violation-car-deregistered = The car is deregistered. Its deregistration must be taken back first.
@@ -89,6 +92,8 @@ violation-wrong-quantity = The number of cars is { $count }, but the batch decla
 violation-licence-too-long = A licence is valid for at most six months, and not past 31 December. This one ends on { $latest } at the latest.
 violation-licence-ends-before-departure = The licence ends before the planned departure. Change the day in the contract, or cancel the batch and apply later.
 violation-other-declaration = Its licence was used with another declaration. If this car was on that declaration, report it with that number. If it stayed behind, it needs a new licence.
+violation-declaration-differs = The car was cleared under another declaration number. Use that number, or correct it first if it was mistyped.
+violation-exit-not-recorded = No exit is recorded, and the declaration number on record is not valid. Ask customs to record the exit or to correct the number.
 
 ## The last entry of an error that is too large
 

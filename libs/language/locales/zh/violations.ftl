@@ -10,12 +10,14 @@ violation-too-short = 内容过短，请至少填写 { $min } 个字符。
 violation-too-many-bytes = 内容过大，请缩减至 { $max } 字节以内。
 violation-too-many = 条目过多，最多可提交 { $max } 条。
 violation-wrong-count = 现有 { $count } 条，请提交 { $min } 至 { $max } 条。
+violation-limit-reached = 连同已有的记录，将超过 { $max } 条的上限。
 
 ## Numbers
 
 violation-not-a-number = 这不是数字，请用阿拉伯数字填写，小数用小数点。
 violation-ambiguous-number = { $value } 有两种读法，请去掉逗号，小数请用小数点。
 violation-negative = 数值不能为负，请填写 0 或更大的数。
+violation-not-positive = 请填写大于 0 的数，最多两位小数，例如 9400.50。
 violation-too-large = 数值过大，最大为 { $max }。
 violation-out-of-range = 数值超出范围，请填写 { $min } 至 { $max } 之间的值。
 violation-wrong-unit = 缺少单位，或单位与此项不符。请使用此项规定的单位。
@@ -50,9 +52,10 @@ violation-invalid-timestamp = 这不是有效的时间，请使用类似 2026-03
 violation-no-such-day = 日历中没有 { $value }，请核对月和日。
 violation-day-needed = { $value } 未精确到日，请填写年、月、日。
 violation-in-future = { $value } 是未来的日期，请填写 { $today }（中国当日）或更早的日期。
-violation-in-past = { $value } 已经过去，请填写 { $today }（中国当日）或更晚的日期。
+violation-in-past = { $value } 已经过去（中国当日为 { $today }）。请对照单证核对；已过期的单证不能使用。
 violation-too-early = { $value } 不能早于 { $other }，请核对这两个日期。
 violation-too-late = 日期过晚，请填写 { $latest } 或更早的日期。
+violation-before-registration = { $value } 早于初次登记日期 { $other }，请核对这两个日期。
 violation-after-registration = { $value } 晚于初次登记日期 { $other }，请核对这两个日期。
 violation-dates-out-of-order = 日期先后有误：抵达或结束不能早于启运或开始，请核对。
 
@@ -62,7 +65,7 @@ violation-contradictory = 此项与所填的其他内容矛盾，请核对后更
 violation-differs-from-registry = 此项与登记信息不一致，请对照登记证书核对。
 violation-not-declarable = 该事实只能由证据确定，请从申报的事实中删除。
 violation-unchanged = 所填内容与现有记录相同，请填写更正后的内容。
-violation-unchangeable = 此项已不能在此修改，请联系系统管理员。
+violation-unchangeable = 此项已涉及许可证、主管机关或其他企业，不能在此修改。
 violation-number-taken = 此号码已被其他记录使用，请对照单证核对。
 violation-contract-has-cars = 合同下已有车辆，此项不能修改。
 violation-file-missing = 缺少必需的照片或文件，请上传。
@@ -81,7 +84,7 @@ violation-body-of-other-company = 该检测机构由其他企业邀请。请另�
 
 ## Licences
 
-violation-car-not-ready = 车架号尾号 { $vin_ending } 的车辆当日不具备申领许可证的条件，请打开该车查看原因。
+violation-car-not-ready = 车架号尾号 { $vin_ending } 的车辆在该日期不具备许可条件。请核对日期及该车的待办事项和审核决定，或不含该车重新组批。
 violation-car-in-batch = 车架号尾号 { $vin_ending } 的车辆已在许可证批次中。请不选该车，或先取消该批次。
 violation-car-does-not-fit-batch = 车架号尾号 { $vin_ending } 的车辆须另行组批：同一批次的出口企业、目的国和商品编码须一致，每个生产企业只能有一份售后确认书。
 violation-car-deregistered = 该车已注销登记，须先撤回注销记录。
@@ -89,6 +92,8 @@ violation-wrong-quantity = 车辆数为 { $count } 辆，而批次申报 { $decl
 violation-licence-too-long = 许可证有效期最长 6 个月且不跨年，本证最迟到 { $latest }。
 violation-licence-ends-before-departure = 许可证在计划启运日之前到期。请修改合同的启运日期，或取消批次后择日申领。
 violation-other-declaration = 该车的许可证已用于另一份报关单。如果该车就在那份报关单上，请填写那个号码；如果未随行，须另行申领许可证。
+violation-declaration-differs = 该车已按另一报关单号通关。请填写该号码；如原号码录入有误，请先更正。
+violation-exit-not-recorded = 尚无出境记录，且已登记的报关单号无效。请联系海关登记出境或更正号码。
 
 ## The last entry of an error that is too large
 

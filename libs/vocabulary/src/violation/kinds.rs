@@ -63,11 +63,13 @@ violation_kinds! {
     TooManyBytes "TOO_MANY_BYTES" too_many_bytes(max);
     TooMany "TOO_MANY" too_many(max);
     WrongCount "WRONG_COUNT" wrong_count(count, min, max);
+    LimitReached "LIMIT_REACHED" limit_reached(max);
 
     // Numbers
     NotANumber "NOT_A_NUMBER" not_a_number();
     AmbiguousNumber "AMBIGUOUS_NUMBER" ambiguous_number(value);
     Negative "NEGATIVE" negative();
+    NotPositive "NOT_POSITIVE" not_positive();
     TooLarge "TOO_LARGE" too_large(max);
     OutOfRange "OUT_OF_RANGE" out_of_range(min, max);
     WrongUnit "WRONG_UNIT" wrong_unit();
@@ -103,6 +105,7 @@ violation_kinds! {
     InPast "IN_PAST" in_past(value, today);
     TooEarly "TOO_EARLY" too_early(value, other);
     TooLate "TOO_LATE" too_late(latest);
+    BeforeRegistration "BEFORE_REGISTRATION" before_registration(value, other);
     AfterRegistration "AFTER_REGISTRATION" after_registration(value, other);
     DatesOutOfOrder "DATES_OUT_OF_ORDER" dates_out_of_order();
 
@@ -136,6 +139,8 @@ violation_kinds! {
     LicenceTooLong "LICENCE_TOO_LONG" licence_too_long(latest);
     LicenceEndsBeforeDeparture "LICENCE_ENDS_BEFORE_DEPARTURE" licence_ends_before_departure();
     OtherDeclaration "OTHER_DECLARATION" other_declaration();
+    DeclarationDiffers "DECLARATION_DIFFERS" declaration_differs();
+    ExitNotRecorded "EXIT_NOT_RECORDED" exit_not_recorded();
 
     // The last entry of an error that is too large
     FurtherFaults "FURTHER_FAULTS" further_faults();

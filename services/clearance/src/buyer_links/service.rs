@@ -91,7 +91,7 @@ impl BuyerLinks {
             let description = format!("has more than {MAX_LINKS} links");
             return Err(Error::invalid_field(
                 "case_id",
-                FieldFault::too_many(MAX_LINKS, description),
+                FieldFault::limit_reached(MAX_LINKS, description),
             ));
         }
 

@@ -113,7 +113,7 @@ pub(crate) fn ensure_room_for_facts(
     let description = format!("would give the car more than {MAX_FACTS_OF_CAR} facts");
     Err(Error::invalid_field(
         field,
-        FieldFault::too_many(MAX_FACTS_OF_CAR, description),
+        FieldFault::limit_reached(MAX_FACTS_OF_CAR, description),
     ))
 }
 

@@ -233,7 +233,7 @@ impl Batch {
         let added_count = cases.iter().filter(|case| !is_in_batch(case)).count();
         let capacity = MAX_VEHICLES.min(self.declared_quantity as usize);
         if current_count + added_count > capacity {
-            problems.push(FieldFault::too_many(
+            problems.push(FieldFault::limit_reached(
                 capacity,
                 format!("the batch holds {current_count} of at most {capacity} vehicles, {added_count} more do not fit"),
             ));

@@ -92,6 +92,7 @@ console-document-named-odometer-explanation = explanation of the odometer readin
 
 console-service-reason = { $id ->
     [CORRECTION-UNCONFIRMED] This was changed after a submission. Attach a new document that shows it. Then an inspection body attests it, or an officer who did not make the change decides.
+    [CORRECTION-CONFIRMED] This was changed after a submission, and the change is confirmed.
    *[other] { $text }
 }
 
@@ -148,3 +149,4 @@ console-anomaly-open = See the reason and the review
 console-inspect-anew = Inspect the car again
 console-inspection-hand-over = The exporter needs the sealed report, and your body's sealed declaration of no violations. One declaration serves all cars.
 console-result-settled = Decided by an officer
+console-file-unreadable = The file cannot be read. Save the table as .xlsx without a password, and split a very large one.

@@ -20,7 +20,17 @@ pub(crate) fn read_violation(violation: &FieldViolation) -> Option<KnownViolatio
 impl Locale {
     /// What is wrong with a field; `None` if there are only words that the user cannot read.
     pub(crate) fn translate_fault(&self, violation: &FieldViolation) -> Option<String> {
+        /// Kinds whose English description tells more than their sentence.
+        const BROAD_KINDS: [ViolationKind; 5] = [
+            ViolationKind::CarNotReady,
+            ViolationKind::CarDoesNotFitBatch,
+            ViolationKind::Contradictory,
+            ViolationKind::Unchangeable,
+            ViolationKind::UrlNotAllowed,
+        ];
+
         read_violation(violation)
+            .filter(|known| !(self.is_english() && BROAD_KINDS.contains(&known.kind)))
             .and_then(|known| known.translate(self.language))
             .or_else(|| {
                 self.can_read(&violation.description)
@@ -32,6 +42,26 @@ impl Locale {
     pub(crate) fn describe_fault(&self, violation: &FieldViolation) -> String {
         self.translate_fault(violation)
             .unwrap_or_else(|| text!(self.language, "console-field-refused").to_owned())
+    }
+
+    /// The faults of a refused file. English ones stay, because nothing else would say what to change.
+    pub(crate) fn list_file_faults(&self, refusal: &ApiRefusal) -> Vec<String> {
+        if !refusal.fields.is_empty() {
+            let describe = |violation: &FieldViolation| {
+                self.translate_fault(violation)
+                    .unwrap_or_else(|| violation.description.clone())
+            };
+            return refusal.fields.iter().map(describe).collect();
+        }
+
+        let mut faults = vec![refusal.message.clone()];
+        if !self.can_read(&refusal.message) {
+            faults.insert(
+                0,
+                text!(self.language, "console-file-unreadable").to_owned(),
+            );
+        }
+        faults
     }
 
     /// True if the reason of a refusal tells the user more than its fields, which may be none.

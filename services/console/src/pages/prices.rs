@@ -113,14 +113,7 @@ impl<'a> PricesPage<'a> {
         let status = match error {
             ApiError::Refused(refusal) if refusal.status == 400 => {
                 self.costs = CostSheetFile::default();
-                self.faults = refusal
-                    .fields
-                    .into_iter()
-                    .map(|field| field.description)
-                    .collect();
-                if self.faults.is_empty() {
-                    self.faults.push(refusal.message);
-                }
+                self.faults = self.layout.locale.list_file_faults(&refusal);
                 StatusCode::BAD_REQUEST
             }
             ApiError::Refused(refusal) if refusal.status == 409 => {

@@ -89,7 +89,7 @@ pub(super) async fn receive_list(_: address::Lists, context: PageContext, body: 
     let job = match start_job(&context, file, &page.markets, &page.settings).await {
         Ok(job) => job,
         Err(ApiError::Refused(refusal)) if refusal.status == 400 => {
-            return Ok(show_refusal(page, refusal));
+            return Ok(show_refusal(page, &refusal));
         }
         Err(error) => return Err(error),
     };
@@ -166,7 +166,7 @@ async fn start_job(
 }
 
 /// Shows why a list was refused, with the settings that the gateway proposes for another try.
-fn show_refusal(mut page: UploadResultPage, refusal: ApiRefusal) -> http::Response<Body> {
+fn show_refusal(mut page: UploadResultPage, refusal: &ApiRefusal) -> http::Response<Body> {
     let proposed = refusal.metadata.get("query").map_or("", String::as_str);
     let proposals = form_urlencoded::parse(proposed.as_bytes()).map(|(name, value)| ListOption {
         name: name.into_owned(),
@@ -175,14 +175,7 @@ fn show_refusal(mut page: UploadResultPage, refusal: ApiRefusal) -> http::Respon
     });
     page.apply_proposed_settings(proposals.collect());
 
-    let details: Vec<String> = refusal
-        .fields
-        .into_iter()
-        .map(|field| field.description)
-        .filter(|description| !refusal.message.contains(description))
-        .collect();
-    page.problems.push(refusal.message);
-    page.problems.extend(details);
+    page.problems = page.layout.locale.list_file_faults(refusal);
 
     let mut response = render_page(&page);
     *response.status_mut() = StatusCode::BAD_REQUEST;

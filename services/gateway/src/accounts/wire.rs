@@ -106,10 +106,7 @@ pub(crate) fn parse_invitation_request(
         violations.credit_code("inspection_body", &request.inspection_body);
         let is_inspector = roles.contains(&Role::InspectionBody);
         violations.check(is_inspector, "inspection_body", || {
-            FieldFault::required_with(
-                "roles",
-                "must be given together with the role inspection_body",
-            )
+            FieldFault::contradictory("must be given together with the role inspection_body")
         });
     }
 

@@ -238,7 +238,7 @@ impl ReportValidator {
         if report.times.is_some_and(|(_, end)| end > latest) {
             errors.push(FieldError::new(
                 "end_time",
-                FieldFault::dates_out_of_order("is in the future"),
+                FieldFault::malformed("is in the future"),
             ));
         }
     }
@@ -314,7 +314,7 @@ impl ReportValidator {
             let text = "is before the first registration of the vehicle";
             return Err(Invalid(vec![to_report_violation(FieldError::new(
                 "date",
-                FieldFault::too_early(report.date, first_registered, text),
+                FieldFault::before_registration(report.date, first_registered, text),
             ))])
             .into());
         }

@@ -24,10 +24,12 @@ pub(super) fn decode_registration(
     let mut past_date = |name: &str, date| -> Option<PartialDate> {
         let field = format!("report.registration.{name}");
         let date = violations.optional_date(&field, date)?;
-        let is_past = tested_on.is_none_or(|day| date.first() <= day);
-        violations.check(is_past, &field, || {
-            FieldFault::dates_out_of_order(format!("{date} is after the day of the test"))
-        });
+        if let Some(day) = tested_on.filter(|day| date.first() > *day) {
+            violations.add(
+                field,
+                FieldFault::too_late(day, format!("{date} is after the day of the test")),
+            );
+        }
         Some(date)
     };
     let first_registered = past_date("first_registered", attested.first_registered);
@@ -36,8 +38,8 @@ pub(super) fn decode_registration(
     let use_nature = attested.use_nature;
     let is_letter = use_nature.len() <= 1 && USE_NATURES.contains(&use_nature);
     violations.check(is_letter, "report.registration.use_nature", || {
-        FieldFault::not_a_choice(
-            "A–U",
+        FieldFault::wrong_format(
+            "A",
             "must be one letter of GA/T 24, from A to U, such as A (non-operating)",
         )
     });

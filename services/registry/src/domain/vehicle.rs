@@ -19,7 +19,7 @@ use super::provenance::Provenance;
 use super::transfer::Transfer;
 
 /// Longest validity of the temporary plate that a vehicle gets with its transfer.
-const MAX_TEMPORARY_PLATE_VALIDITY: Duration = Duration::days(60);
+pub(crate) const MAX_TEMPORARY_PLATE_VALIDITY: Duration = Duration::days(60);
 
 /// State of a vehicle.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]

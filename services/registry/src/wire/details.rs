@@ -127,7 +127,10 @@ fn decode_certificate_fields(
     violations.check(
         nature.len() == 1 && USE_NATURES.contains(nature.as_str()),
         "use_nature",
-        || FieldFault::not_a_choice("A–U", "must be one letter from A to U (GA/T 24)"),
+        || {
+            FieldFault::wrong_format("A", "must be one letter from A to U (GA/T 24)")
+                .or_required(nature)
+        },
     );
     violations.check(
         vehicle
@@ -147,6 +150,7 @@ fn decode_certificate_fields(
             "K33",
             "must be a code of GA 802, such as K33, or its name on the certificate, such as 小型轿车",
         )
+        .or_required(code)
     });
 
     // The stages of stored vehicles may end with a line break.

@@ -138,7 +138,7 @@ impl Certificates {
                 if let Some(recorded) = recorded_declaration
                     && recorded != exit.declaration
                 {
-                    let problem = FieldFault::other_declaration(format!(
+                    let problem = FieldFault::declaration_differs(format!(
                         "declaration {recorded} cleared the car, not {}. If {recorded} was mistyped, correct it with CorrectDeclaration",
                         exit.declaration
                     ));
@@ -196,7 +196,7 @@ impl Certificates {
                     certificate_state.and_then(|state| find_doubt_about_exit(case, state))
                 {
                     return Err(Error::LicenceRule {
-                        problems: vec![FieldFault::unmet_condition(problem)],
+                        problems: vec![FieldFault::exit_not_recorded(problem)],
                     });
                 }
 

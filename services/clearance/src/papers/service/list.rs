@@ -405,9 +405,7 @@ fn classify_wrong_entry(
         ValueFormat::Text | ValueFormat::Place | ValueFormat::Colour => {
             FieldFault::too_long(MAX_TEXT_CHARACTERS, description)
         }
-        ValueFormat::Number | ValueFormat::Amount => {
-            FieldFault::wrong_format("9400.50", description)
-        }
+        ValueFormat::Number | ValueFormat::Amount => FieldFault::not_positive(description),
         ValueFormat::Date => FieldFault::wrong_format("2026-03-02", description),
         ValueFormat::Country => FieldFault::invalid_country(entry, description),
         ValueFormat::Currency => FieldFault::wrong_format("USD", description),

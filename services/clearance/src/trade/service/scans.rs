@@ -164,7 +164,7 @@ impl Trade {
             let description = format!("has more than {MAX_CARS} cars; name them in case_ids");
             return Err(Error::invalid_field(
                 "contract_id",
-                FieldFault::too_many(MAX_CARS, description),
+                FieldFault::limit_reached(MAX_CARS, description),
             ));
         }
         ids.sort_unstable();

@@ -93,6 +93,13 @@ pub(super) async fn save(_: address::Company, context: PageContext) -> Page {
     let request: SaveCompanyRequest = form.to_request_over(stored)?;
     match context.gateway.call(&request).await {
         Ok(_) => Ok(saved),
+        Err(ApiError::Refused(refusal)) if refusal.reason == "NOT_EXPORTER_OF_RECORD" => {
+            form.add_error(
+                "company.code",
+                text!(context.request.language, "exporter-company-other-code"),
+            );
+            Ok(render_form(&context, form, &stored_code))
+        }
         Err(ApiError::Refused(refusal)) => {
             form.show_refusal(&refusal);
             let shape = text!(context.request.language, "exporter-company-series-shape");

@@ -6,6 +6,8 @@ use tongguan_api::clearance::v1::licence_batch::State;
 use tongguan_api::clearance::v1::{
     LicenceBatch, ListLicenceBatchesRequest, RecordLicenceRequest, ReportLicenceRequest,
 };
+use tongguan_api::common::v1::FieldViolation;
+use tongguan_vocabulary::ViolationKind;
 
 use super::batches::{awaits_licence, batch_title, identify_submission, list_warnings};
 use super::licence_recorder::LicenceRecorder;
@@ -14,6 +16,7 @@ use super::with_success_notice;
 use crate::address::{self, Url};
 use crate::api::{ApiError, ApiRefusal};
 use crate::controls::{Control, Form, Shape};
+use crate::locale::read_violation;
 use crate::page::{Layout, redirect_to, render_page};
 use crate::pages::{Page, PageContext, validate_id};
 use crate::texts::text;
@@ -279,16 +282,40 @@ fn show_refusal(context: &PageContext, form: &mut Form, number_field: &str, refu
         return;
     }
 
+    // A wrong date causes further faults, so a shared field shows only its first, and hides those of the licence.
+    let mut wrong_fields = Vec::new();
     let mut faults_of_licence = Vec::new();
     for violation in &refusal.fields {
         let fault = locale.describe_fault(violation);
-        if SHARED_FIELDS.contains(&violation.field.as_str()) {
-            form.add_error(&violation.field, &fault);
-        } else if !faults_of_licence.contains(&fault) {
-            faults_of_licence.push(fault);
+        match find_shared_field(form, violation) {
+            Some(field) if !wrong_fields.contains(&field) => {
+                form.add_error(field, &fault);
+                wrong_fields.push(field);
+            }
+            None if !faults_of_licence.contains(&fault) => faults_of_licence.push(fault),
+            _ => {}
         }
     }
-    if !faults_of_licence.is_empty() {
+    if wrong_fields.is_empty() {
         form.add_error(number_field, &faults_of_licence.join(" "));
     }
+}
+
+/// The shared field that a violation is about. The API reports wrong dates as faults of the licence as a whole.
+fn find_shared_field(form: &Form, violation: &FieldViolation) -> Option<&'static str> {
+    let named = SHARED_FIELDS
+        .into_iter()
+        .find(|field| *field == violation.field);
+    named.or_else(|| {
+        let known = read_violation(violation)?;
+        match known.kind {
+            ViolationKind::LicenceTooLong => Some("valid_until"),
+            ViolationKind::InPast | ViolationKind::InFuture | ViolationKind::TooEarly => {
+                // An end that nobody entered follows from the day of issue.
+                let is_end = known.argument("value") == Some(form.value("valid_until"));
+                Some(if is_end { "valid_until" } else { "issued" })
+            }
+            _ => None,
+        }
+    })
 }

@@ -4,6 +4,7 @@ use tongguan_answer::words::make_name;
 use tongguan_api::clearance::v1::{Car, CarResult, ListCarsRequest, Stage};
 use tongguan_api::common::v1::{ErrorReason, Problem};
 use tongguan_api::google::r#type::Date;
+use tongguan_vocabulary::ViolationKind;
 
 use crate::api::{ApiError, refusal_error};
 use crate::locale::Locale;
@@ -209,11 +210,12 @@ pub(super) fn list_failures(cars: &[Car], results: &[CarResult], locale: &Locale
         .collect()
 }
 
-/// Explains why a step failed for one car. A refused date must be too early, because the form has already refused future ones.
+/// Explains why a step failed for one car.
 fn explain_problem(problem: &Problem, locale: &Locale) -> String {
     match problem.field_violations.as_slice() {
-        [violation] if violation.field == "date" && !locale.is_english() => {
-            text!(locale.language, "shipping-day-too-early").to_owned()
+        [violation] if violation.reason == ViolationKind::TooEarly.code() => {
+            let rule = text!(locale.language, "shipping-day-too-early");
+            format!("{rule} {}", locale.describe_fault(violation))
         }
         _ if problem.reason() == ErrorReason::CaseOpen => {
             text!(locale.language, "shipping-newer-case-open").to_owned()

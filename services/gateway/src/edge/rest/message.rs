@@ -170,7 +170,7 @@ impl JsonValidator {
                         let example = "is not a timestamp such as 2026-03-02T04:00:00Z";
                         self.violations.add(
                             path.to_string(),
-                            FieldFault::not_a_number(format!("is {value}, which {example}")),
+                            FieldFault::invalid_timestamp(format!("is {value}, which {example}")),
                         );
                     }
                     return;
@@ -195,7 +195,7 @@ impl JsonValidator {
             {
                 self.violations.add(
                     path.to_string(),
-                    FieldFault::malformed(describe_invalid_value(field, value, &error.to_string())),
+                    describe_invalid_value(field, value, &error.to_string()),
                 );
             }
         }
@@ -232,7 +232,7 @@ fn describe_unknown_field(message: &MessageDescriptor, name: &str) -> String {
 }
 
 /// Explains a wrong value to the person who typed it.
-fn describe_invalid_value(field: &FieldDescriptor, value: &Value, parse_error: &str) -> String {
+fn describe_invalid_value(field: &FieldDescriptor, value: &Value, parse_error: &str) -> FieldFault {
     const MAX_LISTED_VALUES: usize = 12;
     let is_numeric = !matches!(
         field.kind(),
@@ -243,22 +243,30 @@ fn describe_invalid_value(field: &FieldDescriptor, value: &Value, parse_error: &
         (Value::String(typed), _) if is_numeric => {
             let with_decimal_point = typed.trim().replace([',', '，'], ".");
             if with_decimal_point.parse::<f64>().is_ok() && with_decimal_point != *typed {
-                format!("is {value}, which is no number: write {with_decimal_point}")
+                FieldFault::not_a_number(format!(
+                    "is {value}, which is no number: write {with_decimal_point}"
+                ))
             } else {
-                format!("is {value}, which is no number")
+                FieldFault::not_a_number(format!("is {value}, which is no number"))
             }
         }
         (_, Kind::Enum(words)) if words.values().len() <= MAX_LISTED_VALUES => {
             let words: Vec<String> = words.values().map(|word| word.name().to_owned()).collect();
-            format!("is {value}; it takes {}", words.join(", "))
+            let choices = words.join(", ");
+            FieldFault::not_a_choice(&choices, format!("is {value}; it takes {choices}"))
         }
         (Value::String(_), Kind::Message(kind))
             if kind.full_name() == "google.protobuf.Duration" =>
         {
-            format!("is {value}, which is no duration such as 2s")
+            FieldFault::wrong_format("2s", format!("is {value}, which is no duration such as 2s"))
         }
-        (Value::Object(_) | Value::Array(_), _) => format!("cannot be read: {parse_error}"),
-        _ => format!("is {value}, which cannot be read: {parse_error}"),
+        (Value::Object(_) | Value::Array(_), _) => {
+            FieldFault::malformed(format!("cannot be read: {parse_error}"))
+        }
+        (_, Kind::Enum(_)) => {
+            FieldFault::unknown_value(format!("is {value}, which cannot be read: {parse_error}"))
+        }
+        _ => FieldFault::malformed(format!("is {value}, which cannot be read: {parse_error}")),
     }
 }
 
