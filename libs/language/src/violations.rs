@@ -13,7 +13,7 @@ use crate::{Language, Message, SHARED_TEXTS};
 /// A violation of the API whose kind this version knows.
 #[derive(Debug)]
 pub struct KnownViolation {
-    /// What is wrong.
+    /// The kind of the fault.
     pub kind: ViolationKind,
     arguments: HashMap<String, String>,
 }
@@ -37,7 +37,7 @@ impl KnownViolation {
         self.arguments.get(name).map(String::as_str)
     }
 
-    /// What is wrong and what to do; `None` if only the description can say that.
+    /// Describes the fault and its remedy. Returns `None` if the kind relies on its description, or an argument is missing.
     pub fn translate(&self, language: Language) -> Option<String> {
         if matches!(
             self.kind,

@@ -142,11 +142,7 @@ impl ValueDefinition {
                 "ten digits".to_owned(),
             ),
             ValueFormat::Choice => {
-                let choices: Vec<&str> = self
-                    .choices
-                    .iter()
-                    .map(|choice| choice.value.as_str())
-                    .collect();
+                let choices = self.list_choice_values();
                 (
                     choices.contains(&value),
                     format!("one of {}", choices.join(", ")),
@@ -159,6 +155,14 @@ impl ValueDefinition {
         } else {
             Err(format!("must be {allowed}"))
         }
+    }
+
+    /// The values that a user may choose from.
+    pub fn list_choice_values(&self) -> Vec<&str> {
+        self.choices
+            .iter()
+            .map(|choice| choice.value.as_str())
+            .collect()
     }
 }
 

@@ -9,6 +9,9 @@ use std::str::FromStr;
 
 use time::{Date, Month};
 
+pub(crate) const FIRST_YEAR: i64 = 1886;
+pub(crate) const LAST_YEAR: i64 = 2199;
+
 /// A Gregorian date known to the day, the month, or only the year.
 ///
 /// Years run from 1886 (the first motor vehicle) to 2199. The text form is ISO 8601 of the known
@@ -27,7 +30,7 @@ pub enum PartialDateError {
     #[error("{0:?} is not a date of the form YYYY, YYYY-MM or YYYY-MM-DD")]
     Shape(String),
     /// A year outside 1886–2199.
-    #[error("year {0} is outside 1886 to 2199")]
+    #[error("year {0} is outside {FIRST_YEAR} to {LAST_YEAR}")]
     Year(i64),
     /// A month or day the calendar does not have, or a day without a month.
     #[error("{year:04}-{month:02}-{day:02} is not in the calendar")]
@@ -44,9 +47,6 @@ pub enum PartialDateError {
 impl PartialDate {
     /// Builds from `google.type.Date` parts: a zero month or day means unknown.
     pub fn from_parts(year: i64, month: i64, day: i64) -> Result<Self, PartialDateError> {
-        const FIRST_YEAR: i64 = 1886;
-        const LAST_YEAR: i64 = 2199;
-
         if !(FIRST_YEAR..=LAST_YEAR).contains(&year) {
             return Err(PartialDateError::Year(year));
         }
@@ -125,7 +125,7 @@ impl PartialDate {
 impl From<Date> for PartialDate {
     fn from(date: Date) -> Self {
         Self {
-            year: date.year().clamp(1886, 2199) as u16,
+            year: i64::from(date.year()).clamp(FIRST_YEAR, LAST_YEAR) as u16,
             month: u8::from(date.month()),
             day: date.day(),
         }

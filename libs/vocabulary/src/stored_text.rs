@@ -68,19 +68,19 @@ pub fn split_refused_field(text: &str) -> Option<(&str, &str)> {
 /// The brackets in which the facts of a car follow the text of a rule.
 #[derive(Debug, Clone, Copy)]
 pub struct FactBrackets {
-    /// What precedes the facts.
+    /// The opening bracket, with any space before it.
     pub opening: &'static str,
-    /// What ends the text.
+    /// The closing bracket, which ends the text.
     pub closing: char,
 }
 
 impl FactBrackets {
-    /// Those of the English text.
+    /// The brackets of an English text.
     pub const ENGLISH: Self = Self {
         opening: " [",
         closing: ']',
     };
-    /// Those of the Chinese text.
+    /// The brackets of a Chinese text.
     pub const CHINESE: Self = Self {
         opening: "【",
         closing: '】',

@@ -1,4 +1,4 @@
-//! What is wrong with a field: a kind with arguments, beside an English description that no program reads.
+//! The fault of a field. Programs read its kind and its arguments; its English description is only for people.
 
 mod kinds;
 
@@ -8,6 +8,7 @@ use std::num::ParseIntError;
 use std::str::ParseBoolError;
 
 pub use self::kinds::ViolationKind;
+use crate::partial_date::{FIRST_YEAR, LAST_YEAR};
 use crate::{CountryError, Doubt, PartialDateError, TenantError, VinError};
 
 /// The fault of one value. Each [`ViolationKind`] has a constructor, such as [`FieldFault::too_long`].
@@ -86,7 +87,7 @@ impl From<PartialDateError> for FieldFault {
         let description = error.to_string();
         match error {
             PartialDateError::Shape(text) => Self::invalid_date(text, description),
-            PartialDateError::Year(_) => Self::out_of_range(1886, 2199, description),
+            PartialDateError::Year(_) => Self::out_of_range(FIRST_YEAR, LAST_YEAR, description),
             PartialDateError::Calendar { year, month, day } => {
                 Self::no_such_day(format!("{year:04}-{month:02}-{day:02}"), description)
             }

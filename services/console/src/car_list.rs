@@ -7,6 +7,7 @@ use tongguan_answer::{AnswerOrder, AnswerRank};
 use tongguan_api::common::v1::{CarAnswer, MarketAnswer, Problem};
 use tongguan_api::gateway::v1::{ReadReadinessResultsRequest, ReadinessRow};
 use tongguan_language::Language;
+use tongguan_rpc::reason_name;
 
 use crate::answers::{AnswerKind, CarAnswerExt as _, MarketAnswerExt as _};
 use crate::api::{ApiError, GatewayClient};
@@ -76,10 +77,7 @@ fn describe_problem(problem: Problem, language: Language) -> String {
         return locale.describe_problem(&problem);
     }
 
-    let reason = problem
-        .reason()
-        .as_str_name()
-        .trim_start_matches("ERROR_REASON_");
+    let reason = reason_name(problem.reason());
     let particulars = match problem.field_violations.first() {
         Some(violation) => format!("{}: {}", violation.field, violation.description),
         None => problem.message,

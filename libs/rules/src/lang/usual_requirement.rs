@@ -5,7 +5,7 @@ use tongguan_facts::{EMISSION_STANDARD, Fact};
 
 use super::check::dotted_name;
 
-/// What the first condition of a requirement asks for.
+/// A common form of the first condition of a requirement.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub enum UsualRequirement {
     /// The steering wheel is on the left.

@@ -226,7 +226,7 @@ pub struct Rule {
     pub exempt: Option<String>,
     /// The requirement, as written; `None` if the rule only requires documents or is not expressible.
     pub require: Option<String>,
-    /// What `require` asks for, if it has one of the usual forms.
+    /// The form of `require`; `None` unless it is a common one.
     #[serde(skip)]
     pub usual_requirement: Option<UsualRequirement>,
     /// Other interpretations of `require`, as written.

@@ -7,7 +7,7 @@ use super::FieldFault;
 /// Declares each kind with its code, and a constructor of [`FieldFault`] that takes its arguments and the description.
 macro_rules! violation_kinds {
     ($($kind:ident $code:literal $constructor:ident($($argument:ident),*);)*) => {
-        /// What is wrong with a field, for programs and for translations.
+        /// The kind of a fault. Programs act on it, and it selects the translation.
         #[derive(Debug, Clone, Copy, PartialEq, Eq)]
         pub enum ViolationKind {
             $(#[doc = concat!("`", $code, "`")] $kind,)*

@@ -2,6 +2,7 @@
 
 use tongguan_api::common::v1::{FieldViolation, Problem};
 use tongguan_language::violations::KnownViolation;
+use tongguan_rpc::reason_name;
 use tongguan_vocabulary::ViolationKind;
 
 use super::Locale;
@@ -18,7 +19,7 @@ pub(crate) fn read_violation(violation: &FieldViolation) -> Option<KnownViolatio
 }
 
 impl Locale {
-    /// What is wrong with a field; `None` if there are only words that the user cannot read.
+    /// Describes the fault of a field in the user's language. Returns `None` if no such text exists.
     pub(crate) fn translate_fault(&self, violation: &FieldViolation) -> Option<String> {
         /// Kinds whose English description tells more than their sentence.
         const BROAD_KINDS: [ViolationKind; 5] = [
@@ -38,7 +39,7 @@ impl Locale {
             })
     }
 
-    /// What is wrong with a field, or else a general sentence.
+    /// Like [`Self::translate_fault`], but falls back to a general sentence.
     pub(crate) fn describe_fault(&self, violation: &FieldViolation) -> String {
         self.translate_fault(violation)
             .unwrap_or_else(|| text!(self.language, "console-field-refused").to_owned())
@@ -74,10 +75,7 @@ impl Locale {
 
     /// Explains in the user's language why a bulk request failed for one car. The gateway does not translate such problems.
     pub(crate) fn describe_problem(&self, problem: &Problem) -> String {
-        let reason = problem
-            .reason()
-            .as_str_name()
-            .trim_start_matches("ERROR_REASON_");
+        let reason = reason_name(problem.reason());
         let headline = TEXTS
             .for_code("refusal", reason)
             .map_or(text!(self.language, "console-refused"), |message| {

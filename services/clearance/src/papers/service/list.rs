@@ -411,12 +411,7 @@ fn classify_wrong_entry(
         ValueFormat::Currency => FieldFault::wrong_format("USD", description),
         ValueFormat::CommodityCode => FieldFault::invalid_commodity_code(description),
         ValueFormat::Choice => {
-            let choices: Vec<&str> = definition
-                .choices
-                .iter()
-                .map(|choice| choice.value.as_str())
-                .collect();
-            FieldFault::not_a_choice(choices.join(", "), description)
+            FieldFault::not_a_choice(definition.list_choice_values().join(", "), description)
         }
     }
 }
