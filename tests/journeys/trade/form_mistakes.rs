@@ -9,7 +9,8 @@ use crate::browser::Session;
 
 on_own_installation!(
     each_mistake_gets_its_own_chinese_sentence_at_its_field,
-    reference_lists_the_code_that_a_refusal_names
+    reference_lists_the_code_that_a_refusal_names,
+    second_entry_of_a_vin_says_that_its_values_were_not_saved
 );
 
 const NEW_CAR: &str = "vehicle.vin=LSVTGD014N0000001&vehicle.brand=远行&vehicle.model=YX7150&vehicle.first_registered=2022-06-01\
@@ -106,4 +107,22 @@ async fn reference_lists_the_code_that_a_refusal_names(settings: Settings) {
     let kinds = reference["x-violation-catalogue"].as_array().unwrap();
     let kind = kinds.iter().find(|kind| kind["reason"] == "VIN_LENGTH");
     assert_eq!(kind.unwrap()["arguments"][0], "count");
+}
+
+async fn second_entry_of_a_vin_says_that_its_values_were_not_saved(settings: Settings) {
+    let office = Office::open(settings).await;
+    let token = office.server.token_of(Role::Exporter, EXPORTER);
+    let clerk = Session::sign_in(&office.server.address, &token).await;
+    let form = format!(
+        "vin:as_stamped=1&sale:contract={}&{NEW_CAR}",
+        office.contract_id
+    );
+    clerk.post("/console/cars/new", &form).await;
+
+    let response = clerk
+        .post("/console/cars/new", &format!("vehicle.model=YX7200&{form}"))
+        .await;
+
+    let next_page = response.headers()["location"].to_str().unwrap();
+    assert!(next_page.contains("done=registered-before"), "{next_page}");
 }

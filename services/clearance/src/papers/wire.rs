@@ -129,7 +129,7 @@ pub(crate) fn decode_attach_scan_request(
     let print_number = decode_print_number(&mut violations, "print_number", &request.print_number);
     let sha256 = decode_hash(&mut violations, &request.sha256);
     violations.check(request.sealed, "sealed", || {
-        FieldFault::malformed("must be true: have the paper sealed by its issuer, then scan it")
+        FieldFault::required("must be true: have the paper sealed by its issuer, then scan it")
     });
     if !request.service_outlets.is_empty() {
         check_count(

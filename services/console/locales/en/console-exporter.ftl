@@ -535,3 +535,4 @@ exporter-details-drive-hint = The proposed commodity code depends on it.
 exporter-details-proposal-later = A proposal needs the other values on this page.
 exporter-take-on-lacking = Only for the cars that lack it ({ $count }): { $cars }
 exporter-company-other-code = This is not the code of the company that you signed in for. Compare it with the business licence.
+exporter-done-registered-before = This VIN was already registered, so the car keeps its stored data. The vehicle data that you entered was not saved: check the car, and correct it if needed.

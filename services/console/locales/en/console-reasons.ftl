@@ -149,4 +149,4 @@ console-anomaly-open = See the reason and the review
 console-inspect-anew = Inspect the car again
 console-inspection-hand-over = The exporter needs the sealed report, and your body's sealed declaration of no violations. One declaration serves all cars.
 console-result-settled = Decided by an officer
-console-file-unreadable = The file cannot be read. Save the table as .xlsx without a password, and split a very large one.
+console-file-unreadable = The file cannot be read. It may be empty, damaged, protected by a password or too large.

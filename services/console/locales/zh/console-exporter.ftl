@@ -535,3 +535,4 @@ exporter-details-drive-hint = 用于建议商品编码。
 exporter-details-proposal-later = 将按本页所填信息建议。
 exporter-take-on-lacking = 仅用于未填写的 { $count } 辆：{ $cars }
 exporter-company-other-code = 此代码与您登录账号所属企业的代码不一致，请对照营业执照核对。
+exporter-done-registered-before = 该车架号此前已登记，车辆沿用已有信息。本次填写的车辆信息未保存，请核对并按需更正。

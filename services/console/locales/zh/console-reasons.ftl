@@ -165,4 +165,4 @@ console-anomaly-open = 查看原因和复核
 console-inspect-anew = 重新检测
 console-inspection-hand-over = 请将盖章的检测报告和检测机构自我声明交给出口企业。一份声明可用于所有车辆。
 console-result-settled = 已审核
-console-file-unreadable = 无法读取该文件。请将表格另存为不带密码的 .xlsx 文件；文件过大时请拆分。
+console-file-unreadable = 无法读取该文件。文件可能为空、已损坏、设有密码或过大。

@@ -235,10 +235,22 @@ impl ReportValidator {
         }
 
         let latest = self.clock_and_ids.clock.now() + MAX_CLOCK_SKEW;
-        if report.times.is_some_and(|(_, end)| end > latest) {
+        if let Some((_, end)) = report.times
+            && end > latest
+        {
+            let today = self.clock_and_ids.clock.today_in_china();
+            let local_end = end
+                .checked_to_offset(time::macros::offset!(+8))
+                .unwrap_or(end);
+            let value = format!(
+                "{} {:02}:{:02}",
+                local_end.date(),
+                local_end.hour(),
+                local_end.minute()
+            );
             errors.push(FieldError::new(
                 "end_time",
-                FieldFault::malformed("is in the future"),
+                FieldFault::in_future(value, today, "is in the future"),
             ));
         }
     }

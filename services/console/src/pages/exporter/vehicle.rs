@@ -59,9 +59,12 @@ pub(super) async fn add_car(_: address::NewCar, context: PageContext) -> Page {
         price: form.value(PRICE).to_owned(),
         ..Default::default()
     };
+    let mut outcome = BulkActionOutcome::new(context.request.language);
     match context.post_idempotent_change(&request).await {
         // A car that is registered already is taken on with its stored data.
-        Err(ApiError::Refused(refusal)) if refusal.reason == "VIN_TAKEN" => {}
+        Err(ApiError::Refused(refusal)) if refusal.reason == "VIN_TAKEN" => {
+            outcome = outcome.with_notice_for("registered-before");
+        }
         Err(ApiError::Refused(refusal)) => {
             form.show_refusal(&refusal);
             return Ok(render_new_form(&context, form));
@@ -73,7 +76,6 @@ pub(super) async fn add_car(_: address::NewCar, context: PageContext) -> Page {
         contract_id: form.value(CONTRACT).to_owned(),
         cars: vec![car],
     };
-    let mut outcome = BulkActionOutcome::new(context.request.language);
     outcome
         .post_batch_and_record_results(&context, &cars)
         .await?;

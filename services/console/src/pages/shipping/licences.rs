@@ -282,7 +282,18 @@ fn show_refusal(context: &PageContext, form: &mut Form, number_field: &str, refu
         return;
     }
 
-    // A wrong date causes further faults, so a shared field shows only its first, and hides those of the licence.
+    // A wrong date causes further faults, so a shared field shows only its first.
+    let has_wrong_date = refusal.fields.iter().any(|violation| {
+        matches!(
+            find_shared_field(form, violation),
+            Some("issued" | "valid_until")
+        )
+    });
+    let follows_from_date = |violation| {
+        has_wrong_date
+            && read_violation(violation)
+                .is_some_and(|known| known.kind == ViolationKind::LicenceEndsBeforeDeparture)
+    };
     let mut wrong_fields = Vec::new();
     let mut faults_of_licence = Vec::new();
     for violation in &refusal.fields {
@@ -292,11 +303,12 @@ fn show_refusal(context: &PageContext, form: &mut Form, number_field: &str, refu
                 form.add_error(field, &fault);
                 wrong_fields.push(field);
             }
+            None if follows_from_date(violation) => {}
             None if !faults_of_licence.contains(&fault) => faults_of_licence.push(fault),
             _ => {}
         }
     }
-    if wrong_fields.is_empty() {
+    if !faults_of_licence.is_empty() {
         form.add_error(number_field, &faults_of_licence.join(" "));
     }
 }
