@@ -63,3 +63,30 @@ pub async fn release(database: &Database, lease: &Lease, now: OffsetDateTime) ->
         .execute(pool))?;
     Ok(())
 }
+
+/// The names of the leases that other owners hold. Unlike a claim, this waits for no lock.
+pub async fn list_held_by_others(
+    database: &Database,
+    owner: &str,
+    now: OffsetDateTime,
+) -> Result<Vec<String>> {
+    const SQL: &str = "select name from leases where until_at >= $2 and owner <> $1";
+
+    Ok(on!(database, |pool| sqlx::query_scalar(SQL)
+        .bind(owner)
+        .bind(Instant(now))
+        .fetch_all(pool)
+        .await)?)
+}
+
+/// Deletes the leases whose names begin with `prefix` and that ended before this time. A deleted lease starts again at the
+/// first epoch, so the writes that it guards need a check of their own.
+pub async fn delete_ended(database: &Database, prefix: &str, before: OffsetDateTime) -> Result<()> {
+    const SQL: &str = "delete from leases where substr(name, 1, length($1)) = $1 and until_at < $2";
+
+    execute!(database, |pool| sqlx::query(SQL)
+        .bind(prefix)
+        .bind(Instant(before))
+        .execute(pool))?;
+    Ok(())
+}

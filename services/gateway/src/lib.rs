@@ -138,7 +138,7 @@ pub fn serve<'a>(
             tasks: tasks.clone(),
             wake: Arc::default(),
         };
-        tasks.spawn("readiness jobs", jobs.clone().run_worker(tasks.stopping()));
+        tasks.spawn("readiness jobs", jobs.clone().run_workers(tasks.stopping()));
 
         let key = load_configured_key(&config.webhook_key, config.webhook_key_file.as_deref())?;
         let old_keys = load_older_keys(&config.webhook_old_key, &config.webhook_old_key_files)?;

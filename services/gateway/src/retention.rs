@@ -77,6 +77,7 @@ impl RetentionWorker {
     }
 
     async fn delete_old_jobs(&self, stopping: &CancellationToken) -> Result<(), Error> {
+        self.jobs.delete_ended_leases(self.clock.now()).await?;
         if let Some(before) = self.retention_cutoff(self.keep_jobs_days) {
             while !stopping.is_cancelled() && self.jobs.delete_old_job_rows(before).await? {}
         }

@@ -1,4 +1,4 @@
-//! Readiness jobs: accepts cars, checks them with one worker at a time, and returns the answers.
+//! Readiness jobs: accepts cars, checks them in the background, and returns the answers.
 
 mod blocks;
 mod lists;
@@ -16,7 +16,7 @@ use tokio::sync::Notify;
 use tokio_util::sync::CancellationToken;
 use tongguan_access::Caller;
 use tongguan_rpc::Tasks;
-use tongguan_storage::{IdempotentRequest, StorageFormat, lease, lease::Lease};
+use tongguan_storage::{IdempotentRequest, StorageFormat, lease::Lease};
 use tongguan_vocabulary::{ClockAndIds, Tenant};
 use uuid::Uuid;
 
@@ -24,19 +24,17 @@ use crate::Error;
 use crate::idempotency::IdempotencyKey;
 use crate::readiness::domain::{AnswerOptions, CheckedRow, Job, JobUploadPart};
 use crate::readiness::service::{CheckedCar, ReadinessService};
-use crate::readiness::store::{JobStore, NewJob, RowToRetry};
+use crate::readiness::store::{ClaimedJob, JobStore, NewJob, RowToRetry};
 use crate::readiness::wire::jobs as wire;
 use crate::rights::owner_key;
 use crate::store::release_lease;
 
 /// Cars per round. A round must be far shorter than the lease.
 const CARS_PER_ROUND: u32 = 128;
-/// Validity of the lease without a renewal.
-const LEASE_DURATION: time::Duration = time::Duration::seconds(60);
 /// Time limit for each car of a job. Nobody waits for the answer, and a round of a busy hour still ends within the lease.
 const CAR_TIMEOUT: Duration = Duration::from_secs(5);
-/// Name of the lease for which all replicas compete.
-const LEASE_NAME: &str = "readiness-jobs";
+/// Jobs that one process works on at the same time, so that a slow round of one job does not hold up the others.
+const WORKERS: usize = 2;
 
 /// The use cases of jobs. Cheap to clone.
 #[derive(Clone)]
@@ -159,14 +157,25 @@ impl JobService {
         Ok(job)
     }
 
-    /// Runs until the process stops. One replica works at a time; the others look for work each second.
-    pub(crate) async fn run_worker(self, stopping: CancellationToken) {
-        let owner = self.clock_and_ids.ids.next().to_string();
+    /// Works on jobs until the process stops.
+    pub(crate) async fn run_workers(self, stopping: CancellationToken) {
+        let process = self.clock_and_ids.ids.next();
+        let workers =
+            (0..WORKERS).map(|number| self.run_worker(format!("{process}/{number}"), &stopping));
+        futures::future::join_all(workers).await;
+    }
+
+    /// An idle worker looks for work each second, because the jobs of other replicas do not wake it.
+    async fn run_worker(&self, owner: String, stopping: &CancellationToken) {
+        let mut last_tenant = None;
         while !stopping.is_cancelled() {
-            let made_progress = self.check_next_cars(&owner).await.unwrap_or_else(|error| {
-                tracing::warn!(%error, "cannot process readiness jobs; retrying");
-                false
-            });
+            let made_progress = self
+                .run_round(&owner, &mut last_tenant)
+                .await
+                .unwrap_or_else(|error| {
+                    tracing::warn!(%error, "cannot process readiness jobs; retrying");
+                    false
+                });
             if !made_progress {
                 tokio::select! {
                     () = self.wake.notified() => {}
@@ -175,30 +184,37 @@ impl JobService {
                 }
             }
         }
-
-        let now = self.clock_and_ids.clock.now();
-        release_lease(self.store.database(), LEASE_NAME, &owner, now).await;
     }
 
-    /// Does one round of the oldest runnable job: checks its next cars, or retries those left incomplete. Returns false if
-    /// there is no work, or another replica holds the lease.
-    async fn check_next_cars(&self, lease_owner: &str) -> Result<bool, Error> {
-        let now = self.clock_and_ids.clock.now();
-        let Some((tenant, job)) = self.store.next_runnable_job(now).await? else {
-            return Ok(false);
-        };
-        let Some(lease) = lease::claim(
-            self.store.database(),
-            LEASE_NAME,
-            lease_owner,
-            now,
-            LEASE_DURATION,
-        )
-        .await?
+    /// Leases the job whose turn it is, and does one round of it. Returns false if there was nothing to do.
+    async fn run_round(
+        &self,
+        owner: &str,
+        last_tenant: &mut Option<Tenant>,
+    ) -> Result<bool, Error> {
+        let clock = &self.clock_and_ids.clock;
+        let Some(claimed) = self
+            .store
+            .claim_next_job(owner, last_tenant.as_ref(), clock.now())
+            .await?
         else {
             return Ok(false);
         };
+        let tenant = last_tenant.insert(claimed.tenant.clone());
+        let job_id = claimed.job.id;
+        let lease_name = claimed.lease.name.clone();
 
+        let result = self.check_next_cars(claimed, owner).await;
+        release_lease(self.store.database(), &lease_name, owner, clock.now()).await;
+        if result.is_err() {
+            self.store.postpone_job(tenant, job_id, clock.now()).await?;
+        }
+        result
+    }
+
+    /// Checks the next cars of a job, or retries those left incomplete. Returns true if there were any.
+    async fn check_next_cars(&self, claimed: ClaimedJob, lease_owner: &str) -> Result<bool, Error> {
+        let ClaimedJob { tenant, job, lease } = claimed;
         if job.packed {
             return self
                 .check_next_blocks(lease, lease_owner, &tenant, &job)

@@ -3,9 +3,11 @@
 mod blocks;
 pub(crate) mod compression;
 mod job_row;
+mod queue;
 mod rerun;
 
 pub(crate) use self::blocks::CheckedBlock;
+pub(crate) use queue::ClaimedJob;
 
 use serde_json::{Map, Value};
 use sqlx::QueryBuilder;
@@ -230,27 +232,6 @@ impl JobStore {
             .fetch_all(pool)
             .await)?;
         Ok(rows)
-    }
-
-    /// Returns the oldest job with cars to check, from any tenant. Only the worker may call this.
-    pub(crate) async fn next_runnable_job(
-        &self,
-        now: OffsetDateTime,
-    ) -> Result<Option<(Tenant, Job)>, Error> {
-        const SQL: &str = select_jobs!(
-            "where state = 'running' and (done_count < row_count or retry_at <= $1)
-             order by updated_at
-             limit 1"
-        );
-
-        let row: Option<JobRow> = on!(&self.db, |pool| sqlx::query_as(SQL)
-            .bind(Instant(now))
-            .fetch_optional(pool)
-            .await)?;
-        let Some(row) = row else { return Ok(None) };
-
-        let tenant = parse_tenant("readiness_jobs.tenant_id", &row.tenant_id)?;
-        Ok(Some((tenant, row.try_into()?)))
     }
 
     /// Returns the next cars without an answer, of a job that is not packed.
@@ -563,7 +544,9 @@ impl JobStore {
             where tenant_id = $1 and job_id = $2 and incomplete = $3";
 
         transaction!(self.db, Error, |tx| {
-            let Some(current) = lock_running_job(tx, lease, tenant, job.id).await? else {
+            let current = lock_running_job(tx, lease, tenant, job.id).await?;
+            // Rows that another worker has answered meanwhile may need a retry of their own.
+            let Some(current) = current.filter(|current| current.done == job.done) else {
                 return Ok(());
             };
 

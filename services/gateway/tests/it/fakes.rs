@@ -76,6 +76,23 @@ impl FakeService {
         self
     }
 
+    /// Answers `method` with an empty message, but not before `gate` is closed.
+    pub(crate) fn answers_when_closed(
+        mut self,
+        method: &str,
+        gate: Arc<tokio::sync::Semaphore>,
+    ) -> Self {
+        let handler: Handler = Arc::new(move |_, _| {
+            let gate = gate.clone();
+            Box::pin(async move {
+                let _closed = gate.acquire().await;
+                Ok(vec![Vec::new()])
+            })
+        });
+        self.handlers.insert(method.to_owned(), handler);
+        self
+    }
+
     /// Never answers `method`.
     pub(crate) fn never_answers(mut self, method: &str) -> Self {
         self.handlers.insert(

@@ -77,7 +77,7 @@ pub(crate) async fn wait_until_done(env: &TestEnv, job: &str) -> pb::ReadinessJo
     }
 }
 
-async fn read_rows(env: &TestEnv, job: &str, first_row: u64) -> Vec<pb::ReadinessRow> {
+pub(crate) async fn read_rows(env: &TestEnv, job: &str, first_row: u64) -> Vec<pb::ReadinessRow> {
     let request = pb::ReadReadinessResultsRequest {
         job: job.to_owned(),
         first_row,

@@ -15,6 +15,7 @@ mod exporters;
 mod fakes;
 mod file_routes;
 mod grpc;
+mod job_leases;
 mod jobs;
 mod json;
 mod list_jobs;

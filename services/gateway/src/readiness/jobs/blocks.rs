@@ -4,10 +4,10 @@ use std::pin::pin;
 use std::time::Duration;
 
 use futures::{StreamExt as _, TryStreamExt as _, stream};
-use tongguan_storage::lease::{self, Lease};
+use tongguan_storage::lease::Lease;
 use tongguan_vocabulary::Tenant;
 
-use super::{JobService, LEASE_DURATION, LEASE_NAME};
+use super::JobService;
 use crate::Error;
 use crate::readiness::domain::{CheckedRow, Job};
 use crate::readiness::store::CheckedBlock;
@@ -156,7 +156,7 @@ impl JobService {
                 done = &mut work => return Ok(Some((lease, done))),
                 () = tokio::time::sleep(LEASE_RENEW_INTERVAL) => {
                     let now = self.clock_and_ids.clock.now();
-                    let renewed = lease::claim(self.store.database(), LEASE_NAME, lease_owner, now, LEASE_DURATION);
+                    let renewed = self.store.claim_lease(&lease.name, lease_owner, now);
                     let Some(renewed) = renewed.await? else { return Ok(None) };
                     lease = renewed;
                 }

@@ -13,7 +13,7 @@ use crate::readiness::domain::{Job, JobBasis, JobState, UploadedListInfo};
 macro_rules! select_jobs {
     ($conditions:literal) => {
         concat!(
-            "select tenant_id, id, markets, state, open, packed, row_count, done_count, refused_count, incomplete_count,
+            "select id, markets, state, open, packed, row_count, done_count, refused_count, incomplete_count,
                     retry_at, list_origin, own_exporter, basis, created_at, updated_at
              from readiness_jobs ",
             $conditions
@@ -24,7 +24,6 @@ pub(super) use select_jobs;
 
 #[derive(sqlx::FromRow)]
 pub(super) struct JobRow {
-    pub(super) tenant_id: String,
     id: Uuid,
     markets: Json<Vec<String>>,
     state: String,
