@@ -44,6 +44,10 @@ pub(crate) fn is_identical(left: Decimal, right: Decimal) -> bool {
 
 /// Rounds to a whole number, halves away from zero. Like [`compare`], it spares [`Decimal`] a step for each digit.
 pub(crate) fn round_to_whole(number: Decimal) -> Decimal {
+    if number.scale() == 0 && number.is_sign_positive() {
+        return number;
+    }
+
     let divisor = POWERS_OF_TEN[number.scale() as usize];
     let half = divisor / 2 * number.mantissa().signum();
     Decimal::from_i128_with_scale((number.mantissa() + half) / divisor, 0)

@@ -397,7 +397,7 @@ pub(crate) fn date_as_yyyymmdd(day: Date) -> Decimal {
 }
 
 /// The age in years. It is a whole number on an anniversary, and a half on the day six months later.
-fn age_in_years(manufactured: Date, day: Date) -> Decimal {
+pub(crate) fn age_in_years(manufactured: Date, day: Date) -> Decimal {
     const MONTHS_PER_HALF_YEAR: i32 = 6;
 
     if day <= manufactured {

@@ -9,6 +9,7 @@ use serde_json::Value;
 use time::Date;
 
 use self::expression::Expression;
+use crate::age_limits::AgeLimits;
 use crate::car::{FlagInput, FormulaInput, date_as_yyyymmdd};
 use crate::causes::{MAX_NOTES, UncertaintyCauses};
 use crate::file::{
@@ -58,6 +59,7 @@ pub(crate) fn compile_tariff(
         open_names: Vec::new(),
         chain_length: 0,
         named_days: BTreeSet::new(),
+        age_limits: AgeLimits::default(),
         reads_importer: false,
         reads_registration: false,
         problems: Vec::new(),
@@ -101,6 +103,7 @@ pub(crate) fn compile_tariff(
         notes: merged.notes.values().cloned().collect(),
         thresholds,
         named_days: compiler.named_days,
+        age_limits: compiler.age_limits,
         reads_importer: compiler.reads_importer,
         reads_registration: compiler.reads_registration,
     })
@@ -136,6 +139,7 @@ struct TariffCompiler<'a> {
     /// The longest chain of references in the name that is being compiled.
     chain_length: usize,
     named_days: BTreeSet<Date>,
+    age_limits: AgeLimits,
     reads_importer: bool,
     reads_registration: bool,
     problems: Vec<TariffProblem>,
@@ -304,11 +308,13 @@ impl TariffCompiler<'_> {
             .iter()
             .map(|key| self.compile_formula(&format!("{path}.by"), key))
             .collect::<Option<_>>()?;
-        self.tables.push(Table {
+        let compiled = Table {
             keys,
             currency: table.currency.unwrap_or(CurrencyChoice::Local),
             bands,
-        });
+        };
+        self.age_limits.record_table(&compiled);
+        self.tables.push(compiled);
         Some(self.tables.len() - 1)
     }
 

@@ -12,7 +12,6 @@ use crate::money::{Amount, Currency};
 use crate::rates::{RateTable, Rates};
 use crate::tariff::{CustomsRoute, Tariff};
 use crate::truth::Truth;
-use crate::vehicle_class::VehicleClass;
 
 /// The reason why a tariff says nothing about a car.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, thiserror::Error)]
@@ -191,10 +190,10 @@ impl<'a> EstimateScenario<'a, '_> {
 
         if self.tariff.routes.is_empty() {
             // Without routes, no formula reads the route index.
-            return Ok(self.estimate_route(currency, class, 0));
+            return Ok(self.estimate_route(FormulaEvaluator::new(self, currency, class, 0)));
         }
 
-        let mut estimates = Vec::new();
+        let mut estimates = Vec::with_capacity(self.tariff.routes.len());
         for (index, route) in self.tariff.routes.iter().enumerate() {
             let mut evaluator = FormulaEvaluator::new(self, currency, class, index);
             let is_open = evaluator.evaluate_condition(&route.when, currency);
@@ -204,7 +203,7 @@ impl<'a> EstimateScenario<'a, '_> {
                 None => is_open == Truth::True,
             };
             if is_taken {
-                estimates.push(self.estimate_route(currency, class, index));
+                estimates.push(self.estimate_route(evaluator));
             }
         }
 
@@ -225,13 +224,8 @@ impl<'a> EstimateScenario<'a, '_> {
 
     /// Evaluates every line of the tariff for one customs procedure, and sums them up. The causes of uncertainty decide the
     /// basis of the total and name the missing facts.
-    fn estimate_route(
-        self,
-        currency: Currency,
-        class: VehicleClass,
-        route_index: usize,
-    ) -> Estimate<'a> {
-        let mut evaluator = FormulaEvaluator::new(self, currency, class, route_index);
+    fn estimate_route(self, mut evaluator: FormulaEvaluator<'a, '_>) -> Estimate<'a> {
+        let currency = evaluator.local_currency;
         let mut lines = Vec::with_capacity(self.tariff.lines.len());
         let mut outside_total = Vec::new();
         let mut causes = UncertaintyCauses::NONE;
@@ -312,7 +306,7 @@ impl<'a> EstimateScenario<'a, '_> {
             missing_rates: evaluator.missing_rates,
             used_rates: evaluator.used_rates,
             notes: self.list_notes(causes | notes),
-            route: self.tariff.routes.get(route_index),
+            route: self.tariff.routes.get(evaluator.route),
             other_routes: Vec::new(),
         }
     }

@@ -71,10 +71,10 @@ pub(crate) struct EvaluatedLine<'a> {
 /// Evaluates the formulas of a tariff for one scenario and one customs procedure, and remembers each named result.
 pub(crate) struct FormulaEvaluator<'a, 'car> {
     scenario: EstimateScenario<'a, 'car>,
-    local_currency: Currency,
+    pub(crate) local_currency: Currency,
     /// The class whose cases the vehicle pays.
     class: VehicleClass,
-    route: usize,
+    pub(crate) route: usize,
     /// The definitions that were evaluated so far.
     figures: Vec<Option<QuantityWithCurrency>>,
     /// The sums of money among them that were converted into the destination's currency so far.

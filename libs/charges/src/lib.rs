@@ -7,6 +7,7 @@
 //! A seller's [`CostSheet`] turns a purchase price into an [`Offer`], whose sale price is the base of the charges.
 
 mod advice;
+mod age_limits;
 mod bank_files;
 mod bounds;
 mod calculation;

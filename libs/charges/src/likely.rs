@@ -4,7 +4,7 @@ mod assumption;
 mod needed_facts;
 mod other_total;
 
-use rust_decimal::{Decimal, RoundingStrategy};
+use rust_decimal::Decimal;
 
 pub use self::assumption::Assumption;
 use self::other_total::OtherTotalSearch;
@@ -194,12 +194,6 @@ fn spans_more_than(range: Amount, factor: Decimal) -> bool {
 
 /// Rounds to the fewest digits, but at least two, that keep a figure within its range and move it by little of its width.
 fn round_within(figure: Decimal, range: Amount) -> Decimal {
-    const STRATEGIES: [RoundingStrategy; 3] = [
-        RoundingStrategy::MidpointAwayFromZero,
-        RoundingStrategy::ToZero,
-        RoundingStrategy::AwayFromZero,
-    ];
-
     // A tenth of the range, and at most 3 % of the figure.
     let width = range.high.map_or(figure, |high| high - range.low);
     let tolerance = (width / Decimal::TEN).min(figure * Decimal::new(3, 2));
@@ -208,13 +202,53 @@ fn round_within(figure: Decimal, range: Amount) -> Decimal {
     }
 
     (2..=6)
-        .flat_map(|digits| {
-            STRATEGIES
-                .into_iter()
-                .filter_map(move |strategy| figure.round_sf_with_strategy(digits, strategy))
-        })
+        .flat_map(|digits| round_three_ways(figure, digits))
         .find(|rounded| {
             (rounded - figure).abs() <= tolerance && range.contains(Amount::exactly(*rounded))
         })
         .unwrap_or(figure)
+}
+
+/// A positive number rounded to this many significant digits: to the nearest, down and up.
+fn round_three_ways(number: Decimal, digits: u32) -> [Decimal; 3] {
+    let mantissa = number.mantissa();
+    let step = 10_i128.pow((mantissa.ilog10() + 1).saturating_sub(digits));
+    [step / 2, 0, step - 1].map(|addend| {
+        Decimal::try_from_i128_with_scale((mantissa + addend) / step * step, number.scale())
+            .unwrap_or(number)
+    })
+}
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn rounding_agrees_with_that_of_the_decimal_library() {
+        let strategies = [
+            rust_decimal::RoundingStrategy::MidpointAwayFromZero,
+            rust_decimal::RoundingStrategy::ToZero,
+            rust_decimal::RoundingStrategy::AwayFromZero,
+        ];
+        for number in [
+            34,
+            995,
+            1_000,
+            1_250,
+            99_999,
+            1_234_567,
+            987_654_321_012_i64,
+        ]
+        .map(Decimal::from)
+        {
+            for digits in 2..=6 {
+                let expected = strategies
+                    .map(|strategy| number.round_sf_with_strategy(digits, strategy).unwrap());
+                assert_eq!(
+                    round_three_ways(number, digits),
+                    expected,
+                    "{number} to {digits} digits"
+                );
+            }
+        }
+    }
 }

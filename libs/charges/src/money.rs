@@ -7,15 +7,28 @@ use rust_decimal::Decimal;
 use serde::Deserialize;
 use tongguan_vocabulary::FieldFault;
 
-use crate::bounds::round_to_whole;
+use crate::bounds::{is_identical, round_to_whole};
 
 /// A price that is this many times above or below that of like cars is more likely a typing error than a bargain.
 pub const UNUSUAL_PRICE_FACTOR: u8 = 5;
 
 /// An ISO 4217 currency code, such as RUB.
-#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Deserialize)]
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Deserialize)]
 #[serde(try_from = "String")]
 pub struct Currency([u8; 3]);
+
+impl Ord for Currency {
+    /// The order of the alphabet. Three single bytes compare faster than an array, and each search for a rate compares many.
+    fn cmp(&self, other: &Self) -> std::cmp::Ordering {
+        <(u8, u8, u8)>::from(self.0).cmp(&other.0.into())
+    }
+}
+
+impl PartialOrd for Currency {
+    fn partial_cmp(&self, other: &Self) -> Option<std::cmp::Ordering> {
+        Some(self.cmp(other))
+    }
+}
 
 /// A text that is not a currency code.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
@@ -124,9 +137,16 @@ impl Amount {
 
     /// Rounds both ends to whole units, halves away from zero.
     pub(crate) fn round(self) -> Self {
+        let low = round_to_whole(self.low);
         Self {
-            low: round_to_whole(self.low),
-            high: self.high.map(round_to_whole),
+            low,
+            high: self.high.map(|high| {
+                if is_identical(high, self.low) {
+                    low
+                } else {
+                    round_to_whole(high)
+                }
+            }),
         }
     }
 }

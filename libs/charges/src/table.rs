@@ -20,7 +20,7 @@ pub(crate) struct Table {
 #[derive(Debug, Clone)]
 pub(crate) struct TableBand {
     /// `None` for the last band, if it has no limit.
-    limit: Option<Decimal>,
+    pub(crate) limit: Option<Decimal>,
     /// The bands of the next key. The last key has `cells` instead.
     inner: Vec<TableBand>,
     /// A cell is `None` if its figure is not known.

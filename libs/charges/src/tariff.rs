@@ -6,6 +6,7 @@ use rust_decimal::Decimal;
 use serde_json::Value;
 use time::Date;
 
+use crate::age_limits::AgeLimits;
 use crate::car::{Car, FormulaInput, Powertrain};
 use crate::causes::UncertaintyCauses;
 use crate::file::{Confidence, CurrencyChoice, Source, TariffFile, Text, Unit};
@@ -43,6 +44,7 @@ pub struct Tariff {
     pub(crate) thresholds: Vec<Threshold>,
     /// The days that formulas and tables name.
     pub(crate) named_days: BTreeSet<Date>,
+    pub(crate) age_limits: AgeLimits,
     pub(crate) reads_importer: bool,
     pub(crate) reads_registration: bool,
 }

@@ -143,6 +143,7 @@ impl TariffCompiler<'_> {
             self.reads_registration |=
                 FormulaInput::from_name(name) == Some(FormulaInput::YearsRegistered);
             return FormulaInput::from_name(name)
+                .inspect(|input| self.age_limits.record_use(*input))
                 .map(|input| Expression::Number(Formula::Input(input)))
                 .or_else(|| {
                     FlagInput::from_name(name)
@@ -194,6 +195,7 @@ impl TariffCompiler<'_> {
 
         if let (Some(comparison), [left, right]) = (find_comparison(name), call.args.as_slice()) {
             let operands = self.compile_numbers(left, right)?;
+            self.age_limits.record_comparison(&operands);
             return Ok(Expression::Condition(Condition::Comparison(
                 comparison, operands,
             )));
@@ -256,7 +258,7 @@ impl TariffCompiler<'_> {
                 self.resolve_note_argument(note)?,
             ),
             ("given", [input, substitute]) => Formula::Given(
-                expect_numeric_input(input)?,
+                expect_numeric_input(input).inspect(|input| self.age_limits.record_use(*input))?,
                 self.compile_numeric_argument(substitute)?,
             ),
             ("ceil", [number]) => Formula::Unary(

@@ -5,6 +5,7 @@ use time::{Date, Month};
 use tongguan_vocabulary::add_months;
 
 use super::{Assumption, JUMP, TypicalCase, VariantEstimator, round_within};
+use crate::age_limits::AgeBand;
 use crate::car::Car;
 use crate::car_fact::CarFact;
 use crate::money::Amount;
@@ -115,9 +116,17 @@ impl OtherTotalSearch<'_, '_> {
         let mut days = list_limit_days(self.case.car.declared_on, from.min(to), from.max(to));
         days.sort_by_key(|day| (*day - from).abs());
 
+        // A day in the same band of age as the one before it has the same total.
+        let mut last_bands = self.find_age_bands(from);
+        let has_new_band = |day: &Date| {
+            let previous = std::mem::replace(&mut last_bands, self.find_age_bands(*day));
+            previous.is_none() || previous != last_bands
+        };
+
         let mut small_changes = Vec::new();
         for total in days
             .into_iter()
+            .filter(has_new_band)
             .filter_map(|day| self.total_with(Assumption::Manufactured(day), side))
         {
             if self.is_jump(total) {
@@ -126,6 +135,20 @@ impl OtherTotalSearch<'_, '_> {
             small_changes.push(total);
         }
         self.pick_farthest(small_changes)
+    }
+
+    /// The bands of age at the declaration and at the registration, when charges fall due.
+    fn find_age_bands(&self, manufactured: Date) -> Option<(AgeBand, Option<AgeBand>)> {
+        let find_band = |due_on| {
+            self.estimator
+                .tariff
+                .age_limits
+                .find_band(manufactured, due_on)
+        };
+        Some((
+            find_band(self.case.car.declared_on)?,
+            self.case.car.registered_on.and_then(find_band),
+        ))
     }
 
     /// Finds the nearest value, to so many decimals, at which the total jumps. Without a jump, the total at `far`.

@@ -2,7 +2,7 @@
 
 use serde_json::json;
 use time::macros::date;
-use tongguan_charges::{Car, CarFact, Rates, Tariff};
+use tongguan_charges::{Assumption, Car, CarFact, Circumstance, Rates, Tariff};
 
 use crate::shipped::{exact_amount, money};
 
@@ -70,4 +70,36 @@ fn exchange_rate_is_not_named_for_a_comparison_that_cannot_matter() {
 
     assert_eq!(count_used_rates("used && price > 1000"), 1);
     assert_eq!(count_used_rates("!used && price > 1000"), 0);
+}
+
+#[test]
+fn other_total_names_the_same_day_however_the_limit_of_age_is_written() {
+    let car = Car {
+        manufactured: Some(date!(2023 - 01 - 01)..=date!(2023 - 12 - 31)),
+        ..partly_known_car()
+    };
+    let rates = Rates::default();
+
+    for (condition, last_day) in [
+        ("age <= 3", date!(2023 - 05 - 31)),
+        ("age < 3", date!(2023 - 06 - 01)),
+        ("3 >= age", date!(2023 - 05 - 31)),
+        ("age * 2 <= 6 && age < 9", date!(2023 - 05 - 31)),
+        ("given(age, 0) <= 3", date!(2023 - 05 - 31)),
+    ] {
+        let tariff = tariff_with_condition(condition);
+        let estimate = tariff.estimate(&car, &rates).unwrap();
+
+        let other = tariff
+            .find_likely_total(&car, &rates, &estimate)
+            .unwrap()
+            .other
+            .unwrap();
+
+        assert_eq!(
+            other.circumstance,
+            Circumstance::AtMost(Assumption::Manufactured(last_day)),
+            "{condition}"
+        );
+    }
 }
