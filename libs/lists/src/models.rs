@@ -68,6 +68,10 @@ impl ModelCatalogue {
         stated: &Facts,
         language: Language,
     ) -> Option<AssumedModel> {
+        if self.rows == 0 {
+            return None;
+        }
+
         let name = ModelName::parse(title, stated)?;
         let listed = Variant::read(&name, stated);
 

@@ -19,7 +19,8 @@ fn quote_with_escapes(text: &str) -> String {
         let is_space = character.is_whitespace()
             && !character.is_control()
             && !matches!(character, '\u{2028}' | '\u{2029}');
-        if is_space || character == '\'' {
+        // The general test for a printable character is slow for Chinese.
+        if is_space || matches!(character, '\'' | '一'..='龥') {
             quoted.push(character);
         } else {
             quoted.extend(character.escape_debug());

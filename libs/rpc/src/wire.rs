@@ -92,8 +92,8 @@ pub fn object<'a>(fields: impl IntoIterator<Item = (&'a String, &'a Json)>) -> S
         .collect()
 }
 
-/// Converts JSON to a protobuf value. Numbers become doubles, because the format has no others.
-fn value_from_json(json: &Json) -> Value {
+/// Converts any JSON value.
+pub fn value_from_json(json: &Json) -> Value {
     match json {
         Json::Null => Kind::NullValue(0).into(),
         Json::Bool(flag) => (*flag).into(),

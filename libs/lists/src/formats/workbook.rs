@@ -262,7 +262,12 @@ fn stream_xlsx_sheets(
     let mut sheets = Vec::new();
     let uses_1900_dates = !workbook.has_1904_epoch();
     for name in visible_sheet_names(workbook.sheets_metadata()) {
-        let merged = workbook.merge_cells_by_sheet_name(&name);
+        let merged = match layouts.get(&name) {
+            Some(layout) if !layout.has_merged_cells => Vec::new(),
+            _ => workbook
+                .merge_cells_by_sheet_name(&name)
+                .unwrap_or_default(),
+        };
         let mut cells = match workbook.worksheet_cells_reader(&name) {
             Ok(cells) => cells,
             // This sheet contains a chart.
@@ -278,7 +283,7 @@ fn stream_xlsx_sheets(
             .map(|format| format.map(parse_xlsx_format).unwrap_or_default())
             .collect();
 
-        let mut writer = SheetToCsvWriter::new(input, &sheets, merged.unwrap_or_default());
+        let mut writer = SheetToCsvWriter::new(input, &sheets, merged);
         while let Some((cell, style)) = cells
             .next_cell_with_style_id()
             .map_err(damaged_workbook_error)?

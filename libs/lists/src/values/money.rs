@@ -221,9 +221,13 @@ fn to_rough_dollars(amount: f64, currency: &str) -> Option<f64> {
 
 /// Every word for a currency, each after the currency's code.
 pub(crate) fn currency_words() -> impl Iterator<Item = (&'static str, &'static str)> {
-    CURRENCIES
-        .iter()
-        .flat_map(|(code, _, words)| words.split('|').map(move |word| (*code, word)))
+    static WORDS: LazyLock<Vec<(&str, &str)>> = LazyLock::new(|| {
+        CURRENCIES
+            .iter()
+            .flat_map(|(code, _, words)| words.split('|').map(move |word| (*code, word)))
+            .collect()
+    });
+    WORDS.iter().copied()
 }
 
 /// The currency that a text in lower case names, and the word for it. The longest word counts: 美元 and not 元.
@@ -236,6 +240,8 @@ pub(crate) fn find_currency(text: &str) -> Option<(&'static str, &'static str)> 
     }
 
     currency_words()
+        // Most words have a byte that the text lacks, which is faster to see than that it lacks the word.
+        .filter(|(_, word)| word.bytes().all(|byte| text.as_bytes().contains(&byte)))
         .filter(|(_, word)| contains_whole_word(text, word))
         .max_by_key(|(_, word)| word.chars().count())
 }

@@ -22,9 +22,8 @@ use tongguan_rpc::{Channel, PeerError};
 use tongguan_vocabulary::{CN_EXPORT, ClockOffset, Tenant, Vin, evidence};
 use tonic::Request;
 
-pub(crate) use self::batch::{CarToEvaluate, build_car_to_evaluate};
 pub(crate) use self::conversion::prohibit_export;
-pub(crate) use self::short_answers::{BatchRuleResult, EncodedCarAnswer};
+pub(crate) use self::short_answers::{BatchRuleResult, CarToEvaluate, EncodedCarAnswer};
 use self::verdict_cache::VerdictCache;
 pub(crate) use self::verdict_cache::{RulesAnswer, RulesQuery};
 use crate::peers::{Peers, call_with_timeout, fetch_rule_versions};

@@ -13,6 +13,8 @@ use super::number_format::NumberFormat;
 #[derive(Debug, Default)]
 pub(super) struct SheetLayout {
     pub(super) merged: Vec<Dimensions>,
+    /// For .xlsx, whose merged cells the library finds by reading the whole sheet again.
+    pub(super) has_merged_cells: bool,
     /// Number of hidden rows that have a value.
     pub(super) hidden_rows: usize,
     pub(super) formulas_without_result: usize,

@@ -53,7 +53,11 @@ fn read_sheet(package: &mut Package, path: &str) -> Option<SheetLayout> {
                     Some("1" | "true")
                 );
             }
-            "c" => is_text = find_attribute(element, "t").as_deref() == Some("str"),
+            "mergeCells" => layout.has_merged_cells = true,
+            "c" => {
+                is_text = element.attributes_raw().contains("str")
+                    && find_attribute(element, "t").as_deref() == Some("str");
+            }
             "f" => lacks_result = true,
             "v" | "t" => {
                 is_in_value = true;

@@ -27,16 +27,16 @@ pub(crate) fn flatten_facts(facts: impl IntoIterator<Item = (String, Value)>) ->
     let mut facts: Vec<_> = facts.into_iter().collect();
     facts.sort_by(|(left, _), (right, _)| left.cmp(right));
 
-    let mut flat = Facts::new();
+    let mut flat = Vec::with_capacity(facts.len());
     for (name, value) in facts {
         insert_flattened_fact(name, value, &mut flat);
     }
-    flat
+    Facts::from_iter(flat)
 }
 
 /// Inserts a fact into `flat`, or each member of an object under `name.member`. An object with `has` or `not` is the value of a
 /// set fact and stays whole; null is dropped.
-fn insert_flattened_fact(name: String, value: Value, flat: &mut Facts) {
+fn insert_flattened_fact(name: String, value: Value, flat: &mut Vec<(String, Value)>) {
     match value {
         Value::Object(mut inner)
             if !(inner.is_empty() || inner.contains_key("has") || inner.contains_key("not")) =>
@@ -48,7 +48,7 @@ fn insert_flattened_fact(name: String, value: Value, flat: &mut Facts) {
         }
         Value::Null => {}
         value => {
-            flat.insert(name, value);
+            flat.push((name, value));
         }
     }
 }

@@ -17,7 +17,7 @@ use tongguan_rpc::wire::object;
 use tongguan_vocabulary::{Tenant, Vin, evidence};
 use tonic::Response;
 
-use super::short_answers::{BatchRuleResult, fetch_short_answers};
+use super::short_answers::{BatchRuleResult, CarToEvaluate, ShortRequest, fetch_short_answers};
 use super::{
     CostSheet, MAX_RESPONSE_BYTES, PeerClients, Verdict, conversion,
     markets_with_china_export_first,
@@ -27,23 +27,6 @@ use crate::readiness::domain::Facts;
 
 /// Cars per message to the rules, which judge several messages in parallel.
 const CARS_PER_MESSAGE: usize = 64;
-
-/// A car in a batch for the destination rules.
-pub(crate) type CarToEvaluate = destinations::MatrixItem;
-
-/// Creates the batch item for a car; model year and maker are for the short answer.
-pub(crate) fn build_car_to_evaluate(
-    facts: &Facts,
-    vin_model_year: u32,
-    manufacturer_code: String,
-) -> CarToEvaluate {
-    CarToEvaluate {
-        key: String::new(),
-        facts: Some(object(facts)),
-        vin_model_year,
-        wmi: manufacturer_code,
-    }
-}
 
 impl PeerClients {
     /// Returns the vehicles that the registry knows, for at most 1,000 VINs.
@@ -156,12 +139,11 @@ impl PeerClients {
         let mut items = cars.into_iter().peekable();
         let mut batches = Vec::with_capacity(count.div_ceil(CARS_PER_MESSAGE));
         while items.peek().is_some() {
-            batches.push(destinations::EvaluateMatrixRequest {
+            batches.push(ShortRequest {
                 items: items.by_ref().take(CARS_PER_MESSAGE).collect(),
                 markets: markets_with_china_export_first(markets),
                 short: true,
                 costs: costs.cloned(),
-                ..Default::default()
             });
         }
 

@@ -1,20 +1,78 @@
-//! Receives the short answers about many cars without decoding them, because a job only stores them.
+//! Asks for the short answers about many cars. Facts and answers stay encoded, because a job only passes them on.
 
 use bytes::Bytes;
 use futures::Stream;
 use http::uri::PathAndQuery;
 use prost::Message as _;
 use tongguan_answer::CarAnswer;
-use tongguan_api::destinations::v1 as destinations;
+use tongguan_api::common::v1::CostSheet;
 use tongguan_rpc::Channel;
+use tongguan_rpc::wire::value_from_json;
 use tonic::client::Grpc;
 use tonic::{Request, Status};
 use tonic_prost::ProstCodec;
 
 use super::MAX_RESPONSE_BYTES;
-use crate::readiness::domain::ReadinessOutcome;
+use crate::readiness::domain::{Facts, ReadinessOutcome};
 
 const EVALUATE_MATRIX: &str = "/tongguan.destinations.v1.DestinationRules/EvaluateMatrix";
+
+/// The fields of `EvaluateMatrixRequest` that a job sets.
+#[derive(Clone, PartialEq, prost::Message)]
+pub(super) struct ShortRequest {
+    #[prost(message, repeated, tag = "2")]
+    pub(super) items: Vec<CarToEvaluate>,
+    #[prost(string, repeated, tag = "3")]
+    pub(super) markets: Vec<String>,
+    #[prost(bool, tag = "6")]
+    pub(super) short: bool,
+    #[prost(message, optional, tag = "7")]
+    pub(super) costs: Option<CostSheet>,
+}
+
+/// A `MatrixItem` whose facts are encoded already.
+#[derive(Clone, PartialEq, prost::Message)]
+pub(crate) struct CarToEvaluate {
+    #[prost(bytes = "vec", optional, tag = "2")]
+    facts: Option<Vec<u8>>,
+    #[prost(uint32, tag = "3")]
+    vin_model_year: u32,
+    #[prost(string, tag = "4")]
+    wmi: String,
+}
+
+/// A `google.protobuf.Struct` without its hash map.
+#[derive(prost::Message)]
+struct FactList {
+    #[prost(message, repeated, tag = "1")]
+    entries: Vec<FactEntry>,
+}
+
+#[derive(prost::Message)]
+struct FactEntry {
+    #[prost(string, tag = "1")]
+    name: String,
+    #[prost(message, required, tag = "2")]
+    value: pbjson_types::Value,
+}
+
+impl CarToEvaluate {
+    /// Model year and maker are for the short answer.
+    pub(crate) fn new(facts: &Facts, vin_model_year: u32, wmi: String) -> Self {
+        let entries = facts
+            .iter()
+            .map(|(name, value)| FactEntry {
+                name: name.clone(),
+                value: value_from_json(value),
+            })
+            .collect();
+        Self {
+            facts: Some(FactList { entries }.encode_to_vec()),
+            vin_model_year,
+            wmi,
+        }
+    }
+}
 
 /// The answer of the rules for a car, without verdicts.
 pub(crate) struct BatchRuleResult {
@@ -35,14 +93,14 @@ impl EncodedCarAnswer {
     }
 }
 
-/// The fields of [`destinations::EvaluateMatrixResponse`] that a job needs.
+/// The fields of `EvaluateMatrixResponse` that a job needs.
 #[derive(Clone, PartialEq, prost::Message)]
 struct ShortResponse {
     #[prost(message, repeated, tag = "2")]
     rows: Vec<ShortRow>,
 }
 
-/// The fields of [`destinations::MatrixRow`] that a job needs.
+/// The fields of `MatrixRow` that a job needs.
 #[derive(Clone, PartialEq, prost::Message)]
 struct ShortRow {
     #[prost(int32, repeated, tag = "3")]
@@ -56,7 +114,7 @@ struct ShortRow {
 /// Calls `EvaluateMatrix`, and returns the result for each car; `None` for a car without a short answer.
 pub(super) async fn fetch_short_answers(
     channel: Channel,
-    request: Request<impl Stream<Item = destinations::EvaluateMatrixRequest> + Send + 'static>,
+    request: Request<impl Stream<Item = ShortRequest> + Send + 'static>,
 ) -> Result<Vec<Option<BatchRuleResult>>, Status> {
     let mut client = Grpc::new(channel).max_decoding_message_size(MAX_RESPONSE_BYTES);
     client.ready().await?;
@@ -86,6 +144,8 @@ impl ShortRow {
 
 #[cfg(test)]
 mod tests {
+    use tongguan_api::destinations::v1 as destinations;
+
     use super::*;
 
     #[test]
@@ -116,5 +176,38 @@ mod tests {
         assert_eq!(result.outcomes, [ReadinessOutcome::Prohibited]);
         assert_eq!(result.packs, ["ab"]);
         assert!(results.next().unwrap().is_none());
+    }
+
+    #[test]
+    fn rules_read_a_short_request_as_their_own_message() {
+        let facts: Facts =
+            serde_json::from_str(r#"{"vehicle.seats": 0, "vehicle.damage": {"has": ["fire"]}}"#)
+                .unwrap();
+        let request = ShortRequest {
+            items: vec![CarToEvaluate::new(&facts, 2021, "LSV".to_owned())],
+            markets: vec!["KE".to_owned()],
+            short: true,
+            costs: Some(CostSheet::default()),
+        };
+
+        let received =
+            destinations::EvaluateMatrixRequest::decode(&*request.encode_to_vec()).unwrap();
+
+        let item = destinations::MatrixItem {
+            key: String::new(),
+            facts: Some(tongguan_rpc::wire::object(&facts)),
+            vin_model_year: 2021,
+            wmi: "LSV".to_owned(),
+        };
+        assert_eq!(
+            received,
+            destinations::EvaluateMatrixRequest {
+                items: vec![item],
+                markets: request.markets,
+                short: true,
+                costs: request.costs,
+                ..Default::default()
+            }
+        );
     }
 }

@@ -20,7 +20,6 @@ use crate::readiness::domain::{
 };
 use crate::readiness::peers::{
     BatchRuleResult, CarReadiness, CarToEvaluate, EncodedCarAnswer, Listing, Verdict,
-    build_car_to_evaluate,
 };
 
 /// Time limit for a call about many cars; nobody waits for the answer.
@@ -239,7 +238,7 @@ impl ReadinessService {
             self.add_assumptions_and_evidence_to_facts(&mut collected, &listing);
 
             let facts = std::mem::take(&mut collected.facts);
-            let item = build_car_to_evaluate(
+            let item = CarToEvaluate::new(
                 &facts,
                 model_year_from_vin(listing.vin, &facts, now),
                 manufacturer_code_of(listing.vin),
