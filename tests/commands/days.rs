@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 use crate::process::{fresh_folder, tongguan_command};
 
 /// The exit code and the standard output of a command in a folder.
-fn run(folder: &Path, arguments: &[&str]) -> (Option<i32>, String) {
+pub(crate) fn run(folder: &Path, arguments: &[&str]) -> (Option<i32>, String) {
     let output = tongguan_command(folder).args(arguments).output().unwrap();
     (
         output.status.code(),

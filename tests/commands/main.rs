@@ -8,6 +8,7 @@
     reason = "an error in any step fails the test"
 )]
 
+mod check_list;
 mod clear_commercial_vehicles;
 mod clear_list;
 mod days;

@@ -15,7 +15,8 @@ use aws_lc_rs::digest::{Context, SHA256};
 use prost::Message as _;
 use time::Date;
 use tongguan_answer::{
-    AnswerCache, CarJudge, Language, Tariffs, VinFacts, format_message, render_answer,
+    AnswerCache, CarJudge, Language, StatedOutcomes, Tariffs, VinFacts, format_message,
+    render_answer,
 };
 use tongguan_charges::Rates;
 use tongguan_lists::{List, Listing, Options, ReadPlan};
@@ -156,16 +157,16 @@ fn main() -> Result<()> {
             .cycle(),
     ) {
         for facts in batch {
-            for pack in &judge.markets {
-                let outcome = stages.time("2 decide by the stated facts", || {
+            digest.update(&stages.time("2 decide by the stated facts", || {
+                let outcomes = StatedOutcomes::new(Some(china), facts, &cache);
+                let decide = |pack: &&Pack| {
                     let facts = facts.with_destination(&pack.market);
-                    let decide = |pack: &Pack| {
-                        tongguan_rules::decide_outcome(pack.program(), &facts, u128::MAX)
-                    };
-                    decide(pack).max(decide(china))
-                });
-                digest.update(&[outcome as u8]);
-            }
+                    outcomes
+                        .decide(pack, &facts)
+                        .max(outcomes.decide(china, &facts)) as u8
+                };
+                judge.markets.iter().map(decide).collect::<Vec<_>>()
+            }));
         }
 
         let answers: Vec<_> = stages.time("3 judge and price", || {

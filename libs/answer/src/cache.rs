@@ -5,17 +5,19 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use hashlink::LruCache;
 use time::Date;
-use tongguan_api::common::v1::{MarketAnswer, Need};
-use tongguan_rules::{Fact, Facts, Fingerprint, Pack, Slot};
+use tongguan_api::common::v1::{CarAnswer, MarketAnswer, Need};
+use tongguan_rules::{Fact, FactSet, Facts, Fingerprint, Outcome, Pack, decide_outcome};
 
 use crate::assume::{AssumedArrival, CarWithAssumptions};
 use crate::leaving::{FACTS_READ_BESIDE_EXPORT_RULES, judge_export_from_china};
 use crate::market::{FACTS_READ_BESIDE_MARKET_RULES, judge_market};
 
-/// Most answers of markets that are kept. One takes about 1.5 kB with its key.
-const MAX_MARKET_ANSWERS: usize = 16_384;
+/// Most answers of markets that are kept. One takes about 0.8 kB with its key.
+const MAX_MARKET_ANSWERS: usize = 32_768;
 /// Most answers about leaving China that are kept.
 const MAX_EXPORT_ANSWERS: usize = 4_096;
+/// Most outcomes that are kept. One takes about 0.5 kB with its key.
+const MAX_OUTCOMES: usize = 8_192;
 
 /// The judgements of recent cars. The listings of a marketplace differ mostly in facts that no rule reads, such as the price.
 ///
@@ -23,24 +25,17 @@ const MAX_EXPORT_ANSWERS: usize = 4_096;
 /// what the rules can tell about the car. Cars with documents, or with an age that is known to the day, are always judged afresh.
 #[derive(Debug)]
 pub struct AnswerCache {
-    markets: RecentResults<MarketKey, MarketAnswer>,
-    exports: RecentResults<CarKey, (MarketAnswer, Vec<Need>)>,
-}
-
-/// The cache key for one car and one version of a pack.
-#[derive(Debug, PartialEq, Eq, Hash)]
-struct CarKey {
-    pack_digest: String,
-    fingerprint: Fingerprint,
-    /// The facts that the judgement reads itself, whether or not a rule does.
-    other_facts: Vec<Slot>,
+    // Answers are kept as protobuf: one block of memory is smaller than a dozen texts, and faster to fetch.
+    markets: RecentResults<MarketKey, Arc<[u8]>>,
+    exports: RecentResults<Fingerprint, Arc<[u8]>>,
+    outcomes: RecentResults<(Fingerprint, u128), Outcome>,
 }
 
 /// Everything that the answer of a market depends on.
 #[derive(Debug, PartialEq, Eq, Hash)]
 struct MarketKey {
-    car: CarKey,
-    conditions: Vec<Fact>,
+    car: Fingerprint,
+    conditions: FactSet,
     is_importer_assumed: bool,
     has_usual_origin: bool,
     assumed_arrival: Option<AssumedArrival>,
@@ -52,6 +47,7 @@ impl Default for AnswerCache {
         Self {
             markets: RecentResults::with_capacity(MAX_MARKET_ANSWERS),
             exports: RecentResults::with_capacity(MAX_EXPORT_ANSWERS),
+            outcomes: RecentResults::with_capacity(MAX_OUTCOMES),
         }
     }
 }
@@ -65,19 +61,20 @@ impl AnswerCache {
         today: Date,
     ) -> MarketAnswer {
         let judge = || judge_market(pack, car, today);
-        let Some(car_key) = CarKey::new(pack, &car.facts, &FACTS_READ_BESIDE_MARKET_RULES) else {
+        let Some(car_key) = take_fingerprint(pack, &car.facts, &FACTS_READ_BESIDE_MARKET_RULES)
+        else {
             return judge();
         };
 
         let key = MarketKey {
             car: car_key,
-            conditions: car.conditions.clone(),
+            conditions: car.conditions.iter().copied().collect(),
             is_importer_assumed: car.is_importer_assumed(),
             has_usual_origin: car.has_usual_origin,
             assumed_arrival: car.assumed_arrival,
             today,
         };
-        self.markets.get_or_compute(key, judge)
+        self.markets.decode_or_compute(key, judge)
     }
 
     /// The same result as [`judge_export_from_china`].
@@ -86,37 +83,55 @@ impl AnswerCache {
         pack: &Pack,
         facts: &Facts,
     ) -> (MarketAnswer, Vec<Need>) {
-        let judge = || judge_export_from_china(pack, facts);
+        let Some(key) = take_fingerprint(pack, facts, &FACTS_READ_BESIDE_EXPORT_RULES) else {
+            return judge_export_from_china(pack, facts);
+        };
 
-        match CarKey::new(pack, facts, &FACTS_READ_BESIDE_EXPORT_RULES) {
-            Some(key) => self.exports.get_or_compute(key, judge),
-            None => judge(),
+        let answer = self.exports.decode_or_compute(key, || {
+            let (answer, exporter_steps) = judge_export_from_china(pack, facts);
+            CarAnswer {
+                leaving_china: Some(answer),
+                exporter_steps,
+                ..CarAnswer::default()
+            }
+        });
+        (
+            answer.leaving_china.unwrap_or_default(),
+            answer.exporter_steps,
+        )
+    }
+
+    /// The same result as [`decide_outcome`]. The rules that a fingerprint leaves out are fees and warnings, which change no outcome.
+    pub(crate) fn decide_outcome(&self, pack: &Pack, facts: &Facts, rule_bits: u128) -> Outcome {
+        let decide = || decide_outcome(pack.program(), facts, rule_bits);
+        match take_fingerprint(pack, facts, &[]) {
+            Some(car) => self.outcomes.get_or_compute((car, rule_bits), decide),
+            None => decide(),
         }
     }
 }
 
-impl CarKey {
-    /// `None` for a car that is not worth keeping, or has no fingerprint.
-    fn new(pack: &Pack, facts: &Facts, other_facts: &[Fact]) -> Option<Self> {
-        // Many cars share a month, but so few share a day that keeping their answers costs more than it saves.
-        let has_exact_age = [Fact::Manufactured, Fact::FirstRegistered]
-            .into_iter()
-            .any(|date| facts.slot(date).is_exact());
-        if has_exact_age {
-            return None;
-        }
-
-        Some(Self {
-            fingerprint: pack.fingerprint(facts)?,
-            pack_digest: pack.digest.clone(),
-            other_facts: other_facts.iter().map(|fact| facts.slot(*fact)).collect(),
-        })
+/// `None` for a car that is not worth keeping, or has no fingerprint. `other_facts` are read by the judgement itself.
+fn take_fingerprint(pack: &Pack, facts: &Facts, other_facts: &[Fact]) -> Option<Fingerprint> {
+    // Many cars share a month, but so few share a day that keeping their answers costs more than it saves.
+    let has_exact_age = [Fact::Manufactured, Fact::FirstRegistered]
+        .into_iter()
+        .any(|date| facts.slot(date).is_exact());
+    if has_exact_age {
+        return None;
     }
+
+    let mut fingerprint = pack.fingerprint(facts)?;
+    for fact in other_facts {
+        fingerprint.add_value(facts, *fact);
+    }
+    Some(fingerprint)
 }
 
-/// Results of a pure function, shared between threads. The one that was not used for the longest time is dropped first.
+/// Results of a pure function, shared between threads. The oldest is dropped first: to reorder them at each use costs
+/// more than to compute a popular one again now and then.
 #[derive(Debug)]
-struct RecentResults<K: Eq + Hash, V>(Mutex<LruCache<K, Arc<V>>>);
+struct RecentResults<K: Eq + Hash, V>(Mutex<LruCache<K, V>>);
 
 impl<K: Eq + Hash, V: Clone + PartialEq + std::fmt::Debug> RecentResults<K, V> {
     fn with_capacity(capacity: usize) -> Self {
@@ -125,21 +140,27 @@ impl<K: Eq + Hash, V: Clone + PartialEq + std::fmt::Debug> RecentResults<K, V> {
 
     /// Returns the kept result, or computes and keeps it. The lock is not held meanwhile.
     fn get_or_compute(&self, key: K, compute: impl Fn() -> V) -> V {
-        let kept_result = self.lock().get(&key).cloned();
+        let kept_result = self.lock().peek(&key).cloned();
         if let Some(result) = kept_result {
             // So every test that judges two cars also checks that the key lacks nothing.
-            debug_assert_eq!(*result, compute());
-            return V::clone(&result);
+            debug_assert_eq!(result, compute());
+            return result;
         }
 
         let result = compute();
-        let shared = Arc::new(result.clone());
-        self.lock().insert(key, shared);
+        self.lock().insert(key, result.clone());
         result
     }
 
-    fn lock(&self) -> MutexGuard<'_, LruCache<K, Arc<V>>> {
+    fn lock(&self) -> MutexGuard<'_, LruCache<K, V>> {
         self.0.lock().unwrap_or_else(PoisonError::into_inner)
+    }
+}
+
+impl<K: Eq + Hash> RecentResults<K, Arc<[u8]>> {
+    fn decode_or_compute<M: prost::Message + Default>(&self, key: K, compute: impl Fn() -> M) -> M {
+        let encoded = self.get_or_compute(key, || compute().encode_to_vec().into());
+        M::decode(&*encoded).unwrap_or_else(|_| compute())
     }
 }
 
@@ -206,7 +227,7 @@ mod tests {
     }
 
     #[test]
-    fn result_that_was_unused_longest_is_dropped() {
+    fn oldest_result_is_dropped() {
         let results = RecentResults::with_capacity(2);
 
         for number in [1, 2, 1, 3] {
@@ -214,6 +235,6 @@ mod tests {
         }
 
         let kept_keys: Vec<i32> = results.lock().iter().map(|(key, _)| *key).collect();
-        assert_eq!(kept_keys, [1, 3]);
+        assert_eq!(kept_keys, [2, 3]);
     }
 }

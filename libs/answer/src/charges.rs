@@ -17,7 +17,7 @@ use tongguan_charges::{Amount, Currency, EstimateBasis, Money, Rates};
 use tongguan_rules::Pack;
 
 pub use detail::{ChargeRequest, describe_rate_table, estimate_charges};
-pub(crate) use disclaimer::format_charge_disclaimer;
+pub(crate) use disclaimer::ChargeDisclaimer;
 pub use disclaimer::uses_old_rates;
 pub(crate) use facts::ChargeInputs;
 pub(crate) use plausibility::{check_plausibility, describe_implausible, is_implausible};
@@ -42,19 +42,25 @@ pub trait Tariffs {
 
 /// Converts a number or a range to the API's message, with at most six decimals.
 fn to_api_amount(amount: Amount, currency: Option<Currency>) -> api::Amount {
-    let to_text = |number: tongguan_charges::Decimal| number.round_dp(6).normalize().to_string();
-
     api::Amount {
-        value: to_text(amount.low),
+        value: to_api_number(amount.low),
         up_to: amount
             .high
             .filter(|high| *high != amount.low)
-            .map(to_text)
+            .map(to_api_number)
             .unwrap_or_default(),
         at_least: amount.high.is_none(),
         currency: currency
             .map(|currency| currency.as_str().to_owned())
             .unwrap_or_default(),
+    }
+}
+
+fn to_api_number(number: tongguan_charges::Decimal) -> String {
+    match i64::try_from(number.mantissa()) {
+        // Most amounts are whole, and an integer is printed several times faster.
+        Ok(whole) if number.scale() == 0 => whole.to_string(),
+        _ => number.round_dp(6).normalize().to_string(),
     }
 }
 

@@ -24,6 +24,7 @@ mod market;
 mod notice;
 mod other_buyers;
 mod outage;
+mod outcomes;
 mod remark;
 mod render;
 mod sentence;
@@ -50,6 +51,7 @@ pub use notice::{
     find_review_notice, is_change_imminent, new_version_changes_answer, refresh_notice,
 };
 pub use outage::{unavailable_answer, withhold_unless_refused};
+pub use outcomes::StatedOutcomes;
 pub use render::render_answer;
 pub use sentence::describe_rule;
 pub use summary::is_refused;
@@ -64,8 +66,9 @@ pub use tongguan_api::destinations::v1::EstimateChargesResponse;
 pub use tongguan_language::{Language, UnknownLanguage};
 pub use verdict::{AnswerOrder, AnswerRank, Verdict};
 pub use view::{
-    BuyerView, MarketView, PricedBuyer, describe_price, describe_price_gap, describe_price_terms,
-    find_private_answer, list_caveats, list_overdue_warnings, list_priced_buyers, name_incoterms,
+    BuyerView, Caveats, MarketView, PricedBuyer, describe_price, describe_price_gap,
+    describe_price_terms, find_private_answer, list_caveats, list_overdue_warnings,
+    list_priced_buyers, name_incoterms,
 };
 pub use vin::{VinFacts, vin_model_year};
 

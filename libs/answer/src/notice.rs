@@ -195,39 +195,6 @@ pub(crate) fn reason_without_overdue_review(answer: &MarketAnswer) -> &str {
     }
 }
 
-/// One sentence that names all markets of these rendered answers whose rules are overdue for review; `None` if none is.
-pub(crate) fn summarize_overdue_reviews<'a>(
-    answers: impl IntoIterator<Item = &'a MarketAnswer>,
-    language: Language,
-) -> Option<String> {
-    let mut markets: Vec<&str> = Vec::new();
-    let mut earliest_day: Option<&str> = None;
-
-    for answer in answers {
-        let overdue_since = answer.notice.as_ref().map(|notice| &*notice.overdue_since);
-        let Some(day) = overdue_since.filter(|day| !day.is_empty()) else {
-            continue;
-        };
-
-        let market = match answer.market.as_str() {
-            CN_EXPORT => text!(language, "answer-notice-china"),
-            code if answer.name.is_empty() => code,
-            _ => &answer.name,
-        };
-        if !markets.contains(&market) {
-            markets.push(market);
-        }
-        earliest_day = Some(earliest_day.map_or(day, |earliest| earliest.min(day)));
-    }
-
-    Some(text!(
-        language,
-        "answer-notice-reviews-overdue",
-        day = crate::dates::format_day(earliest_day?, language),
-        markets = markets.join(text!(language, "answer-detail-separator"))
-    ))
-}
-
 /// A notice in one sentence.
 pub(crate) fn describe_notice(notice: &RuleNotice, pack: &Pack, language: Language) -> String {
     if notice.changes_on.is_empty() {

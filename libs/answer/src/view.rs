@@ -1,6 +1,7 @@
 //! The one view of an answer in words, which terminal, workbook, console and API lay out: a line for each market.
 
 mod buyer;
+mod caveats;
 mod footnotes;
 mod price;
 mod reason;
@@ -10,8 +11,8 @@ use tongguan_language::{Language, text};
 
 pub(crate) use self::buyer::ADVICE;
 pub use self::buyer::BuyerView;
+pub use self::caveats::{Caveats, list_caveats, list_overdue_warnings};
 pub(crate) use self::footnotes::describe_main_assumptions;
-pub use self::footnotes::{list_caveats, list_overdue_warnings};
 pub(crate) use self::price::describe_seller_costs;
 pub use self::price::{
     PricedBuyer, describe_price, describe_price_gap, describe_price_terms, list_priced_buyers,

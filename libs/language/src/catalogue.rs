@@ -1,13 +1,13 @@
 //! Finds and formats the messages of a catalogue.
 
 use std::borrow::Cow;
-use std::collections::HashMap;
 use std::fmt;
 use std::sync::OnceLock;
 
 use fluent_bundle::concurrent::FluentBundle;
 pub use fluent_bundle::{FluentArgs as Arguments, FluentValue as Value};
-use fluent_bundle::{FluentError, FluentResource};
+use fluent_bundle::{FluentError, FluentMessage, FluentResource};
+use foldhash::{HashMap, HashSet};
 
 use crate::{Language, MessageTable};
 
@@ -73,13 +73,10 @@ impl Message {
 
     /// The text of a message without variables.
     pub fn text(self, language: Language) -> &'static str {
-        match self
-            .catalogue
-            .translation(language)
-            .plain_texts
-            .get(self.id)
-        {
-            Some(text) => text.get_or_init(|| self.format(language, &Arguments::new())),
+        match self.catalogue.translation(language).entries.get(self.id) {
+            Some(entry) => entry
+                .plain_text
+                .get_or_init(|| self.format(language, &Arguments::new())),
             None => self.id,
         }
     }
@@ -96,16 +93,23 @@ impl Message {
         arguments: &Arguments<'_>,
         errors: &mut Vec<FluentError>,
     ) -> String {
-        let bundle = &self.catalogue.translation(language).bundle;
-        match bundle
-            .get_message(self.id)
-            .and_then(|message| message.value())
-        {
-            Some(pattern) => bundle
-                .format_pattern(pattern, Some(arguments), errors)
-                .into_owned(),
-            None => self.id.to_owned(),
-        }
+        /// Most sentences fit, so that their text is not moved while it grows.
+        const USUAL_BYTES: usize = 128;
+
+        let Translation { bundle, entries } = self.catalogue.translation(language);
+        let message = entries.get(self.id).and_then(|entry| {
+            entry
+                .message
+                .get_or_init(|| bundle.get_message(self.id))
+                .as_ref()
+        });
+        let Some(pattern) = message.and_then(FluentMessage::value) else {
+            return self.id.to_owned();
+        };
+
+        let mut text = String::with_capacity(USUAL_BYTES);
+        let _never_fails = bundle.write_pattern(&mut text, pattern, Some(arguments), errors);
+        text
     }
 }
 
@@ -128,14 +132,22 @@ pub struct Catalogue {
     messages: MessageTable,
     /// The code of each language, and its Fluent files, joined.
     sources: &'static [(&'static str, &'static str)],
+    ids: OnceLock<HashSet<&'static str>>,
     translations: [OnceLock<Translation>; Language::ALL.len()],
 }
 
 /// The messages of one language, parsed at their first use.
 struct Translation {
     bundle: FluentBundle<FluentResource>,
-    /// The texts without variables that were asked for so far, by id.
-    plain_texts: HashMap<&'static str, OnceLock<String>>,
+    entries: HashMap<&'static str, Entry>,
+}
+
+/// What is kept of a message after its first use.
+#[derive(Default)]
+struct Entry {
+    message: OnceLock<Option<FluentMessage<'static>>>,
+    /// The text of a message without variables.
+    plain_text: OnceLock<String>,
 }
 
 impl Catalogue {
@@ -147,6 +159,7 @@ impl Catalogue {
         Self {
             messages,
             sources,
+            ids: OnceLock::new(),
             translations: [const { OnceLock::new() }; _],
         }
     }
@@ -154,8 +167,12 @@ impl Catalogue {
     /// The message for a code of the API, from this catalogue or the shared one: `("stage", "READY_TO_SHIP")` finds
     /// `stage-ready-to-ship`.
     pub fn for_code(&'static self, prefix: &str, code: &str) -> Option<Message> {
-        let suffix = code.to_ascii_lowercase().replace(['_', '.', ' '], "-");
-        let id = format!("{prefix}-{suffix}");
+        let mut id = String::with_capacity(prefix.len() + 1 + code.len());
+        id.extend([prefix, "-"]);
+        id.extend(code.chars().map(|letter| match letter {
+            '_' | '.' | ' ' => '-',
+            _ => letter.to_ascii_lowercase(),
+        }));
         self.find(&id).or_else(|| self.fallback()?.find(&id))
     }
 
@@ -205,7 +222,10 @@ impl Catalogue {
     }
 
     fn find(&'static self, id: &str) -> Option<Message> {
-        let (id, _) = self.messages.find(id)?;
+        let ids = self
+            .ids
+            .get_or_init(|| self.messages().map(Message::id).collect());
+        let id = ids.get(id)?;
         Some(Message {
             id,
             catalogue: self,
@@ -236,16 +256,13 @@ impl Catalogue {
         }
         bundle.add_resource_overriding(self.parse_messages(language));
 
-        let plain_texts = self
+        let entries = self
             .messages
             .0
             .iter()
-            .map(|(id, _)| (*id, OnceLock::new()))
+            .map(|(id, _)| (*id, Entry::default()))
             .collect();
-        Translation {
-            bundle,
-            plain_texts,
-        }
+        Translation { bundle, entries }
     }
 
     fn parse_messages(&self, language: Language) -> FluentResource {

@@ -1,107 +1,52 @@
-//! The workbook of answers for a checked list: the user's rows with their answers, a summary, the reader's notes and an overview.
+//! The sheets with the user's rows and their answers, with the summary, and with the reader's notes.
 
 use std::cmp::Reverse;
 use std::collections::HashMap;
 
-use rust_xlsxwriter::{Workbook, Worksheet, XlsxError};
-use tongguan_answer::{
-    AnswerOrder, AnswerRank, CarAnswer, MarketAnswer, PriceView, Verdict, list_caveats, words,
-};
+use rust_xlsxwriter::{Worksheet, XlsxError};
+use tongguan_answer::{CarAnswer, MarketAnswer, Verdict, words};
 use tongguan_language::{Language, text};
 
-use super::MAX_USER_COLUMNS;
 use super::cells::{heading_format, sanitise_cell_text, write_user_cell, write_verdict};
 use super::charges::{CHARGE_COLUMNS, charge_column_titles_and_widths, write_charges};
-use super::overview::write_overview;
-use super::prices::write_prices;
+use super::{AnsweredCar, AnsweredCars, MAX_USER_COLUMNS};
 
-/// A list of cars with their answers.
-#[derive(Debug, Clone, Default, PartialEq)]
-pub struct AnsweredList {
-    /// The headings as the user wrote them.
-    pub headings: Vec<String>,
-    /// What was left out, converted or assumed in the list as a whole.
-    pub notes: Vec<String>,
-    /// The cars, in the order of the file.
-    pub cars: Vec<AnsweredCar>,
-    /// Who will read the workbook, if the cars were priced with a cost sheet.
-    pub price_view: Option<PriceView>,
+/// The columns that answer one question.
+#[derive(Default)]
+struct AnswerColumnGroup {
+    /// `None` for leaving China.
+    market: Option<String>,
+    title: String,
+    /// True if any car has charges.
+    has_charges: bool,
+    /// The number of answered cars, by the names of their verdict and their outlook.
+    counts: HashMap<(&'static str, &'static str), u32>,
 }
 
-/// A row of a list with its answer.
-#[derive(Debug, Clone, PartialEq)]
-pub struct AnsweredCar {
-    /// The line of the file, from 1.
-    pub line: u64,
-    /// The user's own reference for the car.
-    pub key: String,
-    /// Its title, or its make and model.
-    pub name: String,
-    /// The cells as the user wrote them.
-    pub cells: Vec<String>,
-    /// Cells that were left out or are doubtful.
-    pub notes: Vec<String>,
-    /// Facts that no cell states by itself, each with its origin.
-    pub derived: Vec<String>,
-    /// The answer in words, or the reason why the row has none.
-    pub answer: Result<CarAnswer, String>,
-}
-
-impl AnsweredCar {
-    /// The car's place in a list, by its best market.
-    pub fn rank(&self, order: AnswerOrder) -> AnswerRank {
-        match &self.answer {
-            Ok(answer) => order.key(answer, &answer.markets),
-            Err(_) => AnswerRank::LAST,
-        }
-    }
-}
-
-/// Writes the workbook of answers. Cars may have different markets; each market of any car gets its columns.
-///
-/// A buyer's workbook has only the prices, because the user's own cells and the notes on them have the purchase price.
-pub fn answers_workbook(list: &AnsweredList, language: Language) -> Result<Vec<u8>, XlsxError> {
-    let mut workbook = Workbook::new();
-    if list.price_view.is_some() {
-        write_prices(workbook.add_worksheet(), list, language)?;
-    }
-    if list.price_view == Some(PriceView::Buyer) {
-        return workbook.save_to_buffer();
-    }
-
-    let writer = AnswersWriter::new(list, language);
-    writer.write_cars(workbook.add_worksheet())?;
-    writer.write_summary(workbook.add_worksheet())?;
-    if !list.notes.is_empty() {
-        writer.write_notes(workbook.add_worksheet())?;
-    }
-    write_overview(workbook.add_worksheet(), list, language)?;
-
-    workbook.save_to_buffer()
-}
-
-/// The question that a group of columns answers.
-#[derive(Clone, Copy, PartialEq)]
-enum AnswerColumnGroup<'a> {
-    LeavingChina,
-    Market { code: &'a str, name: &'a str },
-}
-
-impl<'a> AnswerColumnGroup<'a> {
-    fn title(self, language: Language) -> &'a str {
-        match self {
-            Self::LeavingChina => text!(language, "lists-column-leaving-china"),
-            Self::Market { code, name: "" } => code,
-            Self::Market { name, .. } => name,
-        }
-    }
-
+impl AnswerColumnGroup {
     /// The part of a car's answer that this group of columns shows.
-    fn select_answer(self, answer: &CarAnswer) -> Option<&MarketAnswer> {
-        match self {
-            Self::LeavingChina => answer.leaving_china.as_ref(),
-            Self::Market { code, .. } => answer.markets.iter().find(|market| market.market == code),
+    fn select_answer<'a>(&self, answer: &'a CarAnswer) -> Option<&'a MarketAnswer> {
+        match &self.market {
+            None => answer.leaving_china.as_ref(),
+            Some(code) => answer.markets.iter().find(|market| market.market == *code),
         }
+    }
+}
+
+/// The sheet has each market's own verdict. Only a ban on leaving replaces it, because a reader may filter by one column.
+fn select_verdict(car: &CarAnswer, market: &MarketAnswer) -> Verdict {
+    match Verdict::of_trip(car, market) {
+        Verdict::HeldInChina => Verdict::HeldInChina,
+        _ => Verdict::of(market),
+    }
+}
+
+/// The name of a market, or else its code.
+pub(super) fn name_market(market: &MarketAnswer) -> &str {
+    if market.name.is_empty() {
+        &market.market
+    } else {
+        &market.name
     }
 }
 
@@ -168,106 +113,88 @@ fn describe_needs(answer: &MarketAnswer, language: Language) -> String {
     lines.join("\n")
 }
 
-/// The verdict of one answer cell, with the outlook of the market alone.
-struct AnswerCell {
-    verdict: Verdict,
-    outlook: &'static str,
-}
-
-/// Writes the sheets of the workbook of answers.
-struct AnswersWriter<'a> {
-    list: &'a AnsweredList,
+/// Writes the sheets, after every car was added.
+pub(super) struct AnswersWriter {
     language: Language,
-    column_groups: Vec<AnswerColumnGroup<'a>>,
-    /// The markets in which any car has charges.
-    charged_markets: Vec<AnswerColumnGroup<'a>>,
+    /// One group for leaving China, and one for each market that any car was checked for.
+    column_groups: Vec<AnswerColumnGroup>,
     /// Number of the user's own columns.
     user_columns: usize,
+    unanswered_rows: u32,
 }
 
-impl<'a> AnswersWriter<'a> {
-    /// Determines the columns: one group for leaving China, and one for each market that any car was checked for.
-    fn new(list: &'a AnsweredList, language: Language) -> Self {
-        let mut column_groups = vec![AnswerColumnGroup::LeavingChina];
-        let mut codes = Vec::new();
-        let answers = list.cars.iter().filter_map(|car| car.answer.as_ref().ok());
-        for market in answers.flat_map(|answer| &answer.markets) {
-            if !codes.contains(&&market.market) {
-                codes.push(&market.market);
-                column_groups.push(AnswerColumnGroup::Market {
-                    code: &market.market,
-                    name: &market.name,
+impl AnswersWriter {
+    pub(super) fn new(language: Language) -> Self {
+        let china = AnswerColumnGroup {
+            title: text!(language, "lists-column-leaving-china").to_owned(),
+            ..AnswerColumnGroup::default()
+        };
+        Self {
+            language,
+            column_groups: vec![china],
+            user_columns: 0,
+            unanswered_rows: 0,
+        }
+    }
+
+    pub(super) fn reserve_user_columns(&mut self, count: usize) {
+        self.user_columns = self.user_columns.max(count).min(MAX_USER_COLUMNS);
+    }
+
+    /// Adds the columns that a car needs, and counts its answers.
+    pub(super) fn add(&mut self, car: &AnsweredCar) {
+        self.reserve_user_columns(car.cells.len());
+        let Ok(answer) = &car.answer else {
+            self.unanswered_rows += 1;
+            return;
+        };
+
+        for market in &answer.markets {
+            if self
+                .column_groups
+                .iter()
+                .all(|group| group.market.as_ref() != Some(&market.market))
+            {
+                self.column_groups.push(AnswerColumnGroup {
+                    market: Some(market.market.clone()),
+                    title: name_market(market).to_owned(),
+                    ..AnswerColumnGroup::default()
                 });
             }
         }
-
-        let has_charges = |group: &AnswerColumnGroup<'_>| {
-            let mut answers = list
-                .cars
-                .iter()
-                .filter_map(|car| group.select_answer(car.answer.as_ref().ok()?));
-            answers.any(|answer| answer.charges.is_some())
-        };
-        let charged_markets = column_groups.iter().copied().filter(has_charges).collect();
-
-        let user_columns = list
-            .cars
-            .iter()
-            .map(|car| car.cells.len())
-            .fold(list.headings.len(), usize::max)
-            .min(MAX_USER_COLUMNS);
-
-        Self {
-            list,
-            language,
-            column_groups,
-            charged_markets,
-            user_columns,
+        for group in &mut self.column_groups {
+            if let Some(market) = group.select_answer(answer) {
+                let verdict = select_verdict(answer, market).name(self.language);
+                let outlook = words::outlook_name(market.outlook(), self.language);
+                *group.counts.entry((verdict, outlook)).or_default() += 1;
+                group.has_charges |= market.charges.is_some();
+            }
         }
     }
 
-    /// The answer cell of a car in one group of columns; `None` if the car was not checked for that market.
-    fn answer_cell_for(
-        &self,
-        group: AnswerColumnGroup<'_>,
-        car: &AnsweredCar,
-    ) -> Option<AnswerCell> {
-        let Ok(car_answer) = &car.answer else {
-            return Some(AnswerCell {
-                verdict: Verdict::Unavailable,
-                outlook: "",
-            });
-        };
-        let answer = group.select_answer(car_answer)?;
-
-        Some(AnswerCell {
-            // This sheet has each market's own verdict. Only a ban on leaving replaces it, because a reader may filter by one column.
-            verdict: match Verdict::of_trip(car_answer, answer) {
-                Verdict::HeldInChina => Verdict::HeldInChina,
-                _ => Verdict::of(answer),
-            },
-            outlook: words::outlook_name(answer.outlook(), self.language),
-        })
-    }
-
     /// Writes the sheet with one row for each car.
-    fn write_cars(&self, sheet: &mut Worksheet) -> Result<(), XlsxError> {
+    pub(super) fn write_cars(
+        &self,
+        sheet: &mut Worksheet,
+        headings: &[String],
+        cars: &AnsweredCars,
+    ) -> Result<(), XlsxError> {
         sheet.set_name(text!(self.language, "lists-sheet-cars"))?;
 
-        let columns = self.write_headings(sheet)?;
-        for (row, car) in (1..).zip(&self.list.cars) {
-            self.write_car(sheet, row, car)?;
+        let columns = self.write_headings(sheet, headings)?;
+        for (row, car) in (1..).zip(cars.read_all()) {
+            self.write_car(sheet, row, &car?)?;
         }
 
         sheet.set_freeze_panes(1, 1)?;
         sheet.set_landscape();
         sheet.set_repeat_rows(0, 0)?;
-        sheet.autofilter(0, 0, self.list.cars.len() as u32, columns - 1)?;
+        sheet.autofilter(0, 0, cars.count() as u32, columns - 1)?;
         Ok(())
     }
 
     /// Writes the first row, and returns the number of columns.
-    fn write_headings(&self, sheet: &mut Worksheet) -> Result<u16, XlsxError> {
+    fn write_headings(&self, sheet: &mut Worksheet, headings: &[String]) -> Result<u16, XlsxError> {
         let language = self.language;
         let bold = heading_format();
         let mut column = 0;
@@ -281,16 +208,16 @@ impl<'a> AnswersWriter<'a> {
         add_column(text!(language, "lists-column-key"), 20)?;
         add_column(text!(language, "lists-column-line"), 8)?;
         for index in 0..self.user_columns {
-            add_column(self.list.headings.get(index).map_or("", String::as_str), 12)?;
+            add_column(headings.get(index).map_or("", String::as_str), 12)?;
         }
 
         for group in &self.column_groups {
-            let title = group.title(language);
+            let title = group.title.as_str();
             add_column(title, 22)?;
 
             let mut details =
                 Vec::from(DetailColumn::ALL.map(|detail| (detail.title(language), detail.width())));
-            if self.charged_markets.contains(group) {
+            if group.has_charges {
                 details.extend(charge_column_titles_and_widths(language));
             }
             for (detail, width) in details {
@@ -323,11 +250,19 @@ impl<'a> AnswersWriter<'a> {
         let car_answer = car.answer.as_ref().ok();
         let mut column = 2 + self.user_columns as u16;
         for group in &self.column_groups {
-            if let Some(cell) = self.answer_cell_for(*group, car) {
-                write_verdict(sheet, row, column, cell.verdict, self.language)?;
+            if car_answer.is_none() {
+                write_verdict(sheet, row, column, Verdict::Unavailable, self.language)?;
             }
+
             let answer = car_answer.and_then(|answer| group.select_answer(answer));
-            if let Some(answer) = answer {
+            if let Some((car_answer, answer)) = car_answer.zip(answer) {
+                write_verdict(
+                    sheet,
+                    row,
+                    column,
+                    select_verdict(car_answer, answer),
+                    self.language,
+                )?;
                 for (column, detail) in (column + 1..).zip(DetailColumn::ALL) {
                     let text = detail.text(answer, self.language);
                     sheet.write_string(row, column, sanitise_cell_text(&text))?;
@@ -338,7 +273,7 @@ impl<'a> AnswersWriter<'a> {
             if let Some(charges) = answer.and_then(|answer| answer.charges.as_ref()) {
                 write_charges(sheet, row, column, charges, self.language)?;
             }
-            if self.charged_markets.contains(group) {
+            if group.has_charges {
                 column += CHARGE_COLUMNS as u16;
             }
         }
@@ -364,7 +299,12 @@ impl<'a> AnswersWriter<'a> {
     }
 
     /// Counts the cars by question, answer and outlook.
-    fn write_summary(&self, sheet: &mut Worksheet) -> Result<(), XlsxError> {
+    pub(super) fn write_summary(
+        &self,
+        sheet: &mut Worksheet,
+        rows: usize,
+        caveats: &[String],
+    ) -> Result<(), XlsxError> {
         let language = self.language;
         sheet.set_name(text!(language, "lists-sheet-summary"))?;
         sheet.set_column_range_width(0, 2, 32)?;
@@ -377,22 +317,20 @@ impl<'a> AnswersWriter<'a> {
         ];
         sheet.write_row_with_format(0, 0, titles, &heading_format())?;
         sheet.write_string(1, 0, text!(language, "lists-summary-all-rows"))?;
-        sheet.write_number(1, 3, self.list.cars.len() as f64)?;
+        sheet.write_number(1, 3, rows as f64)?;
 
         let mut row = 2;
         for group in &self.column_groups {
-            let mut counts: HashMap<_, u32> = HashMap::new();
-            let cars = self.list.cars.iter();
-            for cell in cars.filter_map(|car| self.answer_cell_for(*group, car)) {
+            let mut counts = group.counts.clone();
+            if self.unanswered_rows > 0 {
                 *counts
-                    .entry((cell.verdict.name(language), cell.outlook))
-                    .or_default() += 1;
+                    .entry((Verdict::Unavailable.name(language), ""))
+                    .or_default() += self.unanswered_rows;
             }
-
             let mut counts: Vec<_> = counts.into_iter().collect();
             counts.sort_by_key(|(verdict, count)| (Reverse(*count), *verdict));
             for ((text, outlook), count) in counts {
-                sheet.write_row(row, 0, [group.title(language), text, outlook])?;
+                sheet.write_row(row, 0, [group.title.as_str(), text, outlook])?;
                 sheet.write_number(row, 3, count)?;
                 row += 1;
             }
@@ -400,21 +338,20 @@ impl<'a> AnswersWriter<'a> {
 
         let disclaimer = text!(language, "lists-summary-disclaimer");
         sheet.write_string(row + 1, 0, disclaimer)?;
-        let answers = self
-            .list
-            .cars
-            .iter()
-            .filter_map(|car| car.answer.as_ref().ok());
-        sheet.write_column(row + 2, 0, list_caveats(answers, language))?;
+        sheet.write_column(row + 2, 0, caveats)?;
         Ok(())
     }
 
     /// Writes the sheet with the notes on the list as a whole.
-    fn write_notes(&self, sheet: &mut Worksheet) -> Result<(), XlsxError> {
+    pub(super) fn write_notes(
+        &self,
+        sheet: &mut Worksheet,
+        notes: &[String],
+    ) -> Result<(), XlsxError> {
         sheet.set_name(text!(self.language, "lists-sheet-notes"))?;
         sheet.set_column_width(0, 120)?;
 
-        for (row, note) in (0..).zip(&self.list.notes) {
+        for (row, note) in (0..).zip(notes) {
             sheet.write_string(row, 0, sanitise_cell_text(note))?;
         }
         Ok(())
@@ -456,14 +393,30 @@ mod tests {
         }
     }
 
+    /// Reads a sheet, which must be the same whether it was written in memory or through temporary files.
     fn read_sheet(cars: Vec<AnsweredCar>, name: &str) -> Vec<Vec<String>> {
-        let list = AnsweredList {
-            headings: vec!["Title".to_owned()],
-            notes: vec!["the column Price is not read".to_owned()],
-            cars,
-            price_view: None,
-        };
-        let bytes = answers_workbook(&list, Language::English).unwrap();
+        let in_memory = write_and_read(cars.clone(), name, usize::MAX);
+        assert_eq!(write_and_read(cars, name, 0), in_memory);
+        in_memory
+    }
+
+    fn write_and_read(
+        answered: Vec<AnsweredCar>,
+        name: &str,
+        memory_limit: usize,
+    ) -> Vec<Vec<String>> {
+        let mut answers = crate::AnswersWorkbook::new(Language::English, None, memory_limit);
+        for car in answered {
+            answers.add(car).unwrap();
+        }
+        let mut bytes = Vec::new();
+        answers
+            .write(
+                &["Title".to_owned()],
+                &["the column Price is not read".to_owned()],
+                &mut bytes,
+            )
+            .unwrap();
 
         let mut workbook = Xlsx::new(Cursor::new(bytes)).unwrap();
         assert!(workbook.worksheet_formula(name).unwrap().is_empty());

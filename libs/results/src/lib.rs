@@ -1,20 +1,24 @@
 //! Writes the answers as a workbook: the user's own rows, with the result for each car beside them.
 
 mod answers;
+mod cars;
 mod cells;
 mod charges;
 mod overview;
 mod prices;
+mod workbook;
 
 use std::collections::BTreeMap;
 
-use rust_xlsxwriter::{Workbook, Worksheet, XlsxError};
+use rust_xlsxwriter::{Workbook, Worksheet};
 use tongguan_language::{Language, text};
 use tongguan_vocabulary::PartialDate;
 
-pub use answers::{AnsweredCar, AnsweredList, answers_workbook};
+pub use cars::{AnsweredCar, AnsweredCars};
 pub use cells::truncate_to_cell;
 use cells::{heading_format, sanitise_cell_text, write_user_cell};
+pub use rust_xlsxwriter::XlsxError;
+pub use workbook::AnswersWorkbook;
 
 /// One car of the result.
 #[derive(Debug, Clone, Default, PartialEq)]

@@ -1,14 +1,18 @@
 //! The sheet with one line for each car: the verdict and the likely charges of each market, the best cars first.
 
+use std::collections::BTreeMap;
+
 use rust_xlsxwriter::{Format, Worksheet, XlsxError};
 use tongguan_answer::{
-    AnswerOrder, Buyer, CarAnswer, MarketAnswer, MarketView, Verdict, find_private_answer,
-    format_message, list_caveats,
+    AnswerOrder, AnswerRank, Buyer, CarAnswer, MarketAnswer, MarketView, Verdict,
+    find_private_answer, format_message,
 };
 use tongguan_language::{Language, text};
 
+use super::answers::name_market;
+use super::cars::sort_indexes;
 use super::cells::{heading_format, sanitise_cell_text, write_verdict};
-use super::{AnsweredCar, AnsweredList};
+use super::{AnsweredCar, AnsweredCars};
 
 /// The columns of one market for one kind of buyer: the verdict, and the figure in two currencies. The market's note
 /// follows its last group.
@@ -21,116 +25,159 @@ struct BuyerColumns<'a> {
     currency: Option<&'a str>,
 }
 
-impl BuyerColumns<'_> {
-    /// `None` if the car was not judged for this market and this buyer.
-    fn select_answer<'a>(&self, car: &'a CarAnswer) -> Option<&'a MarketAnswer> {
-        if let (Buyer::Private, Buyer::Company) | (Buyer::Company, Buyer::Private) =
-            (self.buyer, car.only_buyer())
-        {
-            return None;
-        }
+/// `None` if the car was not judged for this market and this buyer.
+fn select_answer<'a>(car: &'a CarAnswer, code: &str, buyer: Buyer) -> Option<&'a MarketAnswer> {
+    if let (Buyer::Private, Buyer::Company) | (Buyer::Company, Buyer::Private) =
+        (buyer, car.only_buyer())
+    {
+        return None;
+    }
 
-        let main = car
-            .markets
+    let main = car.markets.iter().find(|market| market.market == code)?;
+    let private = find_private_answer(car, main).filter(|_| buyer == Buyer::Private);
+    private.or(Some(main))
+}
+
+/// What the cars of a list need of the columns of one market.
+#[derive(Default)]
+struct MarketColumns {
+    code: String,
+    name: String,
+    has_private_answer: bool,
+    /// The currency of each buyer's first figure.
+    currencies: BTreeMap<Buyer, String>,
+}
+
+impl MarketColumns {
+    fn add(&mut self, car: &CarAnswer) {
+        self.has_private_answer |= car
+            .private_buyer
             .iter()
-            .find(|market| market.market == self.market)?;
-        let private = find_private_answer(car, main).filter(|_| self.buyer == Buyer::Private);
-        private.or(Some(main))
-    }
-}
-
-pub(super) fn write_overview(
-    sheet: &mut Worksheet,
-    list: &AnsweredList,
-    language: Language,
-) -> Result<(), XlsxError> {
-    let answers: Vec<&CarAnswer> = list.cars.iter().flat_map(|car| &car.answer).collect();
-    let groups = plan_columns(&answers, language);
-    let mut cars: Vec<&AnsweredCar> = list.cars.iter().collect();
-    cars.sort_by_cached_key(|car| car.rank(AnswerOrder::Verdict));
-
-    let titles = list_titles(&groups, language);
-    let last_column = titles.len() as u16 - 1;
-    let last_row = cars.len() as u32;
-    sheet.set_name(text!(language, "lists-sheet-overview"))?;
-    sheet.write_row_with_format(0, 0, titles, &heading_format())?;
-    sheet.set_column_range_width(0, last_column, 18)?;
-    sheet.set_column_width(1, 40)?;
-    sheet.set_column_width(last_column, 100)?;
-    sheet.set_freeze_panes(1, 2)?;
-    sheet.autofilter(0, 0, last_row, last_column)?;
-
-    for (row, car) in (1..).zip(cars) {
-        let message = match &car.answer {
-            Ok(answer) => {
-                write_answer(sheet, row, answer, &groups, language)?;
-                format_message(&car.name, answer, language)
+            .any(|private| private.market == self.code);
+        for buyer in [Buyer::Unspecified, Buyer::Private, Buyer::Company] {
+            if let Some(figure) = select_answer(car, &self.code, buyer)
+                .and_then(|market| market.charges.as_ref()?.likely.as_ref())
+            {
+                self.currencies
+                    .entry(buyer)
+                    .or_insert_with(|| figure.currency.clone());
             }
-            Err(refusal) => refusal.clone(),
-        };
-        sheet.write_string(row, 0, sanitise_cell_text(&car.key))?;
-        sheet.write_string(row, 1, sanitise_cell_text(&car.name))?;
-        sheet.write_string(row, last_column, sanitise_cell_text(message.trim()))?;
-        // Otherwise some programs make the row as tall as the message.
-        sheet.set_row_height(row, 16)?;
+        }
     }
 
-    sheet.write_column(last_row + 2, 0, list_caveats(answers.into_iter(), language))?;
-    Ok(())
-}
-
-/// One group of columns for each market, or two if any car has another answer there for a private buyer.
-fn plan_columns<'a>(answers: &[&'a CarAnswer], language: Language) -> Vec<BuyerColumns<'a>> {
-    let mut groups: Vec<BuyerColumns<'a>> = Vec::new();
-
-    for market in answers.iter().flat_map(|car| &car.markets) {
-        if groups.iter().any(|group| group.market == market.market) {
-            continue;
-        }
-
-        let name = if market.name.is_empty() {
-            &market.market
-        } else {
-            &market.name
-        };
+    /// One group of columns, or two if any car has another answer for a private buyer.
+    fn to_groups(&self, language: Language) -> Vec<BuyerColumns<'_>> {
         let group = |title, buyer| BuyerColumns {
-            market: &market.market,
+            market: &self.code,
             title,
             buyer,
-            currency: None,
+            currency: self.currencies.get(&buyer).map(String::as_str),
         };
+        if !self.has_private_answer {
+            return vec![group(self.name.clone(), Buyer::Unspecified)];
+        }
+
         let title_for = |buyer| {
             text!(
                 language,
                 "answer-with-details",
-                step = name,
+                step = &self.name,
                 details = buyer
             )
         };
-        if answers
-            .iter()
-            .any(|car| find_private_answer(car, market).is_some())
-        {
-            groups.push(group(
+        vec![
+            group(
                 title_for(text!(language, "answer-buyer-private")),
                 Buyer::Private,
-            ));
-            groups.push(group(
+            ),
+            group(
                 title_for(text!(language, "answer-buyer-company")),
                 Buyer::Company,
-            ));
-        } else {
-            groups.push(group(name.clone(), Buyer::Unspecified));
+            ),
+        ]
+    }
+}
+
+/// Writes the sheet, after every car was added.
+pub(super) struct OverviewWriter {
+    language: Language,
+    markets: Vec<MarketColumns>,
+    ranks: Vec<AnswerRank>,
+}
+
+impl OverviewWriter {
+    pub(super) fn new(language: Language) -> Self {
+        Self {
+            language,
+            markets: Vec::new(),
+            ranks: Vec::new(),
         }
     }
 
-    for group in &mut groups {
-        let figure = answers
-            .iter()
-            .find_map(|car| group.select_answer(car)?.charges.as_ref()?.likely.as_ref());
-        group.currency = figure.map(|figure| figure.currency.as_str());
+    pub(super) fn add(&mut self, car: &AnsweredCar) {
+        self.ranks.push(car.rank(AnswerOrder::Verdict));
+        let Ok(answer) = &car.answer else { return };
+
+        for market in &answer.markets {
+            if self
+                .markets
+                .iter()
+                .all(|columns| columns.code != market.market)
+            {
+                self.markets.push(MarketColumns {
+                    code: market.market.clone(),
+                    name: name_market(market).to_owned(),
+                    ..MarketColumns::default()
+                });
+            }
+        }
+        for columns in &mut self.markets {
+            columns.add(answer);
+        }
     }
-    groups
+
+    pub(super) fn write(
+        &self,
+        sheet: &mut Worksheet,
+        cars: &AnsweredCars,
+        caveats: &[String],
+    ) -> Result<(), XlsxError> {
+        let language = self.language;
+        let groups: Vec<_> = self
+            .markets
+            .iter()
+            .flat_map(|market| market.to_groups(language))
+            .collect();
+        let titles = list_titles(&groups, language);
+        let last_column = titles.len() as u16 - 1;
+        let last_row = cars.count() as u32;
+        sheet.set_name(text!(language, "lists-sheet-overview"))?;
+        sheet.write_row_with_format(0, 0, titles, &heading_format())?;
+        sheet.set_column_range_width(0, last_column, 18)?;
+        sheet.set_column_width(1, 40)?;
+        sheet.set_column_width(last_column, 100)?;
+        sheet.set_freeze_panes(1, 2)?;
+        sheet.autofilter(0, 0, last_row, last_column)?;
+
+        for (row, index) in (1..).zip(sort_indexes(&self.ranks)) {
+            let car = cars.read(index)?;
+            let message = match &car.answer {
+                Ok(answer) => {
+                    write_answer(sheet, row, answer, &groups, language)?;
+                    format_message(&car.name, answer, language)
+                }
+                Err(refusal) => refusal.clone(),
+            };
+            sheet.write_string(row, 0, sanitise_cell_text(&car.key))?;
+            sheet.write_string(row, 1, sanitise_cell_text(&car.name))?;
+            sheet.write_string(row, last_column, sanitise_cell_text(message.trim()))?;
+            // Otherwise some programs make the row as tall as the message.
+            sheet.set_row_height(row, 16)?;
+        }
+
+        sheet.write_column(last_row + 2, 0, caveats)?;
+        Ok(())
+    }
 }
 
 fn list_titles(groups: &[BuyerColumns<'_>], language: Language) -> Vec<String> {
@@ -179,7 +226,7 @@ fn write_answer(
 
     let mut column = CHINA_COLUMN + 1;
     for group in groups {
-        if let Some(market) = group.select_answer(car) {
+        if let Some(market) = select_answer(car, group.market, group.buyer) {
             let verdict = Verdict::of_trip(car, market);
             write_verdict(sheet, row, column, verdict, language)?;
             if !verdict.is_refusal() {

@@ -1,16 +1,16 @@
 //! The sheet of prices: a row for each car, market and kind of buyer.
 
-use std::collections::HashMap;
+use std::collections::BTreeMap;
 
 use rust_xlsxwriter::{Format, Worksheet, XlsxError};
 use tongguan_answer::{
     Amount, CarAnswer, CostStage, LandedPrice, MarketAnswer, MarketView, PricedBuyer, Verdict,
-    describe_price_gap, format_message, list_caveats, list_priced_buyers, name_incoterms,
+    describe_price_gap, format_message, list_priced_buyers, name_incoterms,
 };
 use tongguan_language::{Language, text};
 
 use super::cells::{heading_format, sanitise_cell_text, write_verdict};
-use super::{AnsweredCar, AnsweredList};
+use super::{AnsweredCar, AnsweredCars};
 
 const VERDICT_COLUMN: u16 = 4;
 const FIRST_PRICE_COLUMN: u16 = 5;
@@ -18,9 +18,59 @@ const NOTES_COLUMN: u16 = 14;
 const MESSAGE_COLUMN: u16 = 15;
 const FIRST_SELLER_COLUMN: u16 = 16;
 
+/// The columns of the purchase price and of each cost, by their titles.
+#[derive(Default)]
+pub(super) struct SellerColumns(BTreeMap<String, u16>);
+
+impl SellerColumns {
+    pub(super) fn add(&mut self, car: &CarAnswer, language: Language) {
+        let buyers = car
+            .markets
+            .iter()
+            .flat_map(|market| list_priced_buyers(car, market, language));
+        for (title, _) in buyers.flat_map(|buyer| list_seller_amounts(buyer.price, language)) {
+            let next_column = FIRST_SELLER_COLUMN.saturating_add(self.0.len() as u16);
+            self.0.entry(title).or_insert(next_column);
+        }
+    }
+}
+
+/// The purchase price and each cost, after the title of its column.
+fn list_seller_amounts(price: &LandedPrice, language: Language) -> Vec<(String, &Amount)> {
+    let Some(seller) = &price.seller else {
+        return Vec::new();
+    };
+
+    let purchase = (
+        text!(language, "costs-purchase").to_owned(),
+        &seller.purchase,
+    );
+    let costs = seller.lines.iter().map(|line| {
+        // Two stages may each have a line of this name.
+        let stage = match line.stage() {
+            CostStage::Freight => text!(language, "costs-freight"),
+            CostStage::Destination => text!(language, "costs-at-destination"),
+            _ => text!(language, "costs-fob"),
+        };
+        (
+            text!(language, "lists-labelled", label = stage, text = &line.name),
+            &line.amount,
+        )
+    });
+    std::iter::once(purchase)
+        .chain(costs)
+        .filter_map(|(name, amount)| {
+            let amount = amount.as_ref()?;
+            Some((format!("{name}, {}", amount.currency), amount))
+        })
+        .collect()
+}
+
 pub(super) fn write_prices(
     sheet: &mut Worksheet,
-    list: &AnsweredList,
+    cars: &AnsweredCars,
+    seller_columns: &SellerColumns,
+    caveats: &[String],
     language: Language,
 ) -> Result<(), XlsxError> {
     sheet.set_name(text!(language, "costs-sheet-prices"))?;
@@ -28,6 +78,10 @@ pub(super) fn write_prices(
     sheet.set_column_range_width(0, NOTES_COLUMN, 16)?;
     sheet.set_column_width(1, 40)?;
     sheet.set_column_range_width(NOTES_COLUMN, MESSAGE_COLUMN, 60)?;
+    for (title, column) in &seller_columns.0 {
+        sheet.write_string_with_format(0, *column, sanitise_cell_text(title), &heading_format())?;
+        sheet.set_column_width(*column, 18)?;
+    }
     sheet.set_freeze_panes(1, 2)?;
     sheet.set_landscape();
     sheet.set_repeat_rows(0, 0)?;
@@ -36,18 +90,17 @@ pub(super) fn write_prices(
         sheet,
         language,
         row: 0,
-        seller_columns: HashMap::new(),
+        seller_columns,
         number_format: Format::new().set_num_format("#,##0"),
     };
-    for car in &list.cars {
-        writer.write_car(car)?;
+    for car in cars.read_all() {
+        writer.write_car(&car?)?;
     }
 
     let last_row = writer.row;
-    let last_column = MESSAGE_COLUMN + writer.seller_columns.len() as u16;
-    let answers = list.cars.iter().flat_map(|car| &car.answer);
+    let last_column = MESSAGE_COLUMN + seller_columns.0.len() as u16;
     sheet.autofilter(0, 0, last_row, last_column)?;
-    sheet.write_column(last_row + 2, 0, list_caveats(answers, language))?;
+    sheet.write_column(last_row + 2, 0, caveats)?;
     Ok(())
 }
 
@@ -77,8 +130,7 @@ struct PriceWriter<'a> {
     language: Language,
     /// The row that is being written.
     row: u32,
-    /// The columns of the purchase price and of each cost, by their titles.
-    seller_columns: HashMap<String, u16>,
+    seller_columns: &'a SellerColumns,
     number_format: Format,
 }
 
@@ -100,7 +152,9 @@ impl PriceWriter<'_> {
                 self.begin_row(car, Verdict::of_trip(answer, buyer.answer))?;
                 self.write_words(answer, market, Some(buyer), &message)?;
                 self.write_price(buyer)?;
-                self.write_seller_costs(buyer.price)?;
+                for (title, amount) in list_seller_amounts(buyer.price, self.language) {
+                    self.write_amount(self.seller_columns.0[&title], Some(amount))?;
+                }
             }
         }
         Ok(())
@@ -173,56 +227,6 @@ impl PriceWriter<'_> {
             column += 1;
         }
         self.write_text(column, &price.valid_until)
-    }
-
-    fn write_seller_costs(&mut self, price: &LandedPrice) -> Result<(), XlsxError> {
-        let Some(seller) = &price.seller else {
-            return Ok(());
-        };
-
-        let purchase_title = text!(self.language, "costs-purchase");
-        self.write_seller_amount(purchase_title, seller.purchase.as_ref())?;
-        for line in &seller.lines {
-            // Two stages may each have a line of this name.
-            let stage = match line.stage() {
-                CostStage::Freight => text!(self.language, "costs-freight"),
-                CostStage::Destination => text!(self.language, "costs-at-destination"),
-                _ => text!(self.language, "costs-fob"),
-            };
-            let title = text!(
-                self.language,
-                "lists-labelled",
-                label = stage,
-                text = &line.name
-            );
-            self.write_seller_amount(&title, line.amount.as_ref())?;
-        }
-        Ok(())
-    }
-
-    /// Writes an amount into the column of its name and currency, which the first such amount adds.
-    fn write_seller_amount(
-        &mut self,
-        name: &str,
-        amount: Option<&Amount>,
-    ) -> Result<(), XlsxError> {
-        let Some(Amount { currency, .. }) = amount else {
-            return Ok(());
-        };
-        let title = format!("{name}, {currency}");
-        let next_column = FIRST_SELLER_COLUMN + self.seller_columns.len() as u16;
-        let column = *self
-            .seller_columns
-            .entry(title.clone())
-            .or_insert(next_column);
-
-        if column == next_column {
-            let title = sanitise_cell_text(&title);
-            self.sheet
-                .write_string_with_format(0, column, title, &heading_format())?;
-            self.sheet.set_column_width(column, 18)?;
-        }
-        self.write_amount(column, amount)
     }
 
     fn write_amount(&mut self, column: u16, amount: Option<&Amount>) -> Result<(), XlsxError> {

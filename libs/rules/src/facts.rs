@@ -115,7 +115,7 @@ impl From<ValueError> for FieldFault {
 }
 
 /// The slot of each fact while nothing is known about it.
-const UNKNOWN_SLOTS: [Slot; FACTS.len()] = {
+static UNKNOWN_SLOTS: [Slot; FACTS.len()] = {
     let mut slots = [Slot::exact(0); FACTS.len()];
     let mut index = 0;
     while index < FACTS.len() {
@@ -157,6 +157,7 @@ impl Facts {
     }
 
     /// Whether anything is known about a fact.
+    #[inline]
     pub fn is_known(&self, fact: Fact) -> bool {
         self.slot(fact) != UNKNOWN_SLOTS[fact as usize]
     }
@@ -214,14 +215,14 @@ impl Facts {
 
     /// The facts with `trip.destination` set to `market`; unchanged if `market` is not a country code.
     pub fn with_destination(&self, market: &str) -> Cow<'_, Self> {
-        if self.text(Fact::Destination) == Some(market) {
+        let destination = Slot::exact(hash_text_to_id(market));
+        if !is_country_code_in_any_case(market) || self.slot(Fact::Destination) == destination {
             return Cow::Borrowed(self);
         }
+
         let mut facts = self.clone();
-        match facts.set_text(Fact::Destination, market) {
-            Ok(()) => Cow::Owned(facts),
-            Err(_) => Cow::Borrowed(self),
-        }
+        facts.set_slot(Fact::Destination, destination);
+        Cow::Owned(facts)
     }
 
     /// Sets a flag.
@@ -320,7 +321,7 @@ impl Facts {
                 return Ok(());
             }
             // The hash is the same in any letter case.
-            Kind::Country if is_country_code(&value.to_ascii_uppercase()) => {
+            Kind::Country if is_country_code_in_any_case(value) => {
                 Slot::exact(hash_text_to_id(value))
             }
             Kind::Text if (1..=200).contains(&value.trim().chars().count()) => {
@@ -469,6 +470,10 @@ pub(crate) fn emission_stage_fact(family: crate::Family) -> Fact {
 /// Whether a text has the form of an ISO 3166-1 alpha-2 code.
 pub(crate) fn is_country_code(text: &str) -> bool {
     text.len() == 2 && text.bytes().all(|b| b.is_ascii_uppercase())
+}
+
+fn is_country_code_in_any_case(text: &str) -> bool {
+    text.len() == 2 && text.bytes().all(|byte| byte.is_ascii_alphabetic())
 }
 
 /// The error for a value whose type does not fit a fact of this kind.

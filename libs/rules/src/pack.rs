@@ -274,7 +274,7 @@ impl Pack {
         facts.documents().is_empty().then(|| {
             program
                 .fingerprint_recipe
-                .take_fingerprint(&program.code, facts)
+                .take_fingerprint(&self.digest, &program.code, facts)
         })
     }
 

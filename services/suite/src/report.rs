@@ -18,7 +18,7 @@ use tongguan_language::Language;
 
 pub use self::car_report::DetailOptions;
 pub(crate) use self::columns::pad_to_width;
-pub(crate) use self::listing_report::AnsweredListing;
+pub(crate) use self::listing_report::ListSummary;
 use crate::answer::{CarContext, CaseAnswer, to_exact_day};
 use crate::dossier::Dossier;
 use crate::journey::{Outcome, UNANSWERED};

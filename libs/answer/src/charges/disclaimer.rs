@@ -5,32 +5,47 @@ use tongguan_language::{Language, text};
 
 use crate::{Verdict, format_day};
 
-/// The disclaimer for the amounts of these answers, with the day of the oldest exchange rates; `None` if there is no amount.
-pub(crate) fn format_charge_disclaimer<'a>(
-    answers: impl Iterator<Item = &'a CarAnswer> + Clone,
-    language: Language,
-) -> Option<String> {
-    let summaries = || answers.clone().flat_map(list_summaries);
-    let prices = || answers.clone().flat_map(list_prices);
+/// What the disclaimer says about the amounts of some answers.
+#[derive(Debug, Default)]
+pub(crate) struct ChargeDisclaimer {
+    has_amount: bool,
+    oldest_rates_day: Option<String>,
+    pub(crate) has_old_rates: bool,
+}
 
-    let has_amount = prices().any(|price| price.fob.is_some())
-        || summaries().any(|summary| {
-            summary.total.is_some() || summary.largest.iter().any(|charge| charge.amount.is_some())
-        });
-    let rates_day = summaries()
-        .flat_map(|summary| {
-            let details = summary.likely_details.as_ref();
-            [
-                summary.rates_day.as_str(),
-                details.map_or("", |details| &details.cny_rates_day),
-            ]
+impl ChargeDisclaimer {
+    pub(crate) fn add(&mut self, answer: &CarAnswer) {
+        self.has_amount |= list_prices(answer).any(|price| price.fob.is_some())
+            || list_summaries(answer).any(|summary| {
+                summary.total.is_some()
+                    || summary.largest.iter().any(|charge| charge.amount.is_some())
+            });
+        self.has_old_rates |= uses_old_rates(answer);
+        self.oldest_rates_day = list_summaries(answer)
+            .flat_map(|summary| {
+                let details = summary.likely_details.as_ref();
+                [
+                    summary.rates_day.as_str(),
+                    details.map_or("", |details| &details.cny_rates_day),
+                ]
+            })
+            .chain(list_prices(answer).map(|price| price.rates_day.as_str()))
+            .chain(self.oldest_rates_day.as_deref())
+            .filter(|day| !day.is_empty())
+            .min()
+            .map(str::to_owned);
+    }
+
+    /// `None` if there is no amount.
+    pub(crate) fn describe(&self, language: Language) -> Option<String> {
+        self.has_amount.then(|| {
+            describe_disclaimer(
+                self.oldest_rates_day.as_deref(),
+                self.has_old_rates,
+                language,
+            )
         })
-        .chain(prices().map(|price| price.rates_day.as_str()))
-        .filter(|day| !day.is_empty())
-        .min();
-
-    has_amount
-        .then(|| describe_disclaimer(rates_day, answers.clone().any(uses_old_rates), language))
+    }
 }
 
 /// True if an amount of the answer rests on exchange rates that were old when the car was judged.

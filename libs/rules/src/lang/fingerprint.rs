@@ -18,10 +18,26 @@ use crate::slot::Slot;
 ///
 /// For example, if the rules only ask whether the engine has more than 1,900 cc, cars with 1,498 and 1,598 cc are alike.
 #[derive(Debug, Clone, PartialEq, Eq, Hash)]
-pub struct Fingerprint {
-    values: Vec<Slot>,
-    /// How well each tested fact is known, and then the result of each test.
-    findings: Vec<u8>,
+pub struct Fingerprint(Vec<u8>);
+
+impl Fingerprint {
+    /// Lets a fact count with its whole value, whatever the rules read of it.
+    pub fn add_value(&mut self, facts: &Facts, fact: Fact) {
+        let precision = Precision::of_fact(facts, fact);
+        self.add_precision(precision, facts.slot(fact));
+        if matches!(precision, Precision::Exact) {
+            self.0.extend_from_slice(&facts.slot(fact).lo.to_le_bytes());
+        }
+    }
+
+    /// The range of a vague fact always counts, because it decides whether bans refuse a car together.
+    fn add_precision(&mut self, precision: Precision, slot: Slot) {
+        self.0.push(precision as u8);
+        if matches!(precision, Precision::Vague) {
+            self.0.extend_from_slice(&slot.lo.to_le_bytes());
+            self.0.extend_from_slice(&slot.hi.to_le_bytes());
+        }
+    }
 }
 
 /// The parts of the facts that make up a [`Fingerprint`] for one pack.
@@ -29,10 +45,8 @@ pub struct Fingerprint {
 pub(crate) struct FingerprintRecipe {
     /// Facts that count with their whole value.
     valued_facts: FactSet,
-    /// Facts that the rules only compare with constants.
-    tested_facts: FactSet,
-    /// Where these comparisons stand among the ops; equal ones are listed once.
-    test_positions: Vec<usize>,
+    /// Facts that the rules only compare with constants, each with its distinct comparisons.
+    tests: Vec<(Fact, Vec<Op>)>,
 }
 
 /// How well a fact is known. Exemptions and the lists of missing facts depend on it.
@@ -71,42 +85,42 @@ impl FingerprintRecipe {
                 && !valued_facts.contains(fact)
                 && known_tests.insert(test)
             {
-                recipe.tested_facts.insert(fact);
-                recipe.test_positions.push(position);
+                match recipe.tests.iter_mut().find(|(tested, _)| *tested == fact) {
+                    Some((_, tests)) => tests.push(test.clone()),
+                    None => recipe.tests.push((fact, vec![test.clone()])),
+                }
             }
         }
         recipe
     }
 
-    /// The fingerprint of facts without documents.
+    /// The fingerprint of facts without documents. It begins with the digest of the pack, so that no two packs share one.
     pub(crate) fn take_fingerprint(
         &self,
+        pack_digest: &str,
         code: &CompiledExpressions,
         facts: &Facts,
     ) -> Fingerprint {
-        let mut values = Vec::with_capacity(self.valued_facts.len());
-        values.extend(self.valued_facts.iter().map(|fact| facts.slot(fact)));
+        const USUAL_BYTES: usize = 384;
 
-        // Whether bans refuse a car together depends on the values that a vague fact can have.
-        let vague_facts = self
-            .tested_facts
-            .iter()
-            .filter(|fact| matches!(Precision::of_fact(facts, *fact), Precision::Vague));
-        values.extend(vague_facts.map(|fact| facts.slot(fact)));
+        let mut fingerprint = Fingerprint(Vec::with_capacity(USUAL_BYTES));
+        fingerprint.0.extend_from_slice(pack_digest.as_bytes());
+        for fact in self.valued_facts.iter() {
+            fingerprint.add_value(facts, fact);
+        }
 
-        let precisions = self
-            .tested_facts
-            .iter()
-            .map(|fact| Precision::of_fact(facts, fact) as u8);
-        let results = self
-            .test_positions
-            .iter()
-            .filter_map(|position| evaluate_leaf_test(code, facts, &code.ops[*position]))
-            .map(|result| result as u8);
-        let mut findings = Vec::with_capacity(self.tested_facts.len() + self.test_positions.len());
-        findings.extend(precisions.chain(results));
-
-        Fingerprint { values, findings }
+        for (fact, tests) in &self.tests {
+            let precision = Precision::of_fact(facts, *fact);
+            fingerprint.add_precision(precision, facts.slot(*fact));
+            // For any other fact, the results follow from what was just added.
+            if matches!(precision, Precision::Exact) {
+                let results = tests
+                    .iter()
+                    .filter_map(|test| evaluate_leaf_test(code, facts, test));
+                fingerprint.0.extend(results.map(|result| result as u8));
+            }
+        }
+        fingerprint
     }
 }
 

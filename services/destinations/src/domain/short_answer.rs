@@ -1,7 +1,7 @@
 //! The short answer from a catalogue, for programs that have no running service.
 
 use time::Date;
-use tongguan_answer::{CarAnswer, CarJudge, Language, Pricing, VinFacts, render_answer};
+use tongguan_answer::{CarAnswer, CarJudge, Language, VinFacts, render_answer};
 use tongguan_rules::{Facts, Pack};
 use tongguan_vocabulary::{CN_EXPORT, Vin};
 
@@ -19,29 +19,23 @@ impl Catalogue {
         today: Date,
         language: Language,
     ) -> CarAnswer {
-        self.priced_answer(facts, vin, markets, today, language, None)
+        self.answer_in_words(&self.build_judge(markets, today), facts, vin, language)
     }
 
-    /// Like [`Self::short_answer`], with the prices of a cost sheet if there is one.
-    pub fn priced_answer(
+    /// Like [`Self::short_answer`], by a judge from [`Self::build_judge`] that may have a cost sheet or a cache.
+    pub fn answer_in_words(
         &self,
+        judge: &CarJudge<'_>,
         facts: &Facts,
         vin: Option<&Vin>,
-        markets: &[String],
-        today: Date,
         language: Language,
-        pricing: Option<&Pricing>,
     ) -> CarAnswer {
-        let judge = CarJudge {
-            pricing,
-            ..self.build_judge(markets, today)
-        };
-        let answer = judge.judge(facts, VinFacts::from_vin(vin, facts, today));
-
+        let answer = judge.judge(facts, VinFacts::from_vin(vin, facts, judge.today));
         render_answer(answer, language, |market, _| self.find_pack(market))
     }
 
-    fn build_judge<'a>(&'a self, markets: &'a [String], today: Date) -> CarJudge<'a> {
+    /// The judge for these markets, with their tariffs.
+    pub fn build_judge<'a>(&'a self, markets: &'a [String], today: Date) -> CarJudge<'a> {
         CarJudge {
             china_export_pack: self.find_pack(CN_EXPORT),
             markets: self.destination_packs(markets).collect(),

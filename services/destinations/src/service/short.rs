@@ -6,14 +6,15 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use tongguan_answer::{
-    Answer, CarAnswer, CarJudge, Language, MarketAnswer, Pricing, RuleNotice, Tariffs, VinFacts,
-    is_change_imminent, new_version_changes_answer, refresh_notice, render_answer, with_usual_trip,
+    Answer, CarAnswer, CarJudge, Language, MarketAnswer, Pricing, RuleNotice, StatedOutcomes,
+    Tariffs, VinFacts, is_change_imminent, new_version_changes_answer, refresh_notice,
+    render_answer, with_usual_trip,
 };
-use tongguan_rules::{ALL_RULES, Facts, Outcome, Pack, decide_outcome};
+use tongguan_rules::{Facts, Outcome, Pack};
 use tongguan_vocabulary::CN_EXPORT;
 
 use super::Service;
-use crate::domain::{ExportOutcomes, PackSchedule};
+use crate::domain::PackSchedule;
 use crate::error::Error;
 
 /// Options of a short answer.
@@ -46,13 +47,7 @@ impl Service {
         options: &ShortAnswerOptions,
     ) -> AnswerWithOutcomes {
         let china = schedule.packs_in_force().find(CN_EXPORT);
-        let export_outcomes = china.map(|china| ExportOutcomes::new(china, facts));
-        let outcome_of = |pack: &Pack, facts: &Facts| match &export_outcomes {
-            Some(export) if export.pack.digest == pack.digest => {
-                export.decide_for_destination(facts)
-            }
-            _ => decide_outcome(pack.program(), facts, ALL_RULES),
-        };
+        let outcomes = StatedOutcomes::new(china.map(AsRef::as_ref), facts, &self.recent_answers);
 
         // A country's code has two letters. Other packs, such as `CN-EXPORT`, take the first country in the list as the
         // destination.
@@ -64,10 +59,10 @@ impl Service {
         let evaluate_market = |pack: &Arc<Pack>| {
             let facts = trip_facts.with_destination(&pack.market);
             let deciding_version = schedule.version_in_force_for_trip(pack, &facts);
-            let market_outcome = outcome_of(deciding_version, &facts);
+            let market_outcome = outcomes.decide(deciding_version, &facts);
             let export_outcome = match china {
                 Some(china) if china.market != pack.market => {
-                    outcome_of(schedule.version_in_force_for_trip(china, &facts), &facts)
+                    outcomes.decide(schedule.version_in_force_for_trip(china, &facts), &facts)
                 }
                 _ => market_outcome,
             };

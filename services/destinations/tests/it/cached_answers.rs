@@ -1,7 +1,7 @@
 //! The cache of judgements changes no short answer by the shipped packs.
 
-use tongguan_answer::{AnswerCache, CarJudge, VinFacts};
-use tongguan_rules::{FACTS, Facts};
+use tongguan_answer::{AnswerCache, CarJudge, StatedOutcomes, VinFacts};
+use tongguan_rules::{FACTS, Facts, decide};
 use tongguan_vocabulary::CN_EXPORT;
 
 use crate::listings::{SplitMix, TODAY, catalogue, extreme_values, generate_listing, parse_facts};
@@ -9,7 +9,7 @@ use crate::listings::{SplitMix, TODAY, catalogue, extreme_values, generate_listi
 /// Markets with limits of age, emission, engine, make and condition.
 const MARKETS: [&str; 6] = ["RU", "KZ", "AE", "KE", "NG", "JO"];
 
-/// Judges a car with the cache and without it, and demands the same answer.
+/// Judges a car with the cache and without it, and demands the same answer and the same outcomes.
 fn assert_same_answer(cache: &AnswerCache, facts: &Facts, vin: VinFacts<'_>) {
     let find_pack = |market: &str| &**catalogue().find(market).unwrap();
     let mut judge = CarJudge {
@@ -24,6 +24,17 @@ fn assert_same_answer(cache: &AnswerCache, facts: &Facts, vin: VinFacts<'_>) {
 
     judge.cache = Some(cache);
     assert_eq!(judge.judge(facts, vin), fresh_answer, "{facts:?}");
+
+    let outcomes = StatedOutcomes::new(judge.china_export_pack, facts, cache);
+    let exports = ["KE", "CN", "EU", "HK"].map(|destination| (CN_EXPORT, destination));
+    for (market, destination) in MARKETS.into_iter().zip(MARKETS).chain(exports) {
+        let (pack, facts) = (find_pack(market), facts.with_destination(destination));
+        assert_eq!(
+            outcomes.decide(pack, &facts),
+            decide(pack.program(), &facts).outcome,
+            "{market}: {facts:?}"
+        );
+    }
 }
 
 #[test]

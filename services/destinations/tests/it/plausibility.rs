@@ -20,13 +20,12 @@ fn read_rows(rows: &str) -> Vec<Listing> {
 
 fn answer(facts: &Map<String, Value>) -> CarAnswer {
     let facts = Facts::from_json(&json!(facts)).unwrap();
-    embedded_catalogue().as_ref().unwrap().priced_answer(
+    embedded_catalogue().as_ref().unwrap().short_answer(
         &facts,
         None,
         &["RU".to_owned()],
         TODAY,
         Language::English,
-        None,
     )
 }
 

@@ -4,7 +4,7 @@ use serde_json::{Value, json};
 use time::Date;
 use time::macros::date;
 use tongguan_answer::{
-    Amount, CarAnswer, LandedPrice, Language, PriceView, Pricing, format_for_seller,
+    Amount, CarAnswer, CarJudge, LandedPrice, Language, PriceView, Pricing, format_for_seller,
     format_for_terminal,
 };
 use tongguan_api::common::v1::PriceGap;
@@ -39,13 +39,16 @@ fn price_saloon(sheet: &str, view: PriceView, markets: &[&str], changes: &Value)
         view,
     };
     let markets: Vec<String> = markets.iter().map(ToString::to_string).collect();
-    embedded_catalogue().as_ref().unwrap().priced_answer(
+    let catalogue = embedded_catalogue().as_ref().unwrap();
+    let judge = CarJudge {
+        pricing: Some(&pricing),
+        ..catalogue.build_judge(&markets, TODAY)
+    };
+    catalogue.answer_in_words(
+        &judge,
         &Facts::from_json(&stated).unwrap(),
         None,
-        &markets,
-        TODAY,
         Language::English,
-        Some(&pricing),
     )
 }
 

@@ -17,7 +17,7 @@ use tongguan_api::common::v1::CostSheet;
 use tongguan_api::gateway::v1 as pb;
 use tongguan_language::{Language, text};
 use tongguan_lists::CheckedCostSheet;
-use tongguan_results::{AnsweredCar, AnsweredList, answers_workbook};
+use tongguan_results::{AnsweredCar, AnswersWorkbook};
 use tongguan_rpc::{Body, Routes, Violations};
 use tongguan_vocabulary::FieldFault;
 use tonic::{Status, Streaming};
@@ -97,9 +97,9 @@ pub(super) async fn serve_workbook(
 
     let permit = WORKBOOK_PERMITS.acquire().await;
     let mut results = stream_rows(routes, &parts, request, language).await?;
-    let mut cars = Vec::new();
+    let mut workbook = AnswersWorkbook::new(language, price_view, usize::MAX);
     while let Some(row) = results.next().await {
-        cars.push(result_row_to_workbook_row(row?));
+        workbook.add(result_row_to_workbook_row(row?))?;
     }
 
     let mut notes = list.notes;
@@ -107,15 +107,12 @@ pub(super) async fn serve_workbook(
     if job.rows_done < job.rows {
         notes.insert(0, text!(language, "gateway-job-cancelled").to_owned());
     }
-    let answered = AnsweredList {
-        headings: list.headings,
-        notes,
-        cars,
-        price_view,
-    };
     let write_workbook = move || {
         let _permit = permit;
-        answers_workbook(&answered, language)
+        let mut bytes = Vec::new();
+        workbook
+            .write(&list.headings, &notes, &mut bytes)
+            .map(|()| bytes)
     };
     let bytes = tokio::task::spawn_blocking(write_workbook)
         .await

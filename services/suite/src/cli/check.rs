@@ -4,8 +4,11 @@ mod charges;
 mod costs;
 mod facts_file;
 mod list;
+mod list_results;
+mod list_row;
 mod local;
 mod models;
+mod parallel;
 mod remote;
 mod remote_charges;
 mod result_file;
@@ -17,8 +20,8 @@ use std::path::{Path, PathBuf};
 use clap::Args;
 use time::Date;
 use tongguan_answer::{
-    AnswerOrder, CarAnswer, Estimates, Tariffs as _, format_for_seller, format_for_terminal,
-    format_with_explanation, is_refused, uses_old_rates, words,
+    AnswerCache, AnswerOrder, CarAnswer, Estimates, Tariffs as _, format_for_seller,
+    format_for_terminal, format_with_explanation, is_refused, uses_old_rates, words,
 };
 use tongguan_destinations::Catalogue;
 use tongguan_language::Language;
@@ -116,6 +119,7 @@ impl CheckArgs {
                 catalogue,
                 pricing: self.cost_args.read_pricing(language)?,
                 models: self.read_models()?,
+                cache: AnswerCache::default(),
                 today: self.today(),
                 language,
             };
@@ -244,8 +248,8 @@ impl CheckArgs {
             if judge.pricing.is_some() || facts.is_known(Fact::PurchasePrice) {
                 name = remove_prices_from_title(&name, |fact| facts.show(fact).value?.parse().ok());
             }
-            self.print_answer(&name, &answer, estimate);
-            self.print_hints(catalogue, [&answer]);
+            output::print(&self.format_answer(&name, &answer, estimate));
+            self.print_hints(catalogue, uses_old_rates(&answer));
         }
 
         let is_prohibited = verdicts.iter().any(MarketVerdict::is_prohibited);
@@ -280,27 +284,28 @@ impl CheckArgs {
         }
     }
 
-    /// Prints the answer of one car under its name. Only `--why` needs the estimates.
-    fn print_answer(&self, name: &str, answer: &CarAnswer, estimate: impl FnOnce() -> Estimates) {
+    /// The answer of one car under its name. Only `--why` needs the estimates.
+    fn format_answer(
+        &self,
+        name: &str,
+        answer: &CarAnswer,
+        estimate: impl FnOnce() -> Estimates,
+    ) -> String {
         let language = self.language_args.language();
+        let mut text = String::new();
         if !name.is_empty() {
-            output::print_line(&to_single_line(name));
+            text += &output::format_line(&to_single_line(name));
         }
-
-        output::print(&if self.why {
+        text += &if self.why {
             format_with_explanation(answer, &estimate(), language)
         } else {
             format_for_terminal(answer, language)
-        });
-        output::print(&format_for_seller(answer, language));
+        };
+        text + &format_for_seller(answer, language)
     }
 
     /// The hints are for the seller alone, so they are no part of the answer.
-    fn print_hints<'a>(
-        &self,
-        catalogue: &Catalogue,
-        answers: impl IntoIterator<Item = &'a CarAnswer>,
-    ) {
+    fn print_hints(&self, catalogue: &Catalogue, has_old_rates: bool) {
         let language = self.language_args.language();
         let mut hints = Vec::new();
 
@@ -314,10 +319,7 @@ impl CheckArgs {
         let may_be_updated = !catalogue
             .exchange_rates()
             .has_current_bank_tables(self.today());
-        if answers.into_iter().any(uses_old_rates)
-            && may_be_updated
-            && !self.charge_args.has_rate_files()
-        {
+        if has_old_rates && may_be_updated && !self.charge_args.has_rate_files() {
             hints.push(text!(language, "cli-rates-update-hint"));
         }
         if !hints.is_empty() && !self.json {

@@ -46,9 +46,14 @@ fn is_broken_pipe(error: &io::Error) -> bool {
     error.kind() == ErrorKind::BrokenPipe
 }
 
-/// Prints a line for people. A name in it cannot make the rest read backwards.
+/// Prints a line for people.
 pub(super) fn print_line(text: &str) {
-    print(&format!("{}\n", without_direction_controls(text)));
+    print(&format_line(text));
+}
+
+/// A line for people, with its end. A name in it cannot make the rest read backwards.
+pub(super) fn format_line(text: &str) -> String {
+    format!("{}\n", without_direction_controls(text))
 }
 
 /// Prints a value as indented JSON.

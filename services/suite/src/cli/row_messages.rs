@@ -26,7 +26,11 @@ struct RowMessage {
 impl RowMessages {
     pub(super) fn add(&mut self, line: u64, text: &str) {
         if let Some(index) = self.indexes.get(text) {
-            self.messages[*index].lines.push(line);
+            // One line more than is named shows that there are more.
+            let lines = &mut self.messages[*index].lines;
+            if lines.len() <= MAX_LINES {
+                lines.push(line);
+            }
             return;
         }
 

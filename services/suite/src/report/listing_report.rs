@@ -3,7 +3,7 @@
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
-use tongguan_answer::{Answer, CarAnswer, MarketAnswer, Verdict, words};
+use tongguan_answer::{Answer, CarAnswer, Caveats, MarketAnswer, Verdict, words};
 
 use super::ReportFormatter;
 use super::columns::{Overflow, format_table, truncate_to_width};
@@ -11,32 +11,124 @@ use crate::texts::text;
 
 /// Maximum number of missing facts, and of reasons for a no, in the summary.
 const MAX_FREQUENT: usize = 3;
+/// Maximum number of cars in the table.
+const MAX_SHOWN_CARS: usize = 15;
 /// Maximum width of the name of a market.
 const MARKET_WIDTH: usize = 18;
 /// The code under which tables show the answer about leaving China.
 const CHINA: &str = "CN";
 
 /// A car of a list with its short answer.
-pub(crate) struct AnsweredListing<'a> {
+pub(super) struct AnsweredListing {
     /// Line of the file.
-    pub(crate) line: u64,
+    pub(super) line: u64,
     /// What the user knows the car by.
-    pub(crate) name: &'a str,
-    pub(crate) answer: &'a CarAnswer,
+    pub(super) name: String,
+    pub(super) answer: CarAnswer,
 }
 
 /// The number of cars with each verdict in one market.
-pub(super) struct MarketCounts<'a> {
-    pub(super) code: &'a str,
-    name: &'a str,
+pub(super) struct MarketCounts {
+    pub(super) code: String,
+    name: String,
     cars: BTreeMap<Verdict, usize>,
 }
 
+/// What the terminal shows of the answered cars of a list. Its size does not grow with their number.
+#[derive(Default)]
+pub(crate) struct ListSummary {
+    pub(super) cars: usize,
+    pub(super) first_cars: Vec<AnsweredListing>,
+    /// China and the markets, in the order in which they first appear.
+    pub(super) markets: Vec<MarketCounts>,
+    has_private_answer: bool,
+    missing_facts: TextCounts,
+    refusals: TextCounts,
+    pub(crate) caveats: Caveats,
+}
+
+impl ListSummary {
+    /// Both kinds of refusal count as one.
+    fn count_verdict(&mut self, car: &CarAnswer, answer: &MarketAnswer) {
+        let verdict = match Verdict::of_trip(car, answer) {
+            Verdict::HeldInChina => Verdict::MayNotGo,
+            verdict => verdict,
+        };
+        let code = market_code(answer);
+        match self.markets.iter_mut().find(|market| market.code == code) {
+            Some(market) => *market.cars.entry(verdict).or_default() += 1,
+            None => self.markets.push(MarketCounts {
+                code: code.to_owned(),
+                name: answer.name.clone(),
+                cars: BTreeMap::from([(verdict, 1)]),
+            }),
+        }
+    }
+}
+
+/// The number of cars that each text is about.
+#[derive(Default)]
+struct TextCounts(BTreeMap<String, usize>);
+
+impl TextCounts {
+    fn add_car(&mut self, texts: impl Iterator<Item = String>) {
+        for text in texts.collect::<BTreeSet<_>>() {
+            *self.0.entry(text).or_default() += 1;
+        }
+    }
+
+    fn list_most_frequent(&self) -> Vec<(String, usize)> {
+        let mut counts = Vec::from_iter(self.0.clone());
+        counts.sort_by_key(|(_, cars)| Reverse(*cars));
+        counts.truncate(MAX_FREQUENT);
+        counts
+    }
+}
+
 impl ReportFormatter<'_> {
+    pub(crate) fn start_summary(&self) -> ListSummary {
+        ListSummary {
+            caveats: Caveats::new(self.language),
+            ..ListSummary::default()
+        }
+    }
+
+    pub(crate) fn add_to_summary(
+        &self,
+        summary: &mut ListSummary,
+        line: u64,
+        name: &str,
+        answer: &CarAnswer,
+    ) {
+        for market in china_and_market_answers(answer) {
+            summary.count_verdict(answer, market);
+        }
+        summary.has_private_answer |= !answer.private_buyer.is_empty();
+        summary.caveats.add(answer);
+
+        let refusals =
+            china_and_market_answers(answer).filter(|market| market.answer() == Answer::No);
+        summary
+            .refusals
+            .add_car(refusals.map(|market| self.describe_market_reason(answer, market)));
+        summary.missing_facts.add_car(
+            china_and_market_answers(answer).flat_map(|market| self.list_missing_facts(market)),
+        );
+
+        summary.cars += 1;
+        if summary.cars <= MAX_SHOWN_CARS {
+            summary.first_cars.push(AnsweredListing {
+                line,
+                name: name.to_owned(),
+                answer: answer.clone(),
+            });
+        }
+    }
+
     /// The number of cars by market and answer, the facts that are missing most often, and the most frequent reasons for a no.
     pub(crate) fn summarise_listings(
         &self,
-        cars: &[AnsweredListing<'_>],
+        summary: &ListSummary,
         unreadable_rows: usize,
     ) -> String {
         let language = self.language;
@@ -44,9 +136,9 @@ impl ReportFormatter<'_> {
             text!(
                 language,
                 "cli-check-cars",
-                count = cars.len() + unreadable_rows
+                count = summary.cars + unreadable_rows
             ),
-            text!(language, "cli-check-answered", count = cars.len()),
+            text!(language, "cli-check-answered", count = summary.cars),
         ];
         if unreadable_rows > 0 {
             counts.push(text!(
@@ -57,27 +149,23 @@ impl ReportFormatter<'_> {
         }
 
         let mut text = format!("{}\n\n", counts.join(" · "));
-        if cars.is_empty() {
+        if summary.cars == 0 {
             return text;
         }
 
-        text.push_str(&self.tabulate_counts(cars));
-        if cars.iter().any(|car| !car.answer.private_buyer.is_empty()) {
+        text.push_str(&self.tabulate_counts(&summary.markets));
+        if summary.has_private_answer {
             text.push_str(
                 &self.wrap_paragraphs(&[text!(language, "cli-check-company-counts").to_owned()]),
             );
         }
         text.push('\n');
 
-        let missing = most_frequent_texts(cars, |_, market| self.list_missing_facts(market));
+        let missing = summary.missing_facts.list_most_frequent();
         let title = text!(language, "cli-check-often-missing");
         text.push_str(&self.format_frequent_items(title, &missing));
 
-        let refusals = most_frequent_texts(cars, |car, market| {
-            Vec::from_iter(
-                (market.answer() == Answer::No).then(|| self.describe_market_reason(car, market)),
-            )
-        });
+        let refusals = summary.refusals.list_most_frequent();
         let title = text!(language, "cli-check-often-refused");
         text.push_str(&self.format_frequent_items(title, &refusals));
         text
@@ -105,9 +193,8 @@ impl ReportFormatter<'_> {
     }
 
     /// A table with a row for China and for each market, and a column for each verdict that a car has.
-    fn tabulate_counts(&self, cars: &[AnsweredListing<'_>]) -> String {
+    fn tabulate_counts(&self, markets: &[MarketCounts]) -> String {
         let language = self.language;
-        let markets = count_by_market(cars);
         let verdicts: BTreeSet<&Verdict> = markets
             .iter()
             .flat_map(|market| market.cars.keys())
@@ -120,8 +207,8 @@ impl ReportFormatter<'_> {
                 .map(|verdict| verdict.name(language).to_owned()),
         );
 
-        for market in &markets {
-            let label = match market.code {
+        for market in markets {
+            let label = match market.code.as_str() {
                 CHINA => text!(language, "cli-check-leaving-china").to_owned(),
                 code => format!("{code} {}", market.name),
             };
@@ -156,52 +243,6 @@ impl ReportFormatter<'_> {
             format_table(&rows, 1, self.page_width(), Overflow::Truncate)
         )
     }
-}
-
-/// The counts of China and of each market, in the order in which they first appear. Both kinds of refusal count as one.
-pub(super) fn count_by_market<'a>(cars: &[AnsweredListing<'a>]) -> Vec<MarketCounts<'a>> {
-    let mut indexes: BTreeMap<&str, usize> = BTreeMap::new();
-    let mut markets: Vec<MarketCounts<'a>> = Vec::new();
-
-    for car in cars {
-        for answer in china_and_market_answers(car.answer) {
-            let index = *indexes.entry(&answer.market).or_insert_with(|| {
-                markets.push(MarketCounts {
-                    code: market_code(answer),
-                    name: &answer.name,
-                    cars: BTreeMap::new(),
-                });
-                markets.len() - 1
-            });
-            let verdict = match Verdict::of_trip(car.answer, answer) {
-                Verdict::HeldInChina => Verdict::MayNotGo,
-                verdict => verdict,
-            };
-            *markets[index].cars.entry(verdict).or_default() += 1;
-        }
-    }
-    markets
-}
-
-/// The most frequent texts about the answers, each with its number of cars.
-fn most_frequent_texts(
-    cars: &[AnsweredListing<'_>],
-    texts_of: impl Fn(&CarAnswer, &MarketAnswer) -> Vec<String>,
-) -> Vec<(String, usize)> {
-    let mut counts: BTreeMap<String, usize> = BTreeMap::new();
-    for car in cars {
-        let texts: BTreeSet<String> = china_and_market_answers(car.answer)
-            .flat_map(|market| texts_of(car.answer, market))
-            .collect();
-        for text in texts {
-            *counts.entry(text).or_default() += 1;
-        }
-    }
-
-    let mut counts: Vec<(String, usize)> = counts.into_iter().collect();
-    counts.sort_by_key(|(_, cars)| Reverse(*cars));
-    counts.truncate(MAX_FREQUENT);
-    counts
 }
 
 fn china_and_market_answers(answer: &CarAnswer) -> impl Iterator<Item = &MarketAnswer> {
@@ -244,14 +285,14 @@ mod tests {
         }
     }
 
-    fn answered_listings(answer: &CarAnswer, count: u64) -> Vec<AnsweredListing<'_>> {
-        (2..count + 2)
-            .map(|line| AnsweredListing {
-                line,
-                name: "S-17 甲牌 乙车 2021款 1.5L 自动舒适版 国VI",
-                answer,
-            })
-            .collect()
+    fn answered_listings(answer: &CarAnswer, count: u64, language: Language) -> ListSummary {
+        let formatter = formatter(language);
+        let mut summary = formatter.start_summary();
+        for line in 2..count + 2 {
+            let name = "S-17 甲牌 乙车 2021款 1.5L 自动舒适版 国VI";
+            formatter.add_to_summary(&mut summary, line, name, answer);
+        }
+        summary
     }
 
     #[test]
@@ -264,9 +305,9 @@ mod tests {
             leaving_china: Some(market_answer("CN-EXPORT", Answer::Yes, Outlook::Routine)),
             ..CarAnswer::default()
         };
-        let cars = answered_listings(&answer, 20_000);
 
         for language in Language::offered() {
+            let cars = answered_listings(&answer, 20_000, language);
             let formatter = formatter(language);
             let text = formatter.summarise_listings(&cars, 3) + &formatter.tabulate_listings(&cars);
 
@@ -283,8 +324,8 @@ mod tests {
             ..CarAnswer::default()
         };
 
-        let text =
-            formatter(Language::English).summarise_listings(&answered_listings(&answer, 7), 0);
+        let text = formatter(Language::English)
+            .summarise_listings(&answered_listings(&answer, 7, Language::English), 0);
 
         let russia = text.lines().find(|line| line.starts_with("RU")).unwrap();
         let cells: Vec<&str> = russia.split_whitespace().collect();
@@ -300,7 +341,11 @@ mod tests {
             ..CarAnswer::default()
         };
 
-        let text = formatter(Language::English).tabulate_listings(&answered_listings(&answer, 1));
+        let text = formatter(Language::English).tabulate_listings(&answered_listings(
+            &answer,
+            1,
+            Language::English,
+        ));
 
         assert!(text.contains("KZ: may not leave China"), "{text}");
         assert!(!text.contains("may go"), "{text}");
@@ -319,7 +364,11 @@ mod tests {
         }))
         .unwrap();
 
-        let text = formatter(Language::English).tabulate_listings(&answered_listings(&answer, 2));
+        let text = formatter(Language::English).tabulate_listings(&answered_listings(
+            &answer,
+            2,
+            Language::English,
+        ));
 
         assert_eq!(text.matches("✓ 45 / ✓ 210  ✓ 7.4").count(), 2, "{text}");
         assert_eq!(text.matches("Overdue.").count(), 1, "{text}");

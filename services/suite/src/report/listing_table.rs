@@ -4,26 +4,23 @@ use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
 use tongguan_answer::{
-    BuyerView, CarAnswer, MarketAnswer, MarketView, Verdict, format_amount, list_caveats,
-    list_data_warnings,
+    BuyerView, CarAnswer, MarketAnswer, MarketView, Verdict, format_amount, list_data_warnings,
 };
 use tongguan_api::common::v1::Amount;
 use tongguan_charges::Decimal;
 use unicode_width::UnicodeWidthStr;
 
+use super::ReportFormatter;
 use super::columns::{GAP, Overflow, format_table, truncate_to_width, wrap_text};
-use super::listing_report::{count_by_market, market_code};
-use super::{AnsweredListing, ReportFormatter};
+use super::listing_report::{AnsweredListing, ListSummary, MarketCounts, market_code};
 use crate::texts::text;
 
-/// Maximum number of cars in the table.
-const MAX_CARS: usize = 15;
 /// A narrower column of reasons would say nothing.
 const MIN_REASON_WIDTH: usize = 24;
 
-impl AnsweredListing<'_> {
+impl AnsweredListing {
     fn has_data_warning(&self) -> bool {
-        list_data_warnings(self.answer).next().is_some()
+        list_data_warnings(&self.answer).next().is_some()
     }
 
     /// The number of its line, with a mark if its figures rest on unlikely facts.
@@ -35,30 +32,30 @@ impl AnsweredListing<'_> {
 
 impl ReportFormatter<'_> {
     /// A table of the first cars, and what holds for the answers of all.
-    pub(crate) fn tabulate_listings(&self, cars: &[AnsweredListing<'_>]) -> String {
-        if cars.is_empty() {
+    pub(crate) fn tabulate_listings(&self, summary: &ListSummary) -> String {
+        if summary.cars == 0 {
             return String::new();
         }
         let language = self.language;
-        let shown = &cars[..cars.len().min(MAX_CARS)];
+        let shown = &summary.first_cars;
 
         let mut text = if shown.iter().all(|car| car.answer.markets.len() <= 1) {
             self.tabulate_lines(shown)
         } else {
-            self.tabulate_markets(shown)
+            self.tabulate_markets(shown, &summary.markets)
         };
         text += &self.tabulate_prices(shown);
         if shown.iter().any(AnsweredListing::has_data_warning) {
             text +=
                 &self.wrap_paragraphs(&[text!(language, "answer-implausible-legend").to_owned()]);
         }
-        text += &self.wrap_paragraphs(&list_caveats(cars.iter().map(|car| car.answer), language));
+        text += &self.wrap_paragraphs(&summary.caveats.to_sentences());
 
-        if cars.len() > shown.len() {
+        if summary.cars > shown.len() {
             text += &text!(
                 language,
                 "cli-check-more-cars",
-                count = cars.len() - shown.len()
+                count = summary.cars - shown.len()
             );
             text += " · ";
         }
@@ -66,7 +63,7 @@ impl ReportFormatter<'_> {
     }
 
     /// The table for cars with one market each. It has room for the whole line of that market.
-    fn tabulate_lines(&self, cars: &[AnsweredListing<'_>]) -> String {
+    fn tabulate_lines(&self, cars: &[AnsweredListing]) -> String {
         let mut rows = self.start_rows(cars);
         rows[0].push(text!(self.language, "cli-check-heading-answer").to_owned());
 
@@ -87,19 +84,22 @@ impl ReportFormatter<'_> {
     }
 
     /// The table with a column for each market that fits the page, then the reasons if they fit, and a legend.
-    fn tabulate_markets(&self, cars: &[AnsweredListing<'_>]) -> String {
+    fn tabulate_markets(&self, cars: &[AnsweredListing], markets: &[MarketCounts]) -> String {
         let language = self.language;
         let mut rows = self.start_rows(cars);
         let mut room = self.page_width().saturating_sub(table_width(&rows));
         let mut shown_views = Vec::new();
         let mut omitted = Vec::new();
 
-        let markets = count_by_market(cars);
-        for code in markets.iter().map(|market| market.code) {
+        for code in markets.iter().map(|market| market.code.as_str()) {
             let views: Vec<_> = cars
                 .iter()
-                .map(|car| self.find_view(car.answer, code))
+                .map(|car| self.find_view(&car.answer, code))
                 .collect();
+            if views.iter().all(Option::is_none) {
+                continue;
+            }
+
             let mut column = vec![code.to_owned()];
             column.extend(views.iter().map(|view| {
                 view.as_ref()
@@ -121,7 +121,7 @@ impl ReportFormatter<'_> {
             let mut column = vec![text!(language, "cli-check-heading-because").to_owned()];
             column.extend(
                 cars.iter()
-                    .map(|car| self.describe_worst_answer(car.answer)),
+                    .map(|car| self.describe_worst_answer(&car.answer)),
             );
             append_column(&mut rows, column);
         }
@@ -144,7 +144,7 @@ impl ReportFormatter<'_> {
 
     /// The heading and a row for each car, with its line and its name. A name is cut to a quarter of the page, but keeps a
     /// whole VIN.
-    fn start_rows(&self, cars: &[AnsweredListing<'_>]) -> Vec<Vec<String>> {
+    fn start_rows(&self, cars: &[AnsweredListing]) -> Vec<Vec<String>> {
         const MIN_NAME_WIDTH: usize = 18;
 
         let name_width = (self.page_width() / 4).max(MIN_NAME_WIDTH);
@@ -155,7 +155,7 @@ impl ReportFormatter<'_> {
         for car in cars {
             rows.push(vec![
                 car.format_line(),
-                truncate_to_width(car.name, name_width),
+                truncate_to_width(&car.name, name_width),
             ]);
         }
         rows

@@ -7,18 +7,19 @@ use tongguan_answer::{
 use tongguan_api::common::v1::{CostStage, SellerCosts};
 use tongguan_charges::Decimal;
 
+use super::ReportFormatter;
 use super::columns::{Overflow, format_table};
-use super::{AnsweredListing, ReportFormatter};
+use super::listing_report::AnsweredListing;
 use crate::texts::text;
 
 impl ReportFormatter<'_> {
     /// The table, followed by the terms of each route. Empty if no car was priced.
-    pub(super) fn tabulate_prices(&self, cars: &[AnsweredListing<'_>]) -> String {
+    pub(super) fn tabulate_prices(&self, cars: &[AnsweredListing]) -> String {
         let language = self.language;
         let mut markets = Vec::new();
         for car in cars {
             for market in &car.answer.markets {
-                let buyers = list_priced_buyers(car.answer, market, language);
+                let buyers = list_priced_buyers(&car.answer, market, language);
                 if !buyers.is_empty() {
                     markets.push((car.format_line(), buyers));
                 }

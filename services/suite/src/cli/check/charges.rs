@@ -147,6 +147,7 @@ mod tests {
         let markets: Vec<String> = markets.iter().map(ToString::to_string).collect();
 
         let judge = LocalJudge {
+            cache: tongguan_answer::AnswerCache::default(),
             catalogue: &catalogue,
             models: ModelCatalogue::default(),
             pricing: None,

@@ -2,7 +2,8 @@
 
 use time::Date;
 use tongguan_answer::{
-    CarAnswer, ChargeRequest, Estimates, MarketAnswer, Pricing, VinFacts, estimate_charges,
+    AnswerCache, CarAnswer, CarJudge, ChargeRequest, Estimates, MarketAnswer, Pricing, VinFacts,
+    estimate_charges,
 };
 use tongguan_destinations::Catalogue;
 use tongguan_language::Language;
@@ -17,6 +18,7 @@ pub(super) struct LocalJudge<'a> {
     pub(super) catalogue: &'a Catalogue,
     pub(super) models: ModelCatalogue,
     pub(super) pricing: Option<Pricing>,
+    pub(super) cache: AnswerCache,
     pub(super) today: Date,
     pub(super) language: Language,
 }
@@ -45,14 +47,14 @@ impl LocalJudge<'_> {
     }
 
     pub(super) fn answer(&self, car: &CompletedCar, markets: &[String]) -> CarAnswer {
-        let mut answer = self.catalogue.priced_answer(
-            &car.facts,
-            car.vin.as_ref(),
-            markets,
-            self.today,
-            self.language,
-            self.pricing.as_ref(),
-        );
+        let judge = CarJudge {
+            pricing: self.pricing.as_ref(),
+            cache: Some(&self.cache),
+            ..self.catalogue.build_judge(markets, self.today)
+        };
+        let mut answer =
+            self.catalogue
+                .answer_in_words(&judge, &car.facts, car.vin.as_ref(), self.language);
 
         if let Some(assumption) = &car.assumption {
             answer.assumed.insert(0, assumption.clone());

@@ -228,7 +228,7 @@ impl CheckArgs {
             });
         } else {
             if let Some(answer) = &readiness.answer {
-                self.print_answer("", answer, || estimates.clone());
+                output::print(&self.format_answer("", answer, || estimates.clone()));
             }
 
             if self.why {

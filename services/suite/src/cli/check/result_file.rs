@@ -1,7 +1,7 @@
 //! Chooses the file for the workbook of answers, and writes it without overwriting a file of the user.
 
 use std::fs::{self, File};
-use std::io::{self, ErrorKind, Write as _};
+use std::io::{self, ErrorKind, Read};
 use std::path::{Path, PathBuf};
 
 use clap::Args;
@@ -69,14 +69,14 @@ impl WorkbookArgs {
         &self,
         list_file: &Path,
         name_suffix: &str,
-        workbook: &[u8],
+        workbook: &mut impl Read,
     ) -> io::Result<PathBuf> {
         let Some(result) = &self.result else {
             return write_under_free_name(Path::new(""), list_file, name_suffix, workbook);
         };
 
         if self.overwrite {
-            fs::write(result, workbook)?;
+            io::copy(workbook, &mut File::create(result)?)?;
         } else {
             write_new_file(result, workbook)?;
         }
@@ -89,7 +89,7 @@ fn write_under_free_name(
     folder: &Path,
     list_file: &Path,
     name_suffix: &str,
-    workbook: &[u8],
+    workbook: &mut impl Read,
 ) -> io::Result<PathBuf> {
     let stem = list_file.file_stem().unwrap_or_default().to_string_lossy();
 
@@ -107,8 +107,8 @@ fn write_under_free_name(
     Err(ErrorKind::AlreadyExists.into())
 }
 
-fn write_new_file(path: &Path, content: &[u8]) -> io::Result<()> {
-    File::create_new(path)?.write_all(content)
+fn write_new_file(path: &Path, content: &mut impl Read) -> io::Result<()> {
+    io::copy(content, &mut File::create_new(path)?).map(drop)
 }
 
 #[cfg(test)]
@@ -123,8 +123,10 @@ mod tests {
         fs::create_dir(&folder).unwrap();
         let list = Path::new("stock/cars.csv");
 
-        let first = write_under_free_name(&folder, list, "answers", b"first").unwrap();
-        let second = write_under_free_name(&folder, list, "answers", b"second").unwrap();
+        let first =
+            write_under_free_name(&folder, list, "answers", &mut b"first".as_slice()).unwrap();
+        let second =
+            write_under_free_name(&folder, list, "answers", &mut b"second".as_slice()).unwrap();
 
         assert_eq!(fs::read(&first).unwrap(), b"first");
         assert_eq!(first, folder.join("cars-answers.xlsx"));

@@ -3,11 +3,9 @@
 use std::borrow::Cow;
 
 use serde_json::{Value, json};
-use tongguan_answer::CarAnswer;
+use tongguan_answer::{AnswerCache, CarAnswer, StatedOutcomes};
 use tongguan_destinations::{Catalogue, steps_to_permission};
-use tongguan_rules::{
-    Facts, Outcome, Pack, ShippingDeadline, Verdict, decide, evaluate, find_last_days,
-};
+use tongguan_rules::{Facts, Outcome, Pack, ShippingDeadline, Verdict, evaluate, find_last_days};
 use tongguan_vocabulary::CN_EXPORT;
 
 /// Verdict of one market, with its last day.
@@ -61,13 +59,15 @@ pub(super) fn sort_in_order_of_answer(verdicts: &mut [MarketVerdict], answer: &C
 /// True if China or a market prohibits the car. This is much faster than [`evaluate_markets`].
 pub(super) fn is_prohibited_by_any_pack(
     catalogue: &Catalogue,
+    cache: &AnswerCache,
     stated_facts: &Facts,
     markets: &[String],
 ) -> bool {
     let facts = with_derived_facts(stated_facts);
+    let outcomes = StatedOutcomes::new(None, &facts, cache);
 
     packs_with_trip_facts(catalogue, &facts, markets)
-        .any(|(pack, facts)| decide(pack.program(), &facts).outcome == Outcome::Prohibited)
+        .any(|(pack, facts)| outcomes.decide(pack, &facts) == Outcome::Prohibited)
 }
 
 fn with_derived_facts(stated_facts: &Facts) -> Facts {

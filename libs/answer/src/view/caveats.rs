@@ -1,0 +1,169 @@
+//! The sentences that hold for all cars of a list, each said once.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use tongguan_api::common::v1::{CarAnswer, MarketAnswer};
+use tongguan_language::{Language, text};
+use tongguan_vocabulary::CN_EXPORT;
+
+use super::footnotes::{describe_excluded_charges, list_answers};
+use crate::charges::ChargeDisclaimer;
+use crate::codes::TARIFF_OVERDUE;
+use crate::{Verdict, format_day};
+
+/// The sentences of [`Caveats`] for these cars.
+pub fn list_caveats<'a>(
+    cars: impl Iterator<Item = &'a CarAnswer>,
+    language: Language,
+) -> Vec<String> {
+    let mut caveats = Caveats::new(language);
+    for car in cars {
+        caveats.add(car);
+    }
+    caveats.to_sentences()
+}
+
+/// Names the rules and tariffs that are overdue for review, and says how to get newer ones.
+pub fn list_overdue_warnings<'a>(
+    markets: impl Iterator<Item = &'a MarketAnswer>,
+    language: Language,
+) -> Vec<String> {
+    let mut caveats = Caveats::new(language);
+    for market in markets {
+        caveats.add_overdue_reviews(market);
+    }
+    caveats.describe_overdue_reviews()
+}
+
+/// The charges that figures leave out, the rules and tariffs that are overdue for review, and the disclaimer. They are
+/// collected car by car, so a long list need not be in memory.
+#[derive(Debug, Default)]
+pub struct Caveats {
+    language: Language,
+    cars: usize,
+    /// The names of the markets, by the clause about the charges that their figures leave out.
+    excluded_charges: BTreeMap<String, BTreeSet<String>>,
+    has_incomplete_charges: bool,
+    has_last_known_rates: bool,
+    overdue_markets: Vec<String>,
+    overdue_days: BTreeSet<String>,
+    overdue_tariffs: Vec<String>,
+    is_quote: bool,
+    disclaimer: ChargeDisclaimer,
+}
+
+impl Caveats {
+    /// The caveats of no car.
+    pub fn new(language: Language) -> Self {
+        Self {
+            language,
+            ..Self::default()
+        }
+    }
+
+    /// Adds a rendered answer.
+    pub fn add(&mut self, car: &CarAnswer) {
+        self.cars += 1;
+        self.disclaimer.add(car);
+
+        for market in list_answers(car) {
+            if let Some(clause) = describe_excluded_charges(market, self.language) {
+                self.excluded_charges
+                    .entry(clause)
+                    .or_default()
+                    .insert(market.name.clone());
+            }
+            if let Some(charges) = &market.charges {
+                self.has_incomplete_charges |=
+                    charges.incomplete && !Verdict::of(market).is_refusal();
+                self.has_last_known_rates |= charges.last_known_rates;
+            }
+            self.add_overdue_reviews(market);
+        }
+    }
+
+    fn add_overdue_reviews(&mut self, market: &MarketAnswer) {
+        self.is_quote |= market
+            .price
+            .as_ref()
+            .is_some_and(|price| price.seller.is_none());
+        if let Some(notice) = &market.notice
+            && !notice.overdue_since.is_empty()
+        {
+            let name = match market.market.as_str() {
+                CN_EXPORT => text!(self.language, "answer-notice-china"),
+                code if market.name.is_empty() => code,
+                _ => &market.name,
+            };
+            push_once(&mut self.overdue_markets, name);
+            self.overdue_days.insert(notice.overdue_since.clone());
+        }
+        for remark in market
+            .remarks
+            .iter()
+            .filter(|remark| remark.code == TARIFF_OVERDUE)
+        {
+            push_once(&mut self.overdue_tariffs, &remark.what);
+        }
+    }
+
+    /// True if an amount rests on exchange rates that were old when its car was judged.
+    pub fn has_old_rates(&self) -> bool {
+        self.disclaimer.has_old_rates
+    }
+
+    /// The sentences in the order in which they are shown.
+    pub fn to_sentences(&self) -> Vec<String> {
+        let language = self.language;
+        let separator = text!(language, "answer-detail-separator");
+
+        let mut sentences = Vec::new();
+        for (clause, names) in &self.excluded_charges {
+            let names: Vec<&str> = names.iter().map(String::as_str).collect();
+            sentences.push(text!(
+                language,
+                "charges-excluded-in",
+                clause = clause,
+                markets = names.join(separator)
+            ));
+        }
+        if self.has_incomplete_charges {
+            sentences.push(text!(language, "charges-incomplete-where-no-total").to_owned());
+        }
+
+        sentences.extend(self.describe_overdue_reviews());
+        if self.cars > 1 && self.has_last_known_rates {
+            sentences.push(text!(language, "cli-charges-last-known-rates").to_owned());
+        }
+        sentences.extend(self.disclaimer.describe(language));
+        sentences
+    }
+
+    fn describe_overdue_reviews(&self) -> Vec<String> {
+        let language = self.language;
+        let separator = text!(language, "answer-detail-separator");
+
+        let mut sentences = Vec::new();
+        if let Some(day) = self.overdue_days.first() {
+            sentences.push(text!(
+                language,
+                "answer-notice-reviews-overdue",
+                day = format_day(day, language),
+                markets = self.overdue_markets.join(separator)
+            ));
+        }
+        sentences.extend_from_slice(&self.overdue_tariffs);
+        // A quote goes to a buyer, who cannot update the rules.
+        if !sentences.is_empty() && !self.is_quote {
+            sentences.push(text!(language, "answer-notice-newer-rules").to_owned());
+        }
+
+        sentences
+    }
+}
+
+fn push_once(texts: &mut Vec<String>, text: &str) {
+    if texts.iter().all(|listed| listed != text) {
+        texts.push(text.to_owned());
+    }
+}
