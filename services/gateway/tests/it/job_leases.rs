@@ -1,7 +1,6 @@
 //! Gateways share the jobs, and take over those of a gateway that has failed.
 
 use std::sync::Arc;
-use std::time::Duration;
 
 use tokio::sync::Semaphore;
 use tongguan_access::Grant;
@@ -82,7 +81,7 @@ async fn wait_for_leased_jobs(env: &TestEnv, database: &Database, count: usize) 
         if jobs.len() == count {
             return jobs;
         }
-        tokio::time::sleep(Duration::from_millis(10)).await;
+        tokio::task::yield_now().await;
     }
 }
 
@@ -163,7 +162,7 @@ async fn retention_deletes_only_ended_leases_of_jobs(database: Database) {
         .await
         .contains(&"readiness-job/ended".to_owned())
     {
-        tokio::time::sleep(Duration::from_millis(10)).await;
+        tokio::task::yield_now().await;
     }
 
     let leases = list_leases().await;
