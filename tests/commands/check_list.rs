@@ -35,7 +35,7 @@ fn json_keeps_the_order_of_the_file_and_leaves_out_an_unreadable_first_row() {
         .iter()
         .map(|car| car["line"].as_u64().unwrap())
         .collect();
-    assert_eq!(lines, Vec::from_iter(3..103));
+    assert_eq!(lines, (3..103).collect::<Vec<_>>());
     assert_eq!(code, Some(2));
     std::fs::remove_dir_all(folder).unwrap();
 }
