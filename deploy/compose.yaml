@@ -1,4 +1,4 @@
-# Six roles as six processes, with everything around them, on one machine. docs/deployment.md says how to run it.
+# Six roles as six processes, with everything around them, on one machine. docs/operation/deployment.md says how to run it.
 #
 #   echo "TONGGUAN_DB_PASSWORD=$(openssl rand -hex 16)" >deploy/.env  # once: the databases keep the first one
 #   docker compose -f deploy/compose.yaml up --build --detach --wait
@@ -180,7 +180,7 @@ services:
     volumes: [keys:/keys, tls-gateway:/tls:ro, gateway:/data]
     ports: ["127.0.0.1:${TONGGUAN_PORT:-7070}:7070"]
 
-  # Pages for people, in front of the gateway; they need no database. Settings for a public address: docs/console.md.
+  # Pages for people, in front of the gateway; they need no database. Settings for a public address: docs/operation/console.md.
   console:
     <<: *role
     command: [serve, console]

@@ -1,4 +1,7 @@
-"""Checks the relative links and anchors of all Markdown files. Prints each broken link, and exits 1 if there is one."""
+"""Checks the links of all Markdown files, the pages that other files name, and the manual's index.
+
+Prints each fault, and exits 1 if there is one.
+"""
 
 import re
 import subprocess
@@ -15,6 +18,9 @@ FENCED_BLOCK = re.compile(r"^ *```.*?^ *```", re.MULTILINE | re.DOTALL)
 CODE_SPAN = re.compile(r"`[^`\n]*`")
 HEADING = re.compile(r"^#+ +(.+)$", re.MULTILINE)
 LINK = re.compile(r"\]\(([^)\s]+)[^)]*\)")
+INDEX = ROOT / "docs/README.md"
+# Released programs and charts print these paths, so each stays as a page that forwards its reader.
+RELEASED_PAGES = ["charges", "databases", "exporters", "integration", "kubernetes", "papers", "rules"]
 
 
 def list_pages() -> list[Path]:
@@ -59,12 +65,33 @@ def find_broken_links(page: Path) -> Iterator[str]:
             yield f"{page.relative_to(ROOT)}:{line}: {link[1]}: {fault}"
 
 
+def find_missing_named_pages() -> Iterator[str]:
+    """Finds the pages that messages, help texts, scripts and comments name, and that do not exist."""
+    command = ["git", "grep", "-InoE", r"[^ ]*docs/[a-z./-]+\.md"]
+    for line in subprocess.check_output(command, cwd=ROOT, text=True).splitlines():
+        file, number, mention = line.split(":", 2)
+        path = mention[mention.rindex("docs/") :]
+        if "://" not in mention and not (ROOT / path).is_file():
+            yield f"{file}:{number}: {path}: no such file"
+
+    for name in RELEASED_PAGES:
+        if not (INDEX.parent / f"{name}.md").is_file():
+            yield f"docs/{name}.md: released programs name this page"
+
+
+def find_pages_missing_from_index() -> Iterator[str]:
+    listed = {INDEX.parent / urlsplit(link).path for link in LINK.findall(read_prose(INDEX))}
+    for page in sorted(set(INDEX.parent.glob("*/**/*.md")) - listed):
+        yield f"{page.relative_to(ROOT)}: the index does not list this page"
+
+
 def main() -> int:
     pages = list_pages()
-    broken_links = [link for page in pages for link in find_broken_links(page)]
+    faults = [link for page in pages for link in find_broken_links(page)]
+    faults += [*find_missing_named_pages(), *find_pages_missing_from_index()]
 
-    print(*broken_links, f"{len(pages)} pages, {len(broken_links)} broken links", sep="\n")
-    return 1 if broken_links else 0
+    print(*faults, f"{len(pages)} pages, {len(faults)} faults", sep="\n")
+    return 1 if faults else 0
 
 
 if __name__ == "__main__":

@@ -1,4 +1,4 @@
-# One node of the cluster. run.sh fills in the words between @; docs/databases.md explains the settings.
+# One node of the cluster. run.sh fills in the words between @; docs/operation/databases.md explains the settings.
 scope: tongguan
 name: @NAME@
 

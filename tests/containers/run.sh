@@ -233,7 +233,7 @@ end_renewal() {
 
 keys() { compose one run --rm --no-deps -T --entrypoint sh backup -c "$1"; } # a command where all keys are
 
-rotate_encryption_keys() { # as docs/security.md does: owners, webhook secrets, raw maintenance records
+rotate_encryption_keys() { # as docs/operation/security.md does: owners, webhook secrets, raw maintenance records
     local role roles=(registry gateway maintenance)
     keys 'mv /registry/registry-vault.key /registry/registry-vault.old.key
         mv /gateway/gateway-webhooks.key /gateway/gateway-webhooks.old.key
@@ -283,7 +283,7 @@ photos_image() { # its stage installs packages, so it needs a base with apt, and
             --target photos "$work/built/empty"
 }
 
-read_plate() { # with the image that docs/deployment.md gives to inspection
+read_plate() { # with the image that docs/operation/deployment.md gives to inspection
     local venv=$CACHE/containers-pillow token
     if [[ ! -f $venv/ready ]]; then
         python3 -m venv --clear "$venv" && "$venv/bin/pip" install -q --disable-pip-version-check 'pillow>=10.1' pillow-heif &&

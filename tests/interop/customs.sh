@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Runs the calls of docs/customs.md against the demo, and compares what they print with the comments behind them.
+# Runs the calls of docs/guides/customs.md against the demo, and compares what they print with the comments behind them.
 #
 #   TONGGUAN_BIN=target/debug/tongguan tests/interop/customs.sh
 #
@@ -7,7 +7,7 @@
 set -uo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/../.." || exit 2
 
-readonly MANUAL=$PWD/docs/customs.md
+readonly MANUAL=$PWD/docs/guides/customs.md
 binary=$(realpath -e -- "${TONGGUAN_BIN:?names the tongguan binary}") || exit 2
 work=$(mktemp -d "${TMPDIR:-/tmp}/tongguan-customs.XXXXXX") || exit 2
 demo=''
@@ -15,7 +15,7 @@ trap '[[ -z $demo ]] || { kill "$demo"; wait "$demo"; } 2>/dev/null; rm -rf "$wo
 trap 'exit 143' INT TERM HUP
 
 fail() {
-    echo "FAILED  docs/customs.md: $1"
+    echo "FAILED  docs/guides/customs.md: $1"
     exit 1
 }
 
@@ -42,4 +42,4 @@ sed -n 's/.*  # //p' calls.sh >expected
 
 "${clean[@]}" timeout 120 bash -u calls.sh >printed 2>&1
 diff -u expected printed || fail 'the calls print something else'
-echo "ok      docs/customs.md: $(wc -l <expected) results"
+echo "ok      docs/guides/customs.md: $(wc -l <expected) results"

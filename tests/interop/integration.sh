@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Runs the commands of docs/integration.md against a fresh suite, and checks what the three programs print. quickstarts.sh calls it.
+# Runs the commands of docs/guides/integration.md against a fresh suite, and checks what the three programs print. quickstarts.sh calls it.
 #
 #   TONGGUAN_BIN=target/debug/tongguan tests/interop/integration.sh
 #
@@ -15,13 +15,13 @@ trap '[[ -z $suite ]] || { kill "$suite"; wait "$suite"; } 2>/dev/null; rm -rf "
 trap 'exit 143' INT TERM HUP
 
 fail() {
-    echo "FAILED  docs/integration.md: $1"
+    echo "FAILED  docs/guides/integration.md: $1"
     exit 1
 }
 
 block() { # a text: prints the guide's shell blocks that contain it
     awk -v text="$1" '/^```/ {if (index(code, text)) printf "%s", code; code = ""; is_code = /sh$/; next} is_code {code = code $0 "\n"}' \
-        "$ROOT/docs/integration.md" | sed "s/127\.0\.0\.1:7070/$address/"
+        "$ROOT/docs/guides/integration.md" | sed "s/127\.0\.0\.1:7070/$address/"
 }
 
 run() { # commands, which run after the guide's set-up
@@ -79,4 +79,4 @@ done
 
 # The rates of the two rounds are close to each other, so only those of the first are sure to move a rounded figure.
 [[ $(sed -n 1p answers) != "$(sed -n 2p answers)" ]] || fail 'the new rates did not change the figures'
-echo 'ok      docs/integration.md'
+echo 'ok      docs/guides/integration.md'

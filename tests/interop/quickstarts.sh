@@ -233,7 +233,7 @@ readme_call() { # the figures change with the day, so only their presence is che
 snippets() { (cd "$work/typescript" && "$python" "$root/tests/interop/snippets.py" "$@"); }
 
 readmes=("$root/$CLIENTS/README.md" "$root/$CLIENTS/python/README.md" "$root/$CLIENTS/typescript/README.md")
-readmes+=("$root/README.md" "$root/docs/integration.md")
+readmes+=("$root/README.md" "$root/docs/guides/integration.md")
 
 check 'clone: made' make_clone || finish
 check 'tools: installed' install_tools || finish

@@ -60,7 +60,7 @@ check_backup_image_fits() {
 
 deploy/kubernetes/render.sh --check
 
-awk '/^```$/ { is_inside = 0 } is_inside { print } /^```yaml$/ { is_inside = 1 }' docs/kubernetes.md >"$folder/manual.values"
+awk '/^```$/ { is_inside = 0 } is_inside { print } /^```yaml$/ { is_inside = 1 }' docs/operation/kubernetes.md >"$folder/manual.values"
 render_profile trial -f "$CHART/trial.yaml" --set backup.enabled=true,backup.restore=true
 render_profile production -f "$CHART/production.yaml" -f "$folder/manual.values" \
     --set monitoring.prometheusOperator=true,monitoring.dashboards=true,backup.enabled=true

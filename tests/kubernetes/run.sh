@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Starts a real Kubernetes, and does there what docs/kubernetes.md says, with the commands of that page.
+# Starts a real Kubernetes, and does there what docs/operation/kubernetes.md says, with the commands of that page.
 #
 #   tests/kubernetes/run.sh                                       starts the cluster, runs all steps, and removes the cluster
 #   tests/kubernetes/cluster.sh run tests/kubernetes/run.sh STEP…  runs steps in a cluster that is up
@@ -66,7 +66,7 @@ manual() { # heading, and the number of a block of commands under it
         /^## / { is_inside = $0 == heading }
         /^```$/ { is_printing = 0 }
         is_printing { print }
-        is_inside && /^```sh$/ && ++count == wanted { is_printing = 1 }' "$repository/docs/kubernetes.md")
+        is_inside && /^```sh$/ && ++count == wanted { is_printing = 1 }' "$repository/docs/operation/kubernetes.md")
     [[ -n $commands ]] || { echo "the manual has no block ${2:-1} under $1"; return 1; }
     eval "$commands"
 }

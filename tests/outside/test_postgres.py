@@ -138,7 +138,7 @@ def test_nul_in_a_text_is_no_server_error(installation: Installation, fresh_serv
 
 
 def documented_pgbouncer_lines() -> str:
-    lines = re.search(r"```ini\n\[pgbouncer\]\n(.*?)```", (REPOSITORY / "docs/databases.md").read_text(), re.DOTALL)
+    lines = re.search(r"```ini\n\[pgbouncer\]\n(.*?)```", (REPOSITORY / "docs/operation/databases.md").read_text(), re.DOTALL)
     assert lines
     return lines[1]
 

@@ -1,4 +1,4 @@
-# Settings of the chart. docs/kubernetes.md explains them; trial.yaml and production.yaml are complete profiles.
+# Settings of the chart. docs/operation/kubernetes.md explains them; trial.yaml and production.yaml are complete profiles.
 # Objects have fixed names, and the network policies cover the whole namespace: give each installation a namespace of its own.
 
 image:
@@ -50,7 +50,7 @@ settings: {}
 # Set it to false only while processes of version 0.1.0 run.
 identities: true
 
-# True turns on the gateway's rules for passwords, sessions and cookies (docs/security.md). `settings` can change each of them.
+# True turns on the gateway's rules for passwords, sessions and cookies (docs/operation/security.md). `settings` can change each of them.
 strictSignIn: false
 
 secrets:
@@ -71,7 +71,7 @@ database:
     authoritySecret: ""
   cloudNativePG:
     # Empty gives a new cluster the newest PostgreSQL 18, which the backup image fits, and leaves a running one its image.
-    # Set it to apply patches, and always with `helm template`: see "Patch PostgreSQL" in docs/kubernetes.md.
+    # Set it to apply patches, and always with `helm template`: see "Patch PostgreSQL" in docs/operation/kubernetes.md.
     image: ""
     instances: 3
     size: 100Gi
@@ -92,7 +92,7 @@ database:
   single:
     # The stored data opens only with the major version that wrote it.
     image: postgres:17
-    # Kubernetes refuses to change these two in an upgrade: see "Upgrade" in docs/kubernetes.md.
+    # Kubernetes refuses to change these two in an upgrade: see "Upgrade" in docs/operation/kubernetes.md.
     size: 5Gi
     storageClass: ""
     resources:
@@ -119,7 +119,7 @@ tls:
   gateway: true
 
 # Headless, ClusterIP, NodePort or LoadBalancer. The services of the other roles are headless, so that callers see every replica.
-# Kubernetes refuses a change from or to Headless in an upgrade: see "Upgrade" in docs/kubernetes.md.
+# Kubernetes refuses a change from or to Headless in an upgrade: see "Upgrade" in docs/operation/kubernetes.md.
 gatewayServiceType: ClusterIP
 
 # The gateway on the internet, behind a load balancer of the Gateway API 1.5 that passes TLS through.

@@ -15,7 +15,7 @@
 //! ```
 //!
 //! The console and the command line keep their texts in their own crates, so that a new one rebuilds little; see
-//! [`include_catalogue!`]. `docs/contributing.md` says how to add a language.
+//! [`include_catalogue!`]. `docs/development/contributing.md` says how to add a language.
 
 mod catalogue;
 pub mod findings;

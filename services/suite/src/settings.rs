@@ -93,7 +93,7 @@ pub struct AccessSettings {
     pub identity: PathBuf,
     /// External issuers whose tokens are accepted too. Each has a `name` (its exact `iss`), a `keys_url` (its key set, fetched
     /// over HTTPS) and its `tenants`. For other claim names, set `audience`, `tenant_claim`, `roles_claim`, `organisation_claim`,
-    /// `person_claim` and `region_claim`. `roles` and `grantable_scopes` limit its rights; see docs/identity-providers.md.
+    /// `person_claim` and `region_claim`. `roles` and `grantable_scopes` limit its rights; see docs/operation/identity-providers.md.
     pub issuers: Vec<IssuerConfig>,
 }
 

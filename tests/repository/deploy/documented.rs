@@ -37,7 +37,7 @@ fn the_documented_configuration_is_the_default() {
 
 #[test]
 fn keycloak_example_is_a_valid_configuration() {
-    let page = read_file("docs/identity-providers.md");
+    let page = read_file("docs/operation/identity-providers.md");
     let example = page.split("```toml\n").nth(1).unwrap();
     let example = example.split("```").next().unwrap();
 

@@ -6,7 +6,7 @@ use super::files::{list_files, read_file};
 
 /// Returns each threat with its proofs, from the table whose last column is *proof*.
 fn read_threats() -> Vec<(String, Vec<String>)> {
-    let page = read_file("docs/threats.md");
+    let page = read_file("docs/operation/threats.md");
     let rows = page
         .lines()
         .skip_while(|line| !line.ends_with("| proof |"))

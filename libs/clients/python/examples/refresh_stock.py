@@ -1,6 +1,6 @@
 """Checks a stock as a job, and runs the job again when a webhook says that rules, tariffs or rates have changed.
 
-docs/integration.md explains this program. It reads the variables TONGGUAN and TOKEN.
+docs/guides/integration.md explains this program. It reads the variables TONGGUAN and TOKEN.
 """
 
 import argparse

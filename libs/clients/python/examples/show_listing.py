@@ -1,6 +1,6 @@
 """Prints what the page of a listing shows: whether the car may go to each market, and its import charges.
 
-docs/integration.md explains this program. It reads the variables TONGGUAN and TOKEN.
+docs/guides/integration.md explains this program. It reads the variables TONGGUAN and TOKEN.
 """
 
 import argparse

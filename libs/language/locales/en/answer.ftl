@@ -107,7 +107,7 @@ answer-condition-usual-origin = made in China or a country that usually supplies
 
 answer-notice-review-overdue = This rests on a rule that had to be checked again by { $day }; it may have changed.
 answer-notice-reviews-overdue = Rules behind this answer ({ $markets }) had to be checked again, the first by { $day }; they may have changed.
-answer-notice-newer-rules = To get newer rules, upgrade Tongguan or load a signed bundle (`check --bundle`, `rules publish`). To write them, start with `tongguan rules due` and `tongguan rules new`; see docs/rules.md.
+answer-notice-newer-rules = To get newer rules, upgrade Tongguan or load a signed bundle (`check --bundle`, `rules publish`). To write them, start with `tongguan rules due` and `tongguan rules new`; see docs/guides/rules.md.
 answer-notice-china = China
 answer-notice-age-rises = { $market } counts calendar years, so the vehicle is a year older from { $day }.
 # $ending is the last letter of the name of the market, for the possessive. $category is that of the rule.

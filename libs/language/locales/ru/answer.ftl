@@ -107,7 +107,7 @@ answer-condition-usual-origin = сделана в Китае или в стра�
 
 answer-notice-review-overdue = Основано на правиле, которое нужно было перепроверить до { $day }; оно могло измениться.
 answer-notice-reviews-overdue = Правила, на которых основан ответ ({ $markets }), нужно было перепроверить начиная с { $day }; они могли измениться.
-answer-notice-newer-rules = Чтобы получить новые правила, обновите Tongguan или загрузите подписанный пакет (`check --bundle`, `rules publish`). Чтобы написать их самим, начните с `tongguan rules due` и `tongguan rules new`; см. docs/rules.md.
+answer-notice-newer-rules = Чтобы получить новые правила, обновите Tongguan или загрузите подписанный пакет (`check --bundle`, `rules publish`). Чтобы написать их самим, начните с `tongguan rules due` и `tongguan rules new`; см. docs/guides/rules.md.
 answer-notice-china = Китай
 answer-notice-age-rises = { $market }: возраст считают по календарным годам, машина станет на год старше { $day }
 answer-notice-rule-changes = { $market }: { $category ->

@@ -107,7 +107,7 @@ answer-condition-usual-origin = 产自中国或常见进口来源国，而非俄
 
 answer-notice-review-overdue = 所依据的规则应在{ $day }前复核，可能已有变化。
 answer-notice-reviews-overdue = 所依据的规则（{ $markets }）自{ $day }起陆续到期未复核，可能已有变化。
-answer-notice-newer-rules = 获取新规则：升级通关，或加载已签名的规则包（`check --bundle`、`rules publish`）。自行编写：先运行 `tongguan rules due` 和 `tongguan rules new`，详见 docs/rules.md。
+answer-notice-newer-rules = 获取新规则：升级通关，或加载已签名的规则包（`check --bundle`、`rules publish`）。自行编写：先运行 `tongguan rules due` 和 `tongguan rules new`，详见 docs/guides/rules.md。
 answer-notice-china = 中国
 answer-notice-age-rises = { $market }按日历年计算车龄，自{ $day }起车龄增加一年。
 answer-notice-rule-changes = { $market }的{ $category ->

@@ -63,7 +63,7 @@ fn held_out_sentences_give_few_misses_and_false_alarms() {
     let accused = count(&|label, found| !is_damage(label) && is_damage(found));
     let needlessly_doubted = count(&|label, found| label == "harmless" && found == "doubtful");
 
-    // These are the figures of docs/figures.md.
+    // These are the figures of docs/reference/figures.md.
     assert_eq!(
         [
             missed,
