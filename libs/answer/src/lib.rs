@@ -68,7 +68,7 @@ pub use verdict::{AnswerOrder, AnswerRank, Verdict};
 pub use view::{
     BuyerView, Caveats, MarketView, PricedBuyer, describe_price, describe_price_gap,
     describe_price_terms, find_private_answer, list_caveats, list_overdue_warnings,
-    list_priced_buyers, name_incoterms,
+    list_priced_buyers, name_incoterms, name_market,
 };
 pub use vin::{VinFacts, vin_model_year};
 

@@ -40,10 +40,8 @@ impl MarketView {
             .is_some_and(|china| china.market == market.market)
         {
             text!(language, "answer-title-leaving-china")
-        } else if market.name.is_empty() {
-            &market.market
         } else {
-            &market.name
+            name_market(market)
         };
 
         let mut main = BuyerView::new(car, market, language);
@@ -185,5 +183,14 @@ pub(crate) fn write_lines(car: &mut CarAnswer, language: Language) {
         parts.extend(describe_price(car, market, language));
         parts.extend(footnotes::describe_excluded_charges(market, language));
         car.markets[index].line = parts.join(" · ");
+    }
+}
+
+/// The name of a market, or else its code.
+pub fn name_market(market: &MarketAnswer) -> &str {
+    if market.name.is_empty() {
+        &market.market
+    } else {
+        &market.name
     }
 }

@@ -1,7 +1,8 @@
 //! Data that is printed beside the signed record, and the printed form of record values.
 
-use time::{Date, Duration, OffsetDateTime, UtcOffset};
+use time::{Date, Duration, OffsetDateTime};
 use tongguan_language::headline::{Headline, HeadlineKind};
+use tongguan_vocabulary::CHINA_OFFSET;
 use tongguan_vocabulary::evidence::CarFinding;
 use uuid::Uuid;
 
@@ -70,18 +71,15 @@ pub(crate) fn is_verification_url(text: &str) -> bool {
     id.is_some_and(|id| Uuid::try_parse(id).is_ok())
 }
 
-/// Days are counted in China's time zone, because the car leaves from there.
-const CHINA: UtcOffset = time::macros::offset!(+8);
-
 /// The day of an instant in China.
 pub(crate) fn date_in_china(at: Timestamp) -> Date {
-    OffsetDateTime::from(at).to_offset(CHINA).date()
+    OffsetDateTime::from(at).to_offset(CHINA_OFFSET).date()
 }
 
 /// The last day on which the car may leave China under the certificate.
 pub(crate) fn last_day_to_leave_china(record: &Record) -> Date {
     let end = OffsetDateTime::from(record.expires_at) - Duration::SECOND;
-    let last = end.to_offset(CHINA).date();
+    let last = end.to_offset(CHINA_OFFSET).date();
     record.decision.ship_by.map_or(last, |day| day.min(last))
 }
 

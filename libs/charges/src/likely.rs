@@ -218,6 +218,7 @@ fn round_three_ways(number: Decimal, digits: u32) -> [Decimal; 3] {
             .unwrap_or(number)
     })
 }
+
 #[cfg(test)]
 mod tests {
     use super::*;

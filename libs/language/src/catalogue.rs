@@ -142,7 +142,7 @@ struct Translation {
     entries: HashMap<&'static str, Entry>,
 }
 
-/// What is kept of a message after its first use.
+/// The cache of one message, filled at its first use.
 #[derive(Default)]
 struct Entry {
     message: OnceLock<Option<FluentMessage<'static>>>,

@@ -4,7 +4,7 @@ use std::cmp::Reverse;
 use std::collections::HashMap;
 
 use rust_xlsxwriter::{Worksheet, XlsxError};
-use tongguan_answer::{CarAnswer, MarketAnswer, Verdict, words};
+use tongguan_answer::{CarAnswer, MarketAnswer, Verdict, name_market, words};
 use tongguan_language::{Language, text};
 
 use super::cells::{heading_format, sanitise_cell_text, write_user_cell, write_verdict};
@@ -38,15 +38,6 @@ fn select_verdict(car: &CarAnswer, market: &MarketAnswer) -> Verdict {
     match Verdict::of_trip(car, market) {
         Verdict::HeldInChina => Verdict::HeldInChina,
         _ => Verdict::of(market),
-    }
-}
-
-/// The name of a market, or else its code.
-pub(super) fn name_market(market: &MarketAnswer) -> &str {
-    if market.name.is_empty() {
-        &market.market
-    } else {
-        &market.name
     }
 }
 
@@ -363,7 +354,7 @@ mod tests {
     use std::io::Cursor;
 
     use calamine::{Reader as _, Xlsx};
-    use tongguan_answer::{Answer, Need, Outlook};
+    use tongguan_answer::{Amount, Answer, LandedPrice, Need, Outlook, PriceView};
 
     use super::*;
 
@@ -405,7 +396,8 @@ mod tests {
         name: &str,
         memory_limit: usize,
     ) -> Vec<Vec<String>> {
-        let mut answers = crate::AnswersWorkbook::new(Language::English, None, memory_limit);
+        let price_view = (name == "Prices").then_some(PriceView::Buyer);
+        let mut answers = crate::AnswersWorkbook::new(Language::English, price_view, memory_limit);
         for car in answered {
             answers.add(car).unwrap();
         }
@@ -576,5 +568,25 @@ mod tests {
         let expected = ["=1+1", "NaN", "<r><t>&</r>", "a\u{FFFD}", &cut];
         assert_eq!(column_texts(&rows, "Title"), expected);
         assert_eq!(column_texts(&rows, "Key"), expected);
+    }
+
+    #[test]
+    fn price_sheet_has_a_row_for_each_car_with_or_without_a_price() {
+        let fob = Amount {
+            value: "9400".to_owned(),
+            currency: "USD".to_owned(),
+            ..Amount::default()
+        };
+        let price = LandedPrice {
+            fob: Some(fob),
+            ..LandedPrice::default()
+        };
+        let mut cars = three_cars();
+        cars[0].answer.as_mut().unwrap().markets[0].price = Some(Box::new(price));
+
+        let rows = read_sheet(cars, "Prices");
+
+        assert_eq!(column_texts(&rows, "Key")[..3], ["a", "b", "c"]);
+        assert_eq!(column_texts(&rows, "FOB")[..3], ["9400", "", ""]);
     }
 }

@@ -5,11 +5,10 @@ use std::collections::BTreeMap;
 use rust_xlsxwriter::{Format, Worksheet, XlsxError};
 use tongguan_answer::{
     AnswerOrder, AnswerRank, Buyer, CarAnswer, MarketAnswer, MarketView, Verdict,
-    find_private_answer, format_message,
+    find_private_answer, format_message, name_market,
 };
 use tongguan_language::{Language, text};
 
-use super::answers::name_market;
 use super::cars::sort_indexes;
 use super::cells::{heading_format, sanitise_cell_text, write_verdict};
 use super::{AnsweredCar, AnsweredCars};
@@ -38,7 +37,7 @@ fn select_answer<'a>(car: &'a CarAnswer, code: &str, buyer: Buyer) -> Option<&'a
     private.or(Some(main))
 }
 
-/// What the cars of a list need of the columns of one market.
+/// The columns that one market needs for the cars of a list.
 #[derive(Default)]
 struct MarketColumns {
     code: String,

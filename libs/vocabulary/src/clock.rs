@@ -5,7 +5,7 @@
 use std::sync::Arc;
 use std::sync::atomic::{AtomicI64, AtomicU64, Ordering};
 
-use time::{Date, Duration, OffsetDateTime};
+use time::{Date, Duration, OffsetDateTime, UtcOffset};
 use uuid::Uuid;
 
 use crate::ClockOffset;
@@ -79,9 +79,12 @@ impl Clock {
     }
 }
 
+/// China's time zone. It has no summer time.
+pub const CHINA_OFFSET: UtcOffset = time::macros::offset!(+8);
+
 /// The date in China (UTC+8) at an instant.
 pub fn day_in_china(at: OffsetDateTime) -> Date {
-    (at + Duration::hours(8)).date()
+    (at + Duration::hours(CHINA_OFFSET.whole_hours().into())).date()
 }
 
 /// Source of new ids; cheap to clone.

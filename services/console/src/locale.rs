@@ -12,20 +12,18 @@ mod sources;
 
 use pbjson_types::Timestamp;
 use time::format_description::well_known::Rfc3339;
-use time::macros::offset;
 use time::{OffsetDateTime, UtcOffset};
 use tongguan_api::clearance::v1::PaperText;
 use tongguan_api::common::v1::Amount;
 use tongguan_api::destinations::v1::Text;
 use tongguan_api::google::r#type::Date as ProtoDate;
 pub(crate) use tongguan_language::Language;
+use tongguan_vocabulary::CHINA_OFFSET;
 
 pub(crate) use self::refusals::read_violation;
 use crate::api_date::format_api_date;
 use crate::texts::{TEXTS, text};
 
-/// The time zone of a reader whose browser has not reported one.
-const CHINA: UtcOffset = offset!(+8);
 /// No clock on earth is further from UTC.
 const MAX_OFFSET_MINUTES: u16 = 14 * 60;
 
@@ -45,7 +43,7 @@ impl Locale {
     pub(crate) const fn new(language: Language) -> Self {
         Self {
             language,
-            zone: CHINA,
+            zone: CHINA_OFFSET,
         }
     }
 
@@ -54,7 +52,7 @@ impl Locale {
         let zone = minutes
             .filter(|minutes| minutes.unsigned_abs() <= MAX_OFFSET_MINUTES)
             .and_then(|minutes| UtcOffset::from_whole_seconds(i32::from(minutes) * 60).ok());
-        self.zone = zone.unwrap_or(CHINA);
+        self.zone = zone.unwrap_or(CHINA_OFFSET);
         self
     }
 
@@ -156,7 +154,7 @@ impl Locale {
         let day = self.format_date(&local.date().to_string());
         let clock = format!("{:02}:{:02}", local.hour(), local.minute());
 
-        if self.zone == CHINA {
+        if self.zone == CHINA_OFFSET {
             return Some(text!(
                 self.language,
                 "console-time-in-china",

@@ -5,7 +5,7 @@ use tongguan_language::{Language, text};
 
 use crate::{Verdict, format_day};
 
-/// What the disclaimer says about the amounts of some answers.
+/// Collects the facts for one disclaimer about the amounts of several answers.
 #[derive(Debug, Default)]
 pub(crate) struct ChargeDisclaimer {
     has_amount: bool,

@@ -7,6 +7,7 @@ use tongguan_language::{Language, text};
 use tongguan_vocabulary::CN_EXPORT;
 
 use super::footnotes::{describe_excluded_charges, list_answers};
+use super::name_market;
 use crate::charges::ChargeDisclaimer;
 use crate::codes::TARIFF_OVERDUE;
 use crate::{Verdict, format_day};
@@ -92,8 +93,7 @@ impl Caveats {
         {
             let name = match market.market.as_str() {
                 CN_EXPORT => text!(self.language, "answer-notice-china"),
-                code if market.name.is_empty() => code,
-                _ => &market.name,
+                _ => name_market(market),
             };
             push_once(&mut self.overdue_markets, name);
             self.overdue_days.insert(notice.overdue_since.clone());

@@ -52,6 +52,7 @@ violation-invalid-timestamp = This is not a valid time. Use a form such as 2026-
 violation-no-such-day = { $value } is not in the calendar. Check day and month.
 violation-day-needed = { $value } names no day. Give year, month and day.
 violation-in-future = { $value } is in the future. Use { $today } (today in China) or an earlier day.
+violation-time-in-future = { $value } is in the future: in China it is now { $now }. Check the time and its time zone.
 violation-in-past = { $value } is in the past: today in China is { $today }. Compare it with the document; an expired one cannot be used.
 violation-too-early = { $value } is before { $other }, which cannot be. Check both dates.
 violation-too-late = This day is too late. Use { $latest } or an earlier day.

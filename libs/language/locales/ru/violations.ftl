@@ -52,6 +52,7 @@ violation-invalid-timestamp = Время указано неверно. Испо
 violation-no-such-day = Даты { $value } нет в календаре. Проверьте день и месяц.
 violation-day-needed = В дате { $value } нет дня. Укажите год, месяц и день.
 violation-in-future = Дата { $value } ещё не наступила. Укажите { $today } (сегодня в Китае) или более раннюю.
+violation-time-in-future = Время { $value } ещё не наступило: в Китае сейчас { $now }. Проверьте время и часовой пояс.
 violation-in-past = Дата { $value } уже прошла: сегодня в Китае { $today }. Сверьте её с документом; просроченный документ использовать нельзя.
 violation-too-early = Дата { $value } не может быть раньше { $other }. Проверьте обе даты.
 violation-too-late = Дата слишком поздняя. Укажите { $latest } или более ранний день.

@@ -52,6 +52,7 @@ violation-invalid-timestamp = 这不是有效的时间，请使用类似 2026-03
 violation-no-such-day = 日历中没有 { $value }，请核对月和日。
 violation-day-needed = { $value } 未精确到日，请填写年、月、日。
 violation-in-future = { $value } 是未来的日期，请填写 { $today }（中国当日）或更早的日期。
+violation-time-in-future = { $value } 尚未到来，现在是北京时间 { $now }。请核对时间和时区。
 violation-in-past = { $value } 已经过去（中国当日为 { $today }）。请对照单证核对；已过期的单证不能使用。
 violation-too-early = { $value } 不能早于 { $other }，请核对这两个日期。
 violation-too-late = 日期过晚，请填写 { $latest } 或更早的日期。

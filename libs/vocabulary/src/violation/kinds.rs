@@ -102,6 +102,7 @@ violation_kinds! {
     NoSuchDay "NO_SUCH_DAY" no_such_day(value);
     DayNeeded "DAY_NEEDED" day_needed(value);
     InFuture "IN_FUTURE" in_future(value, today);
+    TimeInFuture "TIME_IN_FUTURE" time_in_future(value, now);
     InPast "IN_PAST" in_past(value, today);
     TooEarly "TOO_EARLY" too_early(value, other);
     TooLate "TOO_LATE" too_late(latest);

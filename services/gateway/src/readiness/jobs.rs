@@ -205,10 +205,12 @@ impl JobService {
         let lease_name = claimed.lease.name.clone();
 
         let result = self.check_next_cars(claimed, owner).await;
-        release_lease(self.store.database(), &lease_name, owner, clock.now()).await;
-        if result.is_err() {
-            self.store.postpone_job(tenant, job_id, clock.now()).await?;
+        if result.is_err()
+            && let Err(error) = self.store.postpone_job(tenant, job_id, clock.now()).await
+        {
+            tracing::warn!(%error, job = %job_id, "cannot move a failed readiness job to the end of its queue");
         }
+        release_lease(self.store.database(), &lease_name, owner, clock.now()).await;
         result
     }
 

@@ -4,11 +4,11 @@
 use std::collections::{BTreeSet, HashMap};
 use std::sync::Arc;
 
-use time::{Date, Duration};
+use time::{Date, Duration, OffsetDateTime};
 use tongguan_access::Caller;
 use tongguan_rpc::{Invalid, Violation, violation};
 use tongguan_storage as storage;
-use tongguan_vocabulary::{ClockAndIds, FieldFault, PartialDate, Vin};
+use tongguan_vocabulary::{CHINA_OFFSET, ClockAndIds, FieldFault, PartialDate, Vin};
 use uuid::Uuid;
 
 use super::check_caller_may_act_for_body;
@@ -234,23 +234,17 @@ impl ReportValidator {
             ));
         }
 
-        let latest = self.clock_and_ids.clock.now() + MAX_CLOCK_SKEW;
+        let now = self.clock_and_ids.clock.now();
         if let Some((_, end)) = report.times
-            && end > latest
+            && end > now + MAX_CLOCK_SKEW
         {
-            let today = self.clock_and_ids.clock.today_in_china();
-            let local_end = end
-                .checked_to_offset(time::macros::offset!(+8))
-                .unwrap_or(end);
-            let value = format!(
-                "{} {:02}:{:02}",
-                local_end.date(),
-                local_end.hour(),
-                local_end.minute()
-            );
             errors.push(FieldError::new(
                 "end_time",
-                FieldFault::in_future(value, today, "is in the future"),
+                FieldFault::time_in_future(
+                    format_time_in_china(end),
+                    format_time_in_china(now),
+                    "is in the future",
+                ),
             ));
         }
     }
@@ -674,4 +668,9 @@ fn check_referenced_inspections(
 
 fn to_report_violation(error: FieldError) -> Violation {
     violation(format!("report.{}", error.field), error.fault)
+}
+
+fn format_time_in_china(at: OffsetDateTime) -> String {
+    let local = at.checked_to_offset(CHINA_OFFSET).unwrap_or(at);
+    format!("{} {:02}:{:02}", local.date(), local.hour(), local.minute())
 }

@@ -4,6 +4,7 @@ use tongguan_api::inspection::v1 as pb;
 use tongguan_storage::Database;
 use tongguan_testkit::on_every_database;
 use tonic::Code;
+use tonic_types::StatusExt as _;
 
 use crate::test_env::{
     TestEnv, VIN, assert_refused, date, measurement, passing_report, registered_vehicle,
@@ -249,11 +250,13 @@ async fn report_dated_in_the_future_is_refused(db: Database) {
     let mut endless = passing_report(&body, "R-1", VIN);
     let at = |seconds| Some(pbjson_types::Timestamp { seconds, nanos: 0 });
     (endless.start_time, endless.end_time) = (at(1_772_150_400), at(1_940_000_000));
-    let fields = assert_refused(
-        env.submit(endless).await,
-        Code::InvalidArgument,
-        "INVALID_FIELDS",
+    let response = env.submit(endless).await;
+    let details = response.as_ref().unwrap_err().get_details_bad_request();
+    assert_eq!(
+        details.unwrap().field_violations[0].reason,
+        "TIME_IN_FUTURE"
     );
+    let fields = assert_refused(response, Code::InvalidArgument, "INVALID_FIELDS");
     assert_eq!(fields, ["report.end_time"]);
 }
 

@@ -1,7 +1,7 @@
 //! Opening hours of a source in China time.
 
-use time::macros::offset;
 use time::{Duration, OffsetDateTime, Time};
+use tongguan_vocabulary::CHINA_OFFSET;
 
 /// Opening hours such as `08:00-20:00`; `22:00-06:00` passes midnight.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -31,7 +31,7 @@ impl OpeningHours {
 
     /// Time until the source opens; `None` while it is open.
     pub(crate) fn time_until_open(&self, now: OffsetDateTime) -> Option<Duration> {
-        let time = now.to_offset(offset!(+8)).time();
+        let time = now.to_offset(CHINA_OFFSET).time();
         let passes_midnight = self.from > self.to;
         let is_open = if passes_midnight {
             time >= self.from || time < self.to

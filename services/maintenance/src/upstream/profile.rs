@@ -9,8 +9,8 @@ use std::borrow::Cow;
 
 use serde_json::{Value, json};
 use time::OffsetDateTime;
-use time::macros::{format_description, offset};
-use tongguan_vocabulary::Vin;
+use time::macros::format_description;
+use tongguan_vocabulary::{CHINA_OFFSET, Vin};
 use uuid::Uuid;
 
 use super::provinces::ProtocolDialect;
@@ -47,7 +47,7 @@ impl SourceSession<'_> {
 
     /// Day and time in China, as some systems expect them in each message.
     pub(super) fn date_time_header(&self) -> Value {
-        let local = self.now.to_offset(offset!(+8));
+        let local = self.now.to_offset(CHINA_OFFSET);
         json!({
             "date": local.format(format_description!("[year][month][day]")).unwrap_or_default(),
             "time": local.format(format_description!("[hour][minute][second]")).unwrap_or_default(),

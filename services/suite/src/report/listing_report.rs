@@ -22,7 +22,7 @@ const CHINA: &str = "CN";
 pub(super) struct AnsweredListing {
     /// Line of the file.
     pub(super) line: u64,
-    /// What the user knows the car by.
+    /// The user's own name for the car.
     pub(super) name: String,
     pub(super) answer: CarAnswer,
 }
@@ -34,7 +34,7 @@ pub(super) struct MarketCounts {
     cars: BTreeMap<Verdict, usize>,
 }
 
-/// What the terminal shows of the answered cars of a list. Its size does not grow with their number.
+/// The terminal's summary of a list. Its size does not grow with the number of cars.
 #[derive(Default)]
 pub(crate) struct ListSummary {
     pub(super) cars: usize,

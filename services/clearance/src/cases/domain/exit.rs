@@ -1,9 +1,8 @@
 //! Tracks deregistration after the exit: the deadline of two months, and how well an exporter meets it.
 
 use serde::{Deserialize, Serialize};
-use time::macros::offset;
 use time::{Date, Duration, OffsetDateTime, Time, UtcOffset};
-use tongguan_vocabulary::add_months;
+use tongguan_vocabulary::{CHINA_OFFSET, add_months};
 
 /// Recorded exit of a vehicle.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -38,7 +37,7 @@ pub fn next_reminder_time(
 
     days_before_deadline
         .chain([day_after_deadline])
-        .map(|day| day.with_time(REMINDER_TIME).assume_offset(offset!(+8)))
+        .map(|day| day.with_time(REMINDER_TIME).assume_offset(CHINA_OFFSET))
         .map(|china_time| china_time.to_offset(UtcOffset::UTC))
         .filter(|reminder| *reminder > after)
         .min()

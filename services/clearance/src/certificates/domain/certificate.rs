@@ -2,6 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 use time::{Date, OffsetDateTime};
+use tongguan_vocabulary::CHINA_OFFSET;
 use uuid::Uuid;
 
 use super::declaration;
@@ -134,7 +135,7 @@ pub enum CertificateRefusal {
 
 /// Date and time in China, to the minute.
 fn format_china_time(at: &OffsetDateTime) -> String {
-    let at = at.to_offset(time::macros::offset!(+8));
+    let at = at.to_offset(CHINA_OFFSET);
     format!("{} {:02}:{:02} in China", at.date(), at.hour(), at.minute())
 }
 

@@ -12,7 +12,7 @@ use super::{CheckArgs, charges, verdicts};
 use crate::cli::{join_texts, output};
 use crate::texts::text;
 
-/// What all rows of a list share.
+/// Checks the rows of one list, with the options and rules that they share.
 pub(super) struct RowChecker<'a> {
     pub(super) check: &'a CheckArgs,
     pub(super) judge: &'a LocalJudge<'a>,
@@ -21,7 +21,7 @@ pub(super) struct RowChecker<'a> {
     pub(super) prints_cars: bool,
 }
 
-/// What one row adds to the output, beside its answer.
+/// The output of one row, apart from its answer.
 #[derive(Default)]
 pub(super) struct RowOutput {
     pub(super) notes: Vec<String>,
@@ -144,7 +144,7 @@ impl RowChecker<'_> {
             "line": listing.line, "vin": listing.vin, "key": listing.key, "name": listing.name,
             "answers": answers, "answer": answer,
         });
-        // What was read from the cells includes the purchase price.
+        // The facts from the cells include the purchase price.
         if !self.check.cost_args.is_for_buyer() {
             object["facts"] = json!(listing.facts);
             object["derived"] = listing.derived.iter().map(derived_fact_to_json).collect();
