@@ -3,7 +3,7 @@
 use serde_json::Value;
 
 use crate::days::run;
-use crate::process::fresh_folder;
+use crate::process::{fresh_folder, tongguan_command};
 
 #[test]
 fn json_keeps_the_order_of_the_file_and_leaves_out_an_unreadable_first_row() {
@@ -38,4 +38,22 @@ fn json_keeps_the_order_of_the_file_and_leaves_out_an_unreadable_first_row() {
     assert_eq!(lines, (3..103).collect::<Vec<_>>());
     assert_eq!(code, Some(2));
     std::fs::remove_dir_all(folder).unwrap();
+}
+
+#[test]
+fn check_of_a_file_says_that_it_does_not_use_the_server() {
+    let folder = fresh_folder();
+    std::fs::write(
+        folder.join("cars.csv"),
+        "Make,First registered\nGeely,2024-03\n",
+    )
+    .unwrap();
+
+    let output = tongguan_command(&folder)
+        .args("check cars.csv --to KZ --on 2026-12-30 --lang en --server unused".split(' '))
+        .output()
+        .unwrap();
+
+    assert!(output.status.success(), "{output:?}");
+    assert!(String::from_utf8_lossy(&output.stderr).contains("--server is used only for a VIN"));
 }

@@ -48,7 +48,7 @@ fn write_list(folder: &Path) -> PathBuf {
 fn import_command(folder: &Path, address: &str, arguments: &[&str]) -> Command {
     let mut command = Command::new(env!("CARGO_BIN_EXE_tongguan"));
     command
-        .args(["import", "cars.csv", "--tenant", "acme", "--to"])
+        .args(["import", "cars.csv", "--tenant", "acme", "--server"])
         .arg(format!("http://{address}"))
         .args(arguments)
         .current_dir(folder);

@@ -6,6 +6,7 @@ mod metrics;
 mod network;
 mod overlay;
 mod pods;
+mod settings_page;
 mod telemetry;
 mod threats;
 

@@ -74,7 +74,7 @@ pub enum Error {
     #[error("{} already contains other data", .0.display())]
     NotEmpty(PathBuf),
     /// A database is missing; the text names it and the remedy.
-    #[error("{0}; to back up only the roles whose databases are here, name them with --role")]
+    #[error("{0}; to back up only the services whose databases are here, name them with --service")]
     Missing(String),
     /// Keys or evidence are not where the configuration says.
     #[error(

@@ -12,6 +12,7 @@ mod config;
 mod demo;
 mod doctor;
 mod files;
+mod help;
 mod identity;
 mod import;
 mod language;
@@ -42,7 +43,7 @@ use std::process::ExitCode;
 use std::sync::LazyLock;
 use std::time::Duration;
 
-use clap::{CommandFactory, Parser, Subcommand};
+use clap::{CommandFactory, FromArgMatches, Parser, Subcommand};
 use tongguan_rpc::{Channel, PeerError, remote_with};
 use tongguan_runtime::ServerConfig;
 use tongguan_runtime::config::{Layers, Loaded};
@@ -59,7 +60,7 @@ static VERSION_TEXT: LazyLock<String> = LazyLock::new(|| crate::VERSION.to_strin
 ///
 /// Nothing here is an official permit.
 #[derive(Debug, Parser)]
-#[command(name = "tongguan", version = VERSION_TEXT.as_str(), disable_help_subcommand = true)]
+#[command(name = "tongguan", version = VERSION_TEXT.as_str())]
 struct Cli {
     /// Configuration file; by default ./tongguan.toml, if it exists.
     #[arg(long, global = true, value_name = "FILE")]
@@ -114,11 +115,11 @@ enum Command {
     Secrets(secrets::SecretsArgs),
     /// Print the configuration in use, with secrets hidden.
     Config(config::ConfigArgs),
-    /// Update the database schemas of the roles to this version.
+    /// Update the database schemas of the services to this version.
     Migrate(migrate::MigrateArgs),
     /// Print stored database rows as JSON, with packed records unpacked.
     Record(record::RecordArgs),
-    /// Copy the roles' databases, keys and evidence into a new folder.
+    /// Copy the services' databases, keys and evidence into a new folder.
     ///
     /// The suite can keep running. SQLite is copied directly, PostgreSQL with `pg_dump`. The folder contains keys: protect it
     /// as well as the keys themselves.
@@ -202,7 +203,8 @@ fn succeed_if(answer_is_yes: bool) -> Result<(), CommandError> {
 
 /// Runs the command of this process.
 pub fn main() -> ExitCode {
-    let cli = Cli::parse();
+    let matches = help::with_command_groups(Cli::command()).get_matches();
+    let cli = Cli::from_arg_matches(&matches).unwrap_or_else(|error| error.exit());
     let layers = Layers::of_process(cli.config.as_deref());
     let command = cli
         .command

@@ -47,11 +47,11 @@ pub enum ComposeError {
     Issuer(#[from] tongguan_access::KeyError),
     /// The gateway issues tokens, which an identity cannot do.
     #[error(
-        "the gateway issues tokens and needs `access.issuer_key`: name only the other roles of this process, or empty `access.identity`"
+        "the gateway issues tokens and needs `access.issuer_key`: name only the other services of this process, or empty `access.identity`"
     )]
     GatewayWithIdentity,
     /// The identity was created for other roles.
-    #[error("{path} is not an identity of {role}: create one with `tongguan identity {role} --out FILE`, naming every role of this process", role = .0, path = .1.display())]
+    #[error("{path} is not an identity of {role}: create one with `tongguan identity {role} --out FILE`, naming every service of this process", role = .0, path = .1.display())]
     NotInIdentity(Role, PathBuf),
     /// A database can not be used.
     #[error("the database of {0} cannot be used")]

@@ -1,6 +1,6 @@
 //! A dossier: the complete data of an exporter for one car and one destination, as messages of the API.
 //!
-//! Each part is the proto3 JSON of the message named in its field, so people can also send it by hand. `docs/guides/exporters.md`
+//! Each part is the proto3 JSON of the message named in its field, so people can also send it by hand. `docs/reference/dossier-format.md`
 //! explains the format.
 
 use std::path::{Path, PathBuf};

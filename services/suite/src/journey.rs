@@ -155,8 +155,8 @@ pub enum JourneyError {
     /// The cars of a sample application did not get as far as the officer.
     #[error("the application was refused: {0:?}")]
     ApplicationRefused(Vec<Refusal>),
-    /// The suite lacks a role that a journey calls.
-    #[error("the suite lacks a role that a journey calls")]
+    /// The suite lacks a service that a journey calls.
+    #[error("the suite lacks a service that a journey calls")]
     RoleMissing,
     /// The certificate can not be checked at all.
     #[error("the certificate cannot be checked: {0}")]

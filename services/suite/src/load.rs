@@ -45,7 +45,7 @@ pub enum LoadError {
     #[error(transparent)]
     Journey(#[from] JourneyError),
     /// The suite lacks a role that the load calls.
-    #[error("the suite lacks a role that the load calls")]
+    #[error("the suite lacks a service that the load calls")]
     RoleMissing,
     /// A worker panicked.
     #[error("a worker of the load run stopped unexpectedly")]
@@ -54,7 +54,7 @@ pub enum LoadError {
     #[error("the database for measuring the machine's limit cannot be written")]
     Floor(#[from] tongguan_storage::Error),
     /// A process of a role can not be started or read.
-    #[error("a role cannot be started in its own process")]
+    #[error("a service cannot be started in its own process")]
     Process(#[from] std::io::Error),
     /// A server ended before it printed its address.
     #[error("{} did not start as a server; see its message above", .0.display())]

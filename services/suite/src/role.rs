@@ -26,7 +26,7 @@ pub enum Role {
 /// The text is no name of a role.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 #[error(
-    "{0:?} is not a role; use registry, inspection, maintenance, destinations, clearance or gateway"
+    "{0:?} is not a service; use registry, inspection, maintenance, destinations, clearance or gateway"
 )]
 pub struct UnknownRole(pub String);
 

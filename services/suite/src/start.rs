@@ -47,7 +47,7 @@ pub enum StartError {
     #[error(transparent)]
     Console(#[from] tongguan_console::Error),
     /// The public API needs the gateway's role in the same process.
-    #[error("the public API needs the gateway role in the same process")]
+    #[error("the public API needs the gateway in the same process")]
     NoGateway,
     /// The bundled simulator can not listen.
     #[error("the bundled simulator cannot listen")]

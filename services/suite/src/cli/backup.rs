@@ -13,8 +13,8 @@ use crate::{Role, Settings, backup};
 pub(super) struct BackupArgs {
     /// Folder to create; must be new or empty.
     folder: PathBuf,
-    /// Role to back up, repeatable; by default all.
-    #[arg(long = "role", value_name = "ROLE")]
+    /// Service to back up; repeat the option for several. By default, all are backed up.
+    #[arg(long = "service", visible_alias = "role", value_name = "SERVICE")]
     roles: Vec<Role>,
     /// Print the result as JSON.
     #[arg(long)]

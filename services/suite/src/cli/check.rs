@@ -52,7 +52,7 @@ pub(super) struct CheckArgs {
     /// Markets to check, by code or name, separated by commas, or `all`; China's own rules (CN-EXPORT) are always checked.
     ///
     /// Each car of a list is also checked for its own destination, so a list with destinations needs no --to.
-    #[arg(long, value_delimiter = ',', value_parser = super::rules::market_parser())]
+    #[arg(long, value_name = "MARKETS", value_delimiter = ',', value_parser = super::rules::market_parser())]
     to: Vec<String>,
     /// With a file: answer as on this day, such as 2027-01-04; by default today in China.
     #[arg(long, value_name = "DAY", value_parser = parse_day_option)]
@@ -90,7 +90,7 @@ pub(super) struct CheckArgs {
     cost_args: CostArgs,
     #[command(flatten)]
     list_args: ListArgs,
-    #[command(flatten)]
+    #[command(flatten, next_help_heading = "Newer rules")]
     bundle_args: super::rules::BundleArgs,
 }
 
@@ -115,6 +115,9 @@ impl CheckArgs {
         if path.is_file() {
             super::rules::ensure_markets_have_rules(catalogue, &self.requested_markets(catalogue))?;
             let language = self.language_args.language();
+            if self.server.is_some() {
+                output::print_notice(text!(language, "cli-check-server-unused"));
+            }
             let judge = LocalJudge {
                 catalogue,
                 pricing: self.cost_args.read_pricing(language)?,

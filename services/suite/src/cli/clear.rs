@@ -32,7 +32,7 @@ type NamedLists = Vec<(String, dossier_list::DossierList)>;
 
 #[derive(Debug, Args)]
 pub(super) struct ClearArgs {
-    /// Dossiers (.json) or car lists (.xlsx, .xls, .ods, .csv, .tsv, .json, .xml); see docs/guides/exporters.md.
+    /// Dossiers (.json) or car lists (.xlsx, .xls, .ods, .csv, .tsv, .json, .xml); see docs/guides/dossiers.md.
     #[arg(required = true, value_name = "DOSSIER")]
     files: Vec<PathBuf>,
     /// Destinations to use instead of those in the files, separated by commas.

@@ -9,7 +9,8 @@ use crate::{Role, Settings};
 
 #[derive(Debug, Args)]
 pub(super) struct DoctorArgs {
-    /// Roles to check; by default all.
+    /// Services to check; by default all.
+    #[arg(value_name = "SERVICE")]
     roles: Vec<Role>,
     /// Print the result as JSON.
     #[arg(long)]

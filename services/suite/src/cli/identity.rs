@@ -12,10 +12,10 @@ use crate::{Role, Settings};
 
 #[derive(Debug, Args)]
 pub(super) struct IdentityArgs {
-    /// Roles that the process serves: registry, inspection, maintenance, destinations or clearance.
-    #[arg(required = true)]
+    /// Services that the process runs: registry, inspection, maintenance, destinations or clearance.
+    #[arg(required = true, value_name = "SERVICE")]
     roles: Vec<Role>,
-    /// File to write. An identity of the same roles and issuer key stays; any other identity is replaced.
+    /// File to write. An identity of the same services and issuer key stays; any other identity is replaced.
     #[arg(long, value_name = "FILE")]
     out: PathBuf,
     /// Create the token issuer's key if it does not exist yet, before the first start of an installation.
@@ -26,7 +26,7 @@ pub(super) struct IdentityArgs {
 impl IdentityArgs {
     pub(super) fn run(self, settings: &Settings) -> Result<(), CommandError> {
         if self.roles.contains(&Role::Gateway) {
-            let problem = "the gateway issues tokens, so it keeps `access.issuer_key` and needs no identity: name only other roles";
+            let problem = "the gateway issues tokens, so it keeps `access.issuer_key` and needs no identity: name only other services";
             return Err(CommandError::Input(problem.to_owned()));
         }
 

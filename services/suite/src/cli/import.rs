@@ -53,8 +53,8 @@ pub(super) struct ImportArgs {
     #[arg(value_name = "FILE")]
     file: PathBuf,
     /// Address of the suite; by default `server.listen` of the configuration.
-    #[arg(long, value_name = "URL")]
-    to: Option<String>,
+    #[arg(long, visible_alias = "to", value_name = "URL")]
+    server: Option<String>,
     #[command(flatten)]
     bearer: BearerTokenArgs,
     /// Name of the import, at most 64 characters; by default the SHA-256 of the file and of the options for reading it.
@@ -118,7 +118,7 @@ impl ImportArgs {
 
         let bar_style = "{bar:40} {human_pos} of {human_len} rows  {per_sec}  {eta} left";
         let token = self.bearer.given_or_new_token(settings, Role::Exporter)?;
-        let channel = super::open_channel(&super::server_url(self.to, settings), settings)?;
+        let channel = super::open_channel(&super::server_url(self.server, settings), settings)?;
         let run = Arc::new(ImportRun {
             client: VehicleRegistryClient::new(channel),
             token,

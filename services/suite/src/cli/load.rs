@@ -72,7 +72,7 @@ fn positive_number_parser(max: u32) -> RangedU64ValueParser<u32> {
 struct TargetArgs {
     #[command(flatten)]
     storage: StorageArgs,
-    /// Run each role in its own process behind the gateway, and report CPU and memory by role.
+    /// Run each service in its own process, and report the CPU time and memory of each.
     #[arg(long, conflicts_with = "postgres")]
     apart: bool,
 }
@@ -107,7 +107,7 @@ struct YearArgs {
     #[command(flatten)]
     comparison: ComparisonArgs,
     /// Send the cars to the gateway of a running suite whose roles were started with `load role`.
-    #[arg(long, hide = true, value_name = "URL", requires_all = ["behind", "issuer_key"], conflicts_with_all = ["apart", "postgres", "against"])]
+    #[arg(long, alias = "server", hide = true, value_name = "URL", requires_all = ["behind", "issuer_key"], conflicts_with_all = ["apart", "postgres", "against"])]
     to: Option<String>,
     /// Number of seconds by which the clock of that suite is behind the machine's.
     #[arg(long, hide = true, requires = "to")]

@@ -34,7 +34,7 @@ enum Command {
     /// checks only what the server publishes: entries, tiles and the latest checkpoint.
     Fsck {
         /// Check the log that this server publishes; by default, the configured clearance database.
-        #[arg(long, value_name = "ADDRESS")]
+        #[arg(long, value_name = "URL")]
         server: Option<String>,
         /// Print the result as JSON.
         #[arg(long)]

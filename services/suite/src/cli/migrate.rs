@@ -9,11 +9,12 @@ use crate::{Role, Settings, compose};
 
 #[derive(Debug, Args)]
 pub(super) struct MigrateArgs {
-    /// Roles whose databases are updated; by default all.
+    /// Services whose databases are updated; by default all.
+    #[arg(value_name = "SERVICE")]
     roles: Vec<Role>,
     /// Confirm that no process of an earlier version uses these databases.
     ///
-    /// From their next start on, the roles then store large records packed, which earlier versions cannot read.
+    /// From their next start on, the services then store large records packed, which earlier versions cannot read.
     #[arg(long)]
     no_earlier_version: bool,
 }

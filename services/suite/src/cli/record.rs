@@ -8,7 +8,8 @@ use crate::{Role, Settings};
 
 #[derive(Debug, Args)]
 pub(super) struct RecordArgs {
-    /// Role whose database contains the rows.
+    /// Service whose database contains the rows.
+    #[arg(value_name = "SERVICE")]
     role: Role,
     /// Table, such as `case_decisions`.
     table: String,

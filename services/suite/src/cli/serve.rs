@@ -21,10 +21,11 @@ use crate::{Role, Settings};
 
 #[derive(Debug, Default, Parser)]
 pub(super) struct ServeArgs {
-    /// Services (roles) to start: registry, inspection, maintenance, destinations, clearance, gateway; by default all.
+    /// Services to start: registry, inspection, maintenance, destinations, clearance, gateway; by default all.
     ///
     /// `console`, the web pages, starts with the gateway or alone; if no service is named, it starts too. `witness`, which
     /// watches the log of another installation, starts only alone.
+    #[arg(value_name = "SERVICE")]
     roles: Vec<Component>,
     #[command(flatten)]
     language_args: LanguageArgs,

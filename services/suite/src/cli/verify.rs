@@ -30,11 +30,11 @@ use crate::Settings;
 /// Help text about the exit codes.
 const EXIT_CODES: &str = "\
 Exit codes:
-  0  VALID, or EXPORTED on the importing side; also for a test certificate, unless --refuse-test is given
-  1  it does not: REVOKED, OTHER_CAR, USED, EXPIRED, MALFORMED and every other refusal
-  2  wrong usage, or input that cannot be read
-  3  the issuer could not be reached
-  4  COULD_NOT_CHECK or STALE_STATUS: the certificate could be neither confirmed nor rejected; check again
+- 0: VALID, or EXPORTED on the importing side; also for a test certificate, unless --refuse-test is given
+- 1: REVOKED, OTHER_CAR, USED, EXPIRED, MALFORMED, or any other refusal
+- 2: wrong usage, or input that cannot be read
+- 3: the issuer could not be reached
+- 4: COULD_NOT_CHECK or STALE_STATUS: the certificate could be neither confirmed nor rejected; check again
 
 With --json the result is printed on standard output for every exit code. If nothing was verified (2 and 3), it has
 verdict COULD_NOT_CHECK, reason input_unreadable or issuer_unreachable, and error.";

@@ -90,7 +90,7 @@ version: {version}
 as_of: {today}
 measured_at: trip.arrival
 rules:
-  # An example to replace. docs/guides/rules.md explains each line.
+  # An example to replace. docs/reference/rule-packs.md explains each line.
   - id: {market}-AGE-1
     category: age
     require: 'years(vehicle.first_registered, trip.arrival) <= 10'
@@ -124,7 +124,7 @@ fn fill_tariff_template(code: &str, today: Date) -> String {
     let year = today.year();
 
     format!(
-        r#"# Import charges as data. The format is described in docs/reference/charges.md.
+        r#"# Import charges as data. The format is described in docs/reference/tariffs.md.
 market: {code}
 kind: tariff
 name: {{ en: "{code}", zh: "{code}" }}

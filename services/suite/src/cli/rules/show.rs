@@ -264,14 +264,17 @@ mod tests {
 
     #[test]
     fn table_of_rule_sources_in_the_docs_is_up_to_date() {
-        let manual = concat!(env!("CARGO_MANIFEST_DIR"), "/../../docs/guides/rules.md");
+        let manual = concat!(
+            env!("CARGO_MANIFEST_DIR"),
+            "/../../docs/reference/rule-packs.md"
+        );
 
         let table = tabulate_sources(builtin_catalogue().unwrap());
 
         let totals: String = table.split_inclusive('\n').take(3).collect();
         assert!(
             std::fs::read_to_string(manual).unwrap().ends_with(&totals),
-            "replace the table at the end of docs/guides/rules.md with the first three lines of `tongguan rules show --markdown`"
+            "replace the table at the end of docs/reference/rule-packs.md with the first three lines of `tongguan rules show --markdown`"
         );
     }
 
