@@ -1,8 +1,8 @@
-# Six roles as six processes, with everything around them, on one machine. docs/operation/deployment.md says how to run it.
+# Six services as six processes, with everything around them, on one machine. docs/operation/deployment.md says how to run it.
 #
 #   echo "TONGGUAN_DB_PASSWORD=$(openssl rand -hex 16)" >deploy/.env  # once: the databases keep the first one
 #   docker compose -f deploy/compose.yaml up --build --detach --wait
-#   docker compose -f deploy/compose.yaml exec gateway tongguan token --role exporter --tenant acme --organisation 91310000MA1FL0AB1X
+#   docker compose -f deploy/compose.yaml exec gateway tongguan token --service exporter --tenant acme --organisation 91310000MA1FL0AB1X
 #
 # gRPC and JSON on 127.0.0.1:7070, pages for people on :7080, Grafana on :3000, Jaeger on :16686, Prometheus on :9090; all on loopback only.
 # From a certificate to its traces: http://127.0.0.1:3000/d/tongguan-certificate?var-certificate=<id>, or from a case: ?var-case=<id>
@@ -18,7 +18,7 @@ x-program: &program
   security_opt: ["no-new-privileges:true"]
   tmpfs: [/tmp]
 
-# Writes the identity of one role, and at the first start the key that signs tokens. It ends at once.
+# Writes the identity of one service, and at the first start the key that signs tokens. It ends at once.
 x-identity: &identity
   <<: *program
   restart: "no"
@@ -52,7 +52,7 @@ x-settings: &settings
   TONGGUAN_SERVER__MAX_CONNECTIONS_PER_ADDRESS: "0"  # peers share few addresses
   TONGGUAN_TELEMETRY__ENDPOINT: "${TONGGUAN_COLLECTOR-http://otel-collector:4317}"  # yours, or empty for none
   TONGGUAN_TELEMETRY__SAMPLE: "0.1"
-  # Each role has a volume of its own at /data, with its own keys.
+  # Each service has a volume of its own at /data, with its own keys.
   TONGGUAN_DATA__FOLDER: /data
   TONGGUAN_PEERS__AUTHORITIES: /tls/ca.crt
   TONGGUAN_PEERS__CERTIFICATE: /tls/tls.crt
@@ -63,7 +63,7 @@ x-settings: &settings
   TONGGUAN_DESTINATIONS__ADDRESS: "https://destinations:7070"
   TONGGUAN_CLEARANCE__ADDRESS: "https://clearance:7070"
 
-# A role behind the gateway: its callers show a certificate. It has an identity of its own, and cannot sign a user's token.
+# A service behind the gateway: its callers show a certificate. It has an identity of its own, and cannot sign a user's token.
 x-inner: &inner
   <<: *settings
   TONGGUAN_ACCESS__IDENTITY: /keys/identity.json
@@ -80,7 +80,7 @@ x-databases: &databases
   TONGGUAN_GATEWAY__DATABASE__URL: "postgres://gateway:${TONGGUAN_DB_PASSWORD}@postgres/gateway"
 
 services:
-  # The schemas of all six databases, before any role starts.
+  # The schemas of all six databases, before any service starts.
   migrate:
     <<: *role
     command: [migrate]
@@ -90,7 +90,7 @@ services:
     depends_on:
       postgres: {condition: service_healthy}
 
-  # A certificate for each role, made at the first start. To renew them: docker compose run --rm certificates renew
+  # A certificate for each service, made at the first start. To renew them: docker compose run --rm certificates renew
   certificates:
     image: alpine/openssl:3.5.4
     entrypoint: [sh, /certificates.sh, /tls]

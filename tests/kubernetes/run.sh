@@ -66,7 +66,7 @@ manual() { # heading, and the number of a block of commands under it
         /^## / { is_inside = $0 == heading }
         /^```$/ { is_printing = 0 }
         is_printing { print }
-        is_inside && /^```sh$/ && ++count == wanted { is_printing = 1 }' "$repository/docs/operation/kubernetes.md")
+        is_inside && /^```sh$/ && ++count == wanted { is_printing = 1 }' "$repository"/docs/operation/kubernetes*.md)
     [[ -n $commands ]] || { echo "the manual has no block ${2:-1} under $1"; return 1; }
     eval "$commands"
 }

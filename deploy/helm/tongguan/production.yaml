@@ -1,4 +1,4 @@
-# Three to five replicas of each role in different zones, a database cluster, certificates that renew themselves, evidence in a bucket.
+# Three to five replicas of each service in different zones, a database cluster, certificates that renew themselves, evidence in a bucket.
 defaults:
   resources:
     requests: {cpu: 250m, memory: 256Mi}

@@ -10,7 +10,7 @@ image:
   # Names of secrets with the login of the registry.
   pullSecrets: []
 
-# What every role has, unless its entry in `roles` says otherwise.
+# What every service has, unless its entry in `roles` says otherwise.
 defaults:
   # Ignored while `autoscaling` is enabled.
   replicas: 2
@@ -43,10 +43,10 @@ roles:
   clearance: {enabled: true}
   gateway: {enabled: true}
 
-# Variables of all roles, such as TONGGUAN_CONSOLE__PUBLIC_URL. deploy/tongguan.toml lists every setting.
+# Variables of all services, such as TONGGUAN_CONSOLE__PUBLIC_URL. deploy/tongguan.toml lists every setting.
 settings: {}
 
-# True leaves the key that signs tokens to the gateway, and gives every other role an identity of its own.
+# True leaves the key that signs tokens to the gateway, and gives every other service an identity of its own.
 # Set it to false only while processes of version 0.1.0 run.
 identities: true
 
@@ -71,7 +71,7 @@ database:
     authoritySecret: ""
   cloudNativePG:
     # Empty gives a new cluster the newest PostgreSQL 18, which the backup image fits, and leaves a running one its image.
-    # Set it to apply patches, and always with `helm template`: see "Patch PostgreSQL" in docs/operation/kubernetes.md.
+    # Set it to apply patches, and always with `helm template`: see "Patch PostgreSQL" in docs/operation/kubernetes-maintenance.md.
     image: ""
     instances: 3
     size: 100Gi
@@ -81,7 +81,7 @@ database:
     snapshotClass: snapshots
     # Seconds first.
     backupSchedule: "0 0 2 * * *"
-    # A replica uses up to 10. While an upgrade rolls, each role has up to twice its replicas, and one more.
+    # A replica uses up to 10. While an upgrade rolls, each service has up to twice its replicas, and one more.
     maxConnections: 700
     # The name of a Backup from which a new cluster starts.
     recoverFrom: ""
@@ -92,7 +92,7 @@ database:
   single:
     # The stored data opens only with the major version that wrote it.
     image: postgres:17
-    # Kubernetes refuses to change these two in an upgrade: see "Upgrade" in docs/operation/kubernetes.md.
+    # Kubernetes refuses to change these two in an upgrade: see "Upgrade" in docs/operation/kubernetes-maintenance.md.
     size: 5Gi
     storageClass: ""
     resources:
@@ -110,16 +110,16 @@ evidence:
   # Otherwise a volume. With ReadWriteOnce, all replicas of inspection run on one node.
   volume: {size: 50Gi, storageClass: "", accessMode: ReadWriteOnce}
 
-# Mutual TLS between the roles.
+# Mutual TLS between the services.
 tls:
   # helm: Helm signs certificates for two years. certManager: cert-manager signs and renews them.
-  # existing: you create the secrets tongguan-tls-<role> with tls.crt, tls.key and ca.crt. none: no TLS.
+  # existing: you create the secrets tongguan-tls-<service> with tls.crt, tls.key and ca.crt. none: no TLS.
   mode: helm
   # False lets the gateway serve plain HTTP, for a proxy that ends TLS in front of it.
   gateway: true
 
-# Headless, ClusterIP, NodePort or LoadBalancer. The services of the other roles are headless, so that callers see every replica.
-# Kubernetes refuses a change from or to Headless in an upgrade: see "Upgrade" in docs/operation/kubernetes.md.
+# Headless, ClusterIP, NodePort or LoadBalancer. The other Services are headless, so that callers see every replica.
+# Kubernetes refuses a change from or to Headless in an upgrade: see "Upgrade" in docs/operation/kubernetes-maintenance.md.
 gatewayServiceType: ClusterIP
 
 # The gateway on the internet, behind a load balancer of the Gateway API 1.5 that passes TLS through.
@@ -133,7 +133,7 @@ public:
 
 networkPolicy:
   enabled: true
-  # Ports of other hosts that all roles may reach, besides 443.
+  # Ports of other hosts that all services may reach, besides 443.
   egressPorts: []
 
 monitoring:
@@ -157,5 +157,5 @@ backup:
   imageTag: ""
   schedule: "0 2 * * *"
   volume: {size: 100Gi, storageClass: "", accessMode: ReadWriteOnce}
-  # True stops all roles. If `enabled` is true as well, it starts the pod tongguan-restore.
+  # True stops all services. If `enabled` is true as well, it starts the pod tongguan-restore.
   restore: false

@@ -1,4 +1,4 @@
-# Import charges of the United Arab Emirates. The format is described in docs/charges.md.
+# Import charges of the United Arab Emirates. The format is described in docs/reference/tariffs.md.
 market: AE-TARIFF
 kind: tariff
 name: { en: "Import charges of the United Arab Emirates", zh: "阿联酋进口税费" }

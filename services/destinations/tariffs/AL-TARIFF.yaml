@@ -1,4 +1,4 @@
-# Import charges of Albania. The format is described in docs/charges.md.
+# Import charges of Albania. The format is described in docs/reference/tariffs.md.
 market: AL-TARIFF
 kind: tariff
 name: { en: "Import charges of Albania", zh: "阿尔巴尼亚进口税费" }

@@ -1,4 +1,4 @@
-# Import charges of Armenia. The format is described in docs/charges.md.
+# Import charges of Armenia. The format is described in docs/reference/tariffs.md.
 market: AM-TARIFF
 kind: tariff
 name: { en: "Import charges of Armenia", zh: "亚美尼亚进口税费" }

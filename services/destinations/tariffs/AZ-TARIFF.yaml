@@ -1,4 +1,4 @@
-# Import charges of Azerbaijan. The format is described in docs/charges.md.
+# Import charges of Azerbaijan. The format is described in docs/reference/tariffs.md.
 market: AZ-TARIFF
 kind: tariff
 name: { en: "Import charges of Azerbaijan", zh: "阿塞拜疆进口税费" }

@@ -1,4 +1,4 @@
-# Import charges of Belarus. The format is described in docs/charges.md.
+# Import charges of Belarus. The format is described in docs/reference/tariffs.md.
 market: BY-TARIFF
 kind: tariff
 name: { en: "Import charges of Belarus", zh: "白俄罗斯进口税费" }

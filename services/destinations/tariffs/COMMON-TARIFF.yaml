@@ -1,4 +1,4 @@
-# Names and values that all tariffs share. The format is described in docs/charges.md.
+# Names and values that all tariffs share. The format is described in docs/reference/tariffs.md.
 market: COMMON-TARIFF
 kind: tariff
 name: { en: "Names and values that all tariffs share", zh: "各税则共用的名称和数值" }

@@ -1,4 +1,4 @@
-# Import charges of Germany. The format is described in docs/charges.md.
+# Import charges of Germany. The format is described in docs/reference/tariffs.md.
 market: DE-TARIFF
 kind: tariff
 name: { en: "Import charges of Germany", zh: "德国进口税费" }

@@ -1,4 +1,4 @@
-# Import charges of Algeria. The format is described in docs/charges.md.
+# Import charges of Algeria. The format is described in docs/reference/tariffs.md.
 market: DZ-TARIFF
 kind: tariff
 name: { en: "Import charges of Algeria", zh: "阿尔及利亚进口税费" }

@@ -1,4 +1,4 @@
-# Duty of the Eurasian Economic Union on commercial vehicles. The format is described in docs/charges.md.
+# Duty of the Eurasian Economic Union on commercial vehicles. The format is described in docs/reference/tariffs.md.
 market: EAEU-CV-TARIFF
 kind: tariff
 name: { en: "Duty of the Eurasian Economic Union on commercial vehicles", zh: "欧亚经济联盟商用车关税" }

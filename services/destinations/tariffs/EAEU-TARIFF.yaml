@@ -1,4 +1,4 @@
-# Duty of the Eurasian Economic Union. The format is described in docs/charges.md.
+# Duty of the Eurasian Economic Union. The format is described in docs/reference/tariffs.md.
 market: EAEU-TARIFF
 kind: tariff
 name: { en: "Duty of the Eurasian Economic Union", zh: "欧亚经济联盟关税" }

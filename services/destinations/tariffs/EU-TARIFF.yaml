@@ -1,4 +1,4 @@
-# Duty of the European Union. The format is described in docs/charges.md.
+# Duty of the European Union. The format is described in docs/reference/tariffs.md.
 market: EU-TARIFF
 kind: tariff
 name: { en: "Duty of the European Union", zh: "欧盟关税" }

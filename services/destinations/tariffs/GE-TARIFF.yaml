@@ -1,4 +1,4 @@
-# Import charges of Georgia. The format is described in docs/charges.md.
+# Import charges of Georgia. The format is described in docs/reference/tariffs.md.
 market: GE-TARIFF
 kind: tariff
 name: { en: "Import charges of Georgia", zh: "格鲁吉亚进口税费" }

@@ -1,4 +1,4 @@
-# Import charges of Ghana. The format is described in docs/charges.md.
+# Import charges of Ghana. The format is described in docs/reference/tariffs.md.
 market: GH-TARIFF
 kind: tariff
 name: { en: "Import charges of Ghana", zh: "加纳进口税费" }

@@ -1,4 +1,4 @@
-# Import charges of Kenya. The format is described in docs/charges.md.
+# Import charges of Kenya. The format is described in docs/reference/tariffs.md.
 market: KE-TARIFF
 kind: tariff
 name: { en: "Import charges of Kenya", zh: "肯尼亚进口税费" }

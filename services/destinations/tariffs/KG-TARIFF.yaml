@@ -1,4 +1,4 @@
-# Import charges of Kyrgyzstan. The format is described in docs/charges.md.
+# Import charges of Kyrgyzstan. The format is described in docs/reference/tariffs.md.
 market: KG-TARIFF
 kind: tariff
 name: { en: "Import charges of Kyrgyzstan", zh: "吉尔吉斯斯坦进口税费" }

@@ -1,4 +1,4 @@
-# Import charges of Kazakhstan. The format is described in docs/charges.md.
+# Import charges of Kazakhstan. The format is described in docs/reference/tariffs.md.
 market: KZ-TARIFF
 kind: tariff
 name: { en: "Import charges of Kazakhstan", zh: "哈萨克斯坦进口税费" }

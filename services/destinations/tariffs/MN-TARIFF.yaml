@@ -1,4 +1,4 @@
-# Import charges of Mongolia. The format is described in docs/charges.md.
+# Import charges of Mongolia. The format is described in docs/reference/tariffs.md.
 market: MN-TARIFF
 kind: tariff
 name: { en: "Import charges of Mongolia", zh: "蒙古进口税费" }

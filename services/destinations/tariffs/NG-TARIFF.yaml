@@ -1,4 +1,4 @@
-# Import charges of Nigeria. The format is described in docs/charges.md.
+# Import charges of Nigeria. The format is described in docs/reference/tariffs.md.
 market: NG-TARIFF
 kind: tariff
 name: { en: "Import charges of Nigeria", zh: "尼日利亚进口税费" }

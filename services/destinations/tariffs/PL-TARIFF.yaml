@@ -1,4 +1,4 @@
-# Import charges of Poland. The format is described in docs/charges.md.
+# Import charges of Poland. The format is described in docs/reference/tariffs.md.
 market: PL-TARIFF
 kind: tariff
 name: { en: "Import charges of Poland", zh: "波兰进口税费" }

@@ -1,4 +1,4 @@
-# Import charges of Russia. The format is described in docs/charges.md.
+# Import charges of Russia. The format is described in docs/reference/tariffs.md.
 market: RU-TARIFF
 kind: tariff
 name: { en: "Import charges of Russia", zh: "俄罗斯进口税费" }

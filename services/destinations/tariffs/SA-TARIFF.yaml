@@ -1,4 +1,4 @@
-# Import charges of Saudi Arabia. The format is described in docs/charges.md.
+# Import charges of Saudi Arabia. The format is described in docs/reference/tariffs.md.
 market: SA-TARIFF
 kind: tariff
 name: { en: "Import charges of Saudi Arabia", zh: "沙特阿拉伯进口税费" }

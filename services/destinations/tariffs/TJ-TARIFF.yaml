@@ -1,4 +1,4 @@
-# Import charges of Tajikistan. The format is described in docs/charges.md.
+# Import charges of Tajikistan. The format is described in docs/reference/tariffs.md.
 market: TJ-TARIFF
 kind: tariff
 name: { en: "Import charges of Tajikistan", zh: "塔吉克斯坦进口税费" }

@@ -1,4 +1,4 @@
-# Import charges of Ukraine. The format is described in docs/charges.md.
+# Import charges of Ukraine. The format is described in docs/reference/tariffs.md.
 market: UA-TARIFF
 kind: tariff
 name: { en: "Import charges of Ukraine", zh: "乌克兰进口税费" }

@@ -1,4 +1,4 @@
-# Import charges of Uzbekistan. The format is described in docs/charges.md.
+# Import charges of Uzbekistan. The format is described in docs/reference/tariffs.md.
 market: UZ-TARIFF
 kind: tariff
 name: { en: "Import charges of Uzbekistan", zh: "乌兹别克斯坦进口税费" }

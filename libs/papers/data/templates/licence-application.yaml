@@ -1,4 +1,4 @@
-# A sheet to copy into the licence portal, in the order of the boxes of the licence. docs/guides/papers.md explains the format of templates.
+# A sheet to copy into the licence portal, in the order of the boxes of the licence. docs/reference/paper-details.md explains the format of templates.
 title:
   zh: "出口许可证申请表（填报底稿）"
   en: "Export licence application: sheet to copy from"

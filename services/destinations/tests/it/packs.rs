@@ -31,7 +31,7 @@ fn every_pack_loads_and_its_examples_hold() {
 
 #[test]
 fn example_pack_in_the_guide_loads_and_passes_its_examples() {
-    let guide = include_str!("../../../../docs/guides/rules.md");
+    let guide = include_str!("../../../../docs/reference/rule-packs.md");
     let (_, rest) = guide.split_once("```yaml\n").unwrap();
     let (text, _) = rest.split_once("```").unwrap();
     let pack = Pack::load(text, &()).unwrap();

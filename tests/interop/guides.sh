@@ -1,0 +1,48 @@
+#!/usr/bin/env bash
+# Runs the calls of four guides against the demo, and compares what they print with the comments behind them.
+#
+#   TONGGUAN_BIN=target/debug/tongguan tests/interop/guides.sh
+#
+# Needs curl and jq. Writes only into a temporary folder.
+set -uo pipefail
+cd "$(dirname "${BASH_SOURCE[0]}")/../.." || exit 2
+
+readonly ROOT=$PWD
+binary=$(realpath -e -- "${TONGGUAN_BIN:?names the tongguan binary}") || exit 2
+work=$(mktemp -d "${TMPDIR:-/tmp}/tongguan-guides.XXXXXX") || exit 2
+demo='' guide=customs
+trap '[[ -z $demo ]] || { kill "$demo"; wait "$demo"; } 2>/dev/null; rm -rf "$work"' EXIT
+trap 'exit 143' INT TERM HUP
+
+fail() {
+    echo "FAILED  docs/guides/$guide.md: $1"
+    exit 1
+}
+
+for verdict in $(sed -n 's/^  VERDICT_\([A-Z_]*\) = [1-9][0-9]*;$/\1/p' proto/tongguan/clearance/v1/certificate.proto); do
+    grep -q "^| \`$verdict\` |" docs/guides/customs.md || fail "the table lacks the verdict $verdict"
+done
+
+cd "$work" && mkdir bin && ln -s "$binary" bin/tongguan && ln -s "$ROOT/services" services || exit 2
+clean=(env -i PATH="$work/bin:$PATH" HOME="$work")
+"${clean[@]}" TONGGUAN_SERVER__LISTEN=127.0.0.1:0 TONGGUAN_ADMIN__LISTEN=127.0.0.1:0 tongguan demo --stay >demo.log 2>&1 &
+demo=$!
+
+address=''
+while [[ -z $address ]]; do
+    kill -0 "$demo" 2>/dev/null && ((SECONDS < 300)) || fail "the demo did not start: $(tail -n 20 demo.log)"
+    sleep 0.25
+    address=$(awk '$1 == "gRPC" {print $2; exit}' demo.log)
+done
+
+# The guides share the demo, as they do for a reader who follows one after the other. The calls of each begin where it sets TONGGUAN.
+for guide in customs contracts papers inspectors; do
+    awk '/^TONGGUAN=/ {is_calls = 1} /^```/ {is_code = /sh$/; next} is_calls && is_code' "$ROOT/docs/guides/$guide.md" |
+        sed "s/127\.0\.0\.1:7070/$address/" >calls.sh
+    sed -n 's/.*  # //p' calls.sh >expected
+    [[ -s expected ]] || fail 'no call states its result'
+
+    "${clean[@]}" timeout 120 bash -u calls.sh >printed 2>&1
+    diff -u expected printed || fail 'the calls print something else'
+    echo "ok      docs/guides/$guide.md: $(wc -l <expected) results"
+done
