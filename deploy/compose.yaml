@@ -2,7 +2,7 @@
 #
 #   echo "TONGGUAN_DB_PASSWORD=$(openssl rand -hex 16)" >deploy/.env  # once: the databases keep the first one
 #   docker compose -f deploy/compose.yaml up --build --detach --wait
-#   docker compose -f deploy/compose.yaml exec gateway tongguan token --service exporter --tenant acme --organisation 91310000MA1FL0AB1X
+#   docker compose -f deploy/compose.yaml exec gateway tongguan token --role exporter --tenant acme --organisation 91310000MA1FL0AB1X
 #
 # gRPC and JSON on 127.0.0.1:7070, pages for people on :7080, Grafana on :3000, Jaeger on :16686, Prometheus on :9090; all on loopback only.
 # From a certificate to its traces: http://127.0.0.1:3000/d/tongguan-certificate?var-certificate=<id>, or from a case: ?var-case=<id>

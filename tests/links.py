@@ -67,7 +67,7 @@ def find_broken_links(page: Path) -> Iterator[str]:
 
 def find_missing_named_pages() -> Iterator[str]:
     """Finds the pages that messages, help texts, scripts and comments name, and that do not exist."""
-    command = ["git", "grep", "-InoE", r"[^ ]*docs/[a-z./-]+\.md"]
+    command = ["git", "grep", "-InoE", r"[^ ]*docs/[a-z0-9./-]+\.md"]
     for line in subprocess.check_output(command, cwd=ROOT, text=True).splitlines():
         file, number, mention = line.split(":", 2)
         path = mention[mention.rindex("docs/") :]

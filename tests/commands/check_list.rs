@@ -56,4 +56,5 @@ fn check_of_a_file_says_that_it_does_not_use_the_server() {
 
     assert!(output.status.success(), "{output:?}");
     assert!(String::from_utf8_lossy(&output.stderr).contains("--server is used only for a VIN"));
+    std::fs::remove_dir_all(folder).unwrap();
 }

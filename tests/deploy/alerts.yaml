@@ -192,7 +192,7 @@ tests:
         eval_time: 13m
         exp_alerts:
           - exp_labels: {severity: page, kind: "readiness"}
-            exp_annotations: {summary: "readiness calls succeed, but their answers say unavailable: look for a role or source that is down"}
+            exp_annotations: {summary: "readiness calls succeed, but their answers say unavailable: look for a service or source that is down"}
       - {alertname: ApiCallsFail, eval_time: 20m, exp_alerts: []}
       - {alertname: AnswersUnavailable, eval_time: 20m, exp_alerts: []}
 
@@ -212,7 +212,7 @@ tests:
         eval_time: 13m
         exp_alerts:
           - exp_labels: {severity: page, kind: "verification"}
-            exp_annotations: {summary: "verification calls succeed, but their answers say unavailable: look for a role or source that is down"}
+            exp_annotations: {summary: "verification calls succeed, but their answers say unavailable: look for a service or source that is down"}
       - {alertname: ApiCallsFail, eval_time: 20m, exp_alerts: []}
       - {alertname: AnswersUnavailable, eval_time: 20m, exp_alerts: []}
 

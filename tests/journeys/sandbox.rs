@@ -17,7 +17,7 @@ use tongguan_api::clearance::v1::{CaseState, Verdict};
 use tongguan_api::gateway::v1 as gateway;
 use tongguan_api::gateway::v1::sandbox_client::SandboxClient;
 use tongguan_rpc::{Channel, wire};
-use tongguan_vocabulary::Tenant;
+use tongguan_vocabulary::{CHINA_OFFSET, Tenant};
 use tonic::Request;
 
 use crate::dossiers::{TempFolder, sample_dossiers};
@@ -238,7 +238,7 @@ fn day(date: Option<tongguan_api::google::r#type::Date>) -> Date {
 /// Returns the last day in China on which something that ends at `end` is valid.
 fn last_day(end: Option<pbjson_types::Timestamp>) -> Date {
     let end: OffsetDateTime = wire::instant(&end.unwrap()).unwrap();
-    (end.to_offset(time::macros::offset!(+8)) - Duration::from_secs(1)).date()
+    (end.to_offset(CHINA_OFFSET) - Duration::from_secs(1)).date()
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]

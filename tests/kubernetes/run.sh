@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Starts a real Kubernetes, and does there what docs/operation/kubernetes.md says, with the commands of that page.
+# Starts a real Kubernetes, and does there what the pages docs/operation/kubernetes*.md say, with their own commands.
 #
 #   tests/kubernetes/run.sh                                       starts the cluster, runs all steps, and removes the cluster
 #   tests/kubernetes/cluster.sh run tests/kubernetes/run.sh STEP…  runs steps in a cluster that is up

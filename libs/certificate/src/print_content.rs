@@ -8,9 +8,10 @@ use tongguan_language::Language::{self, Arabic, Chinese, English, French, Russia
 use tongguan_language::findings::{describe_finding, name_finding};
 use tongguan_language::headline::HeadlineKind;
 use tongguan_language::{Message, message, text};
+use tongguan_vocabulary::day_in_china;
 
 use crate::car::make_in_two_scripts;
-use crate::print_details::{PrintDetails, date_in_china, last_day_to_leave_china};
+use crate::print_details::{PrintDetails, last_day_to_leave_china};
 use crate::record::{Outcome, Record};
 use crate::sources::Level;
 
@@ -291,7 +292,7 @@ pub(crate) fn issuance_fields(record: &Record, details: &PrintDetails<'_>) -> Ve
         (message!("certificate-issuer"), Some(issuer)),
         (
             message!("certificate-issued"),
-            Some(date_in_china(record.issued_at).to_string()),
+            Some(day_in_china(record.issued_at.into()).to_string()),
         ),
         (message!("certificate-last-day-set-by"), last_day_set_by),
         (

@@ -8,7 +8,6 @@ use uuid::Uuid;
 
 use crate::record::Record;
 use crate::sources::Sources;
-use crate::values::Timestamp;
 
 /// Additional data from the issuer. It is printed but not signed; empty fields are omitted.
 #[derive(Debug, Clone, Default)]
@@ -69,11 +68,6 @@ impl PrintDetails<'_> {
 pub(crate) fn is_verification_url(text: &str) -> bool {
     let id = text.rsplit_once("certificate=").map(|(_, id)| id);
     id.is_some_and(|id| Uuid::try_parse(id).is_ok())
-}
-
-/// The day of an instant in China.
-pub(crate) fn date_in_china(at: Timestamp) -> Date {
-    OffsetDateTime::from(at).to_offset(CHINA_OFFSET).date()
 }
 
 /// The last day on which the car may leave China under the certificate.

@@ -386,17 +386,17 @@ mod tests {
 
     /// Reads a sheet, which must be the same whether it was written in memory or through temporary files.
     fn read_sheet(cars: Vec<AnsweredCar>, name: &str) -> Vec<Vec<String>> {
-        let in_memory = write_and_read(cars.clone(), name, usize::MAX);
-        assert_eq!(write_and_read(cars, name, 0), in_memory);
+        let in_memory = write_and_read(cars.clone(), name, None, usize::MAX);
+        assert_eq!(write_and_read(cars, name, None, 0), in_memory);
         in_memory
     }
 
     fn write_and_read(
         answered: Vec<AnsweredCar>,
         name: &str,
+        price_view: Option<PriceView>,
         memory_limit: usize,
     ) -> Vec<Vec<String>> {
-        let price_view = (name == "Prices").then_some(PriceView::Buyer);
         let mut answers = crate::AnswersWorkbook::new(Language::English, price_view, memory_limit);
         for car in answered {
             answers.add(car).unwrap();
@@ -571,7 +571,7 @@ mod tests {
     }
 
     #[test]
-    fn price_sheet_has_a_row_for_each_car_with_or_without_a_price() {
+    fn price_sheet_written_through_temporary_files_has_a_row_for_each_car() {
         let fob = Amount {
             value: "9400".to_owned(),
             currency: "USD".to_owned(),
@@ -584,7 +584,7 @@ mod tests {
         let mut cars = three_cars();
         cars[0].answer.as_mut().unwrap().markets[0].price = Some(Box::new(price));
 
-        let rows = read_sheet(cars, "Prices");
+        let rows = write_and_read(cars, "Prices", Some(PriceView::Buyer), 0);
 
         assert_eq!(column_texts(&rows, "Key")[..3], ["a", "b", "c"]);
         assert_eq!(column_texts(&rows, "FOB")[..3], ["9400", "", ""]);

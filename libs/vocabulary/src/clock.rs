@@ -87,6 +87,12 @@ pub fn day_in_china(at: OffsetDateTime) -> Date {
     (at + Duration::hours(CHINA_OFFSET.whole_hours().into())).date()
 }
 
+/// The day and the minute in China at an instant, such as `2026-03-02 12:00`.
+pub fn format_time_in_china(at: OffsetDateTime) -> String {
+    let local = at.checked_to_offset(CHINA_OFFSET).unwrap_or(at);
+    format!("{} {:02}:{:02}", local.date(), local.hour(), local.minute())
+}
+
 /// Source of new ids; cheap to clone.
 #[derive(Clone, Default)]
 pub struct Ids(Option<Arc<AtomicU64>>);

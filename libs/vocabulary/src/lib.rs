@@ -30,7 +30,7 @@ use std::marker::PhantomData;
 use std::str::FromStr;
 
 pub use calendar::{add_months, parse_day};
-pub use clock::{CHINA_OFFSET, Clock, ClockAndIds, Ids, day_in_china};
+pub use clock::{CHINA_OFFSET, Clock, ClockAndIds, Ids, day_in_china, format_time_in_china};
 pub use clock_offset::{ClockOffset, WithClockOffset};
 pub use country::{CN_EXPORT, Country, CountryError};
 pub use doubt::{Doubt, StatedIdentity};

@@ -75,12 +75,14 @@ enum Command {
     Serve(serve::ServeArgs),
     /// Take the built-in sample cars through all steps, and compare each decision with the expected one.
     Demo(demo::DemoArgs),
-    /// Clear your own cars in this process, from their dossiers to their certificates.
+    /// Try the whole export of your own cars, without a server and with a simulated licence.
     ///
     /// Exit codes: 0 every car is certified; 1 at least one car is not, or a row of a list cannot be read; 2 a file or a market
     /// cannot be used; 3 a service did not answer.
     Clear(clear::ClearArgs),
     /// Check whether a car, or each car of a list, may be exported to one or more markets.
+    ///
+    /// Example: tongguan check cars.xlsx --to KZ,RU
     ///
     /// Exit codes: 0 no market prohibits a car; 1 at least one market, or China, prohibits a car; 2 the facts, the VIN, a
     /// market, the token, the list or one of its rows cannot be used (the other rows are still answered); 3 the suite, or a

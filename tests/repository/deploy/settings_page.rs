@@ -6,7 +6,8 @@ const INTRODUCTION: &str = "\
 # Settings
 
 This page lists every setting with its default. It is [generated](../development/contributing.md#write-a-page) from
-[deploy/tongguan.toml](../../deploy/tongguan.toml). [Configuration](../operation/configuration.md) shows how to change a setting.";
+[deploy/tongguan.toml](../../deploy/tongguan.toml). [Configuration](../operation/configuration.md) shows how to change a setting.
+Where a table shows an example instead of a default, the description says what applies if you set nothing.";
 
 const TABLE_HEAD: &str = "\n| key | default | meaning |\n|---|---|---|";
 
@@ -16,7 +17,7 @@ fn tabulate_settings(toml: &str) -> String {
     let mut comment = Vec::new();
 
     for line in toml.lines() {
-        // A setting that is commented out has no default, and shows an example.
+        // A setting that is commented out shows an example.
         let text = line.trim_start_matches(['#', ' ']);
         let is_commented_out = text != line;
         let description = comment.join(" ");
@@ -27,11 +28,7 @@ fn tabulate_settings(toml: &str) -> String {
         } else if let Some((key, value)) = text.split_once(" = ")
             && !key.contains([' ', '`'])
         {
-            let note = if is_commented_out {
-                "not set; for example "
-            } else {
-                ""
-            };
+            let note = if is_commented_out { "example: " } else { "" };
             page.push(format!(
                 "| `{key}` | {note}`{value}` | {} |",
                 description.replace('|', "\\|")

@@ -114,7 +114,7 @@ groups:
         for: 2m
         labels: {severity: page}
         annotations:
-          summary: "{{ $labels.kind }} calls succeed, but their answers say unavailable: look for a role or source that is down"
+          summary: "{{ $labels.kind }} calls succeed, but their answers say unavailable: look for a service or source that is down"
 
   - name: tongguan-causes
     rules:

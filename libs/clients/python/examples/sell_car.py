@@ -1,6 +1,7 @@
 """Takes one sold car from its contract to its certificate and its exit. Car, papers and licence are invented.
 
-docs/guides/integration.md explains this program. It reads the variables TONGGUAN, TOKEN, OFFICER_TOKEN and INSPECTOR_TOKEN.
+docs/guides/integration.md explains this program.
+It reads the variables TONGGUAN, TOKEN, OFFICER_TOKEN and INSPECTOR_TOKEN.
 """
 
 import argparse

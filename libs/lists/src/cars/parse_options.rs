@@ -106,7 +106,7 @@ fn find_target_column(name: &str, language: Language) -> Result<Column, String> 
     let mut column = ColumnLookup::new(ReadPlan::LISTINGS, &options)
         .find_column(0, name)
         .map_err(|_| {
-            let examples = "vin, title, brand, model, first_registered, odometer, fuel, category, remarks, ignore";
+            let examples = "vin, title, brand, model, first_registered, odometer, fuel, category, price, remarks, ignore";
             text!(language, "lists-setting-unknown-field", name = in_quotes(name, language), examples = examples)
         })?;
     column.confidence = HeadingConfidence::Stated;

@@ -4,11 +4,11 @@
 use std::collections::{BTreeSet, HashMap};
 use std::sync::Arc;
 
-use time::{Date, Duration, OffsetDateTime};
+use time::{Date, Duration};
 use tongguan_access::Caller;
 use tongguan_rpc::{Invalid, Violation, violation};
 use tongguan_storage as storage;
-use tongguan_vocabulary::{CHINA_OFFSET, ClockAndIds, FieldFault, PartialDate, Vin};
+use tongguan_vocabulary::{ClockAndIds, FieldFault, PartialDate, Vin, format_time_in_china};
 use uuid::Uuid;
 
 use super::check_caller_may_act_for_body;
@@ -668,9 +668,4 @@ fn check_referenced_inspections(
 
 fn to_report_violation(error: FieldError) -> Violation {
     violation(format!("report.{}", error.field), error.fault)
-}
-
-fn format_time_in_china(at: OffsetDateTime) -> String {
-    let local = at.checked_to_offset(CHINA_OFFSET).unwrap_or(at);
-    format!("{} {:02}:{:02}", local.date(), local.hour(), local.minute())
 }

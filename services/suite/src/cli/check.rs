@@ -48,6 +48,7 @@ pub(super) struct CheckArgs {
     ///
     /// For a VIN, a running suite is asked; a file is checked without one. Example of facts: {"vehicle.category": "M1",
     /// "vehicle.first_registered": "2019-08"}
+    #[arg(value_name = "FILE_OR_VIN")]
     car: String,
     /// Markets to check, by code or name, separated by commas, or `all`; China's own rules (CN-EXPORT) are always checked.
     ///
@@ -59,7 +60,7 @@ pub(super) struct CheckArgs {
     on: Option<Date>,
     /// With a file: any car list that has power and displacement. A car that lacks them gets those of the rows with its title.
     ///
-    /// They are stated as assumptions, and yield to any given fact.
+    /// The answer lists these values as assumptions. They never replace a value of your own list.
     #[arg(long = "catalogue", visible_alias = "catalog", value_name = "FILE")]
     model_list: Option<PathBuf>,
     /// With a VIN: JSON file with facts that the suite does not know, such as {"trip.arrival": "2027-06-01"}.

@@ -36,7 +36,7 @@ pub(super) struct ClearArgs {
     #[arg(required = true, value_name = "DOSSIER")]
     files: Vec<PathBuf>,
     /// Destinations to use instead of those in the files, separated by commas.
-    #[arg(long, value_delimiter = ',', value_parser = super::rules::market_parser())]
+    #[arg(long, value_name = "MARKETS", value_delimiter = ',', value_parser = super::rules::market_parser())]
     to: Vec<String>,
     /// Print the result as JSON.
     #[arg(long)]

@@ -60,6 +60,12 @@ mod tests {
     use super::*;
     use crate::cli::Cli;
 
+    const LIBRARY_INTRODUCTION: &str =
+        "This document contains the help content for the `tongguan` command-line program.";
+    const INTRODUCTION: &str = "\
+        This page is [generated](../development/contributing.md#write-a-page) from the program's help. \
+        [The command line](command-line.md) explains what all commands share.";
+
     fn parse(arguments: &str) -> Result<clap::ArgMatches, clap::Error> {
         with_command_groups(Cli::command())
             .try_get_matches_from(format!("tongguan {arguments}").split(' '))
@@ -134,10 +140,10 @@ mod tests {
             .title("Commands".to_owned())
             .show_footer(false);
 
-        let page = help_markdown_custom::<Cli>(&options).replacen(
-"This document contains the help content for the `tongguan` command-line program.",
-"This page is [generated](../development/contributing.md#write-a-page) from the program's help. \
- [The command line](command-line.md) explains what all commands share.", 1);
+        let page = help_markdown_custom::<Cli>(&options)
+            .replace(LIBRARY_INTRODUCTION, INTRODUCTION)
+            .replace("\n  Default value: ``\n", "")
+            .replace("[alias: `", "[alias: `--");
 
         expect_test::expect_file!["../../../../docs/reference/commands.md"]
             .assert_eq(&format!("{}\n", page.trim_end()));

@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 use time::{Date, OffsetDateTime};
-use tongguan_vocabulary::CHINA_OFFSET;
+use tongguan_vocabulary::format_time_in_china;
 use uuid::Uuid;
 
 use super::declaration;
@@ -76,7 +76,7 @@ pub enum CertificateState {
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
 pub enum CertificateRefusal {
     /// A reservation holds it, which can be the caller's own.
-    #[error("the certificate is reserved until {}: CheckCertificate shows the reservation, its holder and its movement", format_china_time(.until))]
+    #[error("the certificate is reserved until {} in China: CheckCertificate shows the reservation, its holder and its movement", format_time_in_china(*.until))]
     Reserved {
         /// End of that reservation.
         until: OffsetDateTime,
@@ -131,12 +131,6 @@ pub enum CertificateRefusal {
         /// The fields that differ.
         fields: String,
     },
-}
-
-/// Date and time in China, to the minute.
-fn format_china_time(at: &OffsetDateTime) -> String {
-    let at = at.to_offset(CHINA_OFFSET);
-    format!("{} {:02}:{:02} in China", at.date(), at.hour(), at.minute())
 }
 
 impl Reservation {

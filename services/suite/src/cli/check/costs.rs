@@ -18,8 +18,7 @@ use crate::cli::{CommandError, join_texts};
 pub(super) struct CostArgs {
     /// Your cost sheet (.csv, .xlsx, …): adds FOB, CIF and landed price. docs/costs.csv is an example.
     ///
-    /// Costs in China are added to the car's purchase price, or to its only price. If they are zero, or the sheet says "sale"
-    /// under Start, the sale price is the FOB. Text, JSON and workbook are for the buyer, and show no purchase price.
+    /// The output is meant for the buyer, and shows no purchase price. See docs/guides/prices.md.
     #[arg(long, value_name = "FILE")]
     costs: Option<PathBuf>,
     /// With --costs: also show the purchase price, the margin and every other line. Do not send this to a buyer.

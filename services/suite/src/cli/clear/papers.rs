@@ -33,7 +33,7 @@ const VIN_CHARACTERS_IN_NUMBER: usize = 8;
 
 #[derive(Debug, Clone, Default, Args)]
 pub(super) struct PaperArgs {
-    /// A value for the papers of every car, such as buyer.name=Alatau; see docs/guides/papers.md.
+    /// A value for the papers of every car, such as buyer.name=Alatau; see docs/reference/paper-details.md.
     #[arg(long = "paper-value", value_name = "NAME=VALUE", value_parser = parse_name_value_pair)]
     paper_values: Vec<(String, String)>,
     /// Write no papers, only certificates.

@@ -23,7 +23,7 @@ pub(super) struct DueArgs {
     /// A car with a destination counts only for that market.
     cars: Option<PathBuf>,
     /// List only rules of these markets, separated by commas; shared rules such as EAEU can be named too.
-    #[arg(long, value_delimiter = ',', value_parser = super::market_parser())]
+    #[arg(long, value_name = "MARKETS", value_delimiter = ',', value_parser = super::market_parser())]
     to: Vec<String>,
     /// Also list rules that become due within this number of days.
     #[arg(long, value_name = "DAYS", default_value_t = 30)]
