@@ -142,16 +142,29 @@ async fn added_columns_do_not_disturb_a_running_version_on_postgres() {
     std::fs::remove_dir_all(folder).unwrap();
 }
 
-/// One process per role, in the order of replacement. Clearance is first, because an older version does not know reports with a 0
-/// to confirm.
+/// One process for each service, in the manual's order. For early 0.1.0, move clearance before inspection, as the manual says.
 const REPLACEMENT_ORDER: [&[Role]; 6] = [
-    &[Role::Clearance],
-    &[Role::Registry],
-    &[Role::Maintenance],
     &[Role::Destinations],
+    &[Role::Registry],
     &[Role::Inspection],
+    &[Role::Maintenance],
+    &[Role::Clearance],
     &[Role::Gateway],
 ];
+
+#[test]
+fn replacement_order_is_that_of_the_manual() {
+    let manual = include_str!("../../docs/operation/upgrading.md");
+
+    let order = REPLACEMENT_ORDER
+        .map(|process| process[0].name())
+        .join(", ");
+
+    assert!(
+        manual.contains(&format!("in this order: {order}.")),
+        "{order}"
+    );
+}
 
 fn older_program() -> PathBuf {
     #[expect(
