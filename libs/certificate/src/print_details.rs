@@ -2,7 +2,7 @@
 
 use time::{Date, Duration, OffsetDateTime};
 use tongguan_language::headline::{Headline, HeadlineKind};
-use tongguan_vocabulary::CHINA_OFFSET;
+use tongguan_vocabulary::day_in_china;
 use tongguan_vocabulary::evidence::CarFinding;
 use uuid::Uuid;
 
@@ -73,7 +73,7 @@ pub(crate) fn is_verification_url(text: &str) -> bool {
 /// The last day on which the car may leave China under the certificate.
 pub(crate) fn last_day_to_leave_china(record: &Record) -> Date {
     let end = OffsetDateTime::from(record.expires_at) - Duration::SECOND;
-    let last = end.to_offset(CHINA_OFFSET).date();
+    let last = day_in_china(end);
     record.decision.ship_by.map_or(last, |day| day.min(last))
 }
 

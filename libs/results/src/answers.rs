@@ -584,8 +584,10 @@ mod tests {
         let mut cars = three_cars();
         cars[0].answer.as_mut().unwrap().markets[0].price = Some(Box::new(price));
 
-        let rows = write_and_read(cars, "Prices", Some(PriceView::Buyer), 0);
+        let view = Some(PriceView::Buyer);
+        let rows = write_and_read(cars.clone(), "Prices", view, 0);
 
+        assert_eq!(rows, write_and_read(cars, "Prices", view, usize::MAX));
         assert_eq!(column_texts(&rows, "Key")[..3], ["a", "b", "c"]);
         assert_eq!(column_texts(&rows, "FOB")[..3], ["9400", "", ""]);
     }

@@ -60,7 +60,7 @@ pub(super) struct CheckArgs {
     on: Option<Date>,
     /// With a file: any car list that has power and displacement. A car that lacks them gets those of the rows with its title.
     ///
-    /// The answer lists these values as assumptions. They never replace a value of your own list.
+    /// The answer lists these values as assumptions. Your own values stay, except a rounded engine size such as 2.0T.
     #[arg(long = "catalogue", visible_alias = "catalog", value_name = "FILE")]
     model_list: Option<PathBuf>,
     /// With a VIN: JSON file with facts that the suite does not know, such as {"trip.arrival": "2027-06-01"}.
