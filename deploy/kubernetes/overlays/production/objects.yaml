@@ -462,7 +462,7 @@ spec:
           matchLabelKeys: [pod-template-hash]
       containers:
         - name: tongguan
-          image: "registry.example/tongguan:0.3.0"
+          image: "registry.example/tongguan:0.4.0"
           imagePullPolicy: IfNotPresent
           args: [serve, registry]
           envFrom:
@@ -561,7 +561,7 @@ spec:
           matchLabelKeys: [pod-template-hash]
       containers:
         - name: tongguan
-          image: "registry.example/tongguan:0.3.0"
+          image: "registry.example/tongguan:0.4.0"
           imagePullPolicy: IfNotPresent
           args: [serve, inspection]
           envFrom:
@@ -663,7 +663,7 @@ spec:
           matchLabelKeys: [pod-template-hash]
       containers:
         - name: tongguan
-          image: "registry.example/tongguan:0.3.0"
+          image: "registry.example/tongguan:0.4.0"
           imagePullPolicy: IfNotPresent
           args: [serve, maintenance]
           envFrom:
@@ -762,7 +762,7 @@ spec:
           matchLabelKeys: [pod-template-hash]
       containers:
         - name: tongguan
-          image: "registry.example/tongguan:0.3.0"
+          image: "registry.example/tongguan:0.4.0"
           imagePullPolicy: IfNotPresent
           args: [serve, destinations]
           envFrom:
@@ -857,7 +857,7 @@ spec:
           matchLabelKeys: [pod-template-hash]
       containers:
         - name: tongguan
-          image: "registry.example/tongguan:0.3.0"
+          image: "registry.example/tongguan:0.4.0"
           imagePullPolicy: IfNotPresent
           args: [serve, clearance]
           envFrom:
@@ -955,7 +955,7 @@ spec:
           matchLabelKeys: [pod-template-hash]
       containers:
         - name: tongguan
-          image: "registry.example/tongguan:0.3.0"
+          image: "registry.example/tongguan:0.4.0"
           imagePullPolicy: IfNotPresent
           args: [serve, gateway, console]
           envFrom:
@@ -1185,7 +1185,7 @@ spec:
         seccompProfile: {type: RuntimeDefault}
       containers:
         - name: tongguan
-          image: "registry.example/tongguan:0.3.0"
+          image: "registry.example/tongguan:0.4.0"
           imagePullPolicy: IfNotPresent
           args: [migrate, registry, inspection, maintenance, destinations, clearance, gateway]
           env:

@@ -424,7 +424,7 @@ spec:
           matchLabelKeys: [pod-template-hash]
       containers:
         - name: tongguan
-          image: "registry.example/tongguan:0.3.0"
+          image: "registry.example/tongguan:0.4.0"
           imagePullPolicy: IfNotPresent
           args: [serve, registry]
           envFrom:
@@ -523,7 +523,7 @@ spec:
           matchLabelKeys: [pod-template-hash]
       containers:
         - name: tongguan
-          image: "registry.example/tongguan:0.3.0"
+          image: "registry.example/tongguan:0.4.0"
           imagePullPolicy: IfNotPresent
           args: [serve, inspection]
           envFrom:
@@ -615,7 +615,7 @@ spec:
           matchLabelKeys: [pod-template-hash]
       containers:
         - name: tongguan
-          image: "registry.example/tongguan:0.3.0"
+          image: "registry.example/tongguan:0.4.0"
           imagePullPolicy: IfNotPresent
           args: [serve, maintenance]
           envFrom:
@@ -708,7 +708,7 @@ spec:
           matchLabelKeys: [pod-template-hash]
       containers:
         - name: tongguan
-          image: "registry.example/tongguan:0.3.0"
+          image: "registry.example/tongguan:0.4.0"
           imagePullPolicy: IfNotPresent
           args: [serve, destinations]
           envFrom:
@@ -797,7 +797,7 @@ spec:
           matchLabelKeys: [pod-template-hash]
       containers:
         - name: tongguan
-          image: "registry.example/tongguan:0.3.0"
+          image: "registry.example/tongguan:0.4.0"
           imagePullPolicy: IfNotPresent
           args: [serve, clearance]
           envFrom:
@@ -889,7 +889,7 @@ spec:
           matchLabelKeys: [pod-template-hash]
       containers:
         - name: tongguan
-          image: "registry.example/tongguan:0.3.0"
+          image: "registry.example/tongguan:0.4.0"
           imagePullPolicy: IfNotPresent
           args: [serve, gateway, console]
           envFrom:
@@ -1109,7 +1109,7 @@ spec:
         seccompProfile: {type: RuntimeDefault}
       containers:
         - name: tongguan
-          image: "registry.example/tongguan:0.3.0"
+          image: "registry.example/tongguan:0.4.0"
           imagePullPolicy: IfNotPresent
           args: [migrate, registry, inspection, maintenance, destinations, clearance, gateway]
           env:
