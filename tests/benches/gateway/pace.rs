@@ -20,11 +20,20 @@ pub(crate) fn connect_callers(uri: &str) -> Vec<Channel> {
     (0..CALLERS).map(|_| remote(uri).unwrap()).collect()
 }
 
-/// Calls as fast as responses arrive for a duration; returns the number of calls.
+/// What a failed call means for a measurement.
+#[derive(Clone, Copy)]
+pub(crate) enum OnFailure {
+    Panic,
+    /// The call is not counted. At its capacity, the gateway sheds some calls.
+    Skip,
+}
+
+/// Calls as fast as responses arrive for a duration; returns the number of correct responses.
 pub(crate) async fn run_closed_loop(
     channels: &[Channel],
     make_call: &Call,
     duration: Duration,
+    on_failure: OnFailure,
 ) -> u64 {
     let started_at = Instant::now();
     let mut callers_in_flight = JoinSet::new();
@@ -39,8 +48,12 @@ pub(crate) async fn run_closed_loop(
         callers_in_flight.spawn(async move {
             let mut calls = 0;
             while started_at.elapsed() < duration {
-                assert!(make_call(channel.clone()).await, "a call went wrong");
-                calls += 1;
+                let is_correct = make_call(channel.clone()).await;
+                assert!(
+                    is_correct || matches!(on_failure, OnFailure::Skip),
+                    "a call went wrong"
+                );
+                calls += u64::from(is_correct);
             }
             calls
         });
