@@ -168,6 +168,10 @@ cost-of-some-cars:
   zh: "只有部分车辆填写了{label}，因此不打印{label}合计。请逐车填写。"
   en: "{label} is entered for only some of the cars, so its total is not printed. Enter it for each."
   ru: "{label}: сумма указана не для всех машин, поэтому итог не печатается. Укажите её для каждой."
+terms-unknown:
+  zh: "{terms} 不是《国际贸易术语解释通则 2020》中的术语，请核对。该通则的术语为：{allowed}。"
+  en: "Check the Incoterm {terms}: Incoterms 2020 has only {allowed}."
+  ru: "Проверьте условия поставки {terms}: в Инкотермс 2020 есть только {allowed}."
 terms-unknown-to-customs:
   zh: "报关单“成交方式”栏没有 {terms}，可填 CIF、C&F、FOB、C&I 或 EXW。请与报关行确认按哪一种申报。"
   en: "The declaration's box for the terms has no {terms}, but CIF, C&F, FOB, C&I and EXW. Agree with the broker which to declare."

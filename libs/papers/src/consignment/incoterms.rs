@@ -1,5 +1,7 @@
 //! The costs that a price contains under each Incoterm, and the terms that Chinese customs knows.
 
+use tongguan_facts::words::INCOTERM;
+
 /// A cost of the transport that the seller may bear.
 pub(crate) struct Cost {
     /// The name of each car's amount.
@@ -39,6 +41,11 @@ pub(super) fn is_known_to_customs(incoterm: &str) -> bool {
         incoterm,
         &["CIF", "C&F", "CFR", "FOB", "C&I", "EXW", "市场价", "垫仓"],
     )
+}
+
+/// True for a term of Incoterms 2020 or of Chinese customs.
+pub(super) fn is_known(incoterm: &str) -> bool {
+    is_one_of(incoterm, INCOTERM) || is_known_to_customs(incoterm)
 }
 
 /// A typed term may be in lower case, and be followed by its place.

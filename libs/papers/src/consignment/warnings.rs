@@ -3,10 +3,11 @@
 use std::collections::BTreeSet;
 
 use rust_decimal::Decimal;
+use tongguan_facts::words::INCOTERM;
 
 use super::conformity::describe_bars;
 use super::derived::TAX_LINE;
-use super::incoterms::{COSTS, is_known_to_customs};
+use super::incoterms::{COSTS, is_known, is_known_to_customs};
 use super::shipment::is_container_number;
 use super::{Car, Conflict, Consignment, is_limited_to_one_licence};
 use crate::amount::decimals_of_currency;
@@ -98,6 +99,14 @@ fn check_terms_of_delivery(library: &TemplateLibrary, draft: &Draft, cars: &[&Ca
         return Vec::new();
     };
     let mut warnings = Vec::new();
+
+    if !is_known(incoterm) {
+        let arguments = [
+            ("terms", incoterm.into()),
+            ("allowed", INCOTERM.join(", ").as_str().into()),
+        ];
+        warnings.push(library.phrase_with_arguments("terms-unknown", &arguments));
+    }
 
     for cost in &COSTS {
         let entered = cars

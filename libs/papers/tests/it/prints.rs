@@ -105,6 +105,19 @@ fn freight_of_only_some_cars_is_not_dropped_in_silence() {
 }
 
 #[test]
+fn invoice_warns_of_a_mistyped_incoterm() {
+    for (terms, is_mistyped) in [("FBO", true), ("dap Almaty", false), ("C&F", false)] {
+        let invoice = draft_with(Kind::Invoice, 1, &[("contract.incoterm", terms)]);
+
+        assert_eq!(
+            warns(&invoice, "Incoterms 2020 has only EXW, FCA"),
+            is_mistyped,
+            "{terms}"
+        );
+    }
+}
+
+#[test]
 fn broker_is_warned_of_terms_that_customs_does_not_know() {
     for (terms, is_unknown) in [("DAP", true), ("FCA", true), ("CFR", false), ("FOB", false)] {
         let sheet = draft_with(Kind::CustomsDeclaration, 1, &[("contract.incoterm", terms)]);

@@ -2,6 +2,7 @@
 
 use time::OffsetDateTime;
 use tongguan_api::clearance::v1 as pb;
+use tongguan_facts::words::INCOTERM;
 use tongguan_rpc::{Invalid, Violations, wire};
 use tongguan_vocabulary::FieldFault;
 use uuid::Uuid;
@@ -15,9 +16,6 @@ use crate::trade::domain::{Buyer, Company, Contract};
 use crate::trade::service::contracts::{CompanyView, ContractView};
 use crate::wire::{decode_request_id, decode_uuid, encode_day, text_or_empty};
 
-const INCOTERMS: [&str; 11] = [
-    "EXW", "FCA", "FAS", "FOB", "CFR", "CIF", "CPT", "CIP", "DAP", "DPU", "DDP",
-];
 const PAYMENTS: [&str; 4] = ["letter_of_credit", "collection", "remittance", "other"];
 const TRANSPORT_MODES: [&str; 4] = ["sea", "rail", "road", "air"];
 
@@ -170,12 +168,7 @@ fn decode_contract_terms(violations: &mut Violations, message: pb::Contract) -> 
         number: violations.text("contract.number", &message.number, 64),
         buyer: decode_buyer(violations, &message.buyer.unwrap_or_default()),
         currency,
-        incoterm: decode_choice(
-            violations,
-            "contract.incoterm",
-            &message.incoterm,
-            &INCOTERMS,
-        ),
+        incoterm: decode_choice(violations, "contract.incoterm", &message.incoterm, INCOTERM),
         incoterm_place: violations.optional_text(
             "contract.incoterm_place",
             &message.incoterm_place,

@@ -11,6 +11,7 @@ use tongguan_api::clearance::v1::{
 };
 use tongguan_language::Language;
 use tongguan_rules::Fact;
+use tongguan_rules::words::INCOTERM;
 
 use super::company::link_to_company;
 use super::form_page::{FormPage, Link, label_choices, redirect_target_after_save};
@@ -29,9 +30,6 @@ use crate::url_encoding::encode_query;
 /// Number of contracts on a page of the list, and in a select list.
 const PAGE_SIZE: i32 = 200;
 const CURRENCIES: [&str; 6] = ["USD", "CNY", "EUR", "RUB", "KZT", "AED"];
-const INCOTERMS: [&str; 11] = [
-    "EXW", "FCA", "FAS", "FOB", "CFR", "CIF", "CPT", "CIP", "DAP", "DPU", "DDP",
-];
 const PAYMENTS: [&str; 4] = ["remittance", "letter_of_credit", "collection", "other"];
 const TRANSPORT_MODES: [&str; 4] = ["road", "rail", "sea", "air"];
 const LANGUAGES: [&str; 6] = ["zh", "en", "ru", "ar", "fr", "es"];
@@ -491,7 +489,7 @@ fn list_printed_document_controls(context: &PageContext, markets: &MarketNameLis
         Control::select(
             "contract.incoterm",
             text!(language, "exporter-contract-incoterm"),
-            INCOTERMS.map(|term| (term, term)),
+            INCOTERM.iter().map(|&term| (term, term)),
         ),
         Control::text(
             "contract.incoterm_place",
