@@ -21,6 +21,7 @@ mod rule_bundle;
 mod rule_editor;
 mod secrets;
 mod serve;
+mod token;
 
 #[expect(dead_code, reason = "the fault tests use the rest")]
 #[path = "../faults/process.rs"]

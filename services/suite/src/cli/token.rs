@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use clap::Args;
 use tongguan_access::{Access, Grant, Role};
-use tongguan_vocabulary::Tenant;
+use tongguan_vocabulary::{Tenant, is_credit_code};
 
 use super::{CommandError, output};
 use crate::{Settings, keys};
@@ -98,6 +98,17 @@ fn parse_country(text: &str) -> Result<String, &'static str> {
 
 impl TokenArgs {
     pub(super) fn run(self, settings: &Settings) -> Result<(), CommandError> {
+        // Only a warning, because an installation may have stored such a code.
+        if let Some(code) = self
+            .organisation
+            .as_ref()
+            .filter(|code| !is_credit_code(code))
+        {
+            output::print_notice(&format!(
+                "warning: --organisation {code:?} is not a unified social credit code (18 characters, the last a check character)"
+            ));
+        }
+
         output::print_line(&self.mint_token(settings)?);
         Ok(())
     }
