@@ -67,6 +67,12 @@ const VERSION_0_3_0: Release = Release {
     route_count: 246,
 };
 
+const VERSION_0_4_0: Release = Release {
+    name: "0.4.0",
+    format: StorageFormat::Compact,
+    route_count: 260,
+};
+
 /// The calls that the release answered.
 #[derive(Deserialize)]
 struct RecordedCalls {
@@ -488,3 +494,4 @@ release_tests!(commit_91a9dda, FIRST_RELEASE);
 release_tests!(commit_732d9e0, SECOND_RELEASE);
 release_tests!(commit_481b2513, THIRD_RELEASE);
 release_tests!(version_0_3_0, VERSION_0_3_0);
+release_tests!(version_0_4_0, VERSION_0_4_0);

@@ -62,6 +62,15 @@ int clock_gettime(clockid_t clock, struct timespec *now) {
 """
 SOLD_CAR = "02-*.json"
 SCAN = b"%PDF-1.7\n1 0 obj << >> stream\nBT (A scan) Tj ET\nendstream endobj\nstartxref\n9\n%%EOF\n"
+INVOICE_VALUES = {
+    "exporter.address": "霍尔果斯市亚欧路28号",
+    "exporter.name_en": "Silk Road Motors Co., Ltd.",
+    "exporter.address_en": "28 Yaou Road, Khorgos",
+    "buyer.name": "Sample Motors",
+    "buyer.address": "2 Sample Street, Almaty",
+    "contract.incoterm": "FCA",
+    "contract.currency": "USD",
+}
 NO_SUCH_ID = "01a29436-3818-703f-958a-b54a1ccf8cba"
 
 
@@ -149,6 +158,11 @@ class Release:
     def read(self, caller: Json, path: str) -> Any:
         return self.record("reads", self.send(caller, "GET", path))
 
+    def read_fields(self, caller: Json, path: str, names: list[str]) -> Any:
+        """Records only these fields, because a later version may work out the others differently."""
+        call = self.send(caller, "GET", path)
+        return self.record("reads", {**call, "answer": {name: call["answer"][name] for name in names}})
+
     def wait(self, caller: Json, case: str, state: str) -> None:
         for _ in range(300):
             found = self.send(caller, "GET", case)["answer"]
@@ -197,6 +211,34 @@ def license_case(release: Release, car: Json, exporter: Json, case_id: str) -> s
     return batch
 
 
+def issue_invoices(release: Release, exporter: Json, case_id: str) -> None:
+    """Stores a void invoice, and a live one with a revision."""
+    car = {"case_ids": [case_id]}
+
+    def issue(price: str, paper_id: str = "") -> str:
+        values = [{"name": name, "value": value} for name, value in (INVOICE_VALUES | {"car.price": price}).items()]
+        release.post(exporter, "/v1/papers:setValues", car | {"values": values})
+        issued = release.post(exporter, "/v1/papers:issue", {**car, "kind": "invoice", "paper_id": paper_id})
+        return str(issued["paperId"])
+
+    release.post(exporter, f"/v1/issuedPapers/{issue('12400')}:void", {"reason": "wrong price"})
+    issue("12600", paper_id=issue("12500"))
+
+
+def read_issued_papers(release: Release, exporter: Json) -> None:
+    for paper in release.read(exporter, "/v1/issuedPapers")["papers"]:
+        for revision in paper["revisions"]:
+            release.read_fields(exporter, f"/v1/paperPrints/{revision['printNumber']}:download", ["printNumber"])
+
+
+def file_bill_of_lading(release: Release, exporter: Json, case_id: str) -> None:
+    scan = {"sha256": release.upload(exporter, SCAN + b"\n"), "code": "bill-of-lading", "case_ids": [case_id]}
+    release.post(exporter, "/v1/cars:batchAttachScans", {"scans": [scan]})
+
+    (document,) = release.read_fields(exporter, f"/v1/cars/{case_id}", ["filedDocuments"])["filedDocuments"]
+    release.read(exporter, f"/v1/cases/{case_id}/documents/{document['documentId']}/file")
+
+
 def clear(release: Release, car: Json, state: str, bodies: dict[str, str]) -> None:
     exporter = caller("exporter", car["exporter"]["code"])
     paths = [register(release, car, exporter), inspect(release, car, bodies)]
@@ -215,6 +257,8 @@ def clear(release: Release, car: Json, state: str, bodies: dict[str, str]) -> No
     release.wait(exporter, case, state)
     if certificate := release.read(exporter, case).get("certificateId"):
         paths.append(f"/v1/certificates/{certificate}")
+        issue_invoices(release, exporter, case_id)
+        file_bill_of_lading(release, exporter, case_id)
     for path in paths:
         release.read(exporter, path)
 
@@ -261,6 +305,7 @@ def sell(release: Release, car: Json) -> None:
     document_id = release.read(exporter, case)["documents"][0]["documentId"]
     for path in ("/v1/company", contract, f"{case}/documents/{document_id}/file"):
         release.read(exporter, path)
+    read_issued_papers(release, exporter)
 
 
 class Receiver(BaseHTTPRequestHandler):
