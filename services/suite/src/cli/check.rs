@@ -368,7 +368,7 @@ mod tests {
         let (shown, _) = from_answer.split_once('…').unwrap();
         let catalogue = super::super::rules::builtin_catalogue().unwrap();
         let markets = ["RU", "KZ", "KE"].map(str::to_owned);
-        let day = time::macros::date!(2026 - 12 - 28);
+        let day = time::macros::date!(2027 - 01 - 01);
 
         let [english, chinese] = ["docs/stock.csv", "docs/stock.zh.csv"].map(|list| {
             let cars = read_car_facts(&root.join(list)).unwrap();
