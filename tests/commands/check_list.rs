@@ -58,3 +58,20 @@ fn check_of_a_file_says_that_it_does_not_use_the_server() {
     assert!(String::from_utf8_lossy(&output.stderr).contains("--server is used only for a VIN"));
     std::fs::remove_dir_all(folder).unwrap();
 }
+
+#[test]
+fn missing_file_is_not_called_a_vin() {
+    let folder = fresh_folder();
+
+    let output = tongguan_command(&folder)
+        .args(["check", "cars.csv", "--to", "KZ"])
+        .output()
+        .unwrap();
+
+    assert_eq!(output.status.code(), Some(2));
+    assert_eq!(
+        String::from_utf8_lossy(&output.stderr),
+        "tongguan: cars.csv: there is no such file\n"
+    );
+    std::fs::remove_dir_all(folder).unwrap();
+}

@@ -114,6 +114,10 @@ fn seller_sees_every_line_in_terminal_and_workbook() {
 
     assert!(output.contains("For the seller only"), "{output}");
     assert!(output.contains("margin 7,012 CNY"), "{output}");
+    assert!(
+        output.contains("do not send it to a buyer: cars-answers.xlsx"),
+        "{output}"
+    );
     let workbook = read_workbook(&folder.0.join("cars-answers.xlsx"));
     assert!(workbook.contains("|FOB: margin, CNY|"), "{workbook}");
     assert!(workbook.contains("|87654|3000|7012|2000|"), "{workbook}");

@@ -5,7 +5,7 @@ use tongguan_vocabulary::Vin;
 
 use crate::quotes::character_in_quotes;
 use crate::values::units::{Quantity, Unit};
-use crate::values::words::{Word, Words};
+use crate::values::words::{FUEL, POWERTRAIN, Word, Words};
 
 /// Maximum number of choices listed in a message.
 const MAX_CHOICES: usize = 14;
@@ -187,9 +187,16 @@ fn with_probable_vin(fault: String, vin: Option<&str>, language: Language) -> St
 
 /// The words that a person may write, each with its code.
 fn format_allowed_choices(words: &Words, language: Language) -> String {
+    // A column of fuels may say "electric", which is read as the powertrain.
+    let electric = POWERTRAIN
+        .list
+        .iter()
+        .filter(|word| words.name == FUEL.name && word.code == "BEV");
+
     let mut choices: Vec<String> = words
         .list
         .iter()
+        .chain(electric)
         .take(MAX_CHOICES)
         .map(|word| format_choice(word, language))
         .collect();
@@ -203,7 +210,7 @@ fn format_allowed_choices(words: &Words, language: Language) -> String {
 /// The word that stands for a code in a language, with the code.
 fn format_choice(word: &Word, language: Language) -> String {
     match word.name(language) {
-        Some(name) => format!("{name} ({})", word.code),
-        None => word.code.to_owned(),
+        Some(name) if name != word.code => format!("{name} ({})", word.code),
+        _ => word.code.to_owned(),
     }
 }

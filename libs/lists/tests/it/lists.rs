@@ -190,6 +190,20 @@ fn column_notes_appear_once_in_the_language_of_the_list() {
 }
 
 #[test]
+fn allowed_fuels_include_electric() {
+    let text = "VIN,Fuel\nLSVTGE018N0001030,steam\nLSVTGE01XN0001031,electric\n";
+
+    let list = read_list(text.as_bytes()).unwrap();
+
+    assert!(
+        list.rows[0].faults[0]
+            .to_string()
+            .contains("electric (BEV)")
+    );
+    assert_eq!(list.rows[1].faults, []);
+}
+
+#[test]
 fn unreadable_cell_is_reported_with_the_allowed_values() {
     let text = "VIN,First registered,Fuel,Gross mass\n\
         LSVTGE018N0001030,01/02/2026,water,2.000\nLSVTGE01XN0001031,2021-11-03,Petrol,2250\n";

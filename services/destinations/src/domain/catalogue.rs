@@ -264,11 +264,28 @@ impl Catalogue {
             .find(|pack| pack.name.en.eq_ignore_ascii_case(name) || pack.name.zh == name)
     }
 
-    /// Existing codes that are similar to an unknown one, nearest first. The name of a market finds its code.
+    fn find_by_mistyped_name(&self, name: &str) -> Option<&Arc<Pack>> {
+        // A shorter word resembles unrelated names: "USA" is two edits from "Cuba".
+        const MIN_LETTERS: usize = 6;
+
+        if name.chars().count() < MIN_LETTERS {
+            return None;
+        }
+        let names = self
+            .iter()
+            .chain(self.packs_without_rules())
+            .map(|pack| pack.name.en.as_str());
+        self.find_by_name(&nearest_name(name, names)?)
+    }
+
+    /// Existing codes that are similar to an unknown one, nearest first. The name of a market finds its code, even if it is mistyped.
     pub fn suggest_codes(&self, query: &str) -> Vec<String> {
         const MAX_SUGGESTIONS: usize = 3;
 
-        let mut codes = Vec::from_iter(self.find_by_name(query).map(|pack| pack.market.clone()));
+        let named = self
+            .find_by_name(query)
+            .or_else(|| self.find_by_mistyped_name(query.trim()));
+        let mut codes = Vec::from_iter(named.map(|pack| pack.market.clone()));
 
         // Fill up with codes of similar spelling.
         let upper_case = query.trim().to_ascii_uppercase();
@@ -454,6 +471,7 @@ mod tests {
         let sources = texts_by_market(&[("KE", pack_yaml("KE", "")), ("NG", pack_yaml("NG", ""))]);
         let catalogue = Catalogue::compile(&sources, None).unwrap();
         assert_eq!(catalogue.suggest_codes("land of ng")[0], "NG");
+        assert_eq!(catalogue.suggest_codes("Lnd of NG"), ["NG"]);
         assert_eq!(catalogue.suggest_codes("ke")[0], "KE");
     }
 

@@ -10,4 +10,5 @@ cli-rates-kept = { $source }: { $reason }. Действуют прежние к�
 cli-rates-loaded-jump = Внимание: файл { $source } загружен, но его курсы сильно отличаются от прежних ({ $jumps }). Если они неверны, загрузите правильный файл за тот же день.
 cli-rates-unreadable = { $problem }. Файл не используется; его заменит `tongguan rates update`.
 costs-buyer-workbook-written = Цены для покупателя, без ваших столбцов: { $path }
+costs-seller-workbook-written = Ваш список с закупочными ценами и наценкой; не отправляйте его покупателю: { $path }
 costs-see-seller = Закупочная цена и наценка: --seller

@@ -10,4 +10,5 @@ cli-rates-kept = { $source }：{ $reason }。继续使用原有汇率。
 cli-rates-loaded-jump = 警告：{ $source } 已加载，但其汇率与上次相差很大（{ $jumps }）。如有误，请加载同一天的正确文件。
 cli-rates-unreadable = { $problem }。该文件未被使用；运行 `tongguan rates update` 可替换它。
 costs-buyer-workbook-written = 给买家的报价（不含原清单各列）：{ $path }
+costs-seller-workbook-written = 含采购价和利润的清单，请勿发给买家：{ $path }
 costs-see-seller = 采购价和利润：--seller

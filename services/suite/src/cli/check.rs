@@ -136,7 +136,11 @@ impl CheckArgs {
 
         let car = &self.car;
         let vin: Vin = car.parse().map_err(|error| {
-            CommandError::Input(format!("{car}: neither a file nor a valid VIN: {error}"))
+            CommandError::Input(if path.extension().is_some() {
+                format!("{car}: there is no such file")
+            } else {
+                format!("{car}: neither a file nor a valid VIN: {error}")
+            })
         })?;
         self.validate_single_car_options()?;
         if self.bundle_args.has_bundle_file() {

@@ -5,6 +5,7 @@ use std::path::Path;
 
 use serde_json::Value;
 use tempfile::SpooledTempFile;
+use tongguan_answer::PriceView;
 use tongguan_language::Language;
 use tongguan_lists::{List, ListError, Listing, Options, ReadPlan};
 use tongguan_results::{AnsweredCar, AnswersWorkbook, XlsxError};
@@ -260,10 +261,14 @@ impl CheckArgs {
             Ok(_) if self.json => {}
             Ok(path) => {
                 let path = path.display().to_string();
-                output::print_line(&if is_for_buyer {
-                    text!(language, "costs-buyer-workbook-written", path = path)
-                } else {
-                    text!(language, "cli-check-workbook-written", path = path)
+                output::print_line(&match self.cost_args.view() {
+                    Some(PriceView::Buyer) => {
+                        text!(language, "costs-buyer-workbook-written", path = path)
+                    }
+                    Some(PriceView::Seller) => {
+                        text!(language, "costs-seller-workbook-written", path = path)
+                    }
+                    None => text!(language, "cli-check-workbook-written", path = path),
                 });
             }
             Err(error) => {
