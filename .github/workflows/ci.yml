@@ -23,6 +23,13 @@ jobs:
         with:
           fetch-depth: 0
           persist-credentials: false
+      # Debian 12 has neither Node 20 nor Helm. The stages install Helm, kubectl and grpcurl with micromamba.
+      - uses: actions/setup-node@v4
+        with:
+          node-version: 20
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - run: rustup component add clippy rustfmt
       - run: .ci/run
