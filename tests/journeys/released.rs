@@ -291,9 +291,11 @@ impl UpgradedSuite {
     }
 }
 
-/// A job stores no full verdicts. A reader gets them computed again from the job's rule packs, with the name of today's engine.
-fn is_engine_of_recomputed_verdict(location: &str) -> bool {
-    location.starts_with("GET /v1/readinessJobs/") && location.ends_with(".engineVersion")
+/// A job stores no full verdicts. A reader gets them computed again from the job's rule packs, with the name of today's engine
+/// and its estimate of the effort.
+fn depends_on_todays_engine(location: &str) -> bool {
+    location.starts_with("GET /v1/readinessJobs/")
+        && (location.ends_with(".engineVersion") || location.ends_with(".effort"))
 }
 
 /// Notes each value of `then` that `now` lacks. New fields are no difference.
@@ -313,7 +315,7 @@ fn collect_differences(location: &str, then: &Value, now: &Value, differences: &
                 collect_differences(&format!("{location}[{index}]"), then, now, differences);
             }
         }
-        _ if then == now || is_engine_of_recomputed_verdict(location) => {}
+        _ if then == now || depends_on_todays_engine(location) => {}
         _ => differences.push(format!("{location} was {then}, is {now}")),
     }
 }
@@ -462,6 +464,30 @@ async fn invoice_of_version_0_3_0_keeps_its_number_and_content_after_a_change() 
         "nine thousand four hundred and 50/100",
     ] {
         assert!(contains_text(&lines, text), "{text} is not in {lines:?}");
+    }
+    upgraded.stop().await;
+    folder.remove();
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn each_invoice_revision_of_version_0_4_0_keeps_its_total() {
+    let (folder, calls) = unpack_release(VERSION_0_4_0, "sqlite");
+    let downloads: Vec<_> = calls
+        .reads
+        .iter()
+        .filter(|call| call.path.starts_with("/v1/paperPrints/"))
+        .collect();
+    // Both revisions of one invoice, a void invoice, and the invoice of another car.
+    let totals = ["12,600.00", "12,500.00", "12,400.00", "9,400.50"];
+    assert_eq!(downloads.len(), totals.len());
+    let upgraded = UpgradedSuite::start(Settings::in_folder(&folder.0)).await;
+
+    for (download, total) in downloads.into_iter().zip(totals) {
+        let path = format!("{}?language=en", download.path);
+        let (_, file) = upgraded.send(&download.caller, "GET", &path, None).await;
+
+        let lines = lines_of(&file);
+        assert!(contains_text(&lines, total), "{total} is not in {lines:?}");
     }
     upgraded.stop().await;
     folder.remove();
