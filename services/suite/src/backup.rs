@@ -71,7 +71,7 @@ pub enum Error {
     #[error("{} cannot be used", .0.display())]
     File(PathBuf, #[source] io::Error),
     /// The folder must be new or empty.
-    #[error("{} already contains other data", .0.display())]
+    #[error("{} already contains other data; use a new, empty folder", .0.display())]
     NotEmpty(PathBuf),
     /// A database is missing; the text names it and the remedy.
     #[error("{0}; to back up only the services whose databases are here, name them with --service")]

@@ -14,7 +14,7 @@ pub(super) struct MigrateArgs {
     roles: Vec<Role>,
     /// Confirm that no process of an earlier version uses these databases.
     ///
-    /// From their next start on, the services then store large records packed, which earlier versions cannot read.
+    /// From their next start on, the services then store large records packed, which early 0.1.0 cannot read. Later versions still start.
     #[arg(long)]
     no_earlier_version: bool,
 }

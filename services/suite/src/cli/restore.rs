@@ -83,6 +83,12 @@ impl RestoreArgs {
         }
 
         output::print_line("restored, and every database opens.");
+        if has_clearance {
+            output::print_line(
+                "If invoices were issued after the backup, this copy would use their numbers again: start each company's series after \
+                 its last number. Papers that were voided after the backup must be voided again.",
+            );
+        }
         if has_clearance && !self.original_is_stopped {
             output::print_line(
                 "This copy verifies and decides, but issues no certificates, because the original may still do so. After you have stopped \
