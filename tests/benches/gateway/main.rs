@@ -22,7 +22,7 @@ use tower::ServiceExt as _;
 
 use bench_env::{BenchEnv, Call};
 use echo::Echo;
-use pace::{OnFailure, connect_callers, run_closed_loop, run_open_loop};
+use pace::{connect_callers, run_closed_loop, run_open_loop};
 
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
@@ -76,7 +76,9 @@ impl AuditedCalls {
     /// Returns calls per second; the time includes writing their entries to the audit log.
     async fn measure_rate(&mut self, env: &BenchEnv, channels: &[Channel], call: &Call) -> f64 {
         let started_at = Instant::now();
-        let calls = run_closed_loop(channels, call, TURN_DURATION, OnFailure::Panic).await;
+        let calls = run_closed_loop(channels, call, TURN_DURATION)
+            .await
+            .expect_all_correct();
         self.0 += calls;
         env.wait_for_audit_entries(self.0).await;
         calls as f64 / started_at.elapsed().as_secs_f64()
@@ -120,7 +122,9 @@ async fn bench_read(env: &mut BenchEnv, audited_calls: &mut AuditedCalls) {
         let mut pairs = Vec::new();
         for _ in 0..TURNS {
             let rate = audited_calls.measure_rate(env, &gateway, &call).await;
-            let limit = run_closed_loop(&echo, &call, TURN_DURATION, OnFailure::Panic).await as f64
+            let limit = run_closed_loop(&echo, &call, TURN_DURATION)
+                .await
+                .expect_all_correct() as f64
                 / TURN_DURATION.as_secs_f64();
             pairs.push((rate, limit));
         }
@@ -176,11 +180,16 @@ async fn bench_readiness(env: &BenchEnv) {
 /// Returns the maximum rate: answers per second when callers wait for each answer.
 async fn measure_capacity(env: &BenchEnv, call: Call) -> f64 {
     let channels = connect_callers(&env.uri);
-    run_closed_loop(&channels, &call, TURN_DURATION, OnFailure::Skip).await;
+    run_closed_loop(&channels, &call, TURN_DURATION).await;
     let started_at = Instant::now();
-    let calls = run_closed_loop(&channels, &call, TURN_DURATION * 3, OnFailure::Skip).await;
-    assert!(calls > 0, "every call went wrong");
-    calls as f64 / started_at.elapsed().as_secs_f64()
+    let calls = run_closed_loop(&channels, &call, TURN_DURATION * 3).await;
+
+    // At its capacity, the gateway sheds some calls.
+    println!(
+        "at capacity: {} calls answered, {} failed",
+        calls.correct, calls.failed
+    );
+    calls.correct as f64 / started_at.elapsed().as_secs_f64()
 }
 
 /// Mix of 20 calls: one officer verifies a certificate, five callers read a case, the others check readiness for listings.

@@ -20,21 +20,27 @@ pub(crate) fn connect_callers(uri: &str) -> Vec<Channel> {
     (0..CALLERS).map(|_| remote(uri).unwrap()).collect()
 }
 
-/// What a failed call means for a measurement.
-#[derive(Clone, Copy)]
-pub(crate) enum OnFailure {
-    Panic,
-    /// The call is not counted. At its capacity, the gateway sheds some calls.
-    Skip,
+/// The calls of one measurement.
+#[derive(Default)]
+pub(crate) struct CallCounts {
+    pub(crate) correct: u64,
+    pub(crate) failed: u64,
 }
 
-/// Calls as fast as responses arrive for a duration; returns the number of correct responses.
+impl CallCounts {
+    /// The number of calls, of which none may have failed.
+    pub(crate) fn expect_all_correct(self) -> u64 {
+        assert_eq!(self.failed, 0, "calls went wrong");
+        self.correct
+    }
+}
+
+/// Calls as fast as responses arrive for a duration.
 pub(crate) async fn run_closed_loop(
     channels: &[Channel],
     make_call: &Call,
     duration: Duration,
-    on_failure: OnFailure,
-) -> u64 {
+) -> CallCounts {
     let started_at = Instant::now();
     let mut callers_in_flight = JoinSet::new();
 
@@ -46,21 +52,23 @@ pub(crate) async fn run_closed_loop(
         let channel = channel.clone();
         let make_call = make_call.clone();
         callers_in_flight.spawn(async move {
-            let mut calls = 0;
+            let mut calls = CallCounts::default();
             while started_at.elapsed() < duration {
-                let is_correct = make_call(channel.clone()).await;
-                assert!(
-                    is_correct || matches!(on_failure, OnFailure::Skip),
-                    "a call went wrong"
-                );
-                calls += u64::from(is_correct);
+                if make_call(channel.clone()).await {
+                    calls.correct += 1;
+                } else {
+                    calls.failed += 1;
+                }
             }
             calls
         });
     }
 
-    let calls: Vec<u64> = callers_in_flight.join_all().await;
-    calls.iter().sum()
+    let callers = callers_in_flight.join_all().await;
+    CallCounts {
+        correct: callers.iter().map(|calls| calls.correct).sum(),
+        failed: callers.iter().map(|calls| calls.failed).sum(),
+    }
 }
 
 /// The result of one call: its number, whether its response was correct, and its duration.
