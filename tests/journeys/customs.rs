@@ -11,7 +11,7 @@ use crate::platform::{
 const DECLARATION: &str = "940220260000000001";
 
 /// The credit code of a customs office, invented.
-const OFFICE: &str = "11650000MB1K000002";
+const OFFICE: &str = "11650000MB1K000005";
 
 const OFFICER: Person = CUSTOMS.of(OFFICE);
 const COLLEAGUE: Person = person("customs", "ma", Role::CustomsOfficer).of(OFFICE);

@@ -205,7 +205,7 @@ words! {
     "PETROL": "汽油|92号汽油|95号汽油|98号汽油|92号|95号|98号", "petrol|gasoline|benzine|benzin", "бензин|бензиновый|АИ92|АИ95";
     "DIESEL": "柴油", "diesel", "дизель|дизельный|дизтопливо";
     "CNG": "压缩天然气|天然气", "compressed natural gas|natural gas", "метан";
-    "LNG": "液化天然气", "liquefied natural gas", "";
+    "LNG": "液化天然气", "liquefied natural gas", "СПГ";
     "LPG": "液化石油气|液化气", "autogas|liquefied petroleum gas", "пропан";
     "METHANOL": "甲醇", "methanol", "метанол";
     "HYDROGEN": "氢|氢气", "hydrogen", "водород";

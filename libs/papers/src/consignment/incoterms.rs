@@ -35,17 +35,21 @@ impl Cost {
     }
 }
 
-/// True if the box 成交方式 of a customs declaration has this term. It calls CFR "C&F".
+/// The terms of the box 成交方式 of a customs declaration. It calls CFR "C&F".
+const CUSTOMS_TERMS: &[&str] = &["CIF", "C&F", "CFR", "FOB", "C&I", "EXW", "市场价", "垫仓"];
+
 pub(super) fn is_known_to_customs(incoterm: &str) -> bool {
-    is_one_of(
-        incoterm,
-        &["CIF", "C&F", "CFR", "FOB", "C&I", "EXW", "市场价", "垫仓"],
-    )
+    is_one_of(incoterm, CUSTOMS_TERMS)
 }
 
-/// True for a term of Incoterms 2020 or of Chinese customs.
+/// True if the first word is a term of Incoterms 2020 or of Chinese customs.
 pub(super) fn is_known(incoterm: &str) -> bool {
-    is_one_of(incoterm, INCOTERM) || is_known_to_customs(incoterm)
+    let incoterm = incoterm.to_uppercase();
+    INCOTERM
+        .iter()
+        .chain(CUSTOMS_TERMS)
+        .filter_map(|term| incoterm.strip_prefix(term))
+        .any(|rest| !rest.starts_with(|letter: char| letter.is_ascii_alphabetic()))
 }
 
 /// A typed term may be in lower case, and be followed by its place.

@@ -129,7 +129,7 @@ fn check_terms_of_delivery(library: &TemplateLibrary, draft: &Draft, cars: &[&Ca
         if incoterm.starts_with(['C', 'D']) && draft.shared_value("total.freight").is_none() {
             warnings.push(library.phrase("freight-lacking"));
         }
-        if !is_known_to_customs(incoterm) {
+        if is_known(incoterm) && !is_known_to_customs(incoterm) {
             warnings.push(
                 library.phrase_with_arguments(
                     "terms-unknown-to-customs",

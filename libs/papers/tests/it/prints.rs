@@ -106,7 +106,12 @@ fn freight_of_only_some_cars_is_not_dropped_in_silence() {
 
 #[test]
 fn invoice_warns_of_a_mistyped_incoterm() {
-    for (terms, is_mistyped) in [("FBO", true), ("dap Almaty", false), ("C&F", false)] {
+    for (terms, is_mistyped) in [
+        ("FBO", true),
+        ("FOBB", true),
+        ("dap Almaty", false),
+        ("C&F", false),
+    ] {
         let invoice = draft_with(Kind::Invoice, 1, &[("contract.incoterm", terms)]);
 
         assert_eq!(

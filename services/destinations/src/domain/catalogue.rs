@@ -264,18 +264,13 @@ impl Catalogue {
             .find(|pack| pack.name.en.eq_ignore_ascii_case(name) || pack.name.zh == name)
     }
 
+    /// Allows only one edit, because two can lead to another country: from Holland to Poland.
     fn find_by_mistyped_name(&self, name: &str) -> Option<&Arc<Pack>> {
-        // A shorter word resembles unrelated names: "USA" is two edits from "Cuba".
-        const MIN_LETTERS: usize = 6;
-
-        if name.chars().count() < MIN_LETTERS {
-            return None;
-        }
-        let names = self
-            .iter()
-            .chain(self.packs_without_rules())
-            .map(|pack| pack.name.en.as_str());
-        self.find_by_name(&nearest_name(name, names)?)
+        let name = name.to_ascii_lowercase();
+        self.iter().chain(self.packs_without_rules()).find(|pack| {
+            let known = pack.name.en.to_ascii_lowercase();
+            known.len().abs_diff(name.len()) <= 1 && strsim::osa_distance(&known, &name) <= 1
+        })
     }
 
     /// Existing codes that are similar to an unknown one, nearest first. The name of a market finds its code, even if it is mistyped.
@@ -472,6 +467,7 @@ mod tests {
         let catalogue = Catalogue::compile(&sources, None).unwrap();
         assert_eq!(catalogue.suggest_codes("land of ng")[0], "NG");
         assert_eq!(catalogue.suggest_codes("Lnd of NG"), ["NG"]);
+        assert!(catalogue.suggest_codes("Island of NG").is_empty());
         assert_eq!(catalogue.suggest_codes("ke")[0], "KE");
     }
 

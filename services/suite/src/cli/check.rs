@@ -136,7 +136,8 @@ impl CheckArgs {
 
         let car = &self.car;
         let vin: Vin = car.parse().map_err(|error| {
-            CommandError::Input(if path.extension().is_some() {
+            let is_file_name = path.extension().is_some_and(|ending| !ending.is_empty());
+            CommandError::Input(if is_file_name && !path.exists() {
                 format!("{car}: there is no such file")
             } else {
                 format!("{car}: neither a file nor a valid VIN: {error}")
