@@ -291,11 +291,9 @@ impl UpgradedSuite {
     }
 }
 
-/// A job stores no full verdicts. A reader gets them computed again from the job's rule packs, with the name of today's engine
-/// and its estimate of the effort.
-fn depends_on_todays_engine(location: &str) -> bool {
-    location.starts_with("GET /v1/readinessJobs/")
-        && (location.ends_with(".engineVersion") || location.ends_with(".effort"))
+/// A job stores no full verdicts. A reader gets them computed again from the job's rule packs, with the name of today's engine.
+fn is_engine_of_recomputed_verdict(location: &str) -> bool {
+    location.starts_with("GET /v1/readinessJobs/") && location.ends_with(".engineVersion")
 }
 
 /// Notes each value of `then` that `now` lacks. New fields are no difference.
@@ -315,7 +313,7 @@ fn collect_differences(location: &str, then: &Value, now: &Value, differences: &
                 collect_differences(&format!("{location}[{index}]"), then, now, differences);
             }
         }
-        _ if then == now || depends_on_todays_engine(location) => {}
+        _ if then == now || is_engine_of_recomputed_verdict(location) => {}
         _ => differences.push(format!("{location} was {then}, is {now}")),
     }
 }

@@ -183,6 +183,7 @@ async fn measure_capacity(env: &BenchEnv, call: Call) -> f64 {
     run_closed_loop(&channels, &call, TURN_DURATION).await;
     let started_at = Instant::now();
     let calls = run_closed_loop(&channels, &call, TURN_DURATION * 3).await;
+    assert!(calls.correct > 0, "every call went wrong");
 
     // At its capacity, the gateway sheds some calls.
     println!(
