@@ -8,11 +8,13 @@
 
 mod declarable;
 mod family;
+mod incoterm;
 mod table;
 pub mod words;
 
 pub use declarable::is_declarable;
 pub use family::Family;
+pub use incoterm::Incoterm;
 pub use table::{FACTS, Fact};
 
 /// A name that stands for several facts, one per emission family.

@@ -1,16 +1,7 @@
 //! Amounts of money, with the decimals of their currency.
 
-use iso_currency::Currency;
 use rust_decimal::Decimal;
-
-pub(crate) const USUAL_DECIMALS: u32 = 2;
-
-/// The number of decimals that ISO 4217 gives a currency; two for an unknown one.
-pub fn decimals_of_currency(code: &str) -> u32 {
-    Currency::from_code(code)
-        .and_then(Currency::exponent)
-        .map_or(USUAL_DECIMALS, u32::from)
-}
+pub(crate) use tongguan_vocabulary::{USUAL_DECIMALS, decimals_of_currency};
 
 /// Writes an amount such as `1,234,500.00`.
 pub(crate) fn format_amount(amount: Decimal, decimals: u32) -> String {

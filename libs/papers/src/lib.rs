@@ -24,7 +24,6 @@ mod text;
 mod values;
 mod workbook;
 
-pub use amount::decimals_of_currency;
 pub use archive::{ArchivedFile, write_archive};
 pub use consignment::{
     Batch, Car, Conflict, Consignment, EditableValue, RuleCheck, RuleResult, RuleStatus,

@@ -6,6 +6,7 @@ mod calendar;
 mod clock;
 mod clock_offset;
 mod country;
+mod currency;
 mod doubt;
 pub mod evidence;
 mod invariant;
@@ -33,6 +34,7 @@ pub use calendar::{add_months, parse_day};
 pub use clock::{CHINA_OFFSET, Clock, ClockAndIds, Ids, day_in_china, format_time_in_china};
 pub use clock_offset::{ClockOffset, WithClockOffset};
 pub use country::{CN_EXPORT, Country, CountryError};
+pub use currency::{USUAL_DECIMALS, decimals_of_currency};
 pub use doubt::{Doubt, StatedIdentity};
 pub use invariant::{Invariant, InvariantViolation};
 pub use licence_period::{

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use rust_decimal::Decimal;
 use time::Date;
 
-use super::incoterms::COSTS;
+use super::incoterms::{COSTS, DeliveryTerms};
 use super::{Car, Consignment, shipment};
 use crate::amount_in_words::amount_in_words;
 use crate::dangerous_goods::DangerousGoods;
@@ -100,11 +100,8 @@ pub(super) fn build_template_input(
         values.insert(total, sum_over_cars(&rows, summand));
     }
     add_total_in_words(&mut values);
-    let incoterm = values
-        .get("contract.incoterm")
-        .unwrap_or_default()
-        .to_owned();
-    for cost in COSTS.iter().filter(|cost| cost.can_be_in_price(&incoterm)) {
+    let terms = DeliveryTerms::read(values.get("contract.incoterm").unwrap_or_default());
+    for cost in COSTS.iter().filter(|cost| cost.can_be_in_price(terms)) {
         values.insert(cost.included_total, sum_over_cars(&rows, cost.of_car));
     }
     if let Some(line) =

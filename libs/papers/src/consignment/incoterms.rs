@@ -1,6 +1,6 @@
 //! The costs that a price contains under each Incoterm, and the terms that Chinese customs knows.
 
-use tongguan_facts::words::INCOTERM;
+use tongguan_facts::Incoterm;
 
 /// A cost of the transport that the seller may bear.
 pub(crate) struct Cost {
@@ -10,8 +10,8 @@ pub(crate) struct Cost {
     pub(crate) total: &'static str,
     /// The name of that sum where it is part of the price.
     pub(crate) included_total: &'static str,
-    /// The Incoterms under which the buyer bears it.
-    not_under: &'static [&'static str],
+    /// True for the terms under which the seller bears it.
+    is_in_price: fn(DeliveryTerms) -> bool,
 }
 
 pub(crate) const COSTS: [Cost; 2] = [
@@ -19,41 +19,66 @@ pub(crate) const COSTS: [Cost; 2] = [
         of_car: "car.freight",
         total: "total.freight",
         included_total: "total.included_freight",
-        not_under: &["EXW", "FCA", "FAS", "FOB", "C&I"],
+        is_in_price: DeliveryTerms::includes_freight,
     },
     Cost {
         of_car: "car.insurance",
         total: "total.insurance",
         included_total: "total.included_insurance",
-        not_under: &["EXW", "FCA", "FAS", "FOB", "CFR", "C&F", "CPT"],
+        is_in_price: DeliveryTerms::includes_insurance,
     },
 ];
 
 impl Cost {
-    pub(super) fn can_be_in_price(&self, incoterm: &str) -> bool {
-        !is_one_of(incoterm, self.not_under)
+    /// Terms that say nothing about the costs leave them as the clerk entered them.
+    pub(super) fn can_be_in_price(&self, terms: DeliveryTerms) -> bool {
+        matches!(
+            terms,
+            DeliveryTerms::OtherOfCustoms | DeliveryTerms::Unknown
+        ) || (self.is_in_price)(terms)
     }
 }
 
-/// The terms of the box 成交方式 of a customs declaration. It calls CFR "C&F".
-const CUSTOMS_TERMS: &[&str] = &["CIF", "C&F", "CFR", "FOB", "C&I", "EXW", "市场价", "垫仓"];
-
-pub(super) fn is_known_to_customs(incoterm: &str) -> bool {
-    is_one_of(incoterm, CUSTOMS_TERMS)
+/// The terms that a clerk typed. The box 成交方式 of a customs declaration has some that are no Incoterms.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum DeliveryTerms {
+    Incoterm(Incoterm),
+    CostAndInsurance,
+    /// 市场价 or 垫仓.
+    OtherOfCustoms,
+    Unknown,
 }
 
-/// True if the first word is a term of Incoterms 2020 or of Chinese customs.
-pub(super) fn is_known(incoterm: &str) -> bool {
-    let incoterm = incoterm.to_uppercase();
-    INCOTERM
-        .iter()
-        .chain(CUSTOMS_TERMS)
-        .filter_map(|term| incoterm.strip_prefix(term))
-        .any(|rest| !rest.starts_with(|letter: char| letter.is_ascii_alphabetic()))
-}
+impl DeliveryTerms {
+    /// Reads the first word. It may be in lower case, and be followed by its place.
+    pub(super) fn read(text: &str) -> Self {
+        let text = text.to_uppercase();
+        let mut words = text.split(|letter: char| !letter.is_ascii_alphabetic() && letter != '&');
 
-/// A typed term may be in lower case, and be followed by its place.
-fn is_one_of(incoterm: &str, terms: &[&str]) -> bool {
-    let incoterm = incoterm.to_uppercase();
-    terms.iter().any(|term| incoterm.starts_with(term))
+        match words.next().unwrap_or_default() {
+            "C&F" => Self::Incoterm(Incoterm::Cfr),
+            "C&I" => Self::CostAndInsurance,
+            _ if text.starts_with("市场价") || text.starts_with("垫仓") => {
+                Self::OtherOfCustoms
+            }
+            code => Incoterm::from_code(code).map_or(Self::Unknown, Self::Incoterm),
+        }
+    }
+
+    pub(super) fn includes_freight(self) -> bool {
+        matches!(self, Self::Incoterm(term) if term.includes_freight())
+    }
+
+    fn includes_insurance(self) -> bool {
+        self == Self::CostAndInsurance
+            || matches!(self, Self::Incoterm(term) if term.includes_insurance())
+    }
+
+    /// True for an Incoterm for which the customs declaration has no code.
+    pub(super) fn lacks_customs_code(self) -> bool {
+        const WITH_CODE: [Incoterm; 4] =
+            [Incoterm::Cif, Incoterm::Cfr, Incoterm::Fob, Incoterm::Exw];
+
+        matches!(self, Self::Incoterm(term) if !WITH_CODE.contains(&term))
+    }
 }

@@ -7,7 +7,7 @@ use tongguan_facts::words::INCOTERM;
 
 use super::conformity::describe_bars;
 use super::derived::TAX_LINE;
-use super::incoterms::{COSTS, is_known, is_known_to_customs};
+use super::incoterms::{COSTS, DeliveryTerms};
 use super::shipment::is_container_number;
 use super::{Car, Conflict, Consignment, is_limited_to_one_licence};
 use crate::amount::decimals_of_currency;
@@ -99,8 +99,9 @@ fn check_terms_of_delivery(library: &TemplateLibrary, draft: &Draft, cars: &[&Ca
         return Vec::new();
     };
     let mut warnings = Vec::new();
+    let terms = DeliveryTerms::read(incoterm);
 
-    if !is_known(incoterm) {
+    if terms == DeliveryTerms::Unknown {
         let arguments = [
             ("terms", incoterm.into()),
             ("allowed", INCOTERM.join(", ").as_str().into()),
@@ -115,7 +116,7 @@ fn check_terms_of_delivery(library: &TemplateLibrary, draft: &Draft, cars: &[&Ca
             .count();
         let phrase = match entered {
             0 => continue,
-            _ if !cost.can_be_in_price(incoterm) => "cost-not-in-price",
+            _ if !cost.can_be_in_price(terms) => "cost-not-in-price",
             _ if entered < cars.len() => "cost-of-some-cars",
             _ => continue,
         };
@@ -126,10 +127,10 @@ fn check_terms_of_delivery(library: &TemplateLibrary, draft: &Draft, cars: &[&Ca
     }
 
     if draft.kind == Kind::CustomsDeclaration {
-        if incoterm.starts_with(['C', 'D']) && draft.shared_value("total.freight").is_none() {
+        if terms.includes_freight() && draft.shared_value("total.freight").is_none() {
             warnings.push(library.phrase("freight-lacking"));
         }
-        if is_known(incoterm) && !is_known_to_customs(incoterm) {
+        if terms.lacks_customs_code() {
             warnings.push(
                 library.phrase_with_arguments(
                     "terms-unknown-to-customs",

@@ -76,6 +76,9 @@ fn invoice_names_only_the_costs_that_its_incoterm_includes() {
         ("FOB", [false, false]),
         ("CPT", [true, false]),
         ("CIF", [true, true]),
+        ("fob Nansha", [false, false]),
+        ("C&I", [false, true]),
+        ("FOBB", [true, true]),
     ] {
         let invoice = draft_with(
             Kind::Invoice,
@@ -88,7 +91,10 @@ fn invoice_names_only_the_costs_that_its_incoterm_includes() {
             expected,
             "{terms}"
         );
-        assert_eq!(warns(&invoice, "is no part of a price"), terms != "CIF");
+        assert_eq!(
+            warns(&invoice, "is no part of a price"),
+            expected.contains(&false)
+        );
     }
 }
 

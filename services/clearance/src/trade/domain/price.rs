@@ -4,8 +4,8 @@ use std::fmt;
 use std::str::FromStr;
 
 use serde::{Deserialize, Serialize};
-use tongguan_papers::decimals_of_currency;
 use tongguan_vocabulary::FieldFault;
+use tongguan_vocabulary::decimals_of_currency;
 
 /// A price in the currency of its contract.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]

@@ -12,7 +12,7 @@ use tongguan_api::google::r#type::Date;
 use tongguan_api::registry::v1::{KnownFacts, VehicleDetails};
 use tongguan_cars::listed::ListedVehicle;
 use tongguan_rules::Fact;
-use tongguan_vocabulary::has_type_code;
+use tongguan_vocabulary::{decimals_of_currency, has_type_code};
 
 use crate::api::{ApiError, to_struct};
 use crate::api_date::parse_api_date;
@@ -217,7 +217,7 @@ impl ListedCar {
         .into_iter()
         .filter_map(|(amount, currency)| {
             Some(ListedPrice {
-                amount: format!("{:.2}", amount?),
+                amount: format!("{:.*}", decimals_of_currency(currency) as usize, amount?),
                 currency: currency.to_owned(),
             })
         })

@@ -1,0 +1,13 @@
+//! The decimals of a currency.
+
+use iso_currency::Currency;
+
+/// The decimals of most currencies.
+pub const USUAL_DECIMALS: u32 = 2;
+
+/// The number of decimals that ISO 4217 gives a currency; two for an unknown one.
+pub fn decimals_of_currency(code: &str) -> u32 {
+    Currency::from_code(code)
+        .and_then(Currency::exponent)
+        .map_or(USUAL_DECIMALS, u32::from)
+}
