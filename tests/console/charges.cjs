@@ -73,7 +73,7 @@ module.exports = async (page) => {
     const sheet = (stage) => ({
       name: "costs.csv",
       mimeType: "text/csv",
-      buffer: Buffer.from(`Item,Stage,Amount,Quote in\nmargin,China,7654 CNY,CNY\ncarrier,${stage},4000 CNY`),
+      buffer: Buffer.from(`Item,Stage,Amount,Quote in\nmargin,China,7654 CNY,CNY\ncarrier (8 cars),${stage},4000 CNY`),
     });
     await page.goto(`${origin}/console/check`);
     await page.setInputFiles("#list", { name: "priced.csv", mimeType: "text/csv", buffer: Buffer.from(list) });
@@ -89,9 +89,12 @@ module.exports = async (page) => {
     assert.match(shown, /FOB: 105,654 CNY/);
     assert.match(shown, /to the door: about [0-9.]+ million RUB/);
     assert.doesNotMatch(shown, /98,000|7,654/);
+    assert.match(await page.textContent("#cost-warnings"), /line 3: .*4000 CNY.*500 CNY.*column Per/);
 
     const [download] = await Promise.all([page.waitForEvent("download"), page.click("button[value=buyer]")]);
     assert.equal(download.suggestedFilename(), "tongguan-prices.xlsx");
+    const [internal] = await Promise.all([page.waitForEvent("download"), page.click("button[value=seller]")]);
+    assert.match(internal.suggestedFilename(), /internal/);
     for (const [width, size] of Object.entries(widths)) {
       await page.setViewportSize(size);
       await sound(page, `prices-${width}`, false);

@@ -375,3 +375,80 @@ async fn api_reports_each_fault_of_a_sheet_in_the_language_of_the_request() {
     }
     api.server.stop().await;
 }
+
+#[tokio::test(flavor = "multi_thread")]
+async fn warnings_reach_the_seller_on_every_surface_and_never_the_buyer() {
+    const WARNINGS: [&str; 2] = [
+        "each pays 1100 USD, not 4400 USD",
+        "seems to contain the car's purchase price",
+    ];
+    let sheet = "Item,Stage,Amount\nmargin,China,7000 CNY\nContainer (4 cars),freight,4400 USD";
+    let list = LIST.replace("A1", "A-87654");
+    let api = SellerApi::start().await;
+    std::fs::write(api.folder.0.join("costs.csv"), sheet).unwrap();
+    std::fs::write(api.folder.0.join("cars.csv"), &list).unwrap();
+    let (_, started) = api.post("lists:check?markets=AE", list).await;
+    let started: Value = serde_json::from_slice(&started).unwrap();
+    let job = started["name"].as_str().unwrap();
+    let count_warnings = |text: &str| WARNINGS.map(|warning| text.matches(warning).count());
+
+    for is_seller in [false, true] {
+        let expected = usize::from(is_seller);
+        let costs = json!({ "text": sheet, "seller": is_seller });
+        let car = json!({ "facts": { "trip.price": 70_000 } });
+        for (path, mut request) in [
+            ("readiness:check", json!({ "listing": car, "short": true })),
+            ("readiness:stream", json!({ "listings": [car, car] })),
+            ("charges:estimate", car.clone()),
+        ] {
+            request["markets"] = json!(["AE"]);
+            request["costs"] = costs.clone();
+            assert_eq!(
+                count_warnings(&api.post_json(path, &request).await),
+                [expected, 0],
+                "{path}"
+            );
+        }
+
+        let rows = api
+            .post_json(&format!("{job}:price"), &json!({ "costs": costs }))
+            .await;
+        assert_eq!(count_warnings(&rows), [expected; 2], "{rows}");
+        let (_, workbook) = api
+            .post(
+                &format!("{job}/prices.xlsx?seller={is_seller}"),
+                sheet.to_owned(),
+            )
+            .await;
+        assert_eq!(count_warnings(&workbook_to_text(workbook)), [expected; 2]);
+
+        let mut command = tongguan_command(&api.folder.0);
+        command
+            .args([
+                "check",
+                "cars.csv",
+                "--to=AE",
+                "--on=2026-12-01",
+                "--costs=costs.csv",
+                "--all",
+                "--result=out.xlsx",
+                "--overwrite",
+            ])
+            .args(is_seller.then_some("--seller"))
+            .env("LC_ALL", "C");
+        let output = tokio::task::block_in_place(|| command.output().unwrap());
+        assert_eq!(
+            count_warnings(&String::from_utf8_lossy(&output.stdout)),
+            [0; 2]
+        );
+        assert_eq!(
+            count_warnings(&String::from_utf8_lossy(&output.stderr)),
+            [1; 2]
+        );
+        assert_eq!(
+            count_warnings(&read_workbook(&api.folder.0.join("out.xlsx"))),
+            [expected; 2]
+        );
+    }
+    api.server.stop().await;
+}

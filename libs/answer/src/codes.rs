@@ -28,6 +28,10 @@ pub(crate) const POWER_WITHOUT_UNIT: &str = "power-without-unit";
 pub(crate) const ASSESSED_VALUE_UNUSED: &str = "assessed-value-unused";
 /// The price is DDP, so the buyer does not pay the charges on top of it.
 pub(crate) const DUTY_PAID: &str = "duty-paid";
+/// A DDP price is lower than the import charges that it should contain.
+pub(crate) const BELOW_CHARGES: &str = "price-below-charges";
+/// The price includes the freight to one market, but the question names several. The value is the Incoterm.
+pub(crate) const FREIGHT_MARKET: &str = "freight-market-unknown";
 pub(crate) const PRIVATE_IMPORT: &str = Fact::ImporterKind.name();
 pub(crate) const COMPANY_IMPORT: &str = "company-import";
 /// The market admits the car, but charges a penalty for its age.

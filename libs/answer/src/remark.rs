@@ -8,11 +8,11 @@ use tongguan_vocabulary::stored_text::split_named_value;
 
 use crate::charges::{describe_implausible, describe_overdue_tariff};
 use crate::codes::{
-    AGE_PENALTY, APPLY_BY, APPLY_FROM, ASSESSED_VALUE_UNUSED, COMPANY_IMPORT, DEPARTS_TOO_LATE,
-    DUTY_PAID, EARLY_ARRIVAL, EASIER_IF_EARLIER, EASIER_IF_LATER, EMISSION_DOUBTFUL,
-    EMISSION_UNLIKELY, FUTURE_REGISTRATION, HAS_LEFT, IMPLIED_BY_REGISTRATION, LATE_LICENCE,
-    NO_EXPORT, NOT_REGISTERED, POWER_WITHOUT_UNIT, PRIVATE_IMPORT, TARIFF_OVERDUE, UNREAD_COLUMN,
-    UNREAD_FACT, VIN_PLACEHOLDER,
+    AGE_PENALTY, APPLY_BY, APPLY_FROM, ASSESSED_VALUE_UNUSED, BELOW_CHARGES, COMPANY_IMPORT,
+    DEPARTS_TOO_LATE, DUTY_PAID, EARLY_ARRIVAL, EASIER_IF_EARLIER, EASIER_IF_LATER,
+    EMISSION_DOUBTFUL, EMISSION_UNLIKELY, FREIGHT_MARKET, FUTURE_REGISTRATION, HAS_LEFT,
+    IMPLIED_BY_REGISTRATION, LATE_LICENCE, NO_EXPORT, NOT_REGISTERED, POWER_WITHOUT_UNIT,
+    PRIVATE_IMPORT, TARIFF_OVERDUE, UNREAD_COLUMN, UNREAD_FACT, VIN_PLACEHOLDER,
 };
 use crate::dates::{format_day, format_month, parse_day};
 use crate::{Language, words};
@@ -36,6 +36,8 @@ pub(crate) fn render_remark(remark: &mut Need, language: Language) {
         ASSESSED_VALUE_UNUSED => text!(language, "answer-remark-assessed-value-unused").to_owned(),
         PRIVATE_IMPORT => text!(language, "answer-remark-private-import").to_owned(),
         DUTY_PAID => text!(language, "answer-remark-duty-paid").to_owned(),
+        BELOW_CHARGES => text!(language, "answer-remark-below-charges").to_owned(),
+        FREIGHT_MARKET => text!(language, "answer-remark-freight-market", term = value),
         AGE_PENALTY => text!(language, "answer-remark-age-penalty").to_owned(),
         COMPANY_IMPORT => text!(language, "answer-remark-company-import").to_owned(),
         EARLY_ARRIVAL => text!(

@@ -2,8 +2,10 @@
 
 use rust_decimal::Decimal;
 use time::Date;
+use tongguan_facts::Incoterm;
 
 use crate::money::{Currency, Money};
+use crate::offer::PriceError;
 
 /// The costs of a seller's routes.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -43,37 +45,48 @@ impl Route {
         !self.terms.quotes_sale_price && self.lines_at(CostStage::China).any(CostLine::has_amount)
     }
 
-    /// The lines that count for a car which has one of these bodies. `None` if a cost has no rate that surely fits it.
+    /// The lines that count for a car. Fails if a cost has no rate that surely fits it.
     pub(crate) fn select_lines(
         &self,
-        bodies: &[BodyKind],
+        car: CarKinds,
         counts: impl Fn(&CostLine) -> bool,
-    ) -> Option<Vec<&CostLine>> {
+    ) -> Result<Vec<&CostLine>, PriceError> {
         let lines: Vec<&CostLine> = self.lines.iter().filter(|line| counts(line)).collect();
-        let is_certain = |line: &CostLine| bodies.iter().all(|body| line.is_for(*body));
 
         let mut selected = Vec::new();
         for &line in &lines {
-            let Some(choice) = line.choice else {
+            if line.choice.is_none() {
                 selected.push(line);
                 continue;
-            };
-            let mut rates = lines
+            }
+            let mut fitting_rates = lines
                 .iter()
-                .filter(|other| other.choice == Some(choice) && is_certain(other));
+                .filter(|rate| rate.choice == line.choice && rate.surely_fits(car));
 
-            if is_certain(line) {
-                // The rate for SUVs beats that for all cars.
-                if rates.all(|other| other.bodies.len() >= line.bodies.len()) {
-                    selected.push(line);
+            if !line.surely_fits(car) {
+                let is_open = line.may_fit(car.bodies, car.drives)
+                    || fitting_rates.next().is_none() && !line.is_surcharge;
+                if !is_open {
+                    continue;
                 }
-            } else if bodies.iter().any(|body| line.is_for(*body))
-                || rates.next().is_none() && !line.is_surcharge
+                if !line.surely_fits_drive(car) {
+                    return Err(PriceError::NoRateForDrive);
+                }
+                if !line.counts_in_doubt {
+                    return Err(PriceError::NoRateForBody);
+                }
+                selected.push(line);
+            } else if fitting_rates.clone().all(|rate| line.is_as_narrow_as(rate)) {
+                // The rate for SUVs beats that for all cars.
+                selected.push(line);
+            } else if !fitting_rates
+                .any(|rate| rate.is_as_narrow_as(line) && !line.is_as_narrow_as(rate))
             {
-                return None;
+                // One rate is for the car's body and another for its drive, and neither beats the other.
+                return Err(PriceError::NoRateForDrive);
             }
         }
-        Some(selected)
+        Ok(selected)
     }
 }
 
@@ -111,16 +124,18 @@ pub struct CostLine {
     pub is_shown: bool,
     /// The least amount for one car.
     pub minimum: Option<Money>,
-    /// True if it pays for an insurance, alone or with the carriage.
-    pub insures: bool,
-    /// True for an insurance alone, which does not say what the carrier takes.
-    pub is_insurance: bool,
+    /// Whether it pays for an insurance.
+    pub insurance: Insurance,
     /// The kinds of body for which it counts.
     pub bodies: Vec<BodyKind>,
-    /// Lines with the same number are the rates of one cost for different bodies.
+    /// The kinds of drive for which it counts.
+    pub drives: Vec<DriveKind>,
+    /// Lines with the same number are the rates of one cost for different bodies or drives.
     pub choice: Option<usize>,
-    /// True if other bodies do not pay this cost, and so need no rate for it.
+    /// True if other cars do not pay this cost, and so need no rate for it.
     pub is_surcharge: bool,
+    /// True if its bodies are only a guess. A car that no rate surely fits then pays it, instead of getting no price.
+    pub counts_in_doubt: bool,
 }
 
 impl CostLine {
@@ -129,10 +144,99 @@ impl CostLine {
         self.bodies.contains(&body)
     }
 
+    /// True if it counts only for some bodies or drives.
+    pub fn is_limited(&self) -> bool {
+        self.bodies != BodyKind::ALL || self.drives != DriveKind::ALL
+    }
+
+    /// True if it counts for some car with one of these bodies and one of these drives.
+    pub fn may_fit(&self, bodies: &[BodyKind], drives: &[DriveKind]) -> bool {
+        bodies.iter().any(|body| self.is_for(*body))
+            && drives.iter().any(|drive| self.drives.contains(drive))
+    }
+
+    fn surely_fits(&self, car: CarKinds) -> bool {
+        car.bodies.iter().all(|body| self.is_for(*body)) && self.surely_fits_drive(car)
+    }
+
+    fn surely_fits_drive(&self, car: CarKinds) -> bool {
+        car.drives.iter().all(|drive| self.drives.contains(drive))
+    }
+
+    /// True if it counts for no more bodies and no more drives than the other line.
+    pub fn is_as_narrow_as(&self, other: &Self) -> bool {
+        self.bodies.len() <= other.bodies.len() && self.drives.len() <= other.drives.len()
+    }
+
+    /// True for an insurance, which does not say what the carrier takes.
+    pub const fn is_insurance(&self) -> bool {
+        matches!(
+            self.insurance,
+            Insurance::Alone | Insurance::AloneOrIncluded
+        )
+    }
+
     /// True if it is not zero for every car.
     pub fn has_amount(&self) -> bool {
         !self.cost.number().is_zero() || self.minimum.is_some()
     }
+}
+
+/// Whether a line pays for an insurance.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Insurance {
+    /// The line has no insurance.
+    Absent,
+    /// The line is a carriage with its insurance.
+    Included,
+    /// The line is only an insurance.
+    Alone,
+    /// The name allows both readings. The line counts as the carriage if nobody states another.
+    AloneOrIncluded,
+}
+
+/// The kinds to which a car may belong. An unknown body or drive gives several.
+#[derive(Debug, Clone, Copy)]
+pub struct CarKinds {
+    /// Its possible bodies.
+    pub bodies: &'static [BodyKind],
+    /// Its possible drives.
+    pub drives: &'static [DriveKind],
+}
+
+/// The kinds of drive by which forwarders set their rates.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum DriveKind {
+    /// An engine for petrol or gas, also in a mild hybrid.
+    Petrol,
+    /// A diesel engine, also in a mild hybrid.
+    Diesel,
+    /// A hybrid without a plug.
+    Hybrid,
+    /// A plug-in hybrid or a range extender.
+    PlugIn,
+    /// A battery or a fuel cell, without an engine.
+    Electric,
+    /// A trailer has no drive.
+    Towed,
+}
+
+impl DriveKind {
+    /// Every kind.
+    pub const ALL: &[Self] = &[
+        Self::Petrol,
+        Self::Diesel,
+        Self::Hybrid,
+        Self::PlugIn,
+        Self::Electric,
+        Self::Towed,
+    ];
+    /// The kinds with only an engine.
+    pub const COMBUSTION: &[Self] = &[Self::Petrol, Self::Diesel];
+    /// The hybrids, with and without a plug.
+    pub const HYBRIDS: &[Self] = &[Self::Hybrid, Self::PlugIn];
+    /// The kinds that China calls new energy vehicles.
+    pub const NEW_ENERGY: &[Self] = &[Self::PlugIn, Self::Electric];
 }
 
 /// The kinds of body by which forwarders set their rates.
@@ -179,6 +283,23 @@ pub enum Transport {
     Water,
     /// By road, rail or air, at least in part.
     Other,
+}
+
+impl Transport {
+    /// The term of a price at the place where the car leaves China.
+    pub const fn term_without_freight(self) -> Incoterm {
+        match self {
+            Self::Water => Incoterm::Fob,
+            Self::Other => Incoterm::Fca,
+        }
+    }
+
+    pub(crate) const fn term_with_freight(self) -> Incoterm {
+        match self {
+            Self::Water => Incoterm::Cfr,
+            Self::Other => Incoterm::Cpt,
+        }
+    }
 }
 
 /// The part of a route in which a cost arises.

@@ -22,7 +22,6 @@ mod evaluate;
 mod examples;
 mod file;
 mod formula;
-mod incoterm;
 mod likely;
 mod money;
 mod offer;
@@ -40,15 +39,16 @@ pub use calculation::Calculation;
 pub use car::{Car, Powertrain};
 pub use car_fact::CarFact;
 pub use cost_sheet::{
-    BodyKind, Cost, CostBase, CostLine, CostSheet, CostStage, Route, RouteTerms, Transport,
+    BodyKind, CarKinds, Cost, CostBase, CostLine, CostSheet, CostStage, DriveKind, Insurance,
+    Route, RouteTerms, Transport,
 };
 pub use estimate::{ChargeRow, Estimate, EstimateBasis, NoEstimateReason};
 pub use file::{Confidence, Source, SourceKind, Text, Unit};
-pub use incoterm::FreightTerm;
 pub use likely::{Assumption, Circumstance, LikelyTotal, OtherTotal};
 pub use money::{Amount, Currency, CurrencyError, Money, UNUSUAL_PRICE_FACTOR};
 pub use offer::{Delivery, Offer, OfferedCar, PriceError, PricedLine};
 pub use rates::{RateError, RateJump, RateTable, Rates};
 pub use rust_decimal::{Decimal, RoundingStrategy};
 pub use tariff::{CustomsRoute, Tariff, TariffProblem};
+pub use tongguan_facts::Incoterm;
 pub use vehicle_class::{Body, VehicleClass};

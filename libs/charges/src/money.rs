@@ -40,7 +40,8 @@ impl Currency {
     pub const CNY: Self = Self(*b"CNY");
     pub(crate) const AZN: Self = Self(*b"AZN");
     pub(crate) const KGS: Self = Self(*b"KGS");
-    pub(crate) const USD: Self = Self(*b"USD");
+    /// The US dollar.
+    pub const USD: Self = Self(*b"USD");
     pub(crate) const EUR: Self = Self(*b"EUR");
     pub(crate) const KZT: Self = Self(*b"KZT");
     pub(crate) const RUB: Self = Self(*b"RUB");

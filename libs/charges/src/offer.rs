@@ -4,10 +4,12 @@
 
 use rust_decimal::Decimal;
 use time::Date;
+use tongguan_facts::Incoterm;
 
 use crate::bounds::round_to_whole;
-use crate::cost_sheet::{BodyKind, Cost, CostBase, CostLine, CostStage, Route, Transport};
-use crate::incoterm::FreightTerm;
+use crate::cost_sheet::{
+    CarKinds, Cost, CostBase, CostLine, CostStage, Insurance, Route, Transport,
+};
 use crate::money::{Currency, Money};
 use crate::rates::Rates;
 
@@ -32,6 +34,9 @@ pub enum PriceError {
     /// A cost depends on the body, and has no rate that surely fits the car.
     #[error("the route has no rate for this body")]
     NoRateForBody,
+    /// A cost depends on the drive, and has no rate that surely fits the car.
+    #[error("the route has no rate for this drive")]
+    NoRateForDrive,
 }
 
 /// The part of a listing from which a route makes its price.
@@ -44,9 +49,9 @@ pub struct OfferedCar {
     /// Freight and insurance, as the listing states them.
     pub freight: Option<Money>,
     /// The term of `price`, if that includes the freight.
-    pub term: Option<FreightTerm>,
-    /// The kinds of body that the car may have.
-    pub bodies: &'static [BodyKind],
+    pub term: Option<Incoterm>,
+    /// The bodies and drives that the car may have.
+    pub kinds: CarKinds,
     /// How the car travels, unless the route says so.
     pub transport: Transport,
 }
@@ -56,7 +61,7 @@ impl OfferedCar {
     fn choose_start(
         &self,
         has_costs_in_china: bool,
-    ) -> Result<(Money, Option<FreightTerm>), PriceError> {
+    ) -> Result<(Money, Option<Incoterm>), PriceError> {
         let is_stated = |money: &Money| !money.amount.is_zero();
 
         match (self.purchase, self.price.filter(is_stated)) {
@@ -97,13 +102,15 @@ impl PricedLine<'_> {
 #[derive(Debug, Clone)]
 pub struct Offer<'a> {
     route: &'a Route,
-    bodies: &'static [BodyKind],
+    kinds: CarKinds,
     /// The purchase price, or the only price of the listing.
     pub purchase: Option<Money>,
     /// How the car travels.
     pub transport: Transport,
     /// The term of the price with the freight.
-    pub term: FreightTerm,
+    pub term: Incoterm,
+    /// The term of the listed price, if the offer starts from it and it includes the freight.
+    pub paid_term: Option<Incoterm>,
     /// True if `fob` contains a freight of unknown size, so that it must not be shown as FOB.
     pub has_freight_in_fob: bool,
     /// The sale price.
@@ -138,11 +145,9 @@ impl Route {
         };
         let currency = self.terms.currency.unwrap_or(Currency::USD);
 
-        let china_lines = self
-            .select_lines(car.bodies, |line| {
-                line.stage == CostStage::China && !self.terms.quotes_sale_price
-            })
-            .ok_or(PriceError::NoRateForBody)?;
+        let china_lines = self.select_lines(car.kinds, |line| {
+            line.stage == CostStage::China && !self.terms.quotes_sale_price
+        })?;
         let has_costs_in_china = china_lines.iter().any(|line| line.has_amount());
         // For the other bodies, the list's only price is a purchase price.
         if !has_costs_in_china && self.starts_from_purchase() && car.purchase.is_none() {
@@ -165,20 +170,21 @@ impl Route {
         let transport = self.terms.transport.unwrap_or(car.transport);
         let mut offer = Offer {
             route: self,
-            bodies: car.bodies,
+            kinds: car.kinds,
             purchase: car
                 .purchase
                 .or(car.price)
                 .filter(|price| !price.amount.is_zero()),
             transport,
-            term: paid_term.unwrap_or(FreightTerm::for_carriage_by(transport)),
+            term: paid_term.unwrap_or(transport.term_with_freight()),
+            paid_term,
             has_freight_in_fob: paid_term.is_some() && car.freight.is_none(),
             fob,
             freight: None,
             lines: china.lines,
             rates_day: None,
         };
-        offer.add_shipping(car.freight, paid_term, &mut converter)?;
+        offer.add_shipping(car.freight, &mut converter)?;
         offer.rates_day = converter.oldest_day;
         Ok(offer)
     }
@@ -189,27 +195,27 @@ impl<'a> Offer<'a> {
     fn add_shipping(
         &mut self,
         listed_freight: Option<Money>,
-        paid_term: Option<FreightTerm>,
         converter: &mut Converter<'_>,
     ) -> Result<(), PriceError> {
+        let paid_term = self.paid_term;
         let is_due = |line: &CostLine| {
             line.stage == CostStage::Freight
-                && paid_term.is_none_or(|term| line.is_insurance && term.lacks_insurance())
+                && paid_term.is_none_or(|term| line.is_insurance() && !term.includes_insurance())
         };
-        let lines = self
-            .route
-            .select_lines(self.bodies, is_due)
-            .ok_or(PriceError::NoRateForBody)?;
-        let mut is_insured = lines.iter().any(|line| line.insures && line.has_amount());
+        let lines = self.route.select_lines(self.kinds, is_due)?;
+        let mut is_insured = lines
+            .iter()
+            .any(|line| line.insurance != Insurance::Absent && line.has_amount());
 
         let mut price_before = self.fob;
-        if lines.iter().all(|line| line.is_insurance) && !self.has_freight_in_fob {
-            let Some(freight) = listed_freight else {
+        if lines.iter().all(|line| line.is_insurance()) && !self.has_freight_in_fob {
+            if let Some(freight) = listed_freight {
+                price_before.amount += converter.convert(freight, self.fob.currency)?.amount;
+                // The freight of a listing is defined with its insurance.
+                is_insured |= paid_term.is_none();
+            } else if lines.iter().all(|line| line.insurance == Insurance::Alone) {
                 return Ok(());
-            };
-            price_before.amount += converter.convert(freight, self.fob.currency)?.amount;
-            // The freight of a listing is defined with its insurance.
-            is_insured |= paid_term.is_none();
+            }
         }
 
         let mut shipping = StageSum::begin(&lines, price_before, converter)?;
@@ -266,7 +272,7 @@ impl<'a> Offer<'a> {
         let local_fob = converter.convert(self.fob, currency)?;
         let local_cif = converter.convert(cif, currency)?;
         let mut cleared = local_cif;
-        if self.term != FreightTerm::Ddp {
+        if self.term != Incoterm::Ddp {
             cleared.amount += converter.convert(charges, currency)?.amount;
         } else if charges.amount >= cleared.amount {
             return Err(PriceError::ImpossibleSum);
@@ -274,8 +280,7 @@ impl<'a> Offer<'a> {
 
         let lines = self
             .route
-            .select_lines(self.bodies, |line| line.stage == CostStage::Destination)
-            .ok_or(PriceError::NoRateForBody)?;
+            .select_lines(self.kinds, |line| line.stage == CostStage::Destination)?;
         let mut stage = StageSum::begin(&lines, cleared, &mut converter)?;
         stage.add_shares(CostBase::Fob, local_fob.amount);
         stage.add_shares(CostBase::Cif, local_cif.amount);

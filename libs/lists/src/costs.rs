@@ -1,11 +1,16 @@
 //! Reads a seller's cost sheet: a small table with one cost in each row.
 //!
-//! Any file is first turned into CSV. [`parse_cost_sheet`] reads that text and reports all its faults at once.
+//! Any file is first turned into CSV. [`CheckedCostSheet::from_text`] reads that text and reports all its faults at once.
+//!
+//! A column decides what a row means. A name or a remark can only raise a warning, apart from the readings that releases have
+//! promised. `tests/released/cost-sheets.json` holds their sums.
 
 mod amount;
 mod choices;
+mod double_counting;
 mod faults;
 mod items;
+mod kinds;
 mod rate;
 mod routes;
 mod rows;
@@ -27,6 +32,8 @@ pub struct CheckedCostSheet {
     pub text: String,
     /// Its routes.
     pub sheet: CostSheet,
+    /// A sentence for each doubt, in the order of the lines. Only the seller may read them.
+    pub warnings: Vec<String>,
 }
 
 impl CheckedCostSheet {
@@ -51,22 +58,20 @@ impl CheckedCostSheet {
         }
     }
 
-    fn from_text(text: String, language: Language) -> Result<Self, CostSheetError> {
-        let sheet = parse_cost_sheet(&text, language)?;
-        Ok(Self { text, sheet })
+    /// Reads CSV. Faults and warnings are described in `language`.
+    pub fn from_text(text: String, language: Language) -> Result<Self, CostSheetError> {
+        let mut table = Table::read(&text, language)?;
+        let mut faults = Faults::new(language);
+
+        table.remove_comments(&mut faults);
+        table.check_headings(&mut faults);
+        let rows = rows::read_rows(&table, &mut faults);
+        let routes = routes::build_routes(&rows, &mut faults);
+
+        Ok(Self {
+            text,
+            sheet: CostSheet { routes },
+            warnings: faults.finish()?,
+        })
     }
-}
-
-/// Reads a cost sheet in CSV. Its faults are described in `language`.
-pub fn parse_cost_sheet(text: &str, language: Language) -> Result<CostSheet, CostSheetError> {
-    let mut table = Table::read(text, language)?;
-    let mut faults = Faults::new(language);
-
-    table.remove_comments(&mut faults);
-    table.check_headings(&mut faults);
-    let rows = rows::read_rows(&table, &mut faults);
-    let routes = routes::build_routes(&rows, &mut faults);
-
-    faults.finish()?;
-    Ok(CostSheet { routes })
 }

@@ -7,7 +7,7 @@
 //! The reader has four stages, each a folder that imports only from earlier ones: `formats`, `values`, `columns` and `cars`.
 //! Headings and words are data: `fields.rs`, `fact_fields.rs` and `words.rs` in `values` have one line for each field and code.
 //!
-//! [`parse_cost_sheet`] reads a seller's cost sheet with the same formats and values. A [`ModelCatalogue`] learns from one list
+//! [`CheckedCostSheet`] reads a seller's cost sheet with the same formats and values. A [`ModelCatalogue`] learns from one list
 //! what another leaves out.
 
 mod cars;
@@ -35,7 +35,7 @@ pub use columns::feed::is_json_list;
 pub use columns::field_of_heading;
 pub use columns::options::Options;
 pub use columns::plan::ReadPlan;
-pub use costs::{CheckedCostSheet, CostSheetError, MAX_COST_SHEET_BYTES, parse_cost_sheet};
+pub use costs::{CheckedCostSheet, CostSheetError, MAX_COST_SHEET_BYTES};
 pub use error::ListError;
 pub use formats::input::Upload;
 pub use formats::json::to_strict_json;
@@ -51,7 +51,7 @@ pub use values::fields::{FIELDS, Field, find_field};
 pub use values::kind::FieldKind;
 pub use values::money::names_purchase_price;
 pub use values::size_class::is_size_class;
-pub use values::title_prices::remove_prices_from_title;
+pub use values::title_prices::{remove_prices_from_title, warn_of_price_in_key};
 pub use values::units::{
     COUNT, DISTANCE, MASS, MONEY, PLAIN, POWER, Quantity, VOLUME, WHOLE, YEAR,
 };

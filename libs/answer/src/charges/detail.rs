@@ -17,7 +17,7 @@ use super::disclaimer::describe_disclaimer;
 use super::facts::{ChargeInputs, range_of_rounded_displacement, to_schema_fact};
 use super::likely::render_likely_details;
 use super::plausibility::check_plausibility;
-use super::price::{is_duty_paid, price_car};
+use super::price::{list_incoterm_remarks, price_car};
 use super::summary::{find_applicable_levy_rules, rank_by_charges, summarize_estimate};
 use super::wording::{
     charge_label, describe_calculation, describe_overdue_tariff, describe_total, format_amount,
@@ -99,10 +99,9 @@ pub fn estimate_charges<'a>(
         estimate
             .notes
             .extend(warnings.iter().map(|warning| warning.what.clone()));
-        if is_duty_paid(estimate.price.as_ref(), &inputs) {
-            estimate
-                .notes
-                .push(text!(language, "answer-remark-duty-paid").to_owned());
+        for mut remark in list_incoterm_remarks(&market.market, estimate.likely.as_ref(), &inputs) {
+            render_remark(&mut remark, language);
+            estimate.notes.push(remark.what);
         }
         estimates.push(estimate);
     }
@@ -137,6 +136,10 @@ pub fn estimate_charges<'a>(
         disclaimer: describe_disclaimer(rates_day, is_old, language),
         estimates,
         assumed: describe_assumptions(&assumptions, language),
+        cost_warnings: request
+            .pricing
+            .map(Pricing::visible_warnings)
+            .unwrap_or_default(),
     }
 }
 

@@ -5,7 +5,7 @@ use std::ops::RangeInclusive;
 
 use time::Date;
 use tongguan_charges::{
-    Amount, Body, Car, CarFact, Currency, Decimal, FreightTerm, Money, Powertrain, Rates, Route,
+    Amount, Body, Car, CarFact, Currency, Decimal, Incoterm, Money, Powertrain, Rates, Route,
     Tariff, VehicleClass,
 };
 use tongguan_rules::{Fact, Facts, Kind, Pack, day};
@@ -28,7 +28,7 @@ pub(crate) struct ChargeInputs<'a> {
     /// The car without the authority's values, which count for one market only.
     car: Car,
     /// True if the question is about one market, so that an authority's value can only be meant for it.
-    is_single_market: bool,
+    pub(super) is_single_market: bool,
     pub(super) rates: Cow<'a, Rates>,
     pub(super) today: Date,
     /// With a cost sheet, the charges follow the sale price.
@@ -165,7 +165,7 @@ impl<'a> ChargeInputs<'a> {
             car.to_mut().price = offer.as_ref().map(|offer| offer.fob);
             car.to_mut().freight = offer.and_then(|offer| offer.freight);
         }
-        if term == Some(FreightTerm::Ddp)
+        if term == Some(Incoterm::Ddp)
             && let Some(price) = tariff.find_price_before_charges(&car, &self.rates)
         {
             car.to_mut().price = Some(price);
@@ -175,8 +175,8 @@ impl<'a> ChargeInputs<'a> {
 }
 
 /// The Incoterm of the car's price, if that includes the freight.
-pub(super) fn read_freight_term(facts: &Facts) -> Option<FreightTerm> {
-    FreightTerm::from_code(facts.word(Fact::Incoterm)?)
+pub(super) fn read_freight_term(facts: &Facts) -> Option<Incoterm> {
+    Incoterm::from_code(facts.word(Fact::Incoterm)?).filter(|term| term.includes_freight())
 }
 
 pub(super) fn read_currency(facts: &Facts, fact: Fact) -> Option<Currency> {

@@ -1,6 +1,6 @@
 //! Reads from the facts what a cost sheet needs to know about a car.
 
-use tongguan_charges::{Body, BodyKind, Currency, OfferedCar, Transport};
+use tongguan_charges::{Body, BodyKind, CarKinds, Currency, DriveKind, OfferedCar, Transport};
 use tongguan_rules::{Fact, Facts};
 
 use super::facts::{parse_body, read_currency, read_freight_term, read_money};
@@ -23,9 +23,12 @@ pub(super) fn read_offered_car(facts: &Facts, market: &str) -> OfferedCar {
         purchase: read_money(facts, Fact::PurchasePrice, purchase_currency),
         freight: read_money(facts, Fact::Freight, currency),
         term: read_freight_term(facts),
-        bodies: match facts.word(Fact::Body) {
-            Some(body) => list_kinds_of_body(body),
-            None => list_kinds_of_category(facts.word(Fact::Category).unwrap_or_default()),
+        kinds: CarKinds {
+            bodies: match facts.word(Fact::Body) {
+                Some(body) => list_kinds_of_body(body),
+                None => list_kinds_of_category(facts.word(Fact::Category).unwrap_or_default()),
+            },
+            drives: list_kinds_of_drive(facts),
         },
         transport: if sails {
             Transport::Water
@@ -57,5 +60,35 @@ fn list_kinds_of_category(category: &str) -> &'static [BodyKind] {
         "N2" | "N3" => &[BodyKind::Truck],
         "O1" | "O2" | "O3" | "O4" => &[BodyKind::Trailer],
         _ => BodyKind::ALL,
+    }
+}
+
+/// A vague word such as "hybrid" leaves a range of powertrains, and so several kinds.
+fn list_kinds_of_drive(facts: &Facts) -> &'static [DriveKind] {
+    if list_kinds_of_category(facts.word(Fact::Category).unwrap_or_default()) == [BodyKind::Trailer]
+    {
+        return &[DriveKind::Towed];
+    }
+
+    let range = facts.slot(Fact::Powertrain);
+    let code_at = |index: i64| {
+        Fact::Powertrain
+            .kind()
+            .words()
+            .get(usize::try_from(index).ok()?)
+            .copied()
+    };
+    match (code_at(range.lo), code_at(range.hi)) {
+        (_, Some("ICE" | "MHEV")) => match facts.word(Fact::Fuel) {
+            Some("diesel") => &[DriveKind::Diesel],
+            Some(_) => &[DriveKind::Petrol],
+            None => DriveKind::COMBUSTION,
+        },
+        (Some("HEV"), Some("HEV")) => &[DriveKind::Hybrid],
+        (Some("PHEV" | "EREV"), Some("PHEV" | "EREV")) => &[DriveKind::PlugIn],
+        (Some("BEV" | "FCEV"), _) => &[DriveKind::Electric],
+        (Some("PHEV" | "EREV"), _) => DriveKind::NEW_ENERGY,
+        (_, Some("EREV")) => DriveKind::HYBRIDS,
+        _ => DriveKind::ALL,
     }
 }

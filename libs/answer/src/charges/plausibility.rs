@@ -3,7 +3,9 @@
 //! The limits lie beyond series cars, so that they catch a slipped digit or a wrong unit, and no ordinary car.
 
 use tongguan_api::common::v1::{CarAnswer, Need};
-use tongguan_charges::{Amount, BodyKind, Decimal, UNUSUAL_PRICE_FACTOR};
+use tongguan_charges::{
+    Amount, BodyKind, Currency, Decimal, Incoterm, Money, UNUSUAL_PRICE_FACTOR,
+};
 use tongguan_language::{Language, text};
 use tongguan_rules::{Fact, Facts};
 use tongguan_vocabulary::stored_text::split_named_value;
@@ -210,7 +212,31 @@ fn check_price(inputs: &ChargeInputs<'_>) -> Option<Need> {
             sale && inputs.reads_sale_price() || purchase && inputs.reads_purchase_price()
         }
     };
-    is_unusual.then(|| need_from_code(PRICE))
+    (is_unusual || is_too_dear_for_engine(inputs)).then(|| need_from_code(PRICE))
+}
+
+/// True for a modest car at the price of a luxury one. This needs no like cars, which a short list lacks.
+fn is_too_dear_for_engine(inputs: &ChargeInputs<'_>) -> bool {
+    const MAX_MODEST_CC: i64 = 1_600;
+    const MAX_MODEST_KW: i64 = 130;
+    const MAX_DOLLARS: i64 = 65_000;
+
+    let facts = inputs.facts;
+    let is_at_most =
+        |fact, limit: i64| read_positive(facts, fact).map(|size| size.low <= limit.into());
+    let is_modest = facts.word(Fact::Category) == Some("M1")
+        && facts.word(Fact::Powertrain) == Some("ICE")
+        && is_at_most(Fact::PowerKw, MAX_MODEST_KW).or(is_at_most(Fact::EngineCc, MAX_MODEST_CC))
+            == Some(true);
+    if !is_modest {
+        return false;
+    }
+
+    let car = read_offered_car(facts, "");
+    let is_dear =
+        |price: Money| inputs.rates.convert(price, Currency::USD) > Some(MAX_DOLLARS.into());
+    inputs.reads_sale_price() && car.term != Some(Incoterm::Ddp) && car.price.is_some_and(is_dear)
+        || inputs.reads_purchase_price() && car.purchase.is_some_and(is_dear)
 }
 
 /// Puts a remark of this check into words; `None` for any other code.

@@ -1,15 +1,17 @@
 //! The price of a car by the seller's cost sheet, in the API.
 
 use time::Date;
-use tongguan_api::common::v1::{self as api, LandedPrice, PriceGap, SellerCosts};
+use tongguan_api::common::v1::{self as api, LandedPrice, Need, PriceGap, SellerCosts};
 use tongguan_charges::{
-    Amount, CostSheet, CostStage, Currency, FreightTerm, Money, Offer, PriceError, PricedLine,
-    RateTable, Route, Transport,
+    Amount, CostSheet, CostStage, Currency, Incoterm, Money, Offer, PriceError, PricedLine,
+    RateTable, Route,
 };
+use tongguan_rules::Fact;
 
 use super::facts::{ChargeInputs, read_freight_term};
 use super::offered_car::read_offered_car;
 use super::{parse_money, to_api_amount};
+use crate::codes::{BELOW_CHARGES, DUTY_PAID, FREIGHT_MARKET, need_from_code, remark_with_value};
 
 /// A cost sheet, and who will read the prices.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -18,6 +20,8 @@ pub struct Pricing {
     pub sheet: CostSheet,
     /// The reader of the prices.
     pub view: PriceView,
+    /// The warnings about the sheet.
+    pub warnings: Vec<String>,
 }
 
 /// The reader of a price.
@@ -54,11 +58,20 @@ impl From<PriceError> for NoPrice {
             PriceError::NoPurchasePrice => PriceGap::PurchasePrice,
             PriceError::NoSalePrice => PriceGap::SalePrice,
             PriceError::NoRateForBody => PriceGap::Body,
+            PriceError::NoRateForDrive => PriceGap::Drive,
         })
     }
 }
 
 impl Pricing {
+    /// The warnings that the reader of the prices may see. A buyer sees none.
+    pub fn visible_warnings(&self) -> Vec<String> {
+        match self.view {
+            PriceView::Buyer => Vec::new(),
+            PriceView::Seller => self.warnings.clone(),
+        }
+    }
+
     /// The sale price and the freight of a car on the route to a market.
     pub(super) fn make_offer(
         &self,
@@ -80,13 +93,36 @@ impl Pricing {
     }
 }
 
-/// True if the quoted price, or without a cost sheet the listed one, contains the import charges.
-pub(super) fn is_duty_paid(price: Option<&LandedPrice>, inputs: &ChargeInputs<'_>) -> bool {
-    let term = match price {
-        Some(price) => FreightTerm::from_code(&price.cif_term),
-        None => read_freight_term(inputs.facts),
+/// The remarks on a listed price that already contains the freight or the import charges, if the figures start from it.
+pub(super) fn list_incoterm_remarks(
+    market: &str,
+    likely_charges: Option<&api::Amount>,
+    inputs: &ChargeInputs<'_>,
+) -> Vec<Need> {
+    let paid_term = read_freight_term(inputs.facts).and_then(|listed| match inputs.pricing {
+        Some(pricing) => pricing.make_offer(market, inputs).ok()?.paid_term,
+        None => Some(listed),
+    });
+    let Some(term) = paid_term else {
+        return Vec::new();
     };
-    term == Some(FreightTerm::Ddp)
+
+    let mut remarks = Vec::new();
+    if term == Incoterm::Ddp {
+        remarks.push(need_from_code(DUTY_PAID));
+        // With a cost sheet, the gap of the price says this.
+        if inputs.pricing.is_none()
+            && let Some(charges) = likely_charges.and_then(parse_money)
+            && let Some(price) = read_offered_car(inputs.facts, market).price
+            && inputs.rates.convert(charges, price.currency) >= Some(price.amount)
+        {
+            remarks.push(need_from_code(BELOW_CHARGES));
+        }
+    }
+    if !inputs.is_single_market && inputs.facts.text(Fact::Destination) != Some(market) {
+        remarks.push(remark_with_value(FREIGHT_MARKET, term.code()));
+    }
+    remarks
 }
 
 /// The price of a car in a market whose likely charges are known, or as much of it as there is. `None` without a cost sheet.
@@ -137,10 +173,7 @@ fn add_offer(price: &mut LandedPrice, offer: &Offer<'_>, view: PriceView, today:
     if !offer.has_freight_in_fob {
         price.fob = Some(to_api(offer.fob));
         price.freight = offer.freight.map(to_api);
-        price.fob_term = String::from(match offer.transport {
-            Transport::Water => "FOB",
-            Transport::Other => "FCA",
-        });
+        price.fob_term = offer.transport.term_without_freight().code().into();
     }
     if let Some(cif) = offer.cif() {
         price.cif = Some(to_api(cif));

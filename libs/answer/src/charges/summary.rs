@@ -7,10 +7,10 @@ use tongguan_rules::{Fact, Facts, Otherwise, Pack, Rule, decide, decide_rules};
 
 use super::facts::{ChargeInputs, to_schema_fact};
 use super::likely::{add_likely_total, ask_for_facts, render_likely_details};
-use super::price::{is_duty_paid, price_car};
+use super::price::{list_incoterm_remarks, price_car};
 use super::wording::{charge_label, describe_total, format_amount};
 use super::{Tariffs, parse_money, to_api_money, to_api_total};
-use crate::codes::{AGE_PENALTY, DUTY_PAID, TARIFF_OVERDUE, need_from_code, remark_with_value};
+use crate::codes::{AGE_PENALTY, TARIFF_OVERDUE, need_from_code, remark_with_value};
 
 /// The most charges that a summary names without an amount.
 const MAX_NAMED_CHARGES: usize = 3;
@@ -53,9 +53,9 @@ pub(crate) fn add_charge_summary(
         .as_ref()
         .and_then(|charges| charges.likely.as_ref());
     answer.price = price_car(&market.market, likely, inputs).map(Box::new);
-    if is_duty_paid(answer.price.as_deref(), inputs) {
-        answer.remarks.push(need_from_code(DUTY_PAID));
-    }
+    answer
+        .remarks
+        .extend(list_incoterm_remarks(&market.market, likely, inputs));
 }
 
 /// Whether the car is surely old enough for a penalty that the market charges instead of refusing it.

@@ -5,13 +5,18 @@ use tongguan_api::destinations::v1::ChargeTerm;
 use tongguan_charges::{Decimal, RoundingStrategy};
 use tongguan_language::{Language, SHARED_TEXTS, text};
 use tongguan_rules::Pack;
+use tongguan_vocabulary::decimals_of_currency;
 
 /// An amount as the language writes it, such as "3,400 to 991,200 RUB".
 pub fn format_amount(amount: &Amount, language: Language) -> String {
     let with_currency = |number: &str| {
-        format!("{} {}", format_number(number, language), amount.currency)
-            .trim_end()
-            .to_owned()
+        format!(
+            "{} {}",
+            format_in_currency(number, &amount.currency, language),
+            amount.currency
+        )
+        .trim_end()
+        .to_owned()
     };
 
     if amount.at_least {
@@ -26,7 +31,7 @@ pub fn format_amount(amount: &Amount, language: Language) -> String {
         text!(
             language,
             "charges-range",
-            low = format_number(&amount.value, language),
+            low = format_in_currency(&amount.value, &amount.currency, language),
             high = with_currency(&amount.up_to)
         )
     }
@@ -81,6 +86,11 @@ pub(super) fn round_down_to_three_digits(number: Decimal) -> Decimal {
 
 /// Groups the thousands of a decimal text, and cuts it after four decimals; from 100 upwards after two.
 pub(super) fn format_number(number: &str, language: Language) -> String {
+    format_in_currency(number, "", language)
+}
+
+/// Like [`format_number`], and keeps a third decimal if the currency has one.
+fn format_in_currency(number: &str, currency: &str, language: Language) -> String {
     const GROUP_DIGITS: usize = 3;
     const DECIMALS_BELOW_100: usize = 4;
     const DECIMALS_FROM_100: usize = 2;
@@ -106,6 +116,7 @@ pub(super) fn format_number(number: &str, language: Language) -> String {
         DECIMALS_FROM_100
     };
     if !fraction.is_empty() {
+        let decimals = decimals.max(decimals_of_currency(currency) as usize);
         formatted += text!(language, "charges-decimal-separator");
         formatted.extend(fraction.chars().take(decimals));
     }

@@ -8,14 +8,16 @@ use tongguan_vocabulary::CN_EXPORT;
 use super::reason::describe_reason;
 use crate::charges::{format_amount, format_figure, list_data_warnings};
 use crate::codes::{
-    AGE_PENALTY, APPLY_BY, APPLY_FROM, COMPANY_IMPORT, DEPARTS_TOO_LATE, DUTY_PAID, EARLY_ARRIVAL,
-    LATE_LICENCE,
+    AGE_PENALTY, APPLY_BY, APPLY_FROM, BELOW_CHARGES, COMPANY_IMPORT, DEPARTS_TOO_LATE, DUTY_PAID,
+    EARLY_ARRIVAL, FREIGHT_MARKET, LATE_LICENCE,
 };
 use crate::verdict::Verdict;
 
 /// The remarks that say on which days, for which importer or with what penalty the car can go, and who pays its charges.
-pub(crate) const ADVICE: [&str; 8] = [
+pub(crate) const ADVICE: [&str; 10] = [
     DUTY_PAID,
+    BELOW_CHARGES,
+    FREIGHT_MARKET,
     APPLY_FROM,
     APPLY_BY,
     LATE_LICENCE,

@@ -3,7 +3,7 @@
 use tongguan_api::common::v1::{
     Amount, CarAnswer, CostLine, CostStage, LandedPrice, MarketAnswer, PriceGap,
 };
-use tongguan_charges::FreightTerm;
+use tongguan_charges::Incoterm;
 use tongguan_language::{Language, text};
 
 use super::find_private_answer;
@@ -176,7 +176,7 @@ fn name_term(term: &str, fallback: &str, place: &str, language: Language) -> Str
 }
 
 fn name_freight(price: &LandedPrice, language: Language) -> &'static str {
-    if FreightTerm::from_code(&price.cif_term).is_some_and(FreightTerm::lacks_insurance) {
+    if Incoterm::from_code(&price.cif_term).is_some_and(|term| !term.includes_insurance()) {
         text!(language, "costs-carriage")
     } else {
         text!(language, "costs-freight")
@@ -207,6 +207,7 @@ pub fn describe_price_gap(price: &LandedPrice, language: Language) -> Option<Str
         PriceGap::PurchasePrice => text!(language, "costs-gap-purchase-price").to_owned(),
         PriceGap::SalePrice => text!(language, "costs-gap-sale-price").to_owned(),
         PriceGap::Body => text!(language, "costs-gap-body").to_owned(),
+        PriceGap::Drive => text!(language, "costs-gap-drive").to_owned(),
         PriceGap::Incoterm => text!(language, "costs-gap-incoterm").to_owned(),
         PriceGap::ExchangeRate => {
             text!(
@@ -214,6 +215,9 @@ pub fn describe_price_gap(price: &LandedPrice, language: Language) -> Option<Str
                 "costs-gap-exchange-rate",
                 pair = &price.missing_rate
             )
+        }
+        PriceGap::ImpossibleSum if price.cif_term == Incoterm::Ddp.code() => {
+            text!(language, "costs-gap-below-charges").to_owned()
         }
         PriceGap::ImpossibleSum => text!(language, "costs-gap-impossible-sum").to_owned(),
         PriceGap::Freight => text!(language, "costs-gap-freight").to_owned(),

@@ -316,3 +316,5 @@ answer-implausible-category = Check the category: { $category } does not fit the
 answer-implausible-price = Check the price: it is far from what such a car costs.
 answer-implausible-rate = Check the exchange rate { $pair }={ $stated }: the reference rate is about { $reference }.
 answer-implausible-legend = ⚠ marks a car whose data must be checked before its figures are sent.
+answer-remark-below-charges = Check the price: it is too low for that.
+answer-remark-freight-market = To which market is the freight of this { $term } price paid? The figures hold only for that one.

@@ -461,3 +461,5 @@ answer-implausible-category = Проверьте категорию: { $category
 answer-implausible-price = Проверьте цену: она сильно отличается от обычной для такого автомобиля.
 answer-implausible-rate = Проверьте курс { $pair }={ $stated }: справочный курс около { $reference }.
 answer-implausible-legend = ⚠ отмечает автомобиль, данные которого нужно проверить до отправки расчёта.
+answer-remark-below-charges = Проверьте цену: она для этого слишком низкая.
+answer-remark-freight-market = До какой страны оплачена перевозка в цене { $term }? Суммы верны только для неё.

@@ -278,3 +278,5 @@ answer-implausible-category = 请核对车辆类别：{ $category } 与车身形
 answer-implausible-price = 请核对价格：与同类车辆相差悬殊。
 answer-implausible-rate = 请核对汇率 { $pair }={ $stated }：参考汇率约为 { $reference }。
 answer-implausible-legend = ⚠ 表示该车数据存疑，发送金额前请先核对。
+answer-remark-below-charges = 请核对价格：该价格过低，不足以支付这些税费。
+answer-remark-freight-market = 该{ $term }价的运费付至哪个国家？所列金额只适用于该国。

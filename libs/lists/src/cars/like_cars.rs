@@ -147,7 +147,7 @@ fn find_usual_price(cars: &[PricedCar], position: usize, likeness: Likeness) -> 
 
     let (low, high) = match (likeness, prices.len()) {
         (Likeness::Series, count @ 2..) => ((count - 1) / 2, count / 2),
-        (Likeness::Class, count @ 3..) => (0, count - 1),
+        (Likeness::Class, count @ 2..) => (0, count - 1),
         _ => return None,
     };
     Some(car.price.clamp(prices[low], prices[high]))

@@ -1,8 +1,9 @@
 //! Reads the amounts and currencies of a cost sheet: 1,200 · $1200 · 1.2万元 · 8% · -13%.
 
-use tongguan_charges::{Currency, Decimal};
+use tongguan_charges::{Cost, Currency, Decimal, Money};
 use tongguan_language::{Language, text};
 
+use super::words::BASES;
 use crate::values::cell_error::CellError;
 use crate::values::money::{currencies_sharing, find_currency, to_currency_code};
 use crate::values::number::parse_number;
@@ -97,4 +98,22 @@ pub(super) fn parse_currency(text: &str, language: Language) -> Result<Currency,
         .filter(|code| CURRENCY_CODES.split(' ').any(|known| known == code))
         .and_then(|code| code.parse().ok())
         .ok_or_else(|| text!(language, "lists-cell-no-currency").to_owned())
+}
+
+/// A cost as a warning names it.
+pub(super) fn format_cost(cost: Cost, language: Language) -> String {
+    match cost {
+        Cost::Fixed(sum) => format_sum(sum, 1),
+        Cost::Share { percent, base } => format!(
+            "{}% × {}",
+            percent.normalize(),
+            BASES.list(language, |named| named == base)
+        ),
+    }
+}
+
+/// The part of a sum that each of so many cars pays.
+pub(super) fn format_sum(sum: Money, cars: u32) -> String {
+    let amount = sum.amount / Decimal::from(cars);
+    format!("{} {}", amount.round_dp(2).normalize(), sum.currency)
 }

@@ -1,218 +1,153 @@
-//! Finds the rows of a route of which a car pays only one: rates for kinds of body, and other alternatives.
+//! Finds the rows of a route of which a car pays only one: the rates of one cost for different bodies or drives.
 
 use std::collections::HashMap;
-use std::sync::LazyLock;
 
-use tongguan_charges::{BodyKind, CostLine, CostStage};
-use tongguan_language::{Language, text};
+use tongguan_charges::{BodyKind, CostStage, DriveKind};
+use tongguan_language::text;
 
+use super::amount::format_cost;
 use super::faults::Faults;
 use super::items::ItemName;
-use super::rows::Stated;
-use super::words::ALL_MARKETS;
-use crate::values::phrases::{PhraseMatcher, contains_any, normalise_case};
+use super::kinds::{find_bodies, name_without_kinds};
+use super::rows::CostRow;
+use super::words::{Column, RowKind};
 
-#[rustfmt::skip]
-static BODIES: LazyLock<PhraseMatcher<&[BodyKind]>> = LazyLock::new(|| PhraseMatcher::new([
-    (BodyKind::PASSENGER, "passenger car*|乘用车|легков*"),
-    (&[BodyKind::Saloon], "sedan*|saloon*|hatchback*|小轿车|小车|轿车|三厢车|两厢车|седан*|хэтчбек*"),
-    (&[BodyKind::Suv], "suv|suvs|crossover*|jeep|越野车|越野|внедорожник*|кроссовер*|джип*"),
-    (&[BodyKind::Mpv], "mpv|mpvs|minivan*|商务车|минивэн*|минивен*"),
-    (&[BodyKind::Pickup], "pickup truck*|pickup*|pick-up|皮卡车|皮卡|пикап*"),
-    (&[BodyKind::Van], "van|vans|minibus*|面包车|轻客|фургон*|микроавтобус*"),
-    (&[BodyKind::Bus], "bus|buses|coach|客车|大巴|автобус*"),
-    (&[BodyKind::Truck], "truck|trucks|lorry|卡车|货车|重卡|грузовик*|грузовой|грузовые"),
-    (&[BodyKind::Trailer], "trailer*|semi-trailer*|半挂车|挂车|прицеп*|полуприцеп*"),
-    // These mean the transport of any car.
-    (&[], "轿车运输车|轿车托运"),
-]));
+/// Gives each row that states no bodies those of its name, or else all, and numbers the costs that have several rates.
+pub(super) fn settle_choices(rows: &mut [CostRow<'_>], faults: &mut Faults) {
+    let costs = group_rates(rows);
 
-fn find_bodies(text: &str) -> Vec<BodyKind> {
-    let named = BODIES.find_meanings(&normalise_case(text)).concat();
-    BodyKind::ALL
+    for rates in &costs {
+        read_bodies_from_names(rows, rates);
+    }
+    number_choices(rows, &costs);
+    for row in rows.iter().filter(|row| !row.states_bodies) {
+        warn_of_body_in_name(row, rows, faults);
+    }
+}
+
+/// The indices of the rates of each cost. They have the same stage, and the same name apart from body and drive.
+fn group_rates(rows: &[CostRow<'_>]) -> Vec<Vec<usize>> {
+    let mut by_name: HashMap<_, Vec<usize>> = HashMap::new();
+    let mut costs = Vec::new();
+
+    for (index, row) in rows.iter().enumerate() {
+        if row.kind == Some(RowKind::Surcharge) {
+            costs.push(vec![index]);
+        } else {
+            let name = ItemName::read(&name_without_kinds(&row.line)).essential_letters();
+            by_name
+                .entry((row.line.stage, name))
+                .or_default()
+                .push(index);
+        }
+    }
+    costs.extend(by_name.into_values());
+    costs.sort();
+    costs
+}
+
+/// A truck, a van or a pickup may also be how the car is moved. It is a body only beside the rate of another body.
+fn read_bodies_from_names(rows: &mut [CostRow<'_>], rates: &[usize]) {
+    let named: Vec<Vec<BodyKind>> = rates
         .iter()
-        .copied()
-        .filter(|kind| named.contains(kind))
-        .collect()
-}
-
-/// Reads a cell of the column of bodies.
-pub(super) fn parse_bodies(text: &str, language: Language) -> Result<Vec<BodyKind>, String> {
-    if ALL_MARKETS.find(text).is_some() {
-        return Ok(BodyKind::ALL.to_vec());
-    }
-
-    // "Large SUV" is not every SUV.
-    let bodies = find_bodies(text);
-    let rest = BODIES.remove(&normalise_case(text));
-    let has_other_words = rest
-        .split(|letter: char| !letter.is_alphanumeric())
-        .any(|word| !["", "and", "or", "和", "或", "и", "или"].contains(&word));
-    if bodies.is_empty() || has_other_words {
-        return Err(text!(language, "costs-fault-no-body").to_owned());
-    }
-    Ok(bodies)
-}
-
-/// A line's name without its kind of body, which the rates of one cost share.
-pub(super) fn name_without_body(line: &CostLine) -> String {
-    let name = normalise_case(&line.name);
-    if line.bodies == BodyKind::ALL {
-        name
-    } else {
-        BODIES.remove(&name)
-    }
-}
-
-/// The stage and the letters by which the rates of one cost are recognised.
-fn identify_cost(line: &CostLine) -> (CostStage, String) {
-    (
-        line.stage,
-        ItemName::read(&name_without_body(line)).essential_letters(),
-    )
-}
-
-/// Gives each line that states no bodies those of its name, or else all, and numbers the costs that have a rate for each body.
-pub(super) fn settle_bodies(lines: &mut [Stated<'_, CostLine>], faults: &mut Faults) {
-    let costs: Vec<_> = lines.iter().map(|(_, line)| identify_cost(line)).collect();
-    let named: Vec<Vec<BodyKind>> = lines
-        .iter()
-        .map(|(_, line)| {
-            if line.bodies.is_empty() {
-                find_bodies(&line.name)
-            } else {
-                line.bodies.clone()
-            }
+        .map(|index| match &rows[*index] {
+            row if row.states_bodies => row.line.bodies.clone(),
+            row => find_bodies(&row.line.name),
         })
         .collect();
     let is_limited = |bodies: &[BodyKind]| !bodies.is_empty() && bodies != BodyKind::ALL;
-    let limited: Vec<usize> = (0..lines.len())
-        .filter(|index| is_limited(&named[*index]))
-        .collect();
+    let has_passenger_car =
+        |bodies: &[BodyKind]| bodies.iter().any(|body| BodyKind::PASSENGER.contains(body));
+    // A car that paid both "RoRo saloon" and "RoRo SUV" would certainly pay twice.
+    let are_alternatives = named.iter().any(|bodies| has_passenger_car(bodies))
+        && named.iter().any(|bodies| *bodies != named[0]);
 
-    // A truck, a van or a pickup may also be how the car is moved. It is a body only beside another rate of the same cost.
-    let is_sure = |index: usize| {
-        named[index]
-            .iter()
-            .any(|kind| BodyKind::PASSENGER.contains(kind))
-            || limited
-                .iter()
-                .any(|other| costs[*other] == costs[index] && named[*other] != named[index])
-    };
-    let stages_by_body: Vec<CostStage> = limited
-        .iter()
-        .filter(|index| is_sure(**index))
-        .map(|index| costs[*index].0)
-        .collect();
-
-    for (index, (cell, line)) in lines
-        .iter_mut()
-        .enumerate()
-        .filter(|(_, (_, line))| line.bodies.is_empty())
-    {
-        line.bodies = BodyKind::ALL.to_vec();
-        if named[index].is_empty() {
+    for (index, bodies) in rates.iter().zip(&named) {
+        let row = &mut rows[*index];
+        if row.states_bodies {
             continue;
         }
 
-        if is_sure(index) {
-            line.bodies.clone_from(&named[index]);
-        } else if line.is_surcharge
-            || line.stage == CostStage::Freight && stages_by_body.contains(&line.stage)
-        {
-            faults.add_for_cell(*cell, text!(faults.language, "costs-fault-which-body"));
+        let has_other_body = named
+            .iter()
+            .any(|other| is_limited(other) && other != bodies);
+        if is_limited(bodies) && (has_passenger_car(bodies) || has_other_body) {
+            row.line.bodies.clone_from(bodies);
+            row.line.counts_in_doubt = !are_alternatives;
+        } else {
+            row.line.bodies = BodyKind::ALL.to_vec();
         }
     }
-    number_choices(lines, &costs);
 }
 
 /// Rates with the same name are one choice. So are the remaining rates of a stage, whose names differ in more than the body.
-fn number_choices(lines: &mut [Stated<'_, CostLine>], costs: &[(CostStage, String)]) {
-    let mut by_cost: HashMap<_, Vec<usize>> = HashMap::new();
-    for (index, cost) in costs.iter().enumerate() {
-        by_cost.entry(cost).or_default().push(index);
-    }
+fn number_choices(rows: &mut [CostRow<'_>], costs: &[Vec<usize>]) {
+    let mut lone_rates = HashMap::new();
 
-    let mut first_lone_rates = HashMap::new();
-    for (index, cost) in costs.iter().enumerate() {
-        let rates = &by_cost[cost];
-        if rates
-            .iter()
-            .all(|rate| lines[*rate].1.bodies == BodyKind::ALL)
-        {
+    for (number, rates) in costs.iter().enumerate() {
+        if !rates.iter().any(|index| rows[*index].line.is_limited()) {
             continue;
         }
 
-        let (_, line) = &mut lines[index];
-        line.choice = Some(if rates.len() > 1 || line.is_surcharge {
-            rates[0]
-        } else {
-            *first_lone_rates
-                .entry((line.stage, line.bodies.len()))
-                .or_insert(index)
-        });
-    }
-}
-
-/// Refuses a line that one car would pay together with its twin, or with another variant of the same cost.
-pub(super) fn check_alternatives(lines: &[Stated<'_, CostLine>], faults: &mut Faults) {
-    check_one_kind_of_shipment(lines, faults);
-
-    let mut earlier: HashMap<_, Vec<(u64, &CostLine, ItemName)>> = HashMap::new();
-
-    for (cell, line) in lines {
-        let name = ItemName::read(&name_without_body(line));
-        let is_paid_with = |other: &CostLine| {
-            let is_replaced = line.choice.is_some()
-                && line.choice == other.choice
-                && line.bodies.len() != other.bodies.len();
-            !is_replaced && line.bodies.iter().any(|body| other.is_for(*body))
-        };
-
-        let alike = earlier
-            .entry((line.stage, name.without_variant(line.stage)))
-            .or_default();
-        let fault = alike
-            .iter()
-            .filter(|(_, other, _)| is_paid_with(other))
-            .find_map(|(number, other, other_name)| {
-                if name == *other_name {
-                    return Some(text!(
-                        faults.language,
-                        "costs-fault-repeated-item",
-                        line = *number
-                    ));
-                }
-                (line.has_amount() && other.has_amount() && name.excludes(other_name, line.stage))
-                    .then(|| text!(faults.language, "costs-fault-alternative", line = *number))
+        for index in rates {
+            let line = &mut rows[*index].line;
+            // A cost such as a battery's test report needs no rate for the other drives.
+            line.is_surcharge |= rates.len() == 1 && line.drives != DriveKind::ALL;
+            line.choice = Some(if rates.len() > 1 || line.is_surcharge {
+                number
+            } else {
+                *lone_rates
+                    .entry((line.stage, line.bodies.len()))
+                    .or_insert(number)
             });
-        match fault {
-            Some(reason) => faults.add_for_cell(*cell, &reason),
-            None => alike.push((cell.line, line, name)),
         }
     }
 }
 
-/// A car is shipped on its wheels or in a container, whatever else the names of the two rates say.
-fn check_one_kind_of_shipment(lines: &[Stated<'_, CostLine>], faults: &mut Faults) {
-    let find = |words| {
-        lines.iter().find(|(_, line)| {
-            line.stage == CostStage::Freight
-                && line.has_amount()
-                && contains_any(&normalise_case(&line.name), words)
-        })
-    };
-
-    if let Some((rolled_cell, rolled)) = find("roro|ro-ro|ro/ro|滚装|ро-ро")
-        && let Some((boxed_cell, boxed)) = find("container|40hq|40hc|20gp|40gp|集装箱|柜|контейнер")
-        && rolled_cell.line != boxed_cell.line
-        && rolled.bodies.iter().any(|body| boxed.is_for(*body))
-    {
-        let reason = text!(
-            faults.language,
-            "costs-fault-alternative",
-            line = rolled_cell.line
-        );
-        faults.add_for_cell(*boxed_cell, &reason);
+/// Says which cars pay a row that has a body only in its name. Rates of one cost that each name their body leave no doubt.
+fn warn_of_body_in_name(row: &CostRow<'_>, rows: &[CostRow<'_>], faults: &mut Faults) {
+    let (line, language) = (&row.line, faults.language);
+    if !line.has_amount() || find_bodies(&line.name).is_empty() {
+        return;
     }
+    let amount = format_cost(line.cost, language);
+    let mut other_rates = rows
+        .iter()
+        .filter(|other| other.line.choice == line.choice && other.line.bodies != line.bodies);
+
+    let reason = if line.bodies == BodyKind::ALL {
+        let is_freight_by_body = line.stage == CostStage::Freight
+            && rows
+                .iter()
+                .any(|other| other.line.stage == line.stage && other.line.bodies != BodyKind::ALL);
+        if !line.is_surcharge && !is_freight_by_body {
+            return;
+        }
+        text!(language, "costs-doubt-body-all", amount = amount)
+    } else if let Some(general) = other_rates
+        .clone()
+        .find(|other| other.line.bodies == BodyKind::ALL)
+    {
+        text!(
+            language,
+            "costs-doubt-body-instead",
+            amount = amount,
+            other = format_cost(general.line.cost, language),
+            line = general.name.line
+        )
+    } else if !line.counts_in_doubt {
+        return;
+    } else if line.is_surcharge {
+        text!(language, "costs-doubt-body-surcharge", amount = amount)
+    } else if let Some(other) = other_rates.next() {
+        text!(
+            language,
+            "costs-doubt-body-rate",
+            amount = amount,
+            line = other.name.line
+        )
+    } else {
+        text!(language, "costs-doubt-body-all", amount = amount)
+    };
+    faults.warn(row.name, Column::Body, &reason);
 }

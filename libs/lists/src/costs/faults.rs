@@ -1,9 +1,10 @@
-//! Collects the faults of a cost sheet, each with its line.
+//! Collects the faults of a cost sheet and the warnings about it, each with its line.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use tongguan_language::{Language, text};
 
+use super::words::Column;
 use crate::error::ListError;
 use crate::quotes::in_quotes;
 
@@ -41,10 +42,11 @@ pub(super) struct SheetCell<'a> {
     pub(super) text: &'a str,
 }
 
-/// The faults that were found so far. A line that several routes share has each fault once.
+/// The faults and warnings that were found so far. A line that several routes share has each of them once.
 pub(super) struct Faults {
     pub(super) language: Language,
     by_line: BTreeSet<(u64, String)>,
+    warnings: BTreeMap<(u64, Column), String>,
 }
 
 impl Faults {
@@ -52,6 +54,7 @@ impl Faults {
         Self {
             language,
             by_line: BTreeSet::new(),
+            warnings: BTreeMap::new(),
         }
     }
 
@@ -60,14 +63,25 @@ impl Faults {
     }
 
     pub(super) fn add_for_cell(&mut self, cell: SheetCell<'_>, reason: &str) {
-        let fault = text!(
+        self.add(cell.line, self.describe_cell(cell, reason));
+    }
+
+    /// Notes a doubt that does not stop the prices. A line keeps its first doubt for each column that would settle one.
+    pub(super) fn warn(&mut self, cell: SheetCell<'_>, settled_by: Column, reason: &str) {
+        let warning = self.describe_cell(cell, reason);
+        self.warnings
+            .entry((cell.line, settled_by))
+            .or_insert(warning);
+    }
+
+    fn describe_cell(&self, cell: SheetCell<'_>, reason: &str) -> String {
+        text!(
             self.language,
             "lists-cell-fault",
             column = cell.heading,
             value = self.quote(cell.text),
             reason = reason
-        );
-        self.add(cell.line, fault);
+        )
     }
 
     /// The value of a cell, or `None` after its fault was added.
@@ -83,11 +97,8 @@ impl Faults {
         in_quotes(&beginning, self.language)
     }
 
-    pub(super) fn finish(self) -> Result<(), CostSheetError> {
-        if self.by_line.is_empty() {
-            return Ok(());
-        }
-
+    /// The warnings of a sheet without faults.
+    pub(super) fn finish(self) -> Result<Vec<String>, CostSheetError> {
         let describe = |(line, fault)| {
             text!(
                 self.language,
@@ -96,6 +107,14 @@ impl Faults {
                 fault = fault
             )
         };
+
+        if self.by_line.is_empty() {
+            let warnings = self
+                .warnings
+                .into_iter()
+                .map(|((line, _), warning)| (line, warning));
+            return Ok(warnings.map(describe).collect());
+        }
         Err(CostSheetError {
             faults: self.by_line.into_iter().map(describe).collect(),
         })

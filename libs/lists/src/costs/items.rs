@@ -2,7 +2,7 @@
 
 use std::sync::LazyLock;
 
-use tongguan_charges::{CostStage, Transport};
+use tongguan_charges::{CostStage, Insurance, Transport};
 
 use super::rate::remove_count;
 use crate::values::phrases::{PhraseMatcher, contains_any, normalise_case};
@@ -65,7 +65,6 @@ static WORDS: LazyLock<PhraseMatcher<ItemWord>> = LazyLock::new(|| PhraseMatcher
 ]));
 
 /// The name of a cost, with the meanings of its words.
-#[derive(PartialEq, Eq)]
 pub(super) struct ItemName {
     /// In lower case.
     text: String,
@@ -102,7 +101,7 @@ impl ItemName {
         self.letters_without(|_| false)
     }
 
-    /// True for a name such as "Grand total" or "CIF Dubai", which cannot be a cost of its own. "FOB costs" and "Total freight" can.
+    /// True for a name such as "Grand total" or "CIF Dubai", which hardly names a cost of its own. "FOB costs" and "Total freight" do.
     pub(super) fn is_whole_price(&self) -> bool {
         const COSTS: &str = "cost|charge|fee|doc|door|费|расход|сбор";
         const STAGES: &str = "destination|local|port|china|运费|港|国内|目的|порт|кита";
@@ -135,7 +134,47 @@ impl ItemName {
         self.has(ItemWord::Total) && !self.is_margin() || self.essential_letters() == "allin"
     }
 
-    /// True for a duty or a tax that the estimate of the charges has.
+    /// True for "Grand total" or "CIF price", which say nothing else. A bare "FOB" may be the costs up to that point.
+    pub(super) fn is_bare_total(&self) -> bool {
+        const NAMES: &str = "total|subtotal|sum|合计|小计|总计|总额|итого|всего";
+
+        let says_nothing_else = self
+            .letters_without(|word| matches!(word, ItemWord::Total | ItemWord::WholePrice))
+            .is_empty();
+        self.is_whole_price()
+            && (self.is_one_of(NAMES)
+                || says_nothing_else
+                    && !contains_any(&self.text, "cost|费|成本")
+                    && (self.has(ItemWord::Total) || contains_any(&self.text, "price|价|цена")))
+    }
+
+    /// True for "Total costs", which is a cost only if its stage has no other.
+    pub(super) fn is_total_of_costs(&self) -> bool {
+        let rest = self.letters_without(|word| word == ItemWord::Total);
+        self.is_whole_price() && ["", "расходов", "расходы"].contains(&rest.as_str())
+    }
+
+    /// True for "Total freight", and false for "Total rail freight".
+    pub(super) fn is_total_of_freight(&self) -> bool {
+        self.letters_without(|word| matches!(word, ItemWord::Total | ItemWord::Carriage))
+            .is_empty()
+    }
+
+    /// True for a name that has nothing but duties and taxes. "Растаможка" and "import charges" may be a broker's fee.
+    pub(super) fn is_bare_state_charge(&self) -> bool {
+        const NAMES: &str =
+            "vat|excise|recyclingfee|增值税|消费税|进口税费|ндс|акциз|утилизационныйсбор";
+        const ADJECTIVES: [&str; 6] = ["", "customs", "import", "进口", "таможенная", "ввозная"];
+
+        let rest = self
+            .letters_without(|word| matches!(word, ItemWord::Duty | ItemWord::Tax | ItemWord::And));
+        self.is_one_of(NAMES)
+            || self.has(ItemWord::Duty)
+                && ADJECTIVES.contains(&rest.as_str())
+                && !contains_any(&self.text, "растамож|包税|charges|сборы")
+    }
+
+    /// True for a name that may be a duty or a tax, which the estimate of the charges has.
     pub(super) fn is_state_charge(&self, stage: CostStage) -> bool {
         let is_only_service = self.has(ItemWord::Service) && !self.has(ItemWord::And);
         let is_tax = self.has(ItemWord::Tax)
@@ -146,7 +185,6 @@ impl ItemName {
 
     pub(super) fn is_option(&self) -> bool {
         self.has(ItemWord::Option)
-            || self.has(ItemWord::Surcharge) && self.has(ItemWord::Condition)
             || ["or ", "or:", "或", "или ", "либо "]
                 .iter()
                 .any(|word| self.text.starts_with(word))
@@ -162,17 +200,29 @@ impl ItemName {
     pub(super) fn is_rebate(&self) -> bool {
         const NAMES: &str = "rebate|taxrebate|vatrebate|exportrebate|exporttaxrebate|taxrefund|vatrefund|退税|出口退税|增值税退税|возвратндс|возвратналога";
 
-        let letters = normalize(&self.text);
-        NAMES.split('|').any(|name| letters == name)
+        self.is_one_of(NAMES)
     }
 
-    /// True for "transport insurance", and false for "freight and insurance".
-    pub(super) fn is_only_insurance(&self) -> bool {
-        self.has(ItemWord::Insurance)
-            && !(self.names_carriage()
-                && (self.has(ItemWord::And)
-                    || self.text.contains([',', '/'])
-                    || self.text.contains("insured")))
+    fn is_one_of(&self, names: &str) -> bool {
+        let letters = normalize(&self.text);
+        names.split('|').any(|name| letters == name)
+    }
+
+    /// Tells "transport insurance" from "freight and insurance".
+    pub(super) fn read_insurance(&self) -> Insurance {
+        let joins_two_costs = self.has(ItemWord::And) || self.text.contains("insured");
+
+        if !self.has(ItemWord::Insurance) {
+            Insurance::Absent
+        } else if self.names_carriage() && (joins_two_costs || self.text.contains([',', '/'])) {
+            Insurance::Included
+        } else if joins_two_costs
+            || self.names_carriage() && contains_any(&self.text, "运费|freight|фрахт")
+        {
+            Insurance::AloneOrIncluded
+        } else {
+            Insurance::Alone
+        }
     }
 
     pub(super) fn names_carriage(&self) -> bool {
@@ -180,27 +230,56 @@ impl ItemName {
             .iter()
             .any(|word| matches!(word, ItemWord::Carriage | ItemWord::By(_)))
     }
+}
 
-    /// The name without its transport, size or drive. Rates with the same rest may be alternatives.
-    pub(super) fn without_variant(&self, stage: CostStage) -> String {
-        Self::read(&remove_count(&self.text))
-            .letters_without(|word| self.is_variant(word, stage) || word == ItemWord::Carriage)
-    }
+/// The name of a rate, prepared for the comparison with the other rates of its stage.
+#[derive(PartialEq, Eq)]
+pub(super) struct RateName {
+    text: String,
+    /// The letters without transport, size and drive.
+    stem: String,
+    has_variant: bool,
+    has_condition: bool,
+    /// True for a freight on a RoRo ship, and false for one in a container.
+    rolls_on: Option<bool>,
+}
 
-    /// True if a car pays only one of two rates that are the same [without their variants](Self::without_variant).
-    pub(super) fn excludes(&self, other: &Self, stage: CostStage) -> bool {
-        let has_variant = |name: &Self| name.words.iter().any(|word| name.is_variant(*word, stage));
-        self.has(ItemWord::Condition)
-            || other.has(ItemWord::Condition)
-            || has_variant(self) && has_variant(other)
-    }
+impl RateName {
+    pub(super) fn read(name: &str, stage: CostStage) -> Self {
+        const SHIPMENTS: [(bool, &str); 2] = [
+            (true, "roro|ro-ro|ro/ro|滚装|ро-ро"),
+            (false, "container|40hq|40hc|20gp|40gp|集装箱|柜|контейнер"),
+        ];
 
-    fn is_variant(&self, word: ItemWord, stage: CostStage) -> bool {
-        match word {
+        let item = ItemName::read(&remove_count(name));
+        let is_freight = stage == CostStage::Freight;
+        let is_variant = |word| match word {
             // "Trucking", and any transport before or after the freight, is more often a leg of its own.
-            ItemWord::By(_) => stage == CostStage::Freight && !self.text.contains("trucking"),
+            ItemWord::By(_) => is_freight && !name.contains("trucking"),
             _ => matches!(word, ItemWord::Variant | ItemWord::Condition),
+        };
+
+        Self {
+            text: name.to_owned(),
+            stem: item.letters_without(|word| is_variant(word) || word == ItemWord::Carriage),
+            has_variant: item.words.iter().copied().any(is_variant),
+            has_condition: item.has(ItemWord::Condition),
+            rolls_on: SHIPMENTS
+                .into_iter()
+                .find(|(_, words)| is_freight && contains_any(name, words))
+                .map(|(rolls_on, _)| rolls_on),
         }
+    }
+
+    /// True if a car may pay only one of the two rates.
+    pub(super) fn may_exclude(&self, other: &Self) -> bool {
+        let are_variants =
+            self.has_condition || other.has_condition || self.has_variant && other.has_variant;
+        self.stem == other.stem && are_variants
+            || self
+                .rolls_on
+                .zip(other.rolls_on)
+                .is_some_and(|(own, other)| own != other)
     }
 }
 

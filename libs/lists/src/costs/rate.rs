@@ -37,6 +37,10 @@ pub(super) enum Sharing {
     Open,
     /// One piece of whatever the row names: a car, or a container.
     Piece,
+    /// A document or a shipment, which may serve one car or several.
+    Lot,
+    /// The unit 车, which means a car or a truck full of cars.
+    CarOrTruck,
 }
 
 impl Sharing {
@@ -62,7 +66,6 @@ impl Sharing {
 
     /// Reads a unit such as 台, `4` or `40HQ (4 cars)`; `None` if it is none that counts cars.
     pub(super) fn from_unit(unit: &str) -> Option<Self> {
-        /// A document or a shipment may serve one car or several.
         const LOTS: &str = "shipment|bl|b/l|set|lot|票|单|批|партия";
         const PIECES: &str = "pcs|pc|шт|шт.|次|份|套|项";
 
@@ -70,7 +73,7 @@ impl Sharing {
         let is_among = |words: &str| {
             words
                 .split('|')
-                .any(|word| unit.trim_start_matches("per ") == word)
+                .any(|word| unit.trim_start_matches("per ").trim_start_matches('每') == word)
         };
         if let Some(count) = read_count(&unit) {
             Some(count)
@@ -78,10 +81,39 @@ impl Sharing {
             read_count(&format!("{unit} cars"))
         } else if is_among(PIECES) {
             Some(Self::Piece)
+        } else if is_among(LOTS) {
+            Some(Self::Lot)
+        } else if is_among("车") {
+            Some(Self::CarOrTruck)
         } else {
-            Self::from_name(&format!("/{unit}")).or(is_among(LOTS).then_some(Self::Open))
+            Self::from_name(&format!("/{unit}"))
         }
     }
+}
+
+/// The load that a name or a remark describes: its number of cars, or `Open` for a container without one.
+pub(super) fn find_load(text: &str) -> Option<Sharing> {
+    let text = normalise_case(text)
+        .replace('两', "二")
+        .replace("per car carrier", "per load");
+    if PER_CAR
+        .find_iter(&text)
+        .any(|unit| !unit.as_str().ends_with('车'))
+    {
+        return None;
+    }
+
+    // In 一车装8台, the first count is that of the trucks.
+    let counts: Vec<_> = COUNT
+        .find_iter(&text)
+        .filter_map(|count| read_count(count.as_str()))
+        .collect();
+    if counts.is_empty() {
+        return (PER_CONTAINER.is_match(&text)
+            || contains_any(&text, "per truck|per wagon|за вагон"))
+        .then_some(Sharing::Open);
+    }
+    counts.into_iter().find(|count| *count != Sharing::Cars(1))
 }
 
 fn read_count(text: &str) -> Option<Sharing> {
@@ -140,6 +172,32 @@ pub(super) fn split_off_minimum(text: &str) -> (&str, Option<&str>) {
             &text[..found.get_match().start()],
             found.name("sum").map(|sum| sum.as_str()),
         ),
+        None => (text, None),
+    }
+}
+
+/// The sum of a minimum that stands anywhere in a name or a remark, as it is written.
+pub(super) fn find_minimum(text: &str) -> Option<&str> {
+    static MINIMUM: LazyLock<Regex> = LazyLock::new(|| {
+        compile(
+            r"(?ix)
+            (?: \b(?:minimum|min|at\ least|less\ than|мин|миним[а-я]+|не\ менее)\b | 最低 | 至少 | 最少 | 保底 | 不低于 | 起步 )
+            [^0-9$¥￥]{0,12}? (?<after> (?:[$¥￥]|usd\ ?)? [0-9]+(?:[.,][0-9]+)* (?:\ ?(?:[a-zа-я]+|美元|美金|元))? )
+            | (?<before> [$¥￥]? [0-9]+(?:[.,][0-9]+)* \ ?(?:[a-z]{3}|美元|美金|元)? ) \ ?(?:起|minimum)",
+        )
+    });
+
+    let found = MINIMUM.captures(text)?;
+    Some(found.name("after").or(found.name("before"))?.as_str())
+}
+
+/// Splits `0.3% of CIF` or `货值的0.3%` into the share and its base.
+pub(super) fn split_off_base(text: &str) -> (&str, Option<&str>) {
+    if let Some((base, share)) = text.split_once('的') {
+        return (share.trim(), Some(base.trim_start_matches('按')));
+    }
+    match text.split_once(" of ").or_else(|| text.split_once(" от ")) {
+        Some((share, base)) => (share.trim(), Some(base)),
         None => (text, None),
     }
 }

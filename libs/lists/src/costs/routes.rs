@@ -3,15 +3,18 @@
 use std::collections::BTreeSet;
 
 use tongguan_charges::{
-    BodyKind, CostBase, CostLine, CostStage, Decimal, Route, RouteTerms, Transport,
+    BodyKind, CostBase, CostLine, CostStage, Decimal, Insurance, Route, RouteTerms, Transport,
 };
 use tongguan_language::text;
 
-use super::choices::{check_alternatives, name_without_body, settle_bodies};
+use super::amount::format_cost;
+use super::choices::settle_choices;
+use super::double_counting::{check_alternatives, check_totals};
 use super::faults::Faults;
 use super::items::{ItemName, ItemWord, is_land_crossing};
-use super::rows::{Row, RowMarket, Stated};
-use super::words::BASES;
+use super::kinds::name_without_kinds;
+use super::rows::{CostRow, Row, RowMarket, Stated};
+use super::words::{BASES, Column};
 
 /// One route for each market that a row names, or else a single route for any market.
 pub(super) fn build_routes(rows: &[Row<'_>], faults: &mut Faults) -> Vec<Route> {
@@ -42,8 +45,11 @@ fn require_markets(rows: &[Row<'_>], faults: &mut Faults) {
         .skip_while(|row| !matches!(row.market, RowMarket::Only(_)))
         .filter(|row| row.market == RowMarket::Unstated);
 
-    for (cell, _) in unstated.flat_map(|row| &row.line) {
-        faults.add_for_cell(*cell, text!(faults.language, "costs-fault-which-market"));
+    for cost in unstated.flat_map(|row| &row.cost) {
+        faults.add_for_cell(
+            cost.name,
+            text!(faults.language, "costs-fault-which-market"),
+        );
     }
 }
 
@@ -55,13 +61,15 @@ fn build_route(market: Option<&str>, all_rows: &[Row<'_>], faults: &mut Faults) 
             RowMarket::All | RowMarket::Unstated => true,
         })
         .collect();
-    let mut lines: Vec<Stated<'_, CostLine>> =
-        rows.iter().filter_map(|row| row.line.clone()).collect();
-    settle_bodies(&mut lines, faults);
+    let mut lines: Vec<CostRow<'_>> = rows.iter().filter_map(|row| row.cost.clone()).collect();
+    settle_choices(&mut lines, faults);
 
     let mut route = Route {
         market: market.map(str::to_owned),
-        lines: lines.iter().map(|(_, line)| line.clone()).collect(),
+        lines: lines
+            .iter()
+            .map(|CostRow { line, .. }| line.clone())
+            .collect(),
         terms: read_terms(&rows, faults),
     };
     route.terms.transport = route.terms.transport.or_else(|| infer_transport(&route));
@@ -74,8 +82,9 @@ fn build_route(market: Option<&str>, all_rows: &[Row<'_>], faults: &mut Faults) 
         route.terms.cif_place = route.terms.door_place.clone();
     }
 
-    check_alternatives(&lines, faults);
     check_totals(&lines, faults);
+    check_alternatives(&lines, faults);
+    warn_of_insurance_as_freight(&route, &lines, faults);
     check_shares_of_own_total(&route, &lines, faults);
     // A faulty line may be the hidden one that keeps the secret.
     if rows.iter().all(|row| !row.has_faulty_cost) {
@@ -147,7 +156,7 @@ fn infer_transport(route: &Route) -> Option<Transport> {
 
     let names: Vec<ItemName> = route
         .lines_at(CostStage::Freight)
-        .map(|line| ItemName::read(&name_without_body(line)))
+        .map(|line| ItemName::read(&name_without_kinds(line)))
         .collect();
     // In "RoRo truck", the truck is the cargo.
     let by_water = |name: &ItemName| name.has(ItemWord::By(Transport::Water));
@@ -160,40 +169,37 @@ fn infer_transport(route: &Route) -> Option<Transport> {
     names.iter().any(by_water).then_some(Transport::Water)
 }
 
-/// Refuses a total beside another cost of its stage, which may be a second total.
-fn check_totals(lines: &[Stated<'_, CostLine>], faults: &mut Faults) {
-    for (index, (cell, total)) in lines.iter().enumerate() {
-        if !ItemName::read(&total.name).is_total() {
-            continue;
-        }
+/// Warns of a row that is taken for the carriage, although it may be only an insurance.
+fn warn_of_insurance_as_freight(route: &Route, lines: &[CostRow<'_>], faults: &mut Faults) {
+    if !route
+        .lines_at(CostStage::Freight)
+        .all(CostLine::is_insurance)
+    {
+        return;
+    }
 
-        let mut others = lines[..index].iter().chain(&lines[index + 1..]);
-        let shares_a_car = |line: &CostLine| {
-            BodyKind::ALL
-                .iter()
-                .any(|body| line.is_for(*body) && total.is_for(*body))
-        };
-        if others.any(|(_, line)| {
-            line.stage == total.stage
-                && !line.is_insurance
-                && line.has_amount()
-                && shares_a_car(line)
-        }) {
-            faults.add_for_cell(*cell, text!(faults.language, "costs-fault-total"));
+    for CostRow { name, line, .. } in lines {
+        if line.stage == CostStage::Freight && line.insurance == Insurance::AloneOrIncluded {
+            let reason = text!(
+                faults.language,
+                "costs-doubt-insurance",
+                amount = format_cost(line.cost, faults.language)
+            );
+            faults.warn(*name, Column::Kind, &reason);
         }
     }
 }
 
-fn check_shares_of_own_total(route: &Route, lines: &[Stated<'_, CostLine>], faults: &mut Faults) {
+fn check_shares_of_own_total(route: &Route, lines: &[CostRow<'_>], faults: &mut Faults) {
     let language = faults.language;
 
     for (stage, total) in [
         (CostStage::China, CostBase::Fob),
         (CostStage::Freight, CostBase::Cif),
     ] {
-        let last_share = lines
-            .iter()
-            .rfind(|(_, line)| line.stage == stage && line.cost.percent_of(total).is_some());
+        let last_share = lines.iter().rfind(|CostRow { line, .. }| {
+            line.stage == stage && line.cost.percent_of(total).is_some()
+        });
         let takes_whole_price = |body: &BodyKind| {
             let shares = route
                 .lines_at(stage)
@@ -201,12 +207,12 @@ fn check_shares_of_own_total(route: &Route, lines: &[Stated<'_, CostLine>], faul
                 .filter_map(|line| line.cost.percent_of(total));
             shares.sum::<Decimal>() >= Decimal::ONE_HUNDRED
         };
-        if let Some((cell, _)) = last_share
+        if let Some(row) = last_share
             && BodyKind::ALL.iter().any(takes_whole_price)
         {
             let base = BASES.list(language, |base| base == total);
             faults.add(
-                cell.line,
+                row.name.line,
                 text!(language, "costs-fault-whole-price", base = base),
             );
         }
@@ -214,26 +220,26 @@ fn check_shares_of_own_total(route: &Route, lines: &[Stated<'_, CostLine>], faul
 }
 
 /// Refuses a route whose prices would give the buyer the purchase price or the margin by a subtraction.
-fn check_secrecy(route: &Route, lines: &[Stated<'_, CostLine>], faults: &mut Faults) {
+fn check_secrecy(route: &Route, lines: &[CostRow<'_>], faults: &mut Faults) {
     let language = faults.language;
     let counted_lines_at = |stage| route.lines_at(stage).filter(|line| line.has_amount());
     let is_margin = |line: &CostLine| ItemName::read(&line.name).is_margin();
 
     let first_shown_in_china = lines
         .iter()
-        .find(|(_, line)| line.stage == CostStage::China && line.is_shown);
-    if let Some((cell, _)) = first_shown_in_china
+        .find(|CostRow { line, .. }| line.stage == CostStage::China && line.is_shown);
+    if let Some(row) = first_shown_in_china
         && counted_lines_at(CostStage::China).all(|line| line.is_shown)
     {
-        faults.add(cell.line, text!(language, "costs-fault-all-shown"));
+        faults.add(row.name.line, text!(language, "costs-fault-all-shown"));
     }
 
-    for (cell, line) in lines {
+    for CostRow { name, line, .. } in lines {
         if line.stage != CostStage::China
             && is_margin(line)
             && counted_lines_at(line.stage).all(is_margin)
         {
-            faults.add_for_cell(*cell, text!(language, "costs-fault-lone-margin"));
+            faults.add_for_cell(*name, text!(language, "costs-fault-lone-margin"));
         }
     }
 }

@@ -1,18 +1,22 @@
 //! Reads each row of a cost sheet by itself.
 
-use tongguan_language::user_text::to_single_line;
 mod cost;
+mod doubts;
+mod sharing;
 
 use time::Date;
-use tongguan_charges::{Cost, CostBase, CostLine, Currency, Decimal, Transport};
+use tongguan_charges::{
+    Cost, CostBase, CostLine, CostStage, Currency, Decimal, DriveKind, Insurance, Transport,
+};
+use tongguan_language::user_text::to_single_line;
 use tongguan_language::{Language, text};
 
 use super::amount::parse_currency;
-use super::choices::parse_bodies;
 use super::faults::{Faults, SheetCell};
 use super::items::{ItemName, ItemWord};
+use super::kinds::{parse_bodies, parse_drives};
 use super::table::Table;
-use super::words::{ALL_MARKETS, Column, STAGES, STARTS, TRANSPORTS};
+use super::words::{ALL_MARKETS, Column, KINDS, RowKind, STAGES, STARTS, TRANSPORTS};
 use crate::formats::records::Record;
 use crate::values::fields::find_field;
 use crate::values::kind::FieldKind;
@@ -33,14 +37,24 @@ pub(super) enum RowMarket {
 /// A value with the cell that states it.
 pub(super) type Stated<'a, T> = (SheetCell<'a>, T);
 
+/// The cost of a row.
+#[derive(Clone)]
+pub(super) struct CostRow<'a> {
+    pub(super) name: SheetCell<'a>,
+    pub(super) line: CostLine,
+    /// `None` unless the column Kind states it.
+    pub(super) kind: Option<RowKind>,
+    /// True if the column Body is filled. Otherwise the line has no bodies until its route settles them.
+    pub(super) states_bodies: bool,
+}
+
 /// One row: a cost, terms of its route, or both.
 pub(super) struct Row<'a> {
     /// Its line in the file.
     pub(super) number: u64,
     pub(super) market: RowMarket,
-    /// The cost, with the cell of its name. `None` if the row has none, or a faulty one. Its bodies are empty unless
-    /// a cell states them: the route settles them.
-    pub(super) line: Option<Stated<'a, CostLine>>,
+    /// `None` if the row has no cost to add, or a faulty one.
+    pub(super) cost: Option<CostRow<'a>>,
     pub(super) has_faulty_cost: bool,
     pub(super) fob_place: Option<Stated<'a, String>>,
     pub(super) door_place: Option<Stated<'a, String>>,
@@ -90,16 +104,20 @@ impl<'a> RowReader<'a, '_> {
             None => Some(RowMarket::Unstated),
         };
 
-        let has_cost = [Column::Item, Column::Stage, Column::Amount]
-            .into_iter()
-            .any(|column| self.cell(column).is_some());
-        let line = has_cost.then(|| self.read_cost_line()).flatten();
+        let kind = self
+            .read(Column::Kind, |text, language| KINDS.parse(text, language))
+            .map(|(_, kind)| kind);
+        let has_cost = kind.is_none_or(RowKind::is_added)
+            && [Column::Item, Column::Stage, Column::Amount]
+                .into_iter()
+                .any(|column| self.cell(column).is_some());
+        let cost = has_cost.then(|| self.read_cost_row(kind)).flatten();
 
         let row = Row {
             number: self.record.line,
             market: RowMarket::Unstated,
-            has_faulty_cost: has_cost && line.is_none(),
-            line,
+            has_faulty_cost: has_cost && cost.is_none(),
+            cost,
             fob_place: self.read(Column::FobPlace, parse_name),
             door_place: self.read(Column::DoorPlace, parse_name),
             cif_place: self.read(Column::CifPlace, parse_name),
@@ -148,7 +166,7 @@ impl<'a> RowReader<'a, '_> {
     }
 
     /// Reads every cell of the cost before it gives up, so that all their faults are reported.
-    fn read_cost_line(&mut self) -> Option<Stated<'a, CostLine>> {
+    fn read_cost_row(&mut self, kind: Option<RowKind>) -> Option<CostRow<'a>> {
         let name = self.require(Column::Item, parse_name);
         let stage = self
             .require(Column::Stage, |text, language| STAGES.parse(text, language))
@@ -156,11 +174,12 @@ impl<'a> RowReader<'a, '_> {
         let cost = self.read_cost(stage);
         let minimum = self.read_minimum(cost);
         let bodies = self.read(Column::Body, parse_bodies);
+        let drives = self.read(Column::Drive, parse_drives);
         let is_shown = self.read(Column::BuyerSees, parse_flag);
 
         let (name_cell, name) = name?;
         let item = ItemName::read(&name);
-        if item.is_whole_price() {
+        if kind.is_none() && item.is_bare_total() {
             self.faults
                 .add_for_cell(name_cell, text!(self.language, "costs-fault-total"));
             return None;
@@ -172,22 +191,46 @@ impl<'a> RowReader<'a, '_> {
             cost: cost?,
             is_shown: is_shown.is_some_and(|(_, is_shown)| is_shown),
             minimum,
-            insures: item.has(ItemWord::Insurance),
-            is_insurance: item.is_only_insurance(),
+            insurance: settle_insurance(&item, kind, cost?),
             bodies: bodies.map(|(_, bodies)| bodies).unwrap_or_default(),
+            drives: drives.map_or_else(|| DriveKind::ALL.to_vec(), |(_, drives)| drives),
             choice: None,
-            is_surcharge: item.has(ItemWord::Surcharge),
+            is_surcharge: kind == Some(RowKind::Surcharge) || item.has(ItemWord::Surcharge),
+            counts_in_doubt: false,
         };
-        if let Some(reason) = find_mistake(&line, &item, self.language) {
+        if let Some(reason) = find_mistake(&line, &item, kind, self.language) {
             self.faults.add_for_cell(name_cell, reason);
             return None;
         }
-        Some((name_cell, line))
+
+        let row = CostRow {
+            name: name_cell,
+            states_bodies: !line.bodies.is_empty(),
+            line,
+            kind,
+        };
+        self.warn_of_doubts(&row, &item);
+        Some(row)
+    }
+}
+
+fn settle_insurance(item: &ItemName, kind: Option<RowKind>, cost: Cost) -> Insurance {
+    match (kind, item.read_insurance()) {
+        (Some(RowKind::Insurance), _) => Insurance::Alone,
+        // No carrier takes a share of the price.
+        (_, Insurance::AloneOrIncluded) if matches!(cost, Cost::Share { .. }) => Insurance::Alone,
+        (Some(RowKind::Cost), Insurance::AloneOrIncluded) => Insurance::Included,
+        (_, named) => named,
     }
 }
 
 /// Why a line that can be read would give a wrong price, or would reveal the purchase price or the margin.
-fn find_mistake(line: &CostLine, item: &ItemName, language: Language) -> Option<&'static str> {
+fn find_mistake(
+    line: &CostLine,
+    item: &ItemName,
+    kind: Option<RowKind>,
+    language: Language,
+) -> Option<&'static str> {
     let follows_purchase = matches!(
         line.cost,
         Cost::Share {
@@ -204,10 +247,9 @@ fn find_mistake(line: &CostLine, item: &ItemName, language: Language) -> Option<
         return None;
     } else if item.is_rebate() {
         text!(language, "costs-fault-positive-rebate")
-    } else if item.is_state_charge(line.stage) {
+    } else if kind.is_none() && line.stage == CostStage::Destination && item.is_bare_state_charge()
+    {
         text!(language, "costs-fault-state-charge")
-    } else if item.is_option() {
-        text!(language, "costs-fault-option")
     } else {
         return None;
     })

@@ -180,18 +180,24 @@ impl Table {
         self.headings.line
     }
 
+    /// The cells of a record under a heading. Only remarks can have several.
+    pub(super) fn cells<'a>(
+        &'a self,
+        record: &'a Record,
+        column: Column,
+    ) -> impl Iterator<Item = SheetCell<'a>> {
+        (0..self.columns.len())
+            .filter(move |index| self.columns[*index] == Some(column))
+            .map(|index| SheetCell {
+                line: record.line,
+                heading: self.headings.get(index),
+                text: record.get(index),
+            })
+    }
+
     /// The cell of a record in a column; `None` if the sheet has no such column.
     pub(super) fn cell<'a>(&'a self, record: &'a Record, column: Column) -> Option<SheetCell<'a>> {
-        let index = self
-            .columns
-            .iter()
-            .position(|found| *found == Some(column))?;
-
-        Some(SheetCell {
-            line: record.line,
-            heading: self.headings.get(index),
-            text: record.get(index),
-        })
+        self.cells(record, column).next()
     }
 
     /// Like [`Self::cell`], and `None` for an empty cell.

@@ -6,7 +6,7 @@ use tongguan_language::{Language, text};
 use crate::values::spelling::normalize;
 
 /// The meaning of a column.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Column {
     Market,
     Item,
@@ -14,7 +14,9 @@ pub(super) enum Column {
     Amount,
     Currency,
     Base,
+    Kind,
     Body,
+    Drive,
     Per,
     Cars,
     Minimum,
@@ -27,8 +29,26 @@ pub(super) enum Column {
     QuoteCurrency,
     ValidUntil,
     BuyerNote,
-    /// The seller's own remarks, which nobody else reads.
+    /// The seller's own remarks, which change no price.
     Remark,
+}
+
+/// The kind of a row, as its column Kind states it.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum RowKind {
+    Cost,
+    /// A cost that the cars of its body or drive pay on top of the other rows.
+    Surcharge,
+    Insurance,
+    Total,
+    Duty,
+    Option,
+}
+
+impl RowKind {
+    pub(super) const fn is_added(self) -> bool {
+        matches!(self, Self::Cost | Self::Surcharge | Self::Insurance)
+    }
 }
 
 /// Each meaning with its words in English, Chinese and Russian. Messages name the first word of their language.
@@ -42,7 +62,9 @@ pub(super) const COLUMNS: Vocabulary<Column> = Vocabulary(&[
     (Column::Amount, ["Amount|Rate|Price|Unit price", "金额|金额或比例|单价|价格|运价|费率", "Сумма|Цена|Тариф|Ставка|Стоимость"]),
     (Column::Currency, ["Currency", "币种|货币", "Валюта"]),
     (Column::Base, ["Of|Base|Share of", "基数|计算基数", "База"]),
+    (Column::Kind, ["Kind", "类别|费用类别", "Вид"]),
     (Column::Body, ["Body|Body type|Vehicle type|Vehicle|For", "车型|车身类型|车辆类型|适用车型", "Кузов|Тип кузова|Тип ТС|Тип авто"]),
+    (Column::Drive, ["Drive|Powertrain|Fuel", "动力|动力类型|能源类型|燃料", "Двигатель|Тип двигателя|Топливо"]),
     (Column::Per, ["Per|Unit", "单位|计费单位|计价单位", "Единица|Ед. изм.|Единица измерения"]),
     (Column::Cars, ["Cars per container", "装载台数|每柜台数|装柜台数", "Авто в контейнере"]),
     (Column::Minimum, ["Minimum|Min|Minimum charge|At least", "最低收费|最低|最低金额", "Минимум|Мин|Не менее"]),
@@ -59,6 +81,16 @@ pub(super) const COLUMNS: Vocabulary<Column> = Vocabulary(&[
 ]);
 
 #[rustfmt::skip]
+pub(super) const KINDS: Vocabulary<RowKind> = Vocabulary(&[
+    (RowKind::Cost, ["cost|fee|margin", "费用|成本|利润", "расход|расходы|наценка"]),
+    (RowKind::Surcharge, ["surcharge", "附加费", "доплата|надбавка"]),
+    (RowKind::Insurance, ["insurance", "保险|保险费", "страховка|страхование"]),
+    (RowKind::Total, ["total|subtotal", "合计|小计|总计", "итог|итого"]),
+    (RowKind::Duty, ["duty|tax", "税费|关税", "пошлина|налог"]),
+    (RowKind::Option, ["option|optional|alternative", "可选|备选", "опция|вариант"]),
+]);
+
+#[rustfmt::skip]
 pub(super) const STAGES: Vocabulary<CostStage> = Vocabulary(&[
     (CostStage::China, ["China|in China|origin", "国内|中国|境内", "Китай|в Китае"]),
     (CostStage::Freight, ["freight|shipping|transport", "运输|运费|国际运输", "перевозка|фрахт|доставка"]),
@@ -69,8 +101,8 @@ pub(super) const STAGES: Vocabulary<CostStage> = Vocabulary(&[
 pub(super) const BASES: Vocabulary<CostBase> = Vocabulary(&[
     (CostBase::Purchase, ["purchase|purchase price|car|car price", "采购价|车价|收购价|收车价|进价", "закупка|закупочная цена"]),
     (CostBase::Cost, ["cost|costs", "成本|总成本", "себестоимость"]),
-    (CostBase::Fob, ["FOB|FOB price|sale price", "FOB|FOB价|离岸价|售价", "FOB|цена продажи"]),
-    (CostBase::Cif, ["CIF|CIF price", "CIF|CIF价|到岸价", "CIF"]),
+    (CostBase::Fob, ["FOB|FOB price|sale price|FOB value|cargo value|goods value|invoice value", "FOB|FOB价|离岸价|售价|货值|货物价值|发票金额", "FOB|цена продажи|стоимость груза|стоимости груза"]),
+    (CostBase::Cif, ["CIF|CIF price|CIF value", "CIF|CIF价|到岸价", "CIF"]),
     (CostBase::Charges, ["charges|import charges|state charges", "税费|进口税费", "платежи|платежи при ввозе"]),
 ]);
 
@@ -87,7 +119,7 @@ pub(super) const TRANSPORTS: Vocabulary<Transport> = Vocabulary(&[
     (Transport::Other, ["land|by land|road|truck|rail|air|multimodal", "陆运|公路|汽运|铁路|空运|多式联运", "суша|авто|автовоз|жд|авиа|мультимодальный"]),
 ]);
 
-/// Words for a line that counts in every market, or for every body.
+/// Words for a line that counts in every market, or for every body or drive.
 pub(super) const ALL_MARKETS: Vocabulary<()> =
     Vocabulary(&[((), ["all|any", "全部|所有|通用", "все|любая"])]);
 

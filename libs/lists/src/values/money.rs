@@ -214,7 +214,7 @@ pub(crate) fn is_above_usual_prices(amount: f64, currency: &str) -> bool {
     to_rough_dollars(amount, currency).is_some_and(|dollars| dollars > MAX_USUAL_DOLLARS)
 }
 
-fn to_rough_dollars(amount: f64, currency: &str) -> Option<f64> {
+pub(crate) fn to_rough_dollars(amount: f64, currency: &str) -> Option<f64> {
     let (_, per_dollar, _) = CURRENCIES.iter().find(|(code, ..)| *code == currency)?;
     Some(amount / per_dollar)
 }

@@ -3,10 +3,16 @@
 use std::sync::LazyLock;
 
 use regex::{Captures, Regex};
+use tongguan_language::{Language, text};
 use tongguan_rules::Fact;
+use tongguan_vocabulary::Vin;
 
+use crate::quotes::in_quotes;
 use crate::values::phrases::{compile, contains_any, normalise_case};
 use crate::values::written::clean_cell;
+
+/// Sellers round the price that they note.
+const TOLERANCE: f64 = 0.02;
 
 /// A number with the words around it that make it a price, or something else.
 static NUMBER: LazyLock<Regex> = LazyLock::new(|| {
@@ -22,7 +28,8 @@ static NUMBER: LazyLock<Regex> = LazyLock::new(|| {
             (?<groups> (?:\s[0-9]{3}(?-u:\b))+ )?
           | [一二两三四五六七八九十百点壹贰叁肆伍陆柒捌玖拾佰]+[万萬][零一二两三四五六七八九十百千壹贰叁肆伍陆柒捌玖拾佰仟]* )
         (?: (?<myriads> \ ?[万萬](?:[0-9]+千?)? | w[0-9]*(?-u:\b) ) | (?<thousands> k(?-u:\b) | \ ?тыс[а-я]*\.? ) )?
-        (?: (?<measure> \ ?(?:多?公里|千米|км|(?:km|kms|mi|miles|cc|ml|kg|kw|kwh|hp|ps|mm)(?-u:\b)) | [款年座] | 收[藏官] | [lt](?-u:\b) )
+        (?: (?<measure> \ ?(?:多?公里(?<few>数?[很超极]?[少低])?|千米|км|(?:km|kms|mi|miles|cc|ml|kg|kw|kwh|hp|ps|mm)(?-u:\b)) | [款年座] | 千瓦 | 千克 | 收[藏官] | [lt](?-u:\b) )
+          | (?<scale> \ ?[百千佰仟][元块]? )
           | (?<currency> 元?收的? | [元块$€₽¥￥] | \ [$€₽](?:$|[\ ,]) | \ ?(?:美元|美金|人民币|юан[а-я]*|руб[а-я]*|долл[а-я]*|(?:cny|rmb|yuan|usd|eur|rub)(?-u:\b)) ) )?",
     )
 });
@@ -31,8 +38,9 @@ static NUMBER: LazyLock<Regex> = LazyLock::new(|| {
 pub fn remove_prices_from_title(title: &str, read_fact: impl Fn(Fact) -> Option<f64>) -> String {
     let prices: Vec<f64> = [Fact::PurchasePrice, Fact::Price]
         .into_iter()
-        .filter_map(read_fact)
+        .filter_map(&read_fact)
         .collect();
+    let mileage = read_fact(Fact::OdometerKm);
     let title = clean_cell(title);
 
     let mut cleaned = String::new();
@@ -50,11 +58,12 @@ pub fn remove_prices_from_title(title: &str, read_fact: impl Fn(Fact) -> Option<
         let end = number
             .name("measure")
             .map_or(whole.end(), |measure| measure.start());
-        let kept_until = if is_price(&number, &prices) {
-            whole.start()
-        } else {
-            end
-        };
+        let kept_until =
+            if is_price(&number, &prices) || is_price_before_measure(&number, &prices, mileage) {
+                whole.start()
+            } else {
+                end
+            };
         cleaned += &title[position..kept_until];
         position = end;
     }
@@ -71,6 +80,39 @@ pub fn remove_prices_from_title(title: &str, read_fact: impl Fn(Fact) -> Option<
         .to_owned()
 }
 
+/// A warning if the key of a car shows its purchase price. The key must stay, because programs find their cars by it.
+pub fn warn_of_price_in_key(
+    key: &str,
+    read_fact: impl Fn(Fact) -> Option<f64>,
+    language: Language,
+) -> Option<String> {
+    let price = read_fact(Fact::PurchasePrice)
+        .or(read_fact(Fact::Price))
+        .filter(|price| *price > 0.0)?;
+    // A car without a key of its own has its line or its VIN.
+    if key.starts_with("line ") || key.parse::<Vin>().is_ok() {
+        return None;
+    }
+
+    let shows_price = NUMBER.captures_iter(&clean_cell(key)).any(|number| {
+        let Some(digits) = number.name("digits").map(|digits| digits.as_str()) else {
+            return true;
+        };
+        let has_unit = ["myriads", "thousands", "scale"]
+            .iter()
+            .any(|part| number.name(part).is_some());
+
+        if has_unit || digits.contains(['.', ',']) {
+            spells_price(digits, false, price) || is_price_in_any_unit(digits, price)
+        } else {
+            // Among running numbers, some are always near a price.
+            digits.contains(&price.to_string())
+                || digits.len() > 2 && digits == (price / 100.0).to_string()
+        }
+    });
+    shows_price.then(|| text!(language, "costs-doubt-key", key = in_quotes(key, language)))
+}
+
 /// True if a title may name a purchase price, which no answer should repeat.
 pub(crate) fn mentions_purchase(title: &str) -> bool {
     const WORDS: &str = "收车|收购|收价|采购|进货|进价|购入|买入|拿车|成本|底价|purchase|cost|paid|bought|закуп|себестоим|куплен";
@@ -80,7 +122,8 @@ pub(crate) fn mentions_purchase(title: &str) -> bool {
 
 fn is_price(number: &Captures<'_>, prices: &[f64]) -> bool {
     let has = |part: &str| number.name(part).is_some();
-    if has("measure") && !has("label") && !has("sign") {
+    // 公里少 means "low mileage", and is no unit of the number before it.
+    if has("measure") && !has("few") && !has("label") && !has("sign") {
         let digits = number.name("digits").map_or("", |digits| digits.as_str());
         return prices
             .iter()
@@ -95,6 +138,13 @@ fn is_price(number: &Captures<'_>, prices: &[f64]) -> bool {
     }
 
     let digits = &number["digits"];
+    if has("scale")
+        && prices
+            .iter()
+            .any(|price| is_price_in_any_unit(digits, *price))
+    {
+        return true;
+    }
     let with_groups = [
         digits,
         number.name("groups").map_or("", |groups| groups.as_str()),
@@ -108,11 +158,26 @@ fn is_price(number: &Captures<'_>, prices: &[f64]) -> bool {
     })
 }
 
+/// True for a price in ten thousands that only seems to be the mileage, as in "6.1万 公里数实表".
+fn is_price_before_measure(number: &Captures<'_>, prices: &[f64], mileage: Option<f64>) -> bool {
+    let Some(digits) = number.name("myriads").and(number.name("digits")) else {
+        return false;
+    };
+    let is_near = |amount: f64| is_price_in_any_unit(digits.as_str(), amount);
+
+    prices.iter().copied().any(is_near) && !mileage.is_some_and(is_near)
+}
+
+/// True if the digits are near this price in hundreds, thousands or ten thousands.
+fn is_price_in_any_unit(digits: &str, price: f64) -> bool {
+    let number: f64 = digits.parse().unwrap_or_default();
+    [100.0, 1_000.0, 10_000.0]
+        .iter()
+        .any(|unit| (number * unit - price).abs() < TOLERANCE * price)
+}
+
 /// True if the digits are near this price: whole, or with decimals in thousands or ten thousands.
 fn spells_price(digits: &str, counts_thousands: bool, price: f64) -> bool {
-    /// Sellers round the price that they note.
-    const TOLERANCE: f64 = 0.02;
-
     let is_near = |amount: f64| (amount - price).abs() < TOLERANCE * price;
     let whole = digits.replace(|mark: char| !mark.is_ascii_digit(), "");
     let decimal = digits.replace(',', ".").parse::<f64>().unwrap_or_default();
@@ -141,7 +206,7 @@ mod tests {
     #[test]
     fn title_loses_a_price_in_any_spelling() {
         let spellings = "7.6万|¥76,000|76000元|收车价58765|进价：5.5|58765|58,765|58 765|58.765|58,765.00|５８７６５|5.8765|5.88|5.9w|5万8|\
-            58.8k|8300 $|cost ~8300|59000|(cost 8,300 USD)|RMB58765|закупка 58 765 юаней|五万八千七百六十五|【成本5.9万元】";
+            588百|58.8千|59千元|58.8k|8300 $|cost ~8300|59000|(cost 8,300 USD)|RMB58765|закупка 58 765 юаней|五万八千七百六十五|【成本5.9万元】";
 
         for price in spellings.split('|') {
             assert_eq!(
@@ -156,10 +221,26 @@ mod tests {
     fn price_before_a_measure_is_removed_too() {
         for (title, expected) in [
             ("远行 收车价5.9万 公里数少", "远行 公里数少"),
+            ("远行 5.9万 公里少", "远行 公里少"),
             ("Acme cost 58765 150 hp", "Acme 150 hp"),
             ("Acme 58765年底清仓", "Acme 年底清仓"),
         ] {
             assert_eq!(clean(title), expected);
+        }
+    }
+
+    #[test]
+    fn key_with_the_purchase_price_gets_a_warning() {
+        for (key, shows_price) in [
+            ("B7-58700", true),
+            ("B7-5.87w", true),
+            ("B587", true),
+            ("B7-58701", false),
+            ("line 587", false),
+        ] {
+            let warning = warn_of_price_in_key(key, |_| Some(58_700.0), Language::English);
+
+            assert_eq!(warning.is_some(), shows_price, "{key}");
         }
     }
 

@@ -197,6 +197,8 @@ pub const MONEY: Quantity = Quantity {
 };
 /// Money in any currency. A unit is a multiple, a currency, or both, as in 万美元.
 pub(crate) const AMOUNT: Quantity = Quantity {
+    // The most that a currency has.
+    decimals: 3,
     maximum: 1e12,
     units: &[
         ("cny", 1.0),

@@ -192,40 +192,192 @@ const SHIPPED: &str =
     "项目,阶段,单价,单位\nmargin,China,4000元,台\nRoRo,freight,$900\nbroker,destination,$200";
 
 #[test]
-fn duty_total_alternative_or_unclear_unit_is_never_just_added() {
+fn certain_double_counting_or_an_unreadable_unit_is_refused() {
     for (row, fault) in [
-        (
-            "Таможенные платежи (оценка),destination,$900",
-            "state charge",
-        ),
-        ("关税及代理费,destination,$900", "state charge"),
-        ("Import duty 5%,freight,$900", "state charge"),
+        ("Таможенные платежи,destination,$900", "state charge"),
+        ("关税及增值税,destination,$900", "state charge"),
+        ("Import duty 5%,destination,$900", "state charge"),
         ("Total shipping,freight,$900", "is a total"),
         ("运费合计,freight,$900", "is a total"),
-        ("CIF Poti,freight,$900", "is a total"),
+        ("DAP Poti,destination,$1100", "is a total"),
         ("Итого расходов,destination,$900", "is a total"),
-        ("Таможня,destination,$900", "state charge"),
-        ("RoRo over 5 m,freight,$900", "alternative"),
-        ("集装箱海运费(一柜三台),freight,$900", "alternative"),
-        ("EV surcharge,freight,$900", "an option"),
-        ("lashing per CBM,freight,$900", "no number of cars"),
-        ("Место в контейнере на 3 авто,freight,$900", "how many cars"),
-        (
-            "40HQ to Poti (3 cars),freight,$900",
-            "alternative to line 3",
-        ),
+        ("Grand total,destination,$5", "is a total"),
         ("CIF price,freight,$900", "is a total"),
-        ("Container freight,freight,$900", "alternative to line 3"),
-        ("Option B: via Poti,freight,$900", "an option"),
-        ("lashing 40HQ,freight,$900", "how many cars"),
-        ("loading (8 cars),freight,$900", "how many cars"),
         ("loading,freight,$900,3-4 cars", "how many cars"),
         ("loading,freight,$900/car,4", "differs from the number"),
         ("loading,freight,$90/cbm", "no number of cars"),
-        ("pickup surcharge,freight,$90", "column Body"),
     ] {
         assert_faults(format!("{SHIPPED}\n{row}").as_bytes(), &[(5, fault)]);
     }
+}
+
+fn check(sheet: String) -> CheckedCostSheet {
+    CheckedCostSheet::from_text(sheet, Language::English).unwrap()
+}
+
+#[test]
+fn doubt_names_row_amounts_and_the_column_that_ends_it() {
+    for (row, amounts, column, cell) in [
+        (
+            "Таможенные платежи (оценка),destination,$600,,",
+            ["600 USD", " 0"],
+            "Kind",
+            "duty",
+        ),
+        (
+            "关税及代理费,destination,$600,,",
+            ["600 USD", " 0"],
+            "Kind",
+            "cost",
+        ),
+        (
+            "Таможня,destination,$600,,",
+            ["600 USD", " 0"],
+            "Kind",
+            "cost",
+        ),
+        (
+            "CIF Poti,freight,$600,,",
+            ["600 USD", " 0"],
+            "Kind",
+            "total",
+        ),
+        (
+            "Option B: via Poti,freight,$600,,",
+            ["600 USD", " 0"],
+            "Kind",
+            "option",
+        ),
+        (
+            "RoRo over 5 m,freight,$600,,",
+            ["900 USD", "600 USD"],
+            "Kind",
+            "option",
+        ),
+        (
+            "Container to Poti,freight,$600,,",
+            ["900 USD", "600 USD"],
+            "Kind",
+            "option",
+        ),
+        (
+            "rail freight,freight,$600,,",
+            ["900 USD", "600 USD"],
+            "Kind",
+            "cost",
+        ),
+        (
+            "装箱费(一柜三台),China,$600,,",
+            ["200 USD", "600 USD"],
+            "Per",
+            "3",
+        ),
+        (
+            "Место в контейнере на 3 авто,China,$600,,",
+            ["600 USD", "200 USD"],
+            "Per",
+            "1 авто",
+        ),
+        (
+            "lashing 40HQ,China,$600,,",
+            ["600 USD", "150 USD"],
+            "Per",
+            "car",
+        ),
+        (
+            "lashing per CBM,freight,$600,,",
+            ["600 USD", "1200 USD"],
+            "Per",
+            "1 car",
+        ),
+        (
+            "板车,China,600元/车,,一车装6台",
+            ["600 CNY", "100 CNY"],
+            "Per",
+            "6台",
+        ),
+        (
+            "单证费,China,600元/票,,",
+            ["600 CNY", "150 CNY"],
+            "Per",
+            "1台",
+        ),
+        (
+            "保险,freight,0.1%,货值,最低60美元，按实结算",
+            ["0.1% × FOB", "60美元"],
+            "Minimum",
+            "$60",
+        ),
+        (
+            "insurance (min 60),freight,0.1%,CIF,",
+            ["0.1% × CIF", "60"],
+            "Minimum",
+            "0",
+        ),
+        (
+            "EV surcharge,freight,$600,,",
+            ["600 USD", " 0"],
+            "Drive",
+            "electric",
+        ),
+        (
+            "pickup surcharge,freight,$600,,",
+            ["600 USD", " 0"],
+            "Body",
+            "pickup",
+        ),
+        (
+            "SUV surcharge,freight,$600,,",
+            ["600 USD", " 0"],
+            "Body",
+            "SUV",
+        ),
+        (
+            "RoRo SUV,freight,$600,,",
+            ["600 USD", "900 USD"],
+            "Body",
+            "SUV",
+        ),
+        ("轿车整备费,China,$600,,", ["600 USD", " 0"], "Body", "全部"),
+        (
+            "lashing,freight,$80000,,",
+            ["80000 USD", "unusually much"],
+            "Per",
+            "40",
+        ),
+    ] {
+        let sheet = format!(
+            "Item,Stage,Amount,Of,Remark,{column}\nmargin,China,4000元\nRoRo,freight,$900\n{row}"
+        );
+
+        let settled = check(format!("{sheet},{cell}")).warnings;
+        let warnings = check(sheet).warnings;
+
+        assert_eq!(warnings.len(), 1, "{row}: {warnings:?}");
+        for part in [
+            "line 4: ",
+            amounts[0],
+            amounts[1],
+            &format!("column {column}"),
+        ] {
+            assert!(warnings[0].contains(part), "{part}: {warnings:?}");
+        }
+        assert!(settled.is_empty(), "{settled:?}");
+    }
+}
+
+#[test]
+fn kind_decides_whatever_the_name_says() {
+    let sheet = "Item,Stage,Amount,Kind\nTotal,China,$500,cost\nVAT,destination,$9,cost\nall of it,,$509,total\nwax,China,$20,option";
+
+    let checked = check(sheet.to_owned());
+
+    let names: Vec<_> = checked.sheet.routes[0]
+        .lines
+        .iter()
+        .map(|line| &line.name)
+        .collect();
+    assert_eq!(names, ["Total", "VAT"]);
 }
 
 #[test]
@@ -236,6 +388,7 @@ fn ordinary_cost_with_a_word_of_a_duty_or_a_body_is_read() {
         "customs clearance,destination,$90",
         "VAT on the invoice,China,$90",
         "pickup from the dealer,China,$90",
+        "燃油附加费,freight,$90",
         "trucking,freight,$90",
         "轿车托运,China,$90",
         "СБКТС (в т.ч. НДС),destination,$90",
@@ -243,9 +396,10 @@ fn ordinary_cost_with_a_word_of_a_duty_or_a_body_is_read() {
         "total loss insurance,freight,$90",
         "rail from Poti,freight,$90",
     ] {
-        let sheet = read(format!("{SHIPPED}\n{row}").as_bytes()).unwrap();
+        let checked = check(format!("{SHIPPED}\n{row}"));
 
-        assert_eq!(sheet.routes[0].lines[3].choice, None, "{row}");
+        assert!(checked.warnings.is_empty(), "{:?}", checked.warnings);
+        assert_eq!(checked.sheet.routes[0].lines[3].choice, None, "{row}");
     }
 }
 

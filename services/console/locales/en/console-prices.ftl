@@ -9,3 +9,4 @@ costs-submit = Show the prices
 costs-refused = These faults stand in the way of the prices. Correct them, and choose the cost sheet again.
 costs-buyer-workbook = Workbook for the buyer
 costs-seller-workbook = Workbook with purchase price and margin
+costs-warnings = For you only: check these points before you send a price. The buyer's workbook and the answers to send do not have them.

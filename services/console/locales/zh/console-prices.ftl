@@ -9,3 +9,4 @@ costs-submit = 查看报价
 costs-refused = 以下问题导致无法报价。请修改后重新选择成本表。
 costs-buyer-workbook = 给买家的报价表
 costs-seller-workbook = 含采购价和利润的表格
+costs-warnings = 仅供您查看：发出报价前请核对以下各项。给买家的报价表和答复中不含这些提示。

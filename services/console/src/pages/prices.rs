@@ -8,7 +8,7 @@ use bytes::Bytes;
 use http::StatusCode;
 use tongguan_answer::{MarketAnswer, describe_price, format_message, list_caveats};
 use tongguan_api::common::v1::CostSheet;
-use tongguan_api::gateway::v1::PriceReadinessResultsRequest;
+use tongguan_api::gateway::v1::{PriceReadinessResultsRequest, ReadinessRow};
 use tongguan_language::Language;
 
 use super::list::{PAGE_SIZE, WORKBOOK_TYPE};
@@ -80,6 +80,8 @@ struct PricesPage<'a> {
     costs: CostSheetFile,
     /// Why the sheet was refused.
     faults: Vec<String>,
+    /// The doubts about the sheet, and about the keys of this page's cars.
+    warnings: Vec<String>,
     /// True if the cars are still being checked.
     is_waiting: bool,
     page: usize,
@@ -102,6 +104,7 @@ impl<'a> PricesPage<'a> {
             total: readiness_job.rows as usize,
             costs: CostSheetFile::default(),
             faults: Vec::new(),
+            warnings: Vec::new(),
             is_waiting: false,
             page: 0,
             cars: Vec::new(),
@@ -171,7 +174,7 @@ pub(super) async fn receive_cost_sheet(
     }
 }
 
-/// Shows one page of a list's cars as their buyer may see them.
+/// Shows one page of a list's cars as their buyer may see them, below the warnings for the seller.
 pub(super) async fn show_prices(
     context: &PageContext,
     job: &str,
@@ -189,6 +192,8 @@ pub(super) async fn show_prices(
         job: job.to_owned(),
         costs: Some(CostSheet {
             file: costs.0.clone(),
+            // Only the seller's view has the warnings.
+            seller: true,
             ..CostSheet::default()
         }),
         language: language.code().to_owned(),
@@ -198,7 +203,10 @@ pub(super) async fn show_prices(
     page.costs = costs;
 
     let mut cars = Vec::new();
-    let add_car = |row| {
+    let add_car = |mut row: ReadinessRow| {
+        if let Some(readiness) = &mut row.readiness {
+            page.warnings.append(&mut readiness.cost_warnings);
+        }
         cars.push(ListedCar::from_row(row, language));
         true
     };
@@ -220,7 +228,7 @@ async fn download_workbook(
         ..PricesPage::open(context, job).await?
     };
     let name = if is_for_seller {
-        "tongguan-answers.xlsx"
+        "tongguan-internal-costs-and-margins.xlsx"
     } else {
         "tongguan-prices.xlsx"
     };

@@ -28,5 +28,6 @@ pub(super) async fn read_pricing(
     Ok(Some(Arc::new(Pricing {
         sheet: checked.sheet,
         view: PriceView::of(seller),
+        warnings: checked.warnings,
     })))
 }

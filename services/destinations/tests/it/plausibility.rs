@@ -124,6 +124,13 @@ fn price_far_from_like_cars_is_noted_and_kept() {
 }
 
 #[test]
+fn modest_car_at_a_luxury_price_is_questioned_without_like_cars() {
+    let cars = read_rows("Acme Swift,sedan,1498,113,680000,2023");
+
+    assert_warns(&cars[0].facts, "Check the price");
+}
+
+#[test]
 fn unusual_but_real_kinds_of_vehicle_get_no_warning() {
     let cars = read_rows(
         "Acme Mini EV,hatchback,,27,18000,2022\nAcme GT 2.0T,coupe,1991,421,520000,2022\nAcme Max 1.5T PHEV,SUV,1499,680,300000,2022\n\

@@ -9,7 +9,7 @@ use tongguan_answer::{
 };
 use tongguan_api::common::v1::PriceGap;
 use tongguan_destinations::embedded_catalogue;
-use tongguan_lists::parse_cost_sheet;
+use tongguan_lists::CheckedCostSheet;
 use tongguan_rules::Facts;
 
 const TODAY: Date = date!(2026 - 10 - 01);
@@ -34,8 +34,10 @@ fn price_saloon(sheet: &str, view: PriceView, markets: &[&str], changes: &Value)
     facts.extend(changes.as_object().unwrap().clone());
     facts.retain(|_, value| !value.is_null());
 
+    let checked = CheckedCostSheet::from_text(sheet.to_owned(), Language::English).unwrap();
     let pricing = Pricing {
-        sheet: parse_cost_sheet(sheet, Language::English).unwrap(),
+        sheet: checked.sheet,
+        warnings: checked.warnings,
         view,
     };
     let markets: Vec<String> = markets.iter().map(ToString::to_string).collect();
@@ -282,7 +284,8 @@ fn price_to_dubai(sheet: &str, changes: &Value) -> CarAnswer {
 
 /// The freight in US dollars by these rows; empty if there is none.
 fn freight_by(rows: &str, changes: &Value) -> String {
-    let sheet = format!("Item,Stage,Amount,Of,Per,Body,Minimum\nnothing,China,0 CNY\n{rows}");
+    let sheet =
+        format!("Item,Stage,Amount,Of,Per,Body,Minimum,Drive,Kind\nnothing,China,0 CNY\n{rows}");
     first_price(&price_to_dubai(&sheet, changes))
         .freight
         .clone()
@@ -325,11 +328,15 @@ fn car_pays_only_the_rate_of_its_body() {
         ),
         (
             "ship,freight,$900\nSUV surcharge,freight,$200",
-            ["900", "1100", "900", ""],
+            ["900", "1100", "900", "1100"],
         ),
         (
             "паром легковой,freight,$900\nпаром грузовик,freight,$4100",
             ["900"; 4],
+        ),
+        (
+            "ship,freight,$900\nlashing,freight,$50,,,SUV,,,surcharge",
+            ["900", "950", "900", ""],
         ),
         ("truck to Dubai,freight,$900", ["900"; 4]),
     ] {
@@ -352,6 +359,7 @@ fn containers_units_and_minimums_give_the_amount_for_one_car() {
         ("海运费(一装三),freight,$3600,,项", "1200"),
         ("ship (insurance included),freight,$1200", "1200"),
         ("ship,freight,$1200\ninsurance,freight,1%,FOB*110%", "1310"),
+        ("ship,freight,$1200,,票\n保险,freight,货值的0.3%", "1230"),
         ("笼车,freight,8400元/台", "1200"),
         ("笼车,freight,8400,,元/台", "1200"),
         ("ship,freight,$1200,,台\n保险,freight,3‰,FOB", "1230"),
@@ -427,4 +435,92 @@ fn price_is_not_charged_again_for_what_its_incoterm_includes() {
             term == "DDP"
         );
     }
+}
+
+#[test]
+fn car_pays_only_the_rows_of_its_drive() {
+    let cars = [
+        json!({ "vehicle.body": "sedan" }),
+        json!({ "vehicle.body": "sedan", "vehicle.powertrain": "PHEV" }),
+        json!({ "vehicle.body": "suv", "vehicle.fuel": "electric", "vehicle.engine_cc": null }),
+        json!({ "vehicle.body": "sedan", "vehicle.fuel": null, "vehicle.engine_cc": null }),
+    ];
+
+    for (rows, expected) in [
+        (
+            "ship,freight,$900\nbattery report,freight,$80,,,,,electric",
+            ["900", "900", "980", ""],
+        ),
+        (
+            "海运费,freight,$900\n新能源海运费,freight,$1300,,,,,新能源",
+            ["900", "1300", "1300", ""],
+        ),
+        (
+            "ship,freight,$900,,,,,petrol\nship,freight,$1300,,,,,EV",
+            ["900", "", "1300", ""],
+        ),
+        (
+            "ship,freight,$900\nEV surcharge,freight,$80,,,,,EV\nSUV surcharge,freight,$5",
+            ["900", "900", "985", ""],
+        ),
+        (
+            "ship,freight,$900\nship,freight,$1300,,,,,EV\nship,freight,$1100,,,SUV",
+            ["900", "900", "", ""],
+        ),
+    ] {
+        assert_eq!(
+            cars.each_ref().map(|car| freight_by(rows, car)),
+            expected,
+            "{rows}"
+        );
+    }
+}
+
+const SALE_PRICES: &str = "Item,Stage,Amount\nnothing,China,0 CNY\nship,freight,$900";
+
+#[test]
+fn price_with_freight_for_two_markets_asks_to_which_it_is_paid() {
+    let asks = |markets: &[&str], destination: Option<&str>| -> Vec<bool> {
+        let changes = json!({ "trip.incoterm": "CIF", "trip.destination": destination });
+        let answer = price_saloon(SALE_PRICES, PriceView::Buyer, markets, &changes);
+        answer
+            .markets
+            .iter()
+            .map(|market| {
+                market
+                    .line
+                    .contains("To which market is the freight of this CIF")
+            })
+            .collect()
+    };
+
+    assert_eq!(asks(&["AE", "RU"], None), [true, true]);
+    assert_eq!(asks(&["AE", "RU"], Some("AE")), [false, true]);
+    assert_eq!(asks(&["AE"], None), [false]);
+}
+
+#[test]
+fn duty_paid_price_below_its_charges_is_called_too_low() {
+    let answer = price_saloon(
+        SALE_PRICES,
+        PriceView::Buyer,
+        &["RU"],
+        &json!({ "trip.incoterm": "DDP" }),
+    );
+
+    assert_eq!(first_price(&answer).landed, None);
+    assert!(
+        answer.markets[0].line.contains("the DDP price is too low"),
+        "{answer:?}"
+    );
+}
+
+#[test]
+fn price_keeps_the_three_decimals_of_its_currency() {
+    let in_dinars = json!({ "trip.price": 3_100.375, "trip.currency": "KWD", "trip.exchange_rates": "KWD/USD=3.25" });
+
+    let answer = price_saloon(SALE_PRICES, PriceView::Seller, &["AE"], &in_dinars);
+
+    let costs = format_for_seller(&answer, Language::English);
+    assert!(costs.contains("3,100.375 KWD"), "{costs}");
 }

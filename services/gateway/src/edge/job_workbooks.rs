@@ -98,11 +98,14 @@ pub(super) async fn serve_workbook(
     let permit = WORKBOOK_PERMITS.acquire().await;
     let mut results = stream_rows(routes, &parts, request, language).await?;
     let mut workbook = AnswersWorkbook::new(language, price_view, usize::MAX);
-    while let Some(row) = results.next().await {
-        workbook.add(result_row_to_workbook_row(row?))?;
+    let mut notes = list.notes;
+    while let Some(mut row) = results.next().await.transpose()? {
+        if let Some(readiness) = &mut row.readiness {
+            notes.append(&mut readiness.cost_warnings);
+        }
+        workbook.add(result_row_to_workbook_row(row))?;
     }
 
-    let mut notes = list.notes;
     // A job that has ended with unchecked rows was cancelled.
     if job.rows_done < job.rows {
         notes.insert(0, text!(language, "gateway-job-cancelled").to_owned());
@@ -121,7 +124,8 @@ pub(super) async fn serve_workbook(
 
     let disposition = match price_view {
         Some(PriceView::Buyer) => "attachment; filename=\"prices.xlsx\"",
-        _ => "attachment; filename=\"answers.xlsx\"",
+        Some(PriceView::Seller) => "attachment; filename=\"internal-costs-and-margins.xlsx\"",
+        None => "attachment; filename=\"answers.xlsx\"",
     };
     let response = response_with_content_type(WORKBOOK_TYPE, Body::new(Full::from(bytes)));
     let response = with_header(response, header::CONTENT_DISPOSITION, disposition);

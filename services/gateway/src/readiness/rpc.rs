@@ -46,10 +46,11 @@ impl ExportReadiness for ReadinessHandlers {
         let query = wire::parse_check_request(request, language)?;
 
         let options = query.options;
+        let costs = prices::check_cost_sheet(costs, options.language).await?;
         let service = self
             .service
             .for_exporter(caller.own_exporter_code())
-            .with_costs(prices::check_cost_sheet(costs, options.language).await?);
+            .with_costs(costs.sheet);
         let readiness = service
             .check_car(
                 &caller.tenant,
@@ -65,6 +66,7 @@ impl ExportReadiness for ReadinessHandlers {
         if options.short {
             response = wire::to_short_readiness(response);
         }
+        response.cost_warnings = costs.warnings;
         Ok(Response::new(response))
     }
 
@@ -81,10 +83,11 @@ impl ExportReadiness for ReadinessHandlers {
         let query = wire::parse_stream_request(request, language)?;
 
         let options = query.options;
+        let mut costs = prices::check_cost_sheet(costs, options.language).await?;
         let service = self
             .service
             .for_exporter(caller.own_exporter_code())
-            .with_costs(prices::check_cost_sheet(costs, options.language).await?);
+            .with_costs(costs.sheet);
         let answers = service.check_cars(
             caller.tenant.clone(),
             query.cars,
@@ -98,7 +101,9 @@ impl ExportReadiness for ReadinessHandlers {
             if options.short {
                 row.readiness = row.readiness.map(wire::to_short_readiness);
             }
-            Ok(wire::replace_oversized_row_with_error(row))
+            row = wire::replace_oversized_row_with_error(row);
+            prices::add_cost_warnings(&mut row, costs.warnings.drain(..));
+            Ok(row)
         });
         Ok(Response::new(rows.boxed()))
     }
@@ -209,7 +214,7 @@ impl ExportReadiness for ReadinessHandlers {
                 .await?;
         }
         let reader = self.jobs.open_result_reader(&caller, options.job).await?;
-        Ok(results::stream_results(reader, options))
+        Ok(results::stream_results(reader, options, Vec::new()))
     }
 
     type PriceReadinessResultsStream = ResponseStream<pb::ReadinessRow>;
@@ -235,7 +240,11 @@ impl ExportReadiness for ReadinessHandlers {
             .await?;
         // The job may have ended during the wait.
         let reader = self.jobs.open_result_reader(&caller, options.job).await?;
-        Ok(results::stream_results(reader.with_costs(costs), options))
+        Ok(results::stream_results(
+            reader.with_costs(costs.sheet),
+            options,
+            costs.warnings,
+        ))
     }
 
     async fn retry_readiness_job(

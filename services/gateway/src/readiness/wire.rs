@@ -341,6 +341,7 @@ pub(crate) fn encode_readiness(result: CarReadiness) -> pb::Readiness {
         check_time: Some(wire::timestamp(result.checked)),
         assumptions: result.assumptions,
         answer: Some(result.answer),
+        cost_warnings: Vec::new(),
     }
 }
 

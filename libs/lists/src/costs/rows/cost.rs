@@ -6,7 +6,7 @@ use tongguan_language::{Language, text};
 use super::{RowReader, Stated};
 use crate::costs::amount::{WrittenAmount, WrittenCurrency, parse_amount, parse_currency};
 use crate::costs::faults::SheetCell;
-use crate::costs::rate::{Sharing, names_other_measure, split_off_minimum, split_off_unit};
+use crate::costs::rate::{Sharing, split_off_base, split_off_minimum, split_off_unit};
 use crate::costs::words::{BASES, Column};
 
 const SHARE_SIGNS: [char; 3] = ['%', '％', '‰'];
@@ -19,13 +19,13 @@ impl<'a> RowReader<'a, '_> {
             .filter_map(|column| self.cell(column))
             .find(|cell| is_share_sign(cell.text));
         let amount = self.require(Column::Amount, |text, language| {
-            let (amount, _) = split_off_unit(split_off_minimum(text).0);
+            let (amount, _) = split_amount(text);
             match sign.filter(|_| !amount.ends_with(SHARE_SIGNS)) {
                 Some(sign) => parse_amount(&[amount, sign.text].concat(), language),
                 None => parse_amount(amount, language),
             }
         });
-        let base = self.read(Column::Base, parse_base);
+        let base = self.read_base();
         let currency = self.read_currency();
 
         match amount? {
@@ -39,14 +39,33 @@ impl<'a> RowReader<'a, '_> {
                 )
             }
             (cell, WrittenAmount::Sum(amount, written)) => {
-                let cars = self.count_cars();
+                let count = self.count_cars();
                 let sum = self.read_sum(cell, amount, written, currency)?;
+                self.warn_of_other_count(sum, count?);
                 Some(Cost::Fixed(Money {
-                    amount: sum.amount / Decimal::from(cars?),
+                    amount: sum.amount / Decimal::from(count?.cars),
                     ..sum
                 }))
             }
         }
+    }
+
+    /// The base of a share as it is written, in its own column or beside the amount.
+    fn find_base(&self) -> Option<Stated<'a, &'a str>> {
+        self.cell(Column::Base)
+            .map(|cell| (cell, cell.text))
+            .or_else(|| {
+                let cell = self.cell(Column::Amount)?;
+                Some((cell, split_amount(cell.text).1?))
+            })
+    }
+
+    fn read_base(&mut self) -> Option<Stated<'a, (CostBase, Decimal)>> {
+        let (cell, text) = self.find_base()?;
+        Some((
+            cell,
+            self.faults.check(cell, parse_base(text, self.language))?,
+        ))
     }
 
     /// The currency in its own column, or in a unit such as 元/台.
@@ -61,77 +80,38 @@ impl<'a> RowReader<'a, '_> {
         }
     }
 
-    /// The unit that a cell states, alone or after an amount or a currency.
-    fn find_unit(&self, column: Column) -> Option<Stated<'a, &'a str>> {
-        let cell = self.cell(column)?;
-        let (before, unit) = split_off_unit(split_off_minimum(cell.text).0);
-
-        let is_only_unit = matches!(column, Column::Per | Column::Cars)
-            && parse_currency(before, self.language).is_err();
-        Some((cell, if is_only_unit { cell.text } else { unit? }))
-    }
-
-    /// The number of cars that share a sum. A unit beats the name of the cost, which may only describe the container.
-    fn count_cars(&mut self) -> Option<u32> {
-        let language = self.language;
-
-        let mut count = None;
-        let mut open_cell = None;
-        for column in [Column::Amount, Column::Currency, Column::Per, Column::Cars] {
-            let Some((cell, unit)) = self.find_unit(column) else {
-                continue;
-            };
-            match Sharing::from_unit(unit) {
-                Some(Sharing::Piece) => {}
-                Some(Sharing::Open) => open_cell = Some(cell),
-                Some(Sharing::Cars(cars)) if *count.get_or_insert(cars) == cars => {}
-                Some(Sharing::Cars(_)) => {
-                    return self.refuse(cell, text!(language, "costs-fault-other-count"));
-                }
-                None => return self.refuse(cell, text!(language, "costs-fault-no-unit")),
-            }
-        }
-
-        let name = self.cell(Column::Item)?;
-        match (count, Sharing::from_name(name.text), open_cell) {
-            (None, ..) if names_other_measure(name.text) => {
-                self.refuse(name, text!(language, "costs-fault-no-unit"))
-            }
-            (Some(2..), Some(Sharing::Cars(1)), _) => {
-                self.refuse(name, text!(language, "costs-fault-other-count"))
-            }
-            (Some(cars), ..) | (None, Some(Sharing::Cars(cars)), _) => Some(cars),
-            (None, None, None) => Some(1),
-            (.., cell) => self.refuse(
-                cell.unwrap_or(name),
-                text!(language, "costs-fault-how-many-cars"),
-            ),
-        }
-    }
-
     /// The minimum for one car: in its own column, beside the amount, or in the name of a share.
     pub(super) fn read_minimum(&mut self, cost: Option<Cost>) -> Option<Money> {
         let beside = |column| {
             let cell = self.cell(column)?;
             Some((cell, split_off_minimum(cell.text).1?))
         };
-        let (cell, text) = self
+        let stated = self
             .cell(Column::Minimum)
             .map(|cell| (cell, cell.text))
-            .or_else(|| beside(Column::Amount))
-            .or_else(|| {
-                beside(Column::Item).filter(|_| matches!(cost, Some(Cost::Share { .. })))
-            })?;
+            .or_else(|| beside(Column::Amount));
+        let (cell, text) = stated.or_else(|| {
+            beside(Column::Item).filter(|_| matches!(cost, Some(Cost::Share { .. })))
+        })?;
 
-        let (of_row, cars) = match cost? {
-            Cost::Fixed(sum) => (Some(sum.currency), self.count_cars()?),
+        let (of_row, cars_of_row) = match cost? {
+            Cost::Fixed(sum) => (Some(sum.currency), self.count_cars()?.cars),
             Cost::Share { .. } => (self.read_currency(), 1),
         };
         let (sum, unit) = split_off_unit(text);
+        let cars = match unit.map(Sharing::from_unit) {
+            None => Some(cars_of_row),
+            Some(Some(Sharing::Cars(cars))) => Some(cars),
+            Some(Some(Sharing::CarOrTruck)) => Some(1),
+            Some(Some(Sharing::Lot)) if stated.is_some() => Some(cars_of_row),
+            Some(_) => None,
+        };
+        if sum == "0" {
+            return None;
+        }
         if let Ok(WrittenAmount::Sum(amount, written)) = parse_amount(sum, self.language)
             && let Some(currency) = written.map(|written| written.currency).or(of_row)
-            && let Some(Sharing::Cars(cars)) =
-                unit.map_or(Some(Sharing::Cars(cars)), Sharing::from_unit)
+            && let Some(cars) = cars
             && amount >= Decimal::ZERO
         {
             return (!amount.is_zero()).then(|| Money {
@@ -139,10 +119,12 @@ impl<'a> RowReader<'a, '_> {
                 currency,
             });
         }
+        // An unreadable minimum in a name only gets a warning.
+        stated?;
         self.refuse(cell, text!(self.language, "costs-fault-no-minimum"))
     }
 
-    fn refuse<T>(&mut self, cell: SheetCell<'_>, reason: &str) -> Option<T> {
+    pub(super) fn refuse<T>(&mut self, cell: SheetCell<'_>, reason: &str) -> Option<T> {
         self.faults.add_for_cell(cell, reason);
         None
     }
@@ -165,7 +147,7 @@ impl<'a> RowReader<'a, '_> {
                 let reason = text!(language, "costs-fault-wrong-base", choices = choices);
                 self.faults.add_for_cell(cell, &reason);
             }
-            None if self.cell(Column::Base).is_none() => {
+            None if self.find_base().is_none() => {
                 let reason = text!(language, "costs-fault-no-base", choices = choices);
                 self.faults.add_for_cell(amount_cell, &reason);
             }
@@ -184,7 +166,7 @@ impl<'a> RowReader<'a, '_> {
     ) -> Option<Money> {
         let language = self.language;
         let currency = match (written, of_line) {
-            _ if self.cell(Column::Base).is_some() => {
+            _ if self.find_base().is_some() => {
                 Err(text!(language, "costs-fault-no-percent").to_owned())
             }
             _ if !amount.is_zero() && amount.abs() < Decimal::ONE => {
@@ -205,6 +187,11 @@ impl<'a> RowReader<'a, '_> {
         let currency = self.faults.check(amount_cell, currency)?;
         Some(Money { amount, currency })
     }
+}
+
+/// The amount of a cell without its minimum and its unit, and the base that stands beside it.
+fn split_amount(text: &str) -> (&str, Option<&str>) {
+    split_off_base(split_off_unit(split_off_minimum(text).0).0)
 }
 
 fn is_share_sign(text: &str) -> bool {

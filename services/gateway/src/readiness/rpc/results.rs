@@ -9,7 +9,9 @@ use super::ResponseStream;
 use crate::Error;
 use crate::readiness::jobs::{JobResultReader, StoredResult};
 use crate::readiness::wire::jobs::{MORE_ROWS_HEADER, ResultOptions, storage_format};
-use crate::readiness::wire::prices::hide_purchase_price;
+use crate::readiness::wire::prices::{
+    add_cost_warnings, check_key_of_listing, hide_purchase_price,
+};
 use crate::readiness::wire::{jobs as wire, replace_oversized_row_with_error};
 
 /// Maximum number of rows per page; one call gets the sentences for all of them.
@@ -22,10 +24,11 @@ const BYTES_PER_BYTE_OF_SHEET: usize = 12;
 /// Rows whose verdicts are computed in parallel.
 const PARALLEL_ROWS: usize = 8;
 
-/// Streams the answers, beginning with the requested row.
+/// Streams the answers, beginning with the requested row. The first one carries the warnings about the cost sheet.
 pub(super) fn stream_results(
     reader: JobResultReader,
     mut options: ResultOptions,
+    sheet_warnings: Vec<String>,
 ) -> Response<ResponseStream<pb::ReadinessRow>> {
     let more_rows = if reader.has_rows_to_come() {
         "true"
@@ -40,6 +43,7 @@ pub(super) fn stream_results(
         next_row: options.first_row,
         remaining: options.max_rows.unwrap_or(u64::MAX),
         buffered: Vec::new().into_iter(),
+        sheet_warnings,
     };
     let pages = stream::try_unfold(cursor, |mut cursor| async move {
         let rows = cursor.next_page().await?;
@@ -63,6 +67,8 @@ struct ResultCursor {
     remaining: u64,
     /// Rows that were read from the store and not sent yet.
     buffered: std::vec::IntoIter<StoredResult>,
+    /// Empty after the first row.
+    sheet_warnings: Vec<String>,
 }
 
 impl ResultCursor {
@@ -95,6 +101,7 @@ impl ResultCursor {
 
         let reader = &self.reader;
         let options = self.options;
+        let key_warnings: Vec<_> = page.iter().map(|stored| self.check_key(stored)).collect();
         let rows = page
             .into_iter()
             .map(|row| decode_stored_result(reader, row, options));
@@ -116,10 +123,22 @@ impl ResultCursor {
             rows.iter_mut().for_each(hide_purchase_price);
         }
 
-        Ok(rows
-            .into_iter()
-            .map(replace_oversized_row_with_error)
-            .collect())
+        let finish_row = |(row, key_warning)| {
+            let mut row = replace_oversized_row_with_error(row);
+            add_cost_warnings(&mut row, self.sheet_warnings.drain(..).chain(key_warning));
+            row
+        };
+        Ok(rows.into_iter().zip(key_warnings).map(finish_row).collect())
+    }
+
+    /// Warns the seller of a priced car whose key shows its purchase price.
+    fn check_key(&self, priced: &StoredResult) -> Option<String> {
+        match priced {
+            StoredResult::Packed { listing, .. } if self.reader.costs()?.seller => {
+                check_key_of_listing(listing, self.options.language.unwrap_or_default())
+            }
+            _ => None,
+        }
     }
 }
 

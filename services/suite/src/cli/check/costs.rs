@@ -10,7 +10,7 @@ use tongguan_api::common::v1::CostSheet;
 use tongguan_language::Language;
 use tongguan_lists::{CheckedCostSheet, CostSheetError, MAX_COST_SHEET_BYTES};
 
-use crate::cli::{CommandError, join_texts};
+use crate::cli::{CommandError, join_texts, output};
 
 /// Options for the price to the door.
 #[derive(Debug, Clone, Default, Args)]
@@ -46,6 +46,7 @@ impl CostArgs {
         Ok(self.read_sheet(language)?.map(|checked| Pricing {
             sheet: checked.sheet,
             view: PriceView::of(self.seller),
+            warnings: checked.warnings,
         }))
     }
 
@@ -61,7 +62,7 @@ impl CostArgs {
         }))
     }
 
-    /// The error has every fault of the sheet, each on a line of its own.
+    /// Prints the warnings to the error output, which the buyer does not get. The error has every fault of the sheet, each on a line of its own.
     fn read_sheet(&self, language: Language) -> Result<Option<CheckedCostSheet>, CommandError> {
         let Some(path) = self.path() else {
             return Ok(None);
@@ -76,9 +77,12 @@ impl CostArgs {
             })
             .map_err(CommandError::file_error_mapper(path))?;
 
-        CheckedCostSheet::from_file(&bytes, language)
-            .map(Some)
-            .map_err(sheet_error_mapper(path))
+        let checked =
+            CheckedCostSheet::from_file(&bytes, language).map_err(sheet_error_mapper(path))?;
+        for warning in &checked.warnings {
+            output::print_notice(&format!("{}: {warning}", path.display()));
+        }
+        Ok(Some(checked))
     }
 }
 

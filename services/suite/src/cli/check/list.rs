@@ -5,7 +5,7 @@ use std::path::Path;
 
 use serde_json::Value;
 use tempfile::SpooledTempFile;
-use tongguan_answer::PriceView;
+use tongguan_answer::{PriceView, Pricing};
 use tongguan_language::Language;
 use tongguan_lists::{List, ListError, Listing, Options, ReadPlan};
 use tongguan_results::{AnsweredCar, AnswersWorkbook, XlsxError};
@@ -126,7 +126,7 @@ impl CheckArgs {
         let ListResults {
             summary, workbook, ..
         } = results;
-        let notes = list.notes();
+        let mut notes = list.notes();
         run.print_notes(path, &list, &notes);
         if !self.json && run.rows > 1 {
             output::print(&formatter.summarise_listings(&summary, run.rows - run.answered));
@@ -143,6 +143,7 @@ impl CheckArgs {
         self.print_hints(judge.catalogue, summary.caveats.has_old_rates());
 
         if let Some(workbook) = workbook {
+            notes.extend(judge.pricing.iter().flat_map(Pricing::visible_warnings));
             self.save_workbook(
                 path,
                 write_to_temporary_file(workbook, list.headings(), &notes),

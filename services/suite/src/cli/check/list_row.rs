@@ -2,9 +2,11 @@
 
 use serde_json::{Value, json};
 use tongguan_answer::{CarAnswer, is_refused, list_data_warnings};
-use tongguan_lists::{CarRow, DerivedFact, Listing, remove_prices_from_title};
+use tongguan_lists::{
+    CarRow, DerivedFact, Listing, remove_prices_from_title, warn_of_price_in_key,
+};
 use tongguan_results::AnsweredCar;
-use tongguan_rules::Facts;
+use tongguan_rules::{Fact, Facts};
 
 use super::list::parse_listing_facts;
 use super::local::{CompletedCar, LocalJudge};
@@ -34,13 +36,17 @@ pub(super) struct RowOutput {
 impl RowChecker<'_> {
     pub(super) fn check_row(&self, row: CarRow) -> (AnsweredCar, RowOutput) {
         let mut listing = Listing::from_row(&row, self.judge.today.into());
+        let mut notes = to_strings(&listing.notes);
         if self.judge.pricing.is_some() {
-            listing.name = remove_prices_from_title(&listing.name, |fact| {
-                listing.facts.get(fact.name())?.as_f64()
-            });
+            let read_fact = |fact: Fact| listing.facts.get(fact.name())?.as_f64();
+            listing.name = remove_prices_from_title(&listing.name, read_fact);
+            notes.extend(warn_of_price_in_key(
+                &listing.key,
+                read_fact,
+                self.judge.language,
+            ));
         }
 
-        let notes = to_strings(&listing.notes);
         let mut row_output = RowOutput {
             notes: notes.clone(),
             ..RowOutput::default()
