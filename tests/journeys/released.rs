@@ -1,5 +1,7 @@
 //! The databases and REST calls of each released program still work. `tests/released/record.py` recorded them.
 
+mod cost_sheets;
+
 use std::process::Command;
 use std::time::Duration;
 
@@ -81,11 +83,16 @@ struct RecordedCalls {
     reads: Vec<Call>,
     /// One call of each route in the release's OpenAPI document.
     routes: Vec<Call>,
+    /// Calls with the stored passwords, API keys and buyer links.
+    #[serde(default)]
+    access: Vec<Call>,
 }
 
 #[derive(Deserialize)]
 struct Call {
     caller: Caller,
+    /// The secret that stands in for the caller's token; empty for an anonymous call.
+    bearer: Option<String>,
     method: String,
     path: String,
     body: Option<Value>,
@@ -159,7 +166,6 @@ impl UpgradedSuite {
         self.serving.join_all().await;
     }
 
-    /// Returns status and JSON of the answer, or the hash of a PDF. An endless stream or a table is not read.
     async fn send(
         &self,
         caller: &Caller,
@@ -167,20 +173,37 @@ impl UpgradedSuite {
         path: &str,
         body: Option<&Value>,
     ) -> (u16, Value) {
+        self.send_with_token(&self.mint_token(caller), method, path, body)
+            .await
+    }
+
+    fn mint_token(&self, caller: &Caller) -> String {
         let mut grant = Grant::new(caller.tenant.parse().unwrap(), "cli").person();
         if !caller.organisation.is_empty() {
             grant = grant.organisation(&caller.organisation);
         }
         let roles = caller.roles.iter().map(|role| role.parse().unwrap());
-        let token = self.access.mint_token(&roles.fold(grant, Grant::role));
+        self.access.mint_token(&roles.fold(grant, Grant::role))
+    }
 
+    /// Returns status and JSON of the answer, or the hash of a PDF. An endless stream or a table is not read.
+    async fn send_with_token(
+        &self,
+        token: &str,
+        method: &str,
+        path: &str,
+        body: Option<&Value>,
+    ) -> (u16, Value) {
         let mut request = self
             .client
             .request(method.parse().unwrap(), format!("{}{path}", self.address));
         if let Some(body) = body {
             request = request.json(body);
         }
-        let response = request.bearer_auth(token).send().await.unwrap();
+        if !token.is_empty() {
+            request = request.bearer_auth(token);
+        }
+        let response = request.send().await.unwrap();
 
         let status = response.status().as_u16();
         let is_endless = status == 200 && (path.ends_with(":watch") || path.ends_with(":stream"));
@@ -203,8 +226,12 @@ impl UpgradedSuite {
     async fn replay_calls(&self, calls: &[Call]) -> Vec<String> {
         let mut differences = Vec::new();
         for call in calls {
+            let token = call
+                .bearer
+                .clone()
+                .unwrap_or_else(|| self.mint_token(&call.caller));
             let (status, response) = self
-                .send(&call.caller, &call.method, &call.path, call.body.as_ref())
+                .send_with_token(&token, &call.method, &call.path, call.body.as_ref())
                 .await;
             let location = format!("{} {} ", call.method, call.path);
             if status == call.status {
@@ -345,6 +372,7 @@ async fn assert_release_data_works(release: Release, settings: Settings, mut cal
 
         let mut differences = upgraded.replay_calls(&calls.reads).await;
         differences.extend(upgraded.replay_calls(&calls.writes).await);
+        differences.extend(upgraded.replay_calls(&calls.access).await);
         assert!(differences.is_empty(), "{}", differences.join("\n"));
 
         upgraded.certify_case(&unfinished).await;
