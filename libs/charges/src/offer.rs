@@ -8,7 +8,7 @@ use tongguan_facts::Incoterm;
 
 use crate::bounds::round_to_whole;
 use crate::cost_sheet::{
-    CarKinds, Cost, CostBase, CostLine, CostStage, Insurance, Route, Transport,
+    CarKinds, Cost, CostBase, CostLine, CostStage, DriveKind, Insurance, Route, Transport,
 };
 use crate::money::{Currency, Money};
 use crate::rates::Rates;
@@ -151,7 +151,14 @@ impl Route {
         let has_costs_in_china = china_lines.iter().any(|line| line.has_amount());
         // For the other bodies, the list's only price is a purchase price.
         if !has_costs_in_china && self.starts_from_purchase() && car.purchase.is_none() {
-            return Err(PriceError::NoRateForBody);
+            let depends_on_drive = self
+                .lines_at(CostStage::China)
+                .any(|line| line.drives != DriveKind::ALL);
+            return Err(if depends_on_drive {
+                PriceError::NoRateForDrive
+            } else {
+                PriceError::NoRateForBody
+            });
         }
         let (mut start, paid_term) = car.choose_start(has_costs_in_china)?;
         if let Some(freight) = car.freight.filter(|_| paid_term.is_some()) {

@@ -84,10 +84,7 @@ impl Caveats {
     }
 
     fn add_overdue_reviews(&mut self, market: &MarketAnswer) {
-        self.is_quote |= market
-            .price
-            .as_ref()
-            .is_some_and(|price| price.seller.is_none());
+        self.is_quote |= market.price.is_some();
         if let Some(notice) = &market.notice
             && !notice.overdue_since.is_empty()
         {

@@ -8,7 +8,7 @@ use super::faults::Faults;
 use super::items::{ItemName, RateName};
 use super::kinds::name_without_kinds;
 use super::rows::CostRow;
-use super::words::Column;
+use super::words::{Column, RowKind};
 
 /// True if some car pays both lines, in one stage.
 fn are_paid_together(line: &CostLine, other: &CostLine) -> bool {
@@ -16,6 +16,12 @@ fn are_paid_together(line: &CostLine, other: &CostLine) -> bool {
     let is_replaced = line.choice.is_some() && line.choice == other.choice && !are_equally_narrow;
 
     line.stage == other.stage && !is_replaced && line.may_fit(&other.bodies, &other.drives)
+}
+
+/// True for a stated surcharge for other cars than those of the second row. It may have that row's name.
+fn is_surcharge_on(row: &CostRow<'_>, other: &CostRow<'_>) -> bool {
+    row.kind == Some(RowKind::Surcharge)
+        && (row.line.bodies != other.line.bodies || row.line.drives != other.line.drives)
 }
 
 /// Refuses a repeated row, and warns of one that may be another variant of the same cost.
@@ -32,7 +38,9 @@ pub(super) fn check_alternatives(rows: &[CostRow<'_>], faults: &mut Faults) {
             .zip(&names)
             .filter(|(other, _)| are_paid_together(&row.line, &other.line));
 
-        if let Some((twin, _)) = earlier.clone().find(|(_, other_name)| name == *other_name) {
+        if let Some((twin, _)) = earlier.clone().find(|(other, other_name)| {
+            name == *other_name && !is_surcharge_on(row, other) && !is_surcharge_on(other, row)
+        }) {
             let reason = text!(language, "costs-fault-repeated-item", line = twin.name.line);
             faults.add_for_cell(row.name, &reason);
         } else if row.kind.is_none()
@@ -81,14 +89,20 @@ pub(super) fn check_totals(rows: &[CostRow<'_>], faults: &mut Faults) {
         }
 
         // Two legs may cost the same, so a single equal row counts only if the name has no leg of its own.
-        let min_parts = if name.is_total_of_freight() { 1 } else { 2 };
+        let is_own_part = |line: &CostLine| {
+            line.stage == total.stage
+                && !line.is_insurance()
+                && !ItemName::read(&line.name).is_margin()
+        };
+        let can_be_summed = |parts: &[&CostLine]| match parts {
+            [part] => name.is_total_of_freight() && is_own_part(part),
+            _ => !parts.is_empty(),
+        };
         let is_sum = (0..above.len())
             .map(|first| &above[first..])
             .chain([of_stage.as_slice(), &others])
-            .any(|parts| parts.len() >= min_parts && is_sum_of(total, parts));
-        let has_parts = of_stage
-            .iter()
-            .any(|line| !line.is_insurance() && !ItemName::read(&line.name).is_margin());
+            .any(|parts| can_be_summed(parts) && is_sum_of(total, parts));
+        let has_parts = of_stage.iter().copied().any(is_own_part);
 
         if is_sum || name.is_total_of_costs() && has_parts {
             faults.add_for_cell(row.name, text!(faults.language, "costs-fault-total"));

@@ -6,7 +6,7 @@ use tongguan_charges::{BodyKind, CostLine, DriveKind};
 use tongguan_language::{Language, text};
 
 use super::words::ALL_MARKETS;
-use crate::values::phrases::{PhraseMatcher, normalise_case};
+use crate::values::phrases::{PhraseMatcher, contains_any, normalise_case};
 
 #[rustfmt::skip]
 static BODIES: LazyLock<PhraseMatcher<&[BodyKind]>> = LazyLock::new(|| PhraseMatcher::new([
@@ -35,6 +35,10 @@ static DRIVES: LazyLock<PhraseMatcher<&[DriveKind]>> = LazyLock::new(|| PhraseMa
     (DriveKind::NEW_ENERGY, "new energy|nev|新能源汽车|新能源车|新能源"),
 ]));
 
+/// The words that may stand between kinds.
+static JOINING_WORDS: LazyLock<PhraseMatcher<()>> =
+    LazyLock::new(|| PhraseMatcher::new([((), "and|or|only|和|或|仅|и|или|только")]));
+
 fn find_kinds<T: Copy + PartialEq>(words: &PhraseMatcher<&[T]>, all: &[T], text: &str) -> Vec<T> {
     let named = words.find_meanings(&normalise_case(text)).concat();
     all.iter()
@@ -54,24 +58,9 @@ fn parse_kinds<T: Copy + PartialEq>(
     }
 
     let kinds = find_kinds(words, all, text);
-    let has_other_words = words
-        .remove(&normalise_case(text))
-        .split(|letter: char| !letter.is_alphanumeric())
-        .any(|word| {
-            ![
-                "",
-                "and",
-                "or",
-                "only",
-                "和",
-                "或",
-                "仅",
-                "и",
-                "или",
-                "только",
-            ]
-            .contains(&word)
-        });
+    let has_other_words = JOINING_WORDS
+        .remove(&words.remove(&normalise_case(text)))
+        .contains(char::is_alphanumeric);
     (!kinds.is_empty() && !has_other_words).then_some(kinds)
 }
 
@@ -79,11 +68,18 @@ pub(super) fn find_bodies(text: &str) -> Vec<BodyKind> {
     find_kinds(&BODIES, BodyKind::ALL, text)
 }
 
-/// True for a text that names electric or hybrid cars. "Petrol" and 燃油 are more often the cost of a fuel.
-pub(super) fn names_electric_drive(text: &str) -> bool {
-    find_kinds(&DRIVES, DriveKind::ALL, text)
-        .iter()
-        .any(|drive| !DriveKind::COMBUSTION.contains(drive))
+pub(super) fn has_passenger_car(bodies: &[BodyKind]) -> bool {
+    bodies.iter().any(|body| BodyKind::PASSENGER.contains(body))
+}
+
+/// True for a text that names the cars of some drive. A bare "petrol" or 燃油 is more often the cost of a fuel.
+pub(super) fn names_drive(text: &str) -> bool {
+    const COMBUSTION_CARS: &str = "油车|petrol car|diesel car|(petrol|(diesel|(ice|combustion|двс";
+
+    contains_any(&normalise_case(text), COMBUSTION_CARS)
+        || find_kinds(&DRIVES, DriveKind::ALL, text)
+            .iter()
+            .any(|drive| !DriveKind::COMBUSTION.contains(drive))
 }
 
 pub(super) fn parse_bodies(text: &str, language: Language) -> Result<Vec<BodyKind>, String> {
@@ -105,6 +101,9 @@ pub(super) fn name_without_kinds(line: &CostLine) -> String {
     // An electric SUV pays both the "EV surcharge" and the "SUV surcharge".
     if line.drives != DriveKind::ALL && !line.is_surcharge {
         name = DRIVES.remove(&name);
+    }
+    if line.drives != DriveKind::ALL || BODIES.find(&normalise_case(&line.name)).len() > 1 {
+        name = JOINING_WORDS.remove(&name);
     }
     name
 }

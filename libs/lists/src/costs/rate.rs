@@ -110,7 +110,7 @@ pub(super) fn find_load(text: &str) -> Option<Sharing> {
         .collect();
     if counts.is_empty() {
         return (PER_CONTAINER.is_match(&text)
-            || contains_any(&text, "per truck|per wagon|за вагон"))
+            || contains_any(&text, "per truck|per wagon|per trip|每趟|за вагон|за рейс"))
         .then_some(Sharing::Open);
     }
     counts.into_iter().find(|count| *count != Sharing::Cars(1))

@@ -3,7 +3,8 @@
 use std::collections::BTreeSet;
 
 use tongguan_charges::{
-    BodyKind, CostBase, CostLine, CostStage, Decimal, Insurance, Route, RouteTerms, Transport,
+    BodyKind, CostBase, CostLine, CostStage, Decimal, DriveKind, Insurance, Route, RouteTerms,
+    Transport,
 };
 use tongguan_language::text;
 
@@ -223,7 +224,6 @@ fn check_shares_of_own_total(route: &Route, lines: &[CostRow<'_>], faults: &mut 
 fn check_secrecy(route: &Route, lines: &[CostRow<'_>], faults: &mut Faults) {
     let language = faults.language;
     let counted_lines_at = |stage| route.lines_at(stage).filter(|line| line.has_amount());
-    let is_margin = |line: &CostLine| ItemName::read(&line.name).is_margin();
 
     let first_shown_in_china = lines
         .iter()
@@ -234,12 +234,27 @@ fn check_secrecy(route: &Route, lines: &[CostRow<'_>], faults: &mut Faults) {
         faults.add(row.name.line, text!(language, "costs-fault-all-shown"));
     }
 
-    for CostRow { name, line, .. } in lines {
-        if line.stage != CostStage::China
-            && is_margin(line)
-            && counted_lines_at(line.stage).all(is_margin)
+    for margin in lines
+        .iter()
+        .filter(|row| row.is_margin && row.line.stage != CostStage::China)
+    {
+        let mut others = lines.iter().filter(|row| {
+            !row.is_margin && row.line.stage == margin.line.stage && row.line.has_amount()
+        });
+        // A surcharge hides the margin only for the cars that pay it.
+        if others
+            .clone()
+            .any(|row| !(row.line.is_surcharge && row.line.is_limited()))
         {
-            faults.add_for_cell(*name, text!(language, "costs-fault-lone-margin"));
+            continue;
+        }
+
+        // Releases accepted a margin beside a surcharge that names a body.
+        let reason = text!(language, "costs-fault-lone-margin");
+        if others.any(|row| row.kind.is_none() && row.line.drives == DriveKind::ALL) {
+            faults.warn(margin.name, Column::Stage, reason);
+        } else {
+            faults.add_for_cell(margin.name, reason);
         }
     }
 }

@@ -46,6 +46,9 @@ pub(super) struct CostRow<'a> {
     pub(super) kind: Option<RowKind>,
     /// True if the column Body is filled. Otherwise the line has no bodies until its route settles them.
     pub(super) states_bodies: bool,
+    pub(super) is_margin: bool,
+    /// True if its words say that it comes on top of another row.
+    pub(super) reads_as_extra: bool,
 }
 
 /// One row: a cost, terms of its route, or both.
@@ -112,6 +115,7 @@ impl<'a> RowReader<'a, '_> {
                 .into_iter()
                 .any(|column| self.cell(column).is_some());
         let cost = has_cost.then(|| self.read_cost_row(kind)).flatten();
+        self.warn_of_last_day_in_remark();
 
         let row = Row {
             number: self.record.line,
@@ -198,17 +202,19 @@ impl<'a> RowReader<'a, '_> {
             is_surcharge: kind == Some(RowKind::Surcharge) || item.has(ItemWord::Surcharge),
             counts_in_doubt: false,
         };
-        if let Some(reason) = find_mistake(&line, &item, kind, self.language) {
-            self.faults.add_for_cell(name_cell, reason);
-            return None;
-        }
-
         let row = CostRow {
             name: name_cell,
             states_bodies: !line.bodies.is_empty(),
             line,
             kind,
+            is_margin: kind == Some(RowKind::Margin) || item.is_margin(),
+            reads_as_extra: self.reads_as_extra(),
         };
+        if let Some(reason) = find_mistake(&row, &item, self.language) {
+            self.faults.add_for_cell(name_cell, reason);
+            return None;
+        }
+
         self.warn_of_doubts(&row, &item);
         Some(row)
     }
@@ -225,12 +231,8 @@ fn settle_insurance(item: &ItemName, kind: Option<RowKind>, cost: Cost) -> Insur
 }
 
 /// Why a line that can be read would give a wrong price, or would reveal the purchase price or the margin.
-fn find_mistake(
-    line: &CostLine,
-    item: &ItemName,
-    kind: Option<RowKind>,
-    language: Language,
-) -> Option<&'static str> {
+fn find_mistake(row: &CostRow<'_>, item: &ItemName, language: Language) -> Option<&'static str> {
+    let CostRow { line, kind, .. } = row;
     let follows_purchase = matches!(
         line.cost,
         Cost::Share {
@@ -239,7 +241,7 @@ fn find_mistake(
         }
     );
 
-    Some(if line.is_shown && item.is_margin() {
+    Some(if line.is_shown && row.is_margin {
         text!(language, "costs-fault-shown-margin")
     } else if line.is_shown && follows_purchase {
         text!(language, "costs-fault-shown-share")

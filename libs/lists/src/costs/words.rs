@@ -37,6 +37,7 @@ pub(super) enum Column {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum RowKind {
     Cost,
+    Margin,
     /// A cost that the cars of its body or drive pay on top of the other rows.
     Surcharge,
     Insurance,
@@ -47,7 +48,10 @@ pub(super) enum RowKind {
 
 impl RowKind {
     pub(super) const fn is_added(self) -> bool {
-        matches!(self, Self::Cost | Self::Surcharge | Self::Insurance)
+        matches!(
+            self,
+            Self::Cost | Self::Margin | Self::Surcharge | Self::Insurance
+        )
     }
 }
 
@@ -82,7 +86,8 @@ pub(super) const COLUMNS: Vocabulary<Column> = Vocabulary(&[
 
 #[rustfmt::skip]
 pub(super) const KINDS: Vocabulary<RowKind> = Vocabulary(&[
-    (RowKind::Cost, ["cost|fee|margin", "费用|成本|利润", "расход|расходы|наценка"]),
+    (RowKind::Cost, ["cost|fee", "费用|成本", "расход|расходы"]),
+    (RowKind::Margin, ["margin|profit", "利润", "наценка"]),
     (RowKind::Surcharge, ["surcharge", "附加费", "доплата|надбавка"]),
     (RowKind::Insurance, ["insurance", "保险|保险费", "страховка|страхование"]),
     (RowKind::Total, ["total|subtotal", "合计|小计|总计", "итог|итого"]),
@@ -92,9 +97,9 @@ pub(super) const KINDS: Vocabulary<RowKind> = Vocabulary(&[
 
 #[rustfmt::skip]
 pub(super) const STAGES: Vocabulary<CostStage> = Vocabulary(&[
-    (CostStage::China, ["China|in China|origin", "国内|中国|境内", "Китай|в Китае"]),
-    (CostStage::Freight, ["freight|shipping|transport", "运输|运费|国际运输", "перевозка|фрахт|доставка"]),
-    (CostStage::Destination, ["destination|at the destination", "目的国|目的地|境外|国外", "назначение|страна назначения|в стране назначения"]),
+    (CostStage::China, ["China|in China|origin", "国内|中国|境内|国内段|起运港", "Китай|в Китае"]),
+    (CostStage::Freight, ["freight|shipping|transport", "运输|运费|国际运输|国际段|海运", "перевозка|фрахт|доставка"]),
+    (CostStage::Destination, ["destination|at the destination", "目的国|目的地|境外|国外|境外段|目的港", "назначение|страна назначения|в стране назначения"]),
 ]);
 
 #[rustfmt::skip]

@@ -19,17 +19,18 @@ static NUMBER: LazyLock<Regex> = LazyLock::new(|| {
     compile(
         r"(?xi)
         (?<label>
-            (?: (?:收车|收购|采购|进货|购入|买入|拿车|成本)价? | (?:新车|指导|批发|[进底收售报车原])价 | 价格
-              | (?-u:\b)(?:(?:purchase|buying|buy|cost)\ price|price|cost|paid|bought\ (?:for|at))
-              | закуп[а-я]*(?:\ цена)? | цена(?:\ закупки)? | себестоимость | куплен[ао]?\ за )
+            (?: (?:收车|收购|采购|进货|购入|买入|拿车|成本)价? | (?:新车|指导|批发|[进底收售报车原])价 | 价格 | 利润 | 毛利 | 净?赚 | [加差]价
+              | (?-u:\b)(?:(?:purchase|buying|buy|cost)\ price|price|margin|profit|markup|cost|paid|bought\ (?:for|at))
+              | закуп[а-я]*(?:\ цена)? | цена(?:\ закупки)? | себестоимость | наценка | маржа | прибыль | куплен[ао]?\ за )
             [\ :：=~≈约]* )?
+        (?<hint> [收底进] )?
         (?<sign> (?:[¥￥$€₽] | (?-u:\b)(?:us\$|cny|rmb|usd|eur|rub)) \ ? )?
         (?: (?<digits> [0-9]{1,3}(?:[，'’_][0-9]{3})+ | [0-9]+(?:[.,][0-9]+)* )
             (?<groups> (?:\s[0-9]{3}(?-u:\b))+ )?
           | [一二两三四五六七八九十百点壹贰叁肆伍陆柒捌玖拾佰]+[万萬][零一二两三四五六七八九十百千壹贰叁肆伍陆柒捌玖拾佰仟]* )
         (?: (?<myriads> \ ?[万萬](?:[0-9]+千?)? | w[0-9]*(?-u:\b) ) | (?<thousands> k(?-u:\b) | \ ?тыс[а-я]*\.? ) )?
         (?: (?<measure> \ ?(?:多?公里(?<few>数?[很超极]?[少低])?|千米|км|(?:km|kms|mi|miles|cc|ml|kg|kw|kwh|hp|ps|mm)(?-u:\b)) | [款年座] | 千瓦 | 千克 | 收[藏官] | [lt](?-u:\b) )
-          | (?<scale> \ ?[百千佰仟][元块]? )
+          | % | (?<scale> \ ?[百千佰仟][元块]? )
           | (?<currency> 元?收的? | [元块$€₽¥￥] | \ [$€₽](?:$|[\ ,]) | \ ?(?:美元|美金|人民币|юан[а-я]*|руб[а-я]*|долл[а-я]*|(?:cny|rmb|yuan|usd|eur|rub)(?-u:\b)) ) )?",
     )
 });
@@ -98,12 +99,12 @@ pub fn warn_of_price_in_key(
         let Some(digits) = number.name("digits").map(|digits| digits.as_str()) else {
             return true;
         };
-        let has_unit = ["myriads", "thousands", "scale"]
+        let has_unit = ["myriads", "thousands", "scale", "label", "hint"]
             .iter()
             .any(|part| number.name(part).is_some());
 
         if has_unit || digits.contains(['.', ',']) {
-            spells_price(digits, false, price) || is_price_in_any_unit(digits, price)
+            spells_price(digits, false, price) || is_price_in_any_unit(&number, price)
         } else {
             // Among running numbers, some are always near a price.
             digits.contains(&price.to_string())
@@ -115,15 +116,14 @@ pub fn warn_of_price_in_key(
 
 /// True if a title may name a purchase price, which no answer should repeat.
 pub(crate) fn mentions_purchase(title: &str) -> bool {
-    const WORDS: &str = "收车|收购|收价|采购|进货|进价|购入|买入|拿车|成本|底价|purchase|cost|paid|bought|закуп|себестоим|куплен";
+    const WORDS: &str = "收车|收购|收价|采购|进货|进价|购入|买入|拿车|成本|底价|利润|毛利|赚|加价|margin|profit|наценк|марж|purchase|cost|paid|bought|закуп|себестоим|куплен";
 
     contains_any(&normalise_case(title), WORDS)
 }
 
 fn is_price(number: &Captures<'_>, prices: &[f64]) -> bool {
     let has = |part: &str| number.name(part).is_some();
-    // 公里少 means "low mileage", and is no unit of the number before it.
-    if has("measure") && !has("few") && !has("label") && !has("sign") {
+    if has("measure") && !has("label") && !has("sign") {
         let digits = number.name("digits").map_or("", |digits| digits.as_str());
         return prices
             .iter()
@@ -138,10 +138,10 @@ fn is_price(number: &Captures<'_>, prices: &[f64]) -> bool {
     }
 
     let digits = &number["digits"];
-    if has("scale")
+    if (has("scale") || has("hint"))
         && prices
             .iter()
-            .any(|price| is_price_in_any_unit(digits, *price))
+            .any(|price| is_price_in_any_unit(number, *price))
     {
         return true;
     }
@@ -160,20 +160,25 @@ fn is_price(number: &Captures<'_>, prices: &[f64]) -> bool {
 
 /// True for a price in ten thousands that only seems to be the mileage, as in "6.1万 公里数实表".
 fn is_price_before_measure(number: &Captures<'_>, prices: &[f64], mileage: Option<f64>) -> bool {
-    let Some(digits) = number.name("myriads").and(number.name("digits")) else {
-        return false;
-    };
-    let is_near = |amount: f64| is_price_in_any_unit(digits.as_str(), amount);
+    let is_near = |amount: f64| is_price_in_any_unit(number, amount);
+    // 公里少 means "low mileage", and need not be the unit of the number before it.
+    let is_mileage = number.name("few").is_none() && mileage.is_some_and(is_near);
 
-    prices.iter().copied().any(is_near) && !mileage.is_some_and(is_near)
+    number.name("myriads").is_some() && prices.iter().copied().any(is_near) && !is_mileage
 }
 
-/// True if the digits are near this price in hundreds, thousands or ten thousands.
-fn is_price_in_any_unit(digits: &str, price: f64) -> bool {
-    let number: f64 = digits.parse().unwrap_or_default();
+/// True if a number is near this price in hundreds, thousands or ten thousands. 6万5 is 6.5.
+fn is_price_in_any_unit(number: &Captures<'_>, price: f64) -> bool {
+    let part = |name| number.name(name).map_or("", |part| part.as_str());
+    let decimals = part("myriads").trim_matches(|letter: char| !letter.is_ascii_digit());
+    let value: f64 = format!("{}.{decimals}", part("digits"))
+        .trim_end_matches('.')
+        .parse()
+        .unwrap_or_default();
+
     [100.0, 1_000.0, 10_000.0]
         .iter()
-        .any(|unit| (number * unit - price).abs() < TOLERANCE * price)
+        .any(|unit| (value * unit - price).abs() < TOLERANCE * price)
 }
 
 /// True if the digits are near this price: whole, or with decimals in thousands or ten thousands.
@@ -206,7 +211,7 @@ mod tests {
     #[test]
     fn title_loses_a_price_in_any_spelling() {
         let spellings = "7.6万|¥76,000|76000元|收车价58765|进价：5.5|58765|58,765|58 765|58.765|58,765.00|５８７６５|5.8765|5.88|5.9w|5万8|\
-            588百|58.8千|59千元|58.8k|8300 $|cost ~8300|59000|(cost 8,300 USD)|RMB58765|закупка 58 765 юаней|五万八千七百六十五|【成本5.9万元】";
+            利润8%|赚5700|(收588)|底5.9w|588百|58.8千|59千元|58.8k|8300 $|cost ~8300|59000|(cost 8,300 USD)|RMB58765|закупка 58 765 юаней|五万八千七百六十五|【成本5.9万元】";
 
         for price in spellings.split('|') {
             assert_eq!(
@@ -235,6 +240,8 @@ mod tests {
             ("B7-58700", true),
             ("B7-5.87w", true),
             ("B587", true),
+            ("B-5万9", true),
+            ("B-收58500", true),
             ("B7-58701", false),
             ("line 587", false),
         ] {
@@ -248,6 +255,7 @@ mod tests {
     fn title_keeps_its_other_numbers() {
         for title in [
             "远行 3.2万公里 2.0T",
+            "远行 3万公里低价转让",
             "比亚迪 2021款 元Pro",
             "远行 2021收藏版",
             "Acme 3008 1.6, 2021, 58 500 км",

@@ -409,3 +409,41 @@ fn two_totals_of_a_stage_are_not_added_up() {
 
     assert_faults(sheet.as_bytes(), &[(3, "is a total"), (5, "is a total")]);
 }
+
+const WITH_DRIVES: &str =
+    "Item,Stage,Amount,Drive,Kind,Buyer sees,Remark\nmargin,China,$700\n海运费,freight,$900";
+
+#[test]
+fn row_that_may_mean_another_sum_warns() {
+    for (row, warning) in [
+        (
+            "海运费,freight,+600 USD,纯电",
+            "600 USD instead of the 900 USD",
+        ),
+        ("危险品海运费,freight,$1400,纯电", "give both the same name"),
+        ("拖车费(油车),China,$90", "column Drive"),
+        ("老客户优惠,China,$90", "-90 USD"),
+        ("Total costs,destination,$900", "may be a total"),
+        (",,,,,,有效期至2026年12月15日", "column Valid until"),
+    ] {
+        let warnings = check(format!("{WITH_DRIVES}\n{row}")).warnings;
+
+        assert!(
+            warnings.iter().any(|text| text.contains(warning)),
+            "{row}: {warnings:?}"
+        );
+    }
+}
+
+#[test]
+fn kind_and_drive_cannot_show_a_margin() {
+    for (rows, fault) in [
+        ("our cut,China,$500,,margin,yes", "is a margin"),
+        (
+            "our cut,destination,$500,,margin\nbattery,destination,$9,EV",
+            "only cost of its stage",
+        ),
+    ] {
+        assert_faults(format!("{WITH_DRIVES}\n{rows}").as_bytes(), &[(4, fault)]);
+    }
+}

@@ -338,6 +338,22 @@ fn car_pays_only_the_rate_of_its_body() {
             "ship,freight,$900\nlashing,freight,$50,,,SUV,,,surcharge",
             ["900", "950", "900", ""],
         ),
+        (
+            "RoRo saloon,freight,$900\nRoRo SUV or MPV,freight,$1200",
+            ["900", "1200", "1200", ""],
+        ),
+        (
+            "ferry,freight,$900,,,saloon\nship,freight,$1200,,,SUV/MPV",
+            ["900", "1200", "1200", ""],
+        ),
+        (
+            "海运费,freight,$900\nSUV海运费,freight,$50,,,SUV,,,surcharge",
+            ["900", "950", "900", ""],
+        ),
+        (
+            "ship,freight,$900\nSUV surcharge,freight,$10\nMPV surcharge,freight,$20",
+            ["900", "910", "920", "930"],
+        ),
         ("truck to Dubai,freight,$900", ["900"; 4]),
     ] {
         let freights = bodies
@@ -458,6 +474,18 @@ fn car_pays_only_the_rows_of_its_drive() {
         (
             "ship,freight,$900,,,,,petrol\nship,freight,$1300,,,,,EV",
             ["900", "", "1300", ""],
+        ),
+        (
+            "RoRo,freight,$900,,,,,combustion\nTHC,freight,$50",
+            ["950", "", "", ""],
+        ),
+        (
+            "RoRo,freight,$900\nRoRo (EV only),freight,$1200,,,,,EV",
+            ["900", "900", "1200", ""],
+        ),
+        (
+            "leg 1,freight,$900\nleg 2,freight,$500\nleg 2,freight,$700,,,,,EV",
+            ["1400", "1400", "1600", ""],
         ),
         (
             "ship,freight,$900\nEV surcharge,freight,$80,,,,,EV\nSUV surcharge,freight,$5",
