@@ -21,6 +21,7 @@ pub use error::Error;
 pub use recalls::Recall;
 pub use simulator::simulate;
 pub use upstream::login::{Login, try_login};
+pub use upstream::provinces::describe_profile;
 
 use std::sync::Arc;
 

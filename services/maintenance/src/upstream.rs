@@ -75,11 +75,7 @@ impl SourceClient {
         transport: Transport,
         clock_and_ids: ClockAndIds,
     ) -> Result<Self, Invalid> {
-        let name = if config.profile.is_empty() {
-            &province.profile
-        } else {
-            &config.profile
-        };
+        let name = province.choose_profile(&config);
 
         let mut violations = Violations::default();
         let profile = profile::profile_by_name(name, &province.dialect);

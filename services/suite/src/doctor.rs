@@ -175,7 +175,8 @@ fn check_record_sources_configured(settings: &Settings) -> Finding {
         (0, None) => Finding::notice(
             part,
             "no source is configured: records of real cars are not looked up, and their certificates say so; \
-             sample and sandbox cars get SIMULATED records",
+             sample and sandbox cars get SIMULATED records. Attach printouts: the profiles of the sources have never met \
+             a real system, and most are assumed (docs/operation/maintenance-records.md)",
         ),
         (0, Some(true)) => Finding::notice(
             part,

@@ -11,6 +11,10 @@ use super::response::{RecordPage, SourceRefusal};
 pub(super) struct ChengduProfile;
 
 impl WireProfile for ChengduProfile {
+    fn describe_basis(&self) -> &'static str {
+        "its query is assumed from public code that uploads records in Chengdu, and it has never met a real system"
+    }
+
     fn clock_request(&self) -> Option<SourceRequest> {
         Some(SourceRequest::get("/time", Vec::new()))
     }

@@ -11,6 +11,10 @@ use super::response::{RecordPage, SourceRefusal};
 pub(super) struct FoshanProfile;
 
 impl WireProfile for FoshanProfile {
+    fn describe_basis(&self) -> &'static str {
+        "its query is assumed from public code that uploads records in Foshan, and it has never met a real system"
+    }
+
     fn token_request(&self, session: &SourceSession<'_>) -> Option<SourceRequest> {
         let query = vec![("companydata", session.credentials().to_string())];
         Some(SourceRequest::get("/api/getAccessToken.ashx", query))

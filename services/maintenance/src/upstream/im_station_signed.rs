@@ -20,6 +20,10 @@ pub(crate) fn sign_request(identity: &str, nonce: &str, timestamp: &str, secret:
 }
 
 impl WireProfile for EmissionRepairStationProfile {
+    fn describe_basis(&self) -> &'static str {
+        "its query and its signature are assumed, and it has never met a real system"
+    }
+
     fn token_request(&self, _: &SourceSession<'_>) -> Option<SourceRequest> {
         None
     }

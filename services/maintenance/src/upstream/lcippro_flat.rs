@@ -22,6 +22,10 @@ pub(super) struct FlatJsonProfile {
 }
 
 impl WireProfile for FlatJsonProfile {
+    fn describe_basis(&self) -> &'static str {
+        "its query is assumed: the name of the operation was derived from that of the upload, and it has never met a real system"
+    }
+
     fn token_request(&self, session: &SourceSession<'_>) -> Option<SourceRequest> {
         Some(SourceRequest::post(
             self.dialect.token_path.clone(),

@@ -1,9 +1,6 @@
 //! Wire profiles: the protocol differences between provinces.
 //!
-//! To add a province, give it a row in `data/provinces.json` (id, names, areas, plates, profile) and an address in the
-//! configuration. If it belongs to the common product family, put its own paths, success codes or list names into the `dialect`
-//! of that row. If it uses another protocol, add a file beside this one that implements [`WireProfile`], and name it in
-//! [`profile_by_name`]. New field names go into `data/fields.json`, new refusal texts into `data/phrases.json`.
+//! docs/development/contributing.md says how to add one.
 
 use std::borrow::Cow;
 
@@ -99,6 +96,9 @@ impl SourceRequest {
 /// Protocol of one family of systems. Each operation has its own success code: the same system may use "1" for writing and "0"
 /// for reading.
 pub(crate) trait WireProfile: Send + Sync {
+    /// Says which parts of the protocol are assumed, and what was tried.
+    fn describe_basis(&self) -> &'static str;
+
     /// Request for the source's time, if its messages must carry that time.
     fn clock_request(&self) -> Option<SourceRequest> {
         None

@@ -4,6 +4,9 @@ use std::sync::LazyLock;
 
 use serde::Deserialize;
 
+use super::profile::profile_by_name;
+use crate::config::SourceConfig;
+
 const TABLE: &str = include_str!("../../data/provinces.json");
 
 static PROVINCES: LazyLock<Vec<Province>> =
@@ -32,6 +35,27 @@ pub(crate) struct Province {
     /// Differences from the common product family.
     #[serde(default)]
     pub(crate) dialect: ProtocolDialect,
+}
+
+impl Province {
+    /// The name of the profile that a source in this province uses.
+    pub(crate) fn choose_profile<'a>(&'a self, config: &'a SourceConfig) -> &'a str {
+        if config.profile.is_empty() {
+            &self.profile
+        } else {
+            &config.profile
+        }
+    }
+}
+
+/// Names the profile of a source, and says what it rests on. `None` for an unknown province or profile.
+pub fn describe_profile(province: &str, config: &SourceConfig) -> Option<String> {
+    let province = find(province)?;
+    let name = province.choose_profile(config);
+    Some(format!(
+        "{name}: {}",
+        profile_by_name(name, &province.dialect)?.describe_basis()
+    ))
 }
 
 /// Settings that can differ within the common product family.
@@ -83,6 +107,22 @@ pub(crate) fn find_by_plate(plate: &str) -> Option<&'static Province> {
 mod tests {
     use super::*;
     use crate::upstream::profile::NAMES;
+
+    #[test]
+    fn profile_of_a_source_says_what_is_assumed() {
+        let chosen = SourceConfig {
+            profile: "shanghai_portal".to_owned(),
+            ..SourceConfig::default()
+        };
+
+        let [usual, chosen] = [SourceConfig::default(), chosen]
+            .map(|config| describe_profile("beijing", &config).unwrap());
+
+        assert!(usual.starts_with("lcippro_flat: its query is assumed"));
+        assert!(
+            chosen.starts_with("shanghai_portal") && chosen.ends_with("never met a real system")
+        );
+    }
 
     #[test]
     fn every_province_has_its_plate_its_area_and_a_known_profile() {

@@ -12,6 +12,10 @@ use crate::domain::record::RawRepairRow;
 pub(super) struct ShanghaiPortalProfile;
 
 impl WireProfile for ShanghaiPortalProfile {
+    fn describe_basis(&self) -> &'static str {
+        "its query follows the public code of Shanghai's portal, and it has never met a real system"
+    }
+
     fn token_request(&self, session: &SourceSession<'_>) -> Option<SourceRequest> {
         Some(SourceRequest::post(TOKEN_PATH, &session.credentials()))
     }

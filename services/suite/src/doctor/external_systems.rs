@@ -3,7 +3,7 @@
 use std::time::Duration;
 
 use tokio::time::{Instant, timeout};
-use tongguan_maintenance::{Login, try_login};
+use tongguan_maintenance::{Login, describe_profile, try_login};
 use tongguan_runtime::issuers::KeySetRefresher;
 use tongguan_vocabulary::{Clock, ClockAndIds, Ids};
 
@@ -73,10 +73,17 @@ pub(super) async fn check_document_bucket(settings: &Settings) -> Option<Finding
     })
 }
 
-/// Checks whether each maintenance source accepts the configured login.
+/// Checks whether each maintenance source accepts the configured login, and says what its profile assumes.
 pub(super) async fn check_record_sources(settings: &Settings, clock: &Clock) -> Vec<Finding> {
     let mut findings = Vec::new();
     for (province, source) in &settings.maintenance.service.sources {
+        if let Some(profile) = describe_profile(province, source).filter(|_| !source.simulated) {
+            findings.push(Finding::notice(
+                format!("maintenance profile {province}"),
+                format!("{profile}; see docs/operation/maintenance-records.md"),
+            ));
+        }
+
         let part = format!("maintenance source {province}");
         let connection = check_tcp_connection(&part, &source.base_url);
         if connection.severity == Severity::Wrong {
