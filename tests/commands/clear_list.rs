@@ -3,6 +3,7 @@
 use std::path::Path;
 use std::process::Command;
 
+use calamine::{Reader as _, Xlsx};
 use serde_json::{Value, json};
 
 use crate::process::fresh_folder;
@@ -214,4 +215,50 @@ fn real_car_gets_no_simulated_repair_records() {
             keeps_simulated_records
         );
     }
+}
+
+#[test]
+fn damage_stands_beside_the_decision_in_table_text_and_workbook() {
+    let folder = fresh_folder();
+    write_documents(&folder.join("LSVTGD014N0000001"));
+    let path = folder.join("LSVTGD014N0000001/inspection.json");
+    let mut report: Value = serde_json::from_slice(&std::fs::read(&path).unwrap()).unwrap();
+    let findings = report["inspection"]["findings"].as_array_mut().unwrap();
+    findings
+        .iter_mut()
+        .find(|finding| finding["item"] == "history.fire")
+        .unwrap()["result"] = json!("RESULT_NONCONFORMING");
+    std::fs::write(path, report.to_string()).unwrap();
+    let other_car = CAR
+        .replace("LSVTGD014N0000001", "LSVTGD992N0000099")
+        .replace("TG0", "TG9");
+    std::fs::write(
+        folder.join("cars.csv"),
+        format!("{SHARED_VALUES}{HEADINGS}\n{CAR}\n{other_car}\n"),
+    )
+    .unwrap();
+
+    let output = Command::new(env!("CARGO_BIN_EXE_tongguan"))
+        .args([
+            "clear",
+            "cars.csv",
+            "--why",
+            "--no-papers",
+            "--lang=en",
+            "--result=answers.xlsx",
+        ])
+        .current_dir(&folder)
+        .output()
+        .unwrap();
+
+    let caution = "Caution: Fire damage: found by an inspection body.";
+    let printed = String::from_utf8_lossy(&output.stdout);
+    assert_eq!(printed.matches(caution).count(), 2, "{output:?}");
+    let mut workbook: Xlsx<_> = calamine::open_workbook(folder.join("answers.xlsx")).unwrap();
+    let cars = workbook.worksheet_range_at(0).unwrap().unwrap();
+    assert_eq!(
+        cars.cells().filter(|(.., cell)| *cell == caution).count(),
+        1
+    );
+    std::fs::remove_dir_all(folder).unwrap();
 }

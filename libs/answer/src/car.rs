@@ -11,10 +11,13 @@ use tongguan_vocabulary::{add_months, parse_day};
 use crate::VinFacts;
 use crate::assume::{CarWithAssumptions, assume_facts, format_assumption, is_assumption_about};
 use crate::cache::AnswerCache;
-use crate::charges::{ChargeInputs, Pricing, Tariffs, add_charge_summary, check_plausibility};
+use crate::charges::{
+    ChargeInputs, Pricing, Tariffs, add_charge_summary, check_plausibility,
+    find_likely_manufacture_day,
+};
 use crate::codes::{
-    ASSESSED_VALUE_UNUSED, CHECK_COLUMN, IMPLIED_BY_REGISTRATION, NO_EXPORT, need_from_code,
-    remark_with_value,
+    ASSESSED_VALUE_UNUSED, CHECK_COLUMN, IMPLIED_BY_REGISTRATION, LIKELY_MONTH, NO_EXPORT,
+    need_from_code, remark_with_value,
 };
 use crate::early_arrival::read_early_arrival;
 use crate::market::{add_uncertain_step, can_change_answer, judge_market};
@@ -286,6 +289,17 @@ fn adjust_to_stated_facts(answer: &mut MarketAnswer, car: &CarWithAssumptions) {
         // The column may bar the car in every month.
         answer.better_months = None;
         add_uncertain_step(answer, &remark_with_value(CHECK_COLUMN, &heading).code);
+    }
+
+    if answer
+        .better_months
+        .as_ref()
+        .is_some_and(|months| months.fact == Fact::Manufactured.name())
+        && let Some(day) = find_likely_manufacture_day(car)
+    {
+        answer
+            .remarks
+            .push(remark_with_value(LIKELY_MONTH, &day.to_string()));
     }
 
     // The rule behind the deadline is named only if it differs from the reason of the answer.

@@ -1,5 +1,6 @@
 //! The charges of a car: a summary for the short answer, and the estimate with all its lines.
 
+mod aged_values;
 mod detail;
 mod disclaimer;
 mod facts;
@@ -16,10 +17,11 @@ use tongguan_api::common::v1 as api;
 use tongguan_charges::{Amount, Currency, EstimateBasis, Money, Rates};
 use tongguan_rules::Pack;
 
+pub(crate) use aged_values::render_ageing_remark;
 pub use detail::{ChargeRequest, describe_rate_table, estimate_charges};
 pub(crate) use disclaimer::ChargeDisclaimer;
 pub use disclaimer::uses_old_rates;
-pub(crate) use facts::ChargeInputs;
+pub(crate) use facts::{ChargeInputs, find_likely_manufacture_day};
 pub(crate) use plausibility::{check_plausibility, describe_implausible, is_implausible};
 pub use plausibility::{keep_first_data_warning, list_data_warnings};
 pub use price::{PriceView, Pricing};

@@ -28,6 +28,16 @@ pub(crate) const POWER_WITHOUT_UNIT: &str = "power-without-unit";
 pub(crate) const ASSESSED_VALUE_UNUSED: &str = "assessed-value-unused";
 /// The price is DDP, so the buyer does not pay the charges on top of it.
 pub(crate) const DUTY_PAID: &str = "duty-paid";
+/// Reliefs for this car have ended. The value has the ids of their names, and after a semicolon their last day.
+pub(crate) const RELIEF_ENDED: &str = "relief-ended";
+/// The figure uses values from a draft. The value has the ids of their names.
+pub(crate) const DRAFT_VALUE: &str = "draft-value";
+/// The figure uses yearly values after their last day. The value has the ids of their names.
+pub(crate) const OUTDATED_VALUE: &str = "outdated-value";
+/// The value has the standings of an importer with which the car is not refused.
+pub(crate) const HELPFUL_STANDING: &str = "helpful-standing";
+/// The answer depends on the month of manufacture. The value is the likely day, which the charges assume too.
+pub(crate) const LIKELY_MONTH: &str = "likely-month";
 /// A DDP price is lower than the import charges that it should contain.
 pub(crate) const BELOW_CHARGES: &str = "price-below-charges";
 /// The price includes the freight to one market, but the question names several. The value is the Incoterm.

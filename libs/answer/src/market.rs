@@ -1,12 +1,13 @@
 //! Judges whether a market admits a car.
 
 use time::Date;
-use tongguan_api::common::v1::{Answer, MarketAnswer, Outlook};
+use tongguan_api::common::v1::{Answer, MarketAnswer, Need, Outlook};
 use tongguan_rules::{Fact, Facts, Otherwise, Pack, Rule, Status};
 
 use crate::assume::CarWithAssumptions;
 use crate::codes::{
-    COMPANY_IMPORT, CONFIRMATION, EMISSION_CERTIFICATE, NO_RULES, PRIVATE_IMPORT, need_from_code,
+    COMPANY_IMPORT, CONFIRMATION, EMISSION_CERTIFICATE, HELPFUL_STANDING, NO_RULES, PRIVATE_IMPORT,
+    need_from_code, remark_with_value,
 };
 use crate::deadline::add_deadline;
 use crate::early_arrival::{add_early_arrival, find_last_possible_arrival};
@@ -38,9 +39,38 @@ pub(crate) fn judge_market(pack: &Pack, car: &CarWithAssumptions, today: Date) -
         answer = usual_answer;
     }
 
+    if answer
+        .needs
+        .iter()
+        .any(|need| need.code == Fact::ImporterStatus.name())
+    {
+        answer.remarks.extend(find_helpful_standings(pack, car));
+    }
+
     let applies = |rule: &Rule| pack.may_apply(rule, &car.facts);
     answer.notice = find_rule_change_or_review_notice(pack, &answer, &car.facts, today, applies);
     answer
+}
+
+/// A remark with the standings of an importer that would lift a refusal; `None` if the car is not refused without one.
+fn find_helpful_standings(pack: &Pack, car: &CarWithAssumptions) -> Option<Need> {
+    let mut facts = Facts::clone(&car.facts_for_market(pack));
+    let mut is_refused_with = |standings: &[&str]| {
+        facts.set_members(Fact::ImporterStatus, standings).is_ok()
+            && judge_facts(pack, &facts).answer.answer() == Answer::No
+    };
+    if !is_refused_with(&[]) {
+        return None;
+    }
+
+    let helpful: Vec<&str> = Fact::ImporterStatus
+        .kind()
+        .words()
+        .iter()
+        .copied()
+        .filter(|standing| !is_refused_with(&[standing]))
+        .collect();
+    (!helpful.is_empty()).then(|| remark_with_value(HELPFUL_STANDING, &helpful.join(" ")))
 }
 
 /// Judges whether a market admits the car. A market without rules only gives a question for its authority.

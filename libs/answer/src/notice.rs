@@ -142,7 +142,9 @@ fn find_earliest_rule(
         .filter(is_candidate)
         .filter_map(|rule| Some((day_of(rule)?, rule)))
         .collect();
-    dated_rules.sort_by_key(|(day, _)| *day);
+    // Many rules share one day. Among them, those that decide the answer come first.
+    dated_rules
+        .sort_by_key(|(day, rule)| (*day, rule.id != answer.until_rule, rule.id != answer.rule));
     let (earliest, rule) = dated_rules
         .into_iter()
         .find(|(_, rule)| is_refusal || applies_to_car(rule))?;
@@ -367,7 +369,10 @@ mod tests {
         let output = format_for_terminal(&answer, Language::English);
 
         assert_eq!(output.matches("checked again").count(), 1, "{output}");
-        assert!(output.contains("(Kenya, China)"), "{output}");
+        assert!(
+            output.contains("(the age limit of Kenya, China)"),
+            "{output}"
+        );
         assert_eq!(output.matches("tongguan rules new").count(), 1, "{output}");
     }
 }

@@ -11,8 +11,9 @@ use crate::codes::{
     AGE_PENALTY, APPLY_BY, APPLY_FROM, ASSESSED_VALUE_UNUSED, BELOW_CHARGES, COMPANY_IMPORT,
     DEPARTS_TOO_LATE, DUTY_PAID, EARLY_ARRIVAL, EASIER_IF_EARLIER, EASIER_IF_LATER,
     EMISSION_DOUBTFUL, EMISSION_UNLIKELY, FREIGHT_MARKET, FUTURE_REGISTRATION, HAS_LEFT,
-    IMPLIED_BY_REGISTRATION, LATE_LICENCE, NO_EXPORT, NOT_REGISTERED, POWER_WITHOUT_UNIT,
-    PRIVATE_IMPORT, TARIFF_OVERDUE, UNREAD_COLUMN, UNREAD_FACT, VIN_PLACEHOLDER,
+    HELPFUL_STANDING, IMPLIED_BY_REGISTRATION, LATE_LICENCE, LIKELY_MONTH, NO_EXPORT,
+    NOT_REGISTERED, POWER_WITHOUT_UNIT, PRIVATE_IMPORT, TARIFF_OVERDUE, UNREAD_COLUMN, UNREAD_FACT,
+    VIN_PLACEHOLDER,
 };
 use crate::dates::{format_day, format_month, parse_day};
 use crate::{Language, words};
@@ -38,6 +39,26 @@ pub(crate) fn render_remark(remark: &mut Need, language: Language) {
         DUTY_PAID => text!(language, "answer-remark-duty-paid").to_owned(),
         BELOW_CHARGES => text!(language, "answer-remark-below-charges").to_owned(),
         FREIGHT_MARKET => text!(language, "answer-remark-freight-market", term = value),
+        HELPFUL_STANDING => {
+            let names: Vec<String> = value
+                .split(' ')
+                .map(|code| words::value_name(Fact::ImporterStatus.kind().words(), code, language))
+                .collect();
+            text!(
+                language,
+                "answer-remark-helpful-standing",
+                standings = names.join(text!(language, "charges-list-separator"))
+            )
+        }
+        LIKELY_MONTH => parse_day(value)
+            .map(|day| {
+                text!(
+                    language,
+                    "answer-remark-likely-month",
+                    month = format_month(day, language)
+                )
+            })
+            .unwrap_or_default(),
         AGE_PENALTY => text!(language, "answer-remark-age-penalty").to_owned(),
         COMPANY_IMPORT => text!(language, "answer-remark-company-import").to_owned(),
         EARLY_ARRIVAL => text!(
@@ -77,6 +98,16 @@ pub(crate) fn render_remark(remark: &mut Need, language: Language) {
         },
     };
     name.clone_into(&mut remark.code);
+}
+
+/// Adds to each rendered prediction of the emission test that nobody stated the car's stage.
+pub(crate) fn mark_stage_as_assumed(remarks: &mut [Need], language: Language) {
+    for remark in remarks {
+        if [EMISSION_DOUBTFUL, EMISSION_UNLIKELY].contains(&remark.code.as_str()) {
+            remark.what += text!(language, "answer-sentence-separator");
+            remark.what += text!(language, "answer-remark-stage-assumed");
+        }
+    }
 }
 
 /// The remark that the car can leave only before its stated departure.

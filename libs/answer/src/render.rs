@@ -5,13 +5,14 @@ use tongguan_language::{message, text};
 use tongguan_rules::{Fact, Pack, Rule, day, tariff_code};
 use tongguan_vocabulary::stored_text::split_named_value;
 
+use crate::assume::is_assumption_about;
 use crate::assume::{parse_assumption, parse_first_and_last_day};
-use crate::charges::{COMMON_TARIFF, render_summary};
+use crate::charges::{COMMON_TARIFF, render_ageing_remark, render_summary};
 use crate::codes::{CHECK_COLUMN, CHECK_DAMAGE, DEADLINE, LEAVE_BY, NOT_REGISTERED};
 use crate::dates::{format_day, format_month};
 use crate::exported::has_left;
 use crate::notice::describe_notice;
-use crate::remark::{render_condition, render_remark};
+use crate::remark::{mark_stage_as_assumed, render_condition, render_remark};
 use crate::sentence::describe_rule;
 use crate::view::write_lines;
 use crate::{Language, words};
@@ -34,14 +35,24 @@ pub fn render_answer<P: std::ops::Deref<Target = Pack>>(
         .map(|day| day.to_string())
         .unwrap_or_default();
 
+    let is_stage_assumed = answer
+        .assumed
+        .iter()
+        .any(|code| is_assumption_about(code, Fact::EmissionChina));
     for market in answer.markets.iter_mut().chain(&mut answer.private_buyer) {
         let pack = find_pack(&market.market, &market.pack);
         render_market(market, pack.as_deref(), language);
+        if is_stage_assumed {
+            mark_stage_as_assumed(&mut market.remarks, language);
+        }
 
         if let Some(charges) = &mut market.charges {
             let tariff = find_pack(&tariff_code(&market.market), "")
                 .or_else(|| find_pack(&tariff_code(COMMON_TARIFF), ""));
             render_summary(charges, tariff.as_deref(), language);
+            for remark in &mut market.remarks {
+                render_ageing_remark(remark, tariff.as_deref(), language);
+            }
         }
     }
 
@@ -108,6 +119,12 @@ pub(crate) fn render_market(answer: &mut MarketAnswer, pack: Option<&Pack>, lang
         }
         if let Some(notice) = &mut answer.notice {
             notice.text = describe_notice(notice, pack, language);
+            if !notice.overdue_since.is_empty()
+                && [&answer.rule, &answer.until_rule].contains(&&notice.rule)
+                && let Some(rule) = pack.rule(&notice.rule)
+            {
+                notice.deciding_category.clone_from(&rule.category);
+            }
             notice.because_without_notice.clone_from(&answer.because);
             if !answer.because.is_empty() {
                 answer.because += text!(language, "answer-sentence-separator");

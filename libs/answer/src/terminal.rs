@@ -11,7 +11,7 @@ use crate::codes::{LEAVE_BY, NOT_REGISTERED, TARIFF_OVERDUE};
 use crate::notice::reason_without_overdue_review;
 use crate::render::needs_only_usual_papers;
 use crate::view::{
-    ADVICE, MarketView, describe_main_assumptions, describe_price, describe_seller_costs,
+    ADVICE, AGEING, MarketView, describe_main_assumptions, describe_price, describe_seller_costs,
     find_private_answer, list_caveats,
 };
 use crate::words::{join_need_texts, source_kind_name};
@@ -163,10 +163,11 @@ fn explain_market(
     if answer.until_is_far {
         lines.push(answer.until_text.clone());
     }
-    let remarks = answer
-        .remarks
-        .iter()
-        .filter(|remark| remark.code != TARIFF_OVERDUE && !ADVICE.contains(&remark.code.as_str()));
+    let remarks = answer.remarks.iter().filter(|remark| {
+        remark.code != TARIFF_OVERDUE
+            && !ADVICE.contains(&remark.code.as_str())
+            && !AGEING.contains(&remark.code.as_str())
+    });
     lines.extend(remarks.map(|remark| remark.what.clone()));
     if !answer.conditions.is_empty() {
         lines.push(text!(

@@ -9,8 +9,8 @@ mod reason;
 use tongguan_api::common::v1::{CarAnswer, MarketAnswer};
 use tongguan_language::{Language, text};
 
-pub(crate) use self::buyer::ADVICE;
 pub use self::buyer::BuyerView;
+pub(crate) use self::buyer::{ADVICE, AGEING};
 pub use self::caveats::{Caveats, list_caveats, list_overdue_warnings};
 pub(crate) use self::footnotes::describe_main_assumptions;
 pub(crate) use self::price::describe_seller_costs;
@@ -59,6 +59,10 @@ impl MarketView {
             for buyer in private.iter_mut().chain([&mut main]) {
                 buyer.notes.extend(buyer.dominant_charge.take());
             }
+        }
+        main.add_ageing_notes(market);
+        if let Some((private, answer)) = private.as_mut().zip(find_private_answer(car, market)) {
+            private.add_ageing_notes(answer);
         }
 
         Self {

@@ -116,17 +116,15 @@ pub fn fact_label(fact: Fact, language: Language) -> &'static str {
         .unwrap_or(definition.en)
 }
 
-/// The name of a body by its code in the schema.
-pub(crate) fn body_name(code: &str, language: Language) -> Option<String> {
-    let codes = Fact::Body.kind().words();
-    let (english, chinese) = word_names(codes, codes.iter().find(|listed| **listed == code)?);
+/// The name of one of the `allowed` values of a fact; the code itself if it is not among them.
+pub fn value_name(allowed: &[&'static str], code: &str, language: Language) -> String {
+    let Some(known) = allowed.iter().find(|listed| **listed == code) else {
+        return code.to_owned();
+    };
+
+    let (english, chinese) = word_names(allowed, known);
     let name = select_translation(english, chinese, language).unwrap_or(english);
-    Some(text!(
-        language,
-        "lists-value-name",
-        code = code,
-        name = name
-    ))
+    text!(language, "answer-value-name", code = code, name = name)
 }
 
 /// A fact's name by its name in the schema, such as `vehicle.steering`.

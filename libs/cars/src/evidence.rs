@@ -11,7 +11,7 @@ use tongguan_api::google::r#type::Date;
 use tongguan_rpc::wire::partial_date;
 use tongguan_vocabulary::PartialDate;
 
-pub use findings::{day_of_finding, encode_car_readings, encode_findings};
+pub use findings::{day_of_finding, encode_car_readings, encode_findings, has_confirmed_damage};
 pub use repair_records::{
     PRINTOUT_PARTY, build_history_request, convert_history, downsample_odometer_readings,
     has_configured_source, to_reading_source,

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use rust_decimal::Decimal;
 use rust_decimal::prelude::ToPrimitive as _;
-use time::{Date, Month};
+use time::{Date, Duration, Month};
 use tongguan_vocabulary::add_months;
 
 use crate::car::{Car, FormulaInput};
@@ -27,7 +27,7 @@ const SMALLEST_STEP: Decimal = Decimal::from_parts(1, 0, 0, false, 3);
 pub struct NextChange<'a> {
     /// The first day of a declaration with other amounts.
     pub day: Date,
-    /// The estimate for that day, at the same exchange rates; `None` if the tables end before it.
+    /// The estimate after the last step of this change, at the same exchange rates; `None` if the tables end before.
     pub estimate: Option<Estimate<'a>>,
 }
 
@@ -50,26 +50,45 @@ impl Tariff {
         rates: &'a Rates,
         current: &Estimate<'_>,
     ) -> Option<NextChange<'a>> {
-        self.days_on_which_amounts_may_change(car)
-            .into_iter()
-            .find_map(|day| {
-                let estimate = EstimateScenario {
-                    tariff: self,
-                    rates,
-                    car,
-                    day,
-                    changed_input: None,
-                    explains: true,
-                }
-                .estimate()
-                .ok()
-                // The end of the tables is a change of its own, whatever the last known rates give.
-                .filter(|later| later.rates_known_until == current.rates_known_until);
-                let is_unchanged = estimate
-                    .as_ref()
-                    .is_some_and(|estimate| estimate.has_same_amounts(current));
-                (!is_unchanged).then_some(NextChange { day, estimate })
-            })
+        let estimate_on = |day| {
+            EstimateScenario {
+                day,
+                ..self.scenario_for(car, rates)
+            }
+            .estimate()
+            .ok()
+            // The end of the tables is a change of its own, whatever the last known rates give.
+            .filter(|later| later.rates_known_until == current.rates_known_until)
+        };
+
+        let mut days = self.days_on_which_amounts_may_change(car).into_iter();
+        let mut change = days.find_map(|day| {
+            let estimate = estimate_on(day);
+            let is_unchanged = estimate
+                .as_ref()
+                .is_some_and(|estimate| estimate.has_same_amounts(current));
+            (!is_unchanged).then_some(NextChange { day, estimate })
+        })?;
+
+        // One law switches on a birthday and another on the day after, and the birthday may be any day of a month.
+        let vagueness = car
+            .manufactured
+            .as_ref()
+            .map_or(Duration::ZERO, |days| *days.end() - *days.start());
+        let last_step = change
+            .day
+            .saturating_add(vagueness.min(Duration::days(30)) + Duration::DAY);
+        for later in days
+            .take_while(|day| *day <= last_step)
+            .map_while(estimate_on)
+        {
+            if let Some(estimate) = &mut change.estimate
+                && !later.has_same_amounts(estimate)
+            {
+                *estimate = later;
+            }
+        }
+        Some(change)
     }
 
     /// Finds the tariff limits, such as 160 hp, that the car is just above or just below. Each comes with an estimate for

@@ -1,5 +1,6 @@
 //! Compiles a tariff file, and collects all its mistakes.
 
+mod dated_values;
 mod expression;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -87,6 +88,7 @@ pub(crate) fn compile_tariff(
     }
     let routes = compiler.compile_routes();
     let thresholds = compiler.compile_thresholds();
+    let dated_values = compiler.compile_dated_values();
 
     if !compiler.problems.is_empty() {
         return Err(compiler.problems);
@@ -102,6 +104,7 @@ pub(crate) fn compile_tariff(
         routes,
         notes: merged.notes.values().cloned().collect(),
         thresholds,
+        dated_values,
         named_days: compiler.named_days,
         age_limits: compiler.age_limits,
         reads_importer: compiler.reads_importer,

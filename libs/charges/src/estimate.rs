@@ -155,7 +155,7 @@ impl Tariff {
     }
 
     /// The scenario of this car as it is, on the day of its declaration.
-    fn scenario_for<'a, 'car>(
+    pub(crate) fn scenario_for<'a, 'car>(
         &'a self,
         car: &'car Car,
         rates: &'a Rates,
@@ -285,15 +285,12 @@ impl<'a> EstimateScenario<'a, '_> {
             evaluator.missing_rates.clear();
         }
 
-        let last_due_day = self
-            .tariff
-            .line_definitions()
-            .find_map(|(_, line)| self.later_due_day(line))
-            .unwrap_or(self.day);
-
         Estimate {
             day: self.day,
-            rates_known_until: self.tariff.last_day().filter(|last| *last < last_due_day),
+            rates_known_until: self
+                .tariff
+                .last_day()
+                .filter(|last| *last < self.last_due_day()),
             currency,
             total,
             basis,

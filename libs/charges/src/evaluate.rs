@@ -34,6 +34,14 @@ pub(crate) struct EstimateScenario<'a, 'car> {
 }
 
 impl EstimateScenario<'_, '_> {
+    /// The day on which the last charge falls due.
+    pub(crate) fn last_due_day(self) -> Date {
+        self.tariff
+            .line_definitions()
+            .find_map(|(_, line)| self.later_due_day(line))
+            .unwrap_or(self.day)
+    }
+
     /// The day on which a charge falls due, if that is after the declaration.
     pub(crate) fn later_due_day(self, line: &LineDefinition) -> Option<Date> {
         self.car

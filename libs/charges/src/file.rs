@@ -61,7 +61,7 @@ impl TariffFile {
 /// A text in several languages, by language code. English is required.
 #[derive(Debug, Clone, PartialEq, Eq, Deserialize)]
 #[serde(try_from = "BTreeMap<String, String>")]
-pub struct Text(BTreeMap<String, String>);
+pub struct Text(pub(crate) BTreeMap<String, String>);
 
 impl Text {
     /// The text in the language with this code, or else in English.

@@ -16,6 +16,7 @@ mod car_fact;
 mod causes;
 mod compile;
 mod cost_sheet;
+mod dated_values;
 mod duty_paid;
 mod estimate;
 mod evaluate;
@@ -42,6 +43,7 @@ pub use cost_sheet::{
     BodyKind, CarKinds, Cost, CostBase, CostLine, CostSheet, CostStage, DriveKind, Insurance,
     Route, RouteTerms, Transport,
 };
+pub use dated_values::{Ageing, DatedValue};
 pub use estimate::{ChargeRow, Estimate, EstimateBasis, NoEstimateReason};
 pub use file::{Confidence, Source, SourceKind, Text, Unit};
 pub use likely::{Assumption, Circumstance, LikelyTotal, OtherTotal};

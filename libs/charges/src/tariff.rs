@@ -9,6 +9,7 @@ use time::Date;
 use crate::age_limits::AgeLimits;
 use crate::car::{Car, FormulaInput, Powertrain};
 use crate::causes::UncertaintyCauses;
+use crate::dated_values::DatedValue;
 use crate::file::{Confidence, CurrencyChoice, Source, TariffFile, Text, Unit};
 use crate::formula::{Condition, Formula};
 use crate::money::Currency;
@@ -42,6 +43,7 @@ pub struct Tariff {
     pub(crate) routes: Vec<CustomsRoute>,
     pub(crate) notes: Vec<Text>,
     pub(crate) thresholds: Vec<Threshold>,
+    pub(crate) dated_values: Vec<DatedValue>,
     /// The days that formulas and tables name.
     pub(crate) named_days: BTreeSet<Date>,
     pub(crate) age_limits: AgeLimits,

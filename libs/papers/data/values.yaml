@@ -493,7 +493,7 @@ requirement.entries:
 report.number:
   label: { zh: "报告编号", en: "Report number" }
 report.standard:
-  label: { zh: "检测依据", en: "Standard" }
+  label: { zh: "机构所列标准", en: "Standard named by the body" }
 report.date:
   label: { zh: "检测日期", en: "Day of the test" }
 report.valid_until:
@@ -518,10 +518,19 @@ car.plate:
   label: { zh: "号牌号码", en: "Plate" }
 car.odometer:
   label: { zh: "里程表读数", en: "Odometer" }
-report.verdict:
-  label: { zh: "检测结论", en: "Verdict" }
+report.claimed_verdict:
+  label: { zh: "检测机构自行声明的结论", en: "The body's own statement" }
   form: choice
   choices:
+    - { value: "PASSED", label: { zh: "机构声明符合所列标准", en: "The body states that the vehicle meets the standard" } }
+    - { value: "PASSED_WITH_WARNINGS", label: { zh: "机构声明符合所列标准，有提示项", en: "The body states that the vehicle meets the standard, with remarks" } }
+    - { value: "REFERRED", label: { zh: "机构未作判定", en: "The body leaves the verdict open" } }
+    - { value: "FAILED", label: { zh: "机构声明不符合所列标准", en: "The body states that the vehicle does not meet the standard" } }
+report.verdict:
+  label: { zh: "按判定目录得出的结果", en: "Result by the catalogue" }
+  form: choice
+  choices:
+    - { value: "DAMAGE_FOUND", label: { zh: "发现损伤，未能确认符合出口标准", en: "Damage found; conformity with the export standard is not established" } }
     - { value: "PASSED", label: { zh: "合格", en: "Passed" } }
     - { value: "PASSED_WITH_WARNINGS", label: { zh: "合格（有提示项）", en: "Passed with warnings" } }
     - { value: "REFERRED", label: { zh: "待人工判定", en: "Referred to a reviewer" } }

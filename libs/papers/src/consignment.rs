@@ -219,6 +219,7 @@ impl TemplateLibrary {
 
         if kind == Kind::ConformityDeclaration {
             conformity::add_rule_results(self, cars, &mut draft);
+            conformity::ask_for_open_facts(self, cars, &mut draft);
         }
         // Without cars every value is missing. The obstacle that there are no cars says enough.
         if cars.is_empty() {

@@ -126,6 +126,8 @@ pub struct Draft {
     pub obstacles: Vec<Text>,
     /// Things to check that do not stop the print.
     pub warnings: Vec<Text>,
+    /// The yes-or-no facts that would settle a rule of the declaration of conformity, each with the VINs of the cars that lack it.
+    pub open_facts: BTreeMap<&'static str, BTreeSet<String>>,
     pub(crate) printed: BTreeMap<ValueKey, String>,
     pub(crate) unmet_rules: BTreeSet<ValueKey>,
     content: String,
@@ -192,6 +194,7 @@ impl Draft {
             missing: group_missing_values_by_name(library, filler.gaps),
             obstacles,
             warnings: warning.into_iter().collect(),
+            open_facts: BTreeMap::new(),
             printed,
             unmet_rules: BTreeSet::new(),
             content,

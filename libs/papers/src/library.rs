@@ -21,6 +21,7 @@ const VALUES_FILE: &str = "values.yaml";
 const WORDS_FILE: &str = "words.yaml";
 const MODEL_NAMES_FILE: &str = "model-names.yaml";
 const PLACE_NAMES_FILE: &str = "place-names.yaml";
+const LAW_NAMES_FILE: &str = "law-names.yaml";
 const TARIFF_FILE: &str = "commodity-codes.yaml";
 const DANGEROUS_GOODS_FILE: &str = "dangerous-goods.yaml";
 
@@ -36,6 +37,7 @@ const BUILT_IN_FILES: &[(&str, &str)] = data_files![
     "words.yaml",
     "model-names.yaml",
     "place-names.yaml",
+    "law-names.yaml",
     "commodity-codes.yaml",
     "dangerous-goods.yaml",
     "templates/after-sales-confirmation.yaml",
@@ -63,6 +65,7 @@ pub struct TemplateLibrary {
     words: BTreeMap<String, Text>,
     model_names: BTreeMap<String, String>,
     place_names: BTreeMap<String, Text>,
+    law_names: BTreeMap<String, String>,
     tariff: TariffTable,
     dangerous_goods: DangerousGoodsTable,
 }
@@ -101,6 +104,7 @@ impl TemplateLibrary {
             words: parse_and_merge_entries(WORDS_FILE, replacements)?,
             model_names: parse_and_merge_entries(MODEL_NAMES_FILE, replacements)?,
             place_names: parse_and_merge_entries(PLACE_NAMES_FILE, replacements)?,
+            law_names: parse_and_merge_entries(LAW_NAMES_FILE, replacements)?,
             tariff: parse_replacement_or_built_in(TARIFF_FILE, replacements)?,
             dangerous_goods: parse_replacement_or_built_in(DANGEROUS_GOODS_FILE, replacements)?,
         };
@@ -150,6 +154,14 @@ impl TemplateLibrary {
     /// Every kind has a template, because loading fails without one.
     pub(crate) fn template(&self, kind: Kind) -> Arc<Template> {
         Arc::clone(&self.templates[&kind])
+    }
+
+    /// The name of a law, also in Chinese if the table has it.
+    pub(crate) fn name_law(&self, instrument: &str) -> Text {
+        self.law_names.get(instrument).map_or_else(
+            || instrument.into(),
+            |chinese| Text::new(chinese, instrument, instrument),
+        )
     }
 
     /// A text of `words.yaml`.

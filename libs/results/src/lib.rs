@@ -33,6 +33,8 @@ pub struct CarResult {
     pub who: String,
     /// The last day for it.
     pub by: Option<PartialDate>,
+    /// The damage and the other findings about the car; empty if it has none.
+    pub findings: String,
 }
 
 /// Maximum number of the user's columns in a sheet, besides the columns of the answers.
@@ -53,7 +55,7 @@ pub fn results_workbook(
     workbook.save_to_buffer()
 }
 
-/// Writes the sheet of cars: the user's own columns, then the answer, the next step, who takes it and its deadline.
+/// Writes the sheet of cars: the user's own columns, then the answer, the next step, who takes it, its deadline and the findings.
 fn write_cars_sheet(
     sheet: &mut Worksheet,
     headings: &[String],
@@ -75,6 +77,7 @@ fn write_cars_sheet(
         text!(language, "lists-column-next-step"),
         text!(language, "lists-column-who"),
         text!(language, "lists-column-deadline"),
+        text!(language, "finding-heading"),
     ];
     let headings = headings
         .iter()
@@ -93,8 +96,8 @@ fn write_cars_sheet(
         let deadline = car
             .by
             .map_or_else(String::new, |deadline| deadline.to_string());
-        let answers =
-            [&car.answer, &car.next, &car.who, &deadline].map(|text| sanitise_cell_text(text));
+        let answers = [&car.answer, &car.next, &car.who, &deadline, &car.findings]
+            .map(|text| sanitise_cell_text(text));
         sheet.write_row(row, user_columns as u16, answers)?;
     }
 
@@ -180,6 +183,7 @@ mod tests {
             next: "=1+1".into(),
             who: "exporter".into(),
             by: by.map(|day| day.parse().unwrap()),
+            findings: String::new(),
         };
         let cars = vec![
             car(&["A", "+49", "5"], None),

@@ -1,9 +1,8 @@
 //! Form fields for the facts that a decision lacks and that the exporter can state.
 
 use serde_json::{Value, json};
-use tongguan_answer::words::find_fact_label;
+use tongguan_answer::words::{find_fact_label, value_name};
 use tongguan_api::clearance::v1::Decision;
-use tongguan_rules::words::word_names;
 use tongguan_rules::{Fact, Kind, is_declarable};
 
 use crate::cases::DecisionExt as _;
@@ -106,7 +105,7 @@ fn label_allowed_values(
         .map(|value| {
             (
                 value.to_owned(),
-                label_allowed_value(allowed_values, value, locale),
+                value_name(allowed_values, value, locale.language),
             )
         })
         .collect()
@@ -115,22 +114,7 @@ fn label_allowed_values(
 /// The name of a value of a fact, or the value itself if this version does not know it.
 pub(crate) fn fact_value_label(fact: &str, value: &str, locale: &Locale) -> String {
     let words = fact_type_by_name(fact).map(Kind::words).unwrap_or_default();
-    match words.iter().copied().find(|word| *word == value) {
-        Some(word) => label_allowed_value(words, word, locale),
-        None => value.to_owned(),
-    }
-}
-
-/// The label of one of a fact's allowed values: its name in the user's language, with its code.
-fn label_allowed_value(allowed_values: &[&str], value: &'static str, locale: &Locale) -> String {
-    let (english, chinese) = word_names(allowed_values, value);
-    let name = locale.select_translation(english, chinese, "");
-    text!(
-        locale.language,
-        "console-fact-value",
-        code = value,
-        name = name
-    )
+    value_name(words, value, locale.language)
 }
 
 /// The value of a fact for the API, from what its form field sent. A field sends several values only for a set.

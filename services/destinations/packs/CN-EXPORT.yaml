@@ -32,7 +32,7 @@
 #   zero-kilometre cars, a statistical notion ........... ZKM-1
 market: CN-EXPORT
 name: { en: "Export from China", zh: "中国出口" }
-version: 2026.12.8
+version: 2027.1.1
 as_of: 2026-12-21
 measured_at: trip.application_date
 documents:
@@ -1482,13 +1482,13 @@ rules:
     otherwise: require
     if_unknown: conditional
     text:
-      en: "The maintenance record is looked up in the national electronic health-record system; a system that is down or refuses is no answer, the look-up is repeated."
-      zh: "须查询全国汽车维修电子健康档案；系统故障或未授权不算结果，须重新查询。"
-      ru: "Историю обслуживания проверяют в национальной электронной системе. Если система не работает или отказала, это не ответ: запрос повторяют."
+      en: "By Tongguan's own rule, the maintenance record is looked up in the national system; the ministry only encourages that. A system that is down or refuses gives no answer, and the look-up is repeated."
+      zh: "按通关自定规则，须查询全国汽车维修电子健康档案（商务部仅鼓励查询）。系统故障或未授权不算结果，须重新查询。"
+      ru: "По собственному правилу Tongguan историю обслуживания проверяют в национальной системе; министерство это лишь рекомендует. Если система не работает или отказала, это не ответ: запрос повторяют."
     cure: { who: exporter }
     source:
       kind: secondary
-      instrument: "Inner Mongolia commerce department, extracts of No. 6 and the maintenance e-health system"
+      instrument: "House rule, after the Inner Mongolia commerce department, extracts of No. 6 and the maintenance e-health system"
       url: "https://chacewang.com/newsdetail/news618507.html"
       read: 2026-11-23
       confidence: B

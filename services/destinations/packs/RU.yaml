@@ -2,7 +2,7 @@
 market: RU
 name: { en: "Russia", zh: "俄罗斯" }
 extends: [EAEU]
-version: 2026.12.8
+version: 2027.1.1
 as_of: 2026-12-21
 measured_at: trip.arrival
 documents:
@@ -223,11 +223,14 @@ rules:
     category: steering
     applies: '!(vehicle.category in ["O1","O2","O3","O4"]) && (vehicle.category in ["M2","M3"] || vehicle.body in ["dump_truck","crane_truck","refrigerated_truck"])'
     require: 'vehicle.steering == "LHD"'
+    # Item 19 of the regulation bars only M2 and M3. The press also names these trucks.
+    alternatives:
+      - 'vehicle.steering == "LHD" || !(vehicle.category in ["M2","M3"])'
     otherwise: prohibit
     text:
-      en: "Right-hand-drive minibuses and buses, tippers, crane trucks and refrigerated trucks may not be imported."
-      zh: "右舵小巴、客车、自卸车、起重车和冷藏车不得进口。"
-      ru: "Праворульные микроавтобусы, автобусы, самосвалы, автокраны и рефрижераторы ввозить нельзя."
+      en: "Right-hand-drive minibuses and buses may not be imported; for tippers, crane trucks and refrigerated trucks only the press reports such a ban."
+      zh: "右舵小巴和客车不得进口；对自卸车、起重车和冷藏车的禁令仅见于媒体报道。"
+      ru: "Праворульные микроавтобусы и автобусы ввозить нельзя; о таком запрете для самосвалов, автокранов и рефрижераторов сообщает только пресса."
     source:
       kind: secondary
       instrument: "TR CU 018/2011"
@@ -240,6 +243,7 @@ rules:
       - { given: { vehicle.category: M2, vehicle.body: minibus, vehicle.steering: LHD }, expect: satisfied }
       - { given: { vehicle.category: M2, vehicle.body: minibus, vehicle.steering: RHD }, expect: violated }
       - { given: { vehicle.category: M1, vehicle.body: sedan, vehicle.steering: RHD }, expect: not_applicable }
+      - { given: { vehicle.category: N2, vehicle.body: dump_truck, vehicle.steering: RHD }, expect: undetermined }
       - { given: { vehicle.category: M2, vehicle.body: minibus }, expect: unknown }
   - id: RU-FEE-01
     category: fee

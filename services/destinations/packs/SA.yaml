@@ -2,7 +2,7 @@
 market: SA
 name: { en: "Saudi Arabia", zh: "沙特阿拉伯" }
 extends: [GCC]
-version: 2026.12.5
+version: 2027.1.1
 as_of: 2026-11-23
 measured_at: trip.arrival
 documents:
@@ -40,11 +40,15 @@ rules:
     category: age
     applies: 'vehicle.category in ["M2","M3","N2","N3","O3","O4"] && vehicle.gross_mass_kg > 3500'
     require: 'trip.arrival <= plus_years(start_of_year(vehicle.manufactured), 5)'
+    # The page names buses in its sentence on model years. Whether "3.5 tons and less" binds them there is not clear.
+    # A model year is at most one year after the manufacture, so an older bus need not state it.
+    alternatives:
+      - 'trip.arrival <= plus_years(start_of_year(vehicle.manufactured), 5) || vehicle.category in ["M2","M3"] && year(trip.arrival) - year(vehicle.manufactured) <= 6 && year(trip.arrival) - vehicle.model_year <= 5'
     otherwise: prohibit
     text:
-      en: "Heavy transport over 3.5 t, with buses, tractors and trailers, may be at most 5 years old, counted from 1 January of the year of manufacture."
-      zh: "3.5吨以上重型运输车（含客车、牵引车、挂车）自出厂年1月1日起不超过5年。"
-      ru: "Тяжёлый транспорт свыше 3,5 т, в том числе автобусы, тягачи и прицепы, не старше 5 лет, считая с 1 января года выпуска."
+      en: "Heavy transport over 3.5 t, with tractors and trailers, may be at most 5 years old, counted from 1 January of the year of manufacture. A bus may instead count 5 model years, as cars do."
+      zh: "3.5吨以上重型运输车（含牵引车、挂车）自出厂年1月1日起不超过5年。客车也可能与乘用车一样按5个车型年计。"
+      ru: "Тяжёлый транспорт свыше 3,5 т, в том числе тягачи и прицепы, не старше 5 лет, считая с 1 января года выпуска. Для автобуса, возможно, считают 5 модельных лет, как для легковых."
     source:
       kind: official_page
       instrument: "ZATCA Vehicle Import Controls"
@@ -56,6 +60,7 @@ rules:
       - "older trade pages print 10 years; the authority's own page says 5"
     examples:
       - { given: { vehicle.category: M3, vehicle.gross_mass_kg: 12000, trip.arrival: 2026-05-02, vehicle.manufactured: 2014-02 }, expect: violated, note: a coach over 3.5 t }
+      - { given: { vehicle.category: M3, vehicle.gross_mass_kg: 12000, trip.arrival: 2027-03-02, vehicle.manufactured: 2022-04, vehicle.model_year: 2022 }, expect: undetermined, note: the readings differ }
       - { given: { vehicle.category: N3, vehicle.gross_mass_kg: 18000, trip.arrival: 2026-01-01, vehicle.manufactured: 2021-11 }, expect: satisfied }
       - { given: { vehicle.category: N3, vehicle.gross_mass_kg: 18000, trip.arrival: 2026-01-01, vehicle.manufactured: 2020-12 }, expect: violated }
       - { given: { vehicle.category: N3, vehicle.gross_mass_kg: 18000, trip.arrival: 2026-01-01 }, expect: unknown }

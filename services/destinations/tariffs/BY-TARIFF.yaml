@@ -3,7 +3,7 @@ market: BY-TARIFF
 kind: tariff
 name: { en: "Import charges of Belarus", zh: "白俄罗斯进口税费" }
 extends: [EAEU-CV-TARIFF]
-version: 2026.12.3
+version: 2027.1.1
 as_of: 2026-12-30
 tariff:
   currency: BYN
@@ -13,6 +13,31 @@ tariff:
   review: 2027-01-15
   names:
     company_customs_fee: { en: "customs fee of a company", zh: "企业海关手续费", ru: "таможенный сбор для юридических лиц" }
+    electric_quota:
+      en: "duty-free quota for electric cars"
+      zh: "电动车免关税配额"
+      ru: "беспошлинная квота на электромобили"
+      kind: relief
+      last_day: 2026-12-31
+      source: bynews
+      when: 'battery && !truck && !bus && !trailer'
+    electric_vat_relief:
+      en: "VAT relief"
+      zh: "增值税减免"
+      ru: "льгота по НДС"
+      kind: relief
+      last_day: 2028-12-31
+      source: bynews
+      when: 'battery && age <= 5 && !truck && !bus && !trailer'
+    # No source names a last day. The value is taken to hold for a year.
+    recycling_rates:
+      en: "recycling fee of April 2026"
+      zh: "2026年4月的报废回收费标准"
+      ru: "утильсбор по ставкам апреля 2026 года"
+      kind: yearly
+      last_day: 2027-04-28
+      source: fees2026
+      when: '!truck && !bus && !trailer'
   notes:
     company_customs_fee:
       en: "The customs fee of companies was not found. A private person pays 120 BYN."

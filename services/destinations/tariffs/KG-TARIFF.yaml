@@ -3,7 +3,7 @@ market: KG-TARIFF
 kind: tariff
 name: { en: "Import charges of Kyrgyzstan", zh: "吉尔吉斯斯坦进口税费" }
 extends: [EAEU-CV-TARIFF]
-version: 2026.12.2
+version: 2027.1.1
 as_of: 2026-12-27
 tariff:
   currency: KGS
@@ -11,6 +11,15 @@ tariff:
   from: 2026-01-01
   to: 2027-12-31
   review: 2027-01-15
+  names:
+    electric_quota:
+      en: "duty-free quota for electric cars"
+      zh: "电动车免关税配额"
+      ru: "беспошлинная квота на электромобили"
+      kind: relief
+      last_day: 2026-12-31
+      source: kzkg
+      when: 'electric && !truck && !bus && !trailer'
   notes:
     registration_price:
       en: "First registration costs 5 % of the state's average price of the model, 2.5 % for hybrids. The price list is not known here."

@@ -3,7 +3,7 @@ market: KZ-TARIFF
 kind: tariff
 name: { en: "Import charges of Kazakhstan", zh: "哈萨克斯坦进口税费" }
 extends: [EAEU-CV-TARIFF]
-version: 2026.12.3
+version: 2027.1.1
 as_of: 2026-12-27
 tariff:
   currency: KZT
@@ -17,6 +17,23 @@ tariff:
     excise_volume: { en: "excise on displacement", zh: "排量消费税", ru: "акциз на объём двигателя" }
     excise_luxury: { en: "luxury excise", zh: "豪华车消费税", ru: "акциз на роскошь" }
     documents: { en: "certificate and plates", zh: "登记证书和号牌费", ru: "свидетельство и номера" }
+    # The budget law sets the index for each year.
+    index:
+      en: "calculation index of 2027"
+      zh: "2027年月计算指数"
+      ru: "МРП на 2027 год"
+      kind: yearly
+      draft_from: 2027-01-01
+      last_day: 2027-12-31
+      source: kz
+    carrier_relief:
+      en: "hauliers' relief from the registration fee"
+      zh: "承运人注册登记费减免"
+      ru: "льгота перевозчиков по сбору за регистрацию"
+      kind: relief
+      last_day: 2027-12-31
+      source: kz_other
+      when: 'heavy_tractor_unit && licensed_carrier && calendar_age < 7'
   notes:
     index_2027:
       en: "The calculation index of 2027 is known only as a draft of 4,693 tenge; that of 2026 is 4,325."

@@ -3,7 +3,7 @@ market: RU-TARIFF
 kind: tariff
 name: { en: "Import charges of Russia", zh: "俄罗斯进口税费" }
 extends: [EAEU-CV-TARIFF]
-version: 2026.12.3
+version: 2027.1.1
 as_of: 2026-12-27
 tariff:
   currency: RUB
@@ -14,6 +14,30 @@ tariff:
   names:
     hp_160: { en: "160 hp (117.68 kW)", zh: "160马力（117.68千瓦）", ru: "160 л. с. (117,68 кВт)" }
     hp_80: { en: "80 hp (58.84 kW) of 30-minute power", zh: "30分钟功率80马力（58.84千瓦）", ru: "30-минутная мощность 80 л. с. (58,84 кВт)" }
+    excise_rates:
+      en: "excise rates of 2028"
+      zh: "2028年的消费税税率"
+      ru: "ставки акциза 2028 года"
+      kind: yearly
+      last_day: 2028-12-31
+      source: ru_excise
+      when: '!single_rate && !truck && !bus && !trailer'
+    recycling_rates:
+      en: "recycling fee of 2030"
+      zh: "2030年的报废回收费标准"
+      ru: "утильсбор по ставкам 2030 года"
+      kind: yearly
+      last_day: 2030-12-31
+      source: xonta
+      when: '!truck && !bus && !trailer'
+    commercial_recycling_rates:
+      en: "recycling fee of trucks and buses of 2026 with an estimated rise"
+      zh: "2026年货车和客车的报废回收费标准加估计涨幅"
+      ru: "утильсбор грузовиков и автобусов 2026 года с оценкой индексации"
+      kind: yearly
+      last_day: 2026-12-31
+      source: ru_trucks
+      when: 'truck || bus'
   notes:
     thirty_minute_power:
       en: "The 30-minute power is not documented. Tested models have 25 to 54 % of their peak power; laboratories then take 45 %."

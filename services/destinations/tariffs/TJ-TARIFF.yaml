@@ -3,13 +3,21 @@ market: TJ-TARIFF
 kind: tariff
 name: { en: "Import charges of Tajikistan", zh: "塔吉克斯坦进口税费" }
 extends: [COMMON-TARIFF]
-version: 2026.12.1
+version: 2027.1.1
 as_of: 2026-12-30
 tariff:
   currency: TJS
   from: 2026-01-01
   to: 2027-12-31
   review: 2027-01-15
+  names:
+    base_unit:
+      en: "base unit of 2026"
+      zh: "2026年的计算单位"
+      ru: "расчётный показатель 2026 года"
+      kind: yearly
+      last_day: 2026-12-31
+      source: rastamojka
   notes:
     minimum_value:
       en: "The figure follows the invoice. Customs has a minimum value for each model and year, and charges on that if it is higher."

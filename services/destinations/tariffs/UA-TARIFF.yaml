@@ -3,7 +3,7 @@ market: UA-TARIFF
 kind: tariff
 name: { en: "Import charges of Ukraine", zh: "乌克兰进口税费" }
 extends: [COMMON-TARIFF]
-version: 2026.12.1
+version: 2027.1.1
 as_of: 2026-12-25
 tariff:
   currency: UAH
@@ -12,6 +12,15 @@ tariff:
   review: 2027-01-15
   names:
     pension_levy: { en: "pension levy, at first registration", zh: "养老基金税（首次注册时缴纳）", ru: "пенсионный сбор при первой регистрации" }
+    # After its last day the pension levy has no figure, so no total uses it.
+    subsistence_minimum:
+      en: "subsistence minimum of 2026"
+      zh: "2026年最低生活保障标准"
+      ru: "прожиточный минимум 2026 года"
+      kind: yearly
+      last_day: 2026-12-31
+      source: uapension
+      when: 'false'
   notes:
     series_hybrid:
       en: "It was not found whether a range extender pays 100 euro of excise or pays by its engine."

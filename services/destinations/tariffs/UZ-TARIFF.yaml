@@ -3,7 +3,7 @@ market: UZ-TARIFF
 kind: tariff
 name: { en: "Import charges of Uzbekistan", zh: "乌兹别克斯坦进口税费" }
 extends: [COMMON-TARIFF]
-version: 2026.12.4
+version: 2027.1.1
 as_of: 2026-12-30
 tariff:
   currency: UZS
@@ -13,6 +13,14 @@ tariff:
   review: 2027-01-15
   names:
     commercial_registration: { en: "registration fee of a commercial vehicle", zh: "商用车注册登记费", ru: "сбор за регистрацию коммерческого транспорта" }
+    # No source names a last day. The value is taken to hold for a year.
+    base_unit:
+      en: "base unit of September 2026"
+      zh: "2026年9月的基本计算单位"
+      ru: "БРВ с сентября 2026 года"
+      kind: yearly
+      last_day: 2027-08-31
+      source: km
   notes:
     used_or_young:
       en: "The duty goes by age alone, as in most sources. One calculator charges every car that was ever registered 40 % and 3 dollars per cc. The duty doubles if the origin is not established."

@@ -258,6 +258,7 @@ impl InspectionIntake for GrpcHandlers {
             .read_findings_for_inspection(&reader.caller, &inspection)
             .await?;
         respond(pb::Inspection {
+            conclusion: inspection.conclude(&findings).unwrap_or_default(),
             car_findings: tongguan_cars::evidence::encode_findings(findings),
             ..inspection.into()
         })
@@ -292,8 +293,21 @@ impl InspectionIntake for GrpcHandlers {
             .inspections
             .list_inspections(&reader, &filter, &request.page_token, request.page_size)
             .await?;
+        let conclusions = self
+            .service
+            .findings
+            .conclude_inspections(&reader.caller, &inspections)
+            .await?;
+
         respond(pb::ListInspectionsResponse {
-            inspections: inspections.into_iter().map(Into::into).collect(),
+            inspections: inspections
+                .into_iter()
+                .zip(conclusions)
+                .map(|(inspection, conclusion)| pb::Inspection {
+                    conclusion: conclusion.unwrap_or_default(),
+                    ..inspection.into()
+                })
+                .collect(),
             next_page_token,
         })
     }

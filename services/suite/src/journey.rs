@@ -243,10 +243,11 @@ impl Actors {
     /// Takes a dossier through all steps.
     pub async fn run(&self, dossier: &Dossier) -> Result<Outcome, JourneyError> {
         let mut journey = self.start_journey(dossier);
-        let (case, certificate) = journey.run_steps().await?;
+        let (mut case, certificate) = journey.run_steps().await?;
 
         let mut outcome = Outcome::not_filed(dossier);
-        if let Some(case) = &case {
+        if let Some(case) = &mut case {
+            case.car_findings = journey.read_findings(&case.case_id).await?;
             state_name(case.state()).clone_into(&mut outcome.state);
         }
         Ok(Outcome {

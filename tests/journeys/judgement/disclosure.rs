@@ -9,6 +9,7 @@ use crate::platform::{
     AUTHORITY, EXPORTER, Platform, TO_KAZAKHSTAN, list_findings, sample_car,
     sample_car_with_defect, text,
 };
+use crate::trade::shipments::lines_of;
 
 /// Asserts that the finding `code` reaches every reader, and that pages and papers state it with these words.
 async fn assert_disclosed(platform: &Platform, code: &str, words: &str) {
@@ -49,6 +50,21 @@ async fn flood_that_bars_nothing_is_stated_to_every_reader() {
 
     assert!(contains_text(&report, "Signs of flooding"));
     assert!(!contains_text(&report, "No sign of flooding"));
+    assert!(!contains_text(&report, "Passed"));
+    assert!(contains_text(
+        &report,
+        "does not have the clauses of WM/T 8-2022"
+    ));
+    let conclusion = "Damage found; conformity with the export standard is not established";
+    assert!(contains_text(&report, conclusion));
+    assert!(platform.open_buyers_page().await.contains(conclusion));
+    assert_eq!(
+        [
+            &platform.inspection["verdict"],
+            &platform.inspection["conclusion"]
+        ],
+        ["VERDICT_PASSED_WITH_WARNINGS", "DAMAGE_FOUND"]
+    );
     assert_disclosed(
         &platform,
         "FLOOD INSPECTION",
@@ -71,5 +87,42 @@ async fn theft_after_the_export_is_stated_to_every_reader() {
 
     let words = "Reported stolen in China: recorded by an authority";
     assert_disclosed(&platform, "STOLEN AUTHORITY", words).await;
+    platform.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn declaration_asks_for_its_open_fact_and_names_its_laws_in_chinese() {
+    // The rule on converted steering begins in December 2026.
+    let mut car = sample_car(TO_KAZAKHSTAN);
+    for event in ["arrival", "declaration", "registration_at_destination"] {
+        car["trip"][event] = json!({ "year": 2026, "month": 12, "day": 28 });
+    }
+    let platform = Platform::with_car(car).await;
+    let case = platform.get(EXPORTER, &platform.case_path("")).await;
+    let case_id = text(&case["caseId"]);
+
+    let papers = platform
+        .get(EXPORTER, &format!("/v1/papers?caseIds={case_id}"))
+        .await;
+    let file = platform
+        .post(
+            EXPORTER,
+            "/v1/papers:print",
+            json!({ "kind": "conformity-declaration", "caseIds": [case_id] }),
+        )
+        .await;
+
+    let declaration = papers["papers"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .find(|paper| paper["kind"] == "conformity-declaration")
+        .unwrap();
+    assert_eq!(
+        declaration["openFacts"],
+        json!([{ "fact": "vehicle.converted_steering", "vins": [case["vin"]] }])
+    );
+    assert!(file["warnings"].to_string().contains("steering converted"));
+    assert!(contains_text(&lines_of(&file), "关税同盟技术法规"));
     platform.stop().await;
 }

@@ -13,6 +13,7 @@ use tongguan_charges::{
 use tongguan_language::{Language, text};
 use tongguan_rules::{Fact, Facts, Pack};
 
+use super::aged_values::{list_ageing_remarks, render_ageing_remark};
 use super::disclaimer::describe_disclaimer;
 use super::facts::{ChargeInputs, range_of_rounded_displacement, to_schema_fact};
 use super::likely::render_likely_details;
@@ -202,6 +203,10 @@ impl ChargeEstimator<'_> {
                 let mut described = self.to_api_estimate(tariff, &car, &estimate, header_fields);
                 if let Some(details) = &mut described.likely_details {
                     render_likely_details(details, pack, language);
+                }
+                for mut remark in list_ageing_remarks(tariff, &car, &self.inputs.rates, &estimate) {
+                    render_ageing_remark(&mut remark, pack, language);
+                    described.notes.push(remark.what);
                 }
                 return described;
             }
@@ -404,6 +409,16 @@ impl ChargeEstimator<'_> {
         let day_in_words = crate::format_day(&day, language);
 
         let alternative = match &change.estimate {
+            Some(later) if later.day != change.day => {
+                let settled = crate::format_day(&later.day.to_string(), language);
+                let circumstance = text!(
+                    language,
+                    "charges-from-day-in-steps",
+                    day = settled,
+                    first = day_in_words
+                );
+                describe_alternative_estimate(current, later, &circumstance, language)
+            }
             Some(later) => describe_alternative_estimate(
                 current,
                 later,

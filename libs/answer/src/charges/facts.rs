@@ -308,7 +308,7 @@ fn read_car(facts: &Facts, today: Date) -> Car {
 }
 
 /// If nobody stated when the car was made: three months before its registration, or else the middle of its model year.
-fn find_likely_manufacture_day(car: &CarWithAssumptions) -> Option<Date> {
+pub(crate) fn find_likely_manufacture_day(car: &CarWithAssumptions) -> Option<Date> {
     const USUAL_DAYS_IN_STOCK: i64 = 91;
     const JULY: i64 = 7;
 

@@ -41,7 +41,7 @@ pub(super) fn add_likely_total(
         Err(needed) => {
             let facts: Vec<Fact> = needed.into_iter().map(to_schema_fact).collect();
             ask_for_facts(summary, &facts);
-            return add_lower_limit(summary, estimate, inputs);
+            return add_lower_limit(summary, car, estimate, inputs);
         }
     };
 
@@ -107,6 +107,7 @@ pub(super) fn add_likely_total(
 /// Adds the least that is due to a summary that asks for facts.
 fn add_lower_limit(
     summary: &mut ChargeSummary,
+    car: &Car,
     estimate: &Estimate<'_>,
     inputs: &ChargeInputs<'_>,
 ) {
@@ -124,6 +125,10 @@ fn add_lower_limit(
         amount: total.low,
         currency: estimate.currency,
     };
+    if is_only_fees(least, car, estimate, inputs) {
+        return;
+    }
+
     let to_limit = |amount, currency| {
         to_api_amount(
             Amount {
@@ -144,6 +149,28 @@ fn add_lower_limit(
         .convert(least, Currency::CNY)
         .map(|yuan| to_limit(yuan, Currency::CNY));
     add_day_of_yuan_rate(summary, estimate, inputs);
+}
+
+/// True for a lower limit that is far below any real amount, because it is that of a car with hardly any engine.
+fn is_only_fees(
+    least: Money,
+    car: &Car,
+    estimate: &Estimate<'_>,
+    inputs: &ChargeInputs<'_>,
+) -> bool {
+    const USUAL_PRICE_IN_YUAN: i64 = 50_000;
+
+    let lacks_engine =
+        estimate.missing_facts.contains(&CarFact::EngineCc) && car.engine_cc.is_none();
+    let price = car.price.unwrap_or(Money {
+        amount: USUAL_PRICE_IN_YUAN.into(),
+        currency: Currency::CNY,
+    });
+    lacks_engine
+        && inputs
+            .rates
+            .convert(least, price.currency)
+            .is_some_and(|least| least < price.amount / Decimal::TEN)
 }
 
 /// Names the day of the yuan's exchange rate, if that is older than all rates behind the total.

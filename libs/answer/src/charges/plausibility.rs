@@ -14,7 +14,7 @@ use super::facts::{ChargeInputs, KW_PER_HORSEPOWER, read_number, read_power_with
 use super::offered_car::{list_kinds_of_body, read_offered_car};
 use super::wording::format_number;
 use crate::codes::{need_from_code, remark_with_value};
-use crate::words::body_name;
+use crate::words::value_name;
 
 const CODE_PREFIX: &str = "implausible-";
 const DISPLACEMENT: &str = "implausible-displacement";
@@ -245,6 +245,7 @@ pub(crate) fn describe_implausible(code: &str, values: &str, language: Language)
         let number = number.parse::<Decimal>().ok()?.checked_div(unit)?;
         Some(format_number(&number.round().to_string(), language))
     };
+    let body_name = |code| value_name(Fact::Body.kind().words(), code, language);
     let number = |text| whole(text, Decimal::ONE);
     let horsepower = |kw| whole(kw, KW_PER_HORSEPOWER);
 
@@ -283,14 +284,14 @@ pub(crate) fn describe_implausible(code: &str, values: &str, language: Language)
         (BODY, &[stated, title]) => text!(
             language,
             "answer-implausible-title-body",
-            stated = body_name(stated, language)?,
-            title = body_name(title, language)?
+            stated = body_name(stated),
+            title = body_name(title)
         ),
         (CATEGORY, &[category, body]) => text!(
             language,
             "answer-implausible-category",
             category = category,
-            body = body_name(body, language)?
+            body = body_name(body)
         ),
         (PRICE, []) => text!(language, "answer-implausible-price").to_owned(),
         (RATE, &[pair, stated, reference]) => text!(

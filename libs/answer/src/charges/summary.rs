@@ -5,6 +5,7 @@ use tongguan_charges::{Car, CarFact, Currency, Decimal, Estimate, RateTable, Rat
 use tongguan_language::{Language, text};
 use tongguan_rules::{Fact, Facts, Otherwise, Pack, Rule, decide, decide_rules};
 
+use super::aged_values::list_ageing_remarks;
 use super::facts::{ChargeInputs, to_schema_fact};
 use super::likely::{add_likely_total, ask_for_facts, render_likely_details};
 use super::price::{list_incoterm_remarks, price_car};
@@ -35,6 +36,9 @@ pub(crate) fn add_charge_summary(
         answer.charges = Some(Box::new(summarize_estimate(
             tariff, &car, &estimate, inputs,
         )));
+        answer
+            .remarks
+            .extend(list_ageing_remarks(tariff, &car, &inputs.rates, &estimate));
         if let Some(day) = tariff.overdue_since(inputs.today) {
             answer
                 .remarks

@@ -8,8 +8,9 @@ use tongguan_vocabulary::CN_EXPORT;
 use super::reason::describe_reason;
 use crate::charges::{format_amount, format_figure, list_data_warnings};
 use crate::codes::{
-    AGE_PENALTY, APPLY_BY, APPLY_FROM, BELOW_CHARGES, COMPANY_IMPORT, DEPARTS_TOO_LATE, DUTY_PAID,
-    EARLY_ARRIVAL, FREIGHT_MARKET, LATE_LICENCE,
+    AGE_PENALTY, APPLY_BY, APPLY_FROM, BELOW_CHARGES, COMPANY_IMPORT, DEPARTS_TOO_LATE,
+    DRAFT_VALUE, DUTY_PAID, EARLY_ARRIVAL, FREIGHT_MARKET, LATE_LICENCE, OUTDATED_VALUE,
+    RELIEF_ENDED,
 };
 use crate::verdict::Verdict;
 
@@ -26,6 +27,9 @@ pub(crate) const ADVICE: [&str; 10] = [
     COMPANY_IMPORT,
     AGE_PENALTY,
 ];
+
+/// The remarks on the aged values behind a figure.
+pub(crate) const AGEING: [&str; 3] = [RELIEF_ENDED, DRAFT_VALUE, OUTDATED_VALUE];
 
 /// The answer for one kind of buyer. A text is empty where there is nothing to say.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -59,6 +63,16 @@ pub struct BuyerView {
 }
 
 impl BuyerView {
+    /// Names the aged values behind the figure, if there is one.
+    pub(super) fn add_ageing_notes(&mut self, market: &MarketAnswer) {
+        for remark in &market.remarks {
+            if AGEING.contains(&remark.code.as_str()) && !self.figure.is_empty() {
+                self.notes.push(remark.what.clone());
+                self.quoted_remarks.push(remark.code.clone());
+            }
+        }
+    }
+
     pub(super) fn new(car: &CarAnswer, market: &MarketAnswer, language: Language) -> Self {
         let verdict = Verdict::of_trip(car, market);
         let charges = market.charges.as_ref().filter(|_| !verdict.is_refusal());

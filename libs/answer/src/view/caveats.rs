@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use tongguan_api::common::v1::{CarAnswer, MarketAnswer};
-use tongguan_language::{Language, text};
+use tongguan_language::{Language, SHARED_TEXTS, text};
 use tongguan_vocabulary::CN_EXPORT;
 
 use super::footnotes::{describe_excluded_charges, list_answers};
@@ -46,9 +46,11 @@ pub struct Caveats {
     excluded_charges: BTreeMap<String, BTreeSet<String>>,
     has_incomplete_charges: bool,
     has_last_known_rates: bool,
-    overdue_markets: Vec<String>,
+    /// The name of each market with overdue rules, and the subjects of those that decided an answer.
+    overdue_markets: Vec<(String, Vec<String>)>,
     overdue_days: BTreeSet<String>,
-    overdue_tariffs: Vec<String>,
+    /// The names of the markets, by the sentence about their overdue tariffs.
+    overdue_tariffs: Vec<(String, Vec<String>)>,
     is_quote: bool,
     disclaimer: ChargeDisclaimer,
 }
@@ -92,7 +94,12 @@ impl Caveats {
                 CN_EXPORT => text!(self.language, "answer-notice-china"),
                 _ => name_market(market),
             };
-            push_once(&mut self.overdue_markets, name);
+            let subject = SHARED_TEXTS.for_code("answer-subject", &notice.deciding_category);
+            add_to_group(
+                &mut self.overdue_markets,
+                name,
+                subject.map(|subject| subject.text(self.language)),
+            );
             self.overdue_days.insert(notice.overdue_since.clone());
         }
         for remark in market
@@ -100,7 +107,11 @@ impl Caveats {
             .iter()
             .filter(|remark| remark.code == TARIFF_OVERDUE)
         {
-            push_once(&mut self.overdue_tariffs, &remark.what);
+            add_to_group(
+                &mut self.overdue_tariffs,
+                &remark.what,
+                Some(name_market(market)),
+            );
         }
     }
 
@@ -142,14 +153,34 @@ impl Caveats {
 
         let mut sentences = Vec::new();
         if let Some(day) = self.overdue_days.first() {
+            let markets: Vec<String> = self
+                .overdue_markets
+                .iter()
+                .map(|(name, subjects)| match subjects.as_slice() {
+                    [] => name.clone(),
+                    _ => text!(
+                        language,
+                        "answer-subject-of-market",
+                        market = name,
+                        subject = subjects.join("/")
+                    ),
+                })
+                .collect();
             sentences.push(text!(
                 language,
                 "answer-notice-reviews-overdue",
                 day = format_day(day, language),
-                markets = self.overdue_markets.join(separator)
+                markets = markets.join(separator)
             ));
         }
-        sentences.extend_from_slice(&self.overdue_tariffs);
+        for (sentence, markets) in &self.overdue_tariffs {
+            sentences.push(text!(
+                language,
+                "answer-labelled",
+                label = markets.join(separator),
+                text = sentence
+            ));
+        }
         // A quote goes to a buyer, who cannot update the rules.
         if !sentences.is_empty() && !self.is_quote {
             sentences.push(text!(language, "answer-notice-newer-rules").to_owned());
@@ -159,8 +190,13 @@ impl Caveats {
     }
 }
 
-fn push_once(texts: &mut Vec<String>, text: &str) {
-    if texts.iter().all(|listed| listed != text) {
-        texts.push(text.to_owned());
+/// Adds a group and a member of it, each only once and in the order of their arrival.
+fn add_to_group(groups: &mut Vec<(String, Vec<String>)>, key: &str, member: Option<&str>) {
+    match groups.iter_mut().find(|(listed, _)| listed == key) {
+        Some((_, members)) => {
+            let new_member = member.filter(|member| members.iter().all(|listed| listed != member));
+            members.extend(new_member.map(str::to_owned));
+        }
+        None => groups.push((key.to_owned(), Vec::from_iter(member.map(str::to_owned)))),
     }
 }

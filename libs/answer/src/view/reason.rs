@@ -6,8 +6,8 @@ use tongguan_rules::Fact;
 use tongguan_vocabulary::CN_EXPORT;
 
 use crate::codes::{
-    CHECK_COLUMN, CHECK_DAMAGE, CONFIRMATION, EMISSION_DOUBTFUL, EMISSION_UNLIKELY, LEAVE_BY,
-    NO_RULES, NOT_REGISTERED,
+    CHECK_COLUMN, CHECK_DAMAGE, CONFIRMATION, EMISSION_DOUBTFUL, EMISSION_UNLIKELY,
+    HELPFUL_STANDING, LEAVE_BY, LIKELY_MONTH, NO_RULES, NOT_REGISTERED,
 };
 use crate::dates::{format_month, parse_day};
 use crate::notice::reason_and_notice;
@@ -30,7 +30,7 @@ pub(super) fn describe_reason(
     let is_unregistered =
         market.market == CN_EXPORT && find_text(&car.remarks, &[NOT_REGISTERED]).is_some();
 
-    let reason = match (Verdict::of(market), Verdict::of_trip(car, market)) {
+    let mut reason = match (Verdict::of(market), Verdict::of_trip(car, market)) {
         (_, Verdict::HeldInChina | Verdict::MayGo) => String::new(),
         (Verdict::MayGo, _) => text!(language, "answer-reason-export-in-doubt").to_owned(),
         (Verdict::Doubtful | Verdict::Unlikely, _) => {
@@ -50,6 +50,15 @@ pub(super) fn describe_reason(
         }
         _ => rule.to_owned(),
     };
+
+    for code in [HELPFUL_STANDING, LIKELY_MONTH] {
+        if !reason.is_empty()
+            && let Some(remark) = find_text(&market.remarks, &[code])
+        {
+            reason = join_sentences(&reason, remark, language);
+            quoted_remarks.push(code.to_owned());
+        }
+    }
 
     // The last day covers a single rule that changes. Only a whole new version of the rules is news.
     match &market.notice {

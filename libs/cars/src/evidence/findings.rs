@@ -47,6 +47,13 @@ pub(super) fn convert_finding(finding: common::CarFinding) -> CarFinding {
     }
 }
 
+/// True if one of the findings is confirmed damage.
+pub fn has_confirmed_damage(findings: &[common::CarFinding]) -> bool {
+    findings
+        .iter()
+        .any(|finding| convert_finding(finding.clone()).is_confirmed_damage())
+}
+
 /// The day of a finding as `2026-02-25`; empty if it has none.
 pub fn day_of_finding(finding: &common::CarFinding) -> String {
     convert_date(finding.date)

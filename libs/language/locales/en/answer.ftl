@@ -318,3 +318,19 @@ answer-implausible-rate = Check the exchange rate { $pair }={ $stated }: the ref
 answer-implausible-legend = ⚠ marks a car whose data must be checked before its figures are sent.
 answer-remark-below-charges = Check the price: it is too low for that.
 answer-remark-freight-market = To which market is the freight of this { $term } price paid? The figures hold only for that one.
+answer-subject-of-market = the { $subject } of { $market }
+answer-subject-age = age limit
+answer-subject-emissions = emission rule
+answer-subject-steering = steering rule
+answer-subject-mileage = mileage limit
+answer-subject-equipment = equipment rule
+answer-subject-ban = ban
+answer-remark-stage-assumed = That stage is only assumed from its age.
+answer-remark-helpful-standing = It has a chance only if the importer is one of these: { $standings }.
+answer-remark-likely-month = The likely month is { $month }; check the nameplate.
+
+## A value of a fact. The schema has its English and Chinese name, which is $name.
+
+answer-value-name = { $code ->
+   *[other] { $name }
+}

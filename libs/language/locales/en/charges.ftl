@@ -123,3 +123,7 @@ cli-rates-ahead = the file has the rates of { $day }, which no bank can know yet
 cli-rates-older = the file has the rates of { $day }, but newer ones are in use
 cli-rates-stale = the file has the rates of { $day }, which are out of date
 charges-assumed-freight-paid = the listed { $term } price is for this destination
+charges-relief-ended = without the { $names }: no extension beyond { $day } was found
+charges-draft-value = uses a draft of the { $names }
+charges-outdated-value = uses the { $names }, which may be out of date
+charges-from-day-in-steps = if declared on { $day } or later (the change begins on { $first })

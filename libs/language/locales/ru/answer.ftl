@@ -463,3 +463,248 @@ answer-implausible-rate = Проверьте курс { $pair }={ $stated }: с�
 answer-implausible-legend = ⚠ отмечает автомобиль, данные которого нужно проверить до отправки расчёта.
 answer-remark-below-charges = Проверьте цену: она для этого слишком низкая.
 answer-remark-freight-market = До какой страны оплачена перевозка в цене { $term }? Суммы верны только для неё.
+answer-subject-of-market = { $market } — { $subject }
+answer-subject-age = ограничение возраста
+answer-subject-emissions = экологический класс
+answer-subject-steering = расположение руля
+answer-subject-mileage = ограничение пробега
+answer-subject-equipment = требования к оснащению
+answer-subject-ban = запрет
+answer-remark-stage-assumed = Этот класс лишь предположен по возрасту.
+answer-remark-helpful-standing = Шанс есть, только если импортёр — один из следующих: { $standings }.
+answer-remark-likely-month = Вероятно, машина выпущена около { $month }; проверьте табличку.
+
+## A value of a fact. The schema has its English and Chinese name, which is $name.
+
+answer-value-name = { $code ->
+    [sedan] седан
+    [hatchback] хэтчбек
+    [suv] внедорожник
+    [wagon] универсал
+    [coupe] купе
+    [convertible] кабриолет
+    [mpv] минивэн
+    [pickup] пикап
+    [van] грузопассажирский фургон
+    [panel_van] фургон
+    [minibus] микроавтобус
+    [bus] автобус
+    [coach] междугородный автобус
+    [double_deck_bus] двухэтажный автобус
+    [articulated_bus] сочленённый автобус
+    [truck] грузовик
+    [tractor_unit] седельный тягач
+    [dump_truck] самосвал
+    [tanker] автоцистерна
+    [refrigerated_truck] рефрижератор
+    [crane_truck] автокран
+    [concrete_mixer] автобетоносмеситель
+    [special_purpose] спецтехника
+    [ambulance] скорая помощь
+    [fire_engine] пожарная машина
+    [hearse] катафалк
+    [motorhome] автодом
+    [tow_truck] эвакуатор
+    [road_works] дорожная техника
+    [garbage_truck] мусоровоз
+    [trailer] прицеп
+    [semi_trailer] полуприцеп
+    [motorcycle] мотоцикл
+    [moped] мопед
+    [three_wheeler] трицикл
+    [quad] квадроцикл
+    [low_speed_truck] тихоходный грузовик
+    [agricultural_tractor] трактор
+    [machinery] самоходная машина
+    [armoured] бронированная машина
+    [racing] гонки
+    [non_operating] некоммерческое
+    [road_passenger] пассажирские перевозки
+    [city_bus] городской автобус
+    [taxi] такси
+    [tourist] туристические перевозки
+    [freight] грузоперевозки
+    [rental] прокат
+    [police] полиция
+    [fire] пожар
+    [engineering_rescue] аварийная служба
+    [operating_to_non_operating] бывшая коммерческая
+    [taxi_to_non_operating] бывшее такси
+    [training] учебная
+    [school_bus] школьный автобус
+    [dangerous_goods] опасные грузы
+    [ride_hailing] такси по заказу
+    [ride_hailing_to_non_operating] бывшее такси по заказу
+    [private] только личное
+    [school_transport] перевозка школьников
+    [driving_school] автошкола
+    [government] государственный орган
+    [military] армия
+    [bus_service] автобусные перевозки
+    [test] испытания
+    [LHD] слева
+    [RHD] справа
+    [centre] по центру
+    [ICE] ДВС
+    [MHEV] мягкий гибрид
+    [HEV] гибрид
+    [PHEV] подключаемый гибрид
+    [EREV] последовательный гибрид
+    [BEV] электромобиль
+    [FCEV] топливные элементы
+    [petrol] бензин
+    [diesel] дизель
+    [lpg] сжиженный нефтяной газ
+    [cng] сжатый природный газ
+    [lng] сжиженный природный газ
+    [methanol] метанол
+    [ethanol] этанол
+    [hydrogen] водород
+    [electric] электричество
+    [white] белый
+    [grey] серый
+    [yellow] жёлтый
+    [pink] розовый
+    [red] красный
+    [purple] фиолетовый
+    [green] зелёный
+    [blue] синий
+    [brown] коричневый
+    [black] чёрный
+    [silver] серебристый
+    [gold] золотистый
+    [orange] оранжевый
+    [multi] многоцветный
+    [minor_collision] лёгкое ДТП
+    [collision] ДТП
+    [major_accident] тяжёлое ДТП
+    [structural] повреждение каркаса
+    [cut_chassis] распил
+    [flood] затопление
+    [water] повреждение водой
+    [rollover] опрокидывание
+    [crushed] смятие
+    [dismantled] разборка
+    [cyclone] ураган
+    [hail] град
+    [radiation] радиация
+    [theft] угон
+    [total_loss] полная гибель
+    [partial_loss] частичная гибель
+    [rebuilt] восстановлена
+    [manufacturing_defect] заводской дефект
+    [salvage] аварийная
+    [junk] лом
+    [scrap] утиль
+    [non_rebuildable] не подлежит восстановлению
+    [written_off] списана
+    [statutory_write_off] списана по закону
+    [lemon] выкуплена из-за дефектов
+    [export_only] только на экспорт
+    [abs] АБС
+    [esc] система курсовой устойчивости
+    [ecall] eCall
+    [era_glonass] ЭРА-ГЛОНАСС
+    [evak] ЭВАК
+    [tpms] контроль давления в шинах
+    [seat_belts_front] передние ремни
+    [seat_belts_all] ремни на всех местах
+    [three_point_belts_rear] задние трёхточечные ремни
+    [headrests] подголовники
+    [catalytic_converter] катализатор
+    [particulate_filter] сажевый фильтр
+    [frontal_impact] защита при лобовом ударе
+    [side_impact] защита при боковом ударе
+    [speedometer_kmh] спидометр в км/ч
+    [speedometer_mph] спидометр в милях
+    [headlamps_left_traffic] фары для левостороннего движения
+    [headlamps_right_traffic] фары для правостороннего движения
+    [headlamps_rebuilt] переделанные фары
+    [rear_fog_lamp] задний противотуманный фонарь
+    [speed_limiter] ограничитель скорости
+    [tachograph] тахограф
+    [dab_receiver] приёмник DAB
+    [english_interface] меню на английском
+    [bull_bar] кенгурятник
+    [cfc_refrigerant] хладагент с ХФУ
+    [lpg_conversion] газобаллонное оборудование
+    [connected_software_cn_ru] ПО связи из Китая или России
+    [connected_hardware_cn_ru] модули связи из Китая или России
+    [e_marked_parts] детали со знаком E
+    [glitter_paint] краска с блёстками
+    [armour] броня
+    [isofix] ISOFIX
+    [daytime_lamps] дневные ходовые огни
+    [china] Китай
+    [eu] ЕС
+    [us] США
+    [gso] страны Персидского залива
+    [saudi] Саудовская Аравия
+    [japan] Япония
+    [korea] Корея
+    [australia] Австралия
+    [eaeu] ЕАЭС
+    [india] Индия
+    [unece] ЕЭК ООН
+    [uk] Великобритания
+    [sea] морем
+    [land] автотранспортом
+    [air] самолётом
+    [rail] по железной дороге
+    [own_wheels] своим ходом
+    [personal] для личного пользования
+    [commercial] для продажи
+    [own_business] для своего предприятия
+    [re_export] реэкспорт
+    [transit] транзит
+    [parts] на запчасти
+    [humanitarian] гуманитарная помощь
+    [temporary] временный ввоз
+    [diplomatic] для дипломатов
+    [collection] в коллекцию
+    [inheritance] наследство
+    [donation] дар
+    [exhibition] выставка
+    [individual] физическое лицо
+    [sole_trader] индивидуальный предприниматель
+    [company] компания
+    [diplomatic_mission] дипломатическое представительство
+    [international_organisation] международная организация
+    [non_profit] некоммерческая организация
+    [citizen] гражданин
+    [resident] резидент
+    [premium_resident] привилегированный резидент
+    [gcc_citizen] гражданин страны ССАГПЗ
+    [returning_resident] возвращающийся резидент
+    [citizen_abroad] гражданин, живущий за рубежом
+    [migrant] переселенец
+    [diplomat] дипломат
+    [disabled] человек с инвалидностью
+    [expatriate_worker] работающий за рубежом
+    [heir] наследник
+    [authorised_dealer] официальный дилер
+    [registered_dealer] зарегистрированный дилер
+    [type_approval_holder] держатель одобрения типа
+    [licensed_carrier] лицензированный перевозчик
+    [small_importer] малый импортёр
+    [collector] коллекционер
+    [project_contractor] подрядчик проекта
+    [free_zone_resident] резидент свободной зоны
+    [registered_importer] зарегистрированный импортёр
+    [student] студент
+    [state_agent] государственный агент
+    [family_scheme] участник семейной программы
+    [mining_licensee] недропользователь
+    [manufacturer_representative] представитель изготовителя
+    [producer] изготовитель
+    [trading] торговая компания
+    [clean] без нарушений
+    [interviewed] вызывался на беседу
+    [rectification_ordered] предписано устранить нарушения
+    [rectification_done] нарушения устранены
+    [rectification_not_done] нарушения не устранены
+    [serious_dishonesty] грубая недобросовестность
+    [applications_stopped] приём заявлений прекращён
+    [other] другое
+   *[unnamed] { $name }
+}

@@ -121,3 +121,7 @@ cli-rates-ahead = в файле курсы на { $day }, которые ещё 
 cli-rates-older = в файле курсы на { $day }, а действуют более новые
 cli-rates-stale = в файле устаревшие курсы на { $day }
 charges-assumed-freight-paid = цена { $term } из списка относится к этой стране
+charges-relief-ended = не учтено: { $names } (продление после { $day } не найдено)
+charges-draft-value = в расчёте проект: { $names }
+charges-outdated-value = в расчёте { $names }; данные могли устареть
+charges-from-day-in-steps = при декларировании с { $day } (изменения начинаются { $first })

@@ -280,3 +280,19 @@ answer-implausible-rate = 请核对汇率 { $pair }={ $stated }：参考汇率�
 answer-implausible-legend = ⚠ 表示该车数据存疑，发送金额前请先核对。
 answer-remark-below-charges = 请核对价格：该价格过低，不足以支付这些税费。
 answer-remark-freight-market = 该{ $term }价的运费付至哪个国家？所列金额只适用于该国。
+answer-subject-of-market = { $market }的{ $subject }
+answer-subject-age = 车龄限制
+answer-subject-emissions = 排放要求
+answer-subject-steering = 方向盘位置要求
+answer-subject-mileage = 里程限制
+answer-subject-equipment = 配置要求
+answer-subject-ban = 禁令
+answer-remark-stage-assumed = 该排放阶段仅按车龄推定。
+answer-remark-helpful-standing = 进口人须具备以下身份之一才有可能：{ $standings }。
+answer-remark-likely-month = 推定出厂时间为{ $month }，请核对铭牌。
+
+## A value of a fact. The schema has its English and Chinese name, which is $name.
+
+answer-value-name = { $code ->
+   *[other] { $name }
+}

@@ -121,3 +121,7 @@ cli-rates-ahead = 文件的汇率日期为 { $day }，银行不可能已经公�
 cli-rates-older = 文件的汇率日期为 { $day }，早于现用汇率
 cli-rates-stale = 文件的汇率日期为 { $day }，已经过时
 charges-assumed-freight-paid = 清单中的 { $term } 价适用于该目的地
+charges-relief-ended = 未计{ $names }（未见延至{ $day }之后）
+charges-draft-value = 按{ $names }的草案计算
+charges-outdated-value = 按{ $names }计算，可能已过时
+charges-from-day-in-steps = { $day }及以后申报（自{ $first }起开始变化）

@@ -24,7 +24,11 @@ blocks:
       - { value: "{car.odometer?}" }
       - { value: "{report.inspector?}" }
       - { value: "{report.valid_until?}" }
-      - { value: "{report.verdict}", wide: true }
+      - { value: "{report.verdict}\n{report.findings?}", label: { zh: "按判定目录得出的结果", en: "Result by the catalogue" }, wide: true }
+      - { value: "{report.claimed_verdict}", otherwise: { zh: "由检测机构填写：", en: "To be completed by the body:" }, wide: true }
+  - paragraph:
+      zh: "上述结果由通关按其判定目录计算。目录中的项目和限值取自 GB 7258、GB 38900、GB 18285、GB 3847 等通用标准，多为转引；目录未收录 WM/T 8-2022 和 WM/T 9-2022 的条文。车辆是否符合这两项标准，以检测机构自行作出的声明为准。"
+      en: "Tongguan calculated this result by its catalogue. The items and limits come from GB 7258, GB 38900, GB 18285, GB 3847 and other general standards, mostly at second hand. The catalogue does not have the clauses of WM/T 8-2022 or WM/T 9-2022. Conformity with them is the inspection body's own statement."
   - heading: { zh: "检测结果", en: "Results" }
   - table:
       rows: items

@@ -1,5 +1,7 @@
 //! What the declaration of conformity says about the destination's rules, and when it is not offered.
 
+use tongguan_facts::Fact;
+
 use super::Car;
 use crate::draft::{Draft, MET_RULE_PREFIX, NOT_BARRED};
 use crate::fill::ValueKey;
@@ -59,6 +61,8 @@ pub struct RuleResult {
     pub instrument: String,
     /// How the car stands to it.
     pub status: RuleStatus,
+    /// The yes-or-no facts with which the exporter could settle it.
+    pub open_facts: Vec<Fact>,
 }
 
 impl Car {
@@ -109,7 +113,7 @@ pub(super) fn add_met_and_open_rule_tables(
         let mut row = Values::default();
         row.set("rule.id", rule.id.as_str());
         row.set("rule.text", describe_rule(library, rule));
-        row.set("rule.instrument", rule.instrument.as_str());
+        row.set("rule.instrument", library.name_law(&rule.instrument));
         row.set("rule.status", status);
         row.set("rule.cars", car_numbers);
 
@@ -197,6 +201,26 @@ pub(super) fn add_rule_results(library: &TemplateLibrary, cars: &[&Car], draft: 
             } else {
                 draft.unmet_rules.insert(rule_key);
             }
+        }
+    }
+}
+
+/// Asks for the facts without which a rule is printed as not settled.
+pub(super) fn ask_for_open_facts(library: &TemplateLibrary, cars: &[&Car], draft: &mut Draft) {
+    for car in cars {
+        for fact in car
+            .rule_results()
+            .iter()
+            .flat_map(|result| &result.open_facts)
+        {
+            let vins = draft.open_facts.entry(fact.name()).or_default();
+            if vins.is_empty() {
+                let label = Text::new(fact.def().zh, fact.def().en, fact.def().en);
+                draft
+                    .warnings
+                    .push(library.phrase_with_arguments("fact-open", &[("fact", label)]));
+            }
+            vins.insert(car.values.vin().to_owned());
         }
     }
 }

@@ -66,6 +66,9 @@ pub(super) fn find_warnings(
         );
     }
 
+    if is_limited_to_one_licence(kind) {
+        warnings.extend(describe_several_shipments(library, cars));
+    }
     warnings.extend(check_terms_of_delivery(library, draft, cars));
 
     let mistyped: BTreeSet<&str> = cars
@@ -88,6 +91,23 @@ pub(super) fn find_warnings(
         warnings.push(library.phrase("battery-type-assumed"));
     }
     warnings
+}
+
+/// Warns if the cars of one licence have different vessels or waybills.
+fn describe_several_shipments(library: &TemplateLibrary, cars: &[&Car]) -> Option<Text> {
+    ["shipment.vessel", "shipment.waybill"]
+        .into_iter()
+        .find_map(|name| {
+            let values: BTreeSet<&str> =
+                cars.iter().filter_map(|car| car.values.get(name)).collect();
+            (values.len() > 1).then(|| {
+                let arguments = [
+                    ("label", library.value_definition(name).label.clone()),
+                    ("values", Vec::from_iter(values).join(", ").into()),
+                ];
+                library.phrase_with_arguments("several-shipments", &arguments)
+            })
+        })
 }
 
 /// Compares the Incoterm with the entered costs, and with the terms that customs knows.

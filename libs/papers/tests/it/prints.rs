@@ -242,3 +242,25 @@ fn copy_of_format_1_stays_readable() {
         assert!(contains_text(&lines, text), "{text}");
     }
 }
+
+#[test]
+fn cars_of_one_licence_on_two_ships_get_a_warning_before_the_application() {
+    let cars = consignment_with(2, |index, values| {
+        values.insert("shipment.vessel", format!("HAI YUE {index}"));
+    });
+
+    for (kind, is_warned) in [
+        (Kind::LicenceApplication, true),
+        (Kind::CustomsDeclaration, true),
+        (Kind::Invoice, false),
+    ] {
+        assert_eq!(
+            warns(
+                &draft(&cars, kind),
+                "HAI YUE 0, HAI YUE 1. One customs declaration takes one vessel"
+            ),
+            is_warned,
+            "{kind}"
+        );
+    }
+}

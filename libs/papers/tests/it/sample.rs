@@ -96,6 +96,7 @@ pub(crate) fn car_values(index: usize) -> BTreeMap<&'static str, String> {
 
 pub(crate) fn rule(id: &str, status: RuleStatus) -> RuleResult {
     RuleResult {
+        open_facts: Vec::new(),
         id: id.to_owned(),
         category: "steering".to_owned(),
         text: Text::new(

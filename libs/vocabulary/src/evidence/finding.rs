@@ -192,7 +192,16 @@ impl FindingSource {
     }
 }
 
+/// The conclusion that is shown in place of a passing verdict if the car is damaged. The catalogue only warns of damage, and
+/// whether the export standards allow it is not known.
+pub const DAMAGE_FOUND: &str = "DAMAGE_FOUND";
+
 impl CarFinding {
+    /// True for flood, fire, structural damage or a total loss, unless the finding is unconfirmed.
+    pub const fn is_confirmed_damage(&self) -> bool {
+        self.kind.to_damage().is_some() && !self.source.is_unconfirmed()
+    }
+
     /// A finding that does not come from an inspection.
     pub fn new(kind: FindingKind, source: FindingSource) -> Self {
         Self {

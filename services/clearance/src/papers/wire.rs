@@ -326,6 +326,14 @@ fn encode_paper(paper: &PaperView) -> pb::Paper {
             .collect(),
         obstacles: draft.obstacles.iter().map(encode_text).collect(),
         warnings: draft.warnings.iter().map(encode_text).collect(),
+        open_facts: draft
+            .open_facts
+            .iter()
+            .map(|(fact, vins)| pb::OpenFact {
+                fact: (*fact).to_owned(),
+                vins: vins.iter().cloned().collect(),
+            })
+            .collect(),
         prints: paper.prints.iter().map(encode_print).collect(),
         issued: paper.issued.iter().map(issued::encode_view).collect(),
         unissued_case_ids: encode_ids(&paper.unissued),

@@ -43,12 +43,6 @@ console-certificate-finding-suspended = It is suspended.
 console-certificate-finding-presented = It was presented on arrival before.
 console-certificate-finding-all-checks-passed = Signature, log, term and status are in order.
 
-## A value of a fact. The rule language has its English and Chinese name, which is $name.
-
-console-fact-value = { $code ->
-   *[other] { $name }
-}
-
 ## Lists
 
 console-missing-count = Missing: details { $facts }, documents { $documents }

@@ -31,3 +31,4 @@ report-ends-before-test = This day is before the inspection.
 report-not-a-percentage = Enter a number from 1 to 100.
 report-mileage-differs = The mileage on record is { $known } km. Check the digits, or confirm the reading below.
 report-mileage-as-printed = The reports really state these readings
+report-result-passed-with-damage = Damage found, although the body states a pass

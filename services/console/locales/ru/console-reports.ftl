@@ -31,3 +31,4 @@ report-ends-before-test = Этот день раньше осмотра.
 report-not-a-percentage = Введите число от 1 до 100.
 report-mileage-differs = Записанный пробег: { $known } км. Проверьте цифры или подтвердите значение ниже.
 report-mileage-as-printed = В отчётах действительно указаны эти значения
+report-result-passed-with-damage = Найдены повреждения, хотя организация признала машину годной

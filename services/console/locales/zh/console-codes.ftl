@@ -456,3 +456,6 @@ console-item-verdict-recorded = 已记录
 console-item-verdict-not-applicable = 无此项
 console-case-event-terms-changed = 销售条件已变更
 console-case-event-sale-cancelled = 销售已取消
+console-inspection-verdict-damage-found = 发现损伤，未能确认符合出口标准
+console-inspection-basis = 结果按 GB 7258 等通用标准的限值得出。是否符合 WM/T 8 或 WM/T 9，以检测机构自行作出的声明为准。
+console-inspection-basis-label = 判定依据

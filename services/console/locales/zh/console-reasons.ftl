@@ -43,12 +43,6 @@ console-certificate-finding-suspended = 证书已暂停。
 console-certificate-finding-presented = 证书已在抵达时出示过。
 console-certificate-finding-all-checks-passed = 签名、日志、有效期和状态均正常。
 
-## A value of a fact. The rule language has its English and Chinese name, which is $name.
-
-console-fact-value = { $code ->
-   *[other] { $name }
-}
-
 ## Lists
 
 console-missing-count = 缺 { $facts } 项信息、{ $documents } 份单证

@@ -31,3 +31,4 @@ report-ends-before-test = 不能早于检测日期。
 report-not-a-percentage = 请填写 1 至 100 的数字。
 report-mileage-differs = 已登记的里程为 { $known } 公里。请核对位数，或在下方确认。
 report-mileage-as-printed = 报告所载读数确实如此
+report-result-passed-with-damage = 发现损伤（检测机构自行判定为合格）

@@ -3,8 +3,10 @@
 use tongguan_api::clearance::v1::{InspectionOrder, ListInspectionOrdersRequest};
 use tongguan_api::inspection::v1::inspection::State;
 use tongguan_api::inspection::v1::{Inspection, InspectionBody, ListInspectionsRequest, Verdict};
+use tongguan_vocabulary::evidence::DAMAGE_FOUND;
 
 use super::PageContext;
+use super::inspected::read_conclusion;
 use crate::api::ApiError;
 use crate::inspection_form::InspectionReportExt as _;
 use crate::locale::Locale;
@@ -28,8 +30,7 @@ pub(super) struct SentReport {
 impl SentReport {
     fn new(inspection: Inspection, locale: &Locale) -> Self {
         let verdict = inspection.verdict();
-        let verdict_label =
-            locale.inspection_verdict_label(verdict.as_str_name().trim_start_matches("VERDICT_"));
+        let verdict_label = locale.inspection_verdict_label(read_conclusion(&inspection));
 
         let (result, class) = match verdict {
             _ if inspection.state() != State::Current => {
@@ -39,6 +40,7 @@ impl SentReport {
                 text!(locale.language, "shipping-report-in-review"),
                 "waiting",
             ),
+            _ if inspection.conclusion == DAMAGE_FOUND => (verdict_label, "blocked"),
             Verdict::Passed | Verdict::PassedWithWarnings => (verdict_label, "done"),
             Verdict::Failed => (verdict_label, "blocked"),
             Verdict::Referred | Verdict::Unspecified => (verdict_label, "waiting"),

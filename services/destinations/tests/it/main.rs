@@ -11,6 +11,7 @@ mod bad_input;
 mod cached_answers;
 mod charge_summaries;
 mod charges;
+mod claims;
 mod codes;
 mod commercial_vehicles;
 mod days;

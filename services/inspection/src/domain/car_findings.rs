@@ -8,7 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use tongguan_vocabulary::Tenant;
 use tongguan_vocabulary::evidence::{
-    AdmittedBy, CarFinding, FindingKind, FindingSource, summarise_findings,
+    AdmittedBy, CarFinding, DAMAGE_FOUND, FindingKind, FindingSource, summarise_findings,
 };
 
 use super::inspection::{Inspection, InspectionState};
@@ -187,6 +187,18 @@ impl Inspection {
             .iter()
             .filter(|result| self.is_marked_not_met(result))
             .filter_map(|result| FindingKind::of_unmet_item(&result.item))
+    }
+
+    /// The code that people are shown in place of the verdict, if that would call a damaged car passed.
+    pub(crate) fn conclude(&self, car_findings: &[CarFinding]) -> Option<String> {
+        let states_damage = self.findings_dismissed_because.is_empty()
+            && self
+                .lasting_findings()
+                .any(|kind| kind.to_damage().is_some());
+
+        let is_damaged = states_damage || car_findings.iter().any(CarFinding::is_confirmed_damage);
+
+        (self.verdict.is_pass() && is_damaged).then(|| DAMAGE_FOUND.to_owned())
     }
 
     /// True if the report gives the car a finding in every tenant.

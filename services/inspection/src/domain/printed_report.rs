@@ -37,7 +37,12 @@ pub(crate) fn build_printable_record(
     values.set_optional("report.valid_until", report.valid_until);
     values.set("report.client", report.client.as_str());
     values.set("report.inspector", report.inspector.as_str());
-    values.set("report.verdict", inspection.verdict.as_str().to_uppercase());
+    values.set_optional(
+        "report.claimed_verdict",
+        report
+            .claimed
+            .map(|verdict| verdict.as_str().to_uppercase()),
+    );
     values.set_optional("report.caution", find_reason_not_to_use(inspection));
     values.set("report.catalogue", inspection.assessment.catalogue.as_str());
     values.set("report.sha256", inspection.report_sha256.as_str());
@@ -78,6 +83,10 @@ pub(crate) fn build_printable_record(
         }
     }
 
+    let result = inspection
+        .conclude(&findings)
+        .unwrap_or_else(|| inspection.verdict.as_str().to_uppercase());
+    values.set("report.verdict", result);
     let sentences: Vec<Text> = summarise_findings(findings)
         .iter()
         .map(finding_to_text)

@@ -111,6 +111,35 @@ impl Findings {
         Ok(summarise_findings(findings))
     }
 
+    /// The conclusion of each listed inspection, with the findings about its car as the caller's tenant sees them.
+    pub(crate) async fn conclude_inspections(
+        &self,
+        caller: &Caller,
+        inspections: &[Inspection],
+    ) -> Result<Vec<Option<String>>, Error> {
+        if inspections.is_empty() {
+            return Ok(Vec::new());
+        }
+        let mut vins: Vec<_> = inspections
+            .iter()
+            .map(|inspection| inspection.report.vehicle.vin)
+            .collect();
+        vins.sort_unstable();
+        vins.dedup();
+        let reports = self
+            .store
+            .find_reports_on_cars_with_remarks(&caller.tenant, &vins)
+            .await?;
+
+        let conclude = |inspection: &Inspection| {
+            let of_car = reports
+                .get(&inspection.report.vehicle.vin)
+                .map_or(&[][..], Vec::as_slice);
+            inspection.conclude(&derive_car_findings(&caller.tenant, of_car))
+        };
+        Ok(inspections.iter().map(conclude).collect())
+    }
+
     /// Dismisses the findings of an inspection in any tenant. Only an officer of an authority may do so.
     #[instrument(skip_all)]
     pub(crate) async fn dismiss_findings(

@@ -161,8 +161,10 @@ impl ReportValidator {
                     format!("the body states {claimed}, the measured values come to {computed}");
                 notices.push(Notice::new(NoticeCode::BodyIsStricter, text));
             }
+            // A body may fail a car by a clause of the standard that the catalogue lacks, so only a milder verdict is refused.
             VerdictComparison::Contradicts
-                if self.config.on_verdict_mismatch == MismatchPolicy::Refuse =>
+                if self.config.on_verdict_mismatch == MismatchPolicy::Refuse
+                    && inspection.assessment.verdict == Verdict::Failed =>
             {
                 return Err(Error::VerdictMismatch {
                     claimed,

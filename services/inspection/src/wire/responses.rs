@@ -93,6 +93,7 @@ impl From<Signature> for pb::ReportSignature {
 
 impl From<Inspection> for pb::Inspection {
     fn from(inspection: Inspection) -> Self {
+        let conclusion = inspection.conclude(&[]).unwrap_or_default();
         let items = inspection.assessment.items.into_iter();
         let differences =
             inspection
@@ -132,6 +133,7 @@ impl From<Inspection> for pb::Inspection {
             confirmation_asked: inspection.confirmation_asked,
             confirms: encode_optional_id(inspection.confirms),
             issuing_body: inspection.issuing_body.map(encode_issuing_body),
+            conclusion,
             car_findings: Vec::new(),
             findings_dismissed_because: inspection.findings_dismissed_because,
         }

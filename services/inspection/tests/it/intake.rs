@@ -15,6 +15,7 @@ use crate::test_env::{
 on_every_database! { tongguan_inspection::migrations();
     a_report_is_judged_stored_and_read_back,
     claimed_pass_is_refused_if_the_measurements_fail,
+    body_may_fail_a_car_that_meets_the_catalogue,
     recorded_verdict_mismatch_raises_an_anomaly_and_never_improves_the_verdict,
     value_between_two_interpretations_of_a_limit_needs_review,
     a_dry_run_judges_and_stores_nothing,
@@ -98,6 +99,17 @@ async fn claimed_pass_is_refused_if_the_measurements_fail(db: Database) {
         env.submit(weak).await.unwrap().verdict(),
         pb::Verdict::Failed
     );
+}
+
+async fn body_may_fail_a_car_that_meets_the_catalogue(db: Database) {
+    let env = TestEnv::start(db).await;
+    let body = env.register_station().await;
+    let mut report = passing_report(&body, "R-1", VIN);
+    report.claimed_verdict = pb::Verdict::Failed.into();
+
+    let inspection = env.submit(report).await.unwrap();
+
+    assert_eq!(inspection.verdict(), pb::Verdict::Referred);
 }
 
 async fn recorded_verdict_mismatch_raises_an_anomaly_and_never_improves_the_verdict(db: Database) {

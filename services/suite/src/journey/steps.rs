@@ -7,6 +7,7 @@ use serde::Deserialize;
 use tongguan_api::clearance::v1 as clearance;
 use tongguan_api::clearance::v1::CaseState;
 use tongguan_api::clearance::v1::export_clearance_client::ExportClearanceClient;
+use tongguan_api::common::v1::CarFinding;
 use tongguan_api::inspection::v1 as inspection;
 use tongguan_api::inspection::v1::inspection_intake_client::InspectionIntakeClient;
 use tongguan_api::registry::v1 as registry;
@@ -406,6 +407,23 @@ impl Journey<'_> {
             trust,
             certificate,
         }))
+    }
+
+    /// The findings about the car of a case, such as flood damage.
+    pub(super) async fn read_findings(
+        &self,
+        case_id: &str,
+    ) -> Result<Vec<CarFinding>, JourneyError> {
+        let request = clearance::GetCaseRequest {
+            case_id: case_id.to_owned(),
+            with_findings: true,
+        };
+        let response = self
+            .clearance_client()
+            .get_case(self.actors.as_exporter(request))
+            .await
+            .map_err(|status| step_failure_error("GetCase", status))?;
+        Ok(response.into_inner().car_findings)
     }
 
     pub(super) fn clearance_client(&self) -> ClearanceClient {

@@ -1,6 +1,7 @@
 //! One car in full: the decision, the next steps, the last days, what comes later, and why.
 
 use tongguan_answer::{MarketAnswer, list_overdue_warnings, words};
+use tongguan_language::findings::describe_finding;
 use tongguan_vocabulary::HOLIDAYS_KNOWN_UNTIL;
 
 use super::columns::{Overflow, format_table, pad_to_width, wrap_text};
@@ -77,7 +78,7 @@ impl ReportFormatter<'_> {
         out
     }
 
-    /// The first line about a car: its VIN, make and destination, and its status.
+    /// The first line about a car: its VIN, make and destination, and its status. Its findings follow.
     fn format_headline(&self, car: &AnsweredCase<'_>) -> String {
         let name = match car.outcome.vin.as_str() {
             "" => &car.outcome.name,
@@ -97,7 +98,33 @@ impl ReportFormatter<'_> {
         }
 
         let table = format_table(&[[title, status]], 1, self.page_width(), Overflow::Wrap);
-        format!("{table}\n")
+        match self.describe_findings(car) {
+            Some(caution) => format!(
+                "{table}{}\n\n",
+                wrap_text(&caution, self.page_width()).join("\n")
+            ),
+            None => format!("{table}\n"),
+        }
+    }
+
+    /// A caution that names the damage and the other findings about a car; `None` if it has none.
+    pub fn describe_findings(&self, car: &AnsweredCase<'_>) -> Option<String> {
+        let language = self.language;
+        let findings: Vec<String> = car
+            .outcome
+            .case
+            .iter()
+            .flat_map(|case| &case.car_findings)
+            .map(|finding| describe_finding(&finding.kind, &finding.source, "", language))
+            .collect();
+
+        (!findings.is_empty()).then(|| {
+            text!(
+                language,
+                "finding-caution",
+                findings = findings.join(text!(language, "cli-clause-separator"))
+            )
+        })
     }
 
     /// Writes a table of the next steps: what to do, who does it, and by when.

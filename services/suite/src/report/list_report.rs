@@ -176,8 +176,27 @@ impl ReportFormatter<'_> {
         table
     }
 
-    /// One line per car.
+    /// One line per car. Below it stand the findings about that car, which the table would cut off.
     pub fn tabulate_cars(&self, cars: &[&AnsweredCase<'_>]) -> String {
+        const INDENT: &str = "    ";
+
+        let table = self.tabulate_answers(cars);
+        let cautions = cars.iter().map(|car| self.describe_findings(car));
+
+        let mut out = String::new();
+        for (line, caution) in table.lines().zip(std::iter::once(None).chain(cautions)) {
+            out.extend([line, "\n"]);
+            for part in caution
+                .iter()
+                .flat_map(|caution| wrap_text(caution, self.page_width() - INDENT.len()))
+            {
+                out.extend([INDENT, &part, "\n"]);
+            }
+        }
+        out
+    }
+
+    fn tabulate_answers(&self, cars: &[&AnsweredCase<'_>]) -> String {
         const NEXT_STEP_COLUMN: usize = 6;
 
         let page_width = self.columns.unwrap_or(usize::MAX);

@@ -1,5 +1,6 @@
 //! What the rules say about a car, for the declaration of conformity.
 
+use tongguan_facts::{Fact, Kind, is_declarable};
 use tongguan_papers::{RuleCheck, RuleResult, RuleStatus, Text};
 use tongguan_vocabulary::CN_EXPORT;
 
@@ -78,6 +79,13 @@ fn to_rule_result(reason: &RuleReason) -> Option<RuleResult> {
         _ => RuleStatus::Unsettled,
     };
 
+    let open_facts = reason
+        .missing_facts
+        .iter()
+        .filter(|name| status == RuleStatus::Unsettled && is_declarable(name))
+        .filter_map(|name| Fact::from_name(name))
+        .filter(|fact| fact.group() == "vehicle" && fact.kind() == Kind::Flag);
+
     Some(RuleResult {
         id: reason.rule.clone(),
         category: reason.category.clone(),
@@ -88,5 +96,6 @@ fn to_rule_result(reason: &RuleReason) -> Option<RuleResult> {
         ),
         instrument: reason.instrument.clone(),
         status,
+        open_facts: open_facts.collect(),
     })
 }

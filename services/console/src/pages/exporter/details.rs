@@ -6,18 +6,17 @@ mod questions;
 mod registration;
 mod sets;
 
-use std::collections::BTreeSet;
-
 use axum::body::Body;
 use http::Response;
 use serde_json::Map;
 use tongguan_api::clearance::v1::{BatchUpdateCarsRequest, Car, CarUpdate, Company, TaskKind};
 use tongguan_api::registry::v1::RecordStatusRequest;
+use tongguan_rules::FACTS;
 
 use self::proposed_codes::{ProposedCodes, propose_commodity_codes};
 use self::questions::{
     ACCEPT_CODES, COMMODITY_CODE, COMPANY_FACT_PREFIX, DRIVEN_WHEELS, FACT_PREFIX, POLICE_STATUS,
-    PRICE, TRANSFER_DATE, build_form, facts_behind_objections,
+    PRICE, TRANSFER_DATE, build_form,
 };
 use super::car_grid::Entries;
 use super::form_page::{FormPage, Link};
@@ -130,14 +129,9 @@ fn validate_transfer_dates_and_codes(form: &mut Form, company: &Company, context
 
 /// Builds the update request for one car; `None` if the form changes nothing for it.
 fn build_update(car: &Car, entries: &Entries, accepted: &ProposedCodes) -> Option<CarUpdate> {
-    let missing = car
-        .requirements(TaskKind::Facts)
-        .iter()
-        .map(|fact| fact.code.as_str());
-    let open_facts: BTreeSet<&str> = missing.chain(facts_behind_objections(car)).collect();
-
     let mut facts = Map::new();
-    for fact in open_facts {
+    // The form has a cell only for the facts that this car was asked for.
+    for fact in FACTS.iter().map(|fact| fact.name) {
         let question = format!("{FACT_PREFIX}{fact}");
         let (Some(cell), Some(answer)) =
             (entries.cell(&question, car), entries.answer(&question, car))

@@ -9,10 +9,12 @@ use tongguan_api::clearance::v1::sources::Recorder;
 use tongguan_api::clearance::v1::{
     BuyerInspection, BuyerView, ReadBuyerViewRequest, Sources, Stage,
 };
+use tongguan_cars::evidence::has_confirmed_damage;
 use tongguan_language::Language;
 use tongguan_language::headline::Headline;
 use tongguan_language::user_text::quote;
 use tongguan_rules::Fact;
+use tongguan_vocabulary::evidence::DAMAGE_FOUND;
 use tongguan_vocabulary::latin_name_of_make;
 
 use super::buyer_files::FileRow;
@@ -123,10 +125,13 @@ pub(crate) async fn show_buyer_view(
             .collect(),
         whereabouts: whereabouts.map_or("", |message| message.text(reader.language)),
         milestones: list_milestones(&view, &reader),
-        inspection: view
-            .inspection
-            .as_ref()
-            .map(|inspection| summarize_inspection(inspection, &reader)),
+        inspection: view.inspection.as_ref().map(|inspection| {
+            summarize_inspection(
+                inspection,
+                has_confirmed_damage(&view.car_findings),
+                &reader,
+            )
+        }),
         readings: list_readings(&view, &reader),
         certificate: (state != State::Unspecified)
             .then(|| CertificateStateLabel::new(state, &reader)),
@@ -260,18 +265,23 @@ fn list_milestones(view: &BuyerView, locale: &Locale) -> Vec<Milestone> {
 }
 
 /// Puts an inspection into words for the buyer: verdict, inspection body, day, report number, battery health and damage.
-fn summarize_inspection(inspection: &BuyerInspection, locale: &Locale) -> InspectionSummary {
+fn summarize_inspection(
+    inspection: &BuyerInspection,
+    is_damaged: bool,
+    locale: &Locale,
+) -> InspectionSummary {
     let language = locale.language;
 
     let (verdict, class) = if inspection.under_review {
         (text!(language, "console-under-review"), "waiting")
     } else {
-        let class = match inspection.verdict.as_str() {
-            "PASSED" | "PASSED_WITH_WARNINGS" => "done",
-            "FAILED" => "blocked",
-            _ => "waiting",
+        let (code, class) = match inspection.verdict.as_str() {
+            "PASSED" | "PASSED_WITH_WARNINGS" if is_damaged => (DAMAGE_FOUND, "blocked"),
+            code @ ("PASSED" | "PASSED_WITH_WARNINGS") => (code, "done"),
+            code @ "FAILED" => (code, "blocked"),
+            code => (code, "waiting"),
         };
-        (locale.inspection_verdict_label(&inspection.verdict), class)
+        (locale.inspection_verdict_label(code), class)
     };
 
     let admission = if inspection.entered_by_exporter {
@@ -316,6 +326,12 @@ fn summarize_inspection(inspection: &BuyerInspection, locale: &Locale) -> Inspec
             damage.join(text!(language, "certificate-list-separator")),
         ),
     ];
+    if !inspection.entered_by_exporter {
+        values.push((
+            text!(language, "console-inspection-basis-label"),
+            text!(language, "console-inspection-basis").to_owned(),
+        ));
+    }
     values.retain(|(_, value)| !value.is_empty());
 
     InspectionSummary {

@@ -42,6 +42,7 @@ pub(super) fn build_result_workbook(
             next: cells.next,
             who: cells.who,
             by: cells.by.map(Into::into),
+            findings: formatter.describe_findings(&car).unwrap_or_default(),
         });
     }
 
@@ -52,6 +53,7 @@ pub(super) fn build_result_workbook(
             next: reason.clone(),
             who: text!(language, "cli-clear-exporter").to_owned(),
             by: None,
+            findings: String::new(),
         });
     }
 

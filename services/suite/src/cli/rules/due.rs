@@ -1,5 +1,6 @@
-//! Lists the rules and tariffs that must be read again at their source; rules that concern most cars come first.
+//! Lists the rules, tariffs and single values that must be read again at their source, the most used first.
 
+use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Write as _;
 use std::path::PathBuf;
@@ -8,13 +9,19 @@ use clap::Args;
 use serde::Serialize;
 use time::{Date, Duration};
 use tongguan_destinations::Catalogue;
+use tongguan_papers::TemplateLibrary;
 use tongguan_rules::{Fact, Rule, day, tariff_code};
-use tongguan_vocabulary::Clock;
+use tongguan_vocabulary::{CN_EXPORT, Clock};
 
 use super::source_name;
 use crate::cli::check::{CarFacts, read_car_facts};
 use crate::cli::{CommandError, output};
 use crate::doctor::rules::earliest_review_day;
+
+/// The packs that most exported cars meet. Without a car list, they come first.
+const MAIN_MARKETS: [&str; 12] = [
+    CN_EXPORT, "EAEU", "RU", "KZ", "KG", "UZ", "BY", "AM", "AZ", "GE", "TJ", "AE",
+];
 
 #[derive(Debug, Args)]
 pub(super) struct DueArgs {
@@ -30,7 +37,7 @@ pub(super) struct DueArgs {
     within: u16,
 }
 
-/// One rule or tariff to read again.
+/// One rule, tariff or value to read again.
 #[derive(Serialize)]
 struct RuleDueForReview {
     review_by: String,
@@ -40,6 +47,8 @@ struct RuleDueForReview {
     cars: Option<usize>,
     market: String,
     rule: String,
+    /// The statement or the value to compare with the source.
+    value: String,
     source: String,
     url: String,
 }
@@ -57,7 +66,7 @@ impl DueArgs {
 }
 
 /// The rules and tariffs whose source must be read again within some days. Those that concern most of the `cars` come first,
-/// then the earliest. Empty `markets` means all.
+/// then those of the main markets, then the earliest. Empty `markets` means all.
 fn find_rules_due_for_review(
     catalogue: &Catalogue,
     markets: &[String],
@@ -65,8 +74,11 @@ fn find_rules_due_for_review(
     today: Date,
     within_days: u16,
 ) -> Vec<RuleDueForReview> {
-    let due_tariffs = find_tariffs_due_for_review(catalogue, markets, cars, today, within_days);
-    let last_day = day::from_date(today.saturating_add(Duration::days(i64::from(within_days))));
+    let last_day = today.saturating_add(Duration::days(i64::from(within_days)));
+    let due_tariffs = find_tariffs_due_for_review(catalogue, markets, cars, today, last_day);
+    let due_codes = find_due_commodity_codes(cars, today, last_day)
+        .filter(|codes| markets.is_empty() || markets.contains(&codes.market));
+    let last_day = day::from_date(last_day);
     let today = day::from_date(today);
 
     // A rule of a layer is part of several packs, but is read again only once.
@@ -115,38 +127,56 @@ fn find_rules_due_for_review(
                 cars: cars.map(|_| concerned_cars.len()),
                 market: rule.from.clone(),
                 rule: rule.id.clone(),
+                value: rule.text.en.clone(),
                 source: source_name(rule).to_owned(),
                 url: rule.source.url.clone().unwrap_or_default(),
             }
         })
         .chain(due_tariffs)
+        .chain(due_codes)
         .collect();
 
-    rows.sort_by(|left, right| {
-        right
-            .cars
-            .cmp(&left.cars)
-            .then_with(|| left.review_by.cmp(&right.review_by))
+    rows.sort_by_cached_key(|row| {
+        let is_main = MAIN_MARKETS
+            .iter()
+            .any(|market| row.market == *market || row.market == tariff_code(market));
+        (Reverse(row.cars), !is_main, row.review_by.clone())
     });
     rows
 }
 
-/// The tariffs that are due within some days. A tariff concerns the markets whose tariff is it or extends it.
+/// The program's table of commodity codes, if its newest edition ends by `last_day`.
+fn find_due_commodity_codes(
+    cars: Option<&[CarFacts]>,
+    today: Date,
+    last_day: Date,
+) -> Option<RuleDueForReview> {
+    let library = TemplateLibrary::built_in().ok()?;
+    let edition = library.find_edition(Date::MAX)?;
+
+    (edition.valid_until <= last_day).then(|| RuleDueForReview {
+        review_by: edition.valid_until.to_string(),
+        overdue: edition.valid_until < today,
+        cars: cars.map(<[CarFacts]>::len),
+        market: CN_EXPORT.to_owned(),
+        rule: "commodity-codes".to_owned(),
+        value: format!("commodity codes, built-in edition {}", edition.name),
+        source: "China's customs tariff of the new year; add an edition to commodity-codes.yaml (docs/reference/paper-details.md)".to_owned(),
+        url: String::new(),
+    })
+}
+
+/// The tariffs and their dated values that are due by `last_day`. A tariff concerns the markets whose tariff is it or extends it.
 fn find_tariffs_due_for_review(
     catalogue: &Catalogue,
     markets: &[String],
     cars: Option<&[CarFacts]>,
     today: Date,
-    within_days: u16,
+    last_day: Date,
 ) -> Vec<RuleDueForReview> {
-    let last_day = today.saturating_add(Duration::days(i64::from(within_days)));
-
     let mut rows = Vec::new();
     for pack in catalogue.iter_with_tariffs() {
-        if pack.tariff.is_none() {
-            continue;
-        }
-        let Some(review_by) = earliest_review_day(pack).filter(|day| *day <= last_day) else {
+        let Some(tariff) = &pack.tariff else {
             continue;
         };
         let concerns = |market: &str| {
@@ -161,18 +191,36 @@ fn find_tariffs_due_for_review(
         }
 
         let is_concerned = |car: &&CarFacts| car.facts.text(Fact::Destination).is_none_or(concerns);
-        let first_url = pack.content()["tariff"]["sources"]
-            .as_object()
-            .and_then(|sources| sources.values().next()?["url"].as_str());
-        rows.push(RuleDueForReview {
-            review_by: review_by.to_string(),
-            overdue: review_by < today,
-            cars: cars.map(|cars| cars.iter().filter(is_concerned).count()),
-            market: pack.market.clone(),
-            rule: pack.market.clone(),
-            source: pack.name.en.clone(),
-            url: first_url.unwrap_or_default().to_owned(),
-        });
+        let mut add_if_due = |review_by: Date, value: String, source: &str, url: &str| {
+            if review_by <= last_day {
+                rows.push(RuleDueForReview {
+                    review_by: review_by.to_string(),
+                    overdue: review_by < today,
+                    cars: cars.map(|cars| cars.iter().filter(is_concerned).count()),
+                    market: pack.market.clone(),
+                    rule: pack.market.clone(),
+                    value,
+                    source: source.to_owned(),
+                    url: url.to_owned(),
+                });
+            }
+        };
+
+        for dated in tariff.dated_values() {
+            let name = dated.name.in_language("en");
+            let (day, value) = match dated.draft_from {
+                Some(first_day) => (first_day, format!("{name} (a draft)")),
+                None => (dated.last_day, name.to_owned()),
+            };
+            add_if_due(day, value, &dated.source.title, &dated.source.url);
+        }
+        if let Some(day) = earliest_review_day(pack) {
+            let first_url = pack.content()["tariff"]["sources"]
+                .as_object()
+                .and_then(|sources| sources.values().next()?["url"].as_str());
+            let value = "the rates of all lines; each names its sources in the tariff".to_owned();
+            add_if_due(day, value, &pack.name.en, first_url.unwrap_or_default());
+        }
     }
     rows
 }
@@ -183,7 +231,7 @@ fn tabulate_due_rules(rows: &[RuleDueForReview]) -> String {
     }
 
     let mut text = format!(
-        "{:<10}  {:>5}  {:<16} source\n",
+        "{:<10}  {:>5}  {:<16} value and source\n",
         "review by", "cars", "rule"
     );
     for row in rows {
@@ -193,8 +241,8 @@ fn tabulate_due_rules(rows: &[RuleDueForReview]) -> String {
         let overdue = if row.overdue { " (overdue)" } else { "" };
         let _infallible = writeln!(
             text,
-            "{}  {cars:>5}  {:<16} {}{overdue}\n{:36}{}",
-            row.review_by, row.rule, row.source, "", row.url
+            "{}  {cars:>5}  {:<16} {}{overdue}\n{:36}{}\n{:36}{}",
+            row.review_by, row.rule, row.value, "", row.source, "", row.url
         );
     }
     text
@@ -224,6 +272,28 @@ mod tests {
                 .any(|row| row.rule == "KE-TARIFF" && row.overdue)
         );
         assert!(rows.iter().all(|row| row.rule != "RU-TARIFF"));
+    }
+
+    #[test]
+    fn drafts_reliefs_and_commodity_codes_are_listed_with_the_main_markets_first() {
+        let catalogue = crate::cli::rules::builtin_catalogue().unwrap();
+
+        let rows = find_rules_due_for_review(catalogue, &[], None, date!(2027 - 01 - 02), 0);
+
+        let laos = rows.iter().position(|row| row.market == "LA").unwrap();
+        for value in [
+            "calculation index of 2027 (a draft)",
+            "VAT relief",
+            "commodity codes",
+        ] {
+            assert!(
+                rows[..laos]
+                    .iter()
+                    .any(|row| row.value.starts_with(value) && row.overdue),
+                "{value}"
+            );
+        }
+        assert!(rows.iter().all(|row| row.market != "UZ-TARIFF"));
     }
 
     #[test]

@@ -150,6 +150,9 @@ pub(super) fn summarize_paper_report(car: &Car, locale: &Locale) -> Vec<(&'stati
     let statements = report.statements.unwrap_or_default();
     let verdict = match (result.identity_matches(), result.passed()) {
         (false, _) => text!(language, "report-result-mismatch"),
+        (true, true) if !result.damage.is_empty() => {
+            text!(language, "report-result-passed-with-damage")
+        }
         (true, true) => text!(language, "report-result-passed"),
         (true, false) => text!(language, "report-result-failed"),
     };

@@ -2,11 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use tongguan_api::clearance::v1::{
-    Car, EditablePaperValue, ListPapersRequest, PaperValue, SetPaperValuesRequest,
-};
+use tongguan_api::clearance::v1::{Car, EditablePaperValue, PaperValue, SetPaperValuesRequest};
 
-use crate::api::{ApiError, default_if_refused};
+use crate::api::ApiError;
 use crate::pages::PageContext;
 use crate::pages::exporter::car_grid::{Entries, Question};
 use crate::pages::exporter::outcome::BulkActionOutcome;
@@ -15,20 +13,12 @@ use crate::pages::shipping::{MAX_CARS_ON_PAPER, build_paper_control};
 const ELEMENTS: [&str; 2] = ["car.brand_type", "shipment.preference"];
 
 /// Asks the cars for which an element is not entered yet.
-pub(super) async fn list_questions(
+pub(super) fn list_questions(
     context: &PageContext,
     cars: &[Car],
-) -> Result<Vec<Question>, ApiError> {
+    values: &[EditablePaperValue],
+) -> Vec<Question> {
     let locale = context.request.locale();
-
-    let mut values: Vec<EditablePaperValue> = Vec::new();
-    for chunk in cars.chunks(MAX_CARS_ON_PAPER) {
-        let query = ListPapersRequest {
-            case_ids: chunk.iter().map(|car| car.case_id.clone()).collect(),
-            ..Default::default()
-        };
-        values.extend(default_if_refused(context.gateway.call(&query).await)?.editable_values);
-    }
 
     let questions = ELEMENTS.into_iter().filter_map(|name| {
         let of_element = || values.iter().filter(|value| value.name == name);
@@ -47,7 +37,7 @@ pub(super) async fn list_questions(
                 .any(|of_car| of_car.case_id == car.case_id && of_car.entered.is_empty())
         }))
     });
-    Ok(questions.collect())
+    questions.collect()
 }
 
 /// Stores the answers, with one call for the cars that share them.

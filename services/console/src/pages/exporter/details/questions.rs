@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use tongguan_answer::words::find_fact_label;
-use tongguan_api::clearance::v1::{Car, TaskKind};
+use tongguan_api::clearance::v1::{Car, EditablePaperValue, ListPapersRequest, TaskKind};
 use tongguan_language::Language;
 use tongguan_rules::{Fact, Kind};
 use tongguan_vocabulary::stored_text::split_named_value;
@@ -11,7 +11,7 @@ use tongguan_vocabulary::stored_text::split_named_value;
 use super::proposed_codes::{ProposedCodes, propose_commodity_codes};
 use super::sets::ask_for_set;
 use super::{customs, registration};
-use crate::api::ApiError;
+use crate::api::{ApiError, default_if_refused};
 use crate::api_date::format_api_date;
 use crate::controls::{Control, Form, Input};
 use crate::missing_facts::{fact_type_by_name, list_choices};
@@ -22,6 +22,7 @@ use crate::pages::exporter::selection::CarExt as _;
 use crate::pages::exporter::selection::{Vehicles, format_listed_price};
 use crate::pages::exporter::transfer::{can_correct_transfer, transfer_day_of};
 use crate::pages::exporter::vehicle_form::list_emission_choices;
+use crate::pages::shipping::MAX_CARS_ON_PAPER;
 use crate::rules::RuleIndex;
 use crate::texts::text;
 
@@ -57,6 +58,38 @@ const STATUS_LETTERS: [&str; 16] = [
     "A", "B", "C", "D", "E", "G", "H", "I", "J", "K", "L", "M", "N", "O", "P", "Q",
 ];
 
+/// The values that the cars' papers take, and the facts that their declarations of conformity lack.
+#[derive(Default)]
+struct PaperGaps {
+    values: Vec<EditablePaperValue>,
+    vins_by_fact: BTreeMap<String, BTreeSet<String>>,
+}
+
+async fn fetch_gaps_of_papers(context: &PageContext, cars: &[Car]) -> Result<PaperGaps, ApiError> {
+    let mut gaps = PaperGaps::default();
+
+    for chunk in cars.chunks(MAX_CARS_ON_PAPER) {
+        let query = ListPapersRequest {
+            case_ids: chunk.iter().map(|car| car.case_id.clone()).collect(),
+            ..Default::default()
+        };
+        let response = default_if_refused(context.gateway.call(&query).await)?;
+
+        gaps.values.extend(response.editable_values);
+        for open in response
+            .papers
+            .into_iter()
+            .flat_map(|paper| paper.open_facts)
+        {
+            gaps.vins_by_fact
+                .entry(open.fact)
+                .or_default()
+                .extend(open.vins);
+        }
+    }
+    Ok(gaps)
+}
+
 /// Builds the form for everything that the selected cars still lack: tables, unless it is one car. Facts that only refine an answer
 /// are in a closed section.
 pub(super) async fn build_form(
@@ -88,7 +121,17 @@ pub(super) async fn build_form(
             Need::Refinement => refining.push(question),
         }
     }
-    of_certificate.extend(customs::list_questions(context, cars).await?);
+    let gaps = fetch_gaps_of_papers(context, cars).await?;
+    of_certificate.extend(customs::list_questions(context, cars, &gaps.values));
+    for (fact, vins) in &gaps.vins_by_fact {
+        let is_asked = |car: &Car| {
+            car.lacks(TaskKind::Facts, fact) || facts_behind_objections(car).contains(fact.as_str())
+        };
+        if !FACTS_OF_OTHER_PAGES.contains(&fact.as_str()) && !cars.iter().any(is_asked) {
+            let control = build_fact_control(fact, &markets, context);
+            of_certificate.push(Question::new(control, cars, |car| vins.contains(&car.vin)));
+        }
+    }
     let of_export = list_registry_questions(language, cars, vehicles)
         .into_iter()
         .chain(list_sale_questions(language, cars, &proposals))
