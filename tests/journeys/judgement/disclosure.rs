@@ -122,7 +122,8 @@ async fn declaration_asks_for_its_open_fact_and_names_its_laws_in_chinese() {
         declaration["openFacts"],
         json!([{ "fact": "vehicle.converted_steering", "vins": [case["vin"]] }])
     );
-    assert!(file["warnings"].to_string().contains("steering converted"));
+    let warnings = declaration["warnings"].to_string();
+    assert!(warnings.contains("steering converted"), "{warnings}");
     assert!(contains_text(&lines_of(&file), "关税同盟技术法规"));
     platform.stop().await;
 }
