@@ -345,9 +345,31 @@ fn collect_differences(location: &str, then: &Value, now: &Value, differences: &
     }
 }
 
+/// A ready case is decided again when a rule pack is newer. Its state and reasons are still compared, but not what identifies
+/// the decision.
+fn allow_new_decision(case: &mut Value) {
+    for field in ["etag", "version", "updateTime"] {
+        case[field].take();
+    }
+    for field in ["decisionId", "inputsSha256", "decideTime"] {
+        case["decision"][field].take();
+    }
+    for pack in case["decision"]["packs"].as_array_mut().unwrap() {
+        for field in ["version", "sha256", "decision"] {
+            pack[field].take();
+        }
+    }
+}
+
 /// Reads everything, repeats every write and certifies a case in the release's format. Then confirms the upgrade, and does the
 /// same in the newest format.
 async fn assert_release_data_works(release: Release, settings: Settings, mut calls: RecordedCalls) {
+    for read in &mut calls.reads {
+        if read.answer["state"] == "CASE_STATE_READY" {
+            allow_new_decision(&mut read.answer);
+        }
+    }
+
     for (state, format) in [("READY", release.format), ("DRAFT", StorageFormat::Compact)] {
         let mut databases = Vec::new();
         for role in Role::ALL {
