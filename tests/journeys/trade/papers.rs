@@ -372,7 +372,7 @@ async fn inspection_report_shows_what_the_body_submitted_and_says_when_it_is_wit
             &client,
             vin_of(&car),
             "WM/T 8-2022",
-            "检测结论 Verdict 合格",
+            "按判定目录得出的结果 Result by the catalogue 合格",
             "≥ 60 %",
             "检测机构声明",
         ],
