@@ -7,7 +7,7 @@ from cases import inspect, load_dossier, officer_for, register
 from release import ANONYMOUS, Json, Release, select_fields
 
 OFFICER = officer_for(EXPORTER)
-# What is stored about a car. Its tasks and charges are worked out for each answer.
+# The stored fields of a car. The server computes tasks and charges for each request, so the recording omits them.
 CAR_FIELDS = ["caseId", "vin", "reference", "contractId", "contractNumber", "buyerName", "price", "currency"]
 CAR_FIELDS += ["caseState", "batchId", "licenceNumber", "certificateId", "certificateState", "saleCancelled"]
 CAR_FIELDS += ["invoiceNumbers"]

@@ -170,7 +170,8 @@ fn join_lone_rates(rows: &mut [CostRow<'_>], rates: &[usize]) {
 
 /// Warns of a rate that reads like a surcharge, and of a second carriage for one drive that counts as a surcharge.
 fn warn_of_rate_or_surcharge(row: &CostRow<'_>, rows: &[CostRow<'_>], faults: &mut Faults) {
-    let (line, language) = (&row.line, faults.language);
+    let line = &row.line;
+    let language = faults.language;
     let has_drive = line.drives != DriveKind::ALL;
     if !(has_drive || row.states_bodies && line.is_limited()) {
         return;
@@ -204,7 +205,8 @@ fn warn_of_rate_or_surcharge(row: &CostRow<'_>, rows: &[CostRow<'_>], faults: &m
 
 /// Says which cars pay a row that has a body only in its name. Rates of one cost that each name their body leave no doubt.
 fn warn_of_body_in_name(row: &CostRow<'_>, rows: &[CostRow<'_>], faults: &mut Faults) {
-    let (line, language) = (&row.line, faults.language);
+    let line = &row.line;
+    let language = faults.language;
     if !line.has_amount() || find_bodies(&line.name).is_empty() {
         return;
     }

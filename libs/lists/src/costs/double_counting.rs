@@ -67,7 +67,8 @@ pub(super) fn check_totals(rows: &[CostRow<'_>], faults: &mut Faults) {
         .enumerate()
         .filter(|(_, row)| row.kind.is_none() && row.line.has_amount())
     {
-        let (total, name) = (&row.line, ItemName::read(&row.line.name));
+        let total = &row.line;
+        let name = ItemName::read(&total.name);
         if !name.is_total() && !name.is_whole_price() {
             continue;
         }

@@ -46,7 +46,8 @@ impl<'a> RowReader<'a, '_> {
     }
 
     pub(super) fn warn_of_doubts(&mut self, row: &CostRow<'a>, item: &ItemName) {
-        let (line, language) = (&row.line, self.language);
+        let line = &row.line;
+        let language = self.language;
         if !line.has_amount() {
             return;
         }
