@@ -459,6 +459,13 @@ car.shipping_name:
 car.hazard_class:
   label: { zh: "类别", en: "Class", ru: "Класс" }
 
+# The list "cars_with_findings", and the words that refer to it if it has a row
+car.findings:
+  label: { zh: "车况问题记录", en: "Findings on record", ru: "Выявленные недостатки" }
+findings.exception:
+  label: { zh: "车况保证的例外", en: "Exception to the sound condition", ru: "Оговорка о состоянии" }
+  untracked: true
+
 # Rows of the lists "met_rules", "open_rules" and "carrier_requirements"
 rules.version:
   label: { zh: "规则包版本", en: "Version of the rule pack", ru: "Версия пакета правил" }

@@ -238,6 +238,11 @@ several-shipments:
   zh: "这些车辆的{label}不同：{values}。一份报关单只能填一个运输工具和一个提运单号，而一份许可证须一次报关。请合并发运，或按每批货分别申领许可证；公路运输请向报关行确认。"
   en: "These cars differ in \"{label}\": {values}. One customs declaration takes one vessel and one waybill, and a licence is cleared in one go. Ship the cars together, or get a licence for each shipment. For road transport, ask the broker."
   ru: "У этих автомобилей различается «{label}»: {values}. В одной декларации указывают одно судно и одну накладную, а лицензию оформляют за один раз. Отправьте их вместе или получите лицензию на каждую партию. Об автоперевозке спросите брокера."
+except-for-findings: { zh: "除下表所列问题外", en: ", except for the findings below", ru: ", за исключением указанных ниже недостатков" }
+car-has-findings:
+  zh: "{vin} 有问题记录：{findings}。盖章前，请核对声明中关于车况的内容。"
+  en: "{vin} has findings on record: {findings}. Before you seal the declaration, read what it says about the car's condition."
+  ru: "По автомобилю {vin} есть записи: {findings}. Прежде чем ставить печать, прочтите, что сказано в декларации о его состоянии."
 fact-open:
   zh: "盖章前，请先在车辆的补充信息中回答“{fact}”。否则声明会把相关要求列为尚未确认。"
   en: "Before you seal this, answer \"{fact}\" in the details of the cars. Until then, the declaration lists its rule as not settled."

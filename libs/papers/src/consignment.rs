@@ -11,6 +11,7 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use time::Date;
+use tongguan_vocabulary::evidence::CarFinding;
 
 pub use conformity::{RuleCheck, RuleResult, RuleStatus};
 pub(crate) use derived::{TAX_LINE, add_total_in_words};
@@ -37,6 +38,8 @@ pub struct Car {
     pub is_young: bool,
     /// What the rules say about the car. Only the declaration of conformity needs it.
     pub rule_check: RuleCheck,
+    /// What is on record against the car, such as flood damage. Only the declaration of conformity needs it.
+    pub findings: Vec<CarFinding>,
     /// The values that two sources state differently.
     pub conflicts: Vec<Conflict>,
     /// The names of the values that come from a sales title, not from the registration certificate.
@@ -205,6 +208,7 @@ impl TemplateLibrary {
         let mut record = derived::build_template_input(self, consignment, kind, cars);
         if kind == Kind::ConformityDeclaration {
             conformity::add_met_and_open_rule_tables(self, cars, &mut record);
+            conformity::add_table_of_findings(self, cars, &mut record);
         }
 
         let mut draft = Draft::new(self, kind, record);
@@ -219,6 +223,7 @@ impl TemplateLibrary {
 
         if kind == Kind::ConformityDeclaration {
             conformity::add_rule_results(self, cars, &mut draft);
+            conformity::warn_of_findings(self, cars, &mut draft);
             conformity::ask_for_open_facts(self, cars, &mut draft);
         }
         // Without cars every value is missing. The obstacle that there are no cars says enough.

@@ -24,6 +24,8 @@ use crate::values::{ValueDefinition, is_per_car};
 pub(crate) const MET_RULE_PREFIX: &str = "met_rule.";
 /// Name under which a print records that no rule barred a car.
 pub(crate) const NOT_BARRED: &str = "not_barred";
+/// Name of the value that lists the findings about a car.
+pub(crate) const FINDINGS: &str = "car.findings";
 
 /// Format of a paper's file.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -109,6 +111,13 @@ pub struct Change {
     pub label: Text,
     /// The value today; empty if there is none.
     pub current: String,
+}
+
+impl Change {
+    /// True if the findings about a car changed.
+    pub fn concerns_findings(&self) -> bool {
+        self.printed.name == FINDINGS
+    }
 }
 
 /// A paper that is filled from its record and not written yet.
@@ -292,7 +301,26 @@ impl Draft {
             });
         }
         changes.extend(self.find_added_tax_number(earlier_print));
+        changes.extend(self.find_added_findings(earlier_print));
         changes
+    }
+
+    /// The findings about cars that had none on an earlier print. A print stores nothing for such a car.
+    fn find_added_findings(&self, earlier_print: &[PrintedValue]) -> impl Iterator<Item = Change> {
+        let had_findings = |vin: &str| {
+            earlier_print
+                .iter()
+                .any(|printed| printed.name == FINDINGS && printed.vin == vin)
+        };
+
+        self.printed
+            .iter()
+            .filter(move |(key, _)| key.name == FINDINGS && !had_findings(&key.vin))
+            .map(|(key, findings)| {
+                let mut change = self.describe_change(FINDINGS, String::new(), findings);
+                change.printed.vin.clone_from(&key.vin);
+                change
+            })
     }
 
     /// What this draft has in the place of a printed value; empty if it has nothing.

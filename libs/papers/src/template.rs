@@ -7,8 +7,9 @@ use serde::{Deserialize, Serialize};
 use crate::text::Text;
 
 /// The lists that a table can show.
-pub(crate) const LISTS: [&str; 5] = [
+pub(crate) const LISTS: [&str; 6] = [
     "cars",
+    "cars_with_findings",
     "met_rules",
     "open_rules",
     "carrier_requirements",

@@ -5,6 +5,9 @@ use std::fmt;
 use serde::de::value::MapAccessDeserializer;
 use serde::de::{self, MapAccess, Visitor};
 use serde::{Deserialize, Deserializer, Serialize};
+use tongguan_language::Language;
+use tongguan_language::findings::describe_finding;
+use tongguan_vocabulary::evidence::CarFinding;
 
 /// The language that stands beside the Chinese.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -57,6 +60,18 @@ impl Text {
             en: en.to_owned(),
             ru: or_english(ru),
         }
+    }
+
+    /// Says what was found about a car, who says so, and when.
+    pub fn of_finding(finding: &CarFinding) -> Self {
+        let kind = finding.kind.as_str();
+        let source = finding.source.as_str();
+        let describe = |language| describe_finding(kind, source, &finding.day(), language);
+        Self::new(
+            &describe(Language::Chinese),
+            &describe(Language::English),
+            &describe(Language::Russian),
+        )
     }
 
     /// Joins texts, language by language.

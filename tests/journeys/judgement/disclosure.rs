@@ -2,11 +2,11 @@
 
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
-use serde_json::json;
+use serde_json::{Value, json};
 
 use crate::pdf_text::{contains_text, extract_lines};
 use crate::platform::{
-    AUTHORITY, EXPORTER, Platform, TO_KAZAKHSTAN, list_findings, sample_car,
+    AUTHORITY, EXPORTER, Platform, SCAN, TO_KAZAKHSTAN, list_findings, sample_car,
     sample_car_with_defect, text,
 };
 use crate::trade::shipments::lines_of;
@@ -33,6 +33,22 @@ async fn assert_disclosed(platform: &Platform, code: &str, words: &str) {
     assert!(contains_text(&extract_lines(&pdf), words));
     assert!(contains_text(&read_report(platform).await, words));
     assert!(platform.open_buyers_page().await.contains(words));
+}
+
+async fn print_declaration(platform: &Platform) -> Vec<String> {
+    let request = json!({ "kind": "conformity-declaration", "caseIds": [platform.case_id], "language": "en" });
+    lines_of(&platform.post(EXPORTER, "/v1/papers:print", request).await)
+}
+
+async fn list_declaration(platform: &Platform) -> Value {
+    let path = format!("/v1/papers?caseIds={}", platform.case_id);
+    platform.get(EXPORTER, &path).await["papers"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .find(|paper| paper["kind"] == "conformity-declaration")
+        .unwrap()
+        .clone()
 }
 
 async fn read_report(platform: &Platform) -> Vec<String> {
@@ -65,12 +81,14 @@ async fn flood_that_bars_nothing_is_stated_to_every_reader() {
         ],
         ["VERDICT_PASSED_WITH_WARNINGS", "DAMAGE_FOUND"]
     );
-    assert_disclosed(
-        &platform,
-        "FLOOD INSPECTION",
-        "Flood damage: found by an inspection body",
-    )
-    .await;
+    let words = "Flood damage: found by an inspection body";
+    assert_disclosed(&platform, "FLOOD INSPECTION", words).await;
+    let declaration = print_declaration(&platform).await;
+    assert!(contains_text(&declaration, words));
+    assert!(contains_text(
+        &declaration,
+        "in sound condition, except for the findings below, and that"
+    ));
     platform.stop().await;
 }
 
@@ -99,31 +117,35 @@ async fn declaration_asks_for_its_open_fact_and_names_its_laws_in_chinese() {
     }
     let platform = Platform::with_car(car).await;
     let case = platform.get(EXPORTER, &platform.case_path("")).await;
-    let case_id = text(&case["caseId"]);
 
-    let papers = platform
-        .get(EXPORTER, &format!("/v1/papers?caseIds={case_id}"))
-        .await;
-    let file = platform
-        .post(
-            EXPORTER,
-            "/v1/papers:print",
-            json!({ "kind": "conformity-declaration", "caseIds": [case_id] }),
-        )
-        .await;
+    let declaration = list_declaration(&platform).await;
+    let lines = print_declaration(&platform).await;
 
-    let declaration = papers["papers"]
-        .as_array()
-        .unwrap()
-        .iter()
-        .find(|paper| paper["kind"] == "conformity-declaration")
-        .unwrap();
     assert_eq!(
         declaration["openFacts"],
         json!([{ "fact": "vehicle.converted_steering", "vins": [case["vin"]] }])
     );
     let warnings = declaration["warnings"].to_string();
     assert!(warnings.contains("steering converted"), "{warnings}");
-    assert!(contains_text(&lines_of(&file), "关税同盟技术法规"));
+    assert!(contains_text(&lines, "关税同盟技术法规"));
+    platform.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn later_finding_outdates_the_declaration_without_refusing_its_scan() {
+    let platform = Platform::with_car(sample_car(TO_KAZAKHSTAN)).await;
+    let lines = print_declaration(&platform).await;
+    assert!(contains_text(&lines, "in sound condition, and that"));
+
+    platform.report_defect("history.flood").await;
+
+    let declaration = list_declaration(&platform).await;
+    let print = &declaration["prints"][0];
+    assert_eq!(print["outdated"], true, "{declaration}");
+    assert!(declaration["warnings"].to_string().contains("Flood damage"));
+    let path = format!("/v1/paperPrints/{}:attachScan", text(&print["printNumber"]));
+    let scan = json!({ "sha256": platform.upload_file(SCAN).await, "sealed": true });
+    let attached = platform.post(EXPORTER, &path, scan).await;
+    assert_eq!(attached["print"]["outdated"], true, "{attached}");
     platform.stop().await;
 }

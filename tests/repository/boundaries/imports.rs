@@ -70,7 +70,7 @@ const LIBRARIES: [(&str, &[&str], &[&str]); 21] = [
     // Writes the papers of an export, for inspection and clearance.
     (
         "papers",
-        &["vocabulary"],
+        &["language", "vocabulary"],
         &["tokio", "tonic", "sqlx", "reqwest", "hyper"],
     ),
     ("api", &[], &["sqlx"]),

@@ -42,9 +42,14 @@ blocks:
       en: "The check used Tongguan's rule pack {rules.version} and the data that we supplied. Requirements outside that pack were not checked."
       ru: "Проверка выполнена по пакету правил Tongguan {rules.version} и предоставленным нами данным. Требования вне этого пакета не проверялись."
   - paragraph:
-      zh: "本企业保证上述车辆车况良好，所提交的材料真实、完整。如有不实，本企业承担相应法律责任。"
-      en: "We confirm that the vehicles are in sound condition, and that the papers we submit are true and complete. We are liable for a false declaration."
-      ru: "Мы подтверждаем, что автомобили исправны, а представленные документы достоверны и полны. Мы несём ответственность за недостоверное заявление."
+      zh: "本企业保证上述车辆{findings.exception?}车况良好，所提交的材料真实、完整。如有不实，本企业承担相应法律责任。"
+      en: "We confirm that the vehicles are in sound condition{findings.exception?}, and that the papers we submit are true and complete. We are liable for a false declaration."
+      ru: "Мы подтверждаем, что автомобили исправны{findings.exception?}, а представленные документы достоверны и полны. Мы несём ответственность за недостоверное заявление."
+  - table:
+      rows: cars_with_findings
+      columns:
+        - { value: "{car.vin}" }
+        - { value: "{car.findings}" }
   - signature:
       - { label: { zh: "声明企业（盖章）", en: "Declaring company (seal)", ru: "Заявитель (печать)" }, value: "{exporter.name}" }
       - { value: "{print.date}" }

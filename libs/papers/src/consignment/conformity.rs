@@ -1,9 +1,10 @@
-//! What the declaration of conformity says about the destination's rules, and when it is not offered.
+//! What the declaration of conformity says about the destination's rules and the cars' condition, and when it is not offered.
 
 use tongguan_facts::Fact;
+use tongguan_language::{Language, SHARED_TEXTS};
 
 use super::Car;
-use crate::draft::{Draft, MET_RULE_PREFIX, NOT_BARRED};
+use crate::draft::{Draft, FINDINGS, MET_RULE_PREFIX, NOT_BARRED};
 use crate::fill::ValueKey;
 use crate::library::TemplateLibrary;
 use crate::record::{Record, TemplateValue, Values};
@@ -66,6 +67,11 @@ pub struct RuleResult {
 }
 
 impl Car {
+    fn describe_findings(&self) -> Text {
+        let findings: Vec<Text> = self.findings.iter().map(Text::of_finding).collect();
+        Text::join(&findings, "; ")
+    }
+
     fn rule_results(&self) -> &[RuleResult] {
         match &self.rule_check {
             RuleCheck::Checked { results, .. } => results,
@@ -137,6 +143,36 @@ pub(super) fn add_met_and_open_rule_tables(
         "rules.version",
         TemplateValue::Known(pack.unwrap_or_default().into()),
     );
+}
+
+/// Lists the cars with findings, and excepts those findings from the statement that the cars are in sound condition.
+pub(super) fn add_table_of_findings(library: &TemplateLibrary, cars: &[&Car], record: &mut Record) {
+    for car in cars.iter().filter(|car| !car.findings.is_empty()) {
+        let mut row = Values::default();
+        row.set("car.vin", car.values.vin());
+        row.set(FINDINGS, car.describe_findings());
+
+        record
+            .lists
+            .entry("cars_with_findings")
+            .or_default()
+            .push(row);
+        let exception = TemplateValue::Known(library.phrase("except-for-findings"));
+        record.values.insert("findings.exception", exception);
+    }
+}
+
+/// Tells the person who seals the declaration, also if an operator's own template lacks the table of findings.
+pub(super) fn warn_of_findings(library: &TemplateLibrary, cars: &[&Car], draft: &mut Draft) {
+    for car in cars.iter().filter(|car| !car.findings.is_empty()) {
+        let arguments = [
+            ("vin", car.values.vin().into()),
+            ("findings", car.describe_findings()),
+        ];
+        draft
+            .warnings
+            .push(library.phrase_with_arguments("car-has-findings", &arguments));
+    }
 }
 
 /// The text of an open rule, whole, because the reader needs its exceptions. A rule's text speaks of the cars that fail it, so a
@@ -215,7 +251,10 @@ pub(super) fn ask_for_open_facts(library: &TemplateLibrary, cars: &[&Car], draft
         {
             let vins = draft.open_facts.entry(fact.name()).or_default();
             if vins.is_empty() {
-                let label = Text::new(fact.def().zh, fact.def().en, fact.def().en);
+                let russian = SHARED_TEXTS
+                    .for_code("answer-fact", fact.name())
+                    .map_or("", |label| label.text(Language::Russian));
+                let label = Text::new(fact.def().zh, fact.def().en, russian);
                 draft
                     .warnings
                     .push(library.phrase_with_arguments("fact-open", &[("fact", label)]));

@@ -1,6 +1,6 @@
 //! The values of a printed inspection report, from what the body submitted and how it was judged.
 
-use tongguan_language::findings::{describe_finding, describe_unmet_item};
+use tongguan_language::findings::describe_unmet_item;
 use tongguan_language::{Language, text};
 use tongguan_papers::{Record, Text, Values};
 use tongguan_vocabulary::evidence::{CarFinding, summarise_findings};
@@ -89,7 +89,7 @@ pub(crate) fn build_printable_record(
     values.set("report.verdict", result);
     let sentences: Vec<Text> = summarise_findings(findings)
         .iter()
-        .map(finding_to_text)
+        .map(Text::of_finding)
         .collect();
     values.set("report.findings", Text::join(&sentences, "\n"));
 
@@ -100,16 +100,6 @@ pub(crate) fn build_printable_record(
         .map(|result| build_result_row(inspection, catalogue, result));
     record.lists.insert("items", rows.collect());
     record
-}
-
-fn finding_to_text(finding: &CarFinding) -> Text {
-    let (kind, source) = (finding.kind.as_str(), finding.source.as_str());
-    let describe = |language| describe_finding(kind, source, &finding.day(), language);
-    Text::new(
-        &describe(Language::Chinese),
-        &describe(Language::English),
-        &describe(Language::Russian),
-    )
 }
 
 /// The caption for a kind of photograph, such as `front`. A kind that the catalogue does not know is its own caption.

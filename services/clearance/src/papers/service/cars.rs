@@ -10,7 +10,7 @@ use uuid::Uuid;
 use super::Papers;
 use crate::cases::domain::Case;
 use crate::cases::domain::evidence::GatheredEvidence;
-use crate::cases::service::findings::evidence_for_exporter;
+use crate::cases::service::findings::{AvailableEvidence, evidence_for_exporter};
 use crate::error::Error;
 use crate::licences::domain::{Batch, BatchState};
 use crate::papers::domain::{rules, values};
@@ -22,6 +22,7 @@ const MAX_VINS_PER_CALL: usize = 100;
 /// A case with its current values, and its car as papers print it.
 pub(super) struct CarForPapers {
     case: Case,
+    evidence: AvailableEvidence,
     pub(super) car: Car,
     pub(super) entered: EnteredValues,
     /// True if another exporter holds the car, so that nothing about it may be printed.
@@ -32,8 +33,8 @@ pub(super) struct CarForPapers {
 pub(super) type CarsForPapers = BTreeMap<Uuid, CarForPapers>;
 
 impl Papers {
-    /// Loads everything that papers print about these cases, except the results of the rules. Fails if the registry or the
-    /// inspection service is down, so that an outage never looks like a missing value.
+    /// Loads everything that papers print about these cases, except the results of the rules and the findings. Fails if the
+    /// registry or the inspection service is down, so that an outage never looks like a missing value.
     pub(super) async fn load_cars_for_papers(
         &self,
         caller: &Caller,
@@ -73,6 +74,10 @@ impl Papers {
                     case.id,
                     CarForPapers {
                         case,
+                        evidence: AvailableEvidence {
+                            gathered,
+                            unreachable: Vec::new(),
+                        },
                         car: printed,
                         entered: car.trade.entered,
                         is_withheld,
@@ -83,8 +88,8 @@ impl Papers {
         Ok(described)
     }
 
-    /// Adds what the rules say about each car, for the declaration of conformity.
-    pub(super) async fn add_rule_checks(
+    /// Adds what the rules say about each car, and what was found about it, for the declaration of conformity.
+    pub(super) async fn add_rule_checks_and_findings(
         &self,
         tenant: &Tenant,
         cars: &mut CarsForPapers,
@@ -106,6 +111,14 @@ impl Papers {
                 .await?;
             for (described, judgement) in chunk.iter_mut().zip(judgements) {
                 described.car.rule_check = rules::to_rule_check(&judgement, &described.case);
+                described.car.findings = self
+                    .judge
+                    .disclose_findings_with_past(
+                        tenant,
+                        &mut described.case,
+                        &mut described.evidence,
+                    )
+                    .await?;
             }
         }
         Ok(())

@@ -160,7 +160,7 @@ impl Papers {
         let tenant = &chosen.caller.tenant;
         let ids = chosen.ids();
         let mut cars = self.load_cars_for_papers(&chosen.caller, &ids).await?;
-        self.add_rule_checks(tenant, &mut cars).await?;
+        self.add_rule_checks_and_findings(tenant, &mut cars).await?;
 
         let library = self.library.get()?;
         let consignment = self.build_consignment(tenant, &cars, &ids, chosen.batch.as_ref());
@@ -312,7 +312,8 @@ impl Papers {
             .collect();
         let mut further_cars = self.load_cars_for_papers(caller, &further_ids).await?;
         if kind == Kind::ConformityDeclaration {
-            self.add_rule_checks(tenant, &mut further_cars).await?;
+            self.add_rule_checks_and_findings(tenant, &mut further_cars)
+                .await?;
         }
         cars.append(&mut further_cars);
 

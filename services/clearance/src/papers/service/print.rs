@@ -112,7 +112,7 @@ impl Papers {
                     ..
                 }
         ) {
-            self.add_rule_checks(tenant, &mut cars).await?;
+            self.add_rule_checks_and_findings(tenant, &mut cars).await?;
         }
         let consignment = self.build_consignment(tenant, &cars, &ids, chosen.batch.as_ref());
         let library = self.library.get()?;

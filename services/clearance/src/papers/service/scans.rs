@@ -62,7 +62,8 @@ impl Papers {
         let changes = self
             .find_changes_since_print(caller, print, &history, &mut CarsForPapers::new())
             .await?;
-        if !changes.is_empty() {
+        // A finding reaches every reader without the paper, so it only marks the print as outdated.
+        if !changes.iter().all(Change::concerns_findings) {
             let problems = changes
                 .iter()
                 .take(MAX_NAMED_CHANGES)
