@@ -5,6 +5,7 @@
 //! unknown key is an error in every layer, so that a typing mistake does not silently leave the default in force. No other code
 //! of the product reads the environment. OpenTelemetry's standard variables count where no file or variable of ours sets the key.
 
+mod defaults;
 mod environment;
 mod printed;
 
@@ -80,7 +81,6 @@ impl Layers {
     where
         T: Default + Serialize + DeserializeOwned,
     {
-        let defaults = Config::try_from(&T::default())?;
         let default_json = serde_json::to_value(T::default())
             .map_err(|error| config::ConfigError::Foreign(Box::new(error)))?;
         let environment = environment::Environment::new(&self.environment, &default_json)?;
@@ -104,7 +104,7 @@ impl Layers {
         };
 
         let merged = Config::builder()
-            .add_source(defaults)
+            .add_source(defaults::Defaults(default_json))
             .add_source(environment::Environment::of_telemetry(standard.settings))
             .add_source(stated)
             .build()?;

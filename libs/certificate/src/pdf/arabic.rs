@@ -131,6 +131,10 @@ pub(super) fn join_letters(text: &str) -> String {
 
 /// The letters that a joined form stands for, so that programs can copy and search the page's text.
 pub(super) fn base_letters(form: char) -> Vec<char> {
+    if u32::from(form) < FIRST_FORM {
+        return vec![form];
+    }
+
     let is_form_of = |forms: Option<LetterForms>| forms.is_some_and(|forms| forms.contains(form));
 
     if let Some(alef) = ALEFS

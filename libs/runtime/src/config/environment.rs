@@ -27,7 +27,6 @@ impl Environment {
             };
             let path: Vec<String> = path.split("__").map(str::to_ascii_lowercase).collect();
 
-            // `config` drops empty lists from the defaults, so the defaults are passed as JSON.
             let kind = match path.iter().try_fold(defaults, |value, key| value.get(key)) {
                 Some(Json::Array(_)) => ValueKind::Array(parse_list(name, text)?),
                 // `config` converts all other values when it reads them, or refuses them with this variable's name.
