@@ -419,6 +419,8 @@ impl Platform {
                 case["state"],
                 case["suspendedBecause"]
             );
+            // Count the pause from now, or slow reads would follow each other and take a core from the worker.
+            ticks.reset();
             ticks.tick().await;
         }
     }

@@ -98,6 +98,21 @@ fn code_has_no_placeholders_and_no_test_sleeps() {
 }
 
 #[test]
+fn every_check_of_the_debug_build_is_turned_on() {
+    let manifest = std::fs::read_to_string(workspace_root().join("Cargo.toml")).unwrap();
+    let forgotten = SourceFile::new("libs/wheels/src/lib.rs", "debug_assert!(is_round);");
+
+    assert_no_violations(manifests::check_debug_checks_are_on(
+        &manifest,
+        &all_sources(),
+    ));
+    assert_eq!(
+        manifests::check_debug_checks_are_on(&manifest, &[forgotten]).len(),
+        1
+    );
+}
+
+#[test]
 fn both_databases_have_the_same_migrations() {
     assert_no_violations(manifests::check_migration_pairs(workspace_root()));
 }

@@ -35,7 +35,7 @@ pub fn is_enabled(bug: &str) -> bool {
         )]
         std::env::var("TONGGUAN_TEST_BUG").unwrap_or_default()
     });
-    debug_assert!(
+    assert!(
         BUGS.iter().any(|(name, _)| *name == bug),
         "{bug} is not in the list"
     );

@@ -12,6 +12,8 @@ pub mod faults;
 pub mod log;
 pub mod relay;
 
+// Once it is linked, it replaces `malloc`. So tests get the program's allocator, which is quicker than the system's.
+use mimalloc as _;
 use time::OffsetDateTime;
 use time::macros::datetime;
 

@@ -43,7 +43,7 @@ pub fn enable_fail_point(point: &str) {
 #[cfg(feature = "fail-points")]
 pub(crate) fn abort_at_fail_point(name: &str) {
     let step = name.split_once('.').map_or(name, |(step, _)| step);
-    debug_assert!(STEPS.contains(&step), "{step} is not in the list");
+    assert!(STEPS.contains(&step), "{step} is not in the list");
     let armed = ENABLED_FAIL_POINT
         .lock()
         .unwrap_or_else(std::sync::PoisonError::into_inner);

@@ -5,6 +5,7 @@ use std::fs;
 use std::path::Path;
 
 use super::Violation;
+use super::tree::SourceFile;
 
 fn violation(place: impl Into<String>, reason: impl Into<String>) -> Violation {
     Violation {
@@ -19,6 +20,26 @@ fn list_file_names(folder: &Path) -> BTreeSet<String> {
     };
     entries
         .map(|entry| entry.unwrap().file_name().into_string().unwrap())
+        .collect()
+}
+
+/// Finds debug assertions that never run, because the workspace's manifest does not turn them on for their crate.
+pub(super) fn check_debug_checks_are_on(manifest: &str, sources: &[SourceFile]) -> Vec<Violation> {
+    sources
+        .iter()
+        .filter(|source| {
+            ["debug_assert!", "debug_assert_", "debug_assertions"]
+                .iter()
+                .any(|word| source.code.contains(word))
+        })
+        .filter_map(|source| {
+            let setting = match source.package().rsplit('/').next()? {
+                "suite" => "tongguan.debug-assertions = true".to_owned(),
+                folder => format!("tongguan-{folder}.debug-assertions = true"),
+            };
+            let reason = format!("a debug assertion needs `{setting}` in Cargo.toml");
+            (!manifest.contains(&setting)).then(|| violation(&source.path, reason))
+        })
         .collect()
 }
 

@@ -279,6 +279,7 @@ async fn malformed_input_is_a_client_error_on_every_route() {
         "{\"a\":\"\\ud800\"}",
     ];
 
+    let token = env.token(&["*.*"]);
     let mut tried = 0;
     for (path, item) in document["paths"].as_object().unwrap() {
         if path == "/v1/events:watch" {
@@ -301,7 +302,7 @@ async fn malformed_input_is_a_client_error_on_every_route() {
                     let request = Request::builder()
                         .method(verb.to_uppercase().as_str())
                         .uri(uri)
-                        .header("authorization", env.token(&["*.*"]));
+                        .header("authorization", token.clone());
                     let response = env.send(request.body(text_body(body)).unwrap()).await;
                     // 501 is the correct answer of a method that is not served yet.
                     let status = response.status().as_u16();
