@@ -6,6 +6,7 @@ describe_progress() { # log: the crates that cargo compiles, the tests that are 
         /^running [0-9]+ tests?$/ { total = $2 }
         /^test .* \.\.\. / { done++ }
         /^test .* \.\.\. FAILED/ { failed++ }
+        /^ *Executable / { next }
         /^ *Building \[/ { sub(/^.*\] /, "compiled ") }
         NF { $1 = $1; last = $0 }
         END { print program ? program ": " done " of " total " tests" (failed ? "; " failed " failed so far" : "") : last }'

@@ -145,7 +145,8 @@ async fn walk_as(platform: Platform, car_with_scans: String, people: Vec<Person>
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn every_link_opens_for_every_role_of_an_own_installation() {
+#[ignore = "a long run: tests/run long"]
+async fn long_run_every_link_opens_for_every_role_of_an_own_installation() {
     let (platform, car_with_scans) = start_installation(false).await;
     let mut people = list_people_of_tenant();
     people.push(Person {
@@ -162,7 +163,8 @@ async fn every_link_opens_for_every_role_of_an_own_installation() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn every_link_opens_for_every_role_of_a_platform() {
+#[ignore = "a long run: tests/run long"]
+async fn long_run_every_link_opens_for_every_role_of_a_platform() {
     let (platform, car_with_scans) = start_installation(true).await;
     let mut people = vec![AUTHORITY, CUSTOMS, person("commerce", "wu", Role::Auditor)];
     people.extend(list_people_of_tenant());
@@ -178,4 +180,15 @@ async fn every_link_opens_for_every_role_of_a_platform() {
     ] {
         assert!(walk.opened_kinds.contains(kind), "{kind}");
     }
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn every_link_opens_for_the_exporter_of_one_car() {
+    let platform = Platform::with_car(sample_car(TO_KAZAKHSTAN)).await;
+    let page_of_car = format!("/console/cars/{}", platform.case_id);
+
+    let walk = walk_as(platform, page_of_car, vec![EXPORTER]).await;
+
+    assert!(walk.faults.is_empty(), "{:#?}", walk.faults);
+    assert!(walk.opened_kinds.contains("/console/cars/*?"));
 }

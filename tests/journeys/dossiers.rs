@@ -80,7 +80,8 @@ async fn every_dossier_reaches_its_expected_state_in_process_on_postgres() {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn every_dossier_reaches_its_expected_state_over_sockets_on_sqlite() {
+#[ignore = "a long run: tests/run long"]
+async fn long_run_every_dossier_reaches_its_expected_state_over_sockets_on_sqlite() {
     let folder = TempFolder::fresh();
     let dossiers = sample_dossiers();
     check_dossiers_over_sockets(

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::io::Read;
 
 use bytes::Bytes;
-use http::{Request, Response, header};
+use http::{Request, Response, Version, header};
 use http_body_util::{BodyExt as _, Full};
 use hyper::body::Incoming;
 use hyper::client::conn::{http1, http2};
@@ -276,7 +276,26 @@ fn example_of(operation: &Value) -> Option<String> {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn every_route_responds_completely_in_every_content_encoding_and_http_version() {
+async fn every_route_responds_completely_in_gzip() {
+    call_every_route(&["gzip"], &[Version::HTTP_11]).await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "a long run: tests/run long"]
+async fn long_run_every_route_responds_completely_in_every_content_encoding_and_http_version() {
+    call_every_route(&CODINGS, &[Version::HTTP_11, Version::HTTP_2]).await;
+}
+
+async fn call_every_route(codings: &[&'static str], versions: &[Version]) {
+    let variants: Vec<_> = codings
+        .iter()
+        .flat_map(|coding| {
+            versions
+                .iter()
+                .map(|version| (*coding, *version == Version::HTTP_2))
+        })
+        .collect();
+
     let folder = TempFolder::fresh();
     let dossiers = sample_dossiers();
     let server = TestServer::start(Settings::in_folder(&folder.0), &dossiers[..1]);
@@ -378,10 +397,7 @@ async fn every_route_responds_completely_in_every_content_encoding_and_http_vers
                 None => Vec::new(),
             };
 
-            for (coding, http2) in CODINGS
-                .into_iter()
-                .flat_map(|coding| [(coding, false), (coding, true)])
-            {
+            for &(coding, http2) in &variants {
                 let call = Call {
                     method: method.to_uppercase(),
                     path: path.clone(),
@@ -436,8 +452,8 @@ async fn every_route_responds_completely_in_every_content_encoding_and_http_vers
 
     assert!(refused.is_empty(), "{refused:#?}");
     for route in BULK_ROUTES {
-        for coding in ["gzip", "br", "zstd"] {
-            for http2 in [false, true] {
+        for &(coding, http2) in &variants {
+            if ["gzip", "br", "zstd"].contains(&coding) {
                 let covered = compressed.contains(&(route, coding, http2));
                 assert!(covered, "{route} gave no content in {coding}");
             }

@@ -3,10 +3,10 @@
 //! The oracle knows only the car's defect, which no action removes. No person decides here, so the car must get no certificate, or
 //! one that discloses a defect which its market admits.
 //!
-//! `TONGGUAN_TEST_SEED` chooses the sequences. `TONGGUAN_TEST_ACTIONS=1` plays each action on a car of its own.
+//! `TONGGUAN_TEST_SEED` chooses the sequences. In the long run, `TONGGUAN_TEST_ACTIONS=1` plays each action on a car of its own.
 
 use rand::rngs::StdRng;
-use rand::seq::SliceRandom;
+use rand::seq::{IndexedRandom, SliceRandom};
 use rand::{Rng, SeedableRng};
 use tongguan_testkit::read_number;
 
@@ -37,7 +37,27 @@ async fn play_round(platform: &Platform, defect: Defect, actions: &[Action]) -> 
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn no_sequence_of_corrections_certifies_a_defect_that_the_suite_has_seen() {
+async fn sample_of_corrections_certifies_no_defect_that_the_suite_has_seen() {
+    let seed = read_number("TONGGUAN_TEST_SEED").unwrap_or(8);
+    let mut random = StdRng::seed_from_u64(seed);
+    let platform = start_without_authority().await;
+
+    for defect in Defect::ALL.choose_multiple(&mut random, 3) {
+        let actions: Vec<Action> = ACTIONS
+            .choose_multiple(&mut random, 4)
+            .map(|(action, _)| *action)
+            .collect();
+
+        let certified = play_round(&platform, *defect, &actions).await;
+
+        assert_eq!(certified, None, "with the seed {seed}");
+    }
+    platform.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "a long run: tests/run long"]
+async fn long_run_no_sequence_of_corrections_certifies_a_defect_that_the_suite_has_seen() {
     let seed = read_number("TONGGUAN_TEST_SEED").unwrap_or(8);
     let actions_per_round = read_number("TONGGUAN_TEST_ACTIONS").unwrap_or(6);
     let mut random = StdRng::seed_from_u64(seed);
@@ -67,9 +87,10 @@ async fn no_sequence_of_corrections_certifies_a_defect_that_the_suite_has_seen()
     platform.stop().await;
 }
 
-/// A platform that held every corrected car would pass the test above.
+/// A platform that held every corrected car would pass the tests above.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn flawless_car_needs_no_person_after_any_correction() {
+#[ignore = "a long run: tests/run long"]
+async fn long_run_flawless_car_needs_no_person_after_any_correction() {
     let platform = start_without_authority().await;
 
     for sample in [TO_KAZAKHSTAN, TO_SAUDI_ARABIA] {

@@ -1,6 +1,6 @@
 //! Plays seeded random sequences of REST calls around one car, and checks rights, findings and certificates after each step.
 //!
-//! A long run: `TONGGUAN_TEST_STEPS=2000 TONGGUAN_TEST_SEED=5 cargo test --workspace --test journeys -- rights::random`.
+//! For more steps: `TONGGUAN_TEST_STEPS=2000 TONGGUAN_TEST_SEED=5 cargo test --workspace --test journeys -- rights::random`.
 //! The background workers' timing can change what a seed plays, so the test prints each step.
 
 #![expect(clippy::print_stdout, reason = "a failed run shows its steps")]
@@ -96,8 +96,18 @@ fn holders_car(sample: &str) -> Value {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn no_sequence_of_calls_certifies_a_banned_car_erases_a_finding_or_exceeds_a_right() {
+    play_rounds(read_number("TONGGUAN_TEST_STEPS").unwrap_or(STEPS_PER_ROUND)).await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+#[ignore = "a long run: tests/run long"]
+async fn long_run_no_sequence_of_calls_certifies_a_banned_car_erases_a_finding_or_exceeds_a_right()
+{
+    play_rounds(5 * STEPS_PER_ROUND).await;
+}
+
+async fn play_rounds(steps: u64) {
     let seed = read_number("TONGGUAN_TEST_SEED").unwrap_or(8);
-    let steps: u64 = read_number("TONGGUAN_TEST_STEPS").unwrap_or(125);
     let mut random = StdRng::seed_from_u64(seed);
     let samples = [TO_SAUDI_ARABIA, TO_KAZAKHSTAN].into_iter().cycle();
     let mut accepted = 0;

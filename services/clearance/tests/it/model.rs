@@ -211,7 +211,8 @@ const GUARDED: WriteGuards = WriteGuards {
 };
 
 #[test]
-fn no_order_of_events_breaks_an_invariant_of_clearing() {
+#[ignore = "a long run: tests/run long"]
+fn long_run_no_order_of_events_breaks_an_invariant_of_clearing() {
     let checker = ClearanceModel(GUARDED).checker().spawn_bfs().join();
     checker.assert_properties();
     assert!(
