@@ -4,13 +4,15 @@ use std::collections::BTreeMap;
 
 use tongguan_access::Caller;
 use tongguan_papers::{Car, Consignment};
+use tongguan_rpc::PeerError;
 use tongguan_vocabulary::{Tenant, Vin};
 use uuid::Uuid;
 
 use super::Papers;
 use crate::cases::domain::Case;
 use crate::cases::domain::evidence::GatheredEvidence;
-use crate::cases::service::findings::{AvailableEvidence, evidence_for_exporter};
+use crate::cases::domain::findings::disclose_findings;
+use crate::cases::service::findings::evidence_for_exporter;
 use crate::error::Error;
 use crate::licences::domain::{Batch, BatchState};
 use crate::papers::domain::{rules, values};
@@ -22,7 +24,7 @@ const MAX_VINS_PER_CALL: usize = 100;
 /// A case with its current values, and its car as papers print it.
 pub(super) struct CarForPapers {
     case: Case,
-    evidence: AvailableEvidence,
+    gathered: GatheredEvidence,
     pub(super) car: Car,
     pub(super) entered: EnteredValues,
     /// True if another exporter holds the car, so that nothing about it may be printed.
@@ -74,10 +76,7 @@ impl Papers {
                     case.id,
                     CarForPapers {
                         case,
-                        evidence: AvailableEvidence {
-                            gathered,
-                            unreachable: Vec::new(),
-                        },
+                        gathered,
                         car: printed,
                         entered: car.trade.entered,
                         is_withheld,
@@ -109,18 +108,42 @@ impl Papers {
                 .judge
                 .judge_for_declarations(tenant, &cases, today)
                 .await?;
+            let earlier_cases = self
+                .judge
+                .read_cases_before_undecided(tenant, &cases)
+                .await?;
+
             for (described, judgement) in chunk.iter_mut().zip(judgements) {
                 described.car.rule_check = rules::to_rule_check(&judgement, &described.case);
-                described.car.findings = self
-                    .judge
-                    .disclose_findings_with_past(
-                        tenant,
-                        &mut described.case,
-                        &mut described.evidence,
-                    )
-                    .await?;
+                self.add_findings(tenant, described, &earlier_cases).await?;
             }
         }
+        Ok(())
+    }
+
+    /// Fails if a service is down, because a paper must not print an outage as a finding.
+    async fn add_findings(
+        &self,
+        tenant: &Tenant,
+        described: &mut CarForPapers,
+        earlier_cases: &[Case],
+    ) -> Result<(), Error> {
+        let CarForPapers {
+            case,
+            gathered,
+            car,
+            ..
+        } = described;
+
+        let mut unreachable = Vec::new();
+        self.judge
+            .add_past_for_reader(tenant, case, earlier_cases, gathered, &mut unreachable)
+            .await?;
+        if let Some(peer) = unreachable.pop() {
+            return Err(Error::Peer(PeerError::Unavailable { peer }));
+        }
+
+        car.findings = disclose_findings(case, gathered, true);
         Ok(())
     }
 
