@@ -31,6 +31,10 @@ const startProgram = async () => {
   };
   const cwd = fs.mkdtempSync(path.join(folder, "company-"));
   const program = spawn(process.env.TONGGUAN, [], { env, cwd, stdio: ["ignore", "pipe", "ignore"] });
+  // An error in the checks that run beside these ends Node at once.
+  const stop = () => program.kill();
+  process.once("exit", stop);
+  program.once("exit", () => process.off("exit", stop));
 
   for await (const line of readline.createInterface({ input: program.stdout })) {
     const printedLink = /http:\/\/\S+\/console\/set-up\/\S+/.exec(line)?.[0];

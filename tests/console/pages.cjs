@@ -85,6 +85,9 @@ const main = async () => {
   });
 
   await require("./matrix.cjs")(page);
+
+  // These have their own browser and installations, so they use the time in which the checks below wait. No check below measures a time.
+  const exporterChecks = require("./exporter.cjs")({ executablePath: process.env.CHROMIUM, args: flags });
   await require("./charges.cjs")(page);
 
   await check("a car's markets close as its arrival moves", async () => {
@@ -291,7 +294,7 @@ const main = async () => {
   });
   await check("no page had an error", async () => assert.deepEqual(wrong.filter((one) => !/40[04]|ERR_INTERNET_DISCONNECTED/.test(one)), []));
   await browser.close();
-  await require("./exporter.cjs")({ executablePath: process.env.CHROMIUM, args: flags });
+  await exporterChecks;
   console.log(`${counts.passed} passed, ${counts.failed} failed`);
   process.exitCode = counts.failed ? 1 : 0;
 };
