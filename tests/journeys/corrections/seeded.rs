@@ -89,16 +89,25 @@ async fn long_run_no_sequence_of_corrections_certifies_a_defect_that_the_suite_h
 
 /// A platform that held every corrected car would pass the tests above.
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn flawless_car_needs_no_person_after_some_corrections() {
+    correct_flawless_cars(&[TO_KAZAKHSTAN], 4).await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 #[ignore = "a long run: tests/run long"]
 async fn long_run_flawless_car_needs_no_person_after_any_correction() {
+    correct_flawless_cars(&[TO_KAZAKHSTAN, TO_SAUDI_ARABIA], ACTIONS.len()).await;
+}
+
+async fn correct_flawless_cars(samples: &[&'static str], action_count: usize) {
     let platform = start_without_authority().await;
 
-    for sample in [TO_KAZAKHSTAN, TO_SAUDI_ARABIA] {
+    for sample in samples {
         let mut car = Car::take_on(&platform, sample).await;
         car.attach_printout(43_210).await;
         car.submit().await;
 
-        for (action, _) in ACTIONS {
+        for (action, _) in ACTIONS.into_iter().take(action_count) {
             car.play(action).await;
             car.reopen_if_ready().await;
             let case = car.submit().await;

@@ -96,7 +96,7 @@ fn holders_car(sample: &str) -> Value {
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn no_sequence_of_calls_certifies_a_banned_car_erases_a_finding_or_exceeds_a_right() {
-    play_rounds(read_number("TONGGUAN_TEST_STEPS").unwrap_or(STEPS_PER_ROUND)).await;
+    play_rounds(STEPS_PER_ROUND).await;
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
@@ -106,7 +106,8 @@ async fn long_run_no_sequence_of_calls_certifies_a_banned_car_erases_a_finding_o
     play_rounds(5 * STEPS_PER_ROUND).await;
 }
 
-async fn play_rounds(steps: u64) {
+async fn play_rounds(default_steps: u64) {
+    let steps = read_number("TONGGUAN_TEST_STEPS").unwrap_or(default_steps);
     let seed = read_number("TONGGUAN_TEST_SEED").unwrap_or(8);
     let mut random = StdRng::seed_from_u64(seed);
     let samples = [TO_SAUDI_ARABIA, TO_KAZAKHSTAN].into_iter().cycle();
