@@ -163,7 +163,8 @@ async fn main() {
         .await
         .unwrap();
     let rows = floor::take_written_rows(&db).await;
-    let floor = cpu_micros_per_certificate(floor::measure_baseline(&db, CARS, &rows)).await;
+    let floor =
+        cpu_micros_per_certificate(Box::pin(floor::measure_baseline(&db, CARS, &rows))).await;
     println!("issue {CARS} certificates            {ours:6.0} µs CPU each");
     println!(
         "sign, and write the same rows plainly {floor:6.0} µs CPU each; ours is {:.1} times that (ask: at most 2)",
