@@ -2,14 +2,19 @@
 
 describe_progress() { # log: the crates that cargo compiles, the tests that are done, or else the last line
     tr '\r' '\n' <"$1" | awk '
+        /^ *Executable / { programs++; next }
+        /^ *Running / { started++; next }
+        /^ *Finished / { last = ""; next }
         /^test program: / { program = $3; done = total = 0 }
         /^running [0-9]+ tests?$/ { total = $2 }
         /^test .* \.\.\. / { done++ }
         /^test .* \.\.\. FAILED/ { failed++ }
-        /^ *Executable / { next }
         /^ *Building \[/ { sub(/^.*\] /, "compiled ") }
         NF { $1 = $1; last = $0 }
-        END { print program ? program ": " done " of " total " tests" (failed ? "; " failed " failed so far" : "") : last }'
+        END {
+            if (program) last = "program " started "/" programs ", test " done "/" total " of " program
+            print (failed ? failed " failed; " : "") (last ? last : "running")
+        }'
 }
 
 show_progress() { # stage, log: until it is killed. A terminal gets one line that changes, and a file a line each minute.
@@ -24,11 +29,11 @@ show_progress() { # stage, log: until it is killed. A terminal gets one line tha
 }
 
 list_times() { # log of a stage of Rust tests
-    echo 'test programs:'
-    sed -n 's/^time of program: /    /p' "$1" | sort -rn
+    echo 'test programs that take a second or more (tongguan_NAME has the tests that stand beside the code):'
+    awk 'sub(/^time of program: /, "") && $1 + 0 >= 1 { printf "%7.1f s  %s, on %.1f cores\n", $1, $2, $3 / 100 }' "$1" | sort -rn
     echo 'the twenty slowest tests:'
     awk '/^test program: / { program = $3 }
-        /^test .* <[0-9.]+s>$/ { printf "    %.1f s  %s %s\n", substr($NF, 2), program, $2 }' "$1" | sort -rn | sed -n 1,20p
+        /^test .* <[0-9.]+s>$/ { printf "%7.1f s  %s %s\n", substr($NF, 2), program, $2 }' "$1" | sort -rn | sed -n 1,20p
 }
 
 remove_progress() { # log: prints it without the lines of progress, and of tests that passed
