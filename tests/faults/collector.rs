@@ -61,9 +61,18 @@ impl Collector {
         let metrics = metrics_server::MetricsServiceServer::new(collector.clone());
         let logs = logs_server::LogsServiceServer::new(collector.clone());
         let routes = Routes::new([
-            (traces_server::SERVICE_NAME.to_owned(), local(traces)),
-            (metrics_server::SERVICE_NAME.to_owned(), local(metrics)),
-            (logs_server::SERVICE_NAME.to_owned(), local(logs)),
+            (
+                traces_server::SERVICE_NAME.to_owned(),
+                local(traces, &tongguan_rpc::Tasks::new()),
+            ),
+            (
+                metrics_server::SERVICE_NAME.to_owned(),
+                local(metrics, &tongguan_rpc::Tasks::new()),
+            ),
+            (
+                logs_server::SERVICE_NAME.to_owned(),
+                local(logs, &tongguan_rpc::Tasks::new()),
+            ),
         ]);
 
         let stop = Shutdown::new();

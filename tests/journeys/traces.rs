@@ -76,9 +76,10 @@ async fn call_failing_server() {
         Ok::<_, std::convert::Infallible>(status.into_http::<tongguan_rpc::Body>())
     });
 
-    let failed = ExportClearanceClient::new(tongguan_rpc::local(server))
-        .get_checkpoint(clearance::GetCheckpointRequest {})
-        .await;
+    let failed =
+        ExportClearanceClient::new(tongguan_rpc::local(server, &tongguan_rpc::Tasks::new()))
+            .get_checkpoint(clearance::GetCheckpointRequest {})
+            .await;
     assert_eq!(failed.unwrap_err().code(), tonic::Code::DataLoss);
 }
 

@@ -15,7 +15,7 @@ use tower::{Service, ServiceExt};
 use crate::guard::DeadlineAndPanicGuard;
 use crate::remote::{LoadBalancingClient, TlsSettingsLoader};
 use crate::transport::{Body, PeerTls};
-use crate::{ObservedCall, PeerError, deadline, redact_address, trace};
+use crate::{ObservedCall, PeerError, Tasks, deadline, redact_address, trace};
 
 /// The boxed service to which a [`Channel`] passes calls, for a layer between the two.
 pub type BoxedTransport = BoxCloneSyncService<http::Request<Body>, http::Response<Body>, Status>;
@@ -28,10 +28,10 @@ pub struct Channel(BoxedTransport);
 /// starts the service would compile all of it again.
 pub type ServiceStartup<'a, E> = BoxFuture<'a, Result<Channel, E>>;
 
-/// Creates a channel to a service of this process, behind the same guard that sockets get.
+/// Creates a channel to a service of this process, behind the same guard that sockets get. Its writes run as `tasks`.
 ///
 /// Clears the request extensions, so that a service receives only metadata, as over a socket.
-pub fn local<S>(server: S) -> Channel
+pub fn local<S>(server: S, tasks: &Tasks) -> Channel
 where
     S: Service<http::Request<Body>, Response = http::Response<Body>, Error = Infallible>
         + Clone
@@ -40,9 +40,11 @@ where
         + 'static,
     S::Future: Send + 'static,
 {
-    #[cfg(debug_assertions)]
-    crate::panics::install_hook();
-    let guarded = DeadlineAndPanicGuard(server).map_request(|mut request: http::Request<Body>| {
+    let guard = DeadlineAndPanicGuard {
+        server,
+        tasks: tasks.clone(),
+    };
+    let guarded = guard.map_request(|mut request: http::Request<Body>| {
         request.extensions_mut().clear();
         request
     });

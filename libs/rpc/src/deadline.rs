@@ -1,4 +1,4 @@
-//! Passes deadlines on with calls: a callee gets no more time than its caller has left.
+//! Passes deadlines on with calls: a callee gets no more time than its caller has left. Only a write has time of its own.
 
 use std::collections::HashSet;
 use std::future::Future;
@@ -15,22 +15,68 @@ pub(crate) const DEFAULT_TIMEOUT: Duration = Duration::from_secs(5);
 /// The longest time that a caller may ask for.
 pub(crate) const MAX_TIMEOUT: Duration = Duration::from_mins(1);
 
+/// For how long after its caller's deadline a write may go on calling peers.
+const WRITE_GRACE_PERIOD: Duration = Duration::from_secs(30);
+
 const HEADER: &str = "grpc-timeout";
 
 tokio::task_local! {
-    static DEADLINE: Instant;
+    static DEADLINE: Deadline;
 }
 
-/// Time left for the current call; `None` outside a call.
+#[derive(Clone, Copy)]
+struct Deadline {
+    /// When the caller stops waiting.
+    of_caller: Instant,
+    /// When the last call of a peer must have ended.
+    of_peers: Instant,
+}
+
+impl Deadline {
+    /// A peer gets the caller's time, or else the default, as far as the deadline of peers allows.
+    fn time_for_peer(&self) -> Duration {
+        let now = Instant::now();
+        self.of_caller
+            .max(now + DEFAULT_TIMEOUT)
+            .min(self.of_peers)
+            .saturating_duration_since(now)
+    }
+}
+
+/// Time for which the caller of the current call still waits; `None` outside a call.
 pub fn remaining() -> Option<Duration> {
     DEADLINE
-        .try_with(|deadline| deadline.saturating_duration_since(Instant::now()))
+        .try_with(|deadline| deadline.of_caller.saturating_duration_since(Instant::now()))
         .ok()
 }
 
 /// Runs a call whose deadline is `timeout` from now.
 pub(crate) async fn run_with_deadline<F: Future>(timeout: Duration, call: F) -> F::Output {
-    DEADLINE.scope(Instant::now() + timeout, call).await
+    let of_caller = Instant::now() + timeout;
+    DEADLINE
+        .scope(
+            Deadline {
+                of_caller,
+                of_peers: of_caller,
+            },
+            call,
+        )
+        .await
+}
+
+/// Runs a write whose caller waits for `timeout`. It can still reach its peers after that.
+pub(crate) fn run_with_grace_period<F: Future>(
+    timeout: Duration,
+    call: F,
+) -> impl Future<Output = F::Output> {
+    let of_caller = Instant::now() + timeout;
+    DEADLINE.scope(
+        Deadline {
+            of_caller,
+            of_peers: of_caller + WRITE_GRACE_PERIOD,
+        },
+        call,
+    )
 }
 
 /// The time that a request asks for, at most [`MAX_TIMEOUT`]; the default if its header is missing or invalid.
@@ -43,7 +89,8 @@ pub(crate) fn effective_timeout<B>(request: &Request<B>) -> Duration {
 
 /// Sets the timeout of an outgoing request to our own remaining time, unless the request has a shorter one.
 pub(crate) fn propagate_to_request<B>(request: &mut Request<B>) {
-    let time_left = match (timeout_in_header(request.headers()), remaining()) {
+    let available = DEADLINE.try_with(Deadline::time_for_peer).ok();
+    let time_left = match (timeout_in_header(request.headers()), available) {
         (Some(requested), Some(time_left)) => requested.min(time_left),
         (Some(timeout), None) | (None, Some(timeout)) => timeout,
         (None, None) => default_timeout(request.uri().path()),

@@ -37,6 +37,7 @@ pub use channel::{
 };
 pub use deadline::remaining;
 pub use failure::{Failure, problem, reason_name, status, storage_error_code};
+pub use guard::has_side_effects;
 pub use head::into_head_response;
 pub use log_throttle::LogThrottle;
 pub use memory::{MemoryBudget, MemoryExhausted, MemoryReservation, discard_body};
@@ -46,7 +47,7 @@ pub use page::{PageToken, PageTokenError};
 pub use peer::{PeerDetails, PeerError};
 pub use redact::{REDACTED, is_secret_name, redact_address, redact_message};
 pub use status_size::{MAX_PEER_STATUS_BYTES, MAX_PUBLIC_STATUS_BYTES, limit_status_size};
-pub use tasks::Tasks;
+pub use tasks::{CallPermit, Tasks, with_call_permit};
 pub use tongguan_api::common::v1::{ErrorReason, FieldViolation as Violation};
 pub use trace::{
     background_work_span, link_span, proxy_span, record_proxy_response, recorded_traceparent,

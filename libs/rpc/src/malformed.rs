@@ -207,10 +207,13 @@ mod tests {
             .header("content-type", "application/grpc")
             .body(Body::new(Full::new(Bytes::from(bytes))))
             .unwrap();
-        let response = DeadlineAndPanicGuard(server_fn)
-            .call(request)
-            .await
-            .unwrap();
+        let response = DeadlineAndPanicGuard {
+            server: server_fn,
+            tasks: crate::Tasks::new(),
+        }
+        .call(request)
+        .await
+        .unwrap();
         Status::from_header_map(response.headers()).unwrap_or_else(|| Status::ok(""))
     }
 

@@ -138,7 +138,7 @@ mod tests {
             Ok::<_, Infallible>(http::Response::new(Body::empty()))
         });
         let request = http::Request::post("/a.B/C").body(Body::empty()).unwrap();
-        let response = local(handler)
+        let response = local(handler, &Tasks::new())
             .into_transport()
             .oneshot(request)
             .await

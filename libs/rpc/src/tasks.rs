@@ -4,6 +4,7 @@
 //! such as a store's writer, end last.
 
 use std::future::Future;
+use std::sync::Arc;
 
 use futures::future::BoxFuture;
 use futures::stream::{self, BoxStream};
@@ -13,6 +14,21 @@ use tokio_util::task::TaskTracker;
 use tongguan_vocabulary::ClockOffset;
 use tonic::Status;
 use tracing::Instrument;
+
+/// The place of a call under its server's limit on concurrent calls. The place is free when the last clone is dropped.
+pub type CallPermit = Arc<dyn Send + Sync>;
+
+tokio::task_local! {
+    static CALL_PERMIT: Option<CallPermit>;
+}
+
+/// Runs a call so that any work which outlives it keeps its permit.
+pub fn with_call_permit<F: Future>(
+    permit: Option<CallPermit>,
+    call: F,
+) -> impl Future<Output = F::Output> {
+    CALL_PERMIT.scope(permit, call)
+}
 
 /// Tracks every task of the process; cheap to clone.
 #[derive(Clone, Default)]
@@ -55,18 +71,20 @@ impl Tasks {
         self.essential.spawn(boxed(work));
     }
 
-    /// Runs `work` to its end even if the caller is dropped, as tonic drops handlers at their deadline. A commit that has begun
-    /// is thus finished.
+    /// Runs `work` to its end even if the caller is dropped. The guard around every server does this for each unary method
+    /// with side effects, so only streams and reads that write need to call it.
     pub async fn run_to_completion<F>(&self, work: F) -> F::Output
     where
         F: Future + Send + 'static,
         F::Output: Send + 'static,
     {
+        let permit = CALL_PERMIT.try_with(Clone::clone).ok().flatten();
         // Work for a sandbox keeps the clock offset of that sandbox.
         let work = ClockOffset::current().scope(work).in_current_span();
         let (sender, receiver) = oneshot::channel();
         let task = self.tracker.spawn(boxed(async move {
-            let _caller_gone = sender.send(work.await);
+            let output = with_call_permit(permit, work).await;
+            let _caller_gone = sender.send(output);
         }));
 
         match (receiver.await, task.await) {

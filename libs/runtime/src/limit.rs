@@ -199,7 +199,7 @@ impl LimiterState {
 impl Permit {
     /// Records how long the call took, and adapts the limit at the end of each measurement: down if calls have slowed, up if at
     /// least half of it was used. `method` names the method without any ids. Cancelled calls must not report.
-    pub fn record_completion(self, method: &str) {
+    pub fn record_completion(&self, method: &str) {
         let Some(limit) = &self.limit else { return };
         let now = Instant::now();
         let latency = self.started_at.elapsed();

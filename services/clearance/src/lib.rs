@@ -91,7 +91,7 @@ pub fn serve<'a>(
         services.callers.load_tenants_without_authority().await?;
 
         start_background_tasks(&services, watch_interval, tasks);
-        Ok(route_services(services, access, max_message_bytes))
+        Ok(route_services(services, access, tasks, max_message_bytes))
     })
 }
 
@@ -139,7 +139,7 @@ fn start_background_tasks(services: &Services, watch_interval: Duration, tasks: 
 }
 
 /// Joins the gRPC services of clearance into one channel.
-fn route_services(services: Services, access: &Access, max_bytes: usize) -> Channel {
+fn route_services(services: Services, access: &Access, tasks: &Tasks, max_bytes: usize) -> Channel {
     let trade = TradeHandlers {
         service: Arc::clone(&services.trade),
         buyer_links: Arc::clone(&services.buyer_links),
@@ -162,15 +162,15 @@ fn route_services(services: Services, access: &Access, max_bytes: usize) -> Chan
     let channels = [
         (
             export_papers_server::SERVICE_NAME,
-            local(access.guard(papers)),
+            local(access.guard(papers), tasks),
         ),
         (
             export_clearance_server::SERVICE_NAME,
-            local(access.guard(clearance)),
+            local(access.guard(clearance), tasks),
         ),
         (
             export_trade_server::SERVICE_NAME,
-            local(access.guard(trade)),
+            local(access.guard(trade), tasks),
         ),
     ];
     let routes = Routes::new(channels.map(|(name, channel)| (name.to_owned(), channel)));

@@ -157,7 +157,6 @@ impl Services {
             peers: peers.clone(),
             clock: clock.clone(),
             ids: ids.clone(),
-            tasks: tasks.clone(),
             wake_worker: Arc::clone(&wake_worker),
         });
 
@@ -202,7 +201,6 @@ impl Services {
             peers: peers.clone(),
             clock: clock.clone(),
             ids: ids.clone(),
-            tasks: tasks.clone(),
             wake_worker: Arc::clone(&wake_worker),
             tenant_added: Arc::clone(&tenant_added),
         });
@@ -221,7 +219,6 @@ impl Services {
             library,
             clock: clock.clone(),
             ids: ids.clone(),
-            tasks: tasks.clone(),
         });
 
         let buyer_links = Arc::new(BuyerLinks {
@@ -255,7 +252,6 @@ impl Services {
             callers: Arc::clone(&callers),
             clock: clock.clone(),
             ids: ids.clone(),
-            tasks: tasks.clone(),
             wake_worker: Arc::clone(&wake_worker),
         });
 

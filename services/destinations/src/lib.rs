@@ -67,6 +67,6 @@ pub fn serve<'a>(
 
         let server = DestinationRulesServer::new(rpc::GrpcHandlers { service })
             .max_decoding_message_size(max_message_bytes);
-        Ok(local(access.guard(server)))
+        Ok(local(access.guard(server), tasks))
     })
 }

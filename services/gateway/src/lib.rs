@@ -262,7 +262,12 @@ pub fn serve<'a>(
             audit: AuditHandlers { auditing },
             accounts: AccountHandlers { accounts },
         };
-        Ok(route_services(handlers, access, config.max_message_bytes))
+        Ok(route_services(
+            handlers,
+            access,
+            tasks,
+            config.max_message_bytes,
+        ))
     })
 }
 
@@ -291,7 +296,7 @@ struct Handlers {
 }
 
 /// Puts each of [`SERVICES`] behind the access guard, and joins them in one channel.
-fn route_services(handlers: Handlers, access: &Access, max_bytes: usize) -> Channel {
+fn route_services(handlers: Handlers, access: &Access, tasks: &Tasks, max_bytes: usize) -> Channel {
     let readiness =
         ExportReadinessServer::new(handlers.readiness).max_decoding_message_size(max_bytes);
     let events = EventsServer::new(handlers.events).max_decoding_message_size(max_bytes);
@@ -301,12 +306,12 @@ fn route_services(handlers: Handlers, access: &Access, max_bytes: usize) -> Chan
     let audit = AuditServer::new(handlers.audit).max_decoding_message_size(max_bytes);
 
     let channels = [
-        local(access.guard(readiness)),
-        local(access.guard(events)),
-        local(access.guard(webhooks)),
-        local(access.guard(sandbox)),
-        local(access.guard(audit)),
-        local(access.guard(accounts)),
+        local(access.guard(readiness), tasks),
+        local(access.guard(events), tasks),
+        local(access.guard(webhooks), tasks),
+        local(access.guard(sandbox), tasks),
+        local(access.guard(audit), tasks),
+        local(access.guard(accounts), tasks),
     ];
     let routes = Routes::new(SERVICES.map(str::to_owned).into_iter().zip(channels));
     Channel::from_service(routes.map_err(|never| match never {}))

@@ -80,12 +80,22 @@ pub fn serve<'a>(
                 .sync_failed_inspection_bans_periodically(),
         );
 
-        Ok(route_grpc_services(&service, access, max_message_bytes))
+        Ok(route_grpc_services(
+            &service,
+            access,
+            tasks,
+            max_message_bytes,
+        ))
     })
 }
 
 /// Joins the gRPC services of inspection into one channel.
-fn route_grpc_services(service: &service::Service, access: &Access, max_bytes: usize) -> Channel {
+fn route_grpc_services(
+    service: &service::Service,
+    access: &Access,
+    tasks: &Tasks,
+    max_bytes: usize,
+) -> Channel {
     let handlers = || rpc::GrpcHandlers {
         service: service.clone(),
     };
@@ -95,11 +105,11 @@ fn route_grpc_services(service: &service::Service, access: &Access, max_bytes: u
     let channels = [
         (
             inspection_intake_server::SERVICE_NAME,
-            local(access.guard(intake)),
+            local(access.guard(intake), tasks),
         ),
         (
             inspection_papers_server::SERVICE_NAME,
-            local(access.guard(papers)),
+            local(access.guard(papers), tasks),
         ),
     ];
     let routes = Routes::new(channels.map(|(name, channel)| (name.to_owned(), channel)));

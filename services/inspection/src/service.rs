@@ -137,13 +137,11 @@ impl Service {
         let bodies = Arc::new(Bodies {
             store: store.clone(),
             clock_and_ids: clock_and_ids.clone(),
-            tasks: tasks.clone(),
             callers: callers.clone(),
             supervision: supervision.clone(),
         });
         let inspections = Arc::new(Inspections {
             store: store.clone(),
-            tasks: tasks.clone(),
             callers: callers.clone(),
             rights: rights.clone(),
             failure_bans: failure_bans.clone(),
@@ -152,7 +150,6 @@ impl Service {
         });
         let anomalies = Arc::new(Anomalies {
             store: store.clone(),
-            tasks: tasks.clone(),
             callers: callers.clone(),
             rights: rights.clone(),
             failure_bans: failure_bans.clone(),
@@ -160,7 +157,6 @@ impl Service {
         });
         let findings = Arc::new(Findings {
             store: store.clone(),
-            tasks: tasks.clone(),
             callers: callers.clone(),
             supervision: supervision.clone(),
             inspections: inspections.clone(),
@@ -180,7 +176,6 @@ impl Service {
         });
         let drafts = Arc::new(Drafts {
             store: store.clone(),
-            tasks: tasks.clone(),
             callers: callers.clone(),
             bodies: bodies.clone(),
             inspections: inspections.clone(),

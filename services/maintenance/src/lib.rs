@@ -64,6 +64,6 @@ pub fn serve<'a>(
 
         let server = MaintenanceLookupServer::new(rpc::GrpcHandlers { service })
             .max_decoding_message_size(256 * 1024);
-        Ok(local(access.guard(server)))
+        Ok(local(access.guard(server), tasks))
     })
 }

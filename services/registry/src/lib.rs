@@ -58,7 +58,7 @@ pub fn serve<'a>(
         );
         let server = VehicleRegistryServer::new(rpc::GrpcHandlers { service })
             .max_decoding_message_size(config.max_message_bytes);
-        Ok(local(access.guard(server)))
+        Ok(local(access.guard(server), tasks))
     })
 }
 

@@ -2,6 +2,7 @@
 
 use std::convert::Infallible;
 use std::panic::AssertUnwindSafe;
+use std::sync::Arc;
 use std::time::Duration;
 
 use futures::FutureExt;
@@ -11,7 +12,7 @@ use http_body_util::Limited;
 use hyper::body::Incoming;
 use tongguan_access::{Access, Priority};
 use tongguan_meters::{REFUSALS, label};
-use tongguan_rpc::Body;
+use tongguan_rpc::{Body, CallPermit, with_call_permit};
 use tonic::transport::server::TcpConnectInfo;
 use tower::ServiceExt;
 use tower::util::BoxCloneService;
@@ -95,12 +96,12 @@ impl LimitedService {
         let permit = if is_health_check {
             None
         } else {
-            Some(
+            Some(Arc::new(
                 self.limit
                     .acquire(priority)
                     .await
                     .ok_or(Refusal::Overloaded)?,
-            )
+            ))
         };
 
         let method = latency_key_of_path(parts.uri.path(), is_grpc_call).to_owned();
@@ -117,7 +118,10 @@ impl LimitedService {
             Body::new(Limited::new(body, self.max_body_bytes))
         };
 
-        let call = self.service.oneshot(Request::from_parts(parts, body));
+        let call = with_call_permit(
+            permit.clone().map(|permit| permit as CallPermit),
+            self.service.oneshot(Request::from_parts(parts, body)),
+        );
         match tokio::time::timeout(self.response_timeout, AssertUnwindSafe(call).catch_unwind())
             .await
         {

@@ -209,11 +209,7 @@ impl Cases {
         self.withdraw_cases_of_other_exporters(caller, &case.exporter.code, &[vin])
             .await?;
 
-        let store = self.store.clone();
-        let opened = self
-            .tasks
-            .run_to_completion(async move { store.open_case(&idempotency, &context, &case).await })
-            .await?;
+        let opened = self.store.open_case(&idempotency, &context, &case).await?;
         self.tenant_added.notify_one();
         if opened.mandate_for_vehicle().is_some() {
             self.publish_mandates_now(&caller.tenant, opened.id).await;
@@ -259,25 +255,19 @@ impl Cases {
         let document = self.set_document_metadata(&context, document);
 
         let is_mandate_affected = document.kind == DocumentKind::Mandate || replaces.is_some();
-        let tenant = caller.tenant.clone();
 
-        let caller = caller.clone();
-        let store = self.store.clone();
         let today = self.clock.today_in_china();
-        let attaching = async move {
-            let change = |case: &mut Case| {
-                mandates::attach_or_propose(&caller, case, document.clone(), replaces, today)
-            };
-            let to_response =
-                |_| AttachDocumentResponse::Document(Box::new(Some(document.clone())));
-            store
-                .change_case_with_result(&idempotency, &context, id, "", &change, to_response)
-                .await
+        let change = |case: &mut Case| {
+            mandates::attach_or_propose(caller, case, document.clone(), replaces, today)
         };
-        let response = self.tasks.run_to_completion(attaching).await?;
+        let to_response = |_| AttachDocumentResponse::Document(Box::new(Some(document.clone())));
+        let response = self
+            .store
+            .change_case_with_result(&idempotency, &context, id, "", &change, to_response)
+            .await?;
 
         if is_mandate_affected {
-            self.publish_mandates_now(&tenant, id).await;
+            self.publish_mandates_now(&caller.tenant, id).await;
         }
         response
             .into_document()
@@ -342,39 +332,34 @@ impl Cases {
                 .idempotent_request(caller, "SubmitCase", &request_id, &submission);
         let operation = self.ids.next();
         let today = self.clock.today_in_china();
-        let tenant = caller.tenant.clone();
 
-        let store = self.store.clone();
-        let caller = caller.clone();
-        let filing = async move {
-            let change = |case: &mut Case| {
-                ensure_visible(&caller, case)?;
-                ensure_exporter_of_record(&caller, &case.exporter.code)?;
+        let change = |case: &mut Case| {
+            ensure_visible(caller, case)?;
+            ensure_exporter_of_record(caller, &case.exporter.code)?;
 
-                case.submit(operation, context.at, today)?;
-                if let Some(trip) = &submission.trip {
-                    case.trip = trip.clone();
-                }
-                ensure_room_for_facts("declared_facts", &case.declared, &submission.declared)?;
-                case.declared.extend(submission.declared.clone());
-                Ok(AuditEvent::new("SUBMITTED"))
-            };
-            store
-                .change_case_with_result(
-                    &idempotency,
-                    &context,
-                    submission.id,
-                    &submission.etag,
-                    &change,
-                    without_documents_and_decision,
-                )
-                .await
+            case.submit(operation, context.at, today)?;
+            if let Some(trip) = &submission.trip {
+                case.trip = trip.clone();
+            }
+            ensure_room_for_facts("declared_facts", &case.declared, &submission.declared)?;
+            case.declared.extend(submission.declared.clone());
+            Ok(AuditEvent::new("SUBMITTED"))
         };
 
-        let case = self.tasks.run_to_completion(filing).await?;
+        let case = self
+            .store
+            .change_case_with_result(
+                &idempotency,
+                &context,
+                submission.id,
+                &submission.etag,
+                &change,
+                without_documents_and_decision,
+            )
+            .await?;
         self.wake_worker.notify_one();
         if case.mandate_history.is_opened_by_agent {
-            self.publish_mandates_now(&tenant, case.id).await;
+            self.publish_mandates_now(&caller.tenant, case.id).await;
         }
         Ok(case)
     }
@@ -396,19 +381,16 @@ impl Cases {
             self.callers
                 .idempotent_request(caller, "WithdrawCase", &request_id, &(id, &reason));
 
-        let store = self.store.clone();
-        let caller = caller.clone();
-        let withdrawn = async move {
-            let change = |case: &mut Case| {
-                ensure_visible(&caller, case)?;
-                ensure_exporter_of_record(&caller, &case.exporter.code)?;
-                withdraw_unless_in_batch(case)?;
-                Ok(AuditEvent::with_reason("WITHDRAWN", &reason))
-            };
-            store.change_case(&idempotency, &context, id, &change).await
+        let change = |case: &mut Case| {
+            ensure_visible(caller, case)?;
+            ensure_exporter_of_record(caller, &case.exporter.code)?;
+            withdraw_unless_in_batch(case)?;
+            Ok(AuditEvent::with_reason("WITHDRAWN", &reason))
         };
 
-        self.tasks.run_to_completion(withdrawn).await
+        self.store
+            .change_case(&idempotency, &context, id, &change)
+            .await
     }
 
     pub(crate) async fn get_case(&self, caller: &Caller, id: Uuid) -> Result<Case, Error> {

@@ -201,43 +201,40 @@ impl Certificates {
             since: context.at,
         };
 
-        let store = self.store.clone();
         let holder = reservation.holder.clone();
         let is_authority = caller.is_authority_officer(&self.config.authorities);
-        let reserved = async move {
-            let change = |issued: &mut IssuedCertificate, case: &mut Case| {
-                let comparisons = compare_with_car(issued, &input.seen)?;
-                issued
-                    .car
-                    .record_results(match_results_by_field(&comparisons));
-                issued
-                    .border
-                    .record_reservation_or_use(&issued.car, is_authority)?;
-                issued
-                    .car
-                    .accept_differences_for_reservation(&input.override_reason)?;
+        let change = |issued: &mut IssuedCertificate, case: &mut Case| {
+            let comparisons = compare_with_car(issued, &input.seen)?;
+            issued
+                .car
+                .record_results(match_results_by_field(&comparisons));
+            issued
+                .border
+                .record_reservation_or_use(&issued.car, is_authority)?;
+            issued
+                .car
+                .accept_differences_for_reservation(&input.override_reason)?;
 
-                let reservation = reservation.clone().limited_to_expiry(issued.expires_at);
-                approved::reserve(
-                    approval.as_ref(),
-                    &mut issued.state,
-                    case,
-                    reservation.clone(),
-                )?;
-                input.copy_into_trip(&mut case.trip);
+            let reservation = reservation.clone().limited_to_expiry(issued.expires_at);
+            approved::reserve(
+                approval.as_ref(),
+                &mut issued.state,
+                case,
+                reservation.clone(),
+            )?;
+            input.copy_into_trip(&mut case.trip);
 
-                let why = match input.override_reason.as_str() {
-                    "" => reservation.movement,
-                    reason => format!("{}: {reason}", reservation.movement),
-                };
-                Ok(AuditEvent::with_reason("RESERVED", &why))
+            let why = match input.override_reason.as_str() {
+                "" => reservation.movement,
+                reason => format!("{}: {reason}", reservation.movement),
             };
-            store
-                .change_certificate(&idempotency, &context, id, &change)
-                .await
+            Ok(AuditEvent::with_reason("RESERVED", &why))
         };
 
-        let issued = self.tasks.run_to_completion(reserved).await?;
+        let issued = self
+            .store
+            .change_certificate(&idempotency, &context, id, &change)
+            .await?;
         match &issued.state {
             // Officers without an organisation share idempotency keys, so this may be the stored answer to another officer's
             // request.
@@ -291,40 +288,34 @@ impl Certificates {
             )
         };
 
-        let store = self.store.clone();
-        let organisation = caller.organisation.clone();
-        let days_before = self.config.deregistration_reminder_days.clone();
         let is_authority = caller.is_authority_officer(&self.config.authorities);
-        let used = async move {
-            let change = |issued: &mut IssuedCertificate, case: &mut Case| {
-                issued
-                    .state
-                    .ensure_not_reserved_by_other_organisation(organisation.as_deref())?;
-                approved::consume(
-                    approval.as_ref(),
-                    &mut issued.state,
-                    case,
-                    reservation,
-                    &days_before,
-                    context.at,
-                )?;
+        let change = |issued: &mut IssuedCertificate, case: &mut Case| {
+            issued
+                .state
+                .ensure_not_reserved_by_other_organisation(caller.organisation.as_deref())?;
+            approved::consume(
+                approval.as_ref(),
+                &mut issued.state,
+                case,
+                reservation,
+                &self.config.deregistration_reminder_days,
+                context.at,
+            )?;
 
-                let comparisons = compare_with_car(issued, &seen)?;
-                issued
-                    .car
-                    .record_results(match_results_by_field(&comparisons));
-                issued
-                    .border
-                    .record_reservation_or_use(&issued.car, is_authority)?;
-                let reason = issued.car.accept_differences_for_use(&override_reason)?;
-                Ok(AuditEvent::with_reason("CONSUMED", reason))
-            };
-            store
-                .change_certificate(&idempotency, &context, id, &change)
-                .await
+            let comparisons = compare_with_car(issued, &seen)?;
+            issued
+                .car
+                .record_results(match_results_by_field(&comparisons));
+            issued
+                .border
+                .record_reservation_or_use(&issued.car, is_authority)?;
+            let reason = issued.car.accept_differences_for_use(&override_reason)?;
+            Ok(AuditEvent::with_reason("CONSUMED", reason))
         };
 
-        self.tasks.run_to_completion(used).await
+        self.store
+            .change_certificate(&idempotency, &context, id, &change)
+            .await
     }
 
     /// Ends a reservation without using the certificate, which can then be reserved again.
@@ -349,27 +340,22 @@ impl Certificates {
             &hashed_fields,
         );
 
-        let store = self.store.clone();
-        let organisation = caller.organisation.clone();
         let is_authority = caller.is_authority_officer(&self.config.authorities);
-        let released = async move {
-            let change = |issued: &mut IssuedCertificate, case: &mut Case| {
-                issued
-                    .state
-                    .ensure_not_reserved_by_other_organisation(organisation.as_deref())?;
-                issued.state = issued.state.release(reservation)?;
-                issued
-                    .border
-                    .ensure_may_change_reservation_or_use(is_authority)?;
-                case.apply_event(Event::Release)?;
-                Ok(AuditEvent::with_reason("RELEASED", &reason))
-            };
-            store
-                .change_certificate(&idempotency, &context, id, &change)
-                .await
+        let change = |issued: &mut IssuedCertificate, case: &mut Case| {
+            issued
+                .state
+                .ensure_not_reserved_by_other_organisation(caller.organisation.as_deref())?;
+            issued.state = issued.state.release(reservation)?;
+            issued
+                .border
+                .ensure_may_change_reservation_or_use(is_authority)?;
+            case.apply_event(Event::Release)?;
+            Ok(AuditEvent::with_reason("RELEASED", &reason))
         };
 
-        self.tasks.run_to_completion(released).await
+        self.store
+            .change_certificate(&idempotency, &context, id, &change)
+            .await
     }
 
     /// The current trust bundle. Everything signed for all tenants carries the real time, never a sandbox's time.

@@ -12,7 +12,6 @@ use std::sync::Arc;
 
 use tokio::sync::Notify;
 use tongguan_access::Caller;
-use tongguan_rpc::Tasks;
 use tongguan_vocabulary::{Clock, FieldFault, Ids};
 use uuid::Uuid;
 
@@ -36,7 +35,6 @@ pub(crate) struct Licences {
     pub(crate) peers: PeerClients,
     pub(crate) clock: Clock,
     pub(crate) ids: Ids,
-    pub(crate) tasks: Tasks,
     /// Wakes the worker at once.
     pub(crate) wake_worker: Arc<Notify>,
 }
@@ -68,19 +66,14 @@ impl Licences {
             context.at,
         );
 
-        let store = self.store.clone();
         let cases = request.cases;
-        let caller = caller.clone();
-        let created = async move {
-            let change = |batch: &mut Batch, cases: &mut [Case]| {
-                add_visible_cases_to_batch(&caller, batch, cases)
-            };
-            store
-                .create_batch(&idempotency, &context, &batch, &cases, &change)
-                .await
+        let change = |batch: &mut Batch, cases: &mut [Case]| {
+            add_visible_cases_to_batch(caller, batch, cases)
         };
 
-        self.tasks.run_to_completion(created).await
+        self.store
+            .create_batch(&idempotency, &context, &batch, &cases, &change)
+            .await
     }
 
     /// Adds cases to an open licence batch of the caller. If one of them cannot join, none is added.
@@ -103,37 +96,30 @@ impl Licences {
             &(batch_id, &case_ids),
         );
 
-        let store = self.store.clone();
-        let caller = caller.clone();
-        let adding = async move {
-            let added_ids = case_ids.clone();
-            let change = |batch: &mut Batch, batch_cases: &mut [Case]| {
-                ensure_own_batch(&caller, batch)?;
-                ensure_state(batch, BatchState::Open, "AddToLicenceBatch")?;
-                batch.drop_schedule_lines_of_departed_cases(batch_cases);
+        let change = |batch: &mut Batch, batch_cases: &mut [Case]| {
+            ensure_own_batch(caller, batch)?;
+            ensure_state(batch, BatchState::Open, "AddToLicenceBatch")?;
+            batch.drop_schedule_lines_of_departed_cases(batch_cases);
 
-                // `batch_cases` also contains the cases that are already in the batch.
-                let mut added: Vec<Case> = batch_cases
-                    .iter()
-                    .filter(|case| added_ids.contains(&case.id))
-                    .cloned()
-                    .collect();
-                let event = add_visible_cases_to_batch(&caller, batch, &mut added)?;
+            // `batch_cases` also contains the cases that are already in the batch.
+            let mut added: Vec<Case> = batch_cases
+                .iter()
+                .filter(|case| case_ids.contains(&case.id))
+                .cloned()
+                .collect();
+            let event = add_visible_cases_to_batch(caller, batch, &mut added)?;
 
-                for case in added {
-                    if let Some(outdated) = batch_cases.iter_mut().find(|other| other.id == case.id)
-                    {
-                        *outdated = case;
-                    }
+            for case in added {
+                if let Some(outdated) = batch_cases.iter_mut().find(|other| other.id == case.id) {
+                    *outdated = case;
                 }
-                Ok(event)
-            };
-            store
-                .change_batch(&idempotency, &context, batch_id, &case_ids, &change)
-                .await
+            }
+            Ok(event)
         };
 
-        self.tasks.run_to_completion(adding).await
+        self.store
+            .change_batch(&idempotency, &context, batch_id, &case_ids, &change)
+            .await
     }
 
     /// Submits a full batch as the application for its licence. Fails unless every case is still READY when judged for today.
@@ -150,15 +136,11 @@ impl Licences {
         let today = self.clock.today_in_china();
         let submission = self.check_submission(caller, batch_id, today).await?;
 
-        let store = self.store.clone();
-        let submitting = async move {
-            let submit = |batch: &mut Batch, cases: &mut [Case]| submission.submit(batch, cases);
-            store
-                .change_batch(&idempotency, &context, batch_id, &[], &submit)
-                .await
-        };
+        let submit = |batch: &mut Batch, cases: &mut [Case]| submission.submit(batch, cases);
 
-        self.tasks.run_to_completion(submitting).await
+        self.store
+            .change_batch(&idempotency, &context, batch_id, &[], &submit)
+            .await
     }
 
     /// Copies the current trips of a batch's cases into its lines, on which its warnings rest.
@@ -198,29 +180,24 @@ impl Licences {
             &(batch_id, &reason),
         );
 
-        let store = self.store.clone();
-        let caller = caller.clone();
-        let cancelling = async move {
-            let change = |batch: &mut Batch, cases: &mut [Case]| {
-                ensure_own_batch(&caller, batch)?;
-                if !matches!(batch.state, BatchState::Open | BatchState::Submitted) {
-                    return Err(illegal_step_error(batch, "CancelLicenceBatch"));
-                }
+        let change = |batch: &mut Batch, cases: &mut [Case]| {
+            ensure_own_batch(caller, batch)?;
+            if !matches!(batch.state, BatchState::Open | BatchState::Submitted) {
+                return Err(illegal_step_error(batch, "CancelLicenceBatch"));
+            }
 
-                for case in cases.iter_mut().filter(|case| case.batch == Some(batch.id)) {
-                    case.batch = None;
-                    case.applied_on = None;
-                }
-                batch.state = BatchState::Cancelled;
-                batch.cancelled_because.clone_from(&reason);
-                Ok(Some(AuditEvent::with_reason("UNBATCHED", &reason)))
-            };
-            store
-                .change_batch(&idempotency, &context, batch_id, &[], &change)
-                .await
+            for case in cases.iter_mut().filter(|case| case.batch == Some(batch.id)) {
+                case.batch = None;
+                case.applied_on = None;
+            }
+            batch.state = BatchState::Cancelled;
+            batch.cancelled_because.clone_from(&reason);
+            Ok(Some(AuditEvent::with_reason("UNBATCHED", &reason)))
         };
 
-        self.tasks.run_to_completion(cancelling).await
+        self.store
+            .change_batch(&idempotency, &context, batch_id, &[], &change)
+            .await
     }
 
     /// Reads a licence batch. It counts as not found if the caller may not see its exporter, or is an agent that handles none of

@@ -17,7 +17,6 @@ use std::sync::Arc;
 
 use tongguan_access::Caller;
 use tongguan_papers::ConfiguredLibrary;
-use tongguan_rpc::Tasks;
 use tongguan_vocabulary::{Clock, FieldFault, Ids};
 use uuid::Uuid;
 
@@ -112,7 +111,6 @@ pub(crate) struct Papers {
     pub(crate) library: ConfiguredLibrary,
     pub(crate) clock: Clock,
     pub(crate) ids: Ids,
-    pub(crate) tasks: Tasks,
 }
 
 impl Papers {

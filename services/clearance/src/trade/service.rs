@@ -20,7 +20,7 @@ use std::sync::Arc;
 use tokio::sync::Notify;
 use tongguan_access::Caller;
 use tongguan_papers::Text;
-use tongguan_rpc::{PageToken, Tasks};
+use tongguan_rpc::PageToken;
 use tongguan_vocabulary::{Clock, Ids, Tenant, Vin};
 use uuid::Uuid;
 
@@ -122,7 +122,6 @@ pub(crate) struct Trade {
     pub(crate) peers: PeerClients,
     pub(crate) clock: Clock,
     pub(crate) ids: Ids,
-    pub(crate) tasks: Tasks,
     /// Wakes the worker at once.
     pub(crate) wake_worker: Arc<Notify>,
     /// Signals that there may be a new tenant, whose peer streams must be followed.

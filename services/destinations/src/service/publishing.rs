@@ -82,25 +82,20 @@ impl Service {
         let canonical = serde_json::to_vec(&(&caller.subject, &proposal)).unwrap_or_default();
         let idempotency_key =
             IdempotentRequest::new(&caller.tenant, "PublishPack", request_id, &canonical, now);
-        let store = self.store.clone();
-        let tenant = caller.tenant.clone();
+
         let event_id = self.world.ids.next();
         let stored_pack = to_stored_pack(&pack, &next);
+        let notice_ends_at = now + notice;
         let signed = self
-            .tasks
-            .run_to_completion(async move {
-                let notice_ends_at = now + notice;
-                store
-                    .sign_publication(
-                        &tenant,
-                        &idempotency_key,
-                        &publication,
-                        notice_ends_at,
-                        &stored_pack,
-                        event_id,
-                    )
-                    .await
-            })
+            .store
+            .sign_publication(
+                &caller.tenant,
+                &idempotency_key,
+                &publication,
+                notice_ends_at,
+                &stored_pack,
+                event_id,
+            )
             .await?;
 
         if signed.emergency && !signed.confirmed_by.is_empty() {

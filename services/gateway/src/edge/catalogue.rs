@@ -15,9 +15,6 @@ use super::privacy::identifies_vehicle_or_person;
 /// The fact schema, one fact per line: name, type, meaning, words. A test of the whole suite compares it with the rules.
 pub(crate) const FACTS: &str = include_str!("catalogue/facts.txt");
 
-/// `google.protobuf.MethodOptions.IdempotencyLevel.NO_SIDE_EFFECTS`.
-const NO_SIDE_EFFECTS: i32 = 1;
-
 /// The API contract.
 #[derive(Default)]
 pub(crate) struct ApiCatalogue {
@@ -150,11 +147,7 @@ pub(crate) fn describe_method(method: &MethodDescriptor) -> ApiMethod {
         client_streaming: method.is_client_streaming(),
         identifies_subject: identifies_vehicle_or_person(&method.input())
             || identifies_vehicle_or_person(&method.output()),
-        read_only: method
-            .method_descriptor_proto()
-            .options
-            .as_ref()
-            .is_some_and(|options| options.idempotency_level == Some(NO_SIDE_EFFECTS)),
+        read_only: !tongguan_rpc::has_side_effects(method),
         idempotent: method.input().get_field_by_name("request_id").is_some(),
         input: method.input(),
         output: method.output(),

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use tongguan_access::Caller;
-use tongguan_rpc::{PageToken, Tasks};
+use tongguan_rpc::PageToken;
 use uuid::Uuid;
 
 use super::CallerWithToken;
@@ -32,7 +32,6 @@ pub(crate) struct ReviewRequest {
 /// The use cases of anomalies.
 pub(crate) struct Anomalies {
     pub(super) store: Store,
-    pub(super) tasks: Tasks,
     pub(super) callers: Arc<Callers>,
     pub(super) rights: Arc<Rights>,
     pub(super) failure_bans: Arc<FailureBans>,
@@ -111,20 +110,16 @@ impl Anomalies {
             context.tenant = owner.ok_or(Error::AnomalyNotFound(id))?;
         }
 
-        let tenant = context.tenant.clone();
-        let store = self.store.clone();
-        let work = async move {
-            store
-                .review_anomaly(&idempotency, &context, id, verdict, &reason)
-                .await
-        };
-        let anomaly = self.tasks.run_to_completion(work).await?;
+        let anomaly = self
+            .store
+            .review_anomaly(&idempotency, &context, id, verdict, &reason)
+            .await?;
 
         self.failure_bans
-            .sync_failed_inspection_bans(&tenant, &[anomaly.vin])
+            .sync_failed_inspection_bans(&context.tenant, &[anomaly.vin])
             .await;
         self.supervision
-            .log_officer_access_to_tenant(caller, METHOD, &tenant, Some(anomaly.inspection))
+            .log_officer_access_to_tenant(caller, METHOD, &context.tenant, Some(anomaly.inspection))
             .await?;
         Ok(anomaly)
     }

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use tongguan_access::Caller;
-use tongguan_rpc::{PageToken, Tasks};
+use tongguan_rpc::PageToken;
 use tongguan_vocabulary::{ClockAndIds, Tenant};
 use uuid::Uuid;
 
@@ -31,7 +31,6 @@ pub(crate) struct InspectionBodyChangeRequest {
 pub(crate) struct Bodies {
     pub(super) store: Store,
     pub(super) clock_and_ids: ClockAndIds,
-    pub(super) tasks: Tasks,
     pub(super) callers: Arc<Callers>,
     pub(super) supervision: Arc<Supervision>,
 }
@@ -72,17 +71,13 @@ impl Bodies {
             updated_at: context.at,
         };
 
-        let tenant = context.tenant.clone();
-        let store = self.store.clone();
-        let work = async move {
-            store
-                .register_inspection_body(&idempotency, &context, &body)
-                .await
-        };
-        let registered = self.tasks.run_to_completion(work).await?;
+        let registered = self
+            .store
+            .register_inspection_body(&idempotency, &context, &body)
+            .await?;
 
         self.supervision
-            .log_officer_access_to_tenant(caller, METHOD, &tenant, None)
+            .log_officer_access_to_tenant(caller, METHOD, &context.tenant, None)
             .await?;
         Ok(registered)
     }
@@ -133,17 +128,13 @@ impl Bodies {
             context.tenant = self.tenant_of_inspection_body(id).await?;
         }
 
-        let tenant = context.tenant.clone();
-        let store = self.store.clone();
-        let work = async move {
-            store
-                .change_inspection_body(&idempotency, &context, id, etag, &change)
-                .await
-        };
-        let changed = self.tasks.run_to_completion(work).await?;
+        let changed = self
+            .store
+            .change_inspection_body(&idempotency, &context, id, etag, &change)
+            .await?;
 
         self.supervision
-            .log_officer_access_to_tenant(caller, method, &tenant, None)
+            .log_officer_access_to_tenant(caller, method, &context.tenant, None)
             .await?;
         Ok(changed)
     }

@@ -4,7 +4,6 @@ use std::collections::HashMap;
 use std::sync::Arc;
 
 use tongguan_access::Caller;
-use tongguan_rpc::Tasks;
 use tongguan_vocabulary::Vin;
 use tongguan_vocabulary::evidence::{CarFinding, OtherReports, summarise_findings};
 use tracing::instrument;
@@ -37,7 +36,6 @@ pub(crate) struct InspectionHistories {
 /// The use cases of the findings about a car.
 pub(crate) struct Findings {
     pub(super) store: Store,
-    pub(super) tasks: Tasks,
     pub(super) callers: Arc<Callers>,
     pub(super) supervision: Arc<Supervision>,
     pub(super) inspections: Arc<Inspections>,
@@ -167,13 +165,11 @@ impl Findings {
         let idempotency =
             self.callers
                 .idempotent_request(caller, METHOD, &request_id, &(id, &reason));
-        let store = self.store.clone();
-        let work = async move {
-            store
-                .dismiss_findings(&idempotency, &context, id, &reason)
-                .await
-        };
-        let inspection = self.tasks.run_to_completion(work).await?;
+
+        let inspection = self
+            .store
+            .dismiss_findings(&idempotency, &context, id, &reason)
+            .await?;
 
         self.supervision
             .log_officer_access_to_tenant(caller, METHOD, &owner, Some(id))

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use tongguan_access::{Caller, Role};
-use tongguan_rpc::{Failure as _, PageToken, Tasks, Violation, violation};
+use tongguan_rpc::{Failure as _, PageToken, Violation, violation};
 use tongguan_storage as storage;
 use tongguan_vocabulary::FieldFault;
 use uuid::Uuid;
@@ -25,7 +25,6 @@ const MAX_PAGE_SIZE: u32 = 200;
 /// The use cases of drafts.
 pub(crate) struct Drafts {
     pub(super) store: Store,
-    pub(super) tasks: Tasks,
     pub(super) callers: Arc<Callers>,
     pub(super) bodies: Arc<Bodies>,
     pub(super) inspections: Arc<Inspections>,
@@ -58,10 +57,9 @@ impl Drafts {
         }
 
         let id = draft.id;
-        let store = self.store.clone();
         let context = self.callers.new_change_context(caller);
-        let work = async move { store.save_draft(&context, &draft).await };
-        self.tasks.run_to_completion(work).await?;
+
+        self.store.save_draft(&context, &draft).await?;
 
         self.read_draft(caller, id).await
     }
@@ -137,14 +135,11 @@ impl Drafts {
         };
 
         let inspection_id = inspection.id;
-        let store = self.store.clone();
         let context = self.callers.new_change_context(caller);
-        let work = async move {
-            store
-                .mark_draft_submitted(&context, id, inspection_id)
-                .await
-        };
-        self.tasks.run_to_completion(work).await?;
+
+        self.store
+            .mark_draft_submitted(&context, id, inspection_id)
+            .await?;
 
         Ok(inspection)
     }

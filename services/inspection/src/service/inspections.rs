@@ -4,7 +4,7 @@ use std::collections::HashMap;
 use std::sync::Arc;
 
 use tongguan_access::Caller;
-use tongguan_rpc::{PageToken, Tasks};
+use tongguan_rpc::PageToken;
 use tongguan_vocabulary::Vin;
 use uuid::Uuid;
 
@@ -32,7 +32,6 @@ pub(crate) struct WithdrawRequest {
 /// The use cases of stored inspections.
 pub(crate) struct Inspections {
     pub(super) store: Store,
-    pub(super) tasks: Tasks,
     pub(super) callers: Arc<Callers>,
     pub(super) rights: Arc<Rights>,
     pub(super) failure_bans: Arc<FailureBans>,
@@ -137,13 +136,11 @@ impl Inspections {
             &request_id,
             &(id, &reason),
         );
-        let store = self.store.clone();
-        let work = async move {
-            store
-                .withdraw_inspection(&idempotency, &context, id, &reason)
-                .await
-        };
-        let withdrawn = self.tasks.run_to_completion(work).await?;
+
+        let withdrawn = self
+            .store
+            .withdraw_inspection(&idempotency, &context, id, &reason)
+            .await?;
 
         let vin = withdrawn.report.vehicle.vin;
         self.failure_bans

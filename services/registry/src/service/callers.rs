@@ -151,10 +151,7 @@ impl Service {
         caller: &Caller,
         mandate: CaseMandate,
     ) -> Result<(), Error> {
-        let store = self.store.clone();
-        let tenant = caller.tenant.clone();
-        let saving = async move { store.save_mandate(&tenant, &mandate).await };
-        Ok(self.tasks.run_to_completion(saving).await?)
+        Ok(self.store.save_mandate(&caller.tenant, &mandate).await?)
     }
 
     /// True if the caller reads the vehicles of every tenant.

@@ -78,14 +78,9 @@ impl Service {
             self.idempotent_request(caller, "ErasePerson", &request_id, &(person, &reason));
         let access = self.new_vault_access(caller, reason, "");
 
-        let store = self.store.clone();
-        let tenant = caller.tenant.clone();
-        let work = async move {
-            store
-                .erase_person(&idempotency, &tenant, person, &access)
-                .await
-        };
-        self.tasks.run_to_completion(work).await
+        self.store
+            .erase_person(&idempotency, &caller.tenant, person, &access)
+            .await
     }
 
     /// Vault accesses and erasures, oldest first: a page and the token of the next one.

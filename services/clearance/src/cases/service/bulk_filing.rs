@@ -86,9 +86,11 @@ impl Cases {
         self.withdraw_cases_of_other_exporters(caller, &exporter.code, &vins)
             .await?;
 
-        let store = self.store.clone();
-        let filing = async move { store.file_cases(&idempotency, &context, new_cases).await };
-        let mut results = self.tasks.run_to_completion(filing).await?.into_iter();
+        let mut results = self
+            .store
+            .file_cases(&idempotency, &context, new_cases)
+            .await?
+            .into_iter();
         self.tenant_added.notify_one();
         self.wake_worker.notify_one();
 

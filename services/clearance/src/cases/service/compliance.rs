@@ -41,15 +41,12 @@ impl Cases {
             at: self.clock.now(),
         };
 
-        let store = self.store.clone();
         let id = self.ids.next();
-        let recording = async move {
-            store
-                .record_compliance_status(&idempotency, id, tenant.as_ref(), &recorded)
-                .await
-        };
 
-        let recorded = self.tasks.run_to_completion(recording).await?;
+        let recorded = self
+            .store
+            .record_compliance_status(&idempotency, id, tenant.as_ref(), &recorded)
+            .await?;
         self.wake_worker.notify_one();
         Ok(recorded)
     }

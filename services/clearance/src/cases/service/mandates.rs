@@ -178,19 +178,15 @@ impl Cases {
         change: impl Fn(&mut Case) -> Result<AuditEvent, Error> + Send + Sync + 'static,
     ) -> Result<Case, Error> {
         let context = self.callers.change_context(caller);
-        let store = self.store.clone();
-        let exporter = caller.clone();
-        let changing = async move {
-            let checked_change = |case: &mut Case| {
-                ensure_visible(&exporter, case)?;
-                ensure_exporter_of_record(&exporter, &case.exporter.code)?;
-                change(case)
-            };
-            store
-                .change_case(&idempotency, &context, id, &checked_change)
-                .await
+        let checked_change = |case: &mut Case| {
+            ensure_visible(caller, case)?;
+            ensure_exporter_of_record(caller, &case.exporter.code)?;
+            change(case)
         };
-        let case = self.tasks.run_to_completion(changing).await?;
+        let case = self
+            .store
+            .change_case(&idempotency, &context, id, &checked_change)
+            .await?;
 
         self.publish_mandates_now(&caller.tenant, id).await;
         Ok(case)

@@ -124,42 +124,34 @@ impl Certificates {
         }
         let expires_at = choose_expiry(&case, old.expires_at, valid_until, context.at)?;
 
-        let service = self.clone();
-        let amended = async move {
-            let request = SigningRequest {
-                case: &case,
-                approval: &approval,
-                expires_at,
-            };
-            let signed = service
-                .sign_certificates(&[request])
-                .await?
-                .pop()
-                .flatten()
-                .ok_or_else(|| {
-                    tongguan_storage::Error::corrupt(
-                        "cases.body",
-                        "no certificate can be made of it",
-                    )
-                })?;
-            let log = service.issuer.log_head().await?;
+        let request = SigningRequest {
+            case: &case,
+            approval: &approval,
+            expires_at,
+        };
+        let signed = self
+            .sign_certificates(&[request])
+            .await?
+            .pop()
+            .flatten()
+            .ok_or_else(|| {
+                tongguan_storage::Error::corrupt("cases.body", "no certificate can be made of it")
+            })?;
+        let log = self.issuer.log_head().await?;
 
-            let change = |stored_case: &mut Case| {
-                amend_case(&approval, stored_case, &officer)?;
-                correct_licence(stored_case);
-                let event = Self::certify_case(&signed.issued, Event::Amend, stored_case)?;
-                Ok(AuditEvent {
-                    reason: format!("{}: {reason}", event.reason),
-                    ..event
-                })
-            };
-            service
-                .store
-                .replace_certificate(&idempotency, &context, &signed, id, &change, &log)
-                .await
+        let change = |stored_case: &mut Case| {
+            amend_case(&approval, stored_case, &officer)?;
+            correct_licence(stored_case);
+            let event = Self::certify_case(&signed.issued, Event::Amend, stored_case)?;
+            Ok(AuditEvent {
+                reason: format!("{}: {reason}", event.reason),
+                ..event
+            })
         };
 
-        self.tasks.run_to_completion(amended).await
+        self.store
+            .replace_certificate(&idempotency, &context, &signed, id, &change, &log)
+            .await
     }
 }
 

@@ -52,18 +52,16 @@ impl Certificates {
             at: now,
             ..self.callers.system_context(tenant)
         };
-        let store = self.store.clone();
         let idempotency = self.callers.idempotent_request(caller, "Suspend", "", &id);
-        let suspended = async move {
-            let suspend = |issued: &mut IssuedCertificate, case: &mut Case| {
-                suspend_certificate(issued, case, &change, now)
-            };
-            store
-                .change_certificate(&idempotency, &context, id, &suspend)
-                .await
+        let suspend = |issued: &mut IssuedCertificate, case: &mut Case| {
+            suspend_certificate(issued, case, &change, now)
         };
 
-        match self.tasks.run_to_completion(suspended).await {
+        match self
+            .store
+            .change_certificate(&idempotency, &context, id, &suspend)
+            .await
+        {
             // Another call may have changed the certificate meanwhile. The next step of the caller checks its new state.
             Ok(_) | Err(Error::Certificate(_) | Error::Illegal(_)) => Ok(None),
             Err(error) => Err(error),

@@ -54,31 +54,28 @@ impl Verifications {
 
         let is_attested = owner.tenant != caller.tenant;
         let caller = &owner;
-        let store = self.store.clone();
         let context = self.callers.change_context(caller);
         let idempotency =
             self.callers
                 .idempotent_request(caller, "RecordArrival", &request_id, &(id, &seen));
         let country = caller.region.clone().unwrap_or_default();
-        let arrived = async move {
-            let change = |issued: &mut IssuedCertificate, case: &mut Case| {
-                if issued.arrival.is_some() {
-                    return Err(CertificateRefusal::Presented.into());
-                }
-                case.has_attested_arrival = is_attested;
-                issued.arrival = Some(Arrival {
-                    at: context.at,
-                    country: country.clone(),
-                    imported: None,
-                });
-                Ok(AuditEvent::with_reason("ARRIVED", &country).with_certificate(issued.id))
-            };
-            store
-                .change_certificate_notes(&idempotency, &context, id, &change)
-                .await
+        let change = |issued: &mut IssuedCertificate, case: &mut Case| {
+            if issued.arrival.is_some() {
+                return Err(CertificateRefusal::Presented.into());
+            }
+            case.has_attested_arrival = is_attested;
+            issued.arrival = Some(Arrival {
+                at: context.at,
+                country: country.clone(),
+                imported: None,
+            });
+            Ok(AuditEvent::with_reason("ARRIVED", &country).with_certificate(issued.id))
         };
 
-        let issued = self.tasks.run_to_completion(arrived).await?;
+        let issued = self
+            .store
+            .change_certificate_notes(&idempotency, &context, id, &change)
+            .await?;
         ExportRecord::from_certificate(issued).ok_or(Error::CertificateNotUsed)
     }
 

@@ -91,36 +91,35 @@ impl Certificates {
         }
 
         let id = issued.id;
-        let store = self.store.clone();
         let context = self.callers.change_context(caller);
         // A check needs no idempotency key, because repeating it changes nothing.
         let idempotency = self
             .callers
             .idempotent_request(caller, "CheckCertificate", "", &());
-        let observed = comparisons.to_vec();
-        let recording = async move {
-            let change = |issued: &mut IssuedCertificate, _: &mut Case| {
-                issued.car.record_results(match_results_by_field(&observed));
-                if is_authority {
-                    issued.border.is_disputed_by_authority = !issued.car.has_no_difference();
-                }
 
-                let summary = if issued.car.has_no_difference() {
-                    "the car agrees".to_owned()
-                } else {
-                    format!(
-                        "another car, which differs in {}",
-                        issued.car.differing_fields()
-                    )
-                };
-                Ok(AuditEvent::with_reason("CAR_COMPARED", &summary))
+        let change = |issued: &mut IssuedCertificate, _: &mut Case| {
+            issued
+                .car
+                .record_results(match_results_by_field(comparisons));
+            if is_authority {
+                issued.border.is_disputed_by_authority = !issued.car.has_no_difference();
+            }
+
+            let summary = if issued.car.has_no_difference() {
+                "the car agrees".to_owned()
+            } else {
+                format!(
+                    "another car, which differs in {}",
+                    issued.car.differing_fields()
+                )
             };
-            store
-                .change_certificate_notes(&idempotency, &context, id, &change)
-                .await
+            Ok(AuditEvent::with_reason("CAR_COMPARED", &summary))
         };
 
-        let issued = self.tasks.run_to_completion(recording).await?;
+        let issued = self
+            .store
+            .change_certificate_notes(&idempotency, &context, id, &change)
+            .await?;
         Ok(self.with_expiry_applied(issued))
     }
 }

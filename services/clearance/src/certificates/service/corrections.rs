@@ -34,21 +34,18 @@ impl Certificates {
             &hashed_fields,
         );
 
-        let store = self.store.clone();
         let is_authority = caller.is_authority_officer(&self.config.authorities);
-        let corrected = async move {
-            store
-                .correct_declaration(
-                    &idempotency,
-                    &context,
-                    id,
-                    &correct_number,
-                    &reason,
-                    is_authority,
-                )
-                .await
-        };
-        self.tasks.run_to_completion(corrected).await
+
+        self.store
+            .correct_declaration(
+                &idempotency,
+                &context,
+                id,
+                &correct_number,
+                &reason,
+                is_authority,
+            )
+            .await
     }
 
     /// Undoes a mistaken use, so that the certificate is live again. If the tenant itself recorded the use and what followed, an
@@ -69,43 +66,39 @@ impl Certificates {
             self.callers
                 .idempotent_request(caller, "UndoUse", &request_id, &(id, &reason));
 
-        let store = self.store.clone();
         let is_authority = caller.is_authority_officer(&self.config.authorities);
         let may_annul = self
             .callers
             .authorities()
             .may_annul_export(caller.home_tenant(), &caller.tenant);
-        let undone = async move {
-            let change = |issued: &mut IssuedCertificate, case: &mut Case| {
-                let event =
-                    AuditEvent::with_reason("USE_UNDONE", &reason).with_certificate(issued.id);
+        let change = |issued: &mut IssuedCertificate, case: &mut Case| {
+            let event = AuditEvent::with_reason("USE_UNDONE", &reason).with_certificate(issued.id);
 
-                let is_past_use = case.state != State::Reserved || issued.arrival.is_some();
-                if may_annul
-                    && is_past_use
-                    && case.certificate == Some(issued.id)
-                    && case.annul_export()
-                {
-                    issued.state = CertificateState::revoked(&reason, context.at);
-                    return Ok(event);
-                }
+            let is_past_use = case.state != State::Reserved || issued.arrival.is_some();
+            if may_annul
+                && is_past_use
+                && case.certificate == Some(issued.id)
+                && case.annul_export()
+            {
+                issued.state = CertificateState::revoked(&reason, context.at);
+                return Ok(event);
+            }
 
-                if issued.arrival.is_some() {
-                    return Err(CertificateRefusal::Presented.into());
-                }
-                issued.undo_use(case, context.at)?;
-                issued
-                    .border
-                    .ensure_may_change_reservation_or_use(is_authority)?;
-                case.apply_event(Event::UndoUse)?;
-                Ok(event)
-            };
-            store
-                .undo_certificate_use(&idempotency, &context, id, &change)
-                .await
+            if issued.arrival.is_some() {
+                return Err(CertificateRefusal::Presented.into());
+            }
+            issued.undo_use(case, context.at)?;
+            issued
+                .border
+                .ensure_may_change_reservation_or_use(is_authority)?;
+            case.apply_event(Event::UndoUse)?;
+            Ok(event)
         };
 
-        let issued = self.tasks.run_to_completion(undone).await?;
+        let issued = self
+            .store
+            .undo_certificate_use(&idempotency, &context, id, &change)
+            .await?;
         self.wake_worker.notify_one();
         Ok(self.with_expiry_applied(issued))
     }

@@ -110,53 +110,51 @@ impl Certificates {
         is_return: bool,
     ) -> Result<Case, Error> {
         let context = self.callers.change_context(caller);
-        let store = self.store.clone();
-        let reminder_days = self.config.deregistration_reminder_days.clone();
         let today = self.clock.today_in_china();
-        let recording = async move {
-            let change = |case: &mut Case, issued: Option<&mut IssuedCertificate>| {
-                if is_return {
-                    return Err(Error::ReturnRefused);
-                }
-                if !case.is_certificate_used && case.state == crate::cases::domain::State::Reserved
-                {
-                    // A reservation is not enough: the certificate must have been used.
-                    return Err(Error::CertificateNotUsed);
-                }
-                case.apply_event(Event::Exit)?;
+        let change = |case: &mut Case, issued: Option<&mut IssuedCertificate>| {
+            if is_return {
+                return Err(Error::ReturnRefused);
+            }
+            if !case.is_certificate_used && case.state == crate::cases::domain::State::Reserved {
+                // A reservation is not enough: the certificate must have been used.
+                return Err(Error::CertificateNotUsed);
+            }
+            case.apply_event(Event::Exit)?;
 
-                // The exit may be dated before the certificate's use, because a use that was checked offline is recorded after
-                // the car left.
-                let earliest_day = case
-                    .certified_at
-                    .map(|at| (day_in_china(at), "it was certified"));
-                check_event_date(exit.date, earliest_day, today)?;
+            // The exit may be dated before the certificate's use, because a use that was checked offline is recorded after
+            // the car left.
+            let earliest_day = case
+                .certified_at
+                .map(|at| (day_in_china(at), "it was certified"));
+            check_event_date(exit.date, earliest_day, today)?;
 
-                let recorded_declaration = issued
-                    .as_ref()
-                    .and_then(|issued| issued.state.declaration_number());
-                if let Some(recorded) = recorded_declaration
-                    && recorded != exit.declaration
-                {
-                    let problem = FieldFault::declaration_differs(format!(
-                        "declaration {recorded} cleared the car, not {}. If {recorded} was mistyped, correct it with CorrectDeclaration",
-                        exit.declaration
-                    ));
-                    return Err(Error::LicenceRule {
-                        problems: vec![problem],
-                    });
-                }
+            let recorded_declaration = issued
+                .as_ref()
+                .and_then(|issued| issued.state.declaration_number());
+            if let Some(recorded) = recorded_declaration
+                && recorded != exit.declaration
+            {
+                let problem = FieldFault::declaration_differs(format!(
+                    "declaration {recorded} cleared the car, not {}. If {recorded} was mistyped, correct it with CorrectDeclaration",
+                    exit.declaration
+                ));
+                return Err(Error::LicenceRule {
+                    problems: vec![problem],
+                });
+            }
 
-                case.set_deregistration_deadline(exit.date, &reminder_days, context.at);
-                case.exit = Some(exit.clone());
-                Ok(AuditEvent::with_reason("EXITED", &exit.declaration))
-            };
-            store
-                .change_case_and_certificate(&idempotency, &context, case_id, &change)
-                .await
+            case.set_deregistration_deadline(
+                exit.date,
+                &self.config.deregistration_reminder_days,
+                context.at,
+            );
+            case.exit = Some(exit.clone());
+            Ok(AuditEvent::with_reason("EXITED", &exit.declaration))
         };
 
-        self.tasks.run_to_completion(recording).await
+        self.store
+            .change_case_and_certificate(&idempotency, &context, case_id, &change)
+            .await
     }
 
     /// Records the exporter's report that an exported car was deregistered in China, which ends its case.
@@ -181,38 +179,33 @@ impl Certificates {
             &hashed_fields,
         );
 
-        let store = self.store.clone();
-        let caller = caller.clone();
         let today = self.clock.today_in_china();
-        let recording = async move {
-            let change = |case: &mut Case, issued: Option<&mut IssuedCertificate>| {
-                ensure_visible(&caller, case)?;
-                ensure_exporter_of_record(&caller, &case.exporter.code)?;
-                case.deregister(date)?;
-                case.deregistration_document.clone_from(&document);
+        let change = |case: &mut Case, issued: Option<&mut IssuedCertificate>| {
+            ensure_visible(caller, case)?;
+            ensure_exporter_of_record(caller, &case.exporter.code)?;
+            case.deregister(date)?;
+            case.deregistration_document.clone_from(&document);
 
-                let certificate_state = issued.map(|issued| &issued.state);
-                if let Some(problem) =
-                    certificate_state.and_then(|state| find_doubt_about_exit(case, state))
-                {
-                    return Err(Error::LicenceRule {
-                        problems: vec![FieldFault::exit_not_recorded(problem)],
-                    });
-                }
+            let certificate_state = issued.map(|issued| &issued.state);
+            if let Some(problem) =
+                certificate_state.and_then(|state| find_doubt_about_exit(case, state))
+            {
+                return Err(Error::LicenceRule {
+                    problems: vec![FieldFault::exit_not_recorded(problem)],
+                });
+            }
 
-                let exit_day = case.exit.as_ref().map(|exit| (exit.date, "the car left"));
-                let use_day = certificate_state
-                    .and_then(CertificateState::used_at)
-                    .map(|at| (day_in_china(at), "its certificate was used"));
-                check_event_date(date, exit_day.or(use_day), today)?;
-                Ok(AuditEvent::with_reason("DEREGISTERED", &document))
-            };
-            store
-                .change_case_and_certificate(&idempotency, &context, case_id, &change)
-                .await
+            let exit_day = case.exit.as_ref().map(|exit| (exit.date, "the car left"));
+            let use_day = certificate_state
+                .and_then(CertificateState::used_at)
+                .map(|at| (day_in_china(at), "its certificate was used"));
+            check_event_date(date, exit_day.or(use_day), today)?;
+            Ok(AuditEvent::with_reason("DEREGISTERED", &document))
         };
 
-        self.tasks.run_to_completion(recording).await
+        self.store
+            .change_case_and_certificate(&idempotency, &context, case_id, &change)
+            .await
     }
 }
 

@@ -78,7 +78,6 @@ impl Verifications {
         }
 
         let caller = &owner;
-        let store = self.store.clone();
         let context = self.callers.change_context(caller);
         let idempotency =
             self.callers
@@ -87,39 +86,36 @@ impl Verifications {
         let outcome = report.outcome;
         let reported_reason = report.reason;
         let at = context.at;
-        let reason_to_record = reported_reason.clone();
-        let reported = async move {
-            let change = |issued: &mut IssuedCertificate, _: &mut Case| {
-                let kind = match outcome {
-                    ImportOutcome::Accepted => "IMPORT_ACCEPTED",
-                    ImportOutcome::Refused => "IMPORT_REFUSED",
-                    ImportOutcome::OtherCar => "IMPORT_OTHER_CAR",
-                };
-
-                if !is_other_car {
-                    let arrival = issued.arrival.get_or_insert_with(|| Arrival {
-                        at: context.at,
-                        country: country.clone(),
-                        imported: None,
-                    });
-                    // Only the country where the car arrived may report the result.
-                    if arrival.country != country {
-                        return Err(CertificateRefusal::Presented.into());
-                    }
-                    arrival.imported = Some(ImportResult {
-                        accepted: outcome == ImportOutcome::Accepted,
-                        reason: reason_to_record.clone(),
-                        at: context.at,
-                    });
-                }
-                Ok(AuditEvent::with_reason(kind, &reason_to_record).with_certificate(issued.id))
+        let change = |issued: &mut IssuedCertificate, _: &mut Case| {
+            let kind = match outcome {
+                ImportOutcome::Accepted => "IMPORT_ACCEPTED",
+                ImportOutcome::Refused => "IMPORT_REFUSED",
+                ImportOutcome::OtherCar => "IMPORT_OTHER_CAR",
             };
-            store
-                .change_certificate_notes(&idempotency, &context, id, &change)
-                .await
+
+            if !is_other_car {
+                let arrival = issued.arrival.get_or_insert_with(|| Arrival {
+                    at: context.at,
+                    country: country.clone(),
+                    imported: None,
+                });
+                // Only the country where the car arrived may report the result.
+                if arrival.country != country {
+                    return Err(CertificateRefusal::Presented.into());
+                }
+                arrival.imported = Some(ImportResult {
+                    accepted: outcome == ImportOutcome::Accepted,
+                    reason: reported_reason.clone(),
+                    at: context.at,
+                });
+            }
+            Ok(AuditEvent::with_reason(kind, &reported_reason).with_certificate(issued.id))
         };
 
-        let issued = self.tasks.run_to_completion(reported).await?;
+        let issued = self
+            .store
+            .change_certificate_notes(&idempotency, &context, id, &change)
+            .await?;
         Ok(RecordedImport {
             outcome,
             reason: reported_reason,

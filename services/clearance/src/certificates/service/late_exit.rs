@@ -43,43 +43,43 @@ impl Certificates {
             self.ensure_own_word_suffices(caller, case, &exit).await?;
         }
 
-        let store = self.store.clone();
         let context = self.callers.change_context(caller);
-        let reminder_days = self.config.deregistration_reminder_days.clone();
         let is_real_issuer = !self.issuer.simulated;
-        let recording = async move {
-            let change = |issued: &mut IssuedCertificate, case: &mut Case| {
-                // Only the day is known. At noon in China it is the same day in UTC.
-                let noon = start_of_day_in_china(exit.date) + time::Duration::hours(12);
-                let cleared_at = noon.max(issued.issued_at).min(context.at);
-                issued.state = issued
-                    .state
-                    .consume_afterwards(&exit.declaration, cleared_at)?;
-                if case.expired_certificate(context.at) != Some(issued.id) {
-                    return Err(StaleJudgement.into());
-                }
+        let change = |issued: &mut IssuedCertificate, case: &mut Case| {
+            // Only the day is known. At noon in China it is the same day in UTC.
+            let noon = start_of_day_in_china(exit.date) + time::Duration::hours(12);
+            let cleared_at = noon.max(issued.issued_at).min(context.at);
+            issued.state = issued
+                .state
+                .consume_afterwards(&exit.declaration, cleared_at)?;
+            if case.expired_certificate(context.at) != Some(issued.id) {
+                return Err(StaleJudgement.into());
+            }
 
-                issued
-                    .border
-                    .record_reservation_or_use(&issued.car, is_authority)?;
-                if !is_authority {
-                    issued.car.accept_differences_for_use("")?;
-                }
-                case.record_late_exit(exit.clone(), &reminder_days, context.at);
-                Ok(())
-            };
-            store
-                .record_late_exit(
-                    &idempotency,
-                    &context,
-                    certificate_id,
-                    is_real_issuer,
-                    &change,
-                )
-                .await
+            issued
+                .border
+                .record_reservation_or_use(&issued.car, is_authority)?;
+            if !is_authority {
+                issued.car.accept_differences_for_use("")?;
+            }
+            case.record_late_exit(
+                exit.clone(),
+                &self.config.deregistration_reminder_days,
+                context.at,
+            );
+            Ok(())
         };
 
-        let case = self.tasks.run_to_completion(recording).await?;
+        let case = self
+            .store
+            .record_late_exit(
+                &idempotency,
+                &context,
+                certificate_id,
+                is_real_issuer,
+                &change,
+            )
+            .await?;
         self.wake_worker.notify_one();
         Ok(case)
     }

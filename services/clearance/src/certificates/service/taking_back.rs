@@ -23,25 +23,21 @@ impl Certificates {
         const REASON: &str = "the licence was entered by mistake";
 
         let context = self.callers.change_context(caller);
-        let store = self.store.clone();
-        let taking_back = async move {
-            let change = |case: &mut Case, issued: Option<&mut IssuedCertificate>| {
-                if case.by_authority.contains(&ExportStep::Licence) {
-                    return Err(CertificateRefusal::RecordedByAuthority.into());
-                }
+        let change = |case: &mut Case, issued: Option<&mut IssuedCertificate>| {
+            if case.by_authority.contains(&ExportStep::Licence) {
+                return Err(CertificateRefusal::RecordedByAuthority.into());
+            }
 
-                let mut event = AuditEvent::new("LICENCE_TAKEN_BACK");
-                if let Some(issued) = issued {
-                    issued.state.ensure_live()?;
-                    issued.state = CertificateState::revoked(REASON, context.at);
-                    event = event.with_certificate(issued.id);
-                }
-                case.take_back_licence();
-                Ok(event)
-            };
-            store.take_back_licence(&context, batch, &change).await
+            let mut event = AuditEvent::new("LICENCE_TAKEN_BACK");
+            if let Some(issued) = issued {
+                issued.state.ensure_live()?;
+                issued.state = CertificateState::revoked(REASON, context.at);
+                event = event.with_certificate(issued.id);
+            }
+            case.take_back_licence();
+            Ok(event)
         };
-        self.tasks.run_to_completion(taking_back).await
+        self.store.take_back_licence(&context, batch, &change).await
     }
 
     /// Takes back the use of a certificate, and the exit of its car.
@@ -55,34 +51,30 @@ impl Certificates {
             .callers
             .idempotent_request(caller, "BatchTakeBackExits", "", &());
 
-        let store = self.store.clone();
-        let taking_back = async move {
-            let change = |issued: &mut IssuedCertificate, case: &mut Case| {
-                if case.state == State::Deregistered {
-                    return Err(Error::invalid_field(
-                        "case_ids",
-                        FieldFault::car_deregistered(
-                            "names a deregistered car: take its deregistration back first",
-                        ),
-                    ));
-                }
-                if issued.arrival.is_some() {
-                    return Err(CertificateRefusal::Presented.into());
-                }
-                if case.may_have_left_by_authority() {
-                    return Err(CertificateRefusal::RecordedByAuthority.into());
-                }
+        let change = |issued: &mut IssuedCertificate, case: &mut Case| {
+            if case.state == State::Deregistered {
+                return Err(Error::invalid_field(
+                    "case_ids",
+                    FieldFault::car_deregistered(
+                        "names a deregistered car: take its deregistration back first",
+                    ),
+                ));
+            }
+            if issued.arrival.is_some() {
+                return Err(CertificateRefusal::Presented.into());
+            }
+            if case.may_have_left_by_authority() {
+                return Err(CertificateRefusal::RecordedByAuthority.into());
+            }
 
-                issued.undo_use(case, context.at)?;
-                case.take_back_exit();
-                Ok(AuditEvent::new("EXIT_TAKEN_BACK").with_certificate(issued.id))
-            };
-            store
-                .undo_certificate_use(&idempotency, &context, certificate, &change)
-                .await
+            issued.undo_use(case, context.at)?;
+            case.take_back_exit();
+            Ok(AuditEvent::new("EXIT_TAKEN_BACK").with_certificate(issued.id))
         };
 
-        self.tasks.run_to_completion(taking_back).await?;
+        self.store
+            .undo_certificate_use(&idempotency, &context, certificate, &change)
+            .await?;
         self.wake_worker.notify_one();
         Ok(())
     }
@@ -134,21 +126,18 @@ impl Certificates {
             .callers
             .idempotent_request(caller, "CorrectDeregistration", "", &());
 
-        let store = self.store.clone();
-        let changing = async move {
-            let change = |case: &mut Case, issued: Option<&mut IssuedCertificate>| {
-                if case.state != State::Deregistered {
-                    return Err(Error::invalid_field(
-                        "case_id",
-                        FieldFault::unmet_condition("names a car that is not deregistered"),
-                    ));
-                }
-                Ok(change(case, issued.as_deref()))
-            };
-            store
-                .change_case_and_certificate(&idempotency, &context, id, &change)
-                .await
+        let change = |case: &mut Case, issued: Option<&mut IssuedCertificate>| {
+            if case.state != State::Deregistered {
+                return Err(Error::invalid_field(
+                    "case_id",
+                    FieldFault::unmet_condition("names a car that is not deregistered"),
+                ));
+            }
+            Ok(change(case, issued.as_deref()))
         };
-        self.tasks.run_to_completion(changing).await.map(drop)
+        self.store
+            .change_case_and_certificate(&idempotency, &context, id, &change)
+            .await
+            .map(drop)
     }
 }

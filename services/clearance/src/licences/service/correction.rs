@@ -26,27 +26,23 @@ impl Licences {
         let idempotency = self
             .callers
             .idempotent_request(caller, "CorrectLicenceNumber", "", &());
-        let store = self.store.clone();
-        let number = number.to_owned();
-        let replacing = async move {
-            let change = |batch: &mut Batch, cases: &mut [Case]| {
-                ensure_state(batch, BatchState::Licensed, "CorrectLicenceNumber")?;
-                if let Some(licence) = &mut batch.licence {
-                    licence.number.clone_from(&number);
-                }
 
-                let uncertified = cases
-                    .iter_mut()
-                    .filter(|case| case.batch == Some(id) && case.state == State::Licensed);
-                for licence in uncertified.filter_map(|case| case.licence.as_mut()) {
-                    licence.number.clone_from(&number);
-                }
-                Ok(Some(AuditEvent::with_reason("LICENCE_CORRECTED", &number)))
-            };
-            store
-                .change_batch(&idempotency, &context, id, &[], &change)
-                .await
+        let change = |batch: &mut Batch, cases: &mut [Case]| {
+            ensure_state(batch, BatchState::Licensed, "CorrectLicenceNumber")?;
+            if let Some(licence) = &mut batch.licence {
+                number.clone_into(&mut licence.number);
+            }
+
+            let uncertified = cases
+                .iter_mut()
+                .filter(|case| case.batch == Some(id) && case.state == State::Licensed);
+            for licence in uncertified.filter_map(|case| case.licence.as_mut()) {
+                number.clone_into(&mut licence.number);
+            }
+            Ok(Some(AuditEvent::with_reason("LICENCE_CORRECTED", number)))
         };
-        self.tasks.run_to_completion(replacing).await
+        self.store
+            .change_batch(&idempotency, &context, id, &[], &change)
+            .await
     }
 }

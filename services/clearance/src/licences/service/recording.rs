@@ -68,70 +68,65 @@ impl Licences {
 
         let authorities = self.callers.authorities();
         let is_authority = authorities.is_authority(caller.home_tenant());
-        let store = self.store.clone();
-        let recorded = async move {
-            let submit = |batch: &mut Batch, cases: &mut [Case]| match &submission {
-                Some(submission) if batch.state == BatchState::Open => {
-                    submission.submit(batch, cases)
-                }
-                _ => Ok(None),
-            };
-            let license = |batch: &mut Batch, cases: &mut [Case]| {
+        let submit = |batch: &mut Batch, cases: &mut [Case]| match &submission {
+            Some(submission) if batch.state == BatchState::Open => submission.submit(batch, cases),
+            _ => Ok(None),
+        };
+        let license = |batch: &mut Batch, cases: &mut [Case]| {
+            ensure_state(batch, BatchState::Submitted, "RecordLicence")?;
+            if let Some(objection) = &objection {
+                return Err(objection.clone().into());
+            }
+
+            // A licence can cover the cars that remain after officers have refused others.
+            let departed = batch.list_departed_cases(cases);
+            if record.quantity as usize + departed.len() == batch.lines.len() {
+                batch.remove_lines(&departed);
                 ensure_state(batch, BatchState::Submitted, "RecordLicence")?;
-                if let Some(objection) = &objection {
-                    return Err(objection.clone().into());
-                }
+            }
 
-                // A licence can cover the cars that remain after officers have refused others.
-                let departed = batch.list_departed_cases(cases);
-                if record.quantity as usize + departed.len() == batch.lines.len() {
-                    batch.remove_lines(&departed);
-                    ensure_state(batch, BatchState::Submitted, "RecordLicence")?;
-                }
+            let licence = record.to_licence();
 
-                let licence = record.to_licence();
+            let is_backdating_allowed = date_problems.is_empty();
+            let mut problems =
+                find_licence_problems(batch, cases, &licence, is_backdating_allowed, today);
+            // Other officers only report a licence that exists already. The car's certificate is then withheld.
+            if is_authority {
+                problems.extend(find_pending_refusals(batch, cases, &authorities));
+            }
+            problems.extend(date_problems.iter().cloned());
+            problems.extend(banned_cars.iter().cloned());
+            if !problems.is_empty() {
+                return Err(Error::LicenceRule { problems });
+            }
 
-                let is_backdating_allowed = date_problems.is_empty();
-                let mut problems =
-                    find_licence_problems(batch, cases, &licence, is_backdating_allowed, today);
-                // Other officers only report a licence that exists already. The car's certificate is then withheld.
-                if is_authority {
-                    problems.extend(find_pending_refusals(batch, cases, &authorities));
-                }
-                problems.extend(date_problems.iter().cloned());
-                problems.extend(banned_cars.iter().cloned());
-                if !problems.is_empty() {
-                    return Err(Error::LicenceRule { problems });
-                }
+            for case in cases.iter_mut().filter(|case| case.batch == Some(id)) {
+                case.apply_event(Event::LicenceRecorded)?;
+                // The application cannot have been later than the licence.
+                case.applied_on = case.applied_on.min(Some(licence.issued));
+                case.licence = Some(Licence {
+                    number: licence.number.clone(),
+                    valid_until: licence.valid_until,
+                    simulated: licence.simulated,
+                    office: context.office.clone(),
+                });
+            }
 
-                for case in cases.iter_mut().filter(|case| case.batch == Some(id)) {
-                    case.apply_event(Event::LicenceRecorded)?;
-                    // The application cannot have been later than the licence.
-                    case.applied_on = case.applied_on.min(Some(licence.issued));
-                    case.licence = Some(Licence {
-                        number: licence.number.clone(),
-                        valid_until: licence.valid_until,
-                        simulated: licence.simulated,
-                        office: context.office.clone(),
-                    });
-                }
-
-                batch.state = BatchState::Licensed;
-                batch.licence = Some(licence);
-                Ok(Some(AuditEvent::with_reason("LICENSED", &record.number)))
-            };
-            let with_submission: [BatchChange<'_>; 2] = [&submit, &license];
-            let steps = if submission.is_some() {
-                &with_submission[..]
-            } else {
-                &with_submission[1..]
-            };
-            store
-                .change_batch_in_steps(&idempotency, &context, id, &[], steps)
-                .await
+            batch.state = BatchState::Licensed;
+            batch.licence = Some(licence);
+            Ok(Some(AuditEvent::with_reason("LICENSED", &record.number)))
+        };
+        let with_submission: [BatchChange<'_>; 2] = [&submit, &license];
+        let steps = if submission.is_some() {
+            &with_submission[..]
+        } else {
+            &with_submission[1..]
         };
 
-        let batch = self.tasks.run_to_completion(recorded).await?;
+        let batch = self
+            .store
+            .change_batch_in_steps(&idempotency, &context, id, &[], steps)
+            .await?;
         self.wake_worker.notify_one();
         Ok(batch)
     }

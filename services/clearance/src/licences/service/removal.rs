@@ -35,35 +35,30 @@ impl Licences {
             self.callers
                 .idempotent_request(caller, "RemoveFromLicenceBatch", "", &());
 
-        let store = self.store.clone();
-        let removing = async move {
-            let has_any =
-                |batch: &Batch| batch.lines.iter().any(|line| case_ids.contains(&line.case));
-            let reopen = |batch: &mut Batch, cases: &mut [Case]| {
-                if batch.state != BatchState::Submitted || !has_any(batch) {
-                    return Ok(None);
-                }
+        let has_any = |batch: &Batch| batch.lines.iter().any(|line| case_ids.contains(&line.case));
+        let reopen = |batch: &mut Batch, cases: &mut [Case]| {
+            if batch.state != BatchState::Submitted || !has_any(batch) {
+                return Ok(None);
+            }
 
-                batch.reopen(cases);
-                Ok(Some(AuditEvent::new("BATCH_REOPENED")))
-            };
-            let remove = |batch: &mut Batch, cases: &mut [Case]| {
-                if !has_any(batch) {
-                    return Ok(None);
-                }
-                ensure_state(batch, BatchState::Open, "RemoveFromLicenceBatch")?;
+            batch.reopen(cases);
+            Ok(Some(AuditEvent::new("BATCH_REOPENED")))
+        };
+        let remove = |batch: &mut Batch, cases: &mut [Case]| {
+            if !has_any(batch) {
+                return Ok(None);
+            }
+            ensure_state(batch, BatchState::Open, "RemoveFromLicenceBatch")?;
 
-                batch.remove_lines(&case_ids);
-                for case in cases.iter_mut().filter(|case| case_ids.contains(&case.id)) {
-                    case.batch.take_if(|batch| *batch == id);
-                }
-                Ok(Some(AuditEvent::new("UNBATCHED")))
-            };
-            store
-                .change_batch_in_steps(&idempotency, &context, id, &[], &[&reopen, &remove])
-                .await
+            batch.remove_lines(&case_ids);
+            for case in cases.iter_mut().filter(|case| case_ids.contains(&case.id)) {
+                case.batch.take_if(|batch| *batch == id);
+            }
+            Ok(Some(AuditEvent::new("UNBATCHED")))
         };
 
-        self.tasks.run_to_completion(removing).await
+        self.store
+            .change_batch_in_steps(&idempotency, &context, id, &[], &[&reopen, &remove])
+            .await
     }
 }

@@ -29,25 +29,21 @@ impl Licences {
             self.callers
                 .idempotent_request(caller, METHOD, &request_id, &(batch_id, &reason));
 
-        let store = self.store.clone();
-        let returning = async move {
-            let change = |batch: &mut Batch, cases: &mut [Case]| {
-                ensure_state(batch, BatchState::Submitted, METHOD)?;
+        let change = |batch: &mut Batch, cases: &mut [Case]| {
+            ensure_state(batch, BatchState::Submitted, METHOD)?;
 
-                batch.reopen(cases);
-                // With the line of a refused car, the exporter could not submit the batch again.
-                batch.remove_lines(&batch.list_departed_cases(cases));
-                batch.returned = Some(BatchReturn {
-                    reason: reason.clone(),
-                    at: context.at,
-                });
-                Ok(Some(AuditEvent::with_reason("BATCH_RETURNED", &reason)))
-            };
-            store
-                .change_batch(&idempotency, &context, batch_id, &[], &change)
-                .await
+            batch.reopen(cases);
+            // With the line of a refused car, the exporter could not submit the batch again.
+            batch.remove_lines(&batch.list_departed_cases(cases));
+            batch.returned = Some(BatchReturn {
+                reason: reason.clone(),
+                at: context.at,
+            });
+            Ok(Some(AuditEvent::with_reason("BATCH_RETURNED", &reason)))
         };
 
-        self.tasks.run_to_completion(returning).await
+        self.store
+            .change_batch(&idempotency, &context, batch_id, &[], &change)
+            .await
     }
 }

@@ -161,10 +161,7 @@ impl Papers {
             draft,
             intent,
         };
-        let store = self.store.clone();
-        self.tasks
-            .run_to_completion(async move { store.issue_print(&issue).await })
-            .await
+        self.store.issue_print(&issue).await
     }
 
     pub(super) fn describe_obstacle(

@@ -142,14 +142,10 @@ impl Papers {
             .collect();
         self.trade.keep_terms(&tenant, &licensed).await?;
 
-        let store = self.trade.store.clone();
-        let saving = async move {
-            store
-                .save_paper_values(&tenant, &changes)
-                .await
-                .map_err(Error::from)
-        };
-        self.tasks.run_to_completion(saving).await?;
+        self.trade
+            .store
+            .save_paper_values(&tenant, &changes)
+            .await?;
 
         self.build_paper_list(&chosen).await
     }

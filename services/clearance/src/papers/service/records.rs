@@ -40,10 +40,9 @@ impl Papers {
         chosen: &SelectedCases,
         draft: &Draft,
     ) -> Result<PrintedPaper, Error> {
-        let store = self.store.clone();
         let new = self.to_new_print(chosen, self.look_up_print(chosen, draft).await?);
-        let recording = async move { store.record_print(&new).await.map(|()| new.print) };
-        Ok(self.tasks.run_to_completion(recording).await?)
+        self.store.record_print(&new).await?;
+        Ok(new.print)
     }
 
     /// The print of a draft, with the date that it has if it was printed before. Records nothing.

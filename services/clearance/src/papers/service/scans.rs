@@ -92,27 +92,20 @@ impl Papers {
 
         // The file of a submitted case no longer counts against the exporter's quota.
         let is_submitted = chosen.cases.iter().any(|case| case.submitted_at.is_some());
-        let store = self.store.clone();
-        let file_store = self.file_store.clone();
-        let owner = tenant.clone();
         let number = print.number.clone();
-        let now = self.clock.now();
-        let recording = async move {
-            store
-                .record_print_scan(&owner, &number, &file.sha256, now)
+        self.store
+            .record_print_scan(tenant, &number, &file.sha256, self.clock.now())
+            .await?;
+        if is_submitted {
+            self.file_store
+                .release_upload_quota(tenant, &[(exporter.as_str(), file.sha256.as_str())])
                 .await?;
-            if is_submitted {
-                file_store
-                    .release_upload_quota(&owner, &[(exporter.as_str(), file.sha256.as_str())])
-                    .await?;
-            }
-            store
-                .find_print(&owner, &number)
-                .await?
-                .ok_or(Error::PrintNotFound { number })
-        };
-
-        let stored = self.tasks.run_to_completion(recording).await?;
+        }
+        let stored = self
+            .store
+            .find_print(tenant, &number)
+            .await?
+            .ok_or(Error::PrintNotFound { number })?;
         Ok(AttachedScan {
             print: PrintView { stored, changes },
             case_ids,

@@ -4,7 +4,6 @@ use std::sync::Arc;
 
 use tokio::sync::Notify;
 use tongguan_access::Caller;
-use tongguan_rpc::Tasks;
 use tongguan_storage::IdempotentRequest;
 use tongguan_vocabulary::{Clock, Ids, Tenant};
 use uuid::Uuid;
@@ -55,7 +54,6 @@ pub(crate) struct Officers {
     pub(crate) judge: Arc<Judge>,
     pub(crate) clock: Clock,
     pub(crate) ids: Ids,
-    pub(crate) tasks: Tasks,
     /// Wakes the worker at once.
     pub(crate) wake_worker: Arc<Notify>,
 }
@@ -167,22 +165,18 @@ impl Officers {
         );
         let action = self.build_officer_action(caller, reason);
         let context = self.callers.change_context(caller);
-        let store = self.store.clone();
-        let dropping = async move {
-            let decide = |case: &mut Case,
-                          _: Option<&mut CertificateState>,
-                          record: &mut DecisionContext| {
+        let decide =
+            |case: &mut Case, _: Option<&mut CertificateState>, record: &mut DecisionContext| {
                 if case.pending_override().is_none() {
                     return Err(Error::NoPendingOverride);
                 }
                 officers::drop_override_proposal(case, record, &action)?;
                 Ok(AuditEvent::with_reason("OVERRIDE_DROPPED", &action.reason))
             };
-            store
-                .decide_on_case(&idempotency, &context, case_id, &decide)
-                .await
-        };
-        let case = self.tasks.run_to_completion(dropping).await?;
+        let case = self
+            .store
+            .decide_on_case(&idempotency, &context, case_id, &decide)
+            .await?;
 
         self.wake_worker.notify_one();
         Ok(case)
@@ -220,20 +214,17 @@ impl Officers {
         }
 
         let context = self.callers.change_context(caller);
-        let store = self.store.clone();
-        let judged = async move {
-            let decide = |case: &mut Case,
-                          certificate_state: Option<&mut CertificateState>,
-                          record: &mut DecisionContext| {
-                record.judgement.clone_from(&judgement);
-                let result = procedure(case, certificate_state, record, &action, outcome)?;
-                Ok(build_audit_event(&result, &action))
-            };
-            store
-                .decide_on_case(&idempotency, &context, id, &decide)
-                .await
+        let decide = |case: &mut Case,
+                      certificate_state: Option<&mut CertificateState>,
+                      record: &mut DecisionContext| {
+            record.judgement.clone_from(&judgement);
+            let result = procedure(case, certificate_state, record, &action, outcome)?;
+            Ok(build_audit_event(&result, &action))
         };
-        let case = self.tasks.run_to_completion(judged).await?;
+        let case = self
+            .store
+            .decide_on_case(&idempotency, &context, id, &decide)
+            .await?;
 
         self.wake_worker.notify_one();
         metrics::record_officer_decision(&case);
@@ -309,27 +300,18 @@ impl Officers {
 
         let action = self.build_officer_action(caller, reason);
         let context = self.callers.change_context(caller);
-        let store = self.store.clone();
-        let revoked = async move {
-            let decide = |case: &mut Case,
-                          certificate_state: Option<&mut CertificateState>,
-                          record: &mut DecisionContext| {
-                let certificate_state =
-                    certificate_state.ok_or(Error::CertificateNotFound { id })?;
-                let result = officers::revoke_certificate(
-                    case,
-                    certificate_state,
-                    record,
-                    &action,
-                    revocation,
-                )?;
-                Ok(build_audit_event(&result, &action))
-            };
-            store
-                .decide_on_certificate(&idempotency, &context, id, &decide)
-                .await
+        let decide = |case: &mut Case,
+                      certificate_state: Option<&mut CertificateState>,
+                      record: &mut DecisionContext| {
+            let certificate_state = certificate_state.ok_or(Error::CertificateNotFound { id })?;
+            let result =
+                officers::revoke_certificate(case, certificate_state, record, &action, revocation)?;
+            Ok(build_audit_event(&result, &action))
         };
-        let certificate = self.tasks.run_to_completion(revoked).await?;
+        let certificate = self
+            .store
+            .decide_on_certificate(&idempotency, &context, id, &decide)
+            .await?;
 
         self.wake_worker.notify_one();
         Ok(certificate)
@@ -349,30 +331,26 @@ impl Officers {
             .idempotent_request(exporter, "BatchCancelSales", "", &());
         let context = self.callers.change_context(exporter);
 
-        let store = self.store.clone();
-        let revoking = async move {
-            let decide = |case: &mut Case,
-                          state: Option<&mut CertificateState>,
-                          record: &mut DecisionContext| {
-                let state = state.ok_or(Error::CertificateNotFound { id })?;
-                if !matches!(state, CertificateState::Suspended { .. }) {
-                    state.ensure_live()?;
-                }
-                let result = officers::revoke_certificate(
-                    case,
-                    state,
-                    record,
-                    &action,
-                    RevocationReason::ClericalError,
-                )?;
-                case.is_sale_cancelled = true;
-                Ok(build_audit_event(&result, &action))
-            };
-            store
-                .decide_on_certificate(&idempotency, &context, id, &decide)
-                .await
+        let decide = |case: &mut Case,
+                      state: Option<&mut CertificateState>,
+                      record: &mut DecisionContext| {
+            let state = state.ok_or(Error::CertificateNotFound { id })?;
+            if !matches!(state, CertificateState::Suspended { .. }) {
+                state.ensure_live()?;
+            }
+            let result = officers::revoke_certificate(
+                case,
+                state,
+                record,
+                &action,
+                RevocationReason::ClericalError,
+            )?;
+            case.is_sale_cancelled = true;
+            Ok(build_audit_event(&result, &action))
         };
-        self.tasks.run_to_completion(revoking).await?;
+        self.store
+            .decide_on_certificate(&idempotency, &context, id, &decide)
+            .await?;
 
         self.wake_worker.notify_one();
         Ok(())

@@ -57,13 +57,11 @@ impl Supervision {
         let context = self.callers.change_context(caller);
         subscription.id = self.ids.next();
         subscription.created_at = context.at;
-        let store = self.store.clone();
-        let subscribing = async move {
-            store
-                .insert_subscription(&idempotency, &context, &subscription)
-                .await
-        };
-        Ok(self.tasks.run_to_completion(subscribing).await?)
+
+        Ok(self
+            .store
+            .insert_subscription(&idempotency, &context, &subscription)
+            .await?)
     }
 
     /// The subscriptions of the caller's office, the newest first.

@@ -75,10 +75,9 @@ impl Trade {
             });
         }
 
-        let store = self.store.clone();
         let context = self.callers.change_context(caller);
-        let opening = async move { store.open_cars(&context, &drafts).await };
-        let mut openings = self.tasks.run_to_completion(opening).await?.into_iter();
+
+        let mut openings = self.store.open_cars(&context, &drafts).await?.into_iter();
         self.tenant_added.notify_one();
 
         // `openings` has one entry for each valid draft, in order. A draft that the store did not open gets the reason as its
@@ -231,10 +230,9 @@ impl Trade {
             awaits_inspection: false,
         }];
 
-        let store = self.store.clone();
         let context = self.callers.change_context(caller);
-        let opening = async move { store.open_cars(&context, &drafts).await };
-        match self.tasks.run_to_completion(opening).await?.pop() {
+
+        match self.store.open_cars(&context, &drafts).await?.pop() {
             Some(OpenCarOutcome::Opened) => Ok(id),
             Some(OpenCarOutcome::AlreadyOpen) => self
                 .case_store
@@ -351,27 +349,24 @@ impl Trade {
         let operation = self.ids.next();
         let today = self.clock.today_in_china();
 
-        let store = self.case_store.clone();
         let id = car.case.id;
-        let trade = car.trade.clone();
-        let submitting = async move {
-            let change = |case: &mut Case| {
-                case.submit(operation, context.at, today)?;
-                trade.fill_case(case);
+        let change = |case: &mut Case| {
+            case.submit(operation, context.at, today)?;
+            car.trade.fill_case(case);
 
-                // A licence batch needs the commodity code, and it cannot be added once the case is READY.
-                if case.trip.commodity_code.is_empty() {
-                    return Err(Error::invalid_field(
-                        "commodity_code",
-                        FieldFault::missing(),
-                    ));
-                }
-                Ok(AuditEvent::new("SUBMITTED"))
-            };
-            store.change_case(&idempotency, &context, id, &change).await
+            // A licence batch needs the commodity code, and it cannot be added once the case is READY.
+            if case.trip.commodity_code.is_empty() {
+                return Err(Error::invalid_field(
+                    "commodity_code",
+                    FieldFault::missing(),
+                ));
+            }
+            Ok(AuditEvent::new("SUBMITTED"))
         };
 
-        self.tasks.run_to_completion(submitting).await?;
+        self.case_store
+            .change_case(&idempotency, &context, id, &change)
+            .await?;
         self.wake_worker.notify_one();
         Ok(())
     }

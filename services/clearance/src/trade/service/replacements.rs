@@ -76,15 +76,12 @@ impl Trade {
     pub(crate) async fn take_off_sale(&self, caller: &Caller, case: &Case) -> Result<(), Error> {
         self.leave_batch(caller, case).await?;
 
-        let store = self.store.clone();
         let context = self.callers.change_context(caller);
         let id = case.id;
-        let withdrawing = async move {
-            store
-                .replace_car(&context, id, "the sale was cancelled", None)
-                .await
-        };
-        self.tasks.run_to_completion(withdrawing).await
+
+        self.store
+            .replace_car(&context, id, "the sale was cancelled", None)
+            .await
     }
 
     /// Records that the sale of a case whose certificate has expired or was revoked does not go on in a later case.
@@ -191,15 +188,12 @@ impl Trade {
         };
         self.leave_batch(caller, &car.case).await?;
 
-        let store = self.store.clone();
         let context = self.callers.change_context(caller);
         let (old_id, reason) = (car.case.id, replacement.reason());
-        let replacing = async move {
-            store
-                .replace_car(&context, old_id, &reason, Some(&successor))
-                .await
-        };
-        self.tasks.run_to_completion(replacing).await?;
+
+        self.store
+            .replace_car(&context, old_id, &reason, Some(&successor))
+            .await?;
         Ok(new_id)
     }
 

@@ -190,28 +190,26 @@ impl Trade {
             .idempotent_request(caller, "BatchAttachScans", "", &());
         let document = self.cases.set_document_metadata(&context, document);
 
-        let store = self.case_store.clone();
-        let attaching = async move {
-            let change = |case: &mut Case| {
-                if is_correction {
-                    reopen_for_changed_document(case, || {
-                        format!("the document {} was added", document.code)
-                    })?;
-                }
-                ensure_can_be_submitted(case)?;
+        let change = |case: &mut Case| {
+            if is_correction {
+                reopen_for_changed_document(case, || {
+                    format!("the document {} was added", document.code)
+                })?;
+            }
+            ensure_can_be_submitted(case)?;
 
-                for earlier in &mut case.documents {
-                    if earlier.is_current() && earlier.code == document.code {
-                        earlier.replaced_by = Some(document.id);
-                    }
+            for earlier in &mut case.documents {
+                if earlier.is_current() && earlier.code == document.code {
+                    earlier.replaced_by = Some(document.id);
                 }
-                case.documents.push(document.clone());
-                Ok(AuditEvent::with_reason("DOCUMENT_ATTACHED", &document.code))
-            };
-            store.change_case(&idempotency, &context, id, &change).await
+            }
+            case.documents.push(document.clone());
+            Ok(AuditEvent::with_reason("DOCUMENT_ATTACHED", &document.code))
         };
 
-        self.tasks.run_to_completion(attaching).await?;
+        self.case_store
+            .change_case(&idempotency, &context, id, &change)
+            .await?;
         Ok(())
     }
 
@@ -241,25 +239,23 @@ impl Trade {
         let idempotency = self
             .callers
             .idempotent_request(caller, "RemoveCarDocument", "", &());
-        let store = self.case_store.clone();
-        let code = document.code.clone();
-        let removing = async move {
-            let change = |case: &mut Case| {
-                reopen_for_changed_document(case, || format!("the document {code} was removed"))?;
+        let code = &document.code;
+        let change = |case: &mut Case| {
+            reopen_for_changed_document(case, || format!("the document {code} was removed"))?;
 
-                for document in case
-                    .documents
-                    .iter_mut()
-                    .filter(|document| document.id == document_id)
-                {
-                    document.replaced_by.get_or_insert(document_id);
-                }
-                Ok(AuditEvent::with_reason("DOCUMENT_REMOVED", &code))
-            };
-            store.change_case(&idempotency, &context, id, &change).await
+            for document in case
+                .documents
+                .iter_mut()
+                .filter(|document| document.id == document_id)
+            {
+                document.replaced_by.get_or_insert(document_id);
+            }
+            Ok(AuditEvent::with_reason("DOCUMENT_REMOVED", code))
         };
 
-        self.tasks.run_to_completion(removing).await?;
+        self.case_store
+            .change_case(&idempotency, &context, id, &change)
+            .await?;
         Ok(())
     }
 }
