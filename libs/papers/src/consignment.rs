@@ -14,7 +14,7 @@ use time::Date;
 use tongguan_vocabulary::evidence::CarFinding;
 
 pub use conformity::{RuleCheck, RuleResult, RuleStatus};
-pub(crate) use derived::{TAX_LINE, add_total_in_words};
+pub(crate) use derived::{TAX_LINE, add_total_in_words, add_totals, depends_on_other_cars};
 pub use editable::EditableValue;
 pub(crate) use incoterms::COSTS;
 pub(crate) use shipment::shared_name_of;
@@ -38,7 +38,7 @@ pub struct Car {
     pub is_young: bool,
     /// What the rules say about the car. Only the declaration of conformity needs it.
     pub rule_check: RuleCheck,
-    /// What is on record against the car, such as flood damage. Only the declaration of conformity needs it.
+    /// The findings about the car, such as flood damage. Only the declaration of conformity prints them.
     pub findings: Vec<CarFinding>,
     /// The values that two sources state differently.
     pub conflicts: Vec<Conflict>,
@@ -47,9 +47,11 @@ pub struct Car {
     /// The values with the terms under which the licence was granted; `None` unless a term was edited since.
     pub licensed_values: Option<Values>,
     /// The terms that were changed after the licence: the name of each value, and the warning for the papers that print it.
-    pub changes_after_licence: Vec<(&'static str, Text)>,
+    pub changes_after_licence: Vec<(String, Text)>,
     /// True if the sale was cancelled. The car stays on its licence, but leaves the other papers of its batch.
     pub is_sale_cancelled: bool,
+    /// True if its certificate was revoked, so that it is not declared with its batch.
+    pub is_revoked: bool,
 }
 
 /// A value that the record and the clerk state differently. Each paper that needs the value warns of it.
@@ -169,14 +171,16 @@ impl TemplateLibrary {
     /// gets only the cars that are such goods. Unlike [`Self::draft_paper`], this keeps a car on an after-sales confirmation
     /// even if it is now too old to need one.
     pub fn draft_for_comparison(self: &Arc<Self>, consignment: &Consignment, kind: Kind) -> Draft {
+        let is_cancelled =
+            |car: &Car| car.is_sale_cancelled || car.is_revoked && kind == Kind::CustomsDeclaration;
         let omits_cancelled = consignment.batch.is_some()
             && !kind.is_part_of_application()
-            && consignment.cars.iter().any(|car| !car.is_sale_cancelled);
+            && consignment.cars.iter().any(|car| !is_cancelled(car));
         let cars: Vec<&Car> = consignment
             .cars
             .iter()
             .filter(|car| kind != Kind::DangerousGoods || self.dangerous_goods_of(car).is_some())
-            .filter(|car| !(omits_cancelled && car.is_sale_cancelled))
+            .filter(|car| !(omits_cancelled && is_cancelled(car)))
             .collect();
         self.draft_paper_for_cars(consignment, kind, &cars)
     }

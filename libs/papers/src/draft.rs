@@ -300,27 +300,8 @@ impl Draft {
                 current,
             });
         }
-        changes.extend(self.find_added_tax_number(earlier_print));
-        changes.extend(self.find_added_findings(earlier_print));
+        changes.extend(self.find_added_values(earlier_print));
         changes
-    }
-
-    /// The findings about cars that had none on an earlier print. A print stores nothing for such a car.
-    fn find_added_findings(&self, earlier_print: &[PrintedValue]) -> impl Iterator<Item = Change> {
-        let had_findings = |vin: &str| {
-            earlier_print
-                .iter()
-                .any(|printed| printed.name == FINDINGS && printed.vin == vin)
-        };
-
-        self.printed
-            .iter()
-            .filter(move |(key, _)| key.name == FINDINGS && !had_findings(&key.vin))
-            .map(|(key, findings)| {
-                let mut change = self.describe_change(FINDINGS, String::new(), findings);
-                change.printed.vin.clone_from(&key.vin);
-                change
-            })
     }
 
     /// What this draft has in the place of a printed value; empty if it has nothing.

@@ -178,6 +178,12 @@ pub enum Error {
         /// The current etag.
         now: String,
     },
+    /// Another call changed a record since it was read.
+    #[error("another call has changed {record}: read it again, then repeat the call")]
+    ChangedMeanwhile {
+        /// The record, such as "the contract HY-1".
+        record: String,
+    },
     /// There is no proposal to drop.
     #[error("no override of this case waits for a second person")]
     NoPendingOverride,
@@ -458,9 +464,10 @@ impl Error {
             Self::MandateMissing { .. } => (Code::PermissionDenied, ErrorReason::MandateMissing),
             Self::NotAnAuthority => (Code::PermissionDenied, ErrorReason::NotAnAuthority),
             Self::PersonRequired => (Code::PermissionDenied, ErrorReason::SecondPersonRequired),
-            Self::EtagMismatch { .. } | Self::LeaseLost { .. } | Self::Stale(_) => {
-                (Code::Aborted, ErrorReason::EtagMismatch)
-            }
+            Self::EtagMismatch { .. }
+            | Self::ChangedMeanwhile { .. }
+            | Self::LeaseLost { .. }
+            | Self::Stale(_) => (Code::Aborted, ErrorReason::EtagMismatch),
             Self::Illegal(_)
             | Self::NoPendingOverride
             | Self::NotExpired { .. }

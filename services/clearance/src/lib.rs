@@ -54,7 +54,7 @@ use worker::publish_stop_orders::run_stop_order_publisher;
 use worker::queue_length::sample_queue_length;
 use worker::{follow, run_worker};
 
-use crate::sales::service::Sales;
+use crate::sales::service::follow_ups::run_follow_ups;
 
 /// Writes, reads and deletes a test object in the bucket of documents.
 pub async fn try_document_bucket(config: &Config) -> Result<(), Error> {
@@ -126,6 +126,11 @@ fn start_background_tasks(services: &Services, watch_interval: Duration, tasks: 
         run_mandate_publisher(services.cases.clone()),
     );
 
+    tasks.spawn(
+        "clearance sales",
+        run_follow_ups(services.sales.clone(), tasks.clone()),
+    );
+
     let first_tenant = Arc::new(Notify::new());
     let followers = follow::follow_peer_events(worker.clone(), Arc::clone(&first_tenant));
     tasks.spawn("clearance followers", followers);
@@ -144,12 +149,7 @@ fn route_services(services: Services, access: &Access, tasks: &Tasks, max_bytes:
         service: Arc::clone(&services.trade),
         buyer_links: Arc::clone(&services.buyer_links),
         papers: Arc::clone(&services.papers),
-        sales: Sales {
-            trade: Arc::clone(&services.trade),
-            papers: Arc::clone(&services.papers),
-            buyer_links: Arc::clone(&services.buyer_links),
-            officers: Arc::clone(&services.officers),
-        },
+        sales: Arc::clone(&services.sales),
     };
     let papers = PapersHandlers {
         service: Arc::clone(&services.papers),

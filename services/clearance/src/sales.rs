@@ -1,6 +1,8 @@
-//! Ends a sale in every record that has it.
+//! Changes a sale in every record that has it.
 //!
-//! It may call [`cases`](crate::cases), [`trade`](crate::trade), [`papers`](crate::papers), [`buyer_links`](crate::buyer_links) and
-//! [`supervision`](crate::supervision).
+//! It may call [`cases`](crate::cases), [`licences`](crate::licences), [`trade`](crate::trade), [`papers`](crate::papers),
+//! [`buyer_links`](crate::buyer_links) and [`supervision`](crate::supervision).
 
 pub(crate) mod service;
+pub(crate) mod store;
+pub(crate) mod wire;

@@ -34,6 +34,8 @@ use crate::manufacturers::Manufacturers;
 use crate::papers::service::Papers;
 use crate::papers::store::PaperStore;
 use crate::peers::{PeerClients, Peers};
+use crate::sales::service::Sales;
+use crate::sales::store::SaleStore;
 use crate::supervision::service::Supervision;
 use crate::supervision::service::officers::Officers;
 use crate::supervision::store::SupervisionStore;
@@ -54,6 +56,7 @@ pub(crate) struct Services {
     pub(crate) papers: Arc<Papers>,
     pub(crate) officers: Arc<Officers>,
     pub(crate) supervision: Arc<Supervision>,
+    pub(crate) sales: Arc<Sales>,
     pub(crate) worker: Arc<Worker>,
 }
 
@@ -172,7 +175,6 @@ impl Services {
             config: Arc::clone(&config),
             clock: clock.clone(),
             ids: ids.clone(),
-            tasks: tasks.clone(),
             wake_worker: Arc::clone(&wake_worker),
         });
 
@@ -255,6 +257,14 @@ impl Services {
             wake_worker: Arc::clone(&wake_worker),
         });
 
+        let sales = Arc::new(Sales {
+            store: SaleStore::new(&case_store, ids.clone()),
+            trade: Arc::clone(&trade),
+            papers: Arc::clone(&papers),
+            buyer_links: Arc::clone(&buyer_links),
+            officers: Arc::clone(&officers),
+        });
+
         let worker = Arc::new(Worker {
             queue: WorkQueue::new(&case_store),
             file_store: DocumentFileStore::new(&case_store),
@@ -287,6 +297,7 @@ impl Services {
             papers,
             officers,
             supervision,
+            sales,
             worker,
         })
     }

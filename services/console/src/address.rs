@@ -152,6 +152,7 @@ addresses! {
     CancelBatch(batch) = "/console/batches/{batch}/cancel";
     RemoveFromBatch(batch) = "/console/batches/{batch}/remove";
     Licences = "/console/licences";
+    AmendLicence(batch) = "/console/batches/{batch}/amendment";
     CorrectLicence(batch) = "/console/batches/{batch}/licence";
 }
 

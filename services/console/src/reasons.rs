@@ -238,6 +238,16 @@ fn name_changed_value(reason: &Reason, text: &str, language: Language) -> Option
         before,
         after,
     } = ChangedFact::from_facts(&reason.facts)?;
+    if fact.starts_with("document.") && fact.ends_with(".destination") {
+        let locale = Locale::new(language);
+        return Some(text!(
+            language,
+            "exporter-file-of-earlier-sale",
+            before = locale.country_name(before),
+            after = locale.country_name(after)
+        ));
+    }
+
     let label = find_fact_label(fact, language)
         .or_else(|| Some(TEXTS.for_code("certificate-fact", fact)?.text(language)))
         .unwrap_or(fact);

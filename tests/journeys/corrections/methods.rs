@@ -82,6 +82,8 @@ const EXEMPT: [(&str, &[&str]); 15] = [
             "ReturnLicenceBatch",
             "CorrectLicenceNumber",
             "CorrectReportedLicence",
+            "AmendLicence",
+            "AmendReportedLicence",
             "TakeBackLicence",
         ],
     ),

@@ -13,7 +13,7 @@ const SERVICES: [&str; 3] = [
 ];
 
 /// Methods that name no stored record, that stream, or that need a record of another kind. Their own tests check the right.
-const ELSEWHERE: [&str; 36] = [
+const ELSEWHERE: [&str; 37] = [
     "OpenCase",
     "BatchFileCases",
     "SaveCompany",
@@ -48,6 +48,7 @@ const ELSEWHERE: [&str; 36] = [
     // Refused for everybody where an authority works.
     "ReportLicence",
     "CorrectReportedLicence",
+    "AmendReportedLicence",
     "TakeBackLicence",
     "CorrectReportedExit",
     "BatchTakeBackExits",
@@ -309,6 +310,12 @@ fn officers_rows(records: &Records) -> Vec<Row> {
     };
 
     vec![
+        Row::post(
+            "AmendLicence",
+            format!("{batch}:amendLicence"),
+            &json!({ "quantity": 1 }),
+            LICENCE_OFFICERS,
+        ),
         Row::post(
             "CorrectLicenceNumber",
             format!("{batch}:correctLicenceNumber"),

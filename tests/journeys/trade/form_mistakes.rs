@@ -18,7 +18,7 @@ const NEW_CAR: &str = "vehicle.vin=LSVTGD014N0000001&vehicle.brand=远行&vehicl
 const COMPANY: &str = "company.name=远行汽车&company.kind=KIND_TRADING&company.filing_valid_until=2027-01-01\
     &company.credit_state=CREDIT_STATE_CLEAN&company.appraisers=3";
 const CONTRACT: &str = "contract.number=HT-1&contract.date=2026-02-05&contract.currency=USD&contract.destination=KZ\
-    &contract.buyer.name=Acme&contract.buyer.kind=company&contract.buyer.purpose=commercial&contract.transport_mode=road\
+    &contract.buyer.name=Acme&buyer:identity=same&contract.buyer.kind=company&contract.buyer.purpose=commercial&contract.transport_mode=road\
     &contract.customs_office=9402&contract.departure=2026-03-20&contract.arrival=2026-03-26";
 
 /// The error that a page shows at a control; empty if it shows none.

@@ -204,7 +204,7 @@ async fn resold_car_leaves_its_first_invoice(settings: Settings) {
     );
     assert_eq!(
         refusal_of(&office.download_as_buyer(&link, "invoice").await),
-        "NOT_FOUND"
+        "BUYER_LINK_INVALID"
     );
     office.server.stop().await;
 }

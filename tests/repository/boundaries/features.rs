@@ -19,7 +19,14 @@ const CLEARANCE: Features = &[
     ("supervision", &["cases", "certificates"]),
     (
         "sales",
-        &["cases", "trade", "papers", "buyer_links", "supervision"],
+        &[
+            "cases",
+            "licences",
+            "trade",
+            "papers",
+            "buyer_links",
+            "supervision",
+        ],
     ),
     ("worker", &["cases", "certificates", "trade"]),
     ("invariants", &["cases", "certificates"]),

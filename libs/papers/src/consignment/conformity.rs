@@ -1,4 +1,4 @@
-//! What the declaration of conformity says about the destination's rules and the cars' condition, and when it is not offered.
+//! Adds rule results and findings to the declaration of conformity, and lists the reasons that prevent printing it.
 
 use tongguan_facts::Fact;
 use tongguan_language::{Language, SHARED_TEXTS};

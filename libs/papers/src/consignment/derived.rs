@@ -96,10 +96,7 @@ pub(super) fn build_template_input(
         "total.cars",
         TemplateValue::Known(rows.len().to_string().into()),
     );
-    for (total, summand) in TOTALS {
-        values.insert(total, sum_over_cars(&rows, summand));
-    }
-    add_total_in_words(&mut values);
+    add_totals(&mut values, &rows);
     let terms = DeliveryTerms::read(values.get("contract.incoterm").unwrap_or_default());
     for cost in COSTS.iter().filter(|cost| cost.can_be_in_price(terms)) {
         values.insert(cost.included_total, sum_over_cars(&rows, cost.of_car));
@@ -223,6 +220,24 @@ fn describe_engine(library: &TemplateLibrary, car: &Values, fuel: Option<&str>) 
 
 fn phrase_with_value(library: &TemplateLibrary, phrase: &str, value: Option<&str>) -> Option<Text> {
     Some(library.phrase_with_arguments(phrase, &[("value", value?.into())]))
+}
+
+pub(crate) fn add_totals(values: &mut Values, cars: &[Values]) {
+    for (total, summand) in TOTALS {
+        values.insert(total, sum_over_cars(cars, summand));
+    }
+    add_total_in_words(values);
+}
+
+/// True for a value that changes when a car leaves the paper.
+pub(crate) fn depends_on_other_cars(name: &str) -> bool {
+    name.starts_with("total.")
+        || matches!(
+            name,
+            "car.index" | "car.commodity_code" | "shipment.commodity_code"
+        )
+        || shipment::may_differ_between_cars(name)
+        || shipment::shared_name_of(name).is_some()
 }
 
 pub(crate) fn add_total_in_words(values: &mut Values) {

@@ -1,28 +1,16 @@
-//! Prints of version 0.3.0 and earlier. Those versions stored the printed values, but no copy.
+//! Drafts with the values of an earlier print.
 
-use super::{Change, Draft, PrintedValue};
+use super::{Change, Draft, FINDINGS, PrintedValue};
 use crate::amount::USUAL_DECIMALS;
-use crate::consignment::{COSTS, TAX_LINE, add_total_in_words};
-use crate::record::{DECIMALS, TemplateValue, Values};
+use crate::consignment::{COSTS, TAX_LINE, add_total_in_words, add_totals, depends_on_other_cars};
+use crate::record::{DECIMALS, Record, TemplateValue, Values};
 
 impl Draft {
-    /// This draft with the values of an earlier print of the same cars in place of today's.
+    /// This draft with the values of an earlier print of the same cars in place of today's. Version 0.3.0 and earlier stored
+    /// these values, but no copy.
     #[must_use]
     pub fn with_printed_values(&self, earlier_print: &[PrintedValue]) -> Self {
-        let mut record = self.record.clone();
-        for printed in earlier_print {
-            let values = if printed.vin.is_empty() {
-                Some(&mut record.values)
-            } else {
-                record
-                    .lists
-                    .get_mut("cars")
-                    .and_then(|cars| cars.iter_mut().find(|car| car.vin() == printed.vin))
-            };
-            if let Some(values) = values {
-                restore_value(values, &printed.name, &printed.value);
-            }
-        }
+        let mut record = self.restore_record(earlier_print.iter());
 
         // A print of 0.3.0 or earlier has no tax number, two decimals in every currency, and the costs under every Incoterm.
         let values = &mut record.values;
@@ -37,12 +25,65 @@ impl Draft {
         Self::new(&self.library, self.kind, record)
     }
 
-    /// An earlier print does not record that it left the tax number out.
-    pub(super) fn find_added_tax_number(&self, earlier_print: &[PrintedValue]) -> Option<Change> {
-        let current = self.shared_value(TAX_LINE)?;
-        let is_added = self.needs_value(TAX_LINE)
-            && earlier_print.iter().all(|printed| printed.name != TAX_LINE);
-        is_added.then(|| self.describe_change(TAX_LINE, String::new(), current))
+    /// This draft of fewer cars as a revision of an earlier print that only removes the other cars.
+    #[must_use]
+    pub fn with_only_cars_removed(&self, earlier_print: &[PrintedValue]) -> Self {
+        let mut record = self.restore_record(
+            earlier_print
+                .iter()
+                .filter(|printed| !depends_on_other_cars(&printed.name)),
+        );
+        if earlier_print.iter().all(|printed| printed.name != TAX_LINE) {
+            restore_value(&mut record.values, TAX_LINE, "");
+        }
+        if let Some(cars) = record.lists.get("cars") {
+            add_totals(&mut record.values, cars);
+        }
+
+        Self {
+            vins: self.vins.clone(),
+            ..Self::new(&self.library, self.kind, record)
+        }
+    }
+
+    fn restore_record<'a>(&self, earlier_print: impl Iterator<Item = &'a PrintedValue>) -> Record {
+        let mut record = self.record.clone();
+        for printed in earlier_print {
+            let values = if printed.vin.is_empty() {
+                Some(&mut record.values)
+            } else {
+                record
+                    .lists
+                    .get_mut("cars")
+                    .and_then(|cars| cars.iter_mut().find(|car| car.vin() == printed.vin))
+            };
+            if let Some(values) = values {
+                restore_value(values, &printed.name, &printed.value);
+            }
+        }
+        record
+    }
+
+    /// The tax number and the findings that an earlier print lacks. A print need not record that it left these out.
+    pub(super) fn find_added_values(
+        &self,
+        earlier_print: &[PrintedValue],
+    ) -> impl Iterator<Item = Change> {
+        self.printed
+            .iter()
+            .filter(|(key, value)| {
+                [TAX_LINE, FINDINGS].contains(&key.name.as_str()) && !value.is_empty()
+            })
+            .filter(|(key, _)| {
+                !earlier_print
+                    .iter()
+                    .any(|printed| printed.name == key.name && printed.vin == key.vin)
+            })
+            .map(|(key, value)| {
+                let mut change = self.describe_change(&key.name, String::new(), value);
+                change.printed.vin.clone_from(&key.vin);
+                change
+            })
     }
 }
 

@@ -16,6 +16,7 @@ use super::domain::Downloads;
 use super::store::{BuyerLink, BuyerLinkStore, LinkHandover};
 use crate::cases::domain::Case;
 use crate::cases::domain::evidence::{CarFinding, GatheredEvidence};
+use crate::cases::domain::sale::SoldCars;
 use crate::cases::service::Cases;
 use crate::cases::service::findings::evidence_for_exporter;
 use crate::cases::service::judge::Judge;
@@ -28,6 +29,7 @@ use crate::papers::service::Papers;
 use crate::papers::service::for_buyers::CarDescription;
 use crate::peers::{ChargeEstimate, PeerClients, default_on_outage};
 use crate::trade::domain::Stage;
+use crate::trade::domain::buyer::BuyerId;
 use crate::trade::service::{Car, Trade};
 use crate::trade::store::lists::CarFilter;
 
@@ -96,7 +98,7 @@ impl BuyerLinks {
         }
 
         let now = self.clock.now();
-        let link = BuyerLink {
+        let mut link = BuyerLink {
             tenant_id: caller.tenant.clone(),
             id: self.ids.next(),
             case_id: case.id,
@@ -108,9 +110,11 @@ impl BuyerLinks {
             created_by: caller.subject.clone(),
             handed_over_to: String::new(),
             downloads: request.downloads,
-            buyer: trade.terms_of_sale().buyer_name().to_owned(),
+            buyer: String::new(),
+            stored_buyer_id: None,
             is_of_former_buyer: false,
         };
+        link.assign_to_buyer(&trade.terms_of_sale());
         let secret = generate_secret()?;
         self.store
             .insert_buyer_link(&link, &hash_secret(&secret))
@@ -126,12 +130,32 @@ impl BuyerLinks {
         let car = self.trade.read_car(&caller.tenant, case_id).await?;
         ensure_visible(caller, &car.case)?;
 
-        // An authority's officer may read the case, but gets none of its exporter's links.
-        let mut links = self
+        let sales = self
+            .cases
             .store
-            .list_buyer_links(caller.home_tenant(), case_id)
+            .read_sales_of_car(&caller.tenant, &car.case)
             .await?;
-        let sale = car.trade.terms_of_sale();
+        let case_ids = self
+            .cases
+            .callers
+            .retain_visible_to_agent(caller, sales.cases_of_sale(case_id), |id| *id)
+            .await?;
+
+        // An authority's officer may read the case, but gets none of its exporter's links.
+        let mut links = Vec::new();
+        for id in case_ids.into_iter().rev() {
+            links.extend(
+                self.store
+                    .list_buyer_links(caller.home_tenant(), id)
+                    .await?,
+            );
+        }
+
+        let sale = self
+            .follow_sale(&caller.tenant, car, &sales)
+            .await?
+            .trade
+            .terms_of_sale();
         for link in &mut links {
             link.compare_buyer(&sale);
         }
@@ -147,7 +171,18 @@ impl BuyerLinks {
         let link = self.store.find_buyer_link(&caller.tenant, id).await?;
         let not_found = || Error::TradeRecordNotFound { kind: "link" };
         let mut link = link.ok_or_else(not_found)?;
-        let case = match self.cases.get_case(caller, link.case_id).await {
+        // The earlier cases of a sale keep a credit code that was corrected since.
+        let linked = self.trade.read_car(&caller.tenant, link.case_id).await?;
+        let sales = self
+            .cases
+            .store
+            .read_sales_of_car(&caller.tenant, &linked.case)
+            .await?;
+        let case = match self
+            .cases
+            .get_case(caller, sales.current_case(link.case_id))
+            .await
+        {
             Err(Error::CaseNotFound { .. }) => return Err(not_found()),
             case => case?,
         };
@@ -159,16 +194,35 @@ impl BuyerLinks {
         Ok(link)
     }
 
-    /// Withdraws all links of a car, and forgets for whom they were made.
-    pub(crate) async fn end_links_of_car(
+    /// The car in the current case of its sale.
+    async fn follow_sale(&self, tenant: &Tenant, car: Car, sales: &SoldCars) -> Result<Car, Error> {
+        let current = sales.current_case(car.case.id);
+        if current == car.case.id {
+            return Ok(car);
+        }
+        let later = self.trade.read_car(tenant, current).await?;
+
+        // Without a contract, only the buyer shows that the later case is meant for the same reader.
+        let buyer = car.trade.terms_of_sale().buyer_id();
+        let is_same_reader = car.trade.contract.is_some()
+            || buyer.is_some() && buyer == later.trade.terms_of_sale().buyer_id();
+        Ok(if is_same_reader { later } else { car })
+    }
+
+    /// Ends the links of a case that were made for one buyer, or all. Returns the buyers whom they had.
+    pub(crate) async fn erase_buyer(
         &self,
         tenant: &Tenant,
         case_id: Uuid,
-    ) -> Result<(), Error> {
-        Ok(self
-            .store
-            .end_links_of_case(tenant, case_id, self.clock.now())
-            .await?)
+        only: Option<BuyerId>,
+    ) -> Result<Vec<BuyerId>, Error> {
+        let mut links = self.store.list_buyer_links(tenant, case_id).await?;
+        links.retain(|link| only.is_none() || link.buyer_id() == only);
+
+        for link in &links {
+            self.store.end_link(link, self.clock.now()).await?;
+        }
+        Ok(links.iter().filter_map(BuyerLink::buyer_id).collect())
     }
 
     /// Passes on the links of a person whose account is removed or reset.
@@ -193,7 +247,7 @@ impl BuyerLinks {
     ) -> Result<BuyerView, Error> {
         let (link, Car { mut case, trade }) = self.open_link(secret).await?;
         let tenant = &link.tenant_id;
-        let id = link.case_id;
+        let id = case.id;
         let language = language.unwrap_or_else(|| link.language.clone());
 
         let staged = self
@@ -274,7 +328,13 @@ impl BuyerLinks {
             .find_buyer_link_by_secret(&hash_secret(secret))
             .await?
             .ok_or(Error::BuyerLinkInvalid)?;
-        let car = self.trade.read_car(&link.tenant_id, link.case_id).await?;
+        let linked = self.trade.read_car(&link.tenant_id, link.case_id).await?;
+        let sales = self
+            .cases
+            .store
+            .read_sales_of_car(&link.tenant_id, &linked.case)
+            .await?;
+        let car = self.follow_sale(&link.tenant_id, linked, &sales).await?;
 
         let sale = car.trade.terms_of_sale();
         link.compare_buyer(&sale);
@@ -283,7 +343,7 @@ impl BuyerLinks {
         }
 
         if link.buyer.is_empty() && !sale.buyer_name().is_empty() {
-            sale.buyer_name().clone_into(&mut link.buyer);
+            link.assign_to_buyer(&sale);
             self.store.save_buyer(&link).await?;
         }
         Ok((link, car))

@@ -1,13 +1,14 @@
 //! Links that show one car to its buyer.
 
 use time::OffsetDateTime;
-use tongguan_storage::{self as storage, Database, Instant, Result, execute, on};
+use tongguan_storage::{self as storage, Database, Instant, Result, Tx, execute, on};
 use tongguan_vocabulary::Tenant;
 use uuid::Uuid;
 
 use super::domain::Downloads;
 use crate::cases::store::CaseStore;
-use crate::trade::domain::kept_terms::{SaleTerms, may_be_same_buyer};
+use crate::trade::domain::buyer::BuyerId;
+use crate::trade::domain::kept_terms::SaleTerms;
 
 /// A stored link, without its secret.
 #[derive(Debug, Clone, sqlx::FromRow)]
@@ -29,6 +30,9 @@ pub(crate) struct BuyerLink {
     pub(crate) downloads: Downloads,
     /// The name of the buyer for whom it was made; empty until its car has one.
     pub(crate) buyer: String,
+    /// Read it with [`BuyerLink::buyer_id`].
+    #[sqlx(rename = "buyer_id")]
+    pub(crate) stored_buyer_id: Option<Uuid>,
     /// True if the car has another buyer now.
     #[sqlx(skip)]
     pub(crate) is_of_former_buyer: bool,
@@ -39,8 +43,23 @@ impl BuyerLink {
         self.withdrawn_at.is_none() && now < self.expires_at.0 && !self.is_of_former_buyer
     }
 
+    /// The buyer for whom it was made. An earlier version stored only the name.
+    pub(crate) fn buyer_id(&self) -> Option<BuyerId> {
+        self.stored_buyer_id
+            .map(BuyerId)
+            .or_else(|| BuyerId::from_name(&self.buyer))
+    }
+
+    pub(crate) fn assign_to_buyer(&mut self, sale: &SaleTerms) {
+        sale.buyer_name().clone_into(&mut self.buyer);
+        self.stored_buyer_id = sale.buyer_id().map(|id| id.0);
+    }
+
     pub(crate) fn compare_buyer(&mut self, sale: &SaleTerms) {
-        self.is_of_former_buyer = !may_be_same_buyer(&self.buyer, sale.buyer_name());
+        self.is_of_former_buyer = !sale.buyer_name().is_empty()
+            && self
+                .buyer_id()
+                .is_some_and(|buyer| sale.buyer_id() != Some(buyer));
     }
 }
 
@@ -58,7 +77,7 @@ macro_rules! select_links {
     ($condition:literal) => {
         concat!(
             "select tenant_id, id, case_id, language, without_charges, created_at, expires_at, withdrawn_at, created_by, handed_over_to,
-                    downloads, buyer
+                    downloads, buyer, buyer_id
              from buyer_links
              where ",
             $condition
@@ -86,8 +105,8 @@ impl BuyerLinkStore {
     ) -> Result<()> {
         const INSERT: &str = "
             insert into buyer_links (tenant_id, id, case_id, secret_sha256, language, created_at, expires_at, without_charges, created_by,
-                                     downloads, buyer)
-            values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11)";
+                                     downloads, buyer, buyer_id)
+            values ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12)";
 
         storage::transaction!(self.db, storage::Error, |tx| {
             execute!(&mut *tx, |c| sqlx::query(INSERT)
@@ -102,6 +121,7 @@ impl BuyerLinkStore {
                 .bind(link.created_by.as_str())
                 .bind(link.downloads.names().join(" "))
                 .bind(&link.buyer)
+                .bind(link.stored_buyer_id)
                 .execute(&mut **c))?;
             Ok(())
         })
@@ -109,14 +129,14 @@ impl BuyerLinkStore {
 
     /// Stores the buyer of a link that has none.
     pub(crate) async fn save_buyer(&self, link: &BuyerLink) -> Result<()> {
-        const UPDATE: &str =
-            "update buyer_links set buyer = $3 where tenant_id = $1 and id = $2 and buyer = ''";
+        const UPDATE: &str = "update buyer_links set buyer = $3, buyer_id = $4 where tenant_id = $1 and id = $2 and buyer = ''";
 
         storage::transaction!(self.db, storage::Error, |tx| {
             execute!(&mut *tx, |c| sqlx::query(UPDATE)
                 .bind(link.tenant_id.as_str())
                 .bind(link.id)
                 .bind(&link.buyer)
+                .bind(link.stored_buyer_id)
                 .execute(&mut **c))?;
             Ok(())
         })
@@ -143,24 +163,10 @@ impl BuyerLinkStore {
         })
     }
 
-    pub(crate) async fn end_links_of_case(
-        &self,
-        tenant: &Tenant,
-        case_id: Uuid,
-        now: OffsetDateTime,
-    ) -> Result<()> {
-        const UPDATE: &str = "
-            update buyer_links
-            set withdrawn_at = coalesce(withdrawn_at, $3), buyer = ''
-            where tenant_id = $1 and case_id = $2";
-
+    /// Withdraws a link, and forgets for whom it was made.
+    pub(crate) async fn end_link(&self, link: &BuyerLink, now: OffsetDateTime) -> Result<()> {
         storage::transaction!(self.db, storage::Error, |tx| {
-            execute!(&mut *tx, |c| sqlx::query(UPDATE)
-                .bind(tenant.as_str())
-                .bind(case_id)
-                .bind(Instant(now))
-                .execute(&mut **c))?;
-            Ok(())
+            end_links_of_case(tx, &link.tenant_id, link.case_id, Some(link.id), now).await
         })
     }
 
@@ -232,4 +238,26 @@ impl BuyerLinkStore {
             .fetch_all(pool)
             .await)
     }
+}
+
+/// Withdraws all links of a case, or only one, and forgets for whom they were made.
+pub(crate) async fn end_links_of_case(
+    tx: &mut Tx,
+    tenant: &Tenant,
+    case_id: Uuid,
+    only: Option<Uuid>,
+    now: OffsetDateTime,
+) -> Result<()> {
+    const UPDATE: &str = "
+        update buyer_links
+        set withdrawn_at = coalesce(withdrawn_at, $4), buyer = '', buyer_id = null
+        where tenant_id = $1 and case_id = $2 and id = coalesce($3, id)";
+
+    execute!(&mut *tx, |c| sqlx::query(UPDATE)
+        .bind(tenant.as_str())
+        .bind(case_id)
+        .bind(only)
+        .bind(Instant(now))
+        .execute(&mut **c))?;
+    Ok(())
 }

@@ -92,6 +92,8 @@ pub(crate) fn decode_view_language(text: &str) -> Result<Option<String>, Invalid
 pub(crate) fn encode_link(link: BuyerLink, now: OffsetDateTime) -> pb::BuyerLink {
     pb::BuyerLink {
         active: link.is_active(now),
+        buyer_id: text_or_empty(link.buyer_id()),
+        of_former_buyer: link.is_of_former_buyer,
         downloads: link
             .downloads
             .names()

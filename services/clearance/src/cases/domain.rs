@@ -26,6 +26,7 @@ pub mod peer_events;
 pub(crate) mod reason;
 pub mod reconcile;
 mod record_id;
+pub mod sale;
 pub mod sandbox;
 pub mod sources;
 pub mod state_chart;

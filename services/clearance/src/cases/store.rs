@@ -21,6 +21,7 @@ mod no_authority;
 pub(crate) mod officer_accesses;
 mod origins;
 pub(crate) mod owning_tenant;
+pub(crate) mod sales;
 pub(crate) mod stop_orders;
 pub(crate) mod subscribers;
 #[cfg(test)]
@@ -37,11 +38,12 @@ use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 use time::OffsetDateTime;
 use tongguan_storage::{
-    Database, IdempotentRequest, Result, StorageFormat, build_query, chunks, on, push_list,
+    Database, IdempotentRequest, Result, StorageFormat, Tx, build_query, chunks, on, push_list,
 };
 use tongguan_vocabulary::{Tenant, Vin, day_in_china};
 use uuid::Uuid;
 
+use super::domain::sale::CaseOutline;
 use crate::cases::domain::Case;
 use crate::cases::domain::case::FilingOutcome;
 use crate::cases::store::exports::ExportGate;
@@ -189,7 +191,8 @@ impl CaseStore {
             let mut tracked = TrackedCase::new(case.clone());
             let lines = [AuditEntry::new(case, AuditEvent::new("OPENED"))];
             let mut writes = vec![CaseWrite::new(&context.tenant, &mut tracked, &lines)];
-            write::insert_cases(tx, self.format, context, &mut writes).await?;
+            self.insert_without_contract(tx, context, &mut writes)
+                .await?;
             if writes.is_empty() {
                 return Err(Error::CaseOpen { vin: case.vin });
             }
@@ -222,7 +225,8 @@ impl CaseStore {
                 .filter(|(_, has_left)| !**has_left)
                 .map(|(new, _)| CaseWrite::new(&context.tenant, &mut new.tracked, &new.lines))
                 .collect();
-            write::insert_cases(tx, self.format, context, &mut writes).await?;
+            self.insert_without_contract(tx, context, &mut writes)
+                .await?;
 
             // `writes` now holds only the cases that were inserted.
             let filed_ids: BTreeSet<Uuid> =
@@ -247,6 +251,20 @@ impl CaseStore {
                 })
                 .collect::<Vec<_>>()
         })
+    }
+
+    async fn insert_without_contract(
+        &self,
+        tx: &mut Tx,
+        context: &ChangeContext,
+        writes: &mut Vec<CaseWrite<'_>>,
+    ) -> Result<()> {
+        let outlines = writes
+            .iter()
+            .map(|write| CaseOutline::of_new_case(&write.tracked.case, None))
+            .collect();
+        let sales = sales::choose_sales(tx, &context.tenant, outlines).await?;
+        write::insert_cases(tx, self.format, context, writes, &sales).await
     }
 
     /// Changes a case under a row lock, with one audit line and one event (I5).
@@ -368,22 +386,13 @@ impl CaseStore {
         }
     }
 
-    /// Those of these cases whose car has a later case in the tenant that was not withdrawn.
+    /// Those of these cases that [have a successor](sales::HAS_SUCCESSOR).
     pub(crate) async fn find_succeeded_cases(
         &self,
         tenant: &Tenant,
         ids: &[Uuid],
     ) -> Result<BTreeSet<Uuid>> {
-        const READ: &str = "
-            select earlier.id
-            from cases earlier
-            where exists (select 1
-                          from cases later
-                          where later.tenant_id = earlier.tenant_id
-                            and later.vin = earlier.vin
-                            and later.id > earlier.id
-                            and later.state <> 'WITHDRAWN')
-              and earlier.tenant_id = ";
+        const READ: &str = "select c.id from cases c where c.tenant_id = ";
 
         let mut succeeded = BTreeSet::new();
         for chunk in chunks(ids) {
@@ -392,7 +401,10 @@ impl CaseStore {
                 READ,
                 |query| {
                     query.push_bind(tenant.as_str());
-                    query.push(" and earlier.id in (");
+                    query
+                        .push(" and ")
+                        .push(sales::HAS_SUCCESSOR)
+                        .push(" and c.id in (");
                     push_list(&mut query, chunk.iter().copied());
                 },
                 |pool| query.build_query_scalar().fetch_all(pool).await

@@ -27,7 +27,6 @@ use tongguan_access::Caller;
 use tongguan_certificate::{
     Certificate, Comparison, Record, SeenOnCar, SignedCheckpoint, Signer as _, Verifier, car,
 };
-use tongguan_rpc::Tasks;
 use tongguan_vocabulary::{Clock, Ids};
 use uuid::Uuid;
 
@@ -99,7 +98,6 @@ pub(crate) struct Certificates {
     pub(crate) config: Arc<Config>,
     pub(crate) clock: Clock,
     pub(crate) ids: Ids,
-    pub(crate) tasks: Tasks,
     /// Wakes the worker at once.
     pub(crate) wake_worker: Arc<Notify>,
 }

@@ -1,6 +1,7 @@
 //! Licence batches (一批一证): one licence for at most 20 vehicles under one commodity code.
 //! The quantity equals the declaration. A licence clears once, and is valid for 6 months but never past the calendar year.
 
+pub mod amendment;
 mod warnings;
 
 use std::collections::{BTreeMap, BTreeSet};
@@ -483,7 +484,7 @@ fn needs_after_sales_letter(case: &Case) -> bool {
 
 /// The line of a case in the licence schedule; `None` if the vehicle or the exact day of its first registration or transfer is
 /// unknown.
-fn build_schedule_line(case: &Case) -> Option<LicenceScheduleLine> {
+pub(crate) fn build_schedule_line(case: &Case) -> Option<LicenceScheduleLine> {
     let vehicle = case.vehicle.as_ref()?;
     let letter = case
         .latest_document(DocumentKind::AfterSalesConfirmation)

@@ -23,6 +23,7 @@ use crate::cases::store::{AuditEvent, CaseStore};
 use crate::error::Error;
 use crate::licences::domain::{Batch, BatchState};
 use crate::licences::store::LicenceStore;
+use crate::licences::store::{ensure_state, illegal_step_error};
 use crate::peers::PeerClients;
 use requests::{AddToBatchRequest, BatchStepRequest, NewBatch};
 
@@ -291,20 +292,4 @@ fn find_unready_cases(batch: &Batch, cases: &[Case]) -> Vec<FieldFault> {
             )
         })
         .collect()
-}
-
-fn ensure_state(batch: &Batch, state: BatchState, step: &'static str) -> Result<(), Error> {
-    if batch.state == state {
-        Ok(())
-    } else {
-        Err(illegal_step_error(batch, step))
-    }
-}
-
-fn illegal_step_error(batch: &Batch, step: &'static str) -> Error {
-    Error::BatchIllegal {
-        state: batch.state.as_str(),
-        step,
-        legal: batch.state.allowed_rpcs(),
-    }
 }

@@ -1,6 +1,7 @@
 //! Licence batches, changed together with their cases.
 
 pub(crate) mod numbers;
+pub(crate) mod removal;
 #[cfg(test)]
 mod tests;
 
@@ -300,4 +301,24 @@ pub(crate) async fn save_batch(
         .bind(batch.returned.is_some())
         .execute(&mut **connection))?;
     Ok(())
+}
+
+pub(crate) fn ensure_state(
+    batch: &Batch,
+    state: BatchState,
+    step: &'static str,
+) -> Result<(), Error> {
+    if batch.state == state {
+        Ok(())
+    } else {
+        Err(illegal_step_error(batch, step))
+    }
+}
+
+pub(crate) fn illegal_step_error(batch: &Batch, step: &'static str) -> Error {
+    Error::BatchIllegal {
+        state: batch.state.as_str(),
+        step,
+        legal: batch.state.allowed_rpcs(),
+    }
 }

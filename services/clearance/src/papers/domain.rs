@@ -5,8 +5,9 @@ pub mod history;
 pub mod issue;
 pub mod price;
 pub mod rules;
-pub mod sold_cars;
 pub mod values;
+
+use std::collections::BTreeSet;
 
 use serde::{Deserialize, Serialize};
 use time::{Date, OffsetDateTime};
@@ -18,6 +19,9 @@ use crate::cases::domain::case::Case;
 use crate::cases::domain::document::{
     Document, DocumentContent, DocumentKind, IssuerKind, ServiceOutlet,
 };
+use crate::trade::domain::buyer::BuyerId;
+use crate::trade::domain::entered::is_about_buyer;
+use crate::trade::domain::kept_terms::BUYER_NAME;
 use crate::trade::domain::scan::ScannedFile;
 
 const PRINT_NUMBER_DIGITS: usize = 12;
@@ -46,6 +50,12 @@ pub struct PrintedPaper {
     /// True for a packing list of other cars than those of one invoice. It only refers to the invoices that have them.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     is_part_of_invoices: bool,
+    /// The buyer, by its id under each contract of the cars. Read them with [`PrintedPaper::buyers`].
+    #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
+    pub buyer_ids: BTreeSet<BuyerId>,
+    /// True if its buyer and its copy were erased. A later revision may have another buyer.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_erased: bool,
 }
 
 impl PrintedPaper {
@@ -72,6 +82,8 @@ impl PrintedPaper {
             issue: None,
             first_print: None,
             is_part_of_invoices: false,
+            buyer_ids: BTreeSet::new(),
+            is_erased: false,
         }
     }
 
@@ -88,6 +100,23 @@ impl PrintedPaper {
     /// A printed value that belongs to the whole paper; empty if the paper does not show it.
     pub fn shared_value(&self, name: &str) -> String {
         self.car_value("", name)
+    }
+
+    /// The ids of the buyer for whom it was printed. An earlier version recorded only the name.
+    pub fn buyers(&self) -> BTreeSet<BuyerId> {
+        if self.buyer_ids.is_empty() {
+            return BuyerId::from_name(&self.shared_value(BUYER_NAME))
+                .into_iter()
+                .collect();
+        }
+        self.buyer_ids.clone()
+    }
+
+    /// Forgets who the buyer was.
+    pub fn erase_buyer(&mut self) {
+        self.values.retain(|printed| !is_about_buyer(&printed.name));
+        self.buyer_ids.clear();
+        self.is_erased = true;
     }
 
     /// The VINs that the paper shows.

@@ -83,8 +83,15 @@ impl ExportPapers for PapersHandlers {
                 decode_page(message.page_token, message.page_size),
             )
             .await?;
+
+        let papers = if message.with_changes {
+            let views = self.service.review_papers(&caller, &page.items).await?;
+            views.iter().map(issued::encode_view).collect()
+        } else {
+            page.items.iter().map(issued::encode_paper).collect()
+        };
         Ok(Response::new(pb::ListIssuedPapersResponse {
-            papers: page.items.iter().map(issued::encode_paper).collect(),
+            papers,
             next_page_token: page.next,
         }))
     }

@@ -2,7 +2,6 @@
 
 mod copies;
 pub(crate) mod issuing;
-mod outlines;
 pub(crate) mod register;
 
 use std::cmp::Reverse;

@@ -16,6 +16,7 @@ use crate::licences::wire::encode_batch;
 use crate::papers::service::Papers;
 use crate::rpc::RpcResult;
 use crate::sales::service::Sales;
+use crate::sales::wire as sales;
 use crate::trade::service::Trade;
 use crate::trade::wire::{cars, contracts, decode_page, requests};
 use crate::wire::decode_id;
@@ -25,15 +26,18 @@ pub(crate) struct TradeHandlers {
     pub(crate) service: Arc<Trade>,
     pub(crate) buyer_links: Arc<BuyerLinks>,
     pub(crate) papers: Arc<Papers>,
-    pub(crate) sales: Sales,
+    pub(crate) sales: Arc<Sales>,
 }
 
 impl TradeHandlers {
     async fn respond_with_car(&self, caller: &Caller, id: Uuid) -> RpcResult<pb::Car> {
         let mut car = self.service.get_car(caller, id).await?;
         self.papers
-            .add_invoice_numbers(&caller.tenant, std::slice::from_mut(&mut car))
+            .add_sales(caller, std::slice::from_mut(&mut car))
             .await?;
+        if car.caller_prepares {
+            self.papers.add_revision_task(caller, &mut car).await?;
+        }
         Ok(Response::new(cars::encode_car(car, true)))
     }
 }
@@ -80,11 +84,11 @@ impl ExportTrade for TradeHandlers {
         request: Request<pb::UpdateContractRequest>,
     ) -> RpcResult<pb::Contract> {
         let caller = caller(&request)?;
-        let (etag, terms) = contracts::decode_update_contract(request.into_inner())?;
+        let update = contracts::decode_update_contract(request.into_inner())?;
 
-        let (contract, warnings) = self.service.update_contract(&caller, &etag, terms).await?;
+        let (contract, warnings) = self.service.update_contract(&caller, &update).await?;
         Ok(Response::new(pb::Contract {
-            warnings: cars::encode_changed_terms(warnings),
+            warnings: cars::encode_sale_warnings(warnings),
             ..contract.into()
         }))
     }
@@ -176,7 +180,10 @@ impl ExportTrade for TradeHandlers {
         let caller = caller(&request)?;
         let ids = requests::decode_case_ids(&request.get_ref().case_ids)?;
 
-        let results = self.service.renew_cars(&caller, ids).await?;
+        let results = self
+            .sales
+            .renew_cars(&caller, ids, request.get_ref().revoke_certificate)
+            .await?;
         Ok(Response::new(cars::encode_results(results)))
     }
 
@@ -185,9 +192,17 @@ impl ExportTrade for TradeHandlers {
         request: Request<pb::BatchMoveCarsRequest>,
     ) -> RpcResult<pb::CarResults> {
         let caller = caller(&request)?;
-        let (moves, contract) = requests::decode_car_moves(request.get_ref())?;
+        let (moves, contract) = sales::decode_car_moves(request.get_ref())?;
 
-        let results = self.service.move_cars(&caller, moves, contract).await?;
+        let results = self
+            .sales
+            .move_cars(
+                &caller,
+                moves,
+                contract,
+                request.get_ref().revoke_certificate,
+            )
+            .await?;
         Ok(Response::new(cars::encode_results(results)))
     }
 
@@ -207,9 +222,8 @@ impl ExportTrade for TradeHandlers {
         request: Request<pb::BatchEraseBuyersRequest>,
     ) -> RpcResult<pb::CarResults> {
         let caller = caller(&request)?;
-        let ids = requests::decode_case_ids(&request.get_ref().case_ids)?;
-
-        let results = self.sales.erase_buyers(&caller, ids).await?;
+        let (ids, buyer) = sales::decode_erasure(request.get_ref())?;
+        let results = self.sales.erase_buyers(&caller, &ids, buyer).await?;
         Ok(Response::new(cars::encode_results(results)))
     }
 
@@ -218,9 +232,12 @@ impl ExportTrade for TradeHandlers {
         request: Request<pb::CorrectCarVinRequest>,
     ) -> RpcResult<pb::Car> {
         let caller = caller(&request)?;
-        let (id, vin) = requests::decode_vin_correction(request.get_ref())?;
+        let (id, vin) = sales::decode_vin_correction(request.get_ref())?;
 
-        let new_id = self.service.correct_vin(&caller, id, vin).await?;
+        let new_id = self
+            .sales
+            .correct_vin(&caller, id, vin, request.get_ref().revoke_certificate)
+            .await?;
         self.respond_with_car(&caller, new_id).await
     }
 
@@ -260,7 +277,7 @@ impl ExportTrade for TradeHandlers {
         let request = request.into_inner();
         requests::check_company_codes(&request)?;
 
-        self.service
+        self.sales
             .replace_company_code(&caller, &request.old_code, &request.company_code)
             .await?;
         Ok(Response::new(pb::ReplaceCompanyCodeResponse {}))
@@ -277,9 +294,7 @@ impl ExportTrade for TradeHandlers {
 
         let mut page = self.service.list_cars(&caller, query).await?;
         if with_invoices {
-            self.papers
-                .add_invoice_numbers(&caller.tenant, &mut page.cars)
-                .await?;
+            self.papers.add_sales(&caller, &mut page.cars).await?;
         }
         Ok(Response::new(cars::encode_car_page(page, with_tasks)))
     }
@@ -411,6 +426,40 @@ impl ExportTrade for TradeHandlers {
         let batch = self
             .service
             .correct_reported_licence(&caller, id, &request.licence_number)
+            .await?;
+        Ok(Response::new(encode_batch(batch, &self.service.clock)))
+    }
+
+    async fn amend_licence(
+        &self,
+        request: Request<pb::AmendLicenceRequest>,
+    ) -> RpcResult<pb::LicenceBatch> {
+        let caller = caller(&request)?;
+        let request = request.into_inner();
+        let amendment =
+            sales::decode_amendment(&request.batch_id, &request.cars, request.quantity)?;
+
+        let caller = self
+            .service
+            .callers
+            .switch_for_change(&caller, RecordId::Batch(amendment.batch_id))
+            .await?;
+        let batch = self.sales.amend_licence(&caller, &amendment).await?;
+        Ok(Response::new(encode_batch(batch, &self.service.clock)))
+    }
+
+    async fn amend_reported_licence(
+        &self,
+        request: Request<pb::AmendReportedLicenceRequest>,
+    ) -> RpcResult<pb::LicenceBatch> {
+        let caller = caller(&request)?;
+        let request = request.into_inner();
+        let amendment =
+            sales::decode_amendment(&request.batch_id, &request.cars, request.quantity)?;
+
+        let batch = self
+            .sales
+            .amend_reported_licence(&caller, &amendment)
             .await?;
         Ok(Response::new(encode_batch(batch, &self.service.clock)))
     }

@@ -1,20 +1,50 @@
-//! Cancels sales, and erases their buyers. Each step can be repeated, so a second call completes an interrupted one.
+//! The one owner of a sale's changes. Each use case checks its request, and then calls [`Sales::change`] once for a car.
+
+pub(crate) mod amendment;
+mod company_code;
+mod erasure;
+pub(crate) mod follow_ups;
 
 use std::sync::Arc;
 
 use tongguan_access::Caller;
+use tongguan_language::text;
+use tongguan_vocabulary::{FieldFault, Vin};
 use tracing::instrument;
 use uuid::Uuid;
 
+use super::store::{ChangedSale, SaleChange, SaleStore, SaleWrite};
 use crate::buyer_links::service::BuyerLinks;
-use crate::cases::domain::{Case, State};
+use crate::cases::domain::{Event, State, state_chart};
+use crate::cases::service::rights::ensure_exporter_of_record;
 use crate::error::Error;
 use crate::papers::service::Papers;
 use crate::supervision::service::officers::Officers;
+use crate::trade::domain::replacement::Replacement;
+use crate::trade::domain::warning::SaleWarning;
+use crate::trade::domain::{Contract, Price};
+use crate::trade::service::cars::ensure_price_fits_currency;
 use crate::trade::service::{Car, CarResult, Trade};
+use crate::trade::store::follow_ups::{FollowUp, FollowUpKind};
 
-/// The use cases that end a sale.
+/// A car to be moved, with its price under the new contract.
+pub(crate) struct CarMove {
+    pub(crate) case_id: Uuid,
+    pub(crate) price: Option<Price>,
+}
+
+/// What a call asks for one of its cars.
+#[derive(Clone, Copy)]
+enum SaleRequest<'a> {
+    Cancel,
+    Withdraw,
+    MoveTo(&'a Contract, Option<Price>),
+    Renew,
+}
+
+/// The use cases that change a sale.
 pub(crate) struct Sales {
+    pub(crate) store: SaleStore,
     pub(crate) trade: Arc<Trade>,
     pub(crate) papers: Arc<Papers>,
     pub(crate) buyer_links: Arc<BuyerLinks>,
@@ -28,71 +58,299 @@ impl Sales {
         caller: &Caller,
         ids: Vec<Uuid>,
     ) -> Result<Vec<CarResult>, Error> {
-        let cars = self.trade.read_requested_cars(caller, &ids).await?;
-
-        let mut results = Vec::with_capacity(ids.len());
-        let mut cancelled = Vec::new();
-        for id in ids {
-            let outcome = match cars.get_as_exporter(id) {
-                Ok(car) => self
-                    .cancel_sale(caller, &car.case)
-                    .await
-                    .map(|()| cancelled.push(car.case.clone())),
-                Err(error) => Err(error),
-            };
-            results.push(cars.build_result(id, outcome));
-        }
-
-        // All cars at once, so that an invoice gets one revision.
-        self.papers.take_off_papers(caller, &cancelled).await?;
-        Ok(results)
+        let requests = ids
+            .into_iter()
+            .map(|id| (id, SaleRequest::Cancel))
+            .collect();
+        self.change_each(caller, requests, true).await
     }
 
-    async fn cancel_sale(&self, caller: &Caller, case: &Case) -> Result<(), Error> {
-        match (case.state, case.certificate) {
-            (State::Expired | State::Invalidated, _) => {
-                if self.papers.is_sale_continued(&caller.tenant, case).await? {
-                    return Err(Error::CaseOpen { vin: case.vin });
-                }
-                self.trade.end_sale_of_closed_case(caller, case).await?;
-            }
-            (_, Some(certificate)) => {
-                self.officers
-                    .revoke_for_cancelled_sale(caller, certificate)
-                    .await?;
-            }
-            (_, None) => self.trade.take_off_sale(caller, case).await?,
-        }
-        self.buyer_links
-            .end_links_of_car(&caller.tenant, case.id)
-            .await
-    }
-
+    /// Moves cars to a contract, or only withdraws their cases.
     #[instrument(skip_all)]
-    pub(crate) async fn erase_buyers(
+    pub(crate) async fn move_cars(
+        &self,
+        caller: &Caller,
+        moves: Vec<CarMove>,
+        contract_id: Option<Uuid>,
+        may_revoke: bool,
+    ) -> Result<Vec<CarResult>, Error> {
+        let mut contract = None;
+        if let Some(id) = contract_id {
+            let stored = self.trade.read_contract(caller, id).await?;
+            ensure_exporter_of_record(caller, &stored.exporter)?;
+            contract = Some(stored);
+        }
+
+        let requests = moves
+            .into_iter()
+            .map(|car| match &contract {
+                Some(contract) => (car.case_id, SaleRequest::MoveTo(contract, car.price)),
+                None => (car.case_id, SaleRequest::Withdraw),
+            })
+            .collect();
+        self.change_each(caller, requests, may_revoke).await
+    }
+
+    /// Opens a new draft for each car that needs a new licence, with the terms and documents of its old case.
+    #[instrument(skip_all)]
+    pub(crate) async fn renew_cars(
         &self,
         caller: &Caller,
         ids: Vec<Uuid>,
+        may_revoke: bool,
     ) -> Result<Vec<CarResult>, Error> {
+        let requests = ids.into_iter().map(|id| (id, SaleRequest::Renew)).collect();
+        self.change_each(caller, requests, may_revoke).await
+    }
+
+    /// Gives a car the VIN of another registered vehicle. Returns the id of its new case.
+    #[instrument(skip_all)]
+    pub(crate) async fn correct_vin(
+        &self,
+        caller: &Caller,
+        id: Uuid,
+        vin: Vin,
+        may_revoke: bool,
+    ) -> Result<Uuid, Error> {
+        let cars = self.trade.read_requested_cars(caller, &[id]).await?;
+        let car = cars.get_as_exporter(id)?;
+        let change = SaleChange {
+            replacement: Some(Replacement::Vin(vin)),
+            ends_sale: false,
+            may_revoke,
+        };
+        if let Some(done) = self.find_earlier_result(caller, car, change).await? {
+            return Ok(done);
+        }
+
+        if !(may_revoke && car.case.state == State::Certified) {
+            state_chart::next_state(car.case.state, car.case.history(), Event::Withdraw)?;
+        }
+        if car.trade.keeps_former_buyer() {
+            return Err(Error::invalid_field(
+                "case_id",
+                FieldFault::unmet_condition(
+                    "names a car whose contract has another buyer now: first move it to its buyer's contract",
+                ),
+            ));
+        }
+        if self
+            .trade
+            .case_store
+            .find_open_case(&caller.tenant, vin)
+            .await?
+            .is_some()
+        {
+            return Err(Error::CaseOpen { vin });
+        }
+        let vehicles = self.trade.read_vehicles(&caller.tenant, &[vin]).await?;
+        if vehicles
+            .get(&vin)
+            .is_none_or(|vehicle| vehicle.is_held_by_other_than(&car.case.exporter.code))
+        {
+            return Err(Error::VehicleNotRegistered { vin });
+        }
+
+        let follow_up = self.trade.new_follow_up(caller, FollowUpKind::SettlePapers);
+        match self.change(caller, car, change, &follow_up).await? {
+            ChangedSale::Reopened(new_id) => Ok(new_id),
+            ChangedSale::Closed | ChangedSale::ContinuesElsewhere => Ok(id),
+        }
+    }
+
+    /// Returns one result per car, with the id of its new case if it gets one.
+    async fn change_each(
+        &self,
+        caller: &Caller,
+        requests: Vec<(Uuid, SaleRequest<'_>)>,
+        may_revoke: bool,
+    ) -> Result<Vec<CarResult>, Error> {
+        let ids: Vec<Uuid> = requests.iter().map(|(id, _)| *id).collect();
         let cars = self.trade.read_requested_cars(caller, &ids).await?;
+        let follow_up = self.trade.new_follow_up(caller, FollowUpKind::SettlePapers);
 
         let mut results = Vec::with_capacity(ids.len());
-        for id in ids {
-            let outcome = match cars.get(id) {
-                Ok(car) => self.erase_buyer(caller, car).await,
-                Err(error) => Err(error),
+        for (id, request) in requests {
+            let changing = async {
+                let car = cars.get_as_exporter(id)?;
+                self.change(
+                    caller,
+                    car,
+                    plan_change(car, request, may_revoke)?,
+                    &follow_up,
+                )
+                .await
             };
-            results.push(cars.build_result(id, outcome));
+
+            let mut result = cars.build_result(id, Ok(()));
+            match changing.await {
+                Ok(ChangedSale::Closed) => {}
+                Ok(ChangedSale::Reopened(new_id)) => result.case_id = Some(new_id),
+                Ok(ChangedSale::ContinuesElsewhere) => result
+                    .warnings
+                    .push(SaleWarning::new("SALE_CONTINUES", |language| {
+                        text!(language, "licence-sale-continues")
+                    })),
+                Err(error) => result.outcome = Err(error),
+            }
+            results.push(result);
+        }
+
+        // All cars at once, so that an invoice gets one revision. The sales have changed whatever happens here.
+        if !self.try_follow_up(&follow_up).await {
+            for result in results.iter_mut().filter(|result| result.outcome.is_ok()) {
+                result
+                    .warnings
+                    .push(SaleWarning::new("PAPERS_PENDING", |language| {
+                        text!(language, "licence-papers-pending")
+                    }));
+            }
         }
         Ok(results)
     }
 
-    async fn erase_buyer(&self, caller: &Caller, car: &Car) -> Result<(), Error> {
-        let tenant = &caller.tenant;
-        self.buyer_links
-            .end_links_of_car(tenant, car.case.id)
-            .await?;
-        self.trade.erase_buyer(tenant, car).await?;
-        self.papers.erase_buyer(tenant, &car.case).await
+    /// Changes the sale of one car, whole or not at all. A repeated request gets the result of the first.
+    async fn change(
+        &self,
+        caller: &Caller,
+        car: &Car,
+        change: SaleChange<'_>,
+        follow_up: &FollowUp,
+    ) -> Result<ChangedSale, Error> {
+        if let Some(done) = self.find_earlier_result(caller, car, change).await? {
+            return Ok(ChangedSale::Reopened(done));
+        }
+
+        let write = SaleWrite {
+            change,
+            car,
+            follow_up,
+            awaits_inspection: self.will_await_inspection(caller, car, change).await?,
+            sales: self
+                .trade
+                .case_store
+                .read_sales_of_car(&caller.tenant, &car.case)
+                .await?,
+            context: self.trade.callers.change_context(caller),
+            action: self
+                .officers
+                .build_officer_action(caller, change.reason(&car.case)),
+        };
+        let changed = Box::pin(self.store.change_sale(&write)).await;
+        self.trade.wake_worker.notify_one();
+
+        if changed.is_err()
+            && let Some(done) = self.find_earlier_result(caller, car, change).await?
+        {
+            return Ok(ChangedSale::Reopened(done));
+        }
+        changed
     }
+
+    /// The open case that the change would give the car, if the car has it already.
+    async fn find_earlier_result(
+        &self,
+        caller: &Caller,
+        car: &Car,
+        change: SaleChange<'_>,
+    ) -> Result<Option<Uuid>, Error> {
+        let Some(replacement) = change.replacement else {
+            return Ok(None);
+        };
+        let (tenant, case) = (&caller.tenant, &car.case);
+        let Some(id) = self
+            .trade
+            .case_store
+            .find_open_case(tenant, replacement.vin_after(case))
+            .await?
+        else {
+            return Ok(None);
+        };
+        let open = self.trade.read_car(tenant, id).await?;
+
+        let is_own = open.case.exporter.code == case.exporter.code;
+        let is_done = match replacement {
+            Replacement::Sale { contract, .. } => {
+                open.trade.terms.contract == Some(contract.id)
+                    && !(id == case.id && change.may_revoke && case.licence.is_some())
+            }
+            Replacement::Renewal => is_own && id != case.id,
+            Replacement::Vin(_) => {
+                id == case.id
+                    || is_own
+                        && case.state.is_closed()
+                        && open.case.former_vins.last() == Some(&case.vin)
+            }
+            Replacement::Company(_) => false,
+        };
+        Ok(is_done.then_some(id))
+    }
+
+    /// True if the car's next case waits for the body that was asked to inspect it.
+    async fn will_await_inspection(
+        &self,
+        caller: &Caller,
+        car: &Car,
+        change: SaleChange<'_>,
+    ) -> Result<bool, Error> {
+        let replacement = change
+            .replacement
+            .filter(|replacement| !matches!(replacement, Replacement::Renewal));
+        let (Some(replacement), Some(request)) = (replacement, &car.trade.terms.inspection) else {
+            return Ok(false);
+        };
+
+        let vin = replacement.vin_after(&car.case);
+        let inspections = self.trade.read_inspections(&caller.tenant, &[vin]).await?;
+        Ok(request.is_open(
+            inspections
+                .get(&vin)
+                .map(|inspection| inspection.id.as_str()),
+        ))
+    }
+}
+
+/// Checks a request against its car, and says what follows from it.
+fn plan_change<'a>(
+    car: &'a Car,
+    request: SaleRequest<'a>,
+    may_revoke: bool,
+) -> Result<SaleChange<'a>, Error> {
+    let state = car.case.state;
+    let (replacement, ends_sale) = match request {
+        SaleRequest::Cancel => (None, true),
+        // A withdrawn car continues its sale if it is added to its contract again. A revoked one has no sale left.
+        SaleRequest::Withdraw => (None, may_revoke && car.case.is_certified()),
+        SaleRequest::MoveTo(contract, price) => {
+            ensure_price_fits_currency(price, contract)?;
+            let is_same_sale =
+                car.trade.terms.contract == Some(contract.id) && !car.trade.keeps_former_buyer();
+            (Some(Replacement::Sale { contract, price }), !is_same_sale)
+        }
+        SaleRequest::Renew => {
+            let gives_up_licence =
+                may_revoke && matches!(state, State::Certified | State::Invalidated);
+            if state != State::Expired && !gives_up_licence {
+                return Err(Error::NotExpired {
+                    state: state.as_str(),
+                });
+            }
+            // If the contract has another buyer by now, this is another sale, which must not get the papers of the first.
+            match &car.trade.contract {
+                Some(contract) if car.trade.keeps_former_buyer() => (
+                    Some(Replacement::Sale {
+                        contract,
+                        price: None,
+                    }),
+                    true,
+                ),
+                _ => (Some(Replacement::Renewal), false),
+            }
+        }
+    };
+    Ok(SaleChange {
+        replacement,
+        ends_sale,
+        may_revoke,
+    })
 }

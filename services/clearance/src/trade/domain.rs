@@ -1,6 +1,7 @@
 //! What an exporter enters once: its company, its contracts, and the terms of each car. A case receives these values when it is
 //! opened and whenever it is submitted.
 
+pub mod buyer;
 pub mod entered;
 pub mod kept_terms;
 pub mod number_series;
@@ -8,6 +9,7 @@ mod price;
 pub mod replacement;
 pub mod scan;
 pub mod tasks;
+pub mod warning;
 
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
@@ -16,8 +18,9 @@ use tongguan_facts::Fact;
 use tongguan_vocabulary::{Country, PartialDate, latin_and_chinese_names_of_make};
 use uuid::Uuid;
 
+pub use self::buyer::Buyer;
 use self::entered::EnteredValues;
-use self::kept_terms::{KeptTerms, may_be_same_buyer};
+use self::kept_terms::KeptTerms;
 use self::number_series::NumberSeries;
 pub use self::price::{Price, PriceError};
 use crate::cases::domain::case::{
@@ -144,24 +147,6 @@ impl Company {
     }
 }
 
-/// The buyer under a contract.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Buyer {
-    /// Name.
-    pub name: String,
-    /// Address.
-    pub address: String,
-    /// Country of the buyer (贸易国); `None` means the destination.
-    pub country: Option<Country>,
-    /// A value of the fact `importer.kind`; empty if not stated.
-    pub kind: String,
-    /// A value of the fact `importer.purpose`; empty if not stated.
-    pub purpose: String,
-    /// Tax number in the buyer's country; `None` if the client knows no such field.
-    #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub tax_number: Option<String>,
-}
-
 /// A sales contract. Texts that are not stated are empty.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 pub struct Contract {
@@ -222,12 +207,6 @@ impl Contract {
             self.facts.entry(name.clone()).or_insert(Value::Null);
         }
 
-        if self.buyer.tax_number.is_none()
-            && may_be_same_buyer(&self.buyer.name, &stored.buyer.name)
-        {
-            self.buyer.tax_number.clone_from(&stored.buyer.tax_number);
-        }
-
         Self {
             id: stored.id,
             exporter: stored.exporter.clone(),
@@ -255,6 +234,15 @@ impl Contract {
             "road" => "land".to_owned(),
             mode => mode.to_owned(),
         };
+    }
+
+    /// Copies a price under this contract into a case.
+    pub fn fill_price(&self, case: &mut Case, price: Price) {
+        case.declared
+            .insert(Fact::Price.name().to_owned(), price.to_number().into());
+        if self.currency == "USD" {
+            case.trip.value_usd = price.hundredths / 100;
+        }
     }
 
     fn buyer_and_price_term_facts(&self) -> DeclaredFacts {
@@ -323,6 +311,11 @@ pub struct CarTerms {
 }
 
 impl CarTerms {
+    /// The opaque version of the price.
+    pub fn price_etag(&self) -> String {
+        format!("p{:x}", self.price.map_or(0, |price| price.hundredths))
+    }
+
     /// The text by which a search finds the car.
     pub fn search_text_with_name(&self) -> String {
         format!("{} {}", self.search_text, normalise_text(&self.name))
@@ -358,6 +351,12 @@ pub struct TradeData {
     pub kept: Option<KeptTerms>,
 }
 
+/// A case with its company, contract and terms of sale.
+pub(crate) struct Car {
+    pub(crate) case: Case,
+    pub(crate) trade: TradeData,
+}
+
 impl TradeData {
     /// Copies the values of the company, the contract and the car into a case. The car's facts take precedence over the
     /// contract's.
@@ -372,11 +371,7 @@ impl TradeData {
             merge_facts(&mut case.declared, &contract.facts);
 
             if let Some(price) = self.terms.price {
-                case.declared
-                    .insert(Fact::Price.name().to_owned(), price.to_number().into());
-                if contract.currency == "USD" {
-                    case.trip.value_usd = price.hundredths / 100;
-                }
+                contract.fill_price(case, price);
             }
         }
 

@@ -2,13 +2,11 @@
 
 pub(crate) mod application;
 pub(crate) mod cars;
-mod company_code;
 pub(crate) mod contracts;
-mod edits;
+pub(crate) mod edits;
 mod filing;
 pub(crate) mod inspections;
 pub(crate) mod lists;
-pub(crate) mod replacements;
 mod report_corrections;
 pub(crate) mod reports;
 pub(crate) mod scans;
@@ -19,12 +17,11 @@ use std::sync::Arc;
 
 use tokio::sync::Notify;
 use tongguan_access::Caller;
-use tongguan_papers::Text;
 use tongguan_rpc::PageToken;
 use tongguan_vocabulary::{Clock, Ids, Tenant, Vin};
 use uuid::Uuid;
 
-use crate::cases::domain::Case;
+use super::domain::warning::SaleWarning;
 use crate::cases::service::Cases;
 use crate::cases::service::callers::Callers;
 use crate::cases::service::document_files::DocumentFiles;
@@ -36,6 +33,7 @@ use crate::certificates::store::CertificateStore;
 use crate::error::Error;
 use crate::licences::service::Licences;
 use crate::peers::PeerClients;
+pub(crate) use crate::trade::domain::Car;
 use crate::trade::domain::TradeData;
 use crate::trade::store::TradeStore;
 
@@ -48,8 +46,7 @@ pub(crate) struct CarResult {
     pub(crate) case_id: Option<Uuid>,
     pub(crate) vin: Option<Vin>,
     pub(crate) outcome: Result<(), Error>,
-    /// The terms that differ from the licence.
-    pub(crate) warnings: Vec<Text>,
+    pub(crate) warnings: Vec<SaleWarning>,
 }
 
 /// The requested page of a list.
@@ -68,12 +65,6 @@ impl PageRequest {
         let key = tokens.decode(&self.token)?;
         Ok(key.and_then(|key| Uuid::try_parse(&key).ok()))
     }
-}
-
-/// A case with its company, contract and terms of sale.
-pub(crate) struct Car {
-    pub(crate) case: Case,
-    pub(crate) trade: TradeData,
 }
 
 /// The cars of a request that the caller may see.
@@ -130,7 +121,7 @@ pub(crate) struct Trade {
 
 impl Trade {
     /// True if no authority works for this tenant, so that its exporter reports licence and exit.
-    fn reports_own_steps(&self, tenant: &Tenant) -> bool {
+    pub(crate) fn reports_own_steps(&self, tenant: &Tenant) -> bool {
         !self.callers.authorities().has_authority_for(tenant)
     }
 

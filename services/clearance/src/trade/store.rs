@@ -1,12 +1,14 @@
 //! SQL of companies, contracts and the terms of cars.
 
 pub(crate) mod cars;
-mod contracts;
+pub(crate) mod contracts;
 mod entered;
-mod kept_terms;
+pub(crate) mod follow_ups;
+pub(crate) mod kept_terms;
 pub(crate) mod lists;
 pub(crate) mod number_series;
 pub(crate) mod search;
+pub(crate) mod term_changes;
 
 use tongguan_storage::{Database, StorageFormat};
 

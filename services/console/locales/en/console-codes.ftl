@@ -459,3 +459,5 @@ console-case-event-sale-cancelled = Sale cancelled
 console-inspection-verdict-damage-found = Damage found; conformity with the export standard is not established
 console-inspection-basis = The result follows the limits of GB 7258 and other general standards. Conformity with WM/T 8 or 9 is the inspection body's own statement.
 console-inspection-basis-label = Basis
+console-case-event-licence-amended = Licence amended
+console-case-event-price-changed = Price changed

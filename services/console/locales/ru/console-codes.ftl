@@ -459,3 +459,5 @@ console-case-event-sale-cancelled = Продажа отменена
 console-inspection-verdict-damage-found = Найдены повреждения; соответствие экспортному стандарту не установлено
 console-inspection-basis = Результат получен по нормам GB 7258 и других общих стандартов. О соответствии WM/T 8 или 9 заявляет сама инспекционная организация.
 console-inspection-basis-label = Основание
+console-case-event-licence-amended = Лицензия изменена
+console-case-event-price-changed = Цена изменена

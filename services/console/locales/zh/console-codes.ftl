@@ -459,3 +459,5 @@ console-case-event-sale-cancelled = 销售已取消
 console-inspection-verdict-damage-found = 发现损伤，未能确认符合出口标准
 console-inspection-basis = 结果按 GB 7258 等通用标准的限值得出。是否符合 WM/T 8 或 WM/T 9，以检测机构自行作出的声明为准。
 console-inspection-basis-label = 判定依据
+console-case-event-licence-amended = 许可证变更
+console-case-event-price-changed = 修改价格

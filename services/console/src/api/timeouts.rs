@@ -5,7 +5,7 @@
 /// Deadline of a slow call, as the header `grpc-timeout` takes it.
 pub(super) const SLOW_ROUTE_TIMEOUT: &str = "50S";
 
-const SLOW_PATH_STARTS: [&str; 15] = [
+const SLOW_PATH_STARTS: [&str; 16] = [
     "/v1/accounts:correctCompanyCode",
     "/v1/buyerLinks:download",
     "/v1/cars",
@@ -14,6 +14,7 @@ const SLOW_PATH_STARTS: [&str; 15] = [
     "/v1/contracts/",
     "/v1/documentFiles/",
     "/v1/evidence",
+    "/v1/issuedPapers",
     "/v1/licenceBatches",
     "/v1/lists:check",
     "/v1/paperPrints",

@@ -19,6 +19,7 @@ mod moves;
 mod outcome;
 mod paper_reports;
 mod printout;
+mod revocation;
 mod scan_names;
 mod scans;
 mod selection;

@@ -1,5 +1,6 @@
 //! Pages for the second half of an export: papers, licence, certificates, exit and deregistration, and the buyer's link.
 
+mod amendment;
 mod archive;
 mod batches;
 mod buyer_files;
@@ -28,6 +29,7 @@ pub(super) use buyer_view::show_buyer_view;
 pub(super) use certificates::name_certificate_file;
 pub(crate) use desk::is_review_waiting;
 pub(super) use exits::read_declaration_number;
+pub(super) use issued_papers::url_to_revise;
 pub(super) use paper_values::build_control as build_paper_control;
 pub(super) use papers::MAX_CARS_ON_PAPER;
 pub(super) use selection::{
@@ -69,6 +71,8 @@ pub(super) fn add_routes(routes: Routes) -> Routes {
         .post(batches::remove_from_batch)
         .get(corrections::licence::show_form)
         .post(corrections::licence::correct)
+        .get(amendment::show_form)
+        .post(amendment::save)
         .get(corrections::exit::show_form)
         .post(corrections::exit::correct)
         .get(corrections::deregistration::show_form)

@@ -33,7 +33,7 @@ impl BuyerLinks {
         let kinds = link.downloads.kinds();
         let issues = self
             .papers
-            .find_papers_of_buyer(&link.tenant_id, case, &link.buyer, kinds)
+            .find_papers_of_buyer(&link.tenant_id, case, link.buyer_id(), kinds)
             .await?;
 
         let files = kinds.iter().map(|kind| {
@@ -74,7 +74,7 @@ impl BuyerLinks {
         };
         let mut issues = self
             .papers
-            .find_papers_of_buyer(tenant, &case, &link.buyer, &[kind])
+            .find_papers_of_buyer(tenant, &case, link.buyer_id(), &[kind])
             .await?;
         let issue = issues.pop().ok_or(NOT_FOUND)?;
         self.papers

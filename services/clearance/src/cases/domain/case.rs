@@ -229,7 +229,7 @@ pub struct Case {
     /// True if the exit was entered only after the certificate had expired.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub is_exit_reported_afterwards: bool,
-    /// True if the exporter cancelled the sale after its licence. The case is then INVALIDATED or EXPIRED.
+    /// True if the exporter cancelled the sale, or moved the car to another. The case is then closed.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub is_sale_cancelled: bool,
     /// Last day for the deregistration.

@@ -330,6 +330,11 @@ impl State {
         !self.is_terminal()
     }
 
+    /// Returns true if the case has ended without an export.
+    pub fn is_closed(self) -> bool {
+        matches!(self, Self::Withdrawn | Self::Invalidated | Self::Expired)
+    }
+
     /// Returns true if a decision to let the vehicle leave is in force, so that late changes of evidence matter.
     pub fn is_cleared_for_export(self) -> bool {
         matches!(

@@ -398,23 +398,7 @@ pub(crate) async fn lock_cases(
     ids: &[Uuid],
     with_documents: &[Uuid],
 ) -> Result<Vec<TrackedCase>> {
-    let keys_of = |chunk: &[Uuid]| key_columns(chunk.iter().map(|id| (tenant, *id)));
-    if let On::Postgres(_) = tx {
-        for chunk in chunks_for_bulk_insert(tx, ids) {
-            let _locked: Vec<Uuid> = build_query!(
-                &mut *tx,
-                "select id from cases where (tenant_id, id) in (",
-                |query| {
-                    query.push_rows(keys_of(chunk));
-                    query.push(") order by id for update");
-                },
-                |connection| query
-                    .build_query_scalar()
-                    .fetch_all(&mut **connection)
-                    .await
-            )?;
-        }
-    }
+    lock_case_rows(tx, tenant, ids).await?;
 
     let (ids_with_documents, other_ids): (Vec<Uuid>, Vec<Uuid>) = ids
         .iter()
@@ -451,4 +435,26 @@ async fn read_locked_cases(
         cases.extend(rows.into_iter().map(CaseRow::into_tracked));
     }
     Ok(cases)
+}
+
+/// Locks the rows of cases in id order. On SQLite the transaction is the lock.
+pub(super) async fn lock_case_rows(tx: &mut Tx, tenant: &Tenant, ids: &[Uuid]) -> Result<()> {
+    let keys_of = |chunk: &[Uuid]| key_columns(chunk.iter().map(|id| (tenant, *id)));
+    if let On::Postgres(_) = tx {
+        for chunk in chunks_for_bulk_insert(tx, ids) {
+            let _locked: Vec<Uuid> = build_query!(
+                &mut *tx,
+                "select id from cases where (tenant_id, id) in (",
+                |query| {
+                    query.push_rows(keys_of(chunk));
+                    query.push(") order by id for update");
+                },
+                |connection| query
+                    .build_query_scalar()
+                    .fetch_all(&mut **connection)
+                    .await
+            )?;
+        }
+    }
+    Ok(())
 }

@@ -20,6 +20,7 @@ use super::case_write::CaseWrite;
 use super::claim::CaseClaim;
 use super::mandates::note_changed_mandates;
 use super::origins::origin_columns;
+use super::sales::SaleIds;
 use super::trace::trace_changes;
 use super::watched_cars::sync_nearly_new_cars;
 use super::work::ClaimAction;
@@ -86,17 +87,18 @@ pub(crate) async fn write_cases(
 }
 
 /// Stores new cases with their audit lines. Removes from `writes` those that were not stored: a VIN has one open case per tenant
-/// (I1).
+/// (I1). `sales` must have every case.
 pub(crate) async fn insert_cases(
     tx: &mut Tx,
     format: StorageFormat,
     context: &ChangeContext,
     writes: &mut Vec<CaseWrite<'_>>,
+    sales: &SaleIds,
 ) -> Result<()> {
     const WORK: &str = "insert into case_work (tenant_id, case_id, due_at, epoch, asked, looked) ";
 
     advance_versions(context, writes);
-    let stored = insert_case_rows(tx, format, writes).await?;
+    let stored = insert_case_rows(tx, format, writes, sales).await?;
     writes.retain(|write| stored.contains(&write.tracked.case.id));
 
     for chunk in chunks_for_bulk_insert(tx, writes) {
@@ -210,10 +212,11 @@ async fn insert_case_rows(
     tx: &mut Tx,
     format: StorageFormat,
     writes: &mut [CaseWrite<'_>],
+    sales: &SaleIds,
 ) -> Result<BTreeSet<Uuid>> {
     const INSERT: &str = "
         insert into cases (tenant_id, id, vin, destination, exporter, state, open_case, version, body, created_at,
-               updated_at, month, category, powertrain, value_usd, packed) ";
+               updated_at, month, category, powertrain, value_usd, packed, sale_id) ";
 
     let mut bodies = writes
         .iter_mut()
@@ -251,6 +254,7 @@ async fn insert_case_rows(
                     empty_text(),
                     Column::int(cases().map(|case| case.trip.value_usd as i64)),
                     Column::MaybeBytes(packed),
+                    Column::Uuid(cases().map(|case| sales[&case.id]).collect()),
                 ]);
                 query.push_rows(columns);
                 query.push(" on conflict do nothing returning id");

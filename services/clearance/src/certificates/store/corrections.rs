@@ -7,7 +7,6 @@ use tongguan_vocabulary::{FieldFault, Tenant};
 use uuid::Uuid;
 
 use super::{CaseAndCertificateChange, CertificateChange, CertificateStore, IssuedCertificate};
-use crate::cases::domain::State;
 use crate::cases::domain::peer_events::AffectedCases;
 use crate::cases::store::case::{lock_case, lock_cases};
 use crate::cases::store::write::write_case;
@@ -125,11 +124,14 @@ impl CertificateStore {
             }
 
             let ids: Vec<Uuid> = batch.lines.iter().map(|line| line.case).collect();
+            let mut dropped = Vec::new();
             for mut tracked in lock_cases(tx, tenant, &ids, &[]).await? {
                 let case = &mut tracked.case;
-                if case.batch != Some(id)
-                    || matches!(case.state, State::Invalidated | State::Expired)
-                {
+                if case.state.is_closed() {
+                    dropped.push(case.id);
+                    continue;
+                }
+                if case.batch != Some(id) {
                     continue;
                 }
 
@@ -152,6 +154,8 @@ impl CertificateStore {
 
             batch.state = BatchState::Submitted;
             batch.licence = None;
+            // With the line of a closed case, no licence could be entered again.
+            batch.remove_lines(&dropped);
             batches::save_batch(tx, self.format, context, &mut batch).await?;
             Ok(batch)
         })

@@ -8,11 +8,13 @@ use uuid::Uuid;
 use super::requests::RecordLicenceRequest;
 use super::{Licences, ensure_state, find_unready_cases};
 use crate::cases::domain::authorities::Authorities;
-use crate::cases::domain::case::Licence;
-use crate::cases::domain::{Case, DecisionOutcome, Event, checks};
+use crate::cases::domain::{Case, DecisionOutcome, State};
 use crate::cases::store::AuditEvent;
 use crate::error::Error;
-use crate::licences::domain::{Batch, BatchState, LicenceScheduleLine, RecordedLicence};
+use crate::licences::domain::amendment::check_licence_covers_trip;
+use crate::licences::domain::{
+    Batch, BatchState, LicenceScheduleLine, RecordedLicence, build_schedule_line,
+};
 use crate::licences::store::BatchChange;
 
 impl Licences {
@@ -101,15 +103,7 @@ impl Licences {
             }
 
             for case in cases.iter_mut().filter(|case| case.batch == Some(id)) {
-                case.apply_event(Event::LicenceRecorded)?;
-                // The application cannot have been later than the licence.
-                case.applied_on = case.applied_on.min(Some(licence.issued));
-                case.licence = Some(Licence {
-                    number: licence.number.clone(),
-                    valid_until: licence.valid_until,
-                    simulated: licence.simulated,
-                    office: context.office.clone(),
-                });
+                licence.grant_to(case, context.office.clone())?;
             }
 
             batch.state = BatchState::Licensed;
@@ -129,6 +123,33 @@ impl Licences {
             .await?;
         self.wake_worker.notify_one();
         Ok(batch)
+    }
+
+    /// The reasons why a case cannot join a batch that has its licence, apart from those that the batch itself finds.
+    pub(crate) async fn find_obstacles_to_joining(
+        &self,
+        tenant: &Tenant,
+        batch: &Batch,
+        case: &Case,
+    ) -> Result<Vec<FieldFault>, Error> {
+        let today = self.clock.today_in_china();
+        let joined = [Case {
+            batch: Some(batch.id),
+            ..case.clone()
+        }];
+        let mut problems = find_pending_refusals(batch, &joined, &self.callers.authorities());
+
+        if case.state == State::Ready {
+            problems.extend(
+                self.find_submission_problems(tenant, &[case.id], today)
+                    .await?,
+            );
+            problems.extend(
+                self.find_newly_banned_cars(tenant, build_schedule_line(case).as_slice(), today)
+                    .await?,
+            );
+        }
+        Ok(problems)
     }
 
     /// Reads the licence schedule of a batch. Returns no lines if the batch is licensed or cancelled.
@@ -217,13 +238,4 @@ fn find_pending_refusals(
             )
         })
         .collect()
-}
-
-/// Returns the problem if the licence ends too early for the planned trip of a case.
-fn check_licence_covers_trip(case: &Case, licence: &RecordedLicence) -> Option<FieldFault> {
-    let contradiction = checks::check_licence_covers_departure(&case.trip, licence.valid_until)?;
-    Some(FieldFault::licence_ends_before_departure(format!(
-        "case {}: {}; give its contract a departure that fits, or cancel the batch and apply later",
-        case.id, contradiction.en
-    )))
 }

@@ -3,11 +3,9 @@
 use tongguan_access::Caller;
 use uuid::Uuid;
 
-use super::{Licences, ensure_own_batch, ensure_state};
-use crate::cases::domain::Case;
-use crate::cases::store::AuditEvent;
+use super::{Licences, ensure_own_batch};
 use crate::error::Error;
-use crate::licences::domain::{Batch, BatchState};
+use crate::licences::domain::Batch;
 
 impl Licences {
     /// Like [`Licences::remove_from_batch`], for the batch's exporter alone.
@@ -22,7 +20,7 @@ impl Licences {
         self.remove_from_batch(caller, id, case_ids).await
     }
 
-    /// Takes cases out of a batch. The other cars of a submitted batch must be applied for again.
+    /// Takes cases out of a batch.
     #[tracing::instrument(skip_all)]
     pub(crate) async fn remove_from_batch(
         &self,
@@ -30,35 +28,8 @@ impl Licences {
         id: Uuid,
         case_ids: Vec<Uuid>,
     ) -> Result<Batch, Error> {
-        let context = self.callers.change_context(caller);
-        let idempotency =
-            self.callers
-                .idempotent_request(caller, "RemoveFromLicenceBatch", "", &());
-
-        let has_any = |batch: &Batch| batch.lines.iter().any(|line| case_ids.contains(&line.case));
-        let reopen = |batch: &mut Batch, cases: &mut [Case]| {
-            if batch.state != BatchState::Submitted || !has_any(batch) {
-                return Ok(None);
-            }
-
-            batch.reopen(cases);
-            Ok(Some(AuditEvent::new("BATCH_REOPENED")))
-        };
-        let remove = |batch: &mut Batch, cases: &mut [Case]| {
-            if !has_any(batch) {
-                return Ok(None);
-            }
-            ensure_state(batch, BatchState::Open, "RemoveFromLicenceBatch")?;
-
-            batch.remove_lines(&case_ids);
-            for case in cases.iter_mut().filter(|case| case_ids.contains(&case.id)) {
-                case.batch.take_if(|batch| *batch == id);
-            }
-            Ok(Some(AuditEvent::new("UNBATCHED")))
-        };
-
         self.store
-            .change_batch_in_steps(&idempotency, &context, id, &[], &[&reopen, &remove])
+            .remove_cases(&self.callers.change_context(caller), id, &case_ids)
             .await
     }
 }

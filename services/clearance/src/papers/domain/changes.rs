@@ -38,7 +38,17 @@ impl IssueHistory {
 
     /// The changes that call for a revision of a live paper. A refused car stays on it until its sale is cancelled.
     pub fn find_reasons_to_revise(&self, draft: &Draft, paper: &IssuedPaper) -> Vec<Change> {
-        self.compare(draft, &paper.latest, |id| self.cars.has_ended(id))
+        let mut changes = self.compare(draft, &paper.latest, |id| self.cars.has_ended(id));
+
+        // A company's new address or bank account does not make the papers of finished sales wrong.
+        if paper.cars.iter().all(|id| self.cars.has_left(*id))
+            && changes
+                .iter()
+                .all(|change| change.printed.name.starts_with("exporter."))
+        {
+            changes.clear();
+        }
+        changes
     }
 
     /// Besides its values, an issued paper changes when a car is gone, and a packing list when its cars get another invoice.

@@ -8,7 +8,7 @@ use tongguan_papers::{IssueMark, Kind};
 use uuid::Uuid;
 
 use super::PrintedPaper;
-use super::sold_cars::SoldCars;
+use crate::cases::domain::sale::SoldCars;
 
 impl PrintedPaper {
     /// The number and revision of an issued paper. An invoice from before the series has its typed number, or else its print
@@ -198,6 +198,11 @@ impl IssueHistory {
             .copied()
             .filter(|id| !self.cars.has_ended(*id))
             .collect()
+    }
+
+    /// True if a paper still has a car whose sale has ended.
+    pub fn has_ended_sale(&self, paper: &IssuedPaper) -> bool {
+        paper.cars.iter().any(|id| self.cars.has_ended(*id))
     }
 
     /// The papers that become void with this one: itself, and the packing lists of an invoice.

@@ -355,8 +355,8 @@ mod tests {
     use tongguan_papers::{Car, Consignment, TemplateLibrary};
 
     use super::*;
+    use crate::cases::domain::sale::SoldCars;
     use crate::papers::domain::history::{PaperMarks, StoredPrint};
-    use crate::papers::domain::sold_cars::SoldCars;
 
     const VIN: &str = "LSVTGE018N0001030";
 

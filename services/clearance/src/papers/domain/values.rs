@@ -46,10 +46,11 @@ pub fn collect_paper_values(case: &Case, trade: &TradeData, gathered: &GatheredE
         car.licensed_values = Some(licensed);
     }
     car.changes_after_licence = trade
-        .find_changes_after_licence()
-        .iter()
-        .map(|change| (change.name, change.describe(case.vin)))
+        .find_changes_after_licence(case.vin)
+        .into_iter()
+        .map(|(name, warning)| (name, warning.text))
         .collect();
+    car.is_revoked = case.state == State::Invalidated;
     car.is_sale_cancelled = case.is_sale_cancelled || case.state == State::Withdrawn;
     car
 }

@@ -1,7 +1,5 @@
 //! Gives the buyer of a car its name, its shipment and its papers as they were issued.
 
-use std::collections::BTreeSet;
-
 use tongguan_access::Caller;
 use tongguan_papers::{Format, Kind, SecondLanguage};
 use tongguan_vocabulary::Tenant;
@@ -14,7 +12,7 @@ use crate::error::Error;
 use crate::papers::domain::history::IssuedPaper;
 use crate::papers::domain::values::collect_paper_values;
 use crate::trade::domain::TradeData;
-use crate::trade::domain::kept_terms::{BUYER_NAME, may_be_same_buyer};
+use crate::trade::domain::buyer::BuyerId;
 
 /// A car as its papers describe it. A text that is not known is empty.
 pub(crate) struct CarDescription {
@@ -106,24 +104,28 @@ impl Papers {
         })
     }
 
-    /// The newest live paper of each of these kinds that was issued to this buyer for the sale of this case.
+    /// The newest live paper of each of these kinds that was issued to this buyer for the sale of this case. One that still has the
+    /// car of an ended sale is withheld until it is revised.
     pub(crate) async fn find_papers_of_buyer(
         &self,
         tenant: &Tenant,
         case: &Case,
-        buyer: &str,
+        buyer: Option<BuyerId>,
         kinds: &[Kind],
     ) -> Result<Vec<IssuedPaper>, Error> {
-        if kinds.is_empty() || buyer.is_empty() {
+        let Some(buyer) = buyer.filter(|_| !kinds.is_empty()) else {
             return Ok(Vec::new());
-        }
+        };
         let history = self
-            .read_prints_of_cars(tenant, &[case], BTreeSet::new(), None)
+            .read_issue_history(tenant, std::slice::from_ref(case))
             .await?;
 
         let is_for_buyer = |paper: &&IssuedPaper| {
+            // An earlier version recorded no buyer for a template that prints none.
+            let buyers = paper.latest.buyers();
             !paper.marks.is_erased
-                && may_be_same_buyer(&paper.latest.shared_value(BUYER_NAME), buyer)
+                && !paper.cars.iter().any(|id| history.cars.is_over(*id))
+                && (buyers.is_empty() || buyers.contains(&buyer))
         };
         Ok(kinds
             .iter()

@@ -105,9 +105,14 @@ impl Papers {
             .await?;
         self.ensure_may_prepare_all(&chosen)?;
 
-        let papers = opened.history.papers_voided_with(paper);
         self.store
-            .void_papers(&caller.tenant, &papers, reason, self.clock.now())
+            .void_paper(
+                &caller.tenant,
+                &opened.history.cars,
+                paper,
+                Some(reason),
+                self.clock.now(),
+            )
             .await?;
         self.read_issued_paper(caller, &paper.latest).await
     }
@@ -149,7 +154,7 @@ impl Papers {
     ) -> Result<PaperFile, Error> {
         let opened = self.open_print(caller, &request.print_number).await?;
         let (chosen, print, paper) = (&opened.chosen, &opened.stored.print, opened.paper()?);
-        if !self.may_read_copy(chosen, paper).await? {
+        if print.is_erased || !self.may_read_copy(chosen, paper).await? {
             return Err(Error::TradeRecordNotFound { kind: "copy" });
         }
         let reader = self
@@ -161,7 +166,12 @@ impl Papers {
         let language = request
             .language
             .unwrap_or_else(|| language_of_destination(chosen));
-        self.write_file(copy, request.format, language).await
+        let mut file = self.write_file(copy, request.format, language).await?;
+
+        if !paper.is_live() {
+            file.name = file.name.replace('.', "-VOID.");
+        }
+        Ok(file)
     }
 
     /// Reads a print with its cars. Returns "not found" unless the caller may see all of them.

@@ -82,53 +82,60 @@ impl Papers {
             }
             Err(obstacle) => return Ok(Err(obstacle)),
         }
-        self.store_issue(chosen, draft.clone(), history, intent)
-            .await
+        let issue = self
+            .prepare_issue(chosen, draft.clone(), history, intent)
+            .await?;
+        self.store.issue_print(&issue).await
     }
 
-    /// Revises a paper without the cars whose sale has ended, or voids it if none remains. A paper that the caller may not change,
-    /// or whose revision lacks a value, stays as it is, and is listed as outdated.
+    /// Revises a paper without the cars whose sale has ended, or voids it if none remains. Its other values stay as they were issued.
+    /// A paper that the caller may not change, or whose revision lacks a value, stays due for revision.
+    ///
+    /// Returns false if another call has changed the paper or its sales since `history` was read.
     pub(super) async fn remove_ended_sales(
         &self,
         caller: &Caller,
         history: &IssueHistory,
         paper: &IssuedPaper,
-    ) -> Result<(), Error> {
-        let remaining = history.remaining_cars(paper);
-        if remaining.len() == paper.cars.len() || !self.may_see_print(caller, &paper.latest).await?
-        {
-            return Ok(());
+    ) -> Result<bool, Error> {
+        if !history.has_ended_sale(paper) || !self.may_see_print(caller, &paper.latest).await? {
+            return Ok(true);
         }
+        let remaining = history.remaining_cars(paper);
         if remaining.is_empty() {
             return Ok(self
                 .store
-                .void_papers(
-                    &caller.tenant,
-                    &history.papers_voided_with(paper),
-                    "",
-                    self.clock.now(),
-                )
+                .void_paper(&caller.tenant, &history.cars, paper, None, self.clock.now())
                 .await?);
         }
 
         let chosen = self
             .load_selected_cases(caller, &PaperSelection::Cases(remaining))
             .await?;
-        let draft = self.draft_for_selection(&chosen, paper.kind).await?;
-        if draft.is_ready()
-            && self.ensure_may_prepare_all(&chosen).is_ok()
-            && let Err(obstacle) = self
-                .store_issue(
-                    &chosen,
-                    draft,
-                    history,
-                    IssueIntent::Revise(paper.id().to_owned()),
-                )
-                .await?
-        {
-            tracing::debug!(?obstacle, "a paper keeps the car of a sale that has ended");
+        let draft = self
+            .draft_for_selection(&chosen, paper.kind)
+            .await?
+            .with_only_cars_removed(&paper.latest.values);
+        if !draft.is_ready() || self.ensure_may_prepare_all(&chosen).is_err() {
+            return Ok(true);
         }
-        Ok(())
+
+        let mut issue = self
+            .prepare_issue(
+                &chosen,
+                draft,
+                history,
+                IssueIntent::Revise(paper.id().to_owned()),
+            )
+            .await?;
+        issue.based_on = Some(paper.latest.number.clone());
+        issue.new.print.buyer_ids = paper.latest.buyers();
+
+        let outcome = self.store.issue_print(&issue).await?;
+        Ok(!matches!(
+            outcome,
+            Err(IssueObstacle::CasesEnded(_) | IssueObstacle::NotRevisable)
+        ))
     }
 
     pub(super) async fn draft_for_selection(
@@ -146,22 +153,24 @@ impl Papers {
         .await
     }
 
-    async fn store_issue(
+    async fn prepare_issue(
         &self,
         chosen: &SelectedCases,
         draft: Draft,
         history: &IssueHistory,
         intent: IssueIntent,
-    ) -> Result<Result<PrintedPaper, IssueObstacle>, Error> {
-        let issue = NewIssue {
-            new: self.to_new_print(chosen, self.build_print(chosen, &draft)),
+    ) -> Result<NewIssue, Error> {
+        Ok(NewIssue {
+            new: self
+                .to_new_print(chosen, self.build_print(chosen, &draft))
+                .await?,
             exporter: chosen.exporter_code().to_owned(),
             series: self.find_series(chosen, draft.kind).await?,
             cars: history.cars.clone(),
+            based_on: None,
             draft,
             intent,
-        };
-        self.store.issue_print(&issue).await
+        })
     }
 
     pub(super) fn describe_obstacle(

@@ -23,6 +23,7 @@ use crate::papers::domain::history::{IssueHistory, IssuedPaper, StoredPrint};
 use crate::papers::domain::issue::{IssueIntent, IssueObstacle, KnownNumber};
 use crate::papers::domain::price::currency_on_record;
 use crate::trade::domain::entered::EnteredValues;
+use crate::trade::service::edits::copy_terms_to_keep;
 
 const MAX_PRINTS_PER_PAPER: usize = 20;
 
@@ -136,11 +137,8 @@ impl Papers {
             );
         }
 
-        let licensed: Vec<_> = cars
-            .values()
-            .filter(|car| car.case.licence.is_some())
-            .collect();
-        self.trade.keep_terms(&tenant, &licensed).await?;
+        let kept = copy_terms_to_keep(cars.values().filter(|car| car.case.licence.is_some()));
+        self.trade.store.save_kept_terms(&tenant, &kept).await?;
 
         self.trade
             .store
@@ -233,18 +231,8 @@ impl Papers {
                 continue;
             }
 
-            let mut changes = Vec::new();
-            if paper.is_live() && !paper.marks.is_erased {
-                let draft = self
-                    .draft_for_cases(caller, kind, &paper.cars, None, cars)
-                    .await?;
-                changes = history.find_reasons_to_revise(&draft, paper);
-            }
-            view.issued.push(IssuedView {
-                paper: self.without_hidden_revisions(caller, paper.clone()).await?,
-                remaining_cars: history.remaining_cars(paper),
-                changes,
-            });
+            view.issued
+                .push(self.review_paper(caller, history, paper, cars).await?);
         }
 
         // Cars that all have their invoices need no warning.
@@ -261,6 +249,29 @@ impl Papers {
             Ok(_) => {}
         }
         Ok(())
+    }
+
+    /// Finds what calls for a revision of an issued paper. The papers of cars, the register and the tasks all show this result.
+    pub(super) async fn review_paper(
+        &self,
+        caller: &Caller,
+        history: &IssueHistory,
+        paper: &IssuedPaper,
+        cars: &mut CarsForPapers,
+    ) -> Result<IssuedView, Error> {
+        let mut changes = Vec::new();
+        if paper.is_live() && !paper.marks.is_erased {
+            let draft = self
+                .draft_for_cases(caller, paper.kind, &paper.cars, None, cars)
+                .await?;
+            changes = history.find_reasons_to_revise(&draft, paper);
+        }
+
+        Ok(IssuedView {
+            paper: self.without_hidden_revisions(caller, paper.clone()).await?,
+            remaining_cars: history.remaining_cars(paper),
+            changes,
+        })
     }
 
     /// Finds the values on a printed paper that would be printed differently now.

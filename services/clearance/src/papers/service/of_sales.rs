@@ -8,32 +8,107 @@ use tongguan_vocabulary::Tenant;
 use uuid::Uuid;
 
 use super::Papers;
+use super::cars::CarsForPapers;
+use super::list::IssuedView;
 use crate::cases::domain::Case;
+use crate::cases::service::rights::needs_mandate;
 use crate::error::Error;
 use crate::papers::domain::PrintedPaper;
-use crate::papers::domain::sold_cars::SoldCars;
-use crate::trade::domain::entered::is_about_buyer;
+use crate::papers::domain::history::IssuedPaper;
+use crate::peers::default_on_outage;
+use crate::trade::domain::buyer::BuyerId;
+use crate::trade::domain::tasks::Task;
 use crate::trade::service::views::CarView;
 
+/// An invoice comes before its packing lists, which take its number.
+const ISSUED_KINDS: [Kind; 3] = [Kind::Invoice, Kind::PackingList, Kind::ProformaInvoice];
+/// How often papers are read again because they were changed meanwhile.
+const MAX_SETTLING_ATTEMPTS: usize = 3;
+
 impl Papers {
-    pub(crate) async fn add_invoice_numbers(
+    /// Adds its sale and its invoice numbers to each car of the caller's tenant.
+    pub(crate) async fn add_sales(
         &self,
-        tenant: &Tenant,
+        caller: &Caller,
         cars: &mut [CarView],
     ) -> Result<(), Error> {
         let cases: Vec<&Case> = cars.iter().map(|car| &car.case).collect();
         let history = self
-            .read_prints_of_cars(tenant, &cases, BTreeSet::new(), Some(Kind::Invoice))
+            .read_prints_of_cars(&caller.tenant, &cases, BTreeSet::new(), Some(Kind::Invoice))
             .await?;
+        let known: BTreeSet<Uuid> = history.cars.cases().map(|case| case.id).collect();
 
-        for car in cars {
-            let invoices = history.papers_with_any(Kind::Invoice, &[car.case.id]);
-            car.invoice_numbers = invoices
+        for car in cars.iter_mut().filter(|car| known.contains(&car.case.id)) {
+            let id = car.case.id;
+            car.sale.id = Some(history.cars.sale_of(id));
+            car.sale.current_case = (!needs_mandate(caller, &car.case.exporter.code))
+                .then(|| history.cars.current_case(id));
+            car.sale.invoice_numbers = history
+                .papers_with_any(Kind::Invoice, &[id])
                 .iter()
                 .map(|invoice| invoice.mark.number.clone())
                 .collect();
         }
         Ok(())
+    }
+
+    /// Gives a car the task to revise its papers, if one of them needs that. A service that is down is noted in the car.
+    pub(crate) async fn add_revision_task(
+        &self,
+        caller: &Caller,
+        car: &mut CarView,
+    ) -> Result<(), Error> {
+        let history = self
+            .read_issue_history(&caller.tenant, std::slice::from_ref(&car.case))
+            .await?;
+        let papers = ISSUED_KINDS
+            .map(|kind| history.papers_with_any(kind, &[car.case.id]))
+            .concat();
+
+        let mut is_due = papers.iter().any(|paper| history.has_ended_sale(paper));
+        let mut described = CarsForPapers::new();
+        for paper in papers {
+            if is_due || !car.unreachable.is_empty() {
+                break;
+            }
+            match self
+                .review_paper(caller, &history, paper, &mut described)
+                .await
+            {
+                Err(Error::Peer(outage)) => {
+                    default_on_outage::<()>(Err(outage), "registry", &mut car.unreachable);
+                }
+                Err(error) => {
+                    tracing::warn!(%error, "an issued paper could not be compared with its sale");
+                }
+                Ok(review) => is_due = !review.changes.is_empty(),
+            }
+        }
+
+        car.sale.revision_task = is_due.then(Task::revise_papers);
+        Ok(())
+    }
+
+    /// Reviews papers of the register, in order.
+    pub(crate) async fn review_papers(
+        &self,
+        caller: &Caller,
+        papers: &[IssuedPaper],
+    ) -> Result<Vec<IssuedView>, Error> {
+        let mut views = Vec::with_capacity(papers.len());
+        for listed in papers {
+            let cases = self
+                .case_store
+                .find_cases_without_documents(&caller.tenant, &listed.latest.case_ids)
+                .await?;
+            let history = self.read_issue_history(&caller.tenant, &cases).await?;
+            let paper = history.find_paper(listed.id()).unwrap_or(listed);
+            views.push(
+                self.review_paper(caller, &history, paper, &mut CarsForPapers::new())
+                    .await?,
+            );
+        }
+        Ok(views)
     }
 
     /// Revises or voids the issued papers that have these cars, whose sales have ended.
@@ -43,48 +118,57 @@ impl Papers {
         cases: &[Case],
     ) -> Result<(), Error> {
         let ids: Vec<Uuid> = cases.iter().map(|case| case.id).collect();
-        let history = self.read_issue_history(&caller.tenant, cases).await?;
 
-        for kind in [Kind::Invoice, Kind::PackingList, Kind::ProformaInvoice] {
-            for paper in history.papers_with_any(kind, &ids) {
-                self.remove_ended_sales(caller, &history, paper).await?;
+        for _ in 0..MAX_SETTLING_ATTEMPTS {
+            let history = self.read_issue_history(&caller.tenant, cases).await?;
+            let mut is_settled = true;
+            for kind in ISSUED_KINDS {
+                for paper in history.papers_with_any(kind, &ids) {
+                    is_settled &= self.remove_ended_sales(caller, &history, paper).await?;
+                }
+            }
+            if is_settled {
+                return Ok(());
             }
         }
-        Ok(())
+        Err(Error::ChangedMeanwhile {
+            record: "an issued paper".to_owned(),
+        })
     }
 
-    /// True if the sale of a closed case goes on in a later case, as it does after a renewal.
-    pub(crate) async fn is_sale_continued(
+    /// Erases one buyer, or any, from the papers that ever had these cases, and deletes their copies. Returns the erased buyers.
+    pub(crate) async fn erase_buyer(
         &self,
         tenant: &Tenant,
-        case: &Case,
-    ) -> Result<bool, Error> {
-        let cases = self
-            .store
-            .list_cases_of_cars(tenant, [case.vin].into())
-            .await?;
-        let cars = SoldCars::new(&cases, &[]);
-
-        let current = cars.current_case(case.id);
-        Ok(current != case.id && !cars.has_ended(current))
-    }
-
-    /// Erases the copies of every paper that ever had this case, and the buyer in the records of its prints.
-    pub(crate) async fn erase_buyer(&self, tenant: &Tenant, case: &Case) -> Result<(), Error> {
+        case_ids: &[Uuid],
+        only: Option<BuyerId>,
+    ) -> Result<Vec<BuyerId>, Error> {
         let stored = self
             .store
-            .list_prints_of_cases(tenant, &[case.id], None)
+            .list_prints_of_cases(tenant, case_ids, None)
             .await?;
+        let (mut prints, spared): (Vec<PrintedPaper>, Vec<_>) = stored
+            .into_iter()
+            .map(|stored| stored.print)
+            .partition(|print| only.is_none_or(|buyer| print.buyers().contains(&buyer)));
 
-        let mut prints: Vec<PrintedPaper> = stored.into_iter().map(|stored| stored.print).collect();
-        for print in &mut prints {
-            print
-                .values
-                .retain(|printed| !is_about_buyer(&printed.name));
-        }
-        Ok(self
-            .store
-            .erase_copies(tenant, &prints, self.clock.now())
-            .await?)
+        // A paper that was revised for the next buyer stays in use.
+        let is_superseded = |print: &PrintedPaper| {
+            spared.iter().any(|other| {
+                other.paper_id() == print.paper_id() && other.revision() > print.revision()
+            })
+        };
+        let whole_papers = prints
+            .iter()
+            .filter(|print| !is_superseded(print))
+            .map(|print| print.paper_id().to_owned())
+            .collect();
+
+        let buyers = prints.iter().flat_map(PrintedPaper::buyers).collect();
+        prints.iter_mut().for_each(PrintedPaper::erase_buyer);
+        self.store
+            .erase_copies(tenant, &prints, &whole_papers, self.clock.now())
+            .await?;
+        Ok(buyers)
     }
 }

@@ -12,8 +12,9 @@ use crate::cases::domain::Case;
 use crate::error::Error;
 use crate::papers::domain::PrintedPaper;
 use crate::papers::domain::history::IssueHistory;
-use crate::papers::domain::sold_cars::{CaseOutline, SoldCars};
 use crate::papers::store::NewPrint;
+use crate::trade::domain::buyer::is_same_spelling;
+use crate::trade::domain::kept_terms::BUYER_NAME;
 
 impl Papers {
     pub(super) fn build_print(&self, chosen: &SelectedCases, draft: &Draft) -> PrintedPaper {
@@ -25,13 +26,32 @@ impl Papers {
         )
     }
 
-    pub(super) fn to_new_print(&self, chosen: &SelectedCases, print: PrintedPaper) -> NewPrint {
-        NewPrint {
-            tenant: chosen.caller.tenant.clone(),
+    /// Prepares the record of a print, with the ids of the buyer whom it names.
+    pub(super) async fn to_new_print(
+        &self,
+        chosen: &SelectedCases,
+        mut print: PrintedPaper,
+    ) -> Result<NewPrint, Error> {
+        let tenant = chosen.caller.tenant.clone();
+        let cars = self.trade.read_cars(&tenant, &print.case_ids).await?;
+
+        // The contract may have got another buyer since the draft was made.
+        let printed_name = print.shared_value(BUYER_NAME);
+        print.buyer_ids = cars
+            .values()
+            .map(|car| car.trade.terms_of_sale())
+            .filter(|sale| {
+                printed_name.is_empty() || is_same_spelling(sale.buyer_name(), &printed_name)
+            })
+            .filter_map(|sale| sale.buyer_id())
+            .collect();
+
+        Ok(NewPrint {
+            tenant,
             print,
             id: self.ids.next(),
             time: self.clock.now(),
-        }
+        })
     }
 
     /// Records the print of a paper that is not issued, and returns it.
@@ -40,7 +60,9 @@ impl Papers {
         chosen: &SelectedCases,
         draft: &Draft,
     ) -> Result<PrintedPaper, Error> {
-        let new = self.to_new_print(chosen, self.look_up_print(chosen, draft).await?);
+        let new = self
+            .to_new_print(chosen, self.look_up_print(chosen, draft).await?)
+            .await?;
         self.store.record_print(&new).await?;
         Ok(new.print)
     }
@@ -73,12 +95,13 @@ impl Papers {
             .read_prints_of_cars(tenant, &cases, BTreeSet::new(), None)
             .await?;
 
+        let own_vins: BTreeSet<Vin> = cases.iter().map(|case| case.vin).collect();
         let fellows: BTreeSet<Vin> = own
             .papers
             .iter()
             .flat_map(|paper| paper.latest.vins())
             .filter_map(|vin| vin.parse().ok())
-            .filter(|vin| cases.iter().all(|case| case.vin != *vin))
+            .filter(|vin| !own_vins.contains(vin))
             .collect();
         if fellows.is_empty() {
             return Ok(own);
@@ -92,37 +115,16 @@ impl Papers {
         &self,
         tenant: &Tenant,
         cases: &[&Case],
-        mut vins: BTreeSet<Vin>,
+        vins: BTreeSet<Vin>,
         only_kind: Option<Kind>,
     ) -> Result<IssueHistory, Error> {
-        vins.extend(cases.iter().map(|case| case.vin));
-        let mut outlines = self.store.list_cases_of_cars(tenant, vins).await?;
-
-        // A contract stays with a company whose credit code is corrected.
-        let selected: Vec<Uuid> = cases.iter().map(|case| case.id).collect();
-        let contracts: BTreeSet<Uuid> = outlines
-            .iter()
-            .filter(|outline| selected.contains(&outline.id))
-            .filter_map(|outline| outline.contract)
-            .collect();
-        let has_their_contract =
-            |outline: &CaseOutline| outline.contract.is_some_and(|id| contracts.contains(&id));
-        outlines.retain(|outline| {
-            has_their_contract(outline)
-                || cases
-                    .iter()
-                    .any(|case| case.exporter.code == outline.exporter)
-        });
-
-        let ids: Vec<Uuid> = outlines.iter().map(|outline| outline.id).collect();
+        let cars = self.case_store.read_sales(tenant, cases, vins).await?;
+        let ids: Vec<Uuid> = cars.cases().map(|case| case.id).collect();
         let prints = self
             .store
             .list_prints_of_cases(tenant, &ids, only_kind)
             .await?;
-        Ok(IssueHistory::new(
-            prints,
-            SoldCars::new(&outlines, &selected),
-        ))
+        Ok(IssueHistory::new(prints, cars))
     }
 
     /// False for an agent that lacks one of the print's cars, of which it must learn nothing.

@@ -1,5 +1,7 @@
 //! The stored copies of issued papers.
 
+use std::collections::BTreeSet;
+
 use time::OffsetDateTime;
 use tongguan_papers::{COPY_FORMAT, FinishedPaper};
 use tongguan_storage::packed::to_json;
@@ -30,14 +32,16 @@ impl PaperStore {
             .transpose()?)
     }
 
-    /// Stores these records in place of the earlier ones, and deletes the copies of their papers.
+    /// Stores these records in place of the earlier ones, and deletes their copies. `whole_papers` are marked as erased.
     pub(crate) async fn erase_copies(
         &self,
         tenant: &Tenant,
         prints: &[PrintedPaper],
+        whole_papers: &BTreeSet<String>,
         now: OffsetDateTime,
     ) -> Result<()> {
-        const DELETE: &str = "delete from paper_copies where tenant_id = $1 and paper_id = $2";
+        const DELETE: &str =
+            "delete from paper_copies where tenant_id = $1 and paper_id = $2 and revision = $3";
         const MARK: &str = "
             insert into paper_marks (tenant_id, paper_id, erased_at)
             values ($1, $2, $3)
@@ -49,10 +53,13 @@ impl PaperStore {
                 execute!(&mut *tx, |c| sqlx::query(DELETE)
                     .bind(tenant.as_str())
                     .bind(print.paper_id())
+                    .bind(i64::from(print.revision()))
                     .execute(&mut **c))?;
+            }
+            for paper_id in whole_papers {
                 execute!(&mut *tx, |c| sqlx::query(MARK)
                     .bind(tenant.as_str())
-                    .bind(print.paper_id())
+                    .bind(paper_id)
                     .bind(Instant(now))
                     .execute(&mut **c))?;
             }

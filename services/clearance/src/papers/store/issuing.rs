@@ -4,14 +4,16 @@ use time::OffsetDateTime;
 use tongguan_papers::{Draft, Kind, SecondLanguage};
 use tongguan_storage::{self as storage, Instant, Result, Tx, execute, on};
 use tongguan_vocabulary::Tenant;
+use uuid::Uuid;
 
 use super::copies::insert_copy;
 use super::{NewPrint, PaperStore, read_prints_of_cases, rewrite_print, save_print};
+use crate::cases::domain::sale::SoldCars;
+use crate::cases::store::sales::lock_sales;
 use crate::error::Error;
 use crate::papers::domain::PrintedPaper;
 use crate::papers::domain::history::{IssueHistory, IssuedPaper};
 use crate::papers::domain::issue::{IssueIntent, IssueObstacle, IssuePlan, KnownNumber};
-use crate::papers::domain::sold_cars::SoldCars;
 use crate::trade::domain::number_series::NumberSeries;
 use crate::trade::store::number_series::LockedSeries;
 
@@ -37,6 +39,8 @@ pub(crate) struct NewIssue {
     pub(crate) exporter: String,
     pub(crate) series: NumberSeries,
     pub(crate) cars: SoldCars,
+    /// The print number that the latest revision must still have, if the draft was made from it.
+    pub(crate) based_on: Option<String>,
 }
 
 impl PaperStore {
@@ -47,15 +51,19 @@ impl PaperStore {
     ) -> Result<Result<PrintedPaper, IssueObstacle>, Error> {
         let NewIssue { new, draft, .. } = issue;
         let tenant = &new.tenant;
-        let case_ids = issue.cars.all_cases_of(&new.print.case_ids);
 
         storage::transaction!(self.db, Error, |tx| {
             // The lock comes first, so that two calls at once cannot put one car on two invoices.
             let mut series = LockedSeries::lock(tx, tenant, &issue.exporter, &issue.series).await?;
-            let history = IssueHistory::new(
-                read_prints_of_cases(tx, tenant, &case_ids).await?,
-                issue.cars.clone(),
-            );
+            let history = lock_history(tx, tenant, &issue.cars, &new.print.case_ids).await?;
+            if let Some(number) = &issue.based_on
+                && history
+                    .papers
+                    .iter()
+                    .all(|paper| paper.latest.number != *number)
+            {
+                return Ok(Err(IssueObstacle::NotRevisable));
+            }
 
             let issued = match history.plan_issue(draft, &new.print, &issue.intent) {
                 Err(obstacle) => return Ok(Err(obstacle)),
@@ -109,20 +117,41 @@ impl PaperStore {
         Ok(print.is_some())
     }
 
-    pub(crate) async fn void_papers(
+    /// Voids a paper, and the packing lists of an invoice. Without the exporter's `reason`, does so only if all its sales have ended.
+    /// Returns false if they have not.
+    pub(crate) async fn void_paper(
         &self,
         tenant: &Tenant,
-        papers: &[&IssuedPaper],
-        reason: &str,
+        cars: &SoldCars,
+        paper: &IssuedPaper,
+        reason: Option<&str>,
         now: OffsetDateTime,
-    ) -> Result<()> {
+    ) -> Result<bool> {
         storage::transaction!(self.db, storage::Error, |tx| {
-            for paper in papers {
-                mark_as_void(tx, tenant, paper, reason, now).await?;
+            let history = lock_history(tx, tenant, cars, &paper.cars).await?;
+            let paper = history.find_paper(paper.id()).unwrap_or(paper);
+            if reason.is_none() && !history.remaining_cars(paper).is_empty() {
+                return Ok(false);
             }
-            Ok(())
+
+            for voided in history.papers_voided_with(paper) {
+                mark_as_void(tx, tenant, voided, reason.unwrap_or_default(), now).await?;
+            }
+            Ok(true)
         })
     }
+}
+
+/// Locks the sales, and reads the papers of these cases' cars. No sale can then end before the commit.
+async fn lock_history(
+    tx: &mut Tx,
+    tenant: &Tenant,
+    known: &SoldCars,
+    case_ids: &[Uuid],
+) -> Result<IssueHistory> {
+    let cars = lock_sales(tx, tenant, known).await?;
+    let prints = read_prints_of_cases(tx, tenant, &cars.all_cases_of(case_ids)).await?;
+    Ok(IssueHistory::new(prints, cars))
 }
 
 async fn is_number_issued(tx: &mut Tx, issue: &NewIssue, number: &str) -> Result<bool> {

@@ -5,8 +5,8 @@ use tongguan_storage::{Result, build_query, push_list};
 use tongguan_vocabulary::Tenant;
 
 use super::{PaperStore, READ_PRINTS, sort_newest_first};
+use crate::cases::domain::sale::SoldCars;
 use crate::papers::domain::history::{IssueHistory, IssuedPaper};
-use crate::papers::domain::sold_cars::SoldCars;
 
 /// The filters of the register.
 pub(crate) struct RegisterQuery<'a> {

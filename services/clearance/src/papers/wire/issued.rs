@@ -78,7 +78,7 @@ fn decode_kind(violations: &mut Violations, name: &str) -> Option<Kind> {
     kind
 }
 
-pub(super) fn encode_view(view: &IssuedView) -> pb::IssuedPaper {
+pub(crate) fn encode_view(view: &IssuedView) -> pb::IssuedPaper {
     pb::IssuedPaper {
         changes: view.changes.iter().map(encode_change).collect(),
         case_ids: encode_ids(&view.remaining_cars),
@@ -114,6 +114,7 @@ fn encode_revision(paper: &IssuedPaper, print: &PrintedPaper) -> pb::PaperRevisi
         print_number: print.number.clone(),
         date: encode_day(Some(print.date)),
         vins: print.vins().map(str::to_owned).collect(),
+        buyer_id: text_or_empty(print.buyers().first()),
         buyer_name: print.shared_value(BUYER_NAME),
         total: print.shared_value("total.price"),
         currency: print.shared_value("contract.currency"),

@@ -317,46 +317,7 @@ impl Officers {
         Ok(certificate)
     }
 
-    /// Revokes a certificate that customs has neither reserved nor used, for its exporter. As after a clerical error, no stop
-    /// follows, and what already stands against the car stays.
-    pub(crate) async fn revoke_for_cancelled_sale(
-        &self,
-        exporter: &Caller,
-        id: Uuid,
-    ) -> Result<(), Error> {
-        let action =
-            self.build_officer_action(exporter, "the exporter cancelled the sale".to_owned());
-        let idempotency = self
-            .callers
-            .idempotent_request(exporter, "BatchCancelSales", "", &());
-        let context = self.callers.change_context(exporter);
-
-        let decide = |case: &mut Case,
-                      state: Option<&mut CertificateState>,
-                      record: &mut DecisionContext| {
-            let state = state.ok_or(Error::CertificateNotFound { id })?;
-            if !matches!(state, CertificateState::Suspended { .. }) {
-                state.ensure_live()?;
-            }
-            let result = officers::revoke_certificate(
-                case,
-                state,
-                record,
-                &action,
-                RevocationReason::ClericalError,
-            )?;
-            case.is_sale_cancelled = true;
-            Ok(build_audit_event(&result, &action))
-        };
-        self.store
-            .decide_on_certificate(&idempotency, &context, id, &decide)
-            .await?;
-
-        self.wake_worker.notify_one();
-        Ok(())
-    }
-
-    fn build_officer_action(&self, caller: &Caller, reason: String) -> OfficerAction {
+    pub(crate) fn build_officer_action(&self, caller: &Caller, reason: String) -> OfficerAction {
         OfficerAction {
             officer: Officer {
                 subject: caller.subject.clone(),

@@ -15,7 +15,9 @@ use crate::certificates::store::{
     IssuedCertificate, lock_case_and_certificate, read_certificate, save_certificate,
 };
 use crate::error::Error;
-use crate::supervision::domain::DecisionContext;
+use crate::supervision::domain::{
+    DecisionContext, OfficerAction, RevocationReason, revoke_certificate,
+};
 
 /// An officer's decision on a case. It must be pure, because it runs again after a conflict with another writer.
 pub(crate) type OfficerDecision<'a> = &'a (
@@ -82,6 +84,32 @@ impl SupervisionStore {
             write_case(tx, self.format, context, &mut tracked, event, None).await?;
             certificate
         })
+    }
+
+    /// Revokes a certificate that customs has neither reserved nor used, for its exporter. As after a clerical error, no stop
+    /// follows, and what already stands against the car stays. The caller has locked the case, and saves it.
+    pub(crate) async fn revoke_for_exporter(
+        &self,
+        tx: &mut Tx,
+        context: &ChangeContext,
+        case: &mut Case,
+        id: Uuid,
+        action: &OfficerAction,
+    ) -> Result<AuditEvent, Error> {
+        let revoke = |case: &mut Case,
+                      state: Option<&mut CertificateState>,
+                      record: &mut DecisionContext| {
+            let state = state.ok_or(Error::CertificateNotFound { id })?;
+            if !matches!(state, CertificateState::Suspended { .. }) {
+                state.ensure_live()?;
+            }
+            revoke_certificate(case, state, record, action, RevocationReason::ClericalError)?;
+            Ok(AuditEvent::with_reason("INVALIDATED", &action.reason))
+        };
+
+        let mut certificate = read_certificate(tx, &context.tenant, id).await?;
+        self.apply_officer_decision(tx, context, case, certificate.as_mut(), &revoke)
+            .await
     }
 
     /// Runs `decide` with the car's stop orders and the case's preparers and stored files. Saves the certificate and changed stop

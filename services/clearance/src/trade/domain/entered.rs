@@ -37,6 +37,13 @@ impl EnteredValues {
         }
     }
 
+    /// Removes the vessel, the container and the waybill.
+    pub fn drop_shipment(&mut self) {
+        for name in ["shipment.vessel", "shipment.container", "shipment.waybill"] {
+            self.0.remove(name);
+        }
+    }
+
     /// Keeps only the values that describe the car itself, whoever buys it.
     pub fn drop_values_of_sale(&mut self) {
         const AMOUNTS: [&str; 5] = [

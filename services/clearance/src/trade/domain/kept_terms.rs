@@ -2,24 +2,21 @@
 //! and its whole contract from its exit on.
 
 use serde::{Deserialize, Serialize};
-use tongguan_language::{Language, text};
-use tongguan_papers::Text;
+use tongguan_facts::Fact;
+use tongguan_language::text;
 use tongguan_vocabulary::Vin;
 
+use super::buyer::{BuyerId, is_same_spelling};
 use super::entered::{EnteredValues, PRICE, is_about_buyer, is_same_value};
-use super::{Contract, Price, TradeData};
+use super::warning::{ChangedTerm, SaleWarning};
+use super::{Buyer, Contract, Price, TradeData};
 use crate::cases::domain::Case;
-use crate::cases::domain::text::normalise_text;
+use crate::cases::domain::sources::ExportStep;
 
 /// The name under which papers print the buyer.
 pub const BUYER_NAME: &str = "buyer.name";
 /// Stands for an erased text. An empty one would be filled from the contract, which may have another buyer by then.
 const ERASED: &str = "—";
-
-/// True unless both names are known and differ in more than spaces and letter case.
-pub fn may_be_same_buyer(first: &str, second: &str) -> bool {
-    first.is_empty() || second.is_empty() || normalise_text(first) == normalise_text(second)
-}
 
 /// The terms of one car's sale at one time.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
@@ -41,8 +38,47 @@ impl SaleTerms {
         }
     }
 
+    /// The buyer's id; `None` if no buyer is stated, or it was erased.
+    pub fn buyer_id(&self) -> Option<BuyerId> {
+        match &self.contract {
+            Some(contract) => contract
+                .buyer
+                .id()
+                .filter(|_| contract.buyer.name != ERASED),
+            None => BuyerId::from_name(self.buyer_name()),
+        }
+    }
+
+    /// The terms that have another value in `later`.
+    pub fn find_changes(&self, later: &Self) -> Vec<ChangedTerm> {
+        self.list_terms()
+            .into_iter()
+            .zip(later.list_terms())
+            .filter(|((name, old), (_, new))| match *name {
+                BUYER_NAME => !is_same_spelling(old, new),
+                _ => !is_same_value(old, new),
+            })
+            .map(|((name, old), (_, new))| ChangedTerm {
+                name: name.to_owned(),
+                old,
+                new,
+            })
+            .collect()
+    }
+
+    /// Takes the name and the id of the buyer in `other`.
+    fn copy_buyer_name(&mut self, other: &Self) {
+        let name = other.buyer_name().to_owned();
+        if let Some(contract) = &mut self.contract {
+            contract.buyer.name = name;
+            contract.buyer.kept_id = other.buyer_id();
+        } else {
+            self.entered.0.insert(BUYER_NAME.to_owned(), name);
+        }
+    }
+
     /// The terms whose change after the licence is shown, by their names on papers. One that is not stated is empty.
-    fn list_terms(&self) -> [(&'static str, String); 11] {
+    fn list_terms(&self) -> [(&'static str, String); 12] {
         let term = |name: &'static str, read: &dyn Fn(&Contract) -> String| {
             let stated = self
                 .contract
@@ -53,6 +89,7 @@ impl SaleTerms {
             (name, stated.unwrap_or_else(|| entered.to_owned()))
         };
         [
+            term(BUYER_NAME, &|contract| contract.buyer.name.clone()),
             term(PRICE, &|_| {
                 self.price
                     .map(|price| price.to_string())
@@ -91,25 +128,77 @@ pub struct KeptTerms {
     latest: SaleTerms,
     /// True if the car had left by then.
     has_left: bool,
+    /// True if the car got its licence without a price.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    lacked_price: bool,
+    /// The number of amendments and erasures. A copy that was made before one of them does not overwrite it.
+    #[serde(default)]
+    revision: u32,
+    /// True if an authority recorded the licence, so that only it can confirm another spelling of the buyer's name.
+    #[serde(skip)]
+    is_licensed_by_authority: bool,
 }
 
 impl KeptTerms {
     /// These terms as far as they still hold, since a licence and an exit can be taken back.
     pub fn for_case(mut self, case: &Case) -> Option<Self> {
         self.has_left &= case.is_certificate_used;
+        self.is_licensed_by_authority = case.by_authority.contains(&ExportStep::Licence);
         (case.licence.is_some() && case.round == self.round).then_some(self)
+    }
+
+    /// These terms for the case that takes the place of theirs on the licence.
+    #[must_use]
+    pub fn pass_to(self, successor: &Case) -> Self {
+        Self {
+            round: successor.round,
+            ..self
+        }
     }
 
     /// Forgets who the buyer was.
     pub fn erase_buyer(&mut self) {
+        self.revision += 1;
         for terms in [&mut self.licensed, &mut self.latest] {
             terms.entered.erase_buyer();
             if let Some(contract) = &mut terms.contract {
                 ERASED.clone_into(&mut contract.buyer.name);
                 ERASED.clone_into(&mut contract.buyer.address);
                 contract.buyer.tax_number = None;
+                contract.buyer.kept_id = None;
             }
         }
+    }
+
+    /// The id of the buyer whom the car keeps.
+    pub fn buyer_id(&self) -> Option<BuyerId> {
+        self.latest.buyer_id()
+    }
+
+    /// Corrects the buyer of a car that has left, if `today` is the same one.
+    pub fn correct_departed_buyer(&mut self, today: &Buyer) {
+        if self.has_left
+            && self.buyer_id() == today.id()
+            && let Some(contract) = &mut self.latest.contract
+        {
+            contract.buyer.correct_from(today);
+        }
+    }
+
+    /// Records that the licence now names the buyer of these terms. Returns false if it did so before.
+    pub fn amend_buyer_name(&mut self, today: &SaleTerms) -> bool {
+        let is_new = self.licensed.buyer_name() != today.buyer_name();
+        self.revision += 1;
+        self.licensed.copy_buyer_name(today);
+        self.latest.copy_buyer_name(today);
+        is_new
+    }
+
+    /// Records that the licence now has this price. Returns the one that it had.
+    pub fn amend_price(&mut self, price: Price) -> Option<Price> {
+        self.revision += 1;
+        let lacked_price = std::mem::take(&mut self.lacked_price);
+        self.licensed.price.replace(price).filter(|_| !lacked_price)
     }
 
     /// The name of the buyer whom the car keeps.
@@ -118,50 +207,32 @@ impl KeptTerms {
     }
 }
 
-/// A term that differs from the one under which the licence was granted.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct ChangedTerm {
-    /// Its name on papers.
-    pub name: &'static str,
-    licensed: String,
-    current: String,
-}
-
-impl ChangedTerm {
-    /// Says what was changed, and what follows from it.
-    pub fn describe(&self, vin: Vin) -> Text {
-        let (licensed, current) = (self.licensed.as_str(), self.current.as_str());
-        let [zh, en, ru] =
-            [Language::Chinese, Language::English, Language::Russian].map(|language| {
-                let term = match self.name {
-                    BUYER_NAME => {
-                        return text!(
-                            language,
-                            "licence-other-buyer",
-                            licensed = licensed,
-                            current = current
-                        );
-                    }
-                    PRICE => text!(language, "licence-term-price", vin = vin.as_str()),
-                    name if is_about_buyer(name) => {
-                        text!(language, "licence-term-buyer").to_owned()
-                    }
-                    _ => text!(language, "licence-term-contract").to_owned(),
-                };
-                text!(
-                    language,
-                    "licence-term-changed",
-                    term = term,
-                    licensed = licensed,
-                    current = current
-                )
-            });
-        Text { zh, en, ru }
-    }
-}
-
 impl TradeData {
-    fn terms_of_today(&self) -> SaleTerms {
+    /// True if the car keeps a buyer whom its contract no longer has.
+    pub fn keeps_former_buyer(&self) -> bool {
+        self.kept.as_ref().is_some_and(|kept| {
+            !kept.buyer_name().is_empty() && kept.buyer_id() != self.terms_of_today().buyer_id()
+        })
+    }
+
+    /// Warns if the car has left, and so keeps an earlier address or tax number of its buyer.
+    pub fn warn_of_buyer_kept_after_exit(&self) -> Option<SaleWarning> {
+        let (kept, today) = (
+            self.terms_of_sale().contract?.buyer,
+            &self.contract.as_ref()?.buyer,
+        );
+        let differs = kept.address != today.address
+            || kept.tax_number.as_deref().unwrap_or_default()
+                != today.tax_number.as_deref().unwrap_or_default();
+        (differs && !self.keeps_former_buyer()).then(|| {
+            SaleWarning::new("KEPT_AFTER_EXIT", |language| {
+                text!(language, "licence-kept-after-exit")
+            })
+        })
+    }
+
+    /// The terms as they were last entered.
+    pub fn terms_of_today(&self) -> SaleTerms {
         SaleTerms {
             contract: self.contract.clone(),
             price: self.terms.price,
@@ -173,13 +244,16 @@ impl TradeData {
     pub fn terms_of_sale(&self) -> SaleTerms {
         let mut terms = self.terms_of_today();
         let Some(KeptTerms {
-            latest, has_left, ..
+            latest,
+            licensed,
+            has_left,
+            is_licensed_by_authority,
+            ..
         }) = &self.kept
         else {
             return terms;
         };
-        let has_other_buyer = terms.buyer_name().is_empty() && !latest.buyer_name().is_empty()
-            || !may_be_same_buyer(terms.buyer_name(), latest.buyer_name());
+        let has_other_buyer = self.keeps_former_buyer();
 
         match (&mut terms.contract, &latest.contract) {
             (Some(contract), Some(kept)) if has_other_buyer => contract.clone_from(kept),
@@ -197,6 +271,13 @@ impl TradeData {
                 terms.entered.0.extend(of_buyer);
             }
             _ => {}
+        }
+
+        if *is_licensed_by_authority
+            && terms.contract.is_some()
+            && !is_same_spelling(terms.buyer_name(), licensed.buyer_name())
+        {
+            terms.copy_buyer_name(licensed);
         }
         terms
     }
@@ -221,8 +302,17 @@ impl TradeData {
                 .map(|contract| fill_gaps(contract, &licensed.entered, later));
         }
 
+        let has_price = latest.price.is_some()
+            || latest.entered.get(PRICE).is_some()
+            || case.declared.contains_key(Fact::Price.name());
         KeptTerms {
             round: case.round,
+            revision: self.kept.as_ref().map_or(0, |kept| kept.revision),
+            lacked_price: self
+                .kept
+                .as_ref()
+                .map_or(!has_price, |kept| kept.lacked_price),
+            is_licensed_by_authority: case.by_authority.contains(&ExportStep::Licence),
             licensed,
             latest,
             has_left: case.is_certificate_used,
@@ -230,40 +320,55 @@ impl TradeData {
     }
 
     /// One sentence for each of the [changes](Self::find_changes_after_licence).
-    pub fn warn_of_changes_after_licence(&self, vin: Vin) -> Vec<Text> {
-        self.find_changes_after_licence()
-            .iter()
-            .map(|change| change.describe(vin))
+    pub fn warn_of_changes_after_licence(&self, vin: Vin) -> Vec<SaleWarning> {
+        self.find_changes_after_licence(vin)
+            .into_iter()
+            .map(|(_, warning)| warning)
             .collect()
     }
 
-    /// The terms that were stated at the licence, and are different now.
-    pub fn find_changes_after_licence(&self) -> Vec<ChangedTerm> {
-        let Some(licensed) = self.terms_of_licence() else {
+    /// The names of the terms that differ from the licence, each with its warning.
+    pub fn find_changes_after_licence(&self, vin: Vin) -> Vec<(String, SaleWarning)> {
+        let Some(kept) = &self.kept else {
             return Vec::new();
         };
-        let (sale, today) = (self.terms_of_sale(), self.terms_of_today());
+        let (mut sale, today) = (self.terms_of_sale(), self.terms_of_today());
+        if today.buyer_id().is_some() {
+            sale.copy_buyer_name(&today);
+        }
 
-        let mut changes = Vec::new();
-        if !may_be_same_buyer(sale.buyer_name(), today.buyer_name()) {
+        let mut changes = kept.licensed.find_changes(&sale);
+        changes.retain(|change| !change.old.is_empty());
+        if kept.lacked_price
+            && let Some(price) = kept.licensed.price.or(sale.price)
+        {
             changes.push(ChangedTerm {
-                name: BUYER_NAME,
-                licensed: sale.buyer_name().to_owned(),
-                current: today.buyer_name().to_owned(),
+                name: PRICE.to_owned(),
+                old: String::new(),
+                new: price.to_string(),
             });
         }
-        for ((name, licensed), (_, current)) in
-            licensed.list_terms().into_iter().zip(sale.list_terms())
+
+        let is_other_buyer = self.keeps_former_buyer();
+        if is_other_buyer
+            && today.buyer_id().is_some()
+            && changes.iter().all(|change| change.name != BUYER_NAME)
         {
-            if !licensed.is_empty() && !is_same_value(&licensed, &current) {
-                changes.push(ChangedTerm {
-                    name,
-                    licensed,
-                    current,
-                });
-            }
+            changes.push(ChangedTerm {
+                name: BUYER_NAME.to_owned(),
+                old: kept.buyer_name().to_owned(),
+                new: today.buyer_name().to_owned(),
+            });
         }
         changes
+            .iter()
+            .map(|change| {
+                (
+                    change.name.clone(),
+                    change.warn_after_licence(vin, is_other_buyer),
+                )
+            })
+            .collect()
     }
 }
 

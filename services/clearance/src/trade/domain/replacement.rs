@@ -1,4 +1,4 @@
-//! A car whose case is replaced by a new draft, because one of the case's keys changes.
+//! A car whose case is replaced by a new draft, because it needs a new licence or one of the case's keys changes.
 
 use time::OffsetDateTime;
 use tongguan_vocabulary::Vin;
@@ -8,7 +8,7 @@ use super::{Company, Contract, ListedPrice, Price, TradeData};
 use crate::cases::domain::case::is_about_sale;
 use crate::cases::domain::checks::{EMISSION_CERTIFICATE, FILING_APPROVAL};
 use crate::cases::domain::document::MAINTENANCE_PRINTOUT;
-use crate::cases::domain::{Case, Document, DocumentKind};
+use crate::cases::domain::{Case, Document, DocumentKind, State};
 
 /// Documents without a kind of their own that are about the car or the company, whoever buys the car.
 const KEPT_IN_ANY_SALE: [&str; 3] = [MAINTENANCE_PRINTOUT, EMISSION_CERTIFICATE, FILING_APPROVAL];
@@ -23,6 +23,8 @@ pub enum Replacement<'a> {
         /// The price in its currency, if that is known.
         price: Option<Price>,
     },
+    /// The car needs a new licence for the same sale.
+    Renewal,
     /// The VIN was mistyped.
     Vin(Vin),
     /// The company's credit code was mistyped.
@@ -30,12 +32,21 @@ pub enum Replacement<'a> {
 }
 
 impl Replacement<'_> {
-    /// Why the old case is withdrawn, for its history.
+    /// Why the old case is closed, for its history.
     pub fn reason(self) -> String {
         match self {
             Self::Sale { contract, .. } => format!("moved to contract {}", contract.number),
+            Self::Renewal => "the car needs a new licence".to_owned(),
             Self::Vin(_) => "the VIN was corrected".to_owned(),
             Self::Company(_) => "the company's credit code was corrected".to_owned(),
+        }
+    }
+
+    /// The VIN of the draft that follows `old`.
+    pub fn vin_after(self, old: &Case) -> Vin {
+        match self {
+            Self::Vin(vin) => vin,
+            _ => old.vin,
         }
     }
 
@@ -49,7 +60,9 @@ impl Replacement<'_> {
     ) -> (Case, TradeData) {
         let mut case = old.renew(next_id, now);
         let mut trade = old_trade.clone();
-        case.documents.retain(|document| self.keeps(document));
+        if !matches!(self, Self::Renewal) {
+            case.documents.retain(|document| self.keeps(document));
+        }
 
         match self {
             Self::Sale { contract, price } => {
@@ -60,6 +73,9 @@ impl Replacement<'_> {
                 trade.entered.drop_values_of_sale();
                 trade.move_to(contract, price);
             }
+            // A car that gave its certificate up has missed its ship.
+            Self::Renewal if old.state == State::Invalidated => trade.entered.drop_shipment(),
+            Self::Renewal => {}
             Self::Vin(vin) => {
                 case.replace_vin(vin);
                 case.former_vins.retain(|former| *former != old.vin);

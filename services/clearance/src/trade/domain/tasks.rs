@@ -19,6 +19,9 @@ use crate::cases::domain::reconcile::Reconciliation;
 use crate::cases::domain::state_chart::State;
 use crate::certificates::domain::certificate::CertificateState;
 
+/// The id of the reason that other cars have used the licence.
+pub const LEFT_BEHIND: &str = "LEFT-BEHIND";
+
 /// Subject of a task.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum TaskKind {
@@ -42,6 +45,8 @@ pub enum TaskKind {
     Exit,
     /// The deregistration.
     Deregistration,
+    /// The issued papers.
+    Papers,
 }
 
 /// State of a task. The more urgent state comes first.
@@ -125,6 +130,10 @@ pub enum TaskAction {
     SettleExpiry,
     /// Change the departure or the arrival.
     ChangeTrip,
+    /// Start a car again whose licence other cars have used.
+    RenewLeftBehind,
+    /// Issue the revision of a paper.
+    RevisePapers,
 }
 
 /// A fact or a document that a task lacks.
@@ -205,6 +214,11 @@ impl Task {
             requirements: Vec::new(),
             reasons: Vec::new(),
         }
+    }
+
+    /// The task to revise an issued paper.
+    pub fn revise_papers() -> Self {
+        Self::to_do(TaskKind::Papers, TaskAction::RevisePapers)
     }
 
     fn done(kind: TaskKind) -> Self {
@@ -353,6 +367,8 @@ pub struct TaskListInput<'a> {
     pub reports_own_steps: bool,
     /// True if the case has expired, and the car has a later one.
     pub has_successor: bool,
+    /// The export declaration that has used the licence of a certified car; empty if none has.
+    pub licence_used_for: &'a str,
     /// The day in China.
     pub today: Date,
 }
@@ -372,11 +388,12 @@ pub fn list_tasks(situation: TaskListInput<'_>) -> Vec<Task> {
     }
 }
 
-/// The task to look at first: a blocked one, else the exporter's own, else one that waits.
+/// The task to look at first: a blocked one, else the exporter's own, else one that waits. A car that may have been left
+/// behind keeps its exit, with the reason [`LEFT_BEHIND`], because programs report the cars of one declaration one by one.
 pub fn most_urgent_task(tasks: &[Task]) -> Option<&Task> {
     tasks
         .iter()
-        .filter(|task| task.action.is_some())
+        .filter(|task| !matches!(task.action, None | Some(TaskAction::RenewLeftBehind)))
         .min_by_key(|task| task.state)
 }
 

@@ -1,8 +1,7 @@
 //! Collects the evidence about the cars of a licence application, for the officer who decides on it.
 
 use tongguan_access::Caller;
-use tongguan_papers::Text;
-use tongguan_vocabulary::Vin;
+use tongguan_vocabulary::{Tenant, Vin};
 use uuid::Uuid;
 
 use super::Trade;
@@ -16,6 +15,7 @@ use crate::error::Error;
 use crate::licences::domain::Batch;
 use crate::peers::default_on_outage;
 use crate::trade::domain::TradeData;
+use crate::trade::domain::warning::SaleWarning;
 
 pub(crate) struct Application {
     pub(crate) batch: Batch,
@@ -32,8 +32,8 @@ pub(crate) struct ApplicationCar {
     /// The documents whose file can be opened.
     pub(crate) stored_documents: Vec<Uuid>,
     pub(crate) returned_because: Option<String>,
-    /// The terms that were changed after the licence.
-    pub(crate) warnings: Vec<Text>,
+    /// The terms that were changed after the application, or after the licence.
+    pub(crate) warnings: Vec<SaleWarning>,
 }
 
 impl Trade {
@@ -93,7 +93,7 @@ impl Trade {
                     .store
                     .find_reason_of_last_return(tenant, case.id)
                     .await?,
-                warnings: trade.warn_of_changes_after_licence(case.vin),
+                warnings: self.warn_of_changed_terms(tenant, &case, &trade).await?,
                 case,
             });
         }
@@ -102,6 +102,28 @@ impl Trade {
             cars,
             unreachable,
         })
+    }
+
+    async fn warn_of_changed_terms(
+        &self,
+        tenant: &Tenant,
+        case: &Case,
+        trade: &TradeData,
+    ) -> Result<Vec<SaleWarning>, Error> {
+        let mut warnings = Vec::new();
+        if case.applied_on.is_some() {
+            let changes = self.store.list_term_changes(tenant, case.id).await?;
+            warnings.extend(
+                changes
+                    .iter()
+                    .filter(|change| change.is_during_application)
+                    .map(|change| change.to_changed_term().warn_after_application(case.vin)),
+            );
+            warnings.dedup();
+        }
+
+        warnings.extend(trade.warn_of_changes_after_licence(case.vin));
+        Ok(warnings)
     }
 }
 

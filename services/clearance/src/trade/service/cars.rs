@@ -1,11 +1,11 @@
 //! Takes cars on under a contract, changes their terms, and submits them.
 
 use tongguan_access::Caller;
-use tongguan_papers::Text;
 use tongguan_rpc::Invalid;
 use tongguan_vocabulary::{FieldFault, Vin};
 use uuid::Uuid;
 
+use super::edits::copy_terms_to_keep;
 use super::{Car, CarResult, Trade};
 use crate::cases::domain::case::has_room_for_facts;
 use crate::cases::domain::evidence::VehicleEvidence;
@@ -14,7 +14,7 @@ use crate::cases::service::ensure_room_for_facts;
 use crate::cases::service::rights::ensure_exporter_of_record;
 use crate::cases::store::AuditEvent;
 use crate::error::Error;
-use crate::trade::domain::kept_terms::may_be_same_buyer;
+use crate::trade::domain::warning::SaleWarning;
 use crate::trade::domain::{
     CarTerms, Company, Contract, InspectionRequest, ListedPrice, Price, TradeData, search_text_of,
 };
@@ -32,6 +32,8 @@ pub(crate) struct CarUpdate {
     pub(crate) case_id: Uuid,
     pub(crate) name: String,
     pub(crate) price: Option<Price>,
+    /// The version that the stored price must have; empty for any.
+    pub(crate) price_etag: String,
     pub(crate) listed_price: Option<ListedPrice>,
     pub(crate) commodity_code: String,
     pub(crate) facts: DeclaredFacts,
@@ -181,70 +183,6 @@ impl Trade {
         })
     }
 
-    /// Opens a new draft for each car whose case has expired, with the terms and documents of that case. Returns one result per
-    /// car, with the id of its new case.
-    pub(crate) async fn renew_cars(
-        &self,
-        caller: &Caller,
-        ids: Vec<Uuid>,
-    ) -> Result<Vec<CarResult>, Error> {
-        let cars = self.read_requested_cars(caller, &ids).await?;
-
-        let mut results = Vec::with_capacity(ids.len());
-        for id in ids {
-            let renewed = match cars.get_as_exporter(id) {
-                Ok(car) => self.renew_car(caller, car).await,
-                Err(error) => Err(error),
-            };
-            results.push(CarResult {
-                case_id: Some(renewed.as_ref().copied().unwrap_or(id)),
-                ..cars.build_result(id, renewed.map(drop))
-            });
-        }
-        Ok(results)
-    }
-
-    /// Returns the id of the car's new case. One that its exporter has opened already counts, so that a request can be repeated.
-    async fn renew_car(&self, caller: &Caller, car: &Car) -> Result<Uuid, Error> {
-        if car.case.state != State::Expired {
-            return Err(Error::NotExpired {
-                state: car.case.state.as_str(),
-            });
-        }
-
-        // If the contract has another buyer by now, this is another sale, which must not get the papers of the first.
-        if let Some(contract) = &car.trade.contract
-            && !may_be_same_buyer(&contract.buyer.name, car.trade.terms_of_sale().buyer_name())
-        {
-            self.end_sale_of_closed_case(caller, &car.case).await?;
-            return self.move_car(caller, car, contract, None).await;
-        }
-
-        let mut case = car.case.renew(|| self.ids.next(), self.clock.now());
-        car.trade.fill_case(&mut case);
-        let (id, vin) = (case.id, case.vin);
-        let drafts = [NewCarRows {
-            case,
-            terms: car.trade.terms.clone(),
-            entered: car.trade.entered.clone(),
-            awaits_inspection: false,
-        }];
-
-        let context = self.callers.change_context(caller);
-
-        match self.store.open_cars(&context, &drafts).await?.pop() {
-            Some(OpenCarOutcome::Opened) => Ok(id),
-            Some(OpenCarOutcome::AlreadyOpen) => self
-                .case_store
-                .find_newest_case_of(&caller.tenant, &car.case.exporter.code, vin)
-                .await?
-                .filter(|newest| newest.state.is_open())
-                .map(|newest| newest.id)
-                .ok_or(Error::CaseOpen { vin }),
-            Some(OpenCarOutcome::Exported) | None => Err(Error::VehicleExported { vin }),
-        }
-    }
-
     /// Changes price, commodity code or facts of several cars, and returns one result per car. One failure does not stop the
     /// others.
     pub(crate) async fn update_cars(
@@ -276,7 +214,7 @@ impl Trade {
         caller: &Caller,
         car: &Car,
         update: &CarUpdate,
-    ) -> Result<Vec<Text>, Error> {
+    ) -> Result<Vec<SaleWarning>, Error> {
         if !update.commodity_code.is_empty() || !update.facts.is_empty() {
             ensure_can_be_submitted(&car.case)?;
         }
@@ -292,12 +230,17 @@ impl Trade {
         }
         ensure_room_for_facts("facts", &car.trade.terms.facts, &update.facts)?;
 
-        let edits_judged_price = update.price.is_some() && car.case.state != State::Draft;
-        if edits_judged_price {
-            self.keep_terms(&caller.tenant, &[car]).await?;
-        }
-
         let change = |terms: &mut CarTerms| {
+            let changes_price = update.price.is_some() && update.price != terms.price;
+            if changes_price
+                && !update.price_etag.is_empty()
+                && update.price_etag != terms.price_etag()
+            {
+                return Err(Error::ChangedMeanwhile {
+                    record: format!("the price of {}", car.case.vin),
+                });
+            }
+
             terms.price = update.price.or(terms.price);
             terms.listed_price = update.listed_price.clone().or(terms.listed_price.take());
             if !update.name.is_empty() {
@@ -310,15 +253,23 @@ impl Trade {
             if !update.commodity_code.is_empty() {
                 terms.commodity_code.clone_from(&update.commodity_code);
             }
+            Ok(())
         };
+        let edit = self.begin_edit(caller);
         self.store
-            .change_car_terms(&caller.tenant, &car.case, &change)
+            .edit_car_terms(&edit, &car.case, &copy_terms_to_keep([car]), &change)
             .await?;
-
-        if !edits_judged_price {
+        if update.price.is_none() || car.case.state == State::Draft {
             return Ok(Vec::new());
         }
-        self.apply_edited_terms(caller, &[car.case.id]).await
+
+        let ids = [car.case.id];
+        let edited = self.apply_edited_terms(caller, &ids).await?;
+        self.store.finish_follow_up(&edit.follow_up, &ids).await?;
+        Ok(edited
+            .values()
+            .flat_map(|car| car.trade.warn_of_changes_after_licence(car.case.vin))
+            .collect())
     }
 
     /// Submits the cases of several cars for a decision, and returns one result per car. One failure does not stop the others.
@@ -378,7 +329,7 @@ pub(super) fn ensure_can_be_submitted(case: &Case) -> Result<(), Error> {
     Ok(())
 }
 
-pub(super) fn ensure_price_fits_currency(
+pub(crate) fn ensure_price_fits_currency(
     price: Option<Price>,
     contract: &Contract,
 ) -> Result<(), Error> {

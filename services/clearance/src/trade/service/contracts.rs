@@ -1,19 +1,36 @@
 //! Use cases of companies and contracts.
 
 use tongguan_access::{Caller, Role};
-use tongguan_papers::Text;
 use tongguan_rpc::{PageToken, Violations};
 use tongguan_vocabulary::{FieldFault, Tenant};
 use uuid::Uuid;
 
+use super::edits::copy_terms_to_keep;
 use super::{Car, MAX_CARS, PageRequest, Trade};
+use crate::cases::domain::State;
 use crate::cases::service::Page;
 use crate::cases::service::rights::ensure_exporter_of_record;
 use crate::error::Error;
-use crate::trade::domain::kept_terms::KeptTerms;
-use crate::trade::domain::{Company, Contract};
+use crate::trade::domain::buyer::BuyerId;
+use crate::trade::domain::kept_terms::{BUYER_NAME, KeptTerms, SaleTerms};
+use crate::trade::domain::warning::SaleWarning;
+use crate::trade::domain::{Company, Contract, STATES_THAT_FOLLOW_TERMS};
+use crate::trade::store::contracts::ContractEffects;
+use crate::trade::store::term_changes::TermsEdit;
 
 const MAX_WARNINGS: usize = 20;
+/// How often an update without an etag starts again after a simultaneous one.
+const MAX_UPDATE_ATTEMPTS: usize = 5;
+
+/// The next version of a contract.
+pub(crate) struct ContractUpdate {
+    pub(crate) terms: Contract,
+    /// The version that the stored contract must have; empty for any.
+    pub(crate) etag: String,
+    /// `None` lets the names decide.
+    pub(crate) is_same_buyer: Option<bool>,
+    pub(crate) corrects_departed_cars: bool,
+}
 
 /// A company, and whether it reports its licences and exits itself.
 pub(crate) struct CompanyView {
@@ -119,90 +136,159 @@ impl Trade {
         })
     }
 
-    /// Stores a new version of a contract, and returns it with the warnings about its licensed cars. Fails if a non-empty
-    /// `etag` is outdated.
+    /// Stores a new version of a contract, and returns it with the warnings about its licensed cars.
+    #[tracing::instrument(skip_all)]
     pub(crate) async fn update_contract(
         &self,
         caller: &Caller,
-        etag: &str,
-        terms: Contract,
-    ) -> Result<(ContractView, Vec<Text>), Error> {
-        let ContractView {
-            contract: stored,
-            car_count,
-        } = self.get_contract(caller, terms.id).await?;
-        ensure_exporter_of_record(caller, &stored.exporter)?;
+        update: &ContractUpdate,
+    ) -> Result<(ContractView, Vec<SaleWarning>), Error> {
+        let edit = self.begin_edit(caller);
+        let view = self.store_next_version(caller, update, &edit).await?;
 
-        let stored_etag = stored.version.to_string();
-        if !etag.is_empty() && etag != stored_etag {
-            return Err(Error::EtagMismatch {
-                requested: etag.to_owned(),
-                now: stored_etag,
-            });
-        }
-        if car_count > 0 {
-            ensure_destination_and_currency_unchanged(&stored, &terms)?;
-        }
-        if !terms.inspection_body.is_empty() && terms.inspection_body != stored.inspection_body {
-            self.ensure_may_order_from(caller, &terms.inspection_body, "contract.inspection_body")
-                .await?;
-        }
-
-        let contract = terms.into_next_version_of(&stored);
-        let tenant = &caller.tenant;
         let ids = self
             .store
-            .list_cases_of_contract(tenant, contract.id)
+            .list_cases_of_contract(&caller.tenant, view.contract.id)
             .await?;
-        for chunk in ids.chunks(MAX_CARS) {
-            let cars = self.read_cars(tenant, chunk).await?;
-            self.keep_terms(tenant, &cars.values().collect::<Vec<_>>())
-                .await?;
-        }
-
-        let updated = self.store.update_contract(tenant, &contract).await;
-
-        // After a refusal too, because it removes the copies of the cars that have no licence.
         let mut warnings = Vec::new();
         for chunk in ids.chunks(MAX_CARS) {
-            for warning in self.apply_edited_terms(caller, chunk).await? {
-                if warnings.len() < MAX_WARNINGS && !warnings.contains(&warning) {
-                    warnings.push(warning);
+            let cars = self.apply_edited_terms(caller, chunk).await?;
+            for Car { case, trade } in cars
+                .values()
+                .filter(|car| !car.case.is_sale_cancelled && car.case.state != State::Invalidated)
+            {
+                for warning in trade
+                    .warn_of_changes_after_licence(case.vin)
+                    .into_iter()
+                    .chain(trade.warn_of_buyer_kept_after_exit())
+                {
+                    if warnings.len() < MAX_WARNINGS && !warnings.contains(&warning) {
+                        warnings.push(warning);
+                    }
                 }
             }
         }
 
-        // The store refuses the update if another one was stored since the contract was read.
-        if !updated? {
-            return Err(Error::EtagMismatch {
-                requested: stored_etag,
-                now: contract.version.to_string(),
-            });
-        }
-        Ok((
-            ContractView {
-                contract,
+        self.store.finish_follow_up(&edit.follow_up, &ids).await?;
+        Ok((view, warnings))
+    }
+
+    async fn store_next_version(
+        &self,
+        caller: &Caller,
+        update: &ContractUpdate,
+        edit: &TermsEdit,
+    ) -> Result<ContractView, Error> {
+        let terms = &update.terms;
+        for _ in 0..MAX_UPDATE_ATTEMPTS {
+            let ContractView {
+                contract: stored,
                 car_count,
-            },
-            warnings,
-        ))
+            } = self.get_contract(caller, terms.id).await?;
+            ensure_exporter_of_record(caller, &stored.exporter)?;
+            if !update.etag.is_empty() && update.etag != stored.version.to_string() {
+                break;
+            }
+            if car_count > 0 {
+                ensure_destination_and_currency_unchanged(&stored, terms)?;
+            }
+            if !terms.inspection_body.is_empty() && terms.inspection_body != stored.inspection_body
+            {
+                self.ensure_may_order_from(
+                    caller,
+                    &terms.inspection_body,
+                    "contract.inspection_body",
+                )
+                .await?;
+            }
+
+            let mut contract = terms.clone().into_next_version_of(&stored);
+            contract
+                .buyer
+                .identify(&stored.buyer, update.is_same_buyer, self.ids.next());
+            let mut effects = self.find_effects_on_cars(&caller.tenant, &contract).await?;
+            if update.corrects_departed_cars {
+                for kept in effects.kept.values_mut() {
+                    kept.correct_departed_buyer(&contract.buyer);
+                }
+            }
+
+            if self
+                .store
+                .update_contract(&caller.tenant, &contract, edit, &effects)
+                .await?
+            {
+                return Ok(ContractView {
+                    contract,
+                    car_count,
+                });
+            }
+        }
+        Err(Error::ChangedMeanwhile {
+            record: format!("the contract {}", terms.number),
+        })
     }
 
-    /// Erases the buyer from what is kept and entered for a car. Its contract stays as it is.
-    pub(crate) async fn erase_buyer(&self, tenant: &Tenant, car: &Car) -> Result<(), Error> {
-        let mut kept = self.store.find_kept_terms(tenant, &[car.case.id]).await?;
-        kept.values_mut().for_each(KeptTerms::erase_buyer);
-        self.store.save_kept_terms(tenant, &kept).await?;
-
-        let mut entered = car.trade.entered.clone();
-        entered.erase_buyer();
-        Ok(self
+    async fn find_effects_on_cars(
+        &self,
+        tenant: &Tenant,
+        next_version: &Contract,
+    ) -> Result<ContractEffects, Error> {
+        let ids = self
             .store
-            .save_paper_values(tenant, &[(car.case.id, entered)].into())
-            .await?)
+            .list_cases_of_contract(tenant, next_version.id)
+            .await?;
+
+        let mut effects = ContractEffects::default();
+        for chunk in ids.chunks(MAX_CARS) {
+            let cars = self.read_cars(tenant, chunk).await?;
+            effects.kept.extend(copy_terms_to_keep(cars.values()));
+
+            for car in cars
+                .values()
+                .filter(|car| STATES_THAT_FOLLOW_TERMS.contains(&car.case.state))
+            {
+                let changes = effects.submitted.entry(car.case.id).or_default();
+                if car.case.applied_on.is_some() {
+                    let before = car.trade.terms_of_today();
+                    *changes = before.find_changes(&SaleTerms {
+                        contract: Some(next_version.clone()),
+                        ..before.clone()
+                    });
+                }
+            }
+        }
+        Ok(effects)
     }
 
-    pub(super) async fn read_contract(&self, caller: &Caller, id: Uuid) -> Result<Contract, Error> {
+    /// Erases one buyer, or any, from what is kept and entered for a car. Its contract stays as it is. Returns the erased buyers.
+    pub(crate) async fn erase_buyer(
+        &self,
+        tenant: &Tenant,
+        car: &Car,
+        only: Option<BuyerId>,
+    ) -> Result<Vec<BuyerId>, Error> {
+        let mut kept = self.store.find_kept_terms(tenant, &[car.case.id]).await?;
+        kept.retain(|_, kept| only.is_none() || kept.buyer_id() == only);
+        let mut erased: Vec<BuyerId> = kept.values().filter_map(KeptTerms::buyer_id).collect();
+        kept.values_mut().for_each(KeptTerms::erase_buyer);
+
+        // Values that were entered for papers belong to the buyer whom the car has, or has kept.
+        let buyer = car.trade.terms_of_today().buyer_id();
+        if only.is_none() || buyer == only || car.trade.contract.is_some() && !kept.is_empty() {
+            let mut entered = car.trade.entered.clone();
+            erased.extend(entered.get(BUYER_NAME).and(buyer));
+            entered.erase_buyer();
+            self.store
+                .save_paper_values(tenant, &[(car.case.id, entered)].into())
+                .await?;
+        }
+
+        self.store.save_kept_terms(tenant, &kept).await?;
+        Ok(erased)
+    }
+
+    pub(crate) async fn read_contract(&self, caller: &Caller, id: Uuid) -> Result<Contract, Error> {
         let mut contracts = self.store.find_contracts(&caller.tenant, &[id]).await?;
         contracts
             .remove(&id)

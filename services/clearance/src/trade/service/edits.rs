@@ -1,61 +1,88 @@
 //! The two steps around an edit of a contract or a price. Before it, licensed cars keep their terms. After it, submitted cars get
 //! the new ones, and stay in their batches while the worker judges them again.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use tongguan_access::Caller;
-use tongguan_papers::Text;
-use tongguan_vocabulary::Tenant;
 use uuid::Uuid;
 
 use super::{Car, Trade};
 use crate::cases::domain::{Case, State};
 use crate::error::Error;
 use crate::trade::domain::STATES_THAT_FOLLOW_TERMS;
+use crate::trade::domain::kept_terms::KeptTerms;
+use crate::trade::store::follow_ups::{FollowUp, FollowUpKind};
+use crate::trade::store::term_changes::TermsEdit;
 
 impl Trade {
-    /// Copies the terms of licensed cars. A READY car may get its licence during the edit, so it has a copy too, until
-    /// [`Trade::apply_edited_terms`] removes it. A copy is harmless if the edit then fails.
-    pub(crate) async fn keep_terms(&self, tenant: &Tenant, cars: &[&Car]) -> Result<(), Error> {
-        let by_case = cars
-            .iter()
-            .filter(|car| car.case.licence.is_some() || car.case.state == State::Ready)
-            .map(|car| (car.case.id, car.trade.terms_to_keep(&car.case)))
-            .collect();
-        Ok(self.store.save_kept_terms(tenant, &by_case).await?)
+    pub(crate) fn new_follow_up(&self, caller: &Caller, kind: FollowUpKind) -> FollowUp {
+        FollowUp {
+            tenant_id: caller.tenant.clone(),
+            id: self.ids.next(),
+            kind,
+            actor: caller.subject.clone(),
+        }
     }
 
-    /// Compares each submitted case with its stored terms, so repeating an edit completes an interrupted one. Returns the warnings
-    /// about the licensed cars.
+    pub(super) fn begin_edit(&self, caller: &Caller) -> TermsEdit {
+        TermsEdit {
+            follow_up: self.new_follow_up(caller, FollowUpKind::ApplyTerms),
+            at: self.clock.now(),
+        }
+    }
+
+    /// Gives each submitted case its stored terms, and returns all the cars.
     #[tracing::instrument(skip_all)]
-    pub(super) async fn apply_edited_terms(
+    pub(crate) async fn apply_edited_terms(
         &self,
         caller: &Caller,
         ids: &[Uuid],
-    ) -> Result<Vec<Text>, Error> {
+    ) -> Result<BTreeMap<Uuid, Car>, Error> {
         let mut cars = self.read_cars(&caller.tenant, ids).await?;
-        let warnings = cars
-            .values()
-            .flat_map(|car| car.trade.warn_of_changes_after_licence(car.case.vin))
-            .collect();
+        loop {
+            let submitted: Vec<&Case> = cars
+                .values()
+                .map(|car| &car.case)
+                .filter(|case| STATES_THAT_FOLLOW_TERMS.contains(&case.state))
+                .collect();
+            if submitted.is_empty() {
+                return Ok(cars);
+            }
 
-        cars.retain(|_, car| STATES_THAT_FOLLOW_TERMS.contains(&car.case.state));
-        if cars.is_empty() {
-            return Ok(warnings);
+            let context = self.callers.change_context(caller);
+            let submitted_ids: Vec<Uuid> = submitted.iter().map(|case| case.id).collect();
+            let update = |case: &mut Case| cars.get(&case.id)?.trade.update_case(case);
+            self.store
+                .update_submitted_cases(&context, &submitted_ids, &update)
+                .await?;
+            self.wake_worker.notify_one();
+
+            let batches: BTreeSet<Uuid> = submitted.iter().filter_map(|case| case.batch).collect();
+            for batch in batches {
+                self.licences.update_shipments(caller, batch).await?;
+            }
+
+            // This may have overwritten what a simultaneous, later edit gave the cases.
+            let applied = std::mem::replace(&mut cars, self.read_cars(&caller.tenant, ids).await?);
+            let terms_of = |car: &Car| car.trade.terms_of_today();
+            if applied
+                .values()
+                .map(terms_of)
+                .eq(cars.values().map(terms_of))
+            {
+                return Ok(cars);
+            }
         }
-
-        let context = self.callers.change_context(caller);
-        let submitted: Vec<Uuid> = cars.keys().copied().collect();
-        let update = |case: &mut Case| cars.get(&case.id)?.trade.update_case(case);
-        self.store
-            .update_submitted_cases(&context, &submitted, &update)
-            .await?;
-        self.wake_worker.notify_one();
-
-        let batches: BTreeSet<Uuid> = cars.values().filter_map(|car| car.case.batch).collect();
-        for batch in batches {
-            self.licences.update_shipments(caller, batch).await?;
-        }
-        Ok(warnings)
     }
+}
+
+/// Copies the terms of licensed cars, to be stored with an edit. A READY car may get its licence during the edit, so it has a copy
+/// too, until [`Trade::apply_edited_terms`] removes it.
+pub(crate) fn copy_terms_to_keep<'a>(
+    cars: impl IntoIterator<Item = &'a Car>,
+) -> BTreeMap<Uuid, KeptTerms> {
+    cars.into_iter()
+        .filter(|car| car.case.licence.is_some() || car.case.state == State::Ready)
+        .map(|car| (car.case.id, car.trade.terms_to_keep(&car.case)))
+        .collect()
 }

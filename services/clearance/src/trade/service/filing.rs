@@ -9,8 +9,10 @@ use crate::cases::domain::{Case, Document};
 use crate::error::Error;
 
 const SHIPPING_DOCUMENTS: [&str; 3] = ["bill-of-lading", "export-licence", "export-declaration"];
-/// Most filed documents of one car, removed ones included.
+/// Most filed documents that one car has at a time.
 const MAX_FILED_DOCUMENTS: usize = 30;
+/// The same with the removed ones, whose files stay stored.
+const MAX_EVER_FILED: usize = 600;
 
 /// True if the document is filed beside the case, instead of becoming its evidence.
 pub(super) fn is_only_filed(document: &Document, case: &Case) -> bool {
@@ -40,14 +42,20 @@ impl Trade {
             other.is_current() && other.code == document.code && other.sha256 == document.sha256
         };
         if !filed.iter().any(is_repeated) {
-            if filed.len() >= MAX_FILED_DOCUMENTS {
-                return Err(Error::invalid_field(
-                    "case_ids",
-                    FieldFault::too_many(
-                        MAX_FILED_DOCUMENTS,
-                        format!("has more than {MAX_FILED_DOCUMENTS} documents"),
-                    ),
-                ));
+            let current = filed
+                .iter()
+                .filter(|document| document.is_current())
+                .count();
+            for (count, limit) in [
+                (current, MAX_FILED_DOCUMENTS),
+                (filed.len(), MAX_EVER_FILED),
+            ] {
+                if count >= limit {
+                    return Err(Error::invalid_field(
+                        "case_ids",
+                        FieldFault::too_many(limit, format!("has more than {limit} documents")),
+                    ));
+                }
             }
             self.file_store
                 .save_filed_document(tenant, case.id, &document)

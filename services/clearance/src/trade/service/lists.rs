@@ -38,7 +38,7 @@ pub(crate) struct CarPage {
 
 impl Trade {
     /// Returns the latest deregistration deadline that is near enough to be shown as due today.
-    pub(super) fn deregistration_notice_horizon(&self) -> Date {
+    pub(crate) fn deregistration_notice_horizon(&self) -> Date {
         let notice = Duration::days(DEREGISTRATION_NOTICE_DAYS);
         self.clock.today_in_china().saturating_add(notice)
     }

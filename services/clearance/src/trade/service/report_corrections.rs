@@ -32,7 +32,11 @@ impl Trade {
         self.correct_licence_number(caller, id, number).await
     }
 
-    async fn ensure_reported_own_licence(&self, caller: &Caller, id: Uuid) -> Result<(), Error> {
+    pub(crate) async fn ensure_reported_own_licence(
+        &self,
+        caller: &Caller,
+        id: Uuid,
+    ) -> Result<(), Error> {
         self.ensure_reports_own_steps(caller, "licence")?;
         let batch = self.licences.get_batch(caller, id).await?;
         ensure_exporter_of_record(caller, &batch.exporter)
@@ -73,7 +77,7 @@ impl Trade {
         Ok(batch)
     }
 
-    async fn read_cases_of_batch(
+    pub(crate) async fn read_cases_of_batch(
         &self,
         caller: &Caller,
         batch: &Batch,
@@ -90,7 +94,11 @@ impl Trade {
     }
 
     /// What an authority's licence names, only that authority changes.
-    fn ensure_may_correct_licence(&self, caller: &Caller, case: &Case) -> Result<(), Error> {
+    pub(crate) fn ensure_may_correct_licence(
+        &self,
+        caller: &Caller,
+        case: &Case,
+    ) -> Result<(), Error> {
         let office = case
             .licence
             .as_ref()

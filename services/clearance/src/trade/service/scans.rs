@@ -10,7 +10,7 @@ use super::cars::ensure_can_be_submitted;
 use super::filing::is_only_filed;
 use super::{Car, CarResult, MAX_CARS, Trade};
 use crate::cases::domain::evidence::InspectionEvidence;
-use crate::cases::domain::{Case, Document, DocumentKind, Event, State};
+use crate::cases::domain::{Case, Document, DocumentKind, Event, State, state_chart};
 use crate::cases::store::AuditEvent;
 use crate::cases::store::document_files::DocumentFile;
 use crate::error::Error;
@@ -129,7 +129,46 @@ impl Trade {
         }
     }
 
-    /// The cars of a contract that can be submitted.
+    /// Takes an open case out of its licence batch, if it has one. Fails if it has a licence.
+    async fn leave_batch(&self, caller: &Caller, case: &Case) -> Result<(), Error> {
+        if case.state.is_terminal() {
+            return Ok(());
+        }
+
+        state_chart::next_state(case.state, case.history(), Event::Withdraw)?;
+        if let Some(batch) = case.batch {
+            self.licences
+                .remove_from_batch(caller, batch, vec![case.id])
+                .await?;
+        }
+        Ok(())
+    }
+
+    /// The cars of a contract whose application an officer has returned.
+    async fn list_returned_cars(
+        &self,
+        caller: &Caller,
+        contract: Uuid,
+    ) -> Result<Vec<Uuid>, Error> {
+        let ids = self
+            .store
+            .list_cases_of_contract(&caller.tenant, contract)
+            .await?;
+
+        let mut returned = Vec::new();
+        for case in self
+            .case_store
+            .find_cases_without_documents(&caller.tenant, &ids)
+            .await?
+        {
+            if self.is_in_returned_batch(caller, &case).await? {
+                returned.push(case.id);
+            }
+        }
+        Ok(returned)
+    }
+
+    /// The cars of a contract that can be submitted, or were returned.
     async fn list_unsubmitted_cars(
         &self,
         caller: &Caller,
@@ -167,6 +206,7 @@ impl Trade {
                 FieldFault::limit_reached(MAX_CARS, description),
             ));
         }
+        ids.extend(self.list_returned_cars(caller, contract).await?);
         ids.sort_unstable();
         Ok(ids)
     }

@@ -22,9 +22,11 @@ use crate::cases::service::rights::{may_see_company, redact_case};
 use crate::certificates::store::IssuedCertificate;
 use crate::error::Error;
 use crate::peers::{ChargeEstimate, default_on_outage};
+use crate::trade::domain::entered::PRICE;
 use crate::trade::domain::tasks::{self, Assessment, Task, TaskListInput};
 use crate::trade::domain::{Stage, TradeData};
 use crate::trade::store::lists::CaseWithStage;
+use crate::trade::store::term_changes::TermChange;
 
 /// Number of cars whose rules and charges are requested concurrently.
 const MAX_CONCURRENT: usize = 8;
@@ -52,14 +54,24 @@ pub(crate) struct CarView {
     pub(crate) certificate: Option<IssuedCertificate>,
     pub(crate) tasks: Vec<Task>,
     pub(crate) filed_documents: Vec<Document>,
-    /// Empty until the papers add them.
-    pub(crate) invoice_numbers: Vec<String>,
+    pub(crate) price_changes: Vec<TermChange>,
+    /// Empty until the papers add it.
+    pub(crate) sale: SaleView,
     pub(crate) findings: Vec<CarFinding>,
     pub(crate) charges: Option<ChargeEstimate>,
     /// True if the caller may enter facts and documents of this car.
     pub(crate) caller_prepares: bool,
     /// Services that did not answer.
     pub(crate) unreachable: Vec<&'static str>,
+}
+
+/// The sale of a car, with what its issued papers say.
+#[derive(Default)]
+pub(crate) struct SaleView {
+    pub(crate) id: Option<Uuid>,
+    pub(crate) current_case: Option<Uuid>,
+    pub(crate) invoice_numbers: Vec<String>,
+    pub(crate) revision_task: Option<Task>,
 }
 
 /// What was read about one car before its rules are evaluated.
@@ -72,12 +84,13 @@ struct CarRecords {
     certificate: Option<IssuedCertificate>,
     /// True if the case has expired, and the car has a later one.
     has_successor: bool,
+    licence_used_for: String,
     unreachable: Vec<&'static str>,
 }
 
 impl Trade {
     /// Reads vehicles from the registry. Unregistered VINs are left out.
-    pub(super) async fn read_vehicles(
+    pub(crate) async fn read_vehicles(
         &self,
         tenant: &Tenant,
         vins: &[Vin],
@@ -95,7 +108,7 @@ impl Trade {
     }
 
     /// The current inspections of these vehicles.
-    pub(super) async fn read_inspections(
+    pub(crate) async fn read_inspections(
         &self,
         tenant: &Tenant,
         vins: &[Vin],
@@ -134,6 +147,32 @@ impl Trade {
             latest.entry(issued.case).or_insert(issued);
         }
         Ok(latest)
+    }
+
+    /// For each case whose certificate is unused, the declaration that has used its licence; empty if none has.
+    async fn find_used_licences(
+        &self,
+        tenant: &Tenant,
+        cases: &[Case],
+    ) -> Result<BTreeMap<Uuid, String>, Error> {
+        let mut by_batch: BTreeMap<Uuid, Vec<Uuid>> = BTreeMap::new();
+        for case in cases {
+            if let (State::Certified, Some(batch)) = (case.state, case.batch) {
+                by_batch.entry(batch).or_default().push(case.id);
+            }
+        }
+
+        let mut declarations = BTreeMap::new();
+        for (id, case_ids) in by_batch {
+            if let Some(batch) = self.licences.store.find_batch(tenant, id).await? {
+                declarations.extend(
+                    case_ids
+                        .into_iter()
+                        .map(|case| (case, batch.declaration.clone())),
+                );
+            }
+        }
+        Ok(declarations)
     }
 
     /// Builds the views of these cases, in order. If a peer is down, its part is left out.
@@ -218,6 +257,8 @@ impl Trade {
             .case_store
             .find_succeeded_cases(tenant, &expired)
             .await?;
+        let mut used_licences = self.find_used_licences(tenant, &certified).await?;
+
         let (vehicles, inspections) = futures::join!(
             self.read_vehicles(tenant, &vins),
             self.read_inspection_histories(tenant, &vins_to_look_up)
@@ -254,6 +295,7 @@ impl Trade {
                 stage: *stage,
                 certificate: certificates.remove(id),
                 has_successor: succeeded.contains(id),
+                licence_used_for: used_licences.remove(id).unwrap_or_default(),
                 unreachable: unreachable.clone(),
             });
         }
@@ -308,6 +350,7 @@ impl Trade {
             gathered,
             certificate,
             has_successor,
+            licence_used_for,
             ..
         } = records;
         let tasks = tasks::list_tasks(TaskListInput {
@@ -317,6 +360,7 @@ impl Trade {
             certificate: certificate.as_ref().map(|issued| &issued.state),
             reports_own_steps: self.reports_own_steps(&caller.tenant),
             has_successor,
+            licence_used_for: &licence_used_for,
             today: self.clock.today_in_china(),
         });
 
@@ -360,10 +404,20 @@ impl Trade {
             filed_documents.retain(Document::is_current);
         }
 
+        let mut price_changes = Vec::new();
+        if options.with_tasks && car.trade.terms.price.is_some() {
+            price_changes = self
+                .store
+                .list_term_changes(&caller.tenant, case.id)
+                .await?;
+            price_changes.retain(|change| change.name == PRICE);
+        }
+
         let is_own_car = caller.organisation.as_deref() == Some(case.exporter.code.as_str());
         Ok(CarView {
             filed_documents,
-            invoice_numbers: Vec::new(),
+            price_changes,
+            sale: SaleView::default(),
             inspection_id: inspection_id.unwrap_or_default().to_owned(),
             is_inspection_on_paper,
             caller_prepares: is_own_car && caller.has_role(Role::Exporter),

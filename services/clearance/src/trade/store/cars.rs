@@ -11,18 +11,21 @@ use uuid::Uuid;
 
 use super::TradeStore;
 use super::entered::save_entered_values;
-use super::kept_terms::delete_kept_terms;
-use crate::cases::domain::Case;
+use super::kept_terms::{delete_kept_terms, write_kept_terms};
+use super::term_changes::TermsEdit;
 use crate::cases::domain::peer_events::AffectedCases;
-use crate::cases::store::car_history::move_file_owners;
+use crate::cases::domain::sale::CaseOutline;
+use crate::cases::domain::{Case, State};
 use crate::cases::store::case::{AuditEntry, TrackedCase, lock_cases};
 use crate::cases::store::case_write::CaseWrite;
 use crate::cases::store::exports::ExportGate;
-use crate::cases::store::write::withdraw_unless_in_batch;
-use crate::cases::store::write::{insert_cases, write_case, write_cases};
+use crate::cases::store::sales::{SaleIds, choose_sales};
+use crate::cases::store::write::{insert_cases, write_cases};
 use crate::cases::store::{AuditEvent, ChangeContext, follow};
 use crate::error::Error;
-use crate::trade::domain::entered::EnteredValues;
+use crate::trade::domain::entered::{EnteredValues, PRICE};
+use crate::trade::domain::kept_terms::KeptTerms;
+use crate::trade::domain::warning::ChangedTerm;
 use crate::trade::domain::{CarTerms, STATES_THAT_FOLLOW_TERMS, TermsUpdate};
 
 /// A draft case with the terms of its car.
@@ -61,53 +64,21 @@ impl TradeStore {
         cars: &[NewCarRows],
     ) -> Result<Vec<OpenCarOutcome>, Error> {
         storage::transaction!(self.db, Error, |tx| {
-            self.insert_cars(tx, context, cars).await
+            let outlines = cars
+                .iter()
+                .map(|car| CaseOutline::of_new_case(&car.case, car.terms.contract))
+                .collect();
+            let sales = choose_sales(tx, &context.tenant, outlines).await?;
+            self.insert_cars(tx, context, cars, &sales).await
         })
     }
 
-    /// Withdraws a case unless it has ended, and opens its successor. Does neither if that cannot be opened.
-    pub(crate) async fn replace_car(
-        &self,
-        context: &ChangeContext,
-        id: Uuid,
-        reason: &str,
-        successor: Option<&NewCarRows>,
-    ) -> Result<(), Error> {
-        storage::transaction!(self.db, Error, |tx| {
-            let locked = lock_cases(tx, &context.tenant, &[id], &[]).await?.pop();
-            let mut tracked = locked.ok_or(Error::CaseNotFound { id })?;
-            if tracked.case.state.is_open() {
-                withdraw_unless_in_batch(&mut tracked.case)?;
-                let event = AuditEvent::with_reason("WITHDRAWN", reason);
-                write_case(tx, self.format, context, &mut tracked, event, None).await?;
-            }
-
-            let Some(successor) = successor else {
-                return Ok(());
-            };
-            let vin = successor.case.vin;
-            if vin != tracked.case.vin {
-                move_file_owners(tx, &context.tenant, tracked.case.vin, &successor.case).await?;
-                record_corrected_vin(tx, &context.tenant, &tracked.case, vin).await?;
-            }
-
-            match self
-                .insert_cars(tx, context, std::slice::from_ref(successor))
-                .await?
-                .pop()
-            {
-                Some(OpenCarOutcome::Opened) => Ok(()),
-                Some(OpenCarOutcome::AlreadyOpen) => Err(Error::CaseOpen { vin }),
-                Some(OpenCarOutcome::Exported) | None => Err(Error::VehicleExported { vin }),
-            }
-        })
-    }
-
-    async fn insert_cars(
+    pub(crate) async fn insert_cars(
         &self,
         tx: &mut Tx,
         context: &ChangeContext,
         cars: &[NewCarRows],
+        sales: &SaleIds,
     ) -> Result<Vec<OpenCarOutcome>, Error> {
         let tenant = &context.tenant;
         let vehicles: Vec<(&Tenant, Vin)> = cars.iter().map(|car| (tenant, car.case.vin)).collect();
@@ -131,7 +102,7 @@ impl TradeStore {
                 writes.push(CaseWrite::new(tenant, tracked, std::slice::from_ref(line)));
             }
         }
-        insert_cases(tx, self.format, context, &mut writes).await?;
+        insert_cases(tx, self.format, context, &mut writes, sales).await?;
         follow::subscribe_tenant_to_peers(tx, tenant).await?;
 
         // `writes` now holds only the cases that were inserted.
@@ -202,25 +173,50 @@ impl TradeStore {
         change: &(dyn Fn(&mut CarTerms) + Send + Sync),
     ) -> Result<()> {
         storage::transaction!(self.db, storage::Error, |tx| {
-            let read = locking!(
-                tx,
-                "select body, awaits_inspection from car_terms where tenant_id = $1 and case_id = $2"
-            );
-            let row: Option<(Json<CarTerms>, bool)> = on!(&mut *tx, |c| sqlx::query_as(read)
-                .bind(tenant.as_str())
-                .bind(case.id)
-                .fetch_optional(&mut **c)
-                .await)?;
-            let (mut terms, was_awaiting) = match row {
-                Some((Json(terms), was_awaiting)) => (terms, was_awaiting),
-                None => (CarTerms::default(), false),
-            };
+            let (mut terms, was_awaiting) = lock_terms(tx, tenant, case).await?;
 
             let earlier_request = terms.inspection.clone();
             change(&mut terms);
             let awaits_inspection =
                 terms.inspection.is_some() && (was_awaiting || terms.inspection != earlier_request);
             save_terms(tx, tenant, case, &terms, awaits_inspection).await
+        })
+    }
+
+    /// Edits the terms of a car under a row lock. A new price is recorded, and queued for a case that was submitted.
+    pub(crate) async fn edit_car_terms(
+        &self,
+        edit: &TermsEdit,
+        case: &Case,
+        kept: &BTreeMap<Uuid, KeptTerms>,
+        change: &(dyn Fn(&mut CarTerms) -> Result<(), Error> + Send + Sync),
+    ) -> Result<(), Error> {
+        let tenant = &edit.follow_up.tenant_id;
+        storage::transaction!(self.db, Error, |tx| {
+            let (mut terms, awaits_inspection) = lock_terms(tx, tenant, case).await?;
+            let old_price = terms.price;
+            change(&mut terms)?;
+            save_terms(tx, tenant, case, &terms, awaits_inspection).await?;
+
+            if terms.price != old_price {
+                let [old, new] = [old_price, terms.price]
+                    .map(|price| price.map(|price| price.to_string()).unwrap_or_default());
+                edit.record(
+                    tx,
+                    case.id,
+                    &ChangedTerm {
+                        name: PRICE.to_owned(),
+                        old,
+                        new,
+                    },
+                )
+                .await?;
+                write_kept_terms(tx, tenant, kept).await?;
+                if case.state != State::Draft {
+                    edit.follow_up.queue(tx, case.id).await?;
+                }
+            }
+            Ok(())
         })
     }
 
@@ -319,38 +315,6 @@ impl TradeStore {
     }
 }
 
-/// Lets the papers of a replaced case, and of the earlier cases of its sale, find their car under its new VIN.
-async fn record_corrected_vin(tx: &mut Tx, tenant: &Tenant, old: &Case, vin: Vin) -> Result<()> {
-    const INSERT: &str = "
-        insert into corrected_vins (tenant_id, exporter, vin, case_id)
-        select tenant_id, exporter, $3, id
-        from cases
-        where tenant_id = $1 and exporter = $2 and vin = $5
-          and (id = $4 or state in ('EXPIRED', 'INVALIDATED', 'WITHDRAWN') and id in (
-              select earlier.case_id
-              from car_terms earlier
-              join car_terms own on own.tenant_id = earlier.tenant_id and own.contract_id = earlier.contract_id
-              where own.tenant_id = $1 and own.case_id = $4))
-        on conflict (tenant_id, case_id) do nothing";
-    const FORWARD: &str =
-        "update corrected_vins set vin = $3 where tenant_id = $1 and exporter = $2 and vin = $4";
-
-    execute!(&mut *tx, |c| sqlx::query(INSERT)
-        .bind(tenant.as_str())
-        .bind(&old.exporter.code)
-        .bind(vin.as_str())
-        .bind(old.id)
-        .bind(old.vin.as_str())
-        .execute(&mut **c))?;
-    execute!(&mut *tx, |c| sqlx::query(FORWARD)
-        .bind(tenant.as_str())
-        .bind(&old.exporter.code)
-        .bind(vin.as_str())
-        .bind(old.vin.as_str())
-        .execute(&mut **c))?;
-    Ok(())
-}
-
 async fn save_terms(
     tx: &mut Tx,
     tenant: &Tenant,
@@ -384,4 +348,21 @@ async fn save_terms(
         .bind(Json(terms))
         .execute(&mut **c))?;
     Ok(())
+}
+
+/// Locks the terms of a car, and returns them with whether it awaits an inspection.
+async fn lock_terms(tx: &mut Tx, tenant: &Tenant, case: &Case) -> Result<(CarTerms, bool)> {
+    let read = locking!(
+        tx,
+        "select body, awaits_inspection from car_terms where tenant_id = $1 and case_id = $2"
+    );
+    let row: Option<(Json<CarTerms>, bool)> = on!(&mut *tx, |c| sqlx::query_as(read)
+        .bind(tenant.as_str())
+        .bind(case.id)
+        .fetch_optional(&mut **c)
+        .await)?;
+    Ok(match row {
+        Some((Json(terms), was_awaiting)) => (terms, was_awaiting),
+        None => (CarTerms::default(), false),
+    })
 }

@@ -11,9 +11,22 @@ use tongguan_vocabulary::Tenant;
 use uuid::Uuid;
 
 use super::TradeStore;
+use super::kept_terms::write_kept_terms;
 use super::number_series::move_series;
+use super::term_changes::TermsEdit;
 use crate::error::Error;
+use crate::trade::domain::kept_terms::KeptTerms;
+use crate::trade::domain::warning::ChangedTerm;
 use crate::trade::domain::{Company, Contract};
+
+/// What the next version of a contract means for its cars.
+#[derive(Default)]
+pub(crate) struct ContractEffects {
+    /// The terms that licensed cars keep.
+    pub(crate) kept: BTreeMap<Uuid, KeptTerms>,
+    /// The cases that must get the new terms, each with the changes that the officer of its application must see.
+    pub(crate) submitted: BTreeMap<Uuid, Vec<ChangedTerm>>,
+}
 
 impl TradeStore {
     pub(crate) async fn save_company(&self, tenant: &Tenant, company: &Company) -> Result<()> {
@@ -142,6 +155,8 @@ impl TradeStore {
         &self,
         tenant: &Tenant,
         contract: &Contract,
+        edit: &TermsEdit,
+        effects: &ContractEffects,
     ) -> Result<bool, Error> {
         const UPDATE: &str = "
             update contracts
@@ -156,7 +171,18 @@ impl TradeStore {
                 .bind(contract.version as i64)
                 .bind(Json(contract))
                 .execute(&mut **c))?;
-            Ok(rows == 1)
+            if rows != 1 {
+                return Ok(false);
+            }
+
+            write_kept_terms(tx, tenant, &effects.kept).await?;
+            for (case_id, changes) in &effects.submitted {
+                edit.follow_up.queue(tx, *case_id).await?;
+                for change in changes {
+                    edit.record(tx, *case_id, change).await?;
+                }
+            }
+            Ok(true)
         });
         updated.map_err(|error| map_duplicate_number_error(error, contract))
     }

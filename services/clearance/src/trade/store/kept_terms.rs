@@ -17,24 +17,11 @@ impl TradeStore {
         tenant: &Tenant,
         by_case: &BTreeMap<Uuid, KeptTerms>,
     ) -> Result<()> {
-        const SAVE: &str = "
-            insert into kept_terms (tenant_id, case_id, search_text, body)
-            values ($1, $2, $3, $4)
-            on conflict (tenant_id, case_id) do update set search_text = excluded.search_text, body = excluded.body";
-
         if by_case.is_empty() {
             return Ok(());
         }
         storage::transaction!(self.db, storage::Error, |tx| {
-            for (case_id, kept) in by_case {
-                execute!(&mut *tx, |c| sqlx::query(SAVE)
-                    .bind(tenant.as_str())
-                    .bind(*case_id)
-                    .bind(normalise_text(kept.buyer_name()))
-                    .bind(Json(kept))
-                    .execute(&mut **c))?;
-            }
-            Ok(())
+            write_kept_terms(tx, tenant, by_case).await
         })
     }
 
@@ -70,5 +57,28 @@ pub(super) async fn delete_kept_terms(tx: &mut Tx, tenant: &Tenant, case_id: Uui
         .bind(tenant.as_str())
         .bind(case_id)
         .execute(&mut **c))?;
+    Ok(())
+}
+
+pub(crate) async fn write_kept_terms(
+    tx: &mut Tx,
+    tenant: &Tenant,
+    by_case: &BTreeMap<Uuid, KeptTerms>,
+) -> Result<()> {
+    const SAVE: &str = "
+        insert into kept_terms (tenant_id, case_id, search_text, body)
+        values ($1, $2, $3, $4)
+        on conflict (tenant_id, case_id) do update set search_text = excluded.search_text, body = excluded.body
+        where (kept_terms.body ->> 'round') <> (excluded.body ->> 'round')
+           or coalesce(cast(kept_terms.body ->> 'revision' as bigint), 0) <= cast(excluded.body ->> 'revision' as bigint)";
+
+    for (case_id, kept) in by_case {
+        execute!(&mut *tx, |c| sqlx::query(SAVE)
+            .bind(tenant.as_str())
+            .bind(*case_id)
+            .bind(normalise_text(kept.buyer_name()))
+            .bind(Json(kept))
+            .execute(&mut **c))?;
+    }
     Ok(())
 }

@@ -20,6 +20,7 @@ use super::search::{SearchWord, push_reach, push_search_word};
 use crate::cases::domain::State;
 use crate::cases::store::list::{ALL_REAL_TENANTS, IS_AGENT_OR_EXPORTER};
 use crate::cases::store::owning_tenant::{RecordOwner, tenant_filter};
+use crate::cases::store::sales::HAS_SUCCESSOR;
 use crate::licences::domain::{Batch, BatchState};
 use crate::trade::domain::Stage;
 
@@ -95,13 +96,8 @@ macro_rules! push_cars {
         $query.push(" from (select c.id, c.tenant_id, c.exporter,");
         $query.push(" case");
         if $scope.with_expired {
-            $query.push(
-                " when c.state = 'EXPIRED' and (c.body ->> 'is_sale_cancelled') is null and not exists (
-                      select 1
-                      from cases later
-                      where later.tenant_id = c.tenant_id and later.vin = c.vin
-                        and later.id > c.id and later.state <> 'WITHDRAWN') then 'EXPIRED'",
-            );
+            $query.push(" when c.state = 'EXPIRED' and (c.body ->> 'is_sale_cancelled') is null and not ");
+            $query.push(HAS_SUCCESSOR).push(" then 'EXPIRED'");
         }
         $query.push(" when c.state in ('DRAFT', 'NEEDS_INFORMATION', 'REFUSED') and ");
         push_has_terms!($query, $scope.reach);
@@ -159,7 +155,7 @@ macro_rules! push_cars {
             push_list(&mut $query, $filter.case_ids.iter().copied());
         }
         for word in &$filter.words {
-            push_search_word!($query, $scope.reach, word);
+            push_search_word!($query, $scope.reach, $filter.agent, word);
         }
         $query.push(") as cars");
     };

@@ -67,7 +67,7 @@ pub(super) use push_reach;
 
 /// Pushes the condition that the case `c` matches a word.
 macro_rules! push_search_word {
-    ($query:ident, $reach:expr, $word:expr) => {
+    ($query:ident, $reach:expr, $agent:expr, $word:expr) => {
         $query.push(" and (lower(c.vin || ' ' || coalesce(c.make, '') || ' ' || coalesce(c.body ->> 'reference', '')) like ");
         $query.push_bind($word.folded_pattern()).push(" escape '!'");
 
@@ -89,10 +89,10 @@ macro_rules! push_search_word {
         push_reach!($query, $reach).push(" and lower(value) like lower(");
         $query.push_bind($word.typed_pattern()).push(") escape '!')");
 
-        // The latest revision of a live invoice. It may name an earlier case of the car.
+        // The latest revision of a live invoice. It may name an earlier case of the sale.
         $query.push(
-            " or (c.tenant_id, c.exporter, c.vin) in (
-                select billed.tenant_id, billed.exporter, billed.vin
+            " or (c.tenant_id, coalesce(c.sale_id, c.id)) in (
+                select billed.tenant_id, coalesce(billed.sale_id, billed.id)
                 from (select tenant_id, number, coalesce(body ->> 'first_print', number) as paper_id,
                              coalesce(cast(body -> 'issue' ->> 'revision' as bigint), 0) as revision
                       from paper_prints
@@ -110,8 +110,18 @@ macro_rules! push_search_word {
                                   from paper_prints later
                                   where later.tenant_id = p.tenant_id
                                     and coalesce(later.body ->> 'first_print', later.number) = p.paper_id
-                                    and cast(later.body -> 'issue' ->> 'revision' as bigint) > p.revision))",
+                                    and cast(later.body -> 'issue' ->> 'revision' as bigint) > p.revision)",
         );
+        // An agent reads an invoice only if it handles all its cars.
+        if let Some(agent) = &$agent {
+            $query.push(
+                " and not exists (select 1 from paper_print_cases fellow
+                                  join cases c on c.tenant_id = fellow.tenant_id and c.id = fellow.case_id
+                                  where fellow.tenant_id = p.tenant_id and fellow.number = p.number and (",
+            );
+            $query.push_bind(agent.as_str()).push(IS_AGENT_OR_EXPORTER).push(") is not true)");
+        }
+        $query.push(")");
 
         if let Some(hundredths) = $word.hundredths() {
             $query.push(" or c.id in (select case_id from car_terms where ");

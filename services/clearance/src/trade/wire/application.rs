@@ -5,7 +5,7 @@ use tongguan_cars::evidence::{encode_car_readings, encode_findings};
 use tongguan_vocabulary::Clock;
 use tongguan_vocabulary::evidence::AdmittedBy;
 
-use super::cars::encode_changed_terms;
+use super::cars::encode_sale_warnings;
 use crate::cases::domain::evidence::{InspectionEvidence, VehicleEvidence};
 use crate::licences::wire::encode_batch;
 use crate::trade::service::application::{Application, ApplicationCar};
@@ -40,7 +40,7 @@ fn encode_car(car: ApplicationCar) -> pb::ApplicationCar {
     let body = inspection.and_then(|inspection| inspection.body.as_ref());
 
     pb::ApplicationCar {
-        warnings: encode_changed_terms(warnings),
+        warnings: encode_sale_warnings(warnings),
         days: case
             .days_since_first_registration()
             .and_then(|days| days.try_into().ok()),

@@ -2,12 +2,11 @@
 
 use tongguan_api::clearance::v1 as pb;
 use tongguan_cars::evidence::encode_findings;
-use tongguan_papers::Text;
 use tongguan_rpc::{convert_enum, wire};
 use tongguan_vocabulary::Clock;
 
-use crate::cases::domain::DocumentKind;
 use crate::cases::domain::evidence::VehicleEvidence;
+use crate::cases::domain::{DocumentKind, State};
 use crate::cases::service::Page;
 use crate::cases::wire::responses::encode_state;
 use crate::certificates::wire::encode_without_envelope;
@@ -17,18 +16,20 @@ use crate::trade::domain::Stage;
 use crate::trade::domain::tasks::{
     self, MissingItem, Task, TaskAction, TaskKind, TaskParty, TaskState,
 };
+use crate::trade::domain::warning::SaleWarning;
 use crate::trade::service::CarResult;
 use crate::trade::service::inspections::InspectionOrder;
 use crate::trade::service::lists::CarPage;
 use crate::trade::service::reports::CreatedBatches;
 use crate::trade::service::views::CarView;
+use crate::trade::store::term_changes::TermChange;
 use crate::wire::{encode_day, encode_partial_date, text_or_empty};
 
 convert_enum!(Stage, pb::Stage {
     Preparation Inspection LicenceApplication Licensed Exited DeregistrationDue Done Refused Expired Closed
 });
 convert_enum!(TaskKind, pb::TaskKind {
-    Vehicle PoliceStatus Transfer Inspection Facts Documents Decision Licence Exit Deregistration
+    Vehicle PoliceStatus Transfer Inspection Facts Documents Decision Licence Exit Deregistration Papers
 });
 convert_enum!(TaskState, pb::TaskState { Done ToDo Waiting Blocked NotYet });
 convert_enum!(TaskParty, pb::TaskParty {
@@ -37,7 +38,7 @@ convert_enum!(TaskParty, pb::TaskParty {
 convert_enum!(TaskAction, pb::TaskAction {
     RegisterVehicle CompleteVehicle RecordPoliceStatus RecordTransfer RequestInspection Inspect ReviewInspection StateFacts
     AttachDocuments Submit AwaitCheck Decide ResolveObstacle FormBatch ApplyForLicence EnterLicence AwaitCertificate
-    ResolveSuspension EnterExit EnterDeregistration SettleExpiry ChangeTrip
+    ResolveSuspension EnterExit EnterDeregistration SettleExpiry ChangeTrip RenewLeftBehind RevisePapers
 });
 
 pub(crate) fn encode_results(results: Vec<CarResult>) -> pb::CarResults {
@@ -47,22 +48,31 @@ pub(crate) fn encode_results(results: Vec<CarResult>) -> pb::CarResults {
             case_id: text_or_empty(result.case_id),
             vin: text_or_empty(result.vin),
             problem: result.outcome.err().as_ref().map(tongguan_rpc::problem),
-            warnings: encode_changed_terms(result.warnings),
+            warnings: encode_sale_warnings(result.warnings),
         })
         .collect();
     pb::CarResults { results }
 }
 
-pub(crate) fn encode_changed_terms(warnings: Vec<Text>) -> Vec<pb::LicenceBatchWarning> {
+pub(crate) fn encode_sale_warnings(warnings: Vec<SaleWarning>) -> Vec<pb::LicenceBatchWarning> {
     warnings
         .into_iter()
-        .map(|text| pb::LicenceBatchWarning {
-            code: "CHANGED_AFTER_LICENCE".to_owned(),
+        .map(|SaleWarning { code, text }| pb::LicenceBatchWarning {
+            code: code.to_owned(),
             text: text.en,
             text_zh: text.zh,
             text_ru: text.ru,
         })
         .collect()
+}
+
+fn encode_price_change(change: TermChange) -> pb::PriceChange {
+    pb::PriceChange {
+        old_price: change.old_value,
+        new_price: change.new_value,
+        actor: change.actor,
+        change_time: Some(wire::timestamp(change.changed_at.0)),
+    }
 }
 
 pub(crate) fn encode_exit_results(results: Vec<CarResult>, declaration: &str) -> pb::CarResults {
@@ -165,13 +175,14 @@ pub(crate) fn encode_car(view: CarView, with_tasks: bool) -> pb::Car {
             .map(|task| encode_task(task, caller_prepares));
         all_tasks.extend(encoded);
     } else if let Some(step) = &mut next_step {
-        // Their texts were not read.
-        step.reasons.clear();
+        // The texts of the rules were not read.
+        step.reasons
+            .retain(|reason| reason.rule_id == tasks::LEFT_BEHIND);
     }
 
     let case = view.case;
     let mut warnings = encode_number_warnings(OfficialNumbers::of_case(&case));
-    warnings.extend(encode_changed_terms(
+    warnings.extend(encode_sale_warnings(
         view.trade.warn_of_changes_after_licence(case.vin),
     ));
 
@@ -189,6 +200,13 @@ pub(crate) fn encode_car(view: CarView, with_tasks: bool) -> pb::Car {
         vin: case.vin.to_string(),
         warnings,
         buyer_name: sale.buyer_name().to_owned(),
+        buyer_id: text_or_empty(sale.buyer_id()),
+        price_etag: terms.price_etag(),
+        price_changes: view
+            .price_changes
+            .into_iter()
+            .map(encode_price_change)
+            .collect(),
         declaration_number: text_or_empty(case.exit.as_ref().map(|exit| &exit.declaration)),
         exited: encode_day(case.exit.as_ref().map(|exit| exit.date)),
         deregistered: encode_day(case.deregistered),
@@ -229,8 +247,14 @@ pub(crate) fn encode_car(view: CarView, with_tasks: bool) -> pb::Car {
         commodity_code: case.trip.commodity_code,
         reference: case.reference,
         name: terms.name,
-        sale_cancelled: case.is_sale_cancelled,
-        invoice_numbers: view.invoice_numbers,
+        sale_cancelled: case.is_sale_cancelled && case.state != State::Withdrawn,
+        sale_id: text_or_empty(view.sale.id),
+        current_case_id: text_or_empty(view.sale.current_case),
+        invoice_numbers: view.sale.invoice_numbers,
+        revision_task: view
+            .sale
+            .revision_task
+            .map(|task| encode_task(&task, caller_prepares)),
         filed_documents: view.filed_documents.into_iter().map(Into::into).collect(),
         listed_price: terms.listed_price.map(|price| pb::ListedPrice {
             amount: price.amount.to_string(),

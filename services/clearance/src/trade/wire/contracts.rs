@@ -13,7 +13,7 @@ use crate::cases::service::Page;
 use crate::cases::wire::compliance::{CREDIT_STATE_PREFIX, MAX_APPRAISERS};
 use crate::trade::domain::number_series::NumberSeries;
 use crate::trade::domain::{Buyer, Company, Contract};
-use crate::trade::service::contracts::{CompanyView, ContractView};
+use crate::trade::service::contracts::{CompanyView, ContractUpdate, ContractView};
 use crate::wire::{decode_request_id, decode_uuid, encode_day, text_or_empty};
 
 const PAYMENTS: [&str; 4] = ["letter_of_credit", "collection", "remittance", "other"];
@@ -110,10 +110,9 @@ pub(crate) fn decode_create_contract(
     Ok((request_id, violations.finish_with(contract)?))
 }
 
-/// Returns the expected etag, and the terms with the id of the contract.
 pub(crate) fn decode_update_contract(
     message: pb::UpdateContractRequest,
-) -> Result<(String, Contract), Invalid> {
+) -> Result<ContractUpdate, Invalid> {
     let mut violations = Violations::default();
     let id = decode_uuid(&mut violations, "contract_id", &message.contract_id);
     let stated = violations.required("contract", message.contract);
@@ -121,7 +120,12 @@ pub(crate) fn decode_update_contract(
 
     let contract = stated.and_then(|contract| decode_contract_terms(&mut violations, contract));
     let contract = violations.finish_with(contract)?;
-    Ok((etag, Contract { id, ..contract }))
+    Ok(ContractUpdate {
+        terms: Contract { id, ..contract },
+        etag,
+        is_same_buyer: message.same_buyer,
+        corrects_departed_cars: message.correct_departed_cars,
+    })
 }
 
 /// Decodes the terms. The service sets id, exporter, version and time.
@@ -213,6 +217,7 @@ fn decode_contract_terms(violations: &mut Violations, message: pb::Contract) -> 
 
 fn decode_buyer(violations: &mut Violations, message: &pb::Buyer) -> Buyer {
     Buyer {
+        kept_id: None,
         name: violations.text("contract.buyer.name", &message.name, 200),
         address: violations.optional_text("contract.buyer.address", &message.address, 300),
         country: violations.optional_parse("contract.buyer.country", &message.country),
@@ -237,6 +242,7 @@ impl From<ContractView> for pb::Contract {
             number: contract.number,
             date: encode_day(Some(contract.date)),
             buyer: Some(pb::Buyer {
+                buyer_id: text_or_empty(contract.buyer.id()),
                 name: contract.buyer.name,
                 address: contract.buyer.address,
                 country: text_or_empty(contract.buyer.country),

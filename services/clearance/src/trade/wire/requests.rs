@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use tongguan_api::clearance::v1 as pb;
 use tongguan_rpc::{Invalid, Violations};
 use tongguan_vocabulary::{
-    FieldFault, Vin, is_declaration_number, is_deregistration_number, is_licence_number,
+    FieldFault, is_declaration_number, is_deregistration_number, is_licence_number,
 };
 use uuid::Uuid;
 
@@ -24,7 +24,7 @@ use crate::trade::service::MAX_CARS;
 use crate::trade::service::cars::{CarUpdate, NewCar};
 use crate::trade::service::inspections::InspectionBooking;
 use crate::trade::service::lists::CarQuery;
-use crate::trade::service::replacements::CarMove;
+
 use crate::trade::service::reports::{DeregistrationReport, LicenceReport};
 use crate::trade::service::scans::ScanRequest;
 use crate::trade::service::views::ViewOptions;
@@ -36,7 +36,7 @@ const MAX_SERVICE_OUTLETS: usize = 50;
 const MAX_NAME_CHARS: usize = 200;
 
 /// Checks that a list has at least one item, and not more than a request may have.
-fn check_count(violations: &mut Violations, field: &str, count: usize) {
+pub(crate) fn check_count(violations: &mut Violations, field: &str, count: usize) {
     violations.check((1..=MAX_CARS).contains(&count), field, || {
         FieldFault::wrong_count(
             count,
@@ -56,7 +56,11 @@ fn check_filter_count(violations: &mut Violations, field: &str, count: usize) {
     });
 }
 
-fn decode_case_id_list(violations: &mut Violations, field: &str, texts: &[String]) -> Vec<Uuid> {
+pub(crate) fn decode_case_id_list(
+    violations: &mut Violations,
+    field: &str,
+    texts: &[String],
+) -> Vec<Uuid> {
     check_count(violations, field, texts.len());
 
     let mut seen = BTreeSet::new();
@@ -157,6 +161,7 @@ pub(crate) fn decode_car_updates(
     for (index, car) in message.cars.into_iter().take(MAX_CARS).enumerate() {
         let field = |name: &str| format!("cars[{index}].{name}");
         updates.push(CarUpdate {
+            price_etag: car.price_etag,
             case_id: decode_uuid(&mut violations, &field("case_id"), &car.case_id),
             price: violations.optional_parse(&field("price"), &car.price),
             commodity_code: decode_commodity_code(
@@ -174,34 +179,6 @@ pub(crate) fn decode_car_updates(
         });
     }
     violations.finish_with(Some(updates))
-}
-
-/// Decodes the cars to move, and their new contract if there is one.
-pub(crate) fn decode_car_moves(
-    message: &pb::BatchMoveCarsRequest,
-) -> Result<(Vec<CarMove>, Option<Uuid>), Invalid> {
-    let mut violations = Violations::default();
-    check_count(&mut violations, "cars", message.cars.len());
-    let contract = violations.optional_parse("contract_id", &message.contract_id);
-
-    let mut moves = Vec::new();
-    for (index, car) in message.cars.iter().take(MAX_CARS).enumerate() {
-        let field = |name: &str| format!("cars[{index}].{name}");
-        moves.push(CarMove {
-            case_id: decode_uuid(&mut violations, &field("case_id"), &car.case_id),
-            price: violations.optional_parse(&field("price"), &car.price),
-        });
-    }
-    violations.finish_with(Some((moves, contract)))
-}
-
-pub(crate) fn decode_vin_correction(
-    message: &pb::CorrectCarVinRequest,
-) -> Result<(Uuid, Vin), Invalid> {
-    let mut violations = Violations::default();
-    let id = decode_uuid(&mut violations, "case_id", &message.case_id);
-    let vin = violations.parse("vin", &message.vin);
-    Ok((id, violations.finish_with(vin)?))
 }
 
 /// Checks the old and the new credit code.

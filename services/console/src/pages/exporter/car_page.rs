@@ -18,7 +18,9 @@ use super::car_documents::{DocumentRow, list_documents};
 use super::history::describe_history;
 use super::outcome::describe_saved_cars;
 use super::selection::CarExt as _;
-use super::steps::{Step, StepButton, is_in_progress, label_stage_of_car, stage_css_class};
+use super::steps::{
+    Step, StepButton, is_in_progress, label_stage_of_car, stage_css_class, step_to_show,
+};
 use crate::address::{self, Url};
 use crate::api::default_if_refused;
 use crate::api_date::format_api_date;
@@ -85,6 +87,13 @@ impl CarPage {
             .events
             .iter()
             .any(|event| event.kind == "SALE_CANCELLED");
+        // The exporter itself gives a certificate up for a renewal or a corrected VIN.
+        let is_given_up = |reason: &str| {
+            matches!(
+                reason,
+                "the car needs a new licence" | "the VIN was corrected"
+            )
+        };
         let reason = match self.case.state() {
             CaseState::Refused => &self.case.decision.as_ref()?.officer_reason,
             CaseState::Invalidated if !self.car.sale_cancelled || is_cancelled_later => {
@@ -97,7 +106,8 @@ impl CarPage {
             }
             _ => return None,
         };
-        (!reason.is_empty() && self.layout.locale.can_read(reason)).then_some(reason)
+        (!reason.is_empty() && !is_given_up(reason) && self.layout.locale.can_read(reason))
+            .then_some(reason)
     }
 
     /// True if the user decides on cases, and so reads the decision first.
@@ -140,7 +150,7 @@ pub(super) async fn show_car(address::Car(case_id): address::Car, context: PageC
         rules: &rules,
         context: &context,
     };
-    let next_step = car.next_step.as_ref();
+    let next_step = step_to_show(&car);
     let button = next_step.and_then(|task| StepButton::new(task, &[&car], &context));
     let is_exporter = context.user.has_scope("clearance.submit");
     let (documents, earlier_documents) = list_documents(&context, &case, &names)
@@ -170,7 +180,9 @@ pub(super) async fn show_car(address::Car(case_id): address::Car, context: PageC
         photographs,
         // A licensed case can wait for a service, for up to an hour at a time.
         is_in_progress: is_in_progress(&car) && case.parked_because.is_none(),
-        record: CaseRecord::fetch(&context, &case, &names, &rules).await?,
+        record: CaseRecord::fetch(&context, &case, &names, &rules)
+            .await?
+            .with_price_changes(&car),
         measures: Measures::new(&context, &car, &case, &vehicle),
         changes: vehicle
             .corrections
@@ -188,6 +200,9 @@ pub(super) async fn show_car(address::Car(case_id): address::Car, context: PageC
 async fn find_successor(context: &PageContext, car: &Car) -> Option<Url> {
     if !car.is_closed() {
         return None;
+    }
+    if !car.current_case_id.is_empty() && car.current_case_id != car.case_id {
+        return Some(address::Car(&car.current_case_id).into());
     }
 
     let query = ListCarsRequest {

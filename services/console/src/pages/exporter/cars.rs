@@ -9,7 +9,7 @@ use super::outcome::describe_saved_cars;
 use super::selection::CarExt as _;
 use super::steps::{
     Step, StepGroup, group_by_next_step, is_in_progress, label_stage, label_stage_of_car,
-    stage_css_class,
+    stage_css_class, step_to_show,
 };
 use crate::address::{self, Address as _, Url};
 use crate::page::{Layout, render_page};
@@ -205,7 +205,7 @@ fn build_row(car: &Car, markets: &MarketNameList, context: &PageContext) -> CarR
         invoice: car.invoice_numbers.join(", "),
         stage: label_stage_of_car(car, &context.request.locale()),
         stage_class: stage_css_class(car),
-        step: (car.next_step.as_ref())
+        step: step_to_show(car)
             .map(|task| Step::new(task, car, context))
             .unwrap_or_default(),
         charges: describe_charges(car, context),

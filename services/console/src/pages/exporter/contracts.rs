@@ -37,6 +37,10 @@ const LANGUAGES: [&str; 6] = ["zh", "en", "ru", "ar", "fr", "es"];
 const RATES_FACT: &str = Fact::ExchangeRates.name();
 const RATES_CONTROL: &str = "fact:trip.exchange_rates";
 
+const BUYER_NAME: &str = "contract.buyer.name";
+const SAME_BUYER: &str = "buyer:identity";
+const CORRECT_DEPARTED: &str = "buyer:departed";
+
 struct ContractRow {
     id: String,
     number: String,
@@ -174,7 +178,7 @@ async fn show_form(context: &PageContext, id: Option<&str>) -> Page {
 }
 
 async fn build_filled_form(context: &PageContext, contract: &Value) -> Result<Form, ApiError> {
-    let mut form = build_form(context).await?;
+    let mut form = build_form(context, contract["contractId"].is_string()).await?;
     form.fill_from_json(&json!({ "contract": contract }));
     if let Some(rates) = form
         .controls_mut()
@@ -182,16 +186,7 @@ async fn build_filled_form(context: &PageContext, contract: &Value) -> Result<Fo
     {
         rates.set_from_json(&contract["facts"][RATES_FACT]);
     }
-    if contract["carCount"].as_u64().is_some_and(|cars| cars > 0)
-        && let Some(name) = form
-            .controls_mut()
-            .find(|control| control.name == "contract.buyer.name")
-    {
-        *name = name.clone().with_hint(text!(
-            context.request.language,
-            "exporter-contract-new-buyer-hint"
-        ));
-    }
+
     Ok(form)
 }
 
@@ -210,6 +205,19 @@ async fn save(context: &PageContext, id: Option<&str>) -> Page {
         return Ok(saved());
     }
     validate_rates_and_dates(&mut form, context.request.language);
+    let has_cars = stored["carCount"].as_u64().is_some_and(|cars| cars > 0);
+    let is_renamed = form
+        .controls()
+        .any(|control| control.name == BUYER_NAME && control.is_touched());
+    if has_cars && is_renamed && form.value(SAME_BUYER).is_empty() {
+        form.add_error(
+            SAME_BUYER,
+            text!(
+                context.request.language,
+                "exporter-contract-say-which-buyer"
+            ),
+        );
+    }
     if !form.check() {
         return Ok(render_form(context, id, form, etag));
     }
@@ -229,6 +237,11 @@ async fn save(context: &PageContext, id: Option<&str>) -> Page {
         contract.etag = etag.to_owned();
         let request = UpdateContractRequest {
             contract_id: id.to_owned(),
+            same_buyer: match form.value(SAME_BUYER) {
+                "" => None,
+                answer => Some(answer == "same"),
+            },
+            correct_departed_cars: !form.value(CORRECT_DEPARTED).is_empty(),
             contract: Some(contract),
         };
         context.gateway.call(&request).await
@@ -355,7 +368,7 @@ fn render_form(context: &PageContext, id: Option<&str>, form: Form, etag: &str) 
     page.into_response()
 }
 
-async fn build_form(context: &PageContext) -> Result<Form, ApiError> {
+async fn build_form(context: &PageContext, is_stored: bool) -> Result<Form, ApiError> {
     let language = context.request.language;
     let markets = context
         .console
@@ -371,7 +384,11 @@ async fn build_form(context: &PageContext) -> Result<Form, ApiError> {
         )
         .section(
             text!(language, "exporter-contract-buyer"),
-            list_buyer_controls(context, &markets),
+            list_buyer_controls(context, &markets).into_iter().chain(
+                list_buyer_change_controls(language)
+                    .into_iter()
+                    .filter(|_| is_stored),
+            ),
         )
         .section(
             text!(language, "exporter-contract-route"),
@@ -424,11 +441,7 @@ fn list_buyer_controls(context: &PageContext, markets: &MarketNameList) -> Vec<C
     let language = locale.language;
 
     vec![
-        Control::text(
-            "contract.buyer.name",
-            text!(language, "exporter-contract-buyer-name"),
-        )
-        .required(),
+        Control::text(BUYER_NAME, text!(language, "exporter-contract-buyer-name")).required(),
         Control::select(
             "contract.destination",
             text!(language, "exporter-destination"),
@@ -447,6 +460,22 @@ fn list_buyer_controls(context: &PageContext, markets: &MarketNameList) -> Vec<C
             locale.fact_choices(Fact::Purpose.name()),
         )
         .required(),
+    ]
+}
+
+fn list_buyer_change_controls(language: Language) -> [Control; 2] {
+    [
+        Control::select(
+            SAME_BUYER,
+            text!(language, "exporter-contract-which-buyer"),
+            label_choices("exporter-contract-buyer-is", &["same", "another"], language),
+        )
+        .with_hint(text!(language, "exporter-contract-new-buyer-hint")),
+        Control::checkbox(
+            CORRECT_DEPARTED,
+            text!(language, "exporter-contract-correct-departed"),
+        )
+        .with_hint(text!(language, "exporter-contract-correct-departed-hint")),
     ]
 }
 

@@ -3,7 +3,8 @@
 use askama::Template;
 use futures::future::try_join_all;
 use tongguan_api::clearance::v1::{
-    Car, CaseState, LicenceBatch, ListCarsRequest, ListLicenceBatchesRequest, Stage, licence_batch,
+    Car, CaseState, LicenceBatch, ListCarsRequest, ListIssuedPapersRequest,
+    ListLicenceBatchesRequest, Stage, licence_batch,
 };
 
 use super::cars::{StageTab, list_stage_tabs};
@@ -16,10 +17,13 @@ use crate::api::{ApiError, default_if_refused};
 use crate::api_date::ApiDate;
 use crate::locale::Locale;
 use crate::pages::PageContext;
+use crate::pages::shipping::url_to_revise;
 use crate::texts::text;
 
 /// Number of cars of each stage whose next steps are shown.
 const CARS_PER_STAGE: u32 = 50;
+/// Number of the latest invoices that are checked for a due revision. The register checks all.
+const REVIEWED_INVOICES: i32 = 20;
 /// How long the start page asks about an expired car. A car that was not sold after all never gets an answer.
 const EXPIRY_REMINDER_DAYS: i32 = 90;
 /// The stages in which somebody still has to act.
@@ -53,6 +57,8 @@ pub(crate) struct Dashboard {
     groups: Vec<StepGroup>,
     /// Applications that an officer returned for correction.
     returned: Vec<LicenceBatch>,
+    /// The invoices that are due for revision.
+    revisions: Vec<Link>,
     /// Says that some cars are not among the groups; empty if all are.
     cut_note: String,
 }
@@ -105,6 +111,7 @@ impl Dashboard {
             stages: Vec::new(),
             groups,
             returned: Vec::new(),
+            revisions: Vec::new(),
             cut_note: String::new(),
         };
         if can_add_cars {
@@ -118,6 +125,9 @@ impl Dashboard {
         }
         if has_cars {
             dashboard.stages = list_stage_tabs(&overview.counts, Stage::Unspecified, &[], language);
+        }
+        if has_cars && can_add_cars {
+            dashboard.revisions = fetch_due_revisions(context).await;
         }
         if has_unlisted_cars {
             dashboard.cut_note = text!(language, "exporter-home-cut", count = CARS_PER_STAGE);
@@ -139,6 +149,27 @@ async fn fetch_returned_batches(context: &PageContext) -> Result<Vec<LicenceBatc
             && batch.exporter_code == context.user.own_exporter_code()
     });
     Ok(batches)
+}
+
+/// The start page does without these while a service is down.
+async fn fetch_due_revisions(context: &PageContext) -> Vec<Link> {
+    let query = ListIssuedPapersRequest {
+        kind: "invoice".to_owned(),
+        page_size: REVIEWED_INVOICES,
+        with_changes: true,
+        ..Default::default()
+    };
+    let invoices = context
+        .gateway
+        .call(&query)
+        .await
+        .unwrap_or_default()
+        .papers;
+
+    invoices
+        .iter()
+        .filter_map(|invoice| Some(Link::new(url_to_revise(invoice)?, &invoice.paper_number)))
+        .collect()
 }
 
 async fn fetch_cars_in_stage(context: &PageContext, stage: Stage) -> Result<Vec<Car>, ApiError> {

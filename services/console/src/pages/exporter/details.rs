@@ -32,6 +32,8 @@ use crate::pages::{Page, PageContext};
 use crate::texts::text;
 
 const COMMODITY_CODE_DIGITS: usize = 10;
+/// The hidden fields with the version of each price that the form showed, as `CASE:ETAG`.
+const PRICE_ETAG: &str = "price_etag";
 
 pub(super) async fn show_form(_: address::CarDetails, context: PageContext) -> Page {
     let cars = fetch_selected_cars(&context).await?;
@@ -74,7 +76,7 @@ pub(super) async fn save(_: address::CarDetails, context: PageContext) -> Page {
     };
     let updates: Vec<CarUpdate> = cars
         .iter()
-        .filter_map(|car| build_update(car, &entries, &accepted))
+        .filter_map(|car| build_update(&context, car, &entries, &accepted))
         .collect();
 
     if !updates.is_empty() {
@@ -128,7 +130,12 @@ fn validate_transfer_dates_and_codes(form: &mut Form, company: &Company, context
 }
 
 /// Builds the update request for one car; `None` if the form changes nothing for it.
-fn build_update(car: &Car, entries: &Entries, accepted: &ProposedCodes) -> Option<CarUpdate> {
+fn build_update(
+    context: &PageContext,
+    car: &Car,
+    entries: &Entries,
+    accepted: &ProposedCodes,
+) -> Option<CarUpdate> {
     let mut facts = Map::new();
     // The form has a cell only for the facts that this car was asked for.
     for fact in FACTS.iter().map(|fact| fact.name) {
@@ -161,11 +168,21 @@ fn build_update(car: &Car, entries: &Entries, accepted: &ProposedCodes) -> Optio
     (!is_unchanged).then(|| CarUpdate {
         case_id: car.case_id.clone(),
         price: price.to_owned(),
+        price_etag: shown_price_etag(context, car).to_owned(),
         name: String::new(),
         listed_price: None,
         commodity_code: code.to_owned(),
         facts: Some(to_struct(facts)),
     })
+}
+
+/// The version of the price when the form was first shown.
+fn shown_price_etag<'a>(context: &'a PageContext, car: &'a Car) -> &'a str {
+    context
+        .request
+        .all(PRICE_ETAG)
+        .find_map(|field| field.strip_prefix(&car.case_id)?.strip_prefix(':'))
+        .unwrap_or(&car.price_etag)
 }
 
 /// Records registered values, police status and transfer where they were entered.
@@ -228,6 +245,12 @@ fn render_form(
     )
     .for_cars(cars);
     lead.clone_into(&mut page.lead);
+    page.hidden.extend(cars.iter().map(|car| {
+        (
+            PRICE_ETAG,
+            format!("{}:{}", car.case_id, shown_price_etag(context, car)),
+        )
+    }));
 
     let lacks_company_fact = (cars.iter())
         .flat_map(|car| car.requirements(TaskKind::Facts))

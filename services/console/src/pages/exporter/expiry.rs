@@ -1,9 +1,13 @@
-//! The question about cars whose case has expired: have they left, or do they need a new licence?
+//! The question about cars whose case has expired, or whose licence others have used: have they left, or do they need a new licence?
 
+use axum::body::Body;
+use http::Response;
 use tongguan_api::clearance::v1::{BatchRenewCarsRequest, Car, TaskKind};
+use tongguan_language::Language;
 
 use super::form_page::{FormPage, Link};
 use super::outcome::BulkActionOutcome;
+use super::revocation::{ask_to_confirm_revocation, is_revocation_confirmed};
 use super::selection::{CarExt as _, fetch_selected_cars};
 use super::steps::url_with_selected_cars;
 use crate::address;
@@ -13,18 +17,47 @@ use crate::texts::text;
 
 /// Offers both answers for the selected cars.
 pub(super) async fn show_question(_: address::ExpiredCars, context: PageContext) -> Page {
-    let language = context.request.language;
     let cars = fetch_selected_cars(&context).await?;
-
-    let mut page = FormPage::new(
+    Ok(render_form(
         &context,
+        &cars,
+        build_form(&cars, context.request.language),
+    ))
+}
+
+fn build_form(cars: &[Car], language: Language) -> Form {
+    Form::new(language).section(
+        "",
+        ask_to_confirm_revocation(
+            cars,
+            text!(language, "exporter-left-behind-confirm"),
+            language,
+        ),
+    )
+}
+
+fn render_form(context: &PageContext, cars: &[Car], form: Form) -> Response<Body> {
+    let language = context.request.language;
+    let (title, lead) = if cars.iter().any(Car::has_licence) {
+        (
+            text!(language, "exporter-task-action-renew-left-behind"),
+            text!(language, "exporter-left-behind-lead"),
+        )
+    } else {
+        (
+            text!(language, "exporter-task-action-settle-expiry"),
+            text!(language, "exporter-expiry-lead"),
+        )
+    };
+    let mut page = FormPage::new(
+        context,
         "cars",
-        text!(language, "exporter-task-action-settle-expiry"),
-        Form::new(language),
+        title,
+        form,
         text!(language, "exporter-expiry-renew"),
     )
-    .for_cars(&cars);
-    text!(language, "exporter-expiry-lead").clone_into(&mut page.lead);
+    .for_cars(cars);
+    lead.clone_into(&mut page.lead);
 
     let certified: Vec<&Car> = cars
         .iter()
@@ -37,13 +70,20 @@ pub(super) async fn show_question(_: address::ExpiredCars, context: PageContext)
             text!(language, "exporter-expiry-left"),
         ));
     }
-    Ok(page.into_response())
+    page.into_response()
 }
 
 /// Starts the selected cars again, for a new licence.
 pub(super) async fn renew_cars(_: address::ExpiredCars, context: PageContext) -> Page {
     let cars = fetch_selected_cars(&context).await?;
+    let mut form = build_form(&cars, context.request.language);
+    form.read_submitted_fields(&context.request.fields);
+    if !form.check() {
+        return Ok(render_form(&context, &cars, form));
+    }
+
     let request = BatchRenewCarsRequest {
+        revoke_certificate: is_revocation_confirmed(&form),
         case_ids: cars.into_iter().map(|car| car.case_id).collect(),
     };
 

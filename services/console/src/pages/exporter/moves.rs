@@ -2,13 +2,12 @@
 
 use axum::body::Body;
 use http::Response;
-use tongguan_api::clearance::v1::{
-    BatchCancelSalesRequest, BatchMoveCarsRequest, Car, CarMove, Stage,
-};
+use tongguan_api::clearance::v1::{BatchCancelSalesRequest, BatchMoveCarsRequest, Car, CarMove};
 
 use super::contracts::{fetch_contracts, label_contracts};
 use super::form_page::{FormPage, Link};
 use super::outcome::BulkActionOutcome;
+use super::revocation::{ask_to_confirm_revocation, has_left, is_revocation_confirmed};
 use super::selection::{CarExt as _, fetch_selected_cars};
 use super::steps::url_with_selected_cars;
 use crate::address::{self, Address as _};
@@ -19,7 +18,7 @@ use crate::pages::{Page, PageContext};
 use crate::texts::text;
 
 const CONTRACT: &str = "move:contract";
-const REVOKE: &str = "move:revoke";
+
 /// The choice for cars that have no new buyer yet.
 const NO_CONTRACT: &str = "none";
 
@@ -55,63 +54,34 @@ pub(super) async fn move_cars(_: address::MoveCars, context: PageContext) -> Pag
         );
     }
 
-    // Only a cancelled sale lets a licensed car move. The others move first, so that a refused move leaves their sale as it is.
-    let (first, afterwards): (Vec<&Car>, Vec<&Car>) = cars
-        .iter()
-        .filter(|car| car.has_licence() || contract_id.is_empty() || car.contract_id != contract_id)
-        .partition(|car| car.has_licence() || contract_id.is_empty());
-    cancel_sales(&context, &mut outcome, &first).await?;
+    let movable = cars.iter().filter(|car| !has_left(car));
+    if movable.clone().next().is_none() {
+        return Ok(outcome.into_response(&context));
+    }
 
-    let request = BatchMoveCarsRequest {
-        contract_id: contract_id.to_owned(),
-        cars: cars
-            .iter()
-            .filter(|car| !outcome.has_failed(car))
-            .map(|car| CarMove {
-                case_id: car.case_id.clone(),
-                price: form.value(&price_control_name(car)).to_owned(),
-            })
-            .collect(),
-    };
-    if !request.cars.is_empty() {
+    if contract_id.is_empty() {
+        let request = BatchCancelSalesRequest {
+            case_ids: movable.map(|car| car.case_id.clone()).collect(),
+        };
+        outcome
+            .post_batch_and_record_results(&context, &request)
+            .await?;
+    } else {
+        let request = BatchMoveCarsRequest {
+            contract_id: contract_id.to_owned(),
+            revoke_certificate: is_revocation_confirmed(&form),
+            cars: movable
+                .map(|car| CarMove {
+                    case_id: car.case_id.clone(),
+                    price: form.value(&price_control_name(car)).to_owned(),
+                })
+                .collect(),
+        };
         outcome
             .post_batch_and_record_results(&context, &request)
             .await?;
     }
-
-    cancel_sales(&context, &mut outcome, &afterwards).await?;
     Ok(outcome.into_response(&context))
-}
-
-/// Cancels the sales of those cars for which nothing has failed, and records the refusals.
-async fn cancel_sales(
-    context: &PageContext,
-    outcome: &mut BulkActionOutcome,
-    cars: &[&Car],
-) -> Result<(), ApiError> {
-    let case_ids: Vec<String> = cars
-        .iter()
-        .filter(|car| !outcome.has_failed(car))
-        .map(|car| car.case_id.clone())
-        .collect();
-    if case_ids.is_empty() {
-        return Ok(());
-    }
-
-    for result in context
-        .post_change_without_key(&BatchCancelSalesRequest { case_ids })
-        .await?
-        .results
-    {
-        if let Some(problem) = &result.problem {
-            outcome.add_problem(&result.vin, &result.case_id, problem);
-        }
-    }
-    Ok(())
-}
-
-fn has_left(car: &Car) -> bool {
-    car.has_licence() && car.stage() != Stage::Licensed
 }
 
 async fn build_form(context: &PageContext, cars: &[Car]) -> Result<Form, ApiError> {
@@ -129,10 +99,8 @@ async fn build_form(context: &PageContext, cars: &[Car]) -> Result<Form, ApiErro
     let contract = Control::select(CONTRACT, text!(language, "exporter-move-contract"), choices)
         .required()
         .with_hint(text!(language, "exporter-move-papers"));
-    let confirmation = cars
-        .iter()
-        .any(|car| car.stage() == Stage::Licensed)
-        .then(|| Control::checkbox(REVOKE, text!(language, "exporter-move-licensed")).required());
+    let confirmation =
+        ask_to_confirm_revocation(cars, text!(language, "exporter-move-licensed"), language);
 
     let rows: Vec<GridRow> = cars
         .iter()

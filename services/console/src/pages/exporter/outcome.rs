@@ -66,12 +66,6 @@ impl BulkActionOutcome {
         !self.failures.is_empty()
     }
 
-    pub(super) fn has_failed(&self, car: &Car) -> bool {
-        self.failures
-            .iter()
-            .any(|failure| failure.case_id == car.case_id)
-    }
-
     pub(super) fn add_failure(&mut self, vin: &str, case_id: &str, reason: String) {
         let is_known = |failure: &FailedCar| failure.vin == vin && failure.reason == reason;
         if !self.failures.iter().any(is_known) {
@@ -152,8 +146,10 @@ impl BulkActionOutcome {
         }
 
         let count = self.changed.len();
-        // The page of one car shows its warnings itself.
-        if !self.failures.is_empty() || (count > 1 && !self.warnings.is_empty()) {
+        // The page of one car shows its warnings itself, but not those about the change of its sale.
+        let is_shown_by_car =
+            count == 1 && !matches!(self.action, "move" | "withdrawal" | "renewal");
+        if !self.failures.is_empty() || (!is_shown_by_car && !self.warnings.is_empty()) {
             return render_page(&OutcomePage {
                 layout: context.layout("cars"),
                 summary: describe_success(self.action, count, self.language),

@@ -1,5 +1,7 @@
 //! The next steps of cars in words, and the pages on which the exporter takes them.
 
+use std::sync::LazyLock;
+
 use askama::Template;
 use tongguan_api::clearance::v1::certificate::State as CertificateState;
 use tongguan_api::clearance::v1::{
@@ -86,6 +88,24 @@ impl Step {
             },
         }
     }
+}
+
+/// The step that a person sees first. For a car whose licence others have used, its page also offers the exit.
+pub(super) fn step_to_show(car: &Car) -> Option<&Task> {
+    static RENEWAL: LazyLock<Task> = LazyLock::new(|| Task {
+        kind: TaskKind::Licence.into(),
+        state: TaskState::ToDo.into(),
+        action: TaskAction::RenewLeftBehind.into(),
+        party: TaskParty::Exporter.into(),
+        ..Default::default()
+    });
+
+    let step = car.next_step.as_ref()?;
+    let is_left_behind = step
+        .reasons
+        .iter()
+        .any(|reason| reason.rule_id == "LEFT-BEHIND");
+    Some(if is_left_behind { &RENEWAL } else { step })
 }
 
 /// The action of a task in words; empty if it has none.
@@ -248,7 +268,9 @@ impl StepButton {
             TaskAction::EnterLicence => Some(address::Licences.into()),
             TaskAction::EnterExit => for_all(address::Exits.into()),
             TaskAction::EnterDeregistration => for_all(address::Deregistrations.into()),
-            TaskAction::SettleExpiry => for_all(address::ExpiredCars.into()),
+            TaskAction::SettleExpiry | TaskAction::RenewLeftBehind => {
+                for_all(address::ExpiredCars.into())
+            }
             TaskAction::ChangeTrip if is_one_contract => {
                 Some(address::Contract(&first.contract_id).into())
             }
@@ -313,7 +335,7 @@ fn to_shared_action(action: TaskAction) -> TaskAction {
 pub(super) fn group_by_next_step(cars: &[Car], context: &PageContext) -> Vec<StepGroup> {
     let mut steps: Vec<(&Task, &Car)> = cars
         .iter()
-        .filter_map(|car| Some((car.next_step.as_ref()?, car)))
+        .filter_map(|car| Some((step_to_show(car)?, car)))
         .collect();
     let group_key = |task: &Task, car: &Car| {
         (

@@ -12,6 +12,7 @@ use tongguan_api::registry::v1::{
 use tongguan_language::Language;
 
 use super::form_page::FormPage;
+use super::revocation::{ask_to_confirm_revocation, has_left, is_revocation_confirmed};
 use super::selection::{CarExt as _, fetch_cars};
 use crate::address;
 use crate::api::{ApiError, ApiRefusal, default_if_refused, refusal_error};
@@ -84,12 +85,13 @@ pub(super) async fn correct(
     let mut form = build_form(&cars, context.request.language);
     form.read_submitted_fields(&context.request.fields);
     form = check_vin_digit(&context, form, VIN).await?;
-    if car.has_licence() || !form.check() {
+    if has_left(&car) || !form.check() {
         return Ok(render_form(&context, &cars, form));
     }
 
     let request = CorrectCarVinRequest {
         case_id: car.case_id.clone(),
+        revoke_certificate: is_revocation_confirmed(&form),
         ..form.to_request()?
     };
     if request.vin == car.vin {
@@ -208,13 +210,15 @@ fn build_form(cars: &[Car], language: Language) -> Form {
     let vin = cars.first().map_or("", |car| &car.vin);
     let control =
         Control::new(Input::Code, VIN, text!(language, "exporter-vin-right")).with_value(vin);
-    Form::new(language).section("", [control.required()])
+    let confirmation =
+        ask_to_confirm_revocation(cars, text!(language, "exporter-vin-licensed"), language);
+    Form::new(language).section("", [control.required()].into_iter().chain(confirmation))
 }
 
 fn render_form(context: &PageContext, cars: &[Car], form: Form) -> Response<Body> {
     let language = context.request.language;
     let title = text!(language, "exporter-vin-title");
-    if cars.iter().any(Car::has_licence) {
+    if cars.iter().any(has_left) {
         let obstacle = text!(language, "exporter-after-licence");
         return FormPage::explain_obstacle(context, "cars", title, obstacle)
             .for_cars(cars)

@@ -31,6 +31,8 @@ struct CorrectionPage {
     take_back_title: &'static str,
     /// What follows from taking the report back.
     take_back: Result<&'static str, &'static str>,
+    /// The checkbox that names what this revokes; `None` if it revokes nothing.
+    confirmation: Option<String>,
 }
 
 impl CorrectionPage {

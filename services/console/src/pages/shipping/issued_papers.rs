@@ -41,7 +41,18 @@ pub(super) async fn void_paper(_: address::VoidPaper, context: PageContext) -> P
     finish_step(&context, &scope, "void", voided.map(drop)).await
 }
 
+/// The page on which a paper is revised; `None` if no revision is due, or none of its cars is still sold.
+pub(in crate::pages) fn url_to_revise(paper: &IssuedPaper) -> Option<Url> {
+    let cases: Vec<(&str, &str)> = paper
+        .case_ids
+        .iter()
+        .map(|id| ("case", id.as_str()))
+        .collect();
+    (!paper.changes.is_empty() && !cases.is_empty()).then(|| address::Papers.with_query(&cases))
+}
+
 struct RegisterRow {
+    revise: Option<Url>,
     number: String,
     date: String,
     buyer: String,
@@ -58,6 +69,7 @@ impl RegisterRow {
         let (latest, first) = (paper.revisions.first()?, paper.revisions.last()?);
         let (state, class) = label_state(paper, locale);
         Some(Self {
+            revise: url_to_revise(paper),
             number: paper.paper_number.clone(),
             date: locale.format_day(first.date.as_ref()),
             buyer: latest.buyer_name.clone(),
@@ -83,6 +95,8 @@ struct RegisterPage {
     kind: &'static str,
     kinds: Vec<(String, String)>,
     rows: Vec<RegisterRow>,
+    /// False if a service is down, so that due revisions are not known.
+    is_reviewed: bool,
     next_page: Option<Url>,
 }
 
@@ -99,12 +113,20 @@ pub(super) async fn show_register(_: address::IssuedPapers, context: PageContext
         page_token: request.field("page").to_owned(),
         ..Default::default()
     };
-    let response = context.gateway.call(&query).await?;
+    let with_changes = ListIssuedPapersRequest {
+        with_changes: true,
+        ..query.clone()
+    };
+    let (response, is_reviewed) = match context.gateway.call(&with_changes).await {
+        Ok(response) => (response, true),
+        Err(_) => (context.gateway.call(&query).await?, false),
+    };
 
     let token = response.next_page_token.as_str();
     Ok(render_page(&RegisterPage {
         layout: context.layout("cars"),
         kind,
+        is_reviewed,
         kinds: label_choices("shipping-file", &KINDS, locale.language),
         rows: response
             .papers

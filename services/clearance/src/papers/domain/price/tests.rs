@@ -62,6 +62,7 @@ fn sale_in_dollars(price: Option<&str>) -> TradeData {
         number: "HT-1".to_owned(),
         date: time::macros::date!(2026 - 03 - 02),
         buyer: Buyer {
+            kept_id: None,
             tax_number: None,
             name: String::new(),
             address: String::new(),

@@ -106,10 +106,10 @@ fn build_reason(id: &str, text: impl Fn(Language) -> String) -> Reason {
     reason
 }
 
-/// The licence task of a certified case: done, unless the certificate is suspended.
+/// The licence task of a certified case: done, unless the certificate is suspended or the car was left behind.
 fn certificate_task(situation: TaskListInput<'_>) -> Task {
     let Some(CertificateState::Suspended { reason, .. }) = situation.certificate else {
-        return Task::done(TaskKind::Licence);
+        return left_behind_task(situation).unwrap_or_else(|| Task::done(TaskKind::Licence));
     };
 
     let sentence = BilingualSentence::new(reason, "证书签发后证据发生变化，证书已暂停。");
@@ -133,6 +133,22 @@ fn certificate_task(situation: TaskListInput<'_>) -> Task {
     }
 }
 
+/// The task of a car whose licence has cleared customs without it. Its exit task stays, because the cars of one declaration
+/// can be recorded one after the other.
+fn left_behind_task(situation: TaskListInput<'_>) -> Option<Task> {
+    let declaration = situation.licence_used_for;
+    if declaration.is_empty() {
+        return None;
+    }
+
+    let mut task = Task::to_do(TaskKind::Licence, TaskAction::RenewLeftBehind);
+    task.reasons
+        .push(build_reason(super::LEFT_BEHIND, |language| {
+            text!(language, "licence-left-behind", declaration = declaration)
+        }));
+    Some(task)
+}
+
 /// The task to record that the car left China. It can start once the car has a usable certificate.
 fn exit_task(situation: TaskListInput<'_>) -> Task {
     const KIND: TaskKind = TaskKind::Exit;
@@ -153,6 +169,11 @@ fn exit_task(situation: TaskListInput<'_>) -> Task {
         .certificate_last_day()
         .filter(|_| !case.is_certificate_used);
     let mut task = enter_exit_task(situation).due_on(last_day);
+    task.reasons.extend(
+        left_behind_task(situation)
+            .into_iter()
+            .flat_map(|renewal| renewal.reasons),
+    );
 
     // A licensed case no longer follows its contract.
     let departure = situation
@@ -227,6 +248,7 @@ mod tests {
             certificate: None,
             reports_own_steps: true,
             has_successor: false,
+            licence_used_for: "",
             today: date!(2026 - 12 - 14),
         })
     }

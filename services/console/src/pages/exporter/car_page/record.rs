@@ -1,7 +1,7 @@
 //! What the case of a car has on record: the last decision, differences between its documents, and its events.
 
 use tongguan_api::clearance::v1::{
-    Case, CaseEvent, Difference, ListCaseEventsRequest, ReconcileDocumentsRequest,
+    Car, Case, CaseEvent, Difference, ListCaseEventsRequest, ReconcileDocumentsRequest,
 };
 
 use crate::api::{ApiError, default_if_refused};
@@ -57,6 +57,21 @@ impl CaseRecord {
             differences: empty_if_unavailable(reconciliation)?.differences,
             events: empty_if_unavailable(events.map(|(events, _has_more)| events))?,
         })
+    }
+
+    /// Places the changes of the price among the events.
+    pub(super) fn with_price_changes(mut self, car: &Car) -> Self {
+        self.events
+            .extend(car.price_changes.iter().map(|change| CaseEvent {
+                kind: "PRICE_CHANGED".to_owned(),
+                reason: format!("{} → {}", change.old_price, change.new_price),
+                actor: change.actor.clone(),
+                record_time: change.change_time,
+                ..Default::default()
+            }));
+        self.events
+            .sort_by_key(|event| event.record_time.map(|time| (time.seconds, time.nanos)));
+        self
     }
 }
 

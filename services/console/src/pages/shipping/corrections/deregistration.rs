@@ -122,6 +122,7 @@ fn build_page(context: &PageContext, cars: &[Car]) -> CorrectionPage {
         action: url_with_cars(address::CorrectDeregistrations.into(), cars),
         cars: list_rows(context, cars),
         number,
+        confirmation: None,
         take_back_title: text!(language, "shipping-take-back-deregistration"),
         take_back: first.and(if context.user.has_scope("registry.supervise") {
             Ok(text!(language, "shipping-take-back-deregistration-hint"))

@@ -161,6 +161,11 @@ async fn build_page(
                 hint,
             )
         }),
+        confirmation: Some(text!(
+            language,
+            "shipping-take-back-confirm",
+            count = cars.len()
+        )),
         take_back_title: text!(language, "shipping-take-back-licence"),
         take_back: allowed.and(match recorder {
             LicenceRecorder::Exporter => Ok(text!(language, "shipping-take-back-licence-hint")),

@@ -4,14 +4,17 @@ use tongguan_access::Caller;
 use tongguan_vocabulary::FieldFault;
 use uuid::Uuid;
 
-use super::{MAX_CARS, Trade};
+use super::Sales;
 use crate::cases::domain::State;
 use crate::error::Error;
+use crate::sales::store::SaleChange;
 use crate::trade::domain::Company;
 use crate::trade::domain::replacement::Replacement;
+use crate::trade::service::MAX_CARS;
+use crate::trade::store::follow_ups::FollowUpKind;
 use crate::trade::store::lists::{CarFilter, ListScope};
 
-impl Trade {
+impl Sales {
     /// Gives each open car a new case, and then moves contracts and company. So a repeated request completes an interrupted one.
     #[tracing::instrument(skip_all)]
     pub(crate) async fn replace_company_code(
@@ -27,17 +30,20 @@ impl Trade {
                 FieldFault::unchangeable(problem),
             ))
         };
-        if !self.reports_own_steps(tenant) {
+        if !self.trade.reports_own_steps(tenant) {
             return refuse("can be corrected only by the operator where an authority works");
         }
 
-        let Some(stored) = self.store.find_company(tenant, old_code).await? else {
+        let Some(stored) = self.trade.store.find_company(tenant, old_code).await? else {
             return Ok(());
         };
-        if self.store.find_only_company(tenant).await?.is_none() {
+        if self.trade.store.find_only_company(tenant).await?.is_none() {
             return refuse("can be corrected only in a tenant with one company");
         }
-        let standing = self.case_store.find_compliance_status(tenant, old_code);
+        let standing = self
+            .trade
+            .case_store
+            .find_compliance_status(tenant, old_code);
         if standing.await?.is_some() {
             return refuse(
                 "cannot be corrected any more, because an officer recorded its standing",
@@ -67,22 +73,29 @@ impl Trade {
             code: code.to_owned(),
             ..stored
         };
+        let change = SaleChange {
+            replacement: Some(Replacement::Company(&company)),
+            ..SaleChange::default()
+        };
+        let follow_up = self.trade.new_follow_up(caller, FollowUpKind::SettlePapers);
+
         // A replaced case leaves the list.
         loop {
             let ids = self.list_first_cars(caller, &all_cars).await?;
             if ids.is_empty() {
                 return Ok(self
+                    .trade
                     .store
                     .replace_company(tenant, old_code, &company)
                     .await?);
             }
 
-            for car in self.read_cars(tenant, &ids).await?.values() {
-                self.files
+            for car in self.trade.read_cars(tenant, &ids).await?.values() {
+                self.trade
+                    .files
                     .copy_files_to_exporter(caller, &car.case, code)
                     .await?;
-                self.replace_case(caller, car, Replacement::Company(&company))
-                    .await?;
+                self.change(caller, car, change, &follow_up).await?;
             }
         }
     }
@@ -92,8 +105,9 @@ impl Trade {
         caller: &Caller,
         filter: &CarFilter,
     ) -> Result<Vec<Uuid>, Error> {
-        let due_until = self.deregistration_notice_horizon();
+        let due_until = self.trade.deregistration_notice_horizon();
         let listed = self
+            .trade
             .store
             .list_cars(
                 ListScope::within(&caller.tenant),

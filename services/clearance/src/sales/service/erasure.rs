@@ -1,0 +1,97 @@
+//! Erases a buyer from the records of a sale. Each step can be repeated.
+
+use std::collections::BTreeSet;
+
+use tongguan_access::Caller;
+use tongguan_language::text;
+use tongguan_vocabulary::Tenant;
+use uuid::Uuid;
+
+use super::Sales;
+use crate::error::Error;
+use crate::trade::domain::buyer::BuyerId;
+use crate::trade::domain::warning::SaleWarning;
+use crate::trade::service::CarResult;
+
+impl Sales {
+    /// Erases one buyer from these sales, or every buyer from these cases.
+    #[tracing::instrument(skip_all)]
+    pub(crate) async fn erase_buyers(
+        &self,
+        caller: &Caller,
+        ids: &[Uuid],
+        only: Option<BuyerId>,
+    ) -> Result<Vec<CarResult>, Error> {
+        let tenant = &caller.tenant;
+        let cars = self.trade.read_requested_cars(caller, ids).await?;
+
+        let mut results = Vec::with_capacity(ids.len());
+        let mut is_buyer_found = only.is_none();
+        for &id in ids {
+            let mut warnings = Vec::new();
+            let erasing = async {
+                let of_sale = self
+                    .trade
+                    .case_store
+                    .read_sales_of_car(tenant, &cars.get(id)?.case)
+                    .await?
+                    .cases_of_sale(id);
+                if only.is_some() {
+                    is_buyer_found |= !self
+                        .erase_from_cases(tenant, &of_sale, only)
+                        .await?
+                        .is_empty();
+                    return Ok(());
+                }
+
+                if self.erase_from_cases(tenant, &[id], None).await?.len() > 1 {
+                    warnings.push(SaleWarning::new("SEVERAL_BUYERS_ERASED", |language| {
+                        text!(language, "licence-several-buyers-erased")
+                    }));
+                }
+                if of_sale.iter().any(|other| !ids.contains(other)) {
+                    warnings.push(SaleWarning::new("OTHER_CASES_NOT_ERASED", |language| {
+                        text!(language, "licence-other-cases-not-erased")
+                    }));
+                }
+                Ok(())
+            };
+            let outcome = erasing.await;
+            results.push(CarResult {
+                warnings,
+                ..cars.build_result(id, outcome)
+            });
+        }
+
+        if !is_buyer_found {
+            for result in results.iter_mut().filter(|result| result.outcome.is_ok()) {
+                result
+                    .warnings
+                    .push(SaleWarning::new("BUYER_NOT_FOUND", |language| {
+                        text!(language, "licence-buyer-not-found")
+                    }));
+            }
+        }
+        Ok(results)
+    }
+
+    /// Returns the buyers that were erased.
+    async fn erase_from_cases(
+        &self,
+        tenant: &Tenant,
+        ids: &[Uuid],
+        only: Option<BuyerId>,
+    ) -> Result<BTreeSet<BuyerId>, Error> {
+        let mut erased = BTreeSet::new();
+        for car in self.trade.read_cars(tenant, ids).await?.values() {
+            erased.extend(
+                self.buyer_links
+                    .erase_buyer(tenant, car.case.id, only)
+                    .await?,
+            );
+            erased.extend(self.trade.erase_buyer(tenant, car, only).await?);
+        }
+        erased.extend(self.papers.erase_buyer(tenant, ids, only).await?);
+        Ok(erased)
+    }
+}
