@@ -12,7 +12,7 @@ use tongguan_access::{Grant, Role as Actor};
 use tongguan_api::clearance::v1::export_clearance_client::ExportClearanceClient;
 use tongguan_rpc::{Channel, Tasks, remote};
 use tongguan_runtime::Shutdown;
-use tongguan_vocabulary::{Clock, Tenant};
+use tongguan_vocabulary::{Clock, ClockAndIds, Tenant};
 use tonic::Request;
 
 /// The `grpc-timeout` of a REST call. A busy machine can need more than the default of five seconds.
@@ -31,22 +31,28 @@ pub(crate) struct TestServer {
 
 impl TestServer {
     pub(crate) async fn start(
+        settings: Settings,
+        dossiers: &[Dossier],
+    ) -> Result<Self, StartError> {
+        Self::start_in(demo_env::clock_and_ids(dossiers), settings, dossiers).await
+    }
+
+    pub(crate) async fn start_in(
+        world: ClockAndIds,
         mut settings: Settings,
         dossiers: &[Dossier],
     ) -> Result<Self, StartError> {
         // The clock stands still, so a case that was parked after a slow answer would never be tried again.
         settings.clearance.service.peer_timeout_ms = 20_000;
 
-        let world = demo_env::clock_and_ids(dossiers);
         let records = demo_env::simulator_config(dossiers);
         let clock = world.clock.clone();
-        let started = Box::pin(StartedSuite::start(
-            settings,
-            &Role::ALL,
-            world,
-            Some(records),
-        ))
-        .await?;
+        // A registry that has an address runs apart, so that a test can take it away.
+        let roles: Vec<Role> = Role::ALL
+            .into_iter()
+            .filter(|role| *role != Role::Registry || settings.registry.address.is_empty())
+            .collect();
+        let started = Box::pin(StartedSuite::start(settings, &roles, world, Some(records))).await?;
 
         let address = format!("http://{}", started.process.address());
         let gateway = remote(&address).unwrap();

@@ -43,11 +43,14 @@ macro_rules! on_own_installation {
 
 // After the macro, which it uses too.
 mod advice;
+mod amendments;
+mod changed_sales;
 mod corrections;
 mod expiry;
 mod form_mistakes;
 mod invoices;
 mod issued;
+mod outage;
 mod papers;
 mod reports;
 mod sales;
@@ -55,6 +58,8 @@ mod selections;
 pub(crate) mod shipments;
 mod terms;
 mod trips;
+mod walk;
+mod yard;
 
 on_own_installation!(
     honest_cars_go_the_whole_way_without_an_officer,

@@ -375,3 +375,56 @@ async fn facts_of_a_car_do_not_grow_beyond_a_limit_across_calls() {
     assert!(response.contains("more than 500 facts"), "{response}");
     platform.stop().await;
 }
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn agent_of_a_cancelled_sale_cannot_search_for_the_next_invoice() {
+    let platform = Platform::with_certified_car().await;
+    let mandate = platform.propose_mandate(AGENT, &platform.case_id).await;
+    platform
+        .post(
+            EXPORTER,
+            &platform.case_path(":confirmMandate"),
+            json!({ "documentId": mandate["documentId"] }),
+        )
+        .await;
+    let finds = async |person, case_id: &str, number: &str| {
+        platform
+            .get(
+                person,
+                &format!("/v1/cars?caseIds={case_id}&query={number}"),
+            )
+            .await["cars"]
+            .is_array()
+    };
+    platform.print_invoice(EXPORTER, &platform.case_id).await;
+    assert!(finds(AGENT, &platform.case_id, "INV-2026-0001").await);
+
+    platform
+        .post(
+            EXPORTER,
+            "/v1/cars:batchCancelSales",
+            json!({ "caseIds": [platform.case_id] }),
+        )
+        .await;
+    let opened = platform
+        .post(
+            EXPORTER,
+            "/v1/cases",
+            platform.case_request(platform.vin(), HOLDER_CODE),
+        )
+        .await;
+    let next = text(&opened["caseId"]);
+    let contract = json!([{ "name": "contract.number", "value": "HT-2" }, { "name": "contract.date", "value": "2026-03-01" }]);
+    platform
+        .post(
+            EXPORTER,
+            "/v1/papers:setValues",
+            json!({ "caseIds": [next], "values": contract }),
+        )
+        .await;
+    let invoice = platform.print_invoice(EXPORTER, next).await;
+
+    assert!(finds(EXPORTER, next, "INV-2026-0002").await, "{invoice}");
+    assert!(!finds(AGENT, &platform.case_id, "INV-2026-0002").await);
+    platform.stop().await;
+}

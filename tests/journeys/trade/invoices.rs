@@ -40,21 +40,24 @@ impl Office {
     /// Opens an office whose company and contract have all that an invoice needs. Its series begins at HY-2026-0041.
     pub(super) async fn open_for_invoices(settings: Settings) -> Self {
         let office = Self::open(settings).await;
+        office.complete_for_invoices().await;
+        office
+    }
 
+    pub(super) async fn complete_for_invoices(&self) {
         let mut company = petrol_car()["exporter"].take();
         company["address"] = json!("霍尔果斯市亚欧路28号");
         company["nameEn"] = json!("Silk Road Motors Co., Ltd.");
         company["addressEn"] = json!("28 Yaou Road, Khorgos");
         company["invoiceSeries"] = json!("HY-{year}-0041");
-        office.save_exporter(company, "CREDIT_STATE_CLEAN").await;
+        self.save_exporter(company, "CREDIT_STATE_CLEAN").await;
 
         let mut terms = Self::contract_terms();
         terms["buyer"]["address"] = json!("Алматы, пр. Райымбека 200");
         terms["incoterm"] = json!("DAP");
         terms["payment"] = json!("remittance");
-        let path = format!("/v1/contracts/{}:update", office.contract_id);
-        office.post(&path, json!({ "contract": terms })).await;
-        office
+        let path = format!("/v1/contracts/{}:update", self.contract_id);
+        self.post(&path, json!({ "contract": terms })).await;
     }
 
     /// Takes a car on with its mileage, and returns the id of its case.

@@ -106,8 +106,12 @@ pub(super) struct Office {
 impl Office {
     /// Starts an installation with a company, an inspection body and a contract.
     pub(super) async fn open(settings: Settings) -> Self {
+        Self::open_on(Box::pin(TestServer::start(settings, &[])).await.unwrap()).await
+    }
+
+    pub(super) async fn open_on(server: TestServer) -> Self {
         let mut office = Self {
-            server: Box::pin(TestServer::start(settings, &[])).await.unwrap(),
+            server,
             client: Client::new(),
             contract_id: String::new(),
             body_id: String::new(),
