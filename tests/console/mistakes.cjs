@@ -205,8 +205,11 @@ const correctReports = async (user, prepareCars) => {
     await user.click(page.locator(".summary div", { hasText: "报关单号" }).getByRole("link"));
     await user.click(button(user, "撤回出境报告"));
   });
-  assert.match(await mainText(user), /已获证.*下一步：报告出境/s);
-  await user.click(clerk.nextStep(user, "报告出境"));
+  // The other cars have used the licence, so this one was left behind unless it is on their declaration.
+  assert.match(await mainText(user), /已获证.*下一步：未随行：重新申领/s);
+  await user.click(clerk.nextStep(user, "未随行：重新申领"));
+  await user.look("left-behind");
+  await user.click(page.getByRole("link", { name: "已出境，补报" }));
   assert.equal(await page.inputValue("input[name^='declaration:']"), "940420260000000009", "the licence's declaration");
 };
 

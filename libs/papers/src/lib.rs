@@ -27,6 +27,7 @@ mod workbook;
 pub use archive::{ArchivedFile, write_archive};
 pub use consignment::{
     Batch, Car, Conflict, Consignment, EditableValue, RuleCheck, RuleResult, RuleStatus,
+    is_about_shipment,
 };
 pub use dangerous_goods::DangerousGoods;
 pub use draft::{Change, Draft, Format, IssueMark, MissingValue, PrintOptions, PrintedValue};

@@ -10,9 +10,6 @@ const PACKAGES: [&str; 3] = [
     "tongguan.clearance.v1",
 ];
 
-/// `MethodOptions.IdempotencyLevel.NO_SIDE_EFFECTS`.
-const NO_SIDE_EFFECTS: i32 = 1;
-
 /// Why a method cannot hide a defect, and the methods for which that holds.
 const EXEMPT: [(&str, &[&str]); 15] = [
     (
@@ -156,10 +153,7 @@ fn every_mutating_method_is_an_action_or_exempt() {
         .services()
         .filter(|service| PACKAGES.contains(&service.package_name()))
         .flat_map(|service| service.methods().collect::<Vec<_>>())
-        .filter(|method| {
-            let options = method.method_descriptor_proto().options.as_ref();
-            options.and_then(|options| options.idempotency_level) != Some(NO_SIDE_EFFECTS)
-        })
+        .filter(tongguan_rpc::has_side_effects)
         .map(|method| method.name().to_owned())
         .collect();
 

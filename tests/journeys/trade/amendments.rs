@@ -7,7 +7,10 @@ use tongguan_access::{Grant, Role};
 use super::office::{
     CLERK, EXPORTER, Office, Party, electric_car, refusal_of, text, today, vin_of,
 };
-use super::yard::{DECLARATION, LICENCE, assert_page_says, items, warning_codes, yard_car};
+use super::yard::{
+    DECLARATION, LICENCE, assert_page_says, items, warning_codes, yard_car,
+    yard_car_under_other_vin,
+};
 use super::{TempFolder, own_installation, own_installation_on_postgres, read_as_buyer};
 
 on_own_installation!(
@@ -16,6 +19,9 @@ on_own_installation!(
     corrected_name_and_price_keep_link_and_certificate,
     corrected_vin_takes_its_place_on_the_amended_licence,
     licence_goes_on_without_its_cancelled_cars,
+    simultaneous_amendments_both_hold,
+    automatic_revision_keeps_the_printed_row_of_a_corrected_car,
+    erasure_forgets_the_names_of_files,
     late_price_is_marked_and_removed_pages_free_their_places,
     officer_sees_changes_of_a_waiting_application_and_gets_its_new_scan,
 );
@@ -216,10 +222,7 @@ async fn corrected_vin_takes_its_place_on_the_amended_licence(settings: Settings
     let office = Office::open_for_invoices(settings).await;
     let (batch, [mistyped, other]) = office.sell_cars().await;
     let others_certificate = office.car(&other).await["certificateId"].take();
-    let mut right = yard_car(1);
-    right["vehicle"]["vin"] = json!(vin_of(&yard_car(3)));
-    right["inspection"] = yard_car(3)["inspection"].take();
-    right["inspection"]["vehicle"]["engine_number"] = right["vehicle"]["engine_number"].clone();
+    let right = yard_car_under_other_vin(1, 3);
     let console = office.open_console_in_chinese().await;
 
     console
@@ -249,7 +252,13 @@ async fn corrected_vin_takes_its_place_on_the_amended_licence(settings: Settings
     office
         .post("/v1/cars:batchSubmit", json!({ "caseIds": [id] }))
         .await;
-    office.wait_for(&id, "caseState", "CASE_STATE_READY").await;
+    let ready = office.wait_for(&id, "caseState", "CASE_STATE_READY").await;
+    assert_eq!(ready["nextStep"]["action"], "TASK_ACTION_AMEND_LICENCE");
+    assert_page_says(
+        console.get("/console").await,
+        &format!("/console/batches/{batch}/amendment"),
+    )
+    .await;
     console
         .post(
             &format!("/console/batches/{batch}/amendment"),
@@ -377,5 +386,91 @@ async fn officer_sees_changes_of_a_waiting_application_and_gets_its_new_scan(set
         .post("/v1/cars:batchAttachScans", json!({ "scans": [scan] }))
         .await;
     assert_eq!(attached["results"][0]["caseId"], id);
+    office.server.stop().await;
+}
+
+async fn simultaneous_amendments_both_hold(settings: Settings) {
+    let office = Office::open_for_invoices(settings).await;
+    let (batch, [id]) = office.sell_cars().await;
+    office
+        .edit_buyer("name", "Sample", json!({ "sameBuyer": true }))
+        .await;
+    office.set_price(&id, "9100").await;
+
+    tokio::join!(
+        office.amend(
+            &batch,
+            json!({ "cars": [{ "caseId": id, "buyerName": "Sample" }] })
+        ),
+        office.amend(
+            &batch,
+            json!({ "cars": [{ "caseId": id, "price": "9100" }] })
+        )
+    );
+
+    assert_eq!(warning_codes(&office.car(&id).await), [""; 0]);
+    office.server.stop().await;
+}
+
+async fn automatic_revision_keeps_the_printed_row_of_a_corrected_car(settings: Settings) {
+    let office = Office::open_for_invoices(settings).await;
+    let (_, [mistyped, cancelled]) = office.sell_cars().await;
+    let console = office.open_console_in_chinese().await;
+    console
+        .post(
+            &format!("/console/cars/{mistyped}/vin"),
+            &format!("vin={}&move:revoke=true", vin_of(&yard_car(3))),
+        )
+        .await;
+    let id = text(&office.car(&mistyped).await["currentCaseId"]);
+    office.set_price(&id, "9900").await;
+
+    office.cancel_sale_as(CLERK, &cancelled).await;
+
+    let revision = office.review_invoices().await[0]["revisions"][0].take();
+    assert_eq!(revision["vins"], json!([vin_of(&yard_car(1))]));
+    assert_eq!(revision["total"], "9400.5");
+    assert_eq!(
+        office.car(&id).await["revisionTask"]["state"],
+        "TASK_STATE_TO_DO"
+    );
+    office.server.stop().await;
+}
+
+async fn erasure_forgets_the_names_of_files(settings: Settings) {
+    let office = Office::open(settings).await;
+    let [id] = office.prepare_cars().await;
+    let attach = async |code: &str| {
+        let sha256 = office.upload(&format!("named {code}")).await;
+        let scan = json!({ "sha256": sha256, "code": code, "caseIds": [id], "sealed": true, "fileName": "Sample LLP.pdf" });
+        office
+            .post("/v1/cars:batchAttachScans", json!({ "scans": [scan] }))
+            .await;
+    };
+    let count_names = async || {
+        let records = json!([
+            office.get(&format!("/v1/cases/{id}")).await,
+            office.car(&id).await
+        ]);
+        records.to_string().matches("Sample LLP.pdf").count()
+    };
+    attach("registration-certificate").await;
+    office.certify(&id, LICENCE).await;
+    attach("bill-of-lading").await;
+    assert_eq!(count_names().await, 2);
+
+    office
+        .post_as(
+            (Role::Operator, EXPORTER),
+            "/v1/cars:batchEraseBuyers",
+            json!({ "caseIds": [id] }),
+        )
+        .await;
+
+    assert_eq!(count_names().await, 0);
+    assert_eq!(
+        office.report_exit(&id, DECLARATION).await["results"][0]["problem"],
+        Value::Null
+    );
     office.server.stop().await;
 }

@@ -12,9 +12,9 @@ use serde_json::{Value, json};
 use tongguan::Settings;
 use tongguan_testkit::read_number;
 
-use super::office::{CLERK, Office, refusal_of, text, vin_of};
+use super::office::{CLERK, Office, refusal_of, text, today, vin_of};
 use super::outage::FlakyRegistry;
-use super::yard::{eventually, items, yard_car};
+use super::yard::{eventually, items, yard_car, yard_car_under_other_vin};
 use super::{TempFolder, own_installation, own_installation_on_postgres};
 use ledger::{Ledger, LedgerCar};
 
@@ -33,13 +33,15 @@ enum Step {
     Cancel(Trouble),
     Move(Trouble),
     RefusedMove,
+    CorrectVin,
     Reprice,
     Revise,
     Void,
     FollowTasks,
 }
 
-const STEPS: [Step; 15] = [
+const STEPS: [Step; 16] = [
+    Step::CorrectVin,
     Step::Cancel(Trouble::None),
     Step::Cancel(Trouble::HangUp),
     Step::Cancel(Trouble::Outage),
@@ -150,6 +152,7 @@ impl Walk {
                     .await;
                 self.ledger.cars[index].price = price.into();
             }
+            Step::CorrectVin => self.correct_vin(index).await,
             Step::Revise => self.revise_if_due(index).await,
             Step::Void => self.void_invoice(index).await,
             Step::FollowTasks => {
@@ -217,6 +220,36 @@ impl Walk {
                 .post("/v1/papers:issue", json!({ "paperId": paper_id }))
                 .await;
         }
+    }
+
+    /// Corrects a VIN, has the car inspected under it, and revises its invoice.
+    async fn correct_vin(&mut self, index: usize) {
+        let right = yard_car_under_other_vin(index + 1, CARS + self.taken.len());
+        let (office, car) = (&self.office, &mut self.ledger.cars[index]);
+        let mistyped = std::mem::replace(&mut car.vin, vin_of(&right).to_owned());
+
+        office
+            .post(
+                &format!("/v1/vehicles/{mistyped}:deregister"),
+                json!({ "date": today(), "reason": "OTHER" }),
+            )
+            .await;
+        let known = json!({ "statusLetters": ["A"], "transfer": right["transfer"] });
+        office
+            .post(
+                "/v1/vehicles:batchRegister",
+                json!({ "vehicles": [right["vehicle"]], "known": [known] }),
+            )
+            .await;
+        let request = json!({ "vin": car.vin, "revokeCertificate": true });
+        car.case_id = text(
+            &office
+                .post(&format!("/v1/cars/{}:correctVin", car.case_id), request)
+                .await["caseId"],
+        );
+
+        office.inspect(&right).await;
+        self.revise_if_due(index).await;
     }
 
     /// Ends a sale that has an invoice, or is just getting one.

@@ -27,6 +27,15 @@ pub(super) fn yard_car(number: usize) -> Value {
     car
 }
 
+/// A car of the yard as it is inspected again under the VIN of an unused number.
+pub(super) fn yard_car_under_other_vin(number: usize, unused_number: usize) -> Value {
+    let (mut car, mut unused) = (yard_car(number), yard_car(unused_number));
+    car["vehicle"]["vin"] = unused["vehicle"]["vin"].take();
+    car["inspection"] = unused["inspection"].take();
+    car["inspection"]["vehicle"]["engine_number"] = car["vehicle"]["engine_number"].clone();
+    car
+}
+
 /// The items of a list, which the API leaves out if it is empty.
 pub(super) fn items(list: &Value) -> &[Value] {
     list.as_array().map_or(&[], Vec::as_slice)

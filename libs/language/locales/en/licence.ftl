@@ -23,6 +23,7 @@ licence-price-late = The price of { $vin }, { $current }, was entered only after
 licence-changed-after-application = { $term } was changed after the application was submitted, from { $old } to { $new }.
 licence-buyer-changed-after-application = The buyer's name or description was changed after the application was submitted. Compare it with the contract.
 licence-kept-after-exit = Cars that have left keep the buyer's earlier name, address and tax number. If those were wrong, save the contract again with the correction for departed cars, and then issue the revisions of their papers.
+licence-names-mistyped-vin = The licence still names the mistyped VIN. Ask the authority to amend it. If it wants a new licence instead, put the car into a new batch.
 licence-left-behind = The licence was used for declaration { $declaration }, and covers no other. If this car is on that declaration, its exit is still to be recorded. Otherwise it needs a new licence.
 licence-papers-pending = The sale has ended, but its issued papers could not be revised or voided yet. The service keeps trying, and buyers cannot download them meanwhile.
 licence-sale-continues = This case was replaced, and its sale goes on in a later case. To end the sale, cancel that case.

@@ -23,6 +23,7 @@ licence-price-late = { $vin } 的价格（{ $current }）在取得许可证后�
 licence-changed-after-application = 提交申请后，{ $term }由“{ $old }”改为“{ $new }”。
 licence-buyer-changed-after-application = 提交申请后，买方名称或信息有改动，请与合同核对。
 licence-kept-after-exit = 已出境车辆保留原买方名称、地址和税号。如原信息有误，请勾选“同时更正已出境车辆”再次保存合同，然后出具单证修订版。
+licence-names-mistyped-vin = 许可证上仍是更正前的车架号，请向发证机关申请更改。如发证机关要求重新申领，请将本车编入新批次。
 licence-left-behind = 许可证已用于报关单 { $declaration }，不能再次报关。如本车在该报关单上，只需录入出境；否则须重新申领许可证。
 licence-papers-pending = 销售已结束，但已出具的单证暂时未能修订或作废。系统会自动重试，其间买方无法下载这些单证。
 licence-sale-continues = 该记录已被替换，销售在后续记录中继续。如需结束销售，请取消后续记录。

@@ -130,7 +130,7 @@ pub(super) fn build_template_input(
 /// can have the cars of several invoices.
 fn holds_for_added_cars(library: &TemplateLibrary, kind: Kind, name: &str) -> bool {
     library.value_definition(name).offered
-        && !shipment::may_differ_between_cars(name)
+        && !shipment::is_about_shipment(name)
         && kind != Kind::PackingList
 }
 
@@ -236,7 +236,7 @@ pub(crate) fn depends_on_other_cars(name: &str) -> bool {
             name,
             "car.index" | "car.commodity_code" | "shipment.commodity_code"
         )
-        || shipment::may_differ_between_cars(name)
+        || shipment::is_about_shipment(name)
         || shipment::shared_name_of(name).is_some()
 }
 

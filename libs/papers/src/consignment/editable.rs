@@ -1,6 +1,6 @@
 //! The values that a clerk can correct or add, although no paper lacks them.
 
-use super::shipment::may_differ_between_cars;
+use super::shipment::is_about_shipment;
 use crate::library::TemplateLibrary;
 use crate::values::{ValueDefinition, is_per_car};
 
@@ -25,7 +25,7 @@ impl TemplateLibrary {
             .map(|(name, definition)| EditableValue {
                 name: name.to_owned(),
                 definition: definition.clone(),
-                is_per_car: is_per_car(name) || may_differ_between_cars(name),
+                is_per_car: is_per_car(name) || is_about_shipment(name),
             })
             .collect()
     }

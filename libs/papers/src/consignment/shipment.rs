@@ -9,8 +9,8 @@ const SHIPMENT_VALUES: [(&str, &str); 3] = [
     ("shipment.waybill", "car.waybill"),
 ];
 
-/// True for a value that the paper names once, although its cars may differ in it.
-pub(super) fn may_differ_between_cars(name: &str) -> bool {
+/// True for vessel, container and waybill. A paper names each once, although its cars may differ in it.
+pub fn is_about_shipment(name: &str) -> bool {
     SHIPMENT_VALUES
         .iter()
         .any(|(shared_name, _)| *shared_name == name)

@@ -386,7 +386,7 @@ impl CaseStore {
         }
     }
 
-    /// Those of these cases that [have a successor](sales::HAS_SUCCESSOR).
+    /// Selects the cases that [have a successor](sales::HAS_SUCCESSOR).
     pub(crate) async fn find_succeeded_cases(
         &self,
         tenant: &Tenant,

@@ -33,7 +33,7 @@ pub(crate) struct CarMove {
     pub(crate) price: Option<Price>,
 }
 
-/// What a call asks for one of its cars.
+/// The change that a call requests for one car.
 #[derive(Clone, Copy)]
 enum SaleRequest<'a> {
     Cancel,

@@ -1,6 +1,7 @@
 //! Writes the change of one car's sale in one transaction.
 
 pub(crate) mod amendment;
+mod erasure;
 
 use tongguan_storage::{self as storage, Database, Result, StorageFormat, Tx, execute, sqlx};
 use tongguan_vocabulary::{Ids, Tenant, Vin};
@@ -24,7 +25,7 @@ use crate::trade::store::TradeStore;
 use crate::trade::store::cars::{NewCarRows, OpenCarOutcome};
 use crate::trade::store::follow_ups::FollowUp;
 
-/// What happens to one case, and to its sale.
+/// The planned change of one case and of its sale.
 #[derive(Clone, Copy, Default)]
 pub(crate) struct SaleChange<'a> {
     /// The new case that the car gets.

@@ -2,7 +2,7 @@
 
 pub(crate) mod cars;
 pub(crate) mod contracts;
-mod entered;
+pub(crate) mod entered;
 pub(crate) mod follow_ups;
 pub(crate) mod kept_terms;
 pub(crate) mod lists;

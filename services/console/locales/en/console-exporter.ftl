@@ -537,6 +537,7 @@ exporter-take-on-lacking = Only for the cars that lack it ({ $count }): { $cars 
 exporter-company-other-code = This is not the code of the company that you signed in for. Compare it with the business licence.
 exporter-done-registered-before = This VIN was already registered, so the car keeps its stored data. The vehicle data that you entered was not saved: check the car, and correct it if needed.
 exporter-task-kind-papers = Issued papers
+exporter-task-action-amend-licence = Enter an amendment of the licence
 exporter-task-action-renew-left-behind = Left behind: apply again
 exporter-task-action-revise-papers = Issue a revision
 exporter-left-behind-lead = A licence clears customs once, and other cars have used this one. If these cars are on the same declaration, report their exit. Otherwise they start again, and keep their contract, price, documents, invoice and buyer's links.

@@ -537,6 +537,7 @@ exporter-take-on-lacking = 仅用于未填写的 { $count } 辆：{ $cars }
 exporter-company-other-code = 此代码与您登录账号所属企业的代码不一致，请对照营业执照核对。
 exporter-done-registered-before = 该车架号此前已登记，车辆沿用已有信息。本次填写的车辆信息未保存，请核对并按需更正。
 exporter-task-kind-papers = 已出具单证
+exporter-task-action-amend-licence = 录入许可证变更
 exporter-task-action-renew-left-behind = 未随行：重新申领
 exporter-task-action-revise-papers = 出具修订版
 exporter-left-behind-lead = 一份许可证只能报关一次，同证的其他车辆已报关。如这些车辆在同一报关单上，请补报出境；否则须重新申领，合同、单价、单证、发票和买方链接均保留。

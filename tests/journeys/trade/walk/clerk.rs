@@ -26,10 +26,8 @@ impl Walk {
     /// Takes the next step of a car. Returns false if it has none.
     pub(super) async fn follow_task(&mut self, index: usize) -> bool {
         let car = self.read_settled_car(index).await;
-        let renewal = items(&car["tasks"])
-            .iter()
-            .find(|task| task["action"] == "TASK_ACTION_RENEW_LEFT_BEHIND");
-        let Some(action) = renewal.unwrap_or(&car["nextStep"])["action"].as_str() else {
+        let Some(action) = car.get("renewalTask").unwrap_or(&car["nextStep"])["action"].as_str()
+        else {
             return false;
         };
         let (office, id) = (&self.office, text(&car["caseId"]));
@@ -64,6 +62,13 @@ impl Walk {
                     json!({ "caseIds": ids }),
                 )
             }
+            "AMEND_LICENCE" => (
+                format!(
+                    "/v1/licenceBatches/{}:amendReportedLicence",
+                    text(&car["batchToAmend"])
+                ),
+                json!({ "cars": [{ "caseId": id }] }),
+            ),
             "APPLY_FOR_LICENCE" => (format!("{batch}:submit"), json!({})),
             "ENTER_LICENCE" => (
                 format!("{batch}:reportLicence"),

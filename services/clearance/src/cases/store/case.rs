@@ -131,7 +131,7 @@ impl CaseRow {
         }
 
         if let Some(documents) = decode_record(self.documents, self.documents_packed) {
-            parts.documents = document_ids(&documents);
+            parts.documents = document_states(&documents);
             case.documents = documents;
         }
 
@@ -175,19 +175,28 @@ pub(crate) struct StoredValues {
 /// The parts of a case that are stored apart from its body; empty if a part is not stored apart or was not read.
 #[derive(Debug, Clone, Default)]
 struct DocumentsAndDecision {
-    documents: DocumentIds,
+    documents: Vec<DocumentState>,
     decision: Option<Uuid>,
     /// Number of notes in the journal, which only grows.
     steps: usize,
 }
 
-/// Ids of documents and of their replacements. Nothing else in a stored document changes.
-type DocumentIds = Vec<(Uuid, Option<Uuid>)>;
+/// The parts of a stored document that can change.
+#[derive(Debug, Clone, PartialEq, Eq)]
+struct DocumentState {
+    id: Uuid,
+    replaced_by: Option<Uuid>,
+    has_file_name: bool,
+}
 
-fn document_ids(documents: &[Document]) -> DocumentIds {
+fn document_states(documents: &[Document]) -> Vec<DocumentState> {
     documents
         .iter()
-        .map(|document| (document.id, document.replaced_by))
+        .map(|document| DocumentState {
+            id: document.id,
+            replaced_by: document.replaced_by,
+            has_file_name: !document.file_name.is_empty(),
+        })
         .collect()
 }
 
@@ -215,7 +224,7 @@ impl TrackedCase {
     /// Returns the case as it is after storing, ready for the next change.
     pub(crate) fn mark_as_stored(self) -> Self {
         let parts = DocumentsAndDecision {
-            documents: document_ids(&self.case.documents),
+            documents: document_states(&self.case.documents),
             decision: decision_id(self.case.decision.as_ref()),
             steps: self.case.steps.len(),
         };
@@ -223,7 +232,7 @@ impl TrackedCase {
     }
 
     pub(super) fn documents_changed(&self) -> bool {
-        self.stored.parts.documents != document_ids(&self.case.documents)
+        self.stored.parts.documents != document_states(&self.case.documents)
     }
 
     pub(super) fn mandates_changed(&self) -> bool {

@@ -60,6 +60,16 @@ impl Batch {
         }
     }
 
+    /// True if the licence still has this line, and [can give it](Self::replace_line) to the successor.
+    pub fn can_replace_line(&self, replaced: Uuid, successor: &Case, today: Date) -> bool {
+        self.licence.is_some()
+            && self.lines.iter().any(|line| line.case == replaced)
+            && self
+                .clone()
+                .replace_line(replaced, successor, today)
+                .is_ok()
+    }
+
     /// Lowers the licence's quantity by the cars that no longer hold it, and removes their lines.
     pub fn amend_quantity(&mut self, quantity: u32, dropped: &[Uuid]) -> Result<(), FieldFault> {
         let remaining = self

@@ -8,7 +8,8 @@ use crate::error::Error;
 use crate::licences::domain::Batch;
 
 impl Licences {
-    /// Like [`Licences::remove_from_batch`], for the batch's exporter alone.
+    /// Takes cases out of a batch. Only its exporter may do so.
+    #[tracing::instrument(skip_all)]
     pub(crate) async fn remove_from_own_batch(
         &self,
         caller: &Caller,
@@ -17,17 +18,6 @@ impl Licences {
     ) -> Result<Batch, Error> {
         let batch = self.store.find_batch(&caller.tenant, id).await?;
         ensure_own_batch(caller, &batch.ok_or(Error::BatchNotFound { id })?)?;
-        self.remove_from_batch(caller, id, case_ids).await
-    }
-
-    /// Takes cases out of a batch.
-    #[tracing::instrument(skip_all)]
-    pub(crate) async fn remove_from_batch(
-        &self,
-        caller: &Caller,
-        id: Uuid,
-        case_ids: Vec<Uuid>,
-    ) -> Result<Batch, Error> {
         self.store
             .remove_cases(&self.callers.change_context(caller), id, &case_ids)
             .await

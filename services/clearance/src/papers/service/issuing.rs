@@ -3,6 +3,7 @@
 use tongguan_access::Caller;
 use tongguan_papers::{Draft, Kind, Text};
 use tongguan_vocabulary::FieldFault;
+use tongguan_vocabulary::Vin;
 
 use super::cars::CarsForPapers;
 use super::print::ensure_ready;
@@ -112,10 +113,16 @@ impl Papers {
         let chosen = self
             .load_selected_cases(caller, &PaperSelection::Cases(remaining))
             .await?;
-        let draft = self
-            .draft_for_selection(&chosen, paper.kind)
-            .await?
-            .with_only_cars_removed(&paper.latest.values);
+        let mut of_today = self.draft_for_selection(&chosen, paper.kind).await?;
+        for case in &chosen.cases {
+            let is_printed =
+                |vin: &&Vin| paper.latest.vins().any(|printed| printed == vin.as_str());
+            if let Some(printed) = case.former_vins.iter().chain([&case.vin]).rfind(is_printed) {
+                of_today.restore_vin(case.vin.as_str(), printed.as_str());
+            }
+        }
+
+        let draft = of_today.with_only_cars_removed(&paper.latest.values);
         if !draft.is_ready() || self.ensure_may_prepare_all(&chosen).is_err() {
             return Ok(true);
         }

@@ -24,7 +24,7 @@ pub(crate) struct LicenceAmendment {
     pub(crate) quantity: Option<u32>,
 }
 
-/// What it says about one car. Empty values change nothing.
+/// The amended values of one car. Empty values change nothing.
 pub(crate) struct AmendedCar {
     pub(crate) case_id: Uuid,
     pub(crate) buyer_name: String,
@@ -198,8 +198,11 @@ impl Sales {
 /// An amendment confirms what the exporter has entered. It does not edit the exporter's contract.
 fn check_against_sale(violations: &mut Violations, index: usize, amended: &AmendedCar, car: &Car) {
     let today = car.trade.terms_of_today();
+    // Only a contract can say that a new name is the same buyer's. Without one, the amendment itself says so.
+    let has_other_buyer = today.contract.is_some() && car.trade.keeps_former_buyer();
+
     violations.check(
-        amended.buyer_name.is_empty() || is_same_spelling(&amended.buyer_name, today.buyer_name()) && !car.trade.keeps_former_buyer(),
+        amended.buyer_name.is_empty() || is_same_spelling(&amended.buyer_name, today.buyer_name()) && !has_other_buyer,
         &format!("cars[{index}].buyer_name"),
         || {
             FieldFault::contradictory(

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use tongguan_access::Caller;
 use tongguan_language::text;
-use tongguan_vocabulary::Tenant;
+
 use uuid::Uuid;
 
 use super::Sales;
@@ -38,13 +38,13 @@ impl Sales {
                     .cases_of_sale(id);
                 if only.is_some() {
                     is_buyer_found |= !self
-                        .erase_from_cases(tenant, &of_sale, only)
+                        .erase_from_cases(caller, &of_sale, only)
                         .await?
                         .is_empty();
                     return Ok(());
                 }
 
-                if self.erase_from_cases(tenant, &[id], None).await?.len() > 1 {
+                if self.erase_from_cases(caller, &[id], None).await?.len() > 1 {
                     warnings.push(SaleWarning::new("SEVERAL_BUYERS_ERASED", |language| {
                         text!(language, "licence-several-buyers-erased")
                     }));
@@ -78,10 +78,11 @@ impl Sales {
     /// Returns the buyers that were erased.
     async fn erase_from_cases(
         &self,
-        tenant: &Tenant,
+        caller: &Caller,
         ids: &[Uuid],
         only: Option<BuyerId>,
     ) -> Result<BTreeSet<BuyerId>, Error> {
+        let tenant = &caller.tenant;
         let mut erased = BTreeSet::new();
         for car in self.trade.read_cars(tenant, ids).await?.values() {
             erased.extend(
@@ -89,9 +90,29 @@ impl Sales {
                     .erase_buyer(tenant, car.case.id, only)
                     .await?,
             );
-            erased.extend(self.trade.erase_buyer(tenant, car, only).await?);
+            erased.extend(self.store.erase_buyer(tenant, car, only).await?);
         }
         erased.extend(self.papers.erase_buyer(tenant, ids, only).await?);
+
+        if only.is_none() || !erased.is_empty() {
+            for id in ids {
+                self.erase_file_names(caller, *id).await?;
+            }
+        }
         Ok(erased)
+    }
+
+    /// Any file can be named after its buyer, so all names go.
+    async fn erase_file_names(&self, caller: &Caller, id: Uuid) -> Result<(), Error> {
+        let files = &self.trade.file_store;
+        for mut document in files.list_filed_documents(&caller.tenant, id).await? {
+            document.file_name.clear();
+            files
+                .save_filed_document(&caller.tenant, id, &document)
+                .await?;
+        }
+        self.store
+            .erase_file_names(&self.trade.callers.change_context(caller), id)
+            .await
     }
 }

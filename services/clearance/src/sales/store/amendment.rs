@@ -2,7 +2,6 @@
 
 use time::Date;
 use tongguan_storage::{self as storage, Tx};
-
 use uuid::Uuid;
 
 use super::SaleStore;
@@ -15,10 +14,9 @@ use crate::cases::store::{AuditEvent, ChangeContext, follow};
 use crate::error::Error;
 use crate::licences::domain::{Batch, BatchState};
 use crate::licences::store::{ensure_state, read_batch, save_batch};
-use crate::trade::domain::Car;
-use crate::trade::domain::Price;
 use crate::trade::domain::kept_terms::KeptTerms;
-use crate::trade::store::kept_terms::write_kept_terms;
+use crate::trade::domain::{Car, Price, TradeData};
+use crate::trade::store::kept_terms::{read_kept_terms, write_kept_terms};
 
 const AMENDED: &str = "LICENCE_AMENDED";
 
@@ -111,7 +109,14 @@ impl SaleStore {
                 record: format!("the sale of {}", case.vin),
             });
         }
-        let mut kept = car.trade.terms_to_keep(case);
+        // Another amendment or an erasure may have come since the car was read.
+        let trade = TradeData {
+            kept: read_kept_terms(tx, tenant, case.id)
+                .await?
+                .and_then(|kept| kept.for_case(case)),
+            ..car.trade.clone()
+        };
+        let mut kept = trade.terms_to_keep(case);
 
         let mut changes = Vec::new();
         if amends_name && kept.amend_buyer_name(&car.trade.terms_of_today()) {

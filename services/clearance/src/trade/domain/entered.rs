@@ -39,9 +39,8 @@ impl EnteredValues {
 
     /// Removes the vessel, the container and the waybill.
     pub fn drop_shipment(&mut self) {
-        for name in ["shipment.vessel", "shipment.container", "shipment.waybill"] {
-            self.0.remove(name);
-        }
+        self.0
+            .retain(|name, _| !tongguan_papers::is_about_shipment(name));
     }
 
     /// Keeps only the values that describe the car itself, whoever buys it.

@@ -19,9 +19,6 @@ use crate::cases::domain::reconcile::Reconciliation;
 use crate::cases::domain::state_chart::State;
 use crate::certificates::domain::certificate::CertificateState;
 
-/// The id of the reason that other cars have used the licence.
-pub const LEFT_BEHIND: &str = "LEFT-BEHIND";
-
 /// Subject of a task.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum TaskKind {
@@ -132,6 +129,8 @@ pub enum TaskAction {
     ChangeTrip,
     /// Start a car again whose licence other cars have used.
     RenewLeftBehind,
+    /// Enter the licence as amended for a corrected VIN.
+    AmendLicence,
     /// Issue the revision of a paper.
     RevisePapers,
 }
@@ -369,6 +368,8 @@ pub struct TaskListInput<'a> {
     pub has_successor: bool,
     /// The export declaration that has used the licence of a certified car; empty if none has.
     pub licence_used_for: &'a str,
+    /// True if a licence that can still be amended names the car's mistyped VIN.
+    pub awaits_amendment: bool,
     /// The day in China.
     pub today: Date,
 }
@@ -389,7 +390,7 @@ pub fn list_tasks(situation: TaskListInput<'_>) -> Vec<Task> {
 }
 
 /// The task to look at first: a blocked one, else the exporter's own, else one that waits. A car that may have been left
-/// behind keeps its exit, with the reason [`LEFT_BEHIND`], because programs report the cars of one declaration one by one.
+/// behind keeps its exit, because programs report the cars of one declaration one by one.
 pub fn most_urgent_task(tasks: &[Task]) -> Option<&Task> {
     tasks
         .iter()

@@ -11,8 +11,7 @@ use crate::cases::domain::State;
 use crate::cases::service::Page;
 use crate::cases::service::rights::ensure_exporter_of_record;
 use crate::error::Error;
-use crate::trade::domain::buyer::BuyerId;
-use crate::trade::domain::kept_terms::{BUYER_NAME, KeptTerms, SaleTerms};
+use crate::trade::domain::kept_terms::SaleTerms;
 use crate::trade::domain::warning::SaleWarning;
 use crate::trade::domain::{Company, Contract, STATES_THAT_FOLLOW_TERMS};
 use crate::trade::store::contracts::ContractEffects;
@@ -259,33 +258,6 @@ impl Trade {
             }
         }
         Ok(effects)
-    }
-
-    /// Erases one buyer, or any, from what is kept and entered for a car. Its contract stays as it is. Returns the erased buyers.
-    pub(crate) async fn erase_buyer(
-        &self,
-        tenant: &Tenant,
-        car: &Car,
-        only: Option<BuyerId>,
-    ) -> Result<Vec<BuyerId>, Error> {
-        let mut kept = self.store.find_kept_terms(tenant, &[car.case.id]).await?;
-        kept.retain(|_, kept| only.is_none() || kept.buyer_id() == only);
-        let mut erased: Vec<BuyerId> = kept.values().filter_map(KeptTerms::buyer_id).collect();
-        kept.values_mut().for_each(KeptTerms::erase_buyer);
-
-        // Values that were entered for papers belong to the buyer whom the car has, or has kept.
-        let buyer = car.trade.terms_of_today().buyer_id();
-        if only.is_none() || buyer == only || car.trade.contract.is_some() && !kept.is_empty() {
-            let mut entered = car.trade.entered.clone();
-            erased.extend(entered.get(BUYER_NAME).and(buyer));
-            entered.erase_buyer();
-            self.store
-                .save_paper_values(tenant, &[(car.case.id, entered)].into())
-                .await?;
-        }
-
-        self.store.save_kept_terms(tenant, &kept).await?;
-        Ok(erased)
     }
 
     pub(crate) async fn read_contract(&self, caller: &Caller, id: Uuid) -> Result<Contract, Error> {

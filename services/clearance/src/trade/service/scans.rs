@@ -138,7 +138,7 @@ impl Trade {
         state_chart::next_state(case.state, case.history(), Event::Withdraw)?;
         if let Some(batch) = case.batch {
             self.licences
-                .remove_from_batch(caller, batch, vec![case.id])
+                .remove_from_own_batch(caller, batch, vec![case.id])
                 .await?;
         }
         Ok(())

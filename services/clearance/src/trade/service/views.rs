@@ -53,6 +53,7 @@ pub(crate) struct CarView {
     /// The latest certificate in its current state.
     pub(crate) certificate: Option<IssuedCertificate>,
     pub(crate) tasks: Vec<Task>,
+    pub(crate) batch_to_amend: Option<Uuid>,
     pub(crate) filed_documents: Vec<Document>,
     pub(crate) price_changes: Vec<TermChange>,
     /// Empty until the papers add it.
@@ -173,6 +174,41 @@ impl Trade {
             }
         }
         Ok(declarations)
+    }
+
+    /// The batch whose valid and unused licence names the sale of a READY case under another VIN.
+    async fn find_batch_to_amend(
+        &self,
+        tenant: &Tenant,
+        case: &Case,
+    ) -> Result<Option<Uuid>, Error> {
+        if case.state != State::Ready || case.batch.is_some() || case.former_vins.is_empty() {
+            return Ok(None);
+        }
+
+        let sales = self.case_store.read_sales_of_car(tenant, case).await?;
+        let of_sale = self
+            .case_store
+            .find_cases_without_documents(tenant, &sales.cases_of_sale(case.id))
+            .await?;
+        let mistyped = of_sale
+            .iter()
+            .filter(|earlier| earlier.licence.is_some())
+            .max_by_key(|earlier| earlier.id)
+            .filter(|earlier| earlier.vin != case.vin);
+        let Some(Case {
+            id,
+            batch: Some(batch_id),
+            ..
+        }) = mistyped
+        else {
+            return Ok(None);
+        };
+
+        let batch = self.licences.store.find_batch(tenant, *batch_id).await?;
+        Ok(batch
+            .filter(|batch| batch.can_replace_line(*id, case, self.clock.today_in_china()))
+            .map(|batch| batch.id))
     }
 
     /// Builds the views of these cases, in order. If a peer is down, its part is left out.
@@ -353,7 +389,9 @@ impl Trade {
             licence_used_for,
             ..
         } = records;
+        let batch_to_amend = self.find_batch_to_amend(&caller.tenant, &case).await?;
         let tasks = tasks::list_tasks(TaskListInput {
+            awaits_amendment: batch_to_amend.is_some(),
             case: &case,
             trade: &car.trade,
             assessment: assessment.as_ref(),
@@ -415,6 +453,7 @@ impl Trade {
 
         let is_own_car = caller.organisation.as_deref() == Some(case.exporter.code.as_str());
         Ok(CarView {
+            batch_to_amend,
             filed_documents,
             price_changes,
             sale: SaleView::default(),

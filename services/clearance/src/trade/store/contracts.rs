@@ -19,7 +19,7 @@ use crate::trade::domain::kept_terms::KeptTerms;
 use crate::trade::domain::warning::ChangedTerm;
 use crate::trade::domain::{Company, Contract};
 
-/// What the next version of a contract means for its cars.
+/// The rows to write for a contract's cars with its next version.
 #[derive(Default)]
 pub(crate) struct ContractEffects {
     /// The terms that licensed cars keep.

@@ -63,7 +63,7 @@ impl TradeStore {
     }
 }
 
-pub(super) async fn save_entered_values(
+pub(crate) async fn save_entered_values(
     tx: &mut Tx,
     tenant: &Tenant,
     case_id: Uuid,

@@ -8,7 +8,7 @@ use uuid::Uuid;
 
 use super::TradeStore;
 
-/// What is left to do.
+/// The kind of work that is queued.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum FollowUpKind {
     /// The cars must leave their issued papers.

@@ -3,7 +3,9 @@
 use std::collections::BTreeMap;
 
 use sqlx::types::Json;
-use tongguan_storage::{self as storage, Result, Tx, build_query, chunks, execute, push_list};
+use tongguan_storage::{
+    self as storage, Result, Tx, build_query, chunks, execute, locking, on, push_list,
+};
 use tongguan_vocabulary::Tenant;
 use uuid::Uuid;
 
@@ -48,6 +50,24 @@ impl TradeStore {
         }
         Ok(by_case)
     }
+}
+
+/// Reads the kept terms of a case that the transaction has locked.
+pub(crate) async fn read_kept_terms(
+    tx: &mut Tx,
+    tenant: &Tenant,
+    case_id: Uuid,
+) -> Result<Option<KeptTerms>> {
+    let read = locking!(
+        tx,
+        "select body from kept_terms where tenant_id = $1 and case_id = $2"
+    );
+    let stored: Option<Json<KeptTerms>> = on!(&mut *tx, |c| sqlx::query_scalar(read)
+        .bind(tenant.as_str())
+        .bind(case_id)
+        .fetch_optional(&mut **c)
+        .await)?;
+    Ok(stored.map(|kept| kept.0))
 }
 
 pub(super) async fn delete_kept_terms(tx: &mut Tx, tenant: &Tenant, case_id: Uuid) -> Result<()> {

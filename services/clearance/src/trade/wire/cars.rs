@@ -38,7 +38,7 @@ convert_enum!(TaskParty, pb::TaskParty {
 convert_enum!(TaskAction, pb::TaskAction {
     RegisterVehicle CompleteVehicle RecordPoliceStatus RecordTransfer RequestInspection Inspect ReviewInspection StateFacts
     AttachDocuments Submit AwaitCheck Decide ResolveObstacle FormBatch ApplyForLicence EnterLicence AwaitCertificate
-    ResolveSuspension EnterExit EnterDeregistration SettleExpiry ChangeTrip RenewLeftBehind RevisePapers
+    ResolveSuspension EnterExit EnterDeregistration SettleExpiry ChangeTrip RenewLeftBehind RevisePapers AmendLicence
 });
 
 pub(crate) fn encode_results(results: Vec<CarResult>) -> pb::CarResults {
@@ -176,8 +176,7 @@ pub(crate) fn encode_car(view: CarView, with_tasks: bool) -> pb::Car {
         all_tasks.extend(encoded);
     } else if let Some(step) = &mut next_step {
         // The texts of the rules were not read.
-        step.reasons
-            .retain(|reason| reason.rule_id == tasks::LEFT_BEHIND);
+        step.reasons.clear();
     }
 
     let case = view.case;
@@ -226,6 +225,12 @@ pub(crate) fn encode_car(view: CarView, with_tasks: bool) -> pb::Car {
         case_state: encode_state(case.state).into(),
         next_step,
         tasks: all_tasks,
+        renewal_task: view
+            .tasks
+            .iter()
+            .find(|task| task.action == Some(TaskAction::RenewLeftBehind))
+            .map(|task| encode_task(task, caller_prepares)),
+        batch_to_amend: text_or_empty(view.batch_to_amend),
         car_findings: encode_findings(view.findings),
         inspection_body: text_or_empty(terms.inspection.map(|request| request.body)),
         inspection_id: view.inspection_id,

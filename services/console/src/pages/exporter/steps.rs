@@ -1,7 +1,5 @@
 //! The next steps of cars in words, and the pages on which the exporter takes them.
 
-use std::sync::LazyLock;
-
 use askama::Template;
 use tongguan_api::clearance::v1::certificate::State as CertificateState;
 use tongguan_api::clearance::v1::{
@@ -92,20 +90,7 @@ impl Step {
 
 /// The step that a person sees first. For a car whose licence others have used, its page also offers the exit.
 pub(super) fn step_to_show(car: &Car) -> Option<&Task> {
-    static RENEWAL: LazyLock<Task> = LazyLock::new(|| Task {
-        kind: TaskKind::Licence.into(),
-        state: TaskState::ToDo.into(),
-        action: TaskAction::RenewLeftBehind.into(),
-        party: TaskParty::Exporter.into(),
-        ..Default::default()
-    });
-
-    let step = car.next_step.as_ref()?;
-    let is_left_behind = step
-        .reasons
-        .iter()
-        .any(|reason| reason.rule_id == "LEFT-BEHIND");
-    Some(if is_left_behind { &RENEWAL } else { step })
+    car.renewal_task.as_ref().or(car.next_step.as_ref())
 }
 
 /// The action of a task in words; empty if it has none.
@@ -265,6 +250,7 @@ impl StepButton {
                 Some(address::Batch(&first.batch_id).into())
             }
             TaskAction::ApplyForLicence => Some(address::Batches.into()),
+            TaskAction::AmendLicence => Some(address::AmendLicence(&first.batch_to_amend).into()),
             TaskAction::EnterLicence => Some(address::Licences.into()),
             TaskAction::EnterExit => for_all(address::Exits.into()),
             TaskAction::EnterDeregistration => for_all(address::Deregistrations.into()),

@@ -26,6 +26,7 @@ fn licence_task(situation: TaskListInput<'_>) -> Task {
     let case = situation.case;
 
     let task = match case.state {
+        State::Ready if situation.awaits_amendment => amendment_task(situation),
         State::Ready if case.batch.is_none() => {
             return application_task(situation, TaskAction::FormBatch);
         }
@@ -69,6 +70,22 @@ fn application_task(situation: TaskListInput<'_>, action: TaskAction) -> Task {
         task.not_before = period.not_before;
         task.set_due_for_application(period);
     }
+    task
+}
+
+fn amendment_task(situation: TaskListInput<'_>) -> Task {
+    let mut task = if situation.reports_own_steps {
+        Task::to_do(TaskKind::Licence, TaskAction::AmendLicence)
+    } else {
+        Task::waiting(
+            TaskKind::Licence,
+            TaskAction::AmendLicence,
+            TaskParty::Officer,
+        )
+    };
+    task.reasons.push(build_reason("MISTYPED-VIN", |language| {
+        text!(language, "licence-names-mistyped-vin").to_owned()
+    }));
     task
 }
 
@@ -142,10 +159,9 @@ fn left_behind_task(situation: TaskListInput<'_>) -> Option<Task> {
     }
 
     let mut task = Task::to_do(TaskKind::Licence, TaskAction::RenewLeftBehind);
-    task.reasons
-        .push(build_reason(super::LEFT_BEHIND, |language| {
-            text!(language, "licence-left-behind", declaration = declaration)
-        }));
+    task.reasons.push(build_reason("LEFT-BEHIND", |language| {
+        text!(language, "licence-left-behind", declaration = declaration)
+    }));
     Some(task)
 }
 
@@ -242,6 +258,7 @@ mod tests {
         case.trip.departure = Some(departure.into());
 
         licence_task(TaskListInput {
+            awaits_amendment: false,
             case: &case,
             trade: &TradeData::default(),
             assessment: None,
