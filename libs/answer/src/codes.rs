@@ -22,6 +22,7 @@ pub(crate) const LEAVE_BY: &str = "leave-by";
 pub(crate) const NOT_REGISTERED: &str = "not-registered";
 pub(crate) const FUTURE_REGISTRATION: &str = "registration-in-future";
 pub(crate) const VIN_PLACEHOLDER: &str = "vin-placeholder";
+pub(crate) const UNCONFIRMED_FINDING: &str = "unconfirmed-finding";
 pub(crate) const UNREAD_COLUMN: &str = "unread-column";
 pub(crate) const UNREAD_FACT: &str = "unread-fact";
 pub(crate) const POWER_WITHOUT_UNIT: &str = "power-without-unit";

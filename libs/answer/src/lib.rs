@@ -15,6 +15,7 @@ mod early_arrival;
 mod emission;
 mod evaluation;
 mod exported;
+mod findings;
 mod forced;
 pub mod headline;
 mod judgement;
@@ -46,6 +47,7 @@ pub use charges::{
 pub use codes::{HAS_LEFT, NO_EXPORT};
 pub use dates::format_day;
 pub use exported::mark_as_exported;
+pub use findings::add_unconfirmed_findings;
 pub use forced::force_permitted_until;
 pub use notice::{
     find_review_notice, is_change_imminent, new_version_changes_answer, refresh_notice,

@@ -12,10 +12,11 @@ use crate::codes::{
     DEPARTS_TOO_LATE, DUTY_PAID, EARLY_ARRIVAL, EASIER_IF_EARLIER, EASIER_IF_LATER,
     EMISSION_DOUBTFUL, EMISSION_UNLIKELY, FREIGHT_MARKET, FUTURE_REGISTRATION, HAS_LEFT,
     HELPFUL_STANDING, IMPLIED_BY_REGISTRATION, LATE_LICENCE, LIKELY_MONTH, NO_EXPORT,
-    NOT_REGISTERED, POWER_WITHOUT_UNIT, PRIVATE_IMPORT, TARIFF_OVERDUE, UNREAD_COLUMN, UNREAD_FACT,
-    VIN_PLACEHOLDER,
+    NOT_REGISTERED, POWER_WITHOUT_UNIT, PRIVATE_IMPORT, TARIFF_OVERDUE, UNCONFIRMED_FINDING,
+    UNREAD_COLUMN, UNREAD_FACT, VIN_PLACEHOLDER,
 };
 use crate::dates::{format_day, format_month, parse_day};
+use crate::findings::describe_unconfirmed_finding;
 use crate::{Language, words};
 
 /// Puts a remark into words, and removes the value from its code.
@@ -30,6 +31,7 @@ pub(crate) fn render_remark(remark: &mut Need, language: Language) {
             "answer-remark-registration-in-future",
             date = value
         ),
+        UNCONFIRMED_FINDING => describe_unconfirmed_finding(value, language),
         VIN_PLACEHOLDER => text!(language, "answer-remark-vin-placeholder").to_owned(),
         UNREAD_COLUMN => text!(language, "answer-remark-unread-column", heading = value),
         UNREAD_FACT => describe_unread_fact(value, language).unwrap_or_default(),

@@ -152,3 +152,15 @@ pub async fn read_after(
         .fetch_all(pool)
         .await)
 }
+
+/// The number of the latest event in a tenant's stream; 0 if it has none.
+pub async fn find_latest_number(database: &Database, tenant: &Tenant, stream: &str) -> Result<u64> {
+    const READ: &str =
+        "select coalesce(max(seq), 0) from outbox where tenant_id = $1 and stream = $2";
+    let latest: i64 = on!(database, |pool| sqlx::query_scalar(READ)
+        .bind(tenant.as_str())
+        .bind(stream)
+        .fetch_one(pool)
+        .await)?;
+    Ok(latest.unsigned_abs())
+}

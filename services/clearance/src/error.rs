@@ -187,6 +187,11 @@ pub enum Error {
     /// There is no proposal to drop.
     #[error("no override of this case waits for a second person")]
     NoPendingOverride,
+    /// The entry is unknown, or settled already.
+    #[error(
+        "the history of this car has no open entry with this entry_id: read it with GetCarHistory"
+    )]
+    NoOpenEntry,
     /// The state chart does not allow the step.
     #[error(transparent)]
     Illegal(#[from] IllegalTransition),
@@ -470,6 +475,7 @@ impl Error {
             | Self::Stale(_) => (Code::Aborted, ErrorReason::EtagMismatch),
             Self::Illegal(_)
             | Self::NoPendingOverride
+            | Self::NoOpenEntry
             | Self::NotExpired { .. }
             | Self::BatchIllegal { .. }
             | Self::Objection(PermissionObstacle::EvidenceChanged { .. }) => {

@@ -186,6 +186,14 @@ methods! {
             let case = services.officers.drop_override_proposal(caller, supervision::wire::decode_dropped_proposal(request)?).await?;
             services.cases.present_case(caller, case).await
         };
+        get_car_history(pb::GetCarHistoryRequest) -> pb::CarHistory
+            => services.cases.get_timeline(caller, decode_id("case_id", &request.case_id)?).await?;
+        settle_history_entry(pb::SettleHistoryEntryRequest) changes Case(case_id) -> pb::Case => {
+            let request = supervision::wire::decode_settlement(request)?;
+            let timeline = services.cases.read_timeline(caller, request.case_id).await?;
+            let case = services.officers.settle_entry(caller, request, &timeline).await?;
+            services.cases.present_case(caller, case).await
+        };
         withdraw_case(pb::WithdrawCaseRequest) -> pb::Case => {
             let case = services.cases.withdraw_case(caller, cases::wire::decode_withdraw_case(request)?).await?;
             services.cases.present_case(caller, case).await

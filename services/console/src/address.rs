@@ -111,6 +111,8 @@ addresses! {
     ReturnBatch(batch) = "/console/batches/{batch}/return";
     RefuseCar(case) = "/console/cars/{case}/refuse";
     DropProposal(case) = "/console/cars/{case}/drop-proposal";
+    LiftStop(case) = "/console/cars/{case}/lift-stop";
+    SettleEntry(case, entry) = "/console/cars/{case}/history/{entry}/settle";
     RevokeCertificate(case) = "/console/cars/{case}/revoke";
     BarCar(case) = "/console/cars/{case}/bar";
     LiftBar(case, bar) = "/console/cars/{case}/bars/{bar}/lift";

@@ -115,12 +115,7 @@ pub(crate) fn summarize_decision(decision: &Decision, locale: &Locale) -> String
             .reasons
             .iter()
             .find(|reason| reason.weight() == weight)?;
-        let text = reason.localized_text(locale);
-        Some(if locale.is_english() {
-            text.to_owned()
-        } else {
-            translate_by_id(reason, text, locale.language)
-        })
+        Some(describe_reason(reason, locale))
     };
     if let Some(refusal) = describe_first(Weight::Refuses) {
         return refusal;
@@ -141,6 +136,27 @@ pub(crate) fn summarize_decision(decision: &Decision, locale: &Locale) -> String
         facts = facts,
         documents = documents
     )
+}
+
+/// One reason as a sentence, without its source.
+pub(crate) fn describe_reason(reason: &Reason, locale: &Locale) -> String {
+    let text = reason.localized_text(locale);
+    if let Some(sentence) = name_changed_value(reason, text, locale.language) {
+        return sentence;
+    }
+    if locale.is_english() {
+        return text.to_owned();
+    }
+    find_own_sentence(&reason.rule_id, locale.language)
+        .unwrap_or_else(|| translate_by_id(reason, text, locale.language))
+}
+
+fn find_own_sentence(id: &str, language: Language) -> Option<String> {
+    TEXTS
+        .for_code("console-reason", id)
+        .or_else(|| TEXTS.for_code("maintenance-finding", id.strip_prefix("MAINTENANCE-")?))
+        .filter(|message| message.variables().is_empty())
+        .map(|message| message.text(language).to_owned())
 }
 
 /// A substitute for a rule's text that has no translation: the documents that the rule asks for, or a general sentence.
@@ -259,14 +275,8 @@ fn name_changed_value(reason: &Reason, text: &str, language: Language) -> Option
 /// service's Chinese one is often general, and it has no Russian one.
 fn translate_service_reason(reason: &Reason, locale: &Locale, names: &DocumentNames) -> String {
     let language = locale.language;
-    let id = reason.rule_id.as_str();
-
-    let known = TEXTS
-        .for_code("console-reason", id)
-        .or_else(|| TEXTS.for_code("maintenance-finding", id.strip_prefix("MAINTENANCE-")?))
-        .filter(|message| message.variables().is_empty());
-    if let Some(message) = known {
-        return message.text(language).to_owned();
+    if let Some(sentence) = find_own_sentence(&reason.rule_id, language) {
+        return sentence;
     }
 
     if let Some(sentence) = describe_document_reason(reason, locale, names) {

@@ -553,6 +553,15 @@ impl InspectionIntake for GrpcHandlers {
             .supervision
             .list_officer_accesses(&reader, request.after, request.page_size)
             .await?;
-        respond(wire::encode_officer_accesses(accesses, next_after))
+        let latest_number = self
+            .service
+            .supervision
+            .find_latest_access_number(&reader.caller.tenant)
+            .await?;
+        respond(wire::encode_officer_accesses(
+            accesses,
+            next_after,
+            latest_number,
+        ))
     }
 }

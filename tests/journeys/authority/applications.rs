@@ -392,5 +392,57 @@ async fn application_that_was_submitted_anew_is_not_granted_unread() {
         .await;
 
     assert!(response.text().await.unwrap().contains("Read it again"));
+    let record = async |submit_time: &Value| {
+        let licence = json!({ "licenceNumber": "26-65-100001", "issuer": "示例商务厅", "issued": today(), "quantity": 1, "submitTime": submit_time });
+        platform
+            .try_post(AUTHORITY, &batch_path(&batch, ":recordLicence"), licence)
+            .await
+    };
+    let current = platform.get(AUTHORITY, &batch_path(&batch, "")).await;
+    assert_eq!(refusal_of(&record(&json!(read_at)).await), "ETAG_MISMATCH");
+    assert_eq!(
+        record(&current["submitTime"]).await["state"],
+        "STATE_LICENSED"
+    );
+    platform.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn refusal_that_the_exporters_officer_proposed_does_not_hold_the_page() {
+    let (platform, batch, case_id) = platform_with_application().await;
+
+    refuse(&platform, OWN_OFFICER, &case_id).await;
+
+    let page = platform
+        .open_page(AUTHORITY, &format!("/console/batches/{}", batch.batch_id))
+        .await;
+    assert!(page.contains(r#"id="grant""#));
+    assert_eq!(
+        grant(&platform, AUTHORITY, &batch, 1).await["state"],
+        "STATE_LICENSED"
+    );
+    platform.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn exporter_alone_sees_the_looks_at_its_vehicle_and_its_inspection() {
+    let platform = start_platform().await;
+
+    platform.get(AUTHORITY, &platform.vehicle_path("")).await;
+    platform
+        .get(
+            AUTHORITY,
+            &format!("/v1/inspections/{}", text(&platform.inspection["id"])),
+        )
+        .await;
+
+    for (reader, is_shown) in [(EXPORTER, true), (EXPORTER.of(OTHER_COMPANY), false)] {
+        let page = platform.open_page(reader, "/console/visits").await;
+        assert_eq!(
+            page.contains(text(&platform.car["vehicle"]["vin"])),
+            is_shown
+        );
+        assert_eq!(page.contains("Viewed an inspection"), is_shown);
+    }
     platform.stop().await;
 }

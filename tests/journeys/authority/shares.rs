@@ -44,6 +44,13 @@ async fn zero_km_cars_are_counted_by_group_and_by_age() {
         json!({ "fromDays": 181, "untilDays": 190, "cars": "2", "zeroKm": "1" })
     );
     assert_eq!(wider["total"]["zeroKm"], "4");
+    for limit in ["maxOdometerKm=20", "maxOdometerKm=500"] {
+        let figures = platform
+            .get(AUTHORITY, &format!("/v1/supervision/zeroKmFigures?{limit}"))
+            .await;
+        let shares = platform.get(AUTHORITY, &format!("{SHARES}?{limit}")).await;
+        assert_eq!(figures["figures"][0]["zeroKm"], shares["total"]["zeroKm"]);
+    }
     assert_eq!(without_seller["total"]["cars"], "1");
     assert_eq!(pluck(&of_rival["exporters"], "key"), [OTHER_COMPANY]);
     platform.stop().await;

@@ -7,7 +7,7 @@ use tongguan::Settings;
 use tongguan_vocabulary::Vin;
 
 use crate::platform::{
-    AUTHORITY, EXPORTER, INSPECTOR, Platform, SCAN, TO_KAZAKHSTAN, sample_car, text, today,
+    AUTHORITY, EXPORTER, INSPECTOR, Person, Platform, SCAN, TO_KAZAKHSTAN, sample_car, text, today,
 };
 
 pub(super) const PRINTOUT: &str = "maintenance-printout";
@@ -52,6 +52,10 @@ pub(super) async fn start_without_authority() -> Platform {
 
 pub(super) struct Car<'a> {
     pub(super) platform: &'a Platform,
+    /// The exporter, in the tenant that has the car now.
+    pub(super) exporter: Person,
+    /// The id of that tenant's inspection body.
+    pub(super) body: Value,
     /// The dossier of the flawless car that the exporter would like this one to be.
     pub(super) data: Value,
     /// The facts that the next submission declares.
@@ -68,6 +72,8 @@ impl<'a> Car<'a> {
     pub(super) async fn take_on(platform: &'a Platform, sample: &str) -> Self {
         let mut car = Self {
             platform,
+            exporter: EXPORTER,
+            body: platform.inspection["report"]["body"].clone(),
             data: sample_car(sample),
             facts: Value::Null,
             case_id: String::new(),
@@ -127,6 +133,14 @@ impl<'a> Car<'a> {
         text(&self.data["vehicle"]["vin"])
     }
 
+    /// The same person in the tenant that has the car now.
+    pub(super) fn in_tenant(&self, person: Person) -> Person {
+        Person {
+            tenant: self.exporter.tenant,
+            ..person
+        }
+    }
+
     pub(super) fn vehicle_path(&self, verb: &str) -> String {
         format!("/v1/vehicles/{}{verb}", self.vin())
     }
@@ -136,12 +150,12 @@ impl<'a> Car<'a> {
     }
 
     pub(super) async fn case(&self) -> Value {
-        self.platform.get(EXPORTER, &self.case_path("")).await
+        self.platform.get(self.exporter, &self.case_path("")).await
     }
 
     /// A call of the exporter that must succeed, for every car that it names.
     pub(super) async fn post(&self, path: &str, body: Value) -> Value {
-        let response = self.platform.post(EXPORTER, path, body).await;
+        let response = self.platform.post(self.exporter, path, body).await;
         assert!(
             response["results"][0]["problem"].is_null(),
             "{path}: {response}"
@@ -168,7 +182,7 @@ impl<'a> Car<'a> {
     pub(super) fn write_report(&self) -> Value {
         let number = next_number();
         let mut report = self.data["inspection"].clone();
-        report["body"] = self.platform.inspection["report"]["body"].clone();
+        report["body"] = self.body.clone();
         report["report_number"] = json!(format!("R-{number}"));
         report["inspector"] = json!(format!("I-{number}"));
         report["measurements"][0]["value"] = json!(70.0 + f64::from(number % 200) / 10.0);
@@ -182,7 +196,11 @@ impl<'a> Car<'a> {
     pub(super) async fn inspect(&mut self, report: Value) {
         let inspection = self
             .platform
-            .post(INSPECTOR, "/v1/inspections", json!({ "report": report }))
+            .post(
+                self.in_tenant(INSPECTOR),
+                "/v1/inspections",
+                json!({ "report": report }),
+            )
             .await;
         self.reports.push(inspection);
     }
@@ -268,31 +286,51 @@ impl<'a> Car<'a> {
         )
         .await;
         self.platform
-            .wait_for_decision(EXPORTER, &self.case_path(""))
+            .wait_for_decision(self.exporter, &self.case_path(""))
             .await
     }
 
-    /// Applies for the licence of a READY case, which `AUTHORITY` records without a look at the car. Returns the online
-    /// verification of its certificate.
+    /// Applies for the licence of a READY case, and has it granted.
     pub(super) async fn certify(&self) -> Value {
-        let platform = self.platform;
+        self.grant(&self.apply().await).await
+    }
+
+    /// Returns the path of the submitted batch.
+    pub(super) async fn apply(&self) -> String {
         let application = json!({ "commodityCode": self.data["trip"]["commodity_code"], "destination": self.data["destination"], "declaredQuantity": 1, "caseIds": [self.case_id] });
         let batch = self.post("/v1/licenceBatches", application).await;
         let path = format!("/v1/licenceBatches/{}", text(&batch["batchId"]));
         self.post(&format!("{path}:submit"), json!({})).await;
 
+        path
+    }
+
+    /// `AUTHORITY` records the licence without a look at the car. Returns the online verification of the certificate.
+    pub(super) async fn grant(&self, path: &str) -> Value {
+        let platform = self.platform;
         let licence = json!({ "licenceNumber": format!("26-AB-2{:05}", next_number()), "issuer": "商务厅", "issued": today(), "quantity": 1 });
         platform
             .post(AUTHORITY, &format!("{path}:recordLicence"), licence)
             .await;
 
-        let case = platform
-            .wait_for(EXPORTER, &self.case_path(""), |case| {
+        platform
+            .wait_for(self.exporter, &self.case_path(""), |case| {
                 case["state"] != "CASE_STATE_LICENSED"
             })
             .await;
-        let path = format!("/v1/certificates/{}", text(&case["certificateId"]));
-        let qr_text = platform.get(EXPORTER, &path).await["qrText"].take();
+        self.verify().await
+    }
+
+    pub(super) async fn certificate_path(&self, verb: &str) -> String {
+        format!(
+            "/v1/certificates/{}{verb}",
+            text(&self.case().await["certificateId"])
+        )
+    }
+
+    pub(super) async fn verify(&self) -> Value {
+        let path = self.certificate_path("").await;
+        let qr_text = self.platform.get(self.exporter, &path).await["qrText"].take();
         self.post("/v1/certificates:verify", json!({ "qrText": qr_text }))
             .await
     }

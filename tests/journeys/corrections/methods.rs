@@ -11,7 +11,7 @@ const PACKAGES: [&str; 3] = [
 ];
 
 /// Why a method cannot hide a defect, and the methods for which that holds.
-const EXEMPT: [(&str, &[&str]); 15] = [
+const EXEMPT: [(&str, &[&str]); 14] = [
     (
         "every round plays it on the way to a certificate",
         &["CreateLicenceBatch", "SubmitLicenceBatch", "RecordLicence"],
@@ -32,12 +32,7 @@ const EXEMPT: [(&str, &[&str]); 15] = [
     ),
     (
         "it only adds something against a car",
-        &[
-            "RecordEncumbrance",
-            "EnterBar",
-            "SuspendBody",
-            "InvalidateCertificate",
-        ],
+        &["RecordEncumbrance", "EnterBar", "SuspendBody"],
     ),
     (
         "it stores a vehicle as BatchRegisterVehicles does",
@@ -49,16 +44,7 @@ const EXEMPT: [(&str, &[&str]); 15] = [
     ),
     (
         "it opens a further case of the same VIN, as OpenCase and BatchMoveCars do",
-        &[
-            "BatchFileCases",
-            "BatchAddCars",
-            "BatchRenewCars",
-            "ReplaceCompanyCode",
-        ],
-    ),
-    (
-        "it closes a case as BatchMoveCars or an expiry does, and lifts nothing",
-        &["BatchCancelSales"],
+        &["BatchFileCases", "BatchAddCars", "ReplaceCompanyCode"],
     ),
     (
         "it replaces a document as BatchAttachScans does",
@@ -76,7 +62,6 @@ const EXEMPT: [(&str, &[&str]); 15] = [
             "FormLicenceBatches",
             "RemoveFromLicenceBatch",
             "ReportLicence",
-            "ReturnLicenceBatch",
             "CorrectLicenceNumber",
             "CorrectReportedLicence",
             "AmendLicence",
@@ -87,8 +72,6 @@ const EXEMPT: [(&str, &[&str]); 15] = [
     (
         "it needs a certificate, and issues none",
         &[
-            "CheckCertificate",
-            "ReserveCertificate",
             "ConsumeCertificate",
             "ReleaseReservation",
             "CorrectDeclaration",
@@ -157,7 +140,10 @@ fn every_mutating_method_is_an_action_or_exempt() {
         .map(|method| method.name().to_owned())
         .collect();
 
-    let played = ACTIONS.iter().flat_map(|(_, methods)| *methods);
+    let played = ACTIONS
+        .iter()
+        .flat_map(|(_, methods)| *methods)
+        .chain(super::observers::METHODS);
     let exempt = EXEMPT.iter().flat_map(|(_, methods)| *methods);
     let covered: BTreeSet<String> = played.chain(exempt).map(ToString::to_string).collect();
 

@@ -401,3 +401,25 @@ async fn earlier_vin_and_its_reports_are_found_on_postgres() {
     platform.stop().await;
     folder.remove();
 }
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn application_shows_where_its_documents_differ() {
+    let platform = start_platform(|_| {}).await;
+    let mut car = Car::take_on(&platform, TO_KAZAKHSTAN).await;
+    car.find_document(TITLE)["statements"]["engine_number"] = json!("ZZ0000000007");
+    car.submit().await;
+    car.permit_as_pair(AUTHORITY).await;
+
+    let application = car
+        .apply()
+        .await
+        .replace("/v1/licenceBatches", "/console/batches");
+
+    assert!(
+        platform
+            .open_page(AUTHORITY, &application)
+            .await
+            .contains("ZZ0000000007")
+    );
+    platform.stop().await;
+}

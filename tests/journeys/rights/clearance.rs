@@ -127,6 +127,7 @@ fn reading_rows(records: &Records, vin: &str) -> Vec<Row> {
     vec![
         Row::get("GetCase", case, &readers),
         Row::get("ListCaseEvents", format!("{case}/events"), &readers),
+        Row::get("GetCarHistory", format!("{case}/history"), &readers),
         Row::get("ReconcileDocuments", format!("{case}:reconcile"), &readers),
         Row::get(
             "ListDocumentFiles",
@@ -355,6 +356,12 @@ fn officers_rows(records: &Records) -> Vec<Row> {
             "DropOverrideProposal",
             format!("{case}:dropOverrideProposal"),
             &json!({ "reason": "the wrong car" }),
+            &OFFICERS,
+        ),
+        Row::post(
+            "SettleHistoryEntry",
+            format!("{case}/history:settle"),
+            &json!({ "entryId": "hold-1", "reason": "we have looked at the car" }),
             &OFFICERS,
         ),
         customs("CheckCertificate", "check", &json!({})),

@@ -428,3 +428,53 @@ async fn agent_of_a_cancelled_sale_cannot_search_for_the_next_invoice() {
     assert!(!finds(AGENT, &platform.case_id, "INV-2026-0002").await);
     platform.stop().await;
 }
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn agent_of_one_car_does_not_read_why_its_batch_was_returned() {
+    let platform = Platform::with_certified_car().await;
+    let batch = platform
+        .apply_for_licence("demo", &platform.build_applied_cars()[..2])
+        .await;
+    let (own, other) = (&batch.schedule[0].case_id, &batch.schedule[1].vin);
+    let holder = EXPORTER.of(batch.exporter_code.clone().leak());
+    let mut mandate = super::parties::mandate_for(AGENT);
+    mandate["statements"]["mandate"]["exporterCode"] = json!(holder.organisation);
+    let proposed = platform
+        .post(
+            AGENT,
+            &format!("/v1/cases/{own}/documents"),
+            json!({ "document": mandate }),
+        )
+        .await;
+    platform
+        .post(
+            holder,
+            &format!("/v1/cases/{own}:confirmMandate"),
+            json!({ "documentId": proposed["documentId"] }),
+        )
+        .await;
+
+    let path = format!("/v1/licenceBatches/{}", batch.batch_id);
+    platform
+        .post(
+            crate::platform::AUTHORITY,
+            &format!("{path}:return"),
+            json!({ "reason": format!("{other} looks new") }),
+        )
+        .await;
+
+    for path in [
+        path,
+        format!("/v1/cases/{own}/events"),
+        format!("/v1/cases/{own}/history"),
+        "/v1/authorityVisits".to_owned(),
+    ] {
+        let for_agent = platform.get(AGENT, &path).await;
+        assert_eq!(refusal_of(&for_agent), "", "{path}");
+        assert!(
+            !for_agent.to_string().contains(other),
+            "{path}: {for_agent}"
+        );
+    }
+    platform.stop().await;
+}

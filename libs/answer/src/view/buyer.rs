@@ -12,6 +12,7 @@ use crate::codes::{
     DRAFT_VALUE, DUTY_PAID, EARLY_ARRIVAL, FREIGHT_MARKET, LATE_LICENCE, OUTDATED_VALUE,
     RELIEF_ENDED,
 };
+use crate::findings::list_unconfirmed_findings;
 use crate::verdict::Verdict;
 
 /// The remarks that say on which days, for which importer or with what penalty the car can go, and who pays its charges.
@@ -83,6 +84,7 @@ impl BuyerView {
         let reason = describe_reason(car, market, language, &mut quoted_remarks);
         let mut notes = vec![reason.clone()];
         if market.market != CN_EXPORT && !verdict.is_refusal() {
+            notes.extend(list_unconfirmed_findings(car));
             notes.extend(list_data_warnings(car).map(str::to_owned));
         }
         if verdict != Verdict::HeldInChina {

@@ -44,6 +44,12 @@ pub fn convert_vehicle(vehicle: registry::Vehicle) -> Vehicle {
         .encumbrances
         .iter()
         .filter(|encumbrance| encumbrance.lifted.is_none());
+    let (readings, corrected_readings) = split_off_corrected_readings(
+        vehicle
+            .odometer_readings
+            .into_iter()
+            .filter_map(convert_registry_reading),
+    );
     let scrapping = vehicle.scrapping.unwrap_or_default();
     let is_left_to_rules = is_service_life_left_to_rules(&scrapping, &vehicle.status_letters);
     let last_plate = vehicle
@@ -122,11 +128,8 @@ pub fn convert_vehicle(vehicle: registry::Vehicle) -> Vehicle {
             doubts: Vec::new(),
             ..vehicle.history.map(decode_history).unwrap_or_default()
         },
-        readings: vehicle
-            .odometer_readings
-            .into_iter()
-            .filter_map(convert_registry_reading)
-            .collect(),
+        readings,
+        corrected_readings,
         prohibitions: vehicle
             .prohibitions
             .into_iter()
@@ -154,6 +157,21 @@ pub fn convert_vehicle(vehicle: registry::Vehicle) -> Vehicle {
             })
             .collect(),
     }
+}
+
+/// Returns the readings that stand, and the declared ones that the next declared one corrects.
+fn split_off_corrected_readings(
+    oldest_first: impl Iterator<Item = Reading>,
+) -> (Vec<Reading>, Vec<Reading>) {
+    let mut standing = Vec::new();
+    let mut corrected = Vec::new();
+    for reading in oldest_first {
+        corrected.extend(std::iter::from_fn(|| {
+            standing.pop_if(|earlier| reading.corrects(earlier))
+        }));
+        standing.push(reading);
+    }
+    (standing, corrected)
 }
 
 /// The alerts about a vehicle, for a caller that needs no other evidence.

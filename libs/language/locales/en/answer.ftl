@@ -334,3 +334,4 @@ answer-remark-likely-month = The likely month is { $month }; check the nameplate
 answer-value-name = { $code ->
    *[other] { $name }
 }
+answer-remark-unconfirmed-finding = { $finding }. An officer must decide on this before the export. This check does not see the car's earlier export cases.

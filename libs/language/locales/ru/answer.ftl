@@ -708,3 +708,4 @@ answer-value-name = { $code ->
     [other] другое
    *[unnamed] { $name }
 }
+answer-remark-unconfirmed-finding = { $finding }. До вывоза нужно решение сотрудника. Прежние экспортные дела машины здесь не проверялись.

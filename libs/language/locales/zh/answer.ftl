@@ -296,3 +296,4 @@ answer-remark-likely-month = 推定出厂时间为{ $month }，请核对铭牌�
 answer-value-name = { $code ->
    *[other] { $name }
 }
+answer-remark-unconfirmed-finding = { $finding }。出口前须由审核人员决定。本次查询未核对该车以往的出口业务。

@@ -34,11 +34,13 @@ pub enum BanKind {
     Revoked,
     /// The car has already left China.
     Exported,
+    /// An authority found false data or forged papers.
+    FalseData,
 }
 
 impl BanKind {
     /// Every kind.
-    pub const ALL: [Self; 7] = [
+    pub const ALL: [Self; 8] = [
         Self::Stolen,
         Self::Seized,
         Self::Scrapped,
@@ -46,6 +48,7 @@ impl BanKind {
         Self::Refused,
         Self::Revoked,
         Self::Exported,
+        Self::FalseData,
     ];
 
     /// The stable code, such as `FAILED_INSPECTION`.
@@ -58,6 +61,7 @@ impl BanKind {
             Self::Refused => "REFUSED",
             Self::Revoked => "REVOKED",
             Self::Exported => "EXPORTED",
+            Self::FalseData => "FALSE_DATA",
         }
     }
 

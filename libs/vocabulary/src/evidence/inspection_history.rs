@@ -103,6 +103,15 @@ impl GatheredEvidence {
         }
     }
 
+    /// The findings that no counting report states, one of each kind.
+    pub fn list_unconfirmed_findings(&self) -> Vec<CarFinding> {
+        let mut findings = super::summarise_findings(
+            [&self.findings[..], &self.other_reports.retracted_findings].concat(),
+        );
+        findings.retain(|finding| finding.source.is_unconfirmed());
+        findings
+    }
+
     /// Takes the answer of the inspection service.
     pub fn set_inspection_history(&mut self, history: InspectionHistory) {
         self.inspection = history.current;

@@ -41,6 +41,28 @@ pub fn is_significantly_lower(later: &Reading, earlier: &Reading) -> bool {
     earlier.mileage().drop_km_to(later.mileage()) > reading_tolerance_km(earlier.odometer.to_km())
 }
 
+impl Reading {
+    /// True if the seller's side states this reading in the place of its own higher one. A figure that falls by more than a tenth
+    /// after more than a month is no slip: it may stand for a replaced meter.
+    pub fn corrects(&self, earlier: &Self) -> bool {
+        const MAX_DAYS: i64 = 31;
+
+        let are_declared = [self, earlier]
+            .iter()
+            .all(|reading| reading.source == "DECLARED" && !reading.disputed);
+        let drop_km = earlier.mileage().drop_km_to(self.mileage());
+        let is_soon = self
+            .days_since(earlier)
+            .is_some_and(|days| days <= MAX_DAYS);
+        are_declared && drop_km > 0 && (is_soon || drop_km <= earlier.odometer.to_km() / 10)
+    }
+
+    /// The most days that can lie between an earlier reading and this one; `None` if a date is missing.
+    pub fn days_since(&self, earlier: &Self) -> Option<i64> {
+        Some((self.date?.last() - earlier.date?.first()).whole_days())
+    }
+}
+
 /// Detects an odometer that went back: returns the newest reading with the highest older one that lies clearly above it. `None`
 /// if there is no such pair. The readings may be in any order. One that `is_exporters` refutes no other party's.
 pub fn find_odometer_drop(

@@ -85,6 +85,9 @@ pub struct Vehicle {
     pub status_known: bool,
     /// Odometer readings, oldest first.
     pub readings: Vec<Reading>,
+    /// Declared readings that their author has corrected. They count only if the car was submitted with them.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub corrected_readings: Vec<Reading>,
     /// Prohibited situations that the registry found.
     pub prohibitions: Vec<Prohibition>,
     /// True if the scrapping rules set a year limit; `None` if a person must decide.

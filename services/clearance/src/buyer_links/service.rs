@@ -271,8 +271,8 @@ impl BuyerLinks {
                 .await?;
         }
         let findings = self
-            .judge
-            .disclose_findings_with_past(tenant, &mut case, &mut evidence)
+            .cases
+            .disclose_findings(tenant, &mut case, &mut evidence)
             .await?;
         let mut unreachable = evidence.unreachable;
         let gathered = evidence_for_exporter(evidence.gathered, &case.exporter.code);

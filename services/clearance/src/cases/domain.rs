@@ -4,6 +4,7 @@ pub mod after_sales_letter;
 pub mod authorities;
 pub mod blocker;
 pub mod calendar;
+pub mod car_history;
 pub mod case;
 pub mod checks;
 pub mod compliance;

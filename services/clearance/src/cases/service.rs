@@ -13,6 +13,7 @@ mod officer_accesses;
 pub(crate) mod requests;
 pub(crate) mod rights;
 mod rule_texts;
+pub(crate) mod timeline;
 
 use std::sync::Arc;
 
@@ -418,10 +419,18 @@ impl Cases {
             .unwrap_or(0);
         let size = PageToken::clamp_size(page_size, 100, 1_000);
 
-        let events = self
+        let mut events = self
             .store
             .list_events_of_case(&caller.tenant, &case, after, size + 1)
             .await?;
+        for event in &mut events {
+            rights::withhold_text_about_batch(
+                caller,
+                &event.exporter,
+                &event.kind,
+                &mut event.reason,
+            );
+        }
         let (items, next) = tokens.cut_page(events, size, |event| event.version.to_string());
         Ok(Page { items, next })
     }
@@ -503,7 +512,15 @@ impl Cases {
 
         Ok(events
             .into_iter()
-            .map(|(sequence, event)| (tokens.encode(&sequence.to_string()), event))
+            .map(|(sequence, mut event)| {
+                rights::withhold_text_about_batch(
+                    caller,
+                    &event.exporter,
+                    &event.kind,
+                    &mut event.reason,
+                );
+                (tokens.encode(&sequence.to_string()), event)
+            })
             .collect())
     }
 

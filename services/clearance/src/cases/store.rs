@@ -13,6 +13,7 @@ mod decision_body;
 pub(crate) mod document_files;
 pub(crate) mod events;
 pub(crate) mod exports;
+pub(crate) mod file_owners;
 mod filed_documents;
 pub(crate) mod follow;
 pub(crate) mod list;
@@ -320,7 +321,7 @@ impl CaseStore {
                 // The vehicle may have left since the case was opened.
                 self.ensure_not_exported(tx, &context.tenant, tracked.case.vin)
                     .await?;
-                car_history::register_file_owners(tx, &context.tenant, &[&tracked.case]).await?;
+                file_owners::register_file_owners(tx, &context.tenant, &[&tracked.case]).await?;
             }
 
             write_case(tx, self.format, context, &mut tracked, event, None).await?;

@@ -9,6 +9,7 @@ pub(crate) mod paper_report;
 pub(crate) mod requests;
 pub(crate) mod responses;
 pub(crate) mod sources;
+mod timeline;
 
 pub(crate) use compliance::{decode_compliance_request, decode_exporter_code};
 pub(crate) use document_files::{decode_erasure, encode_file_list};

@@ -212,6 +212,11 @@ impl Certificates {
             issued
                 .car
                 .accept_differences_for_reservation(&input.override_reason)?;
+            if is_authority {
+                issued
+                    .border
+                    .clear_refusals(match_results_by_field(&comparisons), &input.override_reason);
+            }
 
             let reservation = reservation.clone().limited_to_expiry(issued.expires_at);
             approved::reserve(
@@ -229,9 +234,12 @@ impl Certificates {
             Ok(AuditEvent::with_reason("RESERVED", &why))
         };
 
-        let issued = self
+        let result = self
             .store
             .change_certificate(&idempotency, &context, id, &change)
+            .await;
+        let issued = self
+            .note_refused_car(caller, id, &input.seen, result)
             .await?;
         match &issued.state {
             // Officers without an organisation share idempotency keys, so this may be the stored answer to another officer's
@@ -307,13 +315,20 @@ impl Certificates {
             issued
                 .border
                 .record_reservation_or_use(&issued.car, is_authority)?;
+            if is_authority {
+                issued
+                    .border
+                    .clear_refusals(match_results_by_field(&comparisons), &override_reason);
+            }
             let reason = issued.car.accept_differences_for_use(&override_reason)?;
             Ok(AuditEvent::with_reason("CONSUMED", reason))
         };
 
-        self.store
+        let result = self
+            .store
             .change_certificate(&idempotency, &context, id, &change)
-            .await
+            .await;
+        self.note_refused_car(caller, id, &seen, result).await
     }
 
     /// Ends a reservation without using the certificate, which can then be reserved again.

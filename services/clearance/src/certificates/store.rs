@@ -82,6 +82,44 @@ impl IssuedCertificate {
             ..self.clone()
         }
     }
+
+    /// Takes over what an authority saw with the certificate that this one replaces. The patterns have no `..`, so a new field does
+    /// not compile until somebody has said whether it follows the car.
+    ///
+    /// An authority that amends a value ends the difference in it. `amended_record` is the new record if an authority amends.
+    fn inherit_differences(&mut self, replaced: &Self, amended_record: Option<&Value>) {
+        let Self {
+            car,
+            record,
+            border:
+                BorderRecord {
+                    is_disputed_by_authority,
+                    refused_for,
+                    is_moved_by_authority: _,
+                    other_countries: _,
+                },
+            id: _,
+            case: _,
+            state: _,
+            issued_at: _,
+            expires_at: _,
+            status_index: _,
+            log_index: _,
+            simulated: _,
+            cose: _,
+            arrival: _,
+        } = replaced;
+        let still_differs = |field: &&String| {
+            amended_record
+                .is_none_or(|amended| amended["vehicle"][*field] == record["vehicle"][*field])
+        };
+
+        self.border.refused_for = refused_for.iter().filter(still_differs).cloned().collect();
+        if *is_disputed_by_authority && !car.is_accepted() {
+            self.car.differs = car.differs.iter().filter(still_differs).cloned().collect();
+            self.border.is_disputed_by_authority = !self.car.has_no_difference();
+        }
+    }
 }
 
 /// A signed certificate that is not in the log yet. `issued` still lacks the record, the log index and the proof.

@@ -129,6 +129,9 @@ pub struct BatchReturn {
     pub reason: String,
     /// When it was returned.
     pub at: OffsetDateTime,
+    /// The number of cars in the returned application; 0 if version 0.4.0 stored the return.
+    #[serde(default)]
+    pub line_count: usize,
 }
 
 /// The official licence, as recorded from the authority.

@@ -221,17 +221,29 @@ impl Licences {
         Ok(batch)
     }
 
-    /// Like [`Licences::get_batch`]. An agent gets only the lines of the cases that it handles.
+    /// Like [`Licences::get_batch`]. An agent gets only the lines of the cases that it handles, and no text about others.
     pub(crate) async fn get_visible_part_of_batch(
         &self,
         caller: &Caller,
         id: Uuid,
     ) -> Result<Batch, Error> {
         let mut batch = self.get_batch(caller, id).await?;
+        let line_count = batch.lines.len();
         batch.lines = self
             .callers
             .retain_visible_to_agent(caller, batch.lines, |line| line.case)
             .await?;
+
+        // A return takes the lines of refused cars away, so even an agent who has all that remain may not have had them all.
+        if !caller.can_see_party(&batch.exporter)
+            && let Some(returned) = &mut batch.returned
+            && batch.lines.len() < line_count.max(returned.line_count)
+        {
+            returned.reason.clear();
+        }
+        if batch.lines.len() < line_count {
+            batch.cancelled_because.clear();
+        }
         Ok(batch)
     }
 }

@@ -106,6 +106,13 @@ pub(crate) fn decode_record_licence(
     let issued = violations.day("issued", message.issued);
     violations.check(message.quantity > 0, "quantity", FieldFault::missing);
 
+    let read_submission = message.submit_time.as_ref().and_then(wire::instant);
+    violations.check(
+        read_submission.is_some() == message.submit_time.is_some(),
+        "submit_time",
+        || FieldFault::malformed("is not a time; send the submit_time of the batch"),
+    );
+
     let record = issued.map(|issued| LicenceInput {
         number,
         issuer,
@@ -116,6 +123,7 @@ pub(crate) fn decode_record_licence(
     });
     Ok(RecordLicenceRequest {
         submits_open_batch: message.submit_open_batch,
+        read_submission,
         request_id,
         batch_id: id,
         record: violations.finish_with(record)?,

@@ -4,6 +4,9 @@
 //! legal ban, and never undo what an authority did.
 
 mod deciding_officers;
+mod settlement;
+
+pub use settlement::settle_entry;
 
 use std::collections::BTreeSet;
 
@@ -13,6 +16,7 @@ use uuid::Uuid;
 
 use self::deciding_officers::DecidingOfficers;
 use crate::cases::domain::authorities::Authorities;
+use crate::cases::domain::car_history::Settlement;
 use crate::cases::domain::case::{Case, OverrideProposal, PermissionObstacle};
 use crate::cases::domain::decision::DecisionOutcome;
 use crate::cases::domain::judgement::{Judgement, StaleJudgement};
@@ -58,6 +62,8 @@ pub struct DecisionContext {
     pub stored_files: BTreeSet<String>,
     /// The judgement of the car just before the call. A call that stops a car needs none.
     pub judgement: Option<Judgement>,
+    /// The settlement that a call makes.
+    pub settlement: Option<Settlement>,
 }
 
 impl DecisionContext {
@@ -267,7 +273,7 @@ pub fn revoke_certificate(
         .may_annul_export(&action.officer.office, &action.tenant);
 
     // The exporter's own officers must not forestall an authority by revoking first.
-    let only_adds_stop_order = (case.state == State::Invalidated || has_left && !is_used)
+    let only_adds_stop_order = (case.state.is_closed() || has_left && !is_used)
         && by_authority
         && revocation != RevocationReason::ClericalError
         && !is_stopped_by_authority;
@@ -281,6 +287,11 @@ pub fn revoke_certificate(
         *certificate_state = CertificateState::revoked(&action.reason, action.at);
     } else if is_used {
         return Err(CertificateRefusal::RevokedOnlyAfterUse.into());
+    } else if only_adds_stop_order && case.state == State::Expired {
+        // The case stays as it ended, but no late exit can use its certificate.
+        if case.certificate.take().is_some() {
+            *certificate_state = certificate_state.revoke(&action.reason, action.at)?;
+        }
     } else if !only_adds_stop_order {
         *certificate_state = certificate_state.revoke(&action.reason, action.at)?;
         case.apply_event(Event::Invalidate)?;

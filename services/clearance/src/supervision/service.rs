@@ -2,6 +2,7 @@
 
 pub(crate) mod figures;
 pub(crate) mod officers;
+pub(crate) mod settlements;
 pub(crate) mod shares;
 mod subscriptions;
 pub(crate) mod zero_km;
@@ -26,7 +27,9 @@ use crate::cases::domain::compliance::RecordedComplianceStatus;
 use crate::cases::domain::exit::DeregistrationScore;
 use crate::cases::service::Page;
 use crate::cases::service::callers::Callers;
-use crate::cases::service::rights::{agent_credit_code, counted_exporter, visible_exporter};
+use crate::cases::service::rights::{
+    agent_credit_code, counted_exporter, visible_exporter, withhold_text_about_batch,
+};
 use crate::cases::store::CaseStore;
 use crate::cases::store::officer_accesses::{AuthorityStore, OfficerAccess};
 use crate::cases::store::owning_tenant::RecordOwner;
@@ -270,6 +273,7 @@ impl Supervision {
                 .push(step.case_id);
         }
 
+        let authorities = self.callers.authorities();
         let mut pending = BTreeSet::new();
         for (tenant, ids) in by_tenant {
             let cases = self
@@ -279,7 +283,12 @@ impl Supervision {
             pending.extend(
                 cases
                     .iter()
-                    .filter(|case| case.state.is_open() && case.pending_override().is_some())
+                    .filter(|case| case.pending_override().is_some())
+                    .filter(|case| {
+                        case.state.is_open()
+                            || case.state.is_closed()
+                                && authorities.find_proposed_outcome(case).is_some()
+                    })
                     .map(|case| case.id),
             );
         }
@@ -446,6 +455,10 @@ impl Supervision {
                     .is_ok_and(|id| handled.contains(&id))
         });
 
+        for (event, access) in &mut accesses {
+            withhold_text_about_batch(caller, &access.exporter, &event.kind, &mut access.reason);
+        }
+
         let latest_number = self
             .authority_store
             .find_latest_access_number(&caller.tenant)
@@ -453,7 +466,7 @@ impl Supervision {
         Ok(OfficerAccessPage {
             accesses,
             next_after: last_sequence.unsigned_abs(),
-            latest_number: latest_number.unsigned_abs(),
+            latest_number,
         })
     }
 }

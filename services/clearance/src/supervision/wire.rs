@@ -25,6 +25,7 @@ use figures::encode_score;
 pub(crate) use figures::{decode_movement_query, decode_statistics_period};
 pub(crate) use officers::{
     decode_decide_case, decode_dropped_proposal, decode_invalidate_request, decode_override,
+    decode_settlement,
 };
 pub(crate) use subscriptions::{decode_subscription, encode_deleted_subscription};
 pub(crate) use zero_km::{
@@ -144,6 +145,7 @@ impl From<ExporterRecord> for pb::ExporterRecord {
 /// Encodes a page of officer accesses, which the API calls authority visits.
 pub(crate) fn encode_officer_accesses(page: OfficerAccessPage) -> pb::ListAuthorityVisitsResponse {
     let visit = |(event, visit): (StoredEvent, OfficerAccess)| pb::AuthorityVisit {
+        tenant_wide: visit.exporter.is_empty(),
         number: event.seq.unsigned_abs(),
         office: visit.office,
         actor: visit.actor,

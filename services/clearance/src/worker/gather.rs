@@ -13,7 +13,7 @@ use crate::cases::domain::decision::DecisionOutcome;
 use crate::cases::domain::journal::{JournalEntry, StepKind, StepOutcome};
 use crate::cases::domain::{Case, Event};
 use crate::cases::service::judge::evidence_set::StepOutput;
-use crate::cases::service::judge::screening::CarHistories;
+use crate::cases::service::judge::screening::ScreeningRecords;
 use crate::cases::store::AuditEvent;
 use crate::cases::store::case::AuditEntry;
 use crate::cases::store::work::{CaseUpdate, ClaimAction, ClaimedCase};
@@ -42,7 +42,7 @@ impl Worker {
             }
         };
 
-        let histories = match self.judge.read_car_histories(tenant, &cases).await {
+        let histories = match self.judge.read_screening_records(tenant, &cases).await {
             Ok(histories) => histories,
             Err(error) => {
                 tracing::warn!(%error, "the histories of cars could not be read; their cases are tried again when their leases end");
@@ -197,23 +197,17 @@ impl Worker {
         &self,
         tenant: &Tenant,
         progress: &mut CaseInProgress,
-        histories: &CarHistories,
+        histories: &ScreeningRecords,
     ) -> Result<(), Error> {
         link_span(&Span::current(), &progress.update.claim.traceparent);
 
-        let findings = self
-            .judge
-            .screen_case(tenant, progress.case(), &progress.evidence, histories)
-            .await;
         let case = &mut progress.update.tracked.case;
-
-        match findings {
-            Ok(findings) => {
-                case.blockers = findings.blockers;
-                case.corrections = findings.corrections;
-                case.earlier_evidence = findings.earlier_evidence;
-                self.decide_gathered_case(tenant, progress)
-            }
+        match self
+            .judge
+            .screen_case(tenant, case, &progress.evidence, histories)
+            .await
+        {
+            Ok(()) => self.decide_gathered_case(tenant, progress),
             Err(Error::Peer(error)) => {
                 let peer = error.peer();
                 let message = format!("{peer} did not answer: {error}");

@@ -461,3 +461,4 @@ console-inspection-basis = The result follows the limits of GB 7258 and other ge
 console-inspection-basis-label = Basis
 console-case-event-licence-amended = Licence amended
 console-case-event-price-changed = Price changed
+console-case-event-history-settled = An entry of the history was settled

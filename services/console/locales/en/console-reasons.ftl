@@ -144,3 +144,4 @@ console-inspect-anew = Inspect the car again
 console-inspection-hand-over = The exporter needs the sealed report, and your body's sealed declaration of no violations. One declaration serves all cars.
 console-result-settled = Decided by an officer
 console-file-unreadable = The file cannot be read. It may be empty, damaged, protected by a password or too large.
+console-hold-finding-false-data = the data or papers of this car are false.

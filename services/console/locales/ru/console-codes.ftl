@@ -461,3 +461,4 @@ console-inspection-basis = Результат получен по нормам G
 console-inspection-basis-label = Основание
 console-case-event-licence-amended = Лицензия изменена
 console-case-event-price-changed = Цена изменена
+console-case-event-history-settled = Запись в истории снята

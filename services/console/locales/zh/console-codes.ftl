@@ -461,3 +461,4 @@ console-inspection-basis = 结果按 GB 7258 等通用标准的限值得出。�
 console-inspection-basis-label = 判定依据
 console-case-event-licence-amended = 许可证变更
 console-case-event-price-changed = 修改价格
+console-case-event-history-settled = 履历事项已核销

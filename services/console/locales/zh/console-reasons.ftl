@@ -160,3 +160,4 @@ console-inspect-anew = 重新检测
 console-inspection-hand-over = 请将盖章的检测报告和检测机构自我声明交给出口企业。一份声明可用于所有车辆。
 console-result-settled = 已审核
 console-file-unreadable = 无法读取该文件。文件可能为空、已损坏、设有密码或过大。
+console-hold-finding-false-data = 该车信息不实或单证伪造。

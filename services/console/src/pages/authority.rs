@@ -7,11 +7,13 @@ mod measures;
 mod monthly_report;
 mod selection;
 mod supervision;
+mod timeline;
 mod visits;
 
 pub(super) use application::show_application;
 pub(super) use application_row::describe_change;
 pub(super) use measures::Measures;
+pub(super) use timeline::Timeline;
 
 use crate::routes::Routes;
 
@@ -23,6 +25,8 @@ pub(super) fn add_routes(routes: Routes) -> Routes {
         .get_and_post(measures::revoke_certificate)
         .get_and_post(measures::bar_car)
         .get_and_post(measures::lift_bar)
+        .get_and_post(measures::lift_stop)
+        .get_and_post(measures::settle_entry)
         .get(supervision::show_supervision)
         .get(monthly_report::download_monthly_report)
         .get(visits::show_visits)

@@ -172,6 +172,7 @@ fn audit_record_from_case_access(visit: clearance::AuthorityVisit) -> AuditRecor
 fn rpc_name_for_case_action(action: &str) -> &str {
     match action {
         "OVERRIDE_DROPPED" => "DropOverrideProposal",
+        "HISTORY_SETTLED" => "SettleHistoryEntry",
         "BATCH_RETURNED" => "ReturnLicenceBatch",
         "OVERRIDE_PROPOSED" | "OVERRIDDEN" => "OverrideDecision",
         "DECIDED_BY_OFFICER" | "CERTIFICATE_REINSTATED" => "DecideCase",

@@ -13,8 +13,8 @@ use futures::stream::{self, Stream};
 use futures::{StreamExt as _, TryFutureExt as _};
 use time::OffsetDateTime;
 use tongguan_answer::{
-    force_permitted_until, mark_as_exported, unavailable_answer, vin_model_year,
-    withhold_unless_refused,
+    add_unconfirmed_findings, force_permitted_until, mark_as_exported, unavailable_answer,
+    vin_model_year, withhold_unless_refused,
 };
 use tongguan_facts::Fact;
 use tongguan_meters::count_answer;
@@ -195,6 +195,7 @@ impl ReadinessService {
         {
             prohibit_export(china);
         }
+        let findings = collected.gathered.list_unconfirmed_findings();
         let mut readiness = CarReadiness {
             key: listing.key,
             vin: listing.vin,
@@ -218,6 +219,7 @@ impl ReadinessService {
                 .unwrap_or_else(|| unavailable_answer(markets, options.language)),
         };
 
+        add_unconfirmed_findings(&mut readiness.answer, &findings, options.language);
         if collected.has_left {
             readiness.answer = mark_as_exported(readiness.answer, options.language);
             for market in &mut readiness.markets {
@@ -500,9 +502,9 @@ impl CollectedEvidence {
         result: Result<Option<evidence::InspectionHistory>, impl Borrow<PeerError>>,
     ) {
         let inspection = result.map(|history| {
-            let history = history.unwrap_or_default();
-            self.gathered.findings = history.findings;
-            history.current
+            self.gathered
+                .set_inspection_history(history.unwrap_or_default());
+            self.gathered.inspection.take()
         });
         self.gathered.inspection = self.record_lookup_result(DataSource::Inspection, inspection);
     }

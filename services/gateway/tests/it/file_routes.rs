@@ -223,6 +223,7 @@ async fn audit_log_includes_officer_reads_of_inspections() {
             ..Default::default()
         };
         Ok(inspection::ListInspectionVisitsResponse {
+            latest_number: 0,
             visits: Some(visit)
                 .filter(|_| request.after == 0)
                 .into_iter()

@@ -191,4 +191,8 @@ impl Supervision {
         }
         Ok((accesses, next_after))
     }
+
+    pub(crate) async fn find_latest_access_number(&self, tenant: &Tenant) -> Result<u64, Error> {
+        Ok(outbox::find_latest_number(&self.store.db, tenant, ACCESS_STREAM).await?)
+    }
 }

@@ -1,5 +1,6 @@
 //! Encodes events: changes of inspections and bodies, and visits of officers.
 
+use crate::store::list_accessed_inspections;
 use tongguan_api::inspection::v1 as pb;
 use tongguan_rpc::wire;
 use tongguan_storage::outbox::StoredEvent;
@@ -23,8 +24,10 @@ pub(crate) fn encode_event(event: StoredEvent, resume_token: String) -> pb::Insp
 pub(crate) fn encode_officer_accesses(
     accesses: Vec<StoredEvent>,
     next_after: u64,
+    latest_number: u64,
 ) -> pb::ListInspectionVisitsResponse {
     let accesses = accesses.into_iter().map(|access| pb::InspectionVisit {
+        tenant_wide: list_accessed_inspections(&access).is_empty(),
         number: access.seq.unsigned_abs(),
         office: payload_field_as_text(&access, "office"),
         actor: payload_field_as_text(&access, "actor"),
@@ -34,6 +37,7 @@ pub(crate) fn encode_officer_accesses(
     });
     pb::ListInspectionVisitsResponse {
         visits: accesses.collect(),
+        latest_number,
         next_after,
     }
 }

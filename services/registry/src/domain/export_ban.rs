@@ -59,7 +59,9 @@ impl ExportBan {
             BanKind::Seized => ProhibitedSituation::SEIZED,
             BanKind::Stolen => ProhibitedSituation::OBTAINED_BY_CRIME,
             BanKind::FailedInspection => ProhibitedSituation::INSPECTION_FAILED,
-            BanKind::Refused | BanKind::Revoked | BanKind::Exported => return None,
+            BanKind::Refused | BanKind::Revoked | BanKind::Exported | BanKind::FalseData => {
+                return None;
+            }
         };
         let fact = format!("an authority entered the bar {}", self.kind.as_str());
         Some(ExportProhibition::new(situation, fact))

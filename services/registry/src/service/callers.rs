@@ -20,6 +20,7 @@ const MAX_PAGE_SIZE: u32 = 1_000;
 pub(crate) struct OfficerAccessPage {
     pub(crate) visits: Vec<outbox::StoredEvent>,
     pub(crate) next_after: u64,
+    pub(crate) latest_number: u64,
 }
 
 /// The organisation that the caller acts for inside its tenant, with its role; `None` if it acts for the whole tenant.
@@ -268,6 +269,7 @@ impl Service {
         Ok(OfficerAccessPage {
             visits: accesses,
             next_after,
+            latest_number: self.store.find_latest_access_number(tenant).await?,
         })
     }
 }

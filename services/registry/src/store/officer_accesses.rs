@@ -128,4 +128,8 @@ impl Store {
     ) -> storage::Result<Vec<outbox::StoredEvent>> {
         outbox::read_after(&self.db, tenant, ACCESS_STREAM, after, limit).await
     }
+
+    pub(crate) async fn find_latest_access_number(&self, tenant: &Tenant) -> storage::Result<u64> {
+        outbox::find_latest_number(&self.db, tenant, ACCESS_STREAM).await
+    }
 }

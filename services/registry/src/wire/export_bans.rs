@@ -130,6 +130,7 @@ impl From<ExportBanView> for pb::Bar {
             BanKind::Refused => Kind::Refused,
             BanKind::Revoked => Kind::Revoked,
             BanKind::Exported => Kind::Exported,
+            BanKind::FalseData => Kind::FalseData,
         };
         let origin = match origin {
             BanOrigin::OwnTenant => Origin::OwnTenant,

@@ -9,6 +9,7 @@ use tongguan_vocabulary::evidence::Author;
 
 use crate::domain::FieldCorrection;
 use crate::service::OfficerAccessPage;
+use crate::store::list_accessed_vins;
 
 pub(super) fn encode_author(author: Author) -> i32 {
     let author = match author {
@@ -50,6 +51,7 @@ impl From<OfficerAccessPage> for pb::ListVehicleVisitsResponse {
         Self {
             visits: page.visits.into_iter().map(encode_officer_access).collect(),
             next_after: page.next_after,
+            latest_number: page.latest_number,
         }
     }
 }
@@ -57,6 +59,7 @@ impl From<OfficerAccessPage> for pb::ListVehicleVisitsResponse {
 fn encode_officer_access(access: outbox::StoredEvent) -> pb::VehicleVisit {
     let text = |name: &str| access.payload[name].as_str().unwrap_or_default().to_owned();
     pb::VehicleVisit {
+        tenant_wide: list_accessed_vins(&access).is_empty(),
         number: access.seq.unsigned_abs(),
         office: text("office"),
         actor: text("actor"),

@@ -2,6 +2,7 @@
 
 use tongguan_vocabulary::Tenant;
 
+use super::car_history::timeline::HistoryEntry;
 use super::case::Case;
 use super::decision::{ChangeAfterDecision, DecisionOutcome, ENGINE};
 
@@ -32,6 +33,15 @@ impl Authorities {
     /// Returns true if officers of `office` may take back an export that `tenant` recorded itself.
     pub fn may_annul_export(&self, office: &Tenant, tenant: &Tenant) -> bool {
         self.is_authority(office) && !self.is_authority(tenant)
+    }
+
+    /// Returns true if an officer of `office` may settle this entry for a case of `tenant`.
+    pub fn may_settle(&self, office: &Tenant, tenant: &Tenant, entry: &HistoryEntry) -> bool {
+        if self.is_authority(office) {
+            entry.can_be_settled_by_authority()
+        } else {
+            !self.has_authority_for(tenant) && entry.can_be_settled_by_company()
+        }
     }
 
     /// Returns true if an authority exists that can decide this tenant's cases. A sandbox never has one.

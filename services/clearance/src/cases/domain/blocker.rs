@@ -34,6 +34,8 @@ named_enum! {
         FailedInspection "FAILED-INSPECTION",
         /// It has left China.
         Exported "EXPORTED",
+        /// An authority found false data or forged papers.
+        FalseData "FALSE-DATA",
         /// Another tenant has certified or exported it on that tenant's own word.
         Certified "CERTIFIED",
         /// An authority has permitted another tenant's case against such a certificate.
@@ -194,6 +196,10 @@ impl ExportBlocker {
             BlockerKind::Seized => ("this car is seized", "该车已被查封或扣押"),
             BlockerKind::Scrapped => ("this car is scrapped", "该车已报废"),
             BlockerKind::FailedInspection => ("this car failed an inspection", "该车检测不合格"),
+            BlockerKind::FalseData => (
+                "the data or papers of this car are false",
+                "该车信息不实或单证伪造",
+            ),
             BlockerKind::Exported => ("this car has left China", "该车已出口"),
             BlockerKind::Certified => (
                 "this car has a certificate, or has left under one, on that tenant's word alone. A permission revokes that certificate",
@@ -228,6 +234,10 @@ impl ExportBlocker {
                 "this car has other facts, which stand against its export",
                 "该车曾以不利于出口的其他信息申报",
             ),
+            BlockerKind::Alarm if self.is_customs_difference() => (
+                "customs saw a car that differs from an earlier certificate of this car",
+                "海关曾发现实车与该车此前的证书不符",
+            ),
             BlockerKind::Alarm => (
                 "an identifier or a reading of this car conflicts with another record",
                 "该车的识别号码或里程与其他记录冲突",
@@ -243,6 +253,10 @@ impl ExportBlocker {
     /// Tells the exporter who can lift this blocker, and how.
     fn describe_remedy(&self) -> BilingualSentence {
         let (en, zh) = match (self.origin, self.is_stop) {
+            _ if self.is_customs_difference() => (
+                "An authority's officer decides.",
+                "须由主管机关审核人员决定。",
+            ),
             (BlockerOrigin::Authority, true) if self.kind == BlockerKind::RefusalProposed => (
                 "An authority's officer decides.",
                 "须由主管机关审核人员决定。",
@@ -277,8 +291,8 @@ impl ExportBlocker {
                 | BlockerOrigin::UnorderedReport,
                 _,
             ) => (
-                "An authority's officer decides; in an installation without an authority, two officers of this tenant do.",
-                "须由主管机关审核人员决定；未设主管机关的，由本租户两名审核人员共同决定。",
+                "An authority's officer decides; in an installation without an authority, two officers of this tenant do, or one settles it in the history of the car.",
+                "须由主管机关审核人员决定；未设主管机关的，由本租户两名审核人员共同决定，或由一人在车辆履历中核销。",
             ),
         };
         BilingualSentence::new(en, zh)
@@ -304,6 +318,7 @@ pub fn find_registry_blockers(vehicle: Option<&VehicleEvidence>) -> Vec<ExportBl
             BanKind::Scrapped => BlockerKind::Scrapped,
             BanKind::FailedInspection => BlockerKind::FailedInspection,
             BanKind::Exported => BlockerKind::Exported,
+            BanKind::FalseData => BlockerKind::FalseData,
             // These bans are copies of this service's stop orders, which are read directly because a copy can be outdated.
             BanKind::Refused | BanKind::Revoked => return None,
         };

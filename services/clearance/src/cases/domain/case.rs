@@ -279,6 +279,12 @@ pub struct Case {
     /// The evidence from earlier submissions, cases and VINs of the car, as of the last submission.
     #[serde(default, skip_serializing_if = "EarlierEvidence::is_empty")]
     pub earlier_evidence: EarlierEvidence,
+    /// The low mileages in km with which the car was submitted, in any case. Supervision goes by the lowest.
+    #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
+    pub low_mileages: BTreeSet<u32>,
+    /// True if one officer of the tenant settled an entry of the car's history, without a second person.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_self_settled: bool,
     /// Late change that an officer has accepted.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub accepted_change: Option<String>,
@@ -385,6 +391,8 @@ impl Case {
             past_submissions: Vec::new(),
             former_vins: Vec::new(),
             earlier_evidence: EarlierEvidence::default(),
+            low_mileages: BTreeSet::new(),
+            is_self_settled: false,
             accepted_change: None,
             settled_questions: BTreeSet::new(),
             inspection_to_confirm: String::new(),

@@ -28,7 +28,7 @@ pub const RULE_ID_PREFIX: &str = "CHECK-";
 ///
 /// Increase it by one when you add checks. Each check names its first version, so that old decisions are replayed with their own
 /// checks.
-pub const VERSION: u32 = 5;
+pub const VERSION: u32 = 6;
 
 /// The first version that sees what corrections took back, and that looks at the files of all needed documents.
 const SEES_CORRECTIONS_SINCE: u32 = 5;
@@ -195,7 +195,7 @@ pub fn is_answered_by_value(version: u32, rule_id: &str) -> bool {
     version >= SEES_CORRECTIONS_SINCE
         && matches!(
             rule_id.strip_prefix("CHECK-"),
-            Some(table::ODOMETER_WENT_BACK | table::FINDING_TAKEN_BACK)
+            Some(table::ODOMETER_WENT_BACK | table::ODOMETER_ROSE | table::FINDING_TAKEN_BACK)
         )
 }
 

@@ -10,7 +10,7 @@ use uuid::Uuid;
 
 use super::case::Case;
 use super::document::{Document, MAINTENANCE_PRINTOUT};
-use super::earlier_vin::EarlierVin;
+
 use super::evidence::{CarFinding, GatheredEvidence, Reading};
 
 /// The evidence that the past of a car adds to its current records.
@@ -26,53 +26,21 @@ pub struct EarlierEvidence {
     /// The findings of reports on paper in other cases.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub paper_findings: Vec<CarFinding>,
+    /// The mileages with which the car was submitted in this tenant, if they are low or come from the registry.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub submitted_mileages: Vec<CarReading>,
+    /// The ids of the history's entries that no longer count.
+    #[serde(skip_serializing_if = "BTreeSet::is_empty")]
+    pub settled: BTreeSet<String>,
+    /// True if an officer has ended the alarm that a stranger claims the car.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub is_claim_settled: bool,
 }
 
 impl EarlierEvidence {
     /// True for nearly every car.
     pub fn is_empty(&self) -> bool {
         *self == Self::default()
-    }
-
-    /// Collects the past of a submitted case from the other cases of its VIN, and from its earlier VINs.
-    pub fn collect(
-        case: &Case,
-        gathered: &GatheredEvidence,
-        other_cases: &[&Case],
-        earlier_vins: &[EarlierVin],
-    ) -> Self {
-        let earlier_cases = || {
-            other_cases
-                .iter()
-                .copied()
-                .chain(earlier_vins.iter().flat_map(|earlier| &earlier.cases))
-        };
-
-        // Anybody can open a draft for any VIN, so another exporter's papers count only if it submitted them as the holder.
-        let holders_cases = || {
-            earlier_cases().filter(|other| {
-                other.exporter.code == case.exporter.code || other.decision.is_some()
-            })
-        };
-
-        let readings = earlier_cases()
-            .flat_map(Case::submitted_readings)
-            .chain(holders_cases().flat_map(|other| other.paper_readings_for(case)))
-            .chain(earlier_vins.iter().flat_map(EarlierVin::readings))
-            .map(CarReading::taken_back);
-        let odometer_drop = earlier_cases()
-            .chain([case])
-            .find_map(|case| case.earlier_evidence.odometer_drop.clone())
-            .or_else(|| gathered.odometer_drop().map(Box::new));
-
-        Self {
-            readings: OdometerHistory::new(&GatheredEvidence::default(), readings).into_readings(),
-            odometer_drop,
-            findings: earlier_vins.iter().flat_map(EarlierVin::findings).collect(),
-            paper_findings: holders_cases()
-                .flat_map(|other| other.paper_findings_for(case))
-                .collect(),
-        }
     }
 }
 
@@ -85,8 +53,18 @@ impl Case {
             .collect()
     }
 
+    /// SHA-256 of the files that were part of any submission.
+    pub(super) fn submitted_file_hashes(&self) -> BTreeSet<String> {
+        let submitted = self.submitted_documents();
+        self.documents
+            .iter()
+            .filter(|document| submitted.contains(&document.id))
+            .map(|document| document.sha256.clone())
+            .collect()
+    }
+
     /// The readings of every printout that was submitted. One that was removed before any submission costs nothing.
-    fn submitted_readings(&self) -> Vec<CarReading> {
+    pub(super) fn submitted_readings(&self) -> Vec<CarReading> {
         // Nearly no case has a printout, which saves the copies of its submissions.
         if self
             .documents

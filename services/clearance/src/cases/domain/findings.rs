@@ -7,6 +7,7 @@ use tongguan_facts::Fact;
 use tongguan_vocabulary::evidence::{DAMAGE_FACT, FindingKind, FindingSource, summarise_findings};
 
 use super::blocker::{BlockerKind, BlockerOrigin, ExportBlocker};
+use super::car_history::CarHistory;
 use super::case::Case;
 use super::decision::Decision;
 use super::evidence::{CarFinding, GatheredEvidence};
@@ -59,6 +60,7 @@ pub fn to_blockers(findings: &[CarFinding]) -> impl Iterator<Item = ExportBlocke
 pub fn disclose_findings(
     case: &Case,
     gathered: &GatheredEvidence,
+    history: &CarHistory,
     is_complete: bool,
 ) -> Vec<CarFinding> {
     let mut findings = gathered.findings.clone();
@@ -81,7 +83,12 @@ pub fn disclose_findings(
         .flat_map(|report| &report.damage);
     let reported = reported.filter_map(|damage| FindingKind::of_damage(damage));
     findings.extend(reported.map(|kind| CarFinding::new(kind, FindingSource::Inspection)));
-    findings.extend(case.paper_findings(&case.earlier_evidence));
+    // A report's finding has a day, so it comes first among equals.
+    findings.extend_from_slice(&gathered.other_reports.retracted_findings);
+    if !case.is_about_strangers_car() {
+        findings.extend_from_slice(&case.earlier_evidence.findings);
+    }
+    findings.extend(history.list_findings(case, gathered));
     findings.extend(damage_in_fact(
         case.declared.get(DAMAGE_FACT),
         FindingSource::Exporter,
@@ -96,20 +103,20 @@ pub fn disclose_findings(
             ));
         }
     }
-    findings.extend(find_taken_back(case, gathered));
+
     if !is_complete {
         findings.push(CarFinding::not_checked());
     }
     summarise_findings(findings)
 }
 
-/// The findings of retracted reports and of earlier VINs, and the damage that a correction removed without a second
-/// party's confirmation.
-fn find_taken_back(case: &Case, gathered: &GatheredEvidence) -> Vec<CarFinding> {
+/// The damage that a case's decision read, or that a correction removed without a second party's confirmation. It counts as taken
+/// back, so any source that still states it goes first.
+pub(super) fn find_submitted_damage(case: &Case, gathered: &GatheredEvidence) -> Vec<CarFinding> {
     let reports = &gathered.other_reports;
     // The decision and the corrections of such a case hold what the car's holder declared.
     if case.is_about_strangers_car() {
-        return reports.retracted_findings.clone();
+        return Vec::new();
     }
 
     let decided = case
@@ -127,13 +134,7 @@ fn find_taken_back(case: &Case, gathered: &GatheredEvidence) -> Vec<CarFinding> 
     }
 
     findings.retain(|finding| !reports.dismissed_findings.contains(&finding.kind));
-    // A report's finding has a day, so it comes first among equals.
-    [
-        &reports.retracted_findings[..],
-        &case.earlier_evidence.findings,
-        &findings,
-    ]
-    .concat()
+    findings
 }
 
 /// The lasting damage in a value of the fact `vehicle.damage`, which is a list, or an object with the list under `has`.

@@ -5,15 +5,13 @@
 
 use std::collections::BTreeSet;
 
-use tongguan_vocabulary::evidence::{
-    CarFinding, CarReading, FindingKind, FindingSource, is_significantly_lower, summarise_findings,
-};
+use tongguan_vocabulary::evidence::{CarFinding, CarReading, FindingKind, FindingSource};
 
 use super::blocker::{BlockerKind, BlockerOrigin, ExportBlocker};
+use super::car_history::identify_entry;
 use super::document::InspectionResult;
 use super::earlier_evidence::EarlierEvidence;
 use super::evidence::{GatheredEvidence, InspectionEvidence};
-use super::findings::to_blockers;
 use super::verdict::InspectionVerdict;
 use super::{Case, Document, DocumentKind};
 
@@ -68,6 +66,7 @@ impl Document {
             .chain((!result.passed).then_some(FindingKind::FailedInspection))
             .map(|kind| CarFinding {
                 date: self.issued.map(Into::into),
+                id: identify_entry("paper", &[&self.sha256, kind.as_str()]),
                 ..CarFinding::new(kind, source)
             })
             .collect()
@@ -197,13 +196,13 @@ impl Case {
             .collect()
     }
 
-    /// The findings of the reports on paper in this case and in the car's `earlier` ones.
+    /// The findings of the reports on paper in this case and in the car's `earlier` ones, unless they were dismissed.
     pub(super) fn paper_findings(&self, earlier: &EarlierEvidence) -> Vec<CarFinding> {
-        [
-            self.paper_findings_for(self),
-            earlier.paper_findings.clone(),
-        ]
-        .concat()
+        self.paper_findings_for(self)
+            .into_iter()
+            .chain(earlier.paper_findings.iter().cloned())
+            .filter(|finding| !earlier.settled.contains(&finding.id))
+            .collect()
     }
 
     /// The readings of this case's reports on paper. All but that of the report of `present` count as taken back.
@@ -252,45 +251,4 @@ pub fn ask_authority(
         );
         ExportBlocker::new(id, BlockerKind::PaperReport, BlockerOrigin::OwnReports)
     })
-}
-
-/// The questions that the reports on paper in another tenant's decided case raise about the same car: their findings, and a
-/// reading above that of the present inspection.
-pub fn ask_about_other_tenants_case(
-    other: &Case,
-    gathered: &GatheredEvidence,
-) -> Vec<ExportBlocker> {
-    if other.decision.is_none() || other.is_about_strangers_car() {
-        return Vec::new();
-    }
-
-    let findings: Vec<CarFinding> =
-        summarise_findings(other.paper_findings(&other.earlier_evidence))
-            .into_iter()
-            .map(|finding| CarFinding {
-                id: format!("{}-{}", other.id, finding.kind.as_str()),
-                source: FindingSource::OtherTenant,
-                ..finding
-            })
-            .collect();
-    let has_dropped = gathered
-        .inspection
-        .as_ref()
-        .and_then(InspectionEvidence::reading)
-        .is_some_and(|present| {
-            other
-                .paper_readings_for(other)
-                .iter()
-                .any(|entry| is_significantly_lower(&present, &entry.reading))
-        });
-
-    to_blockers(&findings)
-        .chain(has_dropped.then(|| {
-            ExportBlocker::new(
-                format!("odometer-on-paper-{}", other.id),
-                BlockerKind::Alarm,
-                BlockerOrigin::OtherTenant,
-            )
-        }))
-        .collect()
 }

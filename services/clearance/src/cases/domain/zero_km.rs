@@ -19,7 +19,7 @@ pub const JUST_PAST_DAYS: i64 = 240;
 pub struct NearlyNewCar {
     /// Days from first registration to licence application. For a registration known only to the month, the fewest possible.
     pub days: Option<i64>,
-    /// The odometer in kilometres.
+    /// The lowest mileage with which the car was submitted.
     pub odometer_km: Option<u32>,
     /// True if somebody changed the first registration.
     pub is_registration_corrected: bool,
@@ -42,7 +42,8 @@ impl NearlyNewCar {
             _ => None,
         };
 
-        let is_nearly_new = match vehicle.odometer_km {
+        let odometer_km = case.supervised_km();
+        let is_nearly_new = match odometer_km {
             Some(km) => km <= MAX_WATCHED_KM,
             None => days.is_some_and(|days| days <= JUST_PAST_DAYS),
         };
@@ -54,7 +55,7 @@ impl NearlyNewCar {
 
         (is_nearly_new || is_registration_corrected).then_some(Self {
             days,
-            odometer_km: vehicle.odometer_km,
+            odometer_km,
             is_registration_corrected,
         })
     }

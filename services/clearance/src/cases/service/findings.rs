@@ -4,7 +4,9 @@ use tongguan_vocabulary::evidence::{CarReading, OtherReports};
 use tongguan_vocabulary::{Tenant, Vin};
 
 use super::Cases;
+use super::judge::car_history::HistoryUse;
 use crate::cases::domain::Case;
+use crate::cases::domain::car_history::CarHistory;
 use crate::cases::domain::evidence::{CarFinding, GatheredEvidence};
 use crate::cases::domain::findings::disclose_findings;
 use crate::error::Error;
@@ -45,19 +47,46 @@ impl Cases {
         case: &mut Case,
     ) -> Result<(Vec<CarFinding>, Vec<CarReading>), Error> {
         let mut evidence = self.read_available_evidence(tenant, case.vin).await;
-        let findings = self
-            .judge
-            .disclose_findings_with_past(tenant, case, &mut evidence)
-            .await?;
+        let findings = self.disclose_findings(tenant, case, &mut evidence).await?;
 
         let gathered = evidence_for_exporter(evidence.gathered, &case.exporter.code);
         Ok((findings, case.disclose_odometer_history(&gathered)))
     }
 
     /// The findings to disclose about the car of a tenant's case.
-    pub(crate) async fn read_findings(&self, tenant: &Tenant, case: &Case) -> Vec<CarFinding> {
-        let evidence = self.read_available_evidence(tenant, case.vin).await;
-        disclose_findings(case, &evidence.gathered, evidence.unreachable.is_empty())
+    pub(crate) async fn disclose_findings(
+        &self,
+        tenant: &Tenant,
+        case: &mut Case,
+        evidence: &mut AvailableEvidence,
+    ) -> Result<Vec<CarFinding>, Error> {
+        let history = self
+            .read_history_of_one_car(tenant, case, evidence, HistoryUse::Disclosure)
+            .await?;
+        Ok(disclose_findings(
+            case,
+            &evidence.gathered,
+            &history,
+            evidence.unreachable.is_empty(),
+        ))
+    }
+
+    pub(super) async fn read_history_of_one_car(
+        &self,
+        tenant: &Tenant,
+        case: &mut Case,
+        evidence: &mut AvailableEvidence,
+        usage: HistoryUse,
+    ) -> Result<CarHistory, Error> {
+        let records = self.judge.read_car_records(tenant, &[case], usage).await?;
+        self.judge
+            .read_history(
+                &records,
+                case,
+                &evidence.gathered,
+                &mut evidence.unreachable,
+            )
+            .await
     }
 }
 

@@ -1,10 +1,10 @@
 //! The judgement of a case: its evidence, what is known about its car elsewhere, and what changed since its decision.
 
+pub(crate) mod car_history;
 pub(crate) mod current_evidence;
 pub(crate) mod evidence_set;
 pub(crate) mod judging;
 mod paper_report;
-mod past_of_car;
 pub(crate) mod reevaluation;
 pub(crate) mod screening;
 

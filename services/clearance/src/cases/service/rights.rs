@@ -107,6 +107,18 @@ pub(crate) fn redact_reconciliation(caller: &Caller, reconciliation: &mut Reconc
     }
 }
 
+/// Clears the reason of an event for an agent, if it was written about a whole batch. It can name cars that are not the agent's.
+pub(crate) fn withhold_text_about_batch(
+    caller: &Caller,
+    exporter: &str,
+    event: &str,
+    reason: &mut String,
+) {
+    if matches!(event, "BATCH_RETURNED" | "UNBATCHED") && !caller.can_see_party(exporter) {
+        reason.clear();
+    }
+}
+
 /// Returns the credit code by which a list must be filtered for this caller; empty means every exporter. An exporter gets only
 /// its own, and fails if it requests another. An agent's list is filtered by its cases instead.
 pub(crate) fn visible_exporter<'a>(

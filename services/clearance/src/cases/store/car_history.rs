@@ -1,28 +1,22 @@
-//! What other cases show about a car: its earlier submissions, and files that were used elsewhere.
+//! Reads the records from which the history of a car is derived, and stores the settlements of its entries.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
-use tongguan_storage::{
-    Column, PushRows as _, Result, Tx, build_query, chunks, execute, push_list,
-};
+use serde::Deserialize;
+use sqlx::types::Json;
+use tongguan_storage::{Instant, Result, Tx, build_query, chunks, execute, on, push_list};
+use tongguan_vocabulary::evidence::FindingKind;
 use tongguan_vocabulary::{Tenant, Vin};
 use uuid::Uuid;
 
 use super::CaseStore;
-use crate::cases::domain::{Case, DocumentKind, sandbox};
+use super::file_owners::realm_of;
+use crate::cases::domain::Case;
+use crate::cases::domain::car_history::timeline::{NOTABLE_STEPS, OTHER_STEPS, RETURNED};
+use crate::cases::domain::car_history::{CaseStep, CustomsDifference, Settlement, VinRecords};
 
-/// Other cases of one car that are compared with a submission. The oldest count.
-const MAX_OTHER_CASES: usize = 100;
-
-/// The car for which a file was first submitted.
-#[derive(Debug, sqlx::FromRow)]
-pub(crate) struct FileOwner {
-    pub(crate) sha256: String,
-    #[sqlx(try_from = "String")]
-    pub(crate) vin: Vin,
-    #[sqlx(try_from = "String")]
-    pub(crate) tenant_id: Tenant,
-}
+/// Most cases that are read for one VIN. The oldest count, and a car with more goes to an authority.
+const MAX_CASES: usize = 100;
 
 #[derive(sqlx::FromRow)]
 struct CaseKey {
@@ -33,125 +27,70 @@ struct CaseKey {
     vin: Vin,
 }
 
-/// SHA-256 of the documents of a case that are about one car only. A contract or a letter can name many.
-pub(crate) fn vehicle_specific_files(case: &Case) -> impl Iterator<Item = &str> {
-    case.current_documents()
-        .filter(|document| {
-            matches!(
-                document.kind,
-                DocumentKind::RegistrationCertificate | DocumentKind::InspectionReport
-            )
-        })
-        .map(|document| document.sha256.as_str())
+#[derive(sqlx::FromRow)]
+struct SettlementRow {
+    #[sqlx(try_from = "String")]
+    vin: Vin,
+    realm: String,
+    entry: String,
+    finding: String,
 }
 
-/// Returns the realm within which files and cars are compared. All real tenants share one, and each sandbox has its own.
-fn realm_of(tenant: &Tenant) -> &str {
-    if tenant.is_sandbox() {
-        tenant.as_str()
-    } else {
-        ""
-    }
+#[derive(sqlx::FromRow)]
+struct CertificateRow {
+    live: bool,
+    body: Json<ComparedCertificate>,
 }
 
-/// Records for which car each vehicle-specific file was submitted, unless an earlier car has claimed the file.
-pub(super) async fn register_file_owners(
-    tx: &mut Tx,
-    tenant: &Tenant,
-    cases: &[&Case],
-) -> Result<()> {
-    const INSERT: &str = "insert into vehicle_files (realm, sha256, vin, tenant_id) ";
-
-    // Sorted by digest, so that two transactions lock rows in the same order.
-    let mut files: BTreeMap<&str, &str> = BTreeMap::new();
-    for case in cases {
-        if sandbox::forced_state(tenant, case.vin).is_none() {
-            for file in vehicle_specific_files(case) {
-                files.entry(file).or_insert(case.vin.as_str());
-            }
-        }
-    }
-    let files: Vec<(&str, &str)> = files.into_iter().collect();
-
-    for chunk in chunks(&files) {
-        build_query!(&mut *tx, INSERT, |query| {
-            query.push_rows(vec![
-                Column::text(chunk.iter().map(|_| realm_of(tenant))),
-                Column::text(chunk.iter().map(|(file, _)| *file)),
-                Column::text(chunk.iter().map(|(_, vin)| *vin)),
-                Column::text(chunk.iter().map(|_| tenant.as_str())),
-            ]);
-            query.push(" on conflict (realm, sha256) do nothing");
-        })?;
-    }
-    Ok(())
+/// The part of a stored certificate that follows its car; see `IssuedCertificate::inherit_differences`.
+#[derive(Default, Deserialize)]
+#[serde(default)]
+struct ComparedCertificate {
+    car: StoredComparison,
+    border: StoredBorderRecord,
 }
 
-/// Gives the files that a case keeps after the correction of its VIN to the right car.
-pub(crate) async fn move_file_owners(
-    tx: &mut Tx,
-    tenant: &Tenant,
-    wrong_vin: Vin,
-    corrected: &Case,
-) -> Result<()> {
-    const UPDATE: &str = "
-        update vehicle_files
-        set vin = $5
-        where realm = $1 and sha256 = $2 and tenant_id = $3 and vin = $4";
+#[derive(Default, Deserialize)]
+#[serde(default)]
+struct StoredComparison {
+    differs: BTreeSet<String>,
+    overridden: String,
+}
 
-    for file in vehicle_specific_files(corrected) {
-        execute!(&mut *tx, |connection| sqlx::query(UPDATE)
-            .bind(realm_of(tenant))
-            .bind(file)
-            .bind(tenant.as_str())
-            .bind(wrong_vin.as_str())
-            .bind(corrected.vin.as_str())
-            .execute(&mut **connection))?;
-    }
-    Ok(())
+#[derive(Default, Deserialize)]
+#[serde(default)]
+struct StoredBorderRecord {
+    is_disputed_by_authority: bool,
+    refused_for: BTreeSet<String>,
+}
+
+#[derive(sqlx::FromRow)]
+struct StepRow {
+    version: i64,
+    kind: String,
+    actor: String,
+    reason: String,
+    recorded_at: Instant,
 }
 
 impl CaseStore {
-    /// The cars for which the files of these cases were first submitted, by the SHA-256 of the file.
-    pub(crate) async fn find_file_owners(
-        &self,
-        tenant: &Tenant,
-        cases: &[&Case],
-    ) -> Result<BTreeMap<String, FileOwner>> {
-        const READ: &str = "select sha256, vin, tenant_id from vehicle_files where realm = ";
-        let files: Vec<&str> = cases
-            .iter()
-            .copied()
-            .flat_map(vehicle_specific_files)
-            .collect();
-
-        let mut owners = BTreeMap::new();
-        for chunk in chunks(&files) {
-            let rows: Vec<FileOwner> = build_query!(
-                &self.db,
-                READ,
-                |query| {
-                    query.push_bind(realm_of(tenant)).push(" and sha256 in (");
-                    push_list(&mut query, chunk.iter().copied());
-                },
-                |pool| query.build_query_as().fetch_all(pool).await
-            )?;
-            owners.extend(rows.into_iter().map(|owner| (owner.sha256.clone(), owner)));
-        }
-        Ok(owners)
-    }
-
-    /// The submitted and withdrawn cases of these VINs, by tenant. Leaves out `cases`.
-    pub(crate) async fn find_other_cases_of_vehicles(
+    /// The cases and settlements of these VINs. A case that the caller has among `known` is read only if another one needs it.
+    pub(crate) async fn read_vin_records(
         &self,
         tenant: &Tenant,
         vins: &[Vin],
-        cases: &[&Case],
-    ) -> Result<BTreeMap<Tenant, Vec<Case>>> {
+        known: &[&Case],
+    ) -> Result<BTreeMap<Vin, VinRecords>> {
         const READ: &str =
             "select tenant_id, id, vin from cases where state <> 'DRAFT' and vin in (";
 
-        let mut ids: BTreeMap<Tenant, Vec<Uuid>> = BTreeMap::new();
+        let mut known_ids: BTreeMap<Vin, Vec<Uuid>> = BTreeMap::new();
+        for case in known {
+            known_ids.entry(case.vin).or_default().push(case.id);
+        }
+
+        let mut by_vin = self.read_settlements(tenant, vins).await?;
+        let mut by_tenant: BTreeMap<Tenant, Vec<Uuid>> = BTreeMap::new();
         let mut counts: BTreeMap<Vin, usize> = BTreeMap::new();
         for chunk in chunks(vins) {
             let keys: Vec<CaseKey> = build_query!(
@@ -165,21 +104,179 @@ impl CaseStore {
             )?;
 
             for key in keys {
-                let is_other = realm_of(&key.tenant_id) == realm_of(tenant)
-                    && cases.iter().all(|case| case.id != key.id);
+                if realm_of(&key.tenant_id) != realm_of(tenant)
+                    || known_ids.get(&key.vin).is_some_and(|ids| *ids == [key.id])
+                {
+                    continue;
+                }
                 let count = counts.entry(key.vin).or_default();
-                if is_other && *count < MAX_OTHER_CASES {
-                    *count += 1;
-                    ids.entry(key.tenant_id).or_default().push(key.id);
+                *count += 1;
+                if *count > MAX_CASES {
+                    by_vin.entry(key.vin).or_default().has_more_cases = true;
+                } else {
+                    by_tenant.entry(key.tenant_id).or_default().push(key.id);
                 }
             }
         }
 
-        let mut others = BTreeMap::new();
-        for (owner, ids) in ids {
-            let cases = self.find_cases(&owner, &ids).await?;
-            others.insert(owner, cases);
+        for (owner, ids) in by_tenant {
+            for case in self.find_cases(&owner, &ids).await? {
+                by_vin
+                    .entry(case.vin)
+                    .or_default()
+                    .cases
+                    .push((owner.clone(), case.into_history()));
+            }
         }
-        Ok(others)
+        for records in by_vin.values_mut() {
+            records
+                .cases
+                .sort_by_key(|(_, case)| (case.created_at, case.id));
+        }
+        Ok(by_vin)
     }
+
+    async fn read_settlements(
+        &self,
+        tenant: &Tenant,
+        vins: &[Vin],
+    ) -> Result<BTreeMap<Vin, VinRecords>> {
+        const READ: &str = "select vin, realm, entry, finding from settlements where vin in (";
+
+        let mut by_vin: BTreeMap<Vin, VinRecords> = BTreeMap::new();
+        for chunk in chunks(vins) {
+            let rows: Vec<SettlementRow> = build_query!(
+                &self.db,
+                READ,
+                |query| {
+                    push_list(&mut query, chunk.iter().map(Vin::as_str));
+                },
+                |pool| query.build_query_as().fetch_all(pool).await
+            )?;
+            for row in rows
+                .into_iter()
+                .filter(|row| row.realm == realm_of(tenant) || row.realm == tenant.as_str())
+            {
+                by_vin
+                    .entry(row.vin)
+                    .or_default()
+                    .settlements
+                    .push(Settlement {
+                        entry: row.entry,
+                        finding: (!row.finding.is_empty())
+                            .then(|| FindingKind::from_code(&row.finding)),
+                        by_authority: row.realm.is_empty(),
+                    });
+            }
+        }
+        Ok(by_vin)
+    }
+
+    /// The differences that an authority saw with the certificates of a case. A superseded one has passed its own on.
+    pub(crate) async fn list_customs_differences(
+        &self,
+        case: Uuid,
+    ) -> Result<Vec<CustomsDifference>> {
+        const READ: &str = "
+            select live, body
+            from certificates
+            where case_id = $1 and state not in ('PREPARED', 'DISCARDED', 'SUPERSEDED')";
+        let rows: Vec<CertificateRow> = on!(&self.db, |pool| sqlx::query_as(READ)
+            .bind(case)
+            .fetch_all(pool)
+            .await)?;
+
+        let to_difference = |row: CertificateRow| {
+            let ComparedCertificate { car, border } = row.body.0;
+            let mut fields = border.refused_for;
+            if border.is_disputed_by_authority && car.overridden.is_empty() {
+                fields.extend(car.differs);
+            }
+            (!fields.is_empty()).then_some(CustomsDifference {
+                case,
+                fields,
+                is_certificate_live: row.live,
+            })
+        };
+        Ok(rows.into_iter().filter_map(to_difference).collect())
+    }
+
+    /// The events of a case that its car's timeline shows, oldest first.
+    pub(crate) async fn list_case_steps(
+        &self,
+        tenant: &Tenant,
+        case: Uuid,
+    ) -> Result<Vec<CaseStep>> {
+        const READ: &str =
+            "select version, kind, actor, reason, recorded_at from case_events where tenant_id = ";
+        let rows: Vec<StepRow> = build_query!(
+            &self.db,
+            READ,
+            |query| {
+                query
+                    .push_bind(tenant.as_str())
+                    .push(" and case_id = ")
+                    .push_bind(case)
+                    .push(" and kind in (");
+                push_list(&mut query, NOTABLE_STEPS.into_iter().chain(OTHER_STEPS));
+                query.push(" order by version");
+            },
+            |pool| query.build_query_as().fetch_all(pool).await
+        )?;
+
+        let mut steps = Vec::with_capacity(rows.len());
+        for row in rows {
+            let version = row.version.unsigned_abs();
+            steps.push(CaseStep {
+                is_authoritys_return: row.kind == RETURNED
+                    && self.is_authoritys_return(case, version).await?,
+                case,
+                version,
+                kind: row.kind,
+                actor: row.actor,
+                reason: row.reason,
+                at: row.recorded_at.0,
+            });
+        }
+        Ok(steps)
+    }
+
+    /// Each change by an authority left an access, whose id is the case's id plus the number of the event.
+    async fn is_authoritys_return(&self, case: Uuid, version: u64) -> Result<bool> {
+        const FIND: &str = "
+            select id
+            from outbox
+            where stream = 'authority_visits' and kind = 'BATCH_RETURNED' and id = $1 and aggregate = $2";
+        let id = Uuid::from_u128(case.as_u128().wrapping_add(version.into()));
+        let access: Option<Uuid> = on!(&self.db, |pool| sqlx::query_scalar(FIND)
+            .bind(id)
+            .bind(case.to_string())
+            .fetch_optional(pool)
+            .await)?;
+        Ok(access.is_some())
+    }
+}
+
+pub(crate) async fn insert_settlement(
+    tx: &mut Tx,
+    tenant: &Tenant,
+    vin: Vin,
+    settlement: &Settlement,
+) -> Result<()> {
+    const INSERT: &str = "
+        insert into settlements (vin, realm, entry, finding)
+        values ($1, $2, $3, $4)
+        on conflict (vin, realm, entry) do nothing";
+    let realm = if settlement.by_authority {
+        realm_of(tenant)
+    } else {
+        tenant.as_str()
+    };
+    execute!(&mut *tx, |connection| sqlx::query(INSERT)
+        .bind(vin.as_str())
+        .bind(realm)
+        .bind(&settlement.entry)
+        .bind(settlement.finding.map_or("", FindingKind::as_str))
+        .execute(&mut **connection))?;
+    Ok(())
 }

@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
-use tongguan_storage::{self as storage, Database, Result, on, outbox};
+use tongguan_storage::{self as storage, Database, Result, outbox};
 use tongguan_vocabulary::{Ids, Tenant};
 use uuid::Uuid;
 
@@ -94,14 +94,8 @@ impl AuthorityStore {
     }
 
     /// The sequence number of a tenant's latest access; 0 if it has none.
-    pub(crate) async fn find_latest_access_number(&self, tenant: &Tenant) -> Result<i64> {
-        const READ: &str =
-            "select coalesce(max(seq), 0) from outbox where tenant_id = $1 and stream = $2";
-        on!(&self.db, |pool| sqlx::query_scalar(READ)
-            .bind(tenant.as_str())
-            .bind(ACCESS_STREAM)
-            .fetch_one(pool)
-            .await)
+    pub(crate) async fn find_latest_access_number(&self, tenant: &Tenant) -> Result<u64> {
+        outbox::find_latest_number(&self.db, tenant, ACCESS_STREAM).await
     }
 
     /// Returns the accesses after a sequence number, each with its event.

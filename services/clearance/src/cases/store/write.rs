@@ -11,13 +11,13 @@ use tongguan_vocabulary::FieldFault;
 use uuid::Uuid;
 
 use super::audit::{record_changes, sync_cases_awaiting_confirmation, sync_refusal_rule_ids};
-use super::car_history::register_file_owners;
 use super::case::{AuditEntry, TrackedCase};
 use super::case_body::encode_case;
 use super::case_keys::{key_columns, nullable_text};
 use super::case_parts::write_documents_steps_and_decisions;
 use super::case_write::CaseWrite;
 use super::claim::CaseClaim;
+use super::file_owners::register_file_owners;
 use super::mandates::note_changed_mandates;
 use super::origins::origin_columns;
 use super::sales::SaleIds;

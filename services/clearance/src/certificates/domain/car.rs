@@ -96,12 +96,29 @@ pub struct BorderRecord {
     /// True if an authority found that the car differs, and has not seen the right car since.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub is_disputed_by_authority: bool,
+    /// The fields for which an authority's reservation or use was refused. They hold the car's later cases, but not this
+    /// certificate, because a released program may repeat its call without the values.
+    #[serde(skip_serializing_if = "BTreeSet::is_empty")]
+    pub refused_for: BTreeSet<String>,
     /// Countries other than the destination whose officers had the certificate.
     #[serde(skip_serializing_if = "BTreeSet::is_empty")]
     pub other_countries: BTreeSet<String>,
 }
 
 impl BorderRecord {
+    /// Ends the refusals for the fields in which an authority has now seen the right car, or has accepted another.
+    pub fn clear_refusals<'a>(
+        &mut self,
+        results: impl IntoIterator<Item = (&'a str, Option<bool>)>,
+        override_reason: &str,
+    ) {
+        for (field, agrees) in results {
+            if agrees == Some(true) || !override_reason.is_empty() {
+                self.refused_for.remove(field);
+            }
+        }
+    }
+
     /// Fails if an authority reserved or used the certificate, and the caller is only an officer of the exporter's own tenant.
     pub fn ensure_may_change_reservation_or_use(
         &self,

@@ -9,8 +9,10 @@ use super::sources::Background;
 use super::verified::match_results_by_field;
 use super::{Certificates, compare_with_car};
 use crate::cases::domain::Case;
+use crate::cases::domain::car_history::timeline::COMPARED;
 use crate::cases::store::AuditEvent;
-use crate::certificates::domain::certificate::CertificateState;
+use crate::certificates::domain::car::CarComparison;
+use crate::certificates::domain::certificate::{CertificateRefusal, CertificateState};
 use crate::certificates::store::IssuedCertificate;
 use crate::error::Error;
 
@@ -83,8 +85,13 @@ impl Certificates {
         );
         let is_authority = caller.is_authority_officer(&self.config.authorities);
         let is_disputed = is_authority && !comparisons.is_empty() && !car.has_no_difference();
-        let is_unchanged =
-            car == issued.car && (!is_disputed || issued.border.is_disputed_by_authority);
+        let mut border = issued.border.clone();
+        if is_authority {
+            border.clear_refusals(match_results_by_field(comparisons), "");
+        }
+        let is_unchanged = car == issued.car
+            && border == issued.border
+            && (!is_disputed || issued.border.is_disputed_by_authority);
         let needs_authority = issued.border.is_disputed_by_authority && !is_authority;
         if has_ended || is_unchanged || needs_authority {
             return Ok(issued);
@@ -103,17 +110,12 @@ impl Certificates {
                 .record_results(match_results_by_field(comparisons));
             if is_authority {
                 issued.border.is_disputed_by_authority = !issued.car.has_no_difference();
+                issued
+                    .border
+                    .clear_refusals(match_results_by_field(comparisons), "");
             }
 
-            let summary = if issued.car.has_no_difference() {
-                "the car agrees".to_owned()
-            } else {
-                format!(
-                    "another car, which differs in {}",
-                    issued.car.differing_fields()
-                )
-            };
-            Ok(AuditEvent::with_reason("CAR_COMPARED", &summary))
+            Ok(build_comparison_event(&issued.car))
         };
 
         let issued = self
@@ -121,6 +123,50 @@ impl Certificates {
             .change_certificate_notes(&idempotency, &context, id, &change)
             .await?;
         Ok(self.with_expiry_applied(issued))
+    }
+
+    /// Passes on the result of a reservation or a use. If it was refused because an authority saw another car, that is stored first.
+    pub(super) async fn note_refused_car(
+        &self,
+        caller: &Caller,
+        id: Uuid,
+        seen: &SeenOnCar,
+        result: Result<IssuedCertificate, Error>,
+    ) -> Result<IssuedCertificate, Error> {
+        let is_other_car = matches!(
+            result,
+            Err(Error::Certificate(CertificateRefusal::OtherCar { .. }))
+        );
+        if !is_other_car || !caller.is_authority_officer(&self.config.authorities) {
+            return result;
+        }
+
+        let issued = self.get_certificate(caller, id).await?;
+        let mut car = CarComparison::default();
+        car.record_results(match_results_by_field(&compare_with_car(&issued, seen)?));
+        if !issued.state.is_usable() || car.differs.is_subset(&issued.border.refused_for) {
+            return result;
+        }
+
+        let idempotency = self
+            .callers
+            .idempotent_request(caller, "CheckCertificate", "", &());
+        let change = |issued: &mut IssuedCertificate, _: &mut Case| {
+            issued
+                .border
+                .refused_for
+                .extend(car.differs.iter().cloned());
+            Ok(build_comparison_event(&car))
+        };
+        self.store
+            .change_certificate_notes(
+                &idempotency,
+                &self.callers.change_context(caller),
+                id,
+                &change,
+            )
+            .await?;
+        result
     }
 }
 
@@ -143,4 +189,13 @@ fn list_next_rpcs(issued: &IssuedCertificate, caller: &Caller) -> Vec<&'static s
         .copied()
         .filter(is_possible)
         .collect()
+}
+
+fn build_comparison_event(car: &CarComparison) -> AuditEvent {
+    let summary = if car.has_no_difference() {
+        "the car agrees".to_owned()
+    } else {
+        format!("another car, which differs in {}", car.differing_fields())
+    };
+    AuditEvent::with_reason(COMPARED, &summary)
 }

@@ -57,18 +57,21 @@ impl Certificates {
 
     /// The current findings about the car of a case. If the case cannot be read, they say that nothing was checked.
     pub(super) async fn read_findings(&self, tenant: &Tenant, case_id: Uuid) -> Vec<CarFinding> {
-        let case = self
-            .case_store
-            .find_case(tenant, case_id)
-            .await
-            .unwrap_or_else(|error| {
-                tracing::warn!(%error, "the findings about a certified car could not be read");
-                None
-            });
-        match case {
-            Some(case) => self.cases.read_findings(tenant, &case).await,
-            None => vec![CarFinding::not_checked()],
-        }
+        let reading = async {
+            let mut case = self
+                .case_store
+                .find_case(tenant, case_id)
+                .await?
+                .ok_or(Error::CaseNotFound { id: case_id })?;
+            let mut evidence = self.cases.read_available_evidence(tenant, case.vin).await;
+            self.cases
+                .disclose_findings(tenant, &mut case, &mut evidence)
+                .await
+        };
+        Box::pin(reading).await.unwrap_or_else(|error| {
+            tracing::warn!(%error, "the findings about a certified car could not be read");
+            vec![CarFinding::not_checked()]
+        })
     }
 
     /// Collects further data that is printed beside a certificate: odometer, the reason for its last day, and the issuer's contact.

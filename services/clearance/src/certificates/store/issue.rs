@@ -163,6 +163,14 @@ impl CertificateStore {
             let mut superseded = read_certificate(tx, &context.tenant, replaced)
                 .await?
                 .ok_or(Error::CertificateNotFound { id: replaced })?;
+            let amended_record = context
+                .office
+                .is_some()
+                .then(|| record_as_json(&signed.certificate));
+            signed
+                .issued
+                .inherit_differences(&superseded, amended_record.as_ref());
+
             let certificate_state = superseded.state.as_of(context.at, superseded.expires_at);
             superseded.state = certificate_state.supersede(signed.issued.id)?;
             save_certificate(tx, self.format, context, &superseded).await?;

@@ -29,6 +29,7 @@ impl Licences {
             batch_id: id,
             record,
             submits_open_batch,
+            read_submission,
         } = request;
 
         // Only the exporter submits a batch, never an authority's officer who acts in its tenant.
@@ -76,6 +77,17 @@ impl Licences {
         };
         let license = |batch: &mut Batch, cases: &mut [Case]| {
             ensure_state(batch, BatchState::Submitted, "RecordLicence")?;
+            // Many clients keep a time only to the millisecond.
+            let is_as_read = |read_at: time::OffsetDateTime| {
+                batch.submitted_at.is_some_and(|submitted_at| {
+                    (submitted_at - read_at).abs() < time::Duration::MILLISECOND
+                })
+            };
+            if !read_submission.is_none_or(is_as_read) {
+                return Err(Error::ChangedMeanwhile {
+                    record: "the application".to_owned(),
+                });
+            }
             if let Some(objection) = &objection {
                 return Err(objection.clone().into());
             }

@@ -53,6 +53,8 @@ pub(crate) struct RecordLicenceRequest {
     pub(crate) record: LicenceInput,
     /// True if an open batch is submitted together with its licence.
     pub(crate) submits_open_batch: bool,
+    /// The time of the submission that the officer read.
+    pub(crate) read_submission: Option<time::OffsetDateTime>,
 }
 
 /// The cancellation or the return of a batch.

@@ -13,6 +13,7 @@ use crate::cases::domain::Case;
 use crate::cases::domain::evidence::GatheredEvidence;
 use crate::cases::domain::findings::disclose_findings;
 use crate::cases::service::findings::evidence_for_exporter;
+use crate::cases::service::judge::car_history::HistoryUse;
 use crate::error::Error;
 use crate::licences::domain::{Batch, BatchState};
 use crate::papers::domain::{rules, values};
@@ -108,42 +109,32 @@ impl Papers {
                 .judge
                 .judge_for_declarations(tenant, &cases, today)
                 .await?;
-            let earlier_cases = self
+            let records = self
                 .judge
-                .read_cases_before_undecided(tenant, &cases)
+                .read_car_records(tenant, &cases, HistoryUse::Disclosure)
                 .await?;
 
             for (described, judgement) in chunk.iter_mut().zip(judgements) {
                 described.car.rule_check = rules::to_rule_check(&judgement, &described.case);
-                self.add_findings(tenant, described, &earlier_cases).await?;
+
+                // A paper must not print an outage as a finding.
+                let CarForPapers {
+                    case,
+                    gathered,
+                    car,
+                    ..
+                } = described;
+                let mut unreachable = Vec::new();
+                let history = self
+                    .judge
+                    .read_history(&records, case, gathered, &mut unreachable)
+                    .await?;
+                if let Some(peer) = unreachable.pop() {
+                    return Err(PeerError::Unavailable { peer }.into());
+                }
+                car.findings = disclose_findings(case, gathered, &history, true);
             }
         }
-        Ok(())
-    }
-
-    /// Fails if a service is down, because a paper must not print an outage as a finding.
-    async fn add_findings(
-        &self,
-        tenant: &Tenant,
-        described: &mut CarForPapers,
-        earlier_cases: &[Case],
-    ) -> Result<(), Error> {
-        let CarForPapers {
-            case,
-            gathered,
-            car,
-            ..
-        } = described;
-
-        let mut unreachable = Vec::new();
-        self.judge
-            .add_past_for_reader(tenant, case, earlier_cases, gathered, &mut unreachable)
-            .await?;
-        if let Some(peer) = unreachable.pop() {
-            return Err(Error::Peer(PeerError::Unavailable { peer }));
-        }
-
-        car.findings = disclose_findings(case, gathered, true);
         Ok(())
     }
 

@@ -70,7 +70,7 @@ impl<'a> DecidingOfficers<'a> {
     }
 
     /// Replaces the case's decision with that of these officers, keeping the engine's findings. A permission lifts the car's
-    /// blockers; a refusal puts a stop order on the car.
+    /// blockers; a refusal puts a stop order on the car. A closed case keeps its state and its decision.
     pub(super) fn replace_decision(
         &self,
         case: &mut Case,
@@ -79,12 +79,19 @@ impl<'a> DecidingOfficers<'a> {
         reason: &str,
     ) -> Result<(), OfficerActionError> {
         let decider = self.check_may_decide(case, context, outcome)?;
-        case.apply_event(self.event_for_outcome(outcome))?;
+        let is_closed = case.state.is_closed();
+        if !is_closed {
+            case.apply_event(self.event_for_outcome(outcome))?;
+        } else if !self.is_pair() {
+            case.override_proposal = None;
+        }
 
         let action = self.action;
         if outcome == DecisionOutcome::Ready {
             self.lift_blockers(case, context);
-            self.confirm_corrections(case, context);
+            if !is_closed {
+                self.confirm_corrections(case, context);
+            }
         } else {
             let by_authority = self.is_any_from_authority();
             let stop_order =
@@ -95,7 +102,7 @@ impl<'a> DecidingOfficers<'a> {
             context.settle_proposed_refusals(&action.tenant, case, action.at);
         }
 
-        if let Some(replaced) = case.decision.take() {
+        if let Some(replaced) = case.decision.take_if(|_| !is_closed) {
             let mut decision = Decision {
                 id: action.decision,
                 outcome,
@@ -152,6 +159,10 @@ impl<'a> DecidingOfficers<'a> {
         context: &DecisionContext,
         outcome: DecisionOutcome,
     ) -> Result<Decider, OfficerActionError> {
+        if self.may_decide_closed_case(case, context, outcome) {
+            return Ok(Decider::Authority);
+        }
+
         let event = self.event_for_outcome(outcome);
         state_chart::next_state(case.state, case.history(), event)?;
         case.ensure_officers_may_permit(event)?;
@@ -182,6 +193,25 @@ impl<'a> DecidingOfficers<'a> {
         }
         self.check_may_confirm_corrections(case, context)?;
         Ok(self.determine_decider(matter_for_authority)?)
+    }
+
+    /// A stop belongs to the car, so an authority enters one on a closed case too, and two of its officers lift it there.
+    fn may_decide_closed_case(
+        &self,
+        case: &Case,
+        context: &DecisionContext,
+        outcome: DecisionOutcome,
+    ) -> bool {
+        let lifts_stop = || {
+            self.is_pair()
+                && self
+                    .unwaived_blockers(case, context)
+                    .iter()
+                    .any(|blocker| blocker.is_stop && blocker.refuses_export())
+        };
+        case.state.is_closed()
+            && self.are_all_from_authority()
+            && (outcome != DecisionOutcome::Ready || lifts_stop())
     }
 
     /// Checks that these officers may end the suspension of the certificate, and returns in whose name they do so.
@@ -246,6 +276,10 @@ impl<'a> DecidingOfficers<'a> {
             // A stop order (`is_stop`) is an officer's refusal or revocation, and is lifted here. An authority's other bans can
             // be lifted only in the registry.
             match (blocker.origin, blocker.is_stop) {
+                _ if blocker.is_customs_difference() && !self.are_all_from_authority() => {
+                    let matter = "customs saw another car".to_owned();
+                    return Err(PermissionObstacle::AuthorityRequired { matter });
+                }
                 (BlockerOrigin::Authority, false) => {
                     return Err(PermissionObstacle::BarredByAuthority);
                 }

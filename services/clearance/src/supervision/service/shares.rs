@@ -63,6 +63,14 @@ pub(crate) struct Shares {
     pub(crate) sellers: Vec<Share>,
     pub(crate) makers: Vec<Share>,
     pub(crate) ages: Vec<AgeBand>,
+    /// By the month of the exit.
+    pub(crate) exits: BTreeMap<String, Exits>,
+}
+
+#[derive(Default)]
+pub(crate) struct Exits {
+    pub(crate) cars: i64,
+    pub(crate) zero_km: i64,
 }
 
 impl Supervision {
@@ -84,7 +92,16 @@ impl Supervision {
             .count_similar_cars(filter, DAYS_PER_BAND, MAX_BANDED_DAYS + DAYS_PER_BAND)
             .await?;
 
-        let owners = counts.iter().map(|similar| similar.owner.clone()).collect();
+        let mut owners: Vec<_> = counts.iter().map(|similar| similar.owner.clone()).collect();
+
+        let mut exits: BTreeMap<String, Exits> = BTreeMap::new();
+        for count in self.store.count_exits(filter).await? {
+            let of_month = exits.entry(count.exit_month).or_default();
+            of_month.cars += count.cars;
+            of_month.zero_km += count.zero_km;
+            owners.push(count.owner);
+        }
+
         self.callers
             .record_list_access(caller, "GetZeroKmShares", owners)
             .await?;
@@ -98,6 +115,7 @@ impl Supervision {
             sellers: rank(sum_by(&counts, |cars| (&cars.seller, &cars.seller_name))),
             makers: rank(sum_by(&counts, |cars| (&cars.maker, &cars.maker))),
             ages: sum_by_age(&counts),
+            exits,
         })
     }
 

@@ -80,6 +80,7 @@ impl Supervision {
         let tokens = page_token_for_filter(caller, &format!("{METHOD} {group:?}"), filter);
         let offset = decode_offset(&tokens, &request.list.page_token)?;
 
+        self.backfill_origins().await?;
         let figures = self.store.count_zero_km_cars(filter, group).await?;
 
         if self.callers.reach(caller).is_nationwide() {

@@ -4,9 +4,12 @@ use tongguan_storage::{IdempotentRequest, Result, Tx, execute, on};
 use uuid::Uuid;
 
 use super::SupervisionStore;
+use crate::cases::domain::peer_events::AffectedCases;
 use crate::cases::domain::{Case, sandbox};
+use crate::cases::store::car_history::insert_settlement;
 use crate::cases::store::case::lock_case;
 use crate::cases::store::document_files::read_stored_hashes;
+use crate::cases::store::follow::mark_for_reevaluation;
 use crate::cases::store::stop_orders::{read_stop_orders, save_stop_order};
 use crate::cases::store::write::write_case;
 use crate::cases::store::{AuditEvent, ChangeContext, answer_once};
@@ -140,6 +143,7 @@ impl SupervisionStore {
             preparers: preparers.into_iter().collect(),
             stored_files: read_stored_hashes(tx, &context.tenant, case).await?,
             judgement: None,
+            settlement: None,
         };
 
         let event = if let Some(certificate) = certificate {
@@ -153,6 +157,16 @@ impl SupervisionStore {
         } else {
             decide(case, None, &mut decision_context)?
         };
+
+        if let Some(settlement) = &decision_context.settlement {
+            insert_settlement(tx, &context.tenant, case.vin, settlement).await?;
+            mark_for_reevaluation(
+                tx,
+                &context.tenant,
+                &[AffectedCases::Vin(case.vin.to_string())],
+            )
+            .await?;
+        }
 
         // A sandbox's magic VINs stand for any number of cars.
         let is_real_car = sandbox::forced_state(&context.tenant, case.vin).is_none();

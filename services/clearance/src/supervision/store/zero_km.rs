@@ -7,18 +7,30 @@ use super::{SupervisionScope, SupervisionStore};
 use crate::cases::domain::zero_km::{CONFIRMATION_DAYS, JUST_PAST_DAYS};
 use crate::cases::store::owning_tenant::{RecordOwner, tenant_filter};
 
-/// The conditions of a [`ZeroKmFilter`] on a case `c`, apart from the mileage.
+/// The conditions of a [`ZeroKmFilter`] on a case `c`, apart from the mileage. `$month` is the month by which it is selected.
 macro_rules! selected_cases {
-    () => {
+    ($month:literal) => {
         concat!(
-            "($2 = '' or c.exporter = $2)
-             and ($3 = '' or c.month = $3)
-             and c.month >= $5
+            "($2 = '' or c.exporter = $2) and ($3 = '' or ", $month, " = $3) and ", $month, " >= $5
              and (cast($6 as text) is null or coalesce(nullif(c.seller_code, ''), c.seller_name, '') = $6)
              and ($7 = '' or c.maker = $7)
              and ",
             tenant_filter!("c.")
         )
+    };
+}
+
+/// The condition that the case `c` is the one with which its car counts: its exporter's latest. The concatenation makes the subquery
+/// search by VIN.
+macro_rules! is_counted_case {
+    () => {
+        "c.maker is not null and not c.is_strangers_car
+         and (c.exited is not null or c.open_case or not exists (
+             select 1
+             from cases other
+             where other.tenant_id = c.tenant_id and other.vin = c.vin and other.exporter || '' = c.exporter
+               and other.maker is not null
+               and (other.exited is not null or other.open_case or other.id > c.id)))"
     };
 }
 
@@ -31,7 +43,7 @@ macro_rules! selected_cars {
               where c.tenant_id = w.tenant_id and c.id = w.case_id
                 and (w.odometer_km is null or w.odometer_km <= $4 or w.registration_corrected)
                 and ",
-            selected_cases!()
+            selected_cases!("c.month")
         )
     };
 }
@@ -103,6 +115,17 @@ pub(crate) struct ZeroKmCount {
     pub(crate) just_past: i64,
     pub(crate) registration_corrected: i64,
     pub(crate) mileage_unknown: i64,
+    pub(crate) zero_km: i64,
+}
+
+/// The cars of one exporter that left China in one month.
+#[derive(Debug, sqlx::FromRow)]
+pub(crate) struct ExitCount {
+    #[sqlx(flatten)]
+    pub(crate) owner: RecordOwner,
+    pub(crate) exit_month: String,
+    pub(crate) cars: i64,
+    pub(crate) zero_km: i64,
 }
 
 /// Submitted cars that are alike in all that their shares are counted by.
@@ -132,8 +155,7 @@ impl SupervisionStore {
         days_per_band: i64,
         max_days: i64,
     ) -> Result<Vec<SimilarCars>> {
-        // The query goes tenant by tenant, so that the cases of one exporter come from their index. The concatenation makes the
-        // subquery search by VIN instead.
+        // The query goes tenant by tenant, so that the cases of one exporter come from their index.
         macro_rules! count_where {
             ($exporter:literal) => {
                 concat!(
@@ -151,16 +173,9 @@ impl SupervisionStore {
                      cross join cases c
                      left join watched_cars w on w.case_id = c.id and w.tenant_id = c.tenant_id
                      where f.feed = 'vehicles' and c.tenant_id = f.tenant_id and ($1 = '' or f.tenant_id = $1)
-                       and c.maker is not null
-                       and not c.is_strangers_car
-                       and (c.exited is not null or c.open_case or not exists (
-                            select 1
-                            from cases other
-                            where other.tenant_id = c.tenant_id and other.vin = c.vin
-                              and other.exporter || '' = c.exporter and other.maker is not null
-                              and (other.exited is not null or other.open_case or other.id > c.id)))
+                       and ", is_counted_case!(), "
                        and ",
-                    selected_cases!(),
+                    selected_cases!("c.month"),
                     $exporter,
                     " group by c.tenant_id, c.exporter, c.month, c.maker, seller, age, is_zero_km"
                 )
@@ -175,6 +190,24 @@ impl SupervisionStore {
         on!(&self.db, |pool| query_with_filter!(select, filter)
             .bind(days_per_band)
             .bind(max_days)
+            .fetch_all(pool)
+            .await)
+    }
+
+    /// Counts the cars that left in the months of a filter, whenever their cases were opened.
+    pub(crate) async fn count_exits(&self, filter: ZeroKmFilter<'_>) -> Result<Vec<ExitCount>> {
+        // The comparisons of `exited` itself let its index find the first month.
+        const SELECT: &str = concat!(
+            "select c.tenant_id, c.exporter, substr(c.exited, 1, 7) as exit_month,
+                    count(c.id) as cars,
+                    count(case when w.odometer_km <= $4 then 1 end) as zero_km
+             from cases c
+             left join watched_cars w on w.case_id = c.id and w.tenant_id = c.tenant_id
+             where c.exited is not null and c.exited >= $3 and c.exited >= $5 and ",
+            selected_cases!("substr(c.exited, 1, 7)"),
+            " group by c.tenant_id, c.exporter, exit_month"
+        );
+        on!(&self.db, |pool| query_with_filter!(SELECT, filter)
             .fetch_all(pool)
             .await)
     }
@@ -221,7 +254,10 @@ impl SupervisionStore {
                      count(distinct case when w.days <= $8 then c.vin end) as young,
                      count(distinct case when w.days > $8 and w.days <= $9 then c.vin end) as just_past,
                      count(distinct case when w.registration_corrected then c.vin end) as registration_corrected,
-                     count(distinct case when w.odometer_km is null then c.vin end) as mileage_unknown",
+                     count(distinct case when w.odometer_km is null then c.vin end) as mileage_unknown,
+                         count(case when w.odometer_km <= $4 and ",
+                    is_counted_case!(),
+                    " then 1 end) as zero_km",
                     selected_cars!(),
                     " group by c.month, code
                       order by c.month desc, cars desc, code"

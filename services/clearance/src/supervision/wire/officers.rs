@@ -9,6 +9,7 @@ use crate::certificates::service::requests::CertificateActionRequest;
 use crate::certificates::wire::decode_traced_certificate_id;
 use crate::supervision::domain::RevocationReason;
 use crate::supervision::service::officers::{DropProposalRequest, OfficerDecisionRequest};
+use crate::supervision::service::settlements::SettlementRequest;
 use crate::wire::{decode_reason, decode_request_id, decode_uuid};
 
 pub(crate) fn decode_decide_case(
@@ -51,6 +52,20 @@ pub(crate) fn decode_dropped_proposal(
         request_id: decode_request_id(&mut violations, message.request_id),
         case_id: decode_uuid(&mut violations, "case_id", &message.case_id),
         reason: decode_reason(&mut violations, &message.reason, 1),
+    };
+    violations.finish()?;
+    Ok(request)
+}
+
+pub(crate) fn decode_settlement(
+    message: pb::SettleHistoryEntryRequest,
+) -> Result<SettlementRequest, Invalid> {
+    let mut violations = Violations::default();
+    let request = SettlementRequest {
+        request_id: decode_request_id(&mut violations, message.request_id),
+        case_id: decode_uuid(&mut violations, "case_id", &message.case_id),
+        entry_id: violations.text("entry_id", &message.entry_id, 100),
+        reason: decode_reason(&mut violations, &message.reason, 10),
     };
     violations.finish()?;
     Ok(request)

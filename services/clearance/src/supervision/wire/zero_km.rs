@@ -146,6 +146,7 @@ impl From<ZeroKmCount> for pb::ZeroKmFigure {
             just_past: figure.just_past.unsigned_abs(),
             registration_corrected: figure.registration_corrected.unsigned_abs(),
             mileage_unknown: figure.mileage_unknown.unsigned_abs(),
+            zero_km: figure.zero_km.unsigned_abs(),
         }
     }
 }
@@ -154,6 +155,15 @@ impl From<Shares> for pb::ZeroKmShares {
     fn from(shares: Shares) -> Self {
         Self {
             total: Some(shares.total.into()),
+            exits: shares
+                .exits
+                .into_iter()
+                .map(|(month, exits)| pb::MonthlyExits {
+                    month,
+                    cars: exits.cars.unsigned_abs(),
+                    zero_km: exits.zero_km.unsigned_abs(),
+                })
+                .collect(),
             months: shares.months.into_iter().map(Into::into).collect(),
             exporters: shares.exporters.into_iter().map(Into::into).collect(),
             sellers: shares.sellers.into_iter().map(Into::into).collect(),

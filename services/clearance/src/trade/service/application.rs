@@ -5,10 +5,12 @@ use tongguan_vocabulary::{Tenant, Vin};
 use uuid::Uuid;
 
 use super::Trade;
-use crate::cases::domain::Case;
+use crate::cases::domain::car_history::timeline::{HistoryEntry, Observation, RETURNED};
 use crate::cases::domain::evidence::{CarFinding, GatheredEvidence};
 use crate::cases::domain::findings::disclose_findings;
+use crate::cases::domain::{Case, DecisionOutcome};
 use crate::cases::service::findings::evidence_for_exporter;
+use crate::cases::service::judge::car_history::HistoryUse;
 use crate::cases::service::rights::redact_case;
 use crate::cases::store::document_files::DocumentFile;
 use crate::error::Error;
@@ -32,6 +34,8 @@ pub(crate) struct ApplicationCar {
     /// The documents whose file can be opened.
     pub(crate) stored_documents: Vec<Uuid>,
     pub(crate) returned_because: Option<String>,
+    pub(crate) notable_entries: usize,
+    pub(crate) is_refusal_pending: bool,
     /// The terms that were changed after the application, or after the licence.
     pub(crate) warnings: Vec<SaleWarning>,
 }
@@ -72,27 +76,37 @@ impl Trade {
         let vehicles = default_on_outage(vehicles, "registry", &mut unreachable);
         let inspections = default_on_outage(inspections, "inspection", &mut unreachable);
 
+        let judge = &self.cases.judge;
+        let records = judge
+            .read_car_records(tenant, &Vec::from_iter(&cases), HistoryUse::Timeline)
+            .await?;
+        let authorities = self.callers.authorities();
+
         let mut cars = Vec::with_capacity(cases.len());
         for (mut case, trade) in cases.into_iter().zip(trades) {
             redact_case(caller, &mut case);
-            let history = inspections.get(&case.vin).cloned().unwrap_or_default();
+            let reports = inspections.get(&case.vin).cloned().unwrap_or_default();
             let mut gathered =
-                GatheredEvidence::from_records(vehicles.get(&case.vin).cloned(), history);
+                GatheredEvidence::from_records(vehicles.get(&case.vin).cloned(), reports);
             if unreachable.is_empty() {
-                self.cases
-                    .judge
-                    .add_paper_report(tenant, &case, &mut gathered)
-                    .await?;
+                judge.add_paper_report(tenant, &case, &mut gathered).await?;
             }
 
+            let history = judge
+                .read_history(&records, &mut case, &gathered, &mut unreachable)
+                .await?;
+            let entries = self
+                .callers
+                .list_visible_entries(caller, &history, &case, &gathered);
+
             cars.push(ApplicationCar {
-                findings: disclose_findings(&case, &gathered, unreachable.is_empty()),
+                notable_entries: entries.iter().filter(|entry| entry.is_notable).count(),
+                is_refusal_pending: authorities.find_proposed_outcome(&case)
+                    == Some(DecisionOutcome::Refused),
+                findings: disclose_findings(&case, &gathered, &history, unreachable.is_empty()),
                 gathered: evidence_for_exporter(gathered, &batch.exporter),
                 stored_documents: list_stored_documents(&case, &files),
-                returned_because: self
-                    .store
-                    .find_reason_of_last_return(tenant, case.id)
-                    .await?,
+                returned_because: choose_reason_of_return(entries, tenant),
                 warnings: self.warn_of_changed_terms(tenant, &case, &trade).await?,
                 case,
             });
@@ -133,4 +147,19 @@ fn list_stored_documents(case: &Case, files: &[DocumentFile]) -> Vec<Uuid> {
         .filter(|document| files.iter().any(|file| file.sha256 == document.sha256))
         .map(|document| document.id)
         .collect()
+}
+
+/// The reason of an authority's last return in this tenant, or else of anybody's.
+fn choose_reason_of_return(entries: Vec<HistoryEntry>, tenant: &Tenant) -> Option<String> {
+    entries
+        .into_iter()
+        .filter(|entry| matches!(&entry.observation, Observation::Step(kind) if kind == RETURNED))
+        .filter(|entry| {
+            entry
+                .source
+                .as_ref()
+                .is_some_and(|source| source.tenant == *tenant)
+        })
+        .max_by_key(|entry| entry.by_authority)
+        .map(|entry| entry.text)
 }

@@ -163,6 +163,7 @@ impl Trade {
         }
 
         let request = RecordLicenceRequest {
+            read_submission: None,
             request_id,
             batch_id,
             record,

@@ -18,6 +18,7 @@ use crate::cases::domain::findings::disclose_findings;
 use crate::cases::domain::reconcile::reconcile_sources;
 use crate::cases::domain::{Case, Decision, Document, State, checks, facts};
 use crate::cases::service::findings::evidence_for_exporter;
+use crate::cases::service::judge::car_history::{CarRecordSet, HistoryUse};
 use crate::cases::service::rights::{may_see_company, redact_case};
 use crate::certificates::store::IssuedCertificate;
 use crate::error::Error;
@@ -220,20 +221,21 @@ impl Trade {
     ) -> Result<Vec<CarView>, Error> {
         let records = self.read_car_records(caller, listed, options).await?;
 
-        let mut other_cases = Vec::new();
+        let mut histories = None;
         if options.with_tasks {
             let cases: Vec<&Case> = records.iter().map(|car| &car.current).collect();
-            other_cases = self
-                .cases
-                .judge
-                .read_cases_before_undecided(&caller.tenant, &cases)
-                .await?;
+            histories = Some(
+                self.cases
+                    .judge
+                    .read_car_records(&caller.tenant, &cases, HistoryUse::Disclosure)
+                    .await?,
+            );
         }
 
         let mut views = Vec::with_capacity(records.len());
         for car in records {
             views.push(
-                self.build_car_view(caller, car, &other_cases, options)
+                self.build_car_view(caller, car, histories.as_ref(), options)
                     .boxed(),
             );
         }
@@ -359,11 +361,31 @@ impl Trade {
     async fn build_car_view(
         &self,
         caller: &Caller,
-        records: CarRecords,
-        other_cases: &[Case],
+        mut records: CarRecords,
+        histories: Option<&CarRecordSet>,
         options: ViewOptions,
     ) -> Result<CarView, Error> {
         let mut unreachable = records.unreachable.clone();
+
+        let mut findings = Vec::new();
+        if let Some(histories) = histories {
+            let history = self
+                .cases
+                .judge
+                .read_history(
+                    histories,
+                    &mut records.current,
+                    &records.gathered,
+                    &mut unreachable,
+                )
+                .await?;
+            findings = disclose_findings(
+                &records.current,
+                &records.gathered,
+                &history,
+                unreachable.is_empty(),
+            );
+        }
 
         let mut assessment = None;
         if records.current.can_be_submitted() && unreachable.is_empty() {
@@ -381,7 +403,7 @@ impl Trade {
 
         let CarRecords {
             car,
-            current: mut case,
+            current: case,
             stage,
             gathered,
             certificate,
@@ -401,23 +423,6 @@ impl Trade {
             licence_used_for: &licence_used_for,
             today: self.clock.today_in_china(),
         });
-
-        let mut findings = Vec::new();
-        if options.with_tasks {
-            self.cases
-                .judge
-                .add_past_for_reader(
-                    &caller.tenant,
-                    &mut case,
-                    other_cases,
-                    &gathered,
-                    &mut unreachable,
-                )
-                .await?;
-            // No finding comes from the rules.
-            let is_complete = unreachable.iter().all(|peer| *peer == "destinations");
-            findings = disclose_findings(&case, &gathered, is_complete);
-        }
 
         let (inspection_id, is_inspection_on_paper) = if case.can_be_submitted() {
             let inspection = gathered.inspection.as_ref();

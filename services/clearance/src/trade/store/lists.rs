@@ -221,25 +221,6 @@ impl TradeStore {
         Ok(cases)
     }
 
-    /// The reason for which an officer last returned an application with this case.
-    pub(crate) async fn find_reason_of_last_return(
-        &self,
-        tenant: &Tenant,
-        case: Uuid,
-    ) -> Result<Option<String>> {
-        const READ: &str = "
-            select reason
-            from case_events
-            where tenant_id = $1 and case_id = $2 and kind = 'BATCH_RETURNED'
-            order by version desc
-            limit 1";
-        on!(&self.db, |pool| sqlx::query_scalar(READ)
-            .bind(tenant.as_str())
-            .bind(case)
-            .fetch_optional(pool)
-            .await)
-    }
-
     /// The newest cases whose certificate is suspended.
     pub(crate) async fn list_suspended_cases(&self, reach: Reach<'_>) -> Result<Vec<Uuid>> {
         const READ: &str = concat!(

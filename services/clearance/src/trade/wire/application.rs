@@ -34,6 +34,8 @@ fn encode_car(car: ApplicationCar) -> pb::ApplicationCar {
         stored_documents,
         returned_because,
         warnings,
+        notable_entries,
+        is_refusal_pending,
     } = car;
     let summary = case.vehicle.as_ref();
     let inspection = gathered.inspection.as_ref();
@@ -41,6 +43,16 @@ fn encode_car(car: ApplicationCar) -> pb::ApplicationCar {
 
     pb::ApplicationCar {
         warnings: encode_sale_warnings(warnings),
+        notable_history_entries: notable_entries as u32,
+        refusal_pending: is_refusal_pending,
+        lowest_odometer_km: case
+            .supervised_km()
+            .filter(|km| summary.is_some_and(|vehicle| vehicle.odometer_km != Some(*km))),
+        differences: case
+            .decision
+            .as_ref()
+            .map(|decision| pb::Reconciliation::from(decision.reconciliation.clone()).differences)
+            .unwrap_or_default(),
         days: case
             .days_since_first_registration()
             .and_then(|days| days.try_into().ok()),

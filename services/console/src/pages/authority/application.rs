@@ -50,7 +50,7 @@ impl ApplicationPage {
     fn has_pending_refusal(&self) -> bool {
         self.cars
             .iter()
-            .any(|car| car.is_in_batch && car.case.is_refusal_proposed())
+            .any(|car| car.is_in_batch && car.car.refusal_pending)
     }
 
     /// True if this officer can propose to refuse the car, or confirm a colleague's proposal.

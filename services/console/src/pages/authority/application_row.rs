@@ -125,6 +125,19 @@ fn list_remarks(
             .iter()
             .filter_map(|reading| describe_odd_reading(reading, locale)),
     );
+    remarks.extend(
+        car.lowest_odometer_km
+            .map(|km| text!(locale.language, "authority-submitted-with-km", km = km)),
+    );
+    remarks.extend(car.differences.iter().map(|difference| {
+        text!(
+            locale.language,
+            "authority-documents-differ",
+            field = locale.compared_field_label(&difference.field),
+            expected = difference.expected.as_str(),
+            actual = difference.actual.as_str()
+        )
+    }));
     if !car.officer_reason.is_empty() {
         remarks.push(text!(
             locale.language,
@@ -170,7 +183,7 @@ pub(in crate::pages) fn describe_change(
     )
 }
 
-fn describe_odd_reading(reading: &CarReading, locale: &Locale) -> Option<String> {
+pub(super) fn describe_odd_reading(reading: &CarReading, locale: &Locale) -> Option<String> {
     let mileage = locale.describe_reading(reading.odometer.as_ref()?, reading.date.as_ref());
     if reading.taken_back {
         Some(text!(

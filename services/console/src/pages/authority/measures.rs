@@ -6,12 +6,14 @@ use askama::Template;
 use http::Method;
 use tongguan_api::clearance::v1::decision::Outcome;
 use tongguan_api::clearance::v1::{
-    Car, Case, DropOverrideProposalRequest, InvalidateCertificateRequest, OverrideDecisionRequest,
-    ReturnLicenceBatchRequest, certificate,
+    Car, Case, CaseState, DropOverrideProposalRequest, GetCarHistoryRequest,
+    InvalidateCertificateRequest, OverrideDecisionRequest, ReturnLicenceBatchRequest,
+    SettleHistoryEntryRequest, certificate,
 };
 use tongguan_api::registry::v1::bar::Kind;
 use tongguan_api::registry::v1::{Bar, EnterBarRequest, LiftBarRequest, ListBarsRequest, Vehicle};
 
+use super::timeline::{Timeline, describe_entry};
 use crate::address::{self, Url};
 use crate::api::ApiError;
 use crate::cases::CaseExt as _;
@@ -23,17 +25,18 @@ use crate::pages::{Page, PageContext, validate_id};
 use crate::texts::text;
 
 /// The bars that an officer enters and lifts directly. The others follow from decisions on the case.
-const DIRECT_BARS: [Kind; 5] = [
+const DIRECT_BARS: [Kind; 6] = [
     Kind::Stolen,
     Kind::Seized,
     Kind::Scrapped,
     Kind::FailedInspection,
+    Kind::FalseData,
     Kind::Exported,
 ];
 
 // The API's limits for reasons.
 const MIN_OVERRIDE_CHARS: usize = 20;
-const MIN_REVOCATION_CHARS: usize = 10;
+const MIN_DECISION_CHARS: usize = 10;
 /// The limit of the registry, which is below that of clearance.
 const MAX_REASON_CHARS: usize = 500;
 
@@ -46,6 +49,9 @@ pub(in crate::pages) struct Measures {
     bars: Vec<Bar>,
     can_revoke: bool,
     can_bar: bool,
+    /// The steps of an authority on a closed case, which has no form for a decision.
+    can_refuse: bool,
+    can_lift_stop: bool,
 }
 
 impl Measures {
@@ -54,14 +60,23 @@ impl Measures {
         car: &Car,
         case: &Case,
         vehicle: &Vehicle,
+        timeline: &Timeline,
     ) -> Self {
-        use certificate::State::{Live, Reserved, Suspended, Used};
+        use certificate::State::{Expired, Live, Reserved, Suspended, Used};
 
         // The registry names the tenants of a vehicle only to an authority.
         let is_authority = !vehicle.tenants.is_empty();
-        let has_certificate = matches!(car.certificate_state(), Live | Reserved | Suspended | Used);
+        let has_certificate = matches!(car.certificate_state(), Live | Reserved | Suspended | Used)
+            || is_authority && car.certificate_state() == Expired;
         let is_officer = context.user.has_scope("clearance.decide")
             && !context.user.has_scope("clearance.submit");
+
+        let decides_closed_case = is_authority
+            && context.user.has_scope("clearance.override")
+            && matches!(
+                case.state(),
+                CaseState::Withdrawn | CaseState::Invalidated | CaseState::Expired
+            );
 
         // The registry notes a proposed refusal as a bar too, but the page shows it as a proposal.
         let is_only_proposed = case.is_refusal_proposed();
@@ -73,6 +88,8 @@ impl Measures {
             case_id: car.case_id.clone(),
             bars,
             can_revoke: has_certificate && is_officer,
+            can_refuse: decides_closed_case,
+            can_lift_stop: decides_closed_case && timeline.has_stop(),
             can_bar: is_authority && context.user.has_scope("registry.supervise"),
         }
     }
@@ -213,10 +230,81 @@ pub(super) async fn refuse_car(
         min_reason_chars: MIN_OVERRIDE_CHARS,
         next_page: redirect_target_after_save(context, address::Car(&case_id)),
     };
+    step.run(context, |_, reason| {
+        send_override(context, case_id, Outcome::Refused, reason)
+    })
+    .await
+}
+
+/// Proposes to lift the stops of a car whose case is closed, or confirms a colleague's proposal.
+pub(super) async fn lift_stop(
+    address::LiftStop(case_id): address::LiftStop,
+    context: PageContext,
+) -> Page {
+    let context = &context;
+    let language = context.request.language;
+    let case = context.gateway.get_case(validate_id(&case_id)?).await?;
+
+    let step = ReasonedStep {
+        name: text!(language, "authority-lift-stop"),
+        subject: case.vin,
+        consequence: text!(language, "authority-lift-stop-lead").to_owned(),
+        controls: Vec::new(),
+        min_reason_chars: MIN_OVERRIDE_CHARS,
+        next_page: address::Car(&case_id).into(),
+    };
+    step.run(context, |_, reason| {
+        send_override(context, case_id, Outcome::Ready, reason)
+    })
+    .await
+}
+
+async fn send_override(
+    context: &PageContext,
+    case_id: String,
+    outcome: Outcome,
+    reason: String,
+) -> Result<Case, ApiError> {
+    let request = OverrideDecisionRequest {
+        case_id,
+        outcome: outcome.into(),
+        reason,
+        ..Default::default()
+    };
+    context.post_idempotent_change(&request).await
+}
+
+pub(super) async fn settle_entry(
+    address::SettleEntry(case_id, entry_id): address::SettleEntry,
+    context: PageContext,
+) -> Page {
+    let context = &context;
+    let locale = context.request.locale();
+    let query = GetCarHistoryRequest {
+        case_id: validate_id(&case_id)?.to_owned(),
+    };
+    let entries = context.gateway.call(&query).await?.entries;
+    let Some(entry) = entries
+        .iter()
+        .find(|entry| entry.entry_id == entry_id && !entry.settled)
+    else {
+        // Somebody has settled the entry already.
+        return Ok(redirect_to(address::Car(case_id)));
+    };
+
+    let (heading, detail) = describe_entry(entry, &locale);
+    let step = ReasonedStep {
+        name: text!(locale.language, "authority-settle"),
+        subject: format!("{heading} · {detail}"),
+        consequence: text!(locale.language, "authority-settle-lead").to_owned(),
+        controls: Vec::new(),
+        min_reason_chars: MIN_DECISION_CHARS,
+        next_page: address::Car(&case_id).into(),
+    };
     step.run(context, |_, reason| async move {
-        let request = OverrideDecisionRequest {
+        let request = SettleHistoryEntryRequest {
             case_id,
-            outcome: Outcome::Refused.into(),
+            entry_id,
             reason,
             ..Default::default()
         };
@@ -278,7 +366,7 @@ pub(super) async fn revoke_certificate(
         subject: car.vin,
         consequence: consequence.to_owned(),
         controls,
-        min_reason_chars: MIN_REVOCATION_CHARS,
+        min_reason_chars: MIN_DECISION_CHARS,
         next_page: address::Car(&case_id).into(),
     };
     step.run(context, |form, reason| {

@@ -88,11 +88,13 @@ pub(super) async fn download_monthly_report(
 impl MonthlyReport {
     fn write(&self, shares: ZeroKmShares) -> Result<Vec<u8>, XlsxError> {
         let mut workbook = Workbook::new();
+        let exits = self.write_exits(&shares)?;
         for table in ShareTable::list_all(shares, self.locale.language) {
             workbook.push_worksheet(self.write_shares(&table)?);
         }
         workbook.push_worksheet(self.write_cars()?);
         workbook.push_worksheet(self.write_exports()?);
+        workbook.push_worksheet(exits);
         workbook.save_to_buffer()
     }
 
@@ -129,6 +131,24 @@ impl MonthlyReport {
             ];
             sheet.write_string(row, 0, &share.name)?;
             sheet.write_row(row, 1, counts)?;
+        }
+        Ok(sheet)
+    }
+
+    fn write_exits(&self, shares: &ZeroKmShares) -> Result<Worksheet, XlsxError> {
+        let language = self.locale.language;
+        let name = text!(language, "authority-exit-month");
+        let headings = [
+            name,
+            text!(language, "authority-exported"),
+            text!(language, "authority-exported-zero-km"),
+        ];
+
+        let mut sheet =
+            self.start_sheet(name, text!(language, "authority-exits-note"), &headings)?;
+        for (row, exits) in (FIRST_DATA_ROW..).zip(&shares.exits) {
+            sheet.write_string(row, 0, &exits.month)?;
+            sheet.write_row(row, 1, [exits.cars, exits.zero_km])?;
         }
         Ok(sheet)
     }

@@ -1,7 +1,7 @@
 //! The supervision of 0-km cars: their share by month, exporter, seller and maker, their ages, and the cars themselves.
 
 use askama::Template;
-use tongguan_api::clearance::v1::{AgeBand, ZeroKmCar, ZeroKmShare, ZeroKmShares};
+use tongguan_api::clearance::v1::{AgeBand, MonthlyExits, ZeroKmCar, ZeroKmShare, ZeroKmShares};
 use tongguan_language::Language;
 
 use super::chart::{Chart, Column};
@@ -79,12 +79,21 @@ struct SupervisionPage {
     ages: Chart,
     /// The cars that are too old for the histogram.
     older: AgeBand,
+    exits: Vec<MonthlyExits>,
     tables: [ShareTable; 4],
     cars: Vec<ZeroKmCar>,
     next_page: Option<Url>,
 }
 
 impl SupervisionPage {
+    fn count_exits(&self) -> u64 {
+        self.exits.iter().map(|month| month.cars).sum()
+    }
+
+    fn count_zero_km_exits(&self) -> u64 {
+        self.exits.iter().map(|month| month.zero_km).sum()
+    }
+
     fn link_to(&self, table: &ShareTable, share: &ZeroKmShare) -> Url {
         self.selection.narrowed_to(table.grouping, &share.key).url()
     }
@@ -123,6 +132,7 @@ pub(super) async fn show_supervision(_: address::Supervision, context: PageConte
         months: chart_months(&selection.recent_months, &shares.months, language),
         ages: chart_ages(&shares.ages, language),
         older,
+        exits: std::mem::take(&mut shares.exits),
         tables: ShareTable::list_all(shares, language),
         cars: listed.cars,
         next_page: (!token.is_empty()).then(|| selection.url().with_query(&[("page", &token)])),

@@ -27,7 +27,7 @@ use crate::api_date::format_api_date;
 use crate::cases::CaseExt as _;
 use crate::documents::DocumentNames;
 use crate::page::{Layout, redirect_to, render_page};
-use crate::pages::authority::{Measures, describe_change};
+use crate::pages::authority::{Measures, Timeline, describe_change};
 use crate::pages::shipping::translate_warnings;
 use crate::pages::{Page, PageContext, validate_id};
 use crate::rules::{CHINA_EXPORT, RuleIndex, SourceExt as _};
@@ -65,6 +65,7 @@ struct CarPage {
     names: DocumentNames,
     record: CaseRecord,
     measures: Measures,
+    timeline: Timeline,
     /// Values that were retyped in the registry, in words.
     changes: Vec<String>,
     case: Case,
@@ -133,12 +134,13 @@ pub(super) async fn show_car(address::Car(case_id): address::Car, context: PageC
     let case = default_if_refused(context.gateway.get_case(&case_id).await)?;
 
     // The page does without the parts of other services if these are down or closed to the user.
-    let (names, rules, vehicle, photographs, successor) = futures::join!(
+    let (names, rules, vehicle, photographs, successor, timeline) = futures::join!(
         DocumentNames::fetch(&context.gateway, locale.language, &car.destination),
         RuleIndex::fetch(&context.gateway, [CHINA_EXPORT, &car.destination]),
         context.gateway.get_vehicle(&car.vin),
         fetch_photographs(&context, &car),
         find_successor(&context, &car),
+        Timeline::fetch(&context, &car),
     );
     let rules = rules.unwrap_or_default();
     let vehicle = vehicle.unwrap_or_default();
@@ -183,7 +185,8 @@ pub(super) async fn show_car(address::Car(case_id): address::Car, context: PageC
         record: CaseRecord::fetch(&context, &case, &names, &rules)
             .await?
             .with_price_changes(&car),
-        measures: Measures::new(&context, &car, &case, &vehicle),
+        measures: Measures::new(&context, &car, &case, &vehicle, &timeline),
+        timeline,
         changes: vehicle
             .corrections
             .iter()

@@ -259,6 +259,9 @@ async fn send_licence(
         valid_until: licence.valid_until,
         quantity: licence.quantity,
         submit_open_batch: batch.state() == State::Open,
+        submit_time: batch
+            .submit_time
+            .filter(|_| batch.state() == State::Submitted),
         ..Default::default()
     };
     context.post_idempotent_change(&record).await?;

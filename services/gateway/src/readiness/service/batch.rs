@@ -185,8 +185,15 @@ impl ReadinessService {
             Ok(judged) => cars
                 .zip(judged)
                 .map(|(car, judged)| match judged {
-                    // The rules cannot repeat the verdict about a car that has left, so a single check stores it.
-                    Some(judged) if !car.collected.has_left => {
+                    // The rules know neither that a car has left nor its unconfirmed findings, so a single check adds these.
+                    Some(judged)
+                        if !car.collected.has_left
+                            && car
+                                .collected
+                                .gathered
+                                .list_unconfirmed_findings()
+                                .is_empty() =>
+                    {
                         Ok(car.into_row_result(Some(judged), markets))
                     }
                     _ => Err(car.listing),

@@ -28,6 +28,7 @@ pub(super) const BLANK_FILE: &str = "BLANK-FILE";
 pub(crate) const FINDING_ON_PAPER: &str = "FINDING-ON-PAPER";
 pub(super) const FINDING_TAKEN_BACK: &str = "FINDING-TAKEN-BACK";
 pub(super) const ODOMETER_WENT_BACK: &str = "ODOMETER-WENT-BACK";
+pub(super) const ODOMETER_ROSE: &str = "ODOMETER-ROSE-TOO-FAST";
 pub(super) const SHORT_LICENCE: &str = "LICENCE-ENDS-BEFORE-DEPARTURE";
 
 /// Builds a check that exists since version 1. Write a new one as `ConsistencyCheck { since: N, ..check(…) }`, where N is the
@@ -124,6 +125,7 @@ pub(super) const CHECKS: &[ConsistencyCheck] = &[
     check("BATTERY-HEALTH", Doubtful, Outside(BATTERY_HEALTH, [1.0, 100.0], VehicleSelector::All), Remedy::Inspection),
     check("METER-FILLER", Doubtful, Outside(ODOMETER, [1.0, 1_500_000.0], VehicleSelector::All), Remedy::Inspection),
     check(ODOMETER_WENT_BACK, Doubtful, Custom(find_odometer_rollback), Remedy::Document("odometer-explanation")),
+    ConsistencyCheck { since: 6, ..check(ODOMETER_ROSE, Doubtful, Custom(find_impossible_rise), Remedy::Decision) },
     check("ODOMETER-WITHOUT-VERDICT", Doubtful, Custom(find_missing_odometer_verdict), Remedy::Decision),
 ];
 
@@ -154,10 +156,25 @@ fn find_odometer_rollback(values: &CaseValues<'_>) -> Option<Explanation> {
     } else {
         values.gathered?.odometer_drop()?
     };
-    let earlier = QuotedOdometerReading::new(&rollback.before);
-    let now = QuotedOdometerReading::new(&rollback.now);
+    Some(quote_readings(&rollback.before, &rollback.now))
+}
 
-    Some(Explanation {
+fn find_impossible_rise(values: &CaseValues<'_>) -> Option<Explanation> {
+    let (before, now) = values.case?.find_impossible_rise(values.gathered?)?;
+
+    let mut explanation = quote_readings(&before, &now);
+    explanation
+        .en
+        .push_str(", and nobody drives so far in that time");
+    explanation.zh.push_str("，其间不可能行驶如此里程");
+    Some(explanation)
+}
+
+fn quote_readings(before: &Reading, after: &Reading) -> Explanation {
+    let earlier = QuotedOdometerReading::new(before);
+    let now = QuotedOdometerReading::new(after);
+
+    Explanation {
         facts: vec![earlier.to_fact(), now.to_fact()],
         en: format!(
             "the odometer showed {} on {} ({}) and {} on {} ({})",
@@ -167,7 +184,7 @@ fn find_odometer_rollback(values: &CaseValues<'_>) -> Option<Explanation> {
             "里程表{}（{}）为{}，{}（{}）为{}",
             earlier.day, earlier.source_zh, earlier.odometer, now.day, now.source_zh, now.odometer
         ),
-    })
+    }
 }
 
 /// An odometer reading as it is quoted in an explanation.

@@ -10,9 +10,9 @@ use super::{
     DecisionInput, DecisionOutcome, DecisionResult, NO_INSPECTION, NO_VEHICLE, REFERRED, Reason,
     ReasonSeverity, RequestedDocument, UNDER_REVIEW,
 };
+use crate::cases::domain::car_history::STRANGERS_CLAIM;
 use crate::cases::domain::evidence::{
-    FactMap, GatheredEvidence, InspectionEvidence, MarketVerdict, MissingFact, NeededDocument,
-    Notice, RuleReason,
+    FactMap, InspectionEvidence, MarketVerdict, MissingFact, NeededDocument, Notice, RuleReason,
 };
 use crate::cases::domain::paper_report::ON_PAPER_REASON;
 use crate::cases::domain::reconcile::{Difference, DocumentFault, Severity};
@@ -34,7 +34,7 @@ pub(super) struct DecisionBuilder {
 impl DecisionBuilder {
     /// Adds the reasons that come from the other services' records and from comparing the documents.
     pub(super) fn add_evidence_reasons(&mut self, input: &DecisionInput<'_>) {
-        self.add_registry_inspection_and_repair_reasons(input.gathered);
+        self.add_registry_inspection_and_repair_reasons(input);
         self.add_document_reasons(
             &input.reconciliation.differences,
             &input.reconciliation.faults,
@@ -43,7 +43,8 @@ impl DecisionBuilder {
 
     /// Adds a reason if the vehicle or its inspection is missing or under review, and one for each notice of the registry or the
     /// repair records.
-    fn add_registry_inspection_and_repair_reasons(&mut self, gathered: &GatheredEvidence) {
+    fn add_registry_inspection_and_repair_reasons(&mut self, input: &DecisionInput<'_>) {
+        let gathered = input.gathered;
         self.require_information_if(
             gathered.vehicle.is_none(),
             NO_VEHICLE,
@@ -92,6 +93,9 @@ impl DecisionBuilder {
         }
 
         for notice in gathered.vehicle.iter().flat_map(|vehicle| &vehicle.notices) {
+            if notice.code == STRANGERS_CLAIM && input.case.earlier_evidence.is_claim_settled {
+                continue;
+            }
             self.add_notice_as_reason(
                 "REGISTRY",
                 severity_if_blocking(notice.is_hard_evidence),

@@ -128,6 +128,7 @@ pub fn certificate_headline(
         .corrections
         .iter()
         .any(|correction| correction.is_confirmed_by_author)
+        || case.is_self_settled
     {
         waivers.push(WaiverKind::SecondPerson.to_waiver(false));
     }

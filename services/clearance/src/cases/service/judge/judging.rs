@@ -8,6 +8,7 @@ use super::Judge;
 use super::current_evidence::{CurrentEvidence, PackDigests};
 use super::evidence_set::{EvidenceSet, StepOutput};
 use crate::cases::domain::Case;
+use crate::cases::domain::car_history::STRANGERS_CLAIM;
 use crate::cases::domain::evidence::{FactMap, RulesEvaluation};
 use crate::cases::domain::journal::{StepKind, StepOutcome};
 use crate::cases::domain::judgement::{Judgement, JudgementInput, RulesResult, judge_car};
@@ -16,10 +17,6 @@ use crate::error::Error;
 
 /// How many cars are judged concurrently.
 pub(super) const MAX_CONCURRENT: usize = 8;
-
-/// The registry's alarm that a stranger entered the car's identifiers. Anybody can do that, so it asks an officer only at a
-/// submission, and ends no permission.
-const STRANGERS_CLAIM: &str = "CLAIMED_BY_OTHER_PARTY";
 
 /// Why a car is judged. This chooses how the rules are asked, never what counts against the car.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]

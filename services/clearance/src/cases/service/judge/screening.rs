@@ -8,75 +8,57 @@ use tongguan_vocabulary::evidence::ReadingOrigin;
 use tongguan_vocabulary::{Tenant, Vin};
 
 use super::Judge;
+use super::car_history::{CarRecordSet, HistoryUse};
 use super::evidence_set::EvidenceSet;
 use crate::cases::domain::blocker::{BlockerKind, BlockerOrigin, ExportBlocker};
+use crate::cases::domain::car_history::CarHistory;
 use crate::cases::domain::correction::{
     self, ChangedValues, Correction, CorrectionStatus, CurrentSubmission, EarlierSubmission, Gain,
     SubmissionChanges,
 };
 use crate::cases::domain::decision::{self, DecisionInput};
-use crate::cases::domain::earlier_evidence::EarlierEvidence;
 use crate::cases::domain::evidence::{FactMap, GatheredEvidence, RulesEvaluation};
 use crate::cases::domain::reconcile::Reconciliation;
-use crate::cases::domain::stop_order::{self, StopOrder};
+use crate::cases::domain::stop_order::StopOrder;
 use crate::cases::domain::{Case, findings, paper_report, sandbox};
-use crate::cases::store::car_history::{FileOwner, vehicle_specific_files};
 use crate::cases::store::exports::DisputedExport;
+use crate::cases::store::file_owners::{FileOwner, vehicle_specific_files};
 use crate::error::Error;
 
 /// Extra evaluations for one submission. Further changes count as favourable without one.
 const MAX_EVALUATIONS: usize = 16;
 
-/// Stop orders, file owners and other cases of the cars of a group of cases.
-pub(crate) struct CarHistories {
-    stops: Vec<StopOrder>,
+/// What the database has about the cars and the files of a group of submitted cases.
+pub(crate) struct ScreeningRecords {
+    cars: CarRecordSet,
     /// By the SHA-256 of the file.
     file_owners: BTreeMap<String, FileOwner>,
-    other_cases: BTreeMap<Tenant, Vec<Case>>,
     disputed_exports: Vec<DisputedExport>,
 }
 
-/// Blockers and corrections that count against a case, apart from the rules.
-#[derive(Default)]
-pub(crate) struct ScreeningFindings {
-    pub(crate) blockers: Vec<ExportBlocker>,
-    pub(crate) corrections: Vec<Correction>,
-    pub(crate) earlier_evidence: EarlierEvidence,
-}
-
 impl Judge {
-    /// Reads what is known about these cars outside their cases: stop orders, the cars for which their files were used, and their
-    /// other cases. The magic VINs of a sandbox have no history.
-    pub(crate) async fn read_car_histories(
+    /// Reads what is known about these cars outside their cases. The files of a sandbox's magic VINs belong to no car.
+    pub(crate) async fn read_screening_records(
         &self,
         tenant: &Tenant,
         cases: &[&Case],
-    ) -> Result<CarHistories, Error> {
+    ) -> Result<ScreeningRecords, Error> {
         let real_cars: Vec<&Case> = cases
             .iter()
             .copied()
             .filter(|case| sandbox::forced_state(tenant, case.vin).is_none())
             .collect();
-
-        let vins: Vec<Vin> = real_cars.iter().map(|case| case.vin).collect();
-        let other_cases = self
-            .store
-            .find_other_cases_of_vehicles(tenant, &vins, &real_cars)
+        let cars = self
+            .read_car_records(tenant, cases, HistoryUse::Submission)
             .await?;
-        let vins_in_other_tenants: Vec<Vin> = other_cases
-            .iter()
-            .filter(|(owner, _)| *owner != tenant)
-            .flat_map(|(_, cases)| cases.iter().map(|case| case.vin))
-            .collect();
 
-        Ok(CarHistories {
-            stops: self.read_stop_orders(&vins).await?,
+        Ok(ScreeningRecords {
             file_owners: self.store.find_file_owners(tenant, &real_cars).await?,
-            other_cases,
             disputed_exports: self
                 .store
-                .find_disputed_exports(tenant, &vins_in_other_tenants)
+                .find_disputed_exports(tenant, &cars.list_vins_in_other_tenants())
                 .await?,
+            cars,
         })
     }
 
@@ -101,51 +83,59 @@ impl Judge {
         Ok(self.store.list_stop_orders(vins).await?)
     }
 
-    /// Finds the blockers on a case whose evidence is complete, and compares it with every earlier submission of its car.
+    /// Gives a case whose evidence is complete its blockers, its corrections and its part of the car's history. On failure, the
+    /// case stays as it was.
     pub(crate) async fn screen_case(
         &self,
         tenant: &Tenant,
+        case: &mut Case,
+        evidence: &EvidenceSet,
+        records: &ScreeningRecords,
+    ) -> Result<(), Error> {
+        let gathered = &evidence.gathered;
+        let mut unreachable = Vec::new();
+        let history = self
+            .read_history(&records.cars, case, gathered, &mut unreachable)
+            .await?;
+        if let Some(peer) = unreachable.pop() {
+            return Err(PeerError::Unavailable { peer }.into());
+        }
+
+        let mut blockers = history.find_blockers(case, gathered);
+        blockers.extend(find_blockers_in_evidence(tenant, case, gathered, records));
+        case.corrections = self
+            .compare_with_earlier_submissions(case, evidence, &history, &mut blockers)
+            .await?;
+        case.blockers = blockers;
+        history.record_submission(case, gathered);
+
+        if self.callers.authorities().has_authority_for(tenant) {
+            let question = paper_report::ask_authority(case, gathered, &case.earlier_evidence);
+            case.blockers.extend(question);
+        }
+        Ok(())
+    }
+
+    /// Returns the corrections of a case. A favourable change since another tenant's submission is added to the blockers instead.
+    async fn compare_with_earlier_submissions(
+        &self,
         case: &Case,
         evidence: &EvidenceSet,
-        histories: &CarHistories,
-    ) -> Result<ScreeningFindings, Error> {
-        let mut findings = ScreeningFindings {
-            blockers: find_blockers(tenant, case, &evidence.gathered, histories),
-            corrections: case.corrections.clone(),
-            earlier_evidence: EarlierEvidence::default(),
-        };
+        history: &CarHistory,
+        blockers: &mut Vec<ExportBlocker>,
+    ) -> Result<Vec<Correction>, Error> {
+        let tenant = &history.tenant;
+        let cases: Vec<(&Tenant, &Case)> = history
+            .all_cases(case)
+            .map(|known| (known.tenant, known.case))
+            .collect();
+
         // Unconfirmed corrections are dropped here. The comparison below finds them again, unless the exporter has undone them.
-        findings
-            .corrections
-            .retain(|correction| correction.status != CorrectionStatus::Open);
-
-        let mut cases = vec![(tenant, case)];
-        for (owner, other_cases) in &histories.other_cases {
-            let of_this_car = other_cases.iter().filter(|other| other.vin == case.vin);
-            cases.extend(of_this_car.map(|other| (owner, other)));
-        }
-
-        let in_tenant = histories
-            .other_cases
-            .get(tenant)
-            .map_or(&[][..], Vec::as_slice);
-        let mut past = self
-            .read_past_of_car(tenant, case, in_tenant, &evidence.gathered)
-            .await?;
-        if self.callers.authorities().has_authority_for(tenant) {
-            findings.blockers.extend(paper_report::ask_authority(
-                case,
-                &evidence.gathered,
-                &past.evidence,
-            ));
-        }
-        findings.earlier_evidence = past.evidence;
-        findings.blockers.append(&mut past.blockers);
-        cases.extend(
-            past.earlier_vins
-                .iter()
-                .flat_map(|earlier| &earlier.cases)
-                .map(|other| (tenant, other)),
+        let mut corrections = case.corrections.clone();
+        corrections.retain(|correction| correction.status != CorrectionStatus::Open);
+        correction::merge_corrections(
+            &mut corrections,
+            history.find_mileage_corrections(case, &evidence.gathered),
         );
 
         // Only confirmations from this tenant's own cases count.
@@ -182,29 +172,30 @@ impl Judge {
                 };
 
                 if earlier.is_same_tenant {
-                    let corrections = changes.into_corrections(favours_exporter);
-                    correction::merge_corrections(&mut findings.corrections, corrections);
+                    correction::merge_corrections(
+                        &mut corrections,
+                        changes.into_corrections(favours_exporter),
+                    );
                 } else if favours_exporter {
                     let id = format!("facts-{}", earlier_case.id);
                     let blocker =
                         ExportBlocker::new(id, BlockerKind::OtherFacts, BlockerOrigin::OtherTenant);
-                    findings.blockers.push(blocker);
+                    blockers.push(blocker);
                 }
             }
         }
 
         // An officer who confirms a changed value must see that the VIN changed with it.
-        let has_gain = findings
-            .corrections
+        let has_gain = corrections
             .iter()
             .any(|correction| correction.status == CorrectionStatus::Open);
-        let corrected_vins = past
+        let corrected_vins = history
             .earlier_vins
             .iter()
             .filter_map(|earlier| earlier.to_correction(case.vin, &evidence.gathered, has_gain))
             .map(|correction| correction.or_confirmed(&confirmed));
-        correction::merge_corrections(&mut findings.corrections, corrected_vins.collect());
-        Ok(findings)
+        correction::merge_corrections(&mut corrections, corrected_vins.collect());
+        Ok(corrections)
     }
 
     /// Compares the current evidence of a decided case with the submission behind its decision.
@@ -296,48 +287,21 @@ impl Judge {
     }
 }
 
-/// Finds all blockers of a case: stop orders, registry entries, findings, other tenants' claims to the car, an odometer drop
-/// across tenants, and files used for another car.
-fn find_blockers(
+/// Finds the blockers from reports and strangers' readings, from other tenants' certificates, and from files of another car.
+fn find_blockers_in_evidence(
     tenant: &Tenant,
     case: &Case,
     gathered: &GatheredEvidence,
-    histories: &CarHistories,
+    records: &ScreeningRecords,
 ) -> Vec<ExportBlocker> {
-    let mut blockers = stop_order::find_stop_order_and_registry_blockers(
-        &histories.stops,
-        tenant,
-        case,
-        gathered.vehicle.as_ref(),
-    );
-    blockers.extend(findings::to_blockers(&gathered.findings));
+    let mut blockers: Vec<ExportBlocker> = findings::to_blockers(&gathered.findings).collect();
 
-    let disputed = histories.disputed_exports.iter();
+    let disputed = records.disputed_exports.iter();
     blockers.extend(
         disputed
             .filter(|export| export.vin == case.vin)
             .map(|export| ExportBlocker::for_certified_case(export.case)),
     );
-    let other_tenants_cases = histories
-        .other_cases
-        .iter()
-        .filter(|(owner, _)| *owner != tenant)
-        .flat_map(|(_, cases)| cases);
-    for other in other_tenants_cases.filter(|other| other.vin == case.vin) {
-        blockers.extend(other.to_award_blocker());
-        blockers.extend(paper_report::ask_about_other_tenants_case(other, gathered));
-        if other.earlier_evidence.odometer_drop.is_some()
-            && case.find_odometer_drop(gathered).is_none()
-        {
-            let id = format!("odometer-in-{}", other.id);
-            blockers.push(ExportBlocker::new(
-                id,
-                BlockerKind::Alarm,
-                BlockerOrigin::OtherTenant,
-            ));
-        }
-    }
-
     for higher in gathered.find_higher_readings_of_strangers() {
         let id = format!("odometer-{}", higher.reading.odometer.to_km());
         let origin = match higher.origin {
@@ -350,7 +314,7 @@ fn find_blockers(
     let files: BTreeSet<&str> = vehicle_specific_files(case).collect();
     let shared_files = files
         .into_iter()
-        .filter_map(|file| histories.file_owners.get(file))
+        .filter_map(|file| records.file_owners.get(file))
         .filter(|owner| owner.vin != case.vin);
     blockers.extend(shared_files.map(|owner| {
         let origin = if owner.tenant_id == *tenant {

@@ -1,0 +1,247 @@
+//! The history of a car: what anybody has learnt about it, in all its cases, under its earlier VINs and in all tenants.
+//!
+//! Judgement, disclosure, supervision and the officer's timeline all take it from here. It is derived from the records of the cases.
+//! Only the settlements of its entries are stored for its own sake.
+
+mod findings;
+mod holds;
+mod lasting;
+pub mod mileage;
+pub mod timeline;
+
+use std::collections::BTreeSet;
+
+use time::OffsetDateTime;
+use tongguan_certificate::Digest;
+use tongguan_vocabulary::evidence::{CarReading, FindingKind, OdometerHistory};
+use tongguan_vocabulary::{Tenant, Vin};
+use uuid::Uuid;
+
+use super::Case;
+use super::blocker::ExportBlocker;
+use super::earlier_evidence::EarlierEvidence;
+use super::earlier_vin::EarlierVin;
+use super::evidence::GatheredEvidence;
+use super::stop_order::StopOrder;
+
+pub use holds::STRANGERS_CLAIM;
+
+/// What this service has stored about one VIN, in all tenants.
+#[derive(Debug, Clone, Default)]
+pub struct VinRecords {
+    /// The submitted and the withdrawn cases, each with its tenant, oldest first.
+    pub cases: Vec<(Tenant, Case)>,
+    /// True if the car has more cases than were read.
+    pub has_more_cases: bool,
+    /// The settlements that hold for the reading tenant.
+    pub settlements: Vec<Settlement>,
+    /// The stop orders, lifted ones included.
+    pub stops: Vec<StopOrder>,
+    /// The differences that an authority saw, and did not accept.
+    pub differences: Vec<CustomsDifference>,
+    /// The steps of the cases that a timeline shows.
+    pub steps: Vec<CaseStep>,
+}
+
+/// An officer's word that an entry no longer counts against the car.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct Settlement {
+    /// The id of the entry.
+    pub entry: String,
+    /// The kind of finding, if the entry is one.
+    pub finding: Option<FindingKind>,
+    /// False if a tenant without an authority settled the entry for itself.
+    pub by_authority: bool,
+}
+
+/// The fields in which an authority found a car to differ from its certificate.
+#[derive(Debug, Clone)]
+pub struct CustomsDifference {
+    /// The case of the certificate.
+    pub case: Uuid,
+    /// The names of the fields.
+    pub fields: BTreeSet<String>,
+    /// True while customs can still compare the car with that certificate.
+    pub is_certificate_live: bool,
+}
+
+/// An event of a case.
+#[derive(Debug, Clone)]
+pub struct CaseStep {
+    /// The case.
+    pub case: Uuid,
+    /// The number of the event.
+    pub version: u64,
+    /// Its kind, such as `BATCH_RETURNED`.
+    pub kind: String,
+    /// Who caused it.
+    pub actor: String,
+    /// The reason; empty if none was given.
+    pub reason: String,
+    /// When it was recorded.
+    pub at: OffsetDateTime,
+    /// True if an authority returned the application.
+    pub is_authoritys_return: bool,
+}
+
+/// The history of one case's car. Its methods take that case as `present`.
+#[derive(Debug, Clone)]
+pub struct CarHistory {
+    /// The tenant of the present case.
+    pub tenant: Tenant,
+    /// The records of the present VIN. Its cases do not include the present one; the other records include those of earlier VINs.
+    pub records: VinRecords,
+    /// The VINs that the car had before, with their cases.
+    pub earlier_vins: Vec<EarlierVin>,
+    /// The questions that the earlier VINs raise for an authority.
+    pub questions: Vec<ExportBlocker>,
+    /// True if the present exporter is not known to hold the car. Anybody can open a case for any VIN, and must learn nothing by it.
+    pub is_withheld: bool,
+}
+
+/// A case in the history of a car.
+#[derive(Debug, Clone, Copy)]
+pub struct HistoricCase<'a> {
+    /// Its tenant.
+    pub tenant: &'a Tenant,
+    /// The VIN under which it was opened.
+    pub vin: Vin,
+    /// The case, as if it had named the present VIN.
+    pub case: &'a Case,
+}
+
+impl CarHistory {
+    /// All other cases of the car.
+    pub fn other_cases(&self) -> impl Iterator<Item = HistoricCase<'_>> {
+        let under_earlier_vins = self.earlier_vins.iter().flat_map(|earlier| {
+            earlier.cases.iter().map(|case| HistoricCase {
+                tenant: &self.tenant,
+                vin: earlier.vin,
+                case,
+            })
+        });
+        self.records
+            .cases
+            .iter()
+            .map(|(tenant, case)| HistoricCase {
+                tenant,
+                vin: case.vin,
+                case,
+            })
+            .chain(under_earlier_vins)
+    }
+
+    /// The present case, and then all others.
+    pub fn all_cases<'a>(&'a self, present: &'a Case) -> impl Iterator<Item = HistoricCase<'a>> {
+        std::iter::once(HistoricCase {
+            tenant: &self.tenant,
+            vin: present.vin,
+            case: present,
+        })
+        .chain(self.other_cases())
+    }
+
+    /// The other cases that holders of the car had in this tenant.
+    pub fn holders_cases(&self) -> impl Iterator<Item = &Case> {
+        // Only a holder's submission stores earlier evidence, so a case with some was the holder's before a sale.
+        self.other_cases()
+            .filter(|other| *other.tenant == self.tenant)
+            .map(|other| other.case)
+            .filter(|case| !case.is_about_strangers_car() || !case.earlier_evidence.is_empty())
+    }
+
+    /// The holders' cases whose papers count. Anybody can open a draft, so another exporter's count only if it submitted them.
+    fn cases_with_papers<'a>(&'a self, present: &'a Case) -> impl Iterator<Item = &'a Case> {
+        self.holders_cases().filter(|other| {
+            other.exporter.code == present.exporter.code || other.decision.is_some()
+        })
+    }
+
+    /// The cases that holders of the car submitted in other tenants.
+    fn cases_elsewhere(&self) -> impl Iterator<Item = &Case> {
+        self.other_cases()
+            .filter(|other| *other.tenant != self.tenant)
+            .map(|other| other.case)
+            .filter(|case| case.decision.is_some() && !case.is_about_strangers_car())
+    }
+
+    fn is_settled(&self, entry: &str) -> bool {
+        self.records
+            .settlements
+            .iter()
+            .any(|settlement| settlement.entry == entry)
+    }
+
+    /// The part of the history that the checks read.
+    pub fn collect_evidence(&self, present: &Case, gathered: &GatheredEvidence) -> EarlierEvidence {
+        if self.is_withheld {
+            return present.earlier_evidence.clone();
+        }
+
+        let submitted_mileages = self.list_submitted_mileages(present);
+        let readings = self
+            .holders_cases()
+            .flat_map(Case::submitted_readings)
+            .chain(
+                self.cases_with_papers(present)
+                    .flat_map(|other| other.paper_readings_for(present)),
+            )
+            .chain(self.earlier_vins.iter().flat_map(EarlierVin::readings))
+            .chain(self.list_corrected_readings(gathered, &submitted_mileages))
+            .map(CarReading::taken_back);
+        let odometer_drop = self
+            .holders_cases()
+            .chain([present])
+            .find_map(|case| case.earlier_evidence.odometer_drop.clone())
+            .or_else(|| gathered.odometer_drop().map(Box::new));
+
+        EarlierEvidence {
+            readings: OdometerHistory::new(&GatheredEvidence::default(), readings).into_readings(),
+            odometer_drop,
+            findings: self
+                .earlier_vins
+                .iter()
+                .flat_map(EarlierVin::findings)
+                .collect(),
+            paper_findings: self
+                .cases_with_papers(present)
+                .flat_map(|other| other.paper_findings_for(present))
+                .collect(),
+            submitted_mileages,
+            settled: self.list_settled_entries(present),
+            is_claim_settled: self.is_settled(&self.identify_hold(present, STRANGERS_CLAIM)),
+        }
+    }
+
+    /// Stores in a submitted case what its decision and its supervision need. The case already has its blockers.
+    pub fn record_submission(&self, present: &mut Case, gathered: &GatheredEvidence) {
+        if self.is_withheld {
+            return;
+        }
+
+        present.earlier_evidence = self.collect_evidence(present, gathered);
+        present.earlier_evidence.add_submitted_mileage(gathered);
+        present.low_mileages = self.list_low_mileages(present);
+        present.is_self_settled = self
+            .records
+            .settlements
+            .iter()
+            .any(|settlement| !settlement.by_authority);
+
+        let settled: Vec<String> = present
+            .blockers
+            .iter()
+            .filter(|blocker| self.is_settled(&self.identify_hold(present, &blocker.id)))
+            .map(|blocker| blocker.id.clone())
+            .collect();
+        present.waived_blockers.extend(settled);
+    }
+}
+
+/// The id of an entry. It shows none of its `parts`, because other tenants read it.
+pub(super) fn identify_entry(kind: &str, parts: &[&str]) -> String {
+    const DIGITS: usize = 24;
+
+    let digest = Digest::of(parts.join("\0").as_bytes()).to_string();
+    format!("{kind}-{}", &digest[..DIGITS])
+}
