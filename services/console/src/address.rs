@@ -112,6 +112,7 @@ addresses! {
     RefuseCar(case) = "/console/cars/{case}/refuse";
     DropProposal(case) = "/console/cars/{case}/drop-proposal";
     LiftStop(case) = "/console/cars/{case}/lift-stop";
+    DismissFindings(case) = "/console/cars/{case}/dismiss";
     SettleEntry(case, entry) = "/console/cars/{case}/history/{entry}/settle";
     RevokeCertificate(case) = "/console/cars/{case}/revoke";
     BarCar(case) = "/console/cars/{case}/bar";

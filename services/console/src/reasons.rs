@@ -254,8 +254,8 @@ fn name_changed_value(reason: &Reason, text: &str, language: Language) -> Option
         before,
         after,
     } = ChangedFact::from_facts(&reason.facts)?;
+    let locale = Locale::new(language);
     if fact.starts_with("document.") && fact.ends_with(".destination") {
-        let locale = Locale::new(language);
         return Some(text!(
             language,
             "exporter-file-of-earlier-sale",
@@ -268,6 +268,7 @@ fn name_changed_value(reason: &Reason, text: &str, language: Language) -> Option
         .or_else(|| Some(TEXTS.for_code("certificate-fact", fact)?.text(language)))
         .unwrap_or(fact);
     let text = translate_by_id(reason, text, language);
+    let [before, after] = [before, after].map(|value| locale.format_changed_value(value));
     Some(format!("{label}: {before} → {after} · {text}"))
 }
 

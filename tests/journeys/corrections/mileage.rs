@@ -183,3 +183,30 @@ async fn export_counts_in_the_month_of_its_exit() {
     );
     platform.stop().await;
 }
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn small_corrections_in_a_row_hide_no_old_reading() {
+    let platform = start_platform(|_| {}).await;
+    let mut car = Car::take_on(&platform, TO_KAZAKHSTAN).await;
+    let reading =
+        json!({ "odometer": km(150_000), "date": date(2025, 6, 1), "source": "SOURCE_DECLARED" });
+    car.post(
+        &car.vehicle_path("/odometerReadings"),
+        json!({ "reading": reading }),
+    )
+    .await;
+
+    car.declare_mileage(140_000).await;
+    car.declare_mileage(52_000).await;
+    car.submit().await;
+
+    let case = platform
+        .get(AUTHORITY, &car.case_path("?withFindings=true"))
+        .await;
+    let history = case["odometerHistory"].to_string();
+    assert!(
+        history.contains("150000") && !history.contains("140000"),
+        "{history}"
+    );
+    platform.stop().await;
+}

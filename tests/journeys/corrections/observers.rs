@@ -36,6 +36,7 @@ pub(super) const SUSPICION: &str = "the registration date looks doctored";
 pub(super) enum Observation {
     OtherEngineAtCheck,
     OtherEngineAtReservation,
+    OtherEngineAtVerification,
     Returned,
     Revoked,
     FloodOnPaper,
@@ -43,18 +44,21 @@ pub(super) enum Observation {
 }
 
 impl Observation {
-    const ALL: [Self; 6] = [
+    const ALL: [Self; 7] = [
         Self::OtherEngineAtCheck,
         Self::OtherEngineAtReservation,
         Self::Returned,
         Self::Revoked,
         Self::FloodOnPaper,
         Self::HardlyDriven,
+        Self::OtherEngineAtVerification,
     ];
 
     fn kind_of_entry(self) -> &'static str {
         match self {
-            Self::OtherEngineAtCheck | Self::OtherEngineAtReservation => "DIFFERENCE",
+            Self::OtherEngineAtCheck
+            | Self::OtherEngineAtReservation
+            | Self::OtherEngineAtVerification => "DIFFERENCE",
             Self::Returned => "BATCH_RETURNED",
             Self::Revoked => "STOP",
             Self::FloodOnPaper => "FINDING",
@@ -98,6 +102,17 @@ impl Observation {
                 json!({ "seen": seen, "movement": "940220260000000001" }),
             ),
             Self::Revoked => (AUTHORITY, ":invalidate", json!({ "reason": SUSPICION })),
+            Self::OtherEngineAtVerification => {
+                let certificate = platform.get(CUSTOMS, &car.certificate_path("").await).await;
+                platform
+                    .post(
+                        CUSTOMS,
+                        "/v1/certificates:verify",
+                        json!({ "qrText": certificate["qrText"], "seen": seen }),
+                    )
+                    .await;
+                return car;
+            }
             _ => return car,
         };
         platform
@@ -230,7 +245,9 @@ async fn play_round(platform: &Platform, observation: Observation, way: Reopenin
             car.settle(AUTHORITY, kind).await;
             expect("settlement", list_findings(&car.verify().await).is_empty());
         }
-        Observation::OtherEngineAtCheck | Observation::OtherEngineAtReservation => {
+        Observation::OtherEngineAtCheck
+        | Observation::OtherEngineAtReservation
+        | Observation::OtherEngineAtVerification => {
             car.settle(CUSTOMS, kind).await;
             car.reopen(Reopening::NewCase).await;
             expect("settlement", car.submit().await["state"] == READY);

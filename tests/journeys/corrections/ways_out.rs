@@ -299,3 +299,111 @@ async fn readiness_names_a_finding_that_was_taken_back() {
     }
     platform.stop().await;
 }
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn own_officer_neither_forestalls_nor_passes_what_customs_sees() {
+    let platform = start_platform(|_| {}).await;
+    let own_customs = Person {
+        role: Role::CustomsOfficer,
+        ..OWN_OFFICER
+    };
+    let seen = json!({ "engineTail": "ZZZZ" });
+    let reservation = json!({ "seen": seen, "movement": "940220260000000001", "overrideReason": "the plate is hard to read" });
+
+    let refused = Observation::OtherEngineAtReservation.make(&platform).await;
+    let passed = platform
+        .try_post(
+            own_customs,
+            &refused.certificate_path(":reserve").await,
+            reservation.clone(),
+        )
+        .await;
+    assert_eq!(refusal_of(&passed), "RECORDED_BY_AUTHORITY");
+
+    let mut car = Observation::Returned.make(&platform).await;
+    let reserved = platform
+        .post(
+            own_customs,
+            &car.certificate_path(":reserve").await,
+            reservation,
+        )
+        .await;
+    platform
+        .post(
+            own_customs,
+            &car.certificate_path(":release").await,
+            json!({ "reservationId": reserved["reservationId"] }),
+        )
+        .await;
+    platform
+        .post(
+            CUSTOMS,
+            &car.certificate_path(":check").await,
+            json!({ "seen": seen }),
+        )
+        .await;
+    car.reopen(Reopening::Renewal).await;
+
+    assert_eq!(
+        list_objections(&car.submit().await),
+        ["HOLD-ALARM-IN-REGISTER"]
+    );
+    platform.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn alarm_about_another_car_is_settled_for_one_case() {
+    let platform = start_platform(|_| {}).await;
+    let mut car = Observation::Revoked.make(&platform).await;
+    platform
+        .wait_for(EXPORTER, &car.vehicle_path(""), |vehicle| {
+            vehicle["bars"].is_array()
+        })
+        .await;
+    car.reopen(Reopening::OtherVin).await;
+    car.submit().await;
+
+    let history = platform.get(AUTHORITY, &car.case_path("/history")).await;
+    for hold in history["entries"]
+        .as_array()
+        .unwrap()
+        .iter()
+        .filter(|entry| entry["kind"] == "HOLD")
+    {
+        assert_eq!(hold["byAuthority"], true);
+        car.post_form(
+            AUTHORITY,
+            &format!("history/{}/settle", text(&hold["entryId"])),
+            "",
+        )
+        .await;
+    }
+    car.reopen(Reopening::NewCase).await;
+
+    let case = car.submit().await;
+    let mut holds = list_objections(&case);
+    holds.retain(|rule| rule.starts_with("HOLD"));
+    assert_eq!(holds, ["HOLD-BARRED-IDENTIFIER-IN-REGISTER"]);
+    platform.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn authority_dismisses_the_finding_of_a_withdrawn_report_in_the_console() {
+    let platform = start_platform(|_| {}).await;
+    let mut car = Defect::Flood.show(&platform).await;
+    let reports = platform
+        .get(AUTHORITY, &format!("/v1/inspections?vin={}", car.vin()))
+        .await;
+    car.play(Action::WithdrawReport).await;
+    assert!(car.find_entry(AUTHORITY, "FINDING").await.is_object());
+
+    car.post_form(
+        AUTHORITY,
+        "dismiss",
+        &format!("id={}", text(&reports["inspections"][0]["id"])),
+    )
+    .await;
+
+    assert!(car.find_entry(AUTHORITY, "FINDING").await.is_null());
+    platform.stop().await;
+}

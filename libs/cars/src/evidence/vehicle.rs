@@ -159,18 +159,26 @@ pub fn convert_vehicle(vehicle: registry::Vehicle) -> Vehicle {
     }
 }
 
-/// Returns the readings that stand, and the declared ones that the next declared one corrects.
+/// Returns the readings that stand, and the declared ones that the next standing one corrects. So small corrections in a row do not
+/// add up to a large one.
 fn split_off_corrected_readings(
-    oldest_first: impl Iterator<Item = Reading>,
+    oldest_first: impl DoubleEndedIterator<Item = Reading>,
 ) -> (Vec<Reading>, Vec<Reading>) {
-    let mut standing = Vec::new();
+    let mut standing: Vec<Reading> = Vec::new();
     let mut corrected = Vec::new();
-    for reading in oldest_first {
-        corrected.extend(std::iter::from_fn(|| {
-            standing.pop_if(|earlier| reading.corrects(earlier))
-        }));
-        standing.push(reading);
+    for reading in oldest_first.rev() {
+        if standing
+            .last()
+            .is_some_and(|later| later.corrects(&reading))
+        {
+            corrected.push(reading);
+        } else {
+            standing.push(reading);
+        }
     }
+
+    standing.reverse();
+    corrected.reverse();
     (standing, corrected)
 }
 

@@ -235,9 +235,10 @@ impl Licences {
             .await?;
 
         // A return takes the lines of refused cars away, so even an agent who has all that remain may not have had them all.
+        // Version 0.4.0 did not count them.
         if !caller.can_see_party(&batch.exporter)
             && let Some(returned) = &mut batch.returned
-            && batch.lines.len() < line_count.max(returned.line_count)
+            && (returned.line_count == 0 || batch.lines.len() < line_count.max(returned.line_count))
         {
             returned.reason.clear();
         }

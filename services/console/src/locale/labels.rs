@@ -1,7 +1,9 @@
 //! Labels of the API's codes.
 
+use serde_json::Value;
 use tongguan_answer::words::{find_fact_label, source_kind_name};
 use tongguan_api::common::v1::{FieldViolation, SourceKind};
+use tongguan_vocabulary::parse_day;
 
 use super::Locale;
 use crate::texts::{TEXTS, text};
@@ -82,6 +84,28 @@ impl Locale {
                 let mut names = path.split(['.', '[']);
                 names.find_map(|name| self.find_label("exporter-field", name))
             })
+    }
+
+    /// A value before or after a correction, in words. A set of damages comes as JSON.
+    pub(crate) fn format_changed_value(&self, value: &str) -> String {
+        let json: Value = serde_json::from_str(value).unwrap_or_default();
+        let words = match json.get("has").unwrap_or(&json).as_array() {
+            Some(codes) => {
+                let labels: Vec<&str> = codes
+                    .iter()
+                    .filter_map(Value::as_str)
+                    .map(|code| self.find_label("console-damage", code).unwrap_or(code))
+                    .collect();
+                labels.join(", ")
+            }
+            None if parse_day(value).is_some() => self.format_date(value),
+            None => value.to_owned(),
+        };
+        if words.is_empty() {
+            "–".to_owned()
+        } else {
+            words
+        }
     }
 
     /// Describes an invalid field with its label.

@@ -27,6 +27,7 @@ pub(super) fn add_routes(routes: Routes) -> Routes {
         .get_and_post(measures::lift_bar)
         .get_and_post(measures::lift_stop)
         .get_and_post(measures::settle_entry)
+        .get_and_post(measures::dismiss_findings)
         .get(supervision::show_supervision)
         .get(monthly_report::download_monthly_report)
         .get(visits::show_visits)

@@ -329,17 +329,21 @@ pub fn find_registry_blockers(vehicle: Option<&VehicleEvidence>) -> Vec<ExportBl
         .iter()
         .filter(|notice| notice.is_hard_evidence)
         .filter_map(|notice| {
-            let (kind, origin) = if notice.code == BARRED_IDENTIFIER_ALARM {
-                (BlockerKind::BarredIdentifier, BlockerOrigin::Register)
-            } else if notice.code.ends_with("_ELSEWHERE") {
-                (BlockerKind::Alarm, BlockerOrigin::OtherTenant)
-            } else {
-                return None;
-            };
+            let (kind, origin) = classify_registry_alarm(&notice.code)?;
             Some(ExportBlocker::new(notice.code.clone(), kind, origin))
         });
 
     bans.chain(alarms).collect()
+}
+
+/// The blocker that an alarm of the registry makes, if any. The alarm's code is its id.
+pub(super) fn classify_registry_alarm(code: &str) -> Option<(BlockerKind, BlockerOrigin)> {
+    if code == BARRED_IDENTIFIER_ALARM {
+        Some((BlockerKind::BarredIdentifier, BlockerOrigin::Register))
+    } else {
+        code.ends_with("_ELSEWHERE")
+            .then_some((BlockerKind::Alarm, BlockerOrigin::OtherTenant))
+    }
 }
 
 /// Describes why these blockers invalidate the decision of a case, quoting the most severe one. `None` if officers have waived

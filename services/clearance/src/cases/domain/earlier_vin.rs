@@ -61,10 +61,7 @@ impl EarlierVin {
 
     /// A question for an authority for each stop and bar that would refuse the car under this VIN.
     pub fn to_blockers(&self, tenant: &Tenant) -> impl Iterator<Item = ExportBlocker> {
-        self.stops
-            .iter()
-            .filter_map(|stop| stop.to_blocker(tenant, self.vin))
-            .chain(find_registry_blockers(self.gathered.vehicle.as_ref()))
+        self.list_stops_and_bars(tenant)
             .filter(|blocker| {
                 blocker.refuses_export() || blocker.origin == BlockerOrigin::Authority
             })
@@ -72,6 +69,19 @@ impl EarlierVin {
                 kind: blocker.kind,
                 ..ask_authority_about_earlier_vin(&blocker.id)
             })
+    }
+
+    /// True if an authority has stopped or barred this VIN.
+    pub fn is_stopped_by_authority(&self, tenant: &Tenant) -> bool {
+        self.list_stops_and_bars(tenant)
+            .any(|blocker| blocker.origin == BlockerOrigin::Authority)
+    }
+
+    fn list_stops_and_bars(&self, tenant: &Tenant) -> impl Iterator<Item = ExportBlocker> {
+        self.stops
+            .iter()
+            .filter_map(|stop| stop.to_blocker(tenant, self.vin))
+            .chain(find_registry_blockers(self.gathered.vehicle.as_ref()))
     }
 
     /// The change of the VIN as a correction, which is open if the car sheds something by it, or `has_gain` from other changed

@@ -8,9 +8,11 @@ mod objection;
 #[cfg(test)]
 mod tests;
 
+use std::borrow::Cow;
+
 use time::Date;
 use tongguan_facts::Fact;
-use tongguan_vocabulary::Tenant;
+use tongguan_vocabulary::{PartialDate, Tenant};
 
 use super::case::{Case, VehicleSummary, is_about_sale};
 use super::correction::{ChangedValues, Correction, CorrectionStatus};
@@ -110,15 +112,37 @@ fn decide_again(input: &JudgementInput<'_>, rules: RulesResult<'_>) -> DecisionR
         Some(decision) if case.is_certified() => decision.checks,
         _ => checks::VERSION,
     };
+    let gathered = view_evidence_for_checks(input.gathered, checks);
     let result = decide_case(&DecisionInput {
         case,
-        gathered: input.gathered,
+        gathered: &gathered,
         reconciliation: rules.reconciliation,
         facts: rules.facts,
         judgement: rules.evaluation,
         checks,
     });
     sandbox::apply_forced_outcome(input.tenant, case.vin, result)
+}
+
+/// Checks before version 6 count an exporter's corrected readings too, and officers answered them with those values.
+fn view_evidence_for_checks(gathered: &GatheredEvidence, checks: u32) -> Cow<'_, GatheredEvidence> {
+    let mut evidence = Cow::Borrowed(gathered);
+    let has_corrected = gathered
+        .vehicle
+        .as_ref()
+        .is_some_and(|vehicle| !vehicle.corrected_readings.is_empty());
+    if checks < 6
+        && has_corrected
+        && let Some(vehicle) = &mut evidence.to_mut().vehicle
+    {
+        vehicle
+            .readings
+            .splice(..0, vehicle.corrected_readings.drain(..));
+        vehicle
+            .readings
+            .sort_by_key(|reading| reading.date.map(PartialDate::first));
+    }
+    evidence
 }
 
 /// Finds the reasons that the decision lacked, or that weigh more now. Officers who decided have answered the others.

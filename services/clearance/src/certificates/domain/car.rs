@@ -96,8 +96,8 @@ pub struct BorderRecord {
     /// True if an authority found that the car differs, and has not seen the right car since.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub is_disputed_by_authority: bool,
-    /// The fields for which an authority's reservation or use was refused. They hold the car's later cases, but not this
-    /// certificate, because a released program may repeat its call without the values.
+    /// The fields for which an authority's verification, reservation or use failed. They hold the car's later cases, and keep the
+    /// exporter's own officers from passing it. An authority can, because a released program may repeat its call without the values.
     #[serde(skip_serializing_if = "BTreeSet::is_empty")]
     pub refused_for: BTreeSet<String>,
     /// Countries other than the destination whose officers had the certificate.
@@ -115,6 +115,27 @@ impl BorderRecord {
         for (field, agrees) in results {
             if agrees == Some(true) || !override_reason.is_empty() {
                 self.refused_for.remove(field);
+            }
+        }
+    }
+
+    /// Records an authority's check, whose results `car` has already. A reason that the exporter's own officer gave does not cover it.
+    pub fn record_authoritys_check<'a>(
+        &mut self,
+        car: &CarComparison,
+        results: impl IntoIterator<Item = (&'a str, Option<bool>)>,
+    ) {
+        let is_accepted_by_tenant = !car.overridden.is_empty() && !self.is_moved_by_authority;
+        for (field, agrees) in results {
+            self.is_disputed_by_authority = !car.has_no_difference();
+            match agrees {
+                Some(true) => {
+                    self.refused_for.remove(field);
+                }
+                Some(false) if is_accepted_by_tenant => {
+                    self.refused_for.insert(field.to_owned());
+                }
+                _ => {}
             }
         }
     }
@@ -137,7 +158,7 @@ impl BorderRecord {
         car: &CarComparison,
         is_authority: bool,
     ) -> Result<(), CertificateRefusal> {
-        if self.is_disputed_by_authority && !is_authority {
+        if (self.is_disputed_by_authority || !self.refused_for.is_empty()) && !is_authority {
             return Err(CertificateRefusal::RecordedByAuthority);
         }
 

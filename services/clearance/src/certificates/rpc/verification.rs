@@ -24,6 +24,11 @@ pub(crate) async fn verify_certificate(
     add_alerts(service, caller, country, &mut verifications).await;
 
     let [mut verified] = verifications;
+    if let Some(caller) = caller {
+        service
+            .note_authoritys_comparison(caller, &verified, seen)
+            .await;
+    }
     service.add_background(&mut verified).await;
     if refuses_test {
         verified.refuse_if_test();

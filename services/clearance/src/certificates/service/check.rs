@@ -84,14 +84,11 @@ impl Certificates {
                 | CertificateState::Expired
         );
         let is_authority = caller.is_authority_officer(&self.config.authorities);
-        let is_disputed = is_authority && !comparisons.is_empty() && !car.has_no_difference();
         let mut border = issued.border.clone();
         if is_authority {
-            border.clear_refusals(match_results_by_field(comparisons), "");
+            border.record_authoritys_check(&car, match_results_by_field(comparisons));
         }
-        let is_unchanged = car == issued.car
-            && border == issued.border
-            && (!is_disputed || issued.border.is_disputed_by_authority);
+        let is_unchanged = car == issued.car && border == issued.border;
         let needs_authority = issued.border.is_disputed_by_authority && !is_authority;
         if has_ended || is_unchanged || needs_authority {
             return Ok(issued);
@@ -109,10 +106,9 @@ impl Certificates {
                 .car
                 .record_results(match_results_by_field(comparisons));
             if is_authority {
-                issued.border.is_disputed_by_authority = !issued.car.has_no_difference();
                 issued
                     .border
-                    .clear_refusals(match_results_by_field(comparisons), "");
+                    .record_authoritys_check(&issued.car, match_results_by_field(comparisons));
             }
 
             Ok(build_comparison_event(&issued.car))
@@ -137,25 +133,39 @@ impl Certificates {
             result,
             Err(Error::Certificate(CertificateRefusal::OtherCar { .. }))
         );
-        if !is_other_car || !caller.is_authority_officer(&self.config.authorities) {
-            return result;
+        if is_other_car && caller.is_authority_officer(&self.config.authorities) {
+            self.note_seen_car(caller, id, seen).await?;
         }
+        result
+    }
 
+    /// Stores for the car's later cases what an authority saw in a call that changes nothing else.
+    pub(super) async fn note_seen_car(
+        &self,
+        caller: &Caller,
+        id: Uuid,
+        seen: &SeenOnCar,
+    ) -> Result<(), Error> {
         let issued = self.get_certificate(caller, id).await?;
-        let mut car = CarComparison::default();
-        car.record_results(match_results_by_field(&compare_with_car(&issued, seen)?));
-        if !issued.state.is_usable() || car.differs.is_subset(&issued.border.refused_for) {
-            return result;
+        let comparisons = compare_with_car(&issued, seen)?;
+        let compare = |issued: &IssuedCertificate| {
+            let mut car = CarComparison {
+                differs: issued.border.refused_for.clone(),
+                ..CarComparison::default()
+            };
+            car.record_results(match_results_by_field(&comparisons));
+            car
+        };
+        if !issued.state.is_usable() || compare(&issued).differs == issued.border.refused_for {
+            return Ok(());
         }
 
         let idempotency = self
             .callers
             .idempotent_request(caller, "CheckCertificate", "", &());
         let change = |issued: &mut IssuedCertificate, _: &mut Case| {
-            issued
-                .border
-                .refused_for
-                .extend(car.differs.iter().cloned());
+            let car = compare(issued);
+            issued.border.refused_for.clone_from(&car.differs);
             Ok(build_comparison_event(&car))
         };
         self.store
@@ -165,8 +175,8 @@ impl Certificates {
                 id,
                 &change,
             )
-            .await?;
-        result
+            .await
+            .map(drop)
     }
 }
 

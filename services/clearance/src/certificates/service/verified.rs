@@ -262,6 +262,37 @@ impl Verifications {
         }
     }
 
+    /// Lets what an authority's officer saw before the export follow the car. A failure changes no verdict.
+    pub(crate) async fn note_authoritys_comparison(
+        &self,
+        caller: &Caller,
+        verified: &Verification,
+        seen: SeenOnCar,
+    ) {
+        let (Some(record), Some((owner, _))) = (&verified.report.record, &verified.case) else {
+            return;
+        };
+        if verified.side != Side::Export
+            || seen == SeenOnCar::default()
+            || owner.is_sandbox()
+            || !caller.is_authority_officer(&self.config.authorities)
+        {
+            return;
+        }
+
+        let (service, caller, id) = (self.clone(), caller.clone(), record.id);
+        let noting = async move {
+            let officer = service.authorize_importing_office(&caller, id).await?;
+            service
+                .certificates
+                .note_seen_car(&officer, id, &seen)
+                .await
+        };
+        if let Err(error) = self.tasks.run_to_completion(noting).await {
+            tracing::warn!(%error, "what an officer saw on a car was not recorded");
+        }
+    }
+
     /// Reads the headline and the sources of a verified certificate. It gets none if its signature is not valid or
     /// its case cannot be read, which changes no verdict.
     pub(crate) async fn add_background(&self, verified: &mut Verification) {

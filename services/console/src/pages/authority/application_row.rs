@@ -3,7 +3,6 @@
 use tongguan_api::clearance::v1::document::Kind;
 use tongguan_api::clearance::v1::{ApplicationCar, Case, CaseState, LicenceBatch};
 use tongguan_api::common::v1::CarReading;
-use tongguan_vocabulary::parse_day;
 
 use super::selection::{CONFIRMATION_DAYS, JUST_PAST_DAYS, MAX_WATCHED_KM};
 use crate::address::{self, Url};
@@ -165,11 +164,6 @@ pub(in crate::pages) fn describe_change(
     after: &str,
     locale: &Locale,
 ) -> String {
-    let format_value = |value: &str| match value {
-        "" => "–".to_owned(),
-        day if parse_day(day).is_some() => locale.format_date(day),
-        other => other.to_owned(),
-    };
     let label = locale
         .label_field_path(fact)
         .unwrap_or(text!(locale.language, "authority-other-value"));
@@ -178,8 +172,8 @@ pub(in crate::pages) fn describe_change(
         locale.language,
         "authority-value-changed",
         fact = label,
-        before = format_value(before),
-        after = format_value(after)
+        before = locale.format_changed_value(before),
+        after = locale.format_changed_value(after)
     )
 }
 

@@ -2,6 +2,8 @@
 //!
 //! Each has one page, which says what follows from the step, and keeps the reason if the step fails.
 
+use std::collections::BTreeSet;
+
 use askama::Template;
 use http::Method;
 use tongguan_api::clearance::v1::decision::Outcome;
@@ -10,6 +12,7 @@ use tongguan_api::clearance::v1::{
     InvalidateCertificateRequest, OverrideDecisionRequest, ReturnLicenceBatchRequest,
     SettleHistoryEntryRequest, certificate,
 };
+use tongguan_api::inspection::v1::{DismissFindingsRequest, ListInspectionsRequest};
 use tongguan_api::registry::v1::bar::Kind;
 use tongguan_api::registry::v1::{Bar, EnterBarRequest, LiftBarRequest, ListBarsRequest, Vehicle};
 
@@ -49,6 +52,7 @@ pub(in crate::pages) struct Measures {
     bars: Vec<Bar>,
     can_revoke: bool,
     can_bar: bool,
+    can_dismiss: bool,
     /// The steps of an authority on a closed case, which has no form for a decision.
     can_refuse: bool,
     can_lift_stop: bool,
@@ -89,6 +93,9 @@ impl Measures {
             bars,
             can_revoke: has_certificate && is_officer,
             can_refuse: decides_closed_case,
+            can_dismiss: is_authority
+                && context.user.has_scope("inspection.supervise")
+                && timeline.has_finding_of_body(),
             can_lift_stop: decides_closed_case && timeline.has_stop(),
             can_bar: is_authority && context.user.has_scope("registry.supervise"),
         }
@@ -309,6 +316,80 @@ pub(super) async fn settle_entry(
             ..Default::default()
         };
         context.post_idempotent_change(&request).await
+    })
+    .await
+}
+
+/// Dismisses the findings of one report of a body. A finding does not name its report, so the officer chooses it.
+pub(super) async fn dismiss_findings(
+    address::DismissFindings(case_id): address::DismissFindings,
+    context: PageContext,
+) -> Page {
+    let context = &context;
+    let locale = context.request.locale();
+    let vin = context.gateway.get_case(validate_id(&case_id)?).await?.vin;
+    let history = context
+        .gateway
+        .call(&GetCarHistoryRequest {
+            case_id: case_id.clone(),
+        })
+        .await?;
+    let vins: BTreeSet<String> = history
+        .entries
+        .into_iter()
+        .map(|entry| entry.vin)
+        .filter(|vin| !vin.is_empty())
+        .chain([vin.clone()])
+        .collect();
+
+    let mut reports = Vec::new();
+    for vin in vins {
+        let listed = context
+            .gateway
+            .call(&ListInspectionsRequest {
+                vin,
+                ..Default::default()
+            })
+            .await?;
+        let standing = listed
+            .inspections
+            .into_iter()
+            .filter(|inspection| inspection.findings_dismissed_because.is_empty());
+        reports.extend(standing.map(|inspection| {
+            let report = inspection.report.unwrap_or_default();
+            let mut parts = vec![
+                locale.format_day(report.date.as_ref()),
+                report.report_number,
+                inspection.issuing_body.unwrap_or_default().name,
+                inspection.reason,
+            ];
+            parts.retain(|part| !part.is_empty());
+            (inspection.id, parts.join(" · "))
+        }));
+    }
+
+    let step = ReasonedStep {
+        name: text!(locale.language, "authority-dismiss"),
+        subject: vin,
+        consequence: text!(locale.language, "authority-dismiss-lead").to_owned(),
+        controls: vec![
+            Control::select(
+                "id",
+                text!(locale.language, "authority-dismiss-report"),
+                reports,
+            )
+            .required(),
+        ],
+        min_reason_chars: MIN_DECISION_CHARS,
+        next_page: address::Car(&case_id).into(),
+    };
+    step.run(context, |form, reason| {
+        let request = DismissFindingsRequest {
+            id: form.value("id").to_owned(),
+            reason,
+            ..Default::default()
+        };
+        async move { context.post_idempotent_change(&request).await }
     })
     .await
 }

@@ -45,6 +45,17 @@ impl Timeline {
             .any(|entry| entry.kind == "STOP")
     }
 
+    /// Such a finding is dismissed in its report, so its entry has no id.
+    pub(super) fn has_finding_of_body(&self) -> bool {
+        self.history.entries.iter().any(|entry| {
+            entry.entry_id.is_empty()
+                && entry
+                    .finding
+                    .as_ref()
+                    .is_some_and(|finding| !finding.id.is_empty())
+        })
+    }
+
     fn is_worth_reading(&self) -> bool {
         self.history.incomplete || self.history.entries.iter().any(|entry| entry.notable)
     }

@@ -23,11 +23,29 @@ impl CarHistory {
                 self.cases_with_papers(present)
                     .flat_map(|other| other.paper_findings_for(present)),
             );
+
+            // From its submission on, the case has the earlier damage among its corrections.
+            let predecessor = self
+                .holders_cases()
+                .filter(|other| present.decision.is_none() && other.decision.is_some())
+                .max_by_key(|other| other.created_at);
+            findings.extend(
+                predecessor
+                    .into_iter()
+                    .flat_map(|other| find_submitted_damage(other, gathered)),
+            );
+
             for other in self.cases_elsewhere() {
+                // A rival's bare word must not appear on a car that was submitted before.
+                let came_first =
+                    present.submitted_at.is_none() || other.submitted_at <= present.submitted_at;
+                let declared = find_submitted_damage(other, gathered)
+                    .into_iter()
+                    .filter(|_| came_first);
                 let stated = other
                     .paper_findings(&other.earlier_evidence)
                     .into_iter()
-                    .chain(find_submitted_damage(other, gathered));
+                    .chain(declared);
                 findings.extend(stated.map(|finding| CarFinding {
                     source: FindingSource::OtherTenant,
                     ..finding

@@ -7,7 +7,9 @@ use tongguan_vocabulary::evidence::{
 use super::mileage::is_impossible_rise;
 use super::{CarHistory, CustomsDifference, identify_entry};
 use crate::cases::domain::Case;
-use crate::cases::domain::blocker::{BlockerKind, BlockerOrigin, ExportBlocker};
+use crate::cases::domain::blocker::{
+    BlockerKind, BlockerOrigin, ExportBlocker, classify_registry_alarm,
+};
 use crate::cases::domain::evidence::{GatheredEvidence, InspectionEvidence};
 use crate::cases::domain::findings::to_blockers;
 use crate::cases::domain::stop_order::find_stop_order_and_registry_blockers;
@@ -144,10 +146,15 @@ impl CarHistory {
         let (engine, battery) = present.vehicle.as_ref().map_or(("", ""), |vehicle| {
             (&vehicle.engine_number, &vehicle.battery_id)
         });
+        // Such an alarm does not name the other car, so the next one may be about a stolen one.
+        let only_case = classify_registry_alarm(cause)
+            .map(|_| present.id.to_string())
+            .unwrap_or_default();
         identify_entry(
             "hold",
             &[
                 cause,
+                &only_case,
                 self.tenant.as_str(),
                 &present.exporter.code,
                 present.vin.as_str(),

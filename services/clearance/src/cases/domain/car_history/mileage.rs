@@ -94,11 +94,11 @@ impl Case {
             Some(_) => ("INSPECTION", ReadingOrigin::Report),
             None => ("DECLARED", ReadingOrigin::Registry),
         };
-        let day = inspected_on.unwrap_or_else(|| day_in_china(decision.decided_at).into());
+        // The decision does not say of which day a reading of the registry is. It may be years old.
         Some(CarReading::new(
             Reading::new(
                 Odometer::km(km),
-                Some(day),
+                inspected_on,
                 source.to_owned(),
                 String::new(),
             ),

@@ -105,7 +105,7 @@ pub struct HistoryEntry {
     pub actor: String,
     /// That person's reason.
     pub text: String,
-    /// True for an authority's return, stop or difference.
+    /// True for an authority's return, stop or difference, and for the holds of a car that it stopped under an earlier VIN.
     pub by_authority: bool,
     /// True if an officer should read it.
     pub is_notable: bool,
@@ -363,6 +363,10 @@ impl CarHistory {
         let is_same_holder =
             *known.tenant == self.tenant && case.exporter.code == present.exporter.code;
 
+        let by_authority = self
+            .earlier_vins
+            .iter()
+            .any(|earlier| earlier.is_stopped_by_authority(&self.tenant));
         let holds = blockers.chain(claims).map(|(cause, reason)| {
             // A settlement names the car's numbers, which a case has only from its submission on.
             let id = if is_same_holder && present.vehicle.is_some() {
@@ -381,6 +385,7 @@ impl CarHistory {
             };
             HistoryEntry {
                 is_settled: self.is_settled(&id) && !holds_present,
+                by_authority,
                 known_files: case.submitted_file_hashes(),
                 id,
                 ..HistoryEntry::new(decided_at, observation)
