@@ -428,7 +428,7 @@ async fn automatic_revision_keeps_the_printed_row_of_a_corrected_car(settings: S
     office.cancel_sale_as(CLERK, &cancelled).await;
 
     let revision = office.review_invoices().await[0]["revisions"][0].take();
-    assert_eq!(revision["vins"], json!([vin_of(&yard_car(1))]));
+    assert_eq!(revision["vins"], json!([vin_of(&yard_car(3))]));
     assert_eq!(revision["total"], "9400.5");
     assert_eq!(
         office.car(&id).await["revisionTask"]["state"],

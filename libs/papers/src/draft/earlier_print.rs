@@ -25,14 +25,6 @@ impl Draft {
         Self::new(&self.library, self.kind, record)
     }
 
-    /// Lets the row of a car show the VIN that an earlier print has for it, so that the values of that print are found.
-    pub fn restore_vin(&mut self, vin: &str, printed_vin: &str) {
-        let cars = self.record.lists.get_mut("cars").into_iter().flatten();
-        for car in cars.filter(|car| car.vin() == vin) {
-            restore_value(car, "car.vin", printed_vin);
-        }
-    }
-
     /// This draft of fewer cars as a revision of an earlier print that only removes the other cars.
     #[must_use]
     pub fn with_only_cars_removed(&self, earlier_print: &[PrintedValue]) -> Self {

@@ -2,8 +2,7 @@
 
 use tongguan_access::Caller;
 use tongguan_papers::{Draft, Kind, Text};
-use tongguan_vocabulary::FieldFault;
-use tongguan_vocabulary::Vin;
+use tongguan_vocabulary::{FieldFault, Vin};
 
 use super::cars::CarsForPapers;
 use super::print::ensure_ready;
@@ -113,16 +112,28 @@ impl Papers {
         let chosen = self
             .load_selected_cases(caller, &PaperSelection::Cases(remaining))
             .await?;
-        let mut of_today = self.draft_for_selection(&chosen, paper.kind).await?;
+
+        // A car whose VIN was corrected keeps its printed row, under the right VIN.
+        let mut values = paper.latest.values.clone();
         for case in &chosen.cases {
             let is_printed =
                 |vin: &&Vin| paper.latest.vins().any(|printed| printed == vin.as_str());
-            if let Some(printed) = case.former_vins.iter().chain([&case.vin]).rfind(is_printed) {
-                of_today.restore_vin(case.vin.as_str(), printed.as_str());
+            let Some(printed_vin) = case.former_vins.iter().chain([&case.vin]).rfind(is_printed)
+            else {
+                continue;
+            };
+            for (value, printed) in values.iter_mut().zip(&paper.latest.values) {
+                if printed.vin == printed_vin.as_str() {
+                    value.vin = case.vin.to_string();
+                }
             }
         }
+        values.retain(|value| value.name != "car.vin");
 
-        let draft = of_today.with_only_cars_removed(&paper.latest.values);
+        let draft = self
+            .draft_for_selection(&chosen, paper.kind)
+            .await?
+            .with_only_cars_removed(&values);
         if !draft.is_ready() || self.ensure_may_prepare_all(&chosen).is_err() {
             return Ok(true);
         }
