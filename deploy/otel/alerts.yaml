@@ -198,3 +198,21 @@ groups:
         labels: {severity: ticket}
         annotations:
           summary: "the exchange rates of {{ $labels.source }} are more than 14 days old: `tongguan rates update` renews them, or says why it cannot"
+      - alert: DataLost
+        expr: max(tongguan_data_losses) > 0
+        for: 5m
+        labels: {severity: page}
+        annotations:
+          summary: "a service has lost data: `tongguan doctor` says which, and what to do"
+      - alert: BackupOld
+        expr: max(tongguan_backup_age_seconds) > 2 * 86400
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: "the last good backup is more than two days old: the log says why the copies are skipped"
+      - alert: DiskNearlyFull
+        expr: min by (folder) (tongguan_disk_free_bytes) < 1073741824
+        for: 5m
+        labels: {severity: ticket}
+        annotations:
+          summary: "less than 1 GiB is free for the {{ $labels.folder }} folder"

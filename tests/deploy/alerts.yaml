@@ -284,3 +284,29 @@ tests:
         exp_alerts:
           - exp_labels: {severity: ticket, source: "CBR"}
             exp_annotations: {summary: "the exchange rates of CBR are more than 14 days old: `tongguan rates update` renews them, or says why it cannot"}
+
+  # After two hours data are lost, the last backup turns two days old, and the disk fills.
+  - interval: 1m
+    input_series:
+      - {series: 'tongguan_data_losses{service_name="tongguan",service_namespace="tongguan",service_instance_id="7",service_version="0.1.0",job="tongguan/tongguan",instance="7",otel_scope_name="tongguan"}', values: '0x120 1x120'}
+      - {series: 'tongguan_backup_age_seconds{service_name="tongguan",service_namespace="tongguan",service_instance_id="7",service_version="0.1.0",job="tongguan/tongguan",instance="7",otel_scope_name="tongguan"}', values: '165000+60x240'}
+      - {series: 'tongguan_disk_free_bytes{folder="data",service_name="tongguan",service_namespace="tongguan",service_instance_id="7",service_version="0.1.0",job="tongguan/tongguan",instance="7",otel_scope_name="tongguan"}', values: '5000000000x120 900000000x120'}
+    alert_rule_test:
+      - {alertname: DataLost, eval_time: 1h, exp_alerts: []}
+      - alertname: DataLost
+        eval_time: 3h
+        exp_alerts:
+          - exp_labels: {severity: page}
+            exp_annotations: {summary: "a service has lost data: `tongguan doctor` says which, and what to do"}
+      - {alertname: BackupOld, eval_time: 1h, exp_alerts: []}
+      - alertname: BackupOld
+        eval_time: 3h
+        exp_alerts:
+          - exp_labels: {severity: ticket}
+            exp_annotations: {summary: "the last good backup is more than two days old: the log says why the copies are skipped"}
+      - {alertname: DiskNearlyFull, eval_time: 1h, exp_alerts: []}
+      - alertname: DiskNearlyFull
+        eval_time: 3h
+        exp_alerts:
+          - exp_labels: {severity: ticket, folder: data}
+            exp_annotations: {summary: "less than 1 GiB is free for the data folder"}

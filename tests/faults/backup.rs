@@ -11,6 +11,7 @@ use tongguan_access::Grant;
 use tongguan_api::clearance::v1 as pb;
 use tongguan_api::clearance::v1::export_clearance_client::ExportClearanceClient;
 use tongguan_certificate::Digest;
+use tongguan_storage::backup::BackupError;
 use tongguan_testkit::databases::postgres_database;
 use tongguan_vocabulary::Ids;
 
@@ -125,7 +126,14 @@ async fn assert_certificates_survive_restore([first, second]: [Settings; 2]) {
 
     let second_restore = backup::restore_backup(&second, &copy, &manifest).await;
     assert!(
-        matches!(second_restore, Err(backup::Error::NotEmpty(_))),
+        matches!(
+            second_restore,
+            Err(backup::Error::Occupied(_)
+                | backup::Error::Database {
+                    source: BackupError::NotEmpty(_),
+                    ..
+                })
+        ),
         "{second_restore:?}"
     );
     std::fs::remove_file(scan_file).unwrap();
@@ -261,8 +269,8 @@ async fn restore_into_a_non_empty_database_writes_nothing_and_can_be_retried() {
         let refused = backup::restore_backup(&target, &copy, &manifest)
             .await
             .unwrap_err();
-        assert_eq!(refused.to_string(), "the database of registry");
-        assert_eq!(std::fs::read_dir(&second).unwrap().count(), 0);
+        assert!(matches!(refused, backup::Error::Occupied(_)), "{refused}");
+        assert!(!second.exists());
     }
 
     std::fs::remove_dir_all(&first).unwrap();

@@ -25,6 +25,7 @@ mod import_kill;
 mod installation;
 mod kill;
 mod ledger;
+mod lost_data;
 mod orchestrated;
 mod otel_variables;
 mod process;

@@ -53,6 +53,7 @@ mod issued;
 mod outage;
 mod papers;
 mod reports;
+mod restores;
 mod sales;
 mod selections;
 pub(crate) mod shipments;

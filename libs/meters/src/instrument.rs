@@ -41,6 +41,7 @@ impl Meter {
     pub fn prometheus_name(&self) -> String {
         let unit = match self.unit {
             "s" => "_seconds",
+            "By" => "_bytes",
             _ => "",
         };
         let total = match self.kind {

@@ -154,6 +154,27 @@ pub static POOL_MAX_CONNECTIONS: Gauge = Gauge::new(
     "Connections a pool may have",
     &["db.client.connection.pool.name"],
 );
+/// Services whose loss of data this process knows of, until the operator acknowledges it.
+pub static DATA_LOSSES: Gauge = Gauge::new(
+    "tongguan.data.losses",
+    "{service}",
+    "Services with an unacknowledged loss of data",
+    &[],
+);
+/// Age of the last good automatic backup, or of the process if there is none.
+pub static BACKUP_AGE: Gauge = Gauge::new(
+    "tongguan.backup.age",
+    "s",
+    "Age of the last good automatic backup",
+    &[],
+);
+/// Free space for SQLite. Label `folder`: `data` or `backups`.
+pub static FREE_SPACE: Gauge = Gauge::new(
+    "tongguan.disk.free",
+    "By",
+    "Free space on the disk of a folder",
+    &["folder"],
+);
 /// Time until a write transaction has begun: the wait for a connection and, on SQLite, for the single writer lock.
 pub static BEGIN_DURATION: Histogram = Histogram::new(
     "tongguan.database.begin.duration",
@@ -285,7 +306,7 @@ pub static DISCLOSED_FIELDS: Counter = Counter::new(
 );
 
 /// Every metric of the product.
-pub static ALL: [&Meter; 27] = [
+pub static ALL: [&Meter; 30] = [
     CALL_DURATION.meter(),
     API_CALL_DURATION.meter(),
     CLIENT_CALL_DURATION.meter(),
@@ -297,6 +318,9 @@ pub static ALL: [&Meter; 27] = [
     TLS_RENEWAL_DUE.meter(),
     POOL_CONNECTIONS.meter(),
     POOL_MAX_CONNECTIONS.meter(),
+    DATA_LOSSES.meter(),
+    BACKUP_AGE.meter(),
+    FREE_SPACE.meter(),
     BEGIN_DURATION.meter(),
     QUEUE_DEPTH.meter(),
     OUTBOX_LAG.meter(),

@@ -51,6 +51,7 @@ pub fn storage_error_code(kind: StorageErrorKind) -> (Code, ErrorReason) {
         StorageErrorKind::KeyReused => (Code::InvalidArgument, ErrorReason::IdempotencyKeyReused),
         StorageErrorKind::Taken => (Code::AlreadyExists, ErrorReason::AlreadyExists),
         StorageErrorKind::InvalidText => (Code::InvalidArgument, ErrorReason::MessageUnreadable),
+        StorageErrorKind::PositionLost => (Code::OutOfRange, ErrorReason::PositionLost),
         StorageErrorKind::Internal => (Code::Internal, ErrorReason::Internal),
     }
 }

@@ -2,6 +2,7 @@
 
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
+use tongguan_vocabulary::{StreamCursor, StreamPosition};
 
 /// Creates and reads the page tokens of one list query.
 pub struct PageToken([u8; 8]);
@@ -42,6 +43,28 @@ impl PageToken {
         String::from_utf8(key.to_vec())
             .map(Some)
             .map_err(|_| PageTokenError)
+    }
+
+    /// The cursor with which a reader resumes a stream at this position.
+    pub fn encode_position(&self, position: StreamPosition) -> StreamCursor {
+        StreamCursor {
+            token: self.encode(&position.number.to_string()),
+            event_id: position
+                .event_id
+                .map(|id| id.to_string())
+                .unwrap_or_default(),
+        }
+    }
+
+    /// The position at which a reader resumes a stream.
+    pub fn decode_position(&self, cursor: &StreamCursor) -> Result<StreamPosition, PageTokenError> {
+        Ok(StreamPosition {
+            number: self
+                .decode(&cursor.token)?
+                .and_then(|key| key.parse().ok())
+                .unwrap_or(0),
+            event_id: cursor.event_id.parse().ok(),
+        })
     }
 
     /// The page size for a requested size: 0 or less means `default`, more than `max` means `max`.

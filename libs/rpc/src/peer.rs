@@ -102,6 +102,11 @@ impl PeerError {
         self.refused_with(Code::Unauthenticated)
     }
 
+    /// True if the peer's stream lacks the event after which we wanted to continue.
+    pub fn is_position_lost(&self) -> bool {
+        matches!(self, Self::Refused { reason, .. } if reason == "POSITION_LOST")
+    }
+
     /// True if the peer says that the requested item does not exist.
     pub fn is_not_found(&self) -> bool {
         self.refused_with(Code::NotFound)

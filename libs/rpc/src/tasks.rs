@@ -11,7 +11,7 @@ use futures::stream::{self, BoxStream};
 use tokio::sync::{mpsc, oneshot, watch};
 use tokio_util::sync::{CancellationToken, WaitForCancellationFutureOwned};
 use tokio_util::task::TaskTracker;
-use tongguan_vocabulary::ClockOffset;
+use tongguan_vocabulary::{ClockOffset, StreamCursor};
 use tonic::Status;
 use tracing::Instrument;
 
@@ -116,24 +116,24 @@ impl Tasks {
         Box::pin(stream::poll_fn(move |context| receiver.poll_recv(context)))
     }
 
-    /// Creates the response stream of a `Watch…` method. Sends the events that `read_events_after` finds after `resume_token`,
-    /// each with its own resume token. When there are no more, waits until `last_event_number` changes, and reads again.
+    /// Creates the response stream of a `Watch…` method. Sends the events that `read_events_after` finds after `cursor`,
+    /// each with its own cursor. When there are no more, waits until `last_event_number` changes, and reads again.
     pub fn follow_events<E, M, F>(
         &self,
         mut last_event_number: watch::Receiver<i64>,
-        mut resume_token: String,
-        read_events_after: impl Fn(String) -> F + Send + Sync + 'static,
-        to_message: fn(E, String) -> M,
+        mut cursor: StreamCursor,
+        read_events_after: impl Fn(StreamCursor) -> F + Send + Sync + 'static,
+        to_message: fn(E, StreamCursor) -> M,
     ) -> BoxStream<'static, Result<M, Status>>
     where
         E: Send + 'static,
         M: Send + 'static,
-        F: Future<Output = Result<Vec<(String, E)>, Status>> + Send + 'static,
+        F: Future<Output = Result<Vec<(StreamCursor, E)>, Status>> + Send + 'static,
     {
         self.spawn_stream("watch", |sender| async move {
             while !sender.is_closed() {
                 last_event_number.mark_unchanged();
-                let events = match read_events_after(resume_token.clone()).await {
+                let events = match read_events_after(cursor.clone()).await {
                     Ok(events) => events,
                     Err(status) => {
                         let _reader_gone = sender.send(Err(status)).await;
@@ -142,9 +142,9 @@ impl Tasks {
                 };
 
                 let is_caught_up = events.is_empty();
-                for (token, event) in events {
-                    resume_token.clone_from(&token);
-                    if sender.send(Ok(to_message(event, token))).await.is_err() {
+                for (next, event) in events {
+                    cursor.clone_from(&next);
+                    if sender.send(Ok(to_message(event, next))).await.is_err() {
                         return;
                     }
                 }

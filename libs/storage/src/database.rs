@@ -12,7 +12,7 @@ use sqlx_sqlite::{SqliteConnectOptions, SqliteJournalMode, SqlitePoolOptions, Sq
 use crate::postgres_url::{ServerVerification, server_verification};
 use crate::query_builder::STATEMENT_CACHE_CAPACITY;
 use crate::sqlite_write_lock::{ImmediateTransaction, close_write_connection};
-use crate::{Error, Result, primary, with_statement_timeout};
+use crate::{Error, Result, WriteLock as _, primary, with_statement_timeout};
 
 /// A value for either engine.
 #[derive(Debug, Clone)]
@@ -172,16 +172,19 @@ impl Config {
     }
 
     /// Path of the SQLite file, if the address names one.
-    pub(crate) fn sqlite_file(&self) -> Option<&str> {
+    pub fn sqlite_file(&self) -> Option<&str> {
         let path = self.url.strip_prefix("sqlite:")?;
-        path.strip_prefix("//").unwrap_or(path).split('?').next()
+        path.strip_prefix("//")
+            .unwrap_or(path)
+            .split('?')
+            .next()
+            .filter(|path| !path.contains(":memory:"))
     }
 
     /// Path of the SQLite file if it does not exist yet. The first connection creates it.
     pub fn missing_sqlite_file(&self) -> Option<&str> {
-        let path = self.sqlite_file()?;
-        let missing = !path.contains(":memory:") && !std::path::Path::new(path).exists();
-        missing.then_some(path)
+        self.sqlite_file()
+            .filter(|path| !std::path::Path::new(path).exists())
     }
 }
 
@@ -204,6 +207,8 @@ pub async fn connect(config: &Config) -> Result<Database> {
         .journal_mode(SqliteJournalMode::Wal)
         .synchronous(SqliteSynchronous::Full)
         .foreign_keys(true)
+        // Erased data must not stay in freed pages.
+        .pragma("secure_delete", "on")
         // 8 MiB per connection: with the default of 2 MiB, a busy database reads its inner pages from the file again and again.
         .pragma("cache_size", "-8000")
         // Keeps the changed pages of a long statement in memory, not in a file.
@@ -286,6 +291,20 @@ pub async fn close(database: &Database) {
             close_write_connection(pool).await;
         }
         On::Postgres(pool) => pool.close().await,
+    }
+}
+
+/// Empties SQLite's write-ahead log, which still has the pages from before an erasure. If a long read prevents this, later
+/// writes overwrite them, and a clean stop deletes the log.
+pub async fn truncate_log(database: &Database) {
+    if let On::Sqlite(pool) = database {
+        let _write_lock = database.lock_for_writing().await;
+        if let Err(error) = sqlx::query("pragma wal_checkpoint(truncate)")
+            .execute(pool)
+            .await
+        {
+            tracing::warn!(%error, "cannot empty the write-ahead log after an erasure");
+        }
     }
 }
 

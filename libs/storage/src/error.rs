@@ -27,6 +27,11 @@ pub enum Error {
         "the address of a database begins with sqlite: or postgres:, in small letters and without quotes; this one does not"
     )]
     Address,
+    /// A stream no longer has the event after which a reader continues.
+    #[error(
+        "the stream lacks the event of this resume token, because its service has lost data: read it again from its beginning"
+    )]
+    PositionLost,
     /// The URL of a PostgreSQL database is invalid, or asks for a protection that this program cannot give.
     #[error("the URL of the database cannot be used: {0}")]
     Url(String),
@@ -120,6 +125,7 @@ impl Error {
             Self::NulInText(_) => StorageErrorKind::InvalidText,
             Self::Contended(_) => StorageErrorKind::Contended,
             Self::Taken => StorageErrorKind::Taken,
+            Self::PositionLost => StorageErrorKind::PositionLost,
             Self::KeyReused => StorageErrorKind::KeyReused,
             _ => StorageErrorKind::Internal,
         }

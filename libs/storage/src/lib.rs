@@ -34,6 +34,8 @@ mod idempotency;
 mod instant;
 pub mod invariants;
 pub mod lease;
+pub mod losses;
+pub mod marks;
 mod migrate;
 pub mod outbox;
 pub mod packed;
@@ -56,11 +58,12 @@ mod writer;
 pub use bulk_insert::{Column, PushRows, chunks_for_bulk_insert};
 pub use database::{
     Config, Database, On, PoolUsage, Tx, begin, close, commit, connect, ping, pool_usage,
+    truncate_log,
 };
 pub use error::{Error, Result, is_contended};
 pub use idempotency::IdempotentRequest;
 pub use instant::Instant;
-pub use migrate::{Migrations, migrate};
+pub use migrate::{Migrations, has_schema, migrate};
 pub use packed::{Dictionary, Packed, Parts};
 pub use postgres_url::ServerVerification;
 pub use query_builder::{CHUNK, chunks, push_list};

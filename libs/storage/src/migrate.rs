@@ -103,8 +103,12 @@ pub(crate) async fn compare_migrations(
     })
 }
 
-/// Reads the versions of the successful migrations from `table`; none if that table does not exist yet.
-async fn read_applied_versions(database: &Database, table: &str) -> Result<BTreeSet<i64>> {
+/// False if no service has ever migrated this database.
+pub async fn has_schema(database: &Database) -> Result<bool> {
+    has_table(database, SERVICE_MIGRATIONS_TABLE).await
+}
+
+pub(crate) async fn has_table(database: &Database, table: &str) -> Result<bool> {
     const SQLITE: &str = "select cast(count(name) as bigint) from sqlite_master where name = $1";
     const POSTGRES: &str =
         "select cast(count(relname) as bigint) from pg_class where oid = to_regclass($1)";
@@ -115,7 +119,12 @@ async fn read_applied_versions(database: &Database, table: &str) -> Result<BTree
         .bind(table)
         .fetch_one(pool)
         .await)?;
-    if tables == 0 {
+    Ok(tables > 0)
+}
+
+/// Reads the versions of the successful migrations from `table`; none if that table does not exist yet.
+async fn read_applied_versions(database: &Database, table: &str) -> Result<BTreeSet<i64>> {
+    if !has_table(database, table).await? {
         return Ok(BTreeSet::new());
     }
 

@@ -7,12 +7,12 @@ use std::collections::BTreeMap;
 
 use serde_json::Value;
 use time::OffsetDateTime;
-use tongguan_vocabulary::Tenant;
+use tongguan_vocabulary::{StreamPosition, Tenant};
 use uuid::Uuid;
 
 use crate::{
-    Column, Database, Instant, PushRows as _, Result, Tx, build_query, chunks_for_bulk_insert,
-    fault_injection, on,
+    Column, Database, Error, Instant, PushRows as _, Result, Tx, build_query,
+    chunks_for_bulk_insert, fault_injection, on,
 };
 
 /// An event to be stored.
@@ -51,6 +51,18 @@ pub struct StoredEvent {
     /// Time of the event.
     #[sqlx(rename = "recorded_at", try_from = "Instant")]
     pub at: OffsetDateTime,
+}
+
+impl StoredEvent {
+    /// The position of a reader who has this event.
+    pub fn position(&self) -> StreamPosition {
+        // Some ids are derived from a case and its version, so only the time tells a lost event from the one in its place.
+        let time = self.at.unix_timestamp_nanos().unsigned_abs();
+        StreamPosition {
+            number: self.seq,
+            event_id: Some(Uuid::from_u128(self.id.as_u128() ^ time)),
+        }
+    }
 }
 
 /// Stores an event in the transaction of its state change, and returns its number.
@@ -151,6 +163,32 @@ pub async fn read_after(
         .bind(i64::from(limit))
         .fetch_all(pool)
         .await)
+}
+
+/// Like [`read_after`], for a follower. Fails if the stream no longer has the follower's last event.
+pub async fn read_following(
+    database: &Database,
+    tenant: &Tenant,
+    stream: &str,
+    last: StreamPosition,
+    limit: u32,
+) -> Result<Vec<StoredEvent>> {
+    if last.number <= 0 {
+        return read_after(database, tenant, stream, 0, limit).await;
+    }
+
+    let mut events = read_after(database, tenant, stream, last.number - 1, limit + 1)
+        .await?
+        .into_iter();
+    match events.next() {
+        Some(event)
+            if event.seq == last.number
+                && (last.event_id.is_none() || event.position() == last) =>
+        {
+            Ok(events.collect())
+        }
+        _ => Err(Error::PositionLost),
+    }
 }
 
 /// The number of the latest event in a tenant's stream; 0 if it has none.

@@ -51,8 +51,14 @@ fn write_private_file(path: &Path, secret: &[u8]) -> io::Result<()> {
     #[cfg(unix)]
     std::os::unix::fs::OpenOptionsExt::mode(&mut options, 0o600);
     let mut file = options.open(path)?;
-    file.write_all(secret)?;
-    file.sync_all()
+
+    let written = file.write_all(secret).and_then(|()| file.sync_all());
+    if written.is_err() {
+        // The next start would take a partial file for a damaged key.
+        drop(file);
+        let _already_gone = fs::remove_file(path);
+    }
+    written
 }
 
 #[cfg(test)]

@@ -4,6 +4,9 @@ use std::path::PathBuf;
 
 use serde::{Deserialize, Serialize};
 
+/// Stands for the collector of a signal that is not exported.
+pub(crate) const NO_EXPORT: &str = "none";
+
 /// Log settings, and the collector for traces, metrics and logs.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
@@ -14,6 +17,12 @@ pub struct Config {
     pub format: Format,
     /// OTLP collector (gRPC) for traces, metrics and logs, such as `http://127.0.0.1:4317`; empty disables the export.
     pub endpoint: String,
+    /// Collector for traces alone. Empty means `endpoint`, and `none` exports no traces.
+    pub traces_endpoint: String,
+    /// The same for metrics.
+    pub metrics_endpoint: String,
+    /// The same for logs.
+    pub logs_endpoint: String,
     /// PEM file of the authorities that signed an `https` collector's certificate. `system` stands for the system's trust store,
     /// and `public` for the built-in public authorities. Empty trusts both.
     pub authorities: PathBuf,
@@ -38,6 +47,9 @@ impl Default for Config {
             log: "info".to_owned(),
             format: Format::Auto,
             endpoint: String::new(),
+            traces_endpoint: String::new(),
+            metrics_endpoint: String::new(),
+            logs_endpoint: String::new(),
             authorities: PathBuf::new(),
             // One percent has no measurable cost; recording everything costs a third of the CPU.
             sample: 0.01,
@@ -51,10 +63,17 @@ impl Default for Config {
 }
 
 impl Config {
-    /// The collector's address, if configured.
-    pub fn collector_endpoint(&self) -> Option<&str> {
-        let endpoint = self.endpoint.trim();
-        (!endpoint.is_empty()).then_some(endpoint)
+    /// The address to which traces are exported, if any.
+    pub fn traces_collector(&self) -> Option<&str> {
+        self.choose_collector(&self.traces_endpoint)
+    }
+
+    /// The address for one signal, given its own setting.
+    pub(crate) fn choose_collector<'a>(&'a self, of_signal: &'a str) -> Option<&'a str> {
+        [of_signal.trim(), self.endpoint.trim()]
+            .into_iter()
+            .find(|endpoint| !endpoint.is_empty())
+            .filter(|_| of_signal != NO_EXPORT)
     }
 }
 

@@ -57,7 +57,7 @@ pub struct Telemetry {
 ///
 /// Must run inside a Tokio runtime if a collector is configured, because the exporter's connection needs the runtime.
 pub fn init(config: &Config, role: &str) -> Result<Telemetry, Error> {
-    let Some(endpoint) = config.collector_endpoint() else {
+    let Some(endpoint) = config.traces_collector() else {
         let traces = export::non_recording_provider(resource::describe_process(config, role)?);
         return install(config, role, traces);
     };
@@ -109,9 +109,12 @@ fn install(config: &Config, role: &str, traces: SdkTracerProvider) -> Result<Tel
     let mut metrics = SdkMeterProvider::builder()
         .with_resource(resource::for_metrics(&resource, role))
         .with_reader(scrape::build_reader(scraped_metrics.clone())?);
-    let mut logs = None;
-    if let Some(endpoint) = config.collector_endpoint() {
+    if let Some(endpoint) = config.choose_collector(&config.metrics_endpoint) {
         metrics = metrics.with_reader(export::build_metrics_reader(config, endpoint)?);
+    }
+
+    let mut logs = None;
+    if let Some(endpoint) = config.choose_collector(&config.logs_endpoint) {
         let provider = export::build_logger_provider(config, endpoint, resource)?;
         layers.push(
             OpenTelemetryTracingBridge::new(&provider)

@@ -3,6 +3,7 @@
 //! A platform often sets them for all its programs. So a value that cannot be used is reported and ignored, and never stops
 //! the start.
 
+use crate::config::NO_EXPORT;
 use crate::resource::parse_attributes;
 use crate::sampler::TraceSampler;
 
@@ -11,6 +12,35 @@ const SERVICE_NAME: &str = "OTEL_SERVICE_NAME";
 const ATTRIBUTES: &str = "OTEL_RESOURCE_ATTRIBUTES";
 const SAMPLER: &str = "OTEL_TRACES_SAMPLER";
 const SAMPLER_ARGUMENT: &str = "OTEL_TRACES_SAMPLER_ARG";
+
+/// The variables of one signal, and its key in `[telemetry]`.
+struct Signal {
+    key: &'static str,
+    exporter: &'static str,
+    endpoint: &'static str,
+    protocol: &'static str,
+}
+
+const SIGNALS: [Signal; 3] = [
+    Signal {
+        key: "traces_endpoint",
+        exporter: "OTEL_TRACES_EXPORTER",
+        endpoint: "OTEL_EXPORTER_OTLP_TRACES_ENDPOINT",
+        protocol: "OTEL_EXPORTER_OTLP_TRACES_PROTOCOL",
+    },
+    Signal {
+        key: "metrics_endpoint",
+        exporter: "OTEL_METRICS_EXPORTER",
+        endpoint: "OTEL_EXPORTER_OTLP_METRICS_ENDPOINT",
+        protocol: "OTEL_EXPORTER_OTLP_METRICS_PROTOCOL",
+    },
+    Signal {
+        key: "logs_endpoint",
+        exporter: "OTEL_LOGS_EXPORTER",
+        endpoint: "OTEL_EXPORTER_OTLP_LOGS_ENDPOINT",
+        protocol: "OTEL_EXPORTER_OTLP_LOGS_PROTOCOL",
+    },
+];
 
 /// A setting that a standard variable gives.
 #[derive(Debug)]
@@ -47,8 +77,24 @@ impl StandardVariables {
             variable("OTEL_SDK_DISABLED").is_some_and(|value| value.eq_ignore_ascii_case("true"));
 
         let mut read = Self::default();
-        if let Some(endpoint) = variable(ENDPOINT).filter(|_| !is_set("endpoint") && !is_disabled) {
-            read.add_endpoint(endpoint, variable("OTEL_EXPORTER_OTLP_PROTOCOL"));
+        let endpoint_in = |name| variable(name).filter(|_| !is_set("endpoint") && !is_disabled);
+        let protocol = variable("OTEL_EXPORTER_OTLP_PROTOCOL");
+        if let Some(endpoint) = endpoint_in(ENDPOINT) {
+            read.add_endpoint("endpoint", endpoint, ENDPOINT, protocol);
+        }
+        for signal in SIGNALS {
+            if variable(signal.exporter)
+                .is_some_and(|exporter| exporter.eq_ignore_ascii_case(NO_EXPORT))
+            {
+                read.add(signal.key, NO_EXPORT, signal.exporter);
+            } else if let Some(endpoint) = endpoint_in(signal.endpoint) {
+                read.add_endpoint(
+                    signal.key,
+                    endpoint,
+                    signal.endpoint,
+                    variable(signal.protocol).or(protocol),
+                );
+            }
         }
         if let Some(attributes) = variable(ATTRIBUTES).filter(|_| !is_set("resource_attributes")) {
             read.add_attributes(attributes);
@@ -65,17 +111,23 @@ impl StandardVariables {
         read
     }
 
-    fn add_endpoint(&mut self, endpoint: &str, protocol: Option<&str>) {
+    fn add_endpoint(
+        &mut self,
+        key: &'static str,
+        endpoint: &str,
+        variable: &'static str,
+        protocol: Option<&str>,
+    ) {
         if protocol.is_some_and(|protocol| !protocol.eq_ignore_ascii_case("grpc")) {
-            self.ignore(ENDPOINT, "OTEL_EXPORTER_OTLP_PROTOCOL is not grpc; set telemetry.endpoint to the collector's gRPC port, usually 4317");
+            self.ignore(variable, "OTEL_EXPORTER_OTLP_PROTOCOL is not grpc; set telemetry.endpoint to the collector's gRPC port, usually 4317");
         } else if endpoint
             .parse::<http::Uri>()
             .is_ok_and(|uri| uri.host().is_some())
         {
-            self.add("endpoint", endpoint, ENDPOINT);
+            self.add(key, endpoint, variable);
         } else {
             self.ignore(
-                ENDPOINT,
+                variable,
                 "it is not an address such as http://collector:4317",
             );
         }
@@ -131,5 +183,38 @@ impl StandardVariables {
     fn ignore(&mut self, variable: &str, reason: &str) {
         self.warnings
             .push(format!("{variable} is ignored, because {reason}"));
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::Config;
+
+    #[test]
+    fn each_signal_has_its_own_collector_or_none() {
+        let variable = |name: &str| match name {
+            ENDPOINT => Some("http://all:4317"),
+            "OTEL_EXPORTER_OTLP_TRACES_ENDPOINT" => Some("http://traces:4317"),
+            "OTEL_LOGS_EXPORTER" => Some("none"),
+            _ => None,
+        };
+
+        let settings = StandardVariables::read(variable, |_| false).settings;
+        let value_of = |key| {
+            settings
+                .iter()
+                .find(|setting| setting.key == key)
+                .map_or("", |setting| setting.value.as_str())
+        };
+        let config = Config {
+            endpoint: value_of("endpoint").to_owned(),
+            ..Config::default()
+        };
+
+        assert_eq!(
+            SIGNALS.map(|signal| config.choose_collector(value_of(signal.key))),
+            [Some("http://traces:4317"), Some("http://all:4317"), None]
+        );
     }
 }

@@ -19,6 +19,7 @@ mod registration_words;
 mod scan_names;
 mod storage_error_kind;
 pub mod stored_text;
+mod stream_position;
 mod tenant;
 mod type_code;
 mod vin;
@@ -52,6 +53,7 @@ pub use registration_words::{
 };
 pub use scan_names::UsualDocument;
 pub use storage_error_kind::StorageErrorKind;
+pub use stream_position::{StreamCursor, StreamPosition};
 pub use tenant::{Tenant, TenantError};
 pub use type_code::{
     GUESSABLE_FIELDS, GUESSED_FIELDS, find_type_code, has_type_code, is_manufacturer_type_code,

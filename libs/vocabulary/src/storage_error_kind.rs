@@ -13,6 +13,8 @@ pub enum StorageErrorKind {
     Taken,
     /// A text of the caller cannot be stored or looked up.
     InvalidText,
+    /// A stream no longer has the event after which a reader continues.
+    PositionLost,
     /// An internal fault, such as a row that can not be decoded.
     Internal,
 }

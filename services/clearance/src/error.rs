@@ -363,6 +363,11 @@ pub enum Error {
     /// The stored log is damaged or does not match its last signed checkpoint. The service then does not start.
     #[error("the stored transparency log does not match its last signed checkpoint")]
     LogDamaged,
+    /// The operator has not released this restored copy yet.
+    #[error(
+        "this installation is a restored copy, and its original may still use the same certificates and invoice numbers: once the original is stopped, run `tongguan restore --original-is-stopped`"
+    )]
+    RestoredCopy,
     /// A witness saw a log that the stored log does not continue: an old copy was restored, or the log forked. The service then
     /// does not start and signs nothing.
     #[error(
@@ -516,6 +521,7 @@ impl Error {
                 | PermissionObstacle::OfficerIsAuthor { .. },
             ) => (Code::FailedPrecondition, ErrorReason::SecondPersonRequired),
             Self::OverrideDiffers => (Code::FailedPrecondition, ErrorReason::OverrideDiffers),
+            Self::RestoredCopy => (Code::FailedPrecondition, ErrorReason::RestoredCopy),
             Self::Barred { .. } => (Code::FailedPrecondition, ErrorReason::LogBarred),
             Self::Invalid(_) => (Code::InvalidArgument, ErrorReason::InvalidFields),
             Self::Page(_) => (Code::InvalidArgument, ErrorReason::PageTokenInvalid),

@@ -15,6 +15,7 @@ mod manufacturers;
 mod metrics;
 pub mod papers;
 mod peers;
+pub mod restored;
 mod rpc;
 mod sales;
 mod services;
@@ -27,8 +28,8 @@ use std::sync::Arc;
 use std::time::Duration;
 
 pub use cases::archive::document_key_file;
+pub use certificates::fsck;
 pub use certificates::issuer::log_name;
-pub use certificates::{fsck, restored};
 pub use config::Config;
 pub use error::Error;
 pub use peers::Peers;

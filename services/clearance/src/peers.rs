@@ -370,10 +370,7 @@ pub(crate) fn restored_backup_error() -> PeerError {
         peer: "issuer",
         code: Code::FailedPrecondition,
         reason: String::new(),
-        message:
-            "this installation is a restored copy, and its original may still issue certificates: \
-                  once the original is stopped, run `tongguan restore --original-is-stopped`"
-                .to_owned(),
+        message: crate::Error::RestoredCopy.to_string(),
         details: Box::default(),
     }
 }

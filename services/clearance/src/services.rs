@@ -269,7 +269,6 @@ impl Services {
             queue: WorkQueue::new(&case_store),
             file_store: DocumentFileStore::new(&case_store),
             case_store: case_store.clone(),
-            log_store: LogStore::new(case_store.db.clone()),
             certificate_store: CertificateStore::new(&case_store),
             callers: Arc::clone(&callers),
             judge: Arc::clone(&judge),

@@ -40,7 +40,6 @@ use crate::cases::store::{AuditEvent, CaseChange, CaseStore};
 use crate::certificates::domain::certificate::CertificateState;
 use crate::certificates::issuer::Issuer;
 use crate::certificates::service::Certificates;
-use crate::certificates::store::log::LogStore;
 use crate::certificates::store::{CertificateStore, IssuedCertificate};
 use crate::config::Config;
 use crate::error::Error;
@@ -110,7 +109,6 @@ pub(crate) struct Worker {
     pub(crate) queue: WorkQueue,
     pub(crate) file_store: DocumentFileStore,
     pub(crate) case_store: CaseStore,
-    pub(crate) log_store: LogStore,
     pub(crate) certificate_store: CertificateStore,
     pub(crate) callers: Arc<Callers>,
     pub(crate) judge: Arc<Judge>,

@@ -65,6 +65,7 @@ addresses! {
 addresses! {
     Company = "/console/company";
     CompanyCode = "/console/company/code";
+    NextNumbers = "/console/company/numbers";
     Contracts = "/console/contracts";
     NewContract = "/console/contracts/new";
     Contract(contract) = "/console/contracts/{contract}";

@@ -60,6 +60,17 @@ impl Layout {
         describe_size_limit(MAX_UPLOAD_BYTES, self.locale.language)
     }
 
+    pub(crate) fn list_data_warnings(&self) -> Vec<&'static str> {
+        self.user
+            .iter()
+            .flat_map(|user| user.list_data_warnings(&self.locale))
+            .collect()
+    }
+
+    pub(crate) fn describe_backup(&self) -> Option<String> {
+        self.user.as_ref()?.describe_backup(&self.locale)
+    }
+
     /// Makes a change of language send the form `upload` of this page again, to this address.
     pub(crate) fn keeping_upload(mut self, target: impl Into<Url>) -> Self {
         self.upload_target = Some(target.into());

@@ -2,6 +2,9 @@
 
 use serde::Deserialize;
 
+use crate::locale::Locale;
+use crate::texts::text;
+
 /// The scopes that an exporter has only for its own cars.
 const EXPORTER_SCOPES: [&str; 2] = ["clearance.submit", "clearance.write"];
 
@@ -21,6 +24,7 @@ pub(crate) struct User {
     pub(crate) scopes: Vec<String>,
     /// Today's date in China, YYYY-MM-DD; requests are judged by this date.
     pub(crate) today: String,
+    pub(crate) installation: InstallationStatus,
     /// True on a page about the cars of another exporter, which the user sees only as an officer.
     #[serde(skip)]
     pub(crate) is_visiting: bool,
@@ -29,7 +33,62 @@ pub(crate) struct User {
     pub(crate) is_review_waiting: bool,
 }
 
+/// What the user must know about the installation's data.
+#[derive(Debug, Clone, Default, Deserialize)]
+#[serde(default, rename_all = "camelCase")]
+pub(crate) struct InstallationStatus {
+    pub(crate) restored_copy: bool,
+    pub(crate) data_loss: bool,
+    pub(crate) backup: Option<BackupStatus>,
+}
+
+#[derive(Debug, Clone, Default, Deserialize)]
+#[serde(default, rename_all = "camelCase")]
+pub(crate) struct BackupStatus {
+    pub(crate) last_time: String,
+    pub(crate) skipped: bool,
+    pub(crate) beside_data: bool,
+}
+
 impl User {
+    /// The warnings that stand above every page.
+    pub(crate) fn list_data_warnings(&self, locale: &Locale) -> Vec<&'static str> {
+        let (status, language) = (&self.installation, locale.language);
+        [
+            (
+                status.restored_copy,
+                text!(language, "console-restored-copy"),
+            ),
+            (status.data_loss, text!(language, "console-data-loss")),
+            (
+                status.backup.as_ref().is_some_and(|backup| backup.skipped),
+                text!(language, "console-backup-skipped"),
+            ),
+        ]
+        .into_iter()
+        .filter_map(|(applies, warning)| applies.then_some(warning))
+        .collect()
+    }
+
+    /// The sentence about the last backup, for an administrator.
+    pub(crate) fn describe_backup(&self, locale: &Locale) -> Option<String> {
+        let backup = self.installation.backup.as_ref()?;
+        let language = locale.language;
+        let last = match backup.last_time.as_str() {
+            "" => text!(language, "console-backup-none").to_owned(),
+            time => text!(
+                language,
+                "console-backup-last",
+                time = locale.format_time(time)
+            ),
+        };
+        Some(if backup.beside_data {
+            format!("{last} {}", text!(language, "console-backup-same-disk"))
+        } else {
+            last
+        })
+    }
+
     /// True if the user may call methods of this scope on the current page.
     pub(crate) fn has_scope(&self, scope: &str) -> bool {
         self.is_granted(scope) && !(self.is_visiting && EXPORTER_SCOPES.contains(&scope))

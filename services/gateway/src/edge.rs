@@ -48,6 +48,7 @@ use std::time::Instant;
 use futures::future::BoxFuture;
 use http::request::Parts;
 use http::{HeaderMap, HeaderValue, Method, Request, Response, StatusCode, header};
+use tokio::sync::watch;
 use tongguan_access::{Access, Caller};
 use tongguan_rpc::{
     Body, MAX_PUBLIC_STATUS_BYTES, ObservedCall, Routes, Tasks, into_head_response,
@@ -107,7 +108,15 @@ pub struct HttpDependencies {
 #[derive(Clone)]
 pub struct HttpApi(Arc<Server>);
 
+impl HttpApi {
+    /// Sets what `GET /v1/caller` says about the installation.
+    pub fn report_status(&self, status: caller::InstallationStatus) {
+        self.0.installation.send_replace(status);
+    }
+}
+
 struct Server {
+    installation: watch::Sender<caller::InstallationStatus>,
     routes: Routes,
     rest: RestTranscoder,
     cors_origins: Vec<String>,
@@ -161,6 +170,7 @@ pub(crate) fn build_server(
         &clock,
     );
     HttpApi(Arc::new(Server {
+        installation: watch::Sender::default(),
         rest: RestTranscoder::new(&routes, config.max_json_bytes),
         routes: grpc_standard::with_reflection_and_health(&routes, ready.clone(), tasks.stopping()),
         cors_origins: config.cors_origins.clone(),
@@ -420,7 +430,12 @@ impl Server {
         } = self;
 
         if caller::is_get_caller_request(&parts) {
-            return unwrap_or_error_response(caller::describe_caller(access, clock, &parts));
+            return unwrap_or_error_response(caller::describe_caller(
+                access,
+                clock,
+                self.installation.borrow().clone(),
+                &parts,
+            ));
         }
         if job_listing::parse_job_and_row_from_path(&parts).is_some() {
             return unwrap_or_error_response(

@@ -32,6 +32,7 @@ pub use config::{
     Config, NatsConfig, ParseQuotaMultiplierError, Quota, Quotas, SignInConfig,
     TenantQuotaMultiplier,
 };
+pub use edge::caller::{BackupStatus, InstallationStatus};
 pub use edge::{HttpApi, HttpDependencies, ReadinessProbe};
 pub use error::Error;
 pub use events::broker::login::check_broker_connection;

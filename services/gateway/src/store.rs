@@ -2,7 +2,7 @@
 
 use time::{Duration, OffsetDateTime};
 use tongguan_storage::{self as storage, Database, Instant, execute, on};
-use tongguan_vocabulary::Tenant;
+use tongguan_vocabulary::{StreamCursor, Tenant};
 
 use crate::Error;
 
@@ -20,19 +20,21 @@ pub(crate) async fn release_lease(db: &Database, name: &str, owner: &str, now: O
 }
 
 /// Returns how far a feed of another service was copied into a tenant's event log or audit log; empty at its beginning.
-pub(crate) async fn read_resume_token(
+pub(crate) async fn read_cursor(
     db: &Database,
     tenant: &Tenant,
     feed: &str,
-) -> Result<String, Error> {
-    const SQL: &str = "select resume_token from event_feeds where tenant_id = $1 and feed = $2";
+) -> Result<StreamCursor, Error> {
+    const SQL: &str =
+        "select resume_token, last_event from event_feeds where tenant_id = $1 and feed = $2";
 
-    let token: Option<String> = on!(db, |pool| sqlx::query_scalar(SQL)
+    let row: Option<(String, String)> = on!(db, |pool| sqlx::query_as(SQL)
         .bind(tenant.as_str())
         .bind(feed)
         .fetch_optional(pool)
         .await)?;
-    Ok(token.unwrap_or_default())
+    let (token, last_event) = row.unwrap_or_default();
+    Ok(StreamCursor::from_stored(token, &last_event))
 }
 
 /// Parses the name of a tenant that was read from `column`.

@@ -7,6 +7,7 @@ use tongguan_access::{Caller, Refusal, caller};
 use tongguan_api::inspection::v1 as pb;
 use tongguan_api::inspection::v1::inspection_intake_server::InspectionIntake;
 use tongguan_rpc::Invalid;
+use tongguan_vocabulary::StreamCursor;
 use tonic::{Request, Response, Status, Streaming};
 
 use crate::error::Error;
@@ -370,32 +371,32 @@ impl InspectionIntake for GrpcHandlers {
         request: Request<pb::WatchInspectionsRequest>,
     ) -> RpcResult<Self::WatchInspectionsStream> {
         let reader = authenticated_reader(&request)?;
-        let resume_token = request.into_inner().resume_token;
+        let request = request.into_inner();
+        let cursor = StreamCursor {
+            token: request.resume_token,
+            event_id: request.resume_event_id,
+        };
         // Refuses an invalid token before the stream begins.
-        self.service
-            .events
-            .read_events(&reader, &resume_token)
-            .await?;
+        self.service.events.read_events(&reader, &cursor).await?;
 
         let wakeups = self.service.stream_watch.subscribe(&reader.caller.tenant);
         let service = self.service.clone();
-        let read_events = move |resume_token: String| {
+        let read_events = move |cursor: StreamCursor| {
             let service = service.clone();
             let reader = reader.clone();
             async move {
                 service
                     .events
-                    .read_events(&reader, &resume_token)
+                    .read_events(&reader, &cursor)
                     .await
                     .map_err(Status::from)
             }
         };
-        respond(self.service.tasks.follow_events(
-            wakeups,
-            resume_token,
-            read_events,
-            wire::encode_event,
-        ))
+        respond(
+            self.service
+                .tasks
+                .follow_events(wakeups, cursor, read_events, wire::encode_event),
+        )
     }
 
     async fn list_anomalies(

@@ -342,6 +342,7 @@ impl Service {
         if let Some(recalls) = &self.recalls {
             recalls.evict_vehicle(vin).await;
         }
+        self.store.truncate_log().await;
         Ok(purged)
     }
 

@@ -3,13 +3,14 @@
 mod import;
 
 use std::sync::Arc;
-use std::sync::atomic::AtomicI64;
 
 use futures::stream::BoxStream;
+use tokio::sync::Mutex;
 use tongguan_access::caller;
 use tongguan_api::registry::v1 as pb;
 use tongguan_api::registry::v1::vehicle_registry_server::VehicleRegistry;
 use tongguan_rpc::Invalid;
+use tongguan_vocabulary::StreamCursor;
 use tonic::{Request, Response, Status, Streaming};
 
 use crate::service::{ChangeRequest, PageRequest, Service};
@@ -293,7 +294,7 @@ impl VehicleRegistry for GrpcHandlers {
         respond(pb::ListVehicleEventsResponse {
             events: events
                 .into_iter()
-                .map(|event| wire::encode_event(event, String::new()))
+                .map(|event| wire::encode_event(event, StreamCursor::default()))
                 .collect(),
             next_page_token,
         })
@@ -307,31 +308,27 @@ impl VehicleRegistry for GrpcHandlers {
     ) -> RpcResult<Self::WatchVehiclesStream> {
         let caller = caller(&request)?;
         let service = self.service.clone();
-        let resume_token = request.into_inner().resume_token;
-        let skipped = Arc::new(AtomicI64::new(0));
+        let request = request.into_inner();
+        let cursor = StreamCursor {
+            token: request.resume_token,
+            event_id: request.resume_event_id,
+        };
+        let skipped = Arc::new(Mutex::default());
 
         // Refuse an invalid token before the stream begins.
-        service
-            .read_new_events(&caller, &resume_token, &skipped)
-            .await?;
+        service.read_new_events(&caller, &cursor, &skipped).await?;
 
         let wakeups = service.stream_watch.subscribe(&caller.tenant);
-        let read_events = move |resume_token: String| {
+        let read_events = move |cursor: StreamCursor| {
             let service = service.clone();
             let caller = caller.clone();
             let skipped = skipped.clone();
-            async move {
-                Ok(service
-                    .read_new_events(&caller, &resume_token, &skipped)
-                    .await?)
-            }
+            async move { Ok(service.read_new_events(&caller, &cursor, &skipped).await?) }
         };
-        let events = self.service.tasks.follow_events(
-            wakeups,
-            resume_token,
-            read_events,
-            wire::encode_event,
-        );
+        let events =
+            self.service
+                .tasks
+                .follow_events(wakeups, cursor, read_events, wire::encode_event);
         Ok(Response::new(events))
     }
 

@@ -3,7 +3,11 @@
 //! Callers are copied before the services that they call: gateway first, registry last. So the later copies contain every record
 //! that an earlier copy refers to. Keys and evidence follow. The folder contains keys, so only its owner can read it.
 
-use std::collections::{BTreeMap, BTreeSet};
+pub(crate) mod automatic;
+mod restore;
+pub(crate) mod schedule;
+
+use std::collections::BTreeSet;
 use std::fs;
 use std::io::{self, Read};
 use std::path::{Component, Path, PathBuf};
@@ -12,6 +16,8 @@ use aws_lc_rs::digest::{Context, SHA256};
 use serde::{Deserialize, Serialize};
 use tongguan_storage::backup::{self, BackupError};
 
+pub use self::restore::restore_backup;
+use crate::lost_data::marker::is_marker;
 use crate::settings::SCRATCH_MARKER;
 use crate::{Role, Settings};
 
@@ -23,6 +29,8 @@ const DATA_FILES_FOLDER: &str = "files";
 const EXTERNAL_FILES_FOLDER: &str = "kept";
 /// Version of the manifest's format.
 const FORMAT_VERSION: u32 = 1;
+/// What SQLite adds to the name of a database for each of its files.
+const SQLITE_ENDINGS: [&str; 4] = ["", "-wal", "-shm", "-journal"];
 
 /// Content of a backup.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -73,6 +81,12 @@ pub enum Error {
     /// The folder must be new or empty.
     #[error("{} already contains other data; use a new, empty folder", .0.display())]
     NotEmpty(PathBuf),
+    /// A restore never overwrites a database.
+    #[error("a restore overwrites no database: stop the suite and move these files away, or restore into a new, empty folder: {}", .0.join(", "))]
+    Occupied(Vec<String>),
+    /// A key is in its place already, but is not the one of the backup.
+    #[error("these keys differ from those in the backup, which belong to its data; move them away, and keep them: {}", .0.join(", "))]
+    KeysDiffer(Vec<String>),
     /// A database is missing; the text names it and the remedy.
     #[error("{0}; to back up only the services whose databases are here, name them with --service")]
     Missing(String),
@@ -111,6 +125,17 @@ pub async fn create_backup(
     backup_folder: &Path,
     made_at: &str,
 ) -> Result<Manifest> {
+    create_backup_after(settings, roles, backup_folder, made_at, None).await
+}
+
+/// Like [`create_backup`]. Files that an `earlier` backup has already are linked, and take no further space.
+async fn create_backup_after(
+    settings: &Settings,
+    roles: &[Role],
+    backup_folder: &Path,
+    made_at: &str,
+    earlier: Option<&Path>,
+) -> Result<Manifest> {
     let mut databases = Vec::new();
     for role in Role::ALL.into_iter().rev() {
         if roles.contains(&role) {
@@ -131,7 +156,7 @@ pub async fn create_backup(
     }
 
     create_empty_folder(backup_folder)?;
-    let result = write_backup(settings, roles, databases, backup_folder, made_at).await;
+    let result = write_backup(settings, roles, databases, backup_folder, made_at, earlier).await;
     if result.is_err() {
         // Remove the incomplete copy, because the next backup needs an empty folder. A mount point stays, but empty.
         let _mounted = fs::remove_dir_all(backup_folder);
@@ -146,10 +171,11 @@ async fn write_backup(
     databases: Vec<(Role, tongguan_storage::Config)>,
     backup_folder: &Path,
     made_at: &str,
+    earlier: Option<&Path>,
 ) -> Result<Manifest> {
     // Find unreadable files before the slow copies of the databases.
     let data_folder = &settings.data.folder;
-    list_data_files(data_folder, backup_folder)?;
+    list_data_files(settings, data_folder, backup_folder)?;
 
     let mut manifest = Manifest {
         format_version: FORMAT_VERSION,
@@ -168,19 +194,21 @@ async fn write_backup(
             .push(manifest_entry_for_file(backup_folder, path, Some(role))?);
     }
 
-    copy_into_backup(
-        data_folder,
-        backup_folder,
-        Path::new(DATA_FILES_FOLDER),
-        &mut manifest,
-    )?;
-    for (name, path) in settings.paths_outside_data_folder(roles) {
-        copy_into_backup(
-            &path,
+    for (source, target) in list_files_to_copy(settings, roles, backup_folder)? {
+        if !source.exists() {
+            manifest.broken_links.push(source.display().to_string());
+            continue;
+        }
+
+        let copy = backup_folder.join(&target);
+        if !earlier.is_some_and(|earlier| link_if_same(&source, &earlier.join(&target), &copy)) {
+            copy_file(&source, &copy)?;
+        }
+        manifest.files.push(manifest_entry_for_file(
             backup_folder,
-            &Path::new(EXTERNAL_FILES_FOLDER).join(name),
-            &mut manifest,
-        )?;
+            to_slash_path(&target),
+            None,
+        )?);
     }
 
     // The manifest is written last, so that an interrupted backup is invalid.
@@ -189,44 +217,56 @@ async fn write_backup(
         &path,
         serde_json::to_vec_pretty(&manifest).map_err(io::Error::from),
     )?;
-    add_path_to_error(&path, fs::write(&path, json))?;
+    add_path_to_error(
+        &path,
+        fs::write(&path, json).and_then(|()| sync_file(&path)),
+    )?;
     Ok(manifest)
 }
 
-/// Copies a file, or all files of a folder, to `path_in_backup`, and adds them to the manifest.
-fn copy_into_backup(
-    origin: &Path,
+/// The files of the data folder, and the keys and evidence outside it, each with its path in a backup.
+fn list_files_to_copy(
+    settings: &Settings,
+    roles: &[Role],
     backup_folder: &Path,
-    path_in_backup: &Path,
-    manifest: &mut Manifest,
-) -> Result<()> {
-    // A key or folder that is missing is created at its first use, or the key is set as a value.
-    let relative_paths = if origin.is_file() {
-        BTreeSet::from([PathBuf::new()])
-    } else {
-        list_data_files(origin, backup_folder)?
-    };
+) -> Result<Vec<(PathBuf, PathBuf)>> {
+    let outside = settings
+        .paths_outside_data_folder(roles)
+        .into_iter()
+        .map(|(name, path)| (path, Path::new(EXTERNAL_FILES_FOLDER).join(name)));
+    let origins =
+        std::iter::once((settings.data.folder.clone(), DATA_FILES_FOLDER.into())).chain(outside);
 
-    for relative in relative_paths {
-        let source = join_path(origin, &relative);
-        let target = join_path(path_in_backup, &relative);
-        if source.exists() {
-            copy_file(&source, &backup_folder.join(&target))?;
-            manifest.files.push(manifest_entry_for_file(
-                backup_folder,
-                to_slash_path(&target),
-                None,
-            )?);
+    let mut files = Vec::new();
+    for (origin, path_in_backup) in origins {
+        // A key or folder that is missing is created at its first use, or the key is set as a value.
+        if origin.is_file() {
+            files.push((origin, path_in_backup));
         } else {
-            manifest.broken_links.push(source.display().to_string());
+            let relative_paths = list_data_files(settings, &origin, backup_folder)?;
+            files.extend(
+                relative_paths
+                    .iter()
+                    .map(|relative| (origin.join(relative), path_in_backup.join(relative))),
+            );
         }
     }
-    Ok(())
+    Ok(files)
 }
 
-/// Joins two paths. An empty `relative` adds no trailing slash, because `base` may be a file.
-fn join_path(base: &Path, relative: &Path) -> PathBuf {
-    base.join(relative).components().collect()
+/// Returns false if `earlier` is not the same as `source`, or the disk has no hard links.
+fn link_if_same(source: &Path, earlier: &Path, target: &Path) -> bool {
+    let is_same = file_size_and_sha256(earlier)
+        .is_ok_and(|earlier| file_size_and_sha256(source).is_ok_and(|source| source == earlier));
+    is_same
+        && target
+            .parent()
+            .is_some_and(|folder| create_private_folder(folder).is_ok())
+        && fs::hard_link(earlier, target).is_ok()
+}
+
+fn sync_file(path: &Path) -> io::Result<()> {
+    fs::File::open(path)?.sync_all()
 }
 
 /// Reads a backup's manifest and checks every file against it.
@@ -267,93 +307,6 @@ pub fn verify_backup(backup_folder: &Path) -> Result<Manifest> {
     }
 }
 
-/// Restores a checked backup. The databases and the data folder must be empty.
-pub async fn restore_backup(
-    settings: &Settings,
-    backup_folder: &Path,
-    manifest: &Manifest,
-) -> Result<()> {
-    let mismatches = find_engine_mismatches(settings, manifest);
-    if !mismatches.is_empty() {
-        return Err(Error::OtherEngine(mismatches));
-    }
-    let data_folder = &settings.data.folder;
-    create_empty_folder(data_folder)?;
-
-    // Check all targets before the first write, because an interrupted restore cannot be repeated.
-    for role in manifest.files.iter().filter_map(|entry| entry.role) {
-        backup::ensure_empty(&settings.database(role))
-            .await
-            .map_err(|source| Error::Database { role, source })?;
-    }
-
-    let configured_paths: BTreeMap<_, _> = Role::ALL
-        .into_iter()
-        .flat_map(|role| settings.named_persistent_paths(role))
-        .collect();
-    let mut copies = Vec::new();
-    for entry in manifest.files.iter().filter(|entry| entry.role.is_none()) {
-        let target = restore_target_path(data_folder, &configured_paths, &entry.path);
-        // An identical key that is already there, for example from a secret, stays.
-        match file_size_and_sha256(&target) {
-            Ok(existing) if entry.has_size_and_sha256(&existing) => {}
-            Ok(_) => return Err(Error::NotEmpty(target)),
-            Err(_) => copies.push((backup_folder.join(&entry.path), target)),
-        }
-    }
-
-    for entry in &manifest.files {
-        if let Some(role) = entry.role {
-            backup::restore(&backup_folder.join(&entry.path), &settings.database(role))
-                .await
-                .map_err(|source| Error::Database { role, source })?;
-        }
-    }
-    for (source, target) in copies {
-        copy_file(&source, &target)?;
-    }
-    Ok(())
-}
-
-/// Target of a file in a backup: below the data folder, or the configured path of its setting.
-fn restore_target_path(
-    data_folder: &Path,
-    configured_paths: &BTreeMap<&str, PathBuf>,
-    path_in_backup: &str,
-) -> PathBuf {
-    if let Some(external) = path_in_backup.strip_prefix("kept/") {
-        let (name, relative) = external.split_once('/').unwrap_or((external, ""));
-        if let Some(base) = configured_paths.get(name) {
-            return join_path(base, Path::new(relative));
-        }
-    }
-
-    data_folder.join(
-        path_in_backup
-            .strip_prefix("files/")
-            .unwrap_or(path_in_backup),
-    )
-}
-
-/// Copies that the configured databases cannot read, each with the setting to change.
-fn find_engine_mismatches(settings: &Settings, manifest: &Manifest) -> Vec<String> {
-    manifest
-        .files
-        .iter()
-        .filter_map(|entry| Some((entry.role?, &entry.path)))
-        .filter(|(role, path)| !path.ends_with(backup::file_extension(&settings.database(*role))))
-        .map(|(role, path)| {
-            let scheme = if path.ends_with("dump") {
-                "postgres"
-            } else {
-                "sqlite"
-            };
-            let section = role.name().to_uppercase();
-            format!("{path}: set TONGGUAN_{section}__DATABASE__URL to a {scheme}:// address")
-        })
-        .collect()
-}
-
 /// Creates a folder that only its owner can enter; fails if the folder is not empty.
 fn create_empty_folder(folder: &Path) -> Result<()> {
     if folder.exists()
@@ -380,7 +333,7 @@ fn copy_file(from: &Path, to: &Path) -> Result<()> {
     if let Some(folder) = to.parent() {
         add_path_to_error(folder, create_private_folder(folder))?;
     }
-    add_path_to_error(from, fs::copy(from, to).map(|_| ()))
+    add_path_to_error(from, fs::copy(from, to).and_then(|_| sync_file(to)))
 }
 
 /// Hashes a file that is already in the backup. `role` is set if the file is the copy of that role's database.
@@ -415,7 +368,15 @@ pub(crate) fn file_size_and_sha256(path: &Path) -> io::Result<(u64, String)> {
 
 /// Relative paths of the files in the data folder, without databases, demos, load runs and backups. Links are followed, because
 /// evidence and keys may be on another disk.
-fn list_data_files(folder: &Path, backup_folder: &Path) -> Result<BTreeSet<PathBuf>> {
+fn list_data_files(
+    settings: &Settings,
+    folder: &Path,
+    backup_folder: &Path,
+) -> Result<BTreeSet<PathBuf>> {
+    let databases: Vec<PathBuf> = Role::ALL
+        .into_iter()
+        .filter_map(|role| settings.sqlite_file(role))
+        .collect();
     let backup_folder = fs::canonicalize(backup_folder).ok();
     let mut files = BTreeSet::new();
     let mut unvisited_folders = vec![folder.to_path_buf()];
@@ -427,7 +388,7 @@ fn list_data_files(folder: &Path, backup_folder: &Path) -> Result<BTreeSet<PathB
 
         for entry in add_path_to_error(&current, fs::read_dir(&current))? {
             let path = add_path_to_error(&current, entry)?.path();
-            if is_sqlite_file(&path) {
+            if is_sqlite_file(&path, &databases) || is_marker(&path) {
                 continue;
             }
 
@@ -450,7 +411,7 @@ fn list_data_files(folder: &Path, backup_folder: &Path) -> Result<BTreeSet<PathB
 
 /// False for the folders of demos, load runs and backups, and for a link to a parent folder, which would cause an endless loop.
 fn should_back_up_folder(folder: &Path, backup_folder: Option<&Path>) -> bool {
-    let is_generated = [SCRATCH_MARKER, MANIFEST_FILE]
+    let is_generated = [SCRATCH_MARKER, MANIFEST_FILE, automatic::LOCK_FILE]
         .iter()
         .any(|marker| folder.join(marker).exists());
     let canonical = fs::canonicalize(folder).ok();
@@ -462,12 +423,31 @@ fn should_back_up_folder(folder: &Path, backup_folder: Option<&Path>) -> bool {
     !is_generated && !is_loop && canonical.as_deref() != backup_folder
 }
 
-/// True for a SQLite database or one of its journal files. These are not copied as files, because they change meanwhile.
-fn is_sqlite_file(path: &Path) -> bool {
+/// True for a SQLite database or one of its journal files. These are not copied as files: they change meanwhile, and closing one
+/// would end the locks that this process holds on it.
+fn is_sqlite_file(path: &Path, databases: &[PathBuf]) -> bool {
     let name = path.file_name().unwrap_or_default().to_string_lossy();
-    [".db", ".db-wal", ".db-shm", ".db-journal"]
+    SQLITE_ENDINGS
         .iter()
-        .any(|ending| name.ends_with(ending))
+        .filter_map(|ending| name.strip_suffix(ending))
+        .map(Path::new)
+        .any(|database| {
+            database
+                .extension()
+                .is_some_and(|extension| extension == "db")
+                || databases
+                    .iter()
+                    .any(|configured| configured.file_name() == database.file_name())
+        })
+}
+
+/// The files of a role's SQLite database that exist.
+fn list_sqlite_files(settings: &Settings, role: Role) -> Vec<String> {
+    let files = settings
+        .sqlite_file(role)
+        .into_iter()
+        .flat_map(|file| SQLITE_ENDINGS.map(|ending| format!("{}{ending}", file.display())));
+    files.filter(|file| Path::new(file).exists()).collect()
 }
 
 /// The path with `/` as separator on every operating system, as the manifest stores it.

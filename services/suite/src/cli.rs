@@ -126,7 +126,7 @@ enum Command {
     /// The suite can keep running. SQLite is copied directly, PostgreSQL with `pg_dump`. The folder contains keys: protect it
     /// as well as the keys themselves.
     Backup(backup::BackupArgs),
-    /// Restore a backup into empty databases and an empty data folder, and check them.
+    /// Restore all services or some from a backup, and check them. Nothing is overwritten.
     ///
     /// Before anything is written, every file is compared with the backup's list. The backup can be older than this program. If
     /// no witness watches the log, nobody can tell which certificates were issued after the backup. New certificates then use

@@ -13,6 +13,9 @@ use tongguan_storage::{self as storage, Database, Migrations, examine};
 use tongguan_vocabulary::{Clock, ClockAndIds, StorageErrorKind};
 use tonic::Code;
 
+use crate::lost_data::check_for_older_copy;
+use crate::lost_data::marker::{self, MissingDatabases};
+use crate::program_version::ensure_program_is_new_enough;
 use crate::{Role, Settings, providers};
 
 /// The roles of a process, and the resources that they share.
@@ -43,8 +46,16 @@ pub enum ComposeError {
     #[error("the key file {} cannot be used", .0.display())]
     Key(PathBuf, #[source] io::Error),
     /// The issuer's key is invalid.
-    #[error("the token issuer's key is damaged")]
-    Issuer(#[from] tongguan_access::KeyError),
+    #[error("the token issuer's key is damaged: restore {} from a backup, or delete it, which ends all tokens", .0.display())]
+    Issuer(PathBuf, #[source] tongguan_access::KeyError),
+    /// Databases that were in use are gone.
+    #[error(transparent)]
+    Lost(#[from] MissingDatabases),
+    /// The operator has marked the data for this version of the program, or a later one.
+    #[error(
+        "the database of {0} needs tongguan {1} or later: start that version, or restore a backup from before the upgrade"
+    )]
+    TooNew(Role, String),
     /// The gateway issues tokens, which an identity cannot do.
     #[error(
         "the gateway issues tokens and needs `access.issuer_key`: name only the other services of this process, or empty `access.identity`"
@@ -108,6 +119,7 @@ impl Suite {
         token_clock: Clock,
         tasks: &Tasks,
     ) -> Result<Self, ComposeError> {
+        marker::ensure_none_is_missing(settings, roles).await?;
         let access = build_token_verifier(settings, roles, token_clock, tasks)?;
         settings
             .peers
@@ -173,12 +185,14 @@ fn build_token_verifier(
     );
 
     let access = if let Some(path) = settings.identity_file() {
-        Access::with_identity(&read_identity(path, roles)?, external_issuers, &clock)?
+        Access::with_identity(&read_identity(path, roles)?, external_issuers, &clock)
+            .map_err(|error| ComposeError::Key(path.to_owned(), io::Error::other(error)))?
     } else {
         let path = settings.issuer_key();
         let key = storage::secret::read_or_create(&path, tongguan_access::generate_key)
-            .map_err(|error| ComposeError::Key(path, error))?;
-        Access::trusting(&key, external_issuers, clock)?
+            .map_err(|error| ComposeError::Key(path.clone(), error))?;
+        Access::trusting(&key, external_issuers, clock)
+            .map_err(|error| ComposeError::Issuer(path, error))?
     };
 
     for refresher in refreshers {
@@ -328,6 +342,15 @@ impl SuiteBuilder<'_> {
         if !newer_migrations.is_empty() {
             tracing::warn!(%role, migrations = ?newer_migrations, "a newer version migrated the database; this older version continues to use it");
         }
+        ensure_program_is_new_enough(role, &database).await?;
+        Box::pin(check_for_older_copy(
+            self.settings,
+            role,
+            &database,
+            self.clock_and_ids.clock.now(),
+        ))
+        .await
+        .map_err(to_error)?;
         self.databases.push((role, database.clone()));
         Ok(database)
     }

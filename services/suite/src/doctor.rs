@@ -2,6 +2,7 @@
 
 mod external_systems;
 mod keys;
+mod lost_data;
 mod network;
 mod peers;
 mod privileges;
@@ -18,6 +19,8 @@ use tongguan_storage::{self as storage, ServerVerification, examine};
 use tongguan_vocabulary::Clock;
 
 use crate::compose::{format_error_chain, migrates_at_start, migrations};
+use crate::lost_data::marker;
+use crate::program_version::ensure_program_is_new_enough;
 use crate::{Role, Settings};
 use keys::{check_certificate_keys, check_encryption_key};
 use network::check_listen_address;
@@ -113,6 +116,10 @@ pub async fn examine_all(settings: &Settings, roles: &[Role], clock: &Clock) -> 
             findings.push(check_peer(settings, role, is_required).await);
         }
     }
+
+    findings.extend(lost_data::check_losses(settings, roles).await);
+    findings.extend(lost_data::check_backups(settings, roles, clock));
+    findings.extend(lost_data::check_free_space(settings, roles));
     findings
 }
 
@@ -148,7 +155,7 @@ async fn check_role(settings: &Settings, role: Role, clock: &Clock) -> Vec<Findi
 /// Reports a restored copy that still waits to be told that its original is stopped.
 async fn check_restored_copy(settings: &Settings) -> Option<Finding> {
     let database = connect_to_existing_database(settings, Role::Clearance).await?;
-    let is_suspended = is_issuing_suspended(database).await.ok()?;
+    let is_suspended = is_issuing_suspended(&database).await.ok()?;
 
     let message = "this is a restored copy, and it issues no certificates, because the original may still do so: stop the original, then \
                    run tongguan restore --original-is-stopped";
@@ -195,6 +202,9 @@ fn check_record_sources_configured(settings: &Settings) -> Finding {
 pub(crate) async fn check_database(settings: &Settings, role: Role, clock: &Clock) -> Vec<Finding> {
     let part = format!("{role} database");
     let config = settings.database(role);
+    if let Err(missing) = marker::ensure_none_is_missing(settings, &[role]).await {
+        return vec![Finding::problem(part, missing.to_string())];
+    }
     if let Some(path) = config.missing_sqlite_file() {
         let message = format!("{path} is not there yet: the first start makes it");
         return vec![Finding::notice(part, message)];
@@ -202,7 +212,15 @@ pub(crate) async fn check_database(settings: &Settings, role: Role, clock: &Cloc
 
     let started_at = Instant::now();
     let examined = match storage::connect(&config).await {
-        Ok(database) => examine::examine_database(&database, &migrations(role)).await,
+        Ok(database) => {
+            let examined = examine::examine_database(&database, &migrations(role)).await;
+            if examined.is_ok()
+                && let Err(error) = ensure_program_is_new_enough(role, &database).await
+            {
+                return vec![Finding::problem(part, format_error_chain(&error))];
+            }
+            examined
+        }
         Err(error) => Err(error),
     };
     let examined = match examined {
@@ -236,6 +254,12 @@ pub(crate) async fn check_database(settings: &Settings, role: Role, clock: &Cloc
         }
     }
 
+    if !pending.is_empty() && migrates_at_start(&config) {
+        findings.push(Finding::notice(
+            part.as_str(),
+            format!("the next start applies the migrations {pending:?}"),
+        ));
+    }
     if !examined.unknown.is_empty() {
         let message = format!(
             "a newer version migrated it ({:?}): this older version can use it until you upgrade",

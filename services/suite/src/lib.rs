@@ -12,6 +12,8 @@ pub mod dossier;
 pub mod journey;
 pub mod keys;
 pub mod load;
+mod lost_data;
+mod program_version;
 mod providers;
 pub mod report;
 pub mod role;

@@ -20,6 +20,8 @@ pub(crate) const SCRATCH_MARKER: &str = ".tongguan-demo";
 pub struct Settings {
     /// Data folder and simulator.
     pub data: DataSettings,
+    /// Automatic backups.
+    pub backup: BackupSettings,
     /// The public port.
     pub server: ServerConfig,
     /// The operators' port: health, reflection, log filter.
@@ -67,6 +69,26 @@ impl Default for DataSettings {
         Self {
             folder: PathBuf::from("data"),
             simulate_national_records: None,
+        }
+    }
+}
+
+/// Automatic backups of a process that serves all services on SQLite.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default, deny_unknown_fields)]
+pub struct BackupSettings {
+    /// True makes a copy each day, and before a migration.
+    pub automatic: bool,
+    /// Folder of the copies, best on another disk. Empty means `data-backups` beside the default data folder, or `backups` inside
+    /// any other.
+    pub folder: PathBuf,
+}
+
+impl Default for BackupSettings {
+    fn default() -> Self {
+        Self {
+            automatic: true,
+            folder: PathBuf::new(),
         }
     }
 }
@@ -271,6 +293,22 @@ impl Settings {
     /// Folder with the banks' files that `tongguan rates update` saved.
     pub fn rates_folder(&self) -> PathBuf {
         self.data.folder.join("rates")
+    }
+
+    /// Folder of the automatic backups. A configured data folder may be the only place where the process can write.
+    pub fn backup_folder(&self) -> PathBuf {
+        if !self.backup.folder.as_os_str().is_empty() {
+            self.backup.folder.clone()
+        } else if self.data.folder == DataSettings::default().folder {
+            PathBuf::from("data-backups")
+        } else {
+            self.data.folder.join("backups")
+        }
+    }
+
+    /// The file of a role's database; `None` unless that is SQLite.
+    pub(crate) fn sqlite_file(&self, role: Role) -> Option<PathBuf> {
+        self.database(role).sqlite_file().map(PathBuf::from)
     }
 
     /// The token issuer's key file.

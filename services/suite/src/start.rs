@@ -4,10 +4,11 @@ use std::net::SocketAddr;
 use std::sync::Arc;
 use std::time::Duration;
 
-use futures::future::{OptionFuture, join_all, try_join};
+use futures::future::{OptionFuture, join, join_all, try_join};
 use tongguan_api::clearance::v1::GetCheckpointRequest;
 use tongguan_api::clearance::v1::export_clearance_client::ExportClearanceClient;
 use tongguan_console::{Console, Front};
+use tongguan_gateway::HttpApi;
 use tongguan_maintenance::simulator;
 use tongguan_meters::{POOL_CONNECTIONS, POOL_MAX_CONNECTIONS, label};
 use tongguan_rpc::{Channel, LogThrottle, PeerError};
@@ -17,8 +18,10 @@ use tongguan_telemetry::LogFilter;
 use tongguan_vocabulary::{Clock, ClockAndIds, Ids, StorageErrorKind};
 use tower::ServiceExt as _;
 
+use crate::backup::schedule::BackupSchedule;
 use crate::compose::{ComposeError, format_error_chain};
 use crate::doctor::tls;
+use crate::lost_data::watch::DataWatch;
 use crate::settings::url_scheme;
 use crate::{Role, Settings, Suite};
 
@@ -66,6 +69,8 @@ pub struct StartedSuite {
     pub settings: Settings,
     /// Links that sign users in to the console, if this process serves it.
     pub console: Option<tongguan_console::Links>,
+    /// The automatic backups, which only `tongguan serve` makes.
+    pub(crate) backups: Option<Arc<BackupSchedule>>,
     roles: Vec<Role>,
     clock: Clock,
 }
@@ -185,6 +190,7 @@ impl StartedSuite {
             simulator,
             settings,
             console: (roles.len() == Role::ALL.len()).then(Default::default),
+            backups: None,
             roles: roles.to_vec(),
             clock: clock_and_ids.clock,
         };
@@ -271,6 +277,11 @@ impl StartedSuite {
     /// gateway, otherwise only the gRPC services of its roles and their health.
     pub async fn serve(self, log_filter: Option<LogFilter>) -> Result<(), StartError> {
         let descriptors = tongguan_api::DESCRIPTORS;
+        let watch = Arc::new(DataWatch {
+            settings: self.settings.clone(),
+            databases: self.suite.databases.clone(),
+            backups: self.backups.clone(),
+        });
 
         if self.serves_gateway() {
             let health = self.process.health.clone();
@@ -293,6 +304,8 @@ impl StartedSuite {
             let gateway_api =
                 tongguan_gateway::build_http_api(&self.settings.gateway.service, dependencies);
 
+            spawn_data_watch(&self.process, watch.clone(), Some(gateway_api.clone()));
+
             let console = self.console.map(|links| {
                 let gateway =
                     Channel::from_service(gateway_api.clone().map_err(|never| match never {}));
@@ -306,6 +319,7 @@ impl StartedSuite {
                 .with_refusal_page(tongguan_console::render_refusal_page);
             process.serve(pages, descriptors, log_filter).await?;
         } else {
+            spawn_data_watch(&self.process, watch.clone(), None);
             let process = self.process.with_priorities(&self.suite.access);
             let routes = self
                 .suite
@@ -314,6 +328,7 @@ impl StartedSuite {
             process.serve(routes, descriptors, log_filter).await?;
         }
 
+        let _timed_out = tokio::time::timeout(CLOSE_TIMEOUT, watch.advance_markers()).await;
         close_databases(&self.suite.databases).await;
         Ok(())
     }
@@ -325,6 +340,20 @@ async fn close_databases(databases: &[(Role, Database)]) {
     if tokio::time::timeout(CLOSE_TIMEOUT, closed).await.is_err() {
         tracing::warn!("a database did not close in time");
     }
+}
+
+/// Runs the watch, and the daily backups if there are any, until the process stops.
+fn spawn_data_watch(process: &Process, watch: Arc<DataWatch>, gateway: Option<HttpApi>) {
+    let stopping = process.tasks.stopping();
+    process.tasks.spawn("data watch", async move {
+        let backups = watch
+            .backups
+            .as_ref()
+            .map(|backups| backups.run(&watch.databases));
+        stopping
+            .run_until_cancelled(join(watch.run(gateway), OptionFuture::from(backups)))
+            .await;
+    });
 }
 
 /// Pauses at least once, and then until the role's database responds. Reports the reason of the wait to `health` and the log.

@@ -130,3 +130,5 @@ refusal-too-many-accounts = There are 1,000 accounts or open invitations. Remove
 refusal-body-registered = This inspection body is registered already. Ask for an invitation that names it.
 refusal-body-of-authority = An authority admitted this inspection body, so the exporter cannot give access in its name. Ask the operator of the installation.
 refusal-body-of-another-company = The platform or another company brought this inspection body in, so you cannot give access in its name. Ask whoever registered it.
+refusal-position-lost = The service has lost data, and no longer has this event. Read its events again from the beginning.
+refusal-restored-copy = This is a restored copy. It issues and uses no certificate and numbers no invoice, until the operator confirms that the original is stopped.

@@ -128,3 +128,5 @@ refusal-too-many-accounts = 账号或待接受的邀请已达 1000 个。请先�
 refusal-body-registered = 该检测机构已登记。请邀请人选择该机构后重新生成邀请链接。
 refusal-body-of-authority = 该检测机构由主管部门登记，出口企业不能以其名义开通账号。请联系系统运营方。
 refusal-body-of-another-company = 该检测机构由平台或其他企业引入，您不能以其名义开通账号。请联系登记该机构的一方。
+refusal-position-lost = 该服务丢失了数据，此事件已不存在。请从头重新读取事件。
+refusal-restored-copy = 本系统是从备份恢复的副本。运维人员确认原系统已停止之前，不签发、不使用证书，也不开具发票。

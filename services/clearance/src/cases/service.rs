@@ -22,7 +22,7 @@ use tokio::sync::Notify;
 use tongguan_access::Caller;
 use tongguan_rpc::{PageToken, Tasks};
 use tongguan_storage::StreamWatch;
-use tongguan_vocabulary::{Clock, Country, FieldFault, Ids, Vin};
+use tongguan_vocabulary::{Clock, Country, FieldFault, Ids, StreamCursor, Vin};
 use uuid::Uuid;
 
 use crate::cases::domain::case::{
@@ -491,15 +491,12 @@ impl Cases {
     pub(crate) async fn read_case_events(
         &self,
         caller: &Caller,
-        after: &str,
-    ) -> Result<Vec<(String, EventRow)>, Error> {
+        after: &StreamCursor,
+    ) -> Result<Vec<(StreamCursor, EventRow)>, Error> {
         const EVENTS_PER_READ: u32 = 100;
 
         let tokens = PageToken::for_query(&[caller.tenant.as_str(), "WatchCases"]);
-        let after = tokens
-            .decode(after)?
-            .and_then(|key| key.parse().ok())
-            .unwrap_or(0);
+        let after = tokens.decode_position(after)?;
 
         let store = self.store.clone();
         let tenant = caller.tenant.clone();
@@ -512,14 +509,14 @@ impl Cases {
 
         Ok(events
             .into_iter()
-            .map(|(sequence, mut event)| {
+            .map(|(position, mut event)| {
                 rights::withhold_text_about_batch(
                     caller,
                     &event.exporter,
                     &event.kind,
                     &mut event.reason,
                 );
-                (tokens.encode(&sequence.to_string()), event)
+                (tokens.encode_position(position), event)
             })
             .collect())
     }

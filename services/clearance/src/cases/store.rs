@@ -22,6 +22,7 @@ mod no_authority;
 pub(crate) mod officer_accesses;
 mod origins;
 pub(crate) mod owning_tenant;
+pub(crate) mod restored_copy;
 pub(crate) mod sales;
 pub(crate) mod stop_orders;
 pub(crate) mod subscribers;

@@ -14,21 +14,6 @@ use crate::certificates::store::log::LogStore;
 use crate::config::Config;
 use crate::error::Error;
 
-/// Stops issuing certificates, because the original installation may still run and issue with the same key. All else continues.
-pub async fn suspend_issuing(database: Database, now: OffsetDateTime) -> Result<(), Error> {
-    Ok(LogStore::new(database).suspend_issuing(now).await?)
-}
-
-/// Allows certificates again, once the operator knows that the original is stopped. Returns true if they were held back.
-pub async fn resume_issuing(database: Database) -> Result<bool, Error> {
-    Ok(LogStore::new(database).resume_issuing().await?)
-}
-
-/// True from [`suspend_issuing`] until [`resume_issuing`].
-pub async fn is_issuing_suspended(database: Database) -> Result<bool, Error> {
-    Ok(LogStore::new(database).is_issuing_suspended().await?)
-}
-
 /// Closes the current status list and the next one, and gives the log a new key. Indexes without a certificate on these lists now
 /// count as revoked. The trust bundle lists the new log key beside the former one.
 ///

@@ -29,6 +29,7 @@ use uuid::Uuid;
 use crate::cases::domain::Case;
 use crate::cases::store::case::{TrackedCase, lock_case};
 use crate::cases::store::claim::CaseClaim;
+use crate::cases::store::restored_copy::ensure_released;
 use crate::cases::store::write::write_case;
 use crate::cases::store::{AuditEvent, CaseStore, ChangeContext, answer_once};
 use crate::certificates::domain::car::{Arrival, BorderRecord, CarComparison};
@@ -197,7 +198,9 @@ impl CertificateStore {
             let (mut tracked, mut issued) =
                 lock_case_and_certificate(tx, &context.tenant, id).await?;
             issued.state = issued.state.as_of(context.at, issued.expires_at);
+            let before = issued.state.as_str();
             let event = change(&mut issued, &mut tracked.case)?;
+            ensure_may_reserve_or_use(tx, before, &issued.state).await?;
 
             if let (Some(batch), Some(declaration)) =
                 (tracked.case.batch, issued.state.declaration_number())
@@ -237,8 +240,10 @@ impl CertificateStore {
                 issued.state = issued.state.clone().as_of(context.at, issued.expires_at);
             }
 
+            let before = issued.as_ref().map_or("", |issued| issued.state.as_str());
             let event = change(&mut tracked.case, issued.as_mut())?;
             if let Some(issued) = &issued {
+                ensure_may_reserve_or_use(tx, before, &issued.state).await?;
                 save_certificate(tx, self.format, context, issued).await?;
             }
             write_case(tx, self.format, context, &mut tracked, event, None).await?;
@@ -365,6 +370,23 @@ pub(crate) async fn lock_case_and_certificate(
         .await?
         .ok_or_else(missing)?;
     Ok((tracked, issued))
+}
+
+/// Fails if a change reserves or uses a certificate on a restored copy that is not released.
+async fn ensure_may_reserve_or_use(
+    tx: &mut Tx,
+    before: &str,
+    after: &CertificateState,
+) -> Result<(), Error> {
+    if after.as_str() != before
+        && matches!(
+            after,
+            CertificateState::Reserved { .. } | CertificateState::Used { .. }
+        )
+    {
+        ensure_released(tx).await?;
+    }
+    Ok(())
 }
 
 /// Stores the changed state and notes of an issued certificate. Fails if its row does not exist.

@@ -11,17 +11,17 @@ use tongguan_api::inspection::v1::inspection_intake_client::InspectionIntakeClie
 use tongguan_api::registry::v1 as registry;
 use tongguan_api::registry::v1::vehicle_registry_client::VehicleRegistryClient;
 use tongguan_rpc::PeerError;
-use tongguan_vocabulary::Tenant;
+use tongguan_vocabulary::{StreamCursor, Tenant};
 use tonic::Code;
 
 use super::{PeerClients, map_peer_error};
 use crate::cases::domain::peer_events::{AffectedCases, PeerEventStream};
 
-/// An event from a peer, and the token that resumes the stream after it.
+/// An event from a peer, and the cursor that resumes the stream after it.
 pub(crate) struct PeerEvent {
     /// `None` if the event cannot affect any case yet.
     pub(crate) affected: Option<AffectedCases>,
-    pub(crate) token: String,
+    pub(crate) cursor: StreamCursor,
 }
 
 /// A market with its rule pack in force.
@@ -39,11 +39,14 @@ impl PeerClients {
         &self,
         tenant: &Tenant,
         feed: PeerEventStream,
-        resume_token: String,
+        after: StreamCursor,
     ) -> Result<BoxStream<'static, Result<PeerEvent, PeerError>>, PeerError> {
         match feed {
             PeerEventStream::Vehicles => {
-                let request = registry::WatchVehiclesRequest { resume_token };
+                let request = registry::WatchVehiclesRequest {
+                    resume_token: after.token,
+                    resume_event_id: after.event_id,
+                };
                 let mut client = VehicleRegistryClient::new(self.peers.registry.clone());
                 let events = client
                     .watch_vehicles(self.identity.request(tenant, request))
@@ -54,7 +57,10 @@ impl PeerClients {
                 Ok(events.map_ok(decode_vehicle_event).boxed())
             }
             PeerEventStream::Inspections => {
-                let request = inspection::WatchInspectionsRequest { resume_token };
+                let request = inspection::WatchInspectionsRequest {
+                    resume_token: after.token,
+                    resume_event_id: after.event_id,
+                };
                 let mut client = InspectionIntakeClient::new(self.peers.inspection.clone());
                 let events = client
                     .watch_inspections(self.identity.request(tenant, request))
@@ -157,7 +163,10 @@ impl PeerClients {
 fn decode_vehicle_event(event: registry::VehicleEvent) -> PeerEvent {
     PeerEvent {
         affected: (event.kind != "REGISTERED").then_some(AffectedCases::Vin(event.vin)),
-        token: event.resume_token,
+        cursor: StreamCursor {
+            token: event.resume_token,
+            event_id: event.event_id,
+        },
     }
 }
 
@@ -169,6 +178,9 @@ fn decode_inspection_event(event: inspection::InspectionEvent) -> PeerEvent {
             (_, true) => Some(AffectedCases::All),
             (_, false) => Some(AffectedCases::Vin(event.vin)),
         },
-        token: event.resume_token,
+        cursor: StreamCursor {
+            token: event.resume_token,
+            event_id: event.event_id,
+        },
     }
 }

@@ -49,9 +49,13 @@ impl ExportTrade for TradeHandlers {
         request: Request<pb::SaveCompanyRequest>,
     ) -> RpcResult<pb::Company> {
         let caller = caller(&request)?;
+        let confirms_numbers = request.get_ref().confirms_numbers;
         let company = contracts::decode_company(request.into_inner())?;
 
-        let saved = self.service.save_company(&caller, company).await?;
+        let saved = self
+            .service
+            .save_company(&caller, company, confirms_numbers)
+            .await?;
         Ok(Response::new(saved.into()))
     }
 

@@ -7,6 +7,7 @@ pub(crate) mod follow_ups;
 pub(crate) mod kept_terms;
 pub(crate) mod lists;
 pub(crate) mod number_series;
+pub(crate) mod restored_numbers;
 pub(crate) mod search;
 pub(crate) mod term_changes;
 

@@ -18,6 +18,7 @@ use crate::cases::service::judge::reevaluation::Reevaluation;
 use crate::cases::store::AuditEvent;
 use crate::cases::store::case::{AuditEntry, TrackedCase};
 use crate::cases::store::claim::CaseClaim;
+use crate::cases::store::restored_copy::is_issuing_suspended;
 use crate::cases::store::work::ClaimedCase;
 use crate::certificates::service::Certificates;
 use crate::certificates::service::issue::SigningRequest;
@@ -47,7 +48,7 @@ impl Worker {
             return 0;
         }
 
-        match self.log_store.is_issuing_suspended().await {
+        match is_issuing_suspended(self.queue.database()).await {
             Ok(false) => {}
             Ok(true) => {
                 // A restored copy may not issue certificates yet.

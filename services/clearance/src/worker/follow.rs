@@ -10,7 +10,8 @@ use std::time::Duration;
 use futures::StreamExt as _;
 use tokio::sync::Notify;
 use tongguan_storage::lease::{self, Lease};
-use tongguan_vocabulary::Tenant;
+use tongguan_storage::losses;
+use tongguan_vocabulary::{StreamCursor, Tenant};
 
 use super::Worker;
 use crate::cases::domain::peer_events::{AffectedCases, PeerEventStream};
@@ -136,8 +137,13 @@ impl Worker {
         };
 
         let stopping = self.tasks.stopping();
-        let position = self.queue.read_resume_token(tenant, feed).await?;
-        let events = self.peers.open_event_stream(tenant, feed, position).await?;
+        let cursor = self.queue.read_cursor(tenant, feed).await?;
+        let events = match self.peers.open_event_stream(tenant, feed, cursor).await {
+            Err(error) if error.is_position_lost() => {
+                return self.start_over(&lease, tenant, feed).await;
+            }
+            events => events?,
+        };
         let started_at = tokio::time::Instant::now();
         let mut events = events.ready_chunks(MAX_EVENTS_PER_COMMIT);
 
@@ -175,6 +181,9 @@ impl Worker {
             }
 
             match stream_error {
+                Some(error) if error.is_position_lost() => {
+                    return self.start_over(&lease, tenant, feed).await;
+                }
                 // Each stream ends at its deadline or when our token expires. That is not a failure.
                 Some(error)
                     if (error.is_outage() || error.is_unauthenticated())
@@ -188,6 +197,30 @@ impl Worker {
         }
 
         self.release_lease(&lease).await?;
+        Ok(StreamEndReason::StreamEnded)
+    }
+
+    /// The peer has gone back in time. Tells the operator, checks all cars again, and follows the stream from its beginning.
+    async fn start_over(
+        &self,
+        lease: &Lease,
+        tenant: &Tenant,
+        feed: PeerEventStream,
+    ) -> Result<StreamEndReason, Error> {
+        // The loss is stored first, so that no check takes a lost theft report for a withdrawn one.
+        losses::record(self.queue.database(), feed.service(), self.clock.now()).await?;
+        self.queue
+            .mark_affected_cases(
+                lease,
+                tenant,
+                feed,
+                &StreamCursor::default(),
+                &[AffectedCases::All],
+            )
+            .await?;
+
+        self.wake_up.notify_one();
+        self.release_lease(lease).await?;
         Ok(StreamEndReason::StreamEnded)
     }
 
@@ -213,7 +246,7 @@ impl Worker {
         feed: PeerEventStream,
         events: Vec<PeerEvent>,
     ) -> Result<bool, Error> {
-        let Some(position) = events.last().map(|last| last.token.clone()) else {
+        let Some(position) = events.last().map(|last| last.cursor.clone()) else {
             return Ok(true);
         };
 

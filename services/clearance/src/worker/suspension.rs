@@ -1,6 +1,7 @@
 //! Effects of a re-evaluation on a certificate: suspension, reinstatement, or the end of its case by deregistration.
 
 use time::Date;
+use tongguan_storage::losses;
 use tongguan_vocabulary::day_in_china;
 use uuid::Uuid;
 
@@ -156,6 +157,11 @@ impl Worker {
         else {
             return Ok(());
         };
+
+        // After a loss of data, the reason may only be forgotten. An officer can still reinstate the certificate.
+        if !losses::list(self.queue.database()).await?.is_empty() {
+            return Ok(());
+        }
 
         let change = |issued: &mut IssuedCertificate, case: &mut Case| {
             approved::reinstate(&approved_case.approval, &mut issued.state, case)?;

@@ -174,8 +174,8 @@ impl TestEnv {
     /// The event stream of a case, from its beginning.
     pub(crate) async fn watch_events(&self, case_id: &str) -> Streaming<pb::CaseEvent> {
         let watch = pb::WatchCasesRequest {
-            resume_token: String::new(),
             case_id: case_id.into(),
+            ..Default::default()
         };
         let answer = self
             .client

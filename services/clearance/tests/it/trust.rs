@@ -410,7 +410,7 @@ async fn startup_rejects_settings_that_would_invalidate_old_certificates(db: Dat
 
 async fn a_restored_copy_issues_nothing_until_its_original_is_stopped(db: Database) {
     let env = TestEnv::with_database(db.clone()).await;
-    suspend_issuing(db.clone(), noon()).await.unwrap();
+    suspend_issuing(&db, noon()).await.unwrap();
     let case_id = env.ready_case().await;
     let batch_id = env.submit_new_batch(&case_id).await;
     env.record_licence(&batch_id).await.unwrap();
@@ -420,9 +420,9 @@ async fn a_restored_copy_issues_nothing_until_its_original_is_stopped(db: Databa
     assert_eq!(waiting.state(), pb::CaseState::Licensed);
     let reason = waiting.parked_because.unwrap().message;
     assert!(reason.contains("restored copy"), "{reason}");
-    assert!(resume_issuing(db.clone()).await.unwrap());
+    assert!(resume_issuing(&db).await.unwrap());
 
     env.clock.advance(time::Duration::hours(2));
     env.wait_for_state(&case_id, pb::CaseState::Certified).await;
-    assert!(!resume_issuing(db).await.unwrap());
+    assert!(!resume_issuing(&db).await.unwrap());
 }

@@ -551,3 +551,7 @@ exporter-contract-say-which-buyer = You changed the buyer's name. Is it the same
 exporter-contract-correct-departed = Also correct departed cars
 exporter-contract-correct-departed-hint = Otherwise cars that have left keep the buyer's earlier name, address and tax number.
 exporter-file-of-earlier-sale = An attached file belongs to the car's earlier sale, to { $before }. Upload the contract and the declaration of this sale, to { $after }, in its place.
+exporter-numbers-title = Confirm the next invoice numbers
+exporter-numbers-lead = The data were restored from a backup, which lacks the invoices that you issued after it. Look up the last numbers that you sent to buyers, and enter the ones that follow. { $year } stands for the current year. Then issue your paper again.
+exporter-numbers-invoice = Number of the next invoice
+exporter-numbers-proforma = Number of the next pro forma invoice

@@ -551,3 +551,7 @@ exporter-contract-say-which-buyer = 您修改了买方名称。请选择是同�
 exporter-contract-correct-departed = 同时更正已出境车辆
 exporter-contract-correct-departed-hint = 不勾选时，已出境车辆保留原买方名称、地址和税号。
 exporter-file-of-earlier-sale = 所附文件属于该车此前销往{ $before }的销售。请改为上传本次销往{ $after }的合同和声明。
+exporter-numbers-title = 确认下一个发票号
+exporter-numbers-lead = 数据已从备份恢复，备份之后开具的发票不在其中。请查明已发给买方的最后一个号码，填写其后的号码。{ $year } 代表当前年份。保存后请重新开具单据。
+exporter-numbers-invoice = 下一个商业发票号
+exporter-numbers-proforma = 下一个形式发票号

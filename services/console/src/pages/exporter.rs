@@ -16,6 +16,7 @@ pub(super) mod form_page;
 mod history;
 mod inspection;
 mod moves;
+mod next_numbers;
 mod outcome;
 mod paper_reports;
 mod printout;
@@ -39,6 +40,8 @@ pub(super) fn add_routes(routes: Routes) -> Routes {
         .post(company::save)
         .get(company_code::show_form)
         .post(company_code::correct)
+        .get(next_numbers::show_form)
+        .post(next_numbers::confirm)
         .get(contracts::show_list)
         .get(contracts::show_new_form)
         .post(contracts::create)

@@ -49,9 +49,40 @@ pub(crate) struct OfficerAccessClients {
 }
 
 impl OfficerAccessClients {
+    /// Like [`Self::list_officer_accesses`], after the access that was made at `last_micros`; 0 if that is unknown. If the service
+    /// has lost that access, its numbers are given anew, and only the time tells which ones are new.
+    pub(crate) async fn list_new_accesses(
+        &self,
+        tenant: &Tenant,
+        source: OfficerAccessSource,
+        last: u64,
+        last_micros: i64,
+    ) -> Result<(Vec<AuditRecord>, u64), PeerError> {
+        if last == 0 || last_micros == 0 {
+            return self.list_officer_accesses(tenant, source, last).await;
+        }
+        let (mut accesses, next) = self.list_officer_accesses(tenant, source, last - 1).await?;
+        if accesses
+            .first()
+            .is_some_and(|access| access.micros == last_micros)
+        {
+            return Ok((accesses.split_off(1), next));
+        }
+
+        let mut after = 0;
+        loop {
+            let (mut accesses, next) = self.list_officer_accesses(tenant, source, after).await?;
+            accesses.retain(|access| access.micros > last_micros);
+            if next == after || !accesses.is_empty() {
+                return Ok((accesses, next));
+            }
+            after = next;
+        }
+    }
+
     /// Returns, as audit records, one page of the calls that government officers made to a service after the number `after`,
     /// oldest first. The second value is the `after` of the next page; it is unchanged if no calls are left.
-    pub(crate) async fn list_officer_accesses(
+    async fn list_officer_accesses(
         &self,
         tenant: &Tenant,
         source: OfficerAccessSource,

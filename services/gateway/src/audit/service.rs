@@ -215,11 +215,12 @@ impl AuditService {
             let feed = source.cursor_name();
             loop {
                 // The token of this feed is the number of the last access that the tenant's log has.
-                let token = self.store.read_import_cursor(tenant, feed).await?;
-                let last_imported = token.parse().unwrap_or(0);
+                let cursor = self.store.read_import_cursor(tenant, feed).await?;
+                let last_imported = cursor.token.parse().unwrap_or(0);
+                let last_micros = cursor.event_id.parse().unwrap_or(0);
                 let (accesses, last_listed) = match self
                     .peers
-                    .list_officer_accesses(tenant, source, last_imported)
+                    .list_new_accesses(tenant, source, last_imported, last_micros)
                     .await
                 {
                     Ok(page) => page,
@@ -229,12 +230,20 @@ impl AuditService {
                         break;
                     }
                 };
-                if last_listed == last_imported {
+                if last_listed == last_imported && accesses.is_empty() {
                     break;
                 }
 
+                let newest_micros = accesses.last().map_or(last_micros, |access| access.micros);
+
                 self.store
-                    .import_officer_accesses(tenant, feed, last_imported..last_listed, &accesses)
+                    .import_officer_accesses(
+                        tenant,
+                        feed,
+                        last_imported..last_listed,
+                        newest_micros,
+                        &accesses,
+                    )
                     .await?;
             }
         }

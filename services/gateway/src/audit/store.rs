@@ -7,12 +7,12 @@ use tongguan_storage::{
     self as storage, Column, Database, PushRows as _, Tx, build_query, chunks_for_bulk_insert,
     execute, on, transaction,
 };
-use tongguan_vocabulary::{Tenant, day_in_china};
+use tongguan_vocabulary::{StreamCursor, Tenant, day_in_china};
 
 use crate::Error;
 use crate::audit::domain::{AuditRecord, HashChainEntry, TenantAuditRecord};
 use crate::hash_chain::GENESIS_HASH;
-use crate::store::read_resume_token;
+use crate::store::read_cursor;
 use crate::unix_micros::from_unix_micros;
 
 /// Data shown to callers of one country in a year on one legal basis.
@@ -90,8 +90,8 @@ impl AuditStore {
         &self,
         tenant: &Tenant,
         feed: &str,
-    ) -> Result<String, Error> {
-        read_resume_token(&self.db, tenant, feed).await
+    ) -> Result<StreamCursor, Error> {
+        read_cursor(&self.db, tenant, feed).await
     }
 
     /// Appends calls by government officers to the tenant's audit log, and advances the feed's cursor from the start of
@@ -102,20 +102,27 @@ impl AuditStore {
         tenant: &Tenant,
         feed: &str,
         cursor_range: Range<u64>,
+        last_micros: i64,
         accesses: &[AuditRecord],
     ) -> Result<(), Error> {
-        const ADVANCE: &str = "insert into event_feeds (tenant_id, feed, resume_token)
-            values ($1, $2, $3)
-            on conflict (tenant_id, feed) do update set resume_token = excluded.resume_token
+        const ADVANCE: &str = "insert into event_feeds (tenant_id, feed, resume_token, last_event)
+            values ($1, $2, $3, $5)
+            on conflict (tenant_id, feed) do update set resume_token = excluded.resume_token, last_event = excluded.last_event
             where event_feeds.resume_token = $4";
 
         let accesses: Vec<&AuditRecord> = accesses.iter().collect();
+        // An access has no id, so the time of the last one stands for it.
+        let cursor = StreamCursor {
+            token: cursor_range.end.to_string(),
+            event_id: last_micros.to_string(),
+        };
         transaction!(self.db, Error, |tx| {
             let moved = execute!(&mut *tx, |connection| sqlx::query(ADVANCE)
                 .bind(tenant.as_str())
                 .bind(feed)
-                .bind(cursor_range.end.to_string())
+                .bind(&cursor.token)
                 .bind(cursor_range.start.to_string())
+                .bind(cursor.to_last_event())
                 .execute(&mut **connection))?;
             if moved == 1 && !accesses.is_empty() {
                 append_to_chain(tx, tenant, &accesses).await?;

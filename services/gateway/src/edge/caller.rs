@@ -5,6 +5,7 @@ use std::sync::Arc;
 use http::request::Parts;
 use http::{Method, Response, header};
 use http_body_util::Full;
+use serde::Serialize;
 use serde_json::{Value, json};
 use time::format_description::well_known::Rfc3339;
 use tongguan_access::{Access, Caller, Role};
@@ -17,6 +18,31 @@ use super::response::{response_with_content_type, with_header};
 use crate::accounts::domain::Account;
 
 pub(crate) const PATH: &str = "/v1/caller";
+
+/// What the gateway's process knows about the safety of its data.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct InstallationStatus {
+    /// True for a restored copy that the operator has not released.
+    pub restored_copy: bool,
+    /// True while a loss of data is not acknowledged.
+    pub data_loss: bool,
+    /// `None` if the process makes no backups.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub backup: Option<BackupStatus>,
+}
+
+/// The state of the automatic backups.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize)]
+#[serde(rename_all = "camelCase")]
+pub struct BackupStatus {
+    /// Time of the last good copy, RFC 3339; empty if there is none.
+    pub last_time: String,
+    /// True if the last attempt made no copy.
+    pub skipped: bool,
+    /// True if no other place is configured for the copies.
+    pub beside_data: bool,
+}
 
 /// True if a request asks for its own caller.
 pub(super) fn is_get_caller_request(parts: &Parts) -> bool {
@@ -38,6 +64,7 @@ pub(super) fn authenticate_with_scope(
 pub(super) fn describe_caller(
     access: &Access,
     clock: &Clock,
+    mut installation: InstallationStatus,
     parts: &Parts,
 ) -> Result<Response<Body>, Status> {
     let caller = access.authenticate(&parts.headers)?;
@@ -47,7 +74,7 @@ pub(super) fn describe_caller(
     let account = parts.extensions.get::<Account>();
     let organisation_name = account.map(|account| account.membership.organisation.name.as_str());
 
-    let json = json!({
+    let mut json = json!({
         "tenant": caller.tenant.as_str(),
         "subject": caller.subject,
         "organisation": caller.organisation.as_deref().unwrap_or_default(),
@@ -59,6 +86,14 @@ pub(super) fn describe_caller(
         "time": time.format(&Rfc3339).unwrap_or_default(),
         "today": today.to_string(),
     });
+
+    if !caller.scopes.allows("accounts.manage") {
+        installation.data_loss = false;
+        installation.backup = None;
+    }
+    if installation != InstallationStatus::default() {
+        json["installation"] = json!(installation);
+    }
     Ok(uncached_json_response(&json))
 }
 
@@ -96,6 +131,10 @@ pub(crate) fn openapi_path_item() -> Value {
                     "scopes": texts("What it may do, such as `clearance.read`; `*` stands for any service or any verb."),
                     "time": text("The instant by which its requests are judged; a sandbox has a clock of its own."),
                     "today": text("The same as a day in China, YYYY-MM-DD."),
+                    "installation": {
+                        "type": "object",
+                        "description": "The state of the installation's data, if there is anything to say: `restoredCopy`, and for administrators `dataLoss` and `backup`.",
+                    },
                 },
             }}}},
             "default": error_response_schema(),

@@ -15,7 +15,7 @@ pub(crate) use self::webhook::{
 
 use serde_json::{Map, Value};
 use time::{Duration, OffsetDateTime, UtcOffset};
-use tongguan_vocabulary::{Tenant, Vin};
+use tongguan_vocabulary::{StreamCursor, Tenant, Vin};
 use uuid::Uuid;
 
 use crate::hash_chain::sha256_of_lines;
@@ -45,6 +45,16 @@ impl EventFeed {
     /// The streams of other services.
     pub(crate) const STREAMS: [Self; 2] = [Self::Cases, Self::Vehicles];
 
+    /// Name of the service that has the events.
+    pub(crate) fn service(self) -> &'static str {
+        match self {
+            Self::Cases => "clearance",
+            Self::Vehicles => "registry",
+            Self::Jobs => "gateway",
+            Self::Rules | Self::Charges => "destinations",
+        }
+    }
+
     /// Name in the database.
     pub(crate) fn name(self) -> &'static str {
         match self {
@@ -71,19 +81,26 @@ pub(crate) struct FeedEvent {
     pub(crate) exporter: String,
     /// Agent that works on the case or vehicle; empty if there is none, and `None` if unknown.
     pub(crate) agent: Option<String>,
-    /// Resume token of the feed after this event.
-    pub(crate) token: String,
+    /// Resumes the feed after this event.
+    pub(crate) cursor: StreamCursor,
 }
 
 impl FeedEvent {
     /// Returns the event's id, which is the same at every read of the feed (UUID version 8, RFC 9562).
     pub(crate) fn id(&self, tenant: &Tenant) -> Uuid {
-        let digest = sha256_of_lines(&[
-            tenant.as_str(),
-            self.feed.name(),
-            &self.subject,
-            &self.version.to_string(),
-        ]);
+        self.derive_id(tenant, &self.version.to_string())
+    }
+
+    /// The id of an event that has the number of a lost one.
+    pub(crate) fn id_after_loss(&self, tenant: &Tenant) -> Uuid {
+        self.derive_id(
+            tenant,
+            &format!("{} {}", self.version, format_rfc3339(self.at)),
+        )
+    }
+
+    fn derive_id(&self, tenant: &Tenant, version: &str) -> Uuid {
+        let digest = sha256_of_lines(&[tenant.as_str(), self.feed.name(), &self.subject, version]);
 
         let mut bytes = uuid::Bytes::default();
         bytes.copy_from_slice(&digest.as_ref()[..size_of::<uuid::Bytes>()]);
@@ -280,7 +297,7 @@ mod tests {
             data: data.as_object().unwrap().clone(),
             exporter: String::new(),
             agent: None,
-            token: String::new(),
+            cursor: StreamCursor::default(),
         }
     }
 

@@ -10,7 +10,7 @@ use tongguan_api::clearance::v1::export_clearance_client::ExportClearanceClient;
 use tongguan_api::registry::v1 as registry;
 use tongguan_api::registry::v1::vehicle_registry_client::VehicleRegistryClient;
 use tongguan_rpc::{PeerError, wire};
-use tongguan_vocabulary::Tenant;
+use tongguan_vocabulary::{StreamCursor, Tenant};
 
 use crate::events::domain::{EventFeed, FeedEvent};
 use crate::peers::Peers;
@@ -28,13 +28,14 @@ impl FeedClients {
         &self,
         tenant: &Tenant,
         feed: EventFeed,
-        resume_token: String,
+        after: StreamCursor,
     ) -> Result<BoxStream<'static, Result<FeedEvent, PeerError>>, PeerError> {
         match feed {
             EventFeed::Cases => {
                 let to_error = |status| PeerError::from_status("clearance", &status);
                 let message = clearance::WatchCasesRequest {
-                    resume_token,
+                    resume_token: after.token,
+                    resume_event_id: after.event_id,
                     ..Default::default()
                 };
                 let request = self.identity.request(tenant, message);
@@ -49,7 +50,10 @@ impl FeedClients {
             }
             EventFeed::Vehicles => {
                 let to_error = |status| PeerError::from_status("registry", &status);
-                let message = registry::WatchVehiclesRequest { resume_token };
+                let message = registry::WatchVehiclesRequest {
+                    resume_token: after.token,
+                    resume_event_id: after.event_id,
+                };
                 let request = self.identity.request(tenant, message);
 
                 let mut client = VehicleRegistryClient::new(self.peers.registry.clone());
@@ -93,7 +97,10 @@ fn decode_case_event(event: clearance::CaseEvent) -> FeedEvent {
         data,
         exporter: event.exporter,
         agent: event.agent,
-        token: event.resume_token,
+        cursor: StreamCursor {
+            token: event.resume_token,
+            event_id: event.event_id,
+        },
     }
 }
 
@@ -111,7 +118,10 @@ fn decode_vehicle_event(event: registry::VehicleEvent) -> FeedEvent {
         data,
         exporter: event.exporter,
         agent: event.agent,
-        token: event.resume_token,
+        cursor: StreamCursor {
+            token: event.resume_token,
+            event_id: event.event_id,
+        },
     }
 }
 

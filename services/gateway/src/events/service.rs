@@ -19,7 +19,7 @@ use crate::events::metrics::FeedOutages;
 use crate::events::peers::FeedClients;
 use crate::events::store::{EventPage, EventStore};
 use crate::rights::owner_key;
-use crate::store::{read_resume_token, release_lease};
+use crate::store::{read_cursor, release_lease};
 
 /// Maximum number of events per transaction.
 const MAX_EVENTS_PER_COMMIT: usize = 256;
@@ -218,9 +218,17 @@ impl EventLog {
         let mut backoff = Duration::ZERO;
 
         while !stopping.is_cancelled() {
-            let outcome = self
+            let outcome = match self
                 .copy_feed_until_stream_ends(&lease_owner, &tenant, feed, &stopping)
-                .await;
+                .await
+            {
+                Err(Error::Peer(error)) if error.is_position_lost() => self
+                    .store
+                    .rewind_feed(&tenant, feed, self.clock_and_ids.clock.now())
+                    .await
+                    .map(|()| FeedStopReason::StreamEnded(0)),
+                outcome => outcome,
+            };
             if matches!(&outcome, Err(Error::Peer(error)) if error.is_not_installed()) {
                 self.mark_feed_caught_up(&tenant, feed);
                 break;
@@ -288,10 +296,10 @@ impl EventLog {
             return Ok(FeedStopReason::LeaseHeld);
         }
 
-        let token = read_resume_token(self.store.database(), tenant, feed.name()).await?;
+        let cursor = read_cursor(self.store.database(), tenant, feed.name()).await?;
         let mut chunks = self
             .peers
-            .open_event_feed(tenant, feed, token)
+            .open_event_feed(tenant, feed, cursor)
             .await?
             .ready_chunks(MAX_EVENTS_PER_COMMIT);
         let mut copied = 0;

@@ -16,9 +16,10 @@ use sqlx::types::Json;
 use time::OffsetDateTime;
 use tongguan_storage::lease::{Lease, is_current};
 use tongguan_storage::{self as storage, Database, Instant, Tx, execute, on, transaction};
-use tongguan_vocabulary::{Ids, Tenant};
+use tongguan_vocabulary::{Ids, StreamCursor, Tenant};
 use uuid::Uuid;
 
+use super::domain::EventFeed;
 use crate::Error;
 use crate::events::domain::{
     ChainHead, Delivery, DeliveryState, EndpointState, Event, EventReader, FeedEvent,
@@ -145,10 +146,6 @@ impl EventStore {
         retention_start: Option<OffsetDateTime>,
         now: OffsetDateTime,
     ) -> Result<Option<usize>, Error> {
-        const STORE_POSITION: &str = "insert into event_feeds (tenant_id, feed, resume_token)
-            values ($1, $2, $3)
-            on conflict (tenant_id, feed) do update set resume_token = excluded.resume_token";
-
         transaction!(self.db, Error, |tx| {
             if !is_current(tx, lease).await? {
                 return Ok(None);
@@ -157,12 +154,11 @@ impl EventStore {
             let mut head = lock_chain_head(tx, tenant).await?;
             let mut new_events = Vec::with_capacity(feed_events.len());
             for feed_event in feed_events {
-                let id = feed_event.id(tenant);
                 let is_retained =
                     retention_start.is_none_or(|retention_start| feed_event.at >= retention_start);
-                // An id is remembered for as long as its event could be copied again. So the later time counts, since a
-                // sandbox's clock may be ahead.
-                if is_retained && mark_event_as_seen(tx, id, now.max(feed_event.at)).await? {
+                if is_retained
+                    && let Some(id) = identify_new_event(tx, tenant, feed_event, now).await?
+                {
                     let event = Event::following_chain_head(&head, id, feed_event);
                     head = event.to_chain_head();
                     insert_event(tx, tenant, &event).await?;
@@ -175,13 +171,22 @@ impl EventStore {
                 .await?;
 
             if let Some(last) = feed_events.last() {
-                execute!(&mut *tx, |connection| sqlx::query(STORE_POSITION)
-                    .bind(tenant.as_str())
-                    .bind(last.feed.name())
-                    .bind(&last.token)
-                    .execute(&mut **connection))?;
+                save_cursor(tx, tenant, last.feed, &last.cursor).await?;
             }
             Ok(Some(new_events.len()))
+        })
+    }
+
+    /// Notes that the feed's service has lost data, and lets the feed begin again.
+    pub(crate) async fn rewind_feed(
+        &self,
+        tenant: &Tenant,
+        feed: EventFeed,
+        now: OffsetDateTime,
+    ) -> Result<(), Error> {
+        storage::losses::record(&self.db, feed.service(), now).await?;
+        transaction!(self.db, Error, |tx| {
+            Ok(save_cursor(tx, tenant, feed, &StreamCursor::default()).await?)
         })
     }
 
@@ -476,6 +481,54 @@ async fn update_chain_head(
         .bind(&head.sha256)
         .execute(&mut **connection))?;
     Ok(())
+}
+
+async fn save_cursor(
+    tx: &mut Tx,
+    tenant: &Tenant,
+    feed: EventFeed,
+    cursor: &StreamCursor,
+) -> Result<(), storage::Error> {
+    const SQL: &str = "insert into event_feeds (tenant_id, feed, resume_token, last_event)
+        values ($1, $2, $3, $4)
+        on conflict (tenant_id, feed) do update set resume_token = excluded.resume_token, last_event = excluded.last_event";
+
+    execute!(&mut *tx, |connection| sqlx::query(SQL)
+        .bind(tenant.as_str())
+        .bind(feed.name())
+        .bind(&cursor.token)
+        .bind(cursor.to_last_event())
+        .execute(&mut **connection))?;
+    Ok(())
+}
+
+/// Returns the id under which an event enters the log; `None` if the log has it already.
+async fn identify_new_event(
+    tx: &mut Tx,
+    tenant: &Tenant,
+    event: &FeedEvent,
+    now: OffsetDateTime,
+) -> Result<Option<Uuid>, storage::Error> {
+    const SEEN_BEFORE: &str =
+        "select event from inbox where consumer = 'event-log' and event = $1 and handled_at < $2";
+
+    // An id is remembered for as long as its event could be copied again. So the later time counts, since a sandbox's clock
+    // may be ahead.
+    let seen_at = now.max(event.at);
+    let usual_id = event.id(tenant);
+    if mark_event_as_seen(tx, usual_id, seen_at).await? {
+        return Ok(Some(usual_id));
+    }
+
+    // If its id was seen before it happened, the event is no repetition. Its service has lost the first one.
+    let lost: Option<Uuid> = on!(&mut *tx, |connection| sqlx::query_scalar(SEEN_BEFORE)
+        .bind(usual_id)
+        .bind(Instant(event.at))
+        .fetch_optional(&mut **connection)
+        .await)?;
+    let other_id = event.id_after_loss(tenant);
+    let is_new = lost.is_some() && mark_event_as_seen(tx, other_id, seen_at).await?;
+    Ok(is_new.then_some(other_id))
 }
 
 /// Remembers an event's id, so that a feed that repeats the event adds no duplicate. Returns false if the id was known.

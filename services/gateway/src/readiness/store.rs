@@ -18,7 +18,7 @@ use tongguan_storage::lease::Lease;
 use tongguan_storage::{
     self as storage, Database, IdempotentRequest, Instant, Tx, execute, on, transaction,
 };
-use tongguan_vocabulary::Tenant;
+use tongguan_vocabulary::{StreamCursor, Tenant};
 use uuid::Uuid;
 
 use self::job_row::{
@@ -670,6 +670,6 @@ fn job_ended_event(job: &Job, party: String) -> FeedEvent {
         data: counts,
         agent,
         exporter: party,
-        token: String::new(),
+        cursor: StreamCursor::default(),
     }
 }

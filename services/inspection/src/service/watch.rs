@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use tongguan_rpc::PageToken;
 use tongguan_storage::outbox;
+use tongguan_vocabulary::StreamCursor;
 use uuid::Uuid;
 
 use super::CallerWithToken;
@@ -23,32 +24,30 @@ pub(crate) struct Events {
 }
 
 impl Events {
-    /// Reads the next events that the reader may see after `resume_token`, each with the token that resumes after it. Empty
+    /// Reads the next events that the reader may see after `cursor`, each with the cursor that resumes after it. Empty
     /// only if the reader has seen all.
     pub(crate) async fn read_events(
         &self,
         reader: &CallerWithToken,
-        resume_token: &str,
-    ) -> Result<Vec<(String, outbox::StoredEvent)>, Error> {
+        cursor: &StreamCursor,
+    ) -> Result<Vec<(StreamCursor, outbox::StoredEvent)>, Error> {
         let tenant = &reader.caller.tenant;
         let tokens = PageToken::for_query(&[tenant.as_str(), "WatchInspections"]);
-        let mut seq = tokens
-            .decode(resume_token)?
-            .and_then(|key| key.parse().ok())
-            .unwrap_or(0);
+        let mut position = tokens.decode_position(cursor)?;
 
         loop {
-            let events = outbox::read_after(&self.store.db, tenant, STREAM, seq, PAGE_SIZE).await?;
+            let events =
+                outbox::read_following(&self.store.db, tenant, STREAM, position, PAGE_SIZE).await?;
             let Some(last) = events.last() else {
                 return Ok(Vec::new());
             };
-            seq = last.seq;
+            position = last.position();
 
             let visible = self.retain_visible_events(reader, events).await?;
             if !visible.is_empty() {
                 return Ok(visible
                     .into_iter()
-                    .map(|event| (tokens.encode(&event.seq.to_string()), event))
+                    .map(|event| (tokens.encode_position(event.position()), event))
                     .collect());
             }
         }

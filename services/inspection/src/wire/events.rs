@@ -4,19 +4,21 @@ use crate::store::list_accessed_inspections;
 use tongguan_api::inspection::v1 as pb;
 use tongguan_rpc::wire;
 use tongguan_storage::outbox::StoredEvent;
+use tongguan_vocabulary::StreamCursor;
 
 /// A text in the details of an event; empty if the event does not have it.
 fn payload_field_as_text(event: &StoredEvent, name: &str) -> String {
     event.payload[name].as_str().unwrap_or_default().to_owned()
 }
 
-pub(crate) fn encode_event(event: StoredEvent, resume_token: String) -> pb::InspectionEvent {
+pub(crate) fn encode_event(event: StoredEvent, cursor: StreamCursor) -> pb::InspectionEvent {
     pb::InspectionEvent {
         vin: payload_field_as_text(&event, "vin"),
         kind: event.kind,
         subject: event.aggregate,
         record_time: Some(wire::timestamp(event.at)),
-        resume_token,
+        resume_token: cursor.token,
+        event_id: cursor.event_id,
     }
 }
 

@@ -79,6 +79,11 @@ impl Store {
             Ok(purged)
         })
     }
+
+    /// Removes erased data from the write-ahead log.
+    pub(crate) async fn truncate_log(&self) {
+        tongguan_storage::truncate_log(&self.db).await;
+    }
 }
 
 /// Identifies a vehicle in the table `purges`, which must not contain VINs.

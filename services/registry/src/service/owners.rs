@@ -78,9 +78,12 @@ impl Service {
             self.idempotent_request(caller, "ErasePerson", &request_id, &(person, &reason));
         let access = self.new_vault_access(caller, reason, "");
 
-        self.store
+        let erased_at = self
+            .store
             .erase_person(&idempotency, &caller.tenant, person, &access)
-            .await
+            .await?;
+        self.store.truncate_log().await;
+        Ok(erased_at)
     }
 
     /// Vault accesses and erasures, oldest first: a page and the token of the next one.

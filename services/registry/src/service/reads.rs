@@ -1,12 +1,12 @@
 //! Reads of vehicles and their events, each limited to what the caller may see.
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
-use std::sync::atomic::{AtomicI64, Ordering};
 
 use time::OffsetDateTime;
+use tokio::sync::Mutex;
 use tongguan_access::Caller;
 use tongguan_rpc::PageToken;
-use tongguan_vocabulary::{Tenant, Vin};
+use tongguan_vocabulary::{StreamCursor, StreamPosition, Tenant, Vin};
 
 use super::{ExportBanView, Service, VehicleView};
 use crate::domain::PartyRole;
@@ -258,33 +258,31 @@ impl Service {
         Ok(tokens.cut_page(events, size, |event| event.version.to_string()))
     }
 
-    /// Reads the next events that the caller may see after `resume_token`, each with the token that resumes after it.
+    /// Reads the next events that the caller may see after `cursor`, each with the cursor that resumes after it.
     /// `skipped` remembers up to which sequence number there were only other parties' events, so that they are not read
     /// again.
     pub(crate) async fn read_new_events(
         &self,
         caller: &Caller,
-        resume_token: &str,
-        skipped: &AtomicI64,
-    ) -> Result<Vec<(String, VehicleEvent)>, Error> {
+        cursor: &StreamCursor,
+        skipped: &Mutex<StreamPosition>,
+    ) -> Result<Vec<(StreamCursor, VehicleEvent)>, Error> {
         let party = self.permissions_of(caller).party;
         let tokens = PageToken::for_query(&[caller.tenant.as_str(), "WatchVehicles"]);
-        let resumed: i64 = tokens
-            .decode(resume_token)?
-            .and_then(|key| key.parse().ok())
-            .unwrap_or(0);
+        let resumed = tokens.decode_position(cursor)?;
+        let mut skipped = skipped.lock().await;
 
         loop {
-            let after = resumed.max(skipped.load(Ordering::Relaxed));
+            let after = resumed.max(*skipped);
             let events = self
                 .store
                 .read_event_stream(&caller.tenant, after, WATCH_PAGE_SIZE)
                 .await?;
-            let Some(last) = events.last().map(|(number, _)| *number) else {
+            let Some(last) = events.last().map(|(position, _)| *position) else {
                 return Ok(Vec::new());
             };
 
-            let visible: Vec<(String, VehicleEvent)> = events
+            let visible: Vec<(StreamCursor, VehicleEvent)> = events
                 .into_iter()
                 .filter(|(_, event)| {
                     let parties = event.ownership.parties();
@@ -292,12 +290,12 @@ impl Service {
                         .as_ref()
                         .is_none_or(|party| parties.is_listed_for_party(party))
                 })
-                .map(|(number, event)| (tokens.encode(&number.to_string()), event))
+                .map(|(position, event)| (tokens.encode_position(position), event))
                 .collect();
             if !visible.is_empty() {
                 return Ok(visible);
             }
-            skipped.store(last, Ordering::Relaxed);
+            *skipped = last;
         }
     }
 }

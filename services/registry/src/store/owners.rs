@@ -177,6 +177,11 @@ impl Store {
         })
     }
 
+    /// Removes erased data from the write-ahead log.
+    pub(crate) async fn truncate_log(&self) {
+        tongguan_storage::truncate_log(&self.db).await;
+    }
+
     /// Vault accesses and erasures, oldest first.
     pub(crate) async fn list_vault_accesses(
         &self,

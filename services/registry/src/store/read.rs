@@ -4,7 +4,7 @@ use std::collections::{BTreeSet, HashMap};
 
 use time::OffsetDateTime;
 use tongguan_storage::{self as storage, Instant, build_query, on, outbox};
-use tongguan_vocabulary::{Tenant, Vin};
+use tongguan_vocabulary::{StreamPosition, Tenant, Vin};
 
 use super::conflict_flags::{
     VEHICLE_COLUMNS_WITH_FLAGS, VehicleRowWithConflictFlags, VehicleWithConflictFlags,
@@ -226,14 +226,14 @@ impl Store {
     pub(crate) async fn read_event_stream(
         &self,
         tenant: &Tenant,
-        after: i64,
+        after: StreamPosition,
         limit: u32,
-    ) -> Result<Vec<(i64, VehicleEvent)>, storage::Error> {
+    ) -> Result<Vec<(StreamPosition, VehicleEvent)>, storage::Error> {
         const COLUMNS: &str = "\
             select vin, version, kind, actor, reason, document, change, snapshot, packed, recorded_at \
             from ";
 
-        let stored = outbox::read_after(&self.db, tenant, STREAM, after, limit).await?;
+        let stored = outbox::read_following(&self.db, tenant, STREAM, after, limit).await?;
         if stored.is_empty() {
             return Ok(Vec::new());
         }
@@ -273,7 +273,7 @@ impl Store {
             let row = by_version
                 .remove(&(event.aggregate.clone(), version(event)))
                 .ok_or_else(|| storage::Error::corrupt("outbox.payload", "no such version"))?;
-            events.push((event.seq, row.fill_from_vehicle_snapshot()?));
+            events.push((event.position(), row.fill_from_vehicle_snapshot()?));
         }
         Ok(events)
     }

@@ -2,7 +2,7 @@
 
 use tongguan_api::registry::v1 as pb;
 use tongguan_rpc::wire;
-use tongguan_vocabulary::CheckDigit;
+use tongguan_vocabulary::{CheckDigit, StreamCursor};
 
 use super::provenance::{encode_author, encode_authors};
 use crate::domain::{
@@ -193,8 +193,8 @@ impl From<DecodedVin> for pb::DecodeVinResponse {
     }
 }
 
-/// Encodes an event of the history. A watch can continue after it with `resume_token`.
-pub(crate) fn encode_event(event: VehicleEvent, resume_token: String) -> pb::VehicleEvent {
+/// Encodes an event of the history. A watch can continue after it with `cursor`.
+pub(crate) fn encode_event(event: VehicleEvent, cursor: StreamCursor) -> pb::VehicleEvent {
     let parties = event.ownership.parties();
     let is_registrant_known = !event.ownership.provenance.registered_by.is_unknown();
     let agent = parties.registrant_other_than_exporter().unwrap_or_default();
@@ -210,6 +210,7 @@ pub(crate) fn encode_event(event: VehicleEvent, resume_token: String) -> pb::Veh
         document: event.document,
         record_time: Some(wire::timestamp(event.recorded_at)),
         change_json: event.change.to_string(),
-        resume_token,
+        resume_token: cursor.token,
+        event_id: cursor.event_id,
     }
 }

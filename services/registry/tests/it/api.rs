@@ -378,7 +378,10 @@ async fn interrupted_import_resumes_at_the_next_row(db: Database) {
 async fn watch_resumes_without_gaps_or_duplicates(db: Database) {
     let env = TestEnv::start(db).await;
     env.register(VIN).await;
-    let watch = |resume_token: String| pb::WatchVehiclesRequest { resume_token };
+    let watch = |resume_token: String| pb::WatchVehiclesRequest {
+        resume_token,
+        ..Default::default()
+    };
 
     let mut events = env
         .client

@@ -9,3 +9,9 @@ accounts-start-end = Nothing here is an official permit. Ctrl-C stops.
 accounts-cli-reset = Open this link to choose a new password. It works once, for 24 hours:
 accounts-cli-already-set-up = This installation is set up already. If you cannot sign in, run: { $command }
 accounts-cli-unknown-login = Name the login of an account. The administrators are: { $logins }
+accounts-start-backups = daily, into { $folder }; keep a copy of that folder on another disk
+accounts-start-restored = This is a restored copy. It issues and uses no certificate, and numbers no invoice. Once the original is stopped, run: { $command }
+accounts-start-loss = Data were lost ({ $service }). This command says what to do: { $command }
+accounts-start-empty = This installation began empty, although there are backups of earlier data.
+    To get them back, stop the program, move the folder { $folder } away, and run: { $restore }
+    If you meant to start afresh, run: { $acknowledge }

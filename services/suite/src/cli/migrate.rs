@@ -3,8 +3,12 @@
 use clap::Args;
 use tongguan_storage::examine::count_pending_migrations;
 use tongguan_storage::{Database, Error, StorageFormat, connect, migrate};
+use tongguan_vocabulary::Clock;
 
 use super::{CommandError, named_or_all_roles, output};
+use crate::backup::schedule::BackupSchedule;
+use crate::lost_data::marker;
+use crate::program_version::refuse_older_programs;
 use crate::{Role, Settings, compose};
 
 #[derive(Debug, Args)]
@@ -17,6 +21,11 @@ pub(super) struct MigrateArgs {
     /// From their next start on, the services then store large records packed, which early 0.1.0 cannot read. Later versions still start.
     #[arg(long)]
     no_earlier_version: bool,
+    /// Mark the databases, so that a program older than this one refuses them.
+    ///
+    /// An older program can lose data that it does not know. Versions up to 0.4.0 do not read the mark.
+    #[arg(long)]
+    refuse_older_programs: bool,
 }
 
 /// Opens a role's database, and updates its schema to this version.
@@ -28,7 +37,15 @@ pub(super) async fn open_and_migrate(settings: &Settings, role: Role) -> Result<
 
 impl MigrateArgs {
     pub(super) async fn run(self, settings: Settings) -> Result<(), CommandError> {
-        for role in named_or_all_roles(self.roles.clone()) {
+        let roles = named_or_all_roles(self.roles.clone());
+        marker::ensure_none_is_missing(&settings, &roles).await?;
+        if let Some(backups) = BackupSchedule::for_roles(&settings, &Role::ALL, &Clock::system())
+            && let Some(outcome) = backups.copy_before_migration().await
+        {
+            output::print_notice(&outcome);
+        }
+
+        for role in roles {
             let applied = self.migrate_role(&settings, role).await.map_err(|error| {
                 CommandError::Unreachable(format!(
                     "{role}: {}",
@@ -58,6 +75,10 @@ impl MigrateArgs {
         let pending = count_pending_migrations(&database, &migrations).await?;
 
         migrate(&database, &migrations).await?;
+        marker::create(settings, role, &database).await;
+        if self.refuse_older_programs {
+            refuse_older_programs(&database).await?;
+        }
         if self.no_earlier_version {
             StorageFormat::switch_to_newest(&database).await?;
         }

@@ -5,29 +5,39 @@ use std::path::PathBuf;
 use clap::Args;
 use time::OffsetDateTime;
 use time::format_description::well_known::Rfc3339;
-use tongguan_clearance::restored::{continue_with_new_log_key, resume_issuing, suspend_issuing};
+use tongguan_clearance::restored::{
+    ask_for_next_numbers, continue_with_new_log_key, resume_issuing, suspend_issuing,
+};
+use tongguan_storage::losses;
 use tongguan_vocabulary::Clock;
 
 use super::migrate::open_and_migrate;
 use super::verify::age_in_words;
-use super::{CommandError, open_existing_database, output};
+use super::{CommandError, named_or_all_roles, open_existing_database, output};
 use crate::compose::format_error_chain;
 use crate::doctor::{Severity, check_database};
+use crate::lost_data::{MANUAL, describe_lost_entries, marker};
 use crate::{Role, Settings, backup};
 
 #[derive(Debug, Args)]
 pub(super) struct RestoreArgs {
     /// Folder of the backup.
-    #[arg(required_unless_present = "original_is_stopped")]
+    #[arg(required_unless_present_any = ["original_is_stopped", "acknowledge_loss"])]
     folder: Option<PathBuf>,
     /// Confirm that the original installation is stopped, so that this copy may issue certificates.
     ///
-    /// Until then, the copy issues none. If a folder is given, the backup is restored first.
+    /// Until then, the copy issues, reserves and uses none, and numbers no invoice. If a folder is given, the backup is restored first.
     #[arg(long)]
     original_is_stopped: bool,
     /// Only check the files of the backup, without restoring them.
     #[arg(long, requires = "folder")]
     check: bool,
+    /// Service to restore beside the others; repeat the option for several. By default, all that the backup has.
+    #[arg(long = "service", value_name = "SERVICE", requires = "folder")]
+    roles: Vec<Role>,
+    /// Confirm that you have entered again what was lost. This ends the warnings, and old backups expire again.
+    #[arg(long, conflicts_with = "folder")]
+    acknowledge_loss: bool,
 }
 
 impl RestoreArgs {
@@ -35,10 +45,16 @@ impl RestoreArgs {
     /// copy to issue certificates.
     pub(super) async fn run(self, settings: Settings) -> Result<(), CommandError> {
         let Some(folder) = &self.folder else {
-            return allow_issuing(&settings).await;
+            if self.original_is_stopped {
+                allow_issuing(&settings).await?;
+            }
+            if self.acknowledge_loss {
+                acknowledge_losses(&settings).await?;
+            }
+            return Ok(());
         };
 
-        let manifest = backup::verify_backup(folder).map_err(CommandError::invalid_input)?;
+        let mut manifest = backup::verify_backup(folder).map_err(CommandError::invalid_input)?;
         output::print_line(&format!(
             "the {} files of the backup of {} are unchanged (tongguan {})",
             manifest.files.len(),
@@ -49,18 +65,29 @@ impl RestoreArgs {
             return Ok(());
         }
 
+        if let Some(role) = self
+            .roles
+            .iter()
+            .find(|role| !manifest.roles().contains(role))
+        {
+            return Err(CommandError::Input(format!(
+                "the backup has no database of {role}"
+            )));
+        }
+        manifest.files.retain(|entry| {
+            self.roles.is_empty() || entry.role.is_none_or(|role| self.roles.contains(&role))
+        });
+
         let restored = backup::restore_backup(&settings, folder, &manifest).await;
         restored.map_err(|error| match error {
             // Running the command again would not help.
-            backup::Error::NotEmpty(_) => CommandError::invalid_input(error),
+            backup::Error::Occupied(_) | backup::Error::KeysDiffer(_) => {
+                CommandError::invalid_input(error)
+            }
             _ => error.into(),
         })?;
 
-        let roles: Vec<Role> = manifest
-            .files
-            .iter()
-            .filter_map(|entry| entry.role)
-            .collect();
+        let roles = manifest.roles();
         let has_clearance = roles.contains(&Role::Clearance);
         let clock = Clock::system();
 
@@ -77,21 +104,16 @@ impl RestoreArgs {
         }
         if !faults.is_empty() {
             output::print_line(
-                "refused: do not start the suite with this copy. Empty the databases and the data folder, and restore another backup.",
+                "refused: do not start the suite with this copy. Remove the restored databases, and restore another backup.",
             );
             return Err(CommandError::No);
         }
 
         output::print_line("restored, and every database opens.");
-        if has_clearance {
-            output::print_line(
-                "If invoices were issued after the backup, this copy would use their numbers again: start each company's series after \
-                 its last number. Papers that were voided after the backup must be voided again.",
-            );
-        }
+        print_lost_entries(&settings, &roles, &clock).await?;
         if has_clearance && !self.original_is_stopped {
             output::print_line(
-                "This copy verifies and decides, but issues no certificates, because the original may still do so. After you have stopped \
+                "This copy verifies and decides, but issues no certificates, uses none and numbers no invoice, because the original may still do so. After you have stopped \
                  the original, run tongguan restore --original-is-stopped",
             );
         }
@@ -108,9 +130,9 @@ impl RestoreArgs {
         // Set this before the checks: if one of them ends in an error, the copy remains and can be started.
         let database = open_existing_database(settings, Role::Clearance).await?;
         if self.original_is_stopped {
-            resume_issuing(database).await?;
+            resume_issuing(&database).await?;
         } else {
-            suspend_issuing(database, clock.now()).await?;
+            suspend_issuing(&database, clock.now()).await?;
         }
 
         let findings = super::log::check_clearance_database(settings).await?;
@@ -139,7 +161,7 @@ async fn migrate_and_check_databases(
 
     for &role in roles {
         // An older program may have made the backup. No other process uses the copy yet.
-        if let Err(error) = open_and_migrate(settings, role).await {
+        if let Err(error) = adopt_database(settings, role, clock).await {
             faults.push(format!("{role} database: {}", format_error_chain(&error)));
         }
 
@@ -155,11 +177,73 @@ async fn migrate_and_check_databases(
 /// Allows this copy to issue certificates, after the original was stopped.
 async fn allow_issuing(settings: &Settings) -> Result<(), CommandError> {
     let was_blocked =
-        resume_issuing(open_existing_database(settings, Role::Clearance).await?).await?;
+        resume_issuing(&open_existing_database(settings, Role::Clearance).await?).await?;
     output::print_line(if was_blocked {
         "this copy may issue certificates now; cases that wait for a certificate are retried within an hour."
     } else {
         "nothing to do: this copy was already allowed to issue certificates."
+    });
+    Ok(())
+}
+
+/// Migrates a restored database, and gives it its marker. If it takes the place of a newer one, that is a loss.
+async fn adopt_database(
+    settings: &Settings,
+    role: Role,
+    clock: &Clock,
+) -> tongguan_storage::Result<()> {
+    let database = open_and_migrate(settings, role).await?;
+    if marker::is_ahead_of(settings, role, &database).await? {
+        losses::record(&database, role.name(), clock.now()).await?;
+    }
+    marker::advance(settings, role, &database).await;
+    Ok(())
+}
+
+/// Says what to enter again, and with which numbers each company would go on.
+async fn print_lost_entries(
+    settings: &Settings,
+    roles: &[Role],
+    clock: &Clock,
+) -> Result<(), CommandError> {
+    output::print_line(&format!(
+        "Enter again what happened after the backup ({MANUAL}), above all:"
+    ));
+    for role in roles {
+        output::print_line(&format!("  {role}: {}", describe_lost_entries(*role)));
+    }
+    if !roles.contains(&Role::Clearance) {
+        return Ok(());
+    }
+
+    output::print_line(
+        "If invoices were issued after the backup, this copy would use their numbers again. The console asks each company before \
+         its next invoice; a program sets the series with SaveCompany.",
+    );
+    let database = open_existing_database(settings, Role::Clearance).await?;
+    for next in ask_for_next_numbers(&database, clock.now()).await? {
+        output::print_line(&format!(
+            "  {} would go on with {} and {}",
+            next.company, next.invoice, next.proforma
+        ));
+    }
+    Ok(())
+}
+
+/// Ends the report of losses in the databases that this configuration reaches.
+async fn acknowledge_losses(settings: &Settings) -> Result<(), CommandError> {
+    let mut roles = Role::ALL.to_vec();
+    roles.retain(|role| settings.existing_database(*role).is_ok());
+
+    // Without any database, the first one's error says where to run the command.
+    let mut count = 0;
+    for role in named_or_all_roles(roles) {
+        count += losses::acknowledge(&open_existing_database(settings, role).await?).await?;
+    }
+    output::print_line(if count > 0 {
+        "the loss is acknowledged."
+    } else {
+        "nothing to do: no loss is on record."
     });
     Ok(())
 }
@@ -224,6 +308,8 @@ mod tests {
             folder: Some(copy),
             original_is_stopped: false,
             check: false,
+            roles: Vec::new(),
+            acknowledge_loss: false,
         };
         let result = Box::pin(restore.run(into)).await;
         std::fs::remove_dir_all(&from.data.folder).unwrap();
@@ -301,7 +387,7 @@ mod tests {
         );
         let database = open_existing_database(&new, Role::Clearance).await.unwrap();
         assert!(
-            resume_issuing(database).await.unwrap(),
+            resume_issuing(&database).await.unwrap(),
             "it was not held back"
         );
         std::fs::remove_dir_all(new.data.folder).unwrap();

@@ -14,6 +14,7 @@ use tongguan_vocabulary::ClockAndIds;
 
 use super::language::LanguageArgs;
 use super::{CommandError, output};
+use crate::backup::schedule::BackupSchedule;
 use crate::settings::url_scheme;
 use crate::start::StartedSuite;
 use crate::witness::Witness;
@@ -113,17 +114,24 @@ pub(super) async fn serve_roles(
     let telemetry = settings.telemetry.clone();
 
     let work = async move |log_filter: LogFilter| {
-        let start = Box::pin(StartedSuite::start(
-            settings,
-            roles,
-            clock_and_ids,
-            simulator_config,
-        ));
+        let backups = BackupSchedule::for_roles(&settings, roles, &clock_and_ids.clock);
+        let start = Box::pin(async {
+            if let Some(backups) = &backups {
+                backups.copy_before_migration().await;
+            }
+            StartedSuite::start(settings, roles, clock_and_ids, simulator_config).await
+        });
         let Some(started) = start_unless_signalled(start).await? else {
             return Ok(());
         };
         let mut started = started?;
         started.console = with_console.then(Default::default);
+        if let Some(backups) = &backups {
+            backups
+                .check_for_lost_folder(&started.suite.databases)
+                .await?;
+        }
+        started.backups = backups;
 
         output::print_line(&welcome::format_welcome(&started, roles, language).await);
 

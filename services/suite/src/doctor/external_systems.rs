@@ -171,7 +171,7 @@ pub(super) async fn check_identity_providers(settings: &Settings) -> Vec<Finding
 /// Checks whether the telemetry collector accepts an export, if one is configured.
 pub(super) async fn check_telemetry_collector(settings: &Settings) -> Option<Finding> {
     let part = "telemetry collector";
-    let endpoint = settings.telemetry.collector_endpoint()?;
+    let endpoint = settings.telemetry.traces_collector()?;
     let connection = check_tcp_connection(part, endpoint);
     if connection.severity == Severity::Wrong {
         return Some(connection);

@@ -234,7 +234,8 @@ fn suite_behind_gateway(
     issuer_key: &[u8],
     clock: &Clock,
 ) -> Result<Suite, ComposeError> {
-    let access = Access::embedded(issuer_key, clock.clone())?;
+    let access = Access::embedded(issuer_key, clock.clone())
+        .map_err(|error| ComposeError::Issuer("issuer.p8".into(), error))?;
     Ok(Suite::behind_gateway(&remote(url)?, access))
 }
 

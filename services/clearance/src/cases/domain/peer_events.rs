@@ -20,6 +20,14 @@ impl PeerEventStream {
             Self::Inspections => "inspections",
         }
     }
+
+    /// Name of the service that has the stream.
+    pub const fn service(self) -> &'static str {
+        match self {
+            Self::Vehicles => "registry",
+            Self::Inspections => "inspection",
+        }
+    }
 }
 
 /// The cases that an event affects.

@@ -5,6 +5,7 @@ use std::sync::Arc;
 use futures::{StreamExt, stream};
 use tongguan_access::Caller;
 use tongguan_api::clearance::v1 as pb;
+use tongguan_vocabulary::StreamCursor;
 use tonic::{Response, Status};
 
 use crate::cases::service::Cases;
@@ -19,9 +20,12 @@ pub(crate) async fn watch_cases(
     caller: Arc<Caller>,
     request: pb::WatchCasesRequest,
 ) -> RpcResult<ResponseStream<pb::CaseEvent>> {
-    let start_token = request.resume_token;
+    let start = StreamCursor {
+        token: request.resume_token,
+        event_id: request.resume_event_id,
+    };
     // A bad token or id is refused before the stream begins.
-    service.read_case_events(&caller, &start_token).await?;
+    service.read_case_events(&caller, &start).await?;
     let case_filter = if request.case_id.is_empty() {
         None
     } else {
@@ -31,26 +35,23 @@ pub(crate) async fn watch_cases(
     let stopping = service.wait_for_shutdown();
     let watcher = caller.clone();
     let changes = service.stream_watch.subscribe(&caller.tenant);
-    let batches = stream::try_unfold(
-        (start_token, changes),
-        move |(resume_token, mut changes)| {
-            let service = service.clone();
-            let caller = caller.clone();
-            async move {
-                loop {
-                    changes.mark_unchanged();
-                    let events = service.read_case_events(&caller, &resume_token).await?;
-                    if let Some((last_token, _)) = events.last() {
-                        let next_token = last_token.clone();
-                        return Ok::<_, Status>(Some((events, (next_token, changes))));
-                    }
-                    if changes.changed().await.is_err() {
-                        return Ok(None);
-                    }
+    let batches = stream::try_unfold((start, changes), move |(cursor, mut changes)| {
+        let service = service.clone();
+        let caller = caller.clone();
+        async move {
+            loop {
+                changes.mark_unchanged();
+                let events = service.read_case_events(&caller, &cursor).await?;
+                if let Some((last, _)) = events.last() {
+                    let next = last.clone();
+                    return Ok::<_, Status>(Some((events, (next, changes))));
+                }
+                if changes.changed().await.is_err() {
+                    return Ok(None);
                 }
             }
-        },
-    );
+        }
+    });
 
     let events = batches.flat_map(move |batch| match batch {
         Ok(events) => {
@@ -60,7 +61,7 @@ pub(crate) async fn watch_cases(
                 .filter(|(_, event)| {
                     Relation::to_parties(&watcher, &event.exporter, &event.agent).may_read()
                 })
-                .map(|(token, event)| Ok(wire::encode_event(event, token)))
+                .map(|(cursor, event)| Ok(wire::encode_event(event, cursor)))
                 .collect();
             stream::iter(responses)
         }

@@ -5,7 +5,7 @@ use std::collections::HashMap;
 use tongguan_storage::{
     self as storage, Column, Instant, On, PushRows as _, Result, build_query, on, outbox,
 };
-use tongguan_vocabulary::Tenant;
+use tongguan_vocabulary::{StreamPosition, Tenant};
 use uuid::Uuid;
 
 use super::{CaseStore, STREAM};
@@ -139,14 +139,14 @@ impl CaseStore {
             .await)?)
     }
 
-    /// Returns events of all cases after a sequence number, each with its own number.
+    /// Returns events of all cases after a position, each with its own.
     pub(crate) async fn read_events(
         &self,
         tenant: &Tenant,
-        after: i64,
+        after: StreamPosition,
         limit: u32,
-    ) -> Result<Vec<(i64, EventRow)>> {
-        let events = outbox::read_after(&self.db, tenant, STREAM, after, limit).await?;
+    ) -> Result<Vec<(StreamPosition, EventRow)>> {
+        let events = outbox::read_following(&self.db, tenant, STREAM, after, limit).await?;
         let mut keys = Vec::with_capacity(events.len());
         for event in &events {
             // Events for an authority name the case as `tenant/id`, because the case belongs to another tenant.
@@ -195,7 +195,7 @@ impl CaseStore {
                     storage::Error::corrupt("case_events", "an event without its line")
                 })?;
                 line.apply_payload(event);
-                Ok((event.seq, line))
+                Ok((event.position(), line))
             })
             .collect()
     }

@@ -7,7 +7,7 @@ use tongguan_storage::{
     self as storage, Column, Database, PushRows as _, Result, Tx, WriteLock as _, build_query,
     execute, on,
 };
-use tongguan_vocabulary::Tenant;
+use tongguan_vocabulary::{StreamCursor, Tenant};
 
 use super::ISSUER;
 use super::case_keys::key_columns;
@@ -25,19 +25,21 @@ impl WorkQueue {
         &self.db
     }
 
-    /// The resume token of a stream; empty at its beginning.
-    pub(crate) async fn read_resume_token(
+    /// How far a stream was read.
+    pub(crate) async fn read_cursor(
         &self,
         tenant: &Tenant,
         feed: PeerEventStream,
-    ) -> Result<String> {
-        const READ: &str = "select position from followed where tenant_id = $1 and feed = $2";
-        let position: Option<String> = on!(&self.db, |pool| sqlx::query_scalar(READ)
+    ) -> Result<StreamCursor> {
+        const READ: &str =
+            "select position, last_event from followed where tenant_id = $1 and feed = $2";
+        let row: Option<(String, String)> = on!(&self.db, |pool| sqlx::query_as(READ)
             .bind(tenant.as_str())
             .bind(feed.name())
             .fetch_optional(pool)
             .await)?;
-        Ok(position.unwrap_or_default())
+        let (token, last_event) = row.unwrap_or_default();
+        Ok(StreamCursor::from_stored(token, &last_event))
     }
 
     /// The last known digests of the rule packs, by market.
@@ -62,7 +64,7 @@ impl WorkQueue {
         lease: &Lease,
         tenant: &Tenant,
         feed: PeerEventStream,
-        position: &str,
+        cursor: &StreamCursor,
         affected: &[AffectedCases],
     ) -> Result<Option<u64>> {
         transaction!("follow", self.db, storage::Error, |tx| {
@@ -71,7 +73,14 @@ impl WorkQueue {
             }
 
             let marked = mark_for_reevaluation(tx, tenant, affected).await?;
-            save_resume_token(tx, tenant.as_str(), feed.name(), position).await?;
+            save_resume_token(
+                tx,
+                tenant.as_str(),
+                feed.name(),
+                &cursor.token,
+                &cursor.to_last_event(),
+            )
+            .await?;
             Ok(Some(marked))
         })
     }
@@ -94,8 +103,14 @@ impl WorkQueue {
                 marked += mark_for_reevaluation(tx, tenant, affected).await?;
             }
             for (market, digest) in packs {
-                save_resume_token(tx, ISSUER, &format!("{PACK_FEED_PREFIX}{market}"), digest)
-                    .await?;
+                save_resume_token(
+                    tx,
+                    ISSUER,
+                    &format!("{PACK_FEED_PREFIX}{market}"),
+                    digest,
+                    "",
+                )
+                .await?;
             }
             Ok(Some(marked))
         })
@@ -154,15 +169,22 @@ pub(crate) async fn subscribe_tenant_to_peers(tx: &mut Tx, tenant: &Tenant) -> R
     Ok(())
 }
 
-async fn save_resume_token(tx: &mut Tx, owner: &str, feed: &str, position: &str) -> Result<()> {
+async fn save_resume_token(
+    tx: &mut Tx,
+    owner: &str,
+    feed: &str,
+    position: &str,
+    last_event: &str,
+) -> Result<()> {
     const SAVE: &str = "
-        insert into followed (tenant_id, feed, position)
-        values ($1, $2, $3)
-        on conflict (tenant_id, feed) do update set position = excluded.position";
+        insert into followed (tenant_id, feed, position, last_event)
+        values ($1, $2, $3, $4)
+        on conflict (tenant_id, feed) do update set position = excluded.position, last_event = excluded.last_event";
     execute!(&mut *tx, |connection| sqlx::query(SAVE)
         .bind(owner)
         .bind(feed)
         .bind(position)
+        .bind(last_event)
         .execute(&mut **connection))?;
     Ok(())
 }

@@ -8,7 +8,7 @@ use sqlx::types::Json;
 use time::{Duration, OffsetDateTime};
 use tongguan_storage::{Database, IdempotentRequest, execute, on, outbox};
 use tongguan_testkit::{noon, on_every_database};
-use tongguan_vocabulary::Tenant;
+use tongguan_vocabulary::{StreamPosition, Tenant};
 use uuid::Uuid;
 
 use super::case::AuditEntry;
@@ -152,7 +152,10 @@ async fn each_change_is_one_audit_line_and_one_event(db: Database) {
         events.collect::<Vec<_>>(),
         [(1, "OPENED"), (2, "SUBMITTED")]
     );
-    let lines = store.read_events(&tenant(), 0, 10).await.unwrap();
+    let lines = store
+        .read_events(&tenant(), StreamPosition::default(), 10)
+        .await
+        .unwrap();
     let versions = lines.iter().map(|(_, line)| line.version);
     assert_eq!(versions.collect::<Vec<_>>(), [1, 2]);
     assert_eq!((case.version, lines[1].1.state.as_str()), (2, "SUBMITTED"));

@@ -6,7 +6,7 @@ use time::Duration;
 use tongguan_api::clearance::v1 as pb;
 use tongguan_api::common::v1::{ErrorReason, Operation, Problem, operation};
 use tongguan_rpc::wire;
-use tongguan_vocabulary::day_in_china;
+use tongguan_vocabulary::{StreamCursor, day_in_china};
 use uuid::Uuid;
 
 use crate::cases::domain::Document;
@@ -263,7 +263,7 @@ impl From<OverrideProposal> for pb::Override {
     }
 }
 
-pub(crate) fn encode_event(event: EventRow, resume_token: String) -> pb::CaseEvent {
+pub(crate) fn encode_event(event: EventRow, cursor: StreamCursor) -> pb::CaseEvent {
     pb::CaseEvent {
         agent: Some(event.agent),
         case_id: event.case_id.to_string(),
@@ -276,9 +276,10 @@ pub(crate) fn encode_event(event: EventRow, resume_token: String) -> pb::CaseEve
         certificate_id: event.certificate,
         exporter: event.exporter,
         reference: event.reference,
-        resume_token,
+        resume_token: cursor.token,
+        event_id: cursor.event_id,
     }
 }
 
-page!(EventRow => ListCaseEventsResponse { events: |event| encode_event(event, String::new()) });
+page!(EventRow => ListCaseEventsResponse { events: |event| encode_event(event, StreamCursor::default()) });
 page!(Case => ListCasesResponse { cases: encode_listed_case });

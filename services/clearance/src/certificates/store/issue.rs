@@ -27,6 +27,7 @@ use crate::cases::store::case::{AuditEntry, TrackedCase, lock_case};
 use crate::cases::store::case_write::CaseWrite;
 use crate::cases::store::claim::CaseClaim;
 use crate::cases::store::exports::PendingExport;
+use crate::cases::store::restored_copy::ensure_released;
 use crate::cases::store::stop_orders::read_stop_orders;
 use crate::cases::store::work::ClaimAction;
 use crate::cases::store::write::{lock_cases_if_unchanged, write_case, write_cases};
@@ -212,6 +213,8 @@ pub(super) async fn log_and_store_certificates(
     if tree.size() != first_index {
         return Err(Error::LogDamaged);
     }
+
+    ensure_released(tx).await?;
 
     let mut entries = Vec::with_capacity(signed.len());
     for (tenant, pending) in signed.iter_mut() {

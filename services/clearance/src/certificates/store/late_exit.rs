@@ -9,6 +9,7 @@ use crate::cases::domain::peer_events::AffectedCases;
 use crate::cases::store::case::AuditEntry;
 use crate::cases::store::case_write::CaseWrite;
 use crate::cases::store::exports::PendingExport;
+use crate::cases::store::restored_copy::ensure_released;
 use crate::cases::store::write::write_cases;
 use crate::cases::store::{AuditEvent, ChangeContext, answer_once, follow};
 use crate::error::Error;
@@ -34,6 +35,7 @@ impl CertificateStore {
             let (mut tracked, mut issued) = lock_case_and_certificate(tx, tenant, id).await?;
             issued.state = issued.state.as_of(context.at, issued.expires_at);
             change(&mut issued, &mut tracked.case)?;
+            ensure_released(tx).await?;
 
             let vin = tracked.case.vin;
             let export = PendingExport {

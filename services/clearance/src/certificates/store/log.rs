@@ -195,41 +195,6 @@ impl LogStore {
         u32::try_from(size).map_err(|error| storage::Error::corrupt("counters.next", error))
     }
 
-    /// Stops issuing certificates in every process that uses this database, and stores since when.
-    pub(crate) async fn suspend_issuing(&self, since: OffsetDateTime) -> Result<()> {
-        const SET: &str = "
-            insert into counters (tenant_id, name, next)
-            values ($1, 'held_back_since', $2)
-            on conflict (tenant_id, name) do nothing";
-        execute!(&self.db, |pool| sqlx::query(SET)
-            .bind(ISSUER)
-            .bind(since.unix_timestamp())
-            .execute(pool))?;
-        Ok(())
-    }
-
-    /// Allows issuing certificates again. Returns true if they were held back.
-    pub(crate) async fn resume_issuing(&self) -> Result<bool> {
-        const CLEAR: &str =
-            "delete from counters where tenant_id = $1 and name = 'held_back_since'";
-        let deleted = execute!(&self.db, |pool| sqlx::query(CLEAR)
-            .bind(ISSUER)
-            .execute(pool))?;
-        Ok(deleted > 0)
-    }
-
-    pub(crate) async fn is_issuing_suspended(&self) -> Result<bool> {
-        const READ: &str = "
-            select next
-            from counters
-            where tenant_id = $1 and name = 'held_back_since'";
-        let since: Option<i64> = on!(&self.db, |pool| sqlx::query_scalar(READ)
-            .bind(ISSUER)
-            .fetch_optional(pool)
-            .await)?;
-        Ok(since.is_some())
-    }
-
     pub(crate) async fn latest_trust_bundle(&self) -> Result<Option<Vec<u8>>> {
         const READ: &str = "select bundle from trust_bundles order by version desc limit 1";
         on!(&self.db, |pool| sqlx::query_scalar(READ)

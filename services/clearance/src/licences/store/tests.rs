@@ -3,6 +3,7 @@
 use time::macros::date;
 use tongguan_storage::Database;
 use tongguan_testkit::{noon, on_every_database};
+use tongguan_vocabulary::StreamPosition;
 use uuid::Uuid;
 
 use super::LicenceStore;
@@ -69,7 +70,17 @@ async fn steps_in_one_write_keep_their_own_events_and_versions(db: Database) {
         .await
         .unwrap();
 
-    let events = case_store.read_events(&tenant(), 1, 10).await.unwrap();
+    let events = case_store
+        .read_events(
+            &tenant(),
+            StreamPosition {
+                number: 1,
+                event_id: None,
+            },
+            10,
+        )
+        .await
+        .unwrap();
     let events: Vec<_> = events
         .iter()
         .map(|(_, line)| (line.version, line.kind.as_str(), line.state.as_str()))

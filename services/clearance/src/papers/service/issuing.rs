@@ -239,10 +239,13 @@ impl Papers {
             .store
             .find_company(&chosen.caller.tenant, chosen.exporter_code())
             .await?;
-        let (own, usual_letters) = match kind {
-            Kind::ProformaInvoice => (company.and_then(|company| company.proforma_series), "PI"),
-            _ => (company.and_then(|company| company.invoice_series), "INV"),
-        };
-        Ok(own.unwrap_or_else(|| NumberSeries::with_letters(usual_letters)))
+        Ok(match kind {
+            Kind::ProformaInvoice => company
+                .and_then(|company| company.proforma_series)
+                .unwrap_or_else(NumberSeries::usual_for_proformas),
+            _ => company
+                .and_then(|company| company.invoice_series)
+                .unwrap_or_else(NumberSeries::usual_for_invoices),
+        })
     }
 }

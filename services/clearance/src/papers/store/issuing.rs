@@ -9,6 +9,7 @@ use uuid::Uuid;
 use super::copies::insert_copy;
 use super::{NewPrint, PaperStore, read_prints_of_cases, rewrite_print, save_print};
 use crate::cases::domain::sale::SoldCars;
+use crate::cases::store::restored_copy::ensure_released;
 use crate::cases::store::sales::lock_sales;
 use crate::error::Error;
 use crate::papers::domain::PrintedPaper;
@@ -77,6 +78,7 @@ impl PaperStore {
                         None => KnownNumber::Own(take_untyped_number(tx, &mut series, new).await?),
                     };
                     if let KnownNumber::Own(own) = &number {
+                        ensure_released(tx).await?;
                         if is_number_issued(tx, issue, own).await? {
                             return Ok(Err(IssueObstacle::NumberInUse(own.clone())));
                         }

@@ -72,6 +72,8 @@ impl Sales {
                     }));
             }
         }
+
+        tongguan_storage::truncate_log(&self.trade.case_store.db).await;
         Ok(results)
     }
 

@@ -2,6 +2,7 @@
 
 use tongguan_storage::Database;
 use tongguan_testkit::{noon, on_every_database};
+use tongguan_vocabulary::StreamPosition;
 use uuid::Uuid;
 
 use super::SupervisionStore;
@@ -45,7 +46,10 @@ async fn office_with_a_domestic_and_a_foreign_subscription_gets_each_event_once(
         .await
         .unwrap();
 
-    let events = store.read_events(&office.tenant, 0, 10).await.unwrap();
+    let events = store
+        .read_events(&office.tenant, StreamPosition::default(), 10)
+        .await
+        .unwrap();
     let events = events
         .iter()
         .map(|(_, event)| (&*event.kind, &*event.actor));

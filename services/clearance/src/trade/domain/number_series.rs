@@ -51,9 +51,24 @@ impl FromStr for NumberSeries {
 }
 
 impl NumberSeries {
-    /// The series of a company that has none of its own, such as `INV-{year}-0001`.
-    pub fn with_letters(letters: &str) -> Self {
-        Self(format!("{letters}-{YEAR}-0001"))
+    /// The series of a company that has none of its own for invoices.
+    pub fn usual_for_invoices() -> Self {
+        Self(format!("INV-{YEAR}-0001"))
+    }
+
+    /// The same for pro forma invoices.
+    pub fn usual_for_proformas() -> Self {
+        Self(format!("PI-{YEAR}-0001"))
+    }
+
+    /// The rest of this series, written as its first number.
+    #[must_use]
+    pub fn continued_after(&self, last: Option<&SeriesPosition>, year: i32) -> Self {
+        let prefix = self.split().0.to_owned();
+        Self(self.number_at(&SeriesPosition {
+            prefix,
+            ..self.next_position(last, year)
+        }))
     }
 
     /// The series as the company wrote it.

@@ -10,11 +10,13 @@ use super::{Car, MAX_CARS, PageRequest, Trade};
 use crate::cases::domain::State;
 use crate::cases::service::Page;
 use crate::cases::service::rights::ensure_exporter_of_record;
+use crate::cases::store::restored_copy::is_issuing_suspended;
 use crate::error::Error;
 use crate::trade::domain::kept_terms::SaleTerms;
 use crate::trade::domain::warning::SaleWarning;
 use crate::trade::domain::{Company, Contract, STATES_THAT_FOLLOW_TERMS};
 use crate::trade::store::contracts::ContractEffects;
+use crate::trade::store::restored_numbers::NextNumbers;
 use crate::trade::store::term_changes::TermsEdit;
 
 const MAX_WARNINGS: usize = 20;
@@ -35,6 +37,7 @@ pub(crate) struct ContractUpdate {
 pub(crate) struct CompanyView {
     pub(crate) company: Company,
     pub(crate) reports_own_steps: bool,
+    pub(crate) unconfirmed_numbers: Option<NextNumbers>,
 }
 
 /// A contract with the number of its cars.
@@ -49,6 +52,7 @@ impl Trade {
         &self,
         caller: &Caller,
         mut company: Company,
+        confirms_numbers: bool,
     ) -> Result<CompanyView, Error> {
         if !caller.has_role(Role::Operator) {
             ensure_exporter_of_record(caller, &company.code)?;
@@ -65,7 +69,10 @@ impl Trade {
         }
 
         self.store.save_company(&caller.tenant, &company).await?;
-        Ok(self.to_company_view(caller, company))
+        if confirms_numbers {
+            self.store.confirm_numbers(&caller.tenant, &company).await?;
+        }
+        self.build_company_view(caller, company).await
     }
 
     /// The company with this code. Without a code, the caller's own, or else the tenant's only one.
@@ -85,14 +92,32 @@ impl Trade {
         let company = company
             .filter(|company| caller.can_see_party(&company.code))
             .ok_or(Error::TradeRecordNotFound { kind: "company" })?;
-        Ok(self.to_company_view(caller, company))
+        self.build_company_view(caller, company).await
     }
 
-    fn to_company_view(&self, caller: &Caller, company: Company) -> CompanyView {
-        CompanyView {
+    async fn build_company_view(
+        &self,
+        caller: &Caller,
+        company: Company,
+    ) -> Result<CompanyView, Error> {
+        // While the original may still number invoices, nobody can tell the next one.
+        let mut unconfirmed_numbers = self
+            .store
+            .find_unconfirmed_numbers(
+                &caller.tenant,
+                &company,
+                self.callers.change_context(caller).at,
+            )
+            .await?;
+        if unconfirmed_numbers.is_some() && is_issuing_suspended(&self.case_store.db).await? {
+            unconfirmed_numbers = None;
+        }
+
+        Ok(CompanyView {
             company,
             reports_own_steps: self.reports_own_steps(&caller.tenant),
-        }
+            unconfirmed_numbers,
+        })
     }
 
     pub(super) async fn read_own_company(&self, caller: &Caller) -> Result<Company, Error> {

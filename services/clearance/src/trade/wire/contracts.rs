@@ -67,6 +67,10 @@ fn decode_company_fields(violations: &mut Violations, message: &pb::Company) -> 
 impl From<CompanyView> for pb::Company {
     fn from(view: CompanyView) -> Self {
         let company = view.company;
+        let (unconfirmed_invoice_number, unconfirmed_proforma_number) = view
+            .unconfirmed_numbers
+            .map(|next| (next.invoice, next.proforma))
+            .unwrap_or_default();
         let credit_name = format!(
             "{CREDIT_STATE_PREFIX}{}",
             company.credit_state.to_uppercase()
@@ -90,6 +94,8 @@ impl From<CompanyView> for pb::Company {
             invoice_series: encode_series(company.invoice_series.as_ref()),
             proforma_series: encode_series(company.proforma_series.as_ref()),
             reports_own_steps: view.reports_own_steps,
+            unconfirmed_invoice_number,
+            unconfirmed_proforma_number,
         }
     }
 }

@@ -109,6 +109,7 @@ async fn save_company(
     };
     let body = SaveCompanyRequest {
         company: Some(company),
+        ..Default::default()
     };
     gateway.call(&body).await?;
     Ok(())

@@ -10,13 +10,13 @@ use tongguan_language::Language;
 
 use super::form_page::{FormPage, Link, label_choices, redirect_target_after_save};
 use crate::address::{self, Address as _, Url};
-use crate::api::{ApiError, default_if_refused};
+use crate::api::{ApiError, ApiRefusal, default_if_refused};
 use crate::controls::{Control, Form, Input};
 use crate::page::redirect_to;
 use crate::pages::{Page, PageContext};
 use crate::texts::text;
 
-const YEAR_IN_SERIES: &str = "{year}";
+pub(super) const YEAR_IN_SERIES: &str = "{year}";
 const KINDS: [&str; 2] = ["KIND_TRADING", "KIND_PRODUCER"];
 const CREDIT_STATES: [&str; 7] = [
     "CREDIT_STATE_CLEAN",
@@ -101,18 +101,23 @@ pub(super) async fn save(_: address::Company, context: PageContext) -> Page {
             Ok(render_form(&context, form, &stored_code))
         }
         Err(ApiError::Refused(refusal)) => {
-            form.show_refusal(&refusal);
-            let shape = text!(context.request.language, "exporter-company-series-shape");
-            for violation in refusal
-                .fields
-                .iter()
-                .filter(|violation| violation.field.ends_with("_series"))
-            {
-                form.add_error(&violation.field, shape);
-            }
+            show_refusal(&mut form, &refusal, context.request.language);
             Ok(render_form(&context, form, &stored_code))
         }
         Err(error) => Err(error),
+    }
+}
+
+pub(super) fn show_refusal(form: &mut Form, refusal: &ApiRefusal, language: Language) {
+    form.show_refusal(refusal);
+
+    let shape = text!(language, "exporter-company-series-shape");
+    for violation in refusal
+        .fields
+        .iter()
+        .filter(|violation| violation.field.ends_with("_series"))
+    {
+        form.add_error(&violation.field, shape);
     }
 }
 

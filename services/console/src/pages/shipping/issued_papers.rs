@@ -10,7 +10,7 @@ use super::papers::{PaperScope, finish_step};
 use super::selection::format_price;
 use crate::address::{self, Address as _, Url};
 use crate::locale::Locale;
-use crate::page::{Layout, render_page};
+use crate::page::{Layout, redirect_to, render_page};
 use crate::pages::exporter::form_page::{Link, label_choices};
 use crate::pages::{Page, PageContext, validate_id};
 use crate::texts::text;
@@ -19,6 +19,15 @@ const KINDS: [&str; 3] = ["invoice", "proforma-invoice", "packing-list"];
 
 pub(super) async fn issue_paper(_: address::IssuePaper, context: PageContext) -> Page {
     let scope = PaperScope::from_request(&context)?;
+    let company = context.gateway.find_company().await?.unwrap_or_default();
+    if !company.unconfirmed_invoice_number.is_empty()
+        && context.user.own_exporter_code() == company.code
+    {
+        return Ok(redirect_to(
+            address::NextNumbers.with_query(&[("next", &scope.page_url().to_string())]),
+        ));
+    }
+
     let request = IssuePaperRequest {
         kind: context.request.field("kind").to_owned(),
         paper_id: context.request.field("paper").to_owned(),

@@ -4,6 +4,7 @@ use std::collections::HashMap;
 
 use serde_json::Map;
 use time::OffsetDateTime;
+use tongguan_vocabulary::StreamCursor;
 
 use super::{EventFeed, FeedEvent};
 use crate::rule_versions::{ContentVersion, RuleVersions, VersionSchedule};
@@ -129,7 +130,7 @@ impl RuleChange {
             data,
             exporter: String::new(),
             agent: None,
-            token: String::new(),
+            cursor: StreamCursor::default(),
         }
     }
 }

@@ -5,8 +5,11 @@ use tongguan_language::Language;
 use tongguan_vocabulary::ClockAndIds;
 
 use crate::Role;
+use crate::backup::automatic::BackupFolder;
 use crate::cli::account::{DEFAULT_TENANT, console_origin, describe_set_up_command, set_up_link};
 use crate::cli::{CommandError, join_texts, program_name};
+use crate::lost_data::watch::is_unreleased_copy;
+use crate::lost_data::{ALL_SERVICES, list_losses};
 use crate::start::StartedSuite;
 use crate::texts::text;
 
@@ -27,6 +30,54 @@ pub(super) async fn format_welcome(
         let description = text!(language, "accounts-start-simulator");
         lines.push(format!("  records {simulator}   {description}"));
     }
+    if started.backups.is_some() {
+        let folder = started.settings.backup_folder().display().to_string();
+        lines.push(format!(
+            "  backups {}",
+            text!(language, "accounts-start-backups", folder = folder)
+        ));
+    }
+
+    /// Says that this is a restored copy, or that data were lost. A database that does not respond must not stop the start.
+    async fn list_data_warnings(started: &StartedSuite, language: Language) -> Vec<String> {
+        let databases = &started.suite.databases;
+        let program = program_name();
+        let mut warnings = Vec::new();
+
+        if is_unreleased_copy(databases).await.unwrap_or_default() {
+            warnings.push(text!(
+                language,
+                "accounts-start-restored",
+                command = format!("{program} restore --original-is-stopped")
+            ));
+        }
+        for (service, noticed_at) in list_losses(databases).await.unwrap_or_default() {
+            let earlier_copy = BackupFolder::new(&started.settings).find_newest_before(noticed_at);
+            warnings.push(match earlier_copy.filter(|_| service == ALL_SERVICES) {
+                Some(copy) => text!(
+                    language,
+                    "accounts-start-empty",
+                    folder = started.settings.data.folder.display().to_string(),
+                    restore = format!(
+                        "{program} restore \"{}\" --original-is-stopped",
+                        copy.path.display()
+                    ),
+                    acknowledge = format!("{program} restore --acknowledge-loss")
+                ),
+                None => text!(
+                    language,
+                    "accounts-start-loss",
+                    service = service,
+                    command = format!("{program} doctor")
+                ),
+            });
+        }
+        warnings
+            .iter()
+            .map(|warning| format!("! {warning}\n"))
+            .collect()
+    }
+
     if started.console.is_some() {
         lines.push(format!(
             "\n{}\n",
@@ -34,6 +85,7 @@ pub(super) async fn format_welcome(
         ));
     }
 
+    lines.extend(list_data_warnings(started, language).await);
     lines.push(text!(language, "accounts-start-end").to_owned());
     lines.join("\n")
 }

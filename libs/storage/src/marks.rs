@@ -1,0 +1,50 @@
+//! Numbers that describe a database as a whole. They only grow.
+
+use crate::migrate::has_table;
+use crate::{Database, Result, execute, on};
+
+/// One such number.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Mark {
+    /// Grows while the database is served, so that an older copy has a lower one.
+    Generation,
+    /// The oldest version of the program that may use the database.
+    MinimumProgram,
+}
+
+impl Mark {
+    const fn name(self) -> &'static str {
+        match self {
+            Self::Generation => "generation",
+            Self::MinimumProgram => "minimum_program",
+        }
+    }
+
+    /// Returns 0 if the mark was never set, also in a database that is not migrated yet.
+    pub async fn read(self, database: &Database) -> Result<i64> {
+        const READ: &str = "select number from database_marks where name = $1";
+        if !has_table(database, "database_marks").await? {
+            return Ok(0);
+        }
+
+        let number: Option<i64> = on!(database, |pool| sqlx::query_scalar(READ)
+            .bind(self.name())
+            .fetch_optional(pool)
+            .await)?;
+        Ok(number.unwrap_or_default())
+    }
+
+    /// Sets the mark, unless it is higher already.
+    pub async fn raise_to(self, database: &Database, number: i64) -> Result<()> {
+        const RAISE: &str = "
+            insert into database_marks (name, number)
+            values ($1, $2)
+            on conflict (name) do update set number = excluded.number
+            where database_marks.number < excluded.number";
+        execute!(database, |pool| sqlx::query(RAISE)
+            .bind(self.name())
+            .bind(number)
+            .execute(pool))
+        .map(drop)
+    }
+}

@@ -1,0 +1,7 @@
+//! What the operator's commands do with a restored database.
+
+pub use crate::cases::store::restored_copy::{
+    is_issuing_suspended, resume_issuing, suspend_issuing,
+};
+pub use crate::certificates::restored::continue_with_new_log_key;
+pub use crate::trade::store::restored_numbers::{NextNumbers, ask_for_next_numbers};

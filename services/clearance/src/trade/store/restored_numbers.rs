@@ -1,0 +1,134 @@
+//! After a restore, only a company knows which invoice numbers it has sent out since the backup. So each one is asked once, also
+//! one that the backup lacks.
+
+use sqlx::types::Json;
+use time::OffsetDateTime;
+use tongguan_storage::{Database, Result, execute, on};
+use tongguan_vocabulary::{Tenant, day_in_china};
+
+use super::TradeStore;
+use crate::cases::store::ISSUER;
+use crate::trade::domain::Company;
+use crate::trade::domain::number_series::{NumberSeries, SeriesPosition};
+
+/// The numbers with which this database would go on for one company.
+#[derive(Debug, Clone)]
+pub struct NextNumbers {
+    /// The name of the company.
+    pub company: String,
+    /// The number of its next invoice, such as `INV-{year}-0002`.
+    pub invoice: String,
+    /// The same for pro forma invoices.
+    pub proforma: String,
+}
+
+/// Lets every company confirm its next numbers, and returns them.
+pub async fn ask_for_next_numbers(
+    database: &Database,
+    now: OffsetDateTime,
+) -> Result<Vec<NextNumbers>> {
+    const COUNT_RESTORE: &str = "
+        insert into counters (tenant_id, name, next)
+        values ($1, 'restores', 1)
+        on conflict (tenant_id, name) do update set next = counters.next + 1";
+    const COMPANIES: &str = "select tenant_id, body from companies order by tenant_id, code";
+
+    execute!(database, |pool| sqlx::query(COUNT_RESTORE)
+        .bind(ISSUER)
+        .execute(pool))?;
+    let companies: Vec<(String, Json<Company>)> = on!(database, |pool| sqlx::query_as(COMPANIES)
+        .fetch_all(pool)
+        .await)?;
+
+    let mut numbers = Vec::with_capacity(companies.len());
+    for (tenant, company) in companies {
+        numbers.push(read_next_numbers(database, &tenant, &company, now).await?);
+    }
+    Ok(numbers)
+}
+
+impl TradeStore {
+    /// `None` if the company has confirmed its numbers since the last restore, or there was none.
+    pub(crate) async fn find_unconfirmed_numbers(
+        &self,
+        tenant: &Tenant,
+        company: &Company,
+        now: OffsetDateTime,
+    ) -> Result<Option<NextNumbers>> {
+        const READ: &str = "
+            select r.next
+            from counters r
+            where r.tenant_id = $1 and r.name = 'restores'
+              and not exists (select 1 from counters c where c.tenant_id = $2 and c.name = $3 and c.next = r.next)";
+        let restores: Option<i64> = on!(&self.db, |pool| sqlx::query_scalar(READ)
+            .bind(ISSUER)
+            .bind(tenant.as_str())
+            .bind(name_confirmation(company))
+            .fetch_optional(pool)
+            .await)?;
+
+        if restores.is_none() {
+            return Ok(None);
+        }
+        read_next_numbers(&self.db, tenant.as_str(), company, now)
+            .await
+            .map(Some)
+    }
+
+    pub(crate) async fn confirm_numbers(&self, tenant: &Tenant, company: &Company) -> Result<()> {
+        const CONFIRM: &str = "
+            insert into counters (tenant_id, name, next)
+            select $2, $3, next from counters where tenant_id = $1 and name = 'restores'
+            on conflict (tenant_id, name) do update set next = excluded.next";
+        execute!(&self.db, |pool| sqlx::query(CONFIRM)
+            .bind(ISSUER)
+            .bind(tenant.as_str())
+            .bind(name_confirmation(company))
+            .execute(pool))
+        .map(drop)
+    }
+}
+
+fn name_confirmation(company: &Company) -> String {
+    format!("numbers_confirmed/{}", company.code)
+}
+
+async fn read_next_numbers(
+    database: &Database,
+    tenant: &str,
+    company: &Company,
+    now: OffsetDateTime,
+) -> Result<NextNumbers> {
+    const READ: &str = "
+        select prefix, counter
+        from number_series
+        where tenant_id = $1 and exporter = $2 and series = $3 and prefix is not null";
+
+    let mut all_series = [
+        company
+            .invoice_series
+            .clone()
+            .unwrap_or_else(NumberSeries::usual_for_invoices),
+        company
+            .proforma_series
+            .clone()
+            .unwrap_or_else(NumberSeries::usual_for_proformas),
+    ];
+    for series in &mut all_series {
+        let row: Option<(String, i64)> = on!(database, |pool| sqlx::query_as(READ)
+            .bind(tenant)
+            .bind(&company.code)
+            .bind(series.as_str())
+            .fetch_optional(pool)
+            .await)?;
+        let last = row.map(|(prefix, counter)| SeriesPosition { prefix, counter });
+        *series = series.continued_after(last.as_ref(), day_in_china(now).year());
+    }
+
+    let [invoice, proforma] = all_series.map(|series| series.as_str().to_owned());
+    Ok(NextNumbers {
+        company: company.name.clone(),
+        invoice,
+        proforma,
+    })
+}

@@ -1,0 +1,83 @@
+//! Asks a company for its next invoice numbers, after the installation was restored from a backup.
+
+use axum::response::Response;
+use serde_json::json;
+use tongguan_api::clearance::v1::{Company, SaveCompanyRequest};
+
+use super::company::{YEAR_IN_SERIES, show_refusal};
+use super::form_page::{FormPage, redirect_target_after_save};
+use crate::address;
+use crate::api::ApiError;
+use crate::controls::{Control, Form};
+use crate::page::redirect_to;
+use crate::pages::{Page, PageContext};
+use crate::texts::text;
+
+const INVOICE: &str = "company.invoice_series";
+const PROFORMA: &str = "company.proforma_series";
+
+pub(super) async fn show_form(_: address::NextNumbers, context: PageContext) -> Page {
+    let company = context.gateway.find_company().await?.unwrap_or_default();
+    if company.unconfirmed_invoice_number.is_empty() {
+        return Ok(redirect_to(address::Company));
+    }
+
+    let mut form = build_form(&context);
+    form.fill_from_json(&json!({ "company": {
+        "invoiceSeries": company.unconfirmed_invoice_number,
+        "proformaSeries": company.unconfirmed_proforma_number,
+    }}));
+    Ok(render_form(&context, form))
+}
+
+pub(super) async fn confirm(_: address::NextNumbers, context: PageContext) -> Page {
+    let mut form = build_form(&context);
+    form.read_submitted_fields(&context.request.fields);
+    if !form.check() {
+        return Ok(render_form(&context, form));
+    }
+
+    let request = SaveCompanyRequest {
+        company: Some(Company {
+            invoice_series: context.request.field(INVOICE).to_owned(),
+            proforma_series: context.request.field(PROFORMA).to_owned(),
+            ..context.gateway.find_company().await?.unwrap_or_default()
+        }),
+        confirms_numbers: true,
+    };
+    match context.gateway.call(&request).await {
+        Ok(_) => Ok(redirect_to(redirect_target_after_save(
+            &context,
+            address::Home,
+        ))),
+        Err(ApiError::Refused(refusal)) => {
+            show_refusal(&mut form, &refusal, context.request.language);
+            Ok(render_form(&context, form))
+        }
+        Err(error) => Err(error),
+    }
+}
+
+fn build_form(context: &PageContext) -> Form {
+    let language = context.request.language;
+    Form::new(language).section(
+        "",
+        [
+            Control::text(INVOICE, text!(language, "exporter-numbers-invoice")).required(),
+            Control::text(PROFORMA, text!(language, "exporter-numbers-proforma")).required(),
+        ],
+    )
+}
+
+fn render_form(context: &PageContext, form: Form) -> Response {
+    let language = context.request.language;
+    let mut page = FormPage::new(
+        context,
+        "company",
+        text!(language, "exporter-numbers-title"),
+        form,
+        text!(language, "exporter-save"),
+    );
+    page.lead = text!(language, "exporter-numbers-lead", year = YEAR_IN_SERIES);
+    page.into_response()
+}

@@ -1,0 +1,45 @@
+//! Keeps a program from using data that the operator has marked as too new for it.
+
+use tongguan_storage::marks::Mark;
+use tongguan_storage::{self as storage, Database};
+
+use crate::Role;
+use crate::compose::ComposeError;
+
+/// Each part of a version has three digits of the stored number.
+const PART: i64 = 1_000;
+
+fn own_number() -> i64 {
+    [
+        env!("CARGO_PKG_VERSION_MAJOR"),
+        env!("CARGO_PKG_VERSION_MINOR"),
+        env!("CARGO_PKG_VERSION_PATCH"),
+    ]
+    .iter()
+    .fold(0, |number, part| number * PART + part.parse().unwrap_or(0))
+}
+
+pub(crate) async fn refuse_older_programs(database: &Database) -> storage::Result<()> {
+    Mark::MinimumProgram.raise_to(database, own_number()).await
+}
+
+pub(crate) async fn ensure_program_is_new_enough(
+    role: Role,
+    database: &Database,
+) -> Result<(), ComposeError> {
+    let needed = Mark::MinimumProgram
+        .read(database)
+        .await
+        .map_err(|error| ComposeError::Database(role, error))?;
+    if needed <= own_number() {
+        return Ok(());
+    }
+
+    let version = format!(
+        "{}.{}.{}",
+        needed / PART / PART,
+        needed / PART % PART,
+        needed % PART
+    );
+    Err(ComposeError::TooNew(role, version))
+}
