@@ -127,7 +127,27 @@ async fn one_service_is_restored_in_place_and_a_lost_folder_as_a_whole() {
     );
     assert!(list_losses(&folder, Role::Registry).contains("registry went back"));
 
+    let other_host = fresh_folder();
+    fs::create_dir(other_host.join("data")).unwrap();
+    fs::write(other_host.join("data/issuer.p8"), "a newer key").unwrap();
+    run_command(
+        &other_host,
+        &[&restore[..], &["--service", "registry"]].concat(),
+    );
+    assert!(
+        other_host.join("data/registry-vault.key").exists()
+            && !other_host.join("data/clearance-keys").exists()
+    );
+    assert_eq!(
+        fs::read(other_host.join("data/issuer.p8")).unwrap(),
+        b"a newer key"
+    );
+    fs::remove_dir_all(other_host).unwrap();
+
     fs::remove_dir_all(folder.join("data")).unwrap();
+    let report = tongguan_command(&folder).arg("doctor").output().unwrap();
+    assert!(String::from_utf8_lossy(&report.stdout).contains("but there are backups"));
+    run_command(&folder, &["migrate"]);
     start(&folder).unwrap().kill();
     assert!(list_losses(&folder, Role::Gateway).contains("began empty"));
     for role in Role::ALL {

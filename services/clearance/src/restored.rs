@@ -1,7 +1,8 @@
 //! What the operator's commands do with a restored database.
 
 pub use crate::cases::store::restored_copy::{
-    is_issuing_suspended, resume_issuing, suspend_issuing,
+    check_all_cars_again, is_issuing_suspended, is_log_in_doubt, resume_issuing, set_log_in_doubt,
+    suspend_issuing,
 };
 pub use crate::certificates::restored::continue_with_new_log_key;
 pub use crate::trade::store::restored_numbers::{NextNumbers, ask_for_next_numbers};

@@ -30,12 +30,20 @@ pub fn migrations() -> Migrations {
     tongguan_storage::migrations!()
 }
 
+/// The rules of an installation.
+pub struct InstalledCatalogue {
+    /// The packs, tariffs and rates that are in force.
+    pub in_force: Catalogue,
+    /// The market and version of each pack that its editors published, also if a built-in one has replaced it.
+    pub published_versions: Vec<(String, String)>,
+}
+
 /// Reads the packs, tariffs and rates that are in force in an installation: those of the program, and the published ones.
 pub async fn read_catalogue_in_force(
     built_in_catalogue: &Catalogue,
     database: Database,
     now: time::OffsetDateTime,
-) -> Result<Catalogue, Error> {
+) -> Result<InstalledCatalogue, Error> {
     let format = tongguan_storage::StorageFormat::read_from(&database).await?;
     let (store, _committer) = store::Store::new(database, format);
 
@@ -43,8 +51,13 @@ pub async fn read_catalogue_in_force(
     let in_force = publications
         .iter()
         .filter(|publication| publication.state(now) == domain::PublicationState::InForce);
-    let (catalogue, _refused) = built_in_catalogue.with_published_packs(in_force);
-    Ok(catalogue.with_exchange_rates(store.latest_exchange_rates().await?))
+    let (catalogue, _refused) = built_in_catalogue.with_published_packs(in_force.clone());
+    Ok(InstalledCatalogue {
+        in_force: catalogue.with_exchange_rates(store.latest_exchange_rates().await?),
+        published_versions: in_force
+            .map(|publication| (publication.market.clone(), publication.version.clone()))
+            .collect(),
+    })
 }
 
 /// Builds the service over a migrated database. Fails if a pack that comes with the program does not load.

@@ -82,10 +82,10 @@ pub enum Error {
     #[error("{} already contains other data; use a new, empty folder", .0.display())]
     NotEmpty(PathBuf),
     /// A restore never overwrites a database.
-    #[error("a restore overwrites no database: stop the suite and move these files away, or restore into a new, empty folder: {}", .0.join(", "))]
+    #[error("a restore overwrites no database: stop the suite and move these files away, or restore into a new, empty folder: {}. To release a copy that is restored already, name no folder", .0.join(", "))]
     Occupied(Vec<String>),
     /// A key is in its place already, but is not the one of the backup.
-    #[error("these keys differ from those in the backup, which belong to its data; move them away, and keep them: {}", .0.join(", "))]
+    #[error("these keys differ from those in the backup. If more than the log's key differs, check that the backup is of this installation. If it is the right one, move them away, and keep them: {}", .0.join(", "))]
     KeysDiffer(Vec<String>),
     /// A database is missing; the text names it and the remedy.
     #[error("{0}; to back up only the services whose databases are here, name them with --service")]

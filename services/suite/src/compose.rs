@@ -391,6 +391,13 @@ pub fn migrations(role: Role) -> Migrations {
     }
 }
 
+/// Opens a role's database, and updates its schema to this version.
+pub(crate) async fn open_and_migrate(settings: &Settings, role: Role) -> storage::Result<Database> {
+    let database = storage::connect(&settings.database(role)).await?;
+    storage::migrate(&database, &migrations(role)).await?;
+    Ok(database)
+}
+
 /// Converts the error with which a role failed to start. An unavailable dependency gets its own variant, because the start is
 /// then retried.
 fn convert_start_error<E: Failure>(

@@ -10,7 +10,8 @@ use std::collections::BTreeMap;
 
 use time::OffsetDateTime;
 use tongguan_clearance::restored::{
-    ask_for_next_numbers, continue_with_new_log_key, suspend_issuing,
+    ask_for_next_numbers, continue_with_new_log_key, is_log_in_doubt, set_log_in_doubt,
+    suspend_issuing,
 };
 use tongguan_storage::{self as storage, Database, losses};
 
@@ -45,7 +46,7 @@ pub(crate) const fn describe_lost_entries(role: Role) -> &'static str {
         Role::Maintenance => "erasures of repair records",
         Role::Destinations => "published rule packs, above all emergency bans",
         Role::Clearance => {
-            "uses, exits, cancelled sales, revocations, refusals, voided papers and erasures"
+            "uses, exits, cancelled sales, revocations, refusals, erasures, contracts, and issued and voided papers"
         }
         Role::Gateway => "closed accounts, changed passwords, revoked API keys and webhooks",
     }
@@ -61,26 +62,28 @@ pub(crate) async fn check_for_older_copy(
     if marker::is_ahead_of(settings, role, database).await? {
         losses::record(database, role.name(), now).await?;
         if role == Role::Clearance {
-            separate_from_lost_numbers(settings, database, now).await?;
+            ask_for_next_numbers(database, now).await?;
+            set_log_in_doubt(database, true).await?;
         }
+    }
+
+    // A witness refuses a log that lacks entries, so the doubt matters only without one.
+    let config = &settings.clearance.service;
+    if role == Role::Clearance && config.witnesses.is_empty() && is_log_in_doubt(database).await? {
+        replace_log_key(config, database, now).await?;
+        set_log_in_doubt(database, false).await?;
     }
 
     marker::advance(settings, role, database).await;
     Ok(())
 }
 
-/// Does for a file that was put back by hand what `restore` does. A witness refuses such a log by itself.
-async fn separate_from_lost_numbers(
-    settings: &Settings,
+/// Nobody reads the advice of a start in time, so a key that cannot be replaced holds the copy back.
+async fn replace_log_key(
+    config: &tongguan_clearance::Config,
     database: &Database,
     now: OffsetDateTime,
 ) -> storage::Result<()> {
-    let config = &settings.clearance.service;
-    ask_for_next_numbers(database, now).await?;
-    if !config.witnesses.is_empty() {
-        return Ok(());
-    }
-
     let problem = match Box::pin(continue_with_new_log_key(config, database.clone(), now)).await {
         Ok(Some(_former_key)) => return Ok(()),
         Ok(None) => "it is in a PKCS#11 token".to_owned(),
@@ -91,4 +94,15 @@ async fn separate_from_lost_numbers(
         "cannot replace the log's key, so no certificate is issued; see {MANUAL}"
     );
     suspend_issuing(database, now).await
+}
+
+/// The free bytes on the fullest disk that has a SQLite database of these roles.
+pub(crate) fn measure_free_space(
+    settings: &Settings,
+    roles: impl Iterator<Item = Role>,
+) -> Option<u64> {
+    roles
+        .filter_map(|role| settings.sqlite_file(role))
+        .flat_map(fs4::available_space)
+        .min()
 }

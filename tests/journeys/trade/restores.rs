@@ -6,8 +6,10 @@ use tongguan::backup::{create_backup, restore_backup};
 use tongguan::doctor::examine_all;
 use tongguan::{Role, Settings};
 use tongguan_access::{Grant, Role as Actor};
-use tongguan_clearance::restored::{ask_for_next_numbers, resume_issuing, suspend_issuing};
-use tongguan_storage::connect;
+use tongguan_clearance::restored::{
+    ask_for_next_numbers, check_all_cars_again, resume_issuing, suspend_issuing,
+};
+use tongguan_storage::{connect, losses};
 use tongguan_testkit::databases::postgres_database;
 use tongguan_vocabulary::{ClockAndIds, Ids};
 
@@ -156,6 +158,13 @@ async fn registry_that_went_back_is_noticed_and_followed_again(mut settings: Set
         office.car(&stolen_before).await["certificateState"],
         "STATE_SUSPENDED"
     );
+
+    let database = connect(&settings.database(Role::Clearance)).await.unwrap();
+    losses::acknowledge(&database).await.unwrap();
+    check_all_cars_again(&database).await.unwrap();
+    office
+        .wait_for(&stolen_before, "certificateState", "STATE_LIVE")
+        .await;
 
     // This event has the version of the lost one.
     office.report_stolen(1).await;

@@ -224,6 +224,21 @@ impl Worker {
         Ok(StreamEndReason::StreamEnded)
     }
 
+    /// True if a loss is on record, or is about to be: after a crash, a follower waits a minute for its lease.
+    pub(super) async fn may_have_lost_evidence(&self, tenant: &Tenant) -> Result<bool, Error> {
+        let timeout = Duration::from_millis(self.config.peer_timeout_ms);
+        for feed in PeerEventStream::ALL {
+            let cursor = self.queue.read_cursor(tenant, feed).await?;
+            let opened =
+                tokio::time::timeout(timeout, self.peers.open_event_stream(tenant, feed, cursor))
+                    .await;
+            if matches!(opened, Ok(Err(error)) if error.is_position_lost()) {
+                return Ok(true);
+            }
+        }
+        Ok(!losses::list(self.queue.database()).await?.is_empty())
+    }
+
     /// Claims or renews a lease. Returns `None` if another process holds it.
     async fn renew_lease(&self, name: &str, owner: &str) -> Result<Option<Lease>, Error> {
         let now = self.clock.now();

@@ -1,7 +1,7 @@
 //! Effects of a re-evaluation on a certificate: suspension, reinstatement, or the end of its case by deregistration.
 
 use time::Date;
-use tongguan_storage::losses;
+
 use tongguan_vocabulary::day_in_china;
 use uuid::Uuid;
 
@@ -159,7 +159,7 @@ impl Worker {
         };
 
         // After a loss of data, the reason may only be forgotten. An officer can still reinstate the certificate.
-        if !losses::list(self.queue.database()).await?.is_empty() {
+        if self.may_have_lost_evidence(&claim.tenant).await? {
             return Ok(());
         }
 

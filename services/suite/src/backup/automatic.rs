@@ -36,6 +36,8 @@ const TIME_FORMAT: &[BorrowedFormatItem<'_>] =
 pub(crate) enum Occasion {
     Daily,
     BeforeMigration,
+    /// The daily copy of an installation that may have begun empty by mistake.
+    AfterEmptyStart,
 }
 
 impl Occasion {
@@ -43,6 +45,7 @@ impl Occasion {
         match self {
             Self::Daily => "daily",
             Self::BeforeMigration => "before-upgrade",
+            Self::AfterEmptyStart => "after-empty-start",
         }
     }
 }
@@ -69,7 +72,7 @@ impl BackupCopy {
     pub(crate) fn expires_at(&self) -> OffsetDateTime {
         self.made_at
             + match self.occasion {
-                Occasion::Daily => Duration::days(DAILY_COPIES as i64),
+                Occasion::Daily | Occasion::AfterEmptyStart => Duration::days(DAILY_COPIES as i64),
                 Occasion::BeforeMigration => KEEP_BEFORE_MIGRATION,
             }
     }
@@ -132,9 +135,13 @@ impl<'a> BackupFolder<'a> {
             made_at: PrimitiveDateTime::parse(time, TIME_FORMAT)
                 .ok()?
                 .assume_offset(CHINA_OFFSET),
-            occasion: [Occasion::Daily, Occasion::BeforeMigration]
-                .into_iter()
-                .find(|known| known.name() == occasion)?,
+            occasion: [
+                Occasion::Daily,
+                Occasion::BeforeMigration,
+                Occasion::AfterEmptyStart,
+            ]
+            .into_iter()
+            .find(|known| known.name() == occasion)?,
             is_own: installation == self.installation,
         };
         path.join(MANIFEST_FILE).exists().then_some(copy)
@@ -152,11 +159,12 @@ impl<'a> BackupFolder<'a> {
         self.list_copies().into_iter().rfind(|copy| copy.is_own)
     }
 
-    /// The newest copy of any installation from before a loss.
+    /// The newest copy of any installation from before a loss. One of an empty start comes last.
     pub(crate) fn find_newest_before(&self, noticed_at: OffsetDateTime) -> Option<BackupCopy> {
         self.list_copies()
             .into_iter()
-            .rfind(|copy| copy.made_at <= noticed_at)
+            .filter(|copy| copy.made_at <= noticed_at)
+            .max_by_key(|copy| (copy.occasion != Occasion::AfterEmptyStart, copy.made_at))
     }
 
     /// Blocks while it reads and writes files.
@@ -175,7 +183,7 @@ impl<'a> BackupFolder<'a> {
         // A service that was never started has no database yet.
         let mut roles = Role::ALL.to_vec();
         roles.retain(|role| {
-            occasion == Occasion::Daily || self.settings.existing_database(*role).is_ok()
+            occasion != Occasion::BeforeMigration || self.settings.existing_database(*role).is_ok()
         });
         let earlier = self.find_newest().map(|copy| copy.path);
         self.make_room(self.estimate_bytes(earlier.as_deref())?, retention)?;
@@ -258,10 +266,9 @@ impl<'a> BackupFolder<'a> {
             .rev()
             .filter(|copy| copy.made_at <= now)
             .skip(DAILY_COPIES);
-        let others = self
-            .list_own(Occasion::BeforeMigration)
-            .into_iter()
-            .filter(|copy| copy.expires_at() < now);
+        let others = self.list_copies().into_iter().filter(|copy| {
+            copy.is_own && copy.occasion != Occasion::Daily && copy.expires_at() < now
+        });
         daily
             .chain(others)
             .try_for_each(|copy| fs::remove_dir_all(copy.path))

@@ -17,6 +17,19 @@ impl Manifest {
     pub fn roles(&self) -> Vec<Role> {
         self.files.iter().filter_map(|entry| entry.role).collect()
     }
+
+    /// Leaves out the databases, keys and evidence of all other services.
+    pub fn retain_roles(&mut self, settings: &Settings, roles: &[Role]) {
+        let configured_paths = list_configured_paths(settings);
+        self.files.retain(|entry| match entry.role {
+            Some(role) => roles.contains(&role),
+            None => belongs_to(
+                settings,
+                roles,
+                &restore_target_path(&settings.data.folder, &configured_paths, &entry.path),
+            ),
+        });
+    }
 }
 
 /// Restores a checked backup. Its databases must be absent or empty, and its keys absent or the same.
@@ -68,27 +81,24 @@ fn list_missing_files<'a>(
     settings: &Settings,
     manifest: &'a Manifest,
 ) -> Result<Vec<(&'a str, PathBuf)>> {
-    let configured_paths: BTreeMap<_, _> = Role::ALL
-        .into_iter()
-        .flat_map(|role| settings.named_persistent_paths(role))
-        .collect();
-    let own_paths: Vec<PathBuf> = manifest
-        .roles()
-        .into_iter()
-        .flat_map(|role| settings.persistent_paths(role))
-        .collect();
+    let configured_paths = list_configured_paths(settings);
+    let roles = manifest.roles();
 
     let mut copies = Vec::new();
     let mut differing = Vec::new();
     for entry in manifest.files.iter().filter(|entry| entry.role.is_none()) {
         let target = restore_target_path(&settings.data.folder, &configured_paths, &entry.path);
-        let is_own = own_paths.iter().any(|path| target.starts_with(path));
+        let is_own = belongs_to(settings, &roles, &target);
         // A service that is not restored keeps its folder as it is, so that nothing which it has erased comes back.
         let is_of_other_service = !is_own
             && configured_paths
                 .values()
                 .any(|path| target.starts_with(path) && path.exists());
-        if is_of_other_service || is_marker(&target) {
+        // The other services use the present key for tokens, and that of the backup may have been withdrawn.
+        let is_token_key =
+            target == settings.issuer_key() || settings.identity_file() == Some(&target);
+        let stays = is_token_key && roles.len() < Role::ALL.len() && target.exists();
+        if is_of_other_service || stays || is_marker(&target) {
             continue;
         }
 
@@ -107,6 +117,20 @@ fn list_missing_files<'a>(
     } else {
         Err(Error::KeysDiffer(differing))
     }
+}
+
+fn list_configured_paths(settings: &Settings) -> BTreeMap<&'static str, PathBuf> {
+    Role::ALL
+        .into_iter()
+        .flat_map(|role| settings.named_persistent_paths(role))
+        .collect()
+}
+
+fn belongs_to(settings: &Settings, roles: &[Role], file: &Path) -> bool {
+    roles
+        .iter()
+        .flat_map(|role| settings.persistent_paths(*role))
+        .any(|path| file.starts_with(path))
 }
 
 /// Target of a file in a backup: below the data folder, or the configured path of its setting.

@@ -15,7 +15,7 @@ use tongguan_storage::{self as storage, Database, losses};
 use tongguan_vocabulary::{Clock, day_in_china};
 
 use super::automatic::{BackupFolder, Occasion, Retention, SkipReason};
-use crate::compose::{format_error_chain, migrations};
+use crate::compose::{format_error_chain, migrations, open_and_migrate};
 use crate::lost_data::watch::is_unreleased_copy;
 use crate::lost_data::{ALL_SERVICES, list_losses, marker};
 use crate::settings::SCRATCH_MARKER;
@@ -61,16 +61,21 @@ impl BackupSchedule {
         })
     }
 
-    /// Makes a copy if a database is about to be migrated. Returns what happened, in words, if it tried.
-    pub(crate) async fn copy_before_migration(&self) -> Option<String> {
+    /// Call this before a database is created or migrated. Returns what became of a copy, in words, if one was due.
+    pub(crate) async fn prepare_migration(&self) -> Option<String> {
         marker::ensure_none_is_missing(&self.settings, &Role::ALL)
             .await
             .ok()?;
+        if let Err(error) = self.check_for_lost_folder().await {
+            tracing::warn!(%error, "cannot record that this installation began empty");
+        }
+
         // A start that fails again and again must not fill the disk.
-        let last = BackupFolder::new(&self.settings)
-            .list_own(Occasion::BeforeMigration)
-            .pop();
-        if last.is_some_and(|copy| (self.clock.now() - copy.made_at).abs() < INTERVAL) {
+        let last = BackupFolder::new(&self.settings).find_newest();
+        if last.is_some_and(|copy| {
+            copy.occasion == Occasion::BeforeMigration
+                && day_in_china(copy.made_at) == self.clock.today_in_china()
+        }) {
             return None;
         }
 
@@ -99,15 +104,11 @@ impl BackupSchedule {
 
     /// The markers are lost with their folder, but the backups still show that there were data. The start goes on, because
     /// deleting the folder is also how people start afresh.
-    pub(crate) async fn check_for_lost_folder(
-        &self,
-        databases: &[(Role, Database)],
-    ) -> storage::Result<()> {
-        if self.is_first_start
-            && !BackupFolder::new(&self.settings).list_copies().is_empty()
-            && let Some((_, gateway)) = databases.last()
-        {
-            losses::record(gateway, ALL_SERVICES, self.started_at).await?;
+    async fn check_for_lost_folder(&self) -> storage::Result<()> {
+        if self.is_first_start && !BackupFolder::new(&self.settings).list_copies().is_empty() {
+            let gateway = open_and_migrate(&self.settings, Role::Gateway).await?;
+            losses::record(&gateway, ALL_SERVICES, self.started_at).await?;
+            storage::close(&gateway).await;
         }
         Ok(())
     }
@@ -120,17 +121,20 @@ impl BackupSchedule {
         }
 
         loop {
-            let copies = BackupFolder::new(&self.settings).list_own(Occasion::Daily);
+            let (occasion, retention) = match list_losses(databases).await {
+                Ok(losses) if losses.is_empty() => (Occasion::Daily, Retention::DeleteExpired),
+                Ok(losses) if losses.contains_key(ALL_SERVICES) => {
+                    (Occasion::AfterEmptyStart, Retention::KeepAll)
+                }
+                _ => (Occasion::Daily, Retention::KeepAll),
+            };
+            let copies = BackupFolder::new(&self.settings).list_own(occasion);
             let is_due = copies
                 .iter()
                 .all(|copy| day_in_china(copy.made_at) != self.clock.today_in_china());
             // A trial restore may share the folder with its original, whose copies it must not displace.
             if is_due && !is_unreleased_copy(databases).await.unwrap_or_default() {
-                let retention = match list_losses(databases).await {
-                    Ok(losses) if losses.is_empty() => Retention::DeleteExpired,
-                    _ => Retention::KeepAll,
-                };
-                self.copy(Occasion::Daily, retention).await;
+                self.copy(occasion, retention).await;
             }
             tokio::time::sleep(INTERVAL).await;
         }

@@ -2,7 +2,7 @@
 
 use clap::Args;
 use tongguan_storage::examine::count_pending_migrations;
-use tongguan_storage::{Database, Error, StorageFormat, connect, migrate};
+use tongguan_storage::{Error, StorageFormat, connect, migrate};
 use tongguan_vocabulary::Clock;
 
 use super::{CommandError, named_or_all_roles, output};
@@ -28,19 +28,12 @@ pub(super) struct MigrateArgs {
     refuse_older_programs: bool,
 }
 
-/// Opens a role's database, and updates its schema to this version.
-pub(super) async fn open_and_migrate(settings: &Settings, role: Role) -> Result<Database, Error> {
-    let database = connect(&settings.database(role)).await?;
-    migrate(&database, &compose::migrations(role)).await?;
-    Ok(database)
-}
-
 impl MigrateArgs {
     pub(super) async fn run(self, settings: Settings) -> Result<(), CommandError> {
         let roles = named_or_all_roles(self.roles.clone());
         marker::ensure_none_is_missing(&settings, &roles).await?;
         if let Some(backups) = BackupSchedule::for_roles(&settings, &Role::ALL, &Clock::system())
-            && let Some(outcome) = backups.copy_before_migration().await
+            && let Some(outcome) = backups.prepare_migration().await
         {
             output::print_notice(&outcome);
         }

@@ -6,15 +6,16 @@ use clap::Args;
 use time::OffsetDateTime;
 use time::format_description::well_known::Rfc3339;
 use tongguan_clearance::restored::{
-    ask_for_next_numbers, continue_with_new_log_key, resume_issuing, suspend_issuing,
+    ask_for_next_numbers, check_all_cars_again, continue_with_new_log_key, resume_issuing,
+    suspend_issuing,
 };
-use tongguan_storage::losses;
+use tongguan_storage::{Database, losses};
 use tongguan_vocabulary::Clock;
 
-use super::migrate::open_and_migrate;
 use super::verify::age_in_words;
 use super::{CommandError, named_or_all_roles, open_existing_database, output};
-use crate::compose::format_error_chain;
+use crate::backup::automatic::BackupFolder;
+use crate::compose::{format_error_chain, open_and_migrate};
 use crate::doctor::{Severity, check_database};
 use crate::lost_data::{MANUAL, describe_lost_entries, marker};
 use crate::{Role, Settings, backup};
@@ -54,6 +55,16 @@ impl RestoreArgs {
             return Ok(());
         };
 
+        if !folder.join(backup::MANIFEST_FILE).exists()
+            && let Some(copy) =
+                BackupFolder::new(&settings).find_newest_before(Clock::system().now())
+        {
+            output::print_notice(&format!(
+                "{} is not a backup; the newest automatic one is {}",
+                folder.display(),
+                copy.path.display()
+            ));
+        }
         let mut manifest = backup::verify_backup(folder).map_err(CommandError::invalid_input)?;
         output::print_line(&format!(
             "the {} files of the backup of {} are unchanged (tongguan {})",
@@ -74,9 +85,9 @@ impl RestoreArgs {
                 "the backup has no database of {role}"
             )));
         }
-        manifest.files.retain(|entry| {
-            self.roles.is_empty() || entry.role.is_none_or(|role| self.roles.contains(&role))
-        });
+        if !self.roles.is_empty() {
+            manifest.retain_roles(&settings, &self.roles);
+        }
 
         let restored = backup::restore_backup(&settings, folder, &manifest).await;
         restored.map_err(|error| match error {
@@ -110,7 +121,7 @@ impl RestoreArgs {
         }
 
         output::print_line("restored, and every database opens.");
-        print_lost_entries(&settings, &roles, &clock).await?;
+        print_lost_entries(&roles);
         if has_clearance && !self.original_is_stopped {
             output::print_line(
                 "This copy verifies and decides, but issues no certificates, uses none and numbers no invoice, because the original may still do so. After you have stopped \
@@ -129,11 +140,8 @@ impl RestoreArgs {
     ) -> Result<Vec<String>, CommandError> {
         // Set this before the checks: if one of them ends in an error, the copy remains and can be started.
         let database = open_existing_database(settings, Role::Clearance).await?;
-        if self.original_is_stopped {
-            resume_issuing(&database).await?;
-        } else {
-            suspend_issuing(&database, clock.now()).await?;
-        }
+        suspend_issuing(&database, clock.now()).await?;
+        print_next_numbers(&database, clock).await?;
 
         let findings = super::log::check_clearance_database(settings).await?;
         output::print_line(&format!(
@@ -146,6 +154,9 @@ impl RestoreArgs {
         let has_no_witness = settings.clearance.service.witnesses.is_empty();
         if findings.faults.is_empty() && findings.trust_bundles > 0 && has_no_witness {
             start_new_status_list_and_log_key(settings, backup_time, clock.now()).await?;
+        }
+        if findings.faults.is_empty() && self.original_is_stopped {
+            resume_issuing(&database).await?;
         }
         Ok(findings.faults.iter().map(ToString::to_string).collect())
     }
@@ -200,28 +211,22 @@ async fn adopt_database(
     Ok(())
 }
 
-/// Says what to enter again, and with which numbers each company would go on.
-async fn print_lost_entries(
-    settings: &Settings,
-    roles: &[Role],
-    clock: &Clock,
-) -> Result<(), CommandError> {
+fn print_lost_entries(roles: &[Role]) {
     output::print_line(&format!(
         "Enter again what happened after the backup ({MANUAL}), above all:"
     ));
     for role in roles {
         output::print_line(&format!("  {role}: {}", describe_lost_entries(*role)));
     }
-    if !roles.contains(&Role::Clearance) {
-        return Ok(());
-    }
+}
 
+/// Lets each company confirm its next numbers, and says which they would be.
+async fn print_next_numbers(database: &Database, clock: &Clock) -> Result<(), CommandError> {
     output::print_line(
         "If invoices were issued after the backup, this copy would use their numbers again. The console asks each company before \
          its next invoice; a program sets the series with SaveCompany.",
     );
-    let database = open_existing_database(settings, Role::Clearance).await?;
-    for next in ask_for_next_numbers(&database, clock.now()).await? {
+    for next in ask_for_next_numbers(database, clock.now()).await? {
         output::print_line(&format!(
             "  {} would go on with {} and {}",
             next.company, next.invoice, next.proforma
@@ -238,7 +243,12 @@ async fn acknowledge_losses(settings: &Settings) -> Result<(), CommandError> {
     // Without any database, the first one's error says where to run the command.
     let mut count = 0;
     for role in named_or_all_roles(roles) {
-        count += losses::acknowledge(&open_existing_database(settings, role).await?).await?;
+        let database = open_existing_database(settings, role).await?;
+        let acknowledged = losses::acknowledge(&database).await?;
+        if role == Role::Clearance && acknowledged > 0 {
+            check_all_cars_again(&database).await?;
+        }
+        count += acknowledged;
     }
     output::print_line(if count > 0 {
         "the loss is acknowledged."

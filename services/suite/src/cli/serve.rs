@@ -117,7 +117,7 @@ pub(super) async fn serve_roles(
         let backups = BackupSchedule::for_roles(&settings, roles, &clock_and_ids.clock);
         let start = Box::pin(async {
             if let Some(backups) = &backups {
-                backups.copy_before_migration().await;
+                backups.prepare_migration().await;
             }
             StartedSuite::start(settings, roles, clock_and_ids, simulator_config).await
         });
@@ -126,11 +126,7 @@ pub(super) async fn serve_roles(
         };
         let mut started = started?;
         started.console = with_console.then(Default::default);
-        if let Some(backups) = &backups {
-            backups
-                .check_for_lost_folder(&started.suite.databases)
-                .await?;
-        }
+
         started.backups = backups;
 
         output::print_line(&welcome::format_welcome(&started, roles, language).await);

@@ -6,7 +6,7 @@ use tongguan_vocabulary::{Clock, day_in_china, format_time_in_china};
 use super::{Finding, Severity, connect_to_existing_database};
 use crate::backup::automatic::{BackupCopy, BackupFolder};
 use crate::backup::schedule::is_embedded;
-use crate::lost_data::{MANUAL, describe_lost_entries, list_losses, marker};
+use crate::lost_data::{MANUAL, describe_lost_entries, list_losses, marker, measure_free_space};
 use crate::{Role, Settings};
 
 const MAX_BACKUP_AGE: Duration = Duration::days(2);
@@ -62,6 +62,20 @@ pub(super) fn check_backups(settings: &Settings, roles: &[Role], clock: &Clock) 
         )];
     }
 
+    if roles
+        .iter()
+        .all(|role| settings.existing_database(*role).is_err())
+        && let Some(copy) = BackupFolder::new(settings).find_newest_before(clock.now())
+    {
+        return vec![Finding::problem(
+            "lost data",
+            format!(
+                "there is no database, but there are backups: unless you mean to start afresh, run tongguan restore \"{}\" --original-is-stopped ({MANUAL})",
+                copy.path.display()
+            ),
+        )];
+    }
+
     let folder = settings.backup_folder().display().to_string();
     let (own, others): (Vec<_>, Vec<_>) = BackupFolder::new(settings)
         .list_copies()
@@ -98,15 +112,14 @@ pub(super) fn check_backups(settings: &Settings, roles: &[Role], clock: &Clock) 
         findings.push(Finding::notice(part, "they are on the same disk as the data, which can fail: set backup.folder to another disk"));
     }
     if !others.is_empty() {
-        findings.push(Finding::notice(part, format!("copies of another or an earlier installation in {folder}, which only you can delete: {}", others.len())));
+        findings.push(Finding::notice(part, format!("copies of another or an earlier installation in {folder}, which may have lost data and never expire: {}", others.len())));
     }
     findings
 }
 
 /// Checks the fullest disk that has a SQLite database.
 pub(super) fn check_free_space(settings: &Settings, roles: &[Role]) -> Option<Finding> {
-    let files = roles.iter().filter_map(|role| settings.sqlite_file(*role));
-    let free_mib = files.flat_map(fs4::available_space).min()? >> 20;
+    let free_mib = measure_free_space(settings, roles.iter().copied())? >> 20;
 
     let (severity, advice) = match free_mib {
         0..NO_SPACE_MIB => (Severity::Wrong, ": the disk is full, so writes fail"),

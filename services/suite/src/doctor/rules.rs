@@ -3,7 +3,9 @@
 use time::Date;
 use tongguan_answer::Tariffs as _;
 use tongguan_charges::{RateTable, Rates};
-use tongguan_destinations::{Catalogue, embedded_catalogue, read_catalogue_in_force};
+use tongguan_destinations::{
+    Catalogue, InstalledCatalogue, embedded_catalogue, read_catalogue_in_force,
+};
 use tongguan_language::Language;
 use tongguan_rules::{Pack, Rule, day};
 use tongguan_vocabulary::{Clock, HOLIDAYS_KNOWN_UNTIL, add_months};
@@ -22,8 +24,10 @@ pub(super) async fn check_rules_are_current(settings: &Settings, clock: &Clock) 
     };
 
     // The check of the database reports why it cannot be read.
-    let in_force = read_published_packs(builtin_catalogue, settings, clock).await;
-    let catalogue = in_force.as_ref().unwrap_or(builtin_catalogue);
+    let installed = read_published_packs(builtin_catalogue, settings, clock).await;
+    let catalogue = installed
+        .as_ref()
+        .map_or(builtin_catalogue, |installed| &installed.in_force);
 
     let (tariffs, rule_packs): (Vec<&Pack>, Vec<&Pack>) = catalogue
         .iter_with_tariffs()
@@ -40,6 +44,11 @@ pub(super) async fn check_rules_are_current(settings: &Settings, clock: &Clock) 
             today,
         )])
         .chain(check_holiday_table(today))
+        .chain(
+            installed
+                .iter()
+                .flat_map(|installed| compare_with_builtin_packs(installed, builtin_catalogue)),
+        )
         .collect()
 }
 
@@ -87,12 +96,40 @@ fn check_holiday_table(today: Date) -> Option<Finding> {
     })
 }
 
+/// Names each published pack that the program has too, because only one of them is in force.
+fn compare_with_builtin_packs(
+    installed: &InstalledCatalogue,
+    builtin_catalogue: &Catalogue,
+) -> Vec<Finding> {
+    let compare = |(market, published): &(String, String)| {
+        let builtin = &builtin_catalogue.find(market)?.version;
+        let message = if installed.in_force.find(market)?.version.to_string() == *published {
+            format!(
+                "the published version {published} is in force, and may lack corrections of the built-in {builtin}"
+            )
+        } else {
+            format!("the built-in version {builtin} is in force, and not the published {published}")
+        };
+        Some(Finding::notice(
+            format!("rule pack {market}"),
+            format!(
+                "{message}: compare them with tongguan rules diff FILE, and publish the rules that you want under a higher version"
+            ),
+        ))
+    };
+    installed
+        .published_versions
+        .iter()
+        .filter_map(compare)
+        .collect()
+}
+
 /// The packs in force according to the destinations database; `None` if it cannot be read.
 async fn read_published_packs(
     builtin_catalogue: &Catalogue,
     settings: &Settings,
     clock: &Clock,
-) -> Option<Catalogue> {
+) -> Option<InstalledCatalogue> {
     let config = settings.existing_database(Role::Destinations).ok()?;
     let database = tongguan_storage::connect(&config).await.ok()?;
     read_catalogue_in_force(builtin_catalogue, database, clock.now())
@@ -161,6 +198,23 @@ mod tests {
 
     use super::*;
     use crate::doctor::Severity;
+
+    #[test]
+    fn published_pack_that_yielded_is_named_with_both_versions() {
+        let builtin = embedded_catalogue().as_ref().unwrap();
+        let installed = InstalledCatalogue {
+            in_force: builtin.clone(),
+            published_versions: vec![("KZ".to_owned(), "2020.1.1".to_owned())],
+        };
+
+        let findings = compare_with_builtin_packs(&installed, builtin);
+
+        let expected = format!(
+            "{} is in force, and not the published 2020.1.1",
+            builtin.find("KZ").unwrap().version
+        );
+        assert!(findings[0].message.contains(&expected), "{findings:?}");
+    }
 
     #[test]
     fn rates_get_advice_after_fourteen_days() {

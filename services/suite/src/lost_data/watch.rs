@@ -8,7 +8,7 @@ use tongguan_gateway::{HttpApi, InstallationStatus};
 use tongguan_meters::{DATA_LOSSES, FREE_SPACE, label};
 use tongguan_storage::{self as storage, Database};
 
-use super::{list_losses, marker};
+use super::{list_losses, marker, measure_free_space};
 use crate::backup::schedule::BackupSchedule;
 use crate::{Role, Settings};
 
@@ -59,11 +59,8 @@ impl DataWatch {
     }
 
     fn record_free_space(&self) {
-        let files = self
-            .databases
-            .iter()
-            .filter_map(|(role, _)| self.settings.sqlite_file(*role));
-        if let Some(bytes) = files.flat_map(fs4::available_space).min() {
+        let roles = self.databases.iter().map(|(role, _)| *role);
+        if let Some(bytes) = measure_free_space(&self.settings, roles) {
             FREE_SPACE.set(bytes, &[label("folder", "data")]);
         }
         if self.backups.is_some()

@@ -37,11 +37,21 @@ pub(super) async fn confirm(_: address::NextNumbers, context: PageContext) -> Pa
         return Ok(render_form(&context, form));
     }
 
+    let company = context.gateway.find_company().await?.unwrap_or_default();
+    let year = context.user.today.split('-').next().unwrap_or_default();
     let request = SaveCompanyRequest {
         company: Some(Company {
-            invoice_series: context.request.field(INVOICE).to_owned(),
-            proforma_series: context.request.field(PROFORMA).to_owned(),
-            ..context.gateway.find_company().await?.unwrap_or_default()
+            invoice_series: continue_series(
+                &company.unconfirmed_invoice_number,
+                form.value(INVOICE),
+                year,
+            ),
+            proforma_series: continue_series(
+                &company.unconfirmed_proforma_number,
+                form.value(PROFORMA),
+                year,
+            ),
+            ..company
         }),
         confirms_numbers: true,
     };
@@ -80,4 +90,33 @@ fn render_form(context: &PageContext, form: Form) -> Response {
     );
     page.lead = text!(language, "exporter-numbers-lead", year = YEAR_IN_SERIES);
     page.into_response()
+}
+
+/// A clerk types a bare counter, or a number as it is printed. Both continue the proposed series.
+fn continue_series(proposed: &str, typed: &str, year: &str) -> String {
+    let pattern = proposed.trim_end_matches(|letter: char| letter.is_ascii_digit());
+    let width = proposed.len() - pattern.len();
+    let counter = typed
+        .strip_prefix(&pattern.replace(YEAR_IN_SERIES, year))
+        .unwrap_or(typed);
+    counter.parse::<u32>().map_or_else(
+        |_| typed.to_owned(),
+        |counter| format!("{pattern}{counter:0width$}"),
+    )
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn counter_and_printed_number_continue_the_series() {
+        let read = |typed| continue_series("INV-{year}-0002", typed, "2027");
+
+        assert_eq!(
+            ["4", "INV-2027-0004", "INV-{year}-0004"].map(read),
+            ["INV-{year}-0004"; 3]
+        );
+        assert_eq!(read("B-17"), "B-17");
+    }
 }

@@ -114,3 +114,18 @@ async fn damage_of_an_earlier_copy_does_not_pass_to_the_next() {
 
     assert_eq!(fs::read(second.join("files/issuer.p8")).unwrap(), b"a key");
 }
+
+#[tokio::test]
+async fn copy_of_an_empty_start_is_not_the_one_to_restore() {
+    let folder = tempfile::tempdir().unwrap();
+    let settings = install(folder.path()).await;
+    let backups = with_room(&settings);
+    let real = copy_on_day(&backups, -1, Retention::KeepAll).await.unwrap();
+
+    backups
+        .make_copy(Occasion::AfterEmptyStart, Retention::KeepAll, START)
+        .await
+        .unwrap();
+
+    assert_eq!(backups.find_newest_before(START).unwrap().path, real);
+}

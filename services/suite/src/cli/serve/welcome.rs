@@ -38,46 +38,7 @@ pub(super) async fn format_welcome(
         ));
     }
 
-    /// Says that this is a restored copy, or that data were lost. A database that does not respond must not stop the start.
-    async fn list_data_warnings(started: &StartedSuite, language: Language) -> Vec<String> {
-        let databases = &started.suite.databases;
-        let program = program_name();
-        let mut warnings = Vec::new();
-
-        if is_unreleased_copy(databases).await.unwrap_or_default() {
-            warnings.push(text!(
-                language,
-                "accounts-start-restored",
-                command = format!("{program} restore --original-is-stopped")
-            ));
-        }
-        for (service, noticed_at) in list_losses(databases).await.unwrap_or_default() {
-            let earlier_copy = BackupFolder::new(&started.settings).find_newest_before(noticed_at);
-            warnings.push(match earlier_copy.filter(|_| service == ALL_SERVICES) {
-                Some(copy) => text!(
-                    language,
-                    "accounts-start-empty",
-                    folder = started.settings.data.folder.display().to_string(),
-                    restore = format!(
-                        "{program} restore \"{}\" --original-is-stopped",
-                        copy.path.display()
-                    ),
-                    acknowledge = format!("{program} restore --acknowledge-loss")
-                ),
-                None => text!(
-                    language,
-                    "accounts-start-loss",
-                    service = service,
-                    command = format!("{program} doctor")
-                ),
-            });
-        }
-        warnings
-            .iter()
-            .map(|warning| format!("! {warning}\n"))
-            .collect()
-    }
-
+    lines.extend(list_data_warnings(started, language).await);
     if started.console.is_some() {
         lines.push(format!(
             "\n{}\n",
@@ -85,7 +46,6 @@ pub(super) async fn format_welcome(
         ));
     }
 
-    lines.extend(list_data_warnings(started, language).await);
     lines.push(text!(language, "accounts-start-end").to_owned());
     lines.join("\n")
 }
@@ -99,6 +59,46 @@ pub(in crate::cli) fn format_ports(started: &StartedSuite, roles: &[Role]) -> St
         started.process.address(),
         started.process.admin_address()
     )
+}
+
+/// Says that this is a restored copy, or that data were lost. A database that does not respond must not stop the start.
+async fn list_data_warnings(started: &StartedSuite, language: Language) -> Vec<String> {
+    let databases = &started.suite.databases;
+    let program = program_name();
+    let mut warnings = Vec::new();
+
+    if is_unreleased_copy(databases).await.unwrap_or_default() {
+        warnings.push(text!(
+            language,
+            "accounts-start-restored",
+            command = format!("{program} restore --original-is-stopped")
+        ));
+    }
+    for (service, noticed_at) in list_losses(databases).await.unwrap_or_default() {
+        let earlier_copy = BackupFolder::new(&started.settings).find_newest_before(noticed_at);
+        warnings.push(match earlier_copy.filter(|_| service == ALL_SERVICES) {
+            Some(copy) => text!(
+                language,
+                "accounts-start-empty",
+                folder = started.settings.data.folder.display().to_string(),
+                restore = format!(
+                    "{program} restore \"{}\" --original-is-stopped",
+                    copy.path.display()
+                ),
+                acknowledge = format!("{program} restore --acknowledge-loss")
+            ),
+            None => text!(
+                language,
+                "accounts-start-loss",
+                service = service,
+                command = format!("{program} doctor")
+            ),
+        });
+    }
+    warnings
+        .iter()
+        .map(|warning| format!("\n! {warning}"))
+        .collect()
 }
 
 /// The first thing that a person does in the console of a started installation.
