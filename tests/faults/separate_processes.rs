@@ -318,6 +318,8 @@ async fn six_processes_clear_a_car_and_telemetry_has_no_personal_data() {
     // The collector must receive exactly the metrics and labels that the checks of dashboards and alerts use.
     let listed: BTreeMap<String, BTreeSet<String>> = tongguan_meters::ALL
         .iter()
+        // Only a process with all services makes backups.
+        .filter(|meter| meter.name != "tongguan.backup.age")
         .map(|meter| {
             let labels = meter.labels.iter().map(|label| (*label).to_owned());
             (meter.name.to_owned(), labels.collect())

@@ -37,6 +37,10 @@ async fn rebuilt_table_keeps_its_column_order() {
             panic!("not SQLite");
         };
 
+        // A service may add an index to a shared table.
+        let shared = include_str!("../../libs/storage/migrations/sqlite/0001_house.sql");
+        raw_sql(shared).execute(&pool).await.unwrap();
+
         for migration in compose::migrations(role).sqlite.iter() {
             let before = columns_by_table(&pool).await;
             let text = migration.sql.as_str();

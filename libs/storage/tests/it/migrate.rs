@@ -49,7 +49,7 @@ async fn upgraded_database_compresses_records_only_after_the_operator_confirms(d
     for undo in [
         "drop table record_forms",
         "alter table idempotency drop column packed",
-        "delete from _house_migrations where version >= 6",
+        "delete from _house_migrations where version between 6 and 8",
     ] {
         execute!(&db, |pool| sqlx::query(undo).execute(pool)).unwrap();
     }
