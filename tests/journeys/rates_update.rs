@@ -33,7 +33,14 @@ impl MockBank {
                  <Valute><CharCode>CNY</CharCode><Value>12</Value></Valute></ValCurs>"
             )
         };
+        let serve_fallen_naira = move || async move {
+            serve_file(Path((1, "104".to_owned()))).await.replace(
+                "</ValCurs>",
+                "<Valute><CharCode>NGN</CharCode><Value>0.001</Value></Valute></ValCurs>",
+            )
+        };
         let router = Router::new()
+            .route("/naira", get(serve_fallen_naira))
             .route("/{age}/{euro}", get(serve_file))
             .route("/page", get(async || "<html>Closed for maintenance</html>"))
             .route("/silent", get(std::future::pending::<()>));
@@ -139,4 +146,14 @@ async fn check_advises_an_update_only_if_it_can_help() {
         "{with_current_rates}"
     );
     assert!(without_rates.contains("rates update"), "{without_rates}");
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn one_currency_that_jumps_holds_back_only_itself() {
+    let bank = MockBank::with_saved_rates().await;
+
+    let (code, output) = bank.run("rates update --from BANK/naira");
+
+    assert!(code == 3 && output.contains("NGN/RUB"), "{output}");
+    bank.assert_saved(1, 104);
 }

@@ -91,3 +91,8 @@ for file in "$folder"/*.yaml; do
         }
         END { exit failed }' "$file"
 done
+
+# A role with its own image is migrated by that image.
+migration=$(render --set roles.registry.imageTag=own --show-only templates/migrate.yaml)
+[[ $(grep -A 2 ':own"' <<<"$migration") == *'args: [migrate, registry]' && $migration == *'args: [migrate, inspection, '* ]] ||
+    { echo "the migration does not use the registry's own image"; exit 1; }

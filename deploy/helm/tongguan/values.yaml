@@ -16,7 +16,8 @@ defaults:
   replicas: 2
   resources:
     requests: {cpu: 250m, memory: 128Mi}
-    limits: {memory: 512Mi}
+    # The gateway needs this much to read the largest list as one JSON document. The other roles run in 512Mi.
+    limits: {memory: 1Gi}
   # Needs metrics-server.
   autoscaling:
     enabled: false
@@ -25,7 +26,7 @@ defaults:
     cpuPercent: 70
   # True schedules no replica that would make the zones uneven. Every node then needs the label topology.kubernetes.io/zone.
   requireZones: false
-  # Another tag of the image, such as that of the target `photos` for inspection.
+  # Another tag of the image, such as that of the target `photos` for inspection. It also migrates the role's database.
   imageTag: ""
   # More variables, as in a container: the place for passwords from your own secrets.
   env: []

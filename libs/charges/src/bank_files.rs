@@ -1,6 +1,7 @@
 //! Reads the daily XML files of the central banks of Russia, Kazakhstan, Kyrgyzstan, Azerbaijan and the euro area.
 
 use std::collections::BTreeMap;
+use std::ops::Range;
 
 use quick_xml::events::{BytesStart, Event};
 use rust_decimal::Decimal;
@@ -8,7 +9,7 @@ use time::Date;
 use time::macros::format_description;
 
 use crate::money::Currency;
-use crate::rates::RateTable;
+use crate::rates::{MAIN_CURRENCIES, RateTable};
 
 /// The daily files are about 10 kB.
 const MAX_FILE_BYTES: usize = 1024 * 1024;
@@ -147,7 +148,34 @@ const METALS: [&str; 4] = ["XAG", "XAU", "XPD", "XPT"];
 /// The texts and attributes that were read since the last record, by name.
 type RecordFields = BTreeMap<String, String>;
 
+/// One rate of a file.
+struct RateRecord {
+    fields: RecordFields,
+    /// Where its element stands in the text.
+    span: Range<usize>,
+}
+
 impl RateTable {
+    /// Returns a bank's file without the rates of these currencies. Names that are not in UTF-8 do not survive.
+    pub fn remove_from_bank_file(bytes: &[u8], currencies: &[Currency]) -> Option<Vec<u8>> {
+        let text = String::from_utf8_lossy(bytes);
+        let text = text.trim_start_matches('\u{feff}');
+        let (layout, records) = read_rate_records(text)?;
+
+        let mut remaining = String::new();
+        let mut start = 0;
+        for RateRecord { fields, span } in records {
+            let currency = fields
+                .get(layout.currency)
+                .and_then(|code| code.parse().ok());
+            if currency.is_some_and(|currency| currencies.contains(&currency)) {
+                remaining += text.get(start..span.start)?;
+                start = span.end;
+            }
+        }
+        Some((remaining + text.get(start..)?).into_bytes())
+    }
+
     /// Reads a central bank's daily file, and tells the bank by its layout and content. Of a file with several days it reads the first.
     pub fn from_bank_file(bytes: &[u8]) -> Result<Self, BankFileError> {
         if bytes.len() > MAX_FILE_BYTES {
@@ -160,7 +188,7 @@ impl RateTable {
 
         let mut day = None;
         let mut prices = BTreeMap::new();
-        for record in &records {
+        for record in records.iter().map(|record| &record.fields) {
             if let Some(text) = record.get(layout.day) {
                 // Another date begins the rates of another day.
                 if day.is_some() && day != parse_day(text) {
@@ -190,7 +218,7 @@ impl RateTable {
         if prices.is_empty() {
             return Err(BankFileError::NoRates);
         }
-        let has_main_currency = [Currency::USD, Currency::EUR, Currency::CNY]
+        let has_main_currency = MAIN_CURRENCIES
             .iter()
             .any(|currency| prices.contains_key(currency));
         if layout.base == Currency::KGS && !has_main_currency {
@@ -213,7 +241,7 @@ impl RateTable {
 
 /// Finds the layout of a file, and splits its XML into one set of fields for each rate. The first set also holds
 /// the file's header. `None` for an unknown or truncated file.
-fn read_rate_records(text: &str) -> Option<(&'static BankFileLayout, Vec<RecordFields>)> {
+fn read_rate_records(text: &str) -> Option<(&'static BankFileLayout, Vec<RateRecord>)> {
     let mut reader = quick_xml::Reader::from_str(text);
     reader.config_mut().expand_empty_elements = true;
 
@@ -222,8 +250,10 @@ fn read_rate_records(text: &str) -> Option<(&'static BankFileLayout, Vec<RecordF
     let mut fields = RecordFields::new();
     let mut element_name = String::new();
     let mut open_elements = 0_usize;
+    let mut record_start = 0;
 
     loop {
+        let position = reader.buffer_position() as usize;
         match reader.read_event().ok()? {
             Event::Start(element) => {
                 open_elements += 1;
@@ -234,6 +264,9 @@ fn read_rate_records(text: &str) -> Option<(&'static BankFileLayout, Vec<RecordF
                         layout.root == element_name && text.contains(layout.marker)
                     })?);
                 }
+                if element_name == layout?.record {
+                    record_start = position;
+                }
             }
             Event::Text(content) if !content.trim().is_empty() => {
                 fields.insert(element_name.clone(), content.trim().to_owned());
@@ -241,7 +274,10 @@ fn read_rate_records(text: &str) -> Option<(&'static BankFileLayout, Vec<RecordF
             Event::End(element) => {
                 open_elements = open_elements.saturating_sub(1);
                 if element.local_name().as_ref() == layout?.record {
-                    records.push(std::mem::take(&mut fields));
+                    records.push(RateRecord {
+                        fields: std::mem::take(&mut fields),
+                        span: record_start..reader.buffer_position() as usize,
+                    });
                 }
             }
             // A download that was cut off would lack currencies without saying so.

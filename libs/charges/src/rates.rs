@@ -16,6 +16,8 @@ const MAX_PLAUSIBLE_CHANGE: Decimal = Decimal::from_parts(125, 0, 0, false, 2);
 /// A stated rate may differ more, by a factor of 1.5, because the reference rates may be a year old.
 const MAX_STATED_DEVIATION: Decimal = Decimal::from_parts(15, 0, 0, false, 1);
 
+pub(crate) const MAIN_CURRENCIES: [Currency; 3] = [Currency::USD, Currency::EUR, Currency::CNY];
+
 /// The rates of one day from one source.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct RateTable {
@@ -207,6 +209,27 @@ impl Rates {
                 jump.last.max(jump.new) / MAX_STATED_DEVIATION > jump.last.min(jump.new)
             })
             .collect()
+    }
+
+    /// The currencies that jump in a new table, if the table is useful without them. It is not if most rates jump, or that of a
+    /// currency in which prices and duties are stated.
+    pub fn find_isolated_jumps(&self, new_table: &RateTable) -> Option<Vec<Currency>> {
+        let reference = self.reference?;
+        let jumping: Vec<Currency> = self
+            .find_jumps(new_table)
+            .iter()
+            .map(|jump| jump.currency)
+            .collect();
+        let compared = new_table
+            .prices
+            .keys()
+            .filter(|currency| reference.price_of(**currency).is_some())
+            .count();
+
+        let has_main_currency = MAIN_CURRENCIES
+            .iter()
+            .any(|currency| jumping.contains(currency));
+        (jumping.len() * 2 <= compared && !has_main_currency).then_some(jumping)
     }
 
     /// The prices of a new table that are far from these rates. Only currencies with a reference rate are compared: the fall

@@ -1,4 +1,4 @@
-//! What the operator's commands do with a restored database.
+//! Functions with which the operator's commands prepare and release a restored database.
 
 pub use crate::cases::store::restored_copy::{
     check_all_cars_again, is_issuing_suspended, is_log_in_doubt, resume_issuing, set_log_in_doubt,

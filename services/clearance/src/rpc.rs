@@ -140,6 +140,10 @@ methods! {
             let files = services.files.list_files(caller, decode_id("case_id", &request.case_id)?).await?;
             cases::wire::encode_file_list(files)
         };
+        list_unused_files(pb::ListUnusedFilesRequest) -> pb::ListUnusedFilesResponse => {
+            let files = services.files.list_unused_files(caller, &cases::wire::decode_exporter_code(&request.exporter_code)?).await?;
+            pb::ListUnusedFilesResponse { files: files.into_iter().map(Into::into).collect() }
+        };
         erase_document_file(pb::EraseDocumentFileRequest) -> pb::DocumentFile => {
             let (id, reason) = cases::wire::decode_erasure(&caller.tenant, &request)?;
             services.files.erase_file(caller, id, reason).await?
@@ -248,7 +252,7 @@ methods! {
         record_exporter_standing(pb::RecordExporterStandingRequest) -> pb::ExporterStanding =>
             services.cases.record_compliance_status(caller, cases::wire::decode_compliance_request(request)?).await?;
         get_exporter_standing(pb::GetExporterStandingRequest) -> pb::ExporterStanding =>
-            services.cases.get_compliance_status(caller, cases::wire::decode_exporter_code(&request)?).await?;
+            services.cases.get_compliance_status(caller, cases::wire::decode_exporter_code(&request.exporter_code)?).await?;
 
         get_certificate(pb::GetCertificateRequest) of Certificate(certificate_id) -> pb::Certificate =>
             certificates::rpc::get_certificate(&services.certificates, caller, request).await?;

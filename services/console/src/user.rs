@@ -33,7 +33,7 @@ pub(crate) struct User {
     pub(crate) is_review_waiting: bool,
 }
 
-/// What the user must know about the installation's data.
+/// The state of the installation's data and backups, for the warnings on each page.
 #[derive(Debug, Clone, Default, Deserialize)]
 #[serde(default, rename_all = "camelCase")]
 pub(crate) struct InstallationStatus {

@@ -24,10 +24,12 @@ pub const MAX_READ_BYTES: u64 = 2 * 1024 * 1024;
 pub struct RateFile {
     /// Its path or address, for messages.
     pub origin: String,
-    /// The file as the bank wrote it.
+    /// The file in the bank's format.
     pub bytes: Vec<u8>,
     /// Its rates.
     pub table: RateTable,
+    /// Names the rates that were taken out because they jumped; `None` if the file is whole.
+    pub held_back: Option<String>,
 }
 
 /// One update of the exchange rates, by the command or by a running service.
@@ -58,7 +60,8 @@ impl RateUpdate {
             .into_iter()
             .map(|download| {
                 let file = download?;
-                self.check_plausible(&file.table, &last_rates)?;
+                self.check_day(&file.table, &last_rates)?;
+                let file = self.hold_back_jumps(file, &last_rates)?;
                 // Two addresses may serve the same bank.
                 last_rates.tables.push(file.table.clone());
                 Ok(file)
@@ -76,11 +79,11 @@ impl RateUpdate {
             origin: describe_address(url),
             bytes,
             table,
+            held_back: None,
         })
     }
 
-    /// One rate that jumps holds back its whole table, because a table has one day for all its rates.
-    fn check_plausible(&self, table: &RateTable, last_rates: &Rates) -> Result<(), String> {
+    fn check_day(&self, table: &RateTable, last_rates: &Rates) -> Result<(), String> {
         let day = table.day.to_string();
         if RateTable::is_old(table.day, self.today) {
             return Err(text!(self.language, "cli-rates-stale", day = day));
@@ -96,12 +99,26 @@ impl RateUpdate {
             return Err(text!(self.language, "cli-rates-older", day = day));
         }
 
-        match describe_jumps(table, last_rates) {
-            Some(jumps) if !self.accepts_jumps => {
-                Err(text!(self.language, "cli-rates-jump", jumps = jumps))
-            }
-            _ => Ok(()),
-        }
+        Ok(())
+    }
+
+    /// A table has one day for all its rates, so a rate that jumps is left out instead of keeping its last value.
+    fn hold_back_jumps(&self, file: RateFile, last_rates: &Rates) -> Result<RateFile, String> {
+        let Some(jumps) = describe_jumps(&file.table, last_rates).filter(|_| !self.accepts_jumps)
+        else {
+            return Ok(file);
+        };
+
+        let bytes = last_rates
+            .find_isolated_jumps(&file.table)
+            .and_then(|currencies| RateTable::remove_from_bank_file(&file.bytes, &currencies))
+            .ok_or_else(|| text!(self.language, "cli-rates-jump", jumps = jumps.as_str()))?;
+        Ok(RateFile {
+            table: RateTable::from_bank_file(&bytes).map_err(|error| error.to_string())?,
+            bytes,
+            held_back: Some(jumps),
+            ..file
+        })
     }
 }
 

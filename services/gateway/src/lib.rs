@@ -13,6 +13,7 @@ mod events;
 mod hash_chain;
 mod idempotency;
 mod list_memory;
+mod memory_limit;
 mod paging;
 mod peers;
 mod readiness;

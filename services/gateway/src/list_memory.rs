@@ -9,6 +9,7 @@ use tongguan_meters::count_upload_refusal;
 use tongguan_rpc::{MemoryBudget, MemoryReservation};
 
 use crate::Error;
+use crate::memory_limit::read_memory_limit;
 
 static SMALL_LISTS: MemoryBudget = MemoryBudget::new(64 << 20);
 /// A list that needs more is a large one.
@@ -21,20 +22,8 @@ const BYTES_FOR_OTHER_WORK: usize = 300 << 20;
 
 /// The most that large lists may take in a container. Elsewhere, a list that is read alone may take what its file needs.
 static CONTAINER_SHARE: LazyLock<Option<usize>> = LazyLock::new(|| {
-    read_container_limit().map(|limit| limit.saturating_sub(BYTES_FOR_OTHER_WORK).max(limit / 3))
+    read_memory_limit().map(|limit| limit.saturating_sub(BYTES_FOR_OTHER_WORK).max(limit / 3))
 });
-
-/// The memory limit of this process's container, from version 2 or version 1 of cgroups.
-fn read_container_limit() -> Option<usize> {
-    [
-        "/sys/fs/cgroup/memory.max",
-        "/sys/fs/cgroup/memory/memory.limit_in_bytes",
-    ]
-    .into_iter()
-    .find_map(|path| std::fs::read_to_string(path).ok()?.trim().parse().ok())
-    // Without a limit, version 1 states a number near 2^63.
-    .filter(|limit| *limit < usize::MAX / 4)
-}
 
 /// The memory of one list. It is released when the last clone is dropped.
 #[derive(Clone)]

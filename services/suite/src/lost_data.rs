@@ -59,12 +59,10 @@ pub(crate) async fn check_for_older_copy(
     database: &Database,
     now: OffsetDateTime,
 ) -> storage::Result<()> {
-    if marker::is_ahead_of(settings, role, database).await? {
-        losses::record(database, role.name(), now).await?;
-        if role == Role::Clearance {
-            ask_for_next_numbers(database, now).await?;
-            set_log_in_doubt(database, true).await?;
-        }
+    if marker::record_loss_if_ahead(settings, role, database, now).await? && role == Role::Clearance
+    {
+        ask_for_next_numbers(database, now).await?;
+        set_log_in_doubt(database, true).await?;
     }
 
     // A witness refuses a log that lacks entries, so the doubt matters only without one.

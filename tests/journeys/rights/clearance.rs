@@ -13,7 +13,8 @@ const SERVICES: [&str; 3] = [
 ];
 
 /// Methods that name no stored record, that stream, or that need a record of another kind. Their own tests check the right.
-const ELSEWHERE: [&str; 37] = [
+const ELSEWHERE: [&str; 38] = [
+    "ListUnusedFiles",
     "OpenCase",
     "BatchFileCases",
     "SaveCompany",

@@ -86,6 +86,8 @@ spec:
           {{- /* All replicas share a database. If one slow moment of it made them unready, callers would find no replica at all. */}}
           readinessProbe:
             httpGet: {path: /readyz, port: admin}
+            {{- /* The program is up within a second, but network policies drop its packets until they know its address. */}}
+            initialDelaySeconds: 10
             periodSeconds: 3
             timeoutSeconds: 5
             failureThreshold: 8

@@ -1,6 +1,10 @@
 {{- /* Migrates the schemas while the old pods still serve. */}}
 {{- if not .Values.backup.restore }}
-{{- $roles := splitList " " (include "tongguan.roles" .) }}
+{{- $rolesByTag := dict }}
+{{- range splitList " " (include "tongguan.roles" .) }}
+{{- $tag := (mergeOverwrite (deepCopy $.Values.defaults) (index $.Values.roles .)).imageTag | default "" }}
+{{- $_ := set $rolesByTag $tag (append (get $rolesByTag $tag | default list) .) }}
+{{- end }}
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -25,18 +29,24 @@ spec:
       {{- include "tongguan.podDefaults" . | nindent 6 }}
       {{- include "tongguan.placement" .Values.defaults | nindent 6 }}
       containers:
-        - name: tongguan
-          {{- include "tongguan.image" (list $ "") | nindent 10 }}
+        {{- /* Each database is migrated by the program that will serve it. */}}
+        {{- range $index, $tag := keys $rolesByTag | sortAlpha }}
+        {{- $roles := get $rolesByTag $tag }}
+        - name: tongguan{{ if $index }}-{{ first $roles }}{{ end }}
+          {{- include "tongguan.image" (list $ $tag) | nindent 10 }}
           args: [migrate, {{ join ", " $roles }}]
           env:
             {{- range $roles }}
             {{- include "tongguan.databaseUrl" . | nindent 12 }}
             {{- end }}
-          {{- include "tongguan.jobResources" . | nindent 10 }}
-          {{- include "tongguan.containerSecurity" . | nindent 10 }}
-      {{- if include "tongguan.databaseAuthority" . }}
+          {{- include "tongguan.jobResources" $ | nindent 10 }}
+          {{- include "tongguan.containerSecurity" $ | nindent 10 }}
+          {{- if include "tongguan.databaseAuthority" $ }}
           volumeMounts:
-            {{- include "tongguan.databaseMount" . | nindent 12 }}
+            {{- include "tongguan.databaseMount" $ | nindent 12 }}
+          {{- end }}
+        {{- end }}
+      {{- if include "tongguan.databaseAuthority" . }}
       volumes:
         {{- include "tongguan.databaseVolume" . | nindent 8 }}
       {{- end }}

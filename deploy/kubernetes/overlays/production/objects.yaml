@@ -491,6 +491,7 @@ spec:
             failureThreshold: 6
           readinessProbe:
             httpGet: {path: /readyz, port: admin}
+            initialDelaySeconds: 10
             periodSeconds: 3
             timeoutSeconds: 5
             failureThreshold: 8
@@ -590,6 +591,7 @@ spec:
             failureThreshold: 6
           readinessProbe:
             httpGet: {path: /readyz, port: admin}
+            initialDelaySeconds: 10
             periodSeconds: 3
             timeoutSeconds: 5
             failureThreshold: 8
@@ -692,6 +694,7 @@ spec:
             failureThreshold: 6
           readinessProbe:
             httpGet: {path: /readyz, port: admin}
+            initialDelaySeconds: 10
             periodSeconds: 3
             timeoutSeconds: 5
             failureThreshold: 8
@@ -787,6 +790,7 @@ spec:
             failureThreshold: 6
           readinessProbe:
             httpGet: {path: /readyz, port: admin}
+            initialDelaySeconds: 10
             periodSeconds: 3
             timeoutSeconds: 5
             failureThreshold: 8
@@ -882,6 +886,7 @@ spec:
             failureThreshold: 6
           readinessProbe:
             httpGet: {path: /readyz, port: admin}
+            initialDelaySeconds: 10
             periodSeconds: 3
             timeoutSeconds: 5
             failureThreshold: 8
@@ -990,6 +995,7 @@ spec:
             failureThreshold: 6
           readinessProbe:
             httpGet: {path: /readyz, port: admin}
+            initialDelaySeconds: 10
             periodSeconds: 3
             timeoutSeconds: 5
             failureThreshold: 8

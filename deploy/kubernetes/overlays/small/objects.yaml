@@ -453,10 +453,11 @@ spec:
             failureThreshold: 6
           readinessProbe:
             httpGet: {path: /readyz, port: admin}
+            initialDelaySeconds: 10
             periodSeconds: 3
             timeoutSeconds: 5
             failureThreshold: 8
-          resources: {"limits":{"memory":"512Mi"},"requests":{"cpu":"50m","memory":"64Mi"}}
+          resources: {"limits":{"memory":"1Gi"},"requests":{"cpu":"50m","memory":"64Mi"}}
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
@@ -548,10 +549,11 @@ spec:
             failureThreshold: 6
           readinessProbe:
             httpGet: {path: /readyz, port: admin}
+            initialDelaySeconds: 10
             periodSeconds: 3
             timeoutSeconds: 5
             failureThreshold: 8
-          resources: {"limits":{"memory":"512Mi"},"requests":{"cpu":"50m","memory":"64Mi"}}
+          resources: {"limits":{"memory":"1Gi"},"requests":{"cpu":"50m","memory":"64Mi"}}
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
@@ -644,10 +646,11 @@ spec:
             failureThreshold: 6
           readinessProbe:
             httpGet: {path: /readyz, port: admin}
+            initialDelaySeconds: 10
             periodSeconds: 3
             timeoutSeconds: 5
             failureThreshold: 8
-          resources: {"limits":{"memory":"512Mi"},"requests":{"cpu":"50m","memory":"64Mi"}}
+          resources: {"limits":{"memory":"1Gi"},"requests":{"cpu":"50m","memory":"64Mi"}}
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
@@ -733,10 +736,11 @@ spec:
             failureThreshold: 6
           readinessProbe:
             httpGet: {path: /readyz, port: admin}
+            initialDelaySeconds: 10
             periodSeconds: 3
             timeoutSeconds: 5
             failureThreshold: 8
-          resources: {"limits":{"memory":"512Mi"},"requests":{"cpu":"50m","memory":"64Mi"}}
+          resources: {"limits":{"memory":"1Gi"},"requests":{"cpu":"50m","memory":"64Mi"}}
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
@@ -822,10 +826,11 @@ spec:
             failureThreshold: 6
           readinessProbe:
             httpGet: {path: /readyz, port: admin}
+            initialDelaySeconds: 10
             periodSeconds: 3
             timeoutSeconds: 5
             failureThreshold: 8
-          resources: {"limits":{"memory":"512Mi"},"requests":{"cpu":"50m","memory":"64Mi"}}
+          resources: {"limits":{"memory":"1Gi"},"requests":{"cpu":"50m","memory":"64Mi"}}
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
@@ -920,10 +925,11 @@ spec:
             failureThreshold: 6
           readinessProbe:
             httpGet: {path: /readyz, port: admin}
+            initialDelaySeconds: 10
             periodSeconds: 3
             timeoutSeconds: 5
             failureThreshold: 8
-          resources: {"limits":{"memory":"512Mi"},"requests":{"cpu":"50m","memory":"64Mi"}}
+          resources: {"limits":{"memory":"1Gi"},"requests":{"cpu":"50m","memory":"64Mi"}}
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true

@@ -117,3 +117,19 @@ fn each_bank_is_known_by_its_own_marks() {
         Err(BankFileError::UnknownFormat)
     );
 }
+
+#[test]
+fn removing_the_first_rate_of_a_file_keeps_its_day_and_the_other_rates() {
+    let european = "\u{feff}<Envelope><Cube><Cube time='2026-12-24'>\n <Cube currency='TRY' rate='50'/>\n <Cube currency='CNY' rate='8'/></Cube></Cube></Envelope>";
+
+    for (file, currency, expected) in [
+        (RUSSIAN_FILE, "EUR", "CBR in RUB: KZT 0.1625"),
+        (european.as_bytes(), "TRY", "ECB in EUR: CNY 0.125"),
+    ] {
+        let file = RateTable::remove_from_bank_file(file, &[currency.parse().unwrap()]).unwrap();
+
+        let table = RateTable::from_bank_file(&file).unwrap();
+        assert_eq!(describe_rate_table(&table), expected);
+        assert_eq!(table.day, date!(2026 - 12 - 24));
+    }
+}

@@ -14,6 +14,7 @@ pub(crate) mod requests;
 pub(crate) mod rights;
 mod rule_texts;
 pub(crate) mod timeline;
+mod unused_files;
 
 use std::sync::Arc;
 

@@ -29,6 +29,7 @@ pub(crate) mod subscribers;
 #[cfg(test)]
 pub(crate) mod tests;
 mod trace;
+mod unused_files;
 mod watched_cars;
 pub(crate) mod work;
 pub(crate) mod write;

@@ -257,6 +257,7 @@ fn check_count(violations: &mut Violations, field: &str, count: usize, max: usiz
 pub(crate) fn encode_papers(list: &PaperList) -> pb::ListPapersResponse {
     pb::ListPapersResponse {
         papers: list.papers.iter().map(encode_paper).collect(),
+        numbers_unconfirmed: list.numbers_unconfirmed,
         editable_values: list
             .editable_values
             .iter()

@@ -24,6 +24,7 @@ on_every_database! { tongguan_clearance::migrations();
     file_of_another_exporter_cannot_be_accessed_by_its_hash,
     wrong_hash_wrong_type_and_excess_size_are_refused,
     unattached_files_count_against_a_quota_until_their_case_is_submitted,
+    old_upload_is_unused_unless_a_draft_names_it,
     file_opens_after_a_rotation_of_the_master_key_and_not_with_another,
     upgraded_installation_stores_no_file_without_a_master_key,
 }
@@ -377,4 +378,46 @@ async fn upgraded_installation_stores_no_file_without_a_master_key(db: Database)
             .documented,
         [""; 0]
     );
+}
+
+async fn old_upload_is_unused_unless_a_draft_names_it(db: Database) {
+    let env = TestEnv::try_with_config(db, TestEnv::config())
+        .await
+        .unwrap();
+    let [forgotten, recent] = [b"\n", b"\r"].map(|end| [SCAN, end].concat());
+    env.case_with_scan().await;
+    for file in [SCAN, &forgotten] {
+        env.upload_file(EXPORTER, sha256_hex(file), file)
+            .await
+            .unwrap();
+    }
+    env.clock.advance(time::Duration::days(8));
+    let uploaded = env
+        .upload_file(EXPORTER, sha256_hex(&recent), &recent)
+        .await
+        .unwrap();
+
+    let request = pb::ListUnusedFilesRequest {
+        exporter_code: uploaded.exporter_code,
+    };
+    let refused = env
+        .client
+        .clone()
+        .list_unused_files(env.request_as(EXPORTER, request.clone()))
+        .await;
+    let listed = env
+        .client
+        .clone()
+        .list_unused_files(env.request_as(OPERATOR, request))
+        .await;
+
+    let hashes: Vec<String> = listed
+        .unwrap()
+        .into_inner()
+        .files
+        .into_iter()
+        .map(|file| file.sha256)
+        .collect();
+    assert_eq!(hashes, [sha256_hex(&forgotten)]);
+    assert_eq!(refused.unwrap_err().code(), Code::PermissionDenied);
 }

@@ -555,3 +555,4 @@ exporter-numbers-title = Confirm the next invoice numbers
 exporter-numbers-lead = The data were restored from a backup, which lacks the invoices that you issued after it. Look up the last numbers that you sent to buyers, and enter the ones that follow. { $year } stands for the current year. Then issue your paper again.
 exporter-numbers-invoice = Number of the next invoice
 exporter-numbers-proforma = Number of the next pro forma invoice
+exporter-numbers-ask-exporter = The data were restored from a backup. Ask the exporter to issue the next invoice, so that it confirms its next numbers.

@@ -555,3 +555,4 @@ exporter-numbers-title = 确认下一个发票号
 exporter-numbers-lead = 数据已从备份恢复，备份之后开具的发票不在其中。请查明已发给买方的最后一个号码，填写其后的号码。{ $year } 代表当前年份。保存后请重新开具单据。
 exporter-numbers-invoice = 下一个商业发票号
 exporter-numbers-proforma = 下一个形式发票号
+exporter-numbers-ask-exporter = 数据已从备份恢复。请先由出口企业出具下一张发票，以确认后续编号。

@@ -87,6 +87,12 @@ impl Service {
                         )
                         .await?;
                     tracing::info!(source = file.table.source, day = %file.table.day, "exchange rates were updated");
+                    if let Some(jumps) = file.held_back {
+                        tracing::warn!(
+                            jumps,
+                            "rates that jumped were left out; if they are right, run `tongguan rates update --accept-jumps --tenant TENANT`"
+                        );
+                    }
                 }
                 Err(reason) => {
                     tracing::warn!(

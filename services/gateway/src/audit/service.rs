@@ -6,6 +6,7 @@ use tokio::sync::mpsc::{self, error::TrySendError};
 use tokio::time::Instant;
 use tokio_util::sync::CancellationToken;
 use tongguan_meters::{DISCLOSED_FIELDS, DISCLOSURES, label};
+use tongguan_rpc::LogThrottle;
 use tongguan_vocabulary::{Clock, Tenant};
 
 use crate::Error;
@@ -135,6 +136,7 @@ async fn commit_queued_entries(
     let mut records = Vec::with_capacity(MAX_BATCH_SIZE);
     let mut next_commit = Instant::now();
     let mut shutdown_deadline = None;
+    let errors = LogThrottle::default();
 
     loop {
         // Lets entries accumulate until the next commit is due; shutdown ends the wait early.
@@ -154,7 +156,9 @@ async fn commit_queued_entries(
                 records.clear();
             }
             Err(error) => {
-                tracing::error!(%error, waiting = records.len(), "cannot write the audit log; retrying until the process ends");
+                if errors.should_log() {
+                    tracing::error!(%error, waiting = records.len(), "cannot write the audit log; retrying until the process ends");
+                }
 
                 let now = Instant::now();
                 if stopping.is_cancelled()

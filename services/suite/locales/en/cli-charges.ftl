@@ -12,3 +12,4 @@ cli-rates-unreadable = { $problem }. The file is not used; `tongguan rates updat
 costs-buyer-workbook-written = Prices for the buyer, without your columns: { $path }
 costs-seller-workbook-written = Your list with purchase prices and margins; do not send it to a buyer: { $path }
 costs-see-seller = Purchase price and margin: --seller
+cli-rates-left-out = { $source }: saved without the rates that are far from the last ones ({ $jumps }). If they are right, add --accept-jumps.

@@ -12,3 +12,4 @@ cli-rates-unreadable = { $problem }. Файл не используется; е�
 costs-buyer-workbook-written = Цены для покупателя, без ваших столбцов: { $path }
 costs-seller-workbook-written = Ваш список с закупочными ценами и наценкой; не отправляйте его покупателю: { $path }
 costs-see-seller = Закупочная цена и наценка: --seller
+cli-rates-left-out = { $source }: сохранено без курсов, которые сильно отличаются от прежних ({ $jumps }). Если они верны, добавьте --accept-jumps.

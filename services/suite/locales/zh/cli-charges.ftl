@@ -12,3 +12,4 @@ cli-rates-unreadable = { $problem }。该文件未被使用；运行 `tongguan r
 costs-buyer-workbook-written = 给买家的报价（不含原清单各列）：{ $path }
 costs-seller-workbook-written = 含采购价和利润的清单，请勿发给买家：{ $path }
 costs-see-seller = 采购价和利润：--seller
+cli-rates-left-out = { $source }：已保存，但未采用与上次相差过大的汇率（{ $jumps }）。如确认无误，请加上 --accept-jumps。

@@ -204,9 +204,7 @@ async fn adopt_database(
     clock: &Clock,
 ) -> tongguan_storage::Result<()> {
     let database = open_and_migrate(settings, role).await?;
-    if marker::is_ahead_of(settings, role, &database).await? {
-        losses::record(&database, role.name(), clock.now()).await?;
-    }
+    marker::record_loss_if_ahead(settings, role, &database, clock.now()).await?;
     marker::advance(settings, role, &database).await;
     Ok(())
 }

@@ -7,6 +7,7 @@ use std::fs;
 use std::io::{self, Write as _};
 use std::path::{Path, PathBuf};
 
+use time::OffsetDateTime;
 use tongguan_storage::marks::Mark;
 use tongguan_storage::{self as storage, Database};
 
@@ -116,6 +117,20 @@ pub(crate) async fn is_ahead_of(
         Some(generation) => Ok(generation > Mark::Generation.read(database).await?),
         None => Ok(false),
     }
+}
+
+/// Records a loss, and returns true, if the database is older than its marker.
+pub(crate) async fn record_loss_if_ahead(
+    settings: &Settings,
+    role: Role,
+    database: &Database,
+    now: OffsetDateTime,
+) -> storage::Result<bool> {
+    let is_ahead = is_ahead_of(settings, role, database).await?;
+    if is_ahead {
+        storage::losses::record(database, role.name(), now).await?;
+    }
+    Ok(is_ahead)
 }
 
 /// Makes every earlier copy of the database recognisable. A failure stops nothing.

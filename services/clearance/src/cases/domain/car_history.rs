@@ -26,7 +26,7 @@ use super::stop_order::StopOrder;
 
 pub use holds::STRANGERS_CLAIM;
 
-/// What this service has stored about one VIN, in all tenants.
+/// The records of one VIN in this service, from all tenants.
 #[derive(Debug, Clone, Default)]
 pub struct VinRecords {
     /// The submitted and the withdrawn cases, each with its tenant, oldest first.

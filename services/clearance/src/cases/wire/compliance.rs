@@ -45,13 +45,10 @@ pub(crate) fn decode_compliance_request(
     })
 }
 
-pub(crate) fn decode_exporter_code(
-    message: &pb::GetExporterStandingRequest,
-) -> Result<String, Invalid> {
+pub(crate) fn decode_exporter_code(text: &str) -> Result<String, Invalid> {
     let mut violations = Violations::default();
-    let exporter = violations.credit_code("exporter_code", &message.exporter_code);
-    violations.finish()?;
-    Ok(exporter)
+    let code = violations.credit_code("exporter_code", text);
+    violations.finish_with(Some(code))
 }
 
 impl From<RecordedComplianceStatus> for pb::ExporterStanding {

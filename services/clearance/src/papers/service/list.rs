@@ -29,6 +29,7 @@ const MAX_PRINTS_PER_PAPER: usize = 20;
 
 /// The papers of some cars, and the values that the clerk can change.
 pub(crate) struct PaperList {
+    pub(crate) numbers_unconfirmed: bool,
     pub(crate) papers: Vec<PaperView>,
     pub(crate) editable_values: Vec<EditableValueView>,
 }
@@ -202,6 +203,10 @@ impl Papers {
             views.push(view);
         }
         Ok(PaperList {
+            numbers_unconfirmed: self
+                .trade
+                .has_unconfirmed_numbers(&chosen.caller, chosen.exporter_code())
+                .await?,
             papers: views,
             editable_values: list_editable_values(&library, chosen, &cars, &numbers),
         })

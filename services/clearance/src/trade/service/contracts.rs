@@ -95,6 +95,22 @@ impl Trade {
         self.build_company_view(caller, company).await
     }
 
+    /// An agent may know this about the exporter whose papers it prepares, though it cannot read the company.
+    pub(crate) async fn has_unconfirmed_numbers(
+        &self,
+        caller: &Caller,
+        exporter: &str,
+    ) -> Result<bool, Error> {
+        let Some(company) = self.store.find_company(&caller.tenant, exporter).await? else {
+            return Ok(false);
+        };
+        Ok(self
+            .build_company_view(caller, company)
+            .await?
+            .unconfirmed_numbers
+            .is_some())
+    }
+
     async fn build_company_view(
         &self,
         caller: &Caller,

@@ -45,7 +45,7 @@ impl Timeline {
             .any(|entry| entry.kind == "STOP")
     }
 
-    /// Such a finding is dismissed in its report, so its entry has no id.
+    /// An inspection body's finding is dismissed in its report, so its entry has no id.
     pub(super) fn has_finding_of_body(&self) -> bool {
         self.history.entries.iter().any(|entry| {
             entry.entry_id.is_empty()

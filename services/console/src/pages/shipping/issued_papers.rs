@@ -9,6 +9,7 @@ use super::paper_rows::{label_state, link_to_revision};
 use super::papers::{PaperScope, finish_step};
 use super::selection::format_price;
 use crate::address::{self, Address as _, Url};
+use crate::api::refusal_error;
 use crate::locale::Locale;
 use crate::page::{Layout, redirect_to, render_page};
 use crate::pages::exporter::form_page::{Link, label_choices};
@@ -19,10 +20,14 @@ const KINDS: [&str; 3] = ["invoice", "proforma-invoice", "packing-list"];
 
 pub(super) async fn issue_paper(_: address::IssuePaper, context: PageContext) -> Page {
     let scope = PaperScope::from_request(&context)?;
-    let company = context.gateway.find_company().await?.unwrap_or_default();
-    if !company.unconfirmed_invoice_number.is_empty()
-        && context.user.own_exporter_code() == company.code
-    {
+    if scope.fetch_papers(&context).await?.numbers_unconfirmed {
+        if !context.user.has_scope("clearance.submit") {
+            return Err(refusal_error(
+                409,
+                text!(context.request.language, "exporter-numbers-ask-exporter"),
+            ));
+        }
+
         return Ok(redirect_to(
             address::NextNumbers.with_query(&[("next", &scope.page_url().to_string())]),
         ));

@@ -84,7 +84,10 @@ impl PaperScope {
         self.page_url().with_query(&[("done", step)])
     }
 
-    async fn fetch_papers(&self, context: &PageContext) -> Result<ListPapersResponse, ApiError> {
+    pub(super) async fn fetch_papers(
+        &self,
+        context: &PageContext,
+    ) -> Result<ListPapersResponse, ApiError> {
         let mut query = ListPapersRequest::default();
         match self {
             Self::Batch(id) => query.batch_id.clone_from(id),
@@ -149,6 +152,7 @@ impl PaperRecords {
         let ListPapersResponse {
             mut papers,
             editable_values,
+            ..
         } = scope.fetch_papers(context).await?;
 
         let mut ids: Vec<&str> = papers

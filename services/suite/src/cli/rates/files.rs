@@ -25,6 +25,7 @@ pub(in crate::cli) fn read_rate_file(path: &Path) -> Result<RateFile, String> {
         origin,
         bytes,
         table,
+        held_back: None,
     })
 }
 

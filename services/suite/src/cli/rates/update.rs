@@ -47,7 +47,17 @@ impl UpdateArgs {
         let mut problems = Vec::new();
         for (url, download) in self.from.iter().zip(downloads) {
             match download {
-                Ok(file) => tables.push(store.save(file).await?),
+                Ok(file) => {
+                    problems.extend(file.held_back.as_deref().map(|jumps| {
+                        text!(
+                            language,
+                            "cli-rates-left-out",
+                            source = describe_address(url),
+                            jumps = jumps
+                        )
+                    }));
+                    tables.push(store.save(file).await?);
+                }
                 Err(reason) => problems.push(text!(
                     language,
                     "cli-rates-kept",

@@ -14,7 +14,7 @@ impl CarHistory {
         present: &Case,
         gathered: &GatheredEvidence,
     ) -> Vec<CarFinding> {
-        // What the decision knew stays, even if the registry no longer links the earlier VIN under which it stands.
+        // The decision keeps the findings of an earlier VIN, even if the registry no longer links that VIN.
         let mut findings = present.paper_findings(&present.earlier_evidence);
         findings.extend(find_submitted_damage(present, gathered));
 

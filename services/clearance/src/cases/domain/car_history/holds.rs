@@ -146,7 +146,7 @@ impl CarHistory {
         let (engine, battery) = present.vehicle.as_ref().map_or(("", ""), |vehicle| {
             (&vehicle.engine_number, &vehicle.battery_id)
         });
-        // Such an alarm does not name the other car, so the next one may be about a stolen one.
+        // An alarm about a shared number does not name the other car, and a later alarm may concern a stolen car.
         let only_case = classify_registry_alarm(cause)
             .map(|_| present.id.to_string())
             .unwrap_or_default();

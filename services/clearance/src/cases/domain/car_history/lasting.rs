@@ -7,7 +7,7 @@ impl Case {
     #[must_use]
     pub fn into_history(self) -> Self {
         let Self {
-            // Whose case it was, and when.
+            // These fields identify and date the case.
             id,
             vin,
             destination,
@@ -18,7 +18,7 @@ impl Case {
             created_at,
             submitted_at,
             updated_at,
-            // What was learnt about the car. The decision has the declared facts and the vehicle as they were submitted.
+            // These fields describe the car. The decision has the declared facts and the vehicle as they were submitted.
             documents,
             decision,
             past_submissions,

@@ -103,7 +103,7 @@ pub struct HistoryEntry {
     pub source: Option<SourceCase>,
     /// Who took the step.
     pub actor: String,
-    /// That person's reason.
+    /// The reason that the author of the entry gave.
     pub text: String,
     /// True for an authority's return, stop or difference, and for the holds of a car that it stopped under an earlier VIN.
     pub by_authority: bool,

@@ -15,7 +15,7 @@ use crate::peers::default_on_outage;
 /// Most earlier VINs that are read for one car. With more, an authority decides.
 const MAX_EARLIER_VINS: usize = 8;
 
-/// What a history is read for. That only saves the queries for parts which its reader never looks at.
+/// The purpose of reading a history. Parts that the purpose does not need are not queried.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum HistoryUse {
     /// Needs neither stops, differences nor steps.

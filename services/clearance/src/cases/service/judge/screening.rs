@@ -28,7 +28,7 @@ use crate::error::Error;
 /// Extra evaluations for one submission. Further changes count as favourable without one.
 const MAX_EVALUATIONS: usize = 16;
 
-/// What the database has about the cars and the files of a group of submitted cases.
+/// The stored records about the cars and the files of a group of submitted cases.
 pub(crate) struct ScreeningRecords {
     cars: CarRecordSet,
     /// By the SHA-256 of the file.
