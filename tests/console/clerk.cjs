@@ -201,7 +201,7 @@ const addCarByForm = async (user, car) => {
 };
 
 /** Opens the grid of what the cars lack. */
-const openDetails = (user) => user.click(nextStep(user, "录入机动车状态"));
+const openDetails = (user) => user.click(nextStep(user, "补充信息"));
 
 /** Enters police status, transfer and commodity codes for all cars, in the first row of the grid. */
 const addDetails = async (user) => {
@@ -361,5 +361,5 @@ const submitCars = async (user, cars) => {
 module.exports = {
   actOnAllCars, addCarByForm, addDetails, awaitStage, buildCar, buildScan, button, changeOneTerm, completeCompany, enterContract,
   field, fillContract, fillOneRow, importCars, inviteInspectionBody, link, nextStep, openDetails, requestInspections, section, setUp,
-  cell, dayIn, enterPaperReports, openFromMenu, submitCars, uploadLetter, uploadScans,
+  PASSWORD, cell, dayIn, enterPaperReports, openFromMenu, submitCars, uploadLetter, uploadScans,
 };

@@ -78,14 +78,14 @@ const uploadListTwice = async (user) => {
   await correct(user, "a list uploaded again", async () => {
     await uploadStock(user, [{ ...first, price: 11_500, kilometres: first.kilometres + 200 }, flooded, added]);
     assert.match(await page.innerText("#list-counts"), /新增 1 辆，有变更 1 辆，无变化 1 辆/);
-    assert.match(await rowOf(user, first).innerText(), /表显里程.*单价: 12050\.00 USD → 11500\.00 USD/s);
+    assert.match(await rowOf(user, first).innerText(), /表显里程.*单价: 12,050\.00 USD → 11,500\.00 USD/s);
     assert.ok(!(await rowOf(user, first).getByRole("checkbox").isChecked()), "a row that replaces a price");
     await user.click(rowOf(user, first).getByRole("checkbox"));
     await user.look("take-on-again");
     await user.click(button(user, "应用到所选车辆"));
   });
   await openCar(user, first);
-  assert.match(await mainText(user), /11500\.00 USD/);
+  assert.match(await mainText(user), /11,500\.00 USD/);
 
   await correct(user, "a wrong remark of the list", async () => {
     await openCar(user, flooded);
@@ -257,7 +257,7 @@ const correctStatusAndMileage = async (user) => {
   });
   assert.match(await page.innerText(".summary"), /34000 公里/);
 
-  await enterStatus("录入机动车状态", "被盗抢");
+  await enterStatus("补充信息", "被盗抢");
   assert.equal(await page.innerText("h1 .tag"), "受阻");
   await correct(user, "a wrong police status", () => enterStatus("修改", "正常"));
   assert.equal(await page.innerText("h1 .tag"), "准备中");
@@ -467,7 +467,54 @@ const inspectAgainOnPaper = async (user) => {
   assert.deepEqual(await page.locator(".sections > a").allTextContents(), ["待办", "待审", "车辆", "合同", "许可证"]);
 };
 
+const keepTyping = async (user) => {
+  const { page } = user;
+  const cars = [1, 2].map((number) => clerk.buildCar("petrol", number));
+  const transfer = clerk.cell(user, "转让待出口日期", cars[1]);
+  const restore = async () => {
+    await user.click(button(user, "恢复已填内容"));
+    assert.equal(await transfer.inputValue(), clerk.dayIn(-2));
+  };
+  await clerk.importCars(user, cars);
+  await clerk.openDetails(user);
+
+  await page.evaluate(() => (performance.now = () => Infinity));
+  await transfer.click();
+  await Promise.all([page.waitForRequest("**/keep-session"), user.fill(transfer, clerk.dayIn(-2))]);
+
+  const question = page.waitForEvent("dialog").then((dialog) => dialog.accept());
+  await Promise.all([question, user.click(section(user, "待办"))]);
+  await user.click(page.locator(".draft a"));
+  await user.look("draft");
+  await restore();
+
+  await page.context().clearCookies({ name: "tongguan_session" });
+  await user.click(button(user, "保存"));
+  await user.fill(page.locator("[name=login]"), "wang.fang");
+  await user.fill(page.locator("[name=password]"), clerk.PASSWORD);
+  await user.click(page.locator("#password-form button"));
+  await restore();
+  await clerk.addDetails(user);
+  await page.waitForLoadState();
+  assert.equal(await page.evaluate(() => sessionStorage.length), 0, "drafts after the save");
+
+  await openCar(user, cars[0]);
+  await clerk.enterPaperReports(user, [cars[0]]);
+  await openCar(user, cars[1]);
+  await user.click(clerk.nextStep(user, "录入检测报告"));
+  await user.upload(page.locator("#scans"), [clerk.buildScan("100002 检测报告")]);
+  await user.click(button(user, "上传"));
+  await user.click(field(user, "这些单证已加盖签发单位公章"));
+  await user.click(button(user, "确认归档"));
+  assert.equal(await page.getByLabel("资质证书编号").inputValue(), "CMA-260001");
+  for (const [name, text] of Object.entries({ 报告编号: "JC-2", 里程表读数: "38560", 检测日期: clerk.dayIn(0) })) await user.fill(clerk.cell(user, name, cars[1]), text);
+  await user.choose(clerk.cell(user, "检测结论", cars[1]), "合格");
+  await user.click(button(user, "保存"));
+  await link(user, "检测机构自我声明.pdf").waitFor();
+};
+
 module.exports = {
+  "typing outlasts a wrong click and an ended session, and an inspection body is typed once": keepTyping,
   "a slip in a paper report is questioned, and a pass after a failure waits for a review": inspectAgainOnPaper,
   "a car with only a title is taken on, and its declaration waits for the registered brand and model": confirmGuessedValues,
   "a pro forma invoice is issued and revised, and the buyer gets it with the shipment": sendPapersAbroad,

@@ -44,14 +44,32 @@ impl Session {
 
     /// Sends a form whose fields are URL-encoded already.
     pub(crate) async fn post(&self, path: &str, fields: &str) -> Response {
+        self.post_body(path, "application/x-www-form-urlencoded", fields)
+            .await
+    }
+
+    pub(crate) async fn post_body(&self, path: &str, content_type: &str, body: &str) -> Response {
         self.client
             .post(format!("{}{path}", self.origin))
             .header("cookie", &self.cookie)
             .header("accept-language", self.language)
-            .header("content-type", "application/x-www-form-urlencoded")
-            .body(fields.to_owned())
+            .header("content-type", content_type)
+            .body(body.to_owned())
             .send()
             .await
             .unwrap()
     }
+}
+
+/// The value of an attribute, as it stands in the text of a tag.
+pub(crate) fn find_attribute<'a>(tag: &'a str, name: &str) -> Option<&'a str> {
+    tag.split_once(&format!(" {name}=\""))?.1.split('"').next()
+}
+
+/// The names of the controls that a page marks as wrong.
+pub(crate) fn list_invalid_fields(html: &str) -> Vec<&str> {
+    html.split('<')
+        .filter(|tag| tag.contains(" aria-invalid="))
+        .filter_map(|tag| find_attribute(tag, "name"))
+        .collect()
 }

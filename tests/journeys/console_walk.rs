@@ -1,12 +1,14 @@
 //! Walks the console in Chinese as every role. Each link that a role is shown must open, and no page may show JSON, a code of the
-//! program, or English.
+//! program, or English. Each form is sent with wrong values, and must come back with them.
 
-mod page;
+pub(crate) mod forms;
+pub(crate) mod page;
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 use tongguan_access::Role;
 
+use crate::browser::Session;
 use crate::platform::{
     AUTHORITY, CUSTOMS, EXPORTER, OTHER_COMPANY, Person, Platform, TO_KAZAKHSTAN, person,
     sample_car,
@@ -17,6 +19,14 @@ use crate::platform::{
 const PAGES_WITH_STATES: [&str; 2] = ["/console/cars/*?", "/console/batches/*?"];
 const MAIN_ROLES: [Person; 2] = [EXPORTER, AUTHORITY];
 
+/// These forms refuse no value. Two verify any text and give a verdict, one saves an inspector's draft, and the decision on a
+/// submission names its wrong facts.
+const FORMS_THAT_TAKE_ALL: [&str; 4] = [
+    "/console/border?",
+    "/console/manifest?",
+    "/console/yard/*?",
+    "/console/cases/*/submit?",
+];
 /// Integrators read the codes of the API on purpose.
 const PAGES_WITH_CODES: [&str; 2] = ["/console/integrator", "/docs"];
 
@@ -77,11 +87,32 @@ struct Walk {
     /// The page with the most links. Every role that is shown it opens it.
     car_with_scans: String,
     opened_kinds: BTreeSet<String>,
+    /// The targets of the forms that were sent, each with its first field.
+    sent_forms: BTreeSet<String>,
     /// Each fault with the first place where it was seen.
     faults: BTreeMap<String, String>,
 }
 
 impl Walk {
+    async fn send_wrong_values(&mut self, session: &Session, html: &str, address: &str) {
+        for form in forms::list_forms(html, address) {
+            let Some(field) = form.typed.first().and_then(|name| name.split(':').next()) else {
+                continue;
+            };
+            let kind = format!("{} {field}", kind_of_page(&form.action));
+            if !FORMS_THAT_TAKE_ALL
+                .iter()
+                .any(|form| kind.starts_with(form))
+                && self.sent_forms.insert(kind.clone())
+            {
+                for fault in form.find_faults_of_refusal(session).await {
+                    self.faults
+                        .insert(format!("{kind}: {fault}"), address.to_owned());
+                }
+            }
+        }
+    }
+
     async fn follow_all_links(&mut self, platform: &Platform, user: Person) {
         let mut session = platform.sign_in(user).await;
         session.language = "zh";
@@ -121,6 +152,7 @@ impl Walk {
                 {
                     page::find_raw_texts(&html).into_iter().for_each(note_fault);
                 }
+                self.send_wrong_values(&session, &html, &address).await;
                 pending.extend(
                     page::list_links(&html, &address)
                         .into_iter()
@@ -191,4 +223,9 @@ async fn every_link_opens_for_the_exporter_of_one_car() {
 
     assert!(walk.faults.is_empty(), "{:#?}", walk.faults);
     assert!(walk.opened_kinds.contains("/console/cars/*?"));
+    assert!(
+        walk.sent_forms.contains("/console/company? company.name"),
+        "{:?}",
+        walk.sent_forms
+    );
 }

@@ -50,6 +50,7 @@ mod expiry;
 mod form_mistakes;
 mod invoices;
 mod issued;
+mod many_cars;
 mod outage;
 mod papers;
 mod reports;

@@ -28,7 +28,7 @@ pub use price::{PriceView, Pricing};
 pub(crate) use summary::{add_charge_summary, render_summary};
 pub(crate) use terminal::format_estimate;
 pub(crate) use wording::describe_overdue_tariff;
-pub use wording::{basis_label, format_amount, format_figure};
+pub use wording::{basis_label, format_amount, format_figure, format_number};
 
 /// The tariff that holds the names of the charges that several markets know.
 pub(crate) const COMMON_TARIFF: &str = "COMMON";

@@ -42,7 +42,8 @@ pub use cache::AnswerCache;
 pub use car::{CarJudge, judge_car};
 pub use charges::{
     ChargeRequest, PriceView, Pricing, Tariffs, basis_label, describe_rate_table, estimate_charges,
-    format_amount, format_figure, keep_first_data_warning, list_data_warnings, uses_old_rates,
+    format_amount, format_figure, format_number, keep_first_data_warning, list_data_warnings,
+    uses_old_rates,
 };
 pub use codes::{HAS_LEFT, NO_EXPORT};
 pub use dates::format_day;

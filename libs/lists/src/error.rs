@@ -142,6 +142,25 @@ pub enum ListError {
 }
 
 impl ListError {
+    /// The error in a reader's language. English has the particulars of the parsers.
+    pub fn describe(&self, language: Language) -> String {
+        match self {
+            _ if language == Language::English => self.to_string(),
+            Self::Empty => text!(language, "lists-refused-empty").to_owned(),
+            Self::Foreign { .. } => text!(language, "lists-refused-foreign").to_owned(),
+            Self::Workbook { .. } => text!(language, "lists-refused-workbook").to_owned(),
+            Self::Mixed { line } => text!(language, "lists-refused-encoding", line = *line),
+            Self::Large { .. } | Self::Long | Self::Wide => text!(
+                language,
+                "lists-refused-size",
+                megabytes = MAX_BYTES >> 20,
+                rows = MAX_ROWS,
+                columns = MAX_COLUMNS
+            ),
+            _ => self.to_string(),
+        }
+    }
+
     /// Settings with which the file may be read.
     pub fn proposals(&self) -> Vec<ProposedSetting> {
         match self {

@@ -39,6 +39,19 @@ const renew = (page, ids) => {
   more();
 };
 
+/** Loads the parts of the page that take too long to wait for. */
+const loadDeferredParts = async () => {
+  for (const link of document.querySelectorAll("a[data-load]")) {
+    if (!(link instanceof HTMLAnchorElement)) continue;
+    try {
+      renew(await read(link.href), [link.dataset.load ?? ""]);
+    } catch {
+      link.textContent = link.dataset.failed ?? "";
+      link.parentElement?.classList.add("note", "warn");
+    }
+  }
+};
+
 /** Shows how far long work is, and its answers as they come. */
 const follow = () => {
   const seconds = Number(byId("progress", HTMLElement)?.dataset.again);
@@ -218,6 +231,7 @@ const enter = (control, text) => {
     const isDate = ["date", "month"].includes(control.type);
     control.value = isDate ? text.replace(/[./](\d+)/g, (_, part) => `-${part.padStart(2, "0")}`) : text;
   }
+  control?.dispatchEvent(new Event("input", { bubbles: true }));
 };
 
 /** Spreads cells that are pasted from a spreadsheet over a grid, from the control that has the focus. */
@@ -257,6 +271,7 @@ limitUploads();
 spreadPastedCells();
 addEventListener("hashchange", unfold);
 if (location.hash) unfold();
+loadDeferredParts();
 follow();
 choose();
 slide();

@@ -3,9 +3,11 @@
 //! A handler takes its address as its first argument, and the router finds the path there. Links and redirects print the same
 //! type, so one that leads nowhere does not compile. Users bookmark these paths, so a released one never changes.
 
+mod cars;
 mod typed;
 mod url;
 
+pub(crate) use cars::{cars_query, unpack_cars};
 pub(crate) use typed::Address;
 pub(crate) use url::{Url, safe_redirect_target};
 
@@ -34,6 +36,7 @@ addresses! {
 addresses! {
     SignIn = "/console/sign-in";
     SignOut = "/console/sign-out";
+    KeepSession = "/console/keep-session";
     SignInLink(code) = "/console/enter/{code}";
     OpenId = "/console/openid";
     OpenIdCallback = "/console/openid/back";
@@ -71,6 +74,8 @@ addresses! {
     Contract(contract) = "/console/contracts/{contract}";
     Import = "/console/import";
     Cars = "/console/cars";
+    NextSteps = "/console/next-steps";
+    OpenStep = "/console/cars/open";
     NewCar = "/console/cars/new";
     CarDetails = "/console/cars/details";
     RequestInspection = "/console/cars/inspection";
@@ -151,6 +156,8 @@ addresses! {
     PaperScan(print) = "/console/papers/scans/{print}";
     Batches = "/console/batches";
     NewBatches = "/console/batches/new";
+    BatchPapers = "/console/batches/papers";
+    SubmitBatches = "/console/batches/submit";
     Batch(batch) = "/console/batches/{batch}";
     SubmitBatch(batch) = "/console/batches/{batch}/submit";
     CancelBatch(batch) = "/console/batches/{batch}/cancel";

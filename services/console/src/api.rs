@@ -21,7 +21,9 @@ use tongguan_rpc::{Body, Channel};
 use tower::ServiceExt as _;
 
 pub(crate) use call::RestCall;
-pub(crate) use error::{ApiError, ApiRefusal, default_if_refused, not_found, refusal_error};
+pub(crate) use error::{
+    ApiError, ApiRefusal, default_if_refused, field_error, not_found, refusal_error,
+};
 #[cfg(test)]
 pub(crate) use json::message_from_json;
 pub(crate) use json::{request_from_json, to_struct};

@@ -20,6 +20,8 @@ pub(crate) const LANGUAGE_COOKIE: &str = "tongguan_language";
 /// The parameter with which a form changes the language while it is sent.
 pub(crate) const LANGUAGE_PARAMETER: &str = "to_language";
 
+/// The hidden field with the address of the page that has the form.
+pub(crate) const PAGE_FIELD: &str = "from_page";
 /// The cookie in which `console.js` reports the offset of the browser's clock from UTC, in minutes.
 const ZONE_COOKIE: &str = "tongguan_zone";
 
@@ -29,7 +31,7 @@ const LOCAL_HOSTS: [&str; 3] = ["://127.", "://localhost", "://[::1]"];
 /// Maximum size of a form without a file, in bytes.
 const MAX_FORM_BYTES: usize = 64 << 10;
 /// The same for the form that has a row for each of 200 cars.
-const MAX_GRID_BYTES: usize = 1 << 20;
+const MAX_GRID_BYTES: usize = 2 << 20;
 
 /// The language in the cookie, or else the one in `Accept-Language`.
 pub(crate) fn preferred_language(headers: &HeaderMap) -> Language {
@@ -77,7 +79,7 @@ impl BrowserRequest {
             method: parts.method.clone(),
             path: parts.uri.path().to_owned(),
             return_path,
-            fields: parse_fields(query.as_bytes()),
+            fields: address::unpack_cars(parse_fields(query.as_bytes())),
             language: preferred_language(&headers),
             token: String::new(),
             origin: public_origin(console, parts),
@@ -177,6 +179,11 @@ impl BrowserRequest {
         };
 
         self.fields.extend(parse_fields(&form.to_bytes()));
+
+        // The referrer lacks the page's address if that is long, or if the page itself answered a form.
+        if !self.field(PAGE_FIELD).is_empty() {
+            self.return_path = safe_redirect_target(self.field(PAGE_FIELD)).to_string();
+        }
         true
     }
 

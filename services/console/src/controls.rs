@@ -1,6 +1,8 @@
 //! Forms whose controls are named as the fields of an API request, so that a refusal is shown at the field that it concerns.
 
+mod checks;
 mod grid;
+mod refusals;
 mod shape;
 
 use std::collections::HashMap;
@@ -13,10 +15,10 @@ use tongguan_vocabulary::half_width;
 
 use self::grid::Grid;
 pub(crate) use self::grid::{GridColumn, GridRow};
+use self::refusals::Concern;
 pub(crate) use self::shape::Shape;
-use crate::api::{ApiError, ApiRefusal, request_from_json, to_camel_case};
+use crate::api::{ApiError, request_from_json, to_camel_case};
 use crate::api_date::ApiDate;
-use crate::locale::Locale;
 use crate::texts::text;
 
 /// The value that a ticked checkbox sends.
@@ -46,6 +48,8 @@ pub(crate) enum Input {
     Login,
     Password,
     NewPassword,
+    /// A browser cannot be given a file back, so this control is always empty.
+    File,
 }
 
 /// One field of a form, with what the user typed.
@@ -64,6 +68,8 @@ pub(crate) struct Control {
     pub(crate) values: Vec<String>,
     /// The stored value that the person saw; `None` if the control shows no stored value.
     shown: Option<String>,
+    /// The faults that are shown at this control.
+    concerns: Vec<Concern>,
     /// What is wrong with the value; empty if nothing is.
     error: String,
 }
@@ -76,6 +82,7 @@ impl Control {
             input,
             ..Self::default()
         }
+        .concerning(name)
     }
 
     pub(crate) fn text(name: &str, label: &str) -> Self {
@@ -92,6 +99,13 @@ impl Control {
 
     pub(crate) fn date(name: &str, label: &str) -> Self {
         Self::new(Input::Date, name, label)
+    }
+
+    pub(crate) fn file(name: &str, label: &str) -> Self {
+        Self::new(Input::File, name, label)
+            .concerning("EVIDENCE_REFUSED")
+            .concerning("sha256")
+            .required()
     }
 
     pub(crate) fn checkbox(name: &str, label: &str) -> Self {
@@ -218,6 +232,7 @@ impl Control {
             Input::Select
             | Input::Text
             | Input::Sentence
+            | Input::File
             | Input::Login
             | Input::Password
             | Input::NewPassword => {
@@ -337,6 +352,8 @@ pub(crate) struct Form {
     sections: Vec<Section>,
     /// Errors that concern no single control.
     problems: Vec<String>,
+    /// Says which part of the form was saved in spite of its errors.
+    pub(crate) notices: Vec<String>,
 }
 
 impl Form {
@@ -461,6 +478,24 @@ impl Form {
         !self.has_errors()
     }
 
+    pub(crate) fn has_file(&self) -> bool {
+        self.controls().any(|control| control.input == Input::File)
+    }
+
+    /// Takes over what was typed into an earlier version of this form, of which some values are saved by now.
+    pub(crate) fn keep_typed_values(&mut self, sent: &Self) {
+        let typed: HashMap<&str, &Control> = sent
+            .controls()
+            .filter(|control| control.is_touched())
+            .map(|control| (control.name.as_str(), control))
+            .collect();
+        for control in self.controls_mut() {
+            if let Some(typed) = typed.get(control.name.as_str()) {
+                control.values.clone_from(&typed.values);
+            }
+        }
+    }
+
     pub(crate) fn has_errors(&self) -> bool {
         !self.problems.is_empty() || self.sections.iter().any(Section::has_error)
     }
@@ -518,26 +553,6 @@ impl Form {
     pub(crate) fn add_problem(&mut self, problem: &str) {
         if !self.problems.iter().any(|known| known == problem) {
             self.problems.push(problem.to_owned());
-        }
-    }
-
-    /// Shows each invalid field of a refusal at its control.
-    pub(crate) fn show_refusal(&mut self, refusal: &ApiRefusal) {
-        let locale = Locale::new(self.language);
-        if locale.prefers_headline(&refusal.fields) {
-            self.add_problem(refusal.headline());
-            return;
-        }
-
-        for violation in &refusal.fields {
-            if self
-                .controls()
-                .any(|control| control.name == violation.field)
-            {
-                self.add_error(&violation.field, &locale.describe_fault(violation));
-            } else {
-                self.add_problem(&locale.describe_violation(violation));
-            }
         }
     }
 

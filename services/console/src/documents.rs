@@ -25,6 +25,14 @@ pub(crate) struct DocumentNames {
 }
 
 impl DocumentNames {
+    /// The names that do not depend on a market.
+    pub(crate) fn common(language: Language) -> Self {
+        Self {
+            by_code: HashMap::new(),
+            language,
+        }
+    }
+
     /// Reads the names of the documents that China and the destination may require. If the rules cannot be read, documents of a
     /// single market are shown by their code.
     pub(crate) async fn fetch(

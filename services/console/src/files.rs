@@ -47,6 +47,7 @@ pub(crate) const CAMERA_SCRIPT: StaticFile = embed!("camera.js", SCRIPT);
 pub(crate) const CHECK_SCRIPT: StaticFile = embed!("check.js", SCRIPT);
 pub(crate) const PEOPLE_SCRIPT: StaticFile = embed!("people.js", SCRIPT);
 pub(crate) const SELECTION_SCRIPT: StaticFile = embed!("selection.js", SCRIPT);
+pub(crate) const TYPING_SCRIPT: StaticFile = embed!("typing.js", SCRIPT);
 pub(crate) const YARD_SCRIPT: StaticFile = embed!("yard.js", SCRIPT);
 pub(crate) const ICON: StaticFile = embed!("icon.svg", "image/svg+xml");
 
@@ -66,6 +67,7 @@ const FILES: &[StaticFile] = &[
     embed!("record.js", SCRIPT),
     SELECTION_SCRIPT,
     embed!("trust.js", SCRIPT),
+    TYPING_SCRIPT,
     embed!("values.js", SCRIPT),
     embed!("verify.js", SCRIPT),
     YARD_SCRIPT,

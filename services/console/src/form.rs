@@ -60,6 +60,10 @@ impl MultipartForm {
         self.fields.push((name.to_owned(), text.to_owned()));
     }
 
+    pub(crate) fn fields(&self) -> &[(String, String)] {
+        &self.fields
+    }
+
     /// Trimmed value of a field; empty if the field is absent.
     pub(crate) fn field(&self, name: &str) -> &str {
         self.all(name).next().unwrap_or_default()

@@ -6,7 +6,7 @@ use axum::body::Body;
 use axum::extract::{Request, State};
 use axum::middleware::Next;
 use axum::response::{IntoResponse, Response};
-use http::{Method, StatusCode, Uri};
+use http::{HeaderValue, Method, StatusCode, Uri, header};
 
 use crate::address::{self, Address as _};
 use crate::api::{ApiError, refusal_error};
@@ -19,6 +19,9 @@ use crate::pages::{PageContext, PublicContext, is_review_waiting, render_sign_in
 use crate::texts::text;
 use crate::user::User;
 use crate::{ConsoleState, form};
+
+/// A longer address is not sent as a referrer, because two of them would not fit into the head of a request.
+const MAX_REFERRER_BYTES: usize = 1_500;
 
 /// The address as the browser sent it, before [`normalize_path`].
 #[derive(Clone)]
@@ -57,10 +60,20 @@ pub(crate) async fn read_browser_request(
     }
     let request = BrowserRequest::new(&console, &parts).await;
     let https_mode = request.https_mode;
+    let has_long_address = parts
+        .uri
+        .query()
+        .is_some_and(|query| query.len() > MAX_REFERRER_BYTES);
 
     let mut response =
         check_and_handle(console, request, Request::from_parts(parts, body), next).await;
     https_mode.add_hsts(response.headers_mut());
+    if has_long_address {
+        response.headers_mut().insert(
+            header::REFERRER_POLICY,
+            HeaderValue::from_static("strict-origin"),
+        );
+    }
     response
 }
 

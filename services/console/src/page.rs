@@ -15,6 +15,7 @@ use crate::content::content_response;
 use crate::form::{MAX_UPLOAD_BYTES, describe_size_limit};
 use crate::locale::Locale;
 use crate::navigation::{self, Section};
+use crate::pages::selection::Portion;
 use crate::session::random_secret;
 use crate::strict_https::HttpsMode;
 use crate::texts::text;
@@ -33,6 +34,7 @@ pub(crate) struct Layout {
     pub(crate) upload_target: Option<Url>,
     /// Random ID that the forms of this page send, see [`crate::pages::PageContext::post_idempotent_change`].
     pub(crate) form_id: String,
+    pub(crate) portion: Option<Portion>,
 }
 
 impl Layout {
@@ -43,6 +45,7 @@ impl Layout {
             part: section,
             return_path: request.return_path.clone(),
             upload_target: None,
+            portion: None,
             form_id: random_secret().unwrap_or_default(),
         }
     }

@@ -26,8 +26,10 @@ mod odometer;
 mod overview;
 mod prices;
 mod requests;
+pub(crate) mod selection;
 mod shipping;
 mod sign_in;
+pub(crate) mod small_forms;
 mod upload;
 mod verify;
 mod yard_work;
@@ -49,6 +51,7 @@ use crate::address;
 use crate::api::{ApiError, not_found};
 use crate::content::content_response;
 use crate::middleware::{read_browser_request, require_session, with_session};
+use crate::pages::small_forms::fields;
 use crate::routes::Routes;
 use crate::{ConsoleState, files};
 
@@ -91,6 +94,7 @@ fn public_routes() -> Routes {
         .all_but_post(sign_in::show_sign_in_page)
         .post(sign_in::handle_sign_in_form)
         .post(sign_in::sign_out)
+        .get(sign_in::keep_session)
         .get(sign_in::show_sign_in_link)
         .post(sign_in::sign_in_with_link)
         .get_with_effect(sign_in::provider::redirect_to_provider)
@@ -104,7 +108,8 @@ fn user_routes() -> Routes {
         // Checks of one car or of a list
         .get(car::show_typed_car)
         .get(market::show_rules)
-        .get_and_post(odometer::show_odometer_analysis)
+        .get(odometer::show_odometer_analysis)
+        .small_form(odometer::show_odometer_analysis, fields::consent)
         .get(home::show_check_page)
         .get(home::download_template)
         .post(upload::receive_list)
@@ -119,11 +124,12 @@ fn user_routes() -> Routes {
         // Cases
         .get(overview::show_overview)
         .get(cases::show_case_list)
-        .post(case_actions::submit_case)
-        .post(case_actions::withdraw_case)
+        .post(selection::open_step)
+        .small_form(case_actions::submit_case, fields::facts)
+        .small_form(case_actions::withdraw_case, fields::withdrawal)
         .post(case_actions::change_mandate)
-        .post(case_actions::decide_case)
-        .post(case_actions::override_decision)
+        .small_form(case_actions::decide_case, fields::decision)
+        .small_form(case_actions::override_decision, fields::decision)
         .post(case_actions::attach_document)
         .get(document_files::download_document_file)
         // Inspections
@@ -132,13 +138,13 @@ fn user_routes() -> Routes {
         .post(inspector::upload_photograph)
         .post(inspector::save_draft)
         .get(inspected::show_result)
-        .post(anomalies::resolve_anomaly)
+        .small_form(anomalies::resolve_anomaly, fields::anomaly)
         // The border
         .get(border::show_photograph)
         .get(border::download_pdf)
-        .post(border::reserve_certificate)
-        .post(border::consume_certificate)
-        .post(border::release_reservation)
+        .small_form(border::reserve_certificate, fields::reservation)
+        .small_form(border::consume_certificate, fields::consumption)
+        .small_form(border::release_reservation, fields::release)
         .get(manifest::show_manifest_form)
         .post(manifest::verify_ship_manifest)
         // Integrators
@@ -146,9 +152,9 @@ fn user_routes() -> Routes {
         .get(integrator::show_event_log)
         .get(requests::show_request_log)
         .get(badge::show_badge_page)
-        .post(integrator::create_api_key)
+        .small_form(integrator::create_api_key, fields::api_key)
         .post(integrator::revoke_api_key)
-        .post(integrator::create_webhook_endpoint)
+        .small_form(integrator::create_webhook_endpoint, fields::endpoint)
         .post(integrator::send_test_event)
         .post(integrator::rotate_secret)
         .post(integrator::delete_endpoint)

@@ -8,8 +8,11 @@ use tongguan_api::clearance::v1::decision::Outcome;
 use tongguan_api::clearance::v1::reason::Weight;
 use tongguan_api::clearance::v1::{Decision, Reason};
 use tongguan_api::destinations::v1::{Effect, Rule};
+use tongguan_certificate::Digest;
 use tongguan_language::{Arguments, Language};
-use tongguan_vocabulary::stored_text::{ChangedFact, read_value_of, remove_document_codes};
+use tongguan_vocabulary::stored_text::{
+    ChangedFact, read_value_of, remove_document_codes, split_named_value,
+};
 
 use crate::cases::ReasonExt as _;
 use crate::documents::DocumentNames;
@@ -293,6 +296,7 @@ fn translate_service_reason(reason: &Reason, locale: &Locale, names: &DocumentNa
 
 /// The console's own sentence for a reason, or `fallback` if the language has none.
 fn translate_by_id(reason: &Reason, fallback: &str, language: Language) -> String {
+    let fallback = name_documents(reason, fallback, language);
     describe_hold(reason, language).unwrap_or_else(|| {
         text!(
             language,
@@ -301,6 +305,19 @@ fn translate_by_id(reason: &Reason, fallback: &str, language: Language) -> Strin
             text = fallback
         )
     })
+}
+
+/// Replaces the codes of the documents that a reason lists among its facts.
+fn name_documents(reason: &Reason, text: &str, language: Language) -> String {
+    let names = DocumentNames::common(language);
+    reason
+        .facts
+        .iter()
+        .filter_map(|fact| split_named_value(fact))
+        .filter(|(_, value)| value.parse::<Digest>().is_ok())
+        .fold(text.to_owned(), |text, (code, _)| {
+            text.replace(code, &names.name_of(code))
+        })
 }
 
 /// Words for a reason such as `HOLD-STOLEN-BY-AUTHORITY`.

@@ -5,7 +5,9 @@ use std::convert::Infallible;
 
 use axum::Router;
 use axum::body::Body;
+use axum::extract::Request;
 use axum::handler::Handler;
+use axum::middleware::{Next, from_fn};
 use axum::response::Response;
 use axum::routing::{MethodFilter, MethodRouter};
 use bytes::Bytes;
@@ -13,6 +15,7 @@ use http::header;
 
 use crate::address::Address;
 use crate::content::content_response;
+use crate::pages::small_forms::{DescribeForm, keep_refused_form};
 
 const ALL_BUT_POST: MethodFilter = MethodFilter::GET
     .or(MethodFilter::PUT)
@@ -57,6 +60,20 @@ impl Routes {
 
     pub(crate) fn post<T: AddressFirst>(self, handler: impl Handler<T, ()>) -> Self {
         self.on(MethodFilter::POST, handler)
+    }
+
+    /// Adds the handler of a form that is a part of a larger page, and that `describe` shows again after a refusal.
+    pub(crate) fn small_form<T: AddressFirst>(
+        self,
+        handler: impl Handler<T, ()>,
+        describe: DescribeForm,
+    ) -> Self {
+        let keep_form =
+            from_fn(move |request: Request, next: Next| keep_refused_form(describe, request, next));
+        self.add(
+            T::Address::ROUTE,
+            axum::routing::post(handler).route_layer(keep_form),
+        )
     }
 
     /// Adds one handler for a page and for the form that is sent to it.

@@ -1,7 +1,7 @@
 //! Reads the links and the visible text of a page. The templates escape every `<` and `"` of a text, so splitting is enough.
 
 /// The links and pictures that stay within the installation, without their fragments.
-pub(super) fn list_links(html: &str, own_path: &str) -> Vec<String> {
+pub(crate) fn list_links(html: &str, own_path: &str) -> Vec<String> {
     let path_without_query = own_path.split('?').next().unwrap();
 
     [" href=\"", " src=\""]
@@ -50,7 +50,7 @@ fn has_english_phrase(text: &str) -> bool {
     words.windows(2).any(|pair| pair.iter().all(is_word))
 }
 
-fn unescape(text: &str) -> String {
+pub(super) fn unescape(text: &str) -> String {
     text.replace("&amp;", "&")
         .replace("&#38;", "&")
         .replace("&#34;", "\"")

@@ -85,7 +85,7 @@ pub(super) fn round_down_to_three_digits(number: Decimal) -> Decimal {
 }
 
 /// Groups the thousands of a decimal text, and cuts it after four decimals; from 100 upwards after two.
-pub(super) fn format_number(number: &str, language: Language) -> String {
+pub fn format_number(number: &str, language: Language) -> String {
     format_in_currency(number, "", language)
 }
 

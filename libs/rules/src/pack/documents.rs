@@ -89,7 +89,7 @@ pub const COMMON: &[(&str, &str, &str, &str, &str)] = &[
     ("modification-proof", "proof that a modification is genuine", "改装真实性证明", "exporter", "before_licence"),
     ("licence-application", "export licence application form", "出口许可证申请表", "exporter", "before_licence"),
     ("inspection-body-declaration", "inspection body's declaration", "检测机构声明", "inspection_body", "before_licence"),
-    ("exporter-declaration", "exporter's declaration on the destination standard", "出口企业符合目的国标准声明", "exporter", "before_licence"),
+    ("exporter-declaration", "exporter's declaration on the destination standard", "符合性声明", "exporter", "before_licence"),
 ];
 
 impl DocumentDef {

@@ -353,6 +353,7 @@ impl ExportTrade for TradeHandlers {
         let batches = self.service.list_batches(&caller, state, page).await?;
         Ok(Response::new(cars::encode_batch_page(
             batches,
+            self.service.reports_own_steps(&caller.tenant),
             &self.service.clock,
         )))
     }

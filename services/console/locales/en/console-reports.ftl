@@ -26,7 +26,6 @@ report-result-hint = A pass includes that VIN and engine number match.
 report-rare = Validity and battery health, if the report states them
 report-last-day = Valid until
 report-battery = Battery health (%)
-report-number-twice = Another car has this number. Each car has its own report.
 report-ends-before-test = This day is before the inspection.
 report-not-a-percentage = Enter a number from 1 to 100.
 report-mileage-differs = The mileage on record is { $known } km. Check the digits, or confirm the reading below.

@@ -32,7 +32,7 @@ console-token-invalid = This token does not count, or no longer.
 console-token-large = Your token is larger than 3 kB, too large for a browser. Ask your administrator to leave out data such as groups.
 console-link-used = This link was used already, or is older than an hour.
 console-session-ended = Your session has ended. Sign in again.
-console-session-ended-unsaved = Your session had ended, so the form that you sent was not saved. Sign in, and fill it in again.
+console-session-ended-unsaved = Your session has ended, and the form was not saved. Sign in again in this tab to restore what you typed.
 console-link-confirm = This link signs in one browser, once.
 
 ## Navigation

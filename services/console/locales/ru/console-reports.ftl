@@ -26,7 +26,6 @@ report-result-hint = «Пройден» означает и совпадение
 report-rare = Срок действия и состояние батареи, если указаны
 report-last-day = Действует до
 report-battery = Состояние батареи (%)
-report-number-twice = Этот номер указан у другого автомобиля. У каждого свой отчёт.
 report-ends-before-test = Этот день раньше осмотра.
 report-not-a-percentage = Введите число от 1 до 100.
 report-mileage-differs = Записанный пробег: { $known } км. Проверьте цифры или подтвердите значение ниже.

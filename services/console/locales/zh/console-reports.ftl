@@ -26,7 +26,6 @@ report-result-hint = “合格”含车架号、发动机号与登记证书一�
 report-rare = 有效期、电池健康度（报告有记载时填写）
 report-last-day = 报告有效期至
 report-battery = 电池健康度（%）
-report-number-twice = 与另一辆车的报告编号相同。每辆车应有各自的报告。
 report-ends-before-test = 不能早于检测日期。
 report-not-a-percentage = 请填写 1 至 100 的数字。
 report-mileage-differs = 已登记的里程为 { $known } 公里。请核对位数，或在下方确认。

@@ -32,7 +32,7 @@ console-token-invalid = 该令牌无效或已过期。
 console-token-large = 您的令牌超过 3 kB，浏览器无法保存。请管理员去除用户组等内容。
 console-link-used = 该链接已使用过或已超过一小时。
 console-session-ended = 会话已结束，请重新登录。
-console-session-ended-unsaved = 会话已结束，您刚才提交的内容未保存。请登录后重新填写。
+console-session-ended-unsaved = 会话已结束，您刚才提交的内容未保存。请在本标签页重新登录，即可恢复已填内容。
 console-link-confirm = 此链接只能在一个浏览器中登录一次。
 
 ## Navigation

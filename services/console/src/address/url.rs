@@ -2,7 +2,7 @@
 
 use std::fmt;
 
-use crate::address::{self, Address};
+use crate::address::{self, Address, cars_query};
 use crate::front::is_console_path;
 use crate::url_encoding::encode_query;
 
@@ -14,6 +14,11 @@ impl Url {
     /// Adds the fields that are not empty to the query.
     pub(crate) fn with_query(self, fields: &[(&str, &str)]) -> Self {
         self.with_encoded_query(&encode_query(fields))
+    }
+
+    /// Selects the cars with these case ids.
+    pub(crate) fn with_cars(self, ids: impl IntoIterator<Item = impl AsRef<str>>) -> Self {
+        self.with_encoded_query(&cars_query(ids))
     }
 
     /// Points at the element with this id. No query can follow.

@@ -21,6 +21,19 @@ pub(crate) enum ApiError {
 }
 
 impl ApiError {
+    /// The refusal, which the user can act on. Any other error ends the page.
+    pub(crate) fn into_refusal(self) -> Result<ApiRefusal, Self> {
+        match self {
+            Self::Refused(refusal) => Ok(refusal),
+            error => Err(error),
+        }
+    }
+
+    /// True for a refusal with this reason.
+    pub(crate) fn has_reason(&self, reason: &str) -> bool {
+        matches!(self, Self::Refused(refusal) if refusal.reason == reason)
+    }
+
     /// The error of a call that changes something: after an outage, nobody knows whether the change was made.
     pub(crate) fn for_change(self) -> Self {
         match self {
@@ -48,6 +61,31 @@ pub(crate) struct ApiRefusal {
 }
 
 impl ApiRefusal {
+    /// Splits the refusal of a request with a list: a field such as `cars[3].price` belongs to the fourth row.
+    pub(crate) fn split_by_row<Row>(mut self, rows: &[Row]) -> Vec<(Option<&Row>, Self)> {
+        if self.fields.is_empty() {
+            return vec![(None, self)];
+        }
+
+        std::mem::take(&mut self.fields)
+            .into_iter()
+            .map(|violation| {
+                let row = violation
+                    .field
+                    .split(['[', ']'])
+                    .nth(1)
+                    .and_then(|index| rows.get(index.parse::<usize>().ok()?));
+                (
+                    row,
+                    Self {
+                        fields: vec![violation],
+                        ..self.clone()
+                    },
+                )
+            })
+            .collect()
+    }
+
     /// The sentence that the user reads first.
     pub(crate) fn headline(&self) -> &str {
         match self.localized_message.as_str() {
@@ -153,7 +191,8 @@ struct LocalizedMessage {
 /// Replaces a refusal by the default value, for a part of a page that the user may not see.
 pub(crate) fn default_if_refused<T: Default>(response: Result<T, ApiError>) -> Result<T, ApiError> {
     match response {
-        Err(ApiError::Refused(_)) => Ok(T::default()),
+        // A rate limit says nothing about what the user may see.
+        Err(ApiError::Refused(refusal)) if refusal.status != 429 => Ok(T::default()),
         response => response,
     }
 }
@@ -163,6 +202,20 @@ pub(crate) fn refusal_error(status: u16, message: &str) -> ApiError {
     ApiError::Refused(ApiRefusal {
         status,
         message: message.to_owned(),
+        ..ApiRefusal::default()
+    })
+}
+
+/// A refusal of one field by the console itself.
+pub(crate) fn field_error(field: &str, message: &str) -> ApiError {
+    let violation = FieldViolation {
+        field: field.to_owned(),
+        description: message.to_owned(),
+        ..Default::default()
+    };
+    ApiError::Refused(ApiRefusal {
+        status: 400,
+        fields: vec![violation],
         ..ApiRefusal::default()
     })
 }

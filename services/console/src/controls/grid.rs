@@ -3,9 +3,6 @@
 use super::{Control, Form, Section};
 use crate::address::Url;
 
-/// More columns do not fit beside each other on a desk's screen.
-const MAX_COLUMNS: usize = 6;
-
 /// What a row is about.
 #[derive(Debug, Clone)]
 pub(crate) struct GridRow {
@@ -57,25 +54,8 @@ impl Grid {
 type Cell<'a> = (&'a str, Option<&'a Control>);
 
 impl Form {
-    /// Adds the columns as one table, or as several of about equal width if they are too many.
-    pub(crate) fn grid_section(
-        mut self,
-        title: &str,
-        rows: &[GridRow],
-        mut columns: Vec<GridColumn>,
-        is_folded: bool,
-    ) -> Self {
-        while !columns.is_empty() {
-            let tables = columns.len().div_ceil(MAX_COLUMNS);
-            let rest = columns.split_off(columns.len().div_ceil(tables));
-            self = self.add_table(title, rows, columns, is_folded);
-            columns = rest;
-        }
-        self
-    }
-
     /// Adds a table, without the rows that have no control. The label of each control names its column and its row.
-    fn add_table(
+    pub(crate) fn grid_section(
         mut self,
         title: &str,
         rows: &[GridRow],

@@ -75,6 +75,11 @@ impl Locale {
 
     /// Explains in the user's language why a bulk request failed for one car. The gateway does not translate such problems.
     pub(crate) fn describe_problem(&self, problem: &Problem) -> String {
+        self.describe_refusal(&self.translate_problem(problem))
+    }
+
+    /// The problem of one car, as if a call for that car alone had been refused.
+    pub(crate) fn translate_problem(&self, problem: &Problem) -> ApiRefusal {
         let reason = reason_name(problem.reason());
         let headline = TEXTS
             .for_code("refusal", reason)
@@ -82,11 +87,17 @@ impl Locale {
                 message.text(self.language)
             });
 
-        let description = self.describe_violations(headline, &problem.field_violations);
-        if self.is_english() && problem.field_violations.is_empty() {
-            format!("{description} ({})", problem.message)
-        } else {
-            description
+        ApiRefusal {
+            status: 400,
+            message: problem.message.clone(),
+            localized_message: if self.is_english() && problem.field_violations.is_empty() {
+                format!("{headline} ({})", problem.message)
+            } else {
+                headline.to_owned()
+            },
+            reason: reason.to_owned(),
+            fields: problem.field_violations.clone(),
+            metadata: problem.metadata.clone().into_iter().collect(),
         }
     }
 

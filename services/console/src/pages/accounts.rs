@@ -114,6 +114,7 @@ fn render_invalid_link(request: &BrowserRequest, message: &'static str) -> Respo
 /// The controls for the login and the password of a new account.
 fn new_account_controls(language: Language, is_strict: bool) -> [Control; 2] {
     let login = Control::new(Input::Login, "login", text!(language, "accounts-login"))
+        .concerning("LOGIN_TAKEN")
         .with_hint(text!(language, "accounts-login-hint"))
         .required();
     let label = text!(language, "accounts-password");
@@ -174,11 +175,7 @@ pub(super) async fn request_session(
 /// Shows in the form why the gateway started no session, so that nothing typed is lost.
 fn add_session_error_to_form(form: &mut Form, language: Language, error: ApiError) {
     match error {
-        ApiError::Refused(refusal) => match refusal.reason.as_str() {
-            "LOGIN_TAKEN" => form.add_error("login", refusal.headline()),
-            "BODY_REGISTERED" => form.add_error("body_code", refusal.headline()),
-            _ => form.show_refusal(&refusal),
-        },
+        ApiError::Refused(refusal) => form.show_refusal(refusal),
         ApiError::Unauthenticated => {
             form.add_error("password", text!(language, "accounts-password-wrong"));
         }

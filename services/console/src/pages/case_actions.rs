@@ -17,12 +17,16 @@ use tongguan_rules::Fact;
 
 use super::{Page, PageContext, validate_id};
 use crate::address;
-use crate::api::{ApiError, RestCall, refusal_error, to_struct};
-use crate::api_date::parse_api_date;
+use crate::api::{ApiError, RestCall, field_error, to_struct};
+use crate::api_date::{ApiDate, parse_api_date};
+use crate::controls::{Control, Input};
 use crate::documents;
 use crate::form;
+use crate::form::MultipartForm;
+use crate::locale::Locale;
 use crate::missing_facts::parse_fact_value;
 use crate::page::redirect_to;
+use crate::pages::small_forms::SmallForm;
 use crate::texts::text;
 
 /// Maximum size of a document in bytes.
@@ -180,21 +184,64 @@ pub(super) async fn attach_document(
 ) -> Page {
     let case_id = validate_id(&case_id)?;
     let form = form::read_multipart(&context.request, body, MAX_FORM_BYTES).await?;
-    let Some(file) = form.files.last() else {
-        return Err(refusal_error(
-            400,
-            text!(context.request.language, "console-document-missing"),
+    match store_and_attach(&context, case_id, &form).await {
+        Ok(()) => Ok(redirect_to(address::Car(case_id))),
+        Err(error) => describe_document_form(&context.request.locale()).show_error(
+            &context,
+            form.fields(),
+            error,
+        ),
+    }
+}
+
+fn describe_document_form(locale: &Locale) -> SmallForm {
+    let language = locale.language;
+    SmallForm::new(
+        text!(language, "console-attach"),
+        [
+            Control::file("paper", text!(language, "console-file")),
+            Control::text("number", text!(language, "console-number")),
+            Control::text("issuer", text!(language, "console-issuer")).required(),
+            Control::select(
+                "issuer_kind",
+                text!(language, "console-issuer-kind"),
+                locale.issuer_kind_choices(),
+            ),
+            Control::date("issued", text!(language, "console-issued")),
+            Control::date("valid_until", text!(language, "console-last-day")),
+            Control::new(
+                Input::Code,
+                "vin",
+                text!(language, "console-vin-on-document"),
+            )
+            .concerning("vins")
+            .required(),
+            Control::checkbox("sealed", text!(language, "console-sealed")),
+        ],
+    )
+}
+
+async fn store_and_attach(
+    context: &PageContext,
+    case_id: &str,
+    form: &MultipartForm,
+) -> Result<(), ApiError> {
+    let language = context.request.language;
+    let file = form
+        .files
+        .last()
+        .ok_or_else(|| field_error("paper", text!(language, "console-document-missing")))?;
+    if ApiDate::parse(form.field("issued")) > ApiDate::parse(&context.user.today) {
+        return Err(field_error(
+            "issued",
+            text!(language, "shipping-day-in-future"),
         ));
-    };
+    }
 
     let code = form.field("kind");
     let kind = documents::api_kind_for_code(code).unwrap_or(Kind::Other);
-    let issuer_kind = IssuerKind::from_str_name(form.field("issuer_kind")).ok_or_else(|| {
-        refusal_error(
-            400,
-            text!(context.request.language, "exporter-form-not-a-choice"),
-        )
-    })?;
+    let issuer_kind = IssuerKind::from_str_name(form.field("issuer_kind"))
+        .ok_or_else(|| field_error("issuer_kind", text!(language, "exporter-form-not-a-choice")))?;
     let statements = Statements {
         vins: vec![form.field("vin").to_owned()],
         after_sales_terms: (kind == Kind::Contract).then(|| !form.field("after_sales").is_empty()),
@@ -218,15 +265,14 @@ pub(super) async fn attach_document(
     };
 
     let replaces = validate_id(form.field("replaces"))?;
-    super::document_files::upload_document_file(&context, case_id, file.bytes.clone()).await?;
+    super::document_files::upload_document_file(context, case_id, file.bytes.clone()).await?;
     let body = AttachDocumentRequest {
         case_id: case_id.to_owned(),
         document: Some(document),
         replaces: replaces.to_owned(),
         ..Default::default()
     };
-    context.post_idempotent_change(&body).await?;
-    Ok(redirect_to(address::Car(case_id)))
+    context.post_idempotent_change(&body).await.map(drop)
 }
 
 #[cfg(test)]

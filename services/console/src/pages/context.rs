@@ -1,7 +1,7 @@
 //! The extractors that give a handler its request, the user, and the gateway.
 
 use std::future::ready;
-use std::sync::Arc;
+use std::sync::{Arc, OnceLock};
 
 use axum::extract::FromRequestParts;
 use http::StatusCode;
@@ -14,6 +14,7 @@ use crate::ConsoleState;
 use crate::api::{ApiError, GatewayClient, RestCall};
 use crate::browser_request::BrowserRequest;
 use crate::page::Layout;
+use crate::pages::selection::Portion;
 use crate::session::random_secret;
 use crate::user::User;
 
@@ -64,6 +65,8 @@ pub(crate) struct PageContext {
     pub(crate) request: Arc<BrowserRequest>,
     pub(crate) user: User,
     pub(crate) gateway: GatewayClient,
+    /// Set if the page has only some of the cars that are ready for its step.
+    pub(crate) portion: OnceLock<Portion>,
 }
 
 impl FromRequestParts<()> for PageContext {
@@ -86,6 +89,7 @@ impl PageContext {
     pub(crate) fn new(public: PublicContext, user: User) -> Self {
         Self {
             gateway: public.gateway(),
+            portion: OnceLock::new(),
             console: public.console,
             request: public.request,
             user,
@@ -110,7 +114,10 @@ impl PageContext {
 
     /// Layout of a page in this section of the console.
     pub(crate) fn layout(&self, section: &'static str) -> Layout {
-        Layout::new(&self.request, Some(self.user.clone()), section)
+        Layout {
+            portion: self.portion.get().cloned(),
+            ..Layout::new(&self.request, Some(self.user.clone()), section)
+        }
     }
 
     /// Names of all markets; empty if they cannot be read now.

@@ -38,10 +38,7 @@ pub(super) async fn upload_document_file(
     case_id: &str,
     file: Bytes,
 ) -> Result<(), ApiError> {
-    match context.gateway.store_document_file(case_id, file).await {
-        Err(ApiError::Refused(refusal)) if refusal.status != 429 => Ok(()),
-        stored => stored.map(drop),
-    }
+    default_if_refused(context.gateway.store_document_file(case_id, file).await).map(drop)
 }
 
 /// Downloads the file of a document.

@@ -7,7 +7,7 @@ mod car_workbook;
 mod cars;
 mod company;
 mod company_code;
-mod contracts;
+pub(super) mod contracts;
 pub(super) mod dashboard;
 mod details;
 mod expiry;
@@ -17,6 +17,7 @@ mod history;
 mod inspection;
 mod moves;
 mod next_numbers;
+mod next_steps;
 mod outcome;
 mod paper_reports;
 mod printout;
@@ -33,6 +34,8 @@ mod vehicle_form;
 mod vin;
 
 use crate::routes::Routes;
+
+pub(super) use details::questions::build_fact_control;
 
 pub(super) fn add_routes(routes: Routes) -> Routes {
     routes
@@ -51,6 +54,7 @@ pub(super) fn add_routes(routes: Routes) -> Routes {
         .get(take_on::show_list_rows_to_add)
         .post(take_on::add_list_rows_to_contract)
         .get(cars::show_list)
+        .get(next_steps::show)
         .get(car_workbook::download)
         .get(filing::show_form)
         .post(filing::file_documents)

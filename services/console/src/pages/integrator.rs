@@ -109,7 +109,11 @@ pub(super) async fn create_api_key(_: address::ApiKeys, context: PageContext) ->
     let request = &context.request;
     let body = CreateApiKeyRequest {
         label: request.field("label").to_owned(),
-        roles: request.all("role").map(str::to_owned).collect(),
+        roles: request
+            .all("role")
+            .filter(|role| !role.is_empty())
+            .map(str::to_owned)
+            .collect(),
         ..Default::default()
     };
     let key = context.post_idempotent_change(&body).await?;

@@ -15,6 +15,7 @@ mod exits;
 mod issued_papers;
 mod licence_recorder;
 mod licences;
+mod many_batches;
 mod paper_details;
 mod paper_files;
 mod paper_rows;
@@ -36,11 +37,13 @@ pub(super) use selection::{
     awaits_deregistration, awaits_exit, first_day_to_apply, format_car_name, format_price,
     join_car_name, model_or_name,
 };
+pub(super) use step_page::offer_cars_to_move;
 
 use tongguan_language::Arguments;
 
 use super::PageContext;
 use crate::address::Url;
+use crate::pages::small_forms::fields;
 use crate::routes::Routes;
 use crate::texts::TEXTS;
 
@@ -55,7 +58,7 @@ pub(super) fn add_routes(routes: Routes) -> Routes {
         .get(paper_files::download_revision)
         .get(issued_papers::show_register)
         .post(issued_papers::issue_paper)
-        .post(issued_papers::void_paper)
+        .small_form(issued_papers::void_paper, fields::voiding)
         .post(papers::save_values)
         .get(paper_details::show_form)
         .post(paper_details::save)
@@ -67,7 +70,9 @@ pub(super) fn add_routes(routes: Routes) -> Routes {
         .post(batches::create_batches)
         .get(batches::show_batch)
         .post(batches::submit_batch)
-        .post(batches::cancel_batch)
+        .post(many_batches::submit)
+        .post(many_batches::download_papers)
+        .small_form(batches::cancel_batch, fields::batch_cancellation)
         .post(batches::remove_from_batch)
         .get(corrections::licence::show_form)
         .post(corrections::licence::correct)
@@ -84,7 +89,7 @@ pub(super) fn add_routes(routes: Routes) -> Routes {
         .get(certificates::show_certificate)
         .get_and_post(exits::show_form)
         .post(exits::report_exits)
-        .post(exits::record_exit)
+        .small_form(exits::record_exit, fields::exit)
         .get_and_post(deregistrations::show_form)
         .post(deregistrations::report_deregistrations)
         .get_and_post(buyer_links::show_form)

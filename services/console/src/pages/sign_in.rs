@@ -12,6 +12,7 @@ use crate::ConsoleState;
 use crate::address::{self, Address as _, Url, safe_redirect_target};
 use crate::api::ApiError;
 use crate::browser_request::{BrowserRequest, HOST_PREFIX, SESSION_COOKIE};
+use crate::content::content_response;
 use crate::navigation::{is_exporter_or_agent, is_licensing_officer};
 use crate::page::{Layout, redirect_to, render_error, render_page, set_host_cookie};
 use crate::pages::PublicContext;
@@ -225,6 +226,12 @@ pub(super) async fn sign_out(
 
     set_host_cookie(&mut response, &request, SESSION_COOKIE, "", 0);
     response
+}
+
+/// Counts typing as a use of the session. The user learns of an ended one when the form is sent.
+pub(super) async fn keep_session(_: address::KeepSession, public: PublicContext) -> Response<Body> {
+    let _ended_or_unreachable = public.identify_user().await;
+    content_response("text/plain; charset=utf-8", "")
 }
 
 /// Ends the browser's session in the gateway, if it is that of an account.

@@ -6,14 +6,17 @@ use http::StatusCode;
 use tongguan_api::gateway::v1::{ListOption, ReadinessJob};
 
 use super::columns::{self, UploadedList};
+use super::exporter::contracts::is_exchange_rate;
 use super::home::MAX_MARKETS_PER_REQUEST;
 use super::list_settings::ListSettings;
 use super::prices::{self, CostSheetFile};
 use super::{Page, PageContext, validate_id};
 use crate::address;
-use crate::api::{ApiError, ApiRefusal, refusal_error};
-use crate::form::{self, File};
+use crate::api::{ApiError, ApiRefusal, field_error, refusal_error};
+use crate::controls::{Control, Input};
+use crate::form::{self, File, MultipartForm};
 use crate::page::{Layout, redirect_to, render_page};
+use crate::pages::small_forms::SmallForm;
 use crate::recent_lists::{self, RecentList};
 use crate::texts::text;
 
@@ -32,6 +35,7 @@ struct UploadResultPage {
     markets: Vec<String>,
     settings: ListSettings,
     costs: CostSheetFile,
+    confirms_columns: bool,
 }
 
 impl UploadResultPage {
@@ -48,6 +52,14 @@ impl UploadResultPage {
 pub(super) async fn receive_list(_: address::Lists, context: PageContext, body: Body) -> Page {
     let locale = &context.request.locale();
     let mut form = form::read_multipart(&context.request, body, form::MAX_UPLOAD_BYTES).await?;
+    if !form
+        .field("rates")
+        .split([' ', ';', ','])
+        .all(|rate| rate.is_empty() || is_exchange_rate(&rate.to_uppercase()))
+    {
+        return ask_for_rates_again(&context, &form);
+    }
+
     let costs = CostSheetFile::take_from(&mut form, locale.language)?;
 
     let corrections = columns::read_column_corrections(&form);
@@ -74,6 +86,7 @@ pub(super) async fn receive_list(_: address::Lists, context: PageContext, body: 
         proposals: Vec::new(),
         markets: form.all("market").map(str::to_owned).collect(),
         settings: ListSettings::from_form(&form),
+        confirms_columns: !form.field("confirm").is_empty(),
         costs,
     };
     for correction in &corrections {
@@ -180,4 +193,19 @@ fn show_refusal(mut page: UploadResultPage, refusal: &ApiRefusal) -> http::Respo
     let mut response = render_page(&page);
     *response.status_mut() = StatusCode::BAD_REQUEST;
     response
+}
+
+fn ask_for_rates_again(context: &PageContext, form: &MultipartForm) -> Page {
+    let language = context.request.language;
+    let controls = [
+        Control::new(Input::Code, "rates", text!(language, "exporter-rates")),
+        Control::file("list", text!(language, "console-list-file")),
+        Control::new(Input::File, "costs", text!(language, "costs-file-optional")),
+    ];
+
+    SmallForm::new(text!(language, "console-list-submit"), controls).show_error(
+        context,
+        form.fields(),
+        field_error("rates", text!(language, "exporter-rates-invalid")),
+    )
 }

@@ -162,3 +162,119 @@ async fn one_registration_certificate_is_not_attached_to_two_cars() {
     assert_eq!(page.status, 400);
     page.assert_shows(&["scan.pdf", "Each car needs its own file"]);
 }
+
+async fn open_start_page(env: &TestEnv) -> BrowserResponse {
+    let request = Request::get("/console")
+        .header("cookie", env.signed_in_with("clerk").await)
+        .header("accept-language", "zh");
+    env.send(request, "").await
+}
+
+fn answer_with_cars(call: &str, count: u32, cars: &[Value]) -> (u16, Value) {
+    match call.split('?').next().unwrap() {
+        "GET /v1/cars" => (
+            200,
+            json!({ "cars": cars, "counts": [{ "stage": "STAGE_PREPARATION", "cars": count }] }),
+        ),
+        _ => (404, json!({})),
+    }
+}
+
+#[tokio::test]
+async fn start_page_of_a_large_yard_loads_its_steps_later_with_the_earliest_deadline_first() {
+    let env = test_env(Config::default(), |call| {
+        let mut urgent = complete_car();
+        urgent["nextStep"]["due"] = json!({ "year": 2026, "month": 4, "day": 1 });
+        answer_with_cars(call, 2_000, &[incomplete_car(), urgent])
+    });
+
+    open_start_page(&env)
+        .await
+        .assert_shows(&["href=\"/console/next-steps\" data-load"]);
+    let steps = env.open_in("zh", "/console/next-steps").await.text;
+
+    assert!(steps.find("提交核验").unwrap() < steps.find("补充信息").unwrap());
+}
+
+#[tokio::test]
+async fn outage_does_not_read_as_nothing_to_do() {
+    let env = test_env(Config::default(), |call| {
+        answer_with_cars(
+            call,
+            1,
+            &[
+                json!({ "caseId": "1", "caseState": "CASE_STATE_DRAFT", "unreachable": ["destinations"] }),
+            ],
+        )
+    });
+
+    let start_page = open_start_page(&env).await;
+
+    start_page.assert_shows(&["1 辆车的下一步未能确定"]);
+    assert!(!start_page.text.contains("没有待办"));
+    assert_eq!(env.open("/console/cars/submit").await.status, 502);
+}
+
+#[tokio::test]
+async fn returned_application_without_cars_is_shown_for_two_weeks() {
+    let env = test_env(Config::default(), |call| {
+        let batch = |reason, time| json!({ "state": "STATE_CANCELLED", "returnedBecause": reason, "updateTime": time });
+        if call.contains("STATE_CANCELLED") {
+            return (
+                200,
+                json!({ "batches": [batch("recent reason", "2026-02-20T00:00:00Z"), batch("old reason", "2026-02-01T00:00:00Z")] }),
+            );
+        }
+        answer_call(call)
+    });
+
+    let page = open_start_page(&env).await;
+
+    assert!(page.text.contains("recent reason") && !page.text.contains("old reason"));
+}
+
+#[tokio::test]
+async fn only_those_who_may_record_a_licence_or_an_exit_get_its_form() {
+    let env = test_env(Config::default(), |call| {
+        match call.split('?').next().unwrap() {
+            "GET /v1/licenceBatches" => (
+                200,
+                json!({ "reportsOwnSteps": false, "batches": [{ "batchId": "1", "state": "STATE_SUBMITTED" }] }),
+            ),
+            _ => answer_call(call),
+        }
+    });
+
+    assert!(
+        !env.open("/console/licences")
+            .await
+            .text
+            .contains("number:1")
+    );
+    env.open_in("zh", "/console/exits")
+        .await
+        .assert_shows(&["由海关登记出境"]);
+}
+
+#[tokio::test]
+async fn refused_decision_on_an_anomaly_comes_back_with_its_reason_and_verdict() {
+    let env = test_env(Config::default(), |_| {
+        (
+            400,
+            json!({ "details": [{ "fieldViolations": [{ "field": "reason", "description": "is too short" }] }] }),
+        )
+    });
+
+    let page = post_form(
+        &env,
+        "/console/anomalies/1",
+        "reason=ok&verdict=STATE_DISMISSED",
+    )
+    .await;
+
+    page.assert_shows(&[
+        "value=\"ok\"",
+        "<small class=\"error\">is too short",
+        "name=\"verdict\" value=\"STATE_DISMISSED\"",
+    ]);
+}

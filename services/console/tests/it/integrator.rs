@@ -75,5 +75,14 @@ async fn after_deleted_events_the_log_begins_with_the_oldest_one() {
     let page = env.open("/console/integrator/events?after=700").await;
     assert_eq!(page.status, 200, "{}", page.text);
     assert!(page.text.contains("<b>951</b>"), "{}", page.text);
-    assert!(!page.text.contains("?after="), "{}", page.text);
+    assert!(
+        !page
+            .text
+            .split("</main>")
+            .next()
+            .unwrap()
+            .contains("?after="),
+        "{}",
+        page.text
+    );
 }

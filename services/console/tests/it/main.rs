@@ -93,6 +93,10 @@ pub(crate) fn test_env(config: Config, gateway_response: fn(&str) -> (u16, Value
                     let scopes = ["*.read", "clearance.submit", "gateway.write"];
                     (200, caller(&scopes))
                 }
+                ("GET /v1/caller", "Bearer clerk") => (
+                    200,
+                    caller(&["*.read", "clearance.submit", "clearance.write"]),
+                ),
                 ("GET /v1/caller", "Bearer customs") => {
                     (200, caller(&["*.read", "clearance.customs"]))
                 }

@@ -20,7 +20,7 @@ pub struct SignInPolicy {
 }
 
 impl SignInPolicy {
-    /// The idle time-out of a strict set-up. A clerk loses a half-filled form with the session, so it is not shorter.
+    /// The idle time-out of a strict set-up.
     pub const STRICT_IDLE_MINUTES: u32 = 60;
 
     /// Completes the configuration. `is_set_up_strict` decides each rule that it leaves open.

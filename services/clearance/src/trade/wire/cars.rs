@@ -128,10 +128,12 @@ pub(crate) fn encode_created_batches(
 
 pub(crate) fn encode_batch_page(
     page: Page<Batch>,
+    reports_own_steps: bool,
     clock: &Clock,
 ) -> pb::ListLicenceBatchesResponse {
     pb::ListLicenceBatchesResponse {
         batches: encode_batches(page.items, clock),
+        reports_own_steps: Some(reports_own_steps),
         next_page_token: page.next,
     }
 }

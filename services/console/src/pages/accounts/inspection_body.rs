@@ -6,21 +6,11 @@ use tongguan_api::inspection::v1::{Accreditation, AccreditationScope, Inspection
 use tongguan_language::Language;
 
 use super::credit_code_control;
-use crate::api::ApiError;
 use crate::controls::{Control, Form, Input};
 use crate::texts::text;
 
 const PASSENGER_STANDARD: &str = "WM/T 8-2022";
 const COMMERCIAL_STANDARD: &str = "WM/T 9-2022";
-
-/// The control for each field of the request.
-const CONTROL_NAMES: [(&str, &str); 5] = [
-    ("body.name", "body_name"),
-    ("body.organisation", "body_code"),
-    ("body.accreditations[0].number", "accreditation_number"),
-    ("body.accreditations[0].valid_from", "valid_from"),
-    ("body.accreditations[0].valid_until", "valid_until"),
-];
 
 /// The form controls for a new inspection body: its name, company number and accreditation.
 pub(super) fn controls(language: Language) -> [Control; 7] {
@@ -54,13 +44,16 @@ pub(super) fn controls(language: Language) -> [Control; 7] {
     .with_value(PASSENGER_STANDARD);
 
     [
-        Control::text("body_name", text!(language, "accounts-body-name")),
-        credit_code_control(language, "body_code"),
+        Control::text("body_name", text!(language, "accounts-body-name")).concerning("body.name"),
+        credit_code_control(language, "body_code")
+            .concerning("body.organisation")
+            .concerning("BODY_REGISTERED"),
         scheme,
         Control::text(
             "accreditation_number",
             text!(language, "accounts-accreditation-number"),
-        ),
+        )
+        .concerning("number"),
         Control::date("valid_from", text!(language, "accounts-valid-from")),
         Control::date("valid_until", text!(language, "accounts-valid-until")),
         standard,
@@ -105,19 +98,4 @@ fn categories_covered_by_standard(standard: &str) -> Vec<i32> {
     } else {
         [M2, M3, N1, N2, N3, O1, O2, O3, O4].map(i32::from).into()
     }
-}
-
-/// Gives the wrong fields of a refusal the names of their controls.
-pub(super) fn map_violations_to_controls(mut error: ApiError) -> ApiError {
-    if let ApiError::Refused(refusal) = &mut error {
-        for violation in &mut refusal.fields {
-            if let Some((_, name)) = CONTROL_NAMES
-                .iter()
-                .find(|(field, _)| *field == violation.field)
-            {
-                (*name).clone_into(&mut violation.field);
-            }
-        }
-    }
-    error
 }

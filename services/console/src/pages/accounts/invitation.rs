@@ -75,11 +75,7 @@ async fn create_account(
                 )
                 .await);
             }
-            Err(error) => add_session_error_to_form(
-                &mut form,
-                language,
-                inspection_body::map_violations_to_controls(error),
-            ),
+            Err(error) => add_session_error_to_form(&mut form, language, error),
         }
     }
 

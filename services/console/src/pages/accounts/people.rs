@@ -1,7 +1,6 @@
 //! The administrator's page: accounts, open invitations, and the forms that invite.
 
 use askama::Template;
-use http::StatusCode;
 use tongguan_api::gateway::v1::invitation::Kind;
 use tongguan_api::gateway::v1::{
     Account, CreateInvitationRequest, CreatePasswordResetRequest, Invitation, ListAccountsRequest,
@@ -11,8 +10,10 @@ use tongguan_api::inspection::v1::{AdmittedBy, InspectionBody, ListBodiesRequest
 
 use super::{describe_roles, role_label};
 use crate::address;
-use crate::api::{ApiError, default_if_refused, not_found, refusal_error};
+use crate::api::{ApiError, default_if_refused, field_error, not_found};
+use crate::controls::{Control, Input};
 use crate::page::{Layout, redirect_to, render_page};
+use crate::pages::small_forms::SmallForm;
 use crate::pages::{Page, PageContext, validate_id};
 use crate::texts::{TEXTS, text};
 
@@ -31,8 +32,6 @@ struct PeoplePage {
     /// Bodies for which a further inspector can be invited.
     bodies: Vec<InspectionBody>,
     new_link: Option<NewInvitationLink>,
-    /// Why the last action was refused; empty if it was not.
-    problem: String,
 }
 
 struct Person {
@@ -80,14 +79,12 @@ pub(super) async fn handle_people_form(_: address::People, context: PageContext)
             new_link: Some(describe_link(&context, &invitation)),
             ..load_page(&context).await?
         })),
-        Err(ApiError::Refused(refusal)) => {
-            let mut response = render_page(&PeoplePage {
-                problem: refusal.headline().to_owned(),
-                ..load_page(&context).await?
-            });
-            *response.status_mut() =
-                StatusCode::from_u16(refusal.status).unwrap_or(StatusCode::BAD_REQUEST);
-            Ok(response)
+        Err(error) if context.request.field("action").starts_with("invite-") => {
+            describe_invitation_form(&context).await?.show_error(
+                &context,
+                &context.request.fields,
+                error,
+            )
         }
         Err(error) => Err(error),
     }
@@ -151,10 +148,15 @@ async fn send_account_action(context: &PageContext) -> Result<Option<Invitation>
 }
 
 fn chosen_roles(context: &PageContext) -> Result<Vec<String>, ApiError> {
-    let roles: Vec<String> = context.request.all("role").map(str::to_owned).collect();
+    let roles: Vec<String> = context
+        .request
+        .all("role")
+        .filter(|role| !role.is_empty())
+        .map(str::to_owned)
+        .collect();
     if roles.is_empty() {
         let message = text!(context.request.language, "accounts-choose-role");
-        return Err(refusal_error(400, message));
+        return Err(field_error("role", message));
     }
     Ok(roles)
 }
@@ -191,7 +193,6 @@ async fn load_page(context: &PageContext) -> Result<PeoplePage, ApiError> {
         roles: role_choices(context, grantable, &[PROPOSED_ROLE.to_owned()]),
         bodies,
         new_link: None,
-        problem: String::new(),
     })
 }
 
@@ -263,4 +264,28 @@ fn invitation_title(context: &PageContext, invitation: &Invitation) -> String {
 
     let roles = describe_roles(language, &invitation.roles);
     text!(language, "accounts-invitation-as", roles = roles)
+}
+
+async fn describe_invitation_form(context: &PageContext) -> Result<SmallForm, ApiError> {
+    let language = context.request.language;
+    let mut controls = vec![Control::text("note", text!(language, "accounts-note"))];
+
+    if context.request.field("action") == "invite-colleague" {
+        let roles = context
+            .gateway
+            .call(&ListAccountsRequest {})
+            .await?
+            .grantable_roles;
+        let choices = roles.iter().map(|role| (role, role_label(language, role)));
+        controls.insert(
+            0,
+            Control::new(Input::Checkboxes, "role", text!(language, "accounts-roles"))
+                .with_choices(choices)
+                .concerning("roles"),
+        );
+    }
+    Ok(SmallForm::new(
+        text!(language, "accounts-create-link"),
+        controls,
+    ))
 }

@@ -151,13 +151,9 @@ impl ReasonedStep {
             }
 
             if !form.has_errors() {
-                match send(&form, reason).await {
-                    Ok(_) => return Ok(redirect_to(self.next_page)),
-                    Err(ApiError::Refused(mut refusal)) => {
-                        context.request.locale().hide_technical_codes(&mut refusal);
-                        form.show_refusal(&refusal);
-                    }
-                    Err(error) => return Err(error),
+                let response = send(&form, reason).await;
+                if form.accept(response)?.is_some() {
+                    return Ok(redirect_to(self.next_page));
                 }
             }
         }

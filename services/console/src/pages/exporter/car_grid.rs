@@ -85,7 +85,7 @@ impl Question {
     fn into_column(self) -> Option<GridColumn> {
         let asked = self.cells.iter().flatten().count();
         let label = self.common.label.clone();
-        let common = Some(self.common).filter(|_| self.has_common_answer && asked > 1);
+        let common = Some(self.common).filter(|_| self.has_common_answer && self.cells.len() > 1);
 
         (asked > 0).then(|| GridColumn {
             label,

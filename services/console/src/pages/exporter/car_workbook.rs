@@ -4,7 +4,7 @@ use rust_xlsxwriter::{Format, Workbook, XlsxError};
 use tongguan_api::clearance::v1::{Car, ListCarsRequest, Stage};
 
 use super::cars::build_query;
-use super::selection::{CarExt as _, MAX_CARS};
+use super::selection::CarExt as _;
 use super::steps::label_stage_of_car;
 use crate::address;
 use crate::api::{ApiError, refusal_error};
@@ -13,6 +13,7 @@ use crate::content::download_response;
 use crate::locale::Locale;
 use crate::pages::home::MarketNameList;
 use crate::pages::list::WORKBOOK_TYPE;
+use crate::pages::selection::MAX_CARS;
 use crate::pages::{Page, PageContext, market_name_or_code};
 use crate::texts::text;
 

@@ -1,19 +1,22 @@
 //! The list of an exporter's cars by stage, with the next step of each.
 
 use askama::Template;
-use tongguan_api::clearance::v1::{Car, ListCarsRequest, Stage, StageCount};
+use tongguan_api::clearance::v1::{Car, ListCarsRequest, ListCarsResponse, Stage, StageCount};
 use tongguan_language::Language;
 
 use super::contracts::{fetch_contracts, label_contracts};
+use super::next_steps::NextSteps;
 use super::outcome::describe_saved_cars;
 use super::selection::CarExt as _;
 use super::steps::{
-    Step, StepGroup, group_by_next_step, is_in_progress, label_stage, label_stage_of_car,
-    stage_css_class, step_to_show,
+    Step, is_in_progress, label_stage, label_stage_of_car, stage_css_class, step_to_show,
 };
 use crate::address::{self, Address as _, Url};
+use crate::api::ApiError;
 use crate::page::{Layout, render_page};
+use crate::pages::exporter::form_page::Link;
 use crate::pages::home::MarketNameList;
+use crate::pages::selection::{MAX_CARS, list_cars_by_id, selected_ids};
 use crate::pages::shipping::{awaits_deregistration, awaits_exit, format_price};
 use crate::pages::{Page, PageContext, market_name_or_code};
 use crate::texts::text;
@@ -116,7 +119,11 @@ struct CarsPage<'a> {
     text: &'a str,
     contract: String,
     contracts: Vec<(String, String)>,
-    groups: Vec<StepGroup>,
+    steps: NextSteps,
+    /// True if all rows are ticked at first.
+    is_ticked: bool,
+    /// Leads to a page with as many ticked cars as one step takes; `None` if this page has them already.
+    select_all: Option<Link>,
     rows: Vec<CarRow>,
     /// True if the exporter has no car at all, whatever the filters.
     is_empty: bool,
@@ -134,14 +141,19 @@ pub(super) async fn show_list(_: address::Cars, context: PageContext) -> Page {
         ("text", request.field("text")),
     ];
 
+    let is_ticked = !request.field("ticked").is_empty();
     let query = ListCarsRequest {
-        page_size: PAGE_SIZE,
+        page_size: if is_ticked {
+            MAX_CARS as i32
+        } else {
+            PAGE_SIZE
+        },
         page_token: request.field("page").to_owned(),
         with_charges: true,
         ..build_query(&context)
     };
     let stage = query.stage();
-    let response = context.gateway.call(&query).await?;
+    let response = list_cars(&context, query).await?;
 
     let markets = context.market_names().await;
     let contracts = fetch_contracts(&context).await?;
@@ -149,19 +161,44 @@ pub(super) async fn show_list(_: address::Cars, context: PageContext) -> Page {
     let next_page = match response.next_page_token.as_str() {
         "" => String::new(),
         token => link_to_stage(stage, &filters)
-            .with_query(&[("page", token)])
+            .with_query(&[("page", token), ("ticked", request.field("ticked"))])
             .to_string(),
     };
+
+    let tabs = list_stage_tabs(&response.counts, stage, &filters, request.language);
+    let total = tabs
+        .iter()
+        .find(|tab| tab.is_current)
+        .map_or(0, |tab| tab.cars as usize);
+    let has_all_cars = next_page.is_empty() && request.field("page").is_empty();
+    let steps = if has_all_cars {
+        NextSteps::of_cars(&response.cars, &context)
+    } else {
+        NextSteps::fetch_or_defer(&context, &response.counts).await?
+    };
+    let select_all = (!has_all_cars && !is_ticked).then(|| {
+        Link::new(
+            link_to_stage(stage, &filters).with_query(&[("ticked", "yes")]),
+            text!(
+                request.language,
+                "exporter-select-many",
+                count = total.min(MAX_CARS),
+                total = total
+            ),
+        )
+    });
 
     Ok(render_page(&CarsPage {
         layout: context.layout("cars"),
         notice: describe_saved_cars(&context),
-        tabs: list_stage_tabs(&response.counts, stage, &filters, request.language),
+        tabs,
+        is_ticked,
+        select_all,
         stage: stage.as_str_name(),
         text: request.field("text"),
         contract: request.field("contract").to_owned(),
         contracts: label_contracts(&contracts, &markets),
-        groups: group_by_next_step(&response.cars, &context),
+        steps: steps.into_bar(),
         rows: (response.cars.iter())
             .map(|car| build_row(car, &markets, &context))
             .collect(),
@@ -170,6 +207,32 @@ pub(super) async fn show_list(_: address::Cars, context: PageContext) -> Page {
         actions: BulkActions::new(&response.cars, request.language),
         next_page,
     }))
+}
+
+/// A selection stands on one page, below the counts of all cars.
+async fn list_cars(
+    context: &PageContext,
+    mut query: ListCarsRequest,
+) -> Result<ListCarsResponse, ApiError> {
+    let ids = selected_ids(context)?;
+    if ids.is_empty() {
+        return context.gateway.call(&query).await;
+    }
+
+    query.case_ids.clear();
+    let counts = context
+        .gateway
+        .call(&ListCarsRequest {
+            page_size: 1,
+            ..query.clone()
+        })
+        .await?
+        .counts;
+    Ok(ListCarsResponse {
+        cars: list_cars_by_id(context, &ids, query).await?,
+        counts,
+        next_page_token: String::new(),
+    })
 }
 
 /// The request for the cars that the page's filters name.
@@ -201,7 +264,7 @@ fn build_row(car: &Car, markets: &MarketNameList, context: &PageContext) -> CarR
         destination: market_name_or_code(markets, &car.destination).to_owned(),
         contract: car.contract_number.clone(),
         buyer: car.buyer_name.clone(),
-        price: format_price(&car.price, &car.currency),
+        price: format_price(&car.price, &car.currency, context.request.language),
         invoice: car.invoice_numbers.join(", "),
         stage: label_stage_of_car(car, &context.request.locale()),
         stage_class: stage_css_class(car),

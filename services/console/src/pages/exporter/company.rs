@@ -10,7 +10,7 @@ use tongguan_language::Language;
 
 use super::form_page::{FormPage, Link, label_choices, redirect_target_after_save};
 use crate::address::{self, Address as _, Url};
-use crate::api::{ApiError, ApiRefusal, default_if_refused};
+use crate::api::{ApiError, default_if_refused};
 use crate::controls::{Control, Form, Input};
 use crate::page::redirect_to;
 use crate::pages::{Page, PageContext};
@@ -91,34 +91,14 @@ pub(super) async fn save(_: address::Company, context: PageContext) -> Page {
     }
 
     let request: SaveCompanyRequest = form.to_request_over(stored)?;
-    match context.gateway.call(&request).await {
-        Ok(_) => Ok(saved),
-        Err(ApiError::Refused(refusal)) if refusal.reason == "NOT_EXPORTER_OF_RECORD" => {
-            form.add_error(
-                "company.code",
-                text!(context.request.language, "exporter-company-other-code"),
-            );
-            Ok(render_form(&context, form, &stored_code))
-        }
-        Err(ApiError::Refused(refusal)) => {
-            show_refusal(&mut form, &refusal, context.request.language);
-            Ok(render_form(&context, form, &stored_code))
-        }
-        Err(error) => Err(error),
-    }
+    Ok(match form.accept(context.gateway.call(&request).await)? {
+        Some(_) => saved,
+        None => render_form(&context, form, &stored_code),
+    })
 }
 
-pub(super) fn show_refusal(form: &mut Form, refusal: &ApiRefusal, language: Language) {
-    form.show_refusal(refusal);
-
-    let shape = text!(language, "exporter-company-series-shape");
-    for violation in refusal
-        .fields
-        .iter()
-        .filter(|violation| violation.field.ends_with("_series"))
-    {
-        form.add_error(&violation.field, shape);
-    }
+pub(super) fn series_control(name: &str, label: &str, language: Language) -> Control {
+    Control::text(name, label).explaining(name, text!(language, "exporter-company-series-shape"))
 }
 
 fn render_form(context: &PageContext, form: Form, stored_code: &str) -> Response<Body> {
@@ -168,7 +148,12 @@ fn build_form(context: &PageContext, stored_code: &str) -> Form {
         let label = text!(language, "exporter-company-code");
         identity.insert(
             1,
-            Control::new(Input::Code, "company.code", label).required(),
+            Control::new(Input::Code, "company.code", label)
+                .explaining(
+                    "NOT_EXPORTER_OF_RECORD",
+                    text!(language, "exporter-company-other-code"),
+                )
+                .required(),
         );
     }
 
@@ -216,14 +201,16 @@ fn build_form(context: &PageContext, stored_code: &str) -> Form {
             "company.bank_details",
             text!(language, "exporter-company-bank"),
         ),
-        Control::text(
+        series_control(
             "company.invoice_series",
             text!(language, "exporter-company-invoice-series"),
+            language,
         )
         .with_hint(&describe_series("INV", language)),
-        Control::text(
+        series_control(
             "company.proforma_series",
             text!(language, "exporter-company-proforma-series"),
+            language,
         )
         .with_hint(&describe_series("PI", language)),
     ];

@@ -8,11 +8,11 @@ use tongguan_api::registry::v1::{RecordTransferPendingExportRequest, TransferPen
 
 use super::form_page::FormPage;
 use super::outcome::BulkActionOutcome;
-use super::selection::MAX_CARS;
 use crate::address;
 use crate::api::{ApiError, default_if_refused};
 use crate::controls::{Control, Form, Shape};
 use crate::page::redirect_to;
+use crate::pages::selection::MAX_CARS;
 use crate::pages::{Page, PageContext};
 use crate::texts::text;
 
@@ -33,17 +33,9 @@ pub(super) async fn correct(_: address::CompanyCode, context: PageContext) -> Pa
     }
 
     let request: CorrectCompanyCodeRequest = form.to_request()?;
-    match context.gateway.call(&request).await {
-        Err(ApiError::Refused(refusal)) if refusal.reason == "ROLE_NOT_GRANTABLE" => {
-            form.add_problem(text!(context.request.language, "exporter-code-by-operator"));
-            return render_form(&context, &company, form).await;
-        }
-        Err(ApiError::Refused(refusal)) => {
-            form.show_refusal(&refusal);
-            return render_form(&context, &company, form).await;
-        }
-        response => response?,
-    };
+    if form.accept(context.gateway.call(&request).await)?.is_none() {
+        return render_form(&context, &company, form).await;
+    }
 
     let query = ListCarsRequest {
         page_size: MAX_CARS as i32,
@@ -107,6 +99,10 @@ fn build_form(context: &PageContext, company: &Company) -> Form {
         Shape::CreditCode,
         CODE,
         text!(language, "exporter-company-code"),
+    )
+    .explaining(
+        "ROLE_NOT_GRANTABLE",
+        text!(language, "exporter-code-by-operator"),
     );
     Form::new(language).section("", [control.with_stored_value(&company.code).required()])
 }

@@ -253,23 +253,15 @@ async fn save(context: &PageContext, id: Option<&str>) -> Page {
         context.post_idempotent_change(&request).await
     };
 
-    match response {
-        Ok(contract) if contract.warnings.is_empty() => Ok(saved()),
-        Ok(contract) => Ok(render_warnings(
+    Ok(match form.accept(response)? {
+        Some(contract) if contract.warnings.is_empty() => saved(),
+        Some(contract) => render_warnings(
             context,
             text!(context.request.language, "exporter-contract-saved"),
             &contract.warnings,
-        )),
-        Err(ApiError::Refused(refusal)) => {
-            if refusal.reason == "CONTRACT_NUMBER_TAKEN" {
-                form.add_error("contract.number", refusal.headline());
-            } else {
-                form.show_refusal(&refusal);
-            }
-            Ok(render_form(context, id, form, etag))
-        }
-        Err(error) => Err(error),
-    }
+        ),
+        None => render_form(context, id, form, etag),
+    })
 }
 
 /// Adds an error to the form for malformed exchange rates, and for days that are not in the order signing, departure, arrival.
@@ -307,7 +299,7 @@ fn validate_rates_and_dates(form: &mut Form, language: Language) {
 }
 
 /// True for a rate such as `USD/KZT=505.3`.
-fn is_exchange_rate(text: &str) -> bool {
+pub(in crate::pages) fn is_exchange_rate(text: &str) -> bool {
     let Some((pair, price)) = text.split_once('=') else {
         return false;
     };
@@ -359,7 +351,7 @@ fn render_form(context: &PageContext, id: Option<&str>, form: Form, etag: &str) 
         text!(language, "exporter-save"),
     );
     text!(language, "exporter-contract-lead").clone_into(&mut page.lead);
-    page.hidden.push(("etag", etag.to_owned()));
+    page.hidden.push(("etag".into(), etag.to_owned()));
     if let Some(id) = id {
         let cars = address::Cars.with_query(&[("contract", id)]);
         page.links
@@ -408,6 +400,7 @@ fn list_term_controls(context: &PageContext) -> Vec<Control> {
             "contract.number",
             text!(language, "exporter-contract-number"),
         )
+        .concerning("CONTRACT_NUMBER_TAKEN")
         .required(),
         Control::date("contract.date", text!(language, "exporter-contract-date")).required(),
         Control::select(

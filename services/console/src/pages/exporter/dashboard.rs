@@ -1,41 +1,27 @@
 //! The top of an exporter's start page: what is due, or what to do first.
 
 use askama::Template;
-use futures::future::try_join_all;
+use time::{Duration, OffsetDateTime};
 use tongguan_api::clearance::v1::{
-    Car, CaseState, LicenceBatch, ListCarsRequest, ListIssuedPapersRequest,
-    ListLicenceBatchesRequest, Stage, licence_batch,
+    LicenceBatch, ListCarsRequest, ListIssuedPapersRequest, ListLicenceBatchesRequest, Stage,
+    licence_batch,
 };
 
 use super::cars::{StageTab, list_stage_tabs};
 use super::form_page::Link;
-use super::selection::MAX_CARS;
-use super::steps::{StepGroup, group_by_next_step};
+use super::next_steps::NextSteps;
 use super::{company, contracts};
 use crate::address;
 use crate::api::{ApiError, default_if_refused};
-use crate::api_date::ApiDate;
 use crate::locale::Locale;
 use crate::pages::PageContext;
 use crate::pages::shipping::url_to_revise;
 use crate::texts::text;
 
-/// Number of cars of each stage whose next steps are shown.
-const CARS_PER_STAGE: u32 = 50;
 /// Number of the latest invoices that are checked for a due revision. The register checks all.
 const REVIEWED_INVOICES: i32 = 20;
-/// How long the start page asks about an expired car. A car that was not sold after all never gets an answer.
-const EXPIRY_REMINDER_DAYS: i32 = 90;
-/// The stages in which somebody still has to act.
-const OPEN_STAGES: [Stage; 7] = [
-    Stage::Refused,
-    Stage::Preparation,
-    Stage::Inspection,
-    Stage::LicenceApplication,
-    Stage::Licensed,
-    Stage::Exited,
-    Stage::DeregistrationDue,
-];
+/// How long the start page shows the return of an application in which no car remained.
+const RETURN_REMINDER_DAYS: i64 = 14;
 
 /// Something that is done once, before the first export.
 struct OnboardingStep {
@@ -54,13 +40,11 @@ pub(crate) struct Dashboard {
     first_steps: Vec<OnboardingStep>,
     /// Empty if there are no cars.
     stages: Vec<StageTab>,
-    groups: Vec<StepGroup>,
+    steps: NextSteps,
     /// Applications that an officer returned for correction.
     returned: Vec<LicenceBatch>,
-    /// The invoices that are due for revision.
-    revisions: Vec<Link>,
-    /// Says that some cars are not among the groups; empty if all are.
-    cut_note: String,
+    /// The invoices that are due for revision; `None` while a service is down.
+    revisions: Option<Vec<Link>>,
 }
 
 impl Dashboard {
@@ -76,32 +60,6 @@ impl Dashboard {
         let overview = context.gateway.call(&query).await?;
         let has_cars = overview.counts.iter().any(|count| count.cars > 0);
 
-        let open_counts: Vec<_> = overview
-            .counts
-            .iter()
-            .filter(|count| count.cars > 0 && OPEN_STAGES.contains(&count.stage()))
-            .collect();
-        let requests: Vec<_> = open_counts
-            .iter()
-            .map(|count| fetch_cars_in_stage(context, count.stage()))
-            .collect();
-        let mut cars_by_stage = try_join_all(requests).await?;
-        if overview
-            .counts
-            .iter()
-            .any(|count| matches!(count.stage(), Stage::Expired | Stage::Closed) && count.cars > 0)
-        {
-            cars_by_stage.push(fetch_recently_expired_cars(context).await?);
-        }
-
-        // A group has cars of one stage, so that its link names at most one page of cars.
-        let mut groups: Vec<StepGroup> = cars_by_stage
-            .iter()
-            .flat_map(|cars| group_by_next_step(cars, context))
-            .collect();
-        groups.sort_by_key(|group| (!group.step.is_due, group.button.is_none()));
-
-        let has_unlisted_cars = open_counts.iter().any(|count| count.cars > CARS_PER_STAGE);
         let can_add_cars = context.user.has_scope("clearance.submit");
         let mut dashboard = Self {
             locale: context.request.locale(),
@@ -109,96 +67,71 @@ impl Dashboard {
             is_review_waiting: context.user.is_review_waiting,
             first_steps: Vec::new(),
             stages: Vec::new(),
-            groups,
+            steps: NextSteps::fetch_or_defer(context, &overview.counts).await?,
             returned: Vec::new(),
-            revisions: Vec::new(),
-            cut_note: String::new(),
+            revisions: Some(Vec::new()),
         };
         if can_add_cars {
             dashboard.first_steps = list_onboarding_steps(context, has_cars).await?;
         }
-        if open_counts
-            .iter()
-            .any(|count| count.stage() == Stage::LicenceApplication)
-        {
-            dashboard.returned = fetch_returned_batches(context).await?;
-        }
         if has_cars {
+            dashboard.returned = fetch_returned_batches(context).await?;
             dashboard.stages = list_stage_tabs(&overview.counts, Stage::Unspecified, &[], language);
         }
         if has_cars && can_add_cars {
             dashboard.revisions = fetch_due_revisions(context).await;
         }
-        if has_unlisted_cars {
-            dashboard.cut_note = text!(language, "exporter-home-cut", count = CARS_PER_STAGE);
-        }
+
         Ok(dashboard)
     }
 }
 
 async fn fetch_returned_batches(context: &PageContext) -> Result<Vec<LicenceBatch>, ApiError> {
-    let query = ListLicenceBatchesRequest {
-        page_size: 200,
-        state: licence_batch::State::Open.into(),
-        ..Default::default()
-    };
-    let mut batches = default_if_refused(context.gateway.call(&query).await)?.batches;
+    let mut batches = Vec::new();
+    for state in [licence_batch::State::Open, licence_batch::State::Cancelled] {
+        let query = ListLicenceBatchesRequest {
+            page_size: 200,
+            state: state.into(),
+            ..Default::default()
+        };
+        batches.extend(default_if_refused(context.gateway.call(&query).await)?.batches);
+    }
 
     batches.retain(|batch| {
-        !batch.returned_because.is_empty()
+        let is_news = batch.state() == licence_batch::State::Open
+            || batch.schedule.is_empty()
+                && last_day_of_reminder(batch)
+                    >= tongguan_vocabulary::parse_day(&context.user.today);
+        is_news
+            && !batch.returned_because.is_empty()
             && batch.exporter_code == context.user.own_exporter_code()
     });
     Ok(batches)
 }
 
-/// The start page does without these while a service is down.
-async fn fetch_due_revisions(context: &PageContext) -> Vec<Link> {
+fn last_day_of_reminder(batch: &LicenceBatch) -> Option<time::Date> {
+    OffsetDateTime::from_unix_timestamp(batch.update_time?.seconds)
+        .ok()?
+        .date()
+        .checked_add(Duration::days(RETURN_REMINDER_DAYS))
+}
+
+async fn fetch_due_revisions(context: &PageContext) -> Option<Vec<Link>> {
     let query = ListIssuedPapersRequest {
         kind: "invoice".to_owned(),
         page_size: REVIEWED_INVOICES,
         with_changes: true,
         ..Default::default()
     };
-    let invoices = context
-        .gateway
-        .call(&query)
-        .await
-        .unwrap_or_default()
+    let invoices = default_if_refused(context.gateway.call(&query).await)
+        .ok()?
         .papers;
-
-    invoices
-        .iter()
-        .filter_map(|invoice| Some(Link::new(url_to_revise(invoice)?, &invoice.paper_number)))
-        .collect()
-}
-
-async fn fetch_cars_in_stage(context: &PageContext, stage: Stage) -> Result<Vec<Car>, ApiError> {
-    let query = ListCarsRequest {
-        page_size: CARS_PER_STAGE as i32,
-        stage: stage.into(),
-        ..context.own_cars_query()
-    };
-    Ok(context.gateway.call(&query).await?.cars)
-}
-
-async fn fetch_recently_expired_cars(context: &PageContext) -> Result<Vec<Car>, ApiError> {
-    let query = ListCarsRequest {
-        page_size: MAX_CARS as i32,
-        case_state: CaseState::Expired.into(),
-        ..context.own_cars_query()
-    };
-    let mut response = context.gateway.call(&query).await?;
-
-    let today = ApiDate::parse(&context.user.today).and_then(ApiDate::julian_day);
-    response.cars.retain(|car| {
-        let last_day = car
-            .certificate_last_day
-            .and_then(|day| ApiDate::from(day).julian_day());
-        today
-            .zip(last_day)
-            .is_none_or(|(today, last_day)| today - last_day <= EXPIRY_REMINDER_DAYS)
-    });
-    Ok(response.cars)
+    Some(
+        invoices
+            .iter()
+            .filter_map(|invoice| Some(Link::new(url_to_revise(invoice)?, &invoice.paper_number)))
+            .collect(),
+    )
 }
 
 /// The checklist for getting started: company, contract, first list. Empty once the exporter has cars and its

@@ -2,7 +2,7 @@
 
 mod customs;
 mod proposed_codes;
-mod questions;
+pub(super) mod questions;
 mod registration;
 mod sets;
 
@@ -21,13 +21,17 @@ use self::questions::{
 use super::car_grid::Entries;
 use super::form_page::{FormPage, Link};
 use super::outcome::BulkActionOutcome;
-use super::selection::{CarExt as _, Vehicles, fetch_selected_cars, fetch_vehicles};
+use super::selection::{
+    CarExt as _, Vehicles, fetch_selected_cars, fetch_selected_or_ready_cars, fetch_vehicles,
+    is_incomplete,
+};
 use super::steps::url_with_selected_cars;
-use super::transfer::record_transfer_day;
+use super::transfer::{record_transfer_day, undo_transfer};
 use crate::address::{self, Address as _};
 use crate::api::{ApiError, to_struct};
 use crate::controls::{Control, Form, Input};
 use crate::missing_facts::parse_fact_value;
+use crate::pages::selection::explain_that_no_car_is_ready;
 use crate::pages::{Page, PageContext};
 use crate::texts::text;
 
@@ -36,12 +40,16 @@ const COMMODITY_CODE_DIGITS: usize = 10;
 const PRICE_ETAG: &str = "price_etag";
 
 pub(super) async fn show_form(_: address::CarDetails, context: PageContext) -> Page {
-    let cars = fetch_selected_cars(&context).await?;
+    let Some(cars) = fetch_selected_or_ready_cars(&context, is_incomplete).await? else {
+        return Ok(explain_that_no_car_is_ready(&context));
+    };
     let company = context.gateway.find_company().await?.unwrap_or_default();
     let vehicles =
         fetch_vehicles(&context, cars.iter().map(|car| car.vin.clone()).collect()).await?;
     let form = build_form(&context, &cars, &vehicles).await?;
-    Ok(render_form(&context, &cars, &company, form))
+    Ok(render_form(&context, &cars, &company, form, |car| {
+        &car.price_etag
+    }))
 }
 
 /// Saves what the user entered for the cars that the form names: facts, codes and prices with the cars, police status and
@@ -56,8 +64,11 @@ pub(super) async fn save(_: address::CarDetails, context: PageContext) -> Page {
     let mut form = build_form(&context, &cars, &vehicles).await?;
     form.read_submitted_fields(&context.request.fields);
     validate_transfer_dates_and_codes(&mut form, &company, &context);
+    form.refuse_duplicates("vehicle.engine_number");
     if !form.check() {
-        return Ok(render_form(&context, &cars, &company, form));
+        return Ok(render_form(&context, &cars, &company, form, |car| {
+            shown_price_etag(&context, car)
+        }));
     }
 
     let entries = Entries::new(&form, &context.request.fields);
@@ -74,26 +85,39 @@ pub(super) async fn save(_: address::CarDetails, context: PageContext) -> Page {
     } else {
         ProposedCodes::new()
     };
-    let updates: Vec<CarUpdate> = cars
+    let (rows, updates): (Vec<&Car>, Vec<CarUpdate>) = cars
         .iter()
-        .filter_map(|car| build_update(&context, car, &entries, &accepted))
-        .collect();
-
+        .filter_map(|car| Some((car, build_update(&context, car, &entries, &accepted)?)))
+        .unzip();
     if !updates.is_empty() {
-        let request = BatchUpdateCarsRequest { cars: updates };
-        match outcome
-            .post_batch_and_record_results(&context, &request)
-            .await
-        {
-            Err(ApiError::Refused(refusal)) => {
-                form.show_refusal(&refusal);
-                return Ok(render_form(&context, &cars, &company, form));
-            }
-            response => response?,
-        }
+        outcome
+            .post_rows(&context, &BatchUpdateCarsRequest { cars: updates }, &rows)
+            .await?;
     }
 
+    if outcome.has_failures() {
+        return show_unsaved_values(&context, &form, outcome).await;
+    }
     Ok(outcome.into_response(&context))
+}
+
+/// Shows the form again without the cells that are saved, which could no longer be changed here.
+async fn show_unsaved_values(
+    context: &PageContext,
+    sent: &Form,
+    outcome: BulkActionOutcome,
+) -> Page {
+    let cars = fetch_selected_cars(context).await?;
+    let company = context.gateway.find_company().await?.unwrap_or_default();
+    let vehicles =
+        fetch_vehicles(context, cars.iter().map(|car| car.vin.clone()).collect()).await?;
+
+    let mut form = build_form(context, &cars, &vehicles).await?;
+    form.keep_typed_values(sent);
+    outcome.show_in(&mut form);
+    Ok(render_form(context, &cars, &company, form, |car| {
+        &car.price_etag
+    }))
 }
 
 /// Adds errors to the form for transfer dates that cannot be recorded, and for commodity codes that do not have ten digits.
@@ -210,24 +234,41 @@ async fn save_in_registry(
                 ..Default::default()
             };
             let response = context.post_idempotent_change(&request).await;
-            outcome.add_response(car, response)?;
+            outcome.add_response_about(POLICE_STATUS, car, response)?;
         }
 
-        if let Some(day) = entries.answer(TRANSFER_DATE, car).and_then(Control::day)
-            && let Some(vehicle) = vehicles.0.get(&car.vin)
+        let Some(vehicle) = vehicles.0.get(&car.vin) else {
+            continue;
+        };
+        if let Some(day) = entries.answer(TRANSFER_DATE, car).and_then(Control::day) {
+            outcome.add_response_about(
+                TRANSFER_DATE,
+                car,
+                record_transfer_day(context, vehicle, company, day).await,
+            )?;
+        } else if cars.len() == 1
+            && car.is_in_preparation()
+            && entries
+                .cell(TRANSFER_DATE, car)
+                .is_some_and(Control::is_touched)
         {
-            let response = record_transfer_day(context, vehicle, company, day).await;
-            outcome.add_response(car, response)?;
+            // The user has emptied the stored day.
+            outcome.add_response_about(
+                TRANSFER_DATE,
+                car,
+                undo_transfer(context, vehicle).await,
+            )?;
         }
     }
     Ok(())
 }
 
-fn render_form(
+fn render_form<'a>(
     context: &PageContext,
-    cars: &[Car],
+    cars: &'a [Car],
     company: &Company,
     form: Form,
+    price_etag_of: impl Fn(&'a Car) -> &'a str,
 ) -> Response<Body> {
     let language = context.request.language;
     let lead = match form.controls().next() {
@@ -247,8 +288,8 @@ fn render_form(
     lead.clone_into(&mut page.lead);
     page.hidden.extend(cars.iter().map(|car| {
         (
-            PRICE_ETAG,
-            format!("{}:{}", car.case_id, shown_price_etag(context, car)),
+            PRICE_ETAG.into(),
+            format!("{}:{}", car.case_id, price_etag_of(car)),
         )
     }));
 

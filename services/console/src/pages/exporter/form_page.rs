@@ -3,6 +3,7 @@
 use askama::Template;
 use axum::body::Body;
 use http::{Response, StatusCode};
+use std::borrow::Cow;
 use tongguan_api::clearance::v1::Car;
 use tongguan_language::Language;
 
@@ -33,7 +34,7 @@ impl Link {
 #[template(path = "exporter/form.html")]
 pub(in crate::pages) struct FormPage {
     layout: Layout,
-    path: String,
+    pub(in crate::pages) path: String,
     title: String,
     pub(in crate::pages) lead: String,
     /// Names the cars that the form is about; empty if there are none.
@@ -42,7 +43,7 @@ pub(in crate::pages) struct FormPage {
     pub(in crate::pages) notes: Vec<Link>,
     /// Buttons beside the title.
     pub(in crate::pages) links: Vec<Link>,
-    pub(in crate::pages) hidden: Vec<(&'static str, String)>,
+    pub(in crate::pages) hidden: Vec<(Cow<'static, str>, String)>,
     form: Form,
     /// Empty if there is nothing to send.
     button: &'static str,
@@ -64,7 +65,7 @@ impl FormPage {
             selection: String::new(),
             notes: Vec::new(),
             links: Vec::new(),
-            hidden: vec![("next", context.request.field("next").to_owned())],
+            hidden: vec![("next".into(), context.request.field("next").to_owned())],
             form,
             button: button_label,
         }
@@ -90,9 +91,16 @@ impl FormPage {
 
     /// Names the selected cars, and sends their IDs with the form.
     pub(in crate::pages) fn for_cars(mut self, cars: &[Car]) -> Self {
+        // The cars that are ready change, so a return to this page names them.
+        if self.layout.return_path == self.path && cars.len() > 1 {
+            self.layout = self.layout.returning_to(
+                safe_redirect_target(&self.path).with_cars(cars.iter().map(|car| &car.case_id)),
+            );
+        }
+
         self.selection = describe_selection(cars, self.layout.locale.language);
         self.hidden
-            .extend(cars.iter().map(|car| ("case", car.case_id.clone())));
+            .extend(cars.iter().map(|car| ("case".into(), car.case_id.clone())));
         self
     }
 

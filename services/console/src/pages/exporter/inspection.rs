@@ -7,10 +7,11 @@ use tongguan_api::inspection::v1::ListBodiesRequest;
 
 use super::form_page::{FormPage, Link};
 use super::outcome::BulkActionOutcome;
-use super::selection::fetch_selected_cars;
+use super::selection::{fetch_selected_cars, fetch_selected_or_ready_cars, is_uninspected};
 use crate::address;
 use crate::api::{ApiError, default_if_refused};
 use crate::controls::{Control, Form};
+use crate::pages::selection::explain_that_no_car_is_ready;
 use crate::pages::{Page, PageContext};
 use crate::texts::text;
 
@@ -31,7 +32,9 @@ pub(super) async fn list_body_choices(
 }
 
 pub(super) async fn show_form(_: address::RequestInspection, context: PageContext) -> Page {
-    let cars = fetch_selected_cars(&context).await?;
+    let Some(cars) = fetch_selected_or_ready_cars(&context, is_uninspected).await? else {
+        return Ok(explain_that_no_car_is_ready(&context));
+    };
     let bodies = list_body_choices(&context).await?;
     Ok(render_form(
         &context,
@@ -46,10 +49,11 @@ pub(super) async fn request_inspections(
     _: address::RequestInspection,
     context: PageContext,
 ) -> Page {
-    let cars = fetch_selected_cars(&context).await?;
+    let mut cars = fetch_selected_cars(&context).await?;
     let bodies = list_body_choices(&context).await?;
     let mut form = build_form(&context, &bodies);
     form.read_submitted_fields(&context.request.fields);
+    form.refuse_past_day("due", &context.user.today);
     if !form.check() {
         return Ok(render_form(&context, &cars, form, &bodies));
     }
@@ -61,17 +65,14 @@ pub(super) async fn request_inspections(
 
     let mut outcome =
         BulkActionOutcome::new(context.request.language).with_notice_for("inspection");
-    match outcome
-        .post_batch_and_record_results(&context, &request)
-        .await
-    {
-        Ok(()) => Ok(outcome.into_response(&context)),
-        Err(ApiError::Refused(refusal)) => {
-            form.show_refusal(&refusal);
-            Ok(render_form(&context, &cars, form, &bodies))
-        }
-        Err(error) => Err(error),
+    outcome.post_rows(&context, &request, &[]).await?;
+    if !outcome.has_failures() {
+        return Ok(outcome.into_response(&context));
     }
+
+    cars.retain(|car| !outcome.is_done(&car.case_id));
+    outcome.show_in(&mut form);
+    Ok(render_form(&context, &cars, form, &bodies))
 }
 
 fn build_form(context: &PageContext, bodies: &[(String, String)]) -> Form {

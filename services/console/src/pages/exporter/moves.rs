@@ -13,7 +13,8 @@ use super::steps::url_with_selected_cars;
 use crate::address::{self, Address as _};
 use crate::api::ApiError;
 use crate::controls::{Control, Form, GridColumn, GridRow, Input};
-use crate::pages::shipping::format_price;
+use crate::pages::selection::selected_ids;
+use crate::pages::shipping::{format_price, offer_cars_to_move};
 use crate::pages::{Page, PageContext};
 use crate::texts::text;
 
@@ -27,6 +28,10 @@ fn price_control_name(car: &Car) -> String {
 }
 
 pub(super) async fn show_form(_: address::MoveCars, context: PageContext) -> Page {
+    if selected_ids(&context)?.is_empty() {
+        return offer_cars_to_move(&context).await;
+    }
+
     let cars = fetch_selected_cars(&context).await?;
     let form = build_form(&context, &cars).await?;
     Ok(render_form(&context, &cars, form))
@@ -54,34 +59,43 @@ pub(super) async fn move_cars(_: address::MoveCars, context: PageContext) -> Pag
         );
     }
 
-    let movable = cars.iter().filter(|car| !has_left(car));
-    if movable.clone().next().is_none() {
+    let rows: Vec<&Car> = cars.iter().filter(|car| !has_left(car)).collect();
+    if rows.is_empty() {
         return Ok(outcome.into_response(&context));
     }
 
     if contract_id.is_empty() {
         let request = BatchCancelSalesRequest {
-            case_ids: movable.map(|car| car.case_id.clone()).collect(),
+            case_ids: rows.iter().map(|car| car.case_id.clone()).collect(),
         };
-        outcome
-            .post_batch_and_record_results(&context, &request)
-            .await?;
+        outcome.post_rows(&context, &request, &rows).await?;
     } else {
         let request = BatchMoveCarsRequest {
             contract_id: contract_id.to_owned(),
             revoke_certificate: is_revocation_confirmed(&form),
-            cars: movable
+            cars: rows
+                .iter()
                 .map(|car| CarMove {
                     case_id: car.case_id.clone(),
                     price: form.value(&price_control_name(car)).to_owned(),
                 })
                 .collect(),
         };
-        outcome
-            .post_batch_and_record_results(&context, &request)
-            .await?;
+        outcome.post_rows(&context, &request, &rows).await?;
     }
-    Ok(outcome.into_response(&context))
+
+    let failed: Vec<Car> = rows
+        .into_iter()
+        .filter(|car| !outcome.is_done(&car.case_id))
+        .cloned()
+        .collect();
+    if failed.is_empty() {
+        return Ok(outcome.into_response(&context));
+    }
+    let mut remaining = build_form(&context, &failed).await?;
+    remaining.keep_typed_values(&form);
+    outcome.show_in(&mut remaining);
+    Ok(render_form(&context, &failed, remaining))
 }
 
 async fn build_form(context: &PageContext, cars: &[Car]) -> Result<Form, ApiError> {
@@ -98,6 +112,7 @@ async fn build_form(context: &PageContext, cars: &[Car]) -> Result<Form, ApiErro
     ));
     let contract = Control::select(CONTRACT, text!(language, "exporter-move-contract"), choices)
         .required()
+        .concerning("contract_id")
         .with_hint(text!(language, "exporter-move-papers"));
     let confirmation =
         ask_to_confirm_revocation(cars, text!(language, "exporter-move-licensed"), language);
@@ -112,7 +127,8 @@ async fn build_form(context: &PageContext, cars: &[Car]) -> Result<Form, ApiErro
         .collect();
     let price_control = |car: &Car| {
         Control::new(Input::Amount, &price_control_name(car), "")
-            .with_hint(&format_price(&car.price, &car.currency))
+            .concerning("price")
+            .with_hint(&format_price(&car.price, &car.currency, language))
     };
     let prices = GridColumn {
         label: text!(language, "exporter-move-price").to_owned(),

@@ -4,11 +4,10 @@ use axum::response::Response;
 use serde_json::json;
 use tongguan_api::clearance::v1::{Company, SaveCompanyRequest};
 
-use super::company::{YEAR_IN_SERIES, show_refusal};
+use super::company::{YEAR_IN_SERIES, series_control};
 use super::form_page::{FormPage, redirect_target_after_save};
 use crate::address;
-use crate::api::ApiError;
-use crate::controls::{Control, Form};
+use crate::controls::Form;
 use crate::page::redirect_to;
 use crate::pages::{Page, PageContext};
 use crate::texts::text;
@@ -55,17 +54,10 @@ pub(super) async fn confirm(_: address::NextNumbers, context: PageContext) -> Pa
         }),
         confirms_numbers: true,
     };
-    match context.gateway.call(&request).await {
-        Ok(_) => Ok(redirect_to(redirect_target_after_save(
-            &context,
-            address::Home,
-        ))),
-        Err(ApiError::Refused(refusal)) => {
-            show_refusal(&mut form, &refusal, context.request.language);
-            Ok(render_form(&context, form))
-        }
-        Err(error) => Err(error),
-    }
+    Ok(match form.accept(context.gateway.call(&request).await)? {
+        Some(_) => redirect_to(redirect_target_after_save(&context, address::Home)),
+        None => render_form(&context, form),
+    })
 }
 
 fn build_form(context: &PageContext) -> Form {
@@ -73,8 +65,18 @@ fn build_form(context: &PageContext) -> Form {
     Form::new(language).section(
         "",
         [
-            Control::text(INVOICE, text!(language, "exporter-numbers-invoice")).required(),
-            Control::text(PROFORMA, text!(language, "exporter-numbers-proforma")).required(),
+            series_control(
+                INVOICE,
+                text!(language, "exporter-numbers-invoice"),
+                language,
+            )
+            .required(),
+            series_control(
+                PROFORMA,
+                text!(language, "exporter-numbers-proforma"),
+                language,
+            )
+            .required(),
         ],
     )
 }

@@ -11,10 +11,12 @@ use tongguan_api::rest::UnaryRequest;
 use tongguan_language::{Arguments, Language};
 
 use crate::address::{self, Url};
-use crate::api::ApiError;
+use crate::api::{ApiError, ApiRefusal};
+use crate::controls::Form;
 use crate::locale::Locale;
 use crate::page::{Layout, redirect_to, render_page};
 use crate::pages::PageContext;
+use crate::pages::selection::Portion;
 use crate::pages::shipping::translate_warnings;
 use crate::texts::{TEXTS, text};
 
@@ -23,7 +25,9 @@ struct FailedCar {
     vin: String,
     /// Empty if the car has no case.
     case_id: String,
-    reason: String,
+    /// The column of the form that the call was about; may be empty.
+    question: &'static str,
+    refusal: ApiRefusal,
 }
 
 #[derive(Template)]
@@ -42,6 +46,8 @@ pub(super) struct BulkActionOutcome {
     action: &'static str,
     /// IDs of the cases for which a call succeeded.
     changed: BTreeSet<String>,
+    /// Set if the action must be repeated for further cars.
+    portion: Option<Portion>,
     failures: Vec<FailedCar>,
     warnings: BTreeSet<String>,
 }
@@ -52,6 +58,7 @@ impl BulkActionOutcome {
             language,
             action: "",
             changed: BTreeSet::new(),
+            portion: None,
             failures: Vec::new(),
             warnings: BTreeSet::new(),
         }
@@ -62,26 +69,104 @@ impl BulkActionOutcome {
         Self { action, ..self }
     }
 
+    pub(super) fn followed_by(self, portion: Option<Portion>) -> Self {
+        Self { portion, ..self }
+    }
+
     pub(super) fn has_failures(&self) -> bool {
         !self.failures.is_empty()
     }
 
-    pub(super) fn add_failure(&mut self, vin: &str, case_id: &str, reason: String) {
-        let is_known = |failure: &FailedCar| failure.vin == vin && failure.reason == reason;
+    pub(super) fn add_failure(&mut self, vin: &str, case_id: &str, message: String) {
+        self.push_failure(
+            vin,
+            case_id,
+            "",
+            ApiRefusal {
+                message,
+                ..ApiRefusal::default()
+            },
+        );
+    }
+
+    fn push_failure(
+        &mut self,
+        vin: &str,
+        case_id: &str,
+        question: &'static str,
+        refusal: ApiRefusal,
+    ) {
+        let locale = Locale::new(self.language);
+        let is_known = |failure: &FailedCar| {
+            failure.vin == vin
+                && locale.describe_refusal(&failure.refusal) == locale.describe_refusal(&refusal)
+        };
         if !self.failures.iter().any(is_known) {
             self.failures.push(FailedCar {
                 vin: vin.to_owned(),
                 case_id: case_id.to_owned(),
-                reason,
+                question,
+                refusal,
             });
         }
     }
 
-    pub(super) fn add_problem(&mut self, vin: &str, case_id: &str, problem: &Problem) {
-        self.add_failure(
+    /// True if all that was asked for this case is saved.
+    pub(super) fn is_done(&self, case_id: &str) -> bool {
+        self.changed.contains(case_id)
+            && self
+                .failures
+                .iter()
+                .all(|failure| failure.case_id != case_id)
+    }
+
+    /// Shows each failure at its cell, and says what became of the other cars.
+    pub(super) fn show_in(self, form: &mut Form) {
+        let count = self.changed.iter().filter(|id| self.is_done(id)).count();
+        form.notices
+            .extend((count > 0).then(|| describe_success(self.action, count, self.language)));
+        form.notices.extend(self.warnings);
+
+        for FailedCar {
             vin,
             case_id,
-            Locale::new(self.language).describe_problem(problem),
+            question,
+            refusal,
+        } in self.failures
+        {
+            form.show_refusal_of_car(refusal, &case_id, &vin, question);
+        }
+    }
+
+    /// Like [`Self::post_batch_and_record_results`], and records a refusal of the whole request too. `rows` are the cars of the
+    /// request's list, so that a field such as `cars[3].price` finds its car.
+    pub(super) async fn post_rows(
+        &mut self,
+        context: &PageContext,
+        request: &impl UnaryRequest<Response = CarResults>,
+        rows: &[&Car],
+    ) -> Result<(), ApiError> {
+        let Err(error) = self.post_batch_and_record_results(context, request).await else {
+            return Ok(());
+        };
+        let refusal = error.into_refusal()?;
+
+        for car in rows {
+            self.changed.remove(&car.case_id);
+        }
+        for (car, refusal) in refusal.split_by_row(rows) {
+            let (vin, case_id) = car.map_or(("", ""), |car| (&car.vin, &car.case_id));
+            self.push_failure(vin, case_id, "", refusal);
+        }
+        Ok(())
+    }
+
+    pub(super) fn add_problem(&mut self, vin: &str, case_id: &str, problem: &Problem) {
+        self.push_failure(
+            vin,
+            case_id,
+            "",
+            Locale::new(self.language).translate_problem(problem),
         );
     }
 
@@ -91,10 +176,23 @@ impl BulkActionOutcome {
         car: &Car,
         response: Result<T, ApiError>,
     ) -> Result<(), ApiError> {
-        if response.is_ok() {
-            self.changed.insert(car.case_id.clone());
+        self.add_response_about("", car, response)
+    }
+
+    /// Like [`Self::add_response`], for a call about one column of a form.
+    pub(super) fn add_response_about<T>(
+        &mut self,
+        question: &'static str,
+        car: &Car,
+        response: Result<T, ApiError>,
+    ) -> Result<(), ApiError> {
+        match response {
+            Ok(_) => drop(self.changed.insert(car.case_id.clone())),
+            Err(error) => {
+                self.push_failure(&car.vin, &car.case_id, question, error.into_refusal()?);
+            }
         }
-        self.add_refusal(&car.vin, &car.case_id, response.map(drop))
+        Ok(())
     }
 
     /// Records the failure of a call for one car, if it was refused. An outage ends the whole action.
@@ -104,17 +202,10 @@ impl BulkActionOutcome {
         case_id: &str,
         response: Result<(), ApiError>,
     ) -> Result<(), ApiError> {
-        match response {
-            Err(ApiError::Refused(refusal)) => {
-                self.add_failure(
-                    vin,
-                    case_id,
-                    Locale::new(self.language).describe_refusal(&refusal),
-                );
-                Ok(())
-            }
-            response => response,
+        if let Err(error) = response {
+            self.push_failure(vin, case_id, "", error.into_refusal()?);
         }
+        Ok(())
     }
 
     /// Calls a method that returns a result for each car, and records the results. Repeating such a call changes nothing.
@@ -149,9 +240,15 @@ impl BulkActionOutcome {
         // The page of one car shows its warnings itself, but not those about the change of its sale.
         let is_shown_by_car =
             count == 1 && !matches!(self.action, "move" | "withdrawal" | "renewal");
-        if !self.failures.is_empty() || (!is_shown_by_car && !self.warnings.is_empty()) {
+        if !self.failures.is_empty()
+            || self.portion.is_some()
+            || (!is_shown_by_car && !self.warnings.is_empty())
+        {
             return render_page(&OutcomePage {
-                layout: context.layout("cars"),
+                layout: Layout {
+                    portion: self.portion,
+                    ..context.layout("cars")
+                },
                 summary: describe_success(self.action, count, self.language),
                 failures: self.failures,
                 warnings: self.warnings,

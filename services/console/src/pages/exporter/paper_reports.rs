@@ -1,23 +1,28 @@
 //! The clerk enters the results of inspection reports whose files are attached: the body once, and one row for each car.
 
 mod form;
+mod last_body;
 mod mileage;
 
+use self::last_body::LastBody;
 use axum::body::Body;
 use http::Response;
-use tongguan_api::clearance::v1::{BatchAttachScansRequest, Car, Document};
+use tongguan_api::clearance::v1::{BatchAttachScansRequest, Car};
 
 use self::form::{build_form, is_row_sent, read_scans};
 use self::mileage::check_mileages;
 use super::form_page::{FormPage, Link};
 use super::outcome::BulkActionOutcome;
-use super::selection::{CarExt as _, Vehicles, fetch_selected_cars, fetch_vehicles};
+use super::selection::{
+    CarExt as _, Vehicles, fetch_selected_cars, fetch_selected_or_ready_cars, fetch_vehicles,
+    is_uninspected,
+};
 use super::steps::url_with_selected_cars;
 use crate::address;
 use crate::api::ApiError;
 use crate::controls::Form;
-use crate::documents::entered_result_of;
 use crate::page::redirect_to;
+use crate::pages::selection::{explain_that_no_car_is_ready, selected_ids};
 use crate::pages::{Page, PageContext};
 use crate::texts::text;
 
@@ -30,8 +35,7 @@ struct SelectedReports {
 
 impl SelectedReports {
     /// A result that is entered already is corrected for one car at a time, because the form names one body.
-    async fn fetch(context: &PageContext) -> Result<Self, ApiError> {
-        let cars = fetch_selected_cars(context).await?;
+    async fn fetch(context: &PageContext, cars: Vec<Car>) -> Result<Self, ApiError> {
         let vehicles =
             fetch_vehicles(context, cars.iter().map(|car| car.vin.clone()).collect()).await?;
 
@@ -53,27 +57,19 @@ impl SelectedReports {
         })
     }
 
-    async fn build_form(&self, context: &PageContext) -> Result<Form, ApiError> {
+    async fn build_form(
+        &self,
+        context: &PageContext,
+        last_body: &LastBody,
+    ) -> Result<Form, ApiError> {
         let company = context.gateway.find_company().await?.unwrap_or_default();
         Ok(build_form(
             context,
             &self.to_enter,
             &self.vehicles,
             &company,
-            self.find_last_entry(context).await,
+            last_body,
         ))
-    }
-
-    /// The report that was entered last for the first car. A new scan or a second test mostly comes from the same body.
-    async fn find_last_entry(&self, context: &PageContext) -> Option<Document> {
-        let case = context
-            .gateway
-            .get_case(&self.to_enter.first()?.case_id)
-            .await
-            .ok()?;
-        case.documents
-            .into_iter()
-            .rfind(|document| entered_result_of(document).is_some())
     }
 
     fn render(&self, context: &PageContext, form: Form) -> Response<Body> {
@@ -109,8 +105,14 @@ impl SelectedReports {
 }
 
 pub(super) async fn show_form(_: address::PaperReports, context: PageContext) -> Page {
-    let reports = SelectedReports::fetch(&context).await?;
+    let Some(cars) = fetch_selected_or_ready_cars(&context, is_uninspected).await? else {
+        return Ok(explain_that_no_car_is_ready(&context));
+    };
+    let reports = SelectedReports::fetch(&context, cars).await?;
     if reports.to_enter.is_empty() {
+        if selected_ids(&context)?.is_empty() {
+            return super::scans::show_report_upload(address::PaperReportFiles, context).await;
+        }
         let cars: Vec<&Car> = reports.others.iter().collect();
         return Ok(redirect_to(url_with_selected_cars(
             address::PaperReportFiles.into(),
@@ -118,13 +120,16 @@ pub(super) async fn show_form(_: address::PaperReports, context: PageContext) ->
         )));
     }
 
-    Ok(reports.render(&context, reports.build_form(&context).await?))
+    let last_body = LastBody::find(&context, &reports.to_enter).await?;
+    Ok(reports.render(&context, reports.build_form(&context, &last_body).await?))
 }
 
 /// Attaches the file of each filled row again, with its values.
 pub(super) async fn save(_: address::PaperReports, context: PageContext) -> Page {
-    let reports = SelectedReports::fetch(&context).await?;
-    let mut form = reports.build_form(&context).await?;
+    let cars = fetch_selected_cars(&context).await?;
+    let reports = SelectedReports::fetch(&context, cars).await?;
+    let last_body = LastBody::find(&context, &reports.to_enter).await?;
+    let mut form = reports.build_form(&context, &last_body).await?;
     form.read_submitted_fields(&context.request.fields);
 
     let scans = read_scans(&mut form, &reports.to_enter, &context);
@@ -135,16 +140,39 @@ pub(super) async fn save(_: address::PaperReports, context: PageContext) -> Page
 
     let mut outcome = BulkActionOutcome::new(context.request.language).with_notice_for("reports");
     if !scans.is_empty() {
-        match outcome
-            .post_batch_and_record_results(&context, &BatchAttachScansRequest { scans })
-            .await
-        {
-            Err(ApiError::Refused(refusal)) => {
-                form.show_refusal(&refusal);
-                return Ok(reports.render(&context, form));
-            }
-            response => response?,
-        }
+        let rows: Vec<&Car> = scans
+            .iter()
+            .filter_map(|scan| {
+                reports
+                    .to_enter
+                    .iter()
+                    .find(|car| scan.case_ids.contains(&car.case_id))
+            })
+            .collect();
+        outcome
+            .post_rows(&context, &BatchAttachScansRequest { scans }, &rows)
+            .await?;
     }
-    Ok(outcome.into_response(&context))
+
+    let entered = reports
+        .to_enter
+        .iter()
+        .filter(|car| outcome.is_done(&car.case_id));
+    if let Some(declaration) = last_body.reuse_declaration(&form, entered) {
+        outcome
+            .post_rows(
+                &context,
+                &BatchAttachScansRequest {
+                    scans: vec![declaration],
+                },
+                &[],
+            )
+            .await?;
+    }
+    if !outcome.has_failures() {
+        return Ok(outcome.into_response(&context));
+    }
+
+    outcome.show_in(&mut form);
+    Ok(reports.render(&context, form))
 }

@@ -68,14 +68,11 @@ pub(super) async fn attach_printout(
     }
 
     if let (true, Some(file)) = (form.check(), upload.files.first()) {
-        match attach_document(&context, &case_id, &cars, file, readings).await {
-            Ok(()) => {
-                return Ok(redirect_to(
-                    address::Car(&case_id).with_query(&[("saved", "1")]),
-                ));
-            }
-            Err(ApiError::Refused(refusal)) => form.show_refusal(&refusal),
-            Err(error) => return Err(error),
+        let attached = attach_document(&context, &case_id, &cars, file, readings).await;
+        if form.accept(attached)?.is_some() {
+            return Ok(redirect_to(
+                address::Car(&case_id).with_query(&[("saved", "1")]),
+            ));
         }
     }
     Ok(render_form(&context, &cars, form))

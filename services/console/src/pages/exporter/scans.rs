@@ -12,7 +12,10 @@ use super::scan_names::{
     BODY_DECLARATION, INSPECTION_REPORT, LETTER, ScanOwner, guess_cars_from_file_name,
     guess_document_from_file_name,
 };
-use super::selection::{CarExt as _, describe_selection, fetch_cars, fetch_selected_cars};
+use super::selection::{
+    CarExt as _, describe_selection, fetch_cars, fetch_selected_or_ready_cars, is_incomplete,
+    is_uninspected,
+};
 use super::steps::url_with_selected_cars;
 use crate::address::{self, Url};
 use crate::api::{ApiError, ApiRefusal, refusal_error};
@@ -22,6 +25,7 @@ use crate::documents::DocumentNames;
 use crate::form::shorten_file_name;
 use crate::form::{self, File, MultipartForm};
 use crate::page::{Layout, redirect_to, render_page};
+use crate::pages::selection::explain_that_no_car_is_ready;
 use crate::pages::{Page, PageContext};
 use crate::texts::{TEXTS, text};
 
@@ -75,6 +79,8 @@ struct ScanRow {
     /// A case ID, a contract ID or [`ALL_CARS`]; empty if the cars are not known.
     owner: String,
     issued: String,
+    /// What is wrong with this row; empty if nothing is.
+    error: String,
     /// The owners that the user can choose.
     owners: Vec<(String, String)>,
 }
@@ -108,7 +114,18 @@ pub(super) async fn show_report_upload(_: address::PaperReportFiles, context: Pa
 async fn show_upload(context: &PageContext, expected: &'static str) -> Page {
     let is_letter = expected == LETTER;
     let language = context.request.language;
-    let cars = fetch_selected_cars(context).await?;
+    let Some(cars) = fetch_selected_or_ready_cars(
+        context,
+        if expected == INSPECTION_REPORT {
+            is_uninspected
+        } else {
+            is_incomplete
+        },
+    )
+    .await?
+    else {
+        return Ok(explain_that_no_car_is_ready(context));
+    };
     let documents = list_documents(context, &cars).await;
     let selected: Vec<&Car> = cars.iter().collect();
 
@@ -237,10 +254,7 @@ pub(super) async fn receive_files(_: address::Scans, context: PageContext, body:
                 &documents,
                 &cars,
             )),
-            Err(ApiError::Refused(refusal)) => {
-                refused_files.push((file.name.clone(), refusal));
-            }
-            Err(error) => return Err(error),
+            Err(error) => refused_files.push((file.name.clone(), error.into_refusal()?)),
         }
     }
     // Unless the user uploaded scans of inspection reports, add one row without a file. It stands for the reports that the
@@ -310,6 +324,7 @@ fn guess_scan_assignment(
         owner: owner.to_owned(),
         issued: String::new(),
         owners: Vec::new(),
+        error: String::new(),
     }
 }
 
@@ -329,6 +344,7 @@ impl ScanRow {
                     owner: field("owner"),
                     issued: field("issued"),
                     owners: Vec::new(),
+                    error: String::new(),
                 }
             })
             .collect()
@@ -396,11 +412,16 @@ fn build_form(context: &PageContext, rows: &[ScanRow], cars: &[Car]) -> Form {
         let manufacturer = owners.first().map_or("", |car| &car.manufacturer);
         letter_controls = vec![
             Control::text(LETTER_ISSUER, text!(language, "exporter-letter-issuer"))
+                .concerning("issuer")
                 .with_hint(text!(language, "exporter-letter-issuer-hint"))
                 .with_value(manufacturer)
                 .required(),
-            Control::text(OUTLET_PROVIDER, text!(language, "exporter-letter-provider")).required(),
-            Control::text(OUTLET_ADDRESS, text!(language, "exporter-letter-address")).required(),
+            Control::text(OUTLET_PROVIDER, text!(language, "exporter-letter-provider"))
+                .concerning("provider")
+                .required(),
+            Control::text(OUTLET_ADDRESS, text!(language, "exporter-letter-address"))
+                .concerning("address")
+                .required(),
         ];
     }
 
@@ -481,7 +502,7 @@ pub(super) async fn attach_files(
     let confirmation = form::read_multipart(&context.request, body, MAX_CONFIRMATION_BYTES).await?;
     let case_ids: Vec<&str> = confirmation.all("case").collect();
     let cars = fetch_cars(&context, &case_ids).await?;
-    let rows = ScanRow::read_all(&confirmation);
+    let mut rows = ScanRow::read_all(&confirmation);
 
     let mut form = build_form(&context, &rows, &cars);
     form.read(|name| confirmation.all(name).collect::<Vec<_>>().into_iter());
@@ -489,7 +510,10 @@ pub(super) async fn attach_files(
     // A change of language sends the form only to show it again.
     let is_confirmed = confirmation.field("again").is_empty();
     if is_confirmed {
-        validate_scan_assignments(&rows, &cars, &mut form, &context);
+        for (index, fault) in find_faults_of_rows(&rows, &cars, &context) {
+            form.add_problem(&fault);
+            rows[index].error = fault;
+        }
     }
 
     let mut outcome = BulkActionOutcome::new(language).with_notice_for("documents");
@@ -498,11 +522,11 @@ pub(super) async fn attach_files(
             .filter(|row| !row.document.is_empty())
             .map(|row| row.to_attach_request(&cars, &form))
             .collect();
-        match attach_scans(&context, &scans, &mut outcome).await {
-            Ok(()) => return lead_to_next_step(&context, &case_ids, outcome).await,
-            Err(ApiError::Refused(refusal)) => form.show_refusal(&refusal),
-            Err(error) => return Err(error),
+        attach_scans(&context, &scans, &mut outcome).await?;
+        if !outcome.has_failures() {
+            return lead_to_next_step(&context, &case_ids, outcome).await;
         }
+        outcome.show_in(&mut form);
     }
 
     let documents = list_documents(&context, &cars).await;
@@ -524,7 +548,7 @@ async fn lead_to_next_step(
 ) -> Page {
     // The files are attached, so an outage must not end on an error page.
     let cars = fetch_cars(context, case_ids).await.unwrap_or_default();
-    if outcome.has_failures() || !cars.iter().any(Car::awaits_report_result) {
+    if !cars.iter().any(Car::awaits_report_result) {
         return Ok(outcome.into_response(context));
     }
 
@@ -535,22 +559,35 @@ async fn lead_to_next_step(
     )))
 }
 
-/// Adds a problem to the form for each scan without a car, for two scans that are the same document of one car, and for
-/// one car's own file that is given to another.
-fn validate_scan_assignments(
+/// The faults by the index of their row: a scan without a car or with a future day, two scans that are the same document of one car,
+/// and one car's own file that is given to another.
+fn find_faults_of_rows(
     rows: &[ScanRow],
     cars: &[Car],
-    form: &mut Form,
     context: &PageContext,
-) {
+) -> BTreeMap<usize, String> {
     let language = context.request.language;
-    let mut file_by_document = BTreeMap::new();
-    let mut file_by_hash = BTreeMap::new();
+    let mut faults = BTreeMap::new();
+    let mut row_by_document = BTreeMap::new();
+    let mut row_by_hash = BTreeMap::new();
 
-    for row in rows.iter().filter(|row| !row.document.is_empty()) {
+    for (index, row) in rows
+        .iter()
+        .enumerate()
+        .filter(|(_, row)| !row.document.is_empty())
+    {
         let owners = row.select_cars(cars);
         if owners.is_empty() {
-            form.add_problem(&text!(language, "exporter-scans-no-car", file = &row.name));
+            faults.insert(
+                index,
+                text!(language, "exporter-scans-no-car", file = &row.name),
+            );
+        }
+        if row.issued > context.user.today {
+            faults.insert(
+                index,
+                text!(language, "exporter-scans-future", file = &row.name),
+            );
         }
 
         // A registration certificate or an inspection report belongs to one car, so its file must not be used for another.
@@ -558,26 +595,29 @@ fn validate_scan_assignments(
         for car in owners {
             if is_own_file
                 && let Some((other_car, other)) =
-                    file_by_hash.insert(&row.sha256, (&car.case_id, &row.name))
+                    row_by_hash.insert(&row.sha256, (&car.case_id, index))
                 && *other_car != car.case_id
             {
-                form.add_problem(&text!(
+                let fault = text!(
                     language,
                     "exporter-scans-shared",
                     file = &row.name,
-                    other = other
-                ));
+                    other = &rows[other].name
+                );
+                faults.extend([(other, fault.clone()), (index, fault)]);
             }
-            if let Some(other) = file_by_document.insert((&car.case_id, &row.document), &row.name) {
-                form.add_problem(&text!(
+            if let Some(other) = row_by_document.insert((&car.case_id, &row.document), index) {
+                let fault = text!(
                     language,
                     "exporter-scans-twice",
                     file = &row.name,
-                    other = other
-                ));
+                    other = &rows[other].name
+                );
+                faults.extend([(other, fault.clone()), (index, fault)]);
             }
         }
     }
+    faults
 }
 
 async fn attach_scans(
@@ -589,9 +629,7 @@ async fn attach_scans(
         let request = BatchAttachScansRequest {
             scans: chunk.to_vec(),
         };
-        outcome
-            .post_batch_and_record_results(context, &request)
-            .await?;
+        outcome.post_rows(context, &request, &[]).await?;
     }
     Ok(())
 }

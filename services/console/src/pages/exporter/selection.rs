@@ -16,19 +16,49 @@ use crate::address::{self, Url};
 use crate::api::{ApiError, refusal_error};
 use crate::documents::entered_result_of;
 use crate::locale::Locale;
+use crate::pages::selection::{MAX_CARS, find_ready_cars, list_cars_by_id, selected_ids};
 use crate::pages::shipping::{format_car_name, join_car_name, model_or_name};
 use crate::pages::{PageContext, validate_id};
 use crate::texts::text;
 
-/// Maximum number of cars in one call of the API.
-pub(super) const MAX_CARS: usize = 200;
+const PREPARATION_STAGES: [Stage; 2] = [Stage::Preparation, Stage::Inspection];
 /// Number of cars that a page names before it only counts the others.
 const MAX_NAMED_CARS: usize = 3;
 
 /// Reads the cars that the request names in its fields `case`, with their tasks.
 pub(super) async fn fetch_selected_cars(context: &PageContext) -> Result<Vec<Car>, ApiError> {
-    let ids: Vec<&str> = context.request.all("case").collect();
-    fetch_cars(context, &ids).await
+    fetch_cars(context, &selected_ids(context)?).await
+}
+
+/// Reads the selected cars, or else those in preparation that are ready for a step. `None` if no car is ready.
+pub(super) async fn fetch_selected_or_ready_cars(
+    context: &PageContext,
+    is_ready: fn(&Car) -> bool,
+) -> Result<Option<Vec<Car>>, ApiError> {
+    if !selected_ids(context)?.is_empty() {
+        return fetch_selected_cars(context).await.map(Some);
+    }
+
+    let ready = find_ready_cars(context, &PREPARATION_STAGES, is_ready).await?;
+    let ids: Vec<&str> = ready.iter().map(|car| car.case_id.as_str()).collect();
+    if ids.is_empty() {
+        return Ok(None);
+    }
+    fetch_cars(context, &ids).await.map(Some)
+}
+
+pub(super) fn is_ready_to_submit(car: &Car) -> bool {
+    car.next_step
+        .as_ref()
+        .is_some_and(|step| step.action() == TaskAction::Submit)
+}
+
+pub(super) fn is_incomplete(car: &Car) -> bool {
+    car.is_in_preparation() && !is_ready_to_submit(car)
+}
+
+pub(super) fn is_uninspected(car: &Car) -> bool {
+    car.is_in_preparation() && !super::steps::is_inspected(car)
 }
 
 /// Reads cars with their tasks. It is an error if there are none, or too many for one call.
@@ -47,17 +77,22 @@ pub(super) async fn fetch_cars(
         return Err(wrong_count());
     }
 
-    let mut query = ListCarsRequest {
-        page_size: MAX_CARS as i32,
-        with_tasks: true,
-        ..Default::default()
-    };
-    for id in case_ids.iter().filter(|id| !id.is_empty()) {
-        query.case_ids.push(validate_id(id)?.to_owned());
-    }
-
-    let response = context.gateway.call(&query).await?;
-    if response.cars.is_empty() {
+    let ids: Vec<&str> = case_ids
+        .iter()
+        .copied()
+        .filter(|id| !id.is_empty())
+        .map(validate_id)
+        .collect::<Result<_, _>>()?;
+    let mut cars = list_cars_by_id(
+        context,
+        &ids,
+        ListCarsRequest {
+            with_tasks: true,
+            ..Default::default()
+        },
+    )
+    .await?;
+    if cars.is_empty() {
         return Err(wrong_count());
     }
 
@@ -67,13 +102,12 @@ pub(super) async fn fetch_cars(
         car.is_in_preparation()
             && decision.is_some_and(|task| task.action() == TaskAction::AwaitCheck)
     };
-    if response.cars.iter().any(lacks_tasks) {
+    if cars.iter().any(lacks_tasks) {
         return Err(ApiError::Unavailable);
     }
 
     // Ids rise with time. That gives the order of the clerk's own list, which suits cells that are pasted from it.
-    let mut cars = response.cars;
-    cars.sort_by(|left, right| left.case_id.cmp(&right.case_id));
+    cars.reverse();
     Ok(cars)
 }
 

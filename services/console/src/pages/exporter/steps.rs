@@ -9,7 +9,7 @@ use tongguan_language::Language;
 
 use super::form_page::{Link, label_code};
 use super::selection::CarExt as _;
-use crate::address::{self, Url};
+use crate::address::{self, Address as _, Url};
 use crate::api_date::format_api_date;
 use crate::locale::Locale;
 use crate::pages::PageContext;
@@ -106,7 +106,7 @@ fn label_action(task: &Task, car: &Car, language: Language) -> String {
 }
 
 /// True if a body's own report has failed the car. No report on paper replaces that.
-fn needs_body_again(task: &Task, car: &Car) -> bool {
+pub(super) fn needs_body_again(task: &Task, car: &Car) -> bool {
     task.action() == TaskAction::RequestInspection
         && task.state() == TaskState::Blocked
         && !car.inspection_id.is_empty()
@@ -142,11 +142,18 @@ pub(in crate::pages) fn label_stage_of_car(car: &Car, locale: &Locale) -> String
         _ if car.stage() == Stage::Preparation && is_inspected(car) => {
             text!(language, "exporter-stage-inspected").to_owned()
         }
+        _ if car
+            .next_step
+            .as_ref()
+            .is_some_and(|step| step.action() == TaskAction::EnterLicence) =>
+        {
+            text!(language, "exporter-stage-applied").to_owned()
+        }
         _ => label_stage(car.stage(), language),
     }
 }
 
-fn is_inspected(car: &Car) -> bool {
+pub(super) fn is_inspected(car: &Car) -> bool {
     let is_due_again = car
         .next_step
         .as_ref()
@@ -187,7 +194,7 @@ pub(super) fn is_in_progress(car: &Car) -> bool {
 }
 
 /// A failed inspection blocks the car, but asking for another one is something that the exporter can do.
-fn state_for_exporter(task: &Task) -> TaskState {
+pub(super) fn state_for_exporter(task: &Task) -> TaskState {
     match task.action() {
         TaskAction::RequestInspection => TaskState::ToDo,
         _ => task.state(),
@@ -249,7 +256,9 @@ impl StepButton {
             TaskAction::ApplyForLicence if is_one_batch => {
                 Some(address::Batch(&first.batch_id).into())
             }
-            TaskAction::ApplyForLicence => Some(address::Batches.into()),
+            TaskAction::ApplyForLicence => {
+                Some(address::Batches.with_query(&[("state", "STATE_OPEN")]))
+            }
             TaskAction::AmendLicence => Some(address::AmendLicence(&first.batch_to_amend).into()),
             TaskAction::EnterLicence => Some(address::Licences.into()),
             TaskAction::EnterExit => for_all(address::Exits.into()),
@@ -266,6 +275,9 @@ impl StepButton {
         let language = context.request.language;
         let label = match task.action() {
             TaskAction::SettleExpiry => text!(language, "exporter-expiry-answer").to_owned(),
+            action if to_shared_action(action) == TaskAction::StateFacts => {
+                text!(language, "exporter-task-action-state-facts").to_owned()
+            }
             _ => label_action(task, first, language),
         };
         Some(Self {
@@ -289,78 +301,15 @@ impl StepButton {
 
 /// Address of a page with these cars selected.
 pub(super) fn url_with_selected_cars(page: Url, cars: &[&Car]) -> Url {
-    let cases: Vec<(&str, &str)> = cars
-        .iter()
-        .map(|car| ("case", car.case_id.as_str()))
-        .collect();
-    page.with_query(&cases)
+    page.with_cars(cars.iter().map(|car| &car.case_id))
 }
 
-/// Cars that have the same next step.
-pub(super) struct StepGroup {
-    /// The step of the car whose last day comes first.
-    pub(super) step: Step,
-    /// The number of cars in words.
-    pub(super) count: String,
-    /// The page that shows these cars.
-    pub(super) url: Url,
-    pub(super) button: Option<StepButton>,
-}
-
-/// The actions that one grid takes count as the first of them.
-fn to_shared_action(action: TaskAction) -> TaskAction {
+/// The actions that one grid takes have one button, with the name of that grid.
+pub(super) fn to_shared_action(action: TaskAction) -> TaskAction {
     match action {
-        TaskAction::RecordPoliceStatus | TaskAction::RecordTransfer | TaskAction::StateFacts => {
-            TaskAction::CompleteVehicle
-        }
+        TaskAction::CompleteVehicle
+        | TaskAction::RecordPoliceStatus
+        | TaskAction::RecordTransfer => TaskAction::StateFacts,
         action => action,
     }
-}
-
-/// Groups cars by their next step. What is due comes first, then what the exporter can do, in the order of the tasks.
-pub(super) fn group_by_next_step(cars: &[Car], context: &PageContext) -> Vec<StepGroup> {
-    let mut steps: Vec<(&Task, &Car)> = cars
-        .iter()
-        .filter_map(|car| Some((step_to_show(car)?, car)))
-        .collect();
-    let group_key = |task: &Task, car: &Car| {
-        (
-            state_for_exporter(task),
-            to_shared_action(task.action()),
-            needs_body_again(task, car),
-            task.state(),
-        )
-    };
-    steps.sort_by_key(|(task, car)| {
-        let due = task.due.as_ref().map(format_api_date);
-        (group_key(task, car), due.is_none(), due)
-    });
-
-    let mut groups: Vec<StepGroup> = steps
-        .chunk_by(|(left, left_car), (right, right_car)| {
-            group_key(left, left_car) == group_key(right, right_car)
-        })
-        .filter_map(|group| {
-            let (task, first) = group.first()?;
-            let cars: Vec<&Car> = group.iter().map(|(_, car)| *car).collect();
-            let count = cars.len();
-            let mut task = (*task).clone();
-            if group.iter().any(|(other, _)| other.action != task.action) {
-                task.set_action(TaskAction::StateFacts);
-            }
-
-            Some(StepGroup {
-                step: Step::new(&task, first, context),
-                count: text!(context.request.language, "count-cars", count = count),
-                url: match count {
-                    1 => first.url(),
-                    _ => url_with_selected_cars(address::Cars.into(), &cars),
-                },
-                button: StepButton::new(&task, &cars, context),
-            })
-        })
-        .collect();
-
-    groups.sort_by_key(|group| !group.step.is_due);
-    groups
 }

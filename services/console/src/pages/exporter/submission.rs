@@ -4,17 +4,22 @@ use tongguan_api::clearance::v1::{BatchSubmitCarsRequest, TaskAction, TaskKind};
 
 use super::form_page::FormPage;
 use super::outcome::BulkActionOutcome;
-use super::selection::{CarExt as _, fetch_selected_cars};
+use super::selection::{
+    CarExt as _, fetch_selected_cars, fetch_selected_or_ready_cars, is_ready_to_submit,
+};
 use super::steps::Step;
 use crate::address;
 use crate::controls::Form;
+use crate::pages::selection::explain_that_no_car_is_ready;
 use crate::pages::{Page, PageContext};
 use crate::texts::text;
 
 /// Asks the user to confirm that the selected cars are submitted for a decision.
 pub(super) async fn show_form(_: address::SubmitCars, context: PageContext) -> Page {
     let language = context.request.language;
-    let cars = fetch_selected_cars(&context).await?;
+    let Some(cars) = fetch_selected_or_ready_cars(&context, is_ready_to_submit).await? else {
+        return Ok(explain_that_no_car_is_ready(&context));
+    };
     let title = text!(language, "exporter-task-action-submit");
 
     let mut page =

@@ -24,7 +24,7 @@ use super::contracts::{fetch_contracts, label_contracts, link_to_new_contract};
 use super::form_page::Link;
 use super::history::describe_history;
 use super::outcome::BulkActionOutcome;
-use super::selection::{CarExt as _, MAX_CARS, format_listed_price};
+use super::selection::{CarExt as _, format_listed_price};
 use super::steps::{label_stage_of_car, url_with_selected_cars};
 use super::transfer::record_transfer_day;
 use super::vehicle_form::build_control;
@@ -34,6 +34,7 @@ use crate::api::{ApiError, refusal_error, to_camel_case};
 use crate::controls::Form;
 use crate::locale::Locale;
 use crate::page::{Layout, redirect_to, render_page};
+use crate::pages::selection::{MAX_CARS, Portion};
 use crate::pages::{Page, PageContext, validate_id};
 use crate::texts::text;
 
@@ -122,8 +123,7 @@ struct AddToContractPage<'a> {
     candidates: Vec<CandidateCar>,
     /// Values for the cars whose rows lack them.
     form: Form,
-    /// First row of the next page; absent on the last one.
-    next_row: Option<u64>,
+    first_row: u64,
 }
 
 impl AddToContractPage<'_> {
@@ -133,6 +133,18 @@ impl AddToContractPage<'_> {
             .filter(|candidate| candidate.kind == kind)
             .count()
     }
+}
+
+fn describe_portion(context: &PageContext, job: &str, rows: u64) -> Option<Portion> {
+    let request = &context.request;
+    let page =
+        Url::from(address::TakeOn(job)).with_query(&[("contract", request.field("contract"))]);
+    Portion::new(
+        page,
+        request.field("from").parse().unwrap_or(0),
+        rows as usize,
+        request.language,
+    )
 }
 
 async fn fetch_job(context: &PageContext, job: &str) -> Result<ReadinessJob, ApiError> {
@@ -177,7 +189,7 @@ pub(super) async fn show_list_rows_to_add(
 
     let first_row = request.field("from").parse::<u64>().unwrap_or_default();
     let rows = fetch_rows(&context, job, first_row).await?;
-    let next_row = first_row.saturating_add(MAX_CARS as u64);
+
     let markets = context.market_names().await;
 
     let listed_cars = fetch_listed_cars(
@@ -201,7 +213,10 @@ pub(super) async fn show_list_rows_to_add(
     });
 
     Ok(render_page(&AddToContractPage {
-        layout: context.layout("cars"),
+        layout: Layout {
+            portion: describe_portion(&context, job, stored_job.rows),
+            ..context.layout("cars")
+        },
         job,
         file_name: stored_job
             .list
@@ -213,7 +228,7 @@ pub(super) async fn show_list_rows_to_add(
         new_contract_url: link_to_new_contract(&context),
         form,
         candidates: candidates.collect(),
-        next_row: (next_row < stored_job.rows).then_some(next_row),
+        first_row,
     }))
 }
 
@@ -306,6 +321,11 @@ fn build_candidate_car(
         candidate.remedy = Some(Link::new(car.url(), label_stage_of_car(car, locale)));
     }
 
+    if tongguan_vocabulary::is_sample_vin(&listed.vin) {
+        candidate
+            .warnings
+            .push(text!(language, "exporter-take-on-sample-vin").to_owned());
+    }
     let history = listed.vehicle.known_facts().history;
     candidate
         .warnings
@@ -378,8 +398,8 @@ pub(super) async fn add_list_rows_to_contract(
     address::TakeOn(job): address::TakeOn,
     context: PageContext,
 ) -> Page {
-    let job = fetch_job(&context, &job).await?;
-    let listed_cars = fetch_listed_cars(&context, &job, read_ticked_rows(&context)?).await?;
+    let stored_job = fetch_job(&context, &job).await?;
+    let listed_cars = fetch_listed_cars(&context, &stored_job, read_ticked_rows(&context)?).await?;
     let stored = StoredCars::fetch(&context, &listed_cars).await?;
     let company = context.gateway.find_company().await?.unwrap_or_default();
     let mut outcome = BulkActionOutcome::new(context.request.language);
@@ -415,7 +435,12 @@ pub(super) async fn add_list_rows_to_contract(
     for (contract_id, cars) in cars_by_contract {
         take_cars_on(&context, contract_id, cars, &stored, &mut outcome).await?;
     }
-    Ok(outcome.into_response(&context))
+    Ok(outcome
+        .followed_by(
+            describe_portion(&context, &job, stored_job.rows)
+                .filter(|portion| portion.rest.is_some()),
+        )
+        .into_response(&context))
 }
 
 /// The numbers of the rows that the user ticked. Fails if there are none, or more than one call of the API takes.

@@ -28,16 +28,7 @@ pub(super) async fn record_transfer_day(
     company: &Company,
     day: Date,
 ) -> Result<(), ApiError> {
-    let language = context.request.language;
-    let request_for = |transfer| RecordTransferPendingExportRequest {
-        vin: vehicle
-            .details
-            .iter()
-            .map(|details| details.vin.as_str())
-            .collect(),
-        transfer: Some(transfer),
-        ..Default::default()
-    };
+    let request_for = |transfer| build_request(vehicle, Some(transfer));
 
     let Some(recorded) = &vehicle.transfer else {
         let request = request_for(build_export_transfer_record(company, day));
@@ -48,12 +39,7 @@ pub(super) async fn record_transfer_day(
     }
 
     // These calls have no idempotency key, because a form that is sent again after a refusal must undo the transfer again.
-    let undo = RecordTransferPendingExportRequest {
-        undo_because: text!(language, "exporter-vehicle-change-reason").to_owned(),
-        document: text!(language, "exporter-vehicle-certificate").to_owned(),
-        ..request_for(recorded.clone())
-    };
-    context.post_change_without_key(&undo).await?;
+    undo_transfer(context, vehicle).await?;
 
     let corrected = request_for(TransferPendingExport {
         date: Some(day),
@@ -69,4 +55,36 @@ pub(super) async fn record_transfer_day(
         )?;
     }
     response.map(drop)
+}
+
+pub(super) async fn undo_transfer(
+    context: &PageContext,
+    vehicle: &Vehicle,
+) -> Result<(), ApiError> {
+    if vehicle.transfer.is_none() {
+        return Ok(());
+    }
+
+    let language = context.request.language;
+    let undo = RecordTransferPendingExportRequest {
+        undo_because: text!(language, "exporter-vehicle-change-reason").to_owned(),
+        document: text!(language, "exporter-vehicle-certificate").to_owned(),
+        ..build_request(vehicle, vehicle.transfer.clone())
+    };
+    context.post_change_without_key(&undo).await.map(drop)
+}
+
+fn build_request(
+    vehicle: &Vehicle,
+    transfer: Option<TransferPendingExport>,
+) -> RecordTransferPendingExportRequest {
+    RecordTransferPendingExportRequest {
+        vin: vehicle
+            .details
+            .iter()
+            .map(|details| details.vin.as_str())
+            .collect(),
+        transfer,
+        ..Default::default()
+    }
 }

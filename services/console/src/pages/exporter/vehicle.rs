@@ -60,26 +60,28 @@ pub(super) async fn add_car(_: address::NewCar, context: PageContext) -> Page {
         ..Default::default()
     };
     let mut outcome = BulkActionOutcome::new(context.request.language);
-    match context.post_idempotent_change(&request).await {
+    let registered = context.post_idempotent_change(&request).await;
+    if registered
+        .as_ref()
+        .is_err_and(|error| error.has_reason("VIN_TAKEN"))
+    {
         // A car that is registered already is taken on with its stored data.
-        Err(ApiError::Refused(refusal)) if refusal.reason == "VIN_TAKEN" => {
-            outcome = outcome.with_notice_for("registered-before");
-        }
-        Err(ApiError::Refused(refusal)) => {
-            form.show_refusal(&refusal);
-            return Ok(render_new_form(&context, form));
-        }
-        response => drop(response?),
+        outcome = outcome.with_notice_for("registered-before");
+    } else if form.accept(registered)?.is_none() {
+        return Ok(render_new_form(&context, form));
     }
 
     let cars = BatchAddCarsRequest {
         contract_id: form.value(CONTRACT).to_owned(),
         cars: vec![car],
     };
-    outcome
-        .post_batch_and_record_results(&context, &cars)
-        .await?;
-    Ok(outcome.into_response(&context))
+    outcome.post_rows(&context, &cars, &[]).await?;
+    if !outcome.has_failures() {
+        return Ok(outcome.into_response(&context));
+    }
+
+    outcome.show_in(&mut form);
+    Ok(render_new_form(&context, form))
 }
 
 /// The form for a new car; `None` if there is no contract to put it under.
@@ -105,6 +107,7 @@ async fn build_new_form(context: &PageContext) -> Result<Option<Form>, ApiError>
             PRICE,
             text!(language, "exporter-field-price"),
         )
+        .concerning("price")
         .with_hint(text!(language, "exporter-price-hint")),
     ];
 
@@ -226,7 +229,7 @@ impl StoredCar {
         )
         .for_cars(&self.cars);
         text!(language, "exporter-vehicle-lead").clone_into(&mut page.lead);
-        page.hidden.push(("etag", etag.to_owned()));
+        page.hidden.push(("etag".into(), etag.to_owned()));
         page.into_response()
     }
 }
@@ -299,12 +302,8 @@ pub(super) async fn save_changes(
         failed => failed,
     };
 
-    match response {
-        Ok(()) => Ok(redirect_to(stored.url.with_query(&[("saved", "1")]))),
-        Err(ApiError::Refused(refusal)) => {
-            form.show_refusal(&refusal);
-            Ok(stored.render_form(&context, form, etag))
-        }
-        Err(error) => Err(error),
-    }
+    Ok(match form.accept(response)? {
+        Some(()) => redirect_to(stored.url.with_query(&[("saved", "1")])),
+        None => stored.render_form(&context, form, etag),
+    })
 }

@@ -88,7 +88,15 @@ pub(super) fn build_control(field: &str, locale: &Locale) -> Control {
     };
 
     let label = label_code(LABEL_PREFIX, field, locale.language);
-    Control::new(input, &format!("{CONTROL_PREFIX}{field}"), &label).with_choices(choices)
+    let control =
+        Control::new(input, &format!("{CONTROL_PREFIX}{field}"), &label).with_choices(choices);
+    match field {
+        "plate" => control.explaining(
+            "TRANSFER_ALREADY_PENDING",
+            text!(locale.language, "exporter-plate-after-transfer"),
+        ),
+        _ => control,
+    }
 }
 
 /// The values of a field with their labels; empty if the user types the value.

@@ -3,7 +3,6 @@
 use axum::body::Body;
 use http::Response;
 use tongguan_api::clearance::v1::{Car, CorrectCarVinRequest};
-use tongguan_api::common::v1::{ErrorReason, FieldViolation};
 use tongguan_api::registry::v1::decode_vin_response::CheckDigit;
 use tongguan_api::registry::v1::{
     BatchRegisterVehiclesRequest, DeregisterVehicleRequest, Encumbrance, KnownFacts,
@@ -15,10 +14,9 @@ use super::form_page::FormPage;
 use super::revocation::{ask_to_confirm_revocation, has_left, is_revocation_confirmed};
 use super::selection::{CarExt as _, fetch_cars};
 use crate::address;
-use crate::api::{ApiError, ApiRefusal, default_if_refused, refusal_error};
+use crate::api::{ApiError, default_if_refused, refusal_error};
 use crate::api_date::parse_api_date;
 use crate::controls::{Control, Form, Input};
-use crate::locale::Locale;
 use crate::page::redirect_to;
 use crate::pages::{Page, PageContext};
 use crate::texts::text;
@@ -97,16 +95,14 @@ pub(super) async fn correct(
     if request.vin == car.vin {
         return Ok(redirect_to(car.url()));
     }
-    match replace_car(&context, &car, &request).await {
-        Ok(new_car) => Ok(redirect_to(
-            new_car.url().with_query(&[("saved", "1"), ("done", "vin")]),
-        )),
-        Err(ApiError::Refused(refusal)) => {
-            form.add_error(VIN, &explain_refusal(&refusal, &context.request.locale()));
-            Ok(render_form(&context, &cars, form))
-        }
-        Err(error) => Err(error),
-    }
+    Ok(
+        match form.accept_at(VIN, replace_car(&context, &car, &request).await)? {
+            Some(new_car) => {
+                redirect_to(new_car.url().with_query(&[("saved", "1"), ("done", "vin")]))
+            }
+            None => render_form(&context, &cars, form),
+        },
+    )
 }
 
 /// Registers the vehicle under the right VIN, moves the car to it, and deregisters the wrong one, whose engine number and plate
@@ -127,7 +123,7 @@ async fn replace_car(
 
     // The API asks for the vehicle last, so a refused correction leaves no copy behind.
     let new_car = match context.gateway.call(request).await {
-        Err(ApiError::Refused(refusal)) if refusal.reason == "VEHICLE_NOT_REGISTERED" => {
+        Err(error) if error.has_reason("VEHICLE_NOT_REGISTERED") => {
             register_copy(context, &old, &request.vin).await?;
             context.gateway.call(request).await?
         }
@@ -182,34 +178,16 @@ async fn register_copy(context: &PageContext, old: &Vehicle, vin: &str) -> Resul
     else {
         return Ok(());
     };
-    let is_about_vin = |violation: &FieldViolation| violation.field.ends_with("vin");
-    let message = if problem.reason() == ErrorReason::VinTaken {
-        text!(locale.language, "exporter-vin-taken").to_owned()
-    } else if problem.field_violations.iter().any(is_about_vin) {
-        text!(locale.language, "exporter-vin-invalid").to_owned()
-    } else {
-        locale.describe_problem(&problem)
-    };
-    Err(refusal_error(400, &message))
-}
-
-fn explain_refusal(refusal: &ApiRefusal, locale: &Locale) -> String {
-    let language = locale.language;
-    match refusal
-        .fields
-        .first()
-        .map(|violation| violation.field.as_str())
-    {
-        Some("vin") => text!(language, "exporter-vin-invalid").to_owned(),
-        _ if refusal.reason == "CASE_OPEN" => text!(language, "exporter-vin-taken").to_owned(),
-        _ => locale.describe_refusal(refusal),
-    }
+    Err(ApiError::Refused(locale.translate_problem(&problem)))
 }
 
 fn build_form(cars: &[Car], language: Language) -> Form {
     let vin = cars.first().map_or("", |car| &car.vin);
-    let control =
-        Control::new(Input::Code, VIN, text!(language, "exporter-vin-right")).with_value(vin);
+    let control = Control::new(Input::Code, VIN, text!(language, "exporter-vin-right"))
+        .with_value(vin)
+        .explaining(VIN, text!(language, "exporter-vin-invalid"))
+        .explaining("CASE_OPEN", text!(language, "exporter-vin-taken"))
+        .explaining("VIN_TAKEN", text!(language, "exporter-vin-taken"));
     let confirmation =
         ask_to_confirm_revocation(cars, text!(language, "exporter-vin-licensed"), language);
     Form::new(language).section("", [control.required()].into_iter().chain(confirmation))

@@ -99,32 +99,17 @@ pub(super) async fn save(
             .await
     };
 
-    match response {
-        Ok(_) => Ok(redirect_to(with_success_notice(
+    let Err(error) = response else {
+        return Ok(redirect_to(with_success_notice(
             address::Batch(&id),
             "licence-amended",
             1,
-        ))),
-        Err(ApiError::Refused(refusal)) => {
-            let names = |field: &str| {
-                refusal
-                    .fields
-                    .iter()
-                    .any(|violation| violation.field.ends_with(field))
-            };
-            if names(".buyer_name") {
-                form.add_error(BUYER, text!(language, "shipping-amend-other-name"));
-            }
-            if names(".price") {
-                form.add_problem(text!(language, "shipping-amend-other-price"));
-            }
-            if !form.has_errors() {
-                form.show_refusal(&refusal);
-            }
-            Ok(render_form(&context, &licensed, form))
-        }
-        Err(error) => Err(error),
+        )));
+    };
+    for (car, refusal) in error.into_refusal()?.split_by_row(&licensed.holders) {
+        form.show_refusal_of_car(refusal, car.map_or("", |car| &car.case_id), "", "");
     }
+    Ok(render_form(&context, &licensed, form))
 }
 
 fn list_amended_cars(cars: &LicensedCars, form: &Form) -> Vec<AmendedCar> {
@@ -181,7 +166,8 @@ async fn fetch_licensed_cars(context: &PageContext, id: &str) -> Result<Licensed
 }
 
 fn build_form(cars: &LicensedCars, language: Language) -> Form {
-    let buyer = Control::text(BUYER, text!(language, "exporter-contract-buyer-name"));
+    let buyer = Control::text(BUYER, text!(language, "exporter-contract-buyer-name"))
+        .explaining("buyer_name", text!(language, "shipping-amend-other-name"));
     let quantity = Control::new(
         Input::Integer,
         QUANTITY,
@@ -203,7 +189,8 @@ fn build_form(cars: &LicensedCars, language: Language) -> Form {
         .filter(|car| !car.price.is_empty())
         .map(|car| {
             Control::new(Input::Amount, &price_control_name(car), &car.vin)
-                .with_hint(&format_price(&car.price, &car.currency))
+                .explaining("price", text!(language, "shipping-amend-other-price"))
+                .with_hint(&format_price(&car.price, &car.currency, language))
         });
 
     Form::new(language)

@@ -47,15 +47,35 @@ pub(super) fn rename_entries(
     rename: impl Fn(&str) -> Option<String>,
 ) -> Result<Bytes, ApiError> {
     build_archive(|archive, names| {
-        let mut original = ZipArchive::new(Cursor::new(original))?;
-        for index in 0..original.len() {
-            let entry = original.by_index_raw(index)?;
-            let old_name = String::from_utf8_lossy(entry.name_raw()).into_owned();
-            let name = rename(&old_name).unwrap_or(old_name);
-            archive.raw_copy_file_rename(entry, names.next(&name))?;
+        copy_entries(original, archive, |name| {
+            names.next(rename(name).as_deref().unwrap_or(name))
+        })
+    })
+}
+
+/// Copies archives into one, each into a folder of its name.
+pub(super) fn join_archives(folders: Vec<(String, Bytes)>) -> Result<Bytes, ApiError> {
+    build_archive(|archive, _| {
+        for (number, (folder, original)) in (1..).zip(folders) {
+            let folder = clean_file_name(&format!("{number:02} {folder}"));
+            copy_entries(original, archive, |name| format!("{folder}/{name}"))?;
         }
         Ok(())
     })
+}
+
+fn copy_entries(
+    original: Bytes,
+    archive: &mut ZipWriter<Cursor<Vec<u8>>>,
+    mut rename: impl FnMut(&str) -> String,
+) -> ZipResult<()> {
+    let mut original = ZipArchive::new(Cursor::new(original))?;
+    for index in 0..original.len() {
+        let entry = original.by_index_raw(index)?;
+        let name = rename(&String::from_utf8_lossy(entry.name_raw()));
+        archive.raw_copy_file_rename(entry, name)?;
+    }
+    Ok(())
 }
 
 fn build_archive(

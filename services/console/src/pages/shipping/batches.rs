@@ -18,7 +18,7 @@ use super::selection::{
 };
 use super::step_page::BulkStep;
 use super::{success_notice_from_query, with_success_notice};
-use crate::address::{self, Address as _, Url};
+use crate::address::{self, Address as _, Url, cars_query};
 use crate::api::{ApiError, default_if_refused};
 use crate::controls::Form;
 use crate::locale::Locale;
@@ -51,6 +51,7 @@ pub(in crate::pages) struct BatchRow {
     pub(in crate::pages) valid_until: String,
     pub(in crate::pages) awaits_licence: bool,
     pub(in crate::pages) is_returned: bool,
+    is_open: bool,
 }
 
 impl BatchRow {
@@ -79,6 +80,7 @@ impl BatchRow {
             licence_number: batch.licence_number.clone(),
             valid_until: locale.format_day(batch.licence_valid_until.as_ref()),
             awaits_licence: awaits_licence(batch),
+            is_open: batch.state() == State::Open,
             is_returned,
         }
     }
@@ -373,7 +375,7 @@ pub(super) async fn show_batch(address::Batch(id): address::Batch, context: Page
         .iter()
         .map(|line| line.case_id.as_str())
         .collect();
-    let selection = super::selection::repeat_parameter("case", &ids);
+    let selection = cars_query(&ids);
     let cars = default_if_refused(fetch_cars(&context, &ids).await)?;
 
     Ok(render_page(&BatchPage {

@@ -163,18 +163,22 @@ pub(super) async fn create_links(_: address::CreateBuyerLinks, context: PageCont
     let mut new_links = Vec::new();
     for car in &cars {
         body.case_id.clone_from(&car.case_id);
-        let problem = match context.post_change_without_key(&body).await {
-            Ok(link) => {
-                new_links.push(NewLink {
-                    vin: car.vin.clone(),
-                    url: format!("{}{}", request.origin, address::BuyerView(&link.secret)),
-                });
-                continue;
-            }
-            Err(ApiError::Refused(refusal)) => request.locale().describe_refusal(&refusal),
-            Err(_) => text!(request.language, "console-outcome-unknown").to_owned(),
-        };
-        form.add_problem(&format!("{}: {problem}", car.vin));
+        match context
+            .post_change_without_key(&body)
+            .await
+            .map_err(ApiError::into_refusal)
+        {
+            Ok(link) => new_links.push(NewLink {
+                vin: car.vin.clone(),
+                url: format!("{}{}", request.origin, address::BuyerView(&link.secret)),
+            }),
+            Err(Ok(refusal)) => form.show_refusal_of_car(refusal, &car.case_id, &car.vin, ""),
+            Err(Err(_outage)) => form.add_problem(&format!(
+                "{}: {}",
+                car.vin,
+                text!(request.language, "console-outcome-unknown")
+            )),
+        }
     }
 
     show_page(&context, &cars, form, new_links).await

@@ -79,11 +79,7 @@ fn list_rows(context: &PageContext, cars: &[Car]) -> Vec<CarRow> {
 }
 
 fn url_with_cars(page: Url, cars: &[Car]) -> Url {
-    let cases: Vec<(&str, &str)> = cars
-        .iter()
-        .map(|car| ("case", car.case_id.as_str()))
-        .collect();
-    page.with_query(&cases)
+    page.with_cars(cars.iter().map(|car| &car.case_id))
 }
 
 /// Leads to the car, or to the list of cars, with the notice `exporter-done-ACTION`.

@@ -9,7 +9,7 @@ use tongguan_language::Language;
 use super::selection::{
     CarRow, fetch_selected_cars, fetch_selected_or_eligible_cars, list_failures,
 };
-use super::step_page::{BulkStep, refuse_future_day};
+use super::step_page::BulkStep;
 use super::with_success_notice;
 use crate::address;
 use crate::api::ApiError;
@@ -114,7 +114,7 @@ pub(super) async fn report_deregistrations(
     let mut form = build_form(&context, &cars);
     form.read_submitted_fields(&context.request.fields);
     form.check();
-    refuse_future_day(&context, &mut form, "date");
+    form.refuse_future_day("date", &context.user.today);
     if cars.iter().any(|car| document_of(car, &form).is_empty()) {
         form.add_error("document", text!(locale.language, "exporter-form-required"));
     }
@@ -122,13 +122,9 @@ pub(super) async fn report_deregistrations(
         return step.show(&context, form, list_rows(&context, &cars));
     }
 
-    let results = match report_by_document(&context, &cars, &form).await {
-        Ok(results) => results,
-        Err(ApiError::Refused(refusal)) => {
-            form.show_refusal(&refusal);
-            return step.show(&context, form, list_rows(&context, &cars));
-        }
-        Err(error) => return Err(error),
+    let response = report_by_document(&context, &cars, &form).await;
+    let Some(results) = form.accept(response)? else {
+        return step.show(&context, form, list_rows(&context, &cars));
     };
 
     // The case has checked the day against the exit, which the registry cannot do. So the registry comes second.
@@ -191,7 +187,6 @@ async fn deregister_vehicle(context: &PageContext, car: &Car, form: &Form) -> bo
 
     match context.post_idempotent_change(&body).await {
         Ok(_) => true,
-        Err(ApiError::Refused(refusal)) => refusal.reason == "VEHICLE_DEREGISTERED",
-        Err(_) => false,
+        Err(error) => error.has_reason("VEHICLE_DEREGISTERED"),
     }
 }

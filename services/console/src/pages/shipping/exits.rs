@@ -8,13 +8,14 @@ use tongguan_api::clearance::v1::{
 };
 use tongguan_language::Language;
 
+use super::licence_recorder::reports_own_steps;
 use super::selection::{
     CarRow, fetch_selected_cars, fetch_selected_or_eligible_cars, list_failures,
 };
-use super::step_page::{BulkStep, refuse_future_day};
+use super::step_page::BulkStep;
 use super::with_success_notice;
 use crate::address;
-use crate::api::{ApiError, default_if_refused, refusal_error};
+use crate::api::{ApiError, default_if_refused, field_error};
 use crate::api_date::{ApiDate, parse_api_date};
 use crate::controls::{Control, Form, Shape};
 use crate::page::redirect_to;
@@ -155,10 +156,14 @@ fn list_rows(context: &PageContext, cars: &[Car]) -> Vec<CarRow> {
 pub(super) async fn show_form(_: address::Exits, context: PageContext) -> Page {
     let language = context.request.language;
 
-    let company = context.gateway.find_company().await?;
-    if company.is_some_and(|company| !company.reports_own_steps) {
+    let by_exporter = reports_own_steps(&context).await?;
+    if !by_exporter || !context.user.has_scope("clearance.submit") {
         let step = BulkStep {
-            empty_hint: text!(language, "shipping-customs-records-exit"),
+            empty_hint: if by_exporter {
+                text!(language, "exporter-reports-exit-itself")
+            } else {
+                text!(language, "shipping-customs-records-exit")
+            },
             ..exit_step(language)
         };
         return step.show(&context, Form::new(language), Vec::new());
@@ -183,7 +188,8 @@ pub(super) async fn report_exits(_: address::ReportExits, context: PageContext) 
     let mut form = build_form(&context, &cars, &declarations);
     form.read_submitted_fields(&context.request.fields);
     form.check();
-    refuse_future_day(&context, &mut form, "date");
+    form.refuse_duplicates("declaration");
+    form.refuse_future_day("date", &context.user.today);
 
     let mut groups = group_by_licence(&cars);
     groups.retain(|batch_id, _| !form.value(&declaration_field_name(batch_id)).is_empty());
@@ -203,18 +209,8 @@ pub(super) async fn report_exits(_: address::ReportExits, context: PageContext) 
             ..form.to_request()?
         };
 
-        match context.post_change_without_key(&body).await {
-            Ok(response) => results.extend(response.results),
-            Err(ApiError::Refused(mut refusal)) => {
-                for violation in &mut refusal.fields {
-                    if violation.field == "declaration_number" {
-                        violation.field.clone_from(&field);
-                    }
-                }
-                form.show_refusal(&refusal);
-            }
-            Err(error) => return Err(error),
-        }
+        let response = form.accept_at(&field, context.post_change_without_key(&body).await)?;
+        results.extend(response.unwrap_or_default().results);
     }
 
     // Cars of other licences may have left meanwhile, so the table is read again.
@@ -251,7 +247,7 @@ pub(in crate::pages) fn read_declaration_number(
     let number = Shape::Declaration.normalise(context.request.field(field));
     Shape::Declaration
         .check(&number, context.request.language)
-        .map_err(|error| refusal_error(400, error))?;
+        .map_err(|error| field_error(field, error))?;
     Ok(number)
 }
 

@@ -6,7 +6,7 @@ use tongguan_api::clearance::v1::{
 };
 
 use super::paper_rows::{label_state, link_to_revision};
-use super::papers::{PaperScope, finish_step};
+use super::papers::PaperScope;
 use super::selection::format_price;
 use crate::address::{self, Address as _, Url};
 use crate::api::refusal_error;
@@ -40,8 +40,8 @@ pub(super) async fn issue_paper(_: address::IssuePaper, context: PageContext) ->
         ..Default::default()
     };
 
-    let issued = context.post_change_without_key(&request).await;
-    finish_step(&context, &scope, "issue", issued.map(drop)).await
+    context.post_change_without_key(&request).await?;
+    Ok(redirect_to(scope.return_url_after_step("issue")))
 }
 
 pub(super) async fn void_paper(_: address::VoidPaper, context: PageContext) -> Page {
@@ -51,18 +51,14 @@ pub(super) async fn void_paper(_: address::VoidPaper, context: PageContext) -> P
         reason: context.request.field("reason").to_owned(),
     };
 
-    let voided = context.post_change_without_key(&request).await;
-    finish_step(&context, &scope, "void", voided.map(drop)).await
+    context.post_change_without_key(&request).await?;
+    Ok(redirect_to(scope.return_url_after_step("void")))
 }
 
 /// The page on which a paper is revised; `None` if no revision is due, or none of its cars is still sold.
 pub(in crate::pages) fn url_to_revise(paper: &IssuedPaper) -> Option<Url> {
-    let cases: Vec<(&str, &str)> = paper
-        .case_ids
-        .iter()
-        .map(|id| ("case", id.as_str()))
-        .collect();
-    (!paper.changes.is_empty() && !cases.is_empty()).then(|| address::Papers.with_query(&cases))
+    (!paper.changes.is_empty() && !paper.case_ids.is_empty())
+        .then(|| Url::from(address::Papers).with_cars(&paper.case_ids))
 }
 
 struct RegisterRow {
@@ -88,7 +84,7 @@ impl RegisterRow {
             date: locale.format_day(first.date.as_ref()),
             buyer: latest.buyer_name.clone(),
             vins: latest.vins.clone(),
-            total: format_price(&latest.total, &latest.currency),
+            total: format_price(&latest.total, &latest.currency, locale.language),
             state,
             class,
             void_reason: paper.void_reason.clone(),

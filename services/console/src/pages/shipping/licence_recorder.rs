@@ -1,10 +1,9 @@
 //! Who enters licences: the exporter or an officer.
 
-use tongguan_api::clearance::v1::Company;
+use tongguan_api::clearance::v1::ListLicenceBatchesRequest;
 
-use crate::api::ApiError;
+use crate::api::{ApiError, default_if_refused};
 use crate::pages::PageContext;
-use crate::user::User;
 
 /// The capacity in which the user enters a licence.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -15,26 +14,32 @@ pub(super) enum LicenceRecorder {
     SomebodyElse,
 }
 
-impl LicenceRecorder {
-    /// Decides in which capacity a user enters licences: as an exporter who reports its own steps, as an officer, or not at
-    /// all.
-    pub(super) fn for_user(user: &User, company: Option<&Company>) -> Self {
-        let is_officer = user.has_scope("clearance.licence");
-        let reports_own_steps = company.map_or(!is_officer, |company| company.reports_own_steps);
-
-        if reports_own_steps && user.has_scope("clearance.submit") {
-            Self::Exporter
-        } else if is_officer {
-            Self::Officer
-        } else {
-            Self::SomebodyElse
-        }
+/// True if no authority works on this installation, so that the exporter reports its licences and exits.
+pub(super) async fn reports_own_steps(context: &PageContext) -> Result<bool, ApiError> {
+    if let Some(company) = context.gateway.find_company().await? {
+        return Ok(company.reports_own_steps);
     }
+
+    let query = ListLicenceBatchesRequest {
+        page_size: 1,
+        ..Default::default()
+    };
+    let stated = default_if_refused(context.gateway.call(&query).await)?.reports_own_steps;
+    // A service of version 0.4.0 does not state it.
+    Ok(stated.unwrap_or(!context.user.has_scope("clearance.licence")))
 }
 
 pub(super) async fn fetch_licence_recorder_role(
     context: &PageContext,
 ) -> Result<LicenceRecorder, ApiError> {
-    let company = context.gateway.find_company().await?;
-    Ok(LicenceRecorder::for_user(&context.user, company.as_ref()))
+    let user = &context.user;
+    Ok(
+        if user.has_scope("clearance.submit") && reports_own_steps(context).await? {
+            LicenceRecorder::Exporter
+        } else if user.has_scope("clearance.licence") {
+            LicenceRecorder::Officer
+        } else {
+            LicenceRecorder::SomebodyElse
+        },
+    )
 }

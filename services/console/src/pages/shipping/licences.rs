@@ -6,23 +6,17 @@ use tongguan_api::clearance::v1::licence_batch::State;
 use tongguan_api::clearance::v1::{
     LicenceBatch, ListLicenceBatchesRequest, RecordLicenceRequest, ReportLicenceRequest,
 };
-use tongguan_api::common::v1::FieldViolation;
 use tongguan_vocabulary::ViolationKind;
 
 use super::batches::{awaits_licence, batch_title, identify_submission, list_warnings};
-use super::licence_recorder::LicenceRecorder;
-use super::step_page::refuse_future_day;
+use super::licence_recorder::{LicenceRecorder, fetch_licence_recorder_role};
 use super::with_success_notice;
 use crate::address::{self, Url};
-use crate::api::{ApiError, ApiRefusal};
+use crate::api::ApiError;
 use crate::controls::{Control, Form, Shape};
-use crate::locale::read_violation;
 use crate::page::{Layout, redirect_to, render_page};
 use crate::pages::{Page, PageContext, validate_id};
 use crate::texts::text;
-
-/// The fields of a request that all licences of the form share.
-const SHARED_FIELDS: [&str; 3] = ["issuer", "issued", "valid_until"];
 
 #[derive(Template)]
 #[template(path = "shipping/licences.html")]
@@ -48,7 +42,7 @@ impl BatchesAwaitingLicence {
     /// Reads the batches that the request names, or else all.
     async fn fetch(context: &PageContext) -> Result<Self, ApiError> {
         let company = context.gateway.find_company().await?;
-        let recorder = LicenceRecorder::for_user(&context.user, company.as_ref());
+        let recorder = fetch_licence_recorder_role(context).await?;
 
         let mut batches: Vec<LicenceBatch> = Vec::new();
         let ids: Vec<&str> = context.request.all("batch").collect();
@@ -59,6 +53,7 @@ impl BatchesAwaitingLicence {
             for state in [State::Submitted, State::Open] {
                 let query = ListLicenceBatchesRequest {
                     state: state.into(),
+                    page_size: 200,
                     ..Default::default()
                 };
                 batches.extend(context.gateway.call(&query).await?.batches);
@@ -98,15 +93,24 @@ impl BatchesAwaitingLicence {
                 &batch_title(batch, &locale),
             )
             .with_hint(&hint.join(" "))
+            .explaining("LICENCE_RULE", text!(language, "shipping-licence-refused"))
+            .explaining(
+                "SECOND_PERSON_REQUIRED",
+                text!(language, "authority-number-in-use"),
+            )
+            .explaining("BATCH_RULE", text!(language, "shipping-batch-refused"))
         });
         let shared = [
             Control::text("issuer", text!(language, "shipping-licence-issuer"))
                 .required()
                 .with_value(&self.usual_issuer),
             Control::date("issued", text!(language, "console-field-issued"))
+                // An end that nobody entered follows from the day of issue.
+                .concerning(ViolationKind::InPast.code())
                 .required()
                 .with_value(&context.user.today),
             Control::date("valid_until", text!(language, "console-field-valid-until"))
+                .concerning(ViolationKind::LicenceTooLong.code())
                 .with_hint(text!(language, "shipping-licence-valid-until-hint")),
         ];
 
@@ -168,7 +172,8 @@ pub(super) async fn enter_licences(_: address::Licences, context: PageContext) -
     let mut form = waiting.build_form(&context);
     form.read_submitted_fields(&context.request.fields);
     form.check();
-    refuse_future_day(&context, &mut form, "issued");
+    form.refuse_duplicates("number");
+    form.refuse_future_day("issued", &context.user.today);
 
     let numbered: Vec<LicenceBatch> = waiting
         .batches
@@ -203,10 +208,7 @@ pub(super) async fn enter_licences(_: address::Licences, context: PageContext) -
             Ok(()) => waiting
                 .batches
                 .retain(|other| other.batch_id != batch.batch_id),
-            Err(ApiError::Refused(refusal)) => {
-                refusals.push((licence_number_field_name(batch), refusal));
-            }
-            Err(error) => return Err(error),
+            Err(error) => refusals.push((licence_number_field_name(batch), error.into_refusal()?)),
         }
     }
 
@@ -223,8 +225,8 @@ pub(super) async fn enter_licences(_: address::Licences, context: PageContext) -
     // The form comes back without the batches that have their licence now.
     let mut form = waiting.build_form(&context);
     form.read_submitted_fields(&context.request.fields);
-    for (field, refusal) in &refusals {
-        show_refusal(&context, &mut form, field, refusal);
+    for (field, refusal) in refusals {
+        form.show_refusal_at(&field, refusal);
     }
 
     let notice = match count {
@@ -266,71 +268,4 @@ async fn send_licence(
     };
     context.post_idempotent_change(&record).await?;
     Ok(())
-}
-
-/// Shows the refusal of one licence at its number, unless it concerns a shared field.
-fn show_refusal(context: &PageContext, form: &mut Form, number_field: &str, refusal: &ApiRefusal) {
-    let locale = context.request.locale();
-
-    // A reader who cannot read the particulars of these refusals gets the rule in full.
-    let rule = match refusal.reason.as_str() {
-        "LICENCE_RULE" => Some(text!(locale.language, "shipping-licence-refused")),
-        "SECOND_PERSON_REQUIRED" => Some(text!(locale.language, "authority-number-in-use")),
-        "BATCH_RULE" => Some(text!(locale.language, "shipping-batch-refused")),
-        _ => None,
-    };
-    let is_unreadable = |violation| locale.translate_fault(violation).is_none();
-    if refusal.fields.is_empty() || (rule.is_some() && refusal.fields.iter().any(is_unreadable)) {
-        form.add_error(number_field, rule.unwrap_or(refusal.headline()));
-        return;
-    }
-
-    // A wrong date causes further faults, so a shared field shows only its first.
-    let has_wrong_date = refusal.fields.iter().any(|violation| {
-        matches!(
-            find_shared_field(form, violation),
-            Some("issued" | "valid_until")
-        )
-    });
-    let follows_from_date = |violation| {
-        has_wrong_date
-            && read_violation(violation)
-                .is_some_and(|known| known.kind == ViolationKind::LicenceEndsBeforeDeparture)
-    };
-    let mut wrong_fields = Vec::new();
-    let mut faults_of_licence = Vec::new();
-    for violation in &refusal.fields {
-        let fault = locale.describe_fault(violation);
-        match find_shared_field(form, violation) {
-            Some(field) if !wrong_fields.contains(&field) => {
-                form.add_error(field, &fault);
-                wrong_fields.push(field);
-            }
-            None if follows_from_date(violation) => {}
-            None if !faults_of_licence.contains(&fault) => faults_of_licence.push(fault),
-            _ => {}
-        }
-    }
-    if !faults_of_licence.is_empty() {
-        form.add_error(number_field, &faults_of_licence.join(" "));
-    }
-}
-
-/// The shared field that a violation is about. The API reports wrong dates as faults of the licence as a whole.
-fn find_shared_field(form: &Form, violation: &FieldViolation) -> Option<&'static str> {
-    let named = SHARED_FIELDS
-        .into_iter()
-        .find(|field| *field == violation.field);
-    named.or_else(|| {
-        let known = read_violation(violation)?;
-        match known.kind {
-            ViolationKind::LicenceTooLong => Some("valid_until"),
-            ViolationKind::InPast | ViolationKind::InFuture | ViolationKind::TooEarly => {
-                // An end that nobody entered follows from the day of issue.
-                let is_end = known.argument("value") == Some(form.value("valid_until"));
-                Some(if is_end { "valid_until" } else { "issued" })
-            }
-            _ => None,
-        }
-    })
 }

@@ -1,5 +1,6 @@
 //! Downloads of papers, of their scans and of inspection reports.
 
+use bytes::Bytes;
 use tongguan_api::clearance::v1::{DownloadIssuedPaperRequest, PrintPaperRequest};
 
 use super::archive::rename_entries;
@@ -7,7 +8,7 @@ use super::paper_rows::number_with_revision;
 use super::papers::{PaperRecords, PaperScope};
 use super::selection::name_cars_for_file;
 use crate::address;
-use crate::api::not_found;
+use crate::api::{ApiError, not_found};
 use crate::content::download_response;
 use crate::inspection_form::InspectionReportExt as _;
 use crate::locale::Locale;
@@ -29,37 +30,44 @@ pub(super) async fn download_paper(_: address::PaperFile, context: PageContext) 
         _ => return Err(not_found()),
     };
 
-    let mut body = PrintPaperRequest {
+    let body = PrintPaperRequest {
         kind: request.field("kind").to_owned(),
         format: request.field("format").to_owned(),
         language: request.field("language").to_owned(),
         manufacturer: request.field("manufacturer").to_owned(),
         preview: !request.field("preview").is_empty(),
-        never_issue: true,
+
         ..Default::default()
     };
-    let scope = PaperScope::from_request(&context)?;
-    match &scope {
+    let (name, content) =
+        print_named_file(&context, &PaperScope::from_request(&context)?, body).await?;
+    Ok(download_response(media_type, &name, content))
+}
+
+/// Returns the name and the content of a printed file.
+pub(super) async fn print_named_file(
+    context: &PageContext,
+    scope: &PaperScope,
+    mut body: PrintPaperRequest,
+) -> Result<(String, Bytes), ApiError> {
+    body.never_issue = true;
+    match scope {
         PaperScope::Batch(id) => body.batch_id.clone_from(id),
         PaperScope::Cases(ids) => body.case_ids.clone_from(ids),
     }
     let file = context.gateway.call(&body).await?;
 
-    let records = PaperRecords::fetch(&context, &scope).await?;
-    let locale = request.locale();
+    let records = PaperRecords::fetch(context, scope).await?;
+    let locale = context.request.locale();
     let rename = |api_name: &str| name_paper_file(api_name, &records, &locale);
     if body.format != "zip" {
         let name = rename(&file.file_name).unwrap_or(file.file_name);
-        return Ok(download_response(media_type, &name, file.content));
+        return Ok((name, file.content));
     }
 
     let title = text!(locale.language, "shipping-papers");
     let name = format!("{title} {}.zip", name_cars_for_file(&records.cars));
-    Ok(download_response(
-        media_type,
-        &name,
-        rename_entries(file.content, rename)?,
-    ))
+    Ok((name, rename_entries(file.content, rename)?))
 }
 
 /// The title of a paper with its number, or else its cars, in place of the API's name, such as `invoice-3FA94C0B71D2.pdf`.

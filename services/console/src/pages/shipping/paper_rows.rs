@@ -4,8 +4,8 @@ use tongguan_api::clearance::v1::paper::State;
 use tongguan_api::clearance::v1::{IssuedPaper, Paper, PaperChange, PaperRevision};
 
 use super::papers::MAKERS_LETTER;
-use super::selection::{format_price, repeat_parameter};
-use crate::address::{self, Address as _, Url};
+use super::selection::format_price;
+use crate::address::{self, Address as _, Url, cars_query};
 use crate::locale::Locale;
 use crate::pages::exporter::form_page::Link;
 use crate::texts::text;
@@ -339,7 +339,7 @@ fn summarize_revision(revision: &PaperRevision, void_reason: &str, locale: &Loca
         locale.format_day(revision.date.as_ref()),
         revision.buyer_name.clone(),
         text!(locale.language, "count-cars", count = revision.vins.len()),
-        format_price(&revision.total, &revision.currency),
+        format_price(&revision.total, &revision.currency, locale.language),
         void_reason.to_owned(),
     ];
     parts.retain(|part| !part.is_empty());
@@ -423,7 +423,7 @@ pub(super) fn link_to_revision(
 fn link_to_preview(paper: &Paper, case_ids: &[String], locale: &Locale) -> Link {
     let url = address::PaperFile
         .with_query(&[("kind", &paper.kind), ("format", "pdf"), ("preview", "1")])
-        .with_encoded_query(&repeat_parameter("case", case_ids));
+        .with_encoded_query(&cars_query(case_ids));
     Link::new(url, text!(locale.language, "shipping-paper-preview"))
 }
 

@@ -8,8 +8,7 @@ use tongguan_api::clearance::v1::{
 };
 use tongguan_language::Language;
 
-use super::selection::repeat_parameter;
-use crate::address::{self, Address as _, Url};
+use crate::address::{self, Address as _, Url, cars_query};
 use crate::api::ApiError;
 use crate::controls::{Control, Form, Input};
 use crate::locale::Locale;
@@ -229,7 +228,7 @@ fn page_for_entering_value(
         .find(|car| value.case_ids.contains(&car.case_id) && !car.contract_id.is_empty())
         .map(|car| car.contract_id.as_str());
     let all_ids: Vec<String> = cars.iter().map(|car| car.case_id.clone()).collect();
-    let selection = repeat_parameter("case", &value.case_ids);
+    let selection = cars_query(&value.case_ids);
 
     let (url, action) = match (value.source(), contract_id) {
         (_, Some(_)) if value.form == "commodity-code" => (
@@ -251,7 +250,7 @@ fn page_for_entering_value(
             return None;
         }
         _ => (
-            address::CarDetails.with_encoded_query(&repeat_parameter("case", &all_ids)),
+            address::CarDetails.with_encoded_query(&cars_query(&all_ids)),
             text!(language, "shipping-complete-cars"),
         ),
     };
@@ -294,16 +293,10 @@ pub(super) async fn send_values(
     requests: Vec<(String, SetPaperValuesRequest)>,
 ) -> Result<(), ApiError> {
     for (control_name, request) in requests {
-        match context.post_change_without_key(&request).await {
-            Ok(_) => {}
-            Err(ApiError::Refused(refusal)) => {
-                form.add_error(
-                    &control_name,
-                    &context.request.locale().describe_refusal(&refusal),
-                );
-            }
-            Err(error) => return Err(error),
-        }
+        form.accept_at(
+            &control_name,
+            context.post_change_without_key(&request).await,
+        )?;
     }
     Ok(())
 }

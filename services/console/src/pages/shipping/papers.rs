@@ -5,22 +5,26 @@ use std::collections::BTreeMap;
 use askama::Template;
 use axum::body::Body;
 use http::StatusCode;
+use tongguan_answer::words::document_name;
 use tongguan_api::clearance::v1::{
     AttachPaperScanRequest, Car, CaseState, EditablePaperValue, ListPapersRequest,
     ListPapersResponse, Paper, ServiceOutlet,
 };
+use tongguan_language::Language;
 
 use super::paper_rows::{MainAction, PaperRow, ScanUpload, list_rows};
 use super::paper_values::{MissingValues, MissingValuesLink, send_values};
-use super::selection::{CarRow, fetch_cars, repeat_parameter, selected_ids};
+use super::selection::{CarRow, fetch_cars};
 use super::success_notice_from_query;
-use crate::address::{self, Address as _, Url};
-use crate::api::{ApiError, default_if_refused, not_found, refusal_error};
-use crate::controls::Form;
+use crate::address::{self, Address as _, Url, cars_query};
+use crate::api::{ApiError, default_if_refused, field_error, not_found, refusal_error};
+use crate::controls::{Control, Form};
 use crate::form::{self, MultipartForm};
 use crate::locale::Locale;
 use crate::page::{Layout, redirect_to, render_page};
-use crate::pages::exporter::form_page::Link;
+use crate::pages::exporter::form_page::{FormPage, Link};
+use crate::pages::selection::selected_ids;
+use crate::pages::small_forms::SmallForm;
 use crate::pages::{Page, PageContext, validate_id};
 use crate::texts::text;
 
@@ -67,7 +71,7 @@ impl PaperScope {
     pub(super) fn to_query(&self) -> String {
         match self {
             Self::Batch(id) => format!("batch={id}"),
-            Self::Cases(ids) => repeat_parameter("case", ids),
+            Self::Cases(ids) => cars_query(ids),
         }
     }
 
@@ -155,6 +159,15 @@ impl PaperRecords {
             ..
         } = scope.fetch_papers(context).await?;
 
+        // The printed heading is the regulation's wording. The console uses one short name everywhere.
+        for paper in papers
+            .iter_mut()
+            .filter(|paper| paper.kind == "conformity-declaration")
+        {
+            paper.title.get_or_insert_default().zh =
+                document_name(None, "exporter-declaration", Language::Chinese).unwrap_or_default();
+        }
+
         let mut ids: Vec<&str> = papers
             .iter()
             .flat_map(|paper| &paper.case_ids)
@@ -214,8 +227,7 @@ impl PaperRecords {
 struct PapersPage {
     layout: Layout,
     notice: String,
-    /// Why the last upload failed; empty if it did not.
-    problem: String,
+
     /// The car, or the number of cars.
     subject: String,
     papers: PaperList,
@@ -238,7 +250,7 @@ impl PapersPage {
         Self {
             layout: context.layout("cars"),
             notice: success_notice_from_query(context),
-            problem: String::new(),
+
             subject: records.name_cars(&locale),
             papers: records.to_list(context, scope),
             contracts: links_to_papers_per_contract(&records.cars, &locale),
@@ -271,7 +283,7 @@ fn links_to_papers_per_contract(cars: &[Car], locale: &Locale) -> Vec<Link> {
     groups
         .into_iter()
         .map(|((contract, destination), ids)| Link {
-            url: address::Papers.with_encoded_query(&repeat_parameter("case", &ids)),
+            url: address::Papers.with_encoded_query(&cars_query(&ids)),
             label: format!(
                 "{contract} {} · {}",
                 locale.country_name(destination),
@@ -290,6 +302,11 @@ pub(super) async fn redirect_to_selection(_: address::Papers, context: PageConte
 }
 
 pub(super) async fn show_papers(_: address::Papers, context: PageContext) -> Page {
+    let ids = selected_ids(&context)?;
+    if ids.len() > MAX_CARS_ON_PAPER {
+        return Ok(offer_papers_in_parts(&context, &ids).into_response());
+    }
+
     let scope = PaperScope::from_request(&context)?;
     let records = PaperRecords::fetch(&context, &scope).await?;
     let exporter = records.cars.first().map_or("", |car| &car.exporter_code);
@@ -329,27 +346,25 @@ pub(super) async fn attach_scan(_: address::PaperScans, context: PageContext, bo
     let form = form::read_multipart(&context.request, body, MAX_FORM_BYTES).await?;
     let records = PaperRecords::fetch(&context, &scope).await?;
 
-    let sent = send_scan(&context, &records, &form).await;
-    finish_step(&context, &scope, "scan", sent).await
+    match send_scan(&context, &records, &form).await {
+        Ok(()) => Ok(redirect_to(scope.return_url_after_step("scan"))),
+        Err(error) => describe_scan_form(form.field("kind"), context.request.language).show_error(
+            &context,
+            form.fields(),
+            error,
+        ),
+    }
 }
 
-/// Returns to the papers after a step, or shows them with the reason for its refusal.
-pub(super) async fn finish_step(
-    context: &PageContext,
-    scope: &PaperScope,
-    step: &str,
-    result: Result<(), ApiError>,
-) -> Page {
-    match result {
-        Ok(()) => Ok(redirect_to(scope.return_url_after_step(step))),
-        Err(ApiError::Refused(refusal)) => {
-            let records = PaperRecords::fetch(context, scope).await?;
-            let mut page = PapersPage::new(context, scope, &records);
-            page.problem = context.request.locale().describe_refusal(&refusal);
-            page.render_as_bad_request()
-        }
-        Err(error) => Err(error),
+fn describe_scan_form(kind: &str, language: Language) -> SmallForm {
+    let mut controls = vec![Control::file("scan", text!(language, "shipping-scan-file"))];
+    if kind == MAKERS_LETTER {
+        controls.extend([
+            Control::text("provider", text!(language, "shipping-outlet-provider")).required(),
+            Control::text("address", text!(language, "shipping-outlet-address")).required(),
+        ]);
     }
+    SmallForm::new(text!(language, "shipping-upload-sealed"), controls)
 }
 
 /// Uploads the scan of a signed and stamped document, and attaches it to the print that it was made from.
@@ -362,7 +377,7 @@ async fn send_scan(
     let file = form
         .files
         .last()
-        .ok_or_else(|| refusal_error(400, text!(language, "console-document-missing")))?;
+        .ok_or_else(|| field_error("scan", text!(language, "console-document-missing")))?;
     let paper = records
         .papers
         .iter()
@@ -374,7 +389,7 @@ async fn send_scan(
     // The page does not know a print that the user downloaded after opening it. The scan is then of the newest print.
     let print_number = match (validate_id(form.field("print"))?, paper.prints.first()) {
         ("", Some(newest)) => &newest.print_number,
-        ("", None) => return Err(refusal_error(400, text!(language, "shipping-print-first"))),
+        ("", None) => return Err(field_error("scan", text!(language, "shipping-print-first"))),
         (chosen, _) => chosen,
     };
 
@@ -401,4 +416,29 @@ async fn send_scan(
 
     context.post_change_without_key(&body).await?;
     Ok(())
+}
+
+fn offer_papers_in_parts(context: &PageContext, ids: &[&str]) -> FormPage {
+    let language = context.request.language;
+    let limit = text!(
+        language,
+        "exporter-papers-in-parts",
+        total = ids.len(),
+        most = MAX_CARS_ON_PAPER
+    );
+
+    let mut page =
+        FormPage::explain_obstacle(context, "cars", text!(language, "shipping-papers"), &limit);
+    for (index, part) in ids.chunks(MAX_CARS_ON_PAPER).enumerate() {
+        let start = index * MAX_CARS_ON_PAPER;
+        let label = text!(
+            language,
+            "exporter-part",
+            first = start + 1,
+            last = start + part.len()
+        );
+        page.notes
+            .push(Link::new(Url::from(address::Papers).with_cars(part), label));
+    }
+    page
 }

@@ -2,19 +2,16 @@
 
 use tongguan_answer::words::make_name;
 use tongguan_api::clearance::v1::{Car, CarResult, ListCarsRequest, Stage};
-use tongguan_api::common::v1::{ErrorReason, Problem};
+use tongguan_api::common::v1::{ErrorReason, FieldViolation, Problem};
 use tongguan_api::google::r#type::Date;
+use tongguan_language::Language;
 use tongguan_vocabulary::ViolationKind;
 
 use crate::api::{ApiError, refusal_error};
 use crate::locale::Locale;
-use crate::pages::{PageContext, validate_id};
+use crate::pages::PageContext;
+use crate::pages::selection::{find_ready_cars, list_cars_by_id, selected_ids};
 use crate::texts::text;
-
-/// The most cars that the API takes in one call.
-pub(super) const MAX_CARS: usize = 200;
-/// The most cars of a stage that are searched for those that can take a step.
-const MAX_SEARCHED_CARS: usize = 2_000;
 
 /// A car in a table from which the user chooses.
 pub(super) struct CarRow {
@@ -32,6 +29,7 @@ pub(super) struct CarRow {
     pub(super) is_ticked: bool,
     /// Why the car cannot take the step, or why the step failed; empty if there is no such reason.
     pub(super) problem: String,
+    pub(super) violations: Vec<FieldViolation>,
 }
 
 impl CarRow {
@@ -47,6 +45,7 @@ impl CarRow {
             is_eligible: true,
             is_ticked: true,
             problem: String::new(),
+            violations: Vec::new(),
         }
     }
 
@@ -122,36 +121,9 @@ pub(super) fn name_cars_for_file(cars: &[Car]) -> String {
     }
 }
 
-/// The ids in the fields `case` of the request, each once.
-pub(super) fn selected_ids(context: &PageContext) -> Result<Vec<&str>, ApiError> {
-    let request = &context.request;
-
-    let mut ids = Vec::new();
-    for id in request.all("case").filter(|id| !id.is_empty()) {
-        if !ids.contains(&id) {
-            ids.push(validate_id(id)?);
-        }
-    }
-
-    if ids.len() > MAX_CARS {
-        let message = text!(request.language, "shipping-too-many-cars", most = MAX_CARS);
-        return Err(refusal_error(400, &message));
-    }
-    Ok(ids)
-}
-
 /// Reads the cars with these ids; none if there are no ids.
 pub(super) async fn fetch_cars(context: &PageContext, ids: &[&str]) -> Result<Vec<Car>, ApiError> {
-    if ids.is_empty() {
-        return Ok(Vec::new());
-    }
-
-    let query = ListCarsRequest {
-        page_size: MAX_CARS as i32,
-        case_ids: ids.iter().map(ToString::to_string).collect(),
-        ..Default::default()
-    };
-    Ok(context.gateway.call(&query).await?.cars)
+    list_cars_by_id(context, ids, ListCarsRequest::default()).await
 }
 
 /// Reads the selected cars, of which there must be at least one.
@@ -177,22 +149,7 @@ pub(super) async fn fetch_selected_or_eligible_cars(
         return fetch_cars(context, &ids).await;
     }
 
-    let mut candidates = Vec::new();
-    for stage in stages {
-        let query = ListCarsRequest {
-            page_size: MAX_CARS as i32,
-            stage: (*stage).into(),
-            ..context.own_cars_query()
-        };
-        let (cars, _) = context
-            .gateway
-            .list_across_pages(query, MAX_SEARCHED_CARS)
-            .await?;
-        candidates.extend(cars.into_iter().filter(can_take_step));
-    }
-
-    candidates.truncate(MAX_CARS);
-    Ok(candidates)
+    find_ready_cars(context, stages, can_take_step).await
 }
 
 /// The rows of the cars for which a call failed, each with its problem.
@@ -204,6 +161,7 @@ pub(super) fn list_failures(cars: &[Car], results: &[CarResult], locale: &Locale
             let car = cars.iter().find(|car| car.case_id == result.case_id)?;
             Some(CarRow {
                 problem: explain_problem(problem, locale),
+                violations: problem.field_violations.clone(),
                 ..CarRow::new(car, locale)
             })
         })
@@ -236,18 +194,12 @@ pub(super) fn case_ids(cars: &[Car]) -> Vec<String> {
 }
 
 /// An exact amount with at least two decimals, and its currency; empty if there is no amount.
-pub(in crate::pages) fn format_price(amount: &str, currency: &str) -> String {
+pub(in crate::pages) fn format_price(amount: &str, currency: &str, language: Language) -> String {
     match amount.split_once('.').unwrap_or((amount, "")) {
         ("", _) => String::new(),
-        (whole, decimals) => format!("{whole}.{decimals:0<2} {currency}"),
+        (whole, decimals) => format!(
+            "{}.{decimals:0<2} {currency}",
+            tongguan_answer::format_number(whole, language)
+        ),
     }
-}
-
-/// A query with one parameter for each value, such as `case=1&case=2`.
-pub(super) fn repeat_parameter(name: &str, values: &[impl AsRef<str>]) -> String {
-    let mut query = form_urlencoded::Serializer::new(String::new());
-    for value in values {
-        query.append_pair(name, value.as_ref());
-    }
-    query.finish()
 }

@@ -2,12 +2,13 @@
 
 use askama::Template;
 use http::StatusCode;
+use tongguan_api::clearance::v1::Stage;
 
-use super::selection::{CarRow, MAX_CARS};
-use crate::address::{self, Url};
-use crate::api_date::ApiDate;
+use super::selection::CarRow;
+use crate::address::{self, Address as _, Url};
 use crate::controls::Form;
 use crate::page::{Layout, render_page};
+use crate::pages::selection::find_ready_cars;
 use crate::pages::{Page, PageContext};
 use crate::texts::text;
 
@@ -45,10 +46,6 @@ impl StepPage {
             .filter(|row| row.is_eligible && row.is_ticked)
             .count()
     }
-
-    fn is_full(&self) -> bool {
-        self.rows.len() >= MAX_CARS
-    }
 }
 
 impl BulkStep {
@@ -65,6 +62,9 @@ impl BulkStep {
         successes: usize,
     ) -> Page {
         let language = context.request.language;
+        for car in &failures {
+            form.mark_controls(&car.violations, &car.case_id);
+        }
         form.add_problem(&text!(
             language,
             "shipping-cars-failed",
@@ -105,13 +105,31 @@ impl BulkStep {
     }
 }
 
-/// Marks a day that lies after today in China.
-pub(super) fn refuse_future_day(context: &PageContext, form: &mut Form, name: &str) {
-    let today = ApiDate::parse(&context.user.today);
-    if ApiDate::parse(form.value(name)) > today {
-        form.add_error(
-            name,
-            text!(context.request.language, "shipping-day-in-future"),
-        );
-    }
+/// Lets the user choose among the cars that have not left. None is ticked, because the step ends a sale.
+pub(in crate::pages) async fn offer_cars_to_move(context: &PageContext) -> Page {
+    const STAGES: [Stage; 5] = [
+        Stage::Preparation,
+        Stage::Inspection,
+        Stage::Refused,
+        Stage::LicenceApplication,
+        Stage::Licensed,
+    ];
+
+    let locale = context.request.locale();
+    let cars = find_ready_cars(context, &STAGES, |_| true).await?;
+    let rows = cars.iter().map(|car| CarRow {
+        is_ticked: false,
+        ..CarRow::new(car, &locale)
+    });
+
+    let title = text!(locale.language, "exporter-move-title");
+    let step = BulkStep {
+        part: "cars",
+        title,
+        lead: text!(locale.language, "console-choose-cases"),
+        empty_hint: "",
+        action: address::OpenStep.with_query(&[("step", address::MoveCars::ROUTE)]),
+        button: title,
+    };
+    step.show(context, Form::new(locale.language), rows.collect())
 }

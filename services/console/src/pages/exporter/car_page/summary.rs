@@ -89,7 +89,7 @@ pub(super) fn summarize_car(
         ),
         (
             text!(language, "exporter-field-price"),
-            format_price(&car.price, &car.currency),
+            format_price(&car.price, &car.currency, language),
         ),
         (
             text!(language, "exporter-invoice"),

@@ -90,7 +90,7 @@ async fn fetch_gaps_of_papers(context: &PageContext, cars: &[Car]) -> Result<Pap
     Ok(gaps)
 }
 
-/// Builds the form for everything that the selected cars still lack: tables, unless it is one car. Facts that only refine an answer
+/// Builds the form for everything that the selected cars still lack: one table, unless it is one car. Facts that only refine an answer
 /// are in a closed section.
 pub(super) async fn build_form(
     context: &PageContext,
@@ -132,10 +132,15 @@ pub(super) async fn build_form(
             of_certificate.push(Question::new(control, cars, |car| vins.contains(&car.vin)));
         }
     }
-    let of_export = list_registry_questions(language, cars, vehicles)
+    let mut of_export: Vec<Question> = list_registry_questions(language, cars, vehicles)
         .into_iter()
         .chain(list_sale_questions(language, cars, &proposals))
         .collect();
+
+    if cars.len() > 1 {
+        of_export.append(&mut of_market);
+        of_export.append(&mut of_certificate);
+    }
 
     let rows = list_rows(context, cars);
     let add_section = |form: Form, title, questions: Vec<Question>, is_folded| {
@@ -368,7 +373,11 @@ pub(super) fn facts_behind_objections(car: &Car) -> BTreeSet<&str> {
 }
 
 /// Builds the form control for a fact. Its input type and choices follow from the fact's type in the rules' schema.
-fn build_fact_control(fact: &str, markets: &[(String, String)], context: &PageContext) -> Control {
+pub(in crate::pages) fn build_fact_control(
+    fact: &str,
+    markets: &[(String, String)],
+    context: &PageContext,
+) -> Control {
     let locale = context.request.locale();
     let language = locale.language;
 
@@ -403,5 +412,7 @@ fn build_fact_control(fact: &str, markets: &[(String, String)], context: &PageCo
     };
 
     let label = find_fact_label(fact, language).unwrap_or(fact);
-    Control::new(input, &format!("{FACT_PREFIX}{fact}"), label).with_choices(choices)
+    Control::new(input, &format!("{FACT_PREFIX}{fact}"), label)
+        .with_choices(choices)
+        .concerning(fact)
 }

@@ -1,7 +1,5 @@
 //! The questions about inspection reports on paper, and the scans that their answers make.
 
-use std::collections::HashSet;
-
 use tongguan_api::clearance::v1::{
     Car, Company, Document, InspectionResult, Scan, Statements, TaskKind,
 };
@@ -10,6 +8,7 @@ use tongguan_api::common::v1::{Odometer, Powertrain, VehicleCategory};
 use tongguan_language::Language;
 use tongguan_rules::Fact;
 
+use super::last_body::LastBody;
 use crate::address;
 use crate::api_date::format_api_date;
 use crate::controls::{Control, Form, Input};
@@ -19,7 +18,7 @@ use crate::pages::exporter::form_page::label_choices;
 use crate::pages::exporter::selection::{CarExt as _, Vehicles};
 use crate::texts::text;
 
-const ISSUER: &str = "issuer";
+pub(super) const ISSUER: &str = "issuer";
 const ACCREDITATION: &str = "accreditation";
 const CLIENT: &str = "client";
 const SEALED: &str = "sealed";
@@ -113,8 +112,9 @@ fn list_body_controls(
             ACCREDITATION,
             text!(language, "report-accreditation"),
             &last_result.accreditation_number,
-        ),
-        ask(CLIENT, text!(language, "report-client"), &company.name),
+        )
+        .concerning("accreditation_number"),
+        ask(CLIENT, text!(language, "report-client"), &company.name).concerning("owner_name"),
     ];
     if cars
         .iter()
@@ -132,7 +132,7 @@ pub(super) fn build_form(
     cars: &[Car],
     vehicles: &Vehicles,
     company: &Company,
-    last_entry: Option<Document>,
+    last_body: &LastBody,
 ) -> Form {
     let language = context.request.language;
     let ask_some = |control: Control, is_asked: &dyn Fn(&Car) -> bool| {
@@ -173,10 +173,11 @@ pub(super) fn build_form(
             text!(language, "console-report-number"),
         )),
         ask_some(
-            Control::new(Input::Integer, ODOMETER, text!(language, "report-odometer")),
+            Control::new(Input::Integer, ODOMETER, text!(language, "report-odometer"))
+                .concerning("odometer.value"),
             &has_odometer,
         ),
-        ask_all(Control::date(DAY, text!(language, "console-tested-on"))),
+        ask_all(Control::date(DAY, text!(language, "console-tested-on")).concerning("issued")),
         ask_all(Control::select(
             RESULT,
             text!(language, "console-inspection-result"),
@@ -187,9 +188,12 @@ pub(super) fn build_form(
         ask_each(standard).for_each_car(cars, propose_standard),
     ];
     let rare = [
-        ask_all(Control::date(LAST_DAY, text!(language, "report-last-day"))),
+        ask_all(
+            Control::date(LAST_DAY, text!(language, "report-last-day")).concerning("valid_until"),
+        ),
         ask_some(
-            Control::new(Input::Decimal, BATTERY, text!(language, "report-battery")),
+            Control::new(Input::Decimal, BATTERY, text!(language, "report-battery"))
+                .concerning("battery_health_percent"),
             &has_battery,
         ),
     ];
@@ -214,7 +218,9 @@ pub(super) fn build_form(
     Form::new(language)
         .section(
             "",
-            list_body_controls(cars, company, last_entry.unwrap_or_default(), language),
+            list_body_controls(cars, company, last_body.report.clone(), language)
+                .into_iter()
+                .chain(last_body.offer_declaration(cars, language)),
         )
         .grid_section("", &rows, to_columns(usual), false)
         .grid_section(
@@ -249,18 +255,10 @@ pub(super) fn read_scans(form: &mut Form, cars: &[Car], context: &PageContext) -
         begun.extend(cars.first());
     }
 
-    let mut numbers = HashSet::new();
+    form.refuse_duplicates(NUMBER);
     for car in &begun {
         for (question, error) in find_faults_of_row(&entries, car, context) {
             form.add_error(&cell_name(question, car), error);
-        }
-
-        let number = entries.text(NUMBER, car);
-        if !number.is_empty() && !numbers.insert(number) {
-            form.add_error(
-                &cell_name(NUMBER, car),
-                text!(context.request.language, "report-number-twice"),
-            );
         }
     }
     begun

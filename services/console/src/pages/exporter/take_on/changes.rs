@@ -21,11 +21,10 @@ use crate::locale::Locale;
 use crate::pages::PageContext;
 use crate::pages::exporter::form_page::label_code;
 use crate::pages::exporter::history::describe_history;
-use crate::pages::exporter::selection::{
-    CarExt as _, MAX_CARS, fetch_vehicles, format_listed_price,
-};
+use crate::pages::exporter::selection::{CarExt as _, fetch_vehicles, format_listed_price};
 use crate::pages::exporter::transfer::{can_correct_transfer, transfer_day_of};
 use crate::pages::exporter::vehicle_form::{build_control, find_field_label};
+use crate::pages::selection::MAX_CARS;
 use crate::pages::shipping::format_price;
 use crate::texts::text;
 
@@ -241,7 +240,7 @@ pub(super) fn build_update(listed: &ListedCar, car: &Car) -> CarUpdate {
 
 fn describe_update(update: &CarUpdate, car: &Car, locale: &Locale) -> Vec<Change> {
     let language = locale.language;
-    let with_currency = |price| format_price(price, &car.currency);
+    let with_currency = |price| format_price(price, &car.currency, locale.language);
     let change = |field: &str, old: String, new: String| {
         Change::new(label_code("exporter-field", field, language), old, new)
     };

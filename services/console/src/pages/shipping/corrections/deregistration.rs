@@ -59,7 +59,12 @@ pub(in crate::pages::shipping) async fn correct(
     let mut request: CorrectDeregistrationRequest = form.to_request()?;
     for car in &cars {
         request.case_id.clone_from(&car.case_id);
-        context.post_change_without_key(&request).await?;
+        if form
+            .accept_at(NUMBER, context.post_change_without_key(&request).await)?
+            .is_none()
+        {
+            return Ok(page.into_response());
+        }
     }
     Ok(redirect_to_cars(&cars, "number"))
 }

@@ -8,6 +8,7 @@ use super::{
 use crate::address;
 use crate::api::ApiError;
 use crate::controls::Shape;
+use crate::pages::shipping::licence_recorder::reports_own_steps;
 use crate::pages::shipping::selection::{case_ids, fetch_selected_cars, list_failures};
 use crate::pages::{Page, PageContext};
 use crate::texts::text;
@@ -57,14 +58,12 @@ pub(in crate::pages::shipping) async fn correct(
         case_id: first.case_id.clone(),
         ..form.to_request()?
     };
-    match context.post_change_without_key(&request).await {
-        Ok(_) => Ok(redirect_to_cars(&cars, "number")),
-        Err(ApiError::Refused(refusal)) => {
-            form.add_error(NUMBER, &locale.describe_refusal(&refusal));
-            Ok(page.into_response())
-        }
-        Err(error) => Err(error),
-    }
+    Ok(
+        match form.accept_at(NUMBER, context.post_change_without_key(&request).await)? {
+            Some(_) => redirect_to_cars(&cars, "number"),
+            None => page.into_response(),
+        },
+    )
 }
 
 async fn fetch_cars_that_left(context: &PageContext) -> Result<Vec<Car>, ApiError> {
@@ -75,11 +74,7 @@ async fn fetch_cars_that_left(context: &PageContext) -> Result<Vec<Car>, ApiErro
 
 async fn build_page(context: &PageContext, cars: &[Car]) -> Result<CorrectionPage, ApiError> {
     let language = context.request.language;
-    let reports_own_steps = context
-        .gateway
-        .find_company()
-        .await?
-        .is_none_or(|company| company.reports_own_steps);
+    let reports_own_steps = reports_own_steps(context).await?;
 
     let first = match cars.first() {
         None => Err(text!(language, "shipping-correct-exit-none")),

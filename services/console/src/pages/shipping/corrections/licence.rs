@@ -72,25 +72,14 @@ pub(in crate::pages::shipping) async fn correct(
         };
         context.post_change_without_key(&request).await
     };
-    match response {
-        Ok(_) => Ok(redirect_to(with_success_notice(
+    Ok(match form.accept_at(NUMBER, response)? {
+        Some(_) => redirect_to(with_success_notice(
             address::Batch(&id),
             "licence-corrected",
             1,
-        ))),
-        Err(ApiError::Refused(refusal)) => {
-            let locale = context.request.locale();
-            let error = match refusal.reason.as_str() {
-                "LICENCE_RULE" => {
-                    text!(locale.language, "shipping-licence-number-taken").to_owned()
-                }
-                _ => locale.describe_refusal(&refusal),
-            };
-            form.add_error(NUMBER, &error);
-            Ok(page.into_response())
-        }
-        Err(error) => Err(error),
-    }
+        )),
+        None => page.into_response(),
+    })
 }
 
 /// True after an interrupted correction, which the same number completes.

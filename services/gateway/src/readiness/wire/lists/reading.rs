@@ -59,16 +59,20 @@ pub(crate) fn open_list(file: &ListFile, options: &Options) -> Result<List, Erro
     List::open_upload(Arc::new(file.clone()), ReadPlan::LISTINGS, options).map_err(|error| {
         match error {
             ListError::NoMemory => file.memory.refusal(),
-            error => unreadable_list_error(error),
+            error => refuse_list(&error, options.language.unwrap_or_default()),
         }
     })
 }
 
 fn unreadable_list_error(error: ListError) -> Error {
+    refuse_list(&error, Language::English)
+}
+
+fn refuse_list(error: &ListError, language: Language) -> Error {
     let proposals = error.proposals().into_iter().take(MAX_REFUSAL_PROPOSALS);
 
     Error::ListRefused {
-        message: truncate_text(&error.to_string(), MAX_REFUSAL_LENGTH),
+        message: truncate_text(&error.describe(language), MAX_REFUSAL_LENGTH),
         proposals: proposals
             .map(|proposal| {
                 (

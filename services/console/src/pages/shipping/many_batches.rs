@@ -1,0 +1,147 @@
+//! Downloads the papers of the ticked batches, and marks them as applied for.
+
+use std::collections::BTreeSet;
+use tongguan_api::clearance::v1::licence_batch::State;
+use tongguan_api::clearance::v1::{LicenceBatch, PrintPaperRequest, SubmitLicenceBatchRequest};
+
+use super::archive::join_archives;
+use super::batches::batch_title;
+use super::paper_files::print_named_file;
+use super::papers::PaperScope;
+use super::with_success_notice;
+use crate::address;
+use crate::api::{ApiError, refusal_error};
+use crate::content::download_response;
+use crate::page::redirect_to;
+use crate::pages::exporter::form_page::{FormPage, Link};
+use crate::pages::{Page, PageContext, validate_id};
+use crate::texts::text;
+
+/// As many as one page lists. The archive is built in memory.
+const MAX_BATCHES: usize = 50;
+
+async fn fetch_ticked_batches(context: &PageContext) -> Result<Vec<LicenceBatch>, ApiError> {
+    let ids: BTreeSet<&str> = context.request.all("batch").collect();
+    if !(1..=MAX_BATCHES).contains(&ids.len()) {
+        return Err(refusal_error(
+            400,
+            &text!(
+                context.request.language,
+                "exporter-select-batches",
+                max = MAX_BATCHES
+            ),
+        ));
+    }
+
+    let mut batches = Vec::new();
+    for id in ids {
+        batches.push(context.gateway.get_licence_batch(validate_id(id)?).await?);
+    }
+    Ok(batches)
+}
+
+/// Batches of one model differ in their first VIN, which the form for licences shows too.
+fn name_batch(batch: &LicenceBatch, context: &PageContext) -> String {
+    let first_vin = batch.schedule.first().map_or("", |line| &line.vin);
+    format!(
+        "{} {first_vin}",
+        batch_title(batch, &context.request.locale())
+    )
+}
+
+/// Links to a batch whose call was refused, with the reason. An outage ends the whole action.
+fn describe_failure(
+    batch: &LicenceBatch,
+    error: ApiError,
+    context: &PageContext,
+) -> Result<Link, ApiError> {
+    let reason = context
+        .request
+        .locale()
+        .describe_refusal(&error.into_refusal()?);
+    Ok(Link::new(
+        address::Batch(&batch.batch_id),
+        format!("{}: {reason}", name_batch(batch, context)),
+    ))
+}
+
+fn list_failures(context: &PageContext, summary: &str, failures: Vec<Link>) -> FormPage {
+    let mut page = FormPage::explain_obstacle(
+        context,
+        "batches",
+        text!(context.request.language, "exporter-batches-failed"),
+        summary,
+    );
+    page.notes = failures;
+    page
+}
+
+/// Downloads one archive with a folder for each batch.
+pub(super) async fn download_papers(_: address::BatchPapers, context: PageContext) -> Page {
+    let request = PrintPaperRequest {
+        format: "zip".to_owned(),
+        ..Default::default()
+    };
+
+    let mut folders = Vec::new();
+    let mut failures = Vec::new();
+    for batch in fetch_ticked_batches(&context).await? {
+        match print_named_file(
+            &context,
+            &PaperScope::Batch(batch.batch_id.clone()),
+            request.clone(),
+        )
+        .await
+        {
+            Ok((_, archive)) => folders.push((name_batch(&batch, &context), archive)),
+            Err(error) => failures.push(describe_failure(&batch, error, &context)?),
+        }
+    }
+    if !failures.is_empty() {
+        return Ok(list_failures(&context, "", failures).into_response());
+    }
+
+    let name = format!(
+        "{} {}.zip",
+        text!(context.request.language, "shipping-papers"),
+        context.user.today
+    );
+    Ok(download_response(
+        "application/zip",
+        &name,
+        join_archives(folders)?,
+    ))
+}
+
+pub(super) async fn submit(_: address::SubmitBatches, context: PageContext) -> Page {
+    let batches = fetch_ticked_batches(&context).await?;
+
+    let mut failures = Vec::new();
+    for batch in batches
+        .iter()
+        .filter(|batch| batch.state() != State::Submitted)
+    {
+        let request = SubmitLicenceBatchRequest {
+            batch_id: batch.batch_id.clone(),
+            ..Default::default()
+        };
+        if let Err(error) = context.post_idempotent_change(&request).await {
+            failures.push(describe_failure(batch, error, &context)?);
+        }
+    }
+
+    let count = batches.len() - failures.len();
+    if failures.is_empty() {
+        return Ok(redirect_to(with_success_notice(
+            address::Batches,
+            "applications",
+            count,
+        )));
+    }
+    let summary = text!(
+        context.request.language,
+        "shipping-done-applications",
+        count = count
+    );
+    Ok(list_failures(&context, &summary, failures).into_response())
+}
