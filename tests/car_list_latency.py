@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
-"""Measures the list of cars of an exporter that has 10,000 of them.
+"""Measures the list of cars and the console's to-do list, for an exporter that has 10,000 cars.
 
-Usage: car_list_latency.py ADDRESS TOKEN CREDIT_CODE
+Usage: car_list_latency.py ADDRESS TOKEN CREDIT_CODE [CARS]
 
 The token needs the role `exporter` and that organisation. Use an installation that you can throw away: the cars stay in it.
 """
@@ -11,9 +11,10 @@ import statistics
 import sys
 import time
 import urllib.request
+from collections.abc import Callable
 from typing import Any
 
-CARS = 10_000
+CARS = int(sys.argv[4]) if len(sys.argv) > 4 else 10_000
 CARS_PER_CONTRACT = 200
 READS = 20
 
@@ -76,11 +77,11 @@ def add_contract(first_serial: int) -> str:
     return contract
 
 
-def measure(path: str) -> None:
+def measure(path: str, read: Callable[[str], object] = call) -> None:
     milliseconds = []
     for _ in range(READS):
         started = time.perf_counter()
-        call(path)
+        read(path)
         milliseconds.append((time.perf_counter() - started) * 1000)
     print(f"median {statistics.median(milliseconds):4.0f} ms, slowest {max(milliseconds):4.0f} ms  {path}")
 
@@ -99,6 +100,12 @@ def main() -> None:
     measure("/v1/cars?query=0004711")
     measure(f"/v1/cars?contractId={contracts[-1]['contractId']}")
     measure("/v1/contracts")
+
+    address, token = sys.argv[1:3]
+    browser = urllib.request.build_opener(urllib.request.HTTPCookieProcessor())
+    browser.open(f"{address}/console/sign-in", f"token={token}".encode())
+    for page in ("/console", "/console/next-steps"):
+        measure(page, lambda path: browser.open(address + path).read())
 
 
 if __name__ == "__main__":

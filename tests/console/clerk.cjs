@@ -176,7 +176,7 @@ const importCars = async (user, cars) => {
 const addCarByForm = async (user, car) => {
   await user.click(link(user, "添加车辆"));
   const texts = {
-    单价: car.price, 车架号: car.vin.slice(1), 车辆品牌: car.brand, 车辆型号: car.model, 注册登记日期: car.registered,
+    单价: car.price, 车架号: car.vin.slice(1), 车辆品牌: car.brand, 车辆型号: car.model, 初次登记日期: car.registered,
     制造厂名称: car.maker, 出厂年月: car.manufactured, "排量（毫升）": car.cc, "功率（千瓦）": 145, 发动机号或电机号: car.engine,
     核定载客: 5, "整备质量（公斤）": 1550, "总质量（公斤）": 2000,
   };

@@ -66,7 +66,7 @@ const uploadListTwice = async (user) => {
   await uploadStock(user, [first, flooded]);
   await user.click(rowOf(user, flooded).getByRole("link", { name: "新建合同" }));
   await clerk.fillContract(user, "HT-0002");
-  assert.match(await rowOf(user, flooded).innerText(), /损伤：泡水.*128000\.00 CNY/s);
+  assert.match(await rowOf(user, flooded).innerText(), /损伤：泡水.*128,000\.00 CNY/s);
   await user.look("take-on-countries");
   await user.click(button(user, "加入合同"));
   assert.match(await rowOf(user, first).innerText(), /大众 迈腾.*HT-0001/s);
@@ -89,7 +89,7 @@ const uploadListTwice = async (user) => {
 
   await correct(user, "a wrong remark of the list", async () => {
     await openCar(user, flooded);
-    assert.match(await mainText(user), /损伤：泡水.*清单价格\s+128000\.00 CNY/s);
+    assert.match(await mainText(user), /损伤：泡水.*清单价格\s+128,000\.00 CNY/s);
     await user.click(page.locator("#car-history a"));
     await user.click(page.getByLabel("损伤：泡水"));
     await user.click(button(user, "保存"));

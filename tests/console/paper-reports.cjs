@@ -37,7 +37,16 @@ const fillGrid = async (user) => {
   const { page } = user;
   await user.click(nextStep(user, ""));
   await user.look("details-empty");
-  assert.deepEqual(await page.locator(".scroll").evaluateAll((tables) => tables.filter((table) => table.scrollWidth > table.clientWidth).length), 0, "cut tables");
+  const grid = page.locator("section .scroll");
+  assert.equal(await grid.count(), 1, "open tables");
+  const offsets = await grid.evaluate((frame) => {
+    frame.style.maxHeight = "15rem";
+    frame.scrollTo(frame.scrollWidth, frame.scrollHeight);
+    const [outer, heading, car] = [frame, frame.querySelector("thead th"), frame.querySelector("tbody th")].map((element) => element.getBoundingClientRect());
+    frame.style.maxHeight = "";
+    return [heading.top - outer.top, car.left - outer.left];
+  });
+  assert.ok(offsets.every((offset) => Math.abs(offset) <= 1), "headings and cars stay in sight");
   assert.doesNotMatch(await page.textContent("main"), /飓风|四轮驱动/);
 
   await user.choose(cell(user, "机动车状态"), "正常");

@@ -242,6 +242,11 @@ const spreadPastedCells = () => {
     if (!(first instanceof HTMLTableCellElement) || !/[\t\n]/.test(text)) return;
     event.preventDefault();
 
+    // Lines that are left over mean that the spreadsheet has other cars, so the values would go to the wrong ones.
+    const table = first.closest("table");
+    const remainingRows = (table?.rows.length ?? 0) - (first.closest("tr")?.rowIndex ?? 0);
+    if (text.split("\n").length > remainingRows) return alert(table?.dataset.tooManyLines);
+
     /** @type {Element | null | undefined} */
     let row = first.parentElement;
     for (const line of text.split("\n")) {

@@ -2,67 +2,82 @@
 
 /**
  * @typedef {object} Draft
+ * @property {string} user
  * @property {string} page the address of its form
  * @property {string} title
- * @property {Record<string, string[]>} values the typed values, by the name of their control
- * @property {Record<string, string[]>} versions the versions of the records that the form showed
+ * @property {string} subject tells its form from others, whatever rows these have
+ * @property {string[]} rows the ids of the cars or batches that the form had
+ * @property {Record<string, string[]>} values the typed values and the ticks, by the name of their control
+ * @property {string[]} versions the versions of the records that the form showed, as `ETAG` or `CASE:ETAG`
  */
 /** @typedef {HTMLInputElement | HTMLSelectElement | HTMLTextAreaElement} Control */
 
-const PREFIX = "typing ";
-/** Holds the key of the form that was sent last, or `PREFIX` after a sign-out. */
-const SENT = "sent form";
-const VERSIONS = ["etag", "price_etag"];
-/** Hidden fields that do not say which records a form is about. */
-const VOLATILE = /^(request|from_page|next|etag|price_etag|shown:.*)$/;
+const PREFIX = "draft ";
+/** Holds the key of the draft whose form was sent last, or `SIGN_OUT` after a sign-out. */
+const SENT = "sent draft";
+const SIGN_OUT = "all";
+const SUBJECT_FIELDS = "[type=hidden]:is([name=id], [name=action], [name=paper], [name=manufacturer], [name=from], [name=job], [name^=sha256])";
+const VERSION_FIELDS = "[name=etag], [name=price_etag]";
 /** The shortest idle limit of a session is a minute. */
 const KEEP_SESSION_MS = 10_000;
 
 const offer = document.querySelector("template#draft-offer");
 const { user = "", page = "", keepSession = "" } = offer instanceof HTMLElement ? offer.dataset : {};
-const isRefused = Boolean(document.querySelector("main :is([role=alert], [data-back])"));
 
-/** The forms with unsaved values, each with the key of its draft. @type {Map<HTMLFormElement, string>} */
+/** The forms of this page that have unsaved values. @type {Map<HTMLFormElement, { key: string, draft: Draft }>} */
 const unsaved = new Map();
-let isSending = false;
+/** The form whose response the browser waits for. @type {HTMLFormElement | null} */
+let sending = null;
 let lastContact = performance.now();
 
-/** @param {HTMLFormElement} form */
-const keyOf = (form) => {
-  const hidden = [...form.querySelectorAll("input")].filter(({ type, name, value }) => type === "hidden" && value && !VOLATILE.test(name));
-  const target = (form.getAttribute("action") ?? location.pathname).replace(/\?request=.*/, "");
-  return `${PREFIX}${user} ${target} ${hidden.map(({ value }) => value.slice(0, 64)).join()}`;
-};
+const listKeys = () => Object.keys(sessionStorage).filter((key) => key.startsWith(PREFIX)).sort();
 
 /** @param {string} key @returns {Draft | null} */
 const load = (key) => JSON.parse(sessionStorage.getItem(key) ?? "null");
+
+/** @param {HTMLFormElement} form @param {string} selector */
+const findInputs = (form, selector) => [...form.querySelectorAll(selector)].filter((input) => input instanceof HTMLInputElement);
+
+/** @param {HTMLFormElement} form @param {string} selector */
+const readValues = (form, selector) => findInputs(form, selector).map(({ value }) => value);
+
+/** @param {HTMLFormElement} form @returns {Draft} */
+const beginDraft = (form) => {
+  const { pathname, searchParams } = new URL(form.getAttribute("action") ?? "", location.href);
+  return {
+    user,
+    page,
+    title: document.querySelector("h1")?.textContent ?? "",
+    subject: [pathname, ...readValues(form, SUBJECT_FIELDS)].join(),
+    rows: ["case", "cases", "batch"].flatMap((name) => [...searchParams.getAll(name), ...readValues(form, `[name=${name}]`)]),
+    values: {},
+    versions: readValues(form, VERSION_FIELDS),
+  };
+};
+
+/** True if a draft was typed into this form, for some of its rows. @param {HTMLFormElement} form @param {Draft} draft */
+const fits = (form, draft) => {
+  const { subject, rows } = beginDraft(form);
+  return subject === draft.subject && (!draft.rows.length || draft.rows.some((row) => rows.includes(row)));
+};
 
 /** The inspector's form has drafts of its own. @param {unknown} element @returns {element is Control} */
 const isKept = (element) =>
   (element instanceof HTMLInputElement || element instanceof HTMLSelectElement || element instanceof HTMLTextAreaElement) &&
   !["hidden", "password", "file"].includes(element.type) &&
-  element.matches("main form[method=post]:not(#inspection, #check) [name]:not(.pick *)");
+  element.matches("main form[method=post]:not(#inspection, #check) [name]");
 
 /** @param {Control} control @returns {control is HTMLInputElement & { type: "checkbox" | "radio" }} */
 const isTickable = (control) => ["checkbox", "radio"].includes(control.type);
 
-/** @param {HTMLFormElement} form @param {string} name @returns {HTMLInputElement[]} */
-const inputsNamed = (form, name) => [...document.getElementsByName(name)].filter((input) => input instanceof HTMLInputElement).filter((input) => input.form === form);
-
-/** @param {HTMLFormElement} form @param {Control} control */
-const valuesOf = (form, control) =>
-  isTickable(control) ? inputsNamed(form, control.name).filter(({ checked }) => checked).map(({ value }) => value) : [control.value];
-
-/** @param {HTMLFormElement} form @param {Control[]} controls */
+/** Stores the values of these controls, and which rows are ticked. @param {HTMLFormElement} form @param {Control[]} controls */
 const remember = (form, controls) => {
-  const key = unsaved.get(form) ?? keyOf(form);
-  unsaved.set(form, key);
+  const { key, draft } = unsaved.get(form) ?? { key: `${PREFIX}${Date.now()} ${unsaved.size}`, draft: beginDraft(form) };
+  unsaved.set(form, { key, draft });
 
-  // After a refusal the user knows of any conflict, and may apply the draft to the newest version.
-  const listVersions = () => (isRefused ? [] : VERSIONS.map((name) => [name, inputsNamed(form, name).map(({ value }) => value)]));
-  /** @type {Draft} */
-  const draft = load(key) ?? { page, title: document.querySelector("h1")?.textContent ?? "", values: {}, versions: Object.fromEntries(listVersions()) };
-  for (const control of controls) draft.values[control.name] = valuesOf(form, control);
+  for (const control of [...controls, ...findInputs(form, ".pick [name]").slice(0, 1)]) {
+    draft.values[control.name] = isTickable(control) ? readValues(form, `[name="${CSS.escape(control.name)}"]:checked`) : [control.value];
+  }
   try {
     sessionStorage.setItem(key, JSON.stringify(draft));
   } catch {
@@ -70,72 +85,106 @@ const remember = (form, controls) => {
   }
 };
 
-/** @param {HTMLFormElement} form @param {string} key */
-const restore = (form, key) => {
-  const draft = load(key);
-  for (const control of [...form.elements].filter(isKept)) {
-    const values = draft?.values[control.name];
-    if (!values) continue;
+/** @param {HTMLFormElement} form @param {Draft} draft */
+const restore = (form, draft) => {
+  const controls = [...form.elements].filter(isKept).filter(({ name }) => name in draft.values);
+  for (const control of controls) {
+    const values = draft.values[control.name] ?? [];
     if (isTickable(control)) control.checked = values.includes(control.value);
     else control.value = values[0] ?? "";
     control.closest("details")?.setAttribute("open", "");
   }
-  for (const [name, values] of Object.entries(draft?.versions ?? {})) {
-    inputsNamed(form, name).forEach((input, index) => (input.value = values[index] ?? input.value));
+
+  // With the old versions, the server notices what a colleague has changed meanwhile.
+  for (const input of findInputs(form, VERSION_FIELDS)) {
+    const record = input.value.slice(0, input.value.indexOf(":") + 1);
+    input.value = draft.versions.find((version) => version.startsWith(record)) ?? input.value;
   }
-  unsaved.set(form, key);
+  remember(form, controls);
+  form.querySelector(".pick [name]")?.dispatchEvent(new Event("change", { bubbles: true }));
 };
 
-/** Offers a draft above its form, or else links to its page. @param {string} key @param {HTMLFormElement} [form] */
-const offerDraft = (key, form) => {
+/** Offers a draft above its form. The start page links to every draft. @param {string} key */
+const offerDraft = (key) => {
   const draft = load(key);
   const note = offer instanceof HTMLTemplateElement && offer.content.firstElementChild?.cloneNode(true);
-  if (!draft || !(note instanceof HTMLElement)) return;
+  if (draft?.user !== user || !(note instanceof HTMLElement)) return;
+  const form = [...document.forms].find((candidate) => [...candidate.elements].some(isKept) && fits(candidate, draft));
 
   Object.assign(note.querySelector("a") ?? {}, { href: draft.page, textContent: draft.title });
   note.querySelector(form ? "a" : "[value=restore]")?.remove();
   note.addEventListener("click", ({ target }) => {
     if (!(target instanceof HTMLButtonElement)) return;
-    if (form && target.value === "restore") restore(form, key);
-    else sessionStorage.removeItem(key);
+    const isRestored = form && target.value === "restore";
+    if (isRestored) restore(form, draft);
+
+    // The draft stays for the rows that this form lacks.
+    const settledRows = isRestored ? beginDraft(form).rows : draft.rows;
+    if (draft.rows.every((row) => settledRows.includes(row))) sessionStorage.removeItem(key);
     note.remove();
   });
 
   form?.closest("details")?.setAttribute("open", "");
   if (form) form.before(note);
-  else document.querySelector("main")?.prepend(note);
+  else if (["/", "/console"].includes(location.pathname)) document.querySelector("main")?.prepend(note);
 };
 
 /** True if a refused form shows another value than the stored one. @param {Control} control */
 const differsFromStored = (control) => {
-  const [shown] = document.getElementsByName(`shown:${control.name}`);
-  return (isTickable(control) && !control.checked ? "" : control.value) !== (shown?.getAttribute("value") ?? "");
+  const shown = control.closest(".field")?.querySelector("[name^='shown:']")?.getAttribute("value") ?? "";
+  return !control.closest(".pick") && (isTickable(control) && !control.checked ? "" : control.value) !== shown;
 };
 
-/** Removes the draft of the form that led to this page, if that was saved or has come back with its values. */
-const settleSentForm = () => {
+/** @param {HTMLFormElement | null} form */
+const markAsSent = (form) => {
+  sending = form;
+  const key = form?.matches(".out") ? SIGN_OUT : form && unsaved.get(form)?.key;
+  if (key) sessionStorage.setItem(SENT, key);
+  else sessionStorage.removeItem(SENT);
+};
+
+/** Removes a draft, and its cells from earlier drafts of the same form. @param {string} sentKey */
+const removeSentValues = (sentKey) => {
+  const sent = load(sentKey);
+  sessionStorage.removeItem(sentKey);
+
+  for (const key of listKeys()) {
+    const draft = load(key);
+    if (!sent || draft?.subject !== sent.subject || draft.user !== user) continue;
+
+    const cells = Object.keys(draft.values).filter((name) => draft.rows.some((row) => name.endsWith(row)));
+    for (const name of cells.filter((cell) => cell in sent.values)) delete draft.values[name];
+    if (cells.length && cells.every((name) => name in sent.values)) sessionStorage.removeItem(key);
+    else sessionStorage.setItem(key, JSON.stringify(draft));
+  }
+};
+
+/** Removes the draft of the form that this page answers, unless an error page or the sign-in has come instead. */
+const settleSentDraft = () => {
   const sent = sessionStorage.getItem(SENT);
   sessionStorage.removeItem(SENT);
-  if (sent === PREFIX) for (const key of Object.keys(sessionStorage)) if (key.startsWith(PREFIX)) sessionStorage.removeItem(key);
+  if (sent === SIGN_OUT && !user) for (const key of listKeys()) sessionStorage.removeItem(key);
 
   // After a failure of the network, the user arrives by the history or by a typed address.
   const [navigation] = performance.getEntriesByType("navigation");
   const isResponse = navigation instanceof PerformanceNavigationTiming && navigation.type === "navigate" && document.referrer;
-  if (!sent || !user || !isResponse) return;
+  if (sent && user && isResponse && !document.querySelector("main [data-back]")) removeSentValues(sent);
+};
 
-  const returned = document.querySelector(".error-summary")?.closest("form");
-  if (returned || !document.querySelector("main [data-back]")) sessionStorage.removeItem(sent);
-  const typed = [...(returned?.elements ?? [])].filter(isKept).filter(differsFromStored);
-  if (returned && typed.length) remember(returned, typed);
+/** The values of a form that has come back are still unsaved. */
+const rememberRefusedForm = () => {
+  const form = document.querySelector("form :is(.error-summary, [aria-invalid])")?.closest("form");
+  const typed = [...(form?.elements ?? [])].filter(isKept).filter(differsFromStored);
+  if (form && typed.length) remember(form, typed);
 };
 
 /** A paste changes many cells at once, which are stored together. @type {Control[]} */
 const changed = [];
 
 addEventListener("input", ({ target }) => {
-  if (!user || !isKept(target) || !target.form) return;
+  if (!user || !isKept(target) || !target.form || target.closest(".pick")) return;
   const { form } = target;
-  isSending = false;
+  markAsSent(null);
   if (changed.push(target) === 1) queueMicrotask(() => remember(form, changed.splice(0)));
 
   if (performance.now() - lastContact > KEEP_SESSION_MS) {
@@ -144,22 +193,33 @@ addEventListener("input", ({ target }) => {
   }
 });
 
-addEventListener("submit", ({ target }) => {
-  if (!(target instanceof HTMLFormElement) || target.method !== "post") return;
-  const isSignOut = target.matches(".out");
-  isSending = !isSignOut;
-  sessionStorage.setItem(SENT, isSignOut ? PREFIX : keyOf(target));
+// Ticks alone are no draft, but they belong to one.
+addEventListener("change", ({ target }) => {
+  const form = target instanceof Element && target.closest(".pick")?.closest("form");
+  if (form && unsaved.has(form)) remember(form, []);
+});
+
+addEventListener("submit", (event) => {
+  if (!(event.target instanceof HTMLFormElement)) return;
+
+  // The browser would send a half-typed date as an empty one.
+  const halfTyped = findInputs(event.target, "input").find(({ validity }) => validity.badInput);
+  halfTyped?.closest("details")?.setAttribute("open", "");
+  if (halfTyped?.reportValidity() === false) event.preventDefault();
+  else markAsSent(event.target);
+});
+
+// A link that is followed ends the wait for a response.
+addEventListener("click", ({ target }) => {
+  if (target instanceof Element && target.closest("a[href]")) markAsSent(null);
 });
 
 addEventListener("beforeunload", (event) => {
-  if (!isSending && unsaved.size) event.preventDefault();
+  if ([...unsaved.keys()].some((form) => form !== sending)) event.preventDefault();
 });
 
-// A user who goes on with this page has called the sending or the sign-out off.
-addEventListener("pointerdown", () => isSending || sessionStorage.removeItem(SENT));
-
-settleSentForm();
+settleSentDraft();
 if (user) {
-  for (const form of document.forms) if (!unsaved.has(form)) offerDraft(keyOf(form), form);
-  if (page === "/console") for (const key of Object.keys(sessionStorage)) if (key.startsWith(`${PREFIX}${user} `)) offerDraft(key);
+  listKeys().forEach(offerDraft);
+  rememberRefusedForm();
 }

@@ -10,7 +10,7 @@ use tongguan_rpc::MemoryExhausted;
 
 use crate::address::{self, Address as _, Url};
 use crate::api::{ApiError, ApiRefusal};
-use crate::browser_request::{BrowserRequest, HOST_PREFIX, SESSION_COOKIE};
+use crate::browser_request::{BrowserRequest, HOST_PREFIX, PAGE_FIELD, SESSION_COOKIE};
 use crate::content::content_response;
 use crate::form::{MAX_UPLOAD_BYTES, describe_size_limit};
 use crate::locale::Locale;
@@ -205,7 +205,8 @@ pub(crate) fn render_error(
     let (status, title, refusal) = match error {
         ApiError::Unauthenticated => {
             let mut query = vec![("next", request.return_path.as_str())];
-            if !request.token.is_empty() {
+            // A browser drops an expired cookie, but only a signed-in user was shown a form that names its page.
+            if !request.token.is_empty() || !request.field(PAGE_FIELD).is_empty() {
                 let is_form = request.method == Method::POST;
                 query.push(("ended", if is_form { "form" } else { "page" }));
             }

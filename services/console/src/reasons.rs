@@ -366,3 +366,24 @@ fn describe_document_reason(
         field = field.text(language)
     ))
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn documents_that_share_a_file_have_their_chinese_names() {
+        let reason = Reason {
+            text_zh: "registration-certificate与sales-contract为同一文件".to_owned(),
+            facts: ["registration-certificate", "sales-contract"]
+                .map(|code| format!("{code} = {}", Digest::of(b"scan")))
+                .into(),
+            ..Default::default()
+        };
+
+        assert_eq!(
+            describe_reason(&reason, &Locale::new(Language::Chinese)),
+            "机动车登记证书与销售合同为同一文件"
+        );
+    }
+}

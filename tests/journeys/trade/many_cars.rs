@@ -8,6 +8,7 @@ use super::office::{Office, text, vin_of};
 use super::yard::{DECLARATION, LICENCE, assert_page_says, items};
 use super::{TempFolder, own_installation, own_installation_on_postgres};
 use crate::browser::{Session, list_invalid_fields};
+use crate::console_walk::forms::list_forms;
 use crate::console_walk::page::list_links;
 
 on_own_installation!(
@@ -68,7 +69,7 @@ async fn every_car_of_a_yard_of_205_is_counted_and_offered(settings: Settings) {
 }
 
 async fn batches_are_handled_together_and_their_faults_stand_at_their_fields(settings: Settings) {
-    let office = Office::open_for_invoices(settings).await;
+    let office = Office::open(settings).await;
     let cars = office.prepare_cars::<2>().await;
     let [first, second] = [
         office.submit_and_batch(&cars[0]).await,
@@ -77,8 +78,13 @@ async fn batches_are_handled_together_and_their_faults_stand_at_their_fields(set
     let both = format!("batch={first}&batch={second}");
     let console = office.open_console_in_chinese().await;
 
+    assert_page_says(
+        console.post("/console/batches/papers", &both).await,
+        "申请表还缺少",
+    )
+    .await;
     let archive = console
-        .post("/console/batches/papers", &both)
+        .post("/console/batches/papers", &format!("{both}&incomplete=yes"))
         .await
         .bytes()
         .await
@@ -180,13 +186,22 @@ async fn refused_cell_keeps_its_value_while_the_other_rows_are_saved(settings: S
         .unwrap();
     assert!(list_invalid_fields(&page).contains(&"due"));
 
+    let mut upload = list_forms(&read_page(&console, "/console/import").await, "")
+        .pop()
+        .unwrap();
+    assert_page_says(upload.send(&console).await, "这不是表格文件").await;
+    upload.set("rates", "505");
+    assert_eq!(
+        list_invalid_fields(&upload.send(&console).await.text().await.unwrap()),
+        ["rates"]
+    );
+
     // The plate is corrected as the sentence at its field says.
     let correct_plate = async || {
         let path = format!("/console/cars/{right}/vehicle");
-        let mut form =
-            crate::console_walk::forms::list_forms(&read_page(&console, &path).await, &path)
-                .pop()
-                .unwrap();
+        let mut form = list_forms(&read_page(&console, &path).await, &path)
+            .pop()
+            .unwrap();
         form.set("vehicle.plate", "新B12345");
         form.send(&console).await
     };
@@ -197,7 +212,7 @@ async fn refused_cell_keeps_its_value_while_the_other_rows_are_saved(settings: S
     console
         .post(
             "/console/cars/details",
-            &format!("case={right}&transfer_date:{right}="),
+            &format!("case={right}&undo_transfer=yes"),
         )
         .await;
     assert_eq!(correct_plate().await.status(), 303);

@@ -11,6 +11,12 @@ use crate::api::{ApiError, ApiRefusal};
 use crate::locale::{Locale, read_violation};
 use crate::texts::text;
 
+/// A mistyped day of a licence causes these for each car. They are left out while a field is marked.
+const FOLLOWING_FAULTS: [ViolationKind; 2] = [
+    ViolationKind::LicenceEndsBeforeDeparture,
+    ViolationKind::CarNotReady,
+];
+
 /// A fault that is shown at a control.
 #[derive(Debug, Clone)]
 pub(super) struct Concern {
@@ -155,10 +161,12 @@ impl Form {
             refusal
                 .fields
                 .retain(|violation| !self.place_violation(violation, scope.row));
-            // A licence with a mistyped day often ends too early as well.
+
             if refusal.fields.len() < count {
                 refusal.fields.retain(|violation| {
-                    violation.reason != ViolationKind::LicenceEndsBeforeDeparture.code()
+                    FOLLOWING_FAULTS
+                        .iter()
+                        .all(|kind| kind.code() != violation.reason)
                 });
             }
 

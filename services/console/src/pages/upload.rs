@@ -54,7 +54,8 @@ pub(super) async fn receive_list(_: address::Lists, context: PageContext, body: 
     let mut form = form::read_multipart(&context.request, body, form::MAX_UPLOAD_BYTES).await?;
     if !form
         .field("rates")
-        .split([' ', ';', ','])
+        .split([' ', ';'])
+        .map(|rate| rate.trim_end_matches(','))
         .all(|rate| rate.is_empty() || is_exchange_rate(&rate.to_uppercase()))
     {
         return ask_for_rates_again(&context, &form);

@@ -16,7 +16,7 @@ use tongguan_rules::FACTS;
 use self::proposed_codes::{ProposedCodes, propose_commodity_codes};
 use self::questions::{
     ACCEPT_CODES, COMMODITY_CODE, COMPANY_FACT_PREFIX, DRIVEN_WHEELS, FACT_PREFIX, POLICE_STATUS,
-    PRICE, TRANSFER_DATE, build_form,
+    PRICE, TRANSFER_DATE, UNDO_TRANSFER, build_form,
 };
 use super::car_grid::Entries;
 use super::form_page::{FormPage, Link};
@@ -240,23 +240,17 @@ async fn save_in_registry(
         let Some(vehicle) = vehicles.0.get(&car.vin) else {
             continue;
         };
-        if let Some(day) = entries.answer(TRANSFER_DATE, car).and_then(Control::day) {
-            outcome.add_response_about(
-                TRANSFER_DATE,
-                car,
-                record_transfer_day(context, vehicle, company, day).await,
-            )?;
-        } else if cars.len() == 1
-            && car.is_in_preparation()
-            && entries
-                .cell(TRANSFER_DATE, car)
-                .is_some_and(Control::is_touched)
-        {
-            // The user has emptied the stored day.
+        if entries.is_ticked(UNDO_TRANSFER) {
             outcome.add_response_about(
                 TRANSFER_DATE,
                 car,
                 undo_transfer(context, vehicle).await,
+            )?;
+        } else if let Some(day) = entries.answer(TRANSFER_DATE, car).and_then(Control::day) {
+            outcome.add_response_about(
+                TRANSFER_DATE,
+                car,
+                record_transfer_day(context, vehicle, company, day).await,
             )?;
         }
     }

@@ -92,7 +92,10 @@ impl FormPage {
     /// Names the selected cars, and sends their IDs with the form.
     pub(in crate::pages) fn for_cars(mut self, cars: &[Car]) -> Self {
         // The cars that are ready change, so a return to this page names them.
-        if self.layout.return_path == self.path && cars.len() > 1 {
+        let query = self.layout.return_path.strip_prefix(&self.path);
+        if query.is_some_and(|query| !query.contains("case"))
+            && cars.iter().all(|car| !self.path.contains(&car.case_id))
+        {
             self.layout = self.layout.returning_to(
                 safe_redirect_target(&self.path).with_cars(cars.iter().map(|car| &car.case_id)),
             );

@@ -70,7 +70,7 @@ pub(super) async fn request_inspections(
         return Ok(outcome.into_response(&context));
     }
 
-    cars.retain(|car| !outcome.is_done(&car.case_id));
+    cars.retain(|car| !outcome.is_done(&car.vin));
     outcome.show_in(&mut form);
     Ok(render_form(&context, &cars, form, &bodies))
 }

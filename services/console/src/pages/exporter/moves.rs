@@ -86,7 +86,7 @@ pub(super) async fn move_cars(_: address::MoveCars, context: PageContext) -> Pag
 
     let failed: Vec<Car> = rows
         .into_iter()
-        .filter(|car| !outcome.is_done(&car.case_id))
+        .filter(|car| !outcome.is_done(&car.vin))
         .cloned()
         .collect();
     if failed.is_empty() {

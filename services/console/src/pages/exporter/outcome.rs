@@ -1,6 +1,6 @@
 //! The result of an action on several cars, of which each can fail by itself.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use askama::Template;
 use axum::body::Body;
@@ -44,8 +44,8 @@ pub(super) struct BulkActionOutcome {
     language: Language,
     /// Code of the action, if it has a notice of its own; else empty.
     action: &'static str,
-    /// IDs of the cases for which a call succeeded.
-    changed: BTreeSet<String>,
+    /// The VIN of each case for which a call succeeded.
+    changed: BTreeMap<String, String>,
     /// Set if the action must be repeated for further cars.
     portion: Option<Portion>,
     failures: Vec<FailedCar>,
@@ -57,7 +57,7 @@ impl BulkActionOutcome {
         Self {
             language,
             action: "",
-            changed: BTreeSet::new(),
+            changed: BTreeMap::new(),
             portion: None,
             failures: Vec::new(),
             warnings: BTreeSet::new(),
@@ -111,18 +111,19 @@ impl BulkActionOutcome {
         }
     }
 
-    /// True if all that was asked for this case is saved.
-    pub(super) fn is_done(&self, case_id: &str) -> bool {
-        self.changed.contains(case_id)
-            && self
-                .failures
-                .iter()
-                .all(|failure| failure.case_id != case_id)
+    /// True if all that was asked for this car is saved. It goes by the VIN, because a move gives the car a new case.
+    pub(super) fn is_done(&self, vin: &str) -> bool {
+        self.changed.values().any(|changed| changed == vin)
+            && self.failures.iter().all(|failure| failure.vin != vin)
     }
 
     /// Shows each failure at its cell, and says what became of the other cars.
     pub(super) fn show_in(self, form: &mut Form) {
-        let count = self.changed.iter().filter(|id| self.is_done(id)).count();
+        let count = self
+            .changed
+            .values()
+            .filter(|vin| self.is_done(vin))
+            .count();
         form.notices
             .extend((count > 0).then(|| describe_success(self.action, count, self.language)));
         form.notices.extend(self.warnings);
@@ -187,7 +188,7 @@ impl BulkActionOutcome {
         response: Result<T, ApiError>,
     ) -> Result<(), ApiError> {
         match response {
-            Ok(_) => drop(self.changed.insert(car.case_id.clone())),
+            Ok(_) => drop(self.changed.insert(car.case_id.clone(), car.vin.clone())),
             Err(error) => {
                 self.push_failure(&car.vin, &car.case_id, question, error.into_refusal()?);
             }
@@ -224,7 +225,7 @@ impl BulkActionOutcome {
                     &result.warnings,
                     &context.request.locale(),
                 ));
-                self.changed.insert(result.case_id);
+                self.changed.insert(result.case_id, result.vin);
             }
         }
         Ok(())
@@ -255,7 +256,7 @@ impl BulkActionOutcome {
             });
         }
 
-        let page: Url = match self.changed.first() {
+        let page: Url = match self.changed.keys().next() {
             Some(case_id) if count == 1 => address::Car(case_id).into(),
             _ => address::Cars.into(),
         };

@@ -26,6 +26,8 @@ use crate::pages::selection::{explain_that_no_car_is_ready, selected_ids};
 use crate::pages::{Page, PageContext};
 use crate::texts::text;
 
+const MAX_NAMED_CARS: usize = 10;
+
 /// The selected cars, by what their reports need.
 struct SelectedReports {
     to_enter: Vec<Car>,
@@ -98,6 +100,12 @@ impl SelectedReports {
             .collect();
         if !without_file.is_empty() {
             let note = text!(language, "report-files-missing", count = without_file.len());
+            let vins: Vec<&str> = without_file
+                .iter()
+                .take(MAX_NAMED_CARS)
+                .map(|car| car.vin.as_str())
+                .collect();
+            let note = format!("{note} {}", vins.join(", "));
             page.notes.push(Link::new(upload_for(without_file), note));
         }
         page.into_response()
@@ -157,7 +165,7 @@ pub(super) async fn save(_: address::PaperReports, context: PageContext) -> Page
     let entered = reports
         .to_enter
         .iter()
-        .filter(|car| outcome.is_done(&car.case_id));
+        .filter(|car| outcome.is_done(&car.vin));
     if let Some(declaration) = last_body.reuse_declaration(&form, entered) {
         outcome
             .post_rows(

@@ -25,7 +25,7 @@ use crate::documents::DocumentNames;
 use crate::form::shorten_file_name;
 use crate::form::{self, File, MultipartForm};
 use crate::page::{Layout, redirect_to, render_page};
-use crate::pages::selection::explain_that_no_car_is_ready;
+use crate::pages::selection::{MAX_CARS, explain_that_no_car_is_ready};
 use crate::pages::{Page, PageContext};
 use crate::texts::{TEXTS, text};
 
@@ -311,7 +311,10 @@ fn guess_scan_assignment(
     };
 
     // Reports come with other scans, so a file whose name says neither document nor car is left out at first.
-    let document = if owner.is_empty() && expected == INSPECTION_REPORT {
+    // So is a file of an unknown car beside a full selection, because that car probably comes with the next one.
+    let document = if owner.is_empty() && cars.len() == MAX_CARS {
+        ""
+    } else if owner.is_empty() && expected == INSPECTION_REPORT {
         named.unwrap_or_default()
     } else {
         document

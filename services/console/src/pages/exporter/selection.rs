@@ -17,7 +17,7 @@ use crate::api::{ApiError, refusal_error};
 use crate::documents::entered_result_of;
 use crate::locale::Locale;
 use crate::pages::selection::{MAX_CARS, find_ready_cars, list_cars_by_id, selected_ids};
-use crate::pages::shipping::{format_car_name, join_car_name, model_or_name};
+use crate::pages::shipping::{format_car_name, format_price, join_car_name, model_or_name};
 use crate::pages::{PageContext, validate_id};
 use crate::texts::text;
 
@@ -170,9 +170,9 @@ pub(super) fn describe_selection(cars: &[Car], language: Language) -> String {
 }
 
 /// The price of the exporter's list with its currency; empty if there is none.
-pub(super) fn format_listed_price(price: Option<&ListedPrice>) -> String {
+pub(super) fn format_listed_price(price: Option<&ListedPrice>, language: Language) -> String {
     price
-        .map(|price| format!("{} {}", price.amount, price.currency))
+        .map(|price| format_price(&price.amount, &price.currency, language))
         .unwrap_or_default()
 }
 

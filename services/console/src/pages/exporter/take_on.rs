@@ -349,7 +349,7 @@ fn build_candidate_car(
         candidate.warnings.push(text!(
             language,
             "exporter-take-on-other-currency",
-            price = format_listed_price(Some(&price)),
+            price = format_listed_price(Some(&price), language),
             currency = contract.currency.as_str()
         ));
     }

@@ -81,6 +81,8 @@ pub(super) async fn add_car(_: address::NewCar, context: PageContext) -> Page {
     }
 
     outcome.show_in(&mut form);
+    form.notices
+        .push(text!(context.request.language, "exporter-vehicle-is-saved").to_owned());
     Ok(render_new_form(&context, form))
 }
 

@@ -56,8 +56,8 @@ pub(super) fn rename_entries(
 /// Copies archives into one, each into a folder of its name.
 pub(super) fn join_archives(folders: Vec<(String, Bytes)>) -> Result<Bytes, ApiError> {
     build_archive(|archive, _| {
-        for (number, (folder, original)) in (1..).zip(folders) {
-            let folder = clean_file_name(&format!("{number:02} {folder}"));
+        for (folder, original) in folders {
+            let folder = clean_file_name(&folder);
             copy_entries(original, archive, |name| format!("{folder}/{name}"))?;
         }
         Ok(())

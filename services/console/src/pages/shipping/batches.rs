@@ -52,6 +52,7 @@ pub(in crate::pages) struct BatchRow {
     pub(in crate::pages) awaits_licence: bool,
     pub(in crate::pages) is_returned: bool,
     is_open: bool,
+    first_vin: String,
 }
 
 impl BatchRow {
@@ -81,6 +82,11 @@ impl BatchRow {
             valid_until: locale.format_day(batch.licence_valid_until.as_ref()),
             awaits_licence: awaits_licence(batch),
             is_open: batch.state() == State::Open,
+            first_vin: batch
+                .schedule
+                .first()
+                .map(|line| line.vin.clone())
+                .unwrap_or_default(),
             is_returned,
         }
     }

@@ -60,6 +60,9 @@ impl BatchesAwaitingLicence {
             }
         }
 
+        // The archive of their papers has the batches in this order too.
+        batches.sort_by(|left, right| left.batch_id.cmp(&right.batch_id));
+
         // An officer cannot close the exporter's batch.
         let may_submit = context.user.has_scope("clearance.submit");
         batches

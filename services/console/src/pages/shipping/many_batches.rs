@@ -10,8 +10,9 @@ use super::paper_files::print_named_file;
 use super::papers::PaperScope;
 use super::with_success_notice;
 use crate::address;
-use crate::api::{ApiError, refusal_error};
+use crate::api::{ApiError, default_if_refused, refusal_error};
 use crate::content::download_response;
+use crate::controls::Form;
 use crate::page::redirect_to;
 use crate::pages::exporter::form_page::{FormPage, Link};
 use crate::pages::{Page, PageContext, validate_id};
@@ -19,6 +20,7 @@ use crate::texts::text;
 
 /// As many as one page lists. The archive is built in memory.
 const MAX_BATCHES: usize = 50;
+const EVEN_IF_INCOMPLETE: &str = "incomplete";
 
 async fn fetch_ticked_batches(context: &PageContext) -> Result<Vec<LicenceBatch>, ApiError> {
     let ids: BTreeSet<&str> = context.request.all("batch").collect();
@@ -76,6 +78,48 @@ fn list_failures(context: &PageContext, summary: &str, failures: Vec<Link>) -> F
     page
 }
 
+/// An archive leaves out a paper that lacks values. `None` if every batch has its application form.
+async fn warn_of_incomplete_applications(
+    context: &PageContext,
+    batches: &[LicenceBatch],
+) -> Result<Option<FormPage>, ApiError> {
+    let locale = context.request.locale();
+    let language = locale.language;
+    let mut page = FormPage::new(
+        context,
+        "batches",
+        text!(language, "exporter-applications-incomplete"),
+        Form::new(language),
+        text!(language, "exporter-download-anyway"),
+    );
+    page.hidden
+        .push((EVEN_IF_INCOMPLETE.into(), "yes".to_owned()));
+
+    for batch in batches {
+        page.hidden.push(("batch".into(), batch.batch_id.clone()));
+
+        let papers = default_if_refused(
+            PaperScope::Batch(batch.batch_id.clone())
+                .fetch_papers(context)
+                .await,
+        )?
+        .papers;
+        let missing: Vec<&str> = papers
+            .iter()
+            .filter(|paper| paper.kind == "licence-application")
+            .flat_map(|paper| &paper.missing)
+            .map(|value| locale.translate_paper_text(value.label.as_ref()))
+            .collect();
+        if !missing.is_empty() {
+            page.notes.push(Link::new(
+                address::Batch(&batch.batch_id),
+                format!("{}: {}", name_batch(batch, context), missing.join(", ")),
+            ));
+        }
+    }
+    Ok((!page.notes.is_empty()).then_some(page))
+}
+
 /// Downloads one archive with a folder for each batch.
 pub(super) async fn download_papers(_: address::BatchPapers, context: PageContext) -> Page {
     let request = PrintPaperRequest {
@@ -83,9 +127,16 @@ pub(super) async fn download_papers(_: address::BatchPapers, context: PageContex
         ..Default::default()
     };
 
+    let batches = fetch_ticked_batches(&context).await?;
+    if context.request.field(EVEN_IF_INCOMPLETE).is_empty()
+        && let Some(warning) = warn_of_incomplete_applications(&context, &batches).await?
+    {
+        return Ok(warning.into_response());
+    }
+
     let mut folders = Vec::new();
     let mut failures = Vec::new();
-    for batch in fetch_ticked_batches(&context).await? {
+    for batch in batches {
         match print_named_file(
             &context,
             &PaperScope::Batch(batch.batch_id.clone()),

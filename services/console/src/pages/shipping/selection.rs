@@ -198,8 +198,9 @@ pub(in crate::pages) fn format_price(amount: &str, currency: &str, language: Lan
     match amount.split_once('.').unwrap_or((amount, "")) {
         ("", _) => String::new(),
         (whole, decimals) => format!(
-            "{}.{decimals:0<2} {currency}",
-            tongguan_answer::format_number(whole, language)
+            "{}{}{decimals:0<2} {currency}",
+            tongguan_answer::format_number(whole, language),
+            text!(language, "charges-decimal-separator")
         ),
     }
 }

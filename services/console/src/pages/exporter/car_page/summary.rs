@@ -97,7 +97,7 @@ pub(super) fn summarize_car(
         ),
         (
             text!(language, "exporter-field-listed-price"),
-            format_listed_price(car.listed_price.as_ref()),
+            format_listed_price(car.listed_price.as_ref(), language),
         ),
         (text!(language, "exporter-field-model"), car.model.clone()),
         (

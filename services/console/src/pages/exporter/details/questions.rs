@@ -33,6 +33,8 @@ pub(super) const DRIVEN_WHEELS: &str = "driven_wheels";
 pub(super) const PRICE: &str = "price";
 /// The checkbox that accepts the proposed commodity codes.
 pub(super) const ACCEPT_CODES: &str = "accept_codes";
+/// The checkbox that takes back the transfer of a single car.
+pub(super) const UNDO_TRANSFER: &str = "undo_transfer";
 /// Prefix of the questions for facts, before the fact's name.
 pub(super) const FACT_PREFIX: &str = "fact:";
 /// Facts with this prefix belong to the company, and are entered there.
@@ -185,6 +187,16 @@ pub(super) async fn build_form(
             corrections.collect(),
             false,
         );
+
+        if car.is_in_preparation() && vehicles.0.get(&car.vin).and_then(transfer_day_of).is_some() {
+            form = form.section(
+                "",
+                [Control::checkbox(
+                    UNDO_TRANSFER,
+                    text!(language, "exporter-undo-transfer"),
+                )],
+            );
+        }
     }
 
     let accept = (!proposals.is_empty()).then(|| {
@@ -311,7 +323,7 @@ fn list_sale_questions(
                 language,
                 "exporter-details-listed-price",
                 currency = car.currency.as_str(),
-                price = format_listed_price(Some(price))
+                price = format_listed_price(Some(price), language)
             ),
             None => car.currency.clone(),
         };

@@ -1,5 +1,6 @@
 //! Remembers the inspection body whose report was entered last, so that its name, number and declaration are not asked for again.
 
+use std::collections::BTreeSet;
 use tongguan_api::clearance::v1::{Car, Document, ListCarsRequest, Scan, TaskKind};
 use tongguan_language::Language;
 
@@ -61,10 +62,18 @@ impl LastBody {
                 .valid_until
                 .is_none_or(|day| format_api_date(&day) >= context.user.today)
         };
+        // If two bodies have tested the car, nobody knows whose declaration it has.
+        let bodies: BTreeSet<&String> = case
+            .documents
+            .iter()
+            .filter(|document| entered_result_of(document).is_some())
+            .map(|report| &report.issuer)
+            .collect();
         let declaration = case
             .current_documents()
             .filter(is_valid)
             .find(|document| document.code == BODY_DECLARATION && document.sealed)
+            .filter(|_| bodies.len() == 1)
             .cloned();
 
         let report = case

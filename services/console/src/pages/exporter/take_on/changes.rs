@@ -254,8 +254,8 @@ fn describe_update(update: &CarUpdate, car: &Car, locale: &Locale) -> Vec<Change
         ),
         change(
             "listed_price",
-            format_listed_price(car.listed_price.as_ref()),
-            format_listed_price(update.listed_price.as_ref()),
+            format_listed_price(car.listed_price.as_ref(), locale.language),
+            format_listed_price(update.listed_price.as_ref(), locale.language),
         ),
         change(
             "commodity_code",
