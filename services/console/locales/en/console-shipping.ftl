@@ -16,7 +16,7 @@ shipping-day-in-future = This day is in the future. Enter today or an earlier da
 
 ## Confirmations, by the step that was done
 
-shipping-done-batches = The cars were split into batches: { $count }. Open each for its papers.
+shipping-done-batches = The cars were split into batches: { $count }. Download their papers below.
 shipping-done-licences = Licences entered: { $count }.
 shipping-done-exits = Exits reported: { $count }. Deregister these cars within two months.
 shipping-done-deregistrations = Deregistrations reported: { $count }. These exports are complete.

@@ -16,7 +16,7 @@ shipping-day-in-future = Этот день ещё не наступил. Ука�
 
 ## Confirmations, by the step that was done
 
-shipping-done-batches = Машины разделены на партии: { $count }. Документы – на странице каждой партии.
+shipping-done-batches = Машины разделены на партии: { $count }. Их документы можно скачать ниже.
 shipping-done-licences = Внесено лицензий: { $count }.
 shipping-done-exits = Вывоз отмечен, машин: { $count }. Снимите их с учёта в течение двух месяцев.
 shipping-done-deregistrations = Снятие с учёта отмечено, машин: { $count }. Их экспорт завершён.

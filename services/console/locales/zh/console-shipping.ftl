@@ -16,7 +16,7 @@ shipping-day-in-future = 不能晚于今天，请填写实际日期。
 
 ## Confirmations, by the step that was done
 
-shipping-done-batches = 已按合同、商品编码和每批 20 辆分为 { $count } 个批次。打开批次即可下载申领单证。
+shipping-done-batches = 已按合同、商品编码和每批 20 辆分为 { $count } 个批次。申领单证可在下方一并下载。
 shipping-done-licences = 已录入 { $count } 份许可证。
 shipping-done-exits = 已报告 { $count } 辆出境，请在两个月内办理注销登记。
 shipping-done-deregistrations = 已报告 { $count } 辆注销登记，出口业务办结。

@@ -5,6 +5,7 @@
 use askama::Template;
 use futures::future::try_join_all;
 use std::collections::BTreeMap;
+use std::ops::Range;
 use tongguan_api::clearance::v1::{Car, CaseState, ListCarsRequest, Stage, StageCount, TaskAction};
 
 use super::cars::build_query;
@@ -227,33 +228,36 @@ fn group_by_next_step(cars: &[Car], context: &PageContext) -> Vec<StepGroup> {
 
 fn build_group(mut cars: Vec<&Car>, context: &PageContext) -> Option<StepGroup> {
     let language = context.request.language;
-    cars.sort_by_key(|car| (rank_deadline(step_to_show(car)), &car.case_id));
+    cars.sort_by_key(|car| {
+        (
+            rank_deadline(step_to_show(car)),
+            &car.batch_id,
+            &car.case_id,
+        )
+    });
     let first = cars.first()?;
     let mut task = step_to_show(first)?.clone();
     task.set_action(to_shared_action(task.action()));
 
     let count = text!(language, "count-cars", count = cars.len());
-    let parts = cars.chunks(MAX_CARS).enumerate().map(|(index, part)| {
-        let start = index * MAX_CARS;
-        let label = if part.len() == cars.len() {
-            count.clone()
-        } else {
-            text!(
-                language,
-                "exporter-part",
-                first = start + 1,
-                last = start + part.len()
-            )
-        };
-        let url = match part {
-            [car] => car.url(),
-            _ => url_with_selected_cars(address::Cars.into(), part),
-        };
-        GroupPart {
-            cars: Link::new(url, label),
-            button: StepButton::new(&task, part, context),
-        }
-    });
+    let parts = split_into_parts(&cars)
+        .into_iter()
+        .map(|Range { start, end }| {
+            let part = &cars[start..end];
+            let label = if part.len() == cars.len() {
+                count.clone()
+            } else {
+                text!(language, "exporter-part", first = start + 1, last = end)
+            };
+            let url = match part {
+                [car] => car.url(),
+                _ => url_with_selected_cars(address::Cars.into(), part),
+            };
+            GroupPart {
+                cars: Link::new(url, label),
+                button: StepButton::new(&task, part, context),
+            }
+        });
 
     Some(StepGroup {
         step: Step::new(&task, first, context),
@@ -261,4 +265,42 @@ fn build_group(mut cars: Vec<&Car>, context: &PageContext) -> Option<StepGroup> 
         parts: parts.collect(),
         count,
     })
+}
+
+/// The cars of one licence stay together. Otherwise those of the second part would count as left behind after the first has left.
+fn split_into_parts(cars: &[&Car]) -> Vec<Range<usize>> {
+    let mut parts: Vec<Range<usize>> = Vec::new();
+    let mut start = 0;
+
+    for batch in
+        cars.chunk_by(|left, right| !left.batch_id.is_empty() && left.batch_id == right.batch_id)
+    {
+        let end = start + batch.len();
+        match parts.last_mut() {
+            Some(part) if end - part.start <= MAX_CARS => part.end = end,
+            _ => parts.push(start..end),
+        }
+        start = end;
+    }
+    parts
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn cars_of_one_licence_are_not_split_between_two_steps() {
+        let cars: Vec<Car> = (0..205)
+            .map(|index| Car {
+                batch_id: (index / 19).to_string(),
+                ..Car::default()
+            })
+            .collect();
+
+        assert_eq!(
+            split_into_parts(&cars.iter().collect::<Vec<_>>()),
+            [0..190, 190..205]
+        );
+    }
 }
