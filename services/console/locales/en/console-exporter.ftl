@@ -586,3 +586,4 @@ exporter-applications-incomplete = The application forms of these batches lack v
 exporter-download-anyway = Download the other papers anyway
 exporter-outcome-more = The list has more cars
 exporter-grid-columns = This table has { $count } columns. Scroll to see them all.
+exporter-scans-other-car = The number in this name fits none of the selected cars or contracts. The file is left out, unless you choose its car.

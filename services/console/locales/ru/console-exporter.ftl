@@ -586,3 +586,4 @@ exporter-applications-incomplete = В заявлениях этих партий
 exporter-download-anyway = Всё равно скачать остальные документы
 exporter-outcome-more = В списке есть ещё автомобили
 exporter-grid-columns = Столбцов в таблице: { $count }. Прокрутите, чтобы увидеть все.
+exporter-scans-other-car = Номер в имени файла не относится к выбранным автомобилям и контрактам. Файл не будет приложен, если вы не выберете автомобиль.

@@ -586,3 +586,4 @@ exporter-applications-incomplete = 以下批次的许可证申请表还缺少信
 exporter-download-anyway = 先下载其余单证
 exporter-outcome-more = 清单中还有车辆
 exporter-grid-columns = 本表共 { $count } 列，请滚动查看全部。
+exporter-scans-other-car = 文件名中的号码不属于所选的车辆或合同。不为其指定车辆，则不归档。

@@ -10,6 +10,9 @@ pub(super) const INSPECTION_REPORT: &str = "inspection-report";
 /// Number of characters at the end of a VIN by which clerks usually name a car.
 const VIN_TAIL: usize = 6;
 const VIN_LENGTH: usize = 17;
+/// Fewer digits in the name of a contract count its pages or copies.
+const MIN_CONTRACT_DIGITS: usize = 3;
+const CONTRACT_DOCUMENTS: [&str; 2] = ["sales-contract", "contract-translation"];
 
 /// Documents of which one can cover several cars.
 const SHARED_DOCUMENTS: [&str; 6] = [
@@ -29,6 +32,8 @@ pub(super) enum ScanOwner<'a> {
     /// The selected cars under the contract with this ID.
     Contract(&'a str),
     AllCars,
+    /// The name has a number that fits no selected car or contract.
+    Other,
     Unknown,
 }
 
@@ -76,7 +81,7 @@ pub(super) fn guess_cars_from_file_name<'a>(
         .map(str::to_ascii_uppercase)
         .collect();
     if numbers.iter().any(|number| number.len() == VIN_LENGTH) {
-        return ScanOwner::Unknown;
+        return ScanOwner::Other;
     }
 
     let is_shared = SHARED_DOCUMENTS.contains(&document_code);
@@ -96,15 +101,17 @@ pub(super) fn guess_cars_from_file_name<'a>(
         .windows(2)
         .all(|pair| pair[0].contract_id == pair[1].contract_id);
 
+    let is_numbered_contract = CONTRACT_DOCUMENTS.contains(&document_code)
+        && name.matches(char::is_numeric).count() >= MIN_CONTRACT_DIGITS;
+
     match (named_cars.as_slice(), by_contract, cars) {
         ([car], _, _) => ScanOwner::Car(&car.case_id),
         ([], Some(car), _) => ScanOwner::Contract(&car.contract_id),
+        ([], None, _) if !numbers.is_empty() || is_numbered_contract => ScanOwner::Other,
         ([], None, [car]) => ScanOwner::Car(&car.case_id),
-        ([], None, _) if is_shared && is_one_contract && numbers.is_empty() => ScanOwner::AllCars,
+        ([], None, _) if is_shared && is_one_contract => ScanOwner::AllCars,
         // A body's declaration is about the body, whatever the contracts are.
-        ([], None, _) if document_code == BODY_DECLARATION && numbers.is_empty() => {
-            ScanOwner::AllCars
-        }
+        ([], None, _) if document_code == BODY_DECLARATION => ScanOwner::AllCars,
         _ => ScanOwner::Unknown,
     }
 }
@@ -158,6 +165,29 @@ mod tests {
     }
 
     #[test]
+    fn only_selected_car_gets_no_file_that_names_another_car_or_contract() {
+        let cars = &cars()[..1];
+
+        for (name, document, expected) in [
+            (
+                "300002 登记证书.pdf",
+                "registration-certificate",
+                ScanOwner::Other,
+            ),
+            ("新B54321.pdf", "", ScanOwner::Other),
+            ("合同 HT-2026-8.pdf", "sales-contract", ScanOwner::Other),
+            ("合同 (2).pdf", "sales-contract", ScanOwner::Car("first")),
+            ("IMG_0412.jpg", "", ScanOwner::Car("first")),
+        ] {
+            assert_eq!(
+                guess_cars_from_file_name(name, document, cars),
+                expected,
+                "{name}"
+            );
+        }
+    }
+
+    #[test]
     fn scan_is_assigned_only_to_the_cars_that_its_file_name_identifies() {
         let cars = cars();
 
@@ -191,13 +221,9 @@ mod tests {
             (
                 "LFV3A23C4N3100003 声明.pdf",
                 "exporter-declaration",
-                ScanOwner::Unknown,
+                ScanOwner::Other,
             ),
-            (
-                "100003 声明.pdf",
-                "exporter-declaration",
-                ScanOwner::Unknown,
-            ),
+            ("100003 声明.pdf", "exporter-declaration", ScanOwner::Other),
         ] {
             assert_eq!(
                 guess_cars_from_file_name(name, document, &cars),

@@ -25,7 +25,7 @@ use crate::documents::DocumentNames;
 use crate::form::shorten_file_name;
 use crate::form::{self, File, MultipartForm};
 use crate::page::{Layout, redirect_to, render_page};
-use crate::pages::selection::{MAX_CARS, explain_that_no_car_is_ready};
+use crate::pages::selection::explain_that_no_car_is_ready;
 use crate::pages::{Page, PageContext};
 use crate::texts::{TEXTS, text};
 
@@ -307,14 +307,11 @@ fn guess_scan_assignment(
     let owner = match guess_cars_from_file_name(name, document, cars) {
         ScanOwner::Car(id) | ScanOwner::Contract(id) => id,
         ScanOwner::AllCars => ALL_CARS,
-        ScanOwner::Unknown => "",
+        ScanOwner::Other | ScanOwner::Unknown => "",
     };
 
     // Reports come with other scans, so a file whose name says neither document nor car is left out at first.
-    // So is a file of an unknown car beside a full selection, because that car probably comes with the next one.
-    let document = if owner.is_empty() && cars.len() == MAX_CARS {
-        ""
-    } else if owner.is_empty() && expected == INSPECTION_REPORT {
+    let document = if owner.is_empty() && expected == INSPECTION_REPORT {
         named.unwrap_or_default()
     } else {
         document
@@ -351,6 +348,16 @@ impl ScanRow {
                 }
             })
             .collect()
+    }
+
+    /// True if the file is named after a car that is not selected, and the user has chosen no car for it.
+    fn names_other_car(&self, cars: &[Car]) -> bool {
+        self.owner.is_empty()
+            && guess_cars_from_file_name(&self.name, &self.document, cars) == ScanOwner::Other
+    }
+
+    fn is_left_out(&self, cars: &[Car]) -> bool {
+        self.document.is_empty() || self.names_other_car(cars)
     }
 
     /// The cars to which this scan is attached: the one that the user chose, or those of the chosen group that need the
@@ -410,7 +417,10 @@ fn build_form(context: &PageContext, rows: &[ScanRow], cars: &[Car]) -> Form {
     let language = context.request.language;
 
     let mut letter_controls = Vec::new();
-    if let Some(letter) = rows.iter().find(|row| row.document == LETTER) {
+    if let Some(letter) = rows
+        .iter()
+        .find(|row| row.document == LETTER && !row.is_left_out(cars))
+    {
         let owners = letter.select_cars(cars);
         let manufacturer = owners.first().map_or("", |car| &car.manufacturer);
         letter_controls = vec![
@@ -446,6 +456,10 @@ fn render_scan_confirmation(
 ) -> Response<Body> {
     let owners = list_scan_owner_choices(context, cars);
     for row in &mut rows {
+        if row.names_other_car(cars) {
+            text!(context.request.language, "exporter-scans-other-car").clone_into(&mut row.error);
+        }
+
         row.owners.clone_from(&owners);
 
         // A list of all cars for each of hundreds of files would make the page slow.
@@ -522,7 +536,7 @@ pub(super) async fn attach_files(
     let mut outcome = BulkActionOutcome::new(language).with_notice_for("documents");
     if is_confirmed && form.check() {
         let scans: Vec<Scan> = (rows.iter())
-            .filter(|row| !row.document.is_empty())
+            .filter(|row| !row.is_left_out(&cars))
             .map(|row| row.to_attach_request(&cars, &form))
             .collect();
         attach_scans(&context, &scans, &mut outcome).await?;
@@ -577,7 +591,7 @@ fn find_faults_of_rows(
     for (index, row) in rows
         .iter()
         .enumerate()
-        .filter(|(_, row)| !row.document.is_empty())
+        .filter(|(_, row)| !row.is_left_out(cars))
     {
         let owners = row.select_cars(cars);
         if owners.is_empty() {
