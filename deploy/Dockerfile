@@ -14,10 +14,10 @@ COPY . .
 # As `tests/supply binary` builds it, down to the names that folders get: the program can be checked against its source.
 ENV CARGO_INCREMENTAL=0 SOURCE_DATE_EPOCH=0 \
     CFLAGS=-ffile-prefix-map=/usr/local/cargo=/cargo RUSTFLAGS=--remap-path-prefix=/usr/local/cargo=/cargo
-RUN cargo build --locked --release -p tongguan && mkdir /empty
+RUN cargo build --locked --profile dist -p tongguan && mkdir /empty
 
 FROM postgres:${POSTGRES_VERSION} AS backup
-COPY --from=build /src/target/release/tongguan /usr/local/bin/tongguan
+COPY --from=build /src/target/dist/tongguan /usr/local/bin/tongguan
 # Volumes mounted on these folders belong to the program's user, not to root.
 COPY --from=build --chown=65532:65532 /empty /keys
 COPY --from=build --chown=65532:65532 /empty /registry
@@ -30,7 +30,7 @@ ENTRYPOINT ["/usr/local/bin/tongguan"]
 
 FROM debian:bookworm-slim AS photos
 RUN apt-get update && apt-get install -y --no-install-recommends ca-certificates tesseract-ocr libheif-examples && rm -rf /var/lib/apt/lists/*
-COPY --from=build /src/target/release/tongguan /usr/local/bin/tongguan
+COPY --from=build /src/target/dist/tongguan /usr/local/bin/tongguan
 COPY --from=build --chown=65532:65532 /empty /data
 COPY --from=build --chown=65532:65532 /empty /keys
 USER 65532
@@ -41,7 +41,7 @@ CMD ["serve"]
 
 # glibc and CA certificates, no shell, no package manager, uid 65532.
 FROM gcr.io/distroless/cc-debian12:nonroot
-COPY --from=build /src/target/release/tongguan /usr/local/bin/tongguan
+COPY --from=build /src/target/dist/tongguan /usr/local/bin/tongguan
 COPY --from=build --chown=65532:65532 /empty /data
 COPY --from=build --chown=65532:65532 /empty /keys
 WORKDIR /data

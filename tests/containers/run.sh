@@ -127,7 +127,7 @@ images() {
         podman build --tag docker.io/library/nats:2 --target nats "$here" &&
         podman tag localhost/tools docker.io/alpine/openssl:3.5.4 || return 1
     # The build stage is replaced by a folder with what it would have made; all after it is as it stands.
-    mkdir -p "$built/src/target/release" "$built/empty" && strip -o "$built/src/target/release/tongguan" "$binary" &&
+    mkdir -p "$built/src/target/dist" "$built/empty" && strip -o "$built/src/target/dist/tongguan" "$binary" &&
         sed '1,/^RUN cargo build/{/^ARG /!d}' deploy/Dockerfile >"$work/Dockerfile" || return 1
     local build=(podman build --build-context "build=$built" --file "$work/Dockerfile")
     "${build[@]}" --tag localhost/tongguan:latest "$built/empty" &&

@@ -65,8 +65,8 @@ install_tools() {
 }
 
 make_package() { # of the program as it is: nothing is compiled
-    mkdir -p "$work/target/release" && strip -o "$work/target/release/tongguan" "$binary" &&
-        CARGO_TARGET_DIR=$work/target "$CACHE/cargo-deb-$CARGO_DEB/bin/cargo-deb" -p tongguan --no-build --no-strip --fast --output "$work/package/"
+    mkdir -p "$work/target/dist" && strip -o "$work/target/dist/tongguan" "$binary" &&
+        CARGO_TARGET_DIR=$work/target "$CACHE/cargo-deb-$CARGO_DEB/bin/cargo-deb" -p tongguan --profile dist --no-build --no-strip --fast --output "$work/package/"
 }
 
 make_system() {
