@@ -2,7 +2,7 @@
 #   docker build -f deploy/Dockerfile -t tongguan .
 #
 # The stage `backup` is the same program beside PostgreSQL's client, for `tongguan backup` and `tongguan restore`.
-# The stage `photos` is the same program beside the tools with which inspection reads VIN plates and converts HEIC.
+# The stage `photos` is the same program beside the tools that read VIN plates, convert HEIC, and show and read scans.
 
 # The major version of your PostgreSQL server; by default that of the chart's production profile. pg_dump refuses a newer server.
 ARG POSTGRES_VERSION=18
@@ -29,7 +29,8 @@ USER 65532
 ENTRYPOINT ["/usr/local/bin/tongguan"]
 
 FROM debian:bookworm-slim AS photos
-RUN apt-get update && apt-get install -y --no-install-recommends ca-certificates tesseract-ocr libheif-examples && rm -rf /var/lib/apt/lists/*
+RUN apt-get update && apt-get install -y --no-install-recommends ca-certificates tesseract-ocr libheif-examples \
+    tesseract-ocr-chi-sim poppler-utils poppler-data fonts-wqy-microhei fonts-urw-base35 && rm -rf /var/lib/apt/lists/*
 COPY --from=build /src/target/dist/tongguan /usr/local/bin/tongguan
 COPY --from=build --chown=65532:65532 /empty /data
 COPY --from=build --chown=65532:65532 /empty /keys

@@ -11,6 +11,7 @@
 mod check_list;
 mod clear_commercial_vehicles;
 mod clear_list;
+mod confinement;
 mod days;
 mod doctor;
 mod external_systems;

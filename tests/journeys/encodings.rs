@@ -38,7 +38,8 @@ const PAGES: [&str; 13] = [
     "/.well-known/tongguan/checkpoint",
 ];
 /// Reads for which the demo has no data: standings, companies, contracts, stored files, prints, drafts, webhooks and sandboxes. All other reads must succeed.
-const READS_WITHOUT_DATA: [&str; 10] = [
+const READS_WITHOUT_DATA: [&str; 11] = [
+    "/page",
     "/unusedFiles",
     "/v1/paperPrints/",
     "/standing",

@@ -56,6 +56,7 @@ mod papers;
 mod reports;
 mod restores;
 mod sales;
+mod scans;
 mod selections;
 pub(crate) mod shipments;
 mod terms;

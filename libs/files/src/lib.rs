@@ -6,6 +6,7 @@ mod bucket;
 mod form_part;
 pub mod media;
 mod objects;
+pub mod pictures;
 
 pub use bucket::{Addressing, Bucket};
 pub use form_part::FormPart;

@@ -1,4 +1,4 @@
-//! Detects the real type of a file (JPEG, HEIC, PNG or PDF) by its structure, never by its label.
+//! Detects the real type of a file (JPEG, HEIC, PNG, PDF or OFD) by its structure, never by its label.
 //!
 //! To add a type: add a variant with media type and signature, an early check to [`UploadStreamChecker`], and a full check to
 //! [`inspect`].
@@ -7,16 +7,19 @@ mod content;
 mod heic;
 mod jpeg;
 mod mpf;
+pub mod ofd;
 mod pdf;
 mod png;
+mod refusal;
 #[cfg(test)]
 mod tests;
 mod unpack;
 
 pub use content::{FileContent, classify_content};
+pub use refusal::{FileFault, FileRefusal};
 
-/// Maximum number of pixels of a picture. Phone cameras take up to 50 million; unpacked, that is 150 MB.
-const MAX_PIXELS: u64 = 50_000_000;
+/// Maximum number of pixels of a picture. A phone's "64 megapixels" are 64.1 million; unpacked, that is 192 MB.
+const MAX_PIXELS: u64 = 65_000_000;
 
 /// A file type that is accepted.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -29,18 +32,20 @@ pub enum MediaType {
     Png,
     /// ISO 32000.
     Pdf,
+    /// GB/T 33190-2016, the format of Chinese electronic invoices.
+    Ofd,
 }
 
 /// A text that is not the media type of a [`MediaType`].
 #[derive(Debug, thiserror::Error)]
-#[error("is not image/jpeg, image/heic, image/png or application/pdf")]
+#[error("is not image/jpeg, image/heic, image/png, application/pdf or application/ofd")]
 pub struct UnknownMediaType;
 
 impl std::str::FromStr for MediaType {
     type Err = UnknownMediaType;
 
     fn from_str(media_type: &str) -> Result<Self, Self::Err> {
-        [Self::Jpeg, Self::Heic, Self::Png, Self::Pdf]
+        [Self::Jpeg, Self::Heic, Self::Png, Self::Pdf, Self::Ofd]
             .into_iter()
             .find(|media| media.as_str() == media_type)
             .ok_or(UnknownMediaType)
@@ -55,10 +60,22 @@ impl MediaType {
             Self::Heic => "image/heic",
             Self::Png => "image/png",
             Self::Pdf => "application/pdf",
+            Self::Ofd => "application/ofd",
         }
     }
 
-    /// Detects the type by the first bytes, to refuse a stream early.
+    /// The usual ending of a file's name.
+    pub fn extension(self) -> &'static str {
+        match self {
+            Self::Jpeg => "jpg",
+            Self::Heic => "heic",
+            Self::Png => "png",
+            Self::Pdf => "pdf",
+            Self::Ofd => "ofd",
+        }
+    }
+
+    /// Detects the type by the first bytes, to refuse a stream early. Only [`inspect`] tells an OFD from another ZIP archive.
     pub fn detect(head: &[u8]) -> Option<Self> {
         if head.starts_with(&[0xFF, 0xD8, 0xFF]) {
             Some(Self::Jpeg)
@@ -68,6 +85,8 @@ impl MediaType {
             Some(Self::Png)
         } else if head.starts_with(b"%PDF-") {
             Some(Self::Pdf)
+        } else if head.starts_with(b"PK\x03\x04") {
+            Some(Self::Ofd)
         } else {
             None
         }
@@ -95,7 +114,7 @@ impl UploadStreamChecker {
 
     /// Checks the part of the file that has arrived so far, from its first byte: its type, the size of a picture, and data
     /// after its end.
-    pub fn check(&mut self, bytes: &[u8]) -> Result<(), String> {
+    pub fn check(&mut self, bytes: &[u8]) -> Result<(), FileRefusal> {
         if bytes.len() < Self::MAX_SIGNATURE_LEN {
             return Ok(());
         }
@@ -112,7 +131,7 @@ impl UploadStreamChecker {
                 // photograph.
                 let end = self.jpeg.end;
                 if end.is_some_and(|end| end.max(self.jpeg.declared_end) < bytes.len()) {
-                    return Err(TRAILING_DATA_ERROR.to_owned());
+                    return Err(FileFault::SecondFormat.because(TRAILING_DATA_ERROR));
                 }
             }
             MediaType::Png => {
@@ -120,7 +139,7 @@ impl UploadStreamChecker {
                     check_dimensions(header.width, header.height)?;
                 }
             }
-            MediaType::Heic | MediaType::Pdf => {}
+            MediaType::Heic | MediaType::Pdf | MediaType::Ofd => {}
         }
         Ok(())
     }
@@ -147,7 +166,7 @@ const FOREIGN_SIGNATURES: &[(&[u8], &[u8], &str)] = &[
 ///
 /// A picture ends where its format ends. A PDF starts at its first byte and ends with its marker. No file may contain another
 /// format: such files (polyglots) mean different things to different readers.
-pub fn inspect(bytes: &[u8], announced: MediaType) -> Result<(), String> {
+pub fn inspect(bytes: &[u8], announced: MediaType) -> Result<(), FileRefusal> {
     check_magic_number(bytes, announced)?;
 
     match announced {
@@ -162,6 +181,7 @@ pub fn inspect(bytes: &[u8], announced: MediaType) -> Result<(), String> {
             check_dimensions(width, height)?;
         }
         MediaType::Pdf => pdf::check_document(bytes)?,
+        MediaType::Ofd => return ofd::check_package(bytes),
     }
 
     refuse_polyglot(bytes, announced)
@@ -184,7 +204,7 @@ pub fn len_without_jpeg_trailer(bytes: &[u8]) -> usize {
 
 /// Checks that a file consists of whole JPEG pictures and nothing else: one picture, and those that its multi-picture index
 /// declares.
-fn check_jpeg(bytes: &[u8]) -> Result<(), String> {
+fn check_jpeg(bytes: &[u8]) -> Result<(), FileRefusal> {
     let JpegExtent {
         mut end,
         declared_end,
@@ -198,24 +218,24 @@ fn check_jpeg(bytes: &[u8]) -> Result<(), String> {
     }
 
     if end < bytes.len() {
-        return Err(TRAILING_DATA_ERROR.to_owned());
+        return Err(FileFault::SecondFormat.because(TRAILING_DATA_ERROR));
     }
     Ok(())
 }
 
 /// Refuses a file that is also valid in another format.
-fn refuse_polyglot(bytes: &[u8], announced: MediaType) -> Result<(), String> {
+fn refuse_polyglot(bytes: &[u8], announced: MediaType) -> Result<(), FileRefusal> {
     for (signature, next_bytes, format) in FOREIGN_SIGNATURES {
         if contains_signature(bytes, signature, next_bytes) {
-            return Err(format!("the file is {format} as well"));
+            return Err(FileFault::SecondFormat.because(format!("the file is {format} as well")));
         }
     }
 
     if is_zip(bytes) {
-        return Err("the file is a ZIP archive as well".to_owned());
+        return Err(FileFault::SecondFormat.because("the file is a ZIP archive as well"));
     }
     if announced != MediaType::Pdf && contains_signature(bytes, b"%PDF-", b"12") {
-        return Err("the picture is a PDF as well".to_owned());
+        return Err(FileFault::SecondFormat.because("the picture is a PDF as well"));
     }
     Ok(())
 }
@@ -229,7 +249,7 @@ struct JpegExtent {
 }
 
 /// Checks the JPEG picture at the start of `bytes`, and finds its end.
-fn read_jpeg_picture(bytes: &[u8]) -> Result<JpegExtent, String> {
+fn read_jpeg_picture(bytes: &[u8]) -> Result<JpegExtent, FileRefusal> {
     check_magic_number(bytes, MediaType::Jpeg)?;
     let mut reader = jpeg::SegmentReader::default();
     reader.advance(bytes)?;
@@ -244,28 +264,29 @@ fn read_jpeg_picture(bytes: &[u8]) -> Result<JpegExtent, String> {
 }
 
 /// Fails unless the first bytes of a file (its magic number) are those of the announced type.
-fn check_magic_number(bytes: &[u8], announced: MediaType) -> Result<(), String> {
-    match MediaType::detect(bytes) {
-        Some(media) if media == announced => Ok(()),
-        Some(media) => Err(format!(
+fn check_magic_number(bytes: &[u8], announced: MediaType) -> Result<(), FileRefusal> {
+    let message = match MediaType::detect(bytes) {
+        Some(media) if media == announced => return Ok(()),
+        None | Some(MediaType::Ofd) => format!("the bytes are not {}", announced.as_str()),
+        Some(media) => format!(
             "the bytes are {}, not {}",
             media.as_str(),
             announced.as_str()
-        )),
-        None => Err(format!("the bytes are not {}", announced.as_str())),
-    }
+        ),
+    };
+    Err(FileRefusal::of_request(message))
 }
 
 /// Refuses an empty picture, and one with so many pixels that it would need too much memory, however small the file is.
-fn check_dimensions(width: u32, height: u32) -> Result<(), String> {
+fn check_dimensions(width: u32, height: u32) -> Result<(), FileRefusal> {
     let pixels = u64::from(width) * u64::from(height);
     if pixels == 0 {
-        return Err("the picture has a width or height of 0".to_owned());
+        return Err("the picture has a width or height of 0".into());
     }
     if pixels > MAX_PIXELS {
-        return Err(format!(
+        return Err(FileFault::TooManyPixels.because(format!(
             "the picture has {width} x {height} pixels; at most {MAX_PIXELS} are allowed"
-        ));
+        )));
     }
     Ok(())
 }
@@ -289,12 +310,13 @@ fn is_zip(bytes: &[u8]) -> bool {
 /// True if `text` contains `signature`, followed by one of `next_bytes` unless that list is empty. Letter case is ignored,
 /// except in the first byte, which is compared exactly as a quick filter.
 fn contains_signature(text: &[u8], signature: &[u8], next_bytes: &[u8]) -> bool {
-    text.windows(signature.len() + usize::from(!next_bytes.is_empty()))
-        .any(|window| {
-            window[0] == signature[0]
-                && window[..signature.len()].eq_ignore_ascii_case(signature)
-                && window
-                    .get(signature.len())
-                    .is_none_or(|byte| next_bytes.contains(byte))
-        })
+    memchr::memchr_iter(signature[0], text).any(|offset| {
+        text[offset..]
+            .split_at_checked(signature.len())
+            .is_some_and(|(start, rest)| {
+                start.eq_ignore_ascii_case(signature)
+                    && (next_bytes.is_empty()
+                        || rest.first().is_some_and(|byte| next_bytes.contains(byte)))
+            })
+    })
 }

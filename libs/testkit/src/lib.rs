@@ -10,6 +10,7 @@ pub mod authority;
 pub mod databases;
 pub mod faults;
 pub mod log;
+pub mod papers;
 pub mod relay;
 
 // Once it is linked, it replaces `malloc`. So tests get the program's allocator, which is quicker than the system's.

@@ -37,6 +37,8 @@ pub struct Config {
     pub max_document_bytes: usize,
     /// Most bytes of one exporter's files that no submitted case names.
     pub max_unattached_bytes: u64,
+    /// Whether Poppler, Tesseract and libheif may run, to show and read scans.
+    pub scan_programs: tongguan_scans::ProgramPolicy,
     /// Bucket that holds the files of documents. Without a name, the database holds them.
     pub document_bucket: tongguan_files::Bucket,
     /// A PKCS#11 token that holds keys instead of the folder.
@@ -101,8 +103,9 @@ impl Default for Config {
             former_roots: Vec::new(),
             manufacturers: String::new(),
             papers_folder: String::new(),
-            max_document_bytes: 16 * 1024 * 1024,
+            max_document_bytes: 32 * 1024 * 1024,
             max_unattached_bytes: 8 * 1024 * 1024 * 1024,
+            scan_programs: tongguan_scans::ProgramPolicy::default(),
             document_bucket: tongguan_files::Bucket::default(),
             pkcs11: Pkcs11Config::default(),
             witnesses: Vec::new(),

@@ -2,6 +2,7 @@
 
 use tongguan_api::common::v1::ErrorReason;
 use tongguan_certificate as certificate;
+use tongguan_files::media::FileRefusal;
 use tongguan_rpc::{
     Failure, Invalid, PageTokenError, PeerError, Violation, storage_error_code, violation,
 };
@@ -86,7 +87,7 @@ pub enum Error {
     },
     /// An uploaded file is too large, does not match its hash, or is not of an accepted type.
     #[error("the file is not stored: {0}. A document may also be attached with its hash alone")]
-    FileRefused(String),
+    FileRefused(#[from] FileRefusal),
     /// The file may be sound, but the installation cannot take it now.
     #[error("the file is not stored: {0}. A document may also be attached with its hash alone")]
     FileNotAccepted(String),
@@ -625,9 +626,11 @@ impl Failure for Error {
                 ("state", illegal.state.to_string()),
                 ("event", illegal.event.to_string()),
             ],
-            Self::FileRefused(reason) | Self::FileNotAccepted(reason) => {
-                vec![("why", reason.clone())]
-            }
+            Self::FileRefused(refusal) => refusal.metadata(),
+            Self::FileNotAccepted(reason) => vec![
+                ("why", reason.clone()),
+                ("file_fault", "NO_STORAGE".to_owned()),
+            ],
             Self::Certificate(CertificateRefusal::NotLive { state }) => {
                 vec![("state", (*state).to_owned())]
             }

@@ -132,6 +132,8 @@ fn start_background_tasks(services: &Services, watch_interval: Duration, tasks: 
         run_follow_ups(services.sales.clone(), tasks.clone()),
     );
 
+    tasks.spawn("clearance scans", Arc::clone(&services.files).run_reader());
+
     let first_tenant = Arc::new(Notify::new());
     let followers = follow::follow_peer_events(worker.clone(), Arc::clone(&first_tenant));
     tasks.spawn("clearance followers", followers);

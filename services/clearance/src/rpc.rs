@@ -18,6 +18,7 @@ use crate::cases::service::callers::RecordId;
 use crate::certificates::rpc::verification;
 use crate::services::Services;
 use crate::trade::wire::application::encode_application;
+use crate::trade::wire::scan_comparison::decode_match_request;
 use crate::wire::decode_id;
 use crate::{cases, certificates, licences, supervision};
 
@@ -139,6 +140,20 @@ methods! {
         list_document_files(pb::ListDocumentFilesRequest) of Case(case_id) -> pb::ListDocumentFilesResponse => {
             let files = services.files.list_files(caller, decode_id("case_id", &request.case_id)?).await?;
             cases::wire::encode_file_list(files)
+        };
+        read_document_page(pb::ReadDocumentPageRequest) -> pb::DocumentPage => {
+            let page = cases::wire::document_files::decode_page_request(request)?;
+            let caller = services.callers.switch_to_owning_tenant(caller, RecordId::Case(page.case_id)).await?;
+            services.files.show_page(&caller, page).await?
+        };
+        list_case_scans(pb::ListCaseScansRequest) of Case(case_id) -> pb::ScanList =>
+            services.trade.list_scans(caller, &[decode_id("case_id", &request.case_id)?]).await?;
+        list_batch_scans(pb::ListBatchScansRequest) of Batch(batch_id) -> pb::ScanList =>
+            services.trade.list_batch_scans(caller, decode_id("batch_id", &request.batch_id)?).await?;
+        match_scans(pb::MatchScansRequest) -> pb::MatchScansResponse => {
+            let (ids, hashes) = decode_match_request(&request)?;
+            let matches = services.trade.match_scans(caller, &ids, &hashes).await?;
+            pb::MatchScansResponse { matches: matches.into_iter().map(Into::into).collect() }
         };
         list_unused_files(pb::ListUnusedFilesRequest) -> pb::ListUnusedFilesResponse => {
             let files = services.files.list_unused_files(caller, &cases::wire::decode_exporter_code(&request.exporter_code)?).await?;

@@ -109,6 +109,7 @@ addresses! {
     OverrideDecision(case) = "/console/cases/{case}/override";
     CaseDocuments(case) = "/console/cases/{case}/papers";
     CaseDocument(case, document) = "/console/cases/{case}/papers/{document}";
+    ViewDocument(case, document) = "/console/cases/{case}/papers/{document}/view";
     CaseBuyerLinks(case) = "/console/cases/{case}/buyer";
 }
 
@@ -159,6 +160,8 @@ addresses! {
     BatchPapers = "/console/batches/papers";
     SubmitBatches = "/console/batches/submit";
     Batch(batch) = "/console/batches/{batch}";
+    BatchScans(batch) = "/console/batches/{batch}/scans";
+    BatchScanArchive(batch) = "/console/batches/{batch}/scans.zip";
     SubmitBatch(batch) = "/console/batches/{batch}/submit";
     CancelBatch(batch) = "/console/batches/{batch}/cancel";
     RemoveFromBatch(batch) = "/console/batches/{batch}/remove";

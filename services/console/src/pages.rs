@@ -26,6 +26,7 @@ mod odometer;
 mod overview;
 mod prices;
 mod requests;
+mod scans;
 pub(crate) mod selection;
 mod shipping;
 mod sign_in;
@@ -132,6 +133,9 @@ fn user_routes() -> Routes {
         .small_form(case_actions::override_decision, fields::decision)
         .post(case_actions::attach_document)
         .get(document_files::download_document_file)
+        .get(scans::viewer::show_document)
+        .get(scans::viewer::show_first_scan)
+        .get(scans::archive::download_batch_scans)
         // Inspections
         .get(inspector::show_waiting_work)
         .get(inspector::show_form)

@@ -1,6 +1,7 @@
 //! Errors of the inspection intake and their gRPC codes.
 
 use tongguan_api::common::v1::ErrorReason;
+use tongguan_files::media::FileRefusal;
 use tongguan_rpc::{
     Failure, Invalid, PageTokenError, PeerError, Violation, storage_error_code, violation,
 };
@@ -103,7 +104,7 @@ pub enum Error {
     },
     /// The file is not accepted as evidence.
     #[error("the evidence is refused: {0}")]
-    EvidenceRefused(String),
+    EvidenceRefused(FileRefusal),
     /// The tenant has no such draft, or the caller may not see the draft.
     #[error("draft {0} is not known")]
     DraftNotFound(Uuid),
@@ -246,7 +247,8 @@ impl Failure for Error {
                 ("claimed", (*claimed).to_owned()),
                 ("computed", (*computed).to_owned()),
             ],
-            Self::NotAccredited(reason) | Self::EvidenceRefused(reason) => {
+            Self::EvidenceRefused(refusal) => refusal.metadata(),
+            Self::NotAccredited(reason) => {
                 vec![("why", reason.clone())]
             }
             Self::SignatureRefused {

@@ -17,7 +17,6 @@ mod referrals;
 mod report_pdf;
 mod retest;
 mod rights;
-mod subprocess;
 mod supervision;
 mod upload;
 mod validation;

@@ -104,6 +104,9 @@ pub async fn examine_all(settings: &Settings, roles: &[Role], clock: &Clock) -> 
         findings.push(external_systems::check_evidence_store(settings).await);
         findings.extend(programs::check_photo_programs(settings));
     }
+    if roles.contains(&Role::Clearance) {
+        findings.extend(programs::check_scan_programs(settings).await);
+    }
 
     for role in Role::ALL {
         if roles.contains(&role) {

@@ -6,5 +6,5 @@ use std::process::ExitCode;
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
 fn main() -> ExitCode {
-    tongguan::cli::main()
+    tongguan_scans::launch_if_requested().unwrap_or_else(tongguan::cli::main)
 }

@@ -13,7 +13,9 @@ const SERVICES: [&str; 3] = [
 ];
 
 /// Methods that name no stored record, that stream, or that need a record of another kind. Their own tests check the right.
-const ELSEWHERE: [&str; 38] = [
+const ELSEWHERE: [&str; 40] = [
+    "ReadDocumentPage",
+    "MatchScans",
     "ListUnusedFiles",
     "OpenCase",
     "BatchFileCases",
@@ -135,6 +137,8 @@ fn reading_rows(records: &Records, vin: &str) -> Vec<Row> {
             format!("{case}/documentFiles"),
             &readers,
         ),
+        Row::get("ListCaseScans", format!("{case}/scans"), &supervised),
+        Row::get("ListBatchScans", format!("{batch}/scans"), &supervised),
         Row::get("GetCar", format!("/v1/cars/{case_id}"), &readers),
         Row::get(
             "ListBuyerLinks",

@@ -23,7 +23,7 @@ const SERVICES: [&str; 7] = [
 ];
 
 /// For each library: the workspace's crates that it may import, and the frameworks that it must not use.
-const LIBRARIES: [(&str, &[&str], &[&str]); 21] = [
+const LIBRARIES: [(&str, &[&str], &[&str]); 22] = [
     ("facts", &[], &["tokio", "tonic", "sqlx"]),
     ("language-build", &[], &["tokio", "tonic", "sqlx"]),
     (
@@ -67,6 +67,8 @@ const LIBRARIES: [(&str, &[&str], &[&str]); 21] = [
     ),
     // Reads the names of uploaded files, checks them and stores them.
     ("files", &["vocabulary"], &["tonic", "sqlx"]),
+    // Shows and reads scans with other programs.
+    ("scans", &["files", "vocabulary"], &["tonic", "sqlx"]),
     // Writes the papers of an export, for inspection and clearance.
     (
         "papers",
@@ -197,7 +199,7 @@ fn check_package(package: &Package) -> Vec<Violation> {
                         | ("clearance" | "console", "certificate")
                         // The console's forms offer the values that a fact can have, and it cuts off what phones append to a JPEG.
                         | ("console", "rules" | "files")
-                        | ("inspection" | "clearance", "files" | "papers")
+                        | ("inspection" | "clearance", "files" | "papers" | "scans")
                         // Car lists are uploaded through the gateway.
                         | ("gateway", "files" | "lists" | "results")
                 )

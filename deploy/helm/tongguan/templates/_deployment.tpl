@@ -99,7 +99,7 @@ spec:
             {{- if eq $role "clearance" }}
             - {name: clearance-keys, mountPath: /clearance-keys, readOnly: true}
             {{- end }}
-            {{- if eq $role "inspection" }}
+            {{- if has $role (list "inspection" "clearance") }}
             - {name: tmp, mountPath: /tmp}
             {{- end }}
             {{- if $hasTls }}
@@ -124,7 +124,7 @@ spec:
         - name: clearance-keys
           secret: {secretName: tongguan-clearance-keys, defaultMode: 288}
         {{- end }}
-        {{- if eq $role "inspection" }}
+        {{- if has $role (list "inspection" "clearance") }}
         - name: tmp
           emptyDir: {sizeLimit: 1Gi}
         {{- end }}

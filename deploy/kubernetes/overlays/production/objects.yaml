@@ -899,6 +899,7 @@ spec:
             - {name: data, mountPath: /data}
             - {name: keys, mountPath: /keys, readOnly: true}
             - {name: clearance-keys, mountPath: /clearance-keys, readOnly: true}
+            - {name: tmp, mountPath: /tmp}
             - {name: tls, mountPath: /tls, readOnly: true}
             - {name: database, mountPath: /database, readOnly: true}
       volumes:
@@ -908,6 +909,8 @@ spec:
           secret: {secretName: tongguan-keys, defaultMode: 288}
         - name: clearance-keys
           secret: {secretName: tongguan-clearance-keys, defaultMode: 288}
+        - name: tmp
+          emptyDir: {sizeLimit: 1Gi}
         - name: tls
           secret: {secretName: tongguan-tls-clearance, defaultMode: 288}
         - name: database

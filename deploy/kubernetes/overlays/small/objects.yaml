@@ -839,6 +839,7 @@ spec:
             - {name: data, mountPath: /data}
             - {name: keys, mountPath: /keys, readOnly: true}
             - {name: clearance-keys, mountPath: /clearance-keys, readOnly: true}
+            - {name: tmp, mountPath: /tmp}
       volumes:
         - name: data
           emptyDir: {sizeLimit: 1Gi}
@@ -846,6 +847,8 @@ spec:
           secret: {secretName: tongguan-keys, defaultMode: 288}
         - name: clearance-keys
           secret: {secretName: tongguan-clearance-keys, defaultMode: 288}
+        - name: tmp
+          emptyDir: {sizeLimit: 1Gi}
 ---
 apiVersion: apps/v1
 kind: Deployment

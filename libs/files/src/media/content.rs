@@ -2,17 +2,14 @@
 //!
 //! A file that cannot be looked into, such as a HEIC photograph, counts as showing something.
 
-use std::io::Cursor;
-use std::sync::{Mutex, PoisonError};
+mod pdf_pictures;
 
-use image::{GrayAlphaImage, ImageFormat, ImageReader, Limits};
+use image::GrayImage;
 
 use super::MediaType;
-use super::pdf::{Stream, Streams, find};
-use super::unpack::{DecompressionOutcome, decompress_with_limit};
+use super::pdf::{Cipher, Streams, find};
+use crate::pictures::decode_scan;
 
-/// Most memory for one decoded picture, in bytes.
-const MAX_DECODED_BYTES: u64 = 256 * 1024 * 1024;
 /// Longest side of the copy that is searched for marks. Averaging removes a scanner's noise, and print stays visible.
 const THUMBNAIL_SIDE: u32 = 512;
 /// Neighbouring pixels that differ by more (of 255) form an edge. A shadow on blank paper has none.
@@ -20,10 +17,10 @@ const MIN_EDGE_CONTRAST: u8 = 16;
 /// A picture with fewer edges shows dust at most. One short line of print has some hundred.
 const MIN_EDGES: usize = 64;
 
-/// Unpacked pixels that are this many times larger than their stream have one colour. A scanned page stays far below.
-const MIN_BLANK_COMPRESSION_RATIO: u64 = 500;
 /// The commands of a blank page are shorter.
-const MAX_BLANK_PAGE_BYTES: u64 = 64 * 1024;
+const MAX_BLANK_PAGE_BYTES: usize = 64 * 1024;
+/// An empty stream is not longer when it is packed.
+const MAX_EMPTY_STREAM_BYTES: usize = 20;
 /// A PDF with more pictures is taken to show something, which limits the time to decode them.
 const MAX_DECODED_PICTURES: usize = 4;
 
@@ -31,9 +28,6 @@ const MAX_DECODED_PICTURES: usize = 4;
 const OWN_HEADER: &[u8] = b"%PDF-1.7\n%\x80\x80\x80\x80\n";
 /// The producer of our papers and reports, and the font of our certificates.
 const OWN_MARKS: [&[u8]; 2] = [b"/Producer (Tongguan)", b"/TGCERT+"];
-
-/// Held while a picture is decoded, so that concurrent uploads need the memory of one.
-static DECODER: Mutex<()> = Mutex::new(());
 
 /// The class of a file's content. Classifying a file reads none of its text.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -51,9 +45,8 @@ pub fn classify_content(bytes: &[u8], media: MediaType) -> FileContent {
     let is_blank = match media {
         MediaType::Pdf if is_own_print(bytes) => return FileContent::OwnPrint,
         MediaType::Pdf => is_blank_pdf(bytes),
-        MediaType::Jpeg => is_blank_picture(bytes, ImageFormat::Jpeg),
-        MediaType::Png => is_blank_picture(bytes, ImageFormat::Png),
-        MediaType::Heic => false,
+        MediaType::Jpeg | MediaType::Png => is_blank_picture(bytes, media),
+        MediaType::Heic | MediaType::Ofd => false,
     };
     if is_blank {
         FileContent::Blank
@@ -72,41 +65,22 @@ fn is_own_print(bytes: &[u8]) -> bool {
     Streams::of(later_revisions).next().is_none() && find(later_revisions, b"/ByteRange").is_none()
 }
 
-fn is_blank_picture(bytes: &[u8], format: ImageFormat) -> bool {
-    decode_thumbnail(bytes, format).is_some_and(|thumbnail| count_edges(&thumbnail) < MIN_EDGES)
+fn is_blank_picture(bytes: &[u8], media: MediaType) -> bool {
+    decode_scan(bytes, media, THUMBNAIL_SIDE)
+        .is_ok_and(|thumbnail| count_edges(&thumbnail.into_luma8()) < MIN_EDGES)
 }
 
-fn decode_thumbnail(bytes: &[u8], format: ImageFormat) -> Option<GrayAlphaImage> {
-    let mut limits = Limits::default();
-    limits.max_alloc = Some(MAX_DECODED_BYTES);
-    let mut reader = ImageReader::with_format(Cursor::new(bytes), format);
-    reader.limits(limits);
-
-    let _decoder = DECODER.lock().unwrap_or_else(PoisonError::into_inner);
-    let mut picture = reader.decode().ok()?;
-    if picture.width().max(picture.height()) > THUMBNAIL_SIDE {
-        picture = picture.thumbnail(THUMBNAIL_SIDE, THUMBNAIL_SIDE);
-    }
-    Some(picture.into_luma_alpha8())
-}
-
-/// Counts the pixels that differ clearly from their right or lower neighbour, as they look on white paper.
-fn count_edges(picture: &GrayAlphaImage) -> usize {
+/// Counts the pixels that differ clearly from their right or lower neighbour.
+fn count_edges(picture: &GrayImage) -> usize {
     let width = picture.width() as usize;
-    let darkness: Vec<u8> = picture
-        .pixels()
-        .map(|pixel| {
-            let [brightness, opacity] = pixel.0.map(u16::from);
-            ((255 - brightness) * opacity / 255) as u8
-        })
-        .collect();
+    let brightness = picture.as_raw();
 
     let differs = |index: usize, other: usize| {
-        darkness
+        brightness
             .get(other)
-            .is_some_and(|other| other.abs_diff(darkness[index]) > MIN_EDGE_CONTRAST)
+            .is_some_and(|other| other.abs_diff(brightness[index]) > MIN_EDGE_CONTRAST)
     };
-    (0..darkness.len())
+    (0..brightness.len())
         .filter(|&index| {
             let has_right_neighbour = (index + 1) % width != 0;
             has_right_neighbour && differs(index, index + 1) || differs(index, index + width)
@@ -116,55 +90,47 @@ fn count_edges(picture: &GrayAlphaImage) -> usize {
 
 /// True if no stream of a PDF draws text, a figure or a picture that shows something.
 fn is_blank_pdf(bytes: &[u8]) -> bool {
+    // Objects, cross-references, metadata, fonts and colour profiles draw nothing by themselves.
+    const INVISIBLE_KINDS: [&[u8]; 6] = [
+        b"/ObjStm",
+        b"/XRef",
+        b"/Metadata",
+        b"/Length1",
+        b"Type1C",
+        b"/N ",
+    ];
+
+    let Ok(cipher) = Cipher::of_document(bytes) else {
+        return false;
+    };
     let mut pictures = 0;
     Streams::of(bytes).all(|stream| {
         let Ok(stream) = stream else {
             return false;
         };
-        if stream.names(b"/Width") && stream.names(b"/Height") {
+        let is_picture = stream.names(b"/Width") && stream.names(b"/Height");
+        if !is_picture && INVISIBLE_KINDS.iter().any(|kind| stream.names(kind)) {
+            return true;
+        }
+        let Some(dictionary) = stream.parse_dictionary() else {
+            return false;
+        };
+
+        let parsed = lopdf::Stream::new(dictionary, cipher.decrypt(&stream).into_owned());
+        if is_picture {
             pictures += 1;
-            return pictures <= MAX_DECODED_PICTURES && stream.is_blank_picture();
+            return pictures <= MAX_DECODED_PICTURES
+                && pdf_pictures::is_blank(&parsed).unwrap_or(false);
         }
-
-        // Objects, cross-references, metadata, fonts and colour profiles draw nothing by themselves.
-        let kinds: [&[u8]; 6] = [
-            b"/ObjStm",
-            b"/XRef",
-            b"/Metadata",
-            b"/Length1",
-            b"Type1C",
-            b"/N ",
-        ];
-        kinds.iter().any(|kind| stream.names(kind)) || stream.is_blank_page()
+        parsed
+            .get_plain_content_with_limit(MAX_BLANK_PAGE_BYTES)
+            .is_ok_and(|commands| {
+                // The library returns no bytes for a stream that it cannot unpack.
+                let is_unpacked =
+                    !commands.is_empty() || parsed.content.len() <= MAX_EMPTY_STREAM_BYTES;
+                is_unpacked && !draws_something(&commands)
+            })
     })
-}
-
-impl Stream<'_> {
-    fn names(&self, name: &[u8]) -> bool {
-        find(&self.dictionary, name).is_some()
-    }
-
-    fn is_blank_picture(&self) -> bool {
-        if self.names(b"/DCTDecode") {
-            return is_blank_picture(self.data, ImageFormat::Jpeg);
-        }
-
-        let max_bytes = self.data.len() as u64 * MIN_BLANK_COMPRESSION_RATIO;
-        self.names(b"/FlateDecode")
-            && decompress_with_limit(&[self.data], max_bytes, |_| {}) == DecompressionOutcome::Bomb
-    }
-
-    fn is_blank_page(&self) -> bool {
-        if !self.names(b"/Filter") {
-            return !draws_something(self.data);
-        }
-
-        let mut commands = Vec::new();
-        let outcome = decompress_with_limit(&[self.data], MAX_BLANK_PAGE_BYTES, |piece| {
-            commands.extend_from_slice(piece);
-        });
-        matches!(outcome, DecompressionOutcome::Fits(_)) && !draws_something(&commands)
-    }
 }
 
 /// True if the commands of a page show text or an inline picture, or paint more than a background.
@@ -182,9 +148,12 @@ fn draws_something(commands: &[u8]) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use image::{GrayImage, Luma};
+    use std::io::Cursor;
+
+    use image::{ImageFormat, Luma};
 
     use super::*;
+    use crate::media::tests::compress;
 
     const TEXT: &[u8] = b"BT /F1 12 Tf (Registration)Tj ET";
 
@@ -256,12 +225,63 @@ mod tests {
             (scan(3), FileContent::Unread),
             (stream_object("", TEXT), FileContent::Unread),
             (
-                stream_object("/Filter /LZWDecode", b"unknown"),
+                stream_object("/Filter /LZWDecode", b"commands that cannot be unpacked"),
                 FileContent::Unread,
             ),
         ] {
             assert_eq!(classify_pdf(b"%PDF-1.4\n", &objects, b""), expected);
         }
+    }
+
+    #[test]
+    fn clean_lossless_page_is_blank_only_without_print() {
+        for (printed_pixels, expected) in [(0, FileContent::Blank), (300, FileContent::Unread)] {
+            let page = GrayImage::from_fn(1240, 1754, |x, y| {
+                let is_ink = (100..120).contains(&y) && x < printed_pixels && x % 12 < 4;
+                Luma([if is_ink { 0 } else { 255 }])
+            });
+            let picture = stream_object(
+                "/Width 1240 /Height 1754 /BitsPerComponent 8 /ColorSpace /DeviceGray /Filter /FlateDecode",
+                &compress(&page),
+            );
+
+            assert_eq!(classify_pdf(b"%PDF-1.4\n", &picture, b""), expected);
+        }
+    }
+
+    #[test]
+    fn black_and_white_scan_is_blank_only_without_print() {
+        for (printed_pixels, expected) in [(0, FileContent::Blank), (300, FileContent::Unread)] {
+            let mut encoder = fax::encoder::Encoder::new(fax::VecWriter::new());
+            for y in 0..840 {
+                let is_ink = |x| (100..120).contains(&y) && x < printed_pixels && x % 12 < 4;
+                let line = (0..600).map(|x| {
+                    if is_ink(x) {
+                        fax::Color::Black
+                    } else {
+                        fax::Color::White
+                    }
+                });
+                encoder.encode_line(line, 600).unwrap();
+            }
+            let picture = stream_object(
+                "/Width 600 /Height 840 /Filter [/CCITTFaxDecode] /DecodeParms [<< /K -1 /Columns 600 >>]",
+                &encoder.finish().unwrap().finish(),
+            );
+
+            assert_eq!(classify_pdf(b"%PDF-1.4\n", &picture, b""), expected);
+        }
+    }
+
+    #[test]
+    fn empty_page_under_two_filters_is_blank() {
+        // `BT /F1 12 Tf ET`, deflated and then written in base 85.
+        let page = stream_object(
+            "/Filter [/ASCII85Decode /FlateDecode]",
+            b"Garg^;:'MC<%p.,#Y@s6%06GIK`cA~>",
+        );
+
+        assert_eq!(classify_pdf(b"%PDF-1.4\n", &page, b""), FileContent::Blank);
     }
 
     #[test]

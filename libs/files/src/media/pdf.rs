@@ -1,48 +1,72 @@
-//! PDF (ISO 32000) as far as a report needs it: true start and end, no active content, and no embedded files.
+//! PDF (ISO 32000) as far as a report needs it: true start and end, and no active content.
 //!
 //! Names are searched where a reader finds them: between the streams, with `#` escapes resolved, and inside unpacked object
-//! streams. Pixels and fonts are not searched, because any short word occurs in them by chance.
+//! streams. Pixels and fonts are not searched, because any short word occurs in them by chance. Attachments are not
+//! opened. The cross-reference is not read, because readers also open files in which it is wrong.
+
+mod encryption;
+
+use std::borrow::Cow;
+
+use lopdf::{Dictionary, Object, ObjectId, ObjectStream};
+pub(super) use memchr::memmem::find;
+use memchr::memmem::{find_iter, rfind};
 
 use super::unpack::{DecompressionOutcome, decompress_with_limit};
+use super::{FileFault, FileRefusal};
+pub(super) use encryption::Cipher;
 
-/// Maximum number of bytes that all compressed streams of a document may unpack to.
-const MAX_UNPACKED_BYTES: u64 = 256 * 1024 * 1024;
+/// Maximum number of bytes that all compressed streams of a document may unpack to: 41 colour pages at 300 dpi. They are
+/// counted, and not held in memory.
+const MAX_UNPACKED_BYTES: u64 = 1024 * 1024 * 1024;
 /// Maximum number of bytes that one object stream, which is searched, may unpack to.
 const MAX_OBJECT_STREAM_BYTES: u64 = 8 * 1024 * 1024;
+/// Maximum number of bytes of all object streams together. Searching them is slower than counting.
+const MAX_SEARCHED_BYTES: u64 = 256 * 1024 * 1024;
+/// Only this much of an object is parsed. The dictionaries of streams and ciphers are far shorter.
+const MAX_PARSED_BYTES: usize = 8 * 1024;
 /// Maximum number of streams in one document.
 const MAX_STREAMS: usize = 20_000;
 
-/// Names of active content and of embedded files.
-const ACTIVE_CONTENT_NAMES: [&[u8]; 8] = [
+/// Names of active content.
+const ACTIVE_CONTENT_NAMES: [&[u8]; 6] = [
     b"JavaScript",
     b"JS",
     b"Launch",
-    b"EmbeddedFile",
     b"RichMedia",
-    b"SubmitForm",
     b"ImportData",
     b"XFA",
 ];
 
 /// Checks a whole PDF: its header and trailer, that it has no active content inside or between its streams, and that its
 /// streams do not decompress to too many bytes.
-pub(super) fn check_document(bytes: &[u8]) -> Result<(), String> {
+pub(super) fn check_document(bytes: &[u8]) -> Result<(), FileRefusal> {
     check_header(bytes)?;
     check_trailer(bytes)?;
+    let cipher = Cipher::of_document(bytes)?;
 
     let mut unpacked_bytes = 0;
+    let mut searched_bytes = 0;
     let mut streams = Streams::of(bytes);
     for (index, stream) in streams.by_ref().enumerate() {
         let stream = stream?;
         refuse_active_content(stream.text_before)?;
         if index >= MAX_STREAMS {
-            return Err(format!("the PDF has more than {MAX_STREAMS} streams"));
+            return Err(FileFault::TooComplex
+                .because(format!("the PDF has more than {MAX_STREAMS} streams")));
         }
-        unpacked_bytes += check_stream(
-            &stream.dictionary,
-            stream.data,
-            MAX_UNPACKED_BYTES - unpacked_bytes,
-        )?;
+
+        let mut max_bytes = MAX_UNPACKED_BYTES - unpacked_bytes;
+        if stream.holds_objects() {
+            max_bytes = max_bytes
+                .min(MAX_SEARCHED_BYTES - searched_bytes)
+                .min(MAX_OBJECT_STREAM_BYTES);
+        }
+        let length = check_stream(&stream, &cipher.decrypt(&stream), max_bytes)?;
+        unpacked_bytes += length;
+        if stream.holds_objects() {
+            searched_bytes += length;
+        }
     }
     refuse_active_content(streams.rest)
 }
@@ -52,8 +76,51 @@ pub(super) struct Stream<'a> {
     /// The plain text since the stream before.
     text_before: &'a [u8],
     /// Names the stream's type and filters; its escapes are resolved.
-    pub(super) dictionary: Vec<u8>,
-    pub(super) data: &'a [u8],
+    dictionary: Vec<u8>,
+    /// As it stands in the file, with the line break before `endstream`.
+    data: &'a [u8],
+}
+
+impl Stream<'_> {
+    pub(super) fn names(&self, name: &[u8]) -> bool {
+        find(&self.dictionary, name).is_some()
+    }
+
+    fn holds_objects(&self) -> bool {
+        self.names(b"/ObjStm")
+    }
+
+    /// The two numbers before the keyword `obj`.
+    fn id(&self) -> Option<ObjectId> {
+        let before_keyword = &self.text_before[..rfind(self.text_before, b" obj")?];
+        let mut numbers = before_keyword
+            .rsplit(|byte| !byte.is_ascii_digit())
+            .filter(|digits| !digits.is_empty())
+            .map(String::from_utf8_lossy);
+        let generation = numbers.next()?.parse().ok()?;
+        Some((numbers.next()?.parse().ok()?, generation))
+    }
+
+    pub(super) fn parse_dictionary(&self) -> Option<Dictionary> {
+        let start = find(&self.dictionary, b"<<")?;
+        parse_object(&self.dictionary[start..])?
+            .as_dict()
+            .ok()
+            .cloned()
+    }
+}
+
+/// Parses the object with which `text` begins. The library offers its parser only for object streams, so this builds one.
+fn parse_object(text: &[u8]) -> Option<Object> {
+    const INDEX: &[u8] = b"1 0 ";
+
+    let dictionary = Dictionary::from_iter([
+        ("N", 1.into()),
+        ("First", Object::Integer(INDEX.len() as i64)),
+    ]);
+    let content = [INDEX, &text[..text.len().min(MAX_PARSED_BYTES)]].concat();
+    let parsed = ObjectStream::new(&lopdf::Stream::new(dictionary, content)).ok()?;
+    parsed.objects.into_values().next()
 }
 
 /// The streams of a PDF, in the order of the file.
@@ -88,7 +155,7 @@ impl<'a> Iterator for Streams<'a> {
         let dictionary = &text_before[rfind(text_before, b" obj").unwrap_or(0)..];
         Some(Ok(Stream {
             text_before,
-            dictionary: resolve_escapes(dictionary),
+            dictionary: resolve_escapes(dictionary).into_owned(),
             data: &data[..length],
         }))
     }
@@ -158,29 +225,24 @@ fn find_next_stream(bytes: &[u8]) -> Option<StreamStart> {
 
 /// Checks that one stream of a PDF decompresses to at most `max_bytes`, and returns its decompressed size (0 if it is not
 /// deflated). A stream that contains PDF objects is also searched for active content.
-fn check_stream(dictionary: &[u8], data: &[u8], max_bytes: u64) -> Result<u64, String> {
-    let flate_filters =
-        count_occurrences(dictionary, b"/FlateDecode") + count_occurrences(dictionary, b"/Fl ");
-    let is_object_stream = find(dictionary, b"/ObjStm").is_some();
+fn check_stream(stream: &Stream, data: &[u8], max_bytes: u64) -> Result<u64, FileRefusal> {
+    let flate_filters = find_iter(&stream.dictionary, b"/FlateDecode").count()
+        + find_iter(&stream.dictionary, b"/Fl ").count();
+    let is_object_stream = stream.holds_objects();
     if flate_filters > 1 {
-        return Err("the PDF compresses a stream twice".to_owned());
+        return Err(FileFault::TooComplex.because("the PDF compresses a stream twice"));
     }
     if flate_filters == 0 {
         // Other filters are for pixels. An object stream that uses one cannot be read here.
-        let is_unfiltered = find(dictionary, b"/Filter").is_none();
         return match is_object_stream {
-            true if is_unfiltered => refuse_active_content(data).map(|()| 0),
-            true => Err("the PDF compresses its objects with an unsupported filter".to_owned()),
+            true if !stream.names(b"/Filter") => refuse_active_content(data).map(|()| 0),
+            true => Err(FileFault::TooComplex
+                .because("the PDF compresses its objects with an unsupported filter")),
             false => Ok(0),
         };
     }
 
     let mut objects = Vec::new();
-    let max_bytes = if is_object_stream {
-        max_bytes.min(MAX_OBJECT_STREAM_BYTES)
-    } else {
-        max_bytes
-    };
     let result = decompress_with_limit(&[data], max_bytes, |piece| {
         if is_object_stream {
             objects.extend_from_slice(piece);
@@ -189,10 +251,16 @@ fn check_stream(dictionary: &[u8], data: &[u8], max_bytes: u64) -> Result<u64, S
 
     match result {
         DecompressionOutcome::Bomb => {
-            Err(format!("the PDF unpacks to more than {max_bytes} bytes"))
+            let limit = if is_object_stream {
+                max_bytes
+            } else {
+                MAX_UNPACKED_BYTES
+            };
+            Err(FileFault::TooComplex
+                .because(format!("the PDF unpacks to more than {limit} bytes")))
         }
         DecompressionOutcome::Broken(_) if is_object_stream => {
-            Err("the PDF's object streams are damaged".to_owned())
+            Err("the PDF's object streams are damaged".into())
         }
         // Damage is tolerated in other streams, such as pixels and fonts. For them `objects` is empty.
         DecompressionOutcome::Fits(length) | DecompressionOutcome::Broken(length) => {
@@ -201,30 +269,36 @@ fn check_stream(dictionary: &[u8], data: &[u8], max_bytes: u64) -> Result<u64, S
     }
 }
 
-/// Refuses a document with active content, embedded files or encryption.
-fn refuse_active_content(text: &[u8]) -> Result<(), String> {
-    let text = resolve_escapes(text);
-    for (at, _) in text.iter().enumerate().filter(|(_, byte)| **byte == b'/') {
-        let name = &text[at + 1..];
-        let length = name
-            .iter()
-            .position(|byte| !is_name_character(*byte))
-            .unwrap_or(name.len());
-        let name = &name[..length];
-
-        if ACTIVE_CONTENT_NAMES.contains(&name) {
-            let name = String::from_utf8_lossy(name);
-            return Err(format!("the PDF carries active content (/{name})"));
-        }
-        if name == b"Encrypt" {
-            return Err("the PDF is encrypted, so its content cannot be checked".to_owned());
+/// Refuses a document with active content.
+fn refuse_active_content(text: &[u8]) -> Result<(), FileRefusal> {
+    for (name, _) in list_names(text) {
+        if ACTIVE_CONTENT_NAMES.contains(&name.as_ref()) {
+            let name = String::from_utf8_lossy(&name);
+            return Err(FileFault::ActiveContent
+                .because(format!("the PDF carries active content (/{name})")));
         }
     }
     Ok(())
 }
 
+/// The names in a text, each with its escapes resolved, and with the text that follows it.
+fn list_names(text: &[u8]) -> impl Iterator<Item = (Cow<'_, [u8]>, &[u8])> {
+    memchr::memchr_iter(b'/', text).map(|slash| {
+        let rest = &text[slash + 1..];
+        let length = rest
+            .iter()
+            .take_while(|byte| is_name_character(**byte))
+            .count();
+        (resolve_escapes(&rest[..length]), &rest[length..])
+    })
+}
+
 /// Resolves the `#xx` escapes of names: `/J#61vaScript` is `/JavaScript`.
-fn resolve_escapes(text: &[u8]) -> Vec<u8> {
+fn resolve_escapes(text: &[u8]) -> Cow<'_, [u8]> {
+    if !text.contains(&b'#') {
+        return Cow::Borrowed(text);
+    }
+
     let digit = |byte: Option<&u8>| byte.and_then(|byte| char::from(*byte).to_digit(16));
     let mut out = Vec::with_capacity(text.len());
     let mut at = 0;
@@ -240,26 +314,10 @@ fn resolve_escapes(text: &[u8]) -> Vec<u8> {
             }
         }
     }
-    out
+    Cow::Owned(out)
 }
 
 /// True if a byte can belong to a name.
 fn is_name_character(byte: u8) -> bool {
     !byte.is_ascii_whitespace() && byte != 0 && !b"()<>[]{}/%".contains(&byte)
-}
-
-fn count_occurrences(text: &[u8], needle: &[u8]) -> usize {
-    text.windows(needle.len())
-        .filter(|window| *window == needle)
-        .count()
-}
-
-pub(super) fn find(text: &[u8], needle: &[u8]) -> Option<usize> {
-    text.windows(needle.len())
-        .position(|window| window == needle)
-}
-
-fn rfind(text: &[u8], needle: &[u8]) -> Option<usize> {
-    text.windows(needle.len())
-        .rposition(|window| window == needle)
 }

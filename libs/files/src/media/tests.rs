@@ -1,5 +1,7 @@
 //! Tests with valid files, and with files that are not what they claim to be.
 
+mod documents;
+
 use std::io::Write as _;
 
 use flate2::Compression;
@@ -7,7 +9,7 @@ use flate2::write::ZlibEncoder;
 
 use super::*;
 
-fn compress(bytes: &[u8]) -> Vec<u8> {
+pub(super) fn compress(bytes: &[u8]) -> Vec<u8> {
     let mut encoder = ZlibEncoder::new(Vec::new(), Compression::fast());
     encoder.write_all(bytes).unwrap();
     encoder.finish().unwrap()
@@ -79,7 +81,7 @@ fn pdf_with_stream(dictionary: &str, data: &[u8]) -> Vec<u8> {
 }
 
 fn rejection_message(bytes: &[u8], media: MediaType) -> String {
-    inspect(bytes, media).unwrap_err()
+    inspect(bytes, media).unwrap_err().message
 }
 
 #[test]
@@ -212,7 +214,13 @@ fn second_picture_in_a_jpeg_is_accepted_only_if_its_mpf_index_lists_it() {
         }
 
         let more = [&whole[..], b"x"].concat();
-        assert!(checker.check(&more).unwrap_err().contains("follows"));
+        assert!(
+            checker
+                .check(&more)
+                .unwrap_err()
+                .message
+                .contains("follows")
+        );
         for (behind, why) in [
             (vec![b'x'; light.len()], "a film"),
             ([&light[1..], b"x"].concat(), "between the pictures"),
@@ -286,13 +294,13 @@ fn a_picture_that_would_fill_the_memory_is_refused_by_its_header() {
     assert!(rejection_message(&wide, MediaType::Png).contains("50000 x 50000"));
     let early = UploadStreamChecker::new(MediaType::Png).check(&wide[..40]);
     assert!(
-        early.unwrap_err().contains("at most"),
+        early.unwrap_err().message.contains("at most"),
         "before its pixels come"
     );
 
     let head = [&[0xFF, 0xD8][..], &frame_header(65_000, 65_000)].concat();
     let early = UploadStreamChecker::new(MediaType::Jpeg).check(&head);
-    assert!(early.unwrap_err().contains("65000 x 65000"));
+    assert!(early.unwrap_err().message.contains("65000 x 65000"));
     let none = [&[0xFF, 0xD8][..], &frame_header(64, 0), SCAN].concat();
     assert!(
         UploadStreamChecker::new(MediaType::Jpeg)
@@ -341,7 +349,6 @@ fn pdf_with_active_content_or_encryption_is_refused() {
         (b"<< /J#61vaScript (x) >>", "JavaScript"),
         (b"<< /S /Launch >>", "Launch"),
         (b"<< /JS(app.alert(1)) >>", "JS"),
-        (b"<< /Type /EmbeddedFile >>", "EmbeddedFile"),
         (b"trailer << /Encrypt 4 0 R >>", "encrypted"),
         (b"%PDF-1.3 another document", "second header"),
         (b"1 0 obj << >> stream\nno end", "without an end"),

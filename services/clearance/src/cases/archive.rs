@@ -7,7 +7,7 @@
 
 use std::path::{Path, PathBuf};
 
-use tokio::sync::{OnceCell, Semaphore};
+use tokio::sync::{Notify, OnceCell, Semaphore};
 use tongguan_files::FileStore;
 use tongguan_storage::seal::{
     KEY_BYTES, Sealer, generate_key, load_configured_key, load_older_keys,
@@ -25,12 +25,17 @@ const OLD_MASTER_KEY: &str = "documents.old.key";
 const PUBLIC_MASTER_KEY: [u8; KEY_BYTES] = [0; KEY_BYTES];
 /// Uploads at the same time. Each holds its file in memory, twice while it is encrypted.
 const MAX_UPLOADS: usize = 8;
+/// Pages that are drawn at the same time. Further ones wait.
+const MAX_PAGE_VIEWS: usize = 2;
 
 /// Stores the uploaded files of documents encrypted, in the database or in a bucket.
 pub(crate) struct DocumentArchive {
     /// `None` if the database holds the files.
     pub(crate) bucket: Option<FileStore>,
     pub(crate) uploads: Semaphore,
+    pub(crate) page_views: Semaphore,
+    /// Signals that a file waits to be read.
+    pub(crate) wake_reader: Notify,
     /// `None` if keys stay in memory.
     key_folder: Option<PathBuf>,
     /// False in tests, whose keys end with the process.
@@ -71,6 +76,8 @@ impl DocumentArchive {
         Ok(Self {
             bucket: objects,
             uploads: Semaphore::new(MAX_UPLOADS),
+            page_views: Semaphore::new(MAX_PAGE_VIEWS),
+            wake_reader: Notify::new(),
             key_folder: (!config.keys.is_empty()).then(|| PathBuf::from(&config.keys)),
             needs_master_key: config.has_persistent_keys(),
             vault: OnceCell::new(),
@@ -160,8 +167,13 @@ pub(crate) fn decrypt_file(
     key: &[u8],
     ciphertext: &[u8],
 ) -> Result<Vec<u8>, storage::Error> {
+    sealer_of_file(key)?.open(sha256, ciphertext)
+}
+
+/// Encrypts and decrypts under the key of one file.
+pub(crate) fn sealer_of_file(key: &[u8]) -> Result<Sealer, storage::Error> {
     let key = key
         .try_into()
         .map_err(|_| storage::Error::corrupt("vault_records.sealed", "not a key"))?;
-    Sealer::new(key)?.open(sha256, ciphertext)
+    Sealer::new(key)
 }

@@ -13,6 +13,8 @@ mod officer_accesses;
 pub(crate) mod requests;
 pub(crate) mod rights;
 mod rule_texts;
+pub(crate) mod scan_pages;
+pub(crate) mod scan_readings;
 pub(crate) mod timeline;
 mod unused_files;
 

@@ -127,7 +127,7 @@ pub(crate) fn decode_attach_scan_request(
 ) -> Result<PaperScan, Invalid> {
     let mut violations = Violations::default();
     let print_number = decode_print_number(&mut violations, "print_number", &request.print_number);
-    let sha256 = decode_hash(&mut violations, &request.sha256);
+    let sha256 = decode_hash(&mut violations, "sha256", &request.sha256);
     violations.check(request.sealed, "sealed", || {
         FieldFault::required("must be true: have the paper sealed by its issuer, then scan it")
     });

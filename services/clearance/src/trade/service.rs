@@ -9,6 +9,7 @@ pub(crate) mod inspections;
 pub(crate) mod lists;
 mod report_corrections;
 pub(crate) mod reports;
+pub(crate) mod scan_comparison;
 pub(crate) mod scans;
 pub(crate) mod views;
 

@@ -4,6 +4,7 @@ pub(crate) mod application;
 pub(crate) mod cars;
 pub(crate) mod contracts;
 pub(crate) mod requests;
+pub(crate) mod scan_comparison;
 
 use pbjson_types::Struct;
 use tongguan_rpc::{Invalid, Violations};

@@ -476,7 +476,7 @@ exporter-inspection-due = Report needed by
 
 exporter-scans-lead = Drop the scans of all these cars at once. You confirm what each file is before it is attached.
 exporter-scans-drop = Drop files here, or choose them
-exporter-scans-limits = PDF, JPEG, PNG or HEIC. At most { $files } files and { $megabytes } MB at once.
+exporter-scans-limits = PDF, OFD, JPEG, PNG or HEIC. At most { $files } files and { $megabytes } MB at once.
 exporter-scans-names = Name each file after the document and the car: its VIN, the last six characters of the VIN, or its plate. For example "100001 registration.pdf". A contract or a declaration without a car goes to all selected cars.
 exporter-scans-use-reports = Use the reports that the inspection body sent here. They need no scan.
 exporter-scans-sent-reports = The reports that the inspection body sent

@@ -476,7 +476,7 @@ exporter-inspection-due = Отчёт нужен до
 
 exporter-scans-lead = Перетащите сканы всех автомобилей сразу. Перед прикреплением вы подтвердите каждый файл.
 exporter-scans-drop = Перетащите или выберите файлы
-exporter-scans-limits = PDF, JPEG, PNG или HEIC. За один раз файлов не более { $files }, объём до { $megabytes } МБ.
+exporter-scans-limits = PDF, OFD, JPEG, PNG или HEIC. За один раз файлов не более { $files }, объём до { $megabytes } МБ.
 exporter-scans-names = Укажите в имени файла документ и автомобиль: VIN, его последние шесть знаков или госномер. Например, «100001 регистрация.pdf». Контракт или декларация без номера относятся ко всем выбранным автомобилям.
 exporter-scans-use-reports = Взять отчёты, которые орган осмотра прислал сюда. Сканы для них не нужны.
 exporter-scans-sent-reports = Отчёты, внесённые органом по осмотру

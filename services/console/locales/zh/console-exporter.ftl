@@ -476,7 +476,7 @@ exporter-inspection-due = 报告期限
 
 exporter-scans-lead = 可一次拖入所有车辆的扫描件，确认对应关系后才会归档。
 exporter-scans-drop = 拖入或选择文件
-exporter-scans-limits = 支持 PDF、JPEG、PNG、HEIC，每次最多 { $files } 个文件、{ $megabytes } MB。
+exporter-scans-limits = 支持 PDF、OFD、JPEG、PNG、HEIC，每次最多 { $files } 个文件、{ $megabytes } MB。
 exporter-scans-names = 文件名请包含单证名称和车架号（或后六位、号牌），例如“100001 登记证书.pdf”。未注明车辆的合同、声明适用于所选全部车辆。
 exporter-scans-use-reports = 使用检测机构在系统中提交的报告，无需扫描件
 exporter-scans-sent-reports = 检测机构提交的报告

@@ -12,7 +12,7 @@ const SLOW_PATH_STARTS: [&str; 16] = [
     "/v1/certificates:verifyManifest",
     "/v1/commodityCodes",
     "/v1/contracts/",
-    "/v1/documentFiles/",
+    "/v1/documentFiles",
     "/v1/evidence",
     "/v1/issuedPapers",
     "/v1/licenceBatches",
@@ -23,10 +23,11 @@ const SLOW_PATH_STARTS: [&str; 16] = [
     "/v1/supervision/",
     "/v1/vehicles:batch",
 ];
-const SLOW_PATH_ENDS: [&str; 2] = ["/file", "/report.pdf"];
+const SLOW_PATH_ENDS: [&str; 4] = ["/file", "/page", "/scans", "/report.pdf"];
 
 /// True for the calls that work on many cars, or that carry a file.
 pub(super) fn is_slow_route(path: &str) -> bool {
+    let path = path.split('?').next().unwrap_or_default();
     SLOW_PATH_STARTS.iter().any(|start| path.starts_with(start))
         || SLOW_PATH_ENDS.iter().any(|end| path.ends_with(end))
 }

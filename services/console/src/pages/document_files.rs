@@ -6,10 +6,11 @@ use axum::body::Body;
 use bytes::Bytes;
 use http::Response;
 use tongguan_api::clearance::v1::{Document, ListDocumentFilesRequest};
+use tongguan_files::media::MediaType;
 
 use super::{Page, PageContext, validate_id};
 use crate::address;
-use crate::api::{ApiError, default_if_refused};
+use crate::api::{ApiError, default_if_refused, field_error};
 use crate::content::download_response;
 use crate::documents::DocumentNames;
 
@@ -31,14 +32,21 @@ pub(super) async fn stored_hashes(
         .collect())
 }
 
-/// Uploads the file of a document. A refusal of the file is no error, because the document can be attached by its hash alone. A
-/// rate limit is one.
+/// Uploads the file of a document. If its type is not accepted, or no file can be stored, the document is attached by its hash
+/// alone. Other faults of the file are for the user to mend.
 pub(super) async fn upload_document_file(
     context: &PageContext,
     case_id: &str,
     file: Bytes,
 ) -> Result<(), ApiError> {
-    default_if_refused(context.gateway.store_document_file(case_id, file).await).map(drop)
+    let stored = context.gateway.store_document_file(case_id, file).await;
+    if let Err(ApiError::Refused(refusal)) = &stored
+        && let Some(fault) = refusal.metadata.get("file_fault")
+        && !["UNKNOWN_TYPE", "NO_STORAGE"].contains(&fault.as_str())
+    {
+        return Err(field_error("paper", refusal.headline()));
+    }
+    default_if_refused(stored).map(drop)
 }
 
 /// Downloads the file of a document.
@@ -76,12 +84,15 @@ pub(super) async fn download_document_file(
 
 /// A stored scan as a download. It is never shown as a page of this host, because another user sent it.
 pub(super) fn download_scan_file(name: &str, bytes: Bytes) -> Response<Body> {
-    // Only these four types are stored, so the first byte tells them apart.
-    let (media_type, extension) = match bytes.as_ref() {
-        [b'%', ..] => ("application/pdf", "pdf"),
-        [0xff, ..] => ("image/jpeg", "jpg"),
-        [0x89, ..] => ("image/png", "png"),
-        _ => ("image/heic", "heic"),
-    };
-    download_response(media_type, &format!("{name}.{extension}"), bytes)
+    let media_type =
+        MediaType::detect(&bytes).map_or("application/octet-stream", MediaType::as_str);
+    download_response(media_type, &name_scan_file(name, &bytes), bytes)
+}
+
+/// Adds the ending of the file's real type.
+pub(super) fn name_scan_file(name: &str, bytes: &[u8]) -> String {
+    format!(
+        "{name}.{}",
+        MediaType::detect(bytes).map_or("bin", MediaType::extension)
+    )
 }

@@ -24,7 +24,7 @@ mod printout;
 mod revocation;
 mod scan_names;
 mod scans;
-mod selection;
+pub(super) mod selection;
 pub(super) mod steps;
 mod submission;
 mod take_on;

@@ -1,10 +1,12 @@
 //! The cars that a step is taken for: those that the user selected, or else those that are ready for it.
 
 use axum::response::Response;
+use std::borrow::Borrow;
 use std::collections::HashSet;
-use tongguan_api::clearance::v1::{Car, CaseState, ListCarsRequest, Stage, Task};
+use tongguan_api::clearance::v1::{Car, ListCarsRequest, Stage, Task};
 use tongguan_language::Language;
 
+use super::exporter::selection::CarExt as _;
 use crate::address::{self, Url, safe_redirect_target};
 use crate::api::{ApiError, refusal_error};
 use crate::api_date::ApiDate;
@@ -135,11 +137,11 @@ pub(super) async fn find_ready_cars(
 
 /// True if the rules could not be tried on a car, because a service is down.
 pub(super) fn is_next_step_unknown(car: &Car) -> bool {
-    let is_in_preparation = matches!(
-        car.case_state(),
-        CaseState::Draft | CaseState::NeedsInformation | CaseState::Refused
-    );
-    is_in_preparation && !car.unreachable.is_empty()
+    car.is_in_preparation() && !car.unreachable.is_empty()
+}
+
+pub(super) fn url_with_cars(page: Url, cars: &[impl Borrow<Car>]) -> Url {
+    page.with_cars(cars.iter().map(|car| &car.borrow().case_id))
 }
 
 /// A key that sorts the earliest deadline first, and tasks without one last.

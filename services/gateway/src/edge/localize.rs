@@ -82,8 +82,11 @@ fn details_with_localized_reason(status: &Status, language: Language) -> ErrorDe
 
 /// Says what is wrong and what to do next; `None` for a reason that only a newer service knows.
 fn localized_reason_text(info: &ErrorInfo, language: Language) -> Option<String> {
-    let mut text = SHARED_TEXTS
-        .for_code("refusal", &info.reason)?
+    let mut text = info
+        .metadata
+        .get("file_fault")
+        .and_then(|fault| SHARED_TEXTS.for_code("file-fault", fault))
+        .or_else(|| SHARED_TEXTS.for_code("refusal", &info.reason))?
         .text(language)
         .to_owned();
 

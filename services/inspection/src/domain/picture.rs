@@ -9,14 +9,12 @@
 //! every side: at most 6, 2 %: 12, 3 %: 14; 5 % of one side: 20. Another car before the same camera: at least 24, another
 //! place: at least 36.
 
-use std::io::Cursor;
-
-use image::metadata::Orientation;
-use image::{DynamicImage, ImageDecoder, ImageFormat, ImageReader, Limits};
+use image::DynamicImage;
 use image_hasher::{HashAlg, Hasher, HasherConfig};
+use tongguan_files::pictures::{decode_upright, encode_jpeg};
 use tongguan_papers::Jpeg;
 
-use super::evidence::MediaType;
+use super::evidence::{FileRefusal, MediaType};
 
 /// Number of bits of a perceptual hash.
 pub(crate) const HASH_BITS: u32 = 100;
@@ -33,8 +31,7 @@ const HASH_BYTES: usize = (HASH_SIZE * HASH_SIZE).div_ceil(8);
 /// Number of bands of a hash, and bits in each.
 const BAND_COUNT: usize = 16;
 const BITS_PER_BAND: usize = 16;
-/// Most memory for one decoded picture, in bytes.
-const MAX_DECODED_BYTES: u64 = 256 * 1024 * 1024;
+
 /// Side of the small copy from which a hash is computed.
 const THUMBNAIL_SIDE: u32 = 256;
 /// Longest side of a copy for display.
@@ -55,13 +52,11 @@ pub(crate) struct HashedPhoto {
 
 impl PerceptualHash {
     /// Decodes a picture and computes its hash; `None` for documents, HEIC, and pictures that show nothing.
-    pub(crate) fn from_file(bytes: &[u8], media: MediaType) -> Result<Option<Self>, String> {
-        let format = match media {
-            MediaType::Jpeg => ImageFormat::Jpeg,
-            MediaType::Png => ImageFormat::Png,
-            MediaType::Heic | MediaType::Pdf => return Ok(None),
-        };
-        Ok(Self::from_picture(&decode_picture(bytes, format, true)?))
+    pub(crate) fn from_file(bytes: &[u8], media: MediaType) -> Result<Option<Self>, FileRefusal> {
+        if !matches!(media, MediaType::Jpeg | MediaType::Png) {
+            return Ok(None);
+        }
+        Ok(Self::from_picture(&decode_upright(bytes, media, u32::MAX)?))
     }
 
     fn from_picture(picture: &DynamicImage) -> Option<Self> {
@@ -148,12 +143,12 @@ fn set_bit(bytes: &mut [u8], index: usize) {
 
 /// A copy for display: upright, no side longer than [`MAX_DISPLAY_SIDE`], without the camera's metadata. For a HEIC photograph, `bytes` is
 /// the converted JPEG, whose pixels are already upright.
-pub(crate) fn make_display_copy(bytes: &[u8], media: MediaType) -> Result<Vec<u8>, String> {
+pub(crate) fn make_display_copy(bytes: &[u8], media: MediaType) -> Result<Vec<u8>, FileRefusal> {
     Ok(make_downscaled_jpeg(bytes, media, MAX_DISPLAY_SIDE)?.bytes)
 }
 
 /// Like [`make_display_copy`], in the size that a printed report needs.
-pub(crate) fn make_print_copy(bytes: &[u8], media: MediaType) -> Result<Jpeg, String> {
+pub(crate) fn make_print_copy(bytes: &[u8], media: MediaType) -> Result<Jpeg, FileRefusal> {
     /// About 200 dots per inch on half the width of a page.
     const MAX_PRINT_SIDE: u32 = 720;
 
@@ -161,36 +156,17 @@ pub(crate) fn make_print_copy(bytes: &[u8], media: MediaType) -> Result<Jpeg, St
 }
 
 /// Encodes an upright JPEG copy whose longer side has at most `max_side` pixels.
-fn make_downscaled_jpeg(bytes: &[u8], media: MediaType, max_side: u32) -> Result<Jpeg, String> {
-    let mut picture = decode_and_rotate_upright(bytes, media)?;
-    if picture.width().max(picture.height()) > max_side {
-        picture = picture.thumbnail(max_side, max_side);
-    }
-
-    let width = picture.width();
-    let height = picture.height();
-    let mut copy = Cursor::new(Vec::new());
-    DynamicImage::ImageRgb8(picture.into_rgb8())
-        .write_to(&mut copy, ImageFormat::Jpeg)
-        .map_err(|error| format!("the copy for display cannot be written: {error}"))?;
-    Ok(Jpeg {
-        bytes: copy.into_inner(),
-        width,
-        height,
-    })
-}
-
-/// Decodes a photograph with its pixels upright. For a HEIC photograph, `bytes` is the converted JPEG.
-pub(crate) fn decode_and_rotate_upright(
+fn make_downscaled_jpeg(
     bytes: &[u8],
     media: MediaType,
-) -> Result<DynamicImage, String> {
-    let format = if media == MediaType::Png {
-        ImageFormat::Png
-    } else {
-        ImageFormat::Jpeg
-    };
-    decode_picture(bytes, format, media != MediaType::Heic)
+    max_side: u32,
+) -> Result<Jpeg, FileRefusal> {
+    let picture = decode_upright(bytes, media, max_side)?;
+    Ok(Jpeg {
+        width: picture.width(),
+        height: picture.height(),
+        bytes: encode_jpeg(picture)?,
+    })
 }
 
 fn new_perceptual_hasher() -> Hasher {
@@ -199,37 +175,6 @@ fn new_perceptual_hasher() -> Hasher {
         .hash_alg(HashAlg::Median)
         .preproc_dct()
         .to_hasher()
-}
-
-/// Decodes a picture within a memory limit. With `apply_orientation`, also rotates it as its EXIF metadata says.
-fn decode_picture(
-    bytes: &[u8],
-    format: ImageFormat,
-    apply_orientation: bool,
-) -> Result<DynamicImage, String> {
-    let describe_error =
-        |error: image::ImageError| format!("the picture cannot be decoded: {error}");
-
-    let mut limits = Limits::default();
-    limits.max_alloc = Some(MAX_DECODED_BYTES);
-    let mut reader = ImageReader::with_format(Cursor::new(bytes), format);
-    reader.limits(limits);
-    let mut decoder = reader.into_decoder().map_err(describe_error)?;
-
-    let size = decoder.total_bytes();
-    if size > MAX_DECODED_BYTES {
-        return Err(format!(
-            "the decoded picture has {size} bytes; at most {MAX_DECODED_BYTES} are allowed"
-        ));
-    }
-
-    // A camera stores the rotation as metadata; an editor rotates the pixels.
-    let orientation = decoder.orientation().unwrap_or(Orientation::NoTransforms);
-    let mut picture = DynamicImage::from_decoder(decoder).map_err(describe_error)?;
-    if apply_orientation {
-        picture.apply_orientation(orientation);
-    }
-    Ok(picture)
 }
 
 /// Standard deviation of the values.

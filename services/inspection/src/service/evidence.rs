@@ -1,21 +1,19 @@
 //! Shows evidence to reviewers: the original bytes, or a copy for display.
 
-use std::process::Stdio;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use bytes::Bytes;
-use tokio::process::Command;
 use tokio::runtime::Handle;
 use tokio::sync::Semaphore;
 use tongguan_files::FileStore;
 use tongguan_rpc::Tasks;
+use tongguan_scans::{Program, convert_heic};
 use tongguan_vocabulary::Tenant;
 
 use super::CallerWithToken;
 use super::callers::Callers;
 use super::rights::Rights;
-use super::subprocess::run_with_timeout;
 use super::supervision::Supervision;
 use super::upload::run_blocking_with_permit;
 use crate::config::Config;
@@ -118,65 +116,18 @@ pub(super) fn convert_if_heic(
         return None;
     }
 
-    let jpeg = Handle::current().block_on(run_heic_converter(
-        program,
-        bytes,
-        timeout.min(CONVERSION_TIMEOUT),
-    ));
-    if jpeg.is_none() {
-        tracing::warn!(program, "a HEIC photograph could not be converted to JPEG");
-    }
-    jpeg
-}
-
-/// Runs `program` on a temporary file with the HEIC bytes, and returns the JPEG that it writes; `None` on any failure.
-async fn run_heic_converter(program: &str, bytes: &[u8], timeout: Duration) -> Option<Vec<u8>> {
-    let folder = tempfile::tempdir().ok()?;
-    let input = folder.path().join("from.heic");
-    let output = folder.path().join("to.jpg");
-    std::fs::write(&input, bytes).ok()?;
-
-    let mut command = Command::new(program);
-    command.arg(&input).arg(&output).stderr(Stdio::null());
-    let status = run_with_timeout(timeout, &mut command).await.ok()??;
-    if !status.success() {
-        return None;
-    }
-
-    // heif-convert numbers its output if the file has several pictures.
-    let first_of_several = folder.path().join("to-1.jpg");
-    std::fs::read(output)
-        .or_else(|_| std::fs::read(first_of_several))
+    let conversion = async {
+        convert_heic(
+            &Program::configured(program).await,
+            bytes,
+            timeout.min(CONVERSION_TIMEOUT),
+        )
+        .await
+    };
+    Handle::current()
+        .block_on(conversion)
+        .inspect_err(|error| {
+            tracing::warn!(program, %error, "a HEIC photograph could not be converted to JPEG");
+        })
         .ok()
-}
-
-#[cfg(test)]
-mod tests {
-    use std::io::{Read as _, copy, pipe, sink};
-    use std::os::fd::AsRawFd as _;
-
-    use tokio::task::spawn_blocking;
-
-    use super::*;
-
-    /// More bytes than a pipe holds.
-    const MANY: u64 = 4 << 20;
-
-    #[tokio::test(start_paused = true)]
-    async fn hanging_converter_is_killed_at_the_timeout() {
-        let (mut output, input) = pipe().unwrap();
-        let path = format!("/proc/{}/fd/{}", std::process::id(), input.as_raw_fd());
-        // The shell runs the photograph as a script, which writes until it is stopped.
-        let script = format!("while echo; do :; done > {path}");
-        // The paused clock stands still until this task has read the first byte.
-        let started = spawn_blocking(move || output.read_exact(&mut [0]).map(|()| output));
-        assert_eq!(
-            run_heic_converter("sh", script.as_bytes(), CONVERSION_TIMEOUT).await,
-            None
-        );
-        drop(input);
-        let output = started.await.unwrap().unwrap();
-        let rest = copy(&mut output.take(MANY), &mut sink()).unwrap();
-        assert!(rest < MANY, "the script still writes");
-    }
 }

@@ -7,7 +7,7 @@ use tokio::sync::{OwnedSemaphorePermit, Semaphore};
 use tongguan_access::Caller;
 
 use super::evidence::EvidenceFiles;
-use crate::domain::evidence::{MediaType, UploadStreamChecker, inspect};
+use crate::domain::evidence::{FileRefusal, MediaType, UploadStreamChecker, inspect};
 use crate::domain::picture::PerceptualHash;
 use crate::domain::report::sha256_hex;
 use crate::error::Error;
@@ -70,7 +70,7 @@ pub(super) async fn run_blocking_with_permit<T: Send + 'static>(
 }
 
 pub(super) fn invalid_evidence_error(reason: impl Into<String>) -> Error {
-    Error::EvidenceRefused(reason.into())
+    Error::EvidenceRefused(FileRefusal::of_request(reason))
 }
 
 impl EvidenceUpload {
@@ -86,7 +86,7 @@ impl EvidenceUpload {
         self.bytes.extend_from_slice(chunk);
         self.checker
             .check(&self.bytes)
-            .map_err(invalid_evidence_error)
+            .map_err(Error::EvidenceRefused)
     }
 
     /// Checks the whole file; returns its SHA-256 in lower-case hexadecimal, and its perceptual hash. Blocks the thread.
@@ -105,9 +105,9 @@ impl EvidenceUpload {
             )));
         }
 
-        inspect(&self.bytes, self.media).map_err(invalid_evidence_error)?;
+        inspect(&self.bytes, self.media).map_err(Error::EvidenceRefused)?;
         let perceptual_hash =
-            PerceptualHash::from_file(&self.bytes, self.media).map_err(invalid_evidence_error)?;
+            PerceptualHash::from_file(&self.bytes, self.media).map_err(Error::EvidenceRefused)?;
         Ok((sha256, perceptual_hash))
     }
 }

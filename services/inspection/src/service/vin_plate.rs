@@ -1,26 +1,23 @@
 //! Reads the VIN from a photograph of its plate with Tesseract, and compares it with known data.
 
-use std::fs::File;
 use std::io;
-use std::process::Stdio;
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
 use image::GrayImage;
-use tokio::process::Command;
 use tokio::runtime::Handle;
 use tokio::sync::Semaphore;
 use tongguan_files::FileStore;
+use tongguan_files::pictures::decode_upright;
+use tongguan_scans::{Job, Program, RunError};
 use tongguan_vocabulary::Vin;
 
 use super::CallerWithToken;
 use super::evidence::{EvidenceFiles, convert_if_heic};
 use super::form::Forms;
-use super::subprocess::run_with_timeout;
 use super::upload::{invalid_evidence_error, run_blocking_with_permit};
 use crate::config::Config;
 use crate::domain::evidence::MediaType;
-use crate::domain::picture::decode_and_rotate_upright;
 use crate::domain::vin_plate::lines::RENDERINGS;
 use crate::domain::vin_plate::{VinProposal, lines, propose_vin};
 use crate::error::Error;
@@ -104,7 +101,7 @@ impl PlateReader {
                 })?;
 
             let photograph =
-                decode_and_rotate_upright(&picture, media).map_err(Error::EvidenceRefused)?;
+                decode_upright(&picture, media, u32::MAX).map_err(Error::EvidenceRefused)?;
             let lines = lines::extract_text_lines(&photograph);
             if lines.is_empty() {
                 // Reports a missing program with the first photograph, not only with the first readable one.
@@ -125,24 +122,36 @@ fn picture_error(error: impl Into<Box<dyn std::error::Error + Send + Sync>>) -> 
     Error::Picture(error.into())
 }
 
-/// Explains why the program did not start. A folder on PATH that may not be read makes a missing program look forbidden.
-fn program_start_error(program: &str, error: io::Error) -> Error {
-    match error.kind() {
-        io::ErrorKind::NotFound | io::ErrorKind::PermissionDenied => {
-            Error::NoVinReader(program.to_owned())
+/// Runs the reader of plates. Blocks the thread.
+fn run_reader(program: &str, job: Job<'_>) -> Result<(), Error> {
+    let outcome =
+        Handle::current().block_on(async { Program::configured(program).await.run(job).await });
+    outcome.map(drop).map_err(|error| match error {
+        RunError::TimedOut => Error::ReaderSlow,
+        RunError::Failed { status, message } => {
+            picture_error(format!("{program}: {status}: {message}"))
         }
-        _ => picture_error(error),
-    }
+        RunError::Io(error) => match error.kind() {
+            // A folder on PATH that may not be read makes a missing program look forbidden.
+            io::ErrorKind::NotFound | io::ErrorKind::PermissionDenied => {
+                Error::NoVinReader(program.to_owned())
+            }
+            _ => picture_error(error),
+        },
+    })
 }
 
 /// Fails if the program does not start. Ends it at once, because a program that hangs would delay other photographs.
 fn check_program_starts(program: &str) -> Result<(), Error> {
-    let mut command = Command::new(program);
-    command.arg("--version").stderr(Stdio::null());
-    Handle::current()
-        .block_on(run_with_timeout(Duration::ZERO, &mut command))
-        .map(drop)
-        .map_err(|error| program_start_error(program, error))
+    let job = Job {
+        arguments: &["--version"],
+        timeout: Duration::ZERO,
+        ..Job::default()
+    };
+    match run_reader(program, job) {
+        Err(missing @ Error::NoVinReader(_)) => Err(missing),
+        _ => Ok(()),
+    }
 }
 
 /// Runs Tesseract on the images of text lines. Returns, for each line, the text read from each of its renderings.
@@ -163,33 +172,31 @@ fn run_ocr_on_lines(
     // One process reads all files of the list, because a start takes longer than a line.
     let input = folder.join("list.txt");
     let output = folder.join("read");
-    let errors = folder.join("errors.txt");
     std::fs::write(&input, files.join("\n") + "\n").map_err(picture_error)?;
 
-    let mut command = Command::new(program);
-    command.arg(&input).arg(&output);
-    // Page segmentation mode 7 treats each image as a single line of text.
-    command.args(["--psm", "7", "--dpi", "150", "-l", "eng"]);
-    command.args(["-c", "page_separator=\u{c}"]);
-    command.args([
-        "-c",
-        "tessedit_char_whitelist=ABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789",
-    ]);
-    command.env("OMP_THREAD_LIMIT", "1");
-    command.stderr(File::create(&errors).map_err(picture_error)?);
-
-    let remaining = deadline.saturating_duration_since(Instant::now());
-    let status = Handle::current()
-        .block_on(run_with_timeout(remaining, &mut command))
-        .map_err(|error| program_start_error(program, error))?
-        .ok_or(Error::ReaderSlow)?;
-    if !status.success() {
-        let message = std::fs::read_to_string(&errors).unwrap_or_default();
-        return Err(picture_error(format!(
-            "{program}: {status}: {}",
-            message.trim()
-        )));
-    }
+    run_reader(
+        program,
+        Job {
+            arguments: &[
+                &input.to_string_lossy(),
+                &output.to_string_lossy(),
+                // Page segmentation mode 7 treats each image as a single line of text.
+                "--psm",
+                "7",
+                "--dpi",
+                "150",
+                "-l",
+                "eng",
+                "-c",
+                "page_separator=\u{c}",
+                "-c",
+                "tessedit_char_whitelist=ABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789",
+            ],
+            input: &[],
+            folder: Some(folder),
+            timeout: deadline.saturating_duration_since(Instant::now()),
+        },
+    )?;
 
     let text = std::fs::read_to_string(output.with_extension("txt")).map_err(picture_error)?;
     // Pages are in the order of the list, so the renderings of a line are together.

@@ -27,7 +27,11 @@ pub(crate) fn decode_upload_header(
         return violations.finish_with(None);
     };
 
-    let media: Option<MediaType> = header.media_type.parse().ok();
+    let media = header
+        .media_type
+        .parse()
+        .ok()
+        .filter(|media| *media != MediaType::Ofd);
     // For a resumed upload, the earlier bytes show the type.
     let is_inferred = header.media_type.is_empty() && header.offset > 0;
     violations.check(media.is_some() || is_inferred, "header.media_type", || {

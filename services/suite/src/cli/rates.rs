@@ -22,7 +22,7 @@ use crate::Settings;
 use crate::texts::text;
 
 /// The currencies that the text shows of each table; `--json` has all.
-const MAIN_CURRENCIES: [&str; 3] = ["CNY", "EUR", "USD"];
+const SHOWN_CURRENCIES: [&str; 3] = ["CNY", "EUR", "USD"];
 
 #[derive(Debug, Args)]
 pub(super) struct RatesArgs {
@@ -161,7 +161,7 @@ fn format_main_rates(table: &pb::ExchangeRateTable) -> String {
     let mut rates: Vec<String> = table
         .prices
         .iter()
-        .filter(|price| MAIN_CURRENCIES.contains(&price.currency.as_str()))
+        .filter(|price| SHOWN_CURRENCIES.contains(&price.currency.as_str()))
         .map(|price| format!("{}/{}={}", price.currency, table.base, price.value))
         .collect();
     let others = table.prices.len() - rates.len();

@@ -3,10 +3,10 @@
 use std::sync::Arc;
 
 use bytes::Bytes;
-use tokio::sync::SemaphorePermit;
+use tokio::sync::{Semaphore, SemaphorePermit};
 use tongguan_access::{Caller, Role};
 use tongguan_certificate::Digest;
-use tongguan_files::media::{self, MediaType};
+use tongguan_files::media::{self, FileFault, FileRefusal, MediaType};
 use tongguan_rpc::Tasks;
 use tongguan_storage::vault::{AccessRecord, VaultAccess};
 use tongguan_storage::{self as storage, Instant};
@@ -25,6 +25,9 @@ use crate::cases::store::document_files::{
 use crate::config::Config;
 use crate::error::Error;
 
+/// A larger file counts as two uploads.
+const LARGE_FILE_BYTES: usize = 16 * 1024 * 1024;
+
 /// What the first message of an upload says.
 pub(crate) struct UploadHeader {
     pub(crate) sha256: String,
@@ -41,7 +44,9 @@ pub(crate) struct Upload<'a> {
     is_attached: bool,
     limit: usize,
     bytes: Vec<u8>,
-    _permit: SemaphorePermit<'a>,
+    permit: SemaphorePermit<'a>,
+    /// Gives a large file its second permit.
+    uploads: &'a Semaphore,
 }
 
 impl Upload<'_> {
@@ -50,6 +55,11 @@ impl Upload<'_> {
         if self.bytes.len() + chunk.len() > self.limit {
             return Err(file_too_large_error(self.limit));
         }
+        if self.bytes.len() + chunk.len() > LARGE_FILE_BYTES && self.permit.num_permits() == 1 {
+            self.permit
+                .merge(self.uploads.try_acquire().map_err(|_| Error::UploadsBusy)?);
+        }
+
         self.bytes.extend_from_slice(chunk);
         Ok(())
     }
@@ -114,7 +124,8 @@ impl DocumentFiles {
             is_attached,
             limit,
             bytes: Vec::new(),
-            _permit: permit,
+            permit,
+            uploads: &self.archive.uploads,
         })
     }
 
@@ -127,10 +138,10 @@ impl DocumentFiles {
                 .clone()
                 .filter(|_| !caller.has_role(Role::MarketplaceAgent));
             return own_code.ok_or_else(|| {
-                Error::FileRefused(
-                    "the token names no exporter: give the case_id of the case that needs the file"
-                        .to_owned(),
+                FileRefusal::of_request(
+                    "the token names no exporter: give the case_id of the case that needs the file",
                 )
+                .into()
             });
         };
 
@@ -159,7 +170,7 @@ impl DocumentFiles {
             id,
             is_attached,
             bytes,
-            _permit,
+            permit: _permit,
             ..
         } = upload;
         let size_bytes = bytes.len() as i64;
@@ -196,6 +207,9 @@ impl DocumentFiles {
                     .store
                     .release_upload_quota(&id.tenant, &files)
                     .await?;
+            }
+            if service.find_tools().await.can_read(media) {
+                service.request_readings(&[id]).await;
             }
             Ok(stored)
         };
@@ -275,10 +289,14 @@ impl DocumentFiles {
         sha256: String,
         purpose: String,
     ) -> Result<OpenedFile, Error> {
+        self.ensure_may_open_files(caller, case)?;
+        self.decrypt_file(caller, case, sha256, purpose).await
+    }
+
+    pub(crate) fn ensure_may_open_files(&self, caller: &Caller, case: &Case) -> Result<(), Error> {
         ensure_may_read_files(caller, case)?;
         self.callers
-            .ensure_officer_acts_for(caller, &case.exporter.code)?;
-        self.decrypt_file(caller, case, sha256, purpose).await
+            .ensure_officer_acts_for(caller, &case.exporter.code)
     }
 
     /// Stores the files of a case's documents for another exporter too. Each exporter's files have keys of their own.
@@ -310,7 +328,8 @@ impl DocumentFiles {
                 is_attached: case.submitted_at.is_some(),
                 limit: file.bytes.len(),
                 bytes: file.bytes.into(),
-                _permit: permit.map_err(|_| Error::UploadsBusy)?,
+                uploads: &self.archive.uploads,
+                permit: permit.map_err(|_| Error::UploadsBusy)?,
             })
             .await?;
         }
@@ -347,6 +366,15 @@ impl DocumentFiles {
             sha256: id.sha256.clone(),
         })?;
 
+        self.decrypt_stored_file(id, file, secret).await
+    }
+
+    pub(super) async fn decrypt_stored_file(
+        &self,
+        id: FileId,
+        file: DocumentFile,
+        secret: EncryptedFile,
+    ) -> Result<OpenedFile, Error> {
         let sealed = match (secret.sealed, &file.object_name, &self.archive.bucket) {
             (Some(sealed), ..) => Bytes::from(sealed),
             (None, Some(name), Some(bucket)) => bucket.get(&id.tenant, name).await?,
@@ -392,11 +420,7 @@ impl DocumentFiles {
 
         let mut listed = Vec::with_capacity(files.len());
         for file in files {
-            let id = FileId {
-                tenant: caller.tenant.clone(),
-                exporter: file.exporter.clone(),
-                sha256: file.sha256.clone(),
-            };
+            let id = file.id(&caller.tenant);
             let mut accesses = self.store.list_file_accesses(&id).await?;
             // An agent can name any hash in a case that it opened.
             if !may_see_company(caller, &case) {
@@ -458,21 +482,21 @@ fn validate_uploaded_file(sha256: &str, bytes: &[u8]) -> Result<MediaType, Error
     let actual = Digest::of(bytes).to_string();
     if actual != sha256 {
         let size = bytes.len();
-        return Err(Error::FileRefused(format!(
+        return Err(Error::FileRefused(FileRefusal::of_request(format!(
             "the {size} bytes that arrived have the SHA-256 {actual}, not {sha256}: send the whole file again"
-        )));
+        ))));
     }
 
     let media = MediaType::detect(bytes)
-        .ok_or_else(|| Error::FileRefused("it is not a PDF, JPEG, PNG or HEIC".to_owned()))?;
-    media::inspect(bytes, media).map_err(Error::FileRefused)?;
+        .ok_or_else(|| FileFault::UnknownType.because("it is not a PDF, OFD, JPEG, PNG or HEIC"))?;
+    media::inspect(bytes, media)?;
     Ok(media)
 }
 
 fn file_too_large_error(limit: usize) -> Error {
-    Error::FileRefused(format!(
+    Error::FileRefused(FileFault::TooLarge.because(format!(
         "it has more than {limit} bytes: scan it at a lower resolution"
-    ))
+    )))
 }
 
 /// Runs work on a whole file away from the threads that serve calls.

@@ -13,12 +13,18 @@ use tongguan_vocabulary::Tenant;
 use uuid::Uuid;
 
 use super::officer_accesses::OfficerAccess;
+use super::scan_readings::delete_reading;
 use super::{CaseStore, ChangeContext};
 use crate::cases::domain::Case;
 use crate::cases::domain::sources::Provenance;
 
 /// Most accesses that are listed for one file.
 const MAX_ACCESSES: u32 = 1_000;
+
+pub(super) const READ_SEALED: &str = "
+    select sealed
+    from document_files
+    where tenant_id = $1 and sha256 = $2 and exporter = $3";
 
 /// Identifies a file. Each exporter has its own files, so that nobody opens another's file by naming its hash.
 #[derive(Debug, Clone)]
@@ -51,6 +57,16 @@ pub(crate) struct DocumentFile {
     pub(crate) object_name: Option<String>,
     /// See [`content_to_column`].
     pub(crate) content: String,
+}
+
+impl DocumentFile {
+    pub(crate) fn id(&self, tenant: &Tenant) -> FileId {
+        FileId {
+            tenant: tenant.clone(),
+            exporter: self.exporter.clone(),
+            sha256: self.sha256.clone(),
+        }
+    }
 }
 
 /// The value of the column `content`.
@@ -96,6 +112,11 @@ impl DocumentFileStore {
             set stored_at = excluded.stored_at, erased_at = null, object_name = excluded.object_name, sealed = excluded.sealed,
                 content = excluded.content
             where document_files.erased_at is not null";
+        // A file that an earlier version took for blank must count when it is sent again.
+        const CLEAR_BLANK: &str = "
+            update document_files
+            set content = '', stored_at = $4
+            where tenant_id = $1 and sha256 = $2 and exporter = $3 and content = 'blank'";
         const CHARGE_QUOTA: &str = "
             insert into unattached_files (tenant_id, exporter, sha256, size_bytes)
             values ($1, $2, $3, $4)";
@@ -123,6 +144,13 @@ impl DocumentFileStore {
                     .bind(&id.sha256)
                     .bind(file.size_bytes)
                     .execute(&mut **connection))?;
+            } else if file.content.is_empty() {
+                execute!(&mut *tx, |connection| sqlx::query(CLEAR_BLANK)
+                    .bind(id.tenant.as_str())
+                    .bind(&id.sha256)
+                    .bind(&id.exporter)
+                    .bind(file.stored_at)
+                    .execute(&mut **connection))?;
             }
 
             let stored = find_file(tx, id).await?;
@@ -141,11 +169,6 @@ impl DocumentFileStore {
         context: &ChangeContext,
         access: &VaultAccess,
     ) -> Result<Option<(DocumentFile, EncryptedFile)>> {
-        const READ: &str = "
-            select sealed
-            from document_files
-            where tenant_id = $1 and sha256 = $2 and exporter = $3";
-
         storage::transaction!(self.db, storage::Error, |tx| {
             let Some(file) = find_file(tx, id)
                 .await?
@@ -153,12 +176,13 @@ impl DocumentFileStore {
             else {
                 return Ok(None);
             };
-            let sealed: Option<Vec<u8>> = on!(&mut *tx, |connection| sqlx::query_scalar(READ)
-                .bind(id.tenant.as_str())
-                .bind(&id.sha256)
-                .bind(&id.exporter)
-                .fetch_one(&mut **connection)
-                .await)?;
+            let sealed: Option<Vec<u8>> =
+                on!(&mut *tx, |connection| sqlx::query_scalar(READ_SEALED)
+                    .bind(id.tenant.as_str())
+                    .bind(&id.sha256)
+                    .bind(&id.exporter)
+                    .fetch_one(&mut **connection)
+                    .await)?;
             let PersonalData::Data(key) = vault.read(tx, &id.tenant, id.vault_id(), access).await?
             else {
                 return Ok(None);
@@ -185,7 +209,7 @@ impl DocumentFileStore {
         })
     }
 
-    /// Destroys the key and the bytes of a file. Returns the erased file; `None` if it was never stored.
+    /// Destroys the key, the bytes and the reading of a file. Returns the erased file; `None` if it was never stored.
     pub(crate) async fn erase_file(
         &self,
         vault: &Vault,
@@ -204,6 +228,7 @@ impl DocumentFileStore {
                 .bind(&id.exporter)
                 .bind(Instant(access.at))
                 .execute(&mut **connection))?;
+            delete_reading(tx, id).await?;
             if erased == 1 {
                 vault.erase(tx, &id.tenant, id.vault_id(), access).await?;
                 delete_unattached_files(tx, &id.tenant, &[(&id.exporter, &id.sha256)]).await?;

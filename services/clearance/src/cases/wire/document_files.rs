@@ -4,11 +4,13 @@ use bytes::Bytes;
 use tongguan_api::clearance::v1 as pb;
 use tongguan_certificate::Digest;
 use tongguan_rpc::{Invalid, Violations, wire};
+use tongguan_scans::PageContent;
 use tongguan_storage::vault::AccessRecord;
 use tongguan_vocabulary::{FieldFault, Tenant};
 use uuid::Uuid;
 
 use crate::cases::service::document_files::{OpenedFile, UploadHeader};
+use crate::cases::service::scan_pages::{PageRequest, PageView};
 use crate::cases::store::document_files::{DocumentFile, FileId};
 
 const MAX_PURPOSE_CHARS: usize = 200;
@@ -28,7 +30,7 @@ pub(crate) fn decode_upload_header(
 ) -> Result<UploadHeader, Invalid> {
     let mut violations = Violations::default();
     let header = UploadHeader {
-        sha256: decode_hash(&mut violations, &message.sha256),
+        sha256: decode_hash(&mut violations, "sha256", &message.sha256),
         case_id: violations.optional_parse("case_id", &message.case_id),
         size_bytes: message.size_bytes,
     };
@@ -60,15 +62,15 @@ pub(crate) fn decode_erasure(
     let id = FileId {
         tenant: tenant.clone(),
         exporter: violations.credit_code("exporter_code", &message.exporter_code),
-        sha256: decode_hash(&mut violations, &message.sha256),
+        sha256: decode_hash(&mut violations, "sha256", &message.sha256),
     };
     let reason = crate::wire::decode_reason(&mut violations, &message.reason, 10);
     violations.finish_with(Some((id, reason)))
 }
 
-pub(crate) fn decode_hash(violations: &mut Violations, text: &str) -> String {
+pub(crate) fn decode_hash(violations: &mut Violations, field: &str, text: &str) -> String {
     let hash = text.to_ascii_lowercase();
-    violations.check(hash.parse::<Digest>().is_ok(), "sha256", || {
+    violations.check(hash.parse::<Digest>().is_ok(), field, || {
         FieldFault::invalid_sha256(
             "is not a SHA-256 of 64 hex characters; `sha256sum FILE` prints it",
         )
@@ -126,4 +128,44 @@ pub(crate) fn encode_chunks(file: OpenedFile) -> Vec<pb::ReadDocumentFileRespons
         first.size_bytes = bytes.len() as u64;
     }
     messages
+}
+
+pub(crate) fn decode_page_request(
+    message: pb::ReadDocumentPageRequest,
+) -> Result<PageRequest, Invalid> {
+    let ReadFileRequest {
+        case_id,
+        document_id,
+        purpose,
+    } = decode_read_request(&pb::ReadDocumentFileRequest {
+        case_id: message.case_id,
+        document_id: message.document_id,
+        purpose: message.purpose,
+    })?;
+    Ok(PageRequest {
+        case_id,
+        document_id,
+        purpose,
+        number: message.page_number,
+        quarter_turns: message.quarter_turns,
+    })
+}
+
+impl From<PageView> for pb::DocumentPage {
+    fn from(view: PageView) -> Self {
+        let mut message = Self {
+            program_missing: matches!(view, PageView::ProgramMissing),
+            ..Self::default()
+        };
+        if let PageView::Opened(page) = view {
+            message.page_number = page.number;
+            message.page_count = page.count;
+            match page.content {
+                Some(PageContent::Picture(jpeg)) => message.picture = jpeg.into(),
+                Some(PageContent::Text(text)) => message.text = text,
+                None => {}
+            }
+        }
+        message
+    }
 }

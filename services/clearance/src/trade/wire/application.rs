@@ -44,6 +44,7 @@ fn encode_car(car: ApplicationCar) -> pb::ApplicationCar {
     pb::ApplicationCar {
         warnings: encode_sale_warnings(warnings),
         notable_history_entries: notable_entries as u32,
+        inspection_verdict: text_or_empty(inspection.map(|report| &report.verdict)),
         refusal_pending: is_refusal_pending,
         lowest_odometer_km: case
             .supervised_km()

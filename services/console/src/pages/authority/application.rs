@@ -7,7 +7,8 @@ use askama::Template;
 use axum::response::Response;
 use tongguan_api::clearance::v1::licence_batch::State;
 use tongguan_api::clearance::v1::{
-    CreditState, GetExporterStandingRequest, LicenceApplication, LicenceBatch, ZeroKmShare,
+    CreditState, GetExporterStandingRequest, LicenceApplication, LicenceBatch,
+    ListBatchScansRequest, ScanList, ZeroKmShare,
 };
 
 use super::application_row::ApplicationRow;
@@ -41,6 +42,13 @@ struct ApplicationPage {
 impl ApplicationPage {
     fn is_waiting(&self) -> bool {
         self.batch.state() == State::Submitted
+    }
+
+    fn has_scans(&self) -> bool {
+        self.cars
+            .iter()
+            .flat_map(|car| &car.scans)
+            .any(|scan| scan.file.is_some())
     }
 
     fn count_remaining_cars(&self) -> usize {
@@ -82,7 +90,11 @@ pub(in crate::pages) async fn show_application(
 
     let selection = Selection::of_exporter(context, &batch.exporter_code);
     let shares_query = selection.to_shares_request();
-    let (names, shares, standing) = futures::join!(
+    let scans_query = ListBatchScansRequest {
+        batch_id: batch.batch_id.clone(),
+    };
+    let (scans, names, shares, standing) = futures::join!(
+        context.gateway.call(&scans_query),
         DocumentNames::fetch(&context.gateway, locale.language, &batch.destination),
         tokio::time::timeout(SHARES_TIMEOUT, context.gateway.call(&shares_query)),
         describe_bad_standing(context, &batch.exporter_code),
@@ -96,6 +108,10 @@ pub(in crate::pages) async fn show_application(
         .collect();
     warnings.extend(changed_terms);
     warnings.extend(standing);
+    let scans = scans.unwrap_or_else(|_| {
+        warnings.push(text!(locale.language, "scan-readings-unavailable").to_owned());
+        ScanList::default()
+    });
     if !application.unreachable.is_empty() {
         warnings.push(text!(locale.language, "authority-application-incomplete").to_owned());
     }
@@ -114,7 +130,7 @@ pub(in crate::pages) async fn show_application(
     let cars = application
         .cars
         .into_iter()
-        .map(|car| ApplicationRow::new(car, &batch, &names, &locale))
+        .map(|car| ApplicationRow::new(car, &batch, &scans, &names, &locale))
         .collect();
 
     render_page(&ApplicationPage {

@@ -1,16 +1,18 @@
 //! One car of an application in words. A row states facts, and gives no verdict.
 
 use tongguan_api::clearance::v1::document::Kind;
-use tongguan_api::clearance::v1::{ApplicationCar, Case, CaseState, LicenceBatch};
+use tongguan_api::clearance::v1::{ApplicationCar, Case, CaseState, LicenceBatch, ScanList};
 use tongguan_api::common::v1::CarReading;
 
 use super::selection::{CONFIRMATION_DAYS, JUST_PAST_DAYS, MAX_WATCHED_KM};
-use crate::address::{self, Url};
+use crate::address::Url;
 use crate::cases::CaseExt as _;
 use crate::documents::DocumentNames;
 use crate::locale::Locale;
+use crate::pages::scans::findings::{TypedValue, ValueFinding, describe_foreign_scans};
+use crate::pages::scans::viewer_url;
 use crate::pages::shipping::format_car_name;
-use crate::texts::text;
+use crate::texts::{TEXTS, text};
 
 pub(super) struct ApplicationRow {
     pub(super) car: ApplicationCar,
@@ -19,6 +21,12 @@ pub(super) struct ApplicationRow {
     pub(super) first_registered: String,
     pub(super) is_in_batch: bool,
     pub(super) scans: Vec<Scan>,
+    pub(super) foreign_scans: Vec<(String, Url)>,
+    pub(super) vin_finding: Option<ValueFinding>,
+    pub(super) date_finding: Option<ValueFinding>,
+    pub(super) odometer_finding: Option<ValueFinding>,
+    /// Empty if unknown.
+    pub(super) inspection_verdict: String,
     pub(super) findings: Vec<String>,
     /// Retyped values, readings that do not fit, and decisions of people.
     pub(super) remarks: Vec<String>,
@@ -35,6 +43,7 @@ impl ApplicationRow {
     pub(super) fn new(
         mut car: ApplicationCar,
         batch: &LicenceBatch,
+        readings: &ScanList,
         names: &DocumentNames,
         locale: &Locale,
     ) -> Self {
@@ -53,12 +62,29 @@ impl ApplicationRow {
                 file: car
                     .stored_document_ids
                     .contains(&document.document_id)
-                    .then(|| address::CaseDocument(&case.case_id, &document.document_id).into()),
+                    .then(|| viewer_url(&case.case_id, &document.document_id, &batch.batch_id)),
                 is_letter: document.kind() == Kind::AfterSalesConfirmation,
             })
             .collect();
 
+        let language = locale.language;
+        let read = readings
+            .cars
+            .iter()
+            .find(|read| read.case_id == case.case_id);
+        let find = |value: TypedValue| value.find_in_proof(read?, &batch.batch_id, language);
+
         Self {
+            foreign_scans: read
+                .map(|read| describe_foreign_scans(read, names, &batch.batch_id, language))
+                .unwrap_or_default(),
+            vin_finding: find(TypedValue::Vin),
+            date_finding: find(TypedValue::FirstRegistration),
+            odometer_finding: find(TypedValue::Odometer),
+            inspection_verdict: TEXTS
+                .for_code("console-inspection-verdict", &car.inspection_verdict)
+                .map(|label| label.text(language).to_owned())
+                .unwrap_or_default(),
             name: format_car_name(&line.brand, &line.model, 0, locale),
             first_registered: locale.format_day(line.first_registered.as_ref()),
             is_in_batch: case.batch_id == batch.batch_id,

@@ -89,7 +89,7 @@ fn describe_case_visit(visit: &AuthorityVisit, locale: &Locale) -> String {
         "ReadDocumentFile" | "PrintPaper" | "DownloadIssuedPaper" | "ListPapers" => {
             text!(language, "authority-viewed-papers")
         }
-        "GetLicenceBatch" | "GetLicenceApplication" => {
+        "GetLicenceBatch" | "GetLicenceApplication" | "ListBatchScans" => {
             text!(language, "authority-viewed-application")
         }
         "GetCertificate" | "CheckCertificate" | "GetDeclarationData" => {

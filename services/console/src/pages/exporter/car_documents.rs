@@ -1,7 +1,7 @@
 //! The documents of a car, each with its file, and the removal of a wrong one.
 
 use tongguan_api::clearance::v1::document::Kind;
-use tongguan_api::clearance::v1::{Case, Document, RemoveCarDocumentRequest};
+use tongguan_api::clearance::v1::{Case, Document, ListCaseScansRequest, RemoveCarDocumentRequest};
 
 use crate::address::{self, Address as _, Url};
 use crate::api::ApiError;
@@ -9,10 +9,8 @@ use crate::documents::{DocumentNames, entered_result_of};
 use crate::locale::Locale;
 use crate::page::redirect_to;
 use crate::pages::document_files::stored_hashes;
+use crate::pages::scans::findings::describe_foreign_scans;
 use crate::pages::{Page, PageContext, validate_id};
-
-/// Types of file that a browser shows as a picture.
-const PICTURE_TYPES: [&str; 2] = ["image/jpeg", "image/png"];
 
 pub(super) struct DocumentRow {
     pub(super) name: String,
@@ -22,7 +20,7 @@ pub(super) struct DocumentRow {
     pub(super) particulars: String,
     /// `None` if no file is stored.
     pub(super) file: Option<Url>,
-    pub(super) is_picture: bool,
+
     /// False if it was removed or replaced.
     pub(super) is_current: bool,
     /// `None` for a mandate, which is revoked instead.
@@ -61,8 +59,8 @@ pub(super) async fn list_documents(
                 particulars: describe_particulars(document, &locale),
                 file: stored
                     .contains(&document.sha256)
-                    .then(|| address::CaseDocument(case_id, id).into()),
-                is_picture: PICTURE_TYPES.contains(&document.media_type.as_str()),
+                    .then(|| address::ViewDocument(case_id, id).into()),
+
                 is_current: document.replaced_by.is_empty(),
                 removal: (document.kind() != Kind::Mandate)
                     .then(|| address::RemoveDocument(case_id, id).into()),
@@ -98,4 +96,24 @@ pub(super) async fn remove_document(
     Ok(redirect_to(
         address::Car(&case_id).with_query(&[("saved", "1"), ("done", "removal")]),
     ))
+}
+
+/// The scans that seem to be another car's, each as a sentence with its page in the viewer. The car is shown without them if
+/// they cannot be listed.
+pub(super) async fn list_foreign_scans(
+    context: &PageContext,
+    case: &Case,
+    names: &DocumentNames,
+) -> Vec<(String, Url)> {
+    if case.documents.is_empty() || !context.user.may_open_scans() {
+        return Vec::new();
+    }
+    let request = ListCaseScansRequest {
+        case_id: case.case_id.clone(),
+    };
+    let list = context.gateway.call(&request).await.unwrap_or_default();
+    list.cars
+        .iter()
+        .flat_map(|car| describe_foreign_scans(car, names, "", context.request.language))
+        .collect()
 }

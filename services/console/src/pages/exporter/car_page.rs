@@ -14,7 +14,7 @@ use self::summary::{
     NumberRow, fetch_photographs, list_numbers, summarize_car, summarize_paper_report,
 };
 use self::tasks::{Obstacle, TaskRow, TaskWriter};
-use super::car_documents::{DocumentRow, list_documents};
+use super::car_documents::{DocumentRow, list_documents, list_foreign_scans};
 use super::history::describe_history;
 use super::outcome::describe_saved_cars;
 use super::selection::CarExt as _;
@@ -54,6 +54,7 @@ struct CarPage {
     documents: Vec<DocumentRow>,
     /// Documents that were removed or replaced, which an officer may need to see.
     earlier_documents: Vec<DocumentRow>,
+    foreign_scans: Vec<(String, Url)>,
     photographs: Vec<Url>,
     numbers: Vec<NumberRow>,
     /// Numbers that look mistyped.
@@ -155,6 +156,7 @@ pub(super) async fn show_car(address::Car(case_id): address::Car, context: PageC
     let next_step = step_to_show(&car);
     let button = next_step.and_then(|task| StepButton::new(task, &[&car], &context));
     let is_exporter = context.user.has_scope("clearance.submit");
+    let foreign_scans = list_foreign_scans(&context, &case, &names).await;
     let (documents, earlier_documents) = list_documents(&context, &case, &names)
         .await?
         .into_iter()
@@ -179,6 +181,7 @@ pub(super) async fn show_car(address::Car(case_id): address::Car, context: PageC
         warnings: translate_warnings(&car.warnings, &locale),
         documents,
         earlier_documents,
+        foreign_scans,
         photographs,
         // A licensed case can wait for a service, for up to an hour at a time.
         is_in_progress: is_in_progress(&car) && case.parked_because.is_none(),

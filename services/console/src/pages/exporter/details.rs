@@ -25,13 +25,12 @@ use super::selection::{
     CarExt as _, Vehicles, fetch_selected_cars, fetch_selected_or_ready_cars, fetch_vehicles,
     is_incomplete,
 };
-use super::steps::url_with_selected_cars;
 use super::transfer::{record_transfer_day, undo_transfer};
 use crate::address::{self, Address as _};
 use crate::api::{ApiError, to_struct};
 use crate::controls::{Control, Form, Input};
 use crate::missing_facts::parse_fact_value;
-use crate::pages::selection::explain_that_no_car_is_ready;
+use crate::pages::selection::{explain_that_no_car_is_ready, url_with_cars};
 use crate::pages::{Page, PageContext};
 use crate::texts::text;
 
@@ -292,7 +291,7 @@ fn render_form<'a>(
         .any(|fact| fact.blocks && fact.code.starts_with(COMPANY_FACT_PREFIX));
     if lacks_company_fact || company.filing_valid_until.is_none() {
         let selected: Vec<&Car> = cars.iter().collect();
-        let back = url_with_selected_cars(address::CarDetails.into(), &selected).to_string();
+        let back = url_with_cars(address::CarDetails.into(), &selected).to_string();
         let label = text!(language, "exporter-details-company-first");
         page.notes.push(Link::new(
             address::Company.with_query(&[("next", &back)]),

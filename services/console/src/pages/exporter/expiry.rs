@@ -9,9 +9,9 @@ use super::form_page::{FormPage, Link};
 use super::outcome::BulkActionOutcome;
 use super::revocation::{ask_to_confirm_revocation, is_revocation_confirmed};
 use super::selection::{CarExt as _, fetch_selected_cars};
-use super::steps::url_with_selected_cars;
 use crate::address;
 use crate::controls::Form;
+use crate::pages::selection::url_with_cars;
 use crate::pages::{Page, PageContext};
 use crate::texts::text;
 
@@ -64,7 +64,7 @@ fn render_form(context: &PageContext, cars: &[Car], form: Form) -> Response<Body
         .filter(|car| car.task(TaskKind::Exit).is_some())
         .collect();
     if !certified.is_empty() {
-        let exit_form = url_with_selected_cars(address::Exits.into(), &certified);
+        let exit_form = url_with_cars(address::Exits.into(), &certified);
         page.links.push(Link::new(
             exit_form,
             text!(language, "exporter-expiry-left"),

@@ -6,12 +6,12 @@ use tongguan_api::clearance::v1::{BatchAttachScansRequest, Scan};
 
 use super::outcome::BulkActionOutcome;
 use super::selection::{describe_selection, fetch_selected_cars};
-use super::steps::url_with_selected_cars;
 use crate::address::{self, Url};
 use crate::api::{not_found, refusal_error};
 use crate::documents::DocumentNames;
 use crate::form;
 use crate::page::{Layout, render_page};
+use crate::pages::selection::url_with_cars;
 use crate::pages::{Page, PageContext};
 use crate::texts::text;
 
@@ -36,7 +36,7 @@ pub(super) async fn show_form(_: address::FileDocuments, context: PageContext) -
 
     Ok(render_page(&FilingPage {
         layout: context.layout("cars"),
-        path: url_with_selected_cars(
+        path: url_with_cars(
             address::FileDocuments.into(),
             &cars.iter().collect::<Vec<_>>(),
         ),

@@ -9,11 +9,10 @@ use super::form_page::{FormPage, Link};
 use super::outcome::BulkActionOutcome;
 use super::revocation::{ask_to_confirm_revocation, has_left, is_revocation_confirmed};
 use super::selection::{CarExt as _, fetch_selected_cars};
-use super::steps::url_with_selected_cars;
 use crate::address::{self, Address as _};
 use crate::api::ApiError;
 use crate::controls::{Control, Form, GridColumn, GridRow, Input};
-use crate::pages::selection::selected_ids;
+use crate::pages::selection::{selected_ids, url_with_cars};
 use crate::pages::shipping::{format_price, offer_cars_to_move};
 use crate::pages::{Page, PageContext};
 use crate::texts::text;
@@ -154,8 +153,7 @@ fn render_form(context: &PageContext, cars: &[Car], form: Form) -> Response<Body
             .into_response();
     }
 
-    let this_page =
-        url_with_selected_cars(address::MoveCars.into(), &cars.iter().collect::<Vec<_>>());
+    let this_page = url_with_cars(address::MoveCars.into(), &cars.iter().collect::<Vec<_>>());
     let new_contract = address::NewContract.with_query(&[("next", &this_page.to_string())]);
 
     let mut page = FormPage::new(

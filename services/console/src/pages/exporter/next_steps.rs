@@ -12,7 +12,6 @@ use super::cars::build_query;
 use super::selection::CarExt as _;
 use super::steps::{
     Step, StepButton, needs_body_again, state_for_exporter, step_to_show, to_shared_action,
-    url_with_selected_cars,
 };
 use crate::address::{self, Address as _, Url};
 use crate::api::ApiError;
@@ -20,7 +19,9 @@ use crate::api_date::ApiDate;
 use crate::locale::Locale;
 use crate::page::{Layout, render_page};
 use crate::pages::exporter::form_page::Link;
-use crate::pages::selection::{MAX_CARS, MAX_SEARCHED_CARS, is_next_step_unknown, rank_deadline};
+use crate::pages::selection::{
+    MAX_CARS, MAX_SEARCHED_CARS, is_next_step_unknown, rank_deadline, url_with_cars,
+};
 use crate::pages::{Page, PageContext};
 use crate::texts::text;
 
@@ -251,7 +252,7 @@ fn build_group(mut cars: Vec<&Car>, context: &PageContext) -> Option<StepGroup> 
             };
             let url = match part {
                 [car] => car.url(),
-                _ => url_with_selected_cars(address::Cars.into(), part),
+                _ => url_with_cars(address::Cars.into(), part),
             };
             GroupPart {
                 cars: Link::new(url, label),

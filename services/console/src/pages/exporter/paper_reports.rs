@@ -17,12 +17,11 @@ use super::selection::{
     CarExt as _, Vehicles, fetch_selected_cars, fetch_selected_or_ready_cars, fetch_vehicles,
     is_uninspected,
 };
-use super::steps::url_with_selected_cars;
 use crate::address;
 use crate::api::ApiError;
 use crate::controls::Form;
 use crate::page::redirect_to;
-use crate::pages::selection::{explain_that_no_car_is_ready, selected_ids};
+use crate::pages::selection::{explain_that_no_car_is_ready, selected_ids, url_with_cars};
 use crate::pages::{Page, PageContext};
 use crate::texts::text;
 
@@ -76,8 +75,7 @@ impl SelectedReports {
 
     fn render(&self, context: &PageContext, form: Form) -> Response<Body> {
         let language = context.request.language;
-        let upload_for =
-            |cars: Vec<&Car>| url_with_selected_cars(address::PaperReportFiles.into(), &cars);
+        let upload_for = |cars: Vec<&Car>| url_with_cars(address::PaperReportFiles.into(), &cars);
 
         let mut page = FormPage::new(
             context,
@@ -122,7 +120,7 @@ pub(super) async fn show_form(_: address::PaperReports, context: PageContext) ->
             return super::scans::show_report_upload(address::PaperReportFiles, context).await;
         }
         let cars: Vec<&Car> = reports.others.iter().collect();
-        return Ok(redirect_to(url_with_selected_cars(
+        return Ok(redirect_to(url_with_cars(
             address::PaperReportFiles.into(),
             &cars,
         )));

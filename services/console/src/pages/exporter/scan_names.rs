@@ -1,15 +1,14 @@
 //! Finds out from the name of a scan which document it is, and to which cars it belongs.
 
+pub(super) use crate::pages::scans::INSPECTION_REPORT;
+use crate::pages::scans::file_names::{VIN_LENGTH, list_numbers};
 use tongguan_api::clearance::v1::Car;
 use tongguan_vocabulary::UsualDocument;
 
 /// Code of the manufacturer's after-sales confirmation.
 pub(super) const LETTER: &str = "after-sales-confirmation";
 pub(super) const BODY_DECLARATION: &str = "inspection-body-declaration";
-pub(super) const INSPECTION_REPORT: &str = "inspection-report";
-/// Number of characters at the end of a VIN by which clerks usually name a car.
-const VIN_TAIL: usize = 6;
-const VIN_LENGTH: usize = 17;
+
 /// Fewer digits in the name of a contract count its pages or copies.
 const MIN_CONTRACT_DIGITS: usize = 3;
 const CONTRACT_DOCUMENTS: [&str; 2] = ["sales-contract", "contract-translation"];
@@ -73,13 +72,7 @@ pub(super) fn guess_cars_from_file_name<'a>(
     }
 
     // The file may be named after a car that is not selected. It must not go to another car.
-    let numbers: Vec<String> = file_name
-        .split(|character: char| !character.is_ascii_alphanumeric())
-        .filter(|word| {
-            word.len() >= VIN_TAIL && word.contains(|character: char| character.is_ascii_digit())
-        })
-        .map(str::to_ascii_uppercase)
-        .collect();
+    let numbers = list_numbers(file_name);
     if numbers.iter().any(|number| number.len() == VIN_LENGTH) {
         return ScanOwner::Other;
     }

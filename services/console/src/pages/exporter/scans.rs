@@ -1,5 +1,7 @@
 //! Scans for many cars at once. The files are stored first; the user then confirms which document each is, and whose.
 
+mod proposals;
+
 use std::collections::{BTreeMap, BTreeSet};
 
 use askama::Template;
@@ -16,7 +18,6 @@ use super::selection::{
     CarExt as _, describe_selection, fetch_cars, fetch_selected_or_ready_cars, is_incomplete,
     is_uninspected,
 };
-use super::steps::url_with_selected_cars;
 use crate::address::{self, Url};
 use crate::api::{ApiError, ApiRefusal, refusal_error};
 use crate::api_date::{format_api_date, parse_api_date};
@@ -25,7 +26,8 @@ use crate::documents::DocumentNames;
 use crate::form::shorten_file_name;
 use crate::form::{self, File, MultipartForm};
 use crate::page::{Layout, redirect_to, render_page};
-use crate::pages::selection::explain_that_no_car_is_ready;
+use crate::pages::scans::OWN_DOCUMENTS;
+use crate::pages::selection::{explain_that_no_car_is_ready, url_with_cars};
 use crate::pages::{Page, PageContext};
 use crate::texts::{TEXTS, text};
 
@@ -38,8 +40,7 @@ const SCANS_PER_CALL: usize = 5;
 const MAX_CARS_TO_CHOOSE: usize = 20;
 /// Value of the option for all selected cars.
 const ALL_CARS: &str = "all";
-/// Documents whose file belongs to one car only.
-const OWN_DOCUMENTS: [&str; 2] = ["registration-certificate", INSPECTION_REPORT];
+
 const LETTER_ISSUER: &str = "letter:issuer";
 const OUTLET_PROVIDER: &str = "letter:provider";
 const OUTLET_ADDRESS: &str = "letter:address";
@@ -79,8 +80,13 @@ struct ScanRow {
     /// A case ID, a contract ID or [`ALL_CARS`]; empty if the cars are not known.
     owner: String,
     issued: String,
-    /// What is wrong with this row; empty if nothing is.
+    /// Why the file cannot be attached as chosen; empty if it can.
     error: String,
+    /// The only VIN that was read in the file; empty if there is none.
+    read_vin: String,
+
+    /// True if the file has not been read yet.
+    is_waiting: bool,
     /// The owners that the user can choose.
     owners: Vec<(String, String)>,
 }
@@ -96,6 +102,12 @@ struct ScanConfirmationPage {
     rows: Vec<ScanRow>,
     documents: Vec<(String, String)>,
     form: Form,
+}
+
+impl ScanConfirmationPage {
+    fn count_waiting_files(&self) -> usize {
+        self.rows.iter().filter(|row| row.is_waiting).count()
+    }
 }
 
 pub(super) async fn show_scan_upload(_: address::Scans, context: PageContext) -> Page {
@@ -132,7 +144,7 @@ async fn show_upload(context: &PageContext, expected: &'static str) -> Page {
     Ok(render_page(&UploadPage {
         layout: context.layout("cars"),
         expected,
-        request_url: url_with_selected_cars(address::RequestInspection.into(), &selected),
+        request_url: url_with_cars(address::RequestInspection.into(), &selected),
         selection: describe_selection(&cars, language),
         case_ids: cars.iter().map(|car| car.case_id.clone()).collect(),
         missing: (documents.iter())
@@ -140,7 +152,7 @@ async fn show_upload(context: &PageContext, expected: &'static str) -> Page {
             .filter_map(|(code, name)| describe_missing_document(code, name, &cars, context))
             .collect(),
         offers_reports: !is_letter && cars.iter().any(has_unattached_inspection_report),
-        papers_url: url_with_selected_cars(address::Papers.into(), &selected),
+        papers_url: url_with_cars(address::Papers.into(), &selected),
         limits: describe_upload_limits(context),
     }))
 }
@@ -257,6 +269,8 @@ pub(super) async fn receive_files(_: address::Scans, context: PageContext, body:
             Err(error) => refused_files.push((file.name.clone(), error.into_refusal()?)),
         }
     }
+    proposals::wait_for_readings(&context, &mut rows, &cars).await;
+
     // Unless the user uploaded scans of inspection reports, add one row without a file. It stands for the reports that the
     // inspection bodies sent.
     if uses_reports && rows.iter().all(|row| row.document != INSPECTION_REPORT) {
@@ -322,9 +336,7 @@ fn guess_scan_assignment(
         sha256,
         document: document.to_owned(),
         owner: owner.to_owned(),
-        issued: String::new(),
-        owners: Vec::new(),
-        error: String::new(),
+        ..ScanRow::default()
     }
 }
 
@@ -343,8 +355,8 @@ impl ScanRow {
                     document: field("document"),
                     owner: field("owner"),
                     issued: field("issued"),
-                    owners: Vec::new(),
-                    error: String::new(),
+                    read_vin: field("read-vin"),
+                    ..Self::default()
                 }
             })
             .collect()
@@ -357,7 +369,9 @@ impl ScanRow {
     }
 
     fn is_left_out(&self, cars: &[Car]) -> bool {
-        self.document.is_empty() || self.names_other_car(cars)
+        self.document.is_empty()
+            || self.names_other_car(cars)
+            || self.owner.is_empty() && !self.read_vin.is_empty()
     }
 
     /// The cars to which this scan is attached: the one that the user chose, or those of the chosen group that need the
@@ -520,13 +534,17 @@ pub(super) async fn attach_files(
     let case_ids: Vec<&str> = confirmation.all("case").collect();
     let cars = fetch_cars(&context, &case_ids).await?;
     let mut rows = ScanRow::read_all(&confirmation);
+    let changed_files = proposals::apply_readings(&context, &mut rows, &cars).await;
 
     let mut form = build_form(&context, &rows, &cars);
     form.read(|name| confirmation.all(name).collect::<Vec<_>>().into_iter());
 
-    // A change of language sends the form only to show it again.
+    // A change of language, or a look for new readings, sends the form only to show it again.
     let is_confirmed = confirmation.field("again").is_empty();
     if is_confirmed {
+        for file in changed_files {
+            form.add_problem(&text!(language, "scan-read-meanwhile", file = file));
+        }
         for (index, fault) in find_faults_of_rows(&rows, &cars, &context) {
             form.add_problem(&fault);
             rows[index].error = fault;
@@ -570,7 +588,7 @@ async fn lead_to_next_step(
     }
 
     let uninspected: Vec<&Car> = cars.iter().filter(|car| car.needs_inspection()).collect();
-    Ok(redirect_to(url_with_selected_cars(
+    Ok(redirect_to(url_with_cars(
         address::PaperReports.into(),
         &uninspected,
     )))

@@ -177,7 +177,7 @@ pub(super) fn format_listed_price(price: Option<&ListedPrice>, language: Languag
 }
 
 /// Helpers with which the exporter's pages display a [`Car`].
-pub(super) trait CarExt {
+pub(in crate::pages) trait CarExt {
     /// Make, name or model, and year.
     fn name(&self) -> String;
 

@@ -13,6 +13,7 @@ use crate::address::{self, Address as _, Url};
 use crate::api_date::format_api_date;
 use crate::locale::Locale;
 use crate::pages::PageContext;
+use crate::pages::selection::url_with_cars;
 use crate::pages::shipping::first_day_to_apply;
 use crate::texts::text;
 
@@ -235,7 +236,7 @@ impl StepButton {
             return None;
         }
 
-        let for_all = |page: Url| Some(url_with_selected_cars(page, cars));
+        let for_all = |page: Url| Some(url_with_cars(page, cars));
         let is_one_batch = cars.iter().all(|car| car.batch_id == first.batch_id);
         let is_one_contract = !first.contract_id.is_empty()
             && cars.iter().all(|car| car.contract_id == first.contract_id);
@@ -297,11 +298,6 @@ impl StepButton {
         self.is_primary = true;
         self
     }
-}
-
-/// Address of a page with these cars selected.
-pub(super) fn url_with_selected_cars(page: Url, cars: &[&Car]) -> Url {
-    page.with_cars(cars.iter().map(|car| &car.case_id))
 }
 
 /// The actions that one grid takes have one button, with the name of that grid.

@@ -25,7 +25,7 @@ use super::form_page::Link;
 use super::history::describe_history;
 use super::outcome::BulkActionOutcome;
 use super::selection::{CarExt as _, format_listed_price};
-use super::steps::{label_stage_of_car, url_with_selected_cars};
+use super::steps::label_stage_of_car;
 use super::transfer::record_transfer_day;
 use super::vehicle_form::build_control;
 use crate::address::{self, Url};
@@ -34,7 +34,7 @@ use crate::api::{ApiError, refusal_error, to_camel_case};
 use crate::controls::Form;
 use crate::locale::Locale;
 use crate::page::{Layout, redirect_to, render_page};
-use crate::pages::selection::{MAX_CARS, Portion};
+use crate::pages::selection::{MAX_CARS, Portion, url_with_cars};
 use crate::pages::{Page, PageContext, validate_id};
 use crate::texts::text;
 
@@ -104,7 +104,7 @@ impl CandidateCar {
                 country = locale.country_name(&listed.destination)
             ));
             self.remedy = Some(Link::new(
-                url_with_selected_cars(address::MoveCars.into(), &[car]),
+                url_with_cars(address::MoveCars.into(), &[car]),
                 text!(language, "exporter-move-title"),
             ));
         }

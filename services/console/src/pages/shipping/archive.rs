@@ -53,11 +53,11 @@ pub(super) fn rename_entries(
     })
 }
 
-/// Copies archives into one, each into a folder of its name.
+/// Copies archives into one, each into a folder of its name. Numbers keep the folders in their order.
 pub(super) fn join_archives(folders: Vec<(String, Bytes)>) -> Result<Bytes, ApiError> {
     build_archive(|archive, _| {
-        for (folder, original) in folders {
-            let folder = clean_file_name(&folder);
+        for ((folder, original), number) in folders.into_iter().zip(1..) {
+            let folder = clean_file_name(&format!("{number:02} {folder}"));
             copy_entries(original, archive, |name| format!("{folder}/{name}"))?;
         }
         Ok(())

@@ -82,11 +82,7 @@ impl BatchRow {
             valid_until: locale.format_day(batch.licence_valid_until.as_ref()),
             awaits_licence: awaits_licence(batch),
             is_open: batch.state() == State::Open,
-            first_vin: batch
-                .schedule
-                .first()
-                .map(|line| line.vin.clone())
-                .unwrap_or_default(),
+            first_vin: first_vin(batch).to_owned(),
             is_returned,
         }
     }
@@ -107,6 +103,11 @@ pub(super) fn batch_title(batch: &LicenceBatch, locale: &Locale) -> String {
         car = first_car,
         count = batch.schedule.len()
     )
+}
+
+/// Tells batches of equal cars apart.
+pub(super) fn first_vin(batch: &LicenceBatch) -> &str {
+    batch.schedule.first().map_or("", |line| &line.vin)
 }
 
 pub(super) fn awaits_licence(batch: &LicenceBatch) -> bool {

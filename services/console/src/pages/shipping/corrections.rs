@@ -78,10 +78,6 @@ fn list_rows(context: &PageContext, cars: &[Car]) -> Vec<CarRow> {
     cars.iter().map(|car| CarRow::new(car, &locale)).collect()
 }
 
-fn url_with_cars(page: Url, cars: &[Car]) -> Url {
-    page.with_cars(cars.iter().map(|car| &car.case_id))
-}
-
 /// Leads to the car, or to the list of cars, with the notice `exporter-done-ACTION`.
 fn redirect_to_cars(cars: &[Car], action: &str) -> Response<Body> {
     let notice = [("saved", &*cars.len().to_string()), ("done", action)];

@@ -8,7 +8,7 @@ use tongguan_api::clearance::v1::{
 };
 use tongguan_vocabulary::ViolationKind;
 
-use super::batches::{awaits_licence, batch_title, identify_submission, list_warnings};
+use super::batches::{awaits_licence, batch_title, first_vin, identify_submission, list_warnings};
 use super::licence_recorder::{LicenceRecorder, fetch_licence_recorder_role};
 use super::with_success_notice;
 use crate::address::{self, Url};
@@ -81,7 +81,7 @@ impl BatchesAwaitingLicence {
         let language = locale.language;
 
         let numbers = self.batches.iter().map(|batch| {
-            let first_vin = batch.schedule.first().map_or("", |line| line.vin.as_str());
+            let first_vin = first_vin(batch);
             let mut hint = vec![text!(
                 language,
                 "shipping-licence-number-hint",

@@ -5,7 +5,7 @@ use tongguan_api::clearance::v1::licence_batch::State;
 use tongguan_api::clearance::v1::{LicenceBatch, PrintPaperRequest, SubmitLicenceBatchRequest};
 
 use super::archive::join_archives;
-use super::batches::batch_title;
+use super::batches::{batch_title, first_vin};
 use super::paper_files::print_named_file;
 use super::papers::PaperScope;
 use super::with_success_notice;
@@ -44,7 +44,7 @@ async fn fetch_ticked_batches(context: &PageContext) -> Result<Vec<LicenceBatch>
 
 /// Batches of one model differ in their first VIN, which the form for licences shows too.
 fn name_batch(batch: &LicenceBatch, context: &PageContext) -> String {
-    let first_vin = batch.schedule.first().map_or("", |line| &line.vin);
+    let first_vin = first_vin(batch);
     format!(
         "{} {first_vin}",
         batch_title(batch, &context.request.locale())

@@ -149,6 +149,7 @@ fn undecodable_picture_is_refused() {
     assert!(
         PerceptualHash::from_file(&cut, MediaType::Jpeg)
             .unwrap_err()
+            .message
             .contains("decoded")
     );
     assert!(PerceptualHash::from_file(b"\x89PNG\r\n\x1a\n", MediaType::Png).is_err());

@@ -10,7 +10,7 @@ use crate::pages::PageContext;
 use crate::pages::exporter::cars::describe_charges;
 use crate::pages::exporter::form_page::label_code;
 use crate::pages::exporter::selection::{CarExt as _, format_listed_price, latest_reading_of};
-use crate::pages::exporter::steps::url_with_selected_cars;
+use crate::pages::selection::url_with_cars;
 use crate::pages::shipping::format_price;
 use crate::texts::text;
 
@@ -41,12 +41,12 @@ pub(super) fn list_numbers(car: &Car, context: &PageContext) -> Vec<NumberRow> {
     let exit = car.exited.as_ref().map(|day| NumberRow {
         label: text!(language, "console-field-declaration-number"),
         value: with_day(&car.declaration_number, day),
-        correction: url_with_selected_cars(address::CorrectExits.into(), &[car]),
+        correction: url_with_cars(address::CorrectExits.into(), &[car]),
     });
     let deregistration = car.deregistered.as_ref().map(|day| NumberRow {
         label: text!(language, "shipping-deregistration-document"),
         value: with_day(&car.deregistration_document, day),
-        correction: url_with_selected_cars(address::CorrectDeregistrations.into(), &[car]),
+        correction: url_with_cars(address::CorrectDeregistrations.into(), &[car]),
     });
     [licence, exit, deregistration]
         .into_iter()

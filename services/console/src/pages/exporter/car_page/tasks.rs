@@ -14,9 +14,10 @@ use crate::pages::PageContext;
 use crate::pages::exporter::form_page::{Link, label_code};
 use crate::pages::exporter::scan_names::{INSPECTION_REPORT, LETTER};
 use crate::pages::exporter::selection::CarExt as _;
-use crate::pages::exporter::steps::{Step, StepButton, url_with_selected_cars};
+use crate::pages::exporter::steps::{Step, StepButton};
 use crate::pages::exporter::transfer::can_correct_transfer;
 use crate::pages::exporter::vehicle_form::find_field_label;
+use crate::pages::selection::url_with_cars;
 use crate::reasons::{ReasonCard, build_reason_card};
 use crate::rules::RuleIndex;
 use crate::texts::{TEXTS, text};
@@ -62,7 +63,7 @@ impl TaskWriter<'_> {
         let mut remedies = list_task_links(self.car, task, self.context);
         if self.context.user.has_scope("clearance.submit") && !self.car.has_licence() {
             remedies.push(Link::new(
-                url_with_selected_cars(address::MoveCars.into(), &[self.car]),
+                url_with_cars(address::MoveCars.into(), &[self.car]),
                 text!(self.context.request.language, "exporter-move-title"),
             ));
         }
@@ -212,7 +213,7 @@ fn list_task_links(car: &Car, task: &Task, context: &PageContext) -> Vec<Link> {
     let language = context.request.language;
     let is_exporter = context.user.has_scope("clearance.submit");
     let can_change = is_exporter && car.is_in_preparation();
-    let for_car = |page: Url| url_with_selected_cars(page, &[car]);
+    let for_car = |page: Url| url_with_cars(page, &[car]);
 
     let mut links = Vec::new();
     let mut add_link = |is_shown: bool, url: Url, label: &str| {
@@ -290,7 +291,7 @@ fn list_task_links(car: &Car, task: &Task, context: &PageContext) -> Vec<Link> {
 fn list_inspection_links(car: &Car, task: &Task, context: &PageContext) -> Vec<Link> {
     let language = context.request.language;
     let can_change = context.user.has_scope("clearance.submit") && car.is_in_preparation();
-    let for_car = |page: Url, label| Link::new(url_with_selected_cars(page, &[car]), label);
+    let for_car = |page: Url, label| Link::new(url_with_cars(page, &[car]), label);
     let open_report = text!(language, "exporter-open-report");
 
     let mut links = Vec::new();
@@ -316,7 +317,7 @@ fn list_inspection_links(car: &Car, task: &Task, context: &PageContext) -> Vec<L
         && context.user.may_open_scans()
     {
         links.push(Link::new(
-            address::CaseDocument(&car.case_id, &report.document_id),
+            address::ViewDocument(&car.case_id, &report.document_id),
             open_report,
         ));
     }

@@ -209,7 +209,7 @@ pub(super) fn build_form(
                 name => name,
             };
             (
-                address::CaseDocument(&car.case_id, &report.document_id).into(),
+                address::ViewDocument(&car.case_id, &report.document_id).into(),
                 name.to_owned(),
             )
         });

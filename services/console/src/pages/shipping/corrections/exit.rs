@@ -2,12 +2,11 @@
 
 use tongguan_api::clearance::v1::{BatchTakeBackExitsRequest, Car, CorrectReportedExitRequest};
 
-use super::{
-    CorrectionPage, build_number_form, is_taking_back, list_rows, redirect_to_cars, url_with_cars,
-};
+use super::{CorrectionPage, build_number_form, is_taking_back, list_rows, redirect_to_cars};
 use crate::address;
 use crate::api::ApiError;
 use crate::controls::Shape;
+use crate::pages::selection::url_with_cars;
 use crate::pages::shipping::licence_recorder::reports_own_steps;
 use crate::pages::shipping::selection::{case_ids, fetch_selected_cars, list_failures};
 use crate::pages::{Page, PageContext};

@@ -1,0 +1,142 @@
+//! The scans of an application as one ZIP. It is sent while it is written, so it takes the memory of one file.
+
+use std::io::{self, Write};
+use std::sync::mpsc;
+
+use axum::body::Body;
+use bytes::Bytes;
+use futures::{StreamExt as _, stream};
+use tongguan_api::clearance::v1::ListBatchScansRequest;
+use zip::ZipWriter;
+use zip::write::{SimpleFileOptions, StreamWriter};
+
+use super::{count_cars_sharing, list_each_file_once};
+use crate::address;
+use crate::api::{ApiError, GatewayClient, refusal_error};
+use crate::content::{clean_file_name, download_response};
+use crate::documents::DocumentNames;
+use crate::pages::document_files::name_scan_file;
+use crate::pages::{Page, PageContext, validate_id};
+use crate::texts::text;
+
+struct Entry {
+    /// Without the ending of its type.
+    name: String,
+    case_id: String,
+    document_id: String,
+}
+
+struct ChunkSender(mpsc::Sender<Vec<u8>>);
+
+impl Write for ChunkSender {
+    fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
+        // Nobody receives after the browser has cancelled the download.
+        let _ = self.0.send(bytes.to_vec());
+        Ok(bytes.len())
+    }
+
+    fn flush(&mut self) -> io::Result<()> {
+        Ok(())
+    }
+}
+
+struct ScanArchive {
+    gateway: GatewayClient,
+    remaining: std::vec::IntoIter<Entry>,
+    /// `None` after the last entry.
+    writer: Option<ZipWriter<StreamWriter<ChunkSender>>>,
+    written: mpsc::Receiver<Vec<u8>>,
+}
+
+impl ScanArchive {
+    /// The bytes of the next entry, then those of the archive's directory, and then `None`.
+    async fn next_part(&mut self) -> Result<Option<Bytes>, ApiError> {
+        let Some(mut writer) = self.writer.take() else {
+            return Ok(None);
+        };
+        if let Some(entry) = self.remaining.next() {
+            let file = self
+                .gateway
+                .get_document_file(&entry.case_id, &entry.document_id)
+                .await?;
+            if file.is_empty() {
+                // The gateway withholds personal data from callers abroad.
+                return Err(ApiError::Unavailable);
+            }
+            let writing = tokio::task::spawn_blocking(move || {
+                // Some readers need the size of an entry in advance, unless it is deflated.
+                let options = SimpleFileOptions::default().compression_level(Some(2));
+                writer
+                    .start_file(name_scan_file(&entry.name, &file), options)
+                    .ok()?;
+                writer.write_all(&file).ok().map(|()| writer)
+            });
+            self.writer = Some(writing.await.ok().flatten().ok_or(ApiError::Unavailable)?);
+        } else {
+            writer.finish().map_err(|_| ApiError::Unavailable)?;
+        }
+        Ok(Some(
+            self.written.try_iter().collect::<Vec<_>>().concat().into(),
+        ))
+    }
+}
+
+pub(in crate::pages) async fn download_batch_scans(
+    address::BatchScanArchive(batch_id): address::BatchScanArchive,
+    context: PageContext,
+) -> Page {
+    let language = context.request.language;
+    let request = ListBatchScansRequest {
+        batch_id: validate_id(&batch_id)?.to_owned(),
+    };
+    let list = context.gateway.call(&request).await?;
+    let files = list_each_file_once(&list);
+    let first = files
+        .first()
+        .ok_or_else(|| refusal_error(404, text!(language, "scan-none")))?;
+    let names = DocumentNames::fetch(&context.gateway, language, &first.car.destination).await;
+
+    let entries: Vec<Entry> = files
+        .iter()
+        .zip(1..)
+        .map(|(file, number)| {
+            let owner = match count_cars_sharing(&list, *file) {
+                1 => file.car.vin.clone(),
+                cars => text!(language, "scan-shared", cars = cars),
+            };
+            Entry {
+                name: clean_file_name(&format!(
+                    "{number:03} {owner} {}",
+                    names.name_of(&file.scan.code)
+                )),
+                case_id: file.car.case_id.clone(),
+                document_id: file.scan.document_id.clone(),
+            }
+        })
+        .collect();
+    let (sender, written) = mpsc::channel();
+    let mut archive = ScanArchive {
+        gateway: context.gateway.clone(),
+        remaining: entries.into_iter(),
+        writer: Some(ZipWriter::new_stream(ChunkSender(sender))),
+        written,
+    };
+
+    // A failure at the first file gets its page. A later one breaks the download off, so that no archive silently lacks a file.
+    let first_part = archive.next_part().await?;
+    let later_parts = stream::try_unfold(archive, |mut archive| async move {
+        let part = archive
+            .next_part()
+            .await
+            .map_err(|_| io::Error::other("a scan could not be fetched"))?;
+        io::Result::Ok(part.map(|bytes| (bytes, archive)))
+    });
+
+    let name = format!(
+        "{} {}.zip",
+        text!(language, "scan-archive-name"),
+        first.car.vin
+    );
+    let body = Body::from_stream(stream::iter(first_part.map(Ok)).chain(later_parts));
+    Ok(download_response("application/zip", &name, Bytes::new()).map(|_| body))
+}

@@ -1,0 +1,156 @@
+//! Says in words what was read in a scan.
+
+use askama::Template;
+use tongguan_api::clearance::v1::{CarScans, ScanPlace, ScanState};
+use tongguan_language::Language;
+
+use super::file_names::find_other_car;
+use super::{INSPECTION_REPORT, REGISTRATION_CERTIFICATE, ScanOfCar};
+use crate::address::Url;
+use crate::documents::DocumentNames;
+use crate::texts::text;
+
+/// A typed value that scans are searched for.
+#[derive(Clone, Copy)]
+pub(in crate::pages) enum TypedValue {
+    Vin,
+    FirstRegistration,
+    Odometer,
+}
+
+impl TypedValue {
+    /// The document that proves the value. The exporter's own papers only repeat what was typed.
+    fn proving_document(self) -> &'static str {
+        match self {
+            Self::Vin | Self::FirstRegistration => REGISTRATION_CERTIFICATE,
+            Self::Odometer => INSPECTION_REPORT,
+        }
+    }
+
+    /// The finding in the proving document, which may be several files. `None` if the car has no scan of it.
+    pub(in crate::pages) fn find_in_proof(
+        self,
+        car: &CarScans,
+        batch_id: &str,
+        language: Language,
+    ) -> Option<ValueFinding> {
+        ScanOfCar::list(car)
+            .into_iter()
+            .filter(|entry| entry.scan.code == self.proving_document())
+            .max_by_key(|entry| {
+                (
+                    entry.place_of(self).is_some() && entry.scan.other_vins.is_empty(),
+                    entry.scan.state() != ScanState::Read,
+                )
+            })?
+            .describe_finding(self, batch_id, language)
+    }
+}
+
+/// "found on page 2", "not found" or "not read", as a link to that page.
+#[derive(Template)]
+#[template(
+    source = r#"<a class="finding tag {{ class }}" href="{{ url }}">{{ text }}</a>"#,
+    ext = "html"
+)]
+pub(in crate::pages) struct ValueFinding {
+    text: String,
+    class: &'static str,
+    url: Url,
+}
+
+impl ScanOfCar<'_> {
+    fn place_of(self, value: TypedValue) -> Option<ScanPlace> {
+        match value {
+            TypedValue::Vin => self.scan.vin_place,
+            TypedValue::FirstRegistration => self.scan.first_registered_place,
+            TypedValue::Odometer => self.scan.odometer_place,
+        }
+    }
+
+    /// `None` if nothing was typed.
+    pub(super) fn describe_finding(
+        self,
+        value: TypedValue,
+        batch_id: &str,
+        language: Language,
+    ) -> Option<ValueFinding> {
+        match value {
+            TypedValue::FirstRegistration if self.car.first_registered.is_none() => return None,
+            TypedValue::Odometer if self.car.odometer_km.is_none() => return None,
+            _ => {}
+        }
+
+        let scan = self.scan;
+        let place = self.place_of(value);
+        let text = match (scan.state(), place) {
+            (_, Some(place)) if place.embedded_only => {
+                text!(language, "scan-found-in-text", page = place.page_number)
+            }
+            (_, Some(place)) => text!(language, "scan-found", page = place.page_number),
+            (ScanState::Read, None) if scan.pages_read < scan.page_count => text!(
+                language,
+                "scan-not-found-in-part",
+                read = scan.pages_read,
+                pages = scan.page_count
+            ),
+            (ScanState::Read, None) => text!(language, "scan-not-found").to_owned(),
+            (ScanState::Waiting, None) => text!(language, "scan-waiting").to_owned(),
+            (ScanState::NotRead | ScanState::Unspecified, None) => {
+                text!(language, "scan-not-read").to_owned()
+            }
+        };
+        let class = match place {
+            Some(place) if !place.embedded_only && scan.other_vins.is_empty() => "done",
+            _ if scan.state() == ScanState::Read && scan.code == value.proving_document() => {
+                "waiting"
+            }
+            _ => "",
+        };
+
+        let page = place
+            .map(|place| place.page_number.to_string())
+            .unwrap_or_default();
+        Some(ValueFinding {
+            text,
+            class,
+            url: self.viewer_url(batch_id).with_query(&[("page", &page)]),
+        })
+    }
+
+    /// A warning if the text or the name of the file is that of another car.
+    pub(in crate::pages) fn warn_of_other_car(self, language: Language) -> Option<String> {
+        if !self.scan.other_vins.is_empty() {
+            return Some(text!(
+                language,
+                "scan-other-vin",
+                vins = self.scan.other_vins.join(", ")
+            ));
+        }
+        let number = find_other_car(&self.scan.file_name, &self.car.vin)
+            .filter(|_| self.scan.vin_place.is_none())?;
+        Some(text!(language, "scan-other-name", number = number))
+    }
+}
+
+/// The scans that seem to be another car's, each as a sentence with its page in the viewer.
+pub(in crate::pages) fn describe_foreign_scans(
+    car: &CarScans,
+    names: &DocumentNames,
+    batch_id: &str,
+    language: Language,
+) -> Vec<(String, Url)> {
+    ScanOfCar::list(car)
+        .into_iter()
+        .filter_map(|entry| {
+            let warning = entry.warn_of_other_car(language)?;
+            let sentence = text!(
+                language,
+                "scan-warning",
+                document = names.name_of(&entry.scan.code),
+                warning = warning
+            );
+            Some((sentence, entry.viewer_url(batch_id)))
+        })
+        .collect()
+}
