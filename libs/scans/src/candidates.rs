@@ -73,12 +73,34 @@ fn find_vins(text: &str) -> impl Iterator<Item = Vin> {
                 for word in &words[start..] {
                     joined.push_str(word);
                     if joined.len() >= VIN_LENGTH {
-                        return parse_vin(&joined);
+                        return parse_vin(&joined)
+                            .or_else(|| parse_vin_with_doubled_character(&joined));
                     }
                 }
                 None
             })
         })
+}
+
+/// Of two similar characters that Tesseract wrote for one, the check digit tells the right one.
+fn parse_vin_with_doubled_character(word: &str) -> Option<Vin> {
+    const SIMILAR: [&[u8]; 6] = [b"7T1I", b"CG6", b"0ODQ9", b"L1I", b"UVY", b"4A"];
+
+    if word.len() > VIN_LENGTH + 2 {
+        return None;
+    }
+    word.as_bytes()
+        .windows(2)
+        .enumerate()
+        .filter(|(_, pair)| {
+            pair[0] != pair[1]
+                && SIMILAR
+                    .iter()
+                    .any(|group| pair.iter().all(|byte| group.contains(byte)))
+        })
+        .flat_map(|(index, _)| [index, index + 1])
+        .filter_map(|index| parse_vin(&[&word[..index], &word[index + 1..]].concat()))
+        .find(|vin| *vin == vin.with_check_digit())
 }
 
 fn parse_vin(word: &str) -> Option<Vin> {
@@ -181,14 +203,22 @@ fn find_kilometres(text: &str) -> impl Iterator<Item = u32> {
     static DISTANCE: LazyLock<Regex> = LazyLock::new(|| {
         compile(concat!(
             "(?i)(?<label>(?:里 ?程|odometer|mileage)[^0-9\n]{0,16})?",
-            "(?<number>[0-9]+(?:(?:, ?| )[0-9]{3})*)(?<fraction>[.][0-9]+)? ?",
+            "(?<number>[0-9]{1,3}(?:(?:, ?| )[0-9]{3,})+|[0-9]+)(?<fraction>[.][0-9]+)? ?",
             "(?:(?<other>km ?/|万|英 ?里|mi|[-/年])|(?<unit>km|公 ?里|千 ?米))?",
         ))
     });
 
     DISTANCE.captures_iter(text).filter_map(|found| {
         let has = |group| found.name(group).is_some();
-        if has("other") || !(has("label") || has("unit")) {
+        let label = found
+            .name("label")
+            .map_or("", |label| label.as_str())
+            .to_lowercase();
+        let is_other_unit = has("other")
+            || ["miles", "(mi", "英", "万"]
+                .iter()
+                .any(|unit| label.contains(unit));
+        if is_other_unit || !(has("label") || has("unit")) {
             return None;
         }
         // An odometer shows tenths at most, so a point before three digits separates thousands.
@@ -242,8 +272,19 @@ mod tests {
     }
 
     #[test]
+    fn check_digit_decides_between_two_readings_of_one_character() {
+        for text in ["LCOTGD0247T0417228", "LCOTGCD0O24T0417228"] {
+            assert_eq!(
+                Candidates::find_in(text).vins,
+                ["LC0TGD024T0417228".parse().unwrap()].into(),
+                "{text}"
+            );
+        }
+    }
+
+    #[test]
     fn mileage_needs_its_unit_or_its_label() {
-        let text = "排量 1498 ml 车速 60 km/h\n里程表读数(km)     48210\n已行驶 51,300 公里\n里程 4.8万公里\nMileage 900 miles";
+        let text = "排量 1498 ml 车速 60 km/h\n里程表读数(km)     48210    2024-03-15\nMileage (miles) 700\n已行驶 51,300 公里\n里程 4.8万公里\nMileage 900 miles";
 
         assert_eq!(
             Candidates::find_in(text).kilometres,

@@ -68,6 +68,13 @@ impl Reading {
         self.find(|candidates| candidates.kilometres.contains(&kilometres))
     }
 
+    /// True if the file has this VIN, unless only its embedded text does, while its picture shows another.
+    pub fn belongs_to(&self, vin: Vin) -> bool {
+        self.find_vin(vin).is_some_and(|place| {
+            !place.is_embedded_only || self.list_vins_in_place_of(vin, &[]).is_empty()
+        })
+    }
+
     /// The VINs in the file that are none of these, and that their check digit shows to be read rightly.
     pub fn list_vins_besides(&self, known: &[Vin]) -> BTreeSet<Vin> {
         // Two true VINs differ in a character and in their check digit.
@@ -210,6 +217,7 @@ mod tests {
         let reading = read(other.as_str(), own.as_str());
 
         assert!(reading.find_vin(own).unwrap().is_embedded_only);
+        assert!(!reading.belongs_to(own));
         assert_eq!(reading.list_vins_in_place_of(own, &[]), [other].into());
     }
 }

@@ -19,6 +19,13 @@ const TESSERACT_TIMEOUT: Duration = Duration::from_mins(1);
 /// A page with fewer letters and digits has no text, but perhaps its number or the name of a scanner.
 const MIN_TEXT_CHARS: usize = 24;
 
+// Tesseract's modes of segmentation.
+/// Finds the values that a printer has put above or below the lines of a form.
+const SCATTERED_TEXT: &str = "11";
+/// Keeps a row of a table in one line, and so each value behind its label.
+const WHOLE_LINES: &str = "6";
+const ORIENTATION_ONLY: &str = "0";
+
 impl Tools {
     /// Reads the first pages of a file. A page on which a program fails is left out; it is an error if that leaves none.
     pub async fn read_file(&self, file: &Bytes, media: MediaType) -> Result<Reading, Error> {
@@ -77,17 +84,17 @@ impl Tools {
 /// The text of a page, which may lie on its side or upside down.
 async fn recognise_page(tesseract: &Program, picture: DynamicImage) -> Result<String, Error> {
     let mut page = prepare_page(picture.clone(), 0).await?;
-    let mut latin = run_tesseract(tesseract, &page, "eng", "6").await?;
+    let mut latin = run_tesseract(tesseract, &page, "eng", SCATTERED_TEXT).await?;
 
     if Candidates::find_in(&latin).is_empty()
         && let Some(quarter_turns @ 1..) = detect_quarter_turns(tesseract, &page).await
     {
         page = prepare_page(picture, quarter_turns).await?;
-        latin = run_tesseract(tesseract, &page, "eng", "6").await?;
+        latin = run_tesseract(tesseract, &page, "eng", SCATTERED_TEXT).await?;
     }
 
     // The English model reads VINs better. The Chinese one, which is optional, reads 年月日 and the labels.
-    match run_tesseract(tesseract, &page, "chi_sim", "6").await {
+    match run_tesseract(tesseract, &page, "chi_sim", WHOLE_LINES).await {
         Ok(chinese) => Ok(format!("{latin}\n{chinese}")),
         Err(Error::Program(crate::RunError::Failed { status, .. })) if status.code().is_some() => {
             Ok(latin)
@@ -108,14 +115,15 @@ async fn prepare_page(picture: DynamicImage, quarter_turns: u32) -> Result<Vec<u
 
 /// `None` if the page has too little text to tell.
 async fn detect_quarter_turns(tesseract: &Program, page: &[u8]) -> Option<u32> {
-    let report = run_tesseract(tesseract, page, "osd", "0").await.ok()?;
+    let report = run_tesseract(tesseract, page, "osd", ORIENTATION_ONLY)
+        .await
+        .ok()?;
     let degrees: u32 = report
         .lines()
         .find_map(|line| line.strip_prefix("Rotate: ")?.parse().ok())?;
     Some(degrees / 90)
 }
 
-/// Segmentation mode 6 keeps a row of a table in one line, and so each value behind its label. Mode 0 finds the orientation.
 async fn run_tesseract(
     tesseract: &Program,
     page: &[u8],

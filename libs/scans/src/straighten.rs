@@ -125,13 +125,13 @@ fn rotate_and_enlarge(page: &GrayImage, skew: f32) -> GrayImage {
 
 /// Lightens the rules of tables until they vanish. Darker print that crosses them stays.
 fn erase_rules(page: &mut GrayImage) {
-    /// No stroke of a letter reaches so far to both sides, in pixels.
+    /// No stroke of a letter reaches so far to both sides, in pixels. Blurred letters touch, so a row must reach twice as far.
     const REACH: usize = 32;
     /// Perspective leaves rules a little slanted.
     const SLACK: usize = 2;
 
     let [rows, columns] =
-        [([0, SLACK], [REACH, 0]), ([SLACK, 0], [0, REACH])].map(|(sideways, along)| {
+        [([0, SLACK], [2 * REACH, 0]), ([SLACK, 0], [0, REACH])].map(|(sideways, along)| {
             let thickened = spread(page, sideways, u8::min);
             let unbroken = spread(&thickened, along, u8::max);
             spread(&unbroken, along, u8::min)

@@ -7,7 +7,7 @@ mod pdf_pictures;
 use image::GrayImage;
 
 use super::MediaType;
-use super::pdf::{Cipher, Streams, find};
+use super::pdf::{Cipher, Streams, find, resolve_reference};
 use crate::pictures::decode_scan;
 
 /// Longest side of the copy that is searched for marks. Averaging removes a scanner's noise, and print stays visible.
@@ -112,11 +112,19 @@ fn is_blank_pdf(bytes: &[u8]) -> bool {
         if !is_picture && INVISIBLE_KINDS.iter().any(|kind| stream.names(kind)) {
             return true;
         }
-        let Some(dictionary) = stream.parse_dictionary() else {
+        let Some(mut dictionary) = stream.parse_dictionary() else {
             return false;
         };
 
+        if is_picture {
+            resolve_picture_entries(bytes, &mut dictionary);
+        }
         let parsed = lopdf::Stream::new(dictionary, cipher.decrypt(&stream).into_owned());
+        // The library takes a filter that it cannot name for none.
+        if parsed.dict.has(b"Filter") && parsed.filters().is_err() {
+            return false;
+        }
+
         if is_picture {
             pictures += 1;
             return pictures <= MAX_DECODED_PICTURES
@@ -131,6 +139,17 @@ fn is_blank_pdf(bytes: &[u8]) -> bool {
                 is_unpacked && !draws_something(&commands)
             })
     })
+}
+
+/// A scanner writes the height of a picture after its pixels, as an object of its own.
+fn resolve_picture_entries(bytes: &[u8], dictionary: &mut lopdf::Dictionary) {
+    for key in ["Width", "Height", "Filter", "DecodeParms", "ColorSpace"] {
+        if let Ok(value) = dictionary.get_mut(key.as_bytes())
+            && let Some(resolved) = resolve_reference(bytes, value.clone())
+        {
+            *value = resolved;
+        }
+    }
 }
 
 /// True if the commands of a page show text or an inline picture, or paint more than a background.
@@ -282,6 +301,36 @@ mod tests {
         );
 
         assert_eq!(classify_pdf(b"%PDF-1.4\n", &page, b""), FileContent::Blank);
+    }
+
+    #[test]
+    fn references_and_colour_profiles_neither_hide_print_nor_feign_it() {
+        let scan = |page: GrayImage| {
+            let dictionary = "/Width 600 /Height 6 0 R /BitsPerComponent 8 /ColorSpace [/ICCBased 7 0 R] /Filter /FlateDecode";
+            [
+                &stream_object(dictionary, &compress(&page))[..],
+                b"6 0 obj 840 endobj\n",
+            ]
+            .concat()
+        };
+        let mut printed = GrayImage::from_fn(600, 840, |x, y| {
+            Luma([if y % 40 < 12 && x % 12 < 4 { 20 } else { 250 }])
+        });
+        printed[(0, 0)] = Luma([144]);
+
+        for (objects, expected) in [
+            (scan(printed), FileContent::Unread),
+            (
+                scan(GrayImage::from_pixel(600, 840, Luma([255]))),
+                FileContent::Blank,
+            ),
+            (
+                stream_object("/Filter 5 0 R", &compress(TEXT)),
+                FileContent::Unread,
+            ),
+        ] {
+            assert_eq!(classify_pdf(b"%PDF-1.4\n", &objects, b""), expected);
+        }
     }
 
     #[test]

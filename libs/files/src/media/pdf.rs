@@ -10,7 +10,7 @@ use std::borrow::Cow;
 
 use lopdf::{Dictionary, Object, ObjectId, ObjectStream};
 pub(super) use memchr::memmem::find;
-use memchr::memmem::{find_iter, rfind};
+use memchr::memmem::{find_iter, rfind, rfind_iter};
 
 use super::unpack::{DecompressionOutcome, decompress_with_limit};
 use super::{FileFault, FileRefusal};
@@ -108,6 +108,17 @@ impl Stream<'_> {
             .ok()
             .cloned()
     }
+}
+
+/// The object that a reference names, or the object itself. Searches the whole file, but no object stream.
+pub(super) fn resolve_reference(bytes: &[u8], object: Object) -> Option<Object> {
+    let Object::Reference((number, generation)) = object else {
+        return Some(object);
+    };
+    let heading = format!("{number} {generation} obj");
+    let start = rfind_iter(bytes, &heading)
+        .find(|start| !bytes[..*start].last().is_some_and(u8::is_ascii_digit))?;
+    parse_object(&bytes[start + heading.len()..])
 }
 
 /// Parses the object with which `text` begins. The library offers its parser only for object streams, so this builds one.

@@ -1,6 +1,6 @@
 authority-application = Licence application
 authority-application-incomplete = A service did not answer. Findings, inspection bodies and changed values may be missing. Open the page again before you decide.
-authority-application-legend = Days count from the first registration to the application. The program does not compare that date with the scans. Up to 240 days and up to 5,000 km are highlighted; a highlight is not a finding.
+authority-application-legend = Days count from the first registration to the application. Up to 240 days and up to 5,000 km are highlighted; a highlight is not a finding.
 authority-application-papers = Application form, invoice and other papers of the batch
 authority-car-count = Cars: { $count }
 authority-exporter-record = This exporter in the last 12 months: { $cars } submitted, { $zero } of them with at most { $km } km; { $exported } left China

@@ -36,3 +36,7 @@ scan-left-out = The file shows the VIN { $vin }, which does not fit its name or 
 scan-read-meanwhile = { $file }: its VIN has just been read. Check its car, and confirm again.
 scan-look-again = Show new readings
 scan-files-waiting = Files whose VIN is still being read: { $files }. You need not wait for them.
+scan-attached-without-file = The document is attached, but its file is not stored, so nobody can open it.
+scan-vin-not-found = The car's VIN was not found in this scan. Check that it belongs to this car.
+scan-not-expected = not expected in this document
+scan-look-first = The typed VIN or first registration of these cars was not found in their registration certificates. Look at them before you decide; a false date also falsifies the days.

@@ -1,6 +1,6 @@
 authority-application = 许可证申请
 authority-application-incomplete = 有服务未响应，车辆问题、检测机构和更改记录可能不全。请刷新页面后再作决定。
-authority-application-legend = 注册天数自首次登记之日算至申领之日。系统不核对该日期与扫描件是否一致。240 天以内、5000 公里以内的数值以底色标出，标出不代表存在问题。
+authority-application-legend = 注册天数自首次登记之日算至申领之日。240 天以内、5000 公里以内的数值以底色标出，标出不代表存在问题。
 authority-application-papers = 本批次的申请表、发票等单证
 authority-car-count = { $count } 辆
 authority-exporter-record = 该企业近 12 个月：申报 { $cars } 辆，其中里程不超过 { $km } 公里的 { $zero } 辆；已出境 { $exported } 辆

@@ -36,3 +36,7 @@ scan-left-out = 文件中的车架号是 { $vin }，与文件名或所选车辆�
 scan-read-meanwhile = { $file }：刚识别出车架号。请核对车辆后再次确认。
 scan-look-again = 刷新识别结果
 scan-files-waiting = 还有 { $files } 个文件正在识别车架号，也可不等待直接归档。
+scan-attached-without-file = 单证已登记，但文件未能保存，他人无法查看。
+scan-vin-not-found = 扫描件中未找到本车的车架号，请核对是否为本车的单证。
+scan-not-expected = 本单证无需载明
+scan-look-first = 以下车辆录入的车架号或初次登记日期未在登记证书中找到，请在决定前查看。日期不实时，注册天数也不可信。

@@ -185,7 +185,9 @@ pub(super) async fn attach_document(
     let case_id = validate_id(&case_id)?;
     let form = form::read_multipart(&context.request, body, MAX_FORM_BYTES).await?;
     match store_and_attach(&context, case_id, &form).await {
-        Ok(()) => Ok(redirect_to(address::Car(case_id))),
+        Ok(fault) => Ok(redirect_to(
+            address::Car(case_id).with_query(&[("file_fault", &fault)]),
+        )),
         Err(error) => describe_document_form(&context.request.locale()).show_error(
             &context,
             form.fields(),
@@ -221,11 +223,12 @@ fn describe_document_form(locale: &Locale) -> SmallForm {
     )
 }
 
+/// Returns the code of the fault for which the file was not stored; empty if it was.
 async fn store_and_attach(
     context: &PageContext,
     case_id: &str,
     form: &MultipartForm,
-) -> Result<(), ApiError> {
+) -> Result<String, ApiError> {
     let language = context.request.language;
     let file = form
         .files
@@ -265,14 +268,16 @@ async fn store_and_attach(
     };
 
     let replaces = validate_id(form.field("replaces"))?;
-    super::document_files::upload_document_file(context, case_id, file.bytes.clone()).await?;
+    let file_fault =
+        super::document_files::upload_document_file(context, case_id, file.bytes.clone()).await?;
     let body = AttachDocumentRequest {
         case_id: case_id.to_owned(),
         document: Some(document),
         replaces: replaces.to_owned(),
         ..Default::default()
     };
-    context.post_idempotent_change(&body).await.map(drop)
+    context.post_idempotent_change(&body).await?;
+    Ok(file_fault)
 }
 
 #[cfg(test)]

@@ -10,7 +10,7 @@ use tongguan_files::media::MediaType;
 
 use super::{Page, PageContext, validate_id};
 use crate::address;
-use crate::api::{ApiError, default_if_refused, field_error};
+use crate::api::{ApiError, default_if_refused};
 use crate::content::download_response;
 use crate::documents::DocumentNames;
 
@@ -32,21 +32,20 @@ pub(super) async fn stored_hashes(
         .collect())
 }
 
-/// Uploads the file of a document. If its type is not accepted, or no file can be stored, the document is attached by its hash
-/// alone. Other faults of the file are for the user to mend.
+/// Uploads the file of a document, and returns the code of its fault; empty if it has none. A refusal of the file is no error,
+/// because the document can be attached by its hash alone. A rate limit is one.
 pub(super) async fn upload_document_file(
     context: &PageContext,
     case_id: &str,
     file: Bytes,
-) -> Result<(), ApiError> {
+) -> Result<String, ApiError> {
     let stored = context.gateway.store_document_file(case_id, file).await;
     if let Err(ApiError::Refused(refusal)) = &stored
         && let Some(fault) = refusal.metadata.get("file_fault")
-        && !["UNKNOWN_TYPE", "NO_STORAGE"].contains(&fault.as_str())
     {
-        return Err(field_error("paper", refusal.headline()));
+        return Ok(fault.clone());
     }
-    default_if_refused(stored).map(drop)
+    default_if_refused(stored).map(|_| String::new())
 }
 
 /// Downloads the file of a document.

@@ -91,8 +91,8 @@ fn decode_samples(stream: &Stream, width: usize, height: usize) -> Option<GrayIm
             &|row, x| ((row[x / 8] >> (7 - x % 8)) & 1) * u8::MAX
         }
         (8, 1) if is_grey => &|row, x| row[x],
-        // In a palette, neighbouring numbers can be white and black.
-        (8, 1) => &|row, x| u8::from(row[x] == samples[0]) * u8::MAX,
+        // This may be a palette, in which neighbouring numbers can be white and black. An odd factor keeps all apart.
+        (8, 1) => &|row, x| row[x].wrapping_mul(127),
         (8, 3) => &|row, x| row[3 * x].min(row[3 * x + 1]).min(row[3 * x + 2]),
         _ => {
             return (row_bytes > 0 && samples.iter().all(|byte| *byte == samples[0]))

@@ -6,10 +6,9 @@
 use std::borrow::Cow;
 
 use lopdf::encryption::decrypt_object;
-use lopdf::{Document, EncryptionState, Object};
-use memchr::memmem::rfind_iter;
+use lopdf::{Document, EncryptionState};
 
-use super::{Stream, Streams, list_names, parse_object};
+use super::{Stream, Streams, list_names, parse_object, resolve_reference};
 use crate::media::{FileFault, FileRefusal};
 
 const AES_BLOCK_BYTES: usize = 16;
@@ -66,15 +65,7 @@ fn find_entry<'a>(text: &'a [u8], key: &[u8]) -> Option<&'a [u8]> {
 
 /// Derives the key from the two entries of the trailer on which it depends.
 fn open_with_empty_password(bytes: &[u8], trailer: &[u8]) -> Option<EncryptionState> {
-    let parameters = match parse_object(find_entry(trailer, b"Encrypt")?)? {
-        Object::Reference((number, generation)) => {
-            let heading = format!("{number} {generation} obj");
-            let start = rfind_iter(bytes, &heading)
-                .find(|start| !bytes[..*start].last().is_some_and(u8::is_ascii_digit))?;
-            parse_object(&bytes[start + heading.len()..])?
-        }
-        direct => direct,
-    };
+    let parameters = resolve_reference(bytes, parse_object(find_entry(trailer, b"Encrypt")?)?)?;
 
     let mut document = Document::new();
     let parameters_id = document.add_object(parameters);

@@ -209,7 +209,7 @@ fn match_scan(sha256: String, state: ScanState, cases: &[Case]) -> ScanMatch {
         case_ids.extend(
             cases
                 .iter()
-                .filter(|case| reading.find_vin(case.vin).is_some())
+                .filter(|case| reading.belongs_to(case.vin))
                 .map(|case| case.id),
         );
         let vins: Vec<Vin> = cases.iter().map(|case| case.vin).collect();

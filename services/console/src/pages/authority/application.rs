@@ -19,6 +19,7 @@ use crate::documents::DocumentNames;
 use crate::page::{Layout, render_page};
 use crate::pages::PageContext;
 use crate::pages::exporter::form_page::label_code;
+use crate::pages::scans::findings::ValueFinding;
 use crate::pages::shipping::{BatchRow, identify_submission, list_warnings, translate_warnings};
 use crate::texts::text;
 
@@ -42,6 +43,22 @@ struct ApplicationPage {
 impl ApplicationPage {
     fn is_waiting(&self) -> bool {
         self.batch.state() == State::Submitted
+    }
+
+    /// The VINs of the cars whose registration certificate needs a look, each with that page.
+    fn list_doubtful_scans(&self) -> Vec<(&str, &Url)> {
+        self.cars
+            .iter()
+            .filter(|car| car.is_in_batch)
+            .filter_map(|car| {
+                let page = car
+                    .date_finding
+                    .iter()
+                    .chain(&car.vin_finding)
+                    .find_map(ValueFinding::doubtful_page)?;
+                Some((car.case.vin.as_str(), page))
+            })
+            .collect()
     }
 
     fn has_scans(&self) -> bool {

@@ -31,7 +31,7 @@ use crate::pages::authority::{Measures, Timeline, describe_change};
 use crate::pages::shipping::translate_warnings;
 use crate::pages::{Page, PageContext, validate_id};
 use crate::rules::{CHINA_EXPORT, RuleIndex, SourceExt as _};
-use crate::texts::text;
+use crate::texts::{TEXTS, text};
 
 #[derive(Template)]
 #[template(path = "exporter/car.html")]
@@ -55,6 +55,8 @@ struct CarPage {
     /// Documents that were removed or replaced, which an officer may need to see.
     earlier_documents: Vec<DocumentRow>,
     foreign_scans: Vec<(String, Url)>,
+    /// Why the file that was just attached is not stored.
+    file_fault: Option<&'static str>,
     photographs: Vec<Url>,
     numbers: Vec<NumberRow>,
     /// Numbers that look mistyped.
@@ -182,6 +184,9 @@ pub(super) async fn show_car(address::Car(case_id): address::Car, context: PageC
         documents,
         earlier_documents,
         foreign_scans,
+        file_fault: TEXTS
+            .for_code("file-fault", context.request.field("file_fault"))
+            .map(|cause| cause.text(locale.language)),
         photographs,
         // A licensed case can wait for a service, for up to an hour at a time.
         is_in_progress: is_in_progress(&car) && case.parked_because.is_none(),

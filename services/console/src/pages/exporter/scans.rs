@@ -87,6 +87,8 @@ struct ScanRow {
 
     /// True if the file has not been read yet.
     is_waiting: bool,
+    /// True if it was read, and shows no VIN.
+    lacks_vin: bool,
     /// The owners that the user can choose.
     owners: Vec<(String, String)>,
 }
@@ -368,6 +370,10 @@ impl ScanRow {
             && guess_cars_from_file_name(&self.name, &self.document, cars) == ScanOwner::Other
     }
 
+    fn is_own_document(&self) -> bool {
+        OWN_DOCUMENTS.contains(&self.document.as_str())
+    }
+
     fn is_left_out(&self, cars: &[Car]) -> bool {
         self.document.is_empty()
             || self.names_other_car(cars)
@@ -478,7 +484,9 @@ fn render_scan_confirmation(
 
         // A list of all cars for each of hundreds of files would make the page slow.
         if cars.len() > MAX_CARS_TO_CHOOSE && cars.iter().any(|car| car.case_id == row.owner) {
-            row.owners.retain(|(owner, _)| *owner == row.owner);
+            row.owners.retain(|(owner, _)| {
+                *owner == row.owner || cars.iter().all(|car| car.case_id != *owner)
+            });
         }
     }
 
@@ -626,7 +634,7 @@ fn find_faults_of_rows(
         }
 
         // A registration certificate or an inspection report belongs to one car, so its file must not be used for another.
-        let is_own_file = !row.sha256.is_empty() && OWN_DOCUMENTS.contains(&row.document.as_str());
+        let is_own_file = !row.sha256.is_empty() && row.is_own_document();
         for car in owners {
             if is_own_file
                 && let Some((other_car, other)) =

@@ -7,7 +7,9 @@ const VIN_TAIL: usize = 6;
 pub(in crate::pages) const VIN_LENGTH: usize = 17;
 
 /// The words with which cameras, scanners and messengers begin their own numbers.
-const DEVICE_PREFIXES: [&str; 8] = [
+const DEVICE_PREFIXES: [&str; 10] = [
+    "扫描",
+    "微信图片",
     "IMG",
     "MVIMG",
     "PXL",
@@ -23,16 +25,22 @@ pub(in crate::pages) fn list_numbers(file_name: &str) -> Vec<String> {
     let name = file_name.to_ascii_uppercase();
     let words: Vec<&str> = name
         .split(|character: char| !character.is_ascii_alphanumeric())
+        .filter(|word| !word.is_empty())
         .collect();
-    let is_from_device = DEVICE_PREFIXES.contains(&words[0]);
+    let is_from_device = DEVICE_PREFIXES
+        .iter()
+        .any(|prefix| name.starts_with(prefix));
 
     let mut numbers = Vec::new();
     for (index, word) in words.iter().enumerate() {
         let letters = word.trim_end_matches(|character: char| character.is_ascii_digit());
         let is_counter =
             DEVICE_PREFIXES.contains(&letters) && word.len() - letters.len() != VIN_TAIL;
-        let is_time =
-            is_from_device && index == 2 && letters.is_empty() && starts_with_date(words[1]);
+        let is_time = is_from_device
+            && letters.is_empty()
+            && words[..index]
+                .last()
+                .is_some_and(|before| before.len() == 8 && starts_with_date(before));
         let is_number =
             word.len() >= VIN_TAIL && word.contains(|character: char| character.is_ascii_digit());
         if is_number && !is_counter && !is_time && !starts_with_date(word) {
@@ -76,6 +84,7 @@ mod tests {
             "IMG20270102101500.jpg",
             "微信图片_20270102101500123.jpg",
             "DSC00412.JPG",
+            "扫描_20270102_101500.pdf",
             "登记证书 20270102.pdf",
         ] {
             assert!(list_numbers(name).is_empty(), "{name}");

@@ -1,14 +1,17 @@
 //! Says in words what was read in a scan.
 
 use askama::Template;
-use tongguan_api::clearance::v1::{CarScans, ScanPlace, ScanState};
+use tongguan_api::clearance::v1::{CarScans, ComparedScan, ScanPlace, ScanState};
 use tongguan_language::Language;
 
-use super::file_names::find_other_car;
-use super::{INSPECTION_REPORT, REGISTRATION_CERTIFICATE, ScanOfCar};
+use super::file_names::{VIN_LENGTH, find_other_car};
+use super::{INSPECTION_REPORT, OWN_DOCUMENTS, REGISTRATION_CERTIFICATE, ScanOfCar};
 use crate::address::Url;
 use crate::documents::DocumentNames;
 use crate::texts::text;
+
+/// The style of a finding that needs a look.
+const DOUBTFUL: &str = "waiting";
 
 /// A typed value that scans are searched for.
 #[derive(Clone, Copy)]
@@ -40,6 +43,7 @@ impl TypedValue {
             .max_by_key(|entry| {
                 (
                     entry.place_of(self).is_some() && entry.scan.other_vins.is_empty(),
+                    entry.scan.state() == ScanState::Waiting,
                     entry.scan.state() != ScanState::Read,
                 )
             })?
@@ -57,6 +61,13 @@ pub(in crate::pages) struct ValueFinding {
     text: String,
     class: &'static str,
     url: Url,
+}
+
+impl ValueFinding {
+    /// The page to look at, if the proving document was read and does not plainly show the value.
+    pub(in crate::pages) fn doubtful_page(&self) -> Option<&Url> {
+        (self.class == DOUBTFUL).then_some(&self.url)
+    }
 }
 
 impl ScanOfCar<'_> {
@@ -88,6 +99,11 @@ impl ScanOfCar<'_> {
                 text!(language, "scan-found-in-text", page = place.page_number)
             }
             (_, Some(place)) => text!(language, "scan-found", page = place.page_number),
+            (ScanState::Read, None)
+                if !matches!(value, TypedValue::Vin) && scan.code != value.proving_document() =>
+            {
+                text!(language, "scan-not-expected").to_owned()
+            }
             (ScanState::Read, None) if scan.pages_read < scan.page_count => text!(
                 language,
                 "scan-not-found-in-part",
@@ -103,7 +119,7 @@ impl ScanOfCar<'_> {
         let class = match place {
             Some(place) if !place.embedded_only && scan.other_vins.is_empty() => "done",
             _ if scan.state() == ScanState::Read && scan.code == value.proving_document() => {
-                "waiting"
+                DOUBTFUL
             }
             _ => "",
         };
@@ -118,7 +134,8 @@ impl ScanOfCar<'_> {
         })
     }
 
-    /// A warning if the text or the name of the file is that of another car.
+    /// A warning if the text or the name of the file is that of another car. A foreign VIN can be misread, so a registration
+    /// certificate without the car's own gets a warning too.
     pub(in crate::pages) fn warn_of_other_car(self, language: Language) -> Option<String> {
         if !self.scan.other_vins.is_empty() {
             return Some(text!(
@@ -127,8 +144,27 @@ impl ScanOfCar<'_> {
                 vins = self.scan.other_vins.join(", ")
             ));
         }
+        let is_proof =
+            |scan: &ComparedScan| !scan.replaced && scan.code == REGISTRATION_CERTIFICATE;
+        let lacks_vin =
+            |scan: &ComparedScan| scan.state() == ScanState::Read && scan.vin_place.is_none();
+        if is_proof(self.scan)
+            && self
+                .car
+                .scans
+                .iter()
+                .filter(|scan| is_proof(scan))
+                .all(lacks_vin)
+        {
+            return Some(text!(language, "scan-vin-not-found").to_owned());
+        }
+
         let number = find_other_car(&self.scan.file_name, &self.car.vin)
-            .filter(|_| self.scan.vin_place.is_none())?;
+            .filter(|_| self.scan.vin_place.is_none())
+            // The six digits in the name of a contract or an invoice are its own number.
+            .filter(|number| {
+                number.len() == VIN_LENGTH || OWN_DOCUMENTS.contains(&self.scan.code.as_str())
+            })?;
         Some(text!(language, "scan-other-name", number = number))
     }
 }

@@ -66,6 +66,9 @@ pub(super) async fn apply_readings(
 impl ScanRow {
     fn apply_reading(&mut self, found: &ScanMatch, cars: &[Car]) {
         self.is_waiting = found.state() == ScanState::Waiting;
+        self.lacks_vin = found.state() == ScanState::Read
+            && found.case_ids.is_empty()
+            && found.other_vins.is_empty();
         // Once the user has seen the VIN, their choice stands.
         if !self.read_vin.is_empty() {
             return;
