@@ -27,8 +27,19 @@ const inspectAtBothWidths = async (page, name) => {
 module.exports = async (page) => {
   await page.goto(`${origin}/console/language?to=zh&next=/console/verify`);
 
-  await check("an authority returns an application, refuses a car and grants the others", async () => {
+  await check("an officer looks through the scans of an application, and downloads none", async () => {
     await enter(page, "officer");
+    await page.click("#applications a:has-text('5')");
+    await page.click("#view-scans");
+    const first = await page.textContent(".crumbs .vin");
+    await page.click(".turning a:text('下一辆')");
+    await page.locator(".crumbs .vin", { hasNotText: first }).waitFor();
+    await page.waitForFunction(() => document.querySelector(".scan-picture img")?.naturalHeight === 2000);
+    await inspectAtBothWidths(page, "scan");
+  });
+
+  await check("an authority returns an application, refuses a car and grants the others", async () => {
+    await page.goto(`${origin}/console/desk`);
     await inspectAtBothWidths(page, "desk");
     await page.click("#applications a:has-text('5')");
     await page.locator("#grant").waitFor();

@@ -32,12 +32,12 @@ module.exports = async (launch) => {
     await scanned(page, "/console/border");
     await sound(page, "camera-read");
     await page.click("button[value=export]");
-    assert.match(await page.textContent(".signal h1"), /TEST CERTIFICATE/);
+    assert.match(await page.textContent(".signal"), /TEST CERTIFICATE/);
   });
   await check("the verification page does so too", async () => {
     await scanned(page, "/console/verify");
-    await page.click("button[value=EXPORT]");
-    await page.locator("#answer h1", { hasText: "TEST CERTIFICATE" }).waitFor();
+    await page.click("button[value=export]");
+    await page.locator("#answer .signal", { hasText: "TEST CERTIFICATE" }).waitFor();
   });
   await allowed.close();
 
@@ -57,7 +57,7 @@ module.exports = async (launch) => {
     await page.setInputFiles("#file", picture);
     await page.fill("#vin", vin);
     await page.click("button[value=export]");
-    assert.match(await page.textContent(".signal h1"), /TEST CERTIFICATE/);
+    assert.match(await page.textContent(".signal"), /TEST CERTIFICATE/);
   });
   await refused.close();
   fs.rmSync(path.join(folder, "camera.mjpeg"));

@@ -18,11 +18,11 @@ const expectServerToVerify = async (page, site) => {
 
     await page.setInputFiles("#file", picture);
     await page.fill("#vin", seen);
-    await page.click("button[value=EXPORT]");
+    await page.click("button[value=export]");
 
-    await page.waitForURL(`${site}/console/border`);
-    assert.match(await page.textContent(".signal h1"), word);
-    assert.match(await page.textContent(".signal"), /The server made this check/);
+    await page.waitForURL(/console\/border/);
+    assert.match(await page.textContent("#answer"), word);
+    assert.match(await page.textContent("#answer"), /The server made this check/);
   }
 };
 

@@ -109,15 +109,15 @@ const main = async () => {
     assert.ok(refusing.some((market) => openBefore.includes(market)), `none of ${openBefore} has closed`);
   });
 
-  await check("a certificate's picture is answered with one word", async () => {
+  await check("a certificate's picture is answered in plain words", async () => {
     const [picture, vin] = certificate(".png");
-    for (const [seen, word] of [["", "TEST CERTIFICATE"], [vin, "TEST CERTIFICATE"], ["LSVAU2A37N2100005", "STOP"]]) {
+    for (const [seen, word] of [["", "Now compare"], [vin, "VIN agrees"], ["LSVAU2A37N2100005", "another car"]]) {
       await page.goto(`${origin}/console/border`);
       await page.setInputFiles("#file", picture);
       await page.fill("#vin", seen);
       await page.click("button[value=export]");
       assert.match(await page.textContent(".signal h1"), new RegExp(word), seen);
-      assert.equal((await page.textContent(".signal")).includes("Compare the VIN"), seen === "");
+      assert.match(await page.textContent(".signal"), /TEST CERTIFICATE/);
     }
     await sound(page, "border-answer");
   });
@@ -127,8 +127,8 @@ const main = async () => {
     const answers = async (seen, word) => {
       await page.setInputFiles("#file", file);
       await page.fill("#vin", seen);
-      await page.click("button[value=EXPORT]");
-      await page.locator("#answer h1", { hasText: word }).waitFor();
+      await page.click("button[value=export]");
+      await page.locator("#answer", { hasText: word }).waitFor();
     };
     await page.goto(`${origin}/console/verify?certificate=1`);
     await answers(vin, "TEST CERTIFICATE");
@@ -138,7 +138,8 @@ const main = async () => {
     await browser.setOffline(true);
     try {
       await page.reload();
-      await answers(vin, "NO AUTHORITY KNOWN");
+      await answers(vin, /Genuine, and the VIN agrees.*NO AUTHORITY KNOWN.*genuine and valid.*Is it this car.*Who stands.*has not seen.*What to do/s);
+      await sound(page, "verify-offline");
       await answers("LSVAU2A37N2100005", "STOP");
     } finally {
       await browser.setOffline(false);

@@ -1,5 +1,7 @@
 //! Every reader is told the same about who stands behind a certificate, and what was waived.
 
+mod plain_answers;
+
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use serde_json::{Value, json};
@@ -47,7 +49,15 @@ impl Views {
         Self {
             page: squeeze(text(&certificate["html"])),
             pdf: squeeze(&extract_lines(&pdf).concat()),
-            border: squeeze(&platform.submit_form("/console/border", &form).await),
+            // The texts for a check without network follow the answer.
+            border: squeeze(
+                platform
+                    .submit_form("/console/border", &form)
+                    .await
+                    .split("<template")
+                    .next()
+                    .unwrap(),
+            ),
             buyer: squeeze(&platform.open_buyers_page().await),
             terminal: squeeze(&terminal),
         }
@@ -78,7 +88,7 @@ impl Views {
     }
 
     fn is_released_in_green(&self) -> bool {
-        let is_green = self.border.contains("signalyes");
+        let is_green = self.border.contains("signalplainyes");
         assert_eq!(self.border.contains("RELEASE"), is_green);
         is_green
     }
@@ -360,7 +370,7 @@ async fn names_neither_turn_nor_imitate_the_words_around_them() {
             .contains(&squeeze("“霍尔果斯 · Recorded by the authority”"))
     );
     assert!(views.buyer.contains(&squeeze(
-        "entered in the exporter's records as from: registration; not confirmed"
+        "Typed in by the exporter, who names this source: registration."
     )));
     platform.stop().await;
 }

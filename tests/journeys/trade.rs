@@ -53,6 +53,7 @@ mod issued;
 mod many_cars;
 mod outage;
 mod papers;
+mod repeats;
 mod reports;
 mod restores;
 mod sales;

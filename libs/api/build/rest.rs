@@ -29,6 +29,11 @@ fn write_route(code: &mut String, method: &MethodDescriptor, rule: &DynamicMessa
     };
     let request = rust_type(&method.input());
     let has_body = rule.has_field_by_name("body");
+    let timeout_seconds = method
+        .parent_pool()
+        .get_extension_by_name("tongguan.common.v1.timeout_seconds")
+        .and_then(|option| method.options().get_extension(&option).as_u32())
+        .unwrap_or(0);
 
     writeln!(
         code,
@@ -37,6 +42,7 @@ fn write_route(code: &mut String, method: &MethodDescriptor, rule: &DynamicMessa
             const VERB: Method = Method::{verb};
             const PATHS: &[&str] = &{paths:?};
             const HAS_BODY: bool = {has_body};
+            const TIMEOUT: std::time::Duration = timeout_from_option({timeout_seconds});
         }}",
         response = rust_type(&method.output()),
         verb = verb.to_uppercase(),

@@ -1,5 +1,7 @@
 //! The REST route and the response of each request, generated from the `google.api.http` options.
 
+use std::time::Duration;
+
 use http::Method;
 use prost::Name;
 
@@ -12,6 +14,20 @@ pub trait RestRequest: Name {
     const PATHS: &[&str];
     /// False if the fields travel in the query.
     const HAS_BODY: bool;
+    /// The time limit of a call.
+    const TIMEOUT: Duration;
+}
+
+/// The time limit of a method that states none.
+pub const DEFAULT_TIMEOUT: Duration = Duration::from_secs(5);
+
+/// The time limit of a method with this `timeout_seconds`.
+pub const fn timeout_from_option(seconds: u32) -> Duration {
+    if seconds == 0 {
+        DEFAULT_TIMEOUT
+    } else {
+        Duration::from_secs(seconds as u64)
+    }
 }
 
 /// A request that gets one response.

@@ -9,7 +9,7 @@ use serde::{Deserialize, Serialize};
 use tongguan_vocabulary::{Vin, half_width};
 
 use crate::record::Record;
-pub(crate) use names::make_in_two_scripts;
+pub use names::make_in_two_scripts;
 use names::{COLOURS, MAKES, compare_names};
 
 /// The values that an officer read on the physical car. A field is empty if the officer did not read it.

@@ -52,6 +52,15 @@ impl Photograph<'_> {
 impl Certificate {
     /// The HTML page, with the data that the issuer prints beside the record.
     pub fn to_html(&self, details: &PrintDetails<'_>) -> Result<String> {
+        self.to_html_with_exporter(details, "")
+    }
+
+    /// Like [`Self::to_html`], with the name of the exporter, of whom the record has only the code.
+    pub fn to_html_with_exporter(
+        &self,
+        details: &PrintDetails<'_>,
+        exporter_name: &str,
+    ) -> Result<String> {
         let record = self.record();
 
         let qr_text = self.to_qr_text()?;
@@ -70,29 +79,39 @@ impl Certificate {
              <meta name=\"viewport\" content=\"width=device-width\"><title>{vin}</title>\
              <style>{STYLE}</style></head>\n<body {QR_TEXT_ATTRIBUTE}{text}\">\n<header><h1>{title}<span lang=\"zh\">{chinese}</span></h1>\
              <dl class=\"number\"><dt>{number}</dt><dd>{id}</dd></dl></header>\
-             {headline}{findings}<p class=\"notice\">{notice}</p>\n{decision}{sources}{conditions}\n<section class=\"top\">\
-             <div class=\"left\">{photograph}{car}{second}</div><figure class=\"qr\">{code}\
-             <figcaption>{scan}</figcaption></figure></section>\n{papers}\n<section class=\"words\">",
+             {headline}{findings}<p class=\"notice\">{notice}</p>\n<section class=\"top\">\
+             <div class=\"left\">{is_genuine}{second}{is_this_car}{photograph}{car}</div><figure class=\"qr\">{code}\
+             <figcaption>{scan}</figcaption></figure></section>\n{who}{papers}{sources}\
+             {found}{decision}{what_now}<p class=\"notice\">{action}</p>{conditions}\n<section class=\"words\">",
             vin = escape_html(record.vehicle.vin.as_str()),
             text = escape_html(&qr_text),
             number = bilingual(message!("certificate-number")),
             id = record.id,
+            action = print_content::action_line(record, details),
+            is_genuine = render_question(message!("certificate-question-genuine")),
+            is_this_car = render_question(message!("certificate-question-car")),
+            who = render_question(message!("certificate-question-who")),
+            found = render_question(message!("certificate-question-found")),
+            what_now = render_question(message!("certificate-question-action")),
             notice = bilingual(message!("certificate-notice")),
             headline = render_headline(&print_content::headline(record, details)),
             findings = render_cautions(&print_content::caution_lines(details)),
-            decision = render_fields("band", &print_content::decision_fields(record)),
+            decision = render_fields("band", &print_content::decision_fields(record, details)),
             sources = render_sources(&print_content::source_rows(details)),
             conditions = render_conditions(&print_content::condition_lines(record, details)),
             car = render_fields("car", &print_content::car_fields(record, details)),
             second = render_verification_link(details.verification_url(record.id))?,
             code = qr::to_svg(&qr_text)?,
             scan = bilingual(message!("certificate-scan-caption")),
-            papers = render_fields("papers", &print_content::issuance_fields(record, details)),
+            papers = render_fields(
+                "papers",
+                &print_content::issuance_fields(record, details, exporter_name)
+            ),
         );
         write_summaries(&mut page, record, details);
         page.push_str("</section>\n");
 
-        if print_content::has_unsigned_data(details) {
+        if print_content::has_unsigned_data(details) || !exporter_name.is_empty() {
             let footnote = bilingual(message!("certificate-unsigned-footnote"));
             // Writing to a String cannot fail.
             let _ = writeln!(page, "<p class=\"beside\">{footnote}</p>");
@@ -180,6 +199,10 @@ fn render_sources(rows: &[print_content::SourceRow]) -> String {
     table
 }
 
+fn render_question(question: tongguan_language::Message) -> String {
+    format!("<h2 class=\"question\">{}</h2>", bilingual(question))
+}
+
 fn render_headline(headline: &PrintedHeadline) -> String {
     let PrintedHeadline {
         kind,
@@ -233,7 +256,10 @@ fn render_conditions(lines: &[String]) -> String {
 /// The small code that opens the verification page, if the issuer has one.
 fn render_verification_link(address: Option<String>) -> Result<String> {
     let Some(address) = address else {
-        return Ok(String::new());
+        return Ok(format!(
+            "<p class=\"notice\">{}</p>",
+            bilingual(message!("certificate-how-to-check"))
+        ));
     };
 
     let code = qr::to_svg(&address)?;

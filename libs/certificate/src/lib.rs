@@ -35,7 +35,7 @@ mod vc;
 pub mod verify;
 
 pub use bundle::{Trust, TrustBundle, TrustedKey};
-pub use car::{Comparison, MatchResult, SeenOnCar};
+pub use car::{Comparison, MatchResult, SeenOnCar, make_in_two_scripts};
 pub use certificate::{Certificate, MAX_COSE};
 pub use cose::{MessageKind, ToBeSigned};
 pub use error::{Error, Result, Violation, Violations};

@@ -3,16 +3,10 @@
 //! The content is that of the HTML page without the photograph. The QR text is also in the file's keywords, so that a program can
 //! read it without finding the picture.
 
-mod arabic;
-mod font;
 mod layout;
 
-use std::io::Read as _;
-
-use flate2::Compression;
-use flate2::read::ZlibEncoder;
-use pdf_writer::types::{CidFontType, FontFlags, SystemInfo, UnicodeCmap};
-use pdf_writer::{Filter, Finish, Name, Pdf, Rect, Ref, Str, TextStr};
+use pdf_writer::{Filter, Finish, Name, Pdf, Rect, Ref, TextStr};
+use tongguan_fonts::Fonts;
 use tongguan_language::{message, text};
 
 use crate::certificate::Certificate;
@@ -20,40 +14,36 @@ use crate::error::{Error, Result};
 use crate::print_content::{self, bilingual};
 use crate::print_details::PrintDetails;
 use crate::qr::QrMatrix;
-use font::Font;
 use layout::{PAGE_HEIGHT, PAGE_WIDTH, PageWriter};
 
-const FONT: Name<'_> = Name(b"F1");
 /// The large code, which contains the certificate.
 const PICTURE: Name<'_> = Name(b"Q1");
 /// The small code, which opens the verification page.
 const SMALL_PICTURE: Name<'_> = Name(b"Q2");
-const BASE_FONT: Name<'_> = Name(b"TGCERT+WenQuanYiMicroHei");
-const SYSTEM: SystemInfo<'_> = SystemInfo {
-    registry: Str(b"Adobe"),
-    ordering: Str(b"Identity"),
-    supplement: 0,
-};
 
-// The objects of the file. The pages follow them, each with its content behind it.
+// The objects of the file. The fonts and the pages follow them.
 const CATALOG: Ref = Ref::new(1);
 const PAGE_TREE: Ref = Ref::new(2);
-const TYPE0_FONT: Ref = Ref::new(3);
-const CID_FONT: Ref = Ref::new(4);
-const FONT_DESCRIPTOR: Ref = Ref::new(5);
-const FONT_FILE: Ref = Ref::new(6);
-const UNICODE_MAP: Ref = Ref::new(7);
-const DOCUMENT_INFO: Ref = Ref::new(8);
-const LARGE_CODE: Ref = Ref::new(9);
-const SMALL_CODE: Ref = Ref::new(10);
-const FIRST_PAGE_NUMBER: i32 = 11;
+const DOCUMENT_INFO: Ref = Ref::new(3);
+const LARGE_CODE: Ref = Ref::new(4);
+const SMALL_CODE: Ref = Ref::new(5);
+const FIRST_FREE_ID: Ref = Ref::new(6);
 
 impl Certificate {
     /// The PDF, with the data that the issuer prints beside the record. The same content gives the same bytes.
     pub fn to_pdf(&self, details: &PrintDetails<'_>) -> Result<Vec<u8>> {
+        self.to_pdf_with_exporter(details, "")
+    }
+
+    /// Like [`Self::to_pdf`], with the name of the exporter, of whom the record has only the code.
+    pub fn to_pdf_with_exporter(
+        &self,
+        details: &PrintDetails<'_>,
+        exporter_name: &str,
+    ) -> Result<Vec<u8>> {
         let text = self.to_qr_text()?;
-        let mut font = Font::load()?;
-        let pages = draw_pages(self, details, &mut font)?;
+        let mut font = Fonts::default();
+        let pages = draw_pages(self, details, exporter_name, &mut font)?;
         let address = details.verification_url(self.record().id);
         assemble_pdf(self, &text, address.as_deref(), &font, &pages)
     }
@@ -63,7 +53,8 @@ impl Certificate {
 fn draw_pages(
     certificate: &Certificate,
     details: &PrintDetails<'_>,
-    font: &mut Font,
+    exporter_name: &str,
+    font: &mut Fonts,
 ) -> Result<Vec<Vec<u8>>> {
     let record = certificate.record();
     let mut page = PageWriter::new(font);
@@ -83,11 +74,27 @@ fn draw_pages(
     }
     page.draw_paragraph(&bilingual(message!("certificate-notice")), 8.0);
 
-    page.draw_key_fields(&print_content::decision_fields(record));
+    page.draw_codes_and_car(
+        details.verification_url(record.id).as_deref(),
+        &print_content::car_fields(record, details),
+    );
+
+    page.draw_question(message!("certificate-question-who"));
+    page.draw_field_row(&print_content::issuance_fields(
+        record,
+        details,
+        exporter_name,
+    ));
     page.draw_sources(
         &bilingual(message!("certificate-sources-heading")),
         &print_content::source_rows(details),
     );
+
+    page.draw_question(message!("certificate-question-found"));
+    page.draw_key_fields(&print_content::decision_fields(record, details));
+
+    page.draw_question(message!("certificate-question-action"));
+    page.draw_paragraph(&print_content::action_line(record, details), 7.4);
     let conditions = print_content::condition_lines(record, details);
     if !conditions.is_empty() {
         page.draw_conditions(
@@ -95,15 +102,6 @@ fn draw_pages(
             &conditions,
         );
     }
-
-    let url = details.verification_url(record.id);
-    let url_caption = bilingual(message!("certificate-page-caption"));
-    page.draw_car_fields_and_qr_codes(
-        &print_content::car_fields(record, details),
-        url.as_deref().map(|url| (url_caption.as_str(), url)),
-        &bilingual(message!("certificate-scan-caption")),
-    );
-    page.draw_field_row(&print_content::issuance_fields(record, details));
     page.draw_horizontal_line();
 
     for language in print_content::SUMMARY_LANGUAGES {
@@ -114,7 +112,7 @@ fn draw_pages(
         let paragraph = format!("{headline} {summary} {no_photograph} {warning}");
         page.draw_labelled_paragraph(language.native_name(), paragraph.trim());
     }
-    if print_content::has_unsigned_data(details) {
+    if print_content::has_unsigned_data(details) || !exporter_name.is_empty() {
         page.draw_paragraph(&bilingual(message!("certificate-unsigned-footnote")), 6.5);
     }
 
@@ -138,11 +136,11 @@ fn isolate_text_direction(value: &str) -> String {
 }
 
 fn compress(bytes: &[u8]) -> Result<Vec<u8>> {
-    let mut compressed = Vec::new();
-    ZlibEncoder::new(bytes, Compression::best())
-        .read_to_end(&mut compressed)
-        .map_err(|error| Error::malformed("PDF", error.to_string()))?;
-    Ok(compressed)
+    tongguan_fonts::compress(bytes).map_err(writing_error)
+}
+
+fn writing_error(error: std::io::Error) -> Error {
+    Error::malformed("PDF", error.to_string())
 }
 
 /// Adds a QR code to the PDF as an image with one pixel per module.
@@ -163,20 +161,20 @@ fn assemble_pdf(
     certificate: &Certificate,
     qr_text: &str,
     verification_url: Option<&str>,
-    font: &Font,
+    font: &Fonts,
     page_contents: &[Vec<u8>],
 ) -> Result<Vec<u8>> {
     let mut pdf = Pdf::new();
     pdf.catalog(CATALOG).pages(PAGE_TREE);
-    write_pages(&mut pdf, page_contents, verification_url.is_some())?;
+    write_pages(&mut pdf, font, page_contents, verification_url.is_some())?;
 
     write_qr_image(&mut pdf, LARGE_CODE, qr_text)?;
     if let Some(verification_url) = verification_url {
         write_qr_image(&mut pdf, SMALL_CODE, verification_url)?;
     }
-    embed_font(&mut pdf, font)?;
 
     pdf.document_info(DOCUMENT_INFO)
+        .producer(TextStr("Tongguan"))
         .title(TextStr(print_content::title_in_english_and_chinese().0))
         .subject(TextStr(&certificate.record().id.to_string()))
         .keywords(TextStr(qr_text));
@@ -184,8 +182,16 @@ fn assemble_pdf(
 }
 
 /// Writes the page tree, and each page with its compressed content and its references to the font and the QR codes.
-fn write_pages(pdf: &mut Pdf, contents: &[Vec<u8>], has_small_code: bool) -> Result<()> {
-    let page_ids = (FIRST_PAGE_NUMBER..)
+fn write_pages(
+    pdf: &mut Pdf,
+    fonts: &Fonts,
+    contents: &[Vec<u8>],
+    has_small_code: bool,
+) -> Result<()> {
+    let mut next_id = FIRST_FREE_ID;
+    let fonts = fonts.embed(pdf, &mut next_id).map_err(writing_error)?;
+
+    let page_ids = (next_id.get()..)
         .step_by(2)
         .take(contents.len())
         .map(Ref::new);
@@ -200,7 +206,7 @@ fn write_pages(pdf: &mut Pdf, contents: &[Vec<u8>], has_small_code: bool) -> Res
             .contents(content_id);
 
         let mut resources = page.resources();
-        resources.fonts().pair(FONT, TYPE0_FONT);
+        resources.fonts().pairs(fonts.iter().copied());
         let mut pictures = resources.x_objects();
         pictures.pair(PICTURE, LARGE_CODE);
         if has_small_code {
@@ -213,48 +219,6 @@ fn write_pages(pdf: &mut Pdf, contents: &[Vec<u8>], has_small_code: bool) -> Res
         pdf.stream(content_id, &compress(content)?)
             .filter(Filter::FlateDecode);
     }
-
-    Ok(())
-}
-
-/// Embeds the glyphs that the pages use, and the map that lets programs copy their text.
-fn embed_font(pdf: &mut Pdf, font: &Font) -> Result<()> {
-    let mut composite = pdf.type0_font(TYPE0_FONT);
-    composite
-        .base_font(BASE_FONT)
-        .encoding_predefined(Name(b"Identity-H"));
-    composite.descendant_font(CID_FONT).to_unicode(UNICODE_MAP);
-    composite.finish();
-
-    let mut glyphs = pdf.cid_font(CID_FONT);
-    glyphs
-        .subtype(CidFontType::Type2)
-        .base_font(BASE_FONT)
-        .system_info(SYSTEM);
-    glyphs.font_descriptor(FONT_DESCRIPTOR).default_width(0.0);
-    glyphs.cid_to_gid_map_predefined(Name(b"Identity"));
-    glyphs.widths().consecutive(0, font.glyph_widths());
-    glyphs.finish();
-
-    let metrics = font.metrics()?;
-    pdf.font_descriptor(FONT_DESCRIPTOR)
-        .name(BASE_FONT)
-        .flags(FontFlags::SYMBOLIC)
-        .bbox(metrics.bbox)
-        .italic_angle(0.0)
-        .ascent(metrics.ascent)
-        .descent(metrics.descent)
-        .cap_height(metrics.ascent)
-        .stem_v(80.0)
-        .font_file2(FONT_FILE);
-    pdf.stream(FONT_FILE, &compress(&font.build_subset_file()?)?)
-        .filter(Filter::FlateDecode);
-
-    let mut unicode = UnicodeCmap::new(Name(b"Custom"), SYSTEM);
-    for (glyph, character) in font.used_glyphs() {
-        unicode.pair_with_multiple(glyph, arabic::base_letters(character));
-    }
-    pdf.cmap(UNICODE_MAP, &unicode.finish());
 
     Ok(())
 }
@@ -275,73 +239,16 @@ pub(crate) fn find_qr_text(pdf: &[u8]) -> Option<&str> {
 }
 
 #[cfg(test)]
+#[path = "../../papers/tests/it/pdf_text.rs"]
+mod pdf_text;
+
+#[cfg(test)]
 mod tests {
+    use super::pdf_text::{contains_text, extract_lines};
     use super::*;
     use crate::print_details::Condition;
     use crate::record::{Outcome, Record};
     use crate::signer::{Algorithm, FileKey, Signer as _};
-
-    /// Reads one literal string, after its opening parenthesis (ISO 32000 section 7.3.4.2).
-    fn read_literal_string(rest: &mut impl Iterator<Item = u8>) -> Vec<u8> {
-        let mut bytes = Vec::new();
-        let mut depth = 0;
-        while let Some(c) = rest.next() {
-            match c {
-                b')' if depth == 0 => break,
-                b'(' => depth += 1,
-                b')' => depth -= 1,
-                _ => {}
-            }
-            bytes.push(match c {
-                b'\\' => match rest.next().unwrap() {
-                    b'n' => b'\n',
-                    b'r' => b'\r',
-                    b't' => b'\t',
-                    b'b' => 8,
-                    b'f' => 12,
-                    digit @ b'0'..=b'7' => {
-                        let next = [rest.next().unwrap(), rest.next().unwrap()];
-                        [digit, next[0], next[1]]
-                            .iter()
-                            .fold(0, |value, digit| value << 3 | (digit - b'0'))
-                    }
-                    other => other,
-                },
-                other => other,
-            });
-        }
-        bytes
-    }
-
-    /// The lines of text in a content stream: every string that is shown, with its glyph numbers looked up in the font.
-    fn extract_text_lines(content: &[u8], font: &Font) -> Vec<String> {
-        let characters: std::collections::BTreeMap<_, _> = font.used_glyphs().collect();
-        let text = |bytes: Vec<u8>| -> String {
-            bytes
-                .as_chunks::<2>()
-                .0
-                .iter()
-                .map(|pair| characters[&u16::from_be_bytes(*pair)])
-                .collect()
-        };
-
-        let mut lines = Vec::new();
-        let mut rest = content.iter().copied();
-        while let Some(character) = rest.next() {
-            match character {
-                b'(' => lines.push(text(read_literal_string(&mut rest))),
-                b'<' => {
-                    let digits: Vec<u8> = rest
-                        .by_ref()
-                        .take_while(|character| *character != b'>')
-                        .collect();
-                    lines.push(text(hex::decode(digits).unwrap()));
-                }
-                _ => {}
-            }
-        }
-        lines
-    }
 
     fn sample_certificate(change: impl Fn(&mut Record)) -> Certificate {
         let vectors = serde_json::from_str::<serde_json::Value>(include_str!("../vectors/v1.json"));
@@ -366,14 +273,12 @@ mod tests {
             ..PrintDetails::default()
         };
 
-        let mut font = Font::load().unwrap();
-        let content = draw_pages(&certificate, &details, &mut font).unwrap();
-        let lines = extract_text_lines(&content.concat(), &font);
+        let lines = extract_lines(&certificate.to_pdf(&details).unwrap());
 
         let record = certificate.record();
         let fields = [
-            print_content::decision_fields(record),
-            print_content::issuance_fields(record, &details),
+            print_content::decision_fields(record, &details),
+            print_content::issuance_fields(record, &details, ""),
         ];
         for (label, value) in fields.iter().flatten() {
             assert!(lines.contains(value), "{label}: {value}");
@@ -381,9 +286,32 @@ mod tests {
     }
 
     #[test]
+    fn paper_answers_in_the_order_of_the_verification_page() {
+        let certificate = sample_certificate(|_| {});
+
+        let lines = extract_lines(
+            &certificate
+                .to_pdf_with_exporter(&PrintDetails::default(), "远行汽车")
+                .unwrap(),
+        );
+
+        let text = lines.concat();
+        let parts = [
+            "Is it genuine?",
+            "/console/verify",
+            certificate.record().vehicle.vin.as_str(),
+            "远行汽车",
+            "What was found?",
+            "What to do now",
+        ];
+        assert!(parts.map(|part| text.find(part).expect(part)).is_sorted());
+        assert!(!contains_text(&lines, "[U+"));
+    }
+
+    #[test]
     fn conditions_never_overflow_into_the_lower_margin() {
         let certificate = sample_certificate(|_| {});
-        let mut font = Font::load().unwrap();
+        let mut font = Fonts::default();
         for count in 0..60 {
             let condition = Condition {
                 en: "a document".to_owned(),
@@ -393,7 +321,7 @@ mod tests {
                 conditions: vec![condition; count],
                 ..PrintDetails::default()
             };
-            for page in draw_pages(&certificate, &details, &mut font).unwrap() {
+            for page in draw_pages(&certificate, &details, "", &mut font).unwrap() {
                 let page = String::from_utf8_lossy(&page);
                 let placed = page.lines().filter_map(|line| line.strip_suffix(" Tm"));
                 let heights = placed.map(|matrix: &str| -> f32 {
@@ -411,11 +339,14 @@ mod tests {
             serde_json::from_str(include_str!("../vectors/v1.json")).unwrap();
         for vector in vectors["certificates"].as_array().unwrap() {
             let certificate = Certificate::from_qr_text(vector["qr"].as_str().unwrap()).unwrap();
-            let mut font = Font::load().unwrap();
-            let content = draw_pages(&certificate, &PrintDetails::default(), &mut font).unwrap();
+            let mut font = Fonts::default();
+            let content =
+                draw_pages(&certificate, &PrintDetails::default(), "", &mut font).unwrap();
             assert_eq!(content.len(), 1);
             let bare = |text: &str| text.split_whitespace().collect::<String>();
-            let page = bare(&extract_text_lines(&content.concat(), &font).concat());
+            let page = bare(
+                &extract_lines(&certificate.to_pdf(&PrintDetails::default()).unwrap()).concat(),
+            );
 
             for (name, value) in certificate.record().fields().unwrap() {
                 assert!(page.contains(&bare(&format!("{name}={value}"))), "{name}");

@@ -7,6 +7,7 @@ use std::sync::LazyLock;
 use tongguan_language::Language::{self, Arabic, Chinese, English, French, Russian, Spanish};
 use tongguan_language::findings::{describe_finding, name_finding};
 use tongguan_language::headline::HeadlineKind;
+use tongguan_language::user_text::quote;
 use tongguan_language::{Message, message, text};
 use tongguan_vocabulary::day_in_china;
 
@@ -86,9 +87,12 @@ fn label_present_values<const N: usize>(
         .collect()
 }
 
-/// The fields that an officer reads first: the decision, the destination and the last day.
-pub(crate) fn decision_fields(record: &Record) -> Vec<LabelledValue> {
+/// The decision, the destination and the last day.
+pub(crate) fn decision_fields(record: &Record, details: &PrintDetails<'_>) -> Vec<LabelledValue> {
     let outcome = match record.decision.outcome {
+        _ if details.headline_kind(record) == HeadlineKind::Revoked => {
+            message!("headline-title-revoked")
+        }
         Outcome::Permitted => message!("certificate-outcome-permitted"),
         Outcome::Conditional => message!("certificate-outcome-conditional"),
         Outcome::PermittedByOverride => message!("certificate-outcome-permitted-by-override"),
@@ -159,7 +163,10 @@ pub(crate) fn summary_headline(
     details: &PrintDetails<'_>,
     language: Language,
 ) -> String {
-    if [English, Chinese].contains(&language) {
+    // The summary tells the decision, which a revocation has ended.
+    if [English, Chinese].contains(&language)
+        && details.headline_kind(record) != HeadlineKind::Revoked
+    {
         return String::new();
     }
 
@@ -270,7 +277,11 @@ pub(crate) fn car_fields(record: &Record, details: &PrintDetails<'_>) -> Vec<Lab
 }
 
 /// The exporter, the licence, the issuer and the contact.
-pub(crate) fn issuance_fields(record: &Record, details: &PrintDetails<'_>) -> Vec<LabelledValue> {
+pub(crate) fn issuance_fields(
+    record: &Record,
+    details: &PrintDetails<'_>,
+    exporter_name: &str,
+) -> Vec<LabelledValue> {
     let contact = details.contact.trim();
     let (english, chinese) = details.last_day_set_by;
     let last_day_set_by = (!english.is_empty()).then(|| join_english_and_chinese(english, chinese));
@@ -281,6 +292,10 @@ pub(crate) fn issuance_fields(record: &Record, details: &PrintDetails<'_>) -> Ve
     };
 
     label_present_values([
+        (
+            message!("certificate-exporter-name"),
+            (!exporter_name.is_empty()).then(|| quote(exporter_name, English)),
+        ),
         (
             message!("certificate-exporter"),
             Some(record.exporter.clone()),
@@ -300,6 +315,14 @@ pub(crate) fn issuance_fields(record: &Record, details: &PrintDetails<'_>) -> Ve
             (!contact.is_empty()).then(|| contact.to_owned()),
         ),
     ])
+}
+
+/// What the reader of the paper does next.
+pub(crate) fn action_line(record: &Record, details: &PrintDetails<'_>) -> String {
+    bilingual(match details.headline_kind(record) {
+        HeadlineKind::Revoked | HeadlineKind::Test => message!("certificate-action-void"),
+        _ => message!("certificate-action-check"),
+    })
 }
 
 /// True if the paper has data that the record does not contain.

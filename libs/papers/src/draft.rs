@@ -14,7 +14,6 @@ use crate::fill::{TemplateFiller, ValueKey};
 use crate::finished::FinishedPaper;
 use crate::kind::Kind;
 use crate::library::TemplateLibrary;
-use crate::pdf;
 use crate::record::{MissingCarValue, Record, TemplateValue};
 use crate::template::Template;
 use crate::text::{SecondLanguage, Text};
@@ -167,7 +166,7 @@ impl Draft {
         // All texts in one string, to compare drafts and to find unprintable characters.
         let content = texts.join("\0");
 
-        let unprintable = pdf::find_unprintable_characters(&content);
+        let unprintable = tongguan_fonts::find_unprintable_characters(&content);
         let warning = (!unprintable.is_empty()).then(|| {
             library
                 .phrase_with_arguments("characters-lacking", &[("characters", unprintable.into())])

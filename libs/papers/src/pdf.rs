@@ -1,18 +1,10 @@
 //! Writes a paper as a PDF on A4, with its glyphs embedded and its text extractable. The same paper gives the same bytes.
 
-mod fonts;
 mod layout;
-mod lines;
 mod pages;
 
-use std::io::Read as _;
-
-use flate2::Compression;
-use flate2::read::ZlibEncoder;
 use pdf_writer::{Filter, Finish as _, Name, Pdf, Rect, Ref, TextStr};
-
-pub(crate) use fonts::find_unprintable_characters;
-pub(crate) use lines::{is_full_width, split_words};
+use tongguan_fonts::compress;
 
 use crate::document::{FilledDocument, PageNotices};
 use crate::error::Error;
@@ -39,7 +31,10 @@ pub(crate) fn write_pdf(
         .title(TextStr(&document.title.side_by_side(languages, " ")))
         .producer(TextStr("Tongguan"));
 
-    let fonts = pages.fonts.embed(&mut pdf, &mut next_id)?;
+    let fonts = pages
+        .fonts
+        .embed(&mut pdf, &mut next_id)
+        .map_err(Error::while_writing)?;
     let pictures: Vec<Ref> = pages
         .pictures
         .iter()
@@ -51,8 +46,11 @@ pub(crate) fn write_pdf(
         let page_id = next_id.bump();
         let content_id = next_id.bump();
         pdf.page(page_id).parent(tree_id).contents(content_id);
-        pdf.stream(content_id, &compress(&content.finish())?)
-            .filter(Filter::FlateDecode);
+        pdf.stream(
+            content_id,
+            &compress(&content.finish()).map_err(Error::while_writing)?,
+        )
+        .filter(Filter::FlateDecode);
         page_ids.push(page_id);
     }
 
@@ -83,12 +81,4 @@ fn embed_picture(pdf: &mut Pdf, id: Ref, picture: &Jpeg) -> Ref {
         .filter(Filter::DctDecode);
     image.bits_per_component(8).color_space().device_rgb();
     id
-}
-
-fn compress(bytes: &[u8]) -> Result<Vec<u8>, Error> {
-    let mut compressed = Vec::new();
-    ZlibEncoder::new(bytes, Compression::default())
-        .read_to_end(&mut compressed)
-        .map_err(Error::while_writing)?;
-    Ok(compressed)
 }

@@ -1,6 +1,6 @@
 //! Passes deadlines on with calls: a callee gets no more time than its caller has left. Only a write has time of its own.
 
-use std::collections::HashSet;
+use std::collections::{HashMap, HashSet};
 use std::future::Future;
 use std::sync::LazyLock;
 use std::time::Duration;
@@ -8,12 +8,11 @@ use std::time::Duration;
 use http::{HeaderMap, HeaderValue, Request};
 use prost_reflect::MethodDescriptor;
 use tokio::time::Instant;
+pub(crate) use tongguan_api::rest::DEFAULT_TIMEOUT;
 use tonic::Status;
 
-/// Default time of a call without a deadline. Methods that receive a stream or a whole ship's manifest get [`MAX_TIMEOUT`].
-pub(crate) const DEFAULT_TIMEOUT: Duration = Duration::from_secs(5);
 /// The longest time that a caller may ask for.
-pub(crate) const MAX_TIMEOUT: Duration = Duration::from_mins(1);
+pub const MAX_TIMEOUT: Duration = Duration::from_mins(1);
 
 /// For how long after its caller's deadline a write may go on calling peers.
 const WRITE_GRACE_PERIOD: Duration = Duration::from_secs(30);
@@ -99,7 +98,7 @@ pub(crate) fn propagate_to_request<B>(request: &mut Request<B>) {
 }
 
 /// Sets the `grpc-timeout` header, which tells the callee how much time it has.
-pub(crate) fn set_timeout(headers: &mut HeaderMap, timeout: Duration) {
+pub fn set_timeout(headers: &mut HeaderMap, timeout: Duration) {
     // gRPC allows at most eight digits.
     let millis = timeout.as_millis().min(99_999_999);
     if let Ok(value) = HeaderValue::from_str(&format!("{millis}m")) {
@@ -131,29 +130,40 @@ fn timeout_in_header(headers: &HeaderMap) -> Option<Duration> {
     parse_timeout(value)
 }
 
-/// This method receives the manifest of a whole ship at once: thousands of certificates.
-const VERIFY_MANIFEST_PATH: &str = "/tongguan.clearance.v1.ExportClearance/VerifyManifest";
+/// The time limit of a call that states none: the method's option `timeout_seconds`.
+pub fn method_timeout(method: &MethodDescriptor) -> Duration {
+    let option = method
+        .parent_pool()
+        .get_extension_by_name("tongguan.common.v1.timeout_seconds");
+    let seconds = option.and_then(|option| method.options().get_extension(&option).as_u32());
+    tongguan_api::rest::timeout_from_option(seconds.unwrap_or(0))
+}
 
-/// The timeout of a call that states none. Uploads and the check of a whole ship's manifest get [`MAX_TIMEOUT`], because they
-/// take as long as the sender's connection needs.
 fn default_timeout(path: &str) -> Duration {
-    static CLIENT_STREAMING_PATHS: LazyLock<HashSet<String>> =
-        LazyLock::new(|| method_paths(MethodDescriptor::is_client_streaming));
-    if path == VERIFY_MANIFEST_PATH || CLIENT_STREAMING_PATHS.contains(path) {
-        MAX_TIMEOUT
-    } else {
-        DEFAULT_TIMEOUT
-    }
+    static BY_PATH: LazyLock<HashMap<String, Duration>> = LazyLock::new(|| {
+        list_methods()
+            .map(|method| (path_of(&method), method_timeout(&method)))
+            .collect()
+    });
+    BY_PATH.get(path).copied().unwrap_or(DEFAULT_TIMEOUT)
 }
 
 /// The paths of the API's methods, such as `/tongguan.registry.v1.VehicleRegistry/GetVehicle`.
 pub(crate) fn method_paths(include: fn(&MethodDescriptor) -> bool) -> HashSet<String> {
+    list_methods()
+        .filter(include)
+        .map(|method| path_of(&method))
+        .collect()
+}
+
+fn list_methods() -> impl Iterator<Item = MethodDescriptor> {
     tongguan_api::descriptors()
         .services()
         .flat_map(|service| service.methods().collect::<Vec<_>>())
-        .filter(include)
-        .map(|method| format!("/{}/{}", method.parent_service().full_name(), method.name()))
-        .collect()
+}
+
+fn path_of(method: &MethodDescriptor) -> String {
+    format!("/{}/{}", method.parent_service().full_name(), method.name())
 }
 
 /// Parses the wire form of the gRPC specification: up to eight digits and a unit.
@@ -193,8 +203,13 @@ mod tests {
     }
 
     #[test]
-    fn uploads_and_manifests_default_to_the_maximum_timeout() {
+    fn call_without_a_deadline_gets_the_limit_of_its_method() {
         for (method, time) in [
+            ("clearance.v1.ExportPapers/PrintPaper", MAX_TIMEOUT),
+            (
+                "clearance.v1.ExportTrade/BatchSubmitCars",
+                Duration::from_secs(50),
+            ),
             ("clearance.v1.ExportClearance/VerifyManifest", MAX_TIMEOUT),
             ("inspection.v1.InspectionIntake/UploadEvidence", MAX_TIMEOUT),
             (

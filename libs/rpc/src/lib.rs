@@ -35,7 +35,7 @@ pub use channel::{
     BoxedTransport, Channel, Routes, ServiceStartup, local, remote, remote_with,
     remote_with_resolver, remote_with_tls_reload,
 };
-pub use deadline::remaining;
+pub use deadline::{MAX_TIMEOUT, method_timeout, remaining, set_timeout};
 pub use failure::{Failure, problem, reason_name, status, storage_error_code};
 pub use guard::has_side_effects;
 pub use head::into_head_response;

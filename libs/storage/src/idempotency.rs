@@ -29,6 +29,8 @@ pub struct IdempotentRequest {
 /// Minimum length in bytes of an answer that is packed; a shorter one would not shrink.
 const MIN_PACKED_BYTES: usize = 200;
 
+const READ_STORED: &str = "select key, hash, response, packed from idempotency where tenant_id = $1 and method = $2 and key = $3";
+
 impl IdempotentRequest {
     /// Identifies a request by its tenant, method, `request_id` and canonical bytes (without the key).
     pub fn new(
@@ -138,14 +140,47 @@ impl IdempotentRequest {
 
     /// Reads the response of the first request with this key. Fails if that request had another content.
     async fn read_stored_response<T: DeserializeOwned>(&self, tx: &mut Tx) -> Result<T> {
-        const READ: &str = "select key, hash, response, packed from idempotency where tenant_id = $1 and method = $2 and key = $3";
-        let stored: StoredResponse = on!(&mut *tx, |connection| sqlx::query_as(READ)
+        let stored: StoredResponse = on!(&mut *tx, |connection| sqlx::query_as(READ_STORED)
             .bind(self.tenant.as_str())
             .bind(self.method)
             .bind(&self.key)
             .fetch_one(&mut **connection)
             .await)?;
         decode_response_if_same_request(self, &stored)
+    }
+
+    /// The answer that [`Self::save_answer`] stored. Fails if the key was used for another request.
+    pub async fn find_answer<T: DeserializeOwned>(&self, database: &Database) -> Result<Option<T>> {
+        if self.key.is_empty() {
+            return Ok(None);
+        }
+        let stored: Option<StoredResponse> = on!(database, |pool| sqlx::query_as(READ_STORED)
+            .bind(self.tenant.as_str())
+            .bind(self.method)
+            .bind(&self.key)
+            .fetch_optional(pool)
+            .await)?;
+        stored
+            .map(|stored| decode_response_if_same_request(self, &stored))
+            .transpose()
+    }
+
+    /// Stores the answer of work that takes several transactions. `merge` gets the answer that is stored already, if there is one.
+    pub async fn save_answer<T>(
+        &self,
+        database: &Database,
+        merge: impl Fn(Option<T>) -> T + Sync,
+    ) -> Result<T>
+    where
+        T: Serialize + DeserializeOwned + Send + Sync,
+    {
+        if self.key.is_empty() {
+            return Ok(merge(None));
+        }
+        crate::transaction!(database, |tx| {
+            let answer = merge(self.replay(tx).await?);
+            self.store_response(tx, &answer).await.map(|()| answer)
+        })
     }
 
     /// Returns the committed answer of the request with this key, whatever its content was. `None` if there is no such request.

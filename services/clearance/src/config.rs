@@ -56,7 +56,7 @@ pub struct Config {
     /// Contact for readers of a printed certificate, such as an office with its telephone number. If empty, none is printed.
     pub contact: String,
     /// Address of a web page that verifies certificates, such as `https://example.org/verify`. A second, small code on the
-    /// printed certificate opens it with `?certificate=ID`. If empty, no second code is printed.
+    /// printed certificate opens it with `?certificate=ID`. If empty, see [`Self::with_console_at`].
     pub verification_page: String,
     /// Public address of the gateway, such as `https://clearance.example.org`. Status lists that begin from now on are named by
     /// their URL there. If empty, they are named by a URN.
@@ -135,6 +135,20 @@ impl Default for Config {
 }
 
 impl Config {
+    /// Unless a verification page is set, certificates name that of the console at this public address, if there is one.
+    #[must_use]
+    pub fn with_console_at(self, public_url: &str) -> Self {
+        let with_page = Self {
+            verification_page: format!("{}/console/verify", public_url.trim_end_matches('/')),
+            ..self.clone()
+        };
+        if self.verification_page.is_empty() && with_page.validate_verification_page_url().is_ok() {
+            with_page
+        } else {
+            self
+        }
+    }
+
     /// Whether keys outlive the process.
     pub(crate) fn has_persistent_keys(&self) -> bool {
         !self.keys.is_empty() || !self.pkcs11.module.is_empty()

@@ -622,10 +622,18 @@ impl Failure for Error {
 
     fn metadata(&self) -> Vec<(&'static str, String)> {
         match self {
-            Self::Illegal(illegal) => vec![
-                ("state", illegal.state.to_string()),
-                ("event", illegal.event.to_string()),
-            ],
+            Self::Illegal(illegal) => {
+                let mut metadata = vec![
+                    ("state", illegal.state.to_string()),
+                    ("event", illegal.event.to_string()),
+                ];
+                metadata.extend(
+                    illegal
+                        .next_call()
+                        .map(|call| ("next_call", call.to_owned())),
+                );
+                metadata
+            }
             Self::FileRefused(refusal) => refusal.metadata(),
             Self::FileNotAccepted(reason) => vec![
                 ("why", reason.clone()),

@@ -149,6 +149,7 @@ fn start_background_tasks(services: &Services, watch_interval: Duration, tasks: 
 /// Joins the gRPC services of clearance into one channel.
 fn route_services(services: Services, access: &Access, tasks: &Tasks, max_bytes: usize) -> Channel {
     let trade = TradeHandlers {
+        running: rpc::repeats::RunningWrites::default(),
         service: Arc::clone(&services.trade),
         buyer_links: Arc::clone(&services.buyer_links),
         papers: Arc::clone(&services.papers),

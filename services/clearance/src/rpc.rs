@@ -1,6 +1,7 @@
 //! The gRPC methods of `ExportClearance`, which several features serve: each decodes its request, runs a use case and encodes
 //! the result.
 
+pub(crate) mod repeats;
 pub(crate) mod trade;
 
 use std::pin::Pin;
@@ -288,8 +289,10 @@ methods! {
         };
         reserve_certificate(pb::ReserveCertificateRequest) changes Certificate(certificate_id) -> pb::Reservation =>
             services.certificates.reserve_certificate(caller, certificates::wire::decode_reserve_request(request)?).await?;
-        consume_certificate(pb::ConsumeCertificateRequest) changes Certificate(certificate_id) -> pb::Certificate =>
-            services.certificates.consume_certificate(caller, certificates::wire::decode_consume_request(request)?).await?;
+        consume_certificate(pb::ConsumeCertificateRequest) changes Certificate(certificate_id) -> pb::Certificate => {
+            let used = services.certificates.consume_certificate(caller, certificates::wire::decode_consume_request(request)?).await?;
+            pb::Certificate { next_call: "RecordExit".to_owned(), ..used.into() }
+        };
         release_reservation(pb::ReleaseReservationRequest) changes Certificate(certificate_id) -> pb::Certificate =>
             services.certificates.release_reservation(caller, certificates::wire::decode_release_request(request)?).await?;
         amend_certificate(pb::AmendCertificateRequest) changes Certificate(certificate_id) -> pb::Certificate =>

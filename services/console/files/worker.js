@@ -1,7 +1,7 @@
 // Keeps the verification page, its scripts, the keys and the status list, so that certificates can be checked without network.
 
 const KEPT = "tongguan-verify";
-const SCRIPTS = ["camera", "cbor", "check", "console", "message", "names", "reader", "record", "selection", "trust", "typing", "values", "verify"];
+const SCRIPTS = ["answer", "camera", "cbor", "check", "console", "message", "names", "reader", "record", "selection", "trust", "typing", "values", "verify"];
 const ALL = ["/console/verify", "/console/trust/bundle", "/console/trust/status", "/console/files/names.json", "/console/files/style.css",
   ...SCRIPTS.map((name) => `/console/files/${name}.js`)];
 /** @type {any} The types of pages have no worker. */

@@ -8,7 +8,6 @@ mod error;
 mod json;
 mod records;
 mod routes;
-mod timeouts;
 
 use bytes::Bytes;
 use futures::StreamExt as _;
@@ -16,6 +15,7 @@ use http::{HeaderValue, Method, Request, Response, header};
 use http_body_util::{BodyExt as _, Full, LengthLimitError, Limited};
 use serde::de::DeserializeOwned;
 use serde_json::Value;
+use std::time::Duration;
 use tongguan_api::rest::{PagedRequest, StreamingRequest, UnaryRequest};
 use tongguan_rpc::{Body, Channel};
 use tower::ServiceExt as _;
@@ -29,7 +29,6 @@ pub(crate) use json::message_from_json;
 pub(crate) use json::{request_from_json, to_struct};
 
 use self::error::RpcStatus;
-use self::timeouts::{SLOW_ROUTE_TIMEOUT, is_slow_route};
 use crate::Peer;
 use crate::browser_request::BrowserRequest;
 use crate::locale::Language;
@@ -49,6 +48,8 @@ pub(crate) struct GatewayClient {
     peer: Option<Peer>,
     /// Empty for calls that need no token.
     token: String,
+    /// A method has its own. The routes outside the proto carry files, and get the longest.
+    timeout: Duration,
 }
 
 impl Api {
@@ -63,11 +64,19 @@ impl Api {
             language: request.language,
             peer: request.peer.clone(),
             token: token.to_owned(),
+            timeout: tongguan_rpc::MAX_TIMEOUT,
         }
     }
 }
 
 impl GatewayClient {
+    fn within(&self, timeout: Duration) -> Self {
+        Self {
+            timeout,
+            ..self.clone()
+        }
+    }
+
     /// Calls the method that takes this request.
     pub(crate) async fn call<R: UnaryRequest>(&self, request: &R) -> Result<R::Response, ApiError> {
         parse_message(&self.call_for_bytes(request).await?)
@@ -87,7 +96,8 @@ impl GatewayClient {
         request: &R,
     ) -> Result<Bytes, ApiError> {
         let call = RestCall::new(request)?;
-        self.send_for_bytes(R::VERB, call.path(), call.encode_body())
+        self.within(R::TIMEOUT)
+            .send_for_bytes(R::VERB, call.path(), call.encode_body())
             .await
     }
 
@@ -97,6 +107,7 @@ impl GatewayClient {
         call: RestCall<R>,
     ) -> Result<R::Response, ApiError> {
         let response = self
+            .within(R::TIMEOUT)
             .send_for_bytes(R::VERB, call.path(), call.encode_body())
             .await?;
         parse_message(&response)
@@ -127,12 +138,13 @@ impl GatewayClient {
         mut on_message: impl FnMut(R::Response) -> bool + Send,
     ) -> Result<(), ApiError> {
         let call = RestCall::new(request)?;
-        self.read_raw_lines(R::VERB, call.path(), call.encode_body(), |line| {
-            // The generated mapping is faster than reflection, but refuses what a newer gateway adds.
-            let message = serde_json::from_slice(line).or_else(|_| parse_message(line))?;
-            Ok(on_message(message))
-        })
-        .await
+        self.within(R::TIMEOUT)
+            .read_raw_lines(R::VERB, call.path(), call.encode_body(), |line| {
+                // The generated mapping is faster than reflection, but refuses what a newer gateway adds.
+                let message = serde_json::from_slice(line).or_else(|_| parse_message(line))?;
+                Ok(on_message(message))
+            })
+            .await
     }
 
     /// Sends a request and returns the response body.
@@ -216,9 +228,7 @@ impl GatewayClient {
         let language = HeaderValue::from_static(self.language.code());
         headers.insert(header::ACCEPT_LANGUAGE, language);
         headers.insert("x-purpose", HeaderValue::from_static("web console"));
-        if is_slow_route(path) {
-            headers.insert("grpc-timeout", HeaderValue::from_static(SLOW_ROUTE_TIMEOUT));
-        }
+        tongguan_rpc::set_timeout(headers, self.timeout);
 
         if !self.token.is_empty() {
             let mut bearer = HeaderValue::try_from(format!("Bearer {}", self.token))
@@ -341,7 +351,7 @@ mod tests {
 
         assert_eq!(
             [list.name, photograph, case.case_id],
-            ["50000m", "50000m", "5000m"]
+            ["60000m", "60000m", "5000m"]
         );
     }
 

@@ -79,6 +79,7 @@ impl Banner {
 pub(crate) struct SignedCertificateRecord {
     pub(crate) vehicle: CertifiedVehicle,
     pub(crate) destination: String,
+    pub(crate) exporter: String,
     pub(crate) expires_at: String,
 }
 
@@ -135,14 +136,14 @@ impl ComparisonExt for Comparison {
 pub(crate) trait VerificationExt {
     fn parse_record(&self) -> SignedCertificateRecord;
 
-    /// `None` if the signature is not valid.
+    /// `None` unless the certificate is genuine.
     fn to_headline(&self) -> Option<Headline>;
 
     /// Names of the alerts. One that this version does not know is shown as unspecified, so that it is not lost.
     fn alert_names(&self) -> impl Iterator<Item = &'static str>;
 
-    /// True if the verdict lets a car pass, and there is no alert.
-    fn is_good(&self) -> bool;
+    /// `Release` if the VIN and all other compared values agree.
+    fn signal_of_car(&self) -> BorderSignal;
 
     /// `Release` needs a valid certificate and an agreeing VIN on the car. An outage gives `CheckFirst`. A verdict that this
     /// version does not know gives `Stop`.
@@ -155,8 +156,11 @@ impl VerificationExt for Verification {
     }
 
     fn to_headline(&self) -> Option<Headline> {
-        (!self.record_json.is_empty())
-            .then(|| read_headline(self.headline.as_ref(), self.simulated))
+        let is_genuine = !self.record_json.is_empty()
+            && !matches!(self.verdict(), Verdict::NotLogged | Verdict::UnknownIssuer);
+        let is_revoked = self.findings.iter().any(|code| code == "revoked");
+        is_genuine
+            .then(|| read_headline(self.headline.as_ref(), self.simulated).revoked_if(is_revoked))
     }
 
     fn alert_names(&self) -> impl Iterator<Item = &'static str> {
@@ -167,31 +171,29 @@ impl VerificationExt for Verification {
         })
     }
 
-    fn is_good(&self) -> bool {
-        BorderSignal::from(self.verdict()) == BorderSignal::Release && self.alerts.is_empty()
-    }
-
-    fn to_signal(&self) -> BorderSignal {
-        let verdict_signal = BorderSignal::from(self.verdict());
-        if verdict_signal != BorderSignal::Release {
-            return verdict_signal;
-        }
-
-        let vin_agrees = self
+    fn signal_of_car(&self) -> BorderSignal {
+        let has_vin = self
             .comparisons
             .iter()
-            .any(|comparison| comparison.field == "vin" && comparison.agrees);
+            .any(|comparison| comparison.field == "vin");
         // Signals are ordered from release to stop, and the strictest one counts.
-        let best_possible = if vin_agrees && self.alerts.is_empty() {
+        let best_possible = if has_vin {
             BorderSignal::Release
         } else {
             BorderSignal::CheckFirst
         };
-
         self.comparisons
             .iter()
             .map(Comparison::to_signal)
             .fold(best_possible, BorderSignal::max)
+    }
+
+    fn to_signal(&self) -> BorderSignal {
+        match BorderSignal::from(self.verdict()) {
+            BorderSignal::Release if self.alerts.is_empty() => self.signal_of_car(),
+            BorderSignal::Release => self.signal_of_car().max(BorderSignal::CheckFirst),
+            signal => signal,
+        }
     }
 }
 

@@ -56,6 +56,7 @@ const FILES: &[StaticFile] = &[
     STYLE,
     SHIPPING_STYLE,
     CONSOLE_SCRIPT,
+    embed!("answer.js", SCRIPT),
     CAMERA_SCRIPT,
     embed!("cbor.js", SCRIPT),
     CHECK_SCRIPT,

@@ -1,6 +1,10 @@
 //! The idempotency key of a write, which makes a repeated request return the first result.
 
+use aws_lc_rs::digest::{SHA256, digest};
+use base64::Engine as _;
+use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use prost::Message;
+use serde_json::{Map, Value, json};
 use time::OffsetDateTime;
 use tongguan_access::Caller;
 use tongguan_rpc::Violations;
@@ -48,4 +52,15 @@ pub(crate) fn parse_idempotency_key_with_encoded_request(
         request_id,
         canonical: encoded_request,
     }
+}
+
+/// The `request_id` for a header that must never be refused: with other fields, the same key is another write. Empty if the key
+/// is malformed.
+pub(crate) fn derive_request_id(key: &str, fields: &Map<String, Value>) -> String {
+    if !(1..=MAX_REQUEST_ID_CHARS).contains(&key.chars().count()) {
+        return String::new();
+    }
+    let mut request = json!([key, fields]);
+    request.sort_all_objects();
+    URL_SAFE_NO_PAD.encode(digest(&SHA256, request.to_string().as_bytes()))
 }

@@ -282,7 +282,11 @@ impl SuiteBuilder<'_> {
                 convert_start_error(role, served.await)
             }
             Role::Clearance => {
-                let config = settings.clearance.service.clone();
+                let config = settings
+                    .clearance
+                    .service
+                    .clone()
+                    .with_console_at(&settings.console.public_url);
                 let peers = tongguan_clearance::Peers {
                     registry: self.peer_channel(role, Role::Registry)?,
                     inspection: self.peer_channel(role, Role::Inspection)?,

@@ -8,6 +8,7 @@ use super::{TempFolder, own_installation, own_installation_on_postgres};
 use crate::browser::Session;
 
 on_own_installation!(
+    readiness_check_names_a_wrong_vin_and_a_wrong_fact_at_once,
     each_mistake_gets_its_own_chinese_sentence_at_its_field,
     reference_lists_the_code_that_a_refusal_names,
     second_entry_of_a_vin_says_that_its_values_were_not_saved
@@ -125,4 +126,20 @@ async fn second_entry_of_a_vin_says_that_its_values_were_not_saved(settings: Set
 
     let next_page = response.headers()["location"].to_str().unwrap();
     assert!(next_page.contains("done=registered-before"), "{next_page}");
+}
+
+async fn readiness_check_names_a_wrong_vin_and_a_wrong_fact_at_once(settings: Settings) {
+    let office = Office::open(settings).await;
+    let request = serde_json::json!({ "markets": ["KZ"], "listing": { "vin": "LSVTGD014N000", "facts": { "vehicle.powertrain": "steam" } } });
+
+    let refusal = office
+        .post_as((Role::Exporter, EXPORTER), "/v1/readiness:check", request)
+        .await
+        .to_string();
+
+    assert!(
+        refusal.contains("listing.vin") && refusal.contains("listing.facts.vehicle.powertrain"),
+        "{refusal}"
+    );
+    office.server.stop().await;
 }

@@ -101,6 +101,8 @@ pub(super) struct Office {
     client: Client,
     pub(super) contract_id: String,
     body_id: String,
+    /// If set, `post_as` sends each write twice.
+    pub(super) repeater: Option<super::repeats::Repeater>,
 }
 
 impl Office {
@@ -115,6 +117,7 @@ impl Office {
             client: Client::new(),
             contract_id: String::new(),
             body_id: String::new(),
+            repeater: None,
         };
 
         let body = json!({ "body": petrol_car()["inspection_body"] });
@@ -201,6 +204,9 @@ impl Office {
     }
 
     pub(super) async fn post_as(&self, party: Party, path: &str, body: Value) -> Value {
+        if let Some(repeater) = &self.repeater {
+            return Box::pin(repeater.send_twice(self, party, path, &body)).await;
+        }
         self.send(Some(party), Method::POST, path, body.to_string().into())
             .await
     }

@@ -23,7 +23,8 @@ const SERVICES: [&str; 7] = [
 ];
 
 /// For each library: the workspace's crates that it may import, and the frameworks that it must not use.
-const LIBRARIES: [(&str, &[&str], &[&str]); 22] = [
+const LIBRARIES: [(&str, &[&str], &[&str]); 23] = [
+    ("fonts", &[], &["tokio", "tonic", "sqlx"]),
     ("facts", &[], &["tokio", "tonic", "sqlx"]),
     ("language-build", &[], &["tokio", "tonic", "sqlx"]),
     (
@@ -44,7 +45,7 @@ const LIBRARIES: [(&str, &[&str], &[&str]); 22] = [
     ),
     (
         "certificate",
-        &["language", "vocabulary"],
+        &["fonts", "language", "vocabulary"],
         &["tokio", "tonic", "sqlx", "reqwest", "hyper"],
     ),
     // The short answer about a car; the command line, destinations and clearance use the same wording.
@@ -72,7 +73,7 @@ const LIBRARIES: [(&str, &[&str], &[&str]); 22] = [
     // Writes the papers of an export, for inspection and clearance.
     (
         "papers",
-        &["language", "vocabulary"],
+        &["fonts", "language", "vocabulary"],
         &["tokio", "tonic", "sqlx", "reqwest", "hyper"],
     ),
     ("api", &[], &["sqlx"]),

@@ -154,7 +154,7 @@ pub(super) fn compare_names(table: &NameTable, stated: &str, seen: &str) -> Matc
 }
 
 /// A make in Latin and Chinese letters, such as `Volkswagen 大众`; unchanged if the table has no match.
-pub(crate) fn make_in_two_scripts(make: &str) -> String {
+pub fn make_in_two_scripts(make: &str) -> String {
     let written = make.trim().trim_end_matches('牌');
     let entries = MAKES.entries_at(&MAKES.find_entries_named_in(make));
     let has_latin = written.chars().any(|letter| letter.is_ascii_alphabetic());

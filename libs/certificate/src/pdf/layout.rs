@@ -1,13 +1,13 @@
-//! Lays out the pages: line breaks, the grid at the top, and the positions of the codes.
+//! Lays out the pages: the grid at the top, and the positions of the codes.
 
 use pdf_writer::types::TextRenderingMode;
-use pdf_writer::{Content, Name, Str};
+use pdf_writer::{Content, Name};
+use tongguan_fonts::{Fonts, is_right_to_left, wrap_text};
 use tongguan_language::headline::HeadlineKind;
+use tongguan_language::{Message, message};
 
-use super::arabic;
-use super::font::Font;
-use super::{FONT, PICTURE, SMALL_PICTURE};
-use crate::print_content::{LabelledValue, PrintedHeadline, SourceRow};
+use super::{PICTURE, SMALL_PICTURE};
+use crate::print_content::{LabelledValue, PrintedHeadline, SourceRow, bilingual};
 
 /// Width and height of an A4 sheet in points.
 pub(super) const PAGE_WIDTH: f32 = 595.0;
@@ -22,6 +22,7 @@ const SMALL_CODE_SIDE: f32 = 68.0;
 const LINE_SPACING: f32 = 1.2;
 /// Font size of the label above a value.
 const LABEL_SIZE: f32 = 6.0;
+const QUESTION_SIZE: f32 = 9.5;
 /// Least space between two fields in a line.
 const FIELD_GAP: f32 = 6.0;
 
@@ -30,7 +31,7 @@ type FieldLine<'a> = Vec<(&'a LabelledValue, f32)>;
 
 /// Pages that are filled from top to bottom, one after the other.
 pub(super) struct PageWriter<'f> {
-    font: &'f mut Font,
+    font: &'f mut Fonts,
     /// The completed pages.
     finished_pages: Vec<Vec<u8>>,
     content: Content,
@@ -44,7 +45,7 @@ const DARK_RED: [f32; 3] = [0.7, 0.0, 0.0];
 const DARK_AMBER: [f32; 3] = [0.48, 0.29, 0.0];
 
 impl<'f> PageWriter<'f> {
-    pub(super) fn new(font: &'f mut Font) -> Self {
+    pub(super) fn new(font: &'f mut Fonts) -> Self {
         Self {
             font,
             finished_pages: Vec::new(),
@@ -65,9 +66,7 @@ impl<'f> PageWriter<'f> {
 
     /// The height of a text that is set within a width.
     fn measure_text_height(&mut self, text: &str, size: f32, width: f32) -> f32 {
-        let text = self.font.make_printable(&arabic::join_letters(text));
-        let lines = break_lines(&text, width / size, |character| self.font.width(character));
-        lines.len() as f32 * size * LINE_SPACING
+        wrap_text(self.font, text, size, width).len() as f32 * size * LINE_SPACING
     }
 
     /// A paragraph over the whole width.
@@ -85,15 +84,14 @@ impl<'f> PageWriter<'f> {
         const START_X: f32 = 105.0;
         const START_Y: f32 = 210.0;
 
-        let drawable = self.font.make_printable(text);
-        let encoded = self.font.encode(&drawable);
         let (sin, cos) = ANGLE_RADIANS.sin_cos();
 
         self.content.set_fill_rgb(0.97, 0.90, 0.90); // pale red
-        self.content.begin_text().set_font(FONT, SIZE);
+        self.content.begin_text();
         self.content
             .set_text_matrix([cos, sin, -sin, cos, START_X, START_Y]);
-        self.content.show(Str(&encoded)).end_text();
+        self.font.show_line(&mut self.content, text, SIZE);
+        self.content.end_text();
         self.content.set_fill_gray(0.0);
     }
 
@@ -189,19 +187,17 @@ impl<'f> PageWriter<'f> {
 
         let top = self.y - 3.0;
         self.draw_field_lines(&lines, top, MARGIN + PADDING, INNER_WIDTH, SIZE, true);
-        self.y -= height + 8.0;
+        self.y -= height + 4.0;
     }
 
     /// Fields side by side.
     pub(super) fn draw_field_row(&mut self, fields: &[LabelledValue]) {
         const SIZE: f32 = 8.0;
         const LINE_HEIGHT: f32 = 20.0;
-        const SPACE_FOR_RULE: f32 = 10.0;
 
         let lines = self.wrap_fields(fields, SIZE, WIDTH);
-        self.start_page_unless_height_fits(SPACE_FOR_RULE + LINE_HEIGHT * lines.len() as f32);
-        self.draw_horizontal_line();
-        self.y = self.draw_field_lines(&lines, self.y + 2.0, MARGIN, WIDTH, SIZE, false) - 2.0;
+        self.start_page_unless_height_fits(LINE_HEIGHT * lines.len() as f32);
+        self.y = self.draw_field_lines(&lines, self.y, MARGIN, WIDTH, SIZE, false) - 2.0;
     }
 
     /// Divides fields into lines, so that only a field that is wider than a line is broken.
@@ -234,11 +230,8 @@ impl<'f> PageWriter<'f> {
 
     /// The length of a text that is not broken.
     fn measure_text_width(&mut self, text: &str, size: f32) -> f32 {
-        let text = self.font.make_printable(&arabic::join_letters(text));
-        text.chars()
-            .map(|character| self.font.width(character))
-            .sum::<f32>()
-            * size
+        let text = self.font.make_printable(text);
+        self.font.text_width(&text, size)
     }
 
     /// Draws rows of labelled values downwards from `top`, and returns the y position below the last row. In a PDF, y grows
@@ -327,52 +320,73 @@ impl<'f> PageWriter<'f> {
         self.y -= 6.0;
     }
 
-    /// Draws the car's fields at the left and the certificate's QR code at the right. `small_code` is the caption and the address
-    /// of a second QR code, which goes below the fields. All lengths are in points.
-    pub(super) fn draw_car_fields_and_qr_codes(
-        &mut self,
-        car: &[LabelledValue],
-        small_code: Option<(&str, &str)>,
-        caption: &str,
-    ) {
-        self.start_page_unless_height_fits(CODE_SIDE + 20.0);
+    /// Draws the certificate's code at the right. Beside it stands how to check it, with a small code for the `address` of the
+    /// verification page, and then the car.
+    pub(super) fn draw_codes_and_car(&mut self, address: Option<&str>, car: &[LabelledValue]) {
+        const CODE_LEFT: f32 = PAGE_WIDTH - MARGIN - CODE_SIDE;
+        const COLUMN_WIDTH: f32 = CODE_LEFT - MARGIN - 10.0;
+        const FIELD_WIDTH: f32 = COLUMN_WIDTH / 2.0;
+
+        self.start_page_unless_height_fits(CODE_SIDE + 40.0);
         let top = self.y;
-        let code_left = PAGE_WIDTH - MARGIN - CODE_SIDE;
-        self.draw_qr_image(PICTURE, CODE_SIDE, code_left, top);
+        self.draw_qr_image(PICTURE, CODE_SIDE, CODE_LEFT, top);
+        let caption = bilingual(message!("certificate-scan-caption"));
         let caption_bottom = self.draw_bold_text(
-            caption,
+            &caption,
             7.2,
-            code_left + 8.0,
+            CODE_LEFT + 8.0,
             CODE_SIDE - 16.0,
             top - CODE_SIDE,
         );
-        let width = code_left - MARGIN - 10.0;
 
-        // Two columns, the VIN above both.
-        let mut y = top + 2.0;
-        let half = width / 2.0;
-        if let Some(vin) = car.first() {
-            y = self.draw_field(vin, 14.0, true, MARGIN, width, y) - 5.0;
+        self.draw_question(message!("certificate-question-genuine"));
+        if let Some(address) = address {
+            self.draw_qr_image(SMALL_PICTURE, SMALL_CODE_SIDE, MARGIN - 6.0, self.y);
+            let (left, width) = (MARGIN + SMALL_CODE_SIDE, COLUMN_WIDTH - SMALL_CODE_SIDE);
+            let below = self.draw_text(
+                &bilingual(message!("certificate-page-caption")),
+                7.4,
+                left,
+                width,
+                self.y - 6.0,
+            );
+            self.draw_text(address, 6.5, left, width, below - 2.0);
+            self.y -= SMALL_CODE_SIDE;
+        } else {
+            self.y = self.draw_text(
+                &bilingual(message!("certificate-how-to-check")),
+                7.4,
+                MARGIN,
+                COLUMN_WIDTH,
+                self.y,
+            ) - 10.0;
         }
 
-        for pair in car.get(1..).unwrap_or_default().chunks(2) {
-            let row_top = y;
-            for (field, left) in pair.iter().zip([MARGIN, MARGIN + half]) {
-                y = y.min(self.draw_field(field, 9.0, false, left, half - 6.0, row_top) - 5.0);
+        self.draw_question(message!("certificate-question-car"));
+        if let Some((vin, others)) = car.split_first() {
+            self.y = self.draw_field(vin, 14.0, true, MARGIN, COLUMN_WIDTH, self.y) - 4.0;
+            for pair in others.chunks(2) {
+                let row_top = self.y;
+                for (field, left) in pair.iter().zip([MARGIN, MARGIN + FIELD_WIDTH]) {
+                    self.y = self.y.min(
+                        self.draw_field(field, 9.0, false, left, FIELD_WIDTH - 6.0, row_top) - 4.0,
+                    );
+                }
             }
         }
+        // The next question is short enough to stand beside the caption.
+        self.y = self.y.min(caption_bottom + QUESTION_SIZE * LINE_SPACING);
+    }
 
-        if let Some((caption, address)) = small_code {
-            y = y.min(top - CODE_SIDE + SMALL_CODE_SIDE);
-            self.draw_qr_image(SMALL_PICTURE, SMALL_CODE_SIDE, MARGIN - 6.0, y);
-            let left = MARGIN + SMALL_CODE_SIDE;
-            let width = code_left - left - 10.0;
-            let below = self.draw_text(caption, 7.0, left, width, y - 6.0);
-            self.draw_text(address, 6.5, left, width, below - 2.0);
-            y -= SMALL_CODE_SIDE;
-        }
+    /// Draws a heading, on the page on which its answer begins.
+    pub(super) fn draw_question(&mut self, question: Message) {
+        const ANSWER_HEIGHT: f32 = 70.0;
 
-        self.y = y.min(caption_bottom) - 5.0;
+        self.start_page_unless_height_fits(ANSWER_HEIGHT);
+        self.set_accent_colour();
+        self.y =
+            self.draw_bold_text(&bilingual(question), QUESTION_SIZE, MARGIN, WIDTH, self.y) - 2.0;
+        self.set_black_colour();
     }
 
     /// Draws a value of this size under its label; returns the top of the next line.
@@ -470,25 +484,25 @@ impl<'f> PageWriter<'f> {
 
     /// Draws a text within `width` below `top`; returns the top of the next line. Arabic text is aligned to the right.
     fn draw_text(&mut self, text: &str, size: f32, left: f32, width: f32, top: f32) -> f32 {
-        let text = self.font.make_printable(&arabic::join_letters(text));
-        let rtl = arabic::is_right_to_left(&text);
-
         let mut y = top;
-        for line in break_lines(&text, width / size, |character| self.font.width(character)) {
+        for line in wrap_text(self.font, text, size, width) {
             y -= size * LINE_SPACING;
-            let line_width: f32 = line.chars().map(|c| self.font.width(c)).sum();
-            let left = if rtl {
-                left + width - line_width * size
+            let indent = if is_right_to_left(text) {
+                width - self.font.text_width(&line, size)
             } else {
-                left
+                0.0
             };
-
-            let encoded = self.font.encode(&arabic::to_visual_order(line, rtl));
-            self.content.begin_text().set_font(FONT, size);
-            self.content
-                // Moves to the baseline, a quarter of the font size above the bottom of the line.
-                .set_text_matrix([1.0, 0.0, 0.0, 1.0, left, y + size * 0.25]);
-            self.content.show(Str(&encoded)).end_text();
+            let baseline = y + size * 0.25;
+            self.content.begin_text().set_text_matrix([
+                1.0,
+                0.0,
+                0.0,
+                1.0,
+                left + indent,
+                baseline,
+            ]);
+            self.font.show_line(&mut self.content, &line, size);
+            self.content.end_text();
         }
         y
     }
@@ -497,78 +511,5 @@ impl<'f> PageWriter<'f> {
     pub(super) fn finish(mut self) -> Vec<Vec<u8>> {
         self.finished_pages.push(self.content.finish().into_vec());
         self.finished_pages
-    }
-}
-
-/// Breaks a text into lines of at most `width`: after a space or before a Chinese character, or anywhere if the line has neither.
-fn break_lines(text: &str, width: f32, width_of: impl Fn(char) -> f32) -> Vec<&str> {
-    let mut lines = Vec::new();
-    let mut line_start = 0;
-    let mut last_break = 0;
-    let mut line_width = 0.0;
-
-    for (offset, character) in text.char_indices() {
-        if allows_break_before(character) {
-            last_break = offset;
-        }
-
-        line_width += width_of(character);
-        if line_width > width && offset > line_start && character != ' ' {
-            // The line is too long. End it at the last allowed break, or here if it has none.
-            let end = if last_break > line_start {
-                last_break
-            } else {
-                offset
-            };
-            lines.push(text[line_start..end].trim_end_matches(' '));
-            line_start = end;
-            // The characters after the break, up to this one, begin the next line.
-            line_width = text[line_start..offset + character.len_utf8()]
-                .chars()
-                .map(&width_of)
-                .sum();
-        }
-        if character == ' ' {
-            last_break = offset + 1;
-        }
-    }
-
-    lines.push(&text[line_start..]);
-    lines
-}
-
-/// True for Chinese characters, except the punctuation that must not begin a line.
-fn allows_break_before(character: char) -> bool {
-    let is_chinese = ('\u{2e80}'..'\u{fb00}').contains(&character);
-    is_chinese && !"，。：；）、".contains(character)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn wrapped_lines_fit_the_width_and_keep_all_characters() {
-        let unit_width = |_| 1.0;
-        assert_eq!(
-            break_lines("one two three", 7.0, unit_width),
-            ["one two", "three"]
-        );
-        assert_eq!(
-            break_lines("abcdefgh", 3.0, unit_width),
-            ["abc", "def", "gh"]
-        );
-        assert_eq!(
-            break_lines("二手车已核查。", 3.0, unit_width),
-            ["二手车", "已核", "查。"]
-        );
-        assert_eq!(break_lines("", 3.0, unit_width), [""]);
-        // Arabic words stay whole.
-        let (first, second) = (
-            arabic::join_letters("قارن"),
-            arabic::join_letters("المركبة"),
-        );
-        let text = format!("{first} {second}");
-        assert_eq!(break_lines(&text, 8.0, unit_width), [first, second]);
     }
 }

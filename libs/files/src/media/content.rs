@@ -26,7 +26,7 @@ const MAX_DECODED_PICTURES: usize = 4;
 
 /// The first bytes that our PDF writer gives a file. A program that saves it again writes its own.
 const OWN_HEADER: &[u8] = b"%PDF-1.7\n%\x80\x80\x80\x80\n";
-/// The producer of our papers and reports, and the font of our certificates.
+/// The producer of our PDFs, and the font of certificates up to version 0.4.0.
 const OWN_MARKS: [&[u8]; 2] = [b"/Producer (Tongguan)", b"/TGCERT+"];
 
 /// The class of a file's content. Classifying a file reads none of its text.

@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use rust_decimal::Decimal;
 use tongguan_facts::words::INCOTERM;
+use tongguan_fonts::is_full_width;
 
 use super::conformity::describe_bars;
 use super::derived::TAX_LINE;
@@ -14,7 +15,6 @@ use crate::amount::decimals_of_currency;
 use crate::draft::Draft;
 use crate::kind::Kind;
 use crate::library::TemplateLibrary;
-use crate::pdf::is_full_width;
 use crate::text::Text;
 
 /// The limit in the filling rules of 2009. Today's portal may allow more.

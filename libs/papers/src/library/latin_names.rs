@@ -1,7 +1,8 @@
 //! Names a car in Latin letters, for readers abroad.
 
+use tongguan_fonts::is_full_width;
+
 use super::TemplateLibrary;
-use crate::pdf::is_full_width;
 use crate::record::Values;
 
 /// 款 follows the model year, and the trim level follows 款.

@@ -1,6 +1,7 @@
 //! Places the parts of a paper on pages, from top to bottom. All lengths are in points.
 
-use super::lines::{split_words, wrap_text};
+use tongguan_fonts::{split_words, wrap_text};
+
 use super::pages::{Area, Pages, TextStyle};
 use crate::document::{
     DocumentPart, FilledColumn, FilledDocument, FilledField, FilledTable, PageNotices,

@@ -1,9 +1,9 @@
 //! The pages of a PDF: draws lines of text, boxes and pictures. Positions are in points from the top left corner.
 
 use pdf_writer::types::TextRenderingMode;
-use pdf_writer::{Content, Name, Str};
+use pdf_writer::{Content, Name};
+use tongguan_fonts::Fonts;
 
-use super::fonts::Fonts;
 use crate::record::Jpeg;
 
 const A4_SHORT_SIDE: f32 = 595.28;
@@ -100,9 +100,7 @@ impl<'a> Pages<'a> {
             .begin_text()
             .set_text_rendering_mode(mode)
             .next_line(left, self.height - baseline);
-        for run in self.fonts.encode(text) {
-            content.set_font(run.font, style.size).show(Str(&run.codes));
-        }
+        self.fonts.show_line(content, text, style.size);
         content.end_text();
     }
 

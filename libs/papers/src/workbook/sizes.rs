@@ -1,7 +1,8 @@
 //! Widths of columns and heights of rows. A spreadsheet program does not fit them to the text when it opens a file.
 
+use tongguan_fonts::{is_full_width, split_words};
+
 use crate::document::{DocumentPart, FilledDocument};
-use crate::pdf::{is_full_width, split_words};
 use crate::text::{Languages, Text};
 
 /// Limits of a column's width, in digits of the sheet's font.

@@ -204,15 +204,15 @@ fn every_hanzi_of_gbk_and_extension_a_has_a_glyph() {
 #[test]
 fn character_without_a_glyph_is_named_in_a_warning_and_printed_as_its_code() {
     let cars = consignment_with(1, |_, values| {
-        _ = values.insert("buyer.name", "Auto ش".to_owned());
+        _ = values.insert("buyer.name", "Auto ก".to_owned());
     });
 
     let invoice = draft(&cars, Kind::Invoice);
 
-    assert!(invoice.warnings[0].en.contains('ش'));
+    assert!(invoice.warnings[0].en.contains('ก'));
     assert!(contains_text(
         &print_lines(&invoice, SecondLanguage::English),
-        "Auto [U+0634]"
+        "Auto [U+0E01]"
     ));
 }
 
@@ -426,4 +426,20 @@ fn zip_archive_lists_the_missing_values_of_incomplete_papers() {
         read_from_zip(&archive, "missing.txt")
             .contains(&format!("单价 / Unit price (car.price): {}", vin(0)))
     );
+}
+
+#[test]
+fn arabic_buyer_is_printed_from_right_to_left() {
+    const NAME: &str = "شركة النور للسيارات";
+    let cars = consignment_with(1, |_, values| {
+        _ = values.insert("buyer.name", NAME.to_owned());
+    });
+
+    let invoice = draft(&cars, Kind::Invoice);
+
+    assert_eq!(invoice.warnings, []);
+    assert!(contains_text(
+        &print_lines(&invoice, SecondLanguage::English),
+        &NAME.chars().rev().collect::<String>()
+    ));
 }

@@ -30,8 +30,7 @@ pub(crate) fn extract_lines(pdf: &[u8]) -> Vec<String> {
                     .clone_into(&mut font);
             } else if let Some(string) = operation.strip_suffix(b" Tj") {
                 for code in read_string(string).chunks(2) {
-                    // A certificate has one font, whose map has a name of its own.
-                    let map = maps.get(&font).unwrap_or_else(|| &maps["Custom"]);
+                    let map = &maps[&font];
                     let character = &map[&u16::from_be_bytes([code[0], code[1]])];
                     lines.last_mut().unwrap().push_str(character);
                 }

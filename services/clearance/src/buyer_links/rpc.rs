@@ -11,18 +11,6 @@ use crate::papers::wire::encode_file;
 use crate::rpc::RpcResult;
 use crate::wire::decode_id;
 
-pub(crate) async fn create_buyer_link(
-    service: &BuyerLinks,
-    request: Request<pb::CreateBuyerLinkRequest>,
-) -> RpcResult<pb::BuyerLink> {
-    let caller = caller(&request)?;
-    let new_link = wire::decode_new_link(request.get_ref())?;
-
-    let (link, secret) = service.create_buyer_link(&caller, new_link).await?;
-    let link = wire::encode_link(link, service.clock.now());
-    Ok(Response::new(pb::BuyerLink { secret, ..link }))
-}
-
 pub(crate) async fn list_buyer_links(
     service: &BuyerLinks,
     request: Request<pb::ListBuyerLinksRequest>,

@@ -78,15 +78,55 @@ pub(crate) struct BuyerLinks {
 }
 
 impl BuyerLinks {
-    /// Creates a link that shows one car to its buyer, and returns it with its secret. Only the hash of the secret is stored.
+    /// Fails unless the caller is the car's exporter.
+    pub(crate) async fn read_car_for_new_link(
+        &self,
+        caller: &Caller,
+        id: Uuid,
+    ) -> Result<Car, Error> {
+        let car = self.trade.read_car(&caller.tenant, id).await?;
+        ensure_visible(caller, &car.case)?;
+        ensure_exporter_of_record(caller, &car.case.exporter.code)?;
+        Ok(car)
+    }
+
+    /// The secret of a link whose request can be repeated. The stored `seed` gives it only with the master key of documents.
+    /// A colleague, or a car with another buyer, gets another.
+    pub(crate) async fn derive_secret(
+        &self,
+        caller: &Caller,
+        car: &Car,
+        seed: &str,
+    ) -> Result<String, Error> {
+        let files = &self.trade.files;
+        let vault = files.archive.open_vault(&files.store.db).await?;
+        let buyer = car
+            .trade
+            .terms_of_sale()
+            .buyer_id()
+            .map(|id| id.to_string())
+            .unwrap_or_default();
+        let digest = vault
+            .digest(&format!("buyer link {seed} {buyer} {}", caller.subject))
+            .await?;
+        Ok(Digest::of(&digest).to_string()[..2 * SECRET_BYTES].to_owned())
+    }
+
+    /// Creates the link with this secret, unless a repeated request has. Only the hash of the secret is stored.
     pub(crate) async fn create_buyer_link(
         &self,
         caller: &Caller,
+        Car { case, trade }: Car,
         request: NewBuyerLink,
-    ) -> Result<(BuyerLink, String), Error> {
-        let Car { case, trade } = self.trade.read_car(&caller.tenant, request.case_id).await?;
-        ensure_visible(caller, &case)?;
-        ensure_exporter_of_record(caller, &case.exporter.code)?;
+        secret: &str,
+    ) -> Result<BuyerLink, Error> {
+        if let Some(link) = self
+            .store
+            .find_buyer_link_by_secret(&hash_secret(secret))
+            .await?
+        {
+            return Ok(link);
+        }
 
         let links = self.store.list_buyer_links(&caller.tenant, case.id).await?;
         if links.len() >= MAX_LINKS {
@@ -115,11 +155,11 @@ impl BuyerLinks {
             is_of_former_buyer: false,
         };
         link.assign_to_buyer(&trade.terms_of_sale());
-        let secret = generate_secret()?;
+
         self.store
-            .insert_buyer_link(&link, &hash_secret(&secret))
+            .insert_buyer_link(&link, &hash_secret(secret))
             .await?;
-        Ok((link, secret))
+        Ok(link)
     }
 
     pub(crate) async fn list_buyer_links(
@@ -381,7 +421,7 @@ impl BuyerLinks {
     }
 }
 
-fn generate_secret() -> Result<String, Error> {
+pub(crate) fn generate_secret() -> Result<String, Error> {
     let mut bytes = [0_u8; SECRET_BYTES];
     aws_lc_rs::rand::fill(&mut bytes).map_err(|_| {
         tongguan_certificate::Error::SignerUnavailable("no random bytes".to_owned())

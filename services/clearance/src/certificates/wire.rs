@@ -4,6 +4,7 @@ mod alerts;
 mod background;
 mod border;
 mod exits;
+mod next_step;
 mod verified;
 
 use time::{Duration, OffsetDateTime};
@@ -21,6 +22,8 @@ use crate::certificates::service::requests::{
 };
 use crate::certificates::service::{Certificates, CustomsInput};
 use crate::certificates::store::IssuedCertificate;
+use crate::licences::domain::OfficialNumbers;
+use crate::licences::wire::encode_number_warnings;
 use crate::wire::{decode_reason, decode_request_id, decode_uuid};
 use verified::{decode_observed_values, encode_comparisons};
 
@@ -221,6 +224,7 @@ pub(crate) fn encode_without_envelope(issued: IssuedCertificate) -> pb::Certific
         certificate_id: issued.id.to_string(),
         case_id: issued.case.to_string(),
         state: state.into(),
+        car: next_step::encode_stored_car(&issued.record),
         record_json: issued.record.to_string(),
         issue_time: Some(wire::timestamp(issued.issued_at)),
         expire_time: Some(wire::timestamp(issued.expires_at)),
@@ -240,6 +244,10 @@ fn encode_reservation(certificate: Uuid, reservation: &Reservation) -> pb::Reser
         certificate_id: certificate.to_string(),
         holder: reservation.holder.clone(),
         movement: reservation.movement.clone(),
+        warnings: encode_number_warnings(OfficialNumbers {
+            declaration: &reservation.movement,
+            ..OfficialNumbers::default()
+        }),
         expire_time: Some(wire::timestamp(reservation.until)),
         create_time: Some(wire::timestamp(reservation.since)),
     }
@@ -277,8 +285,14 @@ pub(crate) fn encode_check_result(checked: CustomsCheckResult) -> pb::Certificat
         CertificateState::Expired => pb::Verdict::Expired,
     };
 
+    let has_exited = checked
+        .background
+        .as_ref()
+        .is_some_and(|background| background.sources.exit.is_some());
     let background = encode_background(checked.background);
     pb::CertificateCheck {
+        car_identity: next_step::identify_car(&checked.comparisons).into(),
+        next_call: next_step::choose_next_call(verdict, &checked.next, has_exited).to_owned(),
         verdict: verdict.into(),
         differing_fields: issued.car.differs.iter().cloned().collect(),
         override_reason: issued.car.overridden.clone(),

@@ -3,18 +3,21 @@
 
 use std::sync::Arc;
 
+use futures::TryFutureExt as _;
 use tongguan_access::{Caller, caller};
 use tongguan_api::clearance::v1 as pb;
 use tongguan_api::clearance::v1::export_trade_server::ExportTrade;
 use tonic::{Request, Response};
 use uuid::Uuid;
 
-use crate::buyer_links::rpc as buyer_links;
-use crate::buyer_links::service::BuyerLinks;
+use crate::buyer_links::service::{BuyerLinks, generate_secret};
+use crate::buyer_links::{rpc as buyer_links, wire as link_wire};
 use crate::cases::service::callers::RecordId;
+use crate::error::Error;
 use crate::licences::wire::encode_batch;
 use crate::papers::service::Papers;
 use crate::rpc::RpcResult;
+use crate::rpc::repeats::{RepeatableWrite, RunningWrites};
 use crate::sales::service::Sales;
 use crate::sales::wire as sales;
 use crate::trade::service::Trade;
@@ -27,9 +30,30 @@ pub(crate) struct TradeHandlers {
     pub(crate) buyer_links: Arc<BuyerLinks>,
     pub(crate) papers: Arc<Papers>,
     pub(crate) sales: Arc<Sales>,
+    pub(crate) running: RunningWrites,
 }
 
 impl TradeHandlers {
+    async fn begin_write(
+        &self,
+        caller: &Caller,
+        request_id: &str,
+        request: &impl prost::Name,
+    ) -> Result<RepeatableWrite, Error> {
+        self.running
+            .begin(&self.service.callers, caller, request_id, request)
+            .await
+    }
+
+    async fn read_batch(&self, caller: &Caller, id: Uuid) -> Result<pb::LicenceBatch, Error> {
+        let batch = self
+            .service
+            .licences
+            .get_visible_part_of_batch(caller, id)
+            .await?;
+        Ok(encode_batch(batch, &self.service.clock))
+    }
+
     async fn respond_with_car(&self, caller: &Caller, id: Uuid) -> RpcResult<pb::Car> {
         let mut car = self.service.get_car(caller, id).await?;
         self.papers
@@ -50,11 +74,12 @@ impl ExportTrade for TradeHandlers {
     ) -> RpcResult<pb::Company> {
         let caller = caller(&request)?;
         let confirms_numbers = request.get_ref().confirms_numbers;
+        let etag = request.get_ref().etag.clone();
         let company = contracts::decode_company(request.into_inner())?;
 
         let saved = self
             .service
-            .save_company(&caller, company, confirms_numbers)
+            .save_company(&caller, company, &etag, confirms_numbers)
             .await?;
         Ok(Response::new(saved.into()))
     }
@@ -88,9 +113,23 @@ impl ExportTrade for TradeHandlers {
         request: Request<pb::UpdateContractRequest>,
     ) -> RpcResult<pb::Contract> {
         let caller = caller(&request)?;
-        let update = contracts::decode_update_contract(request.into_inner())?;
+        let request = request.into_inner();
+        let write = self
+            .begin_write(&caller, &request.request_id, &request)
+            .await?;
+        let id = decode_id("contract_id", &request.contract_id);
+        let update = contracts::decode_update_contract(request)?;
 
-        let (contract, warnings) = self.service.update_contract(&caller, &update).await?;
+        let mut updated = None;
+        let work = self
+            .service
+            .update_contract(&caller, &update)
+            .map_ok(|result| updated = Some(result));
+        write.run_once(Box::pin(work)).await?;
+        let (contract, warnings) = match updated {
+            Some(result) => result,
+            None => (self.service.get_contract(&caller, id?).await?, Vec::new()),
+        };
         Ok(Response::new(pb::Contract {
             warnings: cars::encode_sale_warnings(warnings),
             ..contract.into()
@@ -126,11 +165,16 @@ impl ExportTrade for TradeHandlers {
     ) -> RpcResult<pb::CarResults> {
         let caller = caller(&request)?;
         let request = request.into_inner();
+        let write = self
+            .begin_write(&caller, &request.request_id, &request)
+            .await?;
         let sent_vins: Vec<String> = request.cars.iter().map(|car| car.vin.clone()).collect();
-        let (contract, new_cars) = requests::decode_add_cars(request)?;
+        let (contract, mut new_cars) = requests::decode_add_cars(request)?;
 
-        let results = self.service.add_cars(&caller, contract, new_cars).await?;
-        Ok(Response::new(cars::encode_added_cars(sent_vins, results)))
+        let open = write.skip_finished(&mut new_cars).await?;
+        let work = self.service.add_cars(&caller, contract, new_cars);
+        let response = open.run(Box::pin(work), cars::encode_results).await?;
+        Ok(Response::new(cars::with_sent_vins(response, sent_vins)))
     }
 
     async fn batch_update_cars(
@@ -138,10 +182,17 @@ impl ExportTrade for TradeHandlers {
         request: Request<pb::BatchUpdateCarsRequest>,
     ) -> RpcResult<pb::CarResults> {
         let caller = caller(&request)?;
-        let updates = requests::decode_car_updates(request.into_inner())?;
+        let request = request.into_inner();
+        let write = self
+            .begin_write(&caller, &request.request_id, &request)
+            .await?;
+        let mut updates = requests::decode_car_updates(request)?;
 
-        let results = self.service.update_cars(&caller, updates).await?;
-        Ok(Response::new(cars::encode_results(results)))
+        let open = write.skip_finished(&mut updates).await?;
+        let work = self.service.update_cars(&caller, updates);
+        Ok(Response::new(
+            open.run(Box::pin(work), cars::encode_results).await?,
+        ))
     }
 
     async fn batch_attach_scans(
@@ -149,10 +200,17 @@ impl ExportTrade for TradeHandlers {
         request: Request<pb::BatchAttachScansRequest>,
     ) -> RpcResult<pb::CarResults> {
         let caller = caller(&request)?;
-        let scans = requests::decode_scans(request.get_ref())?;
+        let request = request.into_inner();
+        let write = self
+            .begin_write(&caller, &request.request_id, &request)
+            .await?;
+        let scans = requests::decode_scans(&request)?;
 
-        let results = self.service.attach_scans(&caller, scans).await?;
-        Ok(Response::new(cars::encode_results(results)))
+        let work = self
+            .service
+            .attach_scans(&caller, scans)
+            .map_ok(cars::encode_results);
+        Ok(Response::new(write.run_as_whole(Box::pin(work)).await?))
     }
 
     async fn batch_request_inspections(
@@ -160,10 +218,17 @@ impl ExportTrade for TradeHandlers {
         request: Request<pb::BatchRequestInspectionsRequest>,
     ) -> RpcResult<pb::CarResults> {
         let caller = caller(&request)?;
-        let booking = requests::decode_booking(request.get_ref())?;
+        let request = request.into_inner();
+        let write = self
+            .begin_write(&caller, &request.request_id, &request)
+            .await?;
+        let mut booking = requests::decode_booking(&request)?;
 
-        let results = self.service.request_inspections(&caller, booking).await?;
-        Ok(Response::new(cars::encode_results(results)))
+        let open = write.skip_finished(&mut booking.case_ids).await?;
+        let work = self.service.request_inspections(&caller, booking);
+        Ok(Response::new(
+            open.run(Box::pin(work), cars::encode_results).await?,
+        ))
     }
 
     async fn batch_submit_cars(
@@ -171,10 +236,17 @@ impl ExportTrade for TradeHandlers {
         request: Request<pb::BatchSubmitCarsRequest>,
     ) -> RpcResult<pb::CarResults> {
         let caller = caller(&request)?;
-        let ids = requests::decode_case_ids(&request.get_ref().case_ids)?;
+        let request = request.into_inner();
+        let write = self
+            .begin_write(&caller, &request.request_id, &request)
+            .await?;
+        let mut ids = requests::decode_case_ids(&request.case_ids)?;
 
-        let results = self.service.submit_cars(&caller, ids).await?;
-        Ok(Response::new(cars::encode_results(results)))
+        let open = write.skip_finished(&mut ids).await?;
+        let work = self.service.submit_cars(&caller, ids);
+        Ok(Response::new(
+            open.run(Box::pin(work), cars::encode_results).await?,
+        ))
     }
 
     async fn batch_renew_cars(
@@ -182,13 +254,19 @@ impl ExportTrade for TradeHandlers {
         request: Request<pb::BatchRenewCarsRequest>,
     ) -> RpcResult<pb::CarResults> {
         let caller = caller(&request)?;
-        let ids = requests::decode_case_ids(&request.get_ref().case_ids)?;
-
-        let results = self
-            .sales
-            .renew_cars(&caller, ids, request.get_ref().revoke_certificate)
+        let request = request.into_inner();
+        let write = self
+            .begin_write(&caller, &request.request_id, &request)
             .await?;
-        Ok(Response::new(cars::encode_results(results)))
+        let mut ids = requests::decode_case_ids(&request.case_ids)?;
+
+        let open = write.skip_finished(&mut ids).await?;
+        let work = self
+            .sales
+            .renew_cars(&caller, ids, request.revoke_certificate);
+        Ok(Response::new(
+            open.run(Box::pin(work), cars::encode_results).await?,
+        ))
     }
 
     async fn batch_move_cars(
@@ -196,18 +274,19 @@ impl ExportTrade for TradeHandlers {
         request: Request<pb::BatchMoveCarsRequest>,
     ) -> RpcResult<pb::CarResults> {
         let caller = caller(&request)?;
-        let (moves, contract) = sales::decode_car_moves(request.get_ref())?;
-
-        let results = self
-            .sales
-            .move_cars(
-                &caller,
-                moves,
-                contract,
-                request.get_ref().revoke_certificate,
-            )
+        let request = request.into_inner();
+        let write = self
+            .begin_write(&caller, &request.request_id, &request)
             .await?;
-        Ok(Response::new(cars::encode_results(results)))
+        let (mut moves, contract) = sales::decode_car_moves(&request)?;
+
+        let open = write.skip_finished(&mut moves).await?;
+        let work = self
+            .sales
+            .move_cars(&caller, moves, contract, request.revoke_certificate);
+        Ok(Response::new(
+            open.run(Box::pin(work), cars::encode_results).await?,
+        ))
     }
 
     async fn batch_cancel_sales(
@@ -236,12 +315,16 @@ impl ExportTrade for TradeHandlers {
         request: Request<pb::CorrectCarVinRequest>,
     ) -> RpcResult<pb::Car> {
         let caller = caller(&request)?;
-        let (id, vin) = sales::decode_vin_correction(request.get_ref())?;
-
-        let new_id = self
-            .sales
-            .correct_vin(&caller, id, vin, request.get_ref().revoke_certificate)
+        let request = request.into_inner();
+        let write = self
+            .begin_write(&caller, &request.request_id, &request)
             .await?;
+        let (id, vin) = sales::decode_vin_correction(&request)?;
+
+        let work = self
+            .sales
+            .correct_vin(&caller, id, vin, request.revoke_certificate);
+        let new_id = write.run_once(Box::pin(work)).await?;
         self.respond_with_car(&caller, new_id).await
     }
 
@@ -250,10 +333,15 @@ impl ExportTrade for TradeHandlers {
         request: Request<pb::RemoveCarDocumentRequest>,
     ) -> RpcResult<pb::Car> {
         let caller = caller(&request)?;
-        let id = decode_id("case_id", &request.get_ref().case_id)?;
-        let document = decode_id("document_id", &request.get_ref().document_id)?;
+        let request = request.into_inner();
+        let write = self
+            .begin_write(&caller, &request.request_id, &request)
+            .await?;
+        let id = decode_id("case_id", &request.case_id)?;
+        let document = decode_id("document_id", &request.document_id)?;
 
-        self.service.remove_document(&caller, id, document).await?;
+        let work = self.service.remove_document(&caller, id, document);
+        write.run_once(Box::pin(work)).await?;
         self.respond_with_car(&caller, id).await
     }
 
@@ -262,15 +350,19 @@ impl ExportTrade for TradeHandlers {
         request: Request<pb::RemoveFromLicenceBatchRequest>,
     ) -> RpcResult<pb::LicenceBatch> {
         let caller = caller(&request)?;
-        let id = decode_id("batch_id", &request.get_ref().batch_id)?;
-        let cases = requests::decode_case_ids(&request.get_ref().case_ids)?;
+        let request = request.into_inner();
+        let write = self
+            .begin_write(&caller, &request.request_id, &request)
+            .await?;
+        let id = decode_id("batch_id", &request.batch_id)?;
+        let cases = requests::decode_case_ids(&request.case_ids)?;
 
-        let batch = self
+        let work = self
             .service
             .licences
-            .remove_from_own_batch(&caller, id, cases)
-            .await?;
-        Ok(Response::new(encode_batch(batch, &self.service.clock)))
+            .remove_from_own_batch(&caller, id, cases);
+        write.run_once(Box::pin(work.map_ok(drop))).await?;
+        Ok(Response::new(self.read_batch(&caller, id).await?))
     }
 
     async fn replace_company_code(
@@ -332,13 +424,26 @@ impl ExportTrade for TradeHandlers {
         request: Request<pb::FormLicenceBatchesRequest>,
     ) -> RpcResult<pb::FormLicenceBatchesResponse> {
         let caller = caller(&request)?;
-        let ids = requests::decode_case_ids(&request.get_ref().case_ids)?;
+        let request = request.into_inner();
+        let write = self
+            .begin_write(&caller, &request.request_id, &request)
+            .await?;
+        let mut ids = requests::decode_case_ids(&request.case_ids)?;
+
+        let open = write.skip_finished(&mut ids).await?;
+        let mut batches = Vec::new();
+        for id in open.earlier_batch_ids() {
+            batches.push(self.read_batch(&caller, decode_id("batch_id", id)?).await?);
+        }
 
         let formed = self.service.group_cars_into_batches(&caller, ids).await?;
-        Ok(Response::new(cars::encode_created_batches(
-            formed,
-            &self.service.clock,
-        )))
+        let formed = cars::encode_created_batches(formed, &self.service.clock);
+        let results = open.finish(formed.results, &formed.batches).await?;
+        batches.extend(formed.batches);
+        Ok(Response::new(pb::FormLicenceBatchesResponse {
+            batches,
+            results,
+        }))
     }
 
     async fn list_licence_batches(
@@ -374,16 +479,16 @@ impl ExportTrade for TradeHandlers {
         request: Request<pb::BatchReportExitsRequest>,
     ) -> RpcResult<pb::CarResults> {
         let caller = caller(&request)?;
-        let (ids, exit) = requests::decode_exit_report(request.get_ref())?;
-
-        let results = self
-            .service
-            .report_exits(&caller, ids, exit.clone())
+        let request = request.into_inner();
+        let write = self
+            .begin_write(&caller, &request.request_id, &request)
             .await?;
-        Ok(Response::new(cars::encode_exit_results(
-            results,
-            &exit.declaration,
-        )))
+        let (mut ids, exit) = requests::decode_exit_report(&request)?;
+
+        let open = write.skip_finished(&mut ids).await?;
+        let work = self.service.report_exits(&caller, ids, exit.clone());
+        let encode = |results| cars::encode_exit_results(results, &exit.declaration);
+        Ok(Response::new(open.run(Box::pin(work), encode).await?))
     }
 
     async fn batch_report_deregistrations(
@@ -391,13 +496,17 @@ impl ExportTrade for TradeHandlers {
         request: Request<pb::BatchReportDeregistrationsRequest>,
     ) -> RpcResult<pb::CarResults> {
         let caller = caller(&request)?;
-        let report = requests::decode_deregistration_report(request.get_ref())?;
-
+        let request = request.into_inner();
+        let write = self
+            .begin_write(&caller, &request.request_id, &request)
+            .await?;
+        let mut report = requests::decode_deregistration_report(&request)?;
         let document = report.document.clone();
-        let results = self.service.report_deregistrations(&caller, report).await?;
-        Ok(Response::new(cars::encode_deregistration_results(
-            results, &document,
-        )))
+
+        let open = write.skip_finished(&mut report.case_ids).await?;
+        let work = self.service.report_deregistrations(&caller, report);
+        let encode = |results| cars::encode_deregistration_results(results, &document);
+        Ok(Response::new(open.run(Box::pin(work), encode).await?))
     }
 
     async fn correct_licence_number(
@@ -406,6 +515,9 @@ impl ExportTrade for TradeHandlers {
     ) -> RpcResult<pb::LicenceBatch> {
         let caller = caller(&request)?;
         let request = request.into_inner();
+        let write = self
+            .begin_write(&caller, &request.request_id, &request)
+            .await?;
         let id = requests::decode_licence_correction(&request.batch_id, &request.licence_number)?;
         let caller = self
             .service
@@ -413,11 +525,11 @@ impl ExportTrade for TradeHandlers {
             .switch_for_change(&caller, RecordId::Batch(id))
             .await?;
 
-        let batch = self
+        let work = self
             .service
-            .correct_licence_number(&caller, id, &request.licence_number)
-            .await?;
-        Ok(Response::new(encode_batch(batch, &self.service.clock)))
+            .correct_licence_number(&caller, id, &request.licence_number);
+        write.run_once(Box::pin(work.map_ok(drop))).await?;
+        Ok(Response::new(self.read_batch(&caller, id).await?))
     }
 
     async fn correct_reported_licence(
@@ -426,13 +538,16 @@ impl ExportTrade for TradeHandlers {
     ) -> RpcResult<pb::LicenceBatch> {
         let caller = caller(&request)?;
         let request = request.into_inner();
+        let write = self
+            .begin_write(&caller, &request.request_id, &request)
+            .await?;
         let id = requests::decode_licence_correction(&request.batch_id, &request.licence_number)?;
 
-        let batch = self
+        let work = self
             .service
-            .correct_reported_licence(&caller, id, &request.licence_number)
-            .await?;
-        Ok(Response::new(encode_batch(batch, &self.service.clock)))
+            .correct_reported_licence(&caller, id, &request.licence_number);
+        write.run_once(Box::pin(work.map_ok(drop))).await?;
+        Ok(Response::new(self.read_batch(&caller, id).await?))
     }
 
     async fn amend_licence(
@@ -474,10 +589,15 @@ impl ExportTrade for TradeHandlers {
         request: Request<pb::TakeBackLicenceRequest>,
     ) -> RpcResult<pb::LicenceBatch> {
         let caller = caller(&request)?;
-        let id = decode_id("batch_id", &request.get_ref().batch_id)?;
+        let request = request.into_inner();
+        let write = self
+            .begin_write(&caller, &request.request_id, &request)
+            .await?;
+        let id = decode_id("batch_id", &request.batch_id)?;
 
-        let batch = self.service.take_back_licence(&caller, id).await?;
-        Ok(Response::new(encode_batch(batch, &self.service.clock)))
+        let work = self.service.take_back_licence(&caller, id);
+        write.run_once(Box::pin(work.map_ok(drop))).await?;
+        Ok(Response::new(self.read_batch(&caller, id).await?))
     }
 
     async fn correct_reported_exit(
@@ -486,11 +606,15 @@ impl ExportTrade for TradeHandlers {
     ) -> RpcResult<pb::Car> {
         let caller = caller(&request)?;
         let request = request.into_inner();
+        let write = self
+            .begin_write(&caller, &request.request_id, &request)
+            .await?;
         let id = requests::decode_exit_correction(&request)?;
 
-        self.service
-            .correct_reported_exit(&caller, id, request.declaration_number)
-            .await?;
+        let work = self
+            .service
+            .correct_reported_exit(&caller, id, request.declaration_number);
+        write.run_once(Box::pin(work)).await?;
         self.respond_with_car(&caller, id).await
     }
 
@@ -499,10 +623,17 @@ impl ExportTrade for TradeHandlers {
         request: Request<pb::BatchTakeBackExitsRequest>,
     ) -> RpcResult<pb::CarResults> {
         let caller = caller(&request)?;
-        let ids = requests::decode_case_ids(&request.get_ref().case_ids)?;
+        let request = request.into_inner();
+        let write = self
+            .begin_write(&caller, &request.request_id, &request)
+            .await?;
+        let mut ids = requests::decode_case_ids(&request.case_ids)?;
 
-        let results = self.service.take_back_exits(&caller, ids).await?;
-        Ok(Response::new(cars::encode_results(results)))
+        let open = write.skip_finished(&mut ids).await?;
+        let work = self.service.take_back_exits(&caller, ids);
+        Ok(Response::new(
+            open.run(Box::pin(work), cars::encode_results).await?,
+        ))
     }
 
     async fn correct_deregistration(
@@ -511,11 +642,15 @@ impl ExportTrade for TradeHandlers {
     ) -> RpcResult<pb::Car> {
         let caller = caller(&request)?;
         let request = request.into_inner();
+        let write = self
+            .begin_write(&caller, &request.request_id, &request)
+            .await?;
         let id = requests::decode_deregistration_correction(&request)?;
 
-        self.service
-            .correct_deregistration(&caller, id, request.document)
-            .await?;
+        let work = self
+            .service
+            .correct_deregistration(&caller, id, request.document);
+        write.run_once(Box::pin(work)).await?;
         self.respond_with_car(&caller, id).await
     }
 
@@ -524,17 +659,45 @@ impl ExportTrade for TradeHandlers {
         request: Request<pb::BatchTakeBackDeregistrationsRequest>,
     ) -> RpcResult<pb::CarResults> {
         let caller = caller(&request)?;
-        let ids = requests::decode_case_ids(&request.get_ref().case_ids)?;
+        let request = request.into_inner();
+        let write = self
+            .begin_write(&caller, &request.request_id, &request)
+            .await?;
+        let mut ids = requests::decode_case_ids(&request.case_ids)?;
 
-        let results = self.service.take_back_deregistrations(&caller, ids).await?;
-        Ok(Response::new(cars::encode_results(results)))
+        let open = write.skip_finished(&mut ids).await?;
+        let work = self.service.take_back_deregistrations(&caller, ids);
+        Ok(Response::new(
+            open.run(Box::pin(work), cars::encode_results).await?,
+        ))
     }
 
     async fn create_buyer_link(
         &self,
         request: Request<pb::CreateBuyerLinkRequest>,
     ) -> RpcResult<pb::BuyerLink> {
-        buyer_links::create_buyer_link(&self.buyer_links, request).await
+        let caller = caller(&request)?;
+        let request = request.into_inner();
+        let write = self
+            .begin_write(&caller, &request.request_id, &request)
+            .await?;
+        let new_link = link_wire::decode_new_link(&request)?;
+
+        let links = &self.buyer_links;
+        let car = links
+            .read_car_for_new_link(&caller, new_link.case_id)
+            .await?;
+        let mut secret = write.run_once(async { generate_secret() }).await?;
+        if !request.request_id.is_empty() {
+            secret = links.derive_secret(&caller, &car, &secret).await?;
+        }
+        let link = links
+            .create_buyer_link(&caller, car, new_link, &secret)
+            .await?;
+        Ok(Response::new(pb::BuyerLink {
+            secret,
+            ..link_wire::encode_link(link, links.clock.now())
+        }))
     }
 
     async fn list_buyer_links(

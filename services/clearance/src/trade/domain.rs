@@ -125,6 +125,13 @@ pub struct Company {
 }
 
 impl Company {
+    /// The opaque version of its data.
+    pub fn etag(&self) -> String {
+        tongguan_certificate::Digest::of(&serde_json::to_vec(self).unwrap_or_default()).to_string()
+    }
+}
+
+impl Company {
     /// The company as the exporter of a case.
     pub fn to_exporter(&self) -> Exporter {
         Exporter {

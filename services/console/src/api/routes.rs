@@ -6,6 +6,7 @@ use bytes::Bytes;
 use http::{HeaderValue, Method, header};
 use serde_json::Value;
 use tongguan_api::gateway::v1::{Listing, ReadinessJob};
+use tongguan_api::rest::DEFAULT_TIMEOUT;
 use tongguan_certificate::Digest;
 use tower::ServiceExt as _;
 
@@ -17,13 +18,14 @@ const CALLER_PATH: &str = "/v1/caller";
 
 impl GatewayClient {
     pub(crate) async fn get_caller(&self) -> Result<User, ApiError> {
-        parse_body(&self.get_file(CALLER_PATH).await?)
+        parse_body(&self.within(DEFAULT_TIMEOUT).get_file(CALLER_PATH).await?)
     }
 
     /// Returns the gateway's reason for refusing this token; empty if it gives none.
     pub(crate) async fn explain_refused_token(&self) -> String {
         let read_reason = async {
             let request = self
+                .within(DEFAULT_TIMEOUT)
                 .build_request(Method::GET, CALLER_PATH, Bytes::new(), "application/json")
                 .ok()?;
             let response = self.channel.clone().oneshot(request).await.ok()?;

@@ -186,7 +186,7 @@ pub(super) async fn attach_document(
     let form = form::read_multipart(&context.request, body, MAX_FORM_BYTES).await?;
     match store_and_attach(&context, case_id, &form).await {
         Ok(fault) => Ok(redirect_to(
-            address::Car(case_id).with_query(&[("file_fault", &fault)]),
+            address::Url::from(address::Car(case_id)).with_query(&[("file_fault", &fault)]),
         )),
         Err(error) => describe_document_form(&context.request.locale()).show_error(
             &context,

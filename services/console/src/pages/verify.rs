@@ -1,162 +1,356 @@
-//! Page that verifies certificates in the browser, and the data that it needs. A browser that cannot sends the form to the border page.
+//! The page that verifies a certificate, for anybody. Its script shows the server's answer, or its own without network.
+
+pub(super) mod device;
+mod words;
 
 use askama::Template;
 use axum::body::Body;
 use http::Response;
-use serde_json::json;
 use tongguan_api::clearance::v1::verify_certificate_request::Presented;
 use tongguan_api::clearance::v1::{
-    GetStatusListRequest, GetTrustBundleRequest, Side, VerifyCertificateRequest,
+    self, CertificateCheck, CheckCertificateRequest, Comparison, Side, Verdict, Verification,
+    VerifyCertificateRequest, certificate,
 };
-use tongguan_api::rest::UnaryRequest;
-use tongguan_language::headline::HeadlineKind;
+use tongguan_certificate::make_in_two_scripts;
+use tongguan_language::Message;
+use tongguan_language::headline::{Headline, HeadlineKind};
+use tongguan_language::user_text::quote;
 
-use super::border::{SeenOnCar, read_presented_certificate};
-use super::{Page, PublicContext};
-use crate::address;
-use crate::api::refusal_error;
-use crate::border::{BorderSignal, VerificationExt as _};
-use crate::content::content_response;
-use crate::form::read_public_multipart;
+use super::{Page, PublicContext, validate_id};
+use crate::api::{ApiError, GatewayClient, default_if_refused};
+use crate::border::{
+    CertificateCheckExt as _, ComparisonExt as _, SignedCertificateRecord, VerificationExt as _,
+};
+use crate::browser_request::BrowserRequest;
+use crate::form::{MultipartForm, read_public_multipart};
+use crate::locale::Locale;
 use crate::page::{Layout, render_page};
 use crate::pictures::ScanError;
-use crate::scan;
-use crate::texts::text;
+use crate::texts::{TEXTS, message, text};
+use crate::user::User;
+use crate::{address, scan};
+use words::AnswerWords;
 
 /// Maximum size of a form with a photograph, in bytes.
 const MAX_FORM_BYTES: u64 = 32 << 20;
 
+/// The signed values that a person compares with the car and its journey, by their names in comparisons.
+const SIGNED_FIELDS: [(&str, Message); 7] = [
+    ("vin", message!("console-vin")),
+    ("make", message!("console-make")),
+    ("model", message!("console-model")),
+    ("colour", message!("console-colour")),
+    ("engine_tail", message!("console-engine")),
+    ("battery_tail", message!("console-battery")),
+    ("destination", message!("console-destination")),
+];
+
+/// The texts `verify-…` that `answer.js` chooses from.
+const DEVICE_ANSWERS: [&str; 21] = [
+    "heading-not-genuine",
+    "heading-unchecked",
+    "heading-other-car",
+    "heading-revoked",
+    "heading-used",
+    "heading-status-unknown",
+    "heading-compare",
+    "heading-same-car",
+    "genuine-yes",
+    "genuine-no",
+    "genuine-unknown",
+    "car-same",
+    "car-other",
+    "car-unconfirmed",
+    "action-release",
+    "action-compare",
+    "action-again",
+    "action-rescan",
+    "action-other-car",
+    "action-stop",
+    "action-left",
+];
+
 #[derive(Template)]
-#[template(path = "verify.html")]
+#[template(path = "verify/page.html")]
 struct VerifyPage {
     layout: Layout,
     /// ID of the certificate, from the second QR code on its printed page.
     certificate: String,
-    seen: SeenOnCar,
+    /// Why nothing was checked.
+    problem: &'static str,
+    found: Option<VerificationResult>,
+    seen: TypedValues,
 }
 
-pub(super) async fn show_verify_page(
+/// The text of the code, and what was read on the car.
+#[derive(Default)]
+struct TypedValues {
+    code: String,
+    vin: String,
+    colour: String,
+    engine: String,
+    arriving: bool,
+}
+
+struct VerificationResult {
+    verification: Verification,
+    record: SignedCertificateRecord,
+    words: AnswerWords,
+    /// Absent unless the certificate is genuine.
+    headline: Option<Headline>,
+    /// Absent if the user is no customs officer, if the car is arriving, or if the gateway refuses the check.
+    check: Option<CertificateCheck>,
+    /// True if the user may see the photograph of the signed car.
+    photographed: bool,
+}
+
+struct SignedValue {
+    field: &'static str,
+    label: &'static str,
+    signed: String,
+}
+
+impl VerifyPage {
+    fn new(request: &BrowserRequest, user: Option<User>) -> Self {
+        Self {
+            layout: Layout::new(request, user, "border"),
+            certificate: String::new(),
+            problem: "",
+            found: None,
+            seen: TypedValues::default(),
+        }
+    }
+
+    /// All texts of an answer without network, by the codes under which the script finds them.
+    fn list_device_words(&self) -> Vec<(String, &'static str)> {
+        let locale = &self.layout.locale;
+        let language = locale.language;
+        let answers = DEVICE_ANSWERS
+            .into_iter()
+            .filter_map(|code| Some((code, TEXTS.for_code("verify", code)?)));
+        let others = [
+            ("seen", message!("console-seen-on-car")),
+            ("no-code", message!("console-no-code")),
+            (
+                "exported_or_presented",
+                message!("console-exported-or-presented"),
+            ),
+        ];
+
+        let mut words: Vec<_> = answers
+            .chain(SIGNED_FIELDS)
+            .chain(others)
+            .map(|(code, message)| (code.to_owned(), message.text(language)))
+            .collect();
+        words.extend(
+            locale
+                .certificate_verdicts()
+                .into_iter()
+                .map(|(code, sentence)| (code.to_owned(), sentence)),
+        );
+        for is_flagged in [false, true] {
+            let kind = HeadlineKind::without_issuer(is_flagged);
+            words.push((format!("title-{is_flagged}"), kind.title(language)));
+            words.push((format!("meaning-{is_flagged}"), kind.meaning(language)));
+        }
+        words
+    }
+}
+
+impl VerificationResult {
+    fn signed_values(&self, locale: &Locale) -> Vec<SignedValue> {
+        let car = self.record.vehicle.clone();
+        let values = [
+            car.vin,
+            make_in_two_scripts(&car.make),
+            car.model,
+            car.colour,
+            car.engine_tail,
+            car.battery_tail,
+            locale.country_name(&self.record.destination).to_owned(),
+        ];
+        SIGNED_FIELDS
+            .into_iter()
+            .zip(values)
+            .filter(|((field, _), signed)| {
+                !signed.is_empty() || self.find_comparison(field).is_some()
+            })
+            .map(|((field, label), signed)| SignedValue {
+                field,
+                label: label.text(locale.language),
+                signed,
+            })
+            .collect()
+    }
+
+    /// Comparison of a field, if a value was typed.
+    fn find_comparison(&self, field: &str) -> Option<&Comparison> {
+        self.verification
+            .comparisons
+            .iter()
+            .find(|comparison| comparison.field == field && !comparison.seen.is_empty())
+    }
+
+    /// Waived steps and changed facts.
+    fn notes(&self, locale: &Locale) -> Vec<String> {
+        self.headline
+            .as_ref()
+            .map(|headline| headline.notes(locale.language))
+            .unwrap_or_default()
+    }
+
+    /// True if the form is now for the next car, which has another VIN.
+    fn is_finished(&self) -> bool {
+        matches!(
+            self.verification.verdict(),
+            Verdict::Valid | Verdict::Exported
+        ) && self
+            .find_comparison("vin")
+            .is_some_and(|comparison| comparison.agrees)
+    }
+}
+
+/// A device keeps this address for use without network, so it shows no user.
+pub(super) async fn show_public_form(
     _: address::Verify,
     PublicContext { request, .. }: PublicContext,
 ) -> Response<Body> {
     render_page(&VerifyPage {
-        layout: Layout::new(&request, None, "verify"),
         certificate: request.field("certificate").to_owned(),
-        seen: SeenOnCar::default(),
+        ..VerifyPage::new(&request, None)
     })
 }
 
-pub(super) async fn serve_trust_bundle(_: address::TrustBundle, public: PublicContext) -> Page {
-    serve_published_document(&public, &GetTrustBundleRequest {}).await
+/// The same page with the navigation of a signed-in user.
+pub(super) async fn show_officers_form(_: address::Border, public: PublicContext) -> Page {
+    let mut page = VerifyPage::new(&public.request, public.identify_user().await?);
+    public.request.field("vin").clone_into(&mut page.seen.vin);
+    Ok(render_page(&page))
 }
 
-pub(super) async fn serve_status_list(_: address::StatusList, public: PublicContext) -> Page {
-    serve_published_document(&public, &GetStatusListRequest::default()).await
-}
+/// Verifies the certificate in the form. The user need not be signed in.
+pub(super) async fn answer_form(_: address::Border, public: PublicContext, body: Body) -> Page {
+    let request = &public.request;
+    let language = request.language;
+    let form = &read_public_multipart(request, body, MAX_FORM_BYTES).await?;
 
-/// Passes on a document as the gateway publishes it.
-async fn serve_published_document(public: &PublicContext, query: &impl UnaryRequest) -> Page {
-    let gateway = public.console.api.client_for(&public.request, "");
-    Ok(content_response(
-        "application/json",
-        gateway.call_for_bytes(query).await?,
-    ))
-}
-
-/// Reads the QR code in a photograph, for browsers that cannot do this.
-pub(super) async fn read_qr_code_from_photo(
-    _: address::ReadCode,
-    PublicContext { request, .. }: PublicContext,
-    body: Body,
-) -> Page {
-    let upload = read_public_multipart(&request, body, MAX_FORM_BYTES).await?;
-    let no_code = || refusal_error(422, text!(request.language, "console-no-code"));
-    let file = upload.files.last().ok_or_else(no_code)?;
-
-    let text = match scan::read_presented_file(file.bytes.clone()).await {
-        Err(ScanError::TooLarge) => {
-            return Err(refusal_error(
-                413,
-                text!(request.language, "console-picture-too-large"),
-            ));
-        }
-        Err(ScanError::Busy) => {
-            return Err(refusal_error(
-                503,
-                text!(request.language, "console-pictures-busy"),
-            ));
-        }
-        Ok(Presented::QrText(text)) => text,
-        _ => return Err(no_code()),
+    // An officer whose session has ended must sign in again, because the alerts depend on the officer's country. A form that
+    // was opened without a session needs none.
+    let user = match public.identify_user().await {
+        Err(ApiError::Unauthenticated) if !form.field("fallback").is_empty() => None,
+        result => result?,
     };
-    Ok(content_response("text/plain; charset=utf-8", text))
+    let mut page = VerifyPage::new(request, user.clone());
+    page.seen = TypedValues {
+        code: String::new(),
+        vin: form.field("vin").to_uppercase(),
+        colour: form.field("colour").to_owned(),
+        // The page of version 0.4.0, which a phone may still have open, has the second name.
+        engine: [form.field("engine"), form.field("engine_tail")].concat(),
+        arriving: form.field("side").eq_ignore_ascii_case("import"),
+    };
+
+    match read_presented_certificate(form).await {
+        Ok(presented) => {
+            let token = user.as_ref().map_or("", |_| &request.token);
+            let gateway = public.console.api.client_for(request, token);
+            let found =
+                verify_certificate(&gateway, user.as_ref(), presented.clone(), &page.seen).await?;
+            if found.is_finished() {
+                page.seen = TypedValues::default();
+            } else if let (Presented::QrText(code), Some(_)) = (presented, &found.headline) {
+                page.seen.code = code;
+            }
+            page.found = Some(found);
+        }
+        Err(ScanError::NoCode) => page.problem = text!(language, "console-no-code"),
+        Err(ScanError::Several) => page.problem = text!(language, "console-several-codes"),
+        Err(ScanError::TooLarge) => page.problem = text!(language, "console-picture-too-large"),
+        Err(ScanError::Busy) => page.problem = text!(language, "console-pictures-busy"),
+    }
+    Ok(render_page(&page))
 }
 
-/// Tells the page's script what only the issuer knows about a certificate: its headline, waived steps and findings.
-pub(super) async fn read_headline_from_issuer(
-    _: address::ReadHeadline,
-    PublicContext { console, request }: PublicContext,
-    body: Body,
-) -> Page {
-    let locale = request.locale();
-    let upload = read_public_multipart(&request, body, MAX_FORM_BYTES).await?;
-    let no_code = || refusal_error(422, text!(locale.language, "console-no-code"));
-    let presented = read_presented_certificate(&upload)
-        .await
-        .map_err(|_| no_code())?;
-    let side = if upload.field("side") == "IMPORT" {
+/// Reads the certificate from the uploaded file, or else from the pasted text of the QR code.
+async fn read_presented_certificate(form: &MultipartForm) -> Result<Presented, ScanError> {
+    match (form.files.last(), form.field("text")) {
+        (Some(file), _) => scan::read_presented_file(file.bytes.clone()).await,
+        (None, "") => Err(ScanError::NoCode),
+        (None, text) => Ok(scan::read_presented_text(text)),
+    }
+}
+
+/// Has the gateway verify a certificate and compare it with what the officer saw on the car. For a customs officer at the exit,
+/// also asks which actions are allowed now.
+async fn verify_certificate(
+    gateway: &GatewayClient,
+    user: Option<&User>,
+    presented: Presented,
+    seen: &TypedValues,
+) -> Result<VerificationResult, ApiError> {
+    let car = v1::SeenOnCar {
+        vin: seen.vin.clone(),
+        colour: seen.colour.clone(),
+        engine_tail: seen.engine.clone(),
+        ..Default::default()
+    };
+    let side = if seen.arriving {
         Side::Import
     } else {
         Side::Export
     };
-
     let request_body = VerifyCertificateRequest {
         presented: Some(presented),
+        seen: Some(car.clone()),
         side: side.into(),
         ..Default::default()
     };
-    let gateway = console.api.client_for(&request, "");
+
     let verification = gateway.call(&request_body).await?;
 
-    let headline = verification.to_headline().ok_or_else(no_code)?;
-    let mut notes = headline.notes(locale.language);
-    notes.extend(
-        verification
-            .car_findings
-            .iter()
-            .map(|finding| locale.describe_car_finding(finding)),
-    );
-    notes.extend(
-        verification
-            .alert_names()
-            .map(|alert| locale.border_alert_label(alert).to_string()),
-    );
-    let json = json!({
-        "title": headline.kind.title(locale.language),
-        "meaning": headline.kind.meaning(locale.language),
-        "allowsRelease": headline.kind.allows_release(),
-        "hasObjection": !verification.is_good(),
-        "stops": verification.to_signal() == BorderSignal::Stop,
-        "verdict": locale.certificate_verdict_label(verification.verdict().as_str_name()),
-        "notes": notes,
-    });
-    Ok(content_response("application/json", json.to_string()))
+    let id = &verification.certificate_id;
+    let is_customs_officer = user.is_some_and(|user| user.has_scope("clearance.customs"));
+    let check = if is_customs_officer && !seen.arriving && !id.is_empty() {
+        let body = CheckCertificateRequest {
+            certificate_id: id.clone(),
+            seen: Some(car),
+        };
+        let check = gateway.call(&body).await;
+        default_if_refused(check.map(Some))?
+    } else {
+        None
+    };
+
+    let record = verification.parse_record();
+    let photograph = &record.vehicle.photograph;
+    let photographed = user.is_some()
+        && !photograph.is_empty()
+        && gateway.can_read_photograph(validate_id(photograph)?).await;
+    let headline = verification.to_headline();
+    Ok(VerificationResult {
+        photographed,
+        record,
+        words: AnswerWords::choose(
+            &verification,
+            headline.as_ref().map(|headline| headline.kind),
+        ),
+        headline,
+        verification,
+        check,
+    })
 }
 
 #[cfg(test)]
 mod tests {
+    use super::*;
+
     #[test]
-    fn page_has_a_name_for_each_signed_value_that_its_script_shows() {
-        let script = include_str!("../../files/check.js");
-        let page = include_str!("../../templates/verify.html");
-        let (_, values) = script.split_once("const SIGNED = { ").unwrap();
-        let (values, _) = values.split_once(" }").unwrap();
-        let values = values.split(", ").filter_map(|value| value.split_once(':'));
-        let fields: Vec<&str> = values.map(|(field, _)| field).collect();
-        assert!(fields.contains(&"destination"), "{fields:?}");
-        for field in fields {
-            let name = format!("data-code=\"{field}\"");
-            assert!(page.contains(&name), "{field}");
-        }
+    fn page_has_each_answer_that_its_script_can_choose() {
+        let chosen: std::collections::BTreeSet<&str> = include_str!("../../files/answer.js")
+            .split('"')
+            .filter(|word| TEXTS.for_code("verify", word).is_some() && word.contains('-'))
+            .collect();
+
+        assert_eq!(chosen, DEVICE_ANSWERS.into());
     }
 }

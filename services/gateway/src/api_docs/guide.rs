@@ -55,6 +55,21 @@ fn render_generated_section(name: &str) -> Option<String> {
             let scopes = role.scopes().join("</code> <code>");
             format!("<code>{role}</code><td><code>{scopes}</code>")
         })),
+        "recommended" => {
+            let mut rows: Vec<String> = crate::edge::catalogue::catalogue()
+                .methods
+                .iter()
+                .filter(|method| !method.usage.recommended_for.is_empty())
+                .map(|method| {
+                    format!(
+                        "{}<td><code>{}</code>",
+                        method.usage.recommended_for, method.name
+                    )
+                })
+                .collect();
+            rows.sort();
+            html_table(rows.into_iter())
+        }
         "facts" => html_table(FACTS.lines().map(format_fact_row)),
         "mandate" => format!(
             "<pre>\"mandate\": {}</pre>",

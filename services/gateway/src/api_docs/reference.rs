@@ -210,6 +210,11 @@ fn write_method_section(page: &mut String, method: &ApiMethod) {
         method.scope,
         escape_html(&method.comment)
     );
+    let _ = write!(
+        page,
+        "<p class=meta>{}</p>",
+        escape_html(&method.usage.description)
+    );
     if let Some(notice) = &method.deprecated {
         let notice = escape_html(&notice.to_string());
         let _ = write!(page, "<p><strong>{notice}</strong></p>");

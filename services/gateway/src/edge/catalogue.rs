@@ -1,5 +1,7 @@
 //! The API contract, read once from the descriptors: methods, their REST rules, comments and error reasons.
 
+mod usage;
+
 use std::collections::HashMap;
 use std::sync::LazyLock;
 
@@ -52,6 +54,7 @@ pub(crate) struct ApiMethod {
     pub(crate) identifies_subject: bool,
     /// True if the request has a `request_id`, which an `Idempotency-Key` fills.
     pub(crate) idempotent: bool,
+    pub(crate) usage: usage::MethodUsage,
     pub(crate) input: MessageDescriptor,
     pub(crate) output: MessageDescriptor,
     /// The deprecation notice, if the method is deprecated.
@@ -149,6 +152,7 @@ pub(crate) fn describe_method(method: &MethodDescriptor) -> ApiMethod {
             || identifies_vehicle_or_person(&method.output()),
         read_only: !tongguan_rpc::has_side_effects(method),
         idempotent: method.input().get_field_by_name("request_id").is_some(),
+        usage: usage::MethodUsage::of(method),
         input: method.input(),
         output: method.output(),
         deprecated: deprecation::deprecation_of_method(method),

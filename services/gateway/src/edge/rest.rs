@@ -7,8 +7,6 @@ mod query;
 
 pub(super) use call::MAX_PAPER_FILE_BYTES;
 
-use std::time::Duration;
-
 use bytes::Bytes;
 use futures::{Stream, StreamExt as _};
 use http::request::Parts;
@@ -27,6 +25,7 @@ use super::compress::LiveStreamMarker;
 use super::failure;
 use super::response::{response_with_content_type, with_header};
 use crate::Error;
+use crate::idempotency::derive_request_id;
 use crate::readiness::wire::jobs::MORE_ROWS_HEADER;
 use call::MethodResponse;
 use encoding::StreamEncoding;
@@ -44,12 +43,6 @@ const FORWARDED_HEADERS: [&str; 7] = [
 ];
 /// The header with the client's idempotency key (the IETF draft of that name).
 const IDEMPOTENCY_KEY: &str = "idempotency-key";
-
-/// Time limit until the results of a job begin. Those of a car list wait for the end of their job. A rerun, which
-/// copies all cars, gets the same time.
-const RESULTS_TIMEOUT: Duration = Duration::from_secs(25);
-/// Time limit for papers. One call applies the rules to a hundred cars, or shrinks all photographs of an inspection.
-const PAPERS_TIMEOUT: Duration = Duration::from_mins(1);
 
 /// Answers REST calls by calling the services. Cheap to clone.
 #[derive(Clone)]
@@ -85,11 +78,6 @@ impl RestTranscoder {
 
         let mut request = Request::new(message);
         *request.metadata_mut() = MetadataMap::from_headers(forwarded_headers(&parts.headers));
-        if let Some(timeout) = timeout_for_slow_method(method)
-            && !parts.headers.contains_key("grpc-timeout")
-        {
-            request.set_timeout(timeout);
-        }
 
         match call::call_grpc_method(&self.routes, method, request).await {
             Ok(MethodResponse::Unary(message)) => json_response(&message),
@@ -113,17 +101,6 @@ impl RestTranscoder {
             }
             Err(status) => failure::grpc_status_to_http_response(&status),
         }
-    }
-}
-
-/// The time limit of a method for which the default is too short.
-fn timeout_for_slow_method(method: &ApiMethod) -> Option<Duration> {
-    match (method.service_name.as_str(), method.name.as_str()) {
-        ("ExportPapers" | "InspectionPapers", _) | (_, "DownloadBuyerFile") => Some(PAPERS_TIMEOUT),
-        (_, "ReadReadinessResults" | "RerunReadinessJob" | "GetZeroKmShares") => {
-            Some(RESULTS_TIMEOUT)
-        }
-        _ => None,
     }
 }
 
@@ -170,9 +147,18 @@ fn build_request_message(
         && method.idempotent
         && !["requestId", "request_id"].into_iter().any(has_id)
     {
-        let key = std::str::from_utf8(key.as_bytes()).map_err(|_| {
-            query::invalid_field(IDEMPOTENCY_KEY, FieldFault::malformed("is not UTF-8"))
-        })?;
+        let key = match std::str::from_utf8(key.as_bytes()) {
+            key if method.usage.key_includes_request => {
+                derive_request_id(key.unwrap_or_default(), &fields)
+            }
+            Ok(key) => key.to_owned(),
+            Err(_) => {
+                return Err(query::invalid_field(
+                    IDEMPOTENCY_KEY,
+                    FieldFault::malformed("is not UTF-8"),
+                ));
+            }
+        };
         fields.remove("request_id");
         fields.insert("requestId".to_owned(), json!(key));
     }

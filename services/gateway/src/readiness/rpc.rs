@@ -43,7 +43,26 @@ impl ExportReadiness for ReadinessHandlers {
         let language = preferred_language(&request);
         let mut request = request.into_inner();
         let costs = request.costs.take();
-        let query = wire::parse_check_request(request, language)?;
+        let query = match wire::parse_check_request(request, language) {
+            Ok(query) => query,
+            Err(wire::RefusedCheck { mut invalid, query }) => {
+                if let Some(query) = query
+                    && invalid
+                        .0
+                        .iter()
+                        .all(|violation| violation.field != "listing.facts")
+                {
+                    let faults = self.service.find_faults_of_facts(
+                        &caller.tenant,
+                        query.cars,
+                        query.markets,
+                        query.options,
+                    );
+                    invalid.0.extend(Box::pin(faults).await);
+                }
+                return Err(invalid.into());
+            }
+        };
 
         let options = query.options;
         let costs = prices::check_cost_sheet(costs, options.language).await?;

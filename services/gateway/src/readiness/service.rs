@@ -18,7 +18,7 @@ use tongguan_answer::{
 };
 use tongguan_facts::Fact;
 use tongguan_meters::count_answer;
-use tongguan_rpc::{LogThrottle, PeerError};
+use tongguan_rpc::{Failure as _, LogThrottle, PeerError, Violation};
 use tongguan_vocabulary::{ClockAndIds, ClockOffset, Tenant, Vin, day_in_china, evidence};
 
 use crate::readiness::domain::{
@@ -233,6 +233,34 @@ impl ReadinessService {
             readiness.answer = withhold_unless_refused(readiness.answer, options.language);
         }
         Ok(readiness)
+    }
+
+    /// Only the rules know the facts, so they are asked also about a listing that is refused for another field.
+    pub(crate) async fn find_faults_of_facts(
+        &self,
+        tenant: &Tenant,
+        listing: Listing,
+        markets: Vec<String>,
+        options: AnswerOptions,
+    ) -> Vec<Violation> {
+        if listing.facts.is_empty() {
+            return Vec::new();
+        }
+        let facts_alone = Listing {
+            vin: None,
+            ..listing
+        };
+        match self
+            .check_car(tenant, facts_alone, &markets, None, options)
+            .await
+        {
+            Err(refused @ Error::FactsRefused { .. }) => refused
+                .violations()
+                .into_iter()
+                .filter(|violation| violation.field.starts_with("listing.facts"))
+                .collect(),
+            _ => Vec::new(),
+        }
     }
 
     /// Replaces the outcome of every market, if a magic VIN of the sandbox forces one.

@@ -58,7 +58,7 @@ pub(crate) type ParsedListings = Vec<(String, Result<Listing, Error>)>;
 pub(crate) fn parse_check_request(
     request: pb::CheckReadinessRequest,
     preferred_language: Option<Language>,
-) -> Result<ReadinessQuery<Listing>, Invalid> {
+) -> Result<ReadinessQuery<Listing>, RefusedCheck> {
     let mut violations = Violations::default();
     let language = violations.optional_parse("language", &request.language);
     let markets = parse_markets(&mut violations, request.markets);
@@ -77,12 +77,25 @@ pub(crate) fn parse_check_request(
         short: request.short,
     };
 
-    violations.finish_with(listing.map(|cars| ReadinessQuery {
+    let query = listing.map(|cars| ReadinessQuery {
         cars,
         markets,
         wait,
         options,
-    }))
+    });
+    match (violations.finish(), query) {
+        (Ok(()), Some(query)) => Ok(query),
+        (checked, query) => Err(RefusedCheck {
+            invalid: checked.err().unwrap_or(Invalid(Vec::new())),
+            query,
+        }),
+    }
+}
+
+/// A request with wrong fields, and what could be read of it.
+pub(crate) struct RefusedCheck {
+    pub(crate) invalid: Invalid,
+    pub(crate) query: Option<ReadinessQuery<Listing>>,
 }
 
 /// Validates a request to check many cars. An invalid car does not fail the request: its error stays with its row.

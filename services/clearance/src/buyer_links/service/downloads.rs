@@ -56,6 +56,10 @@ impl BuyerLinks {
         language: Option<String>,
     ) -> Result<PaperFile, Error> {
         let (link, Car { case, .. }) = self.open_link(secret).await?;
+        if kind == "certificate" {
+            return self.print_certificate(&link.tenant_id, &case).await;
+        }
+
         let offered = link
             .downloads
             .kinds()
@@ -80,6 +84,25 @@ impl BuyerLinks {
         self.papers
             .open_issue(tenant, &case, &issue, &reader, language)
             .await
+    }
+
+    /// The certificate whose code the buyer's page shows.
+    async fn print_certificate(&self, tenant: &Tenant, case: &Case) -> Result<PaperFile, Error> {
+        let certificates = self
+            .trade
+            .read_latest_certificates(std::slice::from_ref(case))
+            .await?;
+        let issued = certificates.get(&case.id).ok_or(NOT_FOUND)?;
+        let pdf = self
+            .certificates
+            .print_for_case(tenant, issued, case)
+            .await?;
+        Ok(PaperFile {
+            name: format!("certificate-{}.pdf", case.vin.as_str()),
+            media_type: Format::Pdf.media_type().to_owned(),
+            content: pdf,
+            ..PaperFile::default()
+        })
     }
 
     /// The report of the inspection that the buyer's page shows.

@@ -269,7 +269,7 @@ impl Transition {
 
 /// An event that is not allowed in the current state.
 #[derive(Debug, Clone, PartialEq, Eq, thiserror::Error)]
-#[error("a case in state {state} does not allow {event}")]
+#[error("a case in state {state} does not allow {event}{}", self.next_call().map(|call| format!(": call {call} first")).unwrap_or_default())]
 pub struct IllegalTransition {
     /// State of the case.
     pub state: State,
@@ -280,6 +280,12 @@ pub struct IllegalTransition {
 }
 
 impl IllegalTransition {
+    /// The call that an exit which came too early has skipped.
+    pub fn next_call(&self) -> Option<&'static str> {
+        (self.state == State::Certified && self.event == Event::Exit)
+            .then_some("ReserveCertificate")
+    }
+
     /// Allowed transitions, as `EVENT → STATE (Rpc)`.
     pub fn describe_allowed_transitions(&self) -> Vec<String> {
         allowed_transitions(self.state, self.past)

@@ -172,6 +172,9 @@ impl BorderRecord {
 /// Presentation of a certificate in the destination country.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Arrival {
+    /// Tenant and name of the office that recorded it; empty if unknown.
+    #[serde(default, skip_serializing_if = "String::is_empty")]
+    pub office: String,
     /// Time of the presentation.
     pub at: OffsetDateTime,
     /// Country from the officer's token; empty if the token names none.

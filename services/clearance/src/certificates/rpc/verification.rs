@@ -37,7 +37,12 @@ pub(crate) async fn verify_certificate(
         service.find_findings_of_verified_certificate(&verified),
         service.find_conditions_of_verified_certificate(&verified),
     );
-    Ok(wire::encode_verification(verified, findings, conditions))
+    Ok(wire::encode_verification(
+        verified,
+        findings,
+        conditions,
+        &service.config.contact,
+    ))
 }
 
 pub(crate) async fn verify_manifest(

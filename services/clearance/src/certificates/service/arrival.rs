@@ -7,6 +7,7 @@ use uuid::Uuid;
 
 use super::abroad::{caller_country, ensure_not_stolen};
 use super::requests::ArrivalRequest;
+use super::reservations::office_name;
 use super::verified::{
     ExportRecord, PresentedCertificate, Verification, Verifications, match_results_by_field,
 };
@@ -65,6 +66,7 @@ impl Verifications {
             }
             case.has_attested_arrival = is_attested;
             issued.arrival = Some(Arrival {
+                office: office_name(caller),
                 at: context.at,
                 country: country.clone(),
                 imported: None,

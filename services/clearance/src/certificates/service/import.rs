@@ -7,6 +7,7 @@ use tongguan_certificate::{Reason, SeenOnCar};
 
 use super::arrival::verification_to_error;
 use super::requests::ImportReportRequest;
+use super::reservations::office_name;
 use super::verified::{ExportRecord, Verifications};
 use crate::cases::domain::Case;
 use crate::cases::store::AuditEvent;
@@ -95,6 +96,7 @@ impl Verifications {
 
             if !is_other_car {
                 let arrival = issued.arrival.get_or_insert_with(|| Arrival {
+                    office: office_name(caller),
                     at: context.at,
                     country: country.clone(),
                     imported: None,

@@ -9,8 +9,10 @@ use uuid::Uuid;
 
 use super::Certificates;
 use super::sources::Background;
+use crate::cases::domain::Case;
 use crate::cases::domain::case::ExpiryLimit;
 use crate::cases::domain::evidence::CarFinding;
+use crate::cases::service::document_files::run_blocking;
 use crate::certificates::domain::certificate::CertificateState;
 use crate::certificates::store::IssuedCertificate;
 use crate::error::Error;
@@ -29,26 +31,25 @@ impl Certificates {
             return Ok((String::new(), Vec::new()));
         }
 
-        let is_revoked = matches!(issued.state, CertificateState::Revoked { .. });
-        let details = PrintDetails {
-            headline: background
-                .map(|background| background.headline.clone().revoked_if(is_revoked)),
-            sources: background.map(|background| background.sources.clone()),
-            conditions: self.read_conditions(&caller.tenant, issued.case).await?,
-            // Findings are printed also for a caller who may see the certificate without its case.
-            findings: self.read_findings(&caller.tenant, issued.case).await,
-            ..self.read_print_details(caller, issued.case).await?
+        let case = match self.cases.get_case(caller, issued.case).await {
+            Ok(case) => Some(self.cases.present_case(caller, case).await),
+            // A caller may see a certificate without its case.
+            Err(Error::CaseNotFound { .. }) => None,
+            Err(error) => return Err(error),
         };
+        let details = self
+            .read_print_details(&caller.tenant, issued, case.as_ref(), background)
+            .await?;
+        let exporter = background
+            .map(|background| background.exporter_name.clone())
+            .unwrap_or_default();
+
         let certificate = Certificate::from_cose(&issued.cose)?;
         let html = wants_html
-            .then(|| certificate.to_html(&details))
+            .then(|| certificate.to_html_with_exporter(&details, &exporter))
             .transpose()?;
-
-        // Each PDF unpacks and subsets a font. This must not block the threads that serve calls.
         let pdf = if wants_pdf {
-            let rendered = tokio::task::spawn_blocking(move || certificate.to_pdf(&details)).await;
-            // The panic continues here, and the guard around the server turns it into INTERNAL.
-            rendered.unwrap_or_else(|error| std::panic::resume_unwind(error.into_panic()))?
+            render_pdf(certificate, details, exporter).await?
         } else {
             Vec::new()
         };
@@ -74,28 +75,54 @@ impl Certificates {
         })
     }
 
-    /// Collects further data that is printed beside a certificate: odometer, the reason for its last day, and the issuer's contact.
+    /// The PDF for a reader whose right is checked already, such as a buyer with a link.
+    pub(crate) async fn print_for_case(
+        &self,
+        tenant: &Tenant,
+        issued: &IssuedCertificate,
+        case: &Case,
+    ) -> Result<Vec<u8>, Error> {
+        let certificate = Certificate::from_cose(&issued.cose)?;
+        let background = self.derive_background(tenant, case, certificate.record());
+        let details = self
+            .read_print_details(tenant, issued, Some(case), background.as_ref())
+            .await?;
+        render_pdf(certificate, details, case.exporter.name.clone()).await
+    }
+
+    /// Collects what is printed beside the signed record.
     async fn read_print_details(
         &self,
-        caller: &Caller,
-        case: Uuid,
+        tenant: &Tenant,
+        issued: &IssuedCertificate,
+        case: Option<&Case>,
+        background: Option<&Background>,
     ) -> Result<PrintDetails<'static>, Error> {
-        let case = match self.cases.get_case(caller, case).await {
-            Ok(case) => Some(self.cases.present_case(caller, case).await),
-            // A caller may see a certificate without its case.
-            Err(Error::CaseNotFound { .. }) => None,
-            Err(error) => return Err(error),
-        };
+        let is_revoked = matches!(issued.state, CertificateState::Revoked { .. });
+        let limit = case.and_then(|case| case.certificate_limit);
+        let odometer =
+            case.and_then(|case| case.decision.as_ref()?.facts.get(Fact::OdometerKm.name()));
 
-        let limit = case.as_ref().and_then(|case| case.certificate_limit);
-        let decision = case.as_ref().and_then(|case| case.decision.as_ref());
-        let odometer = decision.and_then(|decision| decision.facts.get(Fact::OdometerKm.name()));
         Ok(PrintDetails {
+            headline: background
+                .map(|background| background.headline.clone().revoked_if(is_revoked)),
+            sources: background.map(|background| background.sources.clone()),
+            conditions: self.read_conditions(tenant, issued.case).await?,
+            // Findings are printed also for a caller who may see the certificate without its case.
+            findings: self.read_findings(tenant, issued.case).await,
             odometer_km: odometer.and_then(Value::as_f64).map(|km| km as u64),
             last_day_set_by: limit.map(ExpiryLimit::printed_label).unwrap_or_default(),
             contact: self.config.contact.clone(),
             verification_page: self.config.verification_page.clone(),
-            ..PrintDetails::default()
+            photograph: None,
         })
     }
+}
+
+async fn render_pdf(
+    certificate: Certificate,
+    details: PrintDetails<'static>,
+    exporter: String,
+) -> Result<Vec<u8>, Error> {
+    run_blocking(move || Ok(certificate.to_pdf_with_exporter(&details, &exporter)?)).await
 }

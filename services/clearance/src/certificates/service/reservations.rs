@@ -13,6 +13,11 @@ pub(super) fn holder_name(caller: &Caller) -> &str {
     caller.organisation.as_deref().unwrap_or(&caller.subject)
 }
 
+/// With the tenant, because any tenant can give its people the name of another office.
+pub(super) fn office_name(caller: &Caller) -> String {
+    format!("{}/{}", caller.home_tenant(), holder_name(caller))
+}
+
 /// The reservation of a certificate of the tenant `owner`, if the caller's office holds it.
 pub(super) fn find_own_reservation<'a>(
     issued: &'a IssuedCertificate,

@@ -20,6 +20,7 @@ use crate::error::Error;
 pub(crate) struct Background {
     pub(crate) headline: Headline,
     pub(crate) sources: Sources,
+    pub(crate) exporter_name: String,
 }
 
 impl Certificates {
@@ -57,6 +58,7 @@ impl Certificates {
         let sources = sources::certificate_sources(case, record, in_authority)?;
 
         Some(Background {
+            exporter_name: case.exporter.name.clone(),
             headline: sources::certificate_headline(
                 tenant,
                 case,

@@ -20,7 +20,7 @@ use tongguan_storage as storage;
 use super::Certificates;
 use super::abroad::CertificateAlert;
 use super::requests::ManifestRequest;
-use super::reservations::find_own_reservation;
+use super::reservations::{find_own_reservation, office_name};
 use super::sources::Background;
 use crate::cases::domain::evidence::CarFinding;
 use crate::cases::service::callers::Callers;
@@ -93,6 +93,8 @@ pub(crate) struct Verification {
     pub(crate) exported: Option<ExportRecord>,
     /// The reservation, if the caller's office holds it.
     pub(crate) own_reservation: Option<Reservation>,
+    /// True if the caller's office recorded the arrival.
+    pub(crate) is_own_arrival: bool,
     pub(crate) side: Side,
     pub(crate) alerts: Vec<CertificateAlert>,
     /// `None` until [`Verifications::add_background`] has read it.
@@ -246,7 +248,11 @@ impl Verifications {
         // Export and reservation are returned only for a certificate with a valid signature.
         let is_genuine = report.record.is_some();
         let exported = stored.filter(|_| is_genuine);
+        let arrival = exported.as_ref().and_then(|issued| issued.arrival.as_ref());
         Verification {
+            is_own_arrival: arrival
+                .zip(caller)
+                .is_some_and(|(arrival, caller)| arrival.office == office_name(caller)),
             report,
             id,
             case,

@@ -12,6 +12,7 @@ use tongguan_vocabulary::FieldFault;
 
 use super::alerts::{VerificationOutcome, encode_alerts};
 use super::background::{encode_background, encode_conditions, encode_headline};
+use super::next_step;
 use crate::cases::domain::evidence::CarFinding;
 use crate::certificates::service::abroad::CertificateAlert;
 use crate::certificates::service::requests::{ArrivalRequest, ManifestRequest};
@@ -254,8 +255,15 @@ pub(crate) fn encode_verification(
     verified: Verification,
     car_findings: Vec<CarFinding>,
     conditions: Vec<Condition>,
+    issuer_contact: &str,
 ) -> pb::Verification {
     let outcome = summarise_verification(&verified);
+    let exporter_name = text_or_empty(
+        verified
+            .background
+            .as_ref()
+            .map(|background| &background.exporter_name),
+    );
     let background = encode_background(verified.background);
     let report = verified.report;
     let online = report.freshness.asked_online;
@@ -265,7 +273,19 @@ pub(crate) fn encode_verification(
         Side::Import => pb::Side::Import,
     };
 
-    pb::Verification {
+    next_step::add_next_step(pb::Verification {
+        genuine: report.record.is_some()
+            && !matches!(
+                report.verdict,
+                Verdict::UnknownIssuer | Verdict::NotLogged | Verdict::Malformed
+            ),
+        car: report.record.as_ref().map(next_step::encode_car),
+        car_identity: next_step::identify_car(&report.comparisons).into(),
+        exporter_name,
+        issuer_contact: issuer_contact.trim().to_owned(),
+        own_arrival: verified.is_own_arrival,
+        next_call: String::new(),
+        advice: String::new(),
         alerts: encode_alerts(&verified.alerts),
         verdict: outcome.verdict.into(),
         findings: outcome.findings,
@@ -291,7 +311,7 @@ pub(crate) fn encode_verification(
         simulated: report.simulated,
         export: verified.exported.map(Into::into),
         side: side.into(),
-    }
+    })
 }
 
 pub(crate) fn encode_manifest(manifest: ManifestCheck) -> pb::ManifestVerification {

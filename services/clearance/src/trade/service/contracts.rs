@@ -52,6 +52,7 @@ impl Trade {
         &self,
         caller: &Caller,
         mut company: Company,
+        etag: &str,
         confirms_numbers: bool,
     ) -> Result<CompanyView, Error> {
         if !caller.has_role(Role::Operator) {
@@ -68,7 +69,15 @@ impl Trade {
             company.proforma_series = company.proforma_series.or(stored.proforma_series);
         }
 
-        self.store.save_company(&caller.tenant, &company).await?;
+        if !self
+            .store
+            .save_company(&caller.tenant, &company, etag)
+            .await?
+        {
+            return Err(Error::ChangedMeanwhile {
+                record: "the company".to_owned(),
+            });
+        }
         if confirms_numbers {
             self.store.confirm_numbers(&caller.tenant, &company).await?;
         }

@@ -29,19 +29,37 @@ pub(crate) struct ContractEffects {
 }
 
 impl TradeStore {
-    pub(crate) async fn save_company(&self, tenant: &Tenant, company: &Company) -> Result<()> {
-        const SAVE: &str = "
-            insert into companies (tenant_id, code, body)
-            values ($1, $2, $3)
-            on conflict (tenant_id, code) do update set body = excluded.body";
+    /// Returns false if `etag` is given and the stored company has another, unless it equals the new one already.
+    pub(crate) async fn save_company(
+        &self,
+        tenant: &Tenant,
+        company: &Company,
+        etag: &str,
+    ) -> Result<bool> {
+        const INSERT_OR_LOCK: &str = "
+            insert into companies (tenant_id, code, body) values ($1, $2, $3)
+            on conflict (tenant_id, code) do update set body = companies.body
+            returning body";
+        const UPDATE: &str = "update companies set body = $3 where tenant_id = $1 and code = $2";
 
         storage::transaction!(self.db, storage::Error, |tx| {
-            execute!(&mut *tx, |c| sqlx::query(SAVE)
+            let Json(stored): Json<Company> =
+                on!(&mut *tx, |connection| sqlx::query_scalar(INSERT_OR_LOCK)
+                    .bind(tenant.as_str())
+                    .bind(&company.code)
+                    .bind(Json(company))
+                    .fetch_one(&mut **connection)
+                    .await)?;
+            if !etag.is_empty() && etag != stored.etag() {
+                return Ok(stored == *company);
+            }
+
+            execute!(&mut *tx, |connection| sqlx::query(UPDATE)
                 .bind(tenant.as_str())
                 .bind(&company.code)
                 .bind(Json(company))
-                .execute(&mut **c))?;
-            Ok(())
+                .execute(&mut **connection))?;
+            Ok(true)
         })
     }
 

@@ -108,8 +108,10 @@ fn encode_report_results(results: Vec<CarResult>, numbers: OfficialNumbers<'_>) 
 }
 
 /// Like [`encode_results`], with each VIN as it was sent, because it may be no VIN at all.
-pub(crate) fn encode_added_cars(sent_vins: Vec<String>, results: Vec<CarResult>) -> pb::CarResults {
-    let mut response = encode_results(results);
+pub(crate) fn with_sent_vins(
+    mut response: pb::CarResults,
+    sent_vins: Vec<String>,
+) -> pb::CarResults {
     for (result, vin) in response.results.iter_mut().zip(sent_vins) {
         result.vin = vin;
     }

@@ -67,6 +67,7 @@ fn decode_company_fields(violations: &mut Violations, message: &pb::Company) -> 
 impl From<CompanyView> for pb::Company {
     fn from(view: CompanyView) -> Self {
         let company = view.company;
+        let etag = company.etag();
         let (unconfirmed_invoice_number, unconfirmed_proforma_number) = view
             .unconfirmed_numbers
             .map(|next| (next.invoice, next.proforma))
@@ -78,6 +79,7 @@ impl From<CompanyView> for pb::Company {
         let credit_state = pb::CreditState::from_str_name(&credit_name).unwrap_or_default();
 
         Self {
+            etag,
             code: company.code,
             name: company.name,
             kind: company.kind.into(),

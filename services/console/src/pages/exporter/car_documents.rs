@@ -90,6 +90,7 @@ pub(super) async fn remove_document(
     let request = RemoveCarDocumentRequest {
         case_id: validate_id(&case_id)?.to_owned(),
         document_id: validate_id(&document_id)?.to_owned(),
+        ..Default::default()
     };
     context.gateway.call(&request).await?;
 

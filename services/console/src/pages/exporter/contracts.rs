@@ -243,6 +243,7 @@ async fn save(context: &PageContext, id: Option<&str>) -> Page {
             },
             correct_departed_cars: !form.value(CORRECT_DEPARTED).is_empty(),
             contract: Some(contract),
+            ..Default::default()
         };
         context.gateway.call(&request).await
     } else {

@@ -90,7 +90,14 @@ pub(super) async fn save(_: address::CarDetails, context: PageContext) -> Page {
         .unzip();
     if !updates.is_empty() {
         outcome
-            .post_rows(&context, &BatchUpdateCarsRequest { cars: updates }, &rows)
+            .post_rows(
+                &context,
+                &BatchUpdateCarsRequest {
+                    cars: updates,
+                    ..Default::default()
+                },
+                &rows,
+            )
             .await?;
     }
 

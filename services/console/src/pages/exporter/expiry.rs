@@ -85,6 +85,7 @@ pub(super) async fn renew_cars(_: address::ExpiredCars, context: PageContext) ->
     let request = BatchRenewCarsRequest {
         revoke_certificate: is_revocation_confirmed(&form),
         case_ids: cars.into_iter().map(|car| car.case_id).collect(),
+        ..Default::default()
     };
 
     let mut outcome = BulkActionOutcome::new(context.request.language).with_notice_for("renewal");

@@ -86,7 +86,13 @@ pub(super) async fn file_documents(
             ..Default::default()
         };
         outcome
-            .post_batch_and_record_results(&context, &BatchAttachScansRequest { scans: vec![scan] })
+            .post_batch_and_record_results(
+                &context,
+                &BatchAttachScansRequest {
+                    scans: vec![scan],
+                    ..Default::default()
+                },
+            )
             .await?;
     }
     Ok(outcome.into_response(&context))

@@ -79,6 +79,7 @@ pub(super) async fn move_cars(_: address::MoveCars, context: PageContext) -> Pag
                     price: form.value(&price_control_name(car)).to_owned(),
                 })
                 .collect(),
+            ..Default::default()
         };
         outcome.post_rows(&context, &request, &rows).await?;
     }

@@ -53,6 +53,7 @@ pub(super) async fn confirm(_: address::NextNumbers, context: PageContext) -> Pa
             ..company
         }),
         confirms_numbers: true,
+        ..Default::default()
     };
     Ok(match form.accept(context.gateway.call(&request).await)? {
         Some(_) => redirect_to(redirect_target_after_save(&context, address::Home)),

@@ -156,7 +156,14 @@ pub(super) async fn save(_: address::PaperReports, context: PageContext) -> Page
             })
             .collect();
         outcome
-            .post_rows(&context, &BatchAttachScansRequest { scans }, &rows)
+            .post_rows(
+                &context,
+                &BatchAttachScansRequest {
+                    scans,
+                    ..Default::default()
+                },
+                &rows,
+            )
             .await?;
     }
 
@@ -170,6 +177,7 @@ pub(super) async fn save(_: address::PaperReports, context: PageContext) -> Page
                 &context,
                 &BatchAttachScansRequest {
                     scans: vec![declaration],
+                    ..Default::default()
                 },
                 &[],
             )

@@ -671,6 +671,7 @@ async fn attach_scans(
     for chunk in scans.chunks(SCANS_PER_CALL) {
         let request = BatchAttachScansRequest {
             scans: chunk.to_vec(),
+            ..Default::default()
         };
         outcome.post_rows(context, &request, &[]).await?;
     }

@@ -57,7 +57,10 @@ pub(super) async fn submit_cars(_: address::SubmitCars, context: PageContext) ->
     }
 
     if !case_ids.is_empty() {
-        let request = BatchSubmitCarsRequest { case_ids };
+        let request = BatchSubmitCarsRequest {
+            case_ids,
+            ..Default::default()
+        };
         outcome
             .post_batch_and_record_results(&context, &request)
             .await?;

@@ -426,7 +426,10 @@ pub(super) async fn add_list_rows_to_contract(
     }
 
     if !updates.is_empty() {
-        let request = BatchUpdateCarsRequest { cars: updates };
+        let request = BatchUpdateCarsRequest {
+            cars: updates,
+            ..Default::default()
+        };
         outcome
             .post_batch_and_record_results(&context, &request)
             .await?;
@@ -518,6 +521,7 @@ async fn take_cars_on(
             .iter()
             .map(|car| car.to_new_car(&contract.currency))
             .collect(),
+        ..Default::default()
     };
     outcome
         .post_batch_and_record_results(context, &request)

@@ -74,6 +74,7 @@ pub(super) async fn add_car(_: address::NewCar, context: PageContext) -> Page {
     let cars = BatchAddCarsRequest {
         contract_id: form.value(CONTRACT).to_owned(),
         cars: vec![car],
+        ..Default::default()
     };
     outcome.post_rows(&context, &cars, &[]).await?;
     if !outcome.has_failures() {

@@ -214,6 +214,7 @@ pub(super) async fn create_batches(_: address::Batches, context: PageContext) ->
 
     let body = FormLicenceBatchesRequest {
         case_ids: case_ids(&cars),
+        ..Default::default()
     };
     let response = context.post_change_without_key(&body).await?;
 
@@ -431,6 +432,7 @@ pub(super) async fn remove_from_batch(
     let body = RemoveFromLicenceBatchRequest {
         batch_id: validate_id(&id)?.to_owned(),
         case_ids: vec![context.request.field("case").to_owned()],
+        ..Default::default()
     };
     context.post_change_without_key(&body).await?;
     Ok(redirect_to(address::Batch(&id)))

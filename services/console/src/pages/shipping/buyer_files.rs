@@ -29,17 +29,15 @@ pub(super) struct FileRow {
 
 impl FileRow {
     pub(super) fn new(file: &BuyerFile, secret: &str, locale: &Locale) -> Self {
-        let query = [
-            ("kind", file.kind.as_str()),
-            ("lang", locale.language.code()),
-        ];
         Self {
             title: name_file(&file.kind, &file.paper_number, file.revision, locale),
-            url: file
-                .available
-                .then(|| address::BuyerFile(secret).with_query(&query)),
+            url: file.available.then(|| file_url(&file.kind, secret, locale)),
         }
     }
+}
+
+pub(super) fn file_url(kind: &str, secret: &str, locale: &Locale) -> Url {
+    address::BuyerFile(secret).with_query(&[("kind", kind), ("lang", locale.language.code())])
 }
 
 pub(super) fn label_kind(kind: &str, language: Language) -> &str {

@@ -64,6 +64,7 @@ struct BuyerPage {
     /// Labels and values.
     shipment: Vec<(&'static str, String)>,
     files: Vec<FileRow>,
+    certificate_pdf: address::Url,
     inspection: Option<InspectionSummary>,
     readings: Vec<ReadingRow>,
     certificate: Option<CertificateStateLabel>,
@@ -118,6 +119,7 @@ pub(crate) async fn show_buyer_view(
         }),
         car_name: name_car(&view, &reader),
         shipment: list_shipment(&view, reader.language),
+        certificate_pdf: super::buyer_files::file_url("certificate", &secret, &reader),
         files: view
             .files
             .iter()

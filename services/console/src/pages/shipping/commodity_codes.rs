@@ -189,7 +189,10 @@ pub(super) async fn save_commodity_codes(
     }
 
     if !updates.is_empty() {
-        let body = BatchUpdateCarsRequest { cars: updates };
+        let body = BatchUpdateCarsRequest {
+            cars: updates,
+            ..Default::default()
+        };
         let response = context.post_change_without_key(&body).await?;
         failures.extend(list_failures(&cars, &response.results, &locale));
     }

@@ -168,6 +168,7 @@ async fn report_by_document(
             case_ids,
             date: form.day("date"),
             document: document.to_owned(),
+            ..Default::default()
         };
         let response = context.post_change_without_key(&body).await?;
         results.extend(response.results);

@@ -90,7 +90,7 @@ fn build_operation(method: &ApiMethod, binding: &HttpBinding) -> Value {
         "responses": build_responses(method),
         "tags": [method.service_name],
         "summary": method.first_comment_sentence(),
-        "description": format!("{} Scope: `{}`.{notice}", method.comment, method.scope),
+        "description": format!("{} Scope: `{}`. {}{notice}", method.comment, method.scope, method.usage.description),
         "security": (method.scope == "public").then(|| json!([])),
         "deprecated": method.deprecated.is_some().then_some(true),
         "x-scope": method.scope,
@@ -151,7 +151,7 @@ fn build_parameters(method: &ApiMethod, binding: &HttpBinding) -> Vec<Value> {
     if method.idempotent && binding.verb != "GET" {
         parameters.push(json!({
             "name": "Idempotency-Key", "in": "header", "required": false,
-            "schema": {"type": "string", "maxLength": 64}, "description": "Fills an empty `requestId`: the same key and body answer the same.",
+            "schema": {"type": "string", "maxLength": 64}, "description": "Fills an empty `requestId`: the same key and body have one effect.",
         }));
     }
     parameters

@@ -7,8 +7,6 @@
 //! curl -T photo.jpg -C 1310720 "$HOST/v1/evidence/$SHA256"
 //! ```
 
-use std::time::Duration;
-
 use bytes::Bytes;
 use futures::{Stream, StreamExt as _, stream};
 use http::request::Parts;
@@ -31,8 +29,6 @@ const PATH: &str = "/v1/evidence";
 const INSPECTION: &str = "tongguan.inspection.v1.InspectionIntake";
 /// Maximum size in bytes of one message to the service.
 const MAX_CHUNK_BYTES: usize = 1 << 20;
-/// Time for a call about a file, which may wait for a bucket and for the conversion of a photograph.
-const FILE_TIMEOUT: Duration = Duration::from_mins(1);
 
 type Client = InspectionIntakeClient<Channel>;
 
@@ -69,11 +65,10 @@ pub(super) async fn serve_evidence(routes: &Routes, parts: Parts, body: Body) ->
 
 pub(super) fn grpc_request_with_file_timeout<M>(parts: &Parts, message: M) -> Request<M> {
     let mut headers = forwarded_headers(&parts.headers);
-    // The client's time limit for calls does not count for files.
+    // The client's time limit for calls does not count for files: they get their method's.
     headers.remove("grpc-timeout");
     let mut request = Request::new(message);
     *request.metadata_mut() = MetadataMap::from_headers(headers);
-    request.set_timeout(FILE_TIMEOUT);
     request
 }
 

@@ -37,6 +37,7 @@ pub(in crate::pages::shipping) async fn correct(
         }
         let request = BatchTakeBackDeregistrationsRequest {
             case_ids: case_ids(&cars),
+            ..Default::default()
         };
         let response = context.post_change_without_key(&request).await?;
 

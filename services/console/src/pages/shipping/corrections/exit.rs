@@ -36,6 +36,7 @@ pub(in crate::pages::shipping) async fn correct(
     if is_taking_back(&context) {
         let request = BatchTakeBackExitsRequest {
             case_ids: case_ids(&cars),
+            ..Default::default()
         };
         let response = context.post_change_without_key(&request).await?;
         page.cars = list_failures(&cars, &response.results, &locale);

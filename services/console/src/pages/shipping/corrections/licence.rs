@@ -43,6 +43,7 @@ pub(in crate::pages::shipping) async fn correct(
     if is_taking_back(&context) {
         let request = TakeBackLicenceRequest {
             batch_id: id.clone(),
+            ..Default::default()
         };
         context.post_change_without_key(&request).await?;
         return Ok(redirect_to(with_success_notice(

@@ -16,6 +16,7 @@ Ranges = list[tuple[int, int]]
 ALPHABETS: Ranges = [(0x20, 0x7E), (0xA0, 0x24F), (0x370, 0x58F), (0x10A0, 0x10FF), (0x1E00, 0x1EFF), (0x2BB, 0x2BC)]
 # Letters such as ə, ɛ and ɓ of Azerbaijani and West African languages, and accents that follow their letter.
 EXTENDED_LATIN: Ranges = [(0x250, 0x36F)]
+ARABIC: Ranges = [(0x60C, 0x61F), (0x660, 0x66C), (0x6F0, 0x6F9), (0xFB56, 0xFBFF), (0xFE80, 0xFEFC)]
 CURRENCY_SIGNS: Ranges = [(0x20A0, 0x20BF)]
 DRAM_SIGN: Ranges = [(0x58F, 0x58F)]
 SIGNS: Ranges = [(0x2010, 0x205E), (0x2070, 0x2199), (0x2200, 0x2265), (0x2460, 0x2473), (0x25A0, 0x25CF)]
@@ -30,6 +31,7 @@ SIMPLIFIED_CHINESE_FACE = 2
 FONTS: list[tuple[str, str, int, Ranges]] = [
     ("micro-hei.ttf", "truetype/wqy/wqy-microhei.ttc", 0, ALPHABETS + SIGNS + CHINESE_SIGNS + COMMON_HANZI),
     ("other-alphabets.ttf", "truetype/dejavu/DejaVuSans.ttf", 0, ALPHABETS + EXTENDED_LATIN + SIGNS),
+    ("arabic.ttf", "truetype/dejavu/DejaVuSans.ttf", 0, ARABIC),
     ("currency-signs.ttf", "truetype/noto/NotoSans-Regular.ttf", 0, CURRENCY_SIGNS),
     ("dram-sign.ttf", "truetype/noto/NotoSansArmenian-Regular.ttf", 0, DRAM_SIGN),
     ("extension-a.ttf", "truetype/droid/DroidSansFallbackFull.ttf", 0, EXTENSION_A),

@@ -1,17 +1,17 @@
-//! The fonts: finds the glyph of each character, and embeds the glyphs that a paper uses. See fonts/README.md for their origins.
+//! The fonts: finds the glyph of each character, and embeds the glyphs that a paper uses. See files/README.md for their origins.
 
 use std::collections::{BTreeMap, BTreeSet, HashMap};
-use std::io::Read as _;
+use std::io::{Error, Read as _};
 use std::sync::OnceLock;
 
 use flate2::read::ZlibDecoder;
 use pdf_writer::types::{CidFontType, FontFlags, SystemInfo, UnicodeCmap};
-use pdf_writer::{Filter, Finish as _, Name, Pdf, Rect, Ref, Str};
+use pdf_writer::{Content, Filter, Finish as _, Name, Pdf, Rect, Ref, Str};
 use subsetter::GlyphRemapper;
 use ttf_parser::{Face, RawFace, Tag};
 
 use super::compress;
-use crate::error::Error;
+use crate::arabic;
 
 const SYSTEM: SystemInfo<'_> = SystemInfo {
     registry: Str(b"Adobe"),
@@ -23,36 +23,41 @@ const SYSTEM: SystemInfo<'_> = SystemInfo {
 const MAX_NAMED_CHARACTERS: usize = 40;
 
 /// A character comes from the first font that has it.
-static FONT_FILES: [FontFile; 6] = [
+static FONT_FILES: [FontFile; 7] = [
     FontFile::new(
         b"F1",
         b"TGPAPA+WenQuanYiMicroHei",
-        include_bytes!("../../fonts/micro-hei.ttf.zlib"),
+        include_bytes!("../files/micro-hei.ttf.zlib"),
     ),
     FontFile::new(
         b"F2",
         b"TGPAPB+OtherAlphabets",
-        include_bytes!("../../fonts/other-alphabets.ttf.zlib"),
+        include_bytes!("../files/other-alphabets.ttf.zlib"),
+    ),
+    FontFile::new(
+        b"F7",
+        b"TGPAPG+Arabic",
+        include_bytes!("../files/arabic.ttf.zlib"),
     ),
     FontFile::new(
         b"F3",
         b"TGPAPC+ExtensionA",
-        include_bytes!("../../fonts/extension-a.ttf.zlib"),
+        include_bytes!("../files/extension-a.ttf.zlib"),
     ),
     FontFile::new(
         b"F4",
         b"TGPAPD+RareHanzi",
-        include_bytes!("../../fonts/rare-hanzi.otf.zlib"),
+        include_bytes!("../files/rare-hanzi.otf.zlib"),
     ),
     FontFile::new(
         b"F5",
         b"TGPAPE+CurrencySigns",
-        include_bytes!("../../fonts/currency-signs.ttf.zlib"),
+        include_bytes!("../files/currency-signs.ttf.zlib"),
     ),
     FontFile::new(
         b"F6",
         b"TGPAPF+DramSign",
-        include_bytes!("../../fonts/dram-sign.ttf.zlib"),
+        include_bytes!("../files/dram-sign.ttf.zlib"),
     ),
 ];
 
@@ -107,8 +112,17 @@ struct Glyph {
     width: f32,
 }
 
+/// True for the characters that only steer the joining and the order of others.
+fn is_invisible(character: char) -> bool {
+    matches!(character, '\u{200c}'..='\u{200f}' | '\u{2066}'..='\u{2069}')
+}
+
 /// The glyph of a character in the first built-in font that has it.
 fn find_glyph(character: char) -> Option<Glyph> {
+    if is_invisible(character) {
+        return None;
+    }
+
     FONT_FILES.iter().enumerate().find_map(|(font, file)| {
         let face = file.face()?;
         let id = face.glyph_index(character)?;
@@ -122,10 +136,10 @@ fn find_glyph(character: char) -> Option<Glyph> {
 }
 
 /// The characters of a text that no font has, each once.
-pub(crate) fn find_unprintable_characters(text: &str) -> String {
-    let distinct: BTreeSet<char> = text
+pub fn find_unprintable_characters(text: &str) -> String {
+    let distinct: BTreeSet<char> = arabic::join_letters(text)
         .chars()
-        .filter(|character| !character.is_ascii())
+        .filter(|character| !character.is_ascii() && !is_invisible(*character))
         .collect();
     distinct
         .into_iter()
@@ -135,10 +149,10 @@ pub(crate) fn find_unprintable_characters(text: &str) -> String {
 }
 
 /// Consecutive characters of one font.
-pub(super) struct GlyphRun {
-    pub(super) font: Name<'static>,
+struct GlyphRun {
+    font: Name<'static>,
     /// Their numbers in the subset, two bytes each.
-    pub(super) codes: Vec<u8>,
+    codes: Vec<u8>,
 }
 
 /// The glyphs of one font that a paper uses.
@@ -151,7 +165,7 @@ struct FontSubset {
 
 /// The fonts of one PDF.
 #[derive(Default)]
-pub(super) struct Fonts {
+pub struct Fonts {
     cache: HashMap<char, Option<Glyph>>,
     subsets: BTreeMap<usize, FontSubset>,
 }
@@ -164,11 +178,11 @@ impl Fonts {
             .or_insert_with(|| find_glyph(character))
     }
 
-    /// The text with its code point in place of every character that no font has, so that nothing is lost.
-    pub(super) fn make_printable(&mut self, text: &str) -> String {
+    /// Joins Arabic letters, and puts its code point in place of every character that no font has, so that nothing is lost.
+    pub fn make_printable(&mut self, text: &str) -> String {
         let mut printable = String::with_capacity(text.len());
-        for character in text.chars() {
-            if self.glyph(character).is_some() {
+        for character in arabic::join_letters(text).chars() {
+            if self.glyph(character).is_some() || is_invisible(character) {
                 printable.push(character);
             } else {
                 let code_point = format!("[U+{:04X}]", u32::from(character));
@@ -178,7 +192,8 @@ impl Fonts {
         printable
     }
 
-    pub(super) fn text_width(&mut self, text: &str, size: f32) -> f32 {
+    /// The width of a printable text, in points.
+    pub fn text_width(&mut self, text: &str, size: f32) -> f32 {
         let width: f32 = text
             .chars()
             .filter_map(|character| self.glyph(character))
@@ -187,8 +202,15 @@ impl Fonts {
         width * size
     }
 
+    /// Shows a line of [`wrap_text`](crate::wrap_text) in a text object that the caller has begun.
+    pub fn show_line(&mut self, content: &mut Content, line: &str, size: f32) {
+        for run in self.encode(line) {
+            content.set_font(run.font, size).show(Str(&run.codes));
+        }
+    }
+
     /// Splits a text by font, and adds its glyphs to the subsets.
-    pub(super) fn encode(&mut self, text: &str) -> Vec<GlyphRun> {
+    fn encode(&mut self, text: &str) -> Vec<GlyphRun> {
         let mut runs: Vec<GlyphRun> = Vec::new();
         for character in text.chars() {
             let Some(glyph) = self.glyph(character) else {
@@ -214,7 +236,7 @@ impl Fonts {
     }
 
     /// Embeds the subsets, and returns the resource name and the object of each font.
-    pub(super) fn embed(
+    pub fn embed(
         &self,
         pdf: &mut Pdf,
         next_id: &mut Ref,
@@ -243,9 +265,8 @@ fn embed_subset(
         std::array::from_fn(|_| next_id.bump());
     let face = file
         .face()
-        .ok_or_else(|| Error::while_writing("a font is damaged"))?;
-    let small_file =
-        subsetter::subset(file.data(), 0, &subset.numbers).map_err(Error::while_writing)?;
+        .ok_or_else(|| Error::other("a font is damaged"))?;
+    let small_file = subsetter::subset(file.data(), 0, &subset.numbers).map_err(Error::other)?;
     // A PDF takes a TrueType font whole, but of a font with PostScript outlines only the table of outlines.
     let postscript_outlines = RawFace::parse(&small_file, 0)
         .ok()
@@ -312,7 +333,7 @@ fn embed_subset(
     // This map lets programs copy and search the text.
     let mut unicode = UnicodeCmap::new(file.resource_name, SYSTEM);
     for (number, (character, _)) in &subset.glyphs {
-        unicode.pair(*number, *character);
+        unicode.pair_with_multiple(*number, arabic::base_letters(*character));
     }
     pdf.cmap(unicode_id, &unicode.finish());
 

@@ -15,6 +15,61 @@ const FORM_COUNTS: [(u32, &str); 2] = [
 /// Code point of the first letter's first form. The forms of the other letters follow without gaps.
 const FIRST_FORM: u32 = 0xfe80;
 
+/// The letters that Persian and foreign names add. Their forms stand in another block.
+const FURTHER_LETTERS: [(char, LetterForms); 7] = [
+    (
+        '\u{67e}',
+        LetterForms {
+            first: 0xfb56,
+            count: 4,
+        },
+    ),
+    (
+        '\u{6a4}',
+        LetterForms {
+            first: 0xfb6a,
+            count: 4,
+        },
+    ),
+    (
+        '\u{686}',
+        LetterForms {
+            first: 0xfb7a,
+            count: 4,
+        },
+    ),
+    (
+        '\u{698}',
+        LetterForms {
+            first: 0xfb8a,
+            count: 2,
+        },
+    ),
+    (
+        '\u{6a9}',
+        LetterForms {
+            first: 0xfb8e,
+            count: 4,
+        },
+    ),
+    (
+        '\u{6af}',
+        LetterForms {
+            first: 0xfb92,
+            count: 4,
+        },
+    ),
+    (
+        '\u{6cc}',
+        LetterForms {
+            first: 0xfbfc,
+            count: 4,
+        },
+    ),
+];
+/// The letters' joined forms.
+const FORMS: RangeInclusive<char> = '\u{fb50}'..='\u{fefc}';
+
 const LAM: char = '\u{644}';
 /// The kinds of alef that merge with a lam before them, in the order of their ligatures.
 const ALEFS: [char; 4] = ['\u{622}', '\u{623}', '\u{625}', '\u{627}'];
@@ -55,7 +110,10 @@ impl LetterForms {
 /// The forms of an Arabic letter; `None` for any other character.
 fn presentation_forms(letter: char) -> Option<LetterForms> {
     if !LETTERS.contains(&letter) {
-        return None;
+        return FURTHER_LETTERS
+            .iter()
+            .find(|(further, _)| *further == letter)
+            .map(|(_, forms)| *forms);
     }
 
     // The forms of all letters are consecutive, so a letter's first form follows the forms of all letters before it.
@@ -81,9 +139,9 @@ fn lam_alef_ligature(following: char) -> Option<LetterForms> {
     })
 }
 
-/// True for vowel signs, which are above or below a letter and do not separate its neighbours.
+/// True for vowel signs, which are above or below a letter and do not separate its neighbours, and for the stroke that stretches a word.
 fn is_vowel_mark(c: char) -> bool {
-    matches!(c, '\u{64b}'..='\u{652}')
+    matches!(c, '\u{640}' | '\u{64b}'..='\u{652}')
 }
 
 /// The text with Arabic letters in their joined forms, still in reading order. Vowel signs are omitted.
@@ -131,7 +189,7 @@ pub(super) fn join_letters(text: &str) -> String {
 
 /// The letters that a joined form stands for, so that programs can copy and search the page's text.
 pub(super) fn base_letters(form: char) -> Vec<char> {
-    if u32::from(form) < FIRST_FORM {
+    if !FORMS.contains(&form) {
         return vec![form];
     }
 
@@ -145,21 +203,22 @@ pub(super) fn base_letters(form: char) -> Vec<char> {
     }
 
     let letter = LETTERS
-        .into_iter()
+        .chain(FURTHER_LETTERS.map(|(letter, _)| letter))
         .find(|letter| is_form_of(presentation_forms(*letter)));
     vec![letter.unwrap_or(form)]
 }
 
 /// True if a text is read from right to left.
-pub(super) fn is_right_to_left(text: &str) -> bool {
-    let info = BidiInfo::new(text, None);
-    info.paragraphs
-        .first()
-        .is_some_and(|paragraph| paragraph.level.is_rtl())
+pub fn is_right_to_left(text: &str) -> bool {
+    unicode_bidi::get_base_direction(text) == unicode_bidi::Direction::Rtl
 }
 
 /// Reorders a line from reading order into drawing order, from left to right (Unicode bidirectional algorithm).
 pub(super) fn to_visual_order(line: &str, rtl: bool) -> String {
+    if !rtl && !line.contains(|character| FORMS.contains(&character)) {
+        return line.to_owned();
+    }
+
     let level = if rtl { Level::rtl() } else { Level::ltr() };
     let info = BidiInfo::new(line, Some(level));
     let Some(paragraph) = info.paragraphs.first().filter(|_| info.has_rtl()) else {
