@@ -23,8 +23,12 @@ const identifyCar = ({ comparisons }) => {
   return isSame ? "car-same" : "car-unconfirmed";
 };
 
-/** @param {Report} report @returns {{ signal: "yes" | "need" | "no", heading: string, action: string }} */
-export const judge = (report) => {
+/**
+ * @param {Report} report
+ * @param {boolean} [isRefused] the issuer was reached, but gave no answer; a second try may bring its findings
+ * @returns {{ signal: "yes" | "need" | "no", heading: string, action: string }}
+ */
+export const judge = (report, isRefused = false) => {
   const { verdict, reason, record } = report;
   if (NOT_GENUINE.includes(verdict)) return { signal: "no", heading: "heading-not-genuine", action: "action-rescan" };
   if (!record) return { signal: "need", heading: "heading-unchecked", action: "action-again" };
@@ -34,7 +38,7 @@ export const judge = (report) => {
   // A status list knows that the car has left, though not whether it has arrived. That is no outage.
   if (verdict === "VALID" || reason === "exported_or_presented") {
     if (identifyCar(report) !== "car-same") return { signal: "need", heading: "heading-compare", action: "action-compare" };
-    const mayPass = verdict === "VALID" && !record.simulated;
+    const mayPass = verdict === "VALID" && !record.simulated && !isRefused;
     return { signal: mayPass ? "yes" : "need", heading: "heading-same-car", action: mayPass ? "action-release" : "action-again" };
   }
   if (["COULD_NOT_CHECK", "STALE_STATUS"].includes(verdict)) return { signal: "need", heading: "heading-status-unknown", action: "action-again" };
@@ -63,9 +67,9 @@ const listSignedValues = ({ record, comparisons }, makes) =>
     return [row];
   });
 
-/** @param {Report} report @param {string} status when the status list was made @param {import("./names.js").Entry[]} makes */
-export const renderAnswer = (report, status, makes) => {
-  const { signal, heading, action } = judge(report);
+/** @param {Report} report @param {string} status when the status list was made @param {import("./names.js").Entry[]} makes @param {boolean} isRefused */
+export const renderAnswer = (report, status, makes, isRefused) => {
+  const { signal, heading, action } = judge(report, isRefused);
   const isForged = NOT_GENUINE.includes(report.verdict);
   const record = isForged ? null : report.record;
   const texts = {

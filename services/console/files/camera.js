@@ -40,6 +40,7 @@ const frame = (video) => {
 const take = (code) => {
   const text = document.getElementById("text");
   if (text instanceof HTMLTextAreaElement) text.value = code;
+  text?.dispatchEvent(new Event("input"));
   for (const input of document.querySelectorAll("input[type=file]")) if (input instanceof HTMLInputElement) input.value = "";
   navigator.vibrate?.(80);
   say(place?.dataset.read, "good");

@@ -88,7 +88,7 @@ const presented = async () => {
 };
 
 /**
- * The server's answer, which also knows who stands behind the certificate, and the findings. Null if it cannot be reached.
+ * The server's page, which also knows who stands behind the certificate, and the findings. Null if it cannot be reached.
  * @param {FormData} fields
  * @param {Uint8Array | null} code is sent in place of a large photograph
  */
@@ -100,7 +100,7 @@ const askIssuer = async (fields, code) => {
   try {
     const response = await fetch(form.action, { method: "POST", body: fields, signal: AbortSignal.timeout(code ? ISSUER_TIMEOUT : UPLOAD_TIMEOUT) });
     if (response.redirected) location.assign(response.url); // The officer's session has ended.
-    return new DOMParser().parseFromString(await response.text(), "text/html").getElementById("answer");
+    return new DOMParser().parseFromString(await response.text(), "text/html");
   } catch {
     return null;
   }
@@ -140,14 +140,16 @@ const findAnswer = async (fields) => {
   const code = await presented();
   const own = code && (await checkOnDevice(code, fields));
   const isRead = own && !["not_a_certificate", "image_unreadable"].includes(own.report.reason);
-  const fromIssuer = await askIssuer(fields, isRead ? code : null);
+  const page = await askIssuer(fields, isRead ? code : null);
+  const fromIssuer = page?.getElementById("answer");
 
   const stopsAlone = isRead && judge(own.report).signal === "no" && !fromIssuer?.querySelector(".signal.no");
   if (fromIssuer && !stopsAlone) {
     if (own?.report.record) fromIssuer.querySelector("#checked-by-server")?.remove();
     return [...fromIssuer.childNodes];
   }
-  return [own ? renderAnswer(own.report, element("status").textContent ?? "", own.makes) : create("p", word("no-code"), "note bad")];
+  if (!own) return [create("p", word(page ? "action-again" : "no-code"), "note bad")];
+  return [renderAnswer(own.report, element("status").textContent ?? "", own.makes, Boolean(page))];
 };
 
 /** @param {string} side */
@@ -164,7 +166,8 @@ const showAnswer = async (side) => {
     form.inert = false;
   }
 
-  if (answer.querySelector("[data-finished]")) clearInputs(["camera", "file", "text", "vin", "colour", "engine"]);
+  if (answer.querySelector("[data-finished]")) clearInputs([...sources, ...seenValues]);
+  hasAnsweredValues = Boolean(answer.querySelector(".signed"));
   answer.focus();
   scrollTo(0, 0);
 };
@@ -202,7 +205,17 @@ let trust = null;
 const form = /** @type {HTMLFormElement} */ (element("check"));
 // Only the certificate that was presented last counts.
 const sources = ["camera", "file", "text"];
-for (const id of sources) element(id).addEventListener("input", () => clearInputs(sources.filter((other) => other !== id)));
+// Values that were compared with one certificate belong to its car, and not to the next.
+const seenValues = ["vin", "colour", "engine"];
+let hasAnsweredValues = false;
+for (const id of sources) {
+  element(id).addEventListener("input", () => clearInputs([...sources.filter((other) => other !== id), ...(hasAnsweredValues ? seenValues : [])]));
+}
+for (const id of seenValues) {
+  element(id).addEventListener("input", () => {
+    hasAnsweredValues = false;
+  });
+}
 form.addEventListener("submit", onSubmit);
 
 const isSupported = detectSupport();

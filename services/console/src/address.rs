@@ -25,6 +25,7 @@ addresses! {
     Border = "/console/border";
     Verify = "/console/verify";
     ReadCode = "/console/read";
+    ReadHeadline = "/console/headline";
     TrustBundle = "/console/trust/bundle";
     StatusList = "/console/trust/status";
     BuyerView(secret) = "/console/buyer/{secret}";

@@ -7,11 +7,25 @@ use super::*;
 use crate::browser::find_attribute;
 use crate::platform::{CUSTOMS, mark_as_not_met, person};
 
+async fn print_certificate(platform: &Platform) -> Value {
+    platform
+        .get(
+            EXPORTER,
+            &platform
+                .certificate_path("?withPdf=true&withHtml=true")
+                .await,
+        )
+        .await
+}
+
 /// Checks page and PDF, and returns the page. `TONGGUAN_TEST_CERTIFICATES` names a folder that keeps both for people to read.
-async fn read_answer(platform: &Platform, name: &str, vin: &str, side: &str) -> String {
-    let certificate = platform
-        .get(EXPORTER, &platform.certificate_path("?withPdf=true").await)
-        .await;
+async fn read_answer(
+    platform: &Platform,
+    certificate: &Value,
+    name: &str,
+    vin: &str,
+    side: &str,
+) -> String {
     let pdf = STANDARD.decode(text(&certificate["pdf"])).unwrap();
     let page = platform
         .submit_form(
@@ -41,7 +55,7 @@ async fn read_answer(platform: &Platform, name: &str, vin: &str, side: &str) -> 
     ];
     for view in [answer, &extract_lines(&pdf).concat()] {
         assert!(
-            order.map(|part| view.find(part).expect(part)).is_sorted(),
+            order.map(|part| view.find(part).unwrap()).is_sorted(),
             "{view}"
         );
         assert!(view.contains("Kazakhstan"));
@@ -57,12 +71,18 @@ async fn authoritys_certificate_is_released_only_for_its_car_and_until_it_is_rev
     })
     .await;
     license(&platform, AUTHORITY).await;
+    let printed = print_certificate(&platform).await;
 
-    let own = read_answer(&platform, "authority", REAL_VIN, "export").await;
-    let other = read_answer(&platform, "other-car", "LSVAU2A39N2100006", "export").await;
-    let printed = platform
-        .get(EXPORTER, &platform.certificate_path("?withHtml=true").await)
-        .await;
+    let own = read_answer(&platform, &printed, "authority", REAL_VIN, "export").await;
+    let other = read_answer(
+        &platform,
+        &printed,
+        "other-car",
+        "LSVAU2A39N2100006",
+        "export",
+    )
+    .await;
+
     platform
         .post(
             AUTHORITY,
@@ -70,7 +90,7 @@ async fn authoritys_certificate_is_released_only_for_its_car_and_until_it_is_rev
             json!({ "reason": "the title deed is forged" }),
         )
         .await;
-    let revoked = read_answer(&platform, "revoked", REAL_VIN, "export").await;
+    let revoked = read_answer(&platform, &printed, "revoked", REAL_VIN, "export").await;
 
     assert!(
         own.contains("Genuine, and the VIN agrees") && own.contains("RELEASE"),
@@ -98,8 +118,9 @@ async fn flooded_car_is_genuine_and_not_green() {
     let mut report = platform.report_of_day(25);
     mark_as_not_met(&mut report, "history.flood");
     platform.submit_report(report).await;
+    let printed = print_certificate(&platform).await;
 
-    let page = read_answer(&platform, "flooded", REAL_VIN, "import").await;
+    let page = read_answer(&platform, &printed, "flooded", REAL_VIN, "import").await;
 
     assert!(
         page.contains("signal plain need") && page.contains("read what was found"),
@@ -114,8 +135,9 @@ async fn departed_car_is_genuine_and_its_buyer_has_check_and_pdf_at_one_tap() {
     let platform = prepare(real_car(), work_without_authority).await;
     license(&platform, OWN_OFFICER).await;
     report_exit(&platform, "霍尔果斯").await;
+    let printed = print_certificate(&platform).await;
 
-    let page = read_answer(&platform, "exporter", REAL_VIN, "import").await;
+    let page = read_answer(&platform, &printed, "exporter", REAL_VIN, "import").await;
     let buyer = platform.open_buyers_page().await;
 
     assert!(
@@ -220,8 +242,29 @@ async fn customs_system_is_led_from_call_to_call() {
     let again = verify(abroad, arriving.clone()).await;
     assert_eq!(
         [&again["verdict"], &again["nextCall"]],
-        ["VERDICT_USED", "ReportImport"]
+        ["VERDICT_USED", "ReportImport"],
+        "{again}"
     );
     assert_eq!(verify(CUSTOMS, arriving).await["nextCall"], Value::Null);
+    platform.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn recorded_difference_leads_to_the_check_and_not_to_a_reservation() {
+    let platform = Platform::with_car(sample_car(TO_KAZAKHSTAN)).await;
+    let request = json!({ "qrText": platform.qr_text().await, "seen": { "vin": platform.car["vehicle"]["vin"] } });
+    platform
+        .post(
+            CUSTOMS,
+            &platform.certificate_path(":check").await,
+            json!({ "seen": { "colour": "red" } }),
+        )
+        .await;
+
+    let verified = platform
+        .post(CUSTOMS, "/v1/certificates:verify", request)
+        .await;
+
+    assert_eq!(verified["nextCall"], "CheckCertificate", "{verified}");
     platform.stop().await;
 }

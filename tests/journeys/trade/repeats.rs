@@ -387,7 +387,7 @@ async fn writes_without_a_request_id_do_no_harm_twice(settings: Settings) {
     )
     .await;
     twice(
-        &format!("/v1/invitations/{}:revoke", text(&lost["id"])),
+        &format!("/v1/invitations/{}:revoke", text(&lost["invitation"])),
         json!({}),
         "NOT_FOUND",
     )
@@ -406,7 +406,7 @@ async fn writes_without_a_request_id_do_no_harm_twice(settings: Settings) {
         "not refused",
     )
     .await;
-    let account = format!("/v1/accounts/{}", text(&session["account"]["id"]));
+    let account = format!("/v1/accounts/{}", text(&session["account"]["account"]));
     let [first, second] = twice(
         &format!("{account}:setRoles"),
         json!({ "roles": ["auditor"] }),

@@ -91,23 +91,15 @@ impl BuyerLinks {
     }
 
     /// The secret of a link whose request can be repeated. The stored `seed` gives it only with the master key of documents.
-    /// A colleague, or a car with another buyer, gets another.
-    pub(crate) async fn derive_secret(
-        &self,
-        caller: &Caller,
-        car: &Car,
-        seed: &str,
-    ) -> Result<String, Error> {
+    /// Without that key, and for a colleague, a repeat gets another.
+    pub(crate) async fn derive_secret(&self, caller: &Caller, seed: &str) -> Result<String, Error> {
         let files = &self.trade.files;
+        if !files.archive.can_keep_secrets(&files.store.db).await? {
+            return generate_secret();
+        }
         let vault = files.archive.open_vault(&files.store.db).await?;
-        let buyer = car
-            .trade
-            .terms_of_sale()
-            .buyer_id()
-            .map(|id| id.to_string())
-            .unwrap_or_default();
         let digest = vault
-            .digest(&format!("buyer link {seed} {buyer} {}", caller.subject))
+            .digest(&format!("buyer link {seed} {}", caller.subject))
             .await?;
         Ok(Digest::of(&digest).to_string()[..2 * SECRET_BYTES].to_owned())
     }

@@ -90,13 +90,21 @@ impl DocumentArchive {
         &self,
         database: &Database,
     ) -> Result<(), Error> {
-        if !self.needs_master_key || self.open_and_rewrap_keys(database).await?.has_master_key {
+        if self.can_keep_secrets(database).await? {
             return Ok(());
         }
         Err(Error::FileNotAccepted(format!(
             "this installation has no key to encrypt it: the operator puts 64 random hex digits into {MASTER_KEY} in the folder \
              clearance.service.keys of every replica, and restarts them"
         )))
+    }
+
+    /// False if this installation needs a master key, and has only the publicly known one.
+    pub(crate) async fn can_keep_secrets(
+        &self,
+        database: &Database,
+    ) -> Result<bool, storage::Error> {
+        Ok(!self.needs_master_key || self.open_and_rewrap_keys(database).await?.has_master_key)
     }
 
     /// The vault with the keys of the files.

@@ -689,7 +689,7 @@ impl ExportTrade for TradeHandlers {
             .await?;
         let mut secret = write.run_once(async { generate_secret() }).await?;
         if !request.request_id.is_empty() {
-            secret = links.derive_secret(&caller, &car, &secret).await?;
+            secret = links.derive_secret(&caller, &secret).await?;
         }
         let link = links
             .create_buyer_link(&caller, car, new_link, &secret)

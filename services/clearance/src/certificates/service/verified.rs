@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use futures::StreamExt as _;
 use time::OffsetDateTime;
-use tongguan_access::Caller;
+use tongguan_access::{Caller, Role};
 use tongguan_certificate::{
     Certificate, Comparison, Condition, Live, MatchResult, Reason, Report, SeenOnCar, Side,
     VerifyOptions,
@@ -95,6 +95,8 @@ pub(crate) struct Verification {
     pub(crate) own_reservation: Option<Reservation>,
     /// True if the caller's office recorded the arrival.
     pub(crate) is_own_arrival: bool,
+    /// True if the caller is a customs officer, and a difference is on record that nobody has accepted.
+    pub(crate) has_open_difference: bool,
     pub(crate) side: Side,
     pub(crate) alerts: Vec<CertificateAlert>,
     /// `None` until [`Verifications::add_background`] has read it.
@@ -249,10 +251,20 @@ impl Verifications {
         let is_genuine = report.record.is_some();
         let exported = stored.filter(|_| is_genuine);
         let arrival = exported.as_ref().and_then(|issued| issued.arrival.as_ref());
+        let own_office = caller.zip(case.as_ref()).map(|(caller, (owner, _))| {
+            if *owner == caller.tenant {
+                office_name(caller)
+            } else {
+                office_name(&caller.acting_in_tenant(owner.clone()))
+            }
+        });
         Verification {
+            has_open_difference: caller.is_some_and(|caller| caller.has_role(Role::CustomsOfficer))
+                && exported
+                    .as_ref()
+                    .is_some_and(|issued| !issued.car.is_accepted()),
             is_own_arrival: arrival
-                .zip(caller)
-                .is_some_and(|(arrival, caller)| arrival.office == office_name(caller)),
+                .is_some_and(|arrival| Some(&arrival.office) == own_office.as_ref()),
             report,
             id,
             case,

@@ -63,8 +63,11 @@ pub(super) fn choose_next_call(
 }
 
 /// Fills `next_call` and `advice` from the other fields.
-pub(super) fn add_next_step(mut verification: pb::Verification) -> pb::Verification {
-    let (call, advice) = advise(&verification);
+pub(super) fn add_next_step(
+    has_open_difference: bool,
+    mut verification: pb::Verification,
+) -> pb::Verification {
+    let (call, advice) = advise(&verification, has_open_difference);
     call.clone_into(&mut verification.next_call);
 
     let caution = match verification.headline.as_ref().map(pb::Headline::kind) {
@@ -83,7 +86,10 @@ pub(super) fn add_next_step(mut verification: pb::Verification) -> pb::Verificat
     verification
 }
 
-fn advise(verification: &pb::Verification) -> (&'static str, &'static str) {
+fn advise(
+    verification: &pb::Verification,
+    has_open_difference: bool,
+) -> (&'static str, &'static str) {
     const AGAIN: &str = "VerifyCertificate";
 
     let has_alert = |alert| verification.alerts().any(|raised| raised == alert);
@@ -136,7 +142,8 @@ fn advise(verification: &pb::Verification) -> (&'static str, &'static str) {
         ),
         Verdict::Used if verification.side() == pb::Side::Export => (
             "",
-            "A car has left China under it, so no other may. If the car is arriving abroad, ask again with SIDE_IMPORT.",
+            "Customs has cleared a car under it, so no other may leave. If your office did, CheckCertificate says whether \
+             RecordExit is still due. If the car is arriving abroad, ask again with SIDE_IMPORT.",
         ),
         Verdict::Used => (
             "",
@@ -151,7 +158,11 @@ fn advise(verification: &pb::Verification) -> (&'static str, &'static str) {
         }
         Verdict::Valid | Verdict::Exported if verification.car_identity() != CarIdentity::Same => (
             AGAIN,
-            "Have a person compare the car, and ask again with its VIN.",
+            "Have a person compare the car, and ask again with only its VIN.",
+        ),
+        Verdict::Valid if has_open_difference => (
+            "CheckCertificate",
+            "A difference between car and certificate is on record. Compare the car again.",
         ),
         Verdict::Valid if verification.reservation.is_some() => (
             "ConsumeCertificate",

@@ -273,45 +273,49 @@ pub(crate) fn encode_verification(
         Side::Import => pb::Side::Import,
     };
 
-    next_step::add_next_step(pb::Verification {
-        genuine: report.record.is_some()
-            && !matches!(
-                report.verdict,
-                Verdict::UnknownIssuer | Verdict::NotLogged | Verdict::Malformed
-            ),
-        car: report.record.as_ref().map(next_step::encode_car),
-        car_identity: next_step::identify_car(&report.comparisons).into(),
-        exporter_name,
-        issuer_contact: issuer_contact.trim().to_owned(),
-        own_arrival: verified.is_own_arrival,
-        next_call: String::new(),
-        advice: String::new(),
-        alerts: encode_alerts(&verified.alerts),
-        verdict: outcome.verdict.into(),
-        findings: outcome.findings,
-        car_findings: encode_findings(car_findings),
-        headline: background.headline,
-        sources: background.sources,
-        conditions: encode_conditions(conditions),
-        reservation: verified
-            .id
-            .zip(verified.own_reservation)
-            .map(|(id, reservation)| super::encode_reservation(id, &reservation)),
-        certificate_id: text_or_empty(verified.id),
-        record_json: report
-            .record
-            .as_ref()
-            .and_then(|record| serde_json::to_string(record).ok())
-            .unwrap_or_default(),
-        status_time: online.then(|| wire::timestamp(verified.at)),
-        status_age: online.then(pbjson_types::Duration::default),
-        car_matches: !compared.is_empty() && compared.iter().all(|comparison| comparison.agrees),
-        comparisons: compared,
-        verify_time: Some(wire::timestamp(verified.at)),
-        simulated: report.simulated,
-        export: verified.exported.map(Into::into),
-        side: side.into(),
-    })
+    next_step::add_next_step(
+        verified.has_open_difference,
+        pb::Verification {
+            genuine: report.record.is_some()
+                && !matches!(
+                    report.verdict,
+                    Verdict::UnknownIssuer | Verdict::NotLogged | Verdict::Malformed
+                ),
+            car: report.record.as_ref().map(next_step::encode_car),
+            car_identity: next_step::identify_car(&report.comparisons).into(),
+            exporter_name,
+            issuer_contact: issuer_contact.trim().to_owned(),
+            own_arrival: verified.is_own_arrival,
+            next_call: String::new(),
+            advice: String::new(),
+            alerts: encode_alerts(&verified.alerts),
+            verdict: outcome.verdict.into(),
+            findings: outcome.findings,
+            car_findings: encode_findings(car_findings),
+            headline: background.headline,
+            sources: background.sources,
+            conditions: encode_conditions(conditions),
+            reservation: verified
+                .id
+                .zip(verified.own_reservation)
+                .map(|(id, reservation)| super::encode_reservation(id, &reservation)),
+            certificate_id: text_or_empty(verified.id),
+            record_json: report
+                .record
+                .as_ref()
+                .and_then(|record| serde_json::to_string(record).ok())
+                .unwrap_or_default(),
+            status_time: online.then(|| wire::timestamp(verified.at)),
+            status_age: online.then(pbjson_types::Duration::default),
+            car_matches: !compared.is_empty()
+                && compared.iter().all(|comparison| comparison.agrees),
+            comparisons: compared,
+            verify_time: Some(wire::timestamp(verified.at)),
+            simulated: report.simulated,
+            export: verified.exported.map(Into::into),
+            side: side.into(),
+        },
+    )
 }
 
 pub(crate) fn encode_manifest(manifest: ManifestCheck) -> pb::ManifestVerification {

@@ -39,6 +39,7 @@ pub(super) async fn confirm(_: address::NextNumbers, context: PageContext) -> Pa
     let company = context.gateway.find_company().await?.unwrap_or_default();
     let year = context.user.today.split('-').next().unwrap_or_default();
     let request = SaveCompanyRequest {
+        etag: company.etag.clone(),
         company: Some(Company {
             invoice_series: continue_series(
                 &company.unconfirmed_invoice_number,
@@ -53,7 +54,6 @@ pub(super) async fn confirm(_: address::NextNumbers, context: PageContext) -> Pa
             ..company
         }),
         confirms_numbers: true,
-        ..Default::default()
     };
     Ok(match form.accept(context.gateway.call(&request).await)? {
         Some(_) => redirect_to(redirect_target_after_save(&context, address::Home)),

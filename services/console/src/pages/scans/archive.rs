@@ -10,9 +10,10 @@ use tongguan_api::clearance::v1::ListBatchScansRequest;
 use zip::ZipWriter;
 use zip::write::{SimpleFileOptions, StreamWriter};
 
+use super::viewer::render_without_scans;
 use super::{count_cars_sharing, list_each_file_once};
 use crate::address;
-use crate::api::{ApiError, GatewayClient, refusal_error};
+use crate::api::{ApiError, GatewayClient};
 use crate::content::{clean_file_name, download_response};
 use crate::documents::DocumentNames;
 use crate::pages::document_files::name_scan_file;
@@ -91,9 +92,9 @@ pub(in crate::pages) async fn download_batch_scans(
     };
     let list = context.gateway.call(&request).await?;
     let files = list_each_file_once(&list);
-    let first = files
-        .first()
-        .ok_or_else(|| refusal_error(404, text!(language, "scan-none")))?;
+    let Some(first) = files.first() else {
+        return Ok(render_without_scans(&context));
+    };
     let names = DocumentNames::fetch(&context.gateway, language, &first.car.destination).await;
 
     let entries: Vec<Entry> = files

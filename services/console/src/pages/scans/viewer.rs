@@ -1,8 +1,10 @@
 //! One page of a scan beside the typed values, with the way to the next one.
 
 use askama::Template;
+use axum::body::Body;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
+use http::Response;
 use tongguan_api::clearance::v1::{
     CarScans, DocumentPage, ListBatchScansRequest, ListCaseScansRequest, ReadDocumentPageRequest,
     ScanList,
@@ -11,7 +13,7 @@ use tongguan_api::clearance::v1::{
 use super::findings::{TypedValue, ValueFinding};
 use super::{ScanOfCar, count_cars_sharing, list_each_file_once};
 use crate::address::{self, Url};
-use crate::api::{not_found, refusal_error};
+use crate::api::not_found;
 use crate::documents::DocumentNames;
 use crate::odometer::group_thousands;
 use crate::page::{Layout, redirect_to, render_page};
@@ -244,7 +246,18 @@ pub(in crate::pages) async fn show_first_scan(
     let first = list_each_file_once(&list)
         .first()
         .map(|entry| entry.viewer_url(&batch_id));
-    first
-        .map(redirect_to)
-        .ok_or_else(|| refusal_error(404, text!(context.request.language, "scan-none")))
+    Ok(first.map_or_else(|| render_without_scans(&context), redirect_to))
+}
+
+#[derive(Template)]
+#[template(path = "no_scans.html")]
+struct NoScansPage {
+    layout: Layout,
+}
+
+/// The documents of a batch may be known only by their digests.
+pub(super) fn render_without_scans(context: &PageContext) -> Response<Body> {
+    render_page(&NoScansPage {
+        layout: context.layout("batches"),
+    })
 }

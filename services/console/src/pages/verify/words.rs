@@ -28,7 +28,8 @@ impl AnswerWords {
     pub(super) fn choose(verification: &Verification, kind: Option<HeadlineKind>) -> Self {
         let signal = verification.to_signal();
         let has_reservations = kind.is_some_and(|kind| !kind.allows_release())
-            || !verification.car_findings.is_empty();
+            || !verification.car_findings.is_empty()
+            || has_recorded_difference(verification);
         let (heading, action) = choose_heading_and_action(verification, kind);
 
         Self {
@@ -108,6 +109,7 @@ fn choose_heading_and_action(
             let action = match kind {
                 Some(HeadlineKind::Test) => message!("verify-action-test"),
                 _ if !verification.alerts.is_empty() => message!("verify-action-alert"),
+                _ if has_recorded_difference(verification) => message!("verify-action-difference"),
                 _ if !is_same_car => message!("verify-action-compare"),
                 Some(kind) if !kind.allows_release() => message!("verify-action-own-word"),
                 _ if !verification.car_findings.is_empty() => message!("verify-action-findings"),
@@ -116,4 +118,8 @@ fn choose_heading_and_action(
             (heading, action)
         }
     }
+}
+
+fn has_recorded_difference(verification: &Verification) -> bool {
+    verification.next_call == "CheckCertificate"
 }
