@@ -166,7 +166,8 @@ const correctBeforeLicence = async (user, prepareCars) => {
   await openCar(user, resold);
   assert.match(await page.locator(".tasks li", { hasText: "转让待出口" }).first().innerText(), /已完成/);
   await user.look("car-with-new-code");
-  const file = await page.request.get(new URL(await link(user, "100001 登记证书.pdf").getAttribute("href"), page.url()).href);
+  await user.click(link(user, "100001 登记证书.pdf"));
+  const file = await page.request.get(new URL(await link(user, "下载原文件").getAttribute("href"), page.url()).href);
   assert.match(await file.text(), /^%PDF/);
 };
 
@@ -296,7 +297,9 @@ const uploadAndDownload = async (user) => {
   await user.click(field(user, "这些单证已加盖签发单位公章"));
   await user.click(button(user, "确认归档"));
 
-  assert.equal(await download(link(user, "100001 登记证书.pdf")), `机动车登记证书 ${car.vin}.pdf`);
+  await user.click(link(user, "100001 登记证书.pdf"));
+  assert.equal(await download(link(user, "下载原文件")), `机动车登记证书 ${car.vin}.pdf`);
+  await user.page.goBack();
   await user.click(link(user, "生成单证"));
   assert.equal(await download(page.locator("a[href*='format=zip']")), `单证 ${car.vin}.zip`);
   assert.match(await download(page.locator("a[href*='format=pdf']").first()), new RegExp(`^\\p{Script=Han}\\S* ${car.vin}.pdf$`, "u"));
@@ -369,7 +372,8 @@ const cancelLicensedSale = async (user, prepareCars) => {
   await user.upload(page.locator("#bill-of-lading"), [clerk.buildScan("提单")]);
   await user.look("filing");
   await user.click(button(user, "保存"));
-  assert.match(await download(link(user, "提单.pdf")), /^提单.*\.pdf$/);
+  await user.click(link(user, "提单.pdf"));
+  assert.match(await download(link(user, "下载原文件")), /^提单.*\.pdf$/);
 
   await correct(user, "a licensed sale", async () => {
     await openCar(user, cancelled);
