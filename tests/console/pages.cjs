@@ -141,6 +141,8 @@ const main = async () => {
       await answers(vin, /Genuine, and the VIN agrees.*NO AUTHORITY KNOWN.*genuine and valid.*Is it this car.*Who stands.*has not seen.*What to do/s);
       await sound(page, "verify-offline");
       await answers("LSVAU2A37N2100005", "STOP");
+      await page.setInputFiles("#file", { name: "next.txt", mimeType: "text/plain", buffer: Buffer.from("the next code") });
+      assert.equal(await page.inputValue("#vin"), "");
     } finally {
       await browser.setOffline(false);
     }

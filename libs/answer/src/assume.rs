@@ -1,11 +1,13 @@
 //! Assumptions about a listed car: facts that nobody stated but that a used car in China implies.
 
 mod drive;
+mod guesses;
 mod history;
 mod origin;
 mod trip;
 mod unread;
 
+use self::guesses::Guesses;
 use time::Date;
 use tongguan_api::common::v1::Need;
 use tongguan_rules::{Fact, Facts, Pack, Slot, ValueError, day};
@@ -56,10 +58,32 @@ pub(crate) struct CarWithAssumptions {
     pub(crate) has_usual_origin: bool,
     /// Unknown facts that a column of the listing may state. They are never assumed.
     unread: Vec<Fact>,
+    /// The facts whose values the reader of a list guessed. The answer always mentions them.
+    pub(crate) guesses: Vec<Fact>,
+    /// The same car without these values; `None` if there are none.
+    pub(crate) without_guesses: Option<Box<Self>>,
 }
 
 /// Adds the facts that a used car in China implies; stated facts stay unchanged.
 pub(crate) fn assume_facts(facts: &Facts, vin: VinFacts<'_>, today: Date) -> CarWithAssumptions {
+    let mut car = complete_facts(facts, vin, today, Guesses::Taken);
+    if !car.guesses.is_empty() {
+        car.without_guesses = Some(Box::new(complete_facts(
+            facts,
+            vin,
+            today,
+            Guesses::Doubted,
+        )));
+    }
+    car
+}
+
+fn complete_facts(
+    facts: &Facts,
+    vin: VinFacts<'_>,
+    today: Date,
+    guesses: Guesses,
+) -> CarWithAssumptions {
     let mut car = CarWithAssumptions {
         facts: facts.clone(),
         ..CarWithAssumptions::default()
@@ -74,6 +98,7 @@ pub(crate) fn assume_facts(facts: &Facts, vin: VinFacts<'_>, today: Date) -> Car
     car.assume_commercial_importer();
     car.read_type_code_from_model();
     car.assume_category();
+    car.apply_guesses(facts, today, guesses);
     car.assume_drive();
     car.assume_private_use();
     car.assume_model_year_from_vin_or_name(vin.vin_model_year);
@@ -365,6 +390,10 @@ impl CarWithAssumptions {
 
         let mut car = is_open.then(|| self.clone())?;
         car.facts = PRIVATE_BUYER.apply_to(car.facts)?;
+        car.without_guesses = car
+            .without_guesses
+            .and_then(|cautious| cautious.with_private_importer(stated))
+            .map(Box::new);
         car.assumptions.retain(|fact| *fact != Fact::ImporterKind);
         Some(car)
     }

@@ -12,14 +12,15 @@ use crate::VinFacts;
 use crate::assume::{CarWithAssumptions, assume_facts, format_assumption, is_assumption_about};
 use crate::cache::AnswerCache;
 use crate::charges::{
-    ChargeInputs, Pricing, Tariffs, add_charge_summary, check_plausibility,
-    find_likely_manufacture_day,
+    ChargeInputs, Pricing, Tariffs, add_charge_summary, check_assessed_currency,
+    check_plausibility, find_likely_manufacture_day,
 };
 use crate::codes::{
     ASSESSED_VALUE_UNUSED, CHECK_COLUMN, IMPLIED_BY_REGISTRATION, LIKELY_MONTH, NO_EXPORT,
     need_from_code, remark_with_value,
 };
 use crate::early_arrival::read_early_arrival;
+use crate::judgement::is_permitted;
 use crate::market::{add_uncertain_step, can_change_answer, judge_market};
 
 /// The rules by which cars are judged on one day.
@@ -142,7 +143,12 @@ impl CarJudge<'_> {
             None => judge_market(pack, car, self.today),
         };
         adjust_to_stated_facts(&mut answer, car);
-        answer
+
+        car.without_guesses
+            .as_ref()
+            .map(|car| self.judge_market(pack, car))
+            .filter(|cautious| is_decided_by_guess(&answer, cautious))
+            .unwrap_or(answer)
     }
 
     /// The assumptions that are worth mentioning. One is not if no rule reads its fact, or if it only changes a fee.
@@ -163,6 +169,7 @@ impl CarJudge<'_> {
         car.assumptions
             .iter()
             .filter(|fact| is_deciding(**fact) && can_describe_vehicle(**fact, car))
+            .chain(&car.guesses)
             .map(|fact| format_assumption(&car.facts, *fact))
             .collect()
     }
@@ -213,8 +220,13 @@ impl CarJudge<'_> {
     ) {
         let inputs = self.read_charge_inputs(car, stated, tariffs);
         answer.remarks.extend(check_plausibility(&inputs));
-        if inputs.has_unused_assessed_value(&self.markets, tariffs) {
-            answer.remarks.push(need_from_code(ASSESSED_VALUE_UNUSED));
+        if stated.is_known(Fact::ListPrice) || stated.is_known(Fact::CustomsValue) {
+            answer.remarks.extend(
+                match inputs.find_assessed_currency(&self.markets, tariffs) {
+                    Some(currency) => check_assessed_currency(&inputs, currency),
+                    None => Some(need_from_code(ASSESSED_VALUE_UNUSED)),
+                },
+            );
         }
         for (pack, market_answer) in self.markets.iter().zip(&mut answer.markets) {
             self.add_market_charges(market_answer, pack, car, stated, &inputs, tariffs);
@@ -269,6 +281,12 @@ fn replace_unused_arrival(answer: &mut CarAnswer, car: &CarWithAssumptions) {
     {
         *assumption = early;
     }
+}
+
+/// True if a yes or a no does not hold without the guesses of the list's reader.
+fn is_decided_by_guess(guessed: &MarketAnswer, cautious: &MarketAnswer) -> bool {
+    is_permitted(guessed) && !is_permitted(cautious)
+        || guessed.answer() == Answer::No && cautious.answer() != Answer::No
 }
 
 /// False for a fact about the engine or the steering of a trailer, which has neither.

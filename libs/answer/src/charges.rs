@@ -22,7 +22,9 @@ pub use detail::{ChargeRequest, describe_rate_table, estimate_charges};
 pub(crate) use disclaimer::ChargeDisclaimer;
 pub use disclaimer::uses_old_rates;
 pub(crate) use facts::{ChargeInputs, find_likely_manufacture_day};
-pub(crate) use plausibility::{check_plausibility, describe_implausible, is_implausible};
+pub(crate) use plausibility::{
+    check_assessed_currency, check_plausibility, describe_implausible, is_implausible,
+};
 pub use plausibility::{keep_first_data_warning, list_data_warnings};
 pub use price::{PriceView, Pricing};
 pub(crate) use summary::{add_charge_summary, render_summary};

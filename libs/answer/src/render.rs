@@ -303,10 +303,18 @@ const ROUTINE_ASSUMPTIONS: [Fact; 5] = [
 /// False for an assumption that goes without saying.
 fn matters_to_buyer(code: &str) -> bool {
     match parse_assumption(code) {
-        Some((
-            Fact::Arrival | Fact::FirstRegistered | Fact::LastRegistrationCountry | Fact::Fuel,
-            _,
-        )) => true,
+        Some(
+            (
+                Fact::Arrival
+                | Fact::FirstRegistered
+                | Fact::LastRegistrationCountry
+                | Fact::Fuel
+                | Fact::PowerKw
+                | Fact::EngineCc,
+                _,
+            )
+            | (Fact::Powertrain, "BEV"),
+        ) => true,
         Some((Fact::Category, category)) => category != "M1",
         _ => false,
     }
@@ -338,13 +346,24 @@ fn describe_assumption(code: &str, language: Language) -> Option<String> {
         Fact::Manufactured => describe_assumed_manufacture_period(value, language)?,
         Fact::FirstRegistered => {
             let (first_day, last_day) = parse_first_and_last_day(value)?;
-            text!(
-                language,
-                "answer-assumed-registered-between",
-                first = format_month(first_day, language),
-                last = format_month(last_day, language)
-            )
+            let [first, last] = [first_day, last_day].map(|day| format_month(day, language));
+            if first == last {
+                text!(language, "answer-assumed-registered-in", month = first)
+            } else {
+                text!(
+                    language,
+                    "answer-assumed-registered-between",
+                    first = first,
+                    last = last
+                )
+            }
         }
+        Fact::PowerKw => text!(
+            language,
+            "answer-assumed-power",
+            kw = value.trim_end_matches(".0")
+        ),
+        Fact::EngineCc => text!(language, "answer-assumed-displacement", cc = value),
         Fact::Arrival => text!(
             language,
             "answer-assumed-arrival",

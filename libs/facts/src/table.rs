@@ -122,6 +122,9 @@ facts! {
     TitleBody "listing.title_body" Kind::Code(BODY), "body in the title", "标题中的车身形式";
     UsualPrice "listing.usual_price" MONEY, "price of like cars", "同类车辆的价格";
     UsualPurchasePrice "listing.usual_purchase_price" MONEY, "what like cars were bought for", "同类车辆的采购价";
+    PriceIsDeposit "listing.price_is_deposit" Kind::Flag, "a remark calls the price a down payment", "备注称该价格为首付";
+    // the listing: what only short answers assume
+    Guesses "listing.guesses" Kind::Text, "values that the reader of a list guessed", "读取清单时推测的值";
     // the trip
     Destination "trip.destination" Kind::Country, "destination", "目的国";
     Region "trip.region" Kind::Text, "region of the destination", "目的地区";

@@ -1,6 +1,7 @@
 //! The last stage: from the cells of a row to the facts of a car, with notes. Only this stage chooses between statements.
 
 pub mod api;
+mod assumed;
 mod complete;
 mod defaults;
 mod details;
@@ -16,6 +17,7 @@ pub(crate) mod open;
 mod outside_text;
 mod parse_options;
 pub(crate) mod powertrain;
+mod repeats;
 pub(crate) mod row;
 mod row_kind;
 pub(crate) mod stated_facts;

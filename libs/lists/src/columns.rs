@@ -4,11 +4,13 @@ pub(crate) mod catalogue;
 mod cell_formats;
 mod column_guess;
 mod conflicts;
+pub(crate) mod dealer_text;
 pub(crate) mod feed;
 mod feed_headings;
 pub(crate) mod heading;
 pub(crate) mod lenient;
 mod lookup;
+mod mixed_columns;
 mod month_columns;
 pub(crate) mod options;
 mod plain_columns;
@@ -35,7 +37,7 @@ use crate::values::written::{clean_cell, is_blank_value};
 
 pub use self::lookup::field_of_heading;
 pub(crate) use self::lookup::{ColumnLookup, UnrecognisedHeading};
-pub(crate) use self::plain_columns::PlainBy;
+pub(crate) use self::mixed_columns::{MixedColumn, follows_model_year};
 pub(crate) use self::preamble::{join_heading_lines, read_list_wide_values};
 pub(crate) use self::unread::UnreadColumn;
 
@@ -124,6 +126,8 @@ pub(crate) struct Columns {
     set_aside: Vec<usize>,
     /// The other columns that are left out, with the fields that they may state.
     pub(crate) unread: Vec<UnreadColumn>,
+    /// Those of them from whose cells single values are taken.
+    pub(crate) mixed: Vec<MixedColumn>,
     /// Number of cells in the line of headings.
     pub(crate) width: usize,
 }

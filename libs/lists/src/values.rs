@@ -12,6 +12,7 @@ pub(crate) mod makes;
 pub(crate) mod mentions;
 pub(crate) mod money;
 pub(crate) mod number;
+pub(crate) mod parts;
 pub(crate) mod phrases;
 pub(crate) mod powertrain;
 pub(crate) mod size_class;

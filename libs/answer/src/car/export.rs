@@ -4,7 +4,7 @@ use time::Date;
 use tongguan_api::common::v1::{Answer, MarketAnswer, Need};
 use tongguan_rules::{Fact, Facts, Pack, day};
 
-use super::{CarJudge, adjust_to_stated_facts};
+use super::{CarJudge, adjust_to_stated_facts, is_decided_by_guess};
 use crate::assume::CarWithAssumptions;
 use crate::codes::{APPLY_FROM, DEPARTS_TOO_LATE, remark_with_value};
 use crate::deadline::set_exact_date;
@@ -45,7 +45,12 @@ impl CarJudge<'_> {
             add_application_period(&mut answer, &steps, stated, self.today);
         }
         adjust_to_stated_facts(&mut answer, car);
-        (answer, steps)
+
+        car.without_guesses
+            .as_mut()
+            .map(|car| self.judge_export(pack, car, stated))
+            .filter(|(cautious, _)| is_decided_by_guess(&answer, cautious))
+            .unwrap_or((answer, steps))
     }
 
     /// Judges a car for whose departure no licence before `first_day` lasts long enough.

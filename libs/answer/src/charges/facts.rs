@@ -126,22 +126,18 @@ impl<'a> ChargeInputs<'a> {
         stated.or(local).filter(|_| counts)
     }
 
-    /// True if the facts have a list price or a customs value that counts for none of these markets.
-    pub(crate) fn has_unused_assessed_value(
+    /// The currency of the list price and the customs value; `None` if they count for none of these markets.
+    pub(crate) fn find_assessed_currency(
         &self,
         markets: &[&Pack],
         tariffs: &dyn Tariffs,
-    ) -> bool {
-        let is_stated =
-            self.facts.is_known(Fact::ListPrice) || self.facts.is_known(Fact::CustomsValue);
-        let counts_for = |market: &&Pack| {
+    ) -> Option<Currency> {
+        markets.iter().find_map(|market| {
             let local = tariffs
                 .find_tariff(&market.market, self.declared_on())
                 .and_then(|pack| pack.tariff.as_deref()?.currency());
-            self.assessed_currency_in(&market.market, local).is_some()
-        };
-
-        is_stated && !markets.iter().any(counts_for)
+            self.assessed_currency_in(&market.market, local)
+        })
     }
 
     /// The car with the prices and the customs value that count for a market with this tariff.

@@ -13,13 +13,17 @@ use tongguan_vocabulary::stored_text::split_named_value;
 use super::facts::{ChargeInputs, KW_PER_HORSEPOWER, read_number, read_power_without_unit};
 use super::offered_car::{list_kinds_of_body, read_offered_car};
 use super::wording::format_number;
-use crate::codes::{need_from_code, remark_with_value};
+use crate::codes::{FUTURE_REGISTRATION, need_from_code, remark_with_value};
 use crate::words::value_name;
 
 const CODE_PREFIX: &str = "implausible-";
 const DISPLACEMENT: &str = "implausible-displacement";
 const POWER: &str = "implausible-power";
 const ENGINE: &str = "implausible-engine";
+const SYSTEM_POWER: &str = "implausible-system-power";
+const DATES: &str = "implausible-dates";
+const DEPOSIT: &str = "implausible-deposit";
+const ASSESSED_CURRENCY: &str = "implausible-assessed-currency";
 const BODY: &str = "implausible-body";
 const CATEGORY: &str = "implausible-category";
 /// This warning names no amount, because a buyer must not learn the purchase price from it.
@@ -31,7 +35,9 @@ pub(crate) fn check_plausibility(inputs: &ChargeInputs<'_>) -> Vec<Need> {
     let facts = inputs.facts;
 
     // A wrong displacement also spoils the power per litre, which is no second mistake.
-    let engine = check_displacement(facts).or_else(|| check_power(facts));
+    let engine = check_displacement(facts)
+        .or_else(|| check_power(facts))
+        .or_else(|| check_power_of_hybrid(facts));
     let rates = inputs
         .rates
         .find_unlikely_stated_rates()
@@ -44,11 +50,16 @@ pub(crate) fn check_plausibility(inputs: &ChargeInputs<'_>) -> Vec<Need> {
             )
         });
 
-    [engine, check_body(facts), check_price(inputs)]
-        .into_iter()
-        .flatten()
-        .chain(rates)
-        .collect()
+    [
+        check_dates(facts),
+        engine,
+        check_body(facts),
+        check_price(inputs),
+    ]
+    .into_iter()
+    .flatten()
+    .chain(rates)
+    .collect()
 }
 
 /// The warnings of a rendered answer about the facts behind its figures.
@@ -70,7 +81,7 @@ pub fn keep_first_data_warning(answer: &mut CarAnswer) {
 }
 
 pub(crate) fn is_implausible(remark: &Need) -> bool {
-    remark.code.starts_with(CODE_PREFIX)
+    remark.code.starts_with(CODE_PREFIX) || remark.code.starts_with(FUTURE_REGISTRATION)
 }
 
 /// Sites write 0 for a value that they lack.
@@ -153,6 +164,46 @@ fn check_power(facts: &Facts) -> Option<Need> {
     is_outside(kw, min_kw, max_kw).then(|| remark_with_value(POWER, &stated.to_string()))
 }
 
+/// Chinese sites give a hybrid's system power under the heading of the engine's.
+fn check_power_of_hybrid(facts: &Facts) -> Option<Need> {
+    const MAX_ENGINE_KW_PER_LITRE: i64 = 120;
+
+    let kw = read_positive(facts, Fact::PowerKw)?.low;
+    let litres = read_positive(facts, Fact::EngineCc)?.low / Decimal::ONE_THOUSAND;
+    let is_hybrid = matches!(facts.word(Fact::Powertrain), Some("HEV" | "PHEV"));
+    (is_hybrid && kw > litres * Decimal::from(MAX_ENGINE_KW_PER_LITRE))
+        .then(|| remark_with_value(SYSTEM_POWER, &kw.to_string()))
+}
+
+fn check_dates(facts: &Facts) -> Option<Need> {
+    (facts.slot(Fact::Manufactured).lo > facts.slot(Fact::FirstRegistered).hi)
+        .then(|| need_from_code(DATES))
+}
+
+/// An assessed value without a currency counts in that of its market, although the seller may have meant that of the price.
+pub(crate) fn check_assessed_currency(
+    inputs: &ChargeInputs<'_>,
+    currency: Currency,
+) -> Option<Need> {
+    let facts = inputs.facts;
+    if facts.is_known(Fact::AssessedCurrency) {
+        return None;
+    }
+    let price = inputs
+        .rates
+        .convert(read_offered_car(facts, "").price?, currency)?;
+
+    // A list price is that of a new car, so it may be far higher.
+    let customs_value = read_positive(facts, Fact::CustomsValue)
+        .filter(|value| differs_by(Decimal::TWO, *value, price));
+    let list_price =
+        read_positive(facts, Fact::ListPrice).filter(|value| value.low < price / Decimal::TWO);
+    Some(remark_with_value(
+        ASSESSED_CURRENCY,
+        &format!("{} {currency}", customs_value.or(list_price)?.low),
+    ))
+}
+
 /// The categories that a body can have; `None` for one that may have many, as a van does.
 fn list_categories(body: &str) -> Option<&'static [&'static str]> {
     Some(match list_kinds_of_body(body) {
@@ -186,6 +237,10 @@ fn check_body(facts: &Facts) -> Option<Need> {
 
 fn check_price(inputs: &ChargeInputs<'_>) -> Option<Need> {
     let facts = inputs.facts;
+    if facts.slot(Fact::PriceIsDeposit).lo == 1 && inputs.reads_sale_price() {
+        return Some(need_from_code(DEPOSIT));
+    }
+
     let is_far = |price: Fact, usual: Option<Decimal>| {
         read_positive(facts, price)
             .zip(usual)
@@ -293,6 +348,19 @@ pub(crate) fn describe_implausible(code: &str, values: &str, language: Language)
             category = category,
             body = body_name(body)
         ),
+        (SYSTEM_POWER, &[kw]) => text!(
+            language,
+            "answer-implausible-system-power",
+            kw = number(kw)?
+        ),
+        (ASSESSED_CURRENCY, &[amount, currency]) => text!(
+            language,
+            "answer-implausible-assessed-currency",
+            amount = number(amount)?,
+            currency = currency
+        ),
+        (DATES, []) => text!(language, "answer-implausible-dates").to_owned(),
+        (DEPOSIT, []) => text!(language, "answer-implausible-deposit").to_owned(),
         (PRICE, []) => text!(language, "answer-implausible-price").to_owned(),
         (RATE, &[pair, stated, reference]) => text!(
             language,

@@ -335,3 +335,10 @@ answer-value-name = { $code ->
    *[other] { $name }
 }
 answer-remark-unconfirmed-finding = { $finding }. An officer must decide on this before the export. This check does not see the car's earlier export cases.
+answer-implausible-deposit = Check the price: a remark says that it is only the down payment.
+answer-implausible-dates = Check the dates: the car cannot have been registered before it was made.
+answer-implausible-system-power = Check the power: { $kw } kW probably include the electric motors. State the power of the engine and that of the motors separately.
+answer-implausible-assessed-currency = Check the currency of the assessed value: it was taken as { $amount } { $currency }, which is far from the price.
+answer-assumed-registered-in = first registered in { $month }
+answer-assumed-power = its power is { $kw } kW
+answer-assumed-displacement = its engine has about { $cc } cc

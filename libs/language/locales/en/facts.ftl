@@ -160,3 +160,5 @@ answer-fact-listing-title-power-kw = power in the title
 answer-fact-listing-title-body = body in the title
 answer-fact-listing-usual-price = price of like cars
 answer-fact-listing-usual-purchase-price = what like cars were bought for
+answer-fact-listing-price-is-deposit = a remark calls the price a down payment
+answer-fact-listing-guesses = values that the reader of a list guessed

@@ -709,3 +709,10 @@ answer-value-name = { $code ->
    *[unnamed] { $name }
 }
 answer-remark-unconfirmed-finding = { $finding }. До вывоза нужно решение сотрудника. Прежние экспортные дела машины здесь не проверялись.
+answer-implausible-deposit = Проверьте цену: по примечанию это лишь первоначальный взнос.
+answer-implausible-dates = Проверьте даты: автомобиль не мог быть поставлен на учёт раньше выпуска.
+answer-implausible-system-power = Проверьте мощность: { $kw } кВт, вероятно, включают электромоторы. Укажите мощность двигателя и электромоторов отдельно.
+answer-implausible-assessed-currency = Проверьте валюту оценочной стоимости: она принята как { $amount } { $currency }, что далеко от цены.
+answer-assumed-registered-in = на учёте с { $month }
+answer-assumed-power = мощность { $kw } кВт
+answer-assumed-displacement = объём двигателя около { $cc } см³

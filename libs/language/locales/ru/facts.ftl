@@ -158,3 +158,5 @@ answer-fact-listing-title-power-kw = мощность в названии
 answer-fact-listing-title-body = кузов в названии
 answer-fact-listing-usual-price = цена похожих автомобилей
 answer-fact-listing-usual-purchase-price = цена закупки похожих автомобилей
+answer-fact-listing-price-is-deposit = в примечании цена названа первым взносом
+answer-fact-listing-guesses = значения, предположенные при чтении списка

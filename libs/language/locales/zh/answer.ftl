@@ -297,3 +297,10 @@ answer-value-name = { $code ->
    *[other] { $name }
 }
 answer-remark-unconfirmed-finding = { $finding }。出口前须由审核人员决定。本次查询未核对该车以往的出口业务。
+answer-implausible-deposit = 请核对价格：备注称其仅为首付。
+answer-implausible-dates = 请核对日期：初次登记不可能早于出厂。
+answer-implausible-system-power = 请核对功率：{ $kw } kW 可能包含电机功率。请分别填写发动机功率和电机功率。
+answer-implausible-assessed-currency = 请核对核定价格的币种：已按 { $amount } { $currency } 计算，与车价相差悬殊。
+answer-assumed-registered-in = 初次登记于{ $month }
+answer-assumed-power = 功率为 { $kw } kW
+answer-assumed-displacement = 排量约为 { $cc } mL

@@ -158,3 +158,5 @@ answer-fact-listing-title-power-kw = 标题中的功率
 answer-fact-listing-title-body = 标题中的车身形式
 answer-fact-listing-usual-price = 同类车辆的价格
 answer-fact-listing-usual-purchase-price = 同类车辆的采购价
+answer-fact-listing-price-is-deposit = 备注称该价格为首付
+answer-fact-listing-guesses = 读取清单时推测的值

@@ -68,6 +68,7 @@ impl RowDraft<'_> {
         self.mark_rounded_displacement();
         self.row.note_guessed_fields(&title_columns);
         self.name_assessing_market();
+        self.write_guesses();
         self.write_unread_facts();
         if (self.plan.wants_field)(HISTORY) {
             self.history.write_facts(&mut self.row);
@@ -331,7 +332,7 @@ impl RowDraft<'_> {
     }
 
     /// True if the value cannot be right beside those of the row, as a displacement for a battery car.
-    fn conflicts_with_row(&self, cell: &Cell) -> bool {
+    pub(super) fn conflicts_with_row(&self, cell: &Cell) -> bool {
         let is_unregistered =
             self.row.get(Fact::EverRegistered.name()) == Some(&Value::Truth(false));
 

@@ -11,13 +11,12 @@ use crate::proposed_setting::ProposedSetting;
 use crate::values::cell::Cell;
 use crate::values::class_words::BODY;
 use crate::values::fields::is_vehicle_field;
+use crate::values::parts::split_into_parts;
 use crate::values::title;
 use crate::values::value::find_code_for_text;
 use crate::values::words::{FUEL, POWERTRAIN};
 use crate::values::written::{clean_cell, is_blank_value};
 
-/// Maximum number of parts of a cell that are read for facts.
-const MAX_PARTS: usize = 64;
 /// Words that may stand beside a date of the car. A date with other words may be that of the advertisement.
 const WORDS_OF_DATES: [&str; 5] = ["上牌", "注册", "初登", "出厂", "生产"];
 
@@ -31,7 +30,7 @@ impl RowDraft<'_> {
         self.read_remark(column, text);
 
         let mut values: Vec<(Cell, &str)> = Vec::new();
-        for part in split_into_parts(text).take(MAX_PARTS) {
+        for part in split_into_parts(text) {
             let cells = match part.split_once([':', '：']) {
                 Some((label, value)) => self.read_labelled_part(label, value),
                 None => read_part_without_label(part),
@@ -126,43 +125,6 @@ pub(crate) fn propose_details(
             ));
         }
     }
-}
-
-/// The parts of a cell. A slash or a comma between digits belongs to a date or a number.
-fn split_into_parts(text: &str) -> impl Iterator<Item = &str> {
-    let is_digit = |character: char| character.is_ascii_digit();
-    let mut ends = text
-        .match_indices([
-            '/', ',', '|', '｜', '丨', ';', '；', '，', '、', '·', '•', '\n', '\t',
-        ])
-        .filter(move |(index, mark)| {
-            let is_inside_number = matches!(*mark, "/" | ",")
-                && text[..*index].ends_with(is_digit)
-                && text[index + 1..].starts_with(is_digit);
-            !is_inside_number || *mark == "/" && !is_inside_date(text, *index)
-        })
-        .map(|(index, mark)| (index, index + mark.len()));
-
-    let mut start = Some(0);
-    std::iter::from_fn(move || {
-        let from = start?;
-        let next = ends.next();
-        start = next.map(|(_, after)| after);
-        Some(text[from..next.map_or(text.len(), |(end, _)| end)].trim())
-    })
-    .filter(|part| !part.is_empty())
-}
-
-/// True if the slash at this position separates the numbers of a date, as in 2022/08/15, and not a date from a mileage, as in
-/// 2022-08/5.2万公里.
-fn is_inside_date(text: &str, slash: usize) -> bool {
-    let is_digit = |character: char| character.is_ascii_digit();
-    let follows_other_date = text[..slash]
-        .trim_end_matches(is_digit)
-        .ends_with(['-', '.']);
-    let rest = text[slash + 1..].trim_start_matches(is_digit);
-    let starts_quantity = rest.starts_with(['.', '万', '公', '座', 'k']);
-    !follows_other_date && !starts_quantity
 }
 
 /// Reads a part like a title, or as a word for the fuel or the powertrain.

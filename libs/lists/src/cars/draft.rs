@@ -31,6 +31,7 @@ use crate::values::kind::FieldKind;
 use crate::values::mentions::RestrictionQuestion;
 use crate::values::money::{
     CURRENCY, CUSTOMS_VALUE, FREIGHT, LIST_PRICE, PRICE, PURCHASE_CURRENCY, PURCHASE_PRICE,
+    calls_price_a_deposit,
 };
 use crate::values::number::is_bare_number;
 use crate::values::phrases::normalise_case;
@@ -72,6 +73,8 @@ pub(crate) struct RowDraft<'a> {
     pub(crate) powertrains: Vec<PowertrainWord>,
     /// Cells that were not read, each with the field that it may state.
     unread: Vec<(&'static str, Place)>,
+    /// Values that may be about something else, because no heading names their field.
+    pub(crate) guesses: Vec<Cell>,
 }
 
 impl<'a> RowDraft<'a> {
@@ -91,6 +94,7 @@ impl<'a> RowDraft<'a> {
             amounts: Vec::new(),
             powertrains: Vec::new(),
             unread: Vec::new(),
+            guesses: Vec::new(),
         }
     }
 
@@ -410,6 +414,10 @@ impl<'a> RowDraft<'a> {
     /// Searches free text for restrictions, and warns if it mentions one unclearly.
     pub(crate) fn read_remark(&mut self, column: &Column, text: &str) {
         self.free_texts.push(cell_with_heading(column, text));
+        if !self.plan.needs_vin && calls_price_a_deposit(text) {
+            self.row
+                .set(Fact::PriceIsDeposit.name(), Value::Truth(true));
+        }
         if let Some(clause) = self.history.read_remark(&column.heading, text) {
             let reason = text!(self.notes.language, "lists-cell-unclear-remark");
             self.row

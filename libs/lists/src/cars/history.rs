@@ -309,7 +309,7 @@ impl RestrictionFacts {
 }
 
 /// The members of a set fact that the row states so far.
-fn stated_set_members(row: &CarRow, set_fact_name: &str) -> SetMembers {
+pub(super) fn stated_set_members(row: &CarRow, set_fact_name: &str) -> SetMembers {
     match (row.get(set_fact_name), row.get("police_status")) {
         (Some(Value::Members(members)), _) => members.clone(),
         (_, Some(Value::Text(letters))) if set_fact_name == STATUS => {
@@ -321,7 +321,7 @@ fn stated_set_members(row: &CarRow, set_fact_name: &str) -> SetMembers {
 
 /// Makes the field `police_status`, the fact `registry.status` and the stolen flag agree, so that each shows every
 /// restriction.
-fn synchronise_police_status_fields(row: &mut CarRow) {
+pub(super) fn synchronise_police_status_fields(row: &mut CarRow) {
     const NORMAL: &str = "A";
     const STOLEN: &str = "C";
 

@@ -4,13 +4,13 @@ use std::collections::{BTreeMap, HashMap, VecDeque};
 use std::sync::Arc;
 
 use tongguan_language::{Language, text};
-use tongguan_vocabulary::is_placeholder_vin;
 
 use crate::cars::defaults::ListDefault;
 use crate::cars::ditto::fill_dittos;
 use crate::cars::draft::RowDraft;
 use crate::cars::like_cars::compare_prices;
 use crate::cars::outside_text::{OutsideText, place_of_line};
+use crate::cars::repeats::Repeats;
 use crate::cars::row::{CarRow, abbreviate_cell};
 use crate::cars::row_kind::RowKind;
 use crate::cars::statements::Place;
@@ -24,7 +24,6 @@ use crate::formats::records::{OpenQuote, Record};
 use crate::limits::MAX_ROWS;
 use crate::notes::ListNotes;
 use crate::proposed_setting::ProposedSetting;
-use crate::quotes::in_quotes;
 use crate::values::money::find_unit_of_prices;
 use crate::values::wording::field_label;
 use crate::values::written::clean_cell;
@@ -52,8 +51,7 @@ pub struct List {
     /// The comments of a sheet, by their rows.
     pub(crate) comments: BTreeMap<u64, String>,
     pub(crate) notes: ListNotes,
-    /// The keys and VINs of the rows so far, each with its field and its first line.
-    pub(crate) identifiers: HashMap<(&'static str, Box<str>), u64>,
+    pub(crate) repeats: Repeats,
     /// The record of the last car of a table.
     pub(crate) previous: Option<Record>,
     /// The line of the other headings under which the next rows stand.
@@ -298,7 +296,15 @@ impl List {
         }
 
         let price_units = self.find_units_around_price(record);
-        let mut draft = RowDraft::new(self.plan, row, &mut self.notes);
+        // Cells that stand under the wrong headings would give misleading messages.
+        let is_misplaced = !row.faults.is_empty();
+        let mut discarded_notes = ListNotes::new(language);
+        let notes = if is_misplaced {
+            &mut discarded_notes
+        } else {
+            &mut self.notes
+        };
+        let mut draft = RowDraft::new(self.plan, row, notes);
         for column in &self.columns.recognised {
             let text = clean_cell(&markup_to_text(record.get(column.index)));
             let text = column.join_with_month(&text, record).unwrap_or(text);
@@ -330,53 +336,23 @@ impl List {
         for outside in [&self.outside, &self.section, &below] {
             outside.apply_to(&mut draft);
         }
-        draft.finish_with_defaults(&self.shared, &self.defaults)
-    }
-
-    /// Names the first key that stands on two rows, because a caller who stores answers by key would lose one of them, and the
-    /// first such VIN, because its rows may contradict each other.
-    fn note_repeated_identifiers(&mut self, row: &CarRow) {
-        for field in ["key", "vin"] {
-            let note_key = if field == "key" {
-                "repeated key"
-            } else {
-                "repeated vin"
-            };
-            let Some(text) = row
-                .text(field)
-                .filter(|text| !self.notes.has(note_key) && !is_placeholder_vin(text))
-            else {
-                continue;
-            };
-            let Some(earlier) = self.identifiers.insert((field, text.into()), row.line) else {
-                continue;
-            };
-
-            let (language, line) = (self.notes.language, row.line);
-            let note = if field == "key" {
-                text!(
-                    language,
-                    "lists-note-repeated-key",
-                    line = line,
-                    key = in_quotes(text, language)
-                )
-            } else {
-                text!(
-                    language,
-                    "lists-note-repeated-vin",
-                    line = line,
-                    earlier = earlier
-                )
-            };
-            self.notes.add(note_key, note);
+        for column in &self.columns.mixed {
+            draft.read_mixed_cell(column, &clean_cell(record.get(column.index)));
         }
+
+        let mut row = draft.finish_with_defaults(&self.shared, &self.defaults);
+        if is_misplaced {
+            row.faults.truncate(1);
+            row.warnings.clear();
+        }
+        row
     }
 
     fn next_counted_car(&mut self) -> Option<Result<CarRow, ListError>> {
         let row = self.next_car();
         self.rows += 1;
         if let Ok(Some(row)) = &row {
-            self.note_repeated_identifiers(row);
+            self.repeats.note_identifiers(row, &mut self.notes);
         }
 
         match row {
@@ -409,6 +385,7 @@ impl List {
         }
 
         compare_prices(&mut rows);
+        self.repeats.share_restrictions(&mut rows);
         self.compared
             .extend(rows.into_iter().map(Ok).chain(failure));
     }

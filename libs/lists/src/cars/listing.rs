@@ -357,7 +357,7 @@ impl DerivedFact {
 }
 
 /// A JSON value as plain text, without quotes and brackets.
-fn json_to_plain_text(value: &Json) -> String {
+pub(super) fn json_to_plain_text(value: &Json) -> String {
     match value {
         Json::String(text) => text.clone(),
         Json::Array(members) => members

@@ -1,6 +1,6 @@
 //! Detects the format of a file, and finds the first of its cars.
 
-use std::collections::{BTreeMap, HashMap, VecDeque};
+use std::collections::{BTreeMap, VecDeque};
 use std::path::Path;
 use std::sync::Arc;
 
@@ -11,13 +11,14 @@ use crate::cars::defaults::{ListDefault, describe_default};
 use crate::cars::details::propose_details;
 use crate::cars::list::{CarRecords, List};
 use crate::cars::outside_text::{OutsideText, place_of_line};
+use crate::cars::repeats::Repeats;
 use crate::cars::statements::Place;
 use crate::columns::feed::Feed;
 use crate::columns::heading::is_known_heading;
 use crate::columns::options::{Options, StatedDefault};
 use crate::columns::plan::ReadPlan;
 use crate::columns::{
-    self, ColumnLookup, Columns, PlainBy, TableOrigin, UnrecognisedHeading, proposals,
+    self, ColumnLookup, Columns, TableOrigin, UnrecognisedHeading, dealer_text, proposals,
 };
 use crate::error::ListError;
 use crate::formats::file_format::FileFormat;
@@ -99,8 +100,40 @@ fn open_text(input: &ListSource, lookup: ColumnLookup) -> Result<List, ListError
     let delimiter = detect_delimiter(input, statistics, lookup)?;
     let mut records = RecordReader::from_text(input, statistics.encoding, delimiter)?;
     let mut notes = ListNotes::default();
-    let start =
-        HeadingsAndFirstRows::find_headings(lookup, read_first_records(&mut records)?, &mut notes)?;
+    let mut head = read_first_records(&mut records)?;
+    let mut rest = Vec::new();
+    if let Some(table) = read_dealer_text(input, statistics, lookup, &head)? {
+        head = table;
+        rest = head.split_off(head.len().min(HEAD_RECORDS));
+        records = RecordReader::from_sheet(Vec::new());
+    }
+
+    /// All records of a text that is no table. Cars that are to be stored need one.
+    fn read_dealer_text(
+        input: &ListSource,
+        statistics: TextStatistics,
+        lookup: ColumnLookup,
+        head: &[Record],
+    ) -> Result<Option<Vec<Record>>, ListError> {
+        let has_cells = 2 * head.iter().filter(|record| record.len() > 1).count() > head.len();
+        if lookup.plan.needs_vin
+            || has_cells
+            || statistics.lines > dealer_text::MAX_LINES
+            || lookup.options.names_column("#1")
+            || best_heading_score(lookup, head) > 0
+        {
+            return Ok(None);
+        }
+
+        let text = input.decode_all(statistics.encoding)?;
+        input.reserve_memory(
+            2 * text.len()
+                + statistics.lines as usize * dealer_text::MAX_LABELS * MEMORY_PER_BYTE_OF_RECORD,
+        )?;
+        Ok(dealer_text::read_blocks(&text).or_else(|| dealer_text::read_lines(&text)))
+    }
+    let mut start = HeadingsAndFirstRows::find_headings(lookup, head, &mut notes)?;
+    start.ahead.extend(rest);
 
     if statistics.encoding != UTF_8 {
         let name = statistics.encoding.name().to_uppercase();
@@ -371,14 +404,17 @@ impl HeadingsAndFirstRows {
         mut first_records: Vec<Record>,
         notes: &mut ListNotes,
     ) -> Result<Self, ListError> {
-        // Settings such as `column #2=vin` are for a file without headings, which gets numbered ones.
-        if let Some(number) = lookup.options.highest_column_number() {
-            let width = first_records
-                .iter()
-                .map(Record::len)
-                .max()
-                .unwrap_or(number);
-            first_records.insert(0, numbered_headings(width));
+        // A file without headings gets numbered ones, for settings such as `column #2=vin`.
+        let widest = first_records.iter().map(Record::len).max();
+        let numbered = numbered_headings(
+            widest
+                .or(lookup.options.highest_column_number())
+                .unwrap_or_default(),
+        );
+        if lookup.options.highest_column_number().is_some()
+            || is_list_without_headings(lookup, &numbered, &first_records)
+        {
+            first_records.insert(0, numbered);
         }
 
         let index = merge_heading_lines(lookup, &mut first_records)?;
@@ -480,8 +516,7 @@ impl HeadingsAndFirstRows {
 
         notes.format_setting = lookup.options.format_setting;
         if !plan.needs_vin {
-            self.columns
-                .read_plain_columns(PlainBy::Heading, lookup, sample, &mut notes);
+            self.columns.read_plain_columns(lookup, sample, &mut notes);
         }
         self.columns.apply_settings(lookup, notes.language)?;
         self.columns
@@ -512,7 +547,7 @@ impl HeadingsAndFirstRows {
             shared,
             defaults,
             notes,
-            identifiers: HashMap::new(),
+            repeats: Repeats::default(),
             compared: VecDeque::new(),
             previous: None,
             other_headings_line: None,
@@ -590,6 +625,26 @@ fn numbered_headings(width: usize) -> Record {
     Record::new(0, (1..=width).map(|number| format!("#{number}")).collect())
 }
 
+/// True if the values name cars, and the first line with several cells is one of them.
+fn is_list_without_headings(lookup: ColumnLookup, numbered: &Record, records: &[Record]) -> bool {
+    if lookup.plan.needs_vin
+        || numbered.len() > MAX_COLUMNS
+        || best_heading_score(lookup, records) > 0
+    {
+        return false;
+    }
+    let has_values = |record: &Record| {
+        (0..record.len()).any(|index| {
+            proposals::guess_field_of_column(std::slice::from_ref(record), index).is_some()
+        })
+    };
+    records
+        .iter()
+        .find(|record| record.non_empty_cells().nth(1).is_some())
+        .is_none_or(has_values)
+        && Columns::from_headings(lookup, numbered).values_name_cars(records)
+}
+
 /// The beginnings of the first headings, for a message.
 fn abbreviate_headings(columns: &Columns) -> Vec<String> {
     const MAX_HEADINGS: usize = 20;
@@ -621,7 +676,7 @@ fn require_needed_columns(
         });
     }
 
-    if columns.heading_line_score() == 0 {
+    if columns.heading_line_score() == 0 && !columns.values_name_cars(car_records) {
         return Err(ListError::NoHeadings {
             language,
             found: abbreviate_headings(columns),

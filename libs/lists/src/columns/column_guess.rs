@@ -9,13 +9,14 @@ use tongguan_vocabulary::{PartialDate, latin_and_chinese_names_of_make};
 use crate::columns::heading::heading_has_stem;
 use crate::formats::records::Record;
 use crate::values::descriptions::find_steering_mention;
-use crate::values::kind::FieldKind;
 use crate::values::money::{MIN_PRICE, PRICE, find_currency};
+use crate::values::parts::{classify_value, has_unit_of_distance};
 use crate::values::phrases::{compile, normalise_case};
+use crate::values::powertrain::{TextLocation, read_powertrain};
 use crate::values::spelling::normalize;
 use crate::values::units::{AMOUNT, POWER};
-use crate::values::value::{self, ColumnFormat, find_code_for_text, parse_yes_or_no};
-use crate::values::words::{FUEL, POWERTRAIN, STEERING};
+use crate::values::value::{find_code_for_text, parse_yes_or_no};
+use crate::values::words::{EMISSION, STEERING};
 use crate::values::written::{clean_cell, is_blank_value, parse_vin};
 use crate::values::{date, makes, number, title};
 
@@ -45,6 +46,10 @@ const OTHER_EVENTS: &str = "updat|creat|publish|post|posted|list|listed|listing|
 const NOT_MILEAGE: &str =
     "range|warrant|servic|interval|distance|nedc|cltc|wltp|续航|质保|保修|保养|距离|запас|гарант";
 const PLACE_STEMS: &str = "city|town|location|region|province|area|address|城市|地|省|город|регион";
+const PARTS_OF_POWER: &str = "motor|system|combined|30|电机|电动机|系统|综合|электро|суммарн";
+const NOT_DISPLACEMENT: &str = "tank|consum|econom|oil|load|payload|weight|mass|tow|towing|nedc|wltc|wltp|油耗|油箱|机油|载|重|质量|吨|бак|расход|масл|масс|груз";
+const OTHER_CARS: &str = "similar|related|recommend|tradein|wanted|相似|推荐|置换|求购|похож|обмен";
+const NOT_STAGE: &str = "requir|limit|min|迁|要求|限|требов";
 const NOT_DRIVE: &str = "heat|aux|generator|second|previous|wanted|加热|暖风|отоп|подогрев";
 const NOT_MAKE: &str = "dealer|seller|shop|engine|tyre|tire|battery|audio|gearbox|店|商家|发动机|轮胎|电池|变速|дилер|двигател|шин";
 
@@ -85,12 +90,23 @@ const CITIES: [&str; 8] = [
     "шанхай",
 ];
 
+#[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) enum Certainty {
+    /// The column could not simply be read as the field.
+    Suspected,
+    /// The field can read most values, so it may be proposed.
+    Likely,
+    /// The heading names the field in words of its own, and the values fit.
+    Named,
+    /// The values name the field, so that no person would ask. Dates and amounts never do.
+    Evident,
+}
+
 /// The field that a column may state.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(crate) struct ColumnGuess {
     pub(crate) field: &'static str,
-    /// True if the values leave little doubt and the field can read them, so that it may be proposed.
-    pub(crate) is_readable: bool,
+    pub(crate) certainty: Certainty,
     /// The first cell that is not blank.
     pub(crate) example: String,
 }
@@ -121,84 +137,9 @@ pub(crate) fn guess_column(heading: &str, records: &[Record], index: usize) -> O
     let readable = sample.find_readable_field();
     Some(ColumnGuess {
         field: readable.or_else(|| sample.find_suspected_field())?,
-        is_readable: readable.is_some(),
+        certainty: readable.map_or(Certainty::Suspected, |field| sample.rate(field, records)),
         example: example.clone(),
     })
-}
-
-/// The field that every value of a column names, so that no person would ask; `None` if there is none. Dates and amounts never
-/// say what they are about.
-pub(crate) fn find_plain_field(
-    heading: &str,
-    records: &[Record],
-    index: usize,
-) -> Option<&'static str> {
-    let cells = || {
-        let texts = records
-            .iter()
-            .map(|record| record.get(index))
-            .filter(|text| !is_blank_value(text) && !text.is_empty());
-        texts.map(clean_cell)
-    };
-    cells().next()?;
-    let all = |fits: fn(&str) -> bool| cells().all(|text| fits(&text));
-    let has = |stems| heading_has_stem(heading, stems);
-
-    // Seats, windows and steering are "electric" too.
-    let is_generic_heading = GENERIC_HEADINGS.contains(&normalize(heading).as_str());
-    let is_about_drive = || {
-        is_generic_heading
-            || cells().any(|text| !ELECTRIC_WORDS.contains(&normalize(&text).as_str()))
-    };
-
-    if all(is_vin) {
-        Some("vin")
-    } else if all(is_drive_word) && is_about_drive() && !has(NOT_DRIVE) {
-        Some("fuel")
-    } else if all(is_steering_side) && !has(NOT_STEERING) {
-        Some("steering")
-    } else if all(is_mileage) && !has(NOT_MILEAGE) {
-        Some("odometer")
-    } else {
-        (all(is_make) && !has(PLACE_STEMS) && !has(NOT_MAKE)).then_some("brand")
-    }
-}
-
-/// The field of a column whose heading names the first registration, the manufacture or the sale price in words of its own, and
-/// whose values fit that field.
-pub(crate) fn find_plainly_named_field(
-    heading: &str,
-    records: &[Record],
-    index: usize,
-) -> Option<&'static str> {
-    const SALE_STEMS: &str =
-        "fob|fca|exw|cif|cfr|cip|cpt|dap|ddp|sale|sell|selling|asking|export|售价|продаж";
-    const OTHER_AMOUNTS: &str = "cost|costs|charge|total|min|max|avg|average|last|sold|margin|profit|成本|最低|最高|平均|利润";
-
-    // Any other word may make it another date, such as that of a transfer.
-    static DATE: LazyLock<Regex> = LazyLock::new(|| {
-        let filler = "(?:first|initial|1st|car|vehicle|date|time|year|yr|month|ym|of|首次|初次|车辆|日期|时间|年份|年|月|дата|год|первой)*";
-        compile(&format!(
-            "^{filler}(?:(?<registration>reg|regist|register|registered|registration|上牌|注册|登记|регистрации)|mfg|prod|production|manufacture|manufactured|build|出厂|生产|制造|выпуска){filler}$"
-        ))
-    });
-
-    if let Some(words) = DATE.captures(&normalize(heading)) {
-        let field = if words.name("registration").is_some() {
-            "first_registered"
-        } else {
-            "manufactured"
-        };
-        // The values are judged under the field's own name.
-        return guess_column(field, records, index)
-            .filter(|guess| guess.is_readable && guess.field == field)
-            .map(|guess| guess.field);
-    }
-
-    let names_sale =
-        heading_has_stem(heading, SALE_STEMS) && !heading_has_stem(heading, OTHER_AMOUNTS);
-    let guess = names_sale.then(|| guess_column(heading, records, index))??;
-    (guess.is_readable && guess.field == PRICE).then_some(PRICE)
 }
 
 impl ColumnSample<'_> {
@@ -208,6 +149,45 @@ impl ColumnSample<'_> {
 
     fn most_cells(&self, fits: impl Fn(&str) -> bool) -> bool {
         2 * self.cells.iter().filter(|(text, _)| fits(text)).count() > self.cells.len()
+    }
+
+    /// How sure it is that the column states a field which can read most of its values.
+    fn rate(&self, field: &str, records: &[Record]) -> Certainty {
+        const SALE_STEMS: &str =
+            "fob|fca|exw|cif|cfr|cip|cpt|dap|ddp|sale|sell|selling|asking|export|售价|продаж";
+        const OTHER_AMOUNTS: &str = "cost|costs|charge|total|min|max|avg|average|last|sold|margin|profit|成本|最低|最高|平均|利润";
+
+        let all_cells = |fits: fn(&str) -> bool| {
+            records
+                .iter()
+                .map(|record| record.get(self.index))
+                .filter(|text| !text.is_empty() && !is_blank_value(text))
+                .all(|text| fits(&clean_cell(text)))
+        };
+        let is_evident = match field {
+            "vin" => all_cells(is_vin),
+            "emission_stage" => true,
+            "fuel" => {
+                all_cells(describes_drive)
+                    && !self.has(NOT_DRIVE)
+                    && (GENERIC_HEADINGS.contains(&normalize(self.heading).as_str())
+                        || !all_cells(is_only_electric))
+            }
+            "steering" => all_cells(is_steering_side),
+            "odometer" => all_cells(has_unit_of_distance),
+            "brand" => all_cells(is_make) && !self.has(NOT_MAKE),
+            "title" => self.most_cells(names_car) && !self.has(NOT_MAKE) && !self.has(OTHER_CARS),
+            _ => false,
+        };
+        let names_sale = field == PRICE && self.has(SALE_STEMS) && !self.has(OTHER_AMOUNTS);
+
+        if is_evident {
+            Certainty::Evident
+        } else if names_sale || find_date_named_by(self.heading) == Some(field) {
+            Certainty::Named
+        } else {
+            Certainty::Likely
+        }
     }
 
     /// The field whose values most cells are, unless the heading speaks against it.
@@ -222,8 +202,10 @@ impl ColumnSample<'_> {
             && !self.has(NOT_STEERING)
         {
             Some("steering")
-        } else if self.most_cells(is_fuel) {
+        } else if self.most_cells(is_drive_word) {
             Some("fuel")
+        } else if self.most_cells(is_chinese_stage) && !self.has(NOT_STAGE) {
+            Some("emission_stage")
         } else if self.has(PRICE_STEMS)
             && !self.has(NOT_PRICE)
             && self.most_cells(|text| self.is_price(text))
@@ -284,7 +266,9 @@ impl ColumnSample<'_> {
         if self.has(OTHER_EVENTS) || !self.most_cells(|text| parse_date(text).is_some()) {
             return None;
         }
-        if let Some(field) = self.date_field_of_heading() {
+        if let Some(field) =
+            find_date_named_by(self.heading).or_else(|| self.date_field_of_heading())
+        {
             return Some(field);
         }
 
@@ -338,9 +322,46 @@ impl ColumnSample<'_> {
     }
 }
 
+/// The date that a heading names in words of its own, such as `firstRegYear`.
+fn find_date_named_by(heading: &str) -> Option<&'static str> {
+    // Any other word may make it another date, such as that of a transfer.
+    static DATE: LazyLock<Regex> = LazyLock::new(|| {
+        let filler = "(?:first|initial|1st|car|vehicle|date|time|year|yr|month|ym|of|首次|初次|车辆|日期|时间|年份|年|月|дата|год|первой)*";
+        compile(&format!(
+            "^{filler}(?:(?<registration>reg|regist|register|registered|registration|上牌|注册|登记|регистрации)|mfg|prod|production|manufacture|manufactured|build|出厂|生产|制造|выпуска){filler}$"
+        ))
+    });
+
+    let is_registration = DATE
+        .captures(&normalize(heading))?
+        .name("registration")
+        .is_some();
+    Some(if is_registration {
+        "first_registered"
+    } else {
+        "manufactured"
+    })
+}
+
+/// True if a heading shows that values which look like those of this field are about something else.
+pub(super) fn heading_objects_to(field: &str, heading: &str) -> bool {
+    let objections: &[&str] = match field {
+        "first_registered" => &[OTHER_EVENTS, MANUFACTURE_STEMS],
+        "odometer" => &[NOT_MILEAGE],
+        "power_kw" => &[NOT_POWER, PARTS_OF_POWER],
+        "engine_cc" => &[NOT_DISPLACEMENT],
+        "fuel" | "powertrain" => &[NOT_DRIVE],
+        _ => &[PLACE_STEMS, "distance|away|mileage|odo|距离|表显|пробег"],
+    };
+    objections
+        .iter()
+        .any(|stems| heading_has_stem(heading, stems))
+}
+
 fn parse_date(text: &str) -> Option<PartialDate> {
     date::parse_date(text, None)
         .ok()
+        .or_else(|| date::parse_unix_timestamp_as_day_in_china(text))
         .filter(|date| (1950..2100).contains(&date.year()))
 }
 
@@ -355,33 +376,38 @@ fn is_vin(text: &str) -> bool {
     text.contains(char::is_alphabetic) && parse_vin(text).is_ok()
 }
 
-/// True for a distance with its unit. Less than 1,000 km is more often the range of an electric car.
+fn is_chinese_stage(text: &str) -> bool {
+    text.starts_with('国') && find_code_for_text(EMISSION, text).is_some()
+}
+
+/// True for a distance with its unit that is too long for a range.
 fn is_mileage(text: &str) -> bool {
-    let name = normalize(text);
-    let names_distance = ["公里", "km", "км", "mi", "miles"]
-        .iter()
-        .any(|unit| name.ends_with(unit));
-    let kilometres = || {
-        value::parse_cell(FieldKind::Odometer, text, ColumnFormat::default())
-            .ok()??
-            .value
-            .kilometres()
-    };
-
-    names_distance && kilometres().is_some_and(|kilometres| kilometres >= 1_000)
+    classify_value(text).is_some_and(|cell| &*cell.field == "odometer")
 }
 
-/// True for a word for a fuel or a powertrain. A single letter may be the code of anything.
-fn is_fuel(text: &str) -> bool {
-    text.len() > 1
-        && (find_code_for_text(FUEL, text).is_some()
-            || find_code_for_text(POWERTRAIN, text).is_some())
-}
-
-/// True for a word for a fuel, a powertrain or a group of powertrains. "Trailer" is rather a body.
+/// True for a word for a fuel, a powertrain or a group of powertrains.
 fn is_drive_word(text: &str) -> bool {
-    let is_trailer = find_code_for_text(POWERTRAIN, text).is_some_and(|code| code == "NONE");
-    is_fuel(text) && !is_trailer || VAGUE_DRIVE_WORDS.contains(&normalize(text).as_str())
+    classify_value(text).is_some_and(|cell| matches!(&*cell.field, "fuel" | "powertrain"))
+        || VAGUE_DRIVE_WORDS.contains(&normalize(text).as_str())
+}
+
+fn describes_drive(text: &str) -> bool {
+    is_drive_word(text)
+        || !read_powertrain(&normalise_case(text), TextLocation::DriveColumn, false).is_empty()
+}
+
+/// Seats, windows and steering are "electric" too.
+pub(super) fn is_only_electric(text: &str) -> bool {
+    ELECTRIC_WORDS.contains(&normalize(text).as_str())
+}
+
+/// True for a title with a make or a Chinese model year, which the description of an engine lacks.
+fn names_car(text: &str) -> bool {
+    const MAX_TITLE_CHARS: usize = 120;
+
+    text.chars().count() <= MAX_TITLE_CHARS
+        && is_title(text)
+        && (makes::find_make(text).is_some() || text.contains('款'))
 }
 
 /// True for a word such as RHD. "Right" alone may be the side of anything.

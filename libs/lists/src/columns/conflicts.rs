@@ -6,7 +6,7 @@ use std::sync::Arc;
 use tongguan_language::text;
 
 use super::{Column, ColumnLookup, Columns, FIT_SAMPLE, TableOrigin};
-use crate::columns::{PlainBy, lenient};
+use crate::columns::lenient;
 use crate::error::ListError;
 use crate::formats::records::Record;
 use crate::notes::ListNotes;
@@ -86,7 +86,9 @@ impl Columns {
         }
 
         if !plan.needs_vin {
-            self.read_plain_columns(PlainBy::Values, lookup, records, notes);
+            // The columns that were left out just now may hold another field.
+            self.read_plain_columns(lookup, records, notes);
+            self.find_mixed_columns(lookup, records, notes);
         }
         self.note_omitted_columns(notes);
         Ok(())
@@ -125,13 +127,16 @@ impl Columns {
 
     /// Tells the user which columns are not read, because their headings are unknown or doubtful.
     fn note_omitted_columns(&mut self, notes: &mut ListNotes) {
-        if !self.unknown.is_empty() {
-            self.unknown.sort();
-            let headings: Vec<&str> = self
-                .unknown
-                .iter()
-                .map(|(_, heading)| heading.as_str())
-                .collect();
+        self.unknown.sort();
+        let is_omitted =
+            |(index, _): &&(usize, String)| self.mixed.iter().all(|column| column.index != *index);
+        let headings: Vec<&str> = self
+            .unknown
+            .iter()
+            .filter(is_omitted)
+            .map(|(_, heading)| heading.as_str())
+            .collect();
+        if !headings.is_empty() {
             let headings = headings.join(", ");
             notes.add(
                 "columns",
@@ -143,7 +148,7 @@ impl Columns {
             );
         }
 
-        for (_, heading) in &self.doubtful {
+        for (_, heading) in self.doubtful.iter().filter(is_omitted) {
             notes.add(
                 heading,
                 text!(

@@ -491,7 +491,8 @@ pub fn is_json_list(text: &str) -> bool {
     let Ok(document) = document else {
         let values = Deserializer::from_str(text).into_iter::<Value>();
         let mut parts = values.map_while(|value| value.ok().filter(is_object_or_array));
-        return parts.nth(1).is_some();
+        let mut objects = text.lines().filter(|line| line.starts_with('{'));
+        return parts.nth(1).is_some() || has_one_object_a_line(text) && objects.nth(1).is_some();
     };
 
     let options = Options::default();

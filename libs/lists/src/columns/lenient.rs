@@ -8,17 +8,13 @@ use crate::values::cell_error::CellError;
 use crate::values::class_words::BODY;
 use crate::values::fields::find_field;
 use crate::values::kind::FieldKind;
+use crate::values::parts::strip_date_labels;
 use crate::values::phrases::normalise_case;
 use crate::values::powertrain::TextLocation;
 use crate::values::spelling::normalize;
 use crate::values::value::{self, Value};
 use crate::values::words::{COMMERCIAL_USE, OTHER};
 use crate::values::{class_words, descriptions, fact_fields, title};
-
-/// Words that sites put beside a date.
-const DATE_LABELS: [&str; 9] = [
-    "首次", "上牌", "注册", "出厂", "生产", "款", "г.в.", "года", "год",
-];
 
 /// The values in a cell that [`value::parse_cell`] refused with `error`; `None` if the cell stays unreadable.
 pub(crate) fn recover_values_from_refused_cell(
@@ -188,22 +184,5 @@ fn read_emission_column(column: &Column, text: &str) -> Vec<Cell> {
     match descriptions::emission_stage_from_bare_level("euro", text) {
         Some(stage) if is_euro => vec![Cell::new("emission_stage", stage)],
         _ => descriptions::read_emission_stages(text),
-    }
-}
-
-/// Removes words such as "registered" and brackets from a date, and adds the century to a Chinese two-digit year such as
-/// 19年5月.
-fn strip_date_labels(text: &str) -> Option<String> {
-    let mut date = text.split('(').next()?.to_owned();
-    for label in DATE_LABELS {
-        date = date.replace(label, "");
-    }
-
-    let date = date.trim().trim_end_matches(['г', '.']).trim_end();
-    match date.split_once('年') {
-        _ if !date.contains(|digit: char| digit.is_ascii_digit()) => None,
-        // The years 00 to 39 are taken to be 2000 to 2039.
-        Some((year, _)) if year.len() == 2 && year < "40" => Some(format!("20{date}")),
-        _ => Some(date.to_owned()),
     }
 }

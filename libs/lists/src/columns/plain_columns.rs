@@ -2,7 +2,7 @@
 
 use tongguan_language::text;
 
-use super::column_guess::{find_plain_field, find_plainly_named_field};
+use super::column_guess::{Certainty, ColumnGuess, guess_column};
 use super::{Column, ColumnLookup, Columns, lenient};
 use crate::columns::heading::{
     find_currency_in_heading, find_unit, find_unit_in_heading, heading_has_stem,
@@ -24,14 +24,6 @@ const LOOSELY_NAMED_FIELDS: [&str; 2] = ["category", "colour"];
 const SHOP_LABELS: &str = "bestseller|bestsellers|bestselling|featured|popular|hot|hotsale|hotdeal|newarrival|newarrivals|recommended|specialoffer|sale|\
     热销|热卖|推荐|特价|精品|хит|хитпродаж|акция|новинка|популярное";
 
-/// The part of a column that shows its field to anybody.
-#[derive(Clone, Copy)]
-pub(crate) enum PlainBy {
-    /// Dates and amounts never say by themselves what they are about.
-    Heading,
-    Values,
-}
-
 impl Columns {
     /// Leaves out each column of words that has no value of the field which its heading names, such as `category: "used"`.
     pub(super) fn leave_out_columns_of_other_kinds(&mut self, records: &[Record]) {
@@ -45,19 +37,23 @@ impl Columns {
         }
     }
 
+    /// True if the values of a column name cars, so that the list can be read without any known heading.
+    pub(crate) fn values_name_cars(&self, records: &[Record]) -> bool {
+        self.unknown
+            .iter()
+            .filter_map(|(index, heading)| guess_column(heading, records, *index))
+            .any(|guess| guess.certainty == Certainty::Evident && guess.field == "title")
+    }
+
     /// Reads each column that is left out although it plainly has a field which the list lacks, and says so.
     pub(crate) fn read_plain_columns(
         &mut self,
-        evidence: PlainBy,
+
         lookup: ColumnLookup,
         records: &[Record],
         notes: &mut ListNotes,
     ) {
-        let find_field = match evidence {
-            PlainBy::Heading => find_plainly_named_field,
-            PlainBy::Values => find_plain_field,
-        };
-        let plain: Vec<(usize, String, &str)> = self
+        let plain: Vec<(usize, String, ColumnGuess)> = self
             .unknown
             .iter()
             .filter(|(_, heading)| !lookup.options.names_column(heading))
@@ -65,15 +61,28 @@ impl Columns {
                 Some((
                     *index,
                     heading.clone(),
-                    find_field(heading, records, *index)?,
+                    guess_column(heading, records, *index)
+                        .filter(|guess| guess.certainty > Certainty::Likely)?,
                 ))
             })
             .collect();
 
-        for (index, heading, field) in &plain {
-            let has_rival = plain
-                .iter()
-                .any(|(other, _, other_field)| other != index && other_field == field);
+        for (
+            index,
+            heading,
+            ColumnGuess {
+                field, certainty, ..
+            },
+        ) in &plain
+        {
+            // Of several titles, the first counts.
+            let has_rival = if *field == "title" {
+                self.states("model")
+            } else {
+                plain.iter().any(|(other, _, guess)| {
+                    other != index && guess.field == *field && !is_octane(guess)
+                })
+            };
             let column = lookup
                 .find_column(*index, field)
                 .ok()
@@ -96,15 +105,15 @@ impl Columns {
             let language = notes.language;
             let (quoted, field) = (in_quotes(heading, language), field_label(field, language));
             let setting = notes.setting("column", &format!("{heading}=ignore"));
-            let note = match evidence {
-                PlainBy::Heading => text!(
+            let note = match certainty {
+                Certainty::Named => text!(
                     language,
                     "lists-note-read-by-heading",
                     heading = quoted,
                     field = field,
                     setting = setting
                 ),
-                PlainBy::Values => text!(
+                _ => text!(
                     language,
                     "lists-note-read-by-values",
                     heading = quoted,
@@ -148,4 +157,9 @@ impl Column {
             && (are_sale_states && !can_block_export(&self.field)
                 || is_loosely_named && cells.len() > 1)
     }
+}
+
+/// A grade such as 92号 shows the fuel, but yields to a column that can also name a hybrid.
+fn is_octane(guess: &ColumnGuess) -> bool {
+    guess.field == "fuel" && guess.example.starts_with(['8', '9'])
 }

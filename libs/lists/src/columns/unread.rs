@@ -7,7 +7,7 @@ use tongguan_language::{Language, text};
 use tongguan_rules::Fact;
 
 use super::{ColumnLookup, Columns};
-use crate::columns::column_guess::{ColumnGuess, guess_column};
+use crate::columns::column_guess::{Certainty, ColumnGuess, guess_column};
 use crate::formats::records::Record;
 use crate::notes::ListNotes;
 use crate::proposed_setting::ProposedSetting;
@@ -127,7 +127,7 @@ impl Columns {
         let candidates: Vec<(&UnreadColumn, &ColumnGuess)> = columns
             .iter()
             .filter_map(|column| Some((column, column.guess.as_ref()?)))
-            .filter(|(_, guess)| guess.is_readable && !self.states(guess.field))
+            .filter(|(_, guess)| guess.certainty >= Certainty::Likely && !self.states(guess.field))
             .collect();
 
         candidates

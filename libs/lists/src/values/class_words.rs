@@ -23,7 +23,10 @@ pub(crate) fn names_any_vehicle(text: &str) -> bool {
 
 /// Reads a cell that names the kind of a vehicle, in the words of its papers or of the trade.
 pub(crate) fn read_class_cell(text: &str) -> Vec<Cell> {
-    let named_body = read_body_or_category(text);
+    // In a title, these words may be about a tow bar.
+    let is_trailer = ["trailer", "прицеп", "挂车"].contains(&normalize(text).as_str());
+    let named_body =
+        read_body_or_category(text).or_else(|| is_trailer.then(|| Cell::code(BODY, "trailer")));
     // 小型轿车 and the like are also size classes of the trade, which say nothing about the papers.
     let Some(code) = vehicle_type_from_name(text).filter(|code| !is_passenger_car_type(code))
     else {

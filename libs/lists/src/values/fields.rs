@@ -214,7 +214,7 @@ pub const FIELDS: &[Field] = fields! {
     Shared "exporter_violations" FieldKind::Truth => UnrectifiedViolations, "有未整改违规", "Unrectified violations", "Неустранённые нарушения";
     Shared "exporter_appraisers" FieldKind::Number(COUNT) => Appraisers, "二手车评估师人数|评估师人数", "Appraisers|Number of appraisers", "Число оценщиков";
     Shared "destination" FieldKind::Word(COUNTRY), "目的国|目的地|目的国家|出口国|出口国家|目的市场", "Destination|Destination country|To country|Market", "Страна назначения|Назначение|?Страна";
-    Shared "importer_kind" FieldKind::Word(IMPORTER) => ImporterKind, "进口人类型|进口商类型", "Importer kind|Kind of importer", "Тип импортёра";
+    Shared "importer_kind" FieldKind::Word(IMPORTER) => ImporterKind, "进口人类型|进口商类型|?买家类型", "Importer kind|Kind of importer", "Тип импортёра";
     Shared "importer_purpose" FieldKind::Word(PURPOSE) => Purpose, "进口用途|进口目的", "Import purpose|Purpose of import", "Цель ввоза";
     Shared "contract_number" FieldKind::Code, "合同号|合同编号", "Contract number|Contract no|~Contract", "Номер контракта|~Контракт";
     Shared "contract_date" FieldKind::Date => ContractDate, "合同日期|签约日期", "Contract date", "Дата контракта";
@@ -223,7 +223,7 @@ pub const FIELDS: &[Field] = fields! {
     Shared "entry_mode" FieldKind::Word(TRANSPORT) => EntryMode, "运输方式|入境方式", "Transport|Mode of transport|Entry mode", "Вид транспорта|Транспорт";
     Shared "departure" FieldKind::Date => Departure, "启运日期|离港日期|发运日期|装运日期", "Departure|Departure date|ETD|Shipping date", "Дата отправки|Отправка";
     Shared "bill_of_lading" FieldKind::Date => BillOfLading, "提单日期", "Bill of lading date|Bill of lading", "Дата коносамента";
-    Shared "arrival" FieldKind::Date => Arrival, "到港日期|预计到港日期|抵达日期|预计到达日期|到达日期", "Arrival|Arrival date|ETA|Expected arrival", "Дата прибытия|Прибытие";
+    Shared "arrival" FieldKind::Date => Arrival, "到港日期|预计到港日期|抵达日期|预计到达日期|到达日期|?预计到港|?预计到港时间", "Arrival|Arrival date|ETA|Expected arrival", "Дата прибытия|Прибытие";
     Shared "declaration" FieldKind::Date => Declaration, "目的国申报日期|进口申报日期", "Import declaration date|Import declaration", "Дата таможенной декларации";
     Shared "registration_at_destination" FieldKind::Date => RegistrationAtDestination, "目的国注册日期", "Registration at destination", "Дата регистрации в стране назначения";
     Shared "police_status" FieldKind::Letters(POLICE), "机动车状态|车辆状态|公安状态", "Police status|Registration status", "Статус регистрации";

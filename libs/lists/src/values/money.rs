@@ -2,9 +2,12 @@
 
 use std::sync::LazyLock;
 
+use regex::Regex;
 use tongguan_rules::Fact;
 
-use crate::values::phrases::{PhraseMatcher, contains_any, is_non_chinese_letter, normalise_case};
+use crate::values::phrases::{
+    PhraseMatcher, compile, contains_any, is_non_chinese_letter, normalise_case,
+};
 use crate::values::spelling::normalize;
 
 pub(crate) const PRICE: &str = Fact::Price.name();
@@ -128,6 +131,18 @@ pub(crate) fn names_rate(text: &str) -> bool {
         )])
     });
     !WORDS.find(text).is_empty()
+}
+
+/// True if a remark says that the listed price is a down payment, and does not merely offer one.
+pub(crate) fn calls_price_a_deposit(text: &str) -> bool {
+    static STATEMENT: LazyLock<Regex> = LazyLock::new(|| {
+        compile(concat!(
+            "价格?[仅只均]?[为是系](?:分期|按揭)?首付|^首付价格?$|",
+            "price (?:shown )?is (?:only |just )?(?:the |a )?(?:down ?payment|deposit)|",
+            "(?:цена\\W+(?:это )?|указан )перв(?:оначальн)?ый взнос",
+        ))
+    });
+    STATEMENT.is_match(&normalise_case(text))
 }
 
 /// The first amount of a text that gives one price in several currencies, such as `$9,400 (822 500 сом)`.

@@ -261,8 +261,8 @@ impl NumberInText<'_> {
             || self.after == "年";
         let is_quantity = self
             .following_unit(&[
-                "cc", "ml", "см3", "см³", "km", "км", "mi", "miles", "kg", "кг", "mm", "мм",
-                "公里", "usd", "$", "元",
+                "cc", "ccm", "cm3", "cm³", "ml", "毫升", "см3", "см³", "km", "км", "mi", "miles",
+                "kg", "кг", "mm", "мм", "公里", "usd", "$", "元",
             ])
             .is_some();
         let is_name_or_price = self.is_model_name() || self.is_preceded_by_any(&["$", "¥", "#"]);
@@ -314,7 +314,7 @@ impl NumberInText<'_> {
         const MIN_CC_IN_LITRES: f64 = 600.0;
 
         if self
-            .following_unit(&["cc", "ml", "см3", "см³", "куб"])
+            .following_unit(&["cc", "ccm", "cm3", "cm³", "ml", "毫升", "см3", "см³", "куб"])
             .is_some()
         {
             let volume = self.digits.parse().ok()?;

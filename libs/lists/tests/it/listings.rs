@@ -422,15 +422,9 @@ fn all_invalid_options_are_reported() {
 fn file_without_headings_is_read_after_applying_the_proposed_options() {
     let file = "甲牌 乙车 2020款 1.5T,2020年,1.39万公里\n甲牌 丙车 2018款 2.0L,2018年,5.1万公里\n";
 
-    let refused = read_with(file, "").unwrap_err();
-    let settings: Vec<String> = refused
-        .proposals()
-        .iter()
-        .map(ToString::to_string)
-        .collect();
+    let settings = read_listings(file).proposals;
     let cars = read_with(file, &settings.join("\n")).unwrap().cars;
 
-    assert!(matches!(refused, ListError::NoHeadings { .. }));
     assert_vehicle(
         &cars[0],
         json!({ "make": "甲牌", "first_registered": "2020", "odometer_km": 13_900 }),

@@ -1,6 +1,7 @@
 //! Tests of the list reader through its public interface.
 #![expect(clippy::unwrap_used, reason = "a test stops where something is wrong")]
 
+mod by_values;
 mod cost_sheets;
 mod feeds;
 mod listings;

@@ -133,7 +133,7 @@ fn modest_car_at_a_luxury_price_is_questioned_without_like_cars() {
 #[test]
 fn unusual_but_real_kinds_of_vehicle_get_no_warning() {
     let cars = read_rows(
-        "Acme Mini EV,hatchback,,27,18000,2022\nAcme GT 2.0T,coupe,1991,421,520000,2022\nAcme Max 1.5T PHEV,SUV,1499,680,300000,2022\n\
+        "Acme Mini EV,hatchback,,27,18000,2022\nAcme GT 2.0T,coupe,1991,421,520000,2022\nAcme Max 1.5T EREV,SUV,1499,680,300000,2022\n\
          Acme Royal 6.7T,sedan,6749,571,5200000,2022\nAcme Haul,tractor unit,12880,480,190000,2022\nAcme Cross hatchback 1.4T,SUV,1353,150,70000,2022",
     );
 
@@ -171,4 +171,83 @@ fn driven_car_without_a_registration_date_may_leave_unless_it_is_recent() {
             may_go
         );
     }
+}
+
+fn read_car(file: &str) -> Listing {
+    let mut list = List::read(file.as_bytes(), ReadPlan::LISTINGS).unwrap();
+    Listing::from_row(&list.next().unwrap().unwrap(), TODAY.into())
+}
+
+#[test]
+fn value_that_probably_means_something_else_is_questioned() {
+    for (headings, cells, warning) in [
+        ("备注", "标价为首付", "only the down payment"),
+        ("Customs value", "80000", "80,000 RUB"),
+        (
+            "Powertrain,Power (kW)",
+            "PHEV,230",
+            "include the electric motors",
+        ),
+        (
+            "Manufactured,First registered",
+            "2022-03,2012-05",
+            "before it was made",
+        ),
+        ("First registered", "2029-05", "2029"),
+    ] {
+        let car = read_car(&format!(
+            "Title,Engine (cc),Price (CNY),{headings}\nAcme Swift 2022,1498,80000,{cells}\n"
+        ));
+
+        assert_warns(&car.facts, warning);
+    }
+}
+
+#[test]
+fn guesses_give_a_figure_but_settle_no_age_limit() {
+    let judge = |heading: &str| {
+        let car = read_car(&format!(
+            "车名,售价(万),a,{heading}\n甲牌 乙车 2019款,8,自动 / 1.5L / 85kW,2021-09\n"
+        ));
+        let facts = Facts::from_json(&json!(car.facts)).unwrap();
+        let markets = [
+            "RU".to_owned(),
+            "KE".to_owned(),
+            "KZ".to_owned(),
+            "GE".to_owned(),
+            "AZ".to_owned(),
+        ];
+        embedded_catalogue().as_ref().unwrap().short_answer(
+            &facts,
+            None,
+            &markets,
+            TODAY,
+            Language::English,
+        )
+    };
+    let list_questions = |answer: &CarAnswer| -> Vec<bool> {
+        answer
+            .markets
+            .iter()
+            .chain(&answer.private_buyer)
+            .map(|market| market.answer() == tongguan_api::common::v1::Answer::NeedFact)
+            .collect()
+    };
+
+    let [guessed, stated, without_date] = ["b", "上牌时间", "保险到期"].map(judge);
+
+    let assumed = guessed.main_assumptions.join("; ");
+    for part in ["85 kW", "1500 cc", "petrol", "September 2021"] {
+        assert!(assumed.contains(part), "{assumed}");
+    }
+    assert!(
+        guessed.markets[0]
+            .charges
+            .as_ref()
+            .unwrap()
+            .likely
+            .is_some()
+    );
+    assert_eq!(list_questions(&guessed), list_questions(&without_date));
+    assert_ne!(list_questions(&guessed), list_questions(&stated));
 }

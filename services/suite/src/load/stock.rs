@@ -69,11 +69,15 @@ impl Stock {
                 .collect(),
         };
 
-        if charges == ChargeEstimation::LeftOut {
-            for facts in listings
-                .iter_mut()
-                .filter_map(|listing| listing.facts.as_mut())
-            {
+        for facts in listings
+            .iter_mut()
+            .filter_map(|listing| listing.facts.as_mut())
+        {
+            // Version 0.4.0 refuses these, and a comparison must send both sides the same cars.
+            for fact in [Fact::Guesses, Fact::PriceIsDeposit] {
+                facts.fields.remove(fact.name());
+            }
+            if charges == ChargeEstimation::LeftOut {
                 facts
                     .fields
                     .retain(|name, _| !FACTS_SINCE_CHARGES.contains(&name.as_str()));

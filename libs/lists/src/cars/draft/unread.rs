@@ -89,6 +89,13 @@ impl RowDraft<'_> {
         }
     }
 
+    /// True if a cell that was not read may state the fuel or the powertrain.
+    pub(crate) fn has_unread_drive(&self) -> bool {
+        self.unread
+            .iter()
+            .any(|(field, _)| ["powertrain", "fuel", Fact::Fuel.name()].contains(field))
+    }
+
     /// Keeps every answer about the car from being a plain yes, and asks about the cell's column.
     fn doubt_car_because_of(&mut self, cell: &Place) {
         self.history.record_unreadable_column(&cell.column);
@@ -179,7 +186,10 @@ impl RowDraft<'_> {
             } else {
                 fields
             };
-            if !stating_fields.iter().any(|field| self.has_value_for(field)) {
+            if !stating_fields
+                .iter()
+                .any(|field| self.has_value_or_guess_for(field))
+            {
                 self.ask_about_unread_cell(fact, cell);
                 open_facts.push((fact, &*cell.column));
             } else if fact == Fact::Steering && self.contradicts_steering(&cell.text) {

@@ -30,6 +30,7 @@ const MAX_ROW_MESSAGES: usize = 8;
 pub(in crate::cli) struct CarFacts {
     pub(in crate::cli) line: u64,
     pub(in crate::cli) vin: String,
+    pub(in crate::cli) name: String,
     pub(in crate::cli) facts: Facts,
 }
 
@@ -48,6 +49,7 @@ pub(in crate::cli) fn read_car_facts(path: &Path) -> Result<Vec<CarFacts>, Comma
         cars.push(CarFacts {
             line: listing.line,
             vin: listing.vin,
+            name: listing.name,
             facts,
         });
     }

@@ -18,6 +18,7 @@ use crate::cli::{CommandError, output};
 struct ChangedCar {
     line: u64,
     vin: String,
+    name: String,
     before: ShortAnswer,
     after: ShortAnswer,
 }
@@ -120,6 +121,7 @@ fn compare_packs(
             before.differs_from(&after).then(|| ChangedCar {
                 line: car.line,
                 vin: car.vin.clone(),
+                name: car.name.clone(),
                 before,
                 after,
             })
@@ -146,7 +148,15 @@ fn compare_packs(
         let _infallible = writeln!(
             text,
             "line {} {}: {} → {}. {}",
-            car.line, car.vin, car.before.answer, car.after.answer, car.after.because
+            car.line,
+            if car.vin.is_empty() {
+                &car.name
+            } else {
+                &car.vin
+            },
+            car.before.answer,
+            car.after.answer,
+            car.after.because
         );
         if car.before.needs != car.after.needs {
             let before = format_missing_items(&car.before.needs);
@@ -320,6 +330,7 @@ mod tests {
 
         let facts = serde_json::json!({ "vehicle.odometer_km": 200 });
         let car = CarFacts {
+            name: String::new(),
             line: 2,
             vin: "LSVTGA219N2000001".to_owned(),
             facts: Facts::from_json(&facts).unwrap(),

@@ -302,6 +302,7 @@ mod tests {
         let car = |to: &str| {
             let facts = serde_json::json!({ "vehicle.category": "M1", "trip.destination": to });
             CarFacts {
+                name: String::new(),
                 line: 1,
                 vin: String::new(),
                 facts: Facts::from_json(&facts).unwrap(),

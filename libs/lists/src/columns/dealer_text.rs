@@ -1,0 +1,180 @@
+//! Turns the texts in which dealers pass their stock around into tables: one car a line, or one car a block of labelled lines.
+
+use std::collections::BTreeMap;
+
+use crate::columns::heading::is_known_heading;
+use crate::formats::records::Record;
+use crate::values::makes::find_make;
+use crate::values::money::find_currency;
+use crate::values::number::is_bare_number;
+use crate::values::parts::classify_value;
+use crate::values::phrases::normalise_case;
+
+pub(crate) const MAX_LINES: u64 = 20_000;
+/// Further labels stay in the remarks.
+pub(crate) const MAX_LABELS: usize = 64;
+const MAX_LABEL_CHARS: usize = 24;
+
+/// The headings and the rows of a text in blocks; `None` unless several labels are known headings.
+pub(crate) fn read_blocks(text: &str) -> Option<Vec<Record>> {
+    let lines: Vec<(u64, &str)> = (1..).zip(text.lines().map(str::trim)).collect();
+    let mut labels = Vec::new();
+    for (label, _) in lines.iter().filter_map(|(_, line)| split_label(line)) {
+        if labels.len() < MAX_LABELS && !labels.contains(&label) {
+            labels.push(label);
+        }
+    }
+    let mut known = (0..labels.len()).filter(|index| is_known_heading(labels[*index]));
+    let first_column = known.next()?;
+    known.next()?;
+
+    let (title, remarks) = (labels.len(), labels.len() + 1);
+    let place = |line| {
+        let labelled = split_label(line).and_then(|(label, value)| {
+            Some((labels.iter().position(|known| *known == label)?, value))
+        });
+        labelled.unwrap_or_else(|| {
+            (
+                if find_make(line).is_some() {
+                    title
+                } else {
+                    remarks
+                },
+                line,
+            )
+        })
+    };
+
+    let mut records = Vec::new();
+    let mut cars: Vec<Block> = Vec::new();
+    for paragraph in lines.split(|(_, line)| line.is_empty()) {
+        // An empty line may also stand inside a block.
+        let mut starts_car = cars.last().is_none_or(|car| {
+            paragraph
+                .iter()
+                .map(|(_, line)| place(line).0)
+                .any(|column| column < title && car.cells.contains_key(&column))
+        });
+        for (number, line) in paragraph {
+            let (column, value) = place(line);
+            if cars.is_empty() && column == remarks {
+                records.push(Record::new(*number, vec![value].into()));
+                continue;
+            }
+            if std::mem::take(&mut starts_car)
+                || cars.last().is_some_and(|car| {
+                    column == car.first_column && column != remarks
+                        || column == first_column && car.cells.contains_key(&column)
+                })
+            {
+                cars.push(Block {
+                    line: *number,
+                    first_column: column,
+                    cells: BTreeMap::new(),
+                });
+            }
+            cars.last_mut()?
+                .cells
+                .entry(column)
+                .or_default()
+                .push(value);
+        }
+    }
+
+    records.push(Record::new(
+        0,
+        labels.iter().chain(&["Title", "Remarks"]).collect(),
+    ));
+    records.extend(cars.iter().map(|car| {
+        Record::new(
+            car.line,
+            (0..=remarks)
+                .map(|column| {
+                    car.cells
+                        .get(&column)
+                        .map(|values| values.join("; "))
+                        .unwrap_or_default()
+                })
+                .collect(),
+        )
+    }));
+    Some(records)
+}
+
+/// The lines of one car, by their columns.
+struct Block<'a> {
+    line: u64,
+    first_column: usize,
+    cells: BTreeMap<usize, Vec<&'a str>>,
+}
+
+/// Splits `【排量】1.2T` or `Mileage: 45,000 km`.
+fn split_label(line: &str) -> Option<(&str, &str)> {
+    let (label, value) = line.split_once(['】', ':', '：'])?;
+    let label = label
+        .trim_start_matches(|mark: char| !mark.is_alphabetic())
+        .trim_end();
+    (1..=MAX_LABEL_CHARS)
+        .contains(&label.chars().count())
+        .then(|| (label, value.trim_start_matches([':', '：', ' '])))
+}
+
+/// Rows of title, date, price and other text, without headings; `None` if no line is a car.
+pub(crate) fn read_lines(text: &str) -> Option<Vec<Record>> {
+    let records: Vec<Record> = (1..)
+        .zip(text.lines().map(str::trim))
+        .filter(|(_, line)| !line.is_empty())
+        .map(|(number, line)| {
+            Record::new(
+                number,
+                split_car(line).map_or_else(
+                    || vec!["", "", "", line].into(),
+                    |cells| cells.into_iter().collect(),
+                ),
+            )
+        })
+        .collect();
+    records
+        .iter()
+        .any(|record| !record.get(0).is_empty())
+        .then_some(records)
+}
+
+/// `None` for a line that describes no car.
+fn split_car(line: &str) -> Option<[String; 3]> {
+    let is_digit = |digit: char| digit.is_ascii_digit();
+    let after_number = line.trim_start_matches(is_digit);
+    let line = [". ", "、", ")", "）"]
+        .iter()
+        .find_map(|mark| after_number.strip_prefix(mark))
+        .unwrap_or(line);
+
+    let (mut title, mut dates, mut prices) = (Vec::new(), Vec::new(), Vec::new());
+    let mut values = 0;
+    for word in line
+        .split(|mark: char| mark.is_whitespace() || mark == '，')
+        .filter(|word| !word.is_empty())
+    {
+        let value = classify_value(word);
+        values += usize::from(value.is_some());
+        match value {
+            Some(cell) if &*cell.field == "first_registered" => dates.push(word),
+            _ if is_amount(word) => prices.push(word),
+            _ => title.push(word),
+        }
+    }
+
+    let title = title.join(" ");
+    let is_car = values > 1 || find_make(&title).is_some() && line.contains(is_digit);
+    is_car.then(|| [title, dates.join("; "), prices.join("; ")])
+}
+
+fn is_amount(word: &str) -> bool {
+    let word = normalise_case(word);
+    let digits = find_currency(&word)
+        .map_or_else(|| word.clone(), |(_, currency)| word.replace(currency, ""));
+    let digits = digits.trim_end_matches(['万', 'w']);
+    digits != word
+        && digits.starts_with(|digit: char| digit.is_ascii_digit())
+        && is_bare_number(digits)
+}

@@ -1,0 +1,186 @@
+//! Lists whose headings say little or nothing. All cars are invented.
+
+use serde_json::{Value, json};
+use tongguan_lists::{List, Listing, ReadPlan, is_json_list};
+
+use crate::listings::{affirmed_restrictions, assert_vehicle, car_with, read_listings, read_with};
+
+fn guesses_of(car: &Listing) -> String {
+    car.facts
+        .get("listing.guesses")
+        .and_then(Value::as_str)
+        .unwrap_or_default()
+        .replace("vehicle.", "")
+}
+
+#[test]
+fn value_under_an_unknown_heading_is_a_guess_and_no_fact() {
+    for (heading, cell, expected) in [
+        (
+            "挡位排量",
+            "手动 / 1.4L",
+            "engine_cc=1400;engine_cc_rounded=true;fuel=petrol",
+        ),
+        ("排量/续航", "520km", "powertrain=BEV"),
+        ("allPower", "160kW", "power_kw=160"),
+        ("firstCert", "2021-11", "first_registered=2021-11"),
+        ("x", "2026-08", ""),
+        ("x", "7.2L", ""),
+        ("x", "55L", ""),
+        ("x", "420km", ""),
+        ("x", "90kW / 160kW", ""),
+        ("油耗", "1.4L", ""),
+        ("快充", "90kW", ""),
+        ("保险到期", "2022-05", ""),
+    ] {
+        let list = read_listings(format!("车名,{heading}\n甲牌 乙车 2021款,{cell}\n"));
+
+        assert_eq!(guesses_of(&list.cars[0]), expected, "{heading} {cell}");
+        assert_eq!(
+            list.notes.contains("已推测"),
+            !expected.is_empty(),
+            "{}",
+            list.notes
+        );
+        assert_vehicle(
+            &list.cars[0],
+            json!({ "engine_cc": null, "power_kw": null, "first_registered": null, "fuel": null }),
+        );
+    }
+}
+
+#[test]
+fn nothing_is_guessed_between_two_columns_or_for_the_registry() {
+    let rivals = read_listings("车名,a,b\n甲牌 乙车 2021款,2021-03,2021-08\n");
+    let plan = ReadPlan {
+        needs_vin: true,
+        ..ReadPlan::LISTINGS
+    };
+    let mut stored = List::read(
+        "VIN,车名,a\nLSVAU2A37N2100005,甲牌 乙车 2021款 1.5L,80kW\n".as_bytes(),
+        plan,
+    )
+    .unwrap();
+
+    let row = stored.next().unwrap().unwrap();
+
+    assert_eq!(guesses_of(&rivals.cars[0]), "");
+    assert_eq!(
+        [row.get("listing.guesses"), row.get("power_kw")],
+        [None, None]
+    );
+}
+
+#[test]
+fn missing_fuel_is_guessed_from_the_title() {
+    for (title, expected) in [
+        ("乙车 2021款 1.5T", "fuel=petrol"),
+        ("乙车 2021款 530Li", "fuel=petrol"),
+        ("乙车 2021款 530Le", ""),
+        ("Swift 2.0d", ""),
+        ("乙车 2022款 401km 豪华型", "powertrain=BEV"),
+        ("乙车 2022款 110km 豪华型", ""),
+        ("小鹏 乙车 2022款", "powertrain=BEV"),
+        ("小鹏 乙车 2026款", ""),
+    ] {
+        assert_eq!(guesses_of(&car_with("Title", title)), expected, "{title}");
+    }
+}
+
+#[test]
+fn rows_and_lines_without_headings_are_cars_whose_price_needs_a_setting() {
+    for file in [
+        "本田 乙车 2021款 1.5L 汽油,2021-04,5.9万,3.6万公里,2026-11-02\n日产 丙车 2020款 1.6L,2020-07,4.4万,6.1万公里,2026-11-02\n",
+        "本周到店\n1. 21年4月 本田乙车 1.5L 汽油 3.6万公里 5.9万\n2、20年7月 日产丙车 1.6L 6.1万公里 4.4万\n",
+    ] {
+        let cars = read_listings(file).cars;
+        let priced = read_with(file, "column #3=price").unwrap().cars;
+
+        assert_eq!(cars.len(), 2);
+        assert_vehicle(
+            &cars[0],
+            json!({ "make": "本田", "odometer_km": 36_000, "fuel": "petrol" }),
+        );
+        assert_eq!(guesses_of(&cars[0]), "first_registered=2021-04");
+        assert_eq!(cars[0].facts.get("trip.price"), None);
+        assert_eq!(priced[1].facts["trip.price"], 44_000);
+    }
+}
+
+#[test]
+fn block_of_labelled_lines_is_a_car_with_its_remarks() {
+    let cars = read_listings("【车辆名称】本田 乙车\n【上牌时间】2021年4月\n\n已抵押\n\n【车辆名称】日产 丙车\n表显里程：6.1万公里\n").cars;
+
+    assert_eq!(
+        cars.iter().map(affirmed_restrictions).collect::<Vec<_>>(),
+        ["lien", ""]
+    );
+    assert_vehicle(
+        &cars[0],
+        json!({ "first_registered": "2021-04", "odometer_km": null }),
+    );
+    assert_vehicle(&cars[1], json!({ "odometer_km": 61_000 }));
+}
+
+#[test]
+fn all_rows_of_a_vin_have_its_bars_and_each_repeated_key_is_named() {
+    let list = read_listings(
+        "Stock no,VIN,Status\nA1,LSVAU2A37N2100005,\nB2,LSVAU2A37N2100005,mortgaged\nA1,LSVAU2A37N2100005,\nB2,LSVAU2A39N2100006,\n",
+    );
+
+    assert_eq!(
+        list.cars
+            .iter()
+            .map(affirmed_restrictions)
+            .collect::<Vec<_>>(),
+        ["lien", "lien", "lien", ""]
+    );
+    assert!(list.notes.contains("\"A1\"") && list.notes.contains("\"B2\""));
+}
+
+#[test]
+fn shifted_row_gets_one_message() {
+    let car = read_listings("Title,Fuel,Seats\nAcme Swift, red,petrol,5\n")
+        .cars
+        .remove(0);
+
+    assert_eq!((car.faults.len(), car.notes.len()), (1, 0));
+}
+
+#[test]
+fn unusual_spellings_are_read() {
+    let lines =
+        "{\"make\": \"Acme\", \"registrationTime\": 1650000000000},\n{\"make\": \"Acme\"},\n";
+
+    assert!(is_json_list(lines));
+    assert_vehicle(
+        &read_listings(lines).cars[0],
+        json!({ "first_registered": "2022-04-15" }),
+    );
+    assert_vehicle(
+        &car_with("Title", "Swift 1995 cm3"),
+        json!({ "engine_cc": 1995, "model_year": null }),
+    );
+    assert_vehicle(
+        &car_with("Category", "прицеп"),
+        json!({ "body": "trailer" }),
+    );
+    assert_eq!(
+        car_with("预计到港", "2027-02-10").facts["trip.arrival"],
+        "2027-02-10"
+    );
+    assert_eq!(
+        car_with("买家类型", "个人").facts["importer.kind"],
+        "individual"
+    );
+}
+
+#[test]
+fn drive_beats_octane_and_a_stage_needs_no_heading() {
+    let cars = read_listings("a,b,c,d\n本田 乙车 2021款 1.5L,92号,插电式混合动力,国VI\n").cars;
+
+    assert_vehicle(
+        &cars[0],
+        json!({ "powertrain": "PHEV", "emission_standard.china": "china.6" }),
+    );
+}
