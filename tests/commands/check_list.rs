@@ -75,3 +75,51 @@ fn missing_file_is_not_called_a_vin() {
     );
     std::fs::remove_dir_all(folder).unwrap();
 }
+
+#[test]
+fn summary_names_the_option_that_gives_most_cars_their_figure() {
+    let folder = fresh_folder();
+    let car = "Geely,2024-03,petrol,1498,$9400\n";
+    std::fs::write(
+        folder.join("cars.csv"),
+        format!("Make,First registered,Fuel,Displacement,Tag\n{car}{car}"),
+    )
+    .unwrap();
+    let check = ["check", "cars.csv", "--to", "KZ", "--on", "2026-12-30"];
+
+    let (_, before) = run(&folder, &check);
+    let (_, after) = run(&folder, &[&check[..], &["--column", "Tag=price"]].concat());
+
+    assert!(
+        before.contains("2 of 2 cars a figure that they lack: price.\n  Add --column Tag=price"),
+        "{before}"
+    );
+    assert!(
+        after.contains("answered: 2") && !after.contains("One column"),
+        "{after}"
+    );
+    std::fs::remove_dir_all(folder).unwrap();
+}
+
+#[test]
+fn unreadable_file_is_refused_in_the_chosen_language() {
+    let folder = fresh_folder();
+
+    for (name, content, message) in [
+        ("a.csv", "", "空"),
+        ("a.json", "{\"a\": ", "不是有效的 JSON"),
+    ] {
+        std::fs::write(folder.join(name), content).unwrap();
+        let output = tongguan_command(&folder)
+            .args(["check", name, "--to", "KZ", "--lang", "zh"])
+            .output()
+            .unwrap();
+
+        assert_eq!(output.status.code(), Some(2));
+        assert!(
+            String::from_utf8_lossy(&output.stderr).contains(message),
+            "{output:?}"
+        );
+    }
+    std::fs::remove_dir_all(folder).unwrap();
+}

@@ -4,6 +4,7 @@ use time::macros::datetime;
 use tongguan::demo_env::DemoEnv;
 use tongguan::doctor::{Finding, Severity, examine_all};
 use tongguan::{Role, Settings};
+use tongguan_language::Language;
 use tongguan_testkit::authority::Authority;
 use tongguan_vocabulary::{Clock, Ids};
 
@@ -15,7 +16,7 @@ fn new_installation() -> Settings {
 }
 
 async fn find_problems(settings: &Settings, roles: &[Role]) -> Vec<Finding> {
-    let mut findings = examine_all(settings, roles, &Clock::system()).await;
+    let mut findings = examine_all(settings, roles, &Clock::system(), Language::English).await;
     findings.retain(|finding| finding.severity == Severity::Wrong);
     findings
 }
@@ -124,7 +125,7 @@ async fn warning_about_a_public_port_without_tls_names_its_configuration_section
         "0.0.0.0:0".clone_into(listen);
     }
 
-    let findings = examine_all(&settings, &[], &Clock::system()).await;
+    let findings = examine_all(&settings, &[], &Clock::system(), Language::English).await;
     for (port, section) in [
         ("public port", "[server.tls]"),
         ("operators' port", "[admin.tls]"),
@@ -156,7 +157,7 @@ async fn doctor_reports_an_expired_certificate_as_a_problem_and_an_expiring_one_
         let identity = Authority::default().identity(&["localhost"], last_year);
         std::fs::write(&file, identity.certificate).unwrap();
         std::fs::write(&key, identity.key).unwrap();
-        let findings = examine_all(&settings, &[], &clock).await;
+        let findings = examine_all(&settings, &[], &clock, Language::English).await;
         for setting in ["server.tls.certificate", "peers.certificate"] {
             let finding = findings.iter().find(|finding| finding.part == setting);
             assert_eq!(
@@ -369,7 +370,13 @@ async fn doctor_reports_a_newer_database_schema_as_a_notice_not_a_problem() {
     .unwrap();
 
     // An upgrade may be rolled back, so a newer schema is only a notice.
-    let findings = examine_all(&settings, &[Role::Registry], &Clock::system()).await;
+    let findings = examine_all(
+        &settings,
+        &[Role::Registry],
+        &Clock::system(),
+        Language::English,
+    )
+    .await;
     let finding = findings
         .iter()
         .find(|finding| finding.message.contains("9999"))
@@ -427,4 +434,22 @@ fn doctor_names_the_package_of_a_missing_photo_program() {
     assert!(findings.contains("tesseract-ocr"), "{findings}");
     assert!(findings.contains("libheif-examples"), "{findings}");
     std::fs::remove_dir_all(folder).unwrap();
+}
+
+#[tokio::test]
+async fn findings_are_in_the_chosen_language() {
+    let findings = examine_all(
+        &new_installation(),
+        &[Role::Registry],
+        &Clock::system(),
+        Language::Chinese,
+    )
+    .await;
+
+    assert!(
+        findings.iter().any(
+            |finding| finding.part == "registry 数据库" && finding.message.contains("尚不存在")
+        ),
+        "{findings:?}"
+    );
 }

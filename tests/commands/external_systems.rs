@@ -11,6 +11,7 @@ use serde_json::{Value, json};
 use time::Duration;
 use tongguan::doctor::{Severity, examine_all};
 use tongguan::{Role, Settings};
+use tongguan_language::Language;
 use tongguan_maintenance::SourceConfig;
 use tongguan_rpc::Tasks;
 use tongguan_runtime::issuers::IssuerConfig;
@@ -136,7 +137,13 @@ async fn unreachable_record_source_token_issuer_and_telemetry_collector_are_repo
     }];
     unreachable.clone_into(&mut settings.telemetry.endpoint);
 
-    let mut findings = examine_all(&settings, &[Role::Maintenance], &Clock::system()).await;
+    let mut findings = examine_all(
+        &settings,
+        &[Role::Maintenance],
+        &Clock::system(),
+        Language::English,
+    )
+    .await;
     findings.retain(|finding| finding.severity == Severity::Wrong);
     let parts: Vec<&str> = findings
         .iter()
@@ -163,7 +170,7 @@ async fn database_clock_skew_is_reported() {
 
     let clock_ahead = Clock::fixed(Clock::system().now() + Duration::minutes(5));
     for (clock, is_expected) in [(Clock::system(), false), (clock_ahead, true)] {
-        let findings = examine_all(&settings, &[Role::Registry], &clock).await;
+        let findings = examine_all(&settings, &[Role::Registry], &clock, Language::English).await;
         let is_reported = findings
             .iter()
             .any(|finding| finding.message.contains("s apart from this machine's"));

@@ -8,6 +8,7 @@ use tongguan::doctor::{Finding, Severity, examine_all};
 use tongguan::start::StartedSuite;
 use tongguan::{Role, Settings, compose};
 use tongguan_access::Access;
+use tongguan_language::Language;
 use tongguan_rpc::Tasks;
 use tongguan_storage::seal::Sealer;
 use tongguan_storage::{
@@ -264,7 +265,13 @@ async fn raw_maintenance_records_are_reencrypted_after_key_rotation() {
 
 /// Returns what inspection's `doctor` reports about the registry in another process.
 async fn registry_finding(settings: &Settings) -> Finding {
-    let mut findings = examine_all(settings, &[Role::Inspection], &Clock::system()).await;
+    let mut findings = examine_all(
+        settings,
+        &[Role::Inspection],
+        &Clock::system(),
+        Language::English,
+    )
+    .await;
     findings.retain(|finding| finding.part.starts_with("registry"));
     findings.remove(0)
 }

@@ -441,5 +441,9 @@ async fn certificate_that_is_revoked_after_the_export_says_so_on_paper_and_to_th
         .verify_in_terminal(text(&certificate["qrText"]), &["--side", "import"])
         .await;
     assert!(terminal.contains("Status Failed: revoked"), "{terminal}");
+    let (_, chinese) = platform
+        .verify_in_terminal(text(&certificate["qrText"]), &["--lang", "zh"])
+        .await;
+    assert!(chinese.contains("信任包第"), "{chinese}");
     platform.stop().await;
 }

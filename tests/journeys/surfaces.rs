@@ -485,3 +485,50 @@ async fn imported_car_keeps_the_damage_of_its_list() {
     }
     surfaces.stop().await;
 }
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn one_car_has_the_same_facts_in_all_four_forms() {
+    let model = "卡罗拉 2022款 1.8L 双擎 国VI";
+    let csv = format!(
+        "Model,Category,First registered,Mileage,Price (CNY)\n{model},M1,2022-09,3.1万公里,88000\n"
+    );
+    let row = json!([{ "Model": model, "Category": "M1", "First registered": "2022-09", "Mileage": "3.1万公里", "Price (CNY)": 88_000 }]);
+    let dotted = json!({
+        "vehicle.model": model, "vehicle.category": "M1", "vehicle.first_registered": "2022-09",
+        "vehicle.odometer_km": "3.1万公里", "trip.price": 88_000, "trip.currency": "CNY",
+    });
+    let mut suite = SuiteWithList::start("cars.csv", csv.as_bytes()).await;
+
+    let (_, of_csv) = suite.run_json("check", &["--to", "KZ"]);
+    suite.file = "cars.json";
+    let [of_row, of_dotted] = [&row, &dotted].map(|file| {
+        std::fs::write(suite.folder.join(suite.file), file.to_string()).unwrap();
+        suite.run_json("check", &["--to", "KZ"]).1
+    });
+    let ask_api = async |facts: &Value| {
+        let request = json!({ "listing": { "facts": facts }, "markets": ["KZ"], "allRules": true });
+        let response = suite
+            .client
+            .post(format!("{}/v1/readiness:check", suite.server.address))
+            .bearer_auth(&suite.token)
+            .header(CONTENT_TYPE, "application/json")
+            .body(request.to_string())
+            .send()
+            .await
+            .unwrap();
+        let readiness: Value =
+            serde_json::from_str(&response.error_for_status().unwrap().text().await.unwrap())
+                .unwrap();
+        ["china", "markets", "answer"].map(|part| readiness[part].clone())
+    };
+
+    // The last two forms show their facts only as the values that each rule read.
+    let facts = &of_csv[0]["facts"];
+    assert_eq!(facts["vehicle.engine_cc"], 1_800);
+    assert_eq!(of_row[0]["facts"], *facts);
+    for (name, part) in of_csv[0]["answers"][1].as_object().unwrap() {
+        assert_eq!(of_dotted[1][name], *part, "{name}");
+    }
+    assert_eq!(ask_api(&dotted).await, ask_api(facts).await);
+    suite.stop().await;
+}

@@ -11,6 +11,7 @@ use tongguan::doctor::examine_all;
 use tongguan::{Role, Settings};
 use tongguan_api::clearance::v1 as clearance;
 use tongguan_certificate::{Algorithm, PublicKey, SignedCheckpoint, TrustBundle};
+use tongguan_language::Language;
 use tongguan_runtime::config::Layers;
 use tongguan_vocabulary::Clock;
 
@@ -170,7 +171,13 @@ async fn witness_cosigns_the_transparency_log_and_prevents_a_start_after_a_rollb
 
 /// Returns the faults that `doctor` finds in the transparency log.
 async fn log_faults(settings: &Settings) -> Vec<String> {
-    let findings = examine_all(settings, &[Role::Clearance], &Clock::system()).await;
+    let findings = examine_all(
+        settings,
+        &[Role::Clearance],
+        &Clock::system(),
+        Language::English,
+    )
+    .await;
     findings
         .into_iter()
         .filter(|finding| finding.part == "transparency log")

@@ -317,7 +317,7 @@ pub(crate) fn issuance_fields(
     ])
 }
 
-/// What the reader of the paper does next.
+/// The instructions for the person who reads the printed certificate.
 pub(crate) fn action_line(record: &Record, details: &PrintDetails<'_>) -> String {
     bilingual(match details.headline_kind(record) {
         HeadlineKind::Revoked | HeadlineKind::Test => message!("certificate-action-void"),

@@ -51,7 +51,7 @@ pub fn decode_upright(
 }
 
 /// Like [`decode_upright`], but for one scan at a time, so that all uploads and viewers together need the memory of one.
-/// What is transparent becomes white paper.
+/// Transparent pixels become white.
 pub fn decode_scan(
     bytes: &[u8],
     media: MediaType,

@@ -126,7 +126,7 @@ pub(crate) struct Columns {
     set_aside: Vec<usize>,
     /// The other columns that are left out, with the fields that they may state.
     pub(crate) unread: Vec<UnreadColumn>,
-    /// Those of them from whose cells single values are taken.
+    /// The unread columns whose cells give single values.
     pub(crate) mixed: Vec<MixedColumn>,
     /// Number of cells in the line of headings.
     pub(crate) width: usize,

@@ -146,6 +146,11 @@ impl ListError {
     pub fn describe(&self, language: Language) -> String {
         match self {
             _ if language == Language::English => self.to_string(),
+            Self::Json { cause } => text!(language, "lists-refused-json", cause = cause),
+            Self::Script => text!(language, "lists-refused-script").to_owned(),
+            Self::ManyValues | Self::Unpacked => {
+                text!(language, "lists-refused-content").to_owned()
+            }
             Self::Empty => text!(language, "lists-refused-empty").to_owned(),
             Self::Foreign { .. } => text!(language, "lists-refused-foreign").to_owned(),
             Self::Workbook { .. } => text!(language, "lists-refused-workbook").to_owned(),

@@ -92,4 +92,23 @@ impl ListNotes {
             .chain(self.pending.drain(..))
             .collect()
     }
+
+    /// Adds the notes and the proposals of a further sheet.
+    pub(crate) fn append_sheet(&mut self, name: &str, sheet: Self) {
+        let add_name = |note: String| format!("{name}: {note}");
+        self.questions
+            .extend(sheet.questions.into_iter().map(add_name));
+        self.pending.extend(sheet.pending.into_iter().map(add_name));
+
+        // A default would count for all sheets, and must suit each.
+        self.proposals
+            .retain(|own| own.name != "default" || sheet.proposals.contains(own));
+        for proposal in sheet.proposals {
+            if proposal.name != "default"
+                && self.proposals.iter().all(|own| own.value != proposal.value)
+            {
+                self.proposals.push(proposal);
+            }
+        }
+    }
 }

@@ -15,12 +15,14 @@ use std::time::{Duration, Instant};
 
 use serde::Serialize;
 use tongguan_clearance::restored::is_issuing_suspended;
+use tongguan_language::Language;
 use tongguan_storage::{self as storage, ServerVerification, examine};
 use tongguan_vocabulary::Clock;
 
 use crate::compose::{format_error_chain, migrates_at_start, migrations};
 use crate::lost_data::marker;
 use crate::program_version::ensure_program_is_new_enough;
+use crate::texts::text;
 use crate::{Role, Settings};
 use keys::{check_certificate_keys, check_encryption_key};
 use network::check_listen_address;
@@ -84,85 +86,113 @@ impl Finding {
 }
 
 /// Checks everything that the named roles need; makes no permanent changes.
-pub async fn examine_all(settings: &Settings, roles: &[Role], clock: &Clock) -> Vec<Finding> {
-    let mut findings = privileges::check_signing_key(settings, roles);
-    findings.push(check_listen_address("public port", "server", &settings.server).await);
-    findings.push(check_listen_address("operators' port", "admin", &settings.admin.0).await);
-    findings.extend(tls::check_certificate_expiry(settings, clock));
-    findings.extend(external_systems::check_identity_providers(settings).await);
-    findings.extend(privileges::check_provider_rights(settings));
-    findings.extend(external_systems::check_telemetry_collector(settings).await);
+pub async fn examine_all(
+    settings: &Settings,
+    roles: &[Role],
+    clock: &Clock,
+    language: Language,
+) -> Vec<Finding> {
+    let mut findings = privileges::check_signing_key(settings, roles, language);
+    findings.push(
+        check_listen_address(
+            text!(language, "cli-doctor-public-port"),
+            "server",
+            &settings.server,
+            language,
+        )
+        .await,
+    );
+    findings.push(
+        check_listen_address(
+            text!(language, "cli-doctor-admin-port"),
+            "admin",
+            &settings.admin.0,
+            language,
+        )
+        .await,
+    );
+    findings.extend(tls::check_certificate_expiry(settings, clock, language));
+    findings.extend(external_systems::check_identity_providers(settings, language).await);
+    findings.extend(privileges::check_provider_rights(settings, language));
+    findings.extend(external_systems::check_telemetry_collector(settings, language).await);
 
     if roles.contains(&Role::Maintenance) {
-        findings.push(check_record_sources_configured(settings));
-        findings.extend(external_systems::check_record_sources(settings, clock).await);
+        findings.push(check_record_sources_configured(settings, language));
+        findings.extend(external_systems::check_record_sources(settings, clock, language).await);
     }
     if roles.contains(&Role::Destinations) {
-        findings.extend(rules::check_rules_are_current(settings, clock).await);
+        findings.extend(rules::check_rules_are_current(settings, clock, language).await);
     }
     if roles.contains(&Role::Inspection) {
-        findings.push(external_systems::check_evidence_store(settings).await);
-        findings.extend(programs::check_photo_programs(settings));
+        findings.push(external_systems::check_evidence_store(settings, language).await);
+        findings.extend(programs::check_photo_programs(settings, language));
     }
     if roles.contains(&Role::Clearance) {
-        findings.extend(programs::check_scan_programs(settings).await);
+        findings.extend(programs::check_scan_programs(settings, language).await);
     }
 
     for role in Role::ALL {
         if roles.contains(&role) {
-            findings.extend(check_role(settings, role, clock).await);
+            findings.extend(check_role(settings, role, clock, language).await);
         } else if roles
             .iter()
             .any(|caller| caller.dependencies().contains(&role))
         {
             let is_required = roles.iter().any(|caller| caller.requires(role));
-            findings.push(check_peer(settings, role, is_required).await);
+            findings.push(check_peer(settings, role, is_required, language).await);
         }
     }
 
-    findings.extend(lost_data::check_losses(settings, roles).await);
-    findings.extend(lost_data::check_backups(settings, roles, clock));
-    findings.extend(lost_data::check_free_space(settings, roles));
+    findings.extend(lost_data::check_losses(settings, roles, language).await);
+    findings.extend(lost_data::check_backups(settings, roles, clock, language));
+    findings.extend(lost_data::check_free_space(settings, roles, language));
     findings
 }
 
 /// Checks the database, the keys and the external systems of a role that this process serves.
-async fn check_role(settings: &Settings, role: Role, clock: &Clock) -> Vec<Finding> {
-    let mut findings = check_database(settings, role, clock).await;
+async fn check_role(
+    settings: &Settings,
+    role: Role,
+    clock: &Clock,
+    language: Language,
+) -> Vec<Finding> {
+    let mut findings = check_database(settings, role, clock, language).await;
     findings.extend(check_encryption_key(settings, role).await);
 
     if role == Role::Clearance {
         if let Err(error) = tongguan_clearance::log_name(&settings.clearance.service) {
             findings.push(Finding::problem(
-                "certificate issuer's name",
+                text!(language, "cli-doctor-issuer-name"),
                 error.to_string(),
             ));
         }
-        findings.extend(check_restored_copy(settings).await);
-        findings.extend(check_certificate_keys(settings).await);
-        findings.extend(keys::check_document_key(settings));
+        findings.extend(check_restored_copy(settings, language).await);
+        findings.extend(check_certificate_keys(settings, language).await);
+        findings.extend(keys::check_document_key(settings, language));
         for witness in &settings.clearance.service.witnesses {
-            findings.extend(external_systems::check_witness_connection(&witness.address));
+            findings.extend(external_systems::check_witness_connection(
+                &witness.address,
+                language,
+            ));
         }
-        findings.extend(external_systems::check_document_bucket(settings).await);
+        findings.extend(external_systems::check_document_bucket(settings, language).await);
     }
     if role == Role::Gateway {
-        findings.extend(sign_in::check_sign_in_policy(settings).await);
+        findings.extend(sign_in::check_sign_in_policy(settings, language).await);
         for address in &settings.gateway.service.nats.servers {
-            findings.push(external_systems::check_nats_broker(settings, address).await);
+            findings.push(external_systems::check_nats_broker(settings, address, language).await);
         }
     }
     findings
 }
 
 /// Reports a restored copy that still waits to be told that its original is stopped.
-async fn check_restored_copy(settings: &Settings) -> Option<Finding> {
+async fn check_restored_copy(settings: &Settings, language: Language) -> Option<Finding> {
     let database = connect_to_existing_database(settings, Role::Clearance).await?;
     let is_suspended = is_issuing_suspended(&database).await.ok()?;
 
-    let message = "this is a restored copy, and it issues no certificates, because the original may still do so: stop the original, then \
-                   run tongguan restore --original-is-stopped";
-    is_suspended.then(|| Finding::problem("issue of certificates", message))
+    let message = text!(language, "cli-doctor-restored-copy");
+    is_suspended.then(|| Finding::problem(text!(language, "cli-doctor-issuing"), message))
 }
 
 /// Connects to a role's database without creating it. `None` if that fails; [`check_database`] reports why.
@@ -178,38 +208,34 @@ async fn connect_to_existing_database(
 }
 
 /// Checks whether a source of real maintenance records is configured, and says what happens without one.
-fn check_record_sources_configured(settings: &Settings) -> Finding {
-    let part = "maintenance records";
+fn check_record_sources_configured(settings: &Settings, language: Language) -> Finding {
+    let part = text!(language, "cli-doctor-records");
     let sources = settings.maintenance.service.sources.len();
     match (sources, settings.data.simulate_national_records) {
-        (0, None) => Finding::notice(
+        (0, None) => Finding::notice(part, text!(language, "cli-doctor-no-source")),
+        (0, Some(true)) => Finding::notice(part, text!(language, "cli-doctor-simulated-source")),
+        (0, Some(false)) => Finding::problem(part, text!(language, "cli-doctor-source-needed")),
+        (count, _) => Finding::passed(
             part,
-            "no source is configured: records of real cars are not looked up, and their certificates say so; \
-             sample and sandbox cars get SIMULATED records. Attach printouts: the profiles of the sources have never met \
-             a real system, and most are assumed (docs/operation/maintenance-records.md)",
+            text!(language, "cli-doctor-sources", count = count.to_string()),
         ),
-        (0, Some(true)) => Finding::notice(
-            part,
-            "SIMULATED: no source is configured, the bundled simulator answers with invented records",
-        ),
-        (0, Some(false)) => Finding::problem(
-            part,
-            "no source is configured: cases stop at NEEDS_INFORMATION unless they have a printout of the records; \
-             add [maintenance.service.sources.<province>], then submit the cases again",
-        ),
-        (count, _) => Finding::passed(part, format!("{count} sources are configured")),
     }
 }
 
 /// Checks that a role's database responds, stores writes durably, is undamaged and migrated, and has the right time.
-pub(crate) async fn check_database(settings: &Settings, role: Role, clock: &Clock) -> Vec<Finding> {
-    let part = format!("{role} database");
+pub(crate) async fn check_database(
+    settings: &Settings,
+    role: Role,
+    clock: &Clock,
+    language: Language,
+) -> Vec<Finding> {
+    let part = text!(language, "cli-doctor-database", role = role.to_string());
     let config = settings.database(role);
     if let Err(missing) = marker::ensure_none_is_missing(settings, &[role]).await {
         return vec![Finding::problem(part, missing.to_string())];
     }
     if let Some(path) = config.missing_sqlite_file() {
-        let message = format!("{path} is not there yet: the first start makes it");
+        let message = text!(language, "cli-doctor-no-database", path = path.to_string());
         return vec![Finding::notice(part, message)];
     }
 
@@ -235,15 +261,22 @@ pub(crate) async fn check_database(settings: &Settings, role: Role, clock: &Cloc
     let mut report_fault =
         |message: String| findings.push(Finding::problem(part.as_str(), message));
     for setting in &examined.unsafe_settings {
-        report_fault(format!("acknowledged writes are not safe: {setting}"));
+        report_fault(text!(
+            language,
+            "cli-doctor-unsafe-writes",
+            setting = setting
+        ));
     }
     for line in &examined.damage {
-        report_fault(format!("damaged, restore a backup: {line}"));
+        report_fault(text!(language, "cli-doctor-damaged", line = line));
     }
     let pending = &examined.pending;
     if !pending.is_empty() && !migrates_at_start(&config) {
-        report_fault(format!(
-            "lacks the migrations {pending:?}: run tongguan migrate {role}"
+        report_fault(text!(
+            language,
+            "cli-doctor-lacks-migrations",
+            pending = format!("{pending:?}"),
+            role = role.to_string()
         ));
     }
     if let Some(database_micros) = examined.clock_micros {
@@ -251,8 +284,10 @@ pub(crate) async fn check_database(settings: &Settings, role: Role, clock: &Cloc
         let skew = Duration::from_micros(local_micros.abs_diff(i128::from(database_micros)) as u64);
         if skew > MAX_CLOCK_SKEW {
             let seconds = skew.as_secs_f64();
-            report_fault(format!(
-                "its clock is {seconds:.1} s apart from this machine's"
+            report_fault(text!(
+                language,
+                "cli-doctor-clock-skew",
+                seconds = format!("{seconds:.1}")
             ));
         }
     }
@@ -260,37 +295,50 @@ pub(crate) async fn check_database(settings: &Settings, role: Role, clock: &Cloc
     if !pending.is_empty() && migrates_at_start(&config) {
         findings.push(Finding::notice(
             part.as_str(),
-            format!("the next start applies the migrations {pending:?}"),
+            text!(
+                language,
+                "cli-doctor-pending-migrations",
+                pending = format!("{pending:?}")
+            ),
         ));
     }
     if !examined.unknown.is_empty() {
-        let message = format!(
-            "a newer version migrated it ({:?}): this older version can use it until you upgrade",
-            examined.unknown
+        let message = text!(
+            language,
+            "cli-doctor-newer-database",
+            migrations = format!("{:?}", examined.unknown)
         );
         findings.push(Finding::notice(part.as_str(), message));
     }
 
     if findings.is_empty() {
         let millis = started_at.elapsed().as_millis();
-        let message = format!("{}, answers in {millis} ms", examined.engine);
+        let message = text!(
+            language,
+            "cli-doctor-database-answers",
+            engine = &examined.engine,
+            millis = millis.to_string()
+        );
         findings.push(Finding::passed(part, message));
     }
-    findings.extend(check_database_tls(role, &config));
+    findings.extend(check_database_tls(role, &config, language));
     findings
 }
 
 /// Reports a database on the network whose server is not fully verified.
-fn check_database_tls(role: Role, config: &storage::Config) -> Option<Finding> {
+fn check_database_tls(role: Role, config: &storage::Config, language: Language) -> Option<Finding> {
     let weakness = match config.server_verification().ok()? {
         ServerVerification::Local | ServerVerification::AuthorityAndName => return None,
-        ServerVerification::Nothing => "any server that answers at its address is accepted",
+        ServerVerification::Nothing => text!(language, "cli-doctor-any-server"),
         ServerVerification::Authority => {
-            "the server's name is not checked, so any certificate of a public authority is accepted too"
+            text!(language, "cli-doctor-name-unchecked")
         }
     };
-    let message = format!("{weakness}: set sslmode=verify-full in its URL");
-    Some(Finding::notice(format!("{role} database's TLS"), message))
+    let message = text!(language, "cli-doctor-verify-full", weakness = weakness);
+    Some(Finding::notice(
+        text!(language, "cli-doctor-database-tls", role = role.to_string()),
+        message,
+    ))
 }
 
 #[cfg(test)]
@@ -324,7 +372,7 @@ mod tests {
         let outcome = demo_env::run_dossier(&started.suite, &tenant, &clock, &car).await;
 
         let state = outcome.unwrap().state;
-        let message = check_record_sources_configured(&started.settings).message;
+        let message = check_record_sources_configured(&started.settings, Language::English).message;
         assert!(
             message.contains(&format!("cases stop at {state}")),
             "{state}"

@@ -9,6 +9,7 @@ use tongguan_access::{Grant, Role as Actor};
 use tongguan_clearance::restored::{
     ask_for_next_numbers, check_all_cars_again, resume_issuing, suspend_issuing,
 };
+use tongguan_language::Language;
 use tongguan_storage::{connect, losses};
 use tongguan_testkit::databases::postgres_database;
 use tongguan_vocabulary::{ClockAndIds, Ids};
@@ -146,7 +147,13 @@ async fn registry_that_went_back_is_noticed_and_followed_again(mut settings: Set
         .await;
     assert_eq!(office.count_audited_looks_after_one_more().await, 2);
     for follower in [Role::Clearance, Role::Gateway] {
-        let findings = Box::pin(examine_all(&settings, &[follower], &clock)).await;
+        let findings = Box::pin(examine_all(
+            &settings,
+            &[follower],
+            &clock,
+            Language::English,
+        ))
+        .await;
         assert!(
             findings
                 .iter()

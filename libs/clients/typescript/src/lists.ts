@@ -27,6 +27,8 @@ export interface ListOptions {
   readonly units?: Readonly<Record<string, string>>;
   /** Values for all cars, by field. */
   readonly defaults?: Readonly<Record<string, string>>;
+  /** If true, every sheet that lists cars is read. */
+  readonly allSheets?: boolean;
   /** Idempotency key. */
   readonly requestId?: string;
 }
@@ -84,6 +86,7 @@ export async function checkList(connection: Connection, file: Uint8Array, option
     size: BigInt(file.length),
     options: [
       ...(options.key === undefined ? [] : [{ name: "key", value: options.key }]),
+      ...(options.allSheets === true ? [{ name: "sheets", value: "all" }] : []),
       ...pairs("column", options.columns),
       ...pairs("unit", options.units),
       ...pairs("default", options.defaults),

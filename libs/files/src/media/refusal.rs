@@ -3,21 +3,21 @@
 /// The cause of a refusal. Each has a remedy of its own, which the gateway tells in the user's language.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum FileFault {
-    /// It is cut off, or breaks the rules of its format.
+    /// The file is cut off, or breaks the rules of its format.
     Damaged,
-    /// It is of no accepted type.
+    /// The file is of no accepted type.
     UnknownType,
-    /// It has too many bytes.
+    /// The file has too many bytes.
     TooLarge,
     /// The picture has too many pixels.
     TooManyPixels,
-    /// It would take too much memory or time to unpack.
+    /// The file would take too much memory or time to unpack.
     TooComplex,
-    /// It does not open without a password or a certificate.
+    /// The file does not open without a password or a certificate.
     Password,
-    /// It has scripts, or starts programs.
+    /// The file has scripts, or starts programs.
     ActiveContent,
-    /// It contains a second format, such as the video of a motion photo.
+    /// The file contains a second format, such as the video of a motion photo.
     SecondFormat,
 }
 

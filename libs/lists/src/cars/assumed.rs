@@ -1,5 +1,5 @@
-//! What an answer may assume from a row that does not state it. These values travel apart from the facts, so that no verdict and
-//! no stored vehicle rests on them.
+//! Guesses values that a row does not state. They are kept apart from the facts, so that no verdict and no stored vehicle
+//! rests on them.
 
 use std::sync::LazyLock;
 

@@ -11,10 +11,8 @@ use crate::proposed_setting::ProposedSetting;
 use crate::values::cell::Cell;
 use crate::values::class_words::BODY;
 use crate::values::fields::is_vehicle_field;
-use crate::values::parts::split_into_parts;
+use crate::values::parts::{classify_drive, split_into_parts};
 use crate::values::title;
-use crate::values::value::find_code_for_text;
-use crate::values::words::{FUEL, POWERTRAIN};
 use crate::values::written::{clean_cell, is_blank_value};
 
 /// Words that may stand beside a date of the car. A date with other words may be that of the advertisement.
@@ -132,14 +130,11 @@ fn read_part_without_label(part: &str) -> Vec<Cell> {
     if is_blank_value(part) {
         return Vec::new();
     }
-    if let Some(fuel) = find_code_for_text(FUEL, part) {
-        return vec![Cell::code("fuel", &fuel)];
+    if let Some(drive) = classify_drive(part) {
+        return vec![drive];
     }
 
-    let mut cells = match find_code_for_text(POWERTRAIN, part) {
-        Some(code) if code != "NONE" => return vec![Cell::code("powertrain", &code)],
-        _ => title::parse_title(part),
-    };
+    let mut cells = title::parse_title(part);
 
     let has_other_words =
         part.contains(|letter: char| letter.is_alphabetic() && !"年月日г".contains(letter));

@@ -13,6 +13,7 @@ use crate::cars::outside_text::{OutsideText, place_of_line};
 use crate::cars::repeats::Repeats;
 use crate::cars::row::{CarRow, abbreviate_cell};
 use crate::cars::row_kind::RowKind;
+use crate::cars::sheets::JoinedSheets;
 use crate::cars::statements::Place;
 use crate::columns::feed::Feed;
 use crate::columns::plan::ReadPlan;
@@ -57,6 +58,8 @@ pub struct List {
     /// The line of the other headings under which the next rows stand.
     pub(crate) other_headings_line: Option<u64>,
     pub(crate) is_sheet: bool,
+    /// `None` unless several sheets are read.
+    pub(crate) sheets: Option<JoinedSheets>,
     pub(crate) rows: u64,
     pub(crate) lines: u64,
 }
@@ -95,16 +98,26 @@ impl List {
 
     /// The line of headings as it is written.
     pub fn headings(&self) -> &[String] {
-        &self.columns.written
+        self.sheets
+            .as_ref()
+            .map_or(&self.columns.written, |sheets| &sheets.headings)
     }
 
     /// The columns that are read.
     pub fn column_meanings(&self) -> impl Iterator<Item = ColumnMeaning> {
-        self.columns.recognised.iter().map(|column| ColumnMeaning {
-            index: column.index,
-            field: column.field.to_string(),
-            title: field_label(&column.field, self.notes.language),
-        })
+        self.columns
+            .recognised
+            .iter()
+            .map(|column| ColumnMeaning {
+                index: column.index,
+                field: column.field.to_string(),
+                title: field_label(&column.field, self.notes.language),
+            })
+            .chain(
+                self.sheets
+                    .iter()
+                    .flat_map(|sheets| sheets.added_meanings.clone()),
+            )
     }
 
     /// The language of its headings.
@@ -123,7 +136,7 @@ impl List {
     }
 
     /// The next row of a table that is a car.
-    fn next_car(&mut self) -> Result<Option<CarRow>, ListError> {
+    pub(super) fn next_car(&mut self) -> Result<Option<CarRow>, ListError> {
         loop {
             let record = match self.ahead.pop_front() {
                 Some(record) => Some(record),
@@ -349,11 +362,8 @@ impl List {
     }
 
     fn next_counted_car(&mut self) -> Option<Result<CarRow, ListError>> {
-        let row = self.next_car();
+        let row = self.next_car_of_any_sheet();
         self.rows += 1;
-        if let Ok(Some(row)) = &row {
-            self.repeats.note_identifiers(row, &mut self.notes);
-        }
 
         match row {
             Ok(Some(_)) if self.rows > MAX_ROWS => Some(Err(ListError::Long)),
@@ -385,6 +395,11 @@ impl List {
         }
 
         compare_prices(&mut rows);
+        self.repeats
+            .warn_of_late_restrictions(&rows, &mut self.notes);
+        for row in &rows {
+            self.repeats.note_identifiers(row, &mut self.notes);
+        }
         self.repeats.share_restrictions(&mut rows);
         self.compared
             .extend(rows.into_iter().map(Ok).chain(failure));
@@ -397,7 +412,10 @@ impl Iterator for List {
     fn next(&mut self) -> Option<Self::Item> {
         // Lists that need a VIN have no dealer's prices.
         if self.plan.needs_vin {
-            return self.next_counted_car();
+            return Some(
+                self.next_counted_car()?
+                    .inspect(|row| self.repeats.note_identifiers(row, &mut self.notes)),
+            );
         }
 
         if self.compared.is_empty() {

@@ -1,36 +1,30 @@
 //! Detects the format of a file, and finds the first of its cars.
 
-use std::collections::{BTreeMap, VecDeque};
+mod headings;
+mod workbooks;
+
 use std::path::Path;
 use std::sync::Arc;
 
 use encoding_rs::UTF_8;
 use tongguan_language::text;
 
-use crate::cars::defaults::{ListDefault, describe_default};
-use crate::cars::details::propose_details;
+use self::headings::{HeadingsAndFirstRows, best_heading_score, read_first_records};
+use self::workbooks::open_workbook;
 use crate::cars::list::{CarRecords, List};
-use crate::cars::outside_text::{OutsideText, place_of_line};
-use crate::cars::repeats::Repeats;
-use crate::cars::statements::Place;
+use crate::cars::outside_text::OutsideText;
 use crate::columns::feed::Feed;
 use crate::columns::heading::is_known_heading;
-use crate::columns::options::{Options, StatedDefault};
+use crate::columns::options::Options;
 use crate::columns::plan::ReadPlan;
-use crate::columns::{
-    self, ColumnLookup, Columns, TableOrigin, UnrecognisedHeading, dealer_text, proposals,
-};
+use crate::columns::{ColumnLookup, TableOrigin, dealer_text};
 use crate::error::ListError;
 use crate::formats::file_format::FileFormat;
 use crate::formats::input::{ListSource, TextStatistics, Upload};
 use crate::formats::record_reader::RecordReader;
-use crate::formats::records::{DELIMITERS, HEAD_RECORDS, Record};
-use crate::formats::workbook::{self, Comments, Sheet};
-use crate::limits::{MAX_COLUMNS, MAX_ROWS};
+use crate::formats::records::{DELIMITERS, Record};
+use crate::limits::MAX_ROWS;
 use crate::notes::ListNotes;
-use crate::values::money::find_currency;
-use crate::values::number::is_bare_number;
-use crate::values::phrases::normalise_case;
 
 /// Number of cars that are read in advance to detect the order of day and month and the decimal mark.
 const SAMPLE_CARS: usize = 1_000;
@@ -80,6 +74,16 @@ impl List {
 /// Detects whether a file is text or a workbook, and opens it as a list of cars.
 fn open_list(input: &ListSource, lookup: ColumnLookup) -> Result<List, ListError> {
     input.check_size()?;
+    if lookup.options.reads_all_sheets && lookup.plan.needs_vin {
+        let problem = text!(
+            lookup.options.language.unwrap_or_default(),
+            "lists-setting-one-sheet"
+        );
+        return Err(ListError::Options {
+            problems: vec![problem.to_owned()],
+        });
+    }
+
     match FileFormat::detect(&input.read_first_bytes()?)? {
         FileFormat::Text => open_text(input, lookup),
         format => open_workbook(input, format, lookup),
@@ -101,39 +105,12 @@ fn open_text(input: &ListSource, lookup: ColumnLookup) -> Result<List, ListError
     let mut records = RecordReader::from_text(input, statistics.encoding, delimiter)?;
     let mut notes = ListNotes::default();
     let mut head = read_first_records(&mut records)?;
-    let mut rest = Vec::new();
     if let Some(table) = read_dealer_text(input, statistics, lookup, &head)? {
-        head = table;
-        rest = head.split_off(head.len().min(HEAD_RECORDS));
-        records = RecordReader::from_sheet(Vec::new());
+        records = RecordReader::Parsed(table.into_iter());
+        head = read_first_records(&mut records)?;
     }
 
-    /// All records of a text that is no table. Cars that are to be stored need one.
-    fn read_dealer_text(
-        input: &ListSource,
-        statistics: TextStatistics,
-        lookup: ColumnLookup,
-        head: &[Record],
-    ) -> Result<Option<Vec<Record>>, ListError> {
-        let has_cells = 2 * head.iter().filter(|record| record.len() > 1).count() > head.len();
-        if lookup.plan.needs_vin
-            || has_cells
-            || statistics.lines > dealer_text::MAX_LINES
-            || lookup.options.names_column("#1")
-            || best_heading_score(lookup, head) > 0
-        {
-            return Ok(None);
-        }
-
-        let text = input.decode_all(statistics.encoding)?;
-        input.reserve_memory(
-            2 * text.len()
-                + statistics.lines as usize * dealer_text::MAX_LABELS * MEMORY_PER_BYTE_OF_RECORD,
-        )?;
-        Ok(dealer_text::read_blocks(&text).or_else(|| dealer_text::read_lines(&text)))
-    }
-    let mut start = HeadingsAndFirstRows::find_headings(lookup, head, &mut notes)?;
-    start.ahead.extend(rest);
+    let start = HeadingsAndFirstRows::find_headings(lookup, head, &mut notes)?;
 
     if statistics.encoding != UTF_8 {
         let name = statistics.encoding.name().to_uppercase();
@@ -150,6 +127,33 @@ fn open_text(input: &ListSource, lookup: ColumnLookup) -> Result<List, ListError
         statistics.lines,
         TableOrigin::Text,
     )
+}
+
+/// All records of a text that is no table. Cars that are to be stored need a table.
+fn read_dealer_text(
+    input: &ListSource,
+    statistics: TextStatistics,
+    lookup: ColumnLookup,
+    head: &[Record],
+) -> Result<Option<Vec<Record>>, ListError> {
+    /// Decoding can triple the bytes, and the records copy them.
+    const MEMORY_PER_BYTE: usize = 6;
+
+    if lookup.plan.needs_vin
+        || dealer_text::is_table(head)
+        || statistics.lines > dealer_text::MAX_LINES
+        || lookup.options.names_column("#1")
+        || best_heading_score(lookup, head) > 0
+    {
+        return Ok(None);
+    }
+
+    input.reserve_memory(
+        input.size()? as usize * MEMORY_PER_BYTE
+            + statistics.lines as usize * dealer_text::MAX_LABELS * MEMORY_PER_BYTE_OF_RECORD,
+    )?;
+    let text = input.decode_all(statistics.encoding)?;
+    Ok(dealer_text::read_blocks(&text).or_else(|| dealer_text::read_lines(&text)))
 }
 
 /// The delimiter that gives the most known headings, or else the most cells.
@@ -220,515 +224,6 @@ fn check_record_count(input: &ListSource, statistics: TextStatistics) -> Result<
         }
     }
     Ok(())
-}
-
-/// A sheet whose first records were read.
-struct OpenedSheet {
-    name: String,
-    origin: TableOrigin,
-    lines: u64,
-    hidden_rows: usize,
-    formulas_without_result: usize,
-    has_unread_formats: bool,
-    comments: Comments,
-    records: RecordReader,
-    head: Vec<Record>,
-}
-
-impl OpenedSheet {
-    /// Counts the rows of a sheet and reads its first records, in which the headings are searched.
-    fn open(sheet: Sheet) -> Result<Self, ListError> {
-        let lines = sheet.text.split(|byte| *byte == b'\n').skip(1).count() as u64;
-        let mut records = RecordReader::from_sheet(sheet.text);
-
-        Ok(Self {
-            name: sheet.name,
-            origin: TableOrigin::Sheet {
-                uses_1900_dates: sheet.uses_1900_dates,
-            },
-            hidden_rows: sheet.hidden_rows,
-            formulas_without_result: sheet.formulas_without_result,
-            has_unread_formats: sheet.has_unread_formats,
-            comments: sheet.comments,
-            lines,
-            head: read_first_records(&mut records)?,
-            records,
-        })
-    }
-
-    /// Tells the user where the reader sees the sheet differently from a spreadsheet: hidden rows, formulas without a result,
-    /// and number formats.
-    fn note_hidden_and_unreadable_content(&self, notes: &mut ListNotes) {
-        let language = notes.language;
-
-        if self.hidden_rows > 0 {
-            let note = text!(language, "lists-note-hidden-rows", count = self.hidden_rows);
-            notes.add("hidden rows", note);
-        }
-        if self.formulas_without_result > 0 {
-            let note = text!(
-                language,
-                "lists-note-formulas-without-result",
-                count = self.formulas_without_result
-            );
-            notes.add("formulas", note);
-        }
-        if self.comments.are_unread {
-            notes.add(
-                "comments",
-                text!(language, "lists-note-unread-comments").to_owned(),
-            );
-        }
-        if self.has_unread_formats {
-            notes.add(
-                "formats",
-                text!(language, "lists-note-unread-formats").to_owned(),
-            );
-        }
-    }
-}
-
-/// Opens the first sheet that has the columns of cars. The other sheets may state values for all cars.
-fn open_workbook(
-    input: &ListSource,
-    format: FileFormat,
-    lookup: ColumnLookup,
-) -> Result<List, ListError> {
-    let mut sheets: Vec<OpenedSheet> = workbook::read_sheets(input, format)?
-        .into_iter()
-        .map(OpenedSheet::open)
-        .collect::<Result<_, _>>()?;
-
-    let car_sheet = find_sheet_of_cars(&sheets, lookup).ok_or(ListError::Empty)?;
-    let mut cars = sheets.remove(car_sheet);
-
-    let mut notes = ListNotes::default();
-    let mut start =
-        HeadingsAndFirstRows::find_headings(lookup, std::mem::take(&mut cars.head), &mut notes)?;
-    cars.note_hidden_and_unreadable_content(&mut notes);
-    let sheet_name = Place::new(
-        &text!(notes.language, "lists-place-sheet").into(),
-        &cars.name,
-    );
-    start.outside.add_banner(&sheet_name, &mut notes);
-
-    for OpenedSheet { name, head, .. } in sheets {
-        let shared: Vec<StatedDefault> = head
-            .iter()
-            .flat_map(|record| columns::read_list_wide_values(lookup, record))
-            .collect();
-        if shared.is_empty() && !head.is_empty() {
-            let note = text!(notes.language, "lists-note-sheet-left-out", name = &name);
-            notes.add(&format!("sheet {name}"), note);
-
-            for line in head
-                .iter()
-                .filter(|record| record.non_empty_cells().nth(1).is_none())
-            {
-                OutsideText::ask_about_other_sheet(&name, line, &mut notes);
-            }
-        }
-        start.shared.extend(shared);
-    }
-
-    let list = start.into_list(
-        CarRecords::Table(cars.records),
-        lookup,
-        notes,
-        cars.lines,
-        cars.origin,
-    )?;
-    Ok(List {
-        comments: cars.comments.by_row,
-        ..list
-    })
-}
-
-/// The position of the first sheet that has the headings of cars, and rows below them if any such sheet has. Without known
-/// headings it is the longest sheet.
-fn find_sheet_of_cars(sheets: &[OpenedSheet], lookup: ColumnLookup) -> Option<usize> {
-    let scores: Vec<usize> = sheets
-        .iter()
-        .map(|sheet| best_heading_score(lookup, &sheet.head))
-        .collect();
-    let best_score = *scores.iter().max()?;
-
-    // A summary before the cars has at most half of their columns.
-    let mut candidates = (0..sheets.len()).filter(|index| 2 * scores[*index] > best_score);
-    let with_rows = candidates
-        .clone()
-        .find(|index| sheets[*index].head.len() > 1);
-
-    with_rows.or_else(|| candidates.next()).or_else(|| {
-        (0..sheets.len())
-            .rev()
-            .max_by_key(|index| sheets[*index].lines)
-    })
-}
-
-/// The score of the line that looks most like headings.
-fn best_heading_score(lookup: ColumnLookup, first_records: &[Record]) -> usize {
-    first_records
-        .iter()
-        .map(|record| Columns::from_headings(lookup, record).heading_line_score())
-        .max()
-        .unwrap_or_default()
-}
-
-/// Reads the records at the top of a table, among which the headings are searched.
-fn read_first_records(records: &mut RecordReader) -> Result<Vec<Record>, ListError> {
-    let mut first_records = Vec::new();
-    while first_records.len() < HEAD_RECORDS
-        && let Some(record) = records.next_record()?
-    {
-        first_records.push(record);
-    }
-    Ok(first_records)
-}
-
-/// The columns of a table, and the records read before its cars.
-struct HeadingsAndFirstRows {
-    columns: Columns,
-    /// Records after the headings that were already read.
-    ahead: VecDeque<Record>,
-    /// Values for all cars.
-    shared: Vec<StatedDefault>,
-    outside: OutsideText,
-}
-
-impl HeadingsAndFirstRows {
-    /// Finds the line of headings among the first records, and reads the list-wide values above it and a line of units below
-    /// it. Fails if the needed columns are missing.
-    fn find_headings(
-        lookup: ColumnLookup,
-        mut first_records: Vec<Record>,
-        notes: &mut ListNotes,
-    ) -> Result<Self, ListError> {
-        // A file without headings gets numbered ones, for settings such as `column #2=vin`.
-        let widest = first_records.iter().map(Record::len).max();
-        let numbered = numbered_headings(
-            widest
-                .or(lookup.options.highest_column_number())
-                .unwrap_or_default(),
-        );
-        if lookup.options.highest_column_number().is_some()
-            || is_list_without_headings(lookup, &numbered, &first_records)
-        {
-            first_records.insert(0, numbered);
-        }
-
-        let index = merge_heading_lines(lookup, &mut first_records)?;
-        let mut columns = Columns::from_headings(lookup, &first_records[index]);
-        if columns.width > MAX_COLUMNS {
-            return Err(ListError::Wide);
-        }
-        notes.language = lookup.options.language.unwrap_or(columns.detect_language());
-
-        // A first line that looks like a car belongs to a file without headings.
-        let looks_like_car =
-            |index| proposals::guess_field_of_column(&first_records[..1], index).is_some();
-        if columns.heading_line_score() == 0 && (0..columns.width).any(looks_like_car) {
-            let numbered =
-                Columns::from_headings_with(&numbered_headings(columns.width), |_, _| {
-                    Err(UnrecognisedHeading::Unknown)
-                });
-            return Err(ListError::NoHeadings {
-                language: notes.language,
-                found: abbreviate_headings(&columns),
-                proposals: numbered.propose_fields(&first_records, notes.language),
-            });
-        }
-        require_needed_columns(&columns, lookup, &first_records[index + 1..], notes)?;
-
-        let mut first_records = VecDeque::from(first_records);
-        // Remove the lines above the headings and the line of headings itself, and keep only the former.
-        let above: Vec<Record> = first_records.drain(..=index).take(index).collect();
-        let mut shared = Vec::new();
-        let mut outside = OutsideText::default();
-        for record in above {
-            let statements = columns::read_list_wide_values(lookup, &record);
-            let is_labelled = |text: &str| {
-                statements.iter().any(|stated| {
-                    text.contains(&stated.text) || text.contains(&*stated.column.heading)
-                })
-            };
-            let other_cells = record.cells().filter(|text| !is_labelled(text)).collect();
-            let banner = place_of_line(&Record::new(record.line, other_cells), notes.language);
-
-            if !outside.add_banner(&banner, notes) && statements.is_empty() {
-                let note = text!(
-                    notes.language,
-                    "lists-note-line-above-headings",
-                    line = record.line,
-                    text = record.first_non_empty_cell()
-                );
-                notes.add(&format!("line {}", record.line), note);
-            }
-            shared.extend(statements);
-        }
-
-        if first_records
-            .front()
-            .is_some_and(|record| columns.read_unit_line(record))
-        {
-            first_records.pop_front();
-        }
-
-        Ok(Self {
-            columns,
-            ahead: first_records,
-            shared,
-            outside,
-        })
-    }
-
-    /// Reads a sample of the cars, settles the formats and conflicts of the columns with it, and builds the list.
-    fn into_list(
-        mut self,
-        mut records: CarRecords,
-        lookup: ColumnLookup,
-        mut notes: ListNotes,
-        line_count: u64,
-        origin: TableOrigin,
-    ) -> Result<List, ListError> {
-        while self.ahead.len() < SAMPLE_CARS
-            && let Some(record) = records.next_record()?
-        {
-            self.ahead.push_back(record);
-        }
-        if self.ahead.is_empty() {
-            return Err(ListError::NoCars {
-                language: notes.language,
-            });
-        }
-
-        let is_whole_file = self.ahead.len() < SAMPLE_CARS;
-        let sample = self.ahead.make_contiguous();
-        let plan = lookup.plan;
-        // A feed has no line of headings, so its columns are checked here. Broken lines skip the check, so that each is
-        // reported with its own error.
-        if matches!(origin, TableOrigin::Json)
-            && sample.iter().all(|record| record.error.is_none())
-            && !plan.needs_vin
-        {
-            require_needed_columns(&self.columns, lookup, sample, &notes)?;
-        }
-
-        notes.format_setting = lookup.options.format_setting;
-        if !plan.needs_vin {
-            self.columns.read_plain_columns(lookup, sample, &mut notes);
-        }
-        self.columns.apply_settings(lookup, notes.language)?;
-        self.columns
-            .detect_formats(plan, sample, origin, &mut notes);
-        self.columns
-            .resolve_conflicts(lookup, sample, origin, &mut notes)?;
-
-        if (plan.wants_field)("title") {
-            self.columns
-                .examine_unread_columns(lookup, sample, &mut notes);
-            propose_details(plan, &self.columns, sample, &mut notes);
-            let mut optional_proposals = self
-                .columns
-                .propose_key_and_defaults(sample, notes.language);
-            let defaults = &lookup.options.defaults;
-            optional_proposals.retain(|proposal| proposal.name != "default" || defaults.is_empty());
-            notes.proposals.extend(optional_proposals);
-        }
-
-        let shared = read_list_defaults(&self.shared, lookup, &mut notes)?;
-        let defaults = read_list_defaults(&lookup.options.defaults, lookup, &mut notes)?;
-        let mut list = List {
-            plan,
-            records,
-            ahead: self.ahead,
-            headings_by_field: Arc::new(self.columns.headings_by_field()),
-            columns: self.columns,
-            shared,
-            defaults,
-            notes,
-            repeats: Repeats::default(),
-            compared: VecDeque::new(),
-            previous: None,
-            other_headings_line: None,
-            is_sheet: matches!(origin, TableOrigin::Sheet { .. }),
-            rows: 0,
-            lines: line_count,
-            outside: self.outside,
-            section: OutsideText::default(),
-            first_footnote_line: None,
-            comments: BTreeMap::new(),
-        };
-        if is_whole_file {
-            list.read_footnotes();
-        }
-        Ok(list)
-    }
-}
-
-/// Finds the line of headings, merges the lines of headings above and below into it, and returns its index.
-fn merge_heading_lines(
-    lookup: ColumnLookup,
-    first_records: &mut Vec<Record>,
-) -> Result<usize, ListError> {
-    // Take the first line with the highest score, because a later line of cars may look like headings too. `max_by_key`
-    // returns the last maximum, hence `rev`.
-    let mut index = (0..first_records.len())
-        .rev()
-        .max_by_key(|index| {
-            let score = Columns::from_headings(lookup, &first_records[*index]).heading_line_score();
-            if *index > 0 && is_car_with_labels(&first_records[*index], score) {
-                0
-            } else {
-                score
-            }
-        })
-        .ok_or(ListError::Empty)?;
-
-    while index > 0
-        && let Some(joined) =
-            columns::join_heading_lines(lookup, &first_records[index - 1], &first_records[index])
-    {
-        first_records.remove(index);
-        index -= 1;
-        first_records[index] = joined;
-    }
-    while let Some(below) = first_records.get(index + 1)
-        && let Some(joined) = columns::join_heading_lines(lookup, &first_records[index], below)
-    {
-        first_records.remove(index + 1);
-        first_records[index] = joined;
-    }
-
-    Ok(index)
-}
-
-/// True for a row with a price and few headings. Scrapers copy labels such as "Price, USD" into the cells of a car.
-fn is_car_with_labels(record: &Record, known_headings: usize) -> bool {
-    const MIN_PRICE_DIGITS: usize = 4;
-
-    let is_price = |text: &str| {
-        let text = normalise_case(text);
-        let digits = text.chars().filter(char::is_ascii_digit).count();
-        match find_currency(&text) {
-            Some((_, word)) => {
-                digits >= MIN_PRICE_DIGITS && is_bare_number(&text.replace(word, ""))
-            }
-            None => digits > MIN_PRICE_DIGITS && text.replace([' ', ','], "").len() == digits,
-        }
-    };
-    2 * known_headings <= record.non_empty_cells().count() && record.cells().any(is_price)
-}
-
-/// The headings `#1`, `#2` and so on, for a file that has none.
-fn numbered_headings(width: usize) -> Record {
-    Record::new(0, (1..=width).map(|number| format!("#{number}")).collect())
-}
-
-/// True if the values name cars, and the first line with several cells is one of them.
-fn is_list_without_headings(lookup: ColumnLookup, numbered: &Record, records: &[Record]) -> bool {
-    if lookup.plan.needs_vin
-        || numbered.len() > MAX_COLUMNS
-        || best_heading_score(lookup, records) > 0
-    {
-        return false;
-    }
-    let has_values = |record: &Record| {
-        (0..record.len()).any(|index| {
-            proposals::guess_field_of_column(std::slice::from_ref(record), index).is_some()
-        })
-    };
-    records
-        .iter()
-        .find(|record| record.non_empty_cells().nth(1).is_some())
-        .is_none_or(has_values)
-        && Columns::from_headings(lookup, numbered).values_name_cars(records)
-}
-
-/// The beginnings of the first headings, for a message.
-fn abbreviate_headings(columns: &Columns) -> Vec<String> {
-    const MAX_HEADINGS: usize = 20;
-    const MAX_CHARS: usize = 40;
-
-    columns
-        .written
-        .iter()
-        .filter(|heading| !heading.is_empty())
-        .take(MAX_HEADINGS)
-        .map(|heading| heading.chars().take(MAX_CHARS).collect())
-        .collect()
-}
-
-/// Refuses a list without the columns that the caller needs, and proposes columns that may be meant.
-fn require_needed_columns(
-    columns: &Columns,
-    lookup: ColumnLookup,
-    car_records: &[Record],
-    notes: &ListNotes,
-) -> Result<(), ListError> {
-    let language = notes.language;
-    if lookup.plan.needs_vin && columns.column_for_field("vin").is_none() {
-        return Err(ListError::Headings {
-            language,
-            needed: "VIN",
-            found: abbreviate_headings(columns),
-            proposals: columns.propose_fields(car_records, language),
-        });
-    }
-
-    if columns.heading_line_score() == 0 && !columns.values_name_cars(car_records) {
-        return Err(ListError::NoHeadings {
-            language,
-            found: abbreviate_headings(columns),
-            proposals: columns.propose_fields(car_records, language),
-        });
-    }
-    Ok(())
-}
-
-/// Parses the values that are stated for all cars. An unreadable one is an error if the cars are to be stored, and otherwise
-/// a note.
-fn read_list_defaults(
-    stated_defaults: &[StatedDefault],
-    lookup: ColumnLookup,
-    notes: &mut ListNotes,
-) -> Result<Vec<ListDefault>, ListError> {
-    let mut defaults = Vec::new();
-    // A default from the file (line 1 or later) is always read. One from the caller (line 0) is read only if its field is
-    // wanted.
-    for stated_default in stated_defaults.iter().filter(|stated_default| {
-        (lookup.plan.wants_field)(&stated_default.column.field) || stated_default.line > 0
-    }) {
-        let StatedDefault { line, column, text } = stated_default;
-        let heading = &column.heading;
-        let default = ListDefault::read(lookup.plan, stated_default, notes);
-
-        match &default.fault {
-            Some(fault) if lookup.plan.needs_vin => {
-                return Err(ListError::Shared {
-                    line: *line,
-                    column: heading.to_string(),
-                    value: text.clone(),
-                    reason: fault.reason.clone(),
-                });
-            }
-            Some(fault) => {
-                let note = text!(
-                    notes.language,
-                    "lists-line-fault",
-                    line = *line,
-                    fault = fault.to_string()
-                );
-                notes.add(&format!("all {heading}"), note);
-            }
-            None => notes.add(
-                &format!("all {heading}"),
-                describe_default(stated_default, notes.language),
-            ),
-        }
-        defaults.push(default);
-    }
-    Ok(defaults)
 }
 
 /// Reads a text file in any encoding that lists may have.

@@ -13,7 +13,7 @@ use crate::values::spelling::normalize;
 
 impl Options {
     /// The names of the settings.
-    pub const NAMES: [&str; 4] = ["key", "column", "unit", "default"];
+    pub const NAMES: [&str; 5] = ["key", "column", "unit", "default", "sheets"];
 
     /// Reads settings from pairs of a name and a value. The error lists every wrong setting.
     pub fn parse<N: AsRef<str>, V: AsRef<str>>(
@@ -61,6 +61,8 @@ impl Options {
             // An empty field of a form states nothing.
             _ if value.is_empty() && Self::NAMES.contains(&name) => {}
             "key" => self.key = Some(value.to_owned()),
+            "sheets" if value.eq_ignore_ascii_case("all") => self.reads_all_sheets = true,
+            "sheets" => return Err(syntax_hint("sheets all")),
             "column" => {
                 let (heading, target) = trim_non_empty_pair(value.rsplit_once('='))
                     .ok_or_else(|| syntax_hint("column HEADING=FIELD"))?;

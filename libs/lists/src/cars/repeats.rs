@@ -21,7 +21,7 @@ const MAX_NOTES: usize = 20;
 pub(crate) struct Repeats {
     keys: Identifiers,
     vins: Identifiers,
-    /// What the rows so far say against each VIN.
+    /// The restrictions that the rows so far state for each VIN.
     restrictions: HashMap<Box<str>, Vec<Cell>>,
 }
 
@@ -32,13 +32,18 @@ struct Identifiers {
 }
 
 impl Identifiers {
+    /// The first line with this identifier, for a limited number of repeats.
     fn find_earlier_line(&mut self, text: &str, line: u64) -> Option<u64> {
-        if self.repeats == MAX_NOTES || text.is_empty() || is_placeholder_vin(text) {
+        if text.is_empty() || is_placeholder_vin(text) {
             return None;
         }
-        self.lines
-            .insert(text.into(), line)
-            .inspect(|_| self.repeats += 1)
+        let Some(first) = self.lines.get(text) else {
+            self.lines.insert(text.into(), line);
+            return None;
+        };
+
+        self.repeats += 1;
+        (self.repeats <= MAX_NOTES).then_some(*first)
     }
 }
 
@@ -68,6 +73,34 @@ impl Repeats {
                     earlier = earlier
                 ),
             );
+        }
+    }
+
+    /// The rows of earlier blocks are answered already, so a new restriction for one of their VINs needs the user.
+    pub(super) fn warn_of_late_restrictions(&self, rows: &[CarRow], notes: &mut ListNotes) {
+        for row in rows
+            .iter()
+            .filter(|row| row.cells.iter().any(affirms_restriction))
+        {
+            let known = self
+                .restrictions
+                .get(row.vin())
+                .map_or(&[][..], Vec::as_slice);
+            if let Some(earlier) = self.vins.lines.get(row.vin())
+                && row
+                    .cells
+                    .iter()
+                    .any(|cell| affirms_restriction(cell) && !known.contains(cell))
+            {
+                notes.ask(&format!("late {}", row.vin()), |language| {
+                    text!(
+                        language,
+                        "lists-question-late-restriction",
+                        line = row.line,
+                        earlier = *earlier
+                    )
+                });
+            }
         }
     }
 

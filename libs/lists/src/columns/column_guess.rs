@@ -6,11 +6,12 @@ use std::sync::LazyLock;
 use regex::Regex;
 use tongguan_vocabulary::{PartialDate, latin_and_chinese_names_of_make};
 
+use crate::columns::follows_model_year;
 use crate::columns::heading::heading_has_stem;
 use crate::formats::records::Record;
 use crate::values::descriptions::find_steering_mention;
-use crate::values::money::{MIN_PRICE, PRICE, find_currency};
-use crate::values::parts::{classify_value, has_unit_of_distance};
+use crate::values::money::{MIN_PRICE, PRICE, find_currency, remove_currency};
+use crate::values::parts::{PLAUSIBLE_KW, classify_value, has_unit_of_distance};
 use crate::values::phrases::{compile, normalise_case};
 use crate::values::powertrain::{TextLocation, read_powertrain};
 use crate::values::spelling::normalize;
@@ -260,9 +261,6 @@ impl ColumnSample<'_> {
     /// The date of the car that a column of dates states. If the heading names no event, the dates must look like first
     /// registrations: they follow the car's year closely if the row has one, or spread over several years.
     fn find_date_field(&self) -> Option<&'static str> {
-        /// Most cars are registered within this number of years after their model year.
-        const USUAL_YEARS_UNTIL_REGISTRATION: i32 = 2;
-
         if self.has(OTHER_EVENTS) || !self.most_cells(|text| parse_date(text).is_some()) {
             return None;
         }
@@ -289,10 +287,7 @@ impl ColumnSample<'_> {
                 .filter(|(_, text)| text.len() == "1998".len() || parse_date(text).is_none())
                 .flat_map(|(_, text)| find_years(text))
                 .peekable();
-            years.peek().is_none()
-                || years.any(|year| {
-                    (-1..=USUAL_YEARS_UNTIL_REGISTRATION).contains(&(date.year() - year))
-                })
+            years.peek().is_none() || years.any(|year| follows_model_year(*date, year))
         };
         let years: HashSet<_> = dates.iter().map(|(date, _)| date.year()).collect();
         // The days on which a list was made or updated lie close together.
@@ -305,9 +300,7 @@ impl ColumnSample<'_> {
 
     /// True for an amount that a car can cost. Chinese lists count ten thousands.
     fn is_price(&self, text: &str) -> bool {
-        let text = normalise_case(text);
-        let digits =
-            find_currency(&text).map_or_else(|| text.clone(), |(_, word)| text.replace(word, ""));
+        let digits = remove_currency(&normalise_case(text));
 
         number::parse_number(&digits, AMOUNT, None, false)
             .is_ok_and(|amount| amount.value >= MIN_PRICE || amount.value > 0.0 && self.has("价"))
@@ -316,7 +309,7 @@ impl ColumnSample<'_> {
     /// True for the power of a vehicle: with its unit, or bare under a heading that speaks of power.
     fn is_power(&self, text: &str) -> bool {
         number::parse_number(text, POWER, None, false).is_ok_and(|power| {
-            (15.0..=1_500.0).contains(&power.value)
+            PLAUSIBLE_KW.contains(&power.value)
                 && (power.own_unit.is_some() || self.has(POWER_STEMS))
         })
     }

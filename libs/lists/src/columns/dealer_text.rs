@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use crate::columns::heading::is_known_heading;
 use crate::formats::records::Record;
 use crate::values::makes::find_make;
-use crate::values::money::find_currency;
+use crate::values::money::remove_currency;
 use crate::values::number::is_bare_number;
 use crate::values::parts::classify_value;
 use crate::values::phrases::normalise_case;
@@ -14,6 +14,36 @@ pub(crate) const MAX_LINES: u64 = 20_000;
 /// Further labels stay in the remarks.
 pub(crate) const MAX_LABELS: usize = 64;
 const MAX_LABEL_CHARS: usize = 24;
+
+/// True if most records have about the same number of cells, and more than one. The comma of `45,000 km` separates none.
+pub(crate) fn is_table(records: &[Record]) -> bool {
+    let count_cells = |record: &Record| {
+        let is_one_number = |(left, right): &(&str, &str)| {
+            left.contains(' ')
+                && left.ends_with(|digit: char| digit.is_ascii_digit())
+                && right.bytes().take_while(u8::is_ascii_digit).count() == 3
+        };
+        record.len()
+            - record
+                .cells()
+                .zip(record.cells().skip(1))
+                .filter(is_one_number)
+                .count()
+    };
+    let widths: Vec<usize> = records
+        .iter()
+        .map(count_cells)
+        .filter(|width| *width > 1)
+        .collect();
+
+    widths.iter().any(|width| {
+        2 * widths
+            .iter()
+            .filter(|other| other.abs_diff(*width) <= width / 5)
+            .count()
+            > records.len()
+    })
+}
 
 /// The headings and the rows of a text in blocks; `None` unless several labels are known headings.
 pub(crate) fn read_blocks(text: &str) -> Option<Vec<Record>> {
@@ -153,6 +183,7 @@ fn split_car(line: &str) -> Option<[String; 3]> {
     let mut values = 0;
     for word in line
         .split(|mark: char| mark.is_whitespace() || mark == '，')
+        .map(|word| word.trim_end_matches([',', ';']))
         .filter(|word| !word.is_empty())
     {
         let value = classify_value(word);
@@ -171,8 +202,7 @@ fn split_car(line: &str) -> Option<[String; 3]> {
 
 fn is_amount(word: &str) -> bool {
     let word = normalise_case(word);
-    let digits = find_currency(&word)
-        .map_or_else(|| word.clone(), |(_, currency)| word.replace(currency, ""));
+    let digits = remove_currency(&word);
     let digits = digits.trim_end_matches(['万', 'w']);
     digits != word
         && digits.starts_with(|digit: char| digit.is_ascii_digit())

@@ -101,6 +101,8 @@ static MAX_NAME_BYTES: LazyLock<usize> =
 
 /// Finds the field that a heading names, with its unit and date order. A known name beside an unknown addition is doubtful.
 pub(crate) fn parse_heading(heading: &str) -> HeadingMatch {
+    // Only its capitals and brackets tell the code of the lek from the English word.
+    let heading = &heading.replace("(ALL)", "(lek)");
     let normalized_heading = normalize(heading);
     if let Some(field) = find_field_by_heading(&normalized_heading) {
         return HeadingMatch::Field(field);

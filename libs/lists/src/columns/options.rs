@@ -17,6 +17,7 @@ pub struct Options {
     /// How notes write a setting; `None` for its name and its value, such as `unit Power=hp`.
     pub format_setting: Option<SettingFormat>,
     pub(crate) key: Option<String>,
+    pub(crate) reads_all_sheets: bool,
     pub(crate) mappings: Vec<ColumnMapping>,
     pub(crate) units: Vec<ColumnUnit>,
     pub(crate) defaults: Vec<StatedDefault>,
@@ -49,6 +50,17 @@ pub(crate) struct StatedDefault {
 }
 
 impl Options {
+    /// These settings without those about some columns.
+    pub(crate) fn without_headings(&self, is_left_out: impl Fn(&str) -> bool) -> Self {
+        let mut options = self.clone();
+        options.key.take_if(|heading| is_left_out(heading));
+        options
+            .mappings
+            .retain(|mapping| !is_left_out(&mapping.heading));
+        options.units.retain(|unit| !is_left_out(&unit.heading));
+        options
+    }
+
     /// True if the caller has said what the column with this heading is.
     pub(crate) fn names_column(&self, heading: &str) -> bool {
         self.mappings

@@ -161,5 +161,9 @@ impl Column {
 
 /// A grade such as 92号 shows the fuel, but yields to a column that can also name a hybrid.
 fn is_octane(guess: &ColumnGuess) -> bool {
-    guess.field == "fuel" && guess.example.starts_with(['8', '9'])
+    guess.field == "fuel"
+        && guess
+            .example
+            .split(|letter: char| !letter.is_ascii_digit())
+            .any(|digits| matches!(digits.parse(), Ok(80..=102)))
 }

@@ -62,6 +62,16 @@ pub(crate) fn looks_like_key_column(
 }
 
 impl ProposedSetting {
+    /// True if the setting reads a column as this fact, or gives the column of this fact its unit.
+    pub fn gives_fact(&self, fact: &str) -> bool {
+        match (self.name, self.value.rsplit_once('=')) {
+            ("column", Some((_, heading))) | ("unit", Some((heading, _))) => {
+                super::field_of_heading(heading) == Some(fact)
+            }
+            _ => false,
+        }
+    }
+
     /// Proposes to read the column with this heading as `field`, and quotes one of its cells.
     pub(crate) fn map_column(
         heading: &str,

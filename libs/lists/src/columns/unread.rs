@@ -127,7 +127,10 @@ impl Columns {
         let candidates: Vec<(&UnreadColumn, &ColumnGuess)> = columns
             .iter()
             .filter_map(|column| Some((column, column.guess.as_ref()?)))
-            .filter(|(_, guess)| guess.certainty >= Certainty::Likely && !self.states(guess.field))
+            .filter(|(_, guess)| {
+                (guess.certainty >= Certainty::Likely || guess.field == PRICE)
+                    && !self.states(guess.field)
+            })
             .collect();
 
         candidates

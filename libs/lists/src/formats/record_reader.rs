@@ -16,6 +16,7 @@ use crate::formats::stray_quotes::{may_hold_row, split_swallowed_rows};
 pub(crate) enum RecordReader {
     Text(Box<TextReader>),
     Sheet(Box<csv::Reader<Cursor<Vec<u8>>>>),
+    Parsed(std::vec::IntoIter<Record>),
 }
 
 pub(crate) struct TextReader {
@@ -55,6 +56,7 @@ impl RecordReader {
         loop {
             let record = match self {
                 Self::Text(text) => text.next_record()?,
+                Self::Parsed(records) => records.next(),
                 Self::Sheet(reader) => read_cells(reader)?.map(|mut cells| {
                     cells.trim();
                     let row_number = cells.get(0).and_then(|number| number.parse().ok());

@@ -25,13 +25,14 @@ pub(crate) const MIN_PRICE: f64 = 500.0;
 /// Each currency: its code, roughly how many of its units a US dollar is worth, and its words in lower case. The worth only
 /// tells a possible price from an impossible one.
 #[rustfmt::skip]
-const CURRENCIES: [(&str, f64, &str); 42] = [
+const CURRENCIES: [(&str, f64, &str); 43] = [
     ("CNY", 7.0, "cny|rmb|yuan|¥|￥|cn¥|人民币|元|юаней|юанях|юаня|юань|юани"),
     ("USD", 1.0, "usd|us$|us $|$|美元|美金|долларов|долларах|доллары|доллар|долл|dollars|dollar|usdollars|us dollars"),
     ("EUR", 1.0, "eur|euros|euro|€|欧元|евро"),
     ("RUB", 90.0, "rub|rur|₽|roubles|rubles|卢布|рублей|рублях|рубли|рубль|руб|р"),
     ("KZT", 500.0, "kzt|₸|tenge|坚戈|тенге|тг"),
     ("AED", 4.0, "aed|dirhams|dirham|迪拉姆|дирхам|дирхамов|дирхамах"),
+    ("ALL", 90.0, "lek|lekë|leke"),
     ("AMD", 400.0, "amd|֏|драм"),
     ("ARS", 1_200.0, "ars"),
     ("AUD", 1.5, "aud|a$|au$|澳元"),
@@ -259,6 +260,11 @@ pub(crate) fn find_currency(text: &str) -> Option<(&'static str, &'static str)> 
         .filter(|(_, word)| word.bytes().all(|byte| text.as_bytes().contains(&byte)))
         .filter(|(_, word)| contains_whole_word(text, word))
         .max_by_key(|(_, word)| word.chars().count())
+}
+
+/// A text in lower case without its word for a currency.
+pub(crate) fn remove_currency(text: &str) -> String {
+    find_currency(text).map_or_else(|| text.to_owned(), |(_, word)| text.replace(word, ""))
 }
 
 /// True if the text has the word, but not as a part of a longer one, as "Europe" has "eur".

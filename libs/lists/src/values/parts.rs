@@ -16,6 +16,7 @@ pub(crate) const RANGE: &str = Fact::RangeKm.name();
 /// Maximum number of parts of a cell that are read for facts.
 const MAX_PARTS: usize = 64;
 const MAX_VALUE_BYTES: usize = 64;
+pub(crate) const PLAUSIBLE_KW: std::ops::RangeInclusive<f64> = 15.0..=1_500.0;
 
 /// Words that sites put beside a date.
 const DATE_LABELS: [&str; 9] = [
@@ -29,23 +30,27 @@ pub(crate) fn classify_value(text: &str) -> Option<Cell> {
     {
         return None;
     }
-    if let Some(fuel) = find_code_for_text(FUEL, text) {
-        return Some(Cell::code("fuel", &fuel));
-    }
-    if let Some(code) = find_code_for_text(POWERTRAIN, text) {
-        // "Trailer" is rather a body.
-        return (code != "NONE").then(|| Cell::code("powertrain", &code));
-    }
 
     let measure = |field, quantity, plausible: std::ops::RangeInclusive<f64>| {
         let number = parse_number(text, quantity, None, false).ok()?;
         (number.own_unit.is_some() && plausible.contains(&number.value))
             .then(|| Cell::new(field, Value::Number(number.value)))
     };
-    classify_distance(text)
+    classify_drive(text)
+        .or_else(|| classify_distance(text))
         .or_else(|| measure("engine_cc", VOLUME, 600.0..=8_000.0))
-        .or_else(|| measure("power_kw", EXACT_POWER, 15.0..=1_500.0))
+        .or_else(|| measure("power_kw", EXACT_POWER, PLAUSIBLE_KW))
         .or_else(|| classify_date(text))
+}
+
+/// A word for a fuel or a powertrain. "Trailer" is rather a body.
+pub(crate) fn classify_drive(text: &str) -> Option<Cell> {
+    if let Some(fuel) = find_code_for_text(FUEL, text) {
+        return Some(Cell::code("fuel", &fuel));
+    }
+    find_code_for_text(POWERTRAIN, text)
+        .filter(|code| code != "NONE")
+        .map(|code| Cell::code("powertrain", &code))
 }
 
 fn is_month_with_point(text: &str) -> bool {

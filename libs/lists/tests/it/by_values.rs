@@ -184,3 +184,78 @@ fn drive_beats_octane_and_a_stage_needs_no_heading() {
         json!({ "powertrain": "PHEV", "emission_standard.china": "china.6" }),
     );
 }
+
+#[test]
+fn all_sheets_are_read_on_request_each_by_its_own_headings() {
+    let mut workbook = rust_xlsxwriter::Workbook::new();
+    for (name, rows) in [
+        (
+            "North",
+            [["Make", "Mileage (km)", "Tag"], ["Acme", "41000", "$9,400"]],
+        ),
+        (
+            "South",
+            [
+                ["Fuel", "Mileage (miles)", "Make"],
+                ["diesel", "10000", "Bolt"],
+            ],
+        ),
+    ] {
+        workbook
+            .add_worksheet()
+            .set_name(name)
+            .unwrap()
+            .write_row_matrix(0, 0, rows)
+            .unwrap();
+    }
+    let file = workbook.save_to_buffer().unwrap();
+
+    let first = read_listings(&file);
+    let all = read_with(&file, "sheets all\ncolumn Tag=price").unwrap();
+
+    assert_eq!(first.cars.len(), 1);
+    assert!(first.notes.contains("sheets all"), "{}", first.notes);
+    assert!(first.proposals.contains(&"column Tag=price".to_owned()));
+    assert_eq!([&all.cars[0].key, &all.cars[1].key], ["North!2", "South!2"]);
+    assert_eq!(all.cars[0].facts["trip.price"], 9_400);
+    assert_vehicle(
+        &all.cars[1],
+        json!({ "make": "Bolt", "odometer_km": 16_093 }),
+    );
+}
+
+#[test]
+fn heading_names_the_lek_only_by_its_code() {
+    assert_eq!(
+        car_with("Price (ALL)", "950000").facts["trip.currency"],
+        "ALL"
+    );
+    assert_eq!(
+        car_with("Price (all)", "950000").facts.get("trip.currency"),
+        None
+    );
+}
+
+#[test]
+fn comma_of_a_number_does_not_make_a_text_a_table() {
+    let list = read_listings(
+        "Toyota Corolla 2021 1.5L 45,000 km $9,400\nHonda Fit 2020 1.3L 61,000 km $7,100\n",
+    );
+
+    assert_vehicle(&list.cars[1], json!({ "odometer_km": 61_000 }));
+}
+
+#[test]
+fn bar_for_the_vin_of_an_answered_row_is_named_first() {
+    let file = format!(
+        "VIN,Make,Remarks\nLSVAU2A30N2000001,Acme,\n{}LSVAU2A30N2000001,Acme,mortgaged\n",
+        ",Bolt,ok\n".repeat(1_000)
+    );
+
+    let notes = read_listings(file).notes;
+
+    assert!(
+        notes.starts_with("do not use the answer for line 2"),
+        "{notes}"
+    );
+}

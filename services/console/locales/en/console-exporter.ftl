@@ -587,3 +587,6 @@ exporter-download-anyway = Download the other papers anyway
 exporter-outcome-more = The list has more cars
 exporter-grid-columns = This table has { $count } columns. Scroll to see them all.
 exporter-scans-other-car = The number in this name fits none of the selected cars or contracts. The file is left out, unless you choose its car.
+exporter-columns-all-sheets = Read all sheets with cars
+exporter-columns-use-price = Estimate charges with “{ $heading }” as the sale price
+exporter-columns-use-power = Estimate charges with “{ $heading }” as the power

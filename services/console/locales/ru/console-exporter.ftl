@@ -587,3 +587,6 @@ exporter-download-anyway = Всё равно скачать остальные �
 exporter-outcome-more = В списке есть ещё автомобили
 exporter-grid-columns = Столбцов в таблице: { $count }. Прокрутите, чтобы увидеть все.
 exporter-scans-other-car = Номер в имени файла не относится к выбранным автомобилям и контрактам. Файл не будет приложен, если вы не выберете автомобиль.
+exporter-columns-all-sheets = Читать все листы с машинами
+exporter-columns-use-price = Рассчитать платежи, считая «{ $heading }» ценой продажи
+exporter-columns-use-power = Рассчитать платежи, считая «{ $heading }» мощностью

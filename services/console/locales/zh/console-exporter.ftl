@@ -587,3 +587,6 @@ exporter-download-anyway = 先下载其余单证
 exporter-outcome-more = 清单中还有车辆
 exporter-grid-columns = 本表共 { $count } 列，请滚动查看全部。
 exporter-scans-other-car = 文件名中的号码不属于所选的车辆或合同。不为其指定车辆，则不归档。
+exporter-columns-all-sheets = 读取所有含车辆的工作表
+exporter-columns-use-price = 以“{ $heading }”为售价估算税费
+exporter-columns-use-power = 以“{ $heading }”为功率估算税费

@@ -8,6 +8,7 @@ use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use http::Response;
 use tongguan_api::gateway::v1::{CarList, ListOption};
+use tongguan_language::Language;
 use tongguan_language::user_text::to_single_line;
 
 use super::PageContext;
@@ -23,7 +24,7 @@ use crate::texts::{TEXTS, text};
 const MAX_CARRIED_BYTES: usize = 2 << 20;
 
 /// The meanings that the user can give to a column, as the API names them.
-const FIELDS: [&str; 30] = [
+const FIELDS: [&str; 31] = [
     "ignore",
     "vin",
     "key",
@@ -52,6 +53,7 @@ const FIELDS: [&str; 30] = [
     "odometer",
     "police_status",
     "transfer_date",
+    "price",
     "value_usd",
     "commodity_code",
 ];
@@ -64,6 +66,31 @@ struct ColumnRow {
     meaning: String,
 }
 
+/// A proposal that gives the cars their figures, or adds cars. One click accepts it.
+pub(super) struct Offer {
+    setting: String,
+    label: String,
+}
+
+impl Offer {
+    pub(super) fn new(proposal: &ListOption, language: Language) -> Option<Self> {
+        let label = match (proposal.name.as_str(), proposal.value.rsplit_once('=')) {
+            ("sheets", _) => text!(language, "exporter-columns-all-sheets").to_owned(),
+            ("column", Some((heading, "price"))) => {
+                text!(language, "exporter-columns-use-price", heading = heading)
+            }
+            ("column", Some((heading, "power"))) => {
+                text!(language, "exporter-columns-use-power", heading = heading)
+            }
+            _ => return None,
+        };
+        Some(Self {
+            setting: format!("{} {}", proposal.name, proposal.value),
+            label,
+        })
+    }
+}
+
 #[derive(Template)]
 #[template(path = "exporter/columns.html")]
 struct ColumnsPage<'a> {
@@ -72,6 +99,7 @@ struct ColumnsPage<'a> {
     lead: String,
     list: CarList,
     columns: Vec<ColumnRow>,
+    offers: Vec<Offer>,
     fields: Vec<(&'static str, &'static str)>,
     /// The file in Base64; empty if it is too large.
     content: String,
@@ -136,6 +164,12 @@ pub(super) async fn show_columns(
             count = read.cars
         ),
         columns,
+        offers: read
+            .list
+            .proposals
+            .iter()
+            .filter_map(|proposal| Offer::new(proposal, language))
+            .collect(),
         list: read.list,
         fields: FIELDS.into_iter().filter_map(label_field).collect(),
         content: if is_carried {

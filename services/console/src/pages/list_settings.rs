@@ -12,6 +12,7 @@ pub(super) struct ListSettings {
     pub(super) columns: String,
     pub(super) units: String,
     pub(super) defaults: String,
+    pub(super) sheets: String,
 }
 
 impl ListSettings {
@@ -23,6 +24,7 @@ impl ListSettings {
             columns: form.field("column").to_owned(),
             units: form.field("unit").to_owned(),
             defaults: form.field("default").to_owned(),
+            sheets: form.field("sheets").to_owned(),
         };
 
         for (field, fact) in [
@@ -48,6 +50,7 @@ impl ListSettings {
             ("column", &self.columns),
             ("unit", &self.units),
             ("default", &self.defaults),
+            ("sheets", &self.sheets),
         ];
 
         fields
@@ -65,6 +68,7 @@ impl ListSettings {
     pub(super) fn add_option(&mut self, option: &ListOption) {
         let text = match option.name.as_str() {
             "key" if self.key.is_empty() => &mut self.key,
+            "sheets" if self.sheets.is_empty() => &mut self.sheets,
             "column" => &mut self.columns,
             "unit" => &mut self.units,
             "default" => &mut self.defaults,

@@ -117,9 +117,13 @@ pub(super) async fn receive_list(_: address::Lists, context: PageContext, body: 
     let earlier_job = form.field("job");
     let is_corrected = !earlier_job.is_empty() && form.field("again").is_empty();
 
+    let has_offer = file_report
+        .proposals
+        .iter()
+        .any(|proposal| columns::Offer::new(proposal, locale.language).is_some());
     let mut response = if is_corrected {
         show_results(&context, &page.job, &page.costs).await?
-    } else if !form.field("confirm").is_empty() {
+    } else if page.confirms_columns || has_offer {
         let read_list = UploadedList {
             job: &page.job,
             cars: page.cars,

@@ -143,3 +143,34 @@ async fn unknown_answer_from_a_newer_gateway_is_shown_as_neither_yes_nor_no() {
 
     page.assert_shows(&["S-17", "answer away"]);
 }
+
+#[tokio::test]
+async fn likely_price_column_and_further_sheets_are_offered_with_one_click() {
+    let env = test_env(Config::default(), |_| {
+        let proposals = json!([{ "name": "column", "value": "Tag=price" }, { "name": "sheets", "value": "all" }]);
+        (
+            200,
+            json!({ "name": "readinessJobs/j-1", "rows": "2", "list": { "proposals": proposals } }),
+        )
+    });
+
+    let page = upload(&env, &[("market", "KZ")]).await;
+    let accepted = upload(&env, &[("job", "j-1"), ("proposal", "sheets all")]).await;
+
+    assert!(
+        page.text
+            .contains(r#"value="column Tag=price">Estimate charges"#),
+        "{}",
+        page.text
+    );
+    assert_eq!(accepted.status, 303);
+    assert!(
+        env.calls
+            .lock()
+            .unwrap()
+            .pop()
+            .unwrap()
+            .0
+            .ends_with("&sheets=all")
+    );
+}

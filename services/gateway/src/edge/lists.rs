@@ -281,6 +281,11 @@ pub(super) fn openapi_option_parameters() -> Vec<Value> {
             &single,
             "Heading of the column with your own references.",
         ),
+        parameter(
+            "sheets",
+            &single,
+            "`all` reads every sheet of a workbook that lists cars.",
+        ),
         parameter("column", &repeated, "HEADING=FIELD, or HEADING=ignore."),
         parameter(
             "unit",

@@ -41,6 +41,8 @@ pub(crate) struct CarListing<C> {
     pub(crate) plate: String,
     /// Markets for this car alone.
     pub(crate) markets: Vec<String>,
+    /// True for a row of an uploaded list, whose derived facts are among its facts.
+    pub(crate) is_row: bool,
 }
 
 impl<C> CarListing<C> {

@@ -419,6 +419,12 @@ impl ReadinessService {
                 merge_evidence_into_facts(&mut collected.facts, vin, &collected.gathered);
             keep_listed_prohibitions(&listing.facts, &mut collected.facts);
         }
+
+        // The registry knows more than the name of a model can say.
+        if !listing.is_row && collected.gathered.vehicle.is_none() {
+            let derived = tongguan_lists::derive_facts(|name| collected.facts.get(name));
+            collected.facts.extend(derived);
+        }
     }
 }
 

@@ -161,6 +161,7 @@ fn parse_listing(violations: &mut Violations, field_prefix: &str, listing: pb::L
     };
     let plate = violations.optional_text(&field("plate"), &listing.plate, MAX_PLATE_CHARS);
 
+    let is_row = listing.source.is_some();
     match listing.source.filter(|source| !source.faults.is_empty()) {
         Some(source) => report_unreadable_cells(violations, &field("source"), &source),
         None => violations.check(has_facts || !typed_vin.is_empty(), &field("vin"), || {
@@ -179,6 +180,7 @@ fn parse_listing(violations: &mut Violations, field_prefix: &str, listing: pb::L
         vin,
         facts,
         consent: listing.consent,
+        is_row,
         plate,
         markets: parse_market_codes(
             violations,

@@ -27,3 +27,9 @@ cli-check-more-messages = more such messages, shown by --all: { $count }
 cli-check-catalogue-used = rows with power or displacement: { $rows }; cars that got assumed values from them: { $filled } of { $cars }
 cli-check-catalogue-empty = no row has a title or a model, together with a power or a displacement
 cli-check-server-unused = --server is used only for a VIN. This file is checked with the rules and exchange rates on this computer.
+cli-check-no-car = the list has no car
+cli-check-no-file = { $file }: there is no such file
+cli-check-one-column = One column would give { $cars } of { $all } cars a figure that they lack: { $fact }.
+cli-check-add-option = Add { $flag } ({ $reason })
+cli-check-add-column = Add it to the list, or name its heading: --column HEADING={ $fact }
+cli-check-add-column-or-catalogue = Name it with --column HEADING={ $fact }, or take it from another list: --catalogue FILE

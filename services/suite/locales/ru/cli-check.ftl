@@ -27,3 +27,9 @@ cli-check-more-messages = ещё таких сообщений (см. --all): { 
 cli-check-catalogue-used = строк с мощностью или объёмом: { $rows }; автомобилей с допущениями из них: { $filled } из { $cars }
 cli-check-catalogue-empty = ни в одной строке нет названия или модели вместе с мощностью или объёмом двигателя
 cli-check-server-unused = --server используется только для VIN. Этот файл проверяется по правилам и курсам на этом компьютере.
+cli-check-no-car = в списке нет машин
+cli-check-no-file = { $file }: такого файла нет
+cli-check-one-column = Один столбец дал бы недостающую сумму для { $cars } из { $all } машин: { $fact }.
+cli-check-add-option = Добавьте { $flag } ({ $reason })
+cli-check-add-column = Добавьте его в список или укажите заголовок: --column ЗАГОЛОВОК={ $fact }
+cli-check-add-column-or-catalogue = Укажите --column ЗАГОЛОВОК={ $fact } или возьмите из другого списка: --catalogue ФАЙЛ

@@ -27,3 +27,9 @@ cli-check-more-messages = 其余同类消息（用 --all 查看）：{ $count }
 cli-check-catalogue-used = 含功率或排量的行：{ $rows }；{ $cars }辆车中有{ $filled }辆据此补了假定值
 cli-check-catalogue-empty = 没有一行同时写有车型名称和功率或排量
 cli-check-server-unused = --server 仅用于查询车架号。此文件按本机的规则和汇率检查。
+cli-check-no-car = 清单中没有车辆
+cli-check-no-file = { $file }：文件不存在
+cli-check-one-column = 只需一列，{ $all } 辆车中的 { $cars } 辆就能得到所缺的税费估算：{ $fact }。
+cli-check-add-option = 请加上 { $flag } （{ $reason }）
+cli-check-add-column = 请在清单中补上，或指明其列名：--column 列名={ $fact }
+cli-check-add-column-or-catalogue = 请用 --column 列名={ $fact } 指明，或从另一份清单补充：--catalogue 文件

@@ -138,7 +138,11 @@ impl CheckArgs {
         let vin: Vin = car.parse().map_err(|error| {
             let is_file_name = path.extension().is_some_and(|ending| !ending.is_empty());
             CommandError::Input(if is_file_name && !path.exists() {
-                format!("{car}: there is no such file")
+                text!(
+                    self.language_args.language(),
+                    "cli-check-no-file",
+                    file = car
+                )
             } else {
                 format!("{car}: neither a file nor a valid VIN: {error}")
             })

@@ -289,7 +289,11 @@ impl ClearArgs {
                     dossiers.append(&mut list.dossiers);
                     lists.push((name, list));
                 }
-                Err(refusal) => problems.push(describe_list_error(file, &refusal)),
+                Err(refusal) => problems.push(describe_list_error(
+                    file,
+                    &refusal,
+                    options.language.unwrap_or_default(),
+                )),
             }
         }
         if dossiers.is_empty() {

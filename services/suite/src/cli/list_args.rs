@@ -7,6 +7,7 @@ use tongguan_language::Language;
 use tongguan_lists::{
     CellFault, FieldKind, ListError, MAX_BYTES, Options, ProposedSetting, is_json_list, read_text,
 };
+use tongguan_rules::Fact;
 
 use super::{CommandError, join_texts};
 use crate::texts::text;
@@ -27,6 +28,9 @@ pub(super) struct ListArgs {
     /// Value for all cars that state none, such as category=M1; repeat the option for several fields.
     #[arg(long, value_name = "FIELD=VALUE")]
     default: Vec<String>,
+    /// With `all`, every sheet of a workbook that lists cars is checked; cars are stored from one sheet at a time.
+    #[arg(long, value_name = "WHICH", value_parser = ["all"])]
+    sheets: Option<String>,
 }
 
 impl ListArgs {
@@ -48,6 +52,7 @@ impl ListArgs {
             ("column", self.column.as_slice()),
             ("unit", self.unit.as_slice()),
             ("default", self.default.as_slice()),
+            ("sheets", self.sheets.as_slice()),
         ];
 
         groups
@@ -97,8 +102,8 @@ pub(super) fn fault_prevents_registration(
 }
 
 /// Describes why a whole file was refused, with the options that would make it readable.
-pub(super) fn describe_list_error(path: &Path, error: &ListError) -> String {
-    let message = format!("{}: {error}", path.display());
+pub(super) fn describe_list_error(path: &Path, error: &ListError, language: Language) -> String {
+    let message = format!("{}: {}", path.display(), error.describe(language));
     let proposals = error.proposals();
     if proposals.is_empty() {
         return message;
@@ -121,6 +126,27 @@ pub(super) fn describe_proposals(proposals: &[ProposedSetting], language: Langua
             )
         })
         .collect()
+}
+
+/// Says how a list can get a fact that it lacks, with the option to copy.
+pub(super) fn advise_on_missing_fact(
+    fact: &str,
+    proposals: &[ProposedSetting],
+    language: Language,
+) -> String {
+    let proposal = proposals.iter().find(|proposal| proposal.gives_fact(fact));
+    match (proposal, Fact::from_name(fact)) {
+        (Some(proposal), _) => text!(
+            language,
+            "cli-check-add-option",
+            flag = format_proposed_flag(proposal),
+            reason = &proposal.reason
+        ),
+        (None, Some(Fact::PowerKw | Fact::EngineCc)) => {
+            text!(language, "cli-check-add-column-or-catalogue", fact = fact)
+        }
+        (None, _) => text!(language, "cli-check-add-column", fact = fact),
+    }
 }
 
 fn format_proposed_flag(proposal: &ProposedSetting) -> String {

@@ -9,6 +9,7 @@ use tongguan_clearance::restored::{
     ask_for_next_numbers, check_all_cars_again, continue_with_new_log_key, resume_issuing,
     suspend_issuing,
 };
+use tongguan_language::Language;
 use tongguan_storage::{Database, losses};
 use tongguan_vocabulary::Clock;
 
@@ -176,7 +177,7 @@ async fn migrate_and_check_databases(
             faults.push(format!("{role} database: {}", format_error_chain(&error)));
         }
 
-        for finding in check_database(settings, role, clock).await {
+        for finding in check_database(settings, role, clock, Language::English).await {
             if finding.severity == Severity::Wrong {
                 faults.push(format!("{}: {}", finding.part, finding.message));
             }
@@ -265,7 +266,12 @@ async fn start_new_status_list_and_log_key(
     let database = open_existing_database(settings, Role::Clearance).await?;
     let age = OffsetDateTime::parse(made_at, &Rfc3339).map_or_else(
         |_| "of unknown age".to_owned(),
-        |backup_time| format!("{} old", age_in_words((now - backup_time).whole_seconds())),
+        |backup_time| {
+            format!(
+                "{} old",
+                age_in_words((now - backup_time).whole_seconds(), Language::English)
+            )
+        },
     );
     output::print_line(&format!(
         "the copy is {age}, and no witness can tell what is missing. Certificates issued since then are unknown here and count as \
@@ -358,7 +364,13 @@ mod tests {
             .unwrap();
         env.stop().await;
         let is_reported = async || {
-            let findings = examine_all(&new, &[Role::Clearance], &Clock::system()).await;
+            let findings = examine_all(
+                &new,
+                &[Role::Clearance],
+                &Clock::system(),
+                Language::English,
+            )
+            .await;
             findings.iter().any(|finding| {
                 finding.severity == Severity::Wrong
                     && finding.message.contains("--original-is-stopped")

@@ -16,6 +16,7 @@ use tongguan_answer::headline::read_headline;
 use tongguan_api::clearance::v1 as clearance;
 use tongguan_certificate::verify::VerifyOptions;
 use tongguan_certificate::{Digest, Report, SeenOnCar, Sources, Timestamp, Verdict, verify};
+use tongguan_language::Language;
 use tongguan_language::headline::{Headline, HeadlineKind};
 use tongguan_runtime::config::Loaded;
 use tongguan_vocabulary::Clock;
@@ -87,6 +88,9 @@ pub(super) struct VerifyArgs {
     /// Refuse a test certificate with exit code 1, and with 4 if only the issuer could tell that it is none.
     #[arg(long)]
     refuse_test: bool,
+    /// Language of the sentences: en, zh or ru. Codes, JSON and the causes of errors stay English.
+    #[arg(long, value_name = "LANGUAGE")]
+    lang: Option<Language>,
     /// Print the result as JSON.
     #[arg(long)]
     json: bool,
@@ -230,6 +234,7 @@ impl VerifyArgs {
     /// Verifies the certificate with the files of `--bundle`, or else with its issuer, and prints the result. Fails unless the
     /// car may pass.
     async fn verify_and_print(self, settings: &Settings) -> Result<(), CommandError> {
+        let language = self.lang.filter(|_| !self.json).unwrap_or_default();
         let presented = read_presented_certificate(&self.certificate)?;
         let photograph = self
             .photograph
@@ -301,7 +306,11 @@ impl VerifyArgs {
             reserved_for: issuer_answer.reserved_for,
             car_findings: issuer_answer.car_findings,
             headline: issuer_answer.headline,
-            conditions: issuer_answer.conditions,
+            conditions: issuer_answer
+                .conditions
+                .into_iter()
+                .map(|condition| print::choose_translation(condition, language))
+                .collect(),
             refused: None,
             root_key: trust.root_key,
             sources_signed_at: statement.as_ref().map(|statement| statement.issued_at),
@@ -316,7 +325,7 @@ impl VerifyArgs {
         if self.json {
             output::print_json(&verification);
         } else {
-            print::print_verification(&verification, self.bundle.is_none());
+            print::print_verification(&verification, self.bundle.is_none(), language);
         }
 
         if verification.photograph_matches == Some(false) {

@@ -3,6 +3,7 @@
 use std::time::Duration;
 
 use tokio::time::{Instant, timeout};
+use tongguan_language::Language;
 use tongguan_maintenance::{Login, describe_profile, try_login};
 use tongguan_runtime::issuers::KeySetRefresher;
 use tongguan_vocabulary::{Clock, ClockAndIds, Ids};
@@ -11,6 +12,7 @@ use super::network::check_tcp_connection;
 use super::{Finding, Severity};
 use crate::Settings;
 use crate::compose::format_error_chain;
+use crate::texts::text;
 
 /// Timeout for the evidence store, whose client retries requests before it gives up.
 const EVIDENCE_TIMEOUT: Duration = Duration::from_secs(25);
@@ -18,20 +20,24 @@ const EVIDENCE_TIMEOUT: Duration = Duration::from_secs(25);
 const BROKER_TIMEOUT: Duration = Duration::from_secs(15);
 
 /// Checks whether evidence can be written, read and deleted.
-pub(super) async fn check_evidence_store(settings: &Settings) -> Finding {
+pub(super) async fn check_evidence_store(settings: &Settings, language: Language) -> Finding {
     let config = &settings.inspection.service;
-    let part = "store of evidence";
+    let part = text!(language, "cli-doctor-evidence-store");
     let bucket = &config.evidence_bucket.name;
     if bucket.is_empty() && !config.evidence_folder.exists() {
         let folder = config.evidence_folder.display();
-        let message = format!("{folder} is not there yet: the first upload makes it");
+        let message = text!(
+            language,
+            "cli-doctor-no-folder",
+            folder = folder.to_string()
+        );
         return Finding::notice(part, message);
     }
 
     let location = if bucket.is_empty() {
         config.evidence_folder.display().to_string()
     } else {
-        format!("bucket {bucket}")
+        text!(language, "cli-doctor-bucket", bucket = bucket)
     };
     match timeout(
         EVIDENCE_TIMEOUT,
@@ -40,20 +46,26 @@ pub(super) async fn check_evidence_store(settings: &Settings) -> Finding {
     .await
     {
         Ok(Ok(())) => {
-            let message = format!("{location}: a test file was written, read and deleted");
+            let message = text!(language, "cli-doctor-store-works", location = &location);
             Finding::passed(part, message)
         }
         Ok(Err(error)) => {
             Finding::problem(part, format!("{location}: {}", format_error_chain(&error)))
         }
-        Err(_) => Finding::problem(part, format!("{location} does not answer")),
+        Err(_) => Finding::problem(
+            part,
+            text!(language, "cli-doctor-store-silent", location = &location),
+        ),
     }
 }
 
 /// Checks whether files of documents can be written, read and deleted, if they are stored in a bucket.
-pub(super) async fn check_document_bucket(settings: &Settings) -> Option<Finding> {
+pub(super) async fn check_document_bucket(
+    settings: &Settings,
+    language: Language,
+) -> Option<Finding> {
     let config = &settings.clearance.service;
-    let part = "store of documents";
+    let part = text!(language, "cli-doctor-document-store");
     let bucket = &config.document_bucket.name;
     if bucket.is_empty() {
         return None;
@@ -63,29 +75,41 @@ pub(super) async fn check_document_bucket(settings: &Settings) -> Option<Finding
     Some(match timeout(EVIDENCE_TIMEOUT, attempt).await {
         Ok(Ok(())) => Finding::passed(
             part,
-            format!("bucket {bucket}: a test file was written, read and deleted"),
+            text!(language, "cli-doctor-bucket-works", bucket = bucket),
         ),
         Ok(Err(error)) => Finding::problem(
             part,
-            format!("bucket {bucket}: {}", format_error_chain(&error)),
+            text!(
+                language,
+                "cli-doctor-bucket-error",
+                bucket = bucket,
+                error = format_error_chain(&error)
+            ),
         ),
-        Err(_) => Finding::problem(part, format!("bucket {bucket} does not answer")),
+        Err(_) => Finding::problem(
+            part,
+            text!(language, "cli-doctor-bucket-silent", bucket = bucket),
+        ),
     })
 }
 
 /// Checks whether each maintenance source accepts the configured login, and says what its profile assumes.
-pub(super) async fn check_record_sources(settings: &Settings, clock: &Clock) -> Vec<Finding> {
+pub(super) async fn check_record_sources(
+    settings: &Settings,
+    clock: &Clock,
+    language: Language,
+) -> Vec<Finding> {
     let mut findings = Vec::new();
     for (province, source) in &settings.maintenance.service.sources {
         if let Some(profile) = describe_profile(province, source).filter(|_| !source.simulated) {
             findings.push(Finding::notice(
-                format!("maintenance profile {province}"),
-                format!("{profile}; see docs/operation/maintenance-records.md"),
+                text!(language, "cli-doctor-profile", province = province),
+                text!(language, "cli-doctor-see-profile", profile = &profile),
             ));
         }
 
-        let part = format!("maintenance source {province}");
-        let connection = check_tcp_connection(&part, &source.base_url);
+        let part = text!(language, "cli-doctor-source", province = province);
+        let connection = check_tcp_connection(&part, &source.base_url, language);
         if connection.severity == Severity::Wrong {
             findings.push(connection);
             continue;
@@ -98,14 +122,28 @@ pub(super) async fn check_record_sources(settings: &Settings, clock: &Clock) -> 
         let connected = connection.message;
         findings.push(
             match Box::pin(try_login(province, source, clock_and_ids)).await {
-                Login::Accepted => Finding::passed(part, format!("{connected} and the login")),
+                Login::Accepted => Finding::passed(
+                    part,
+                    text!(language, "cli-doctor-login-works", connected = &connected),
+                ),
                 Login::NotTried(why) => Finding::notice(
                     part,
-                    format!("{connected}; the credentials were not tried, because {why}"),
+                    text!(
+                        language,
+                        "cli-doctor-login-untried",
+                        connected = &connected,
+                        why = why.to_string()
+                    ),
                 ),
-                Login::Failed(why) => {
-                    Finding::problem(part, format!("{connected}, but the login failed: {why}"))
-                }
+                Login::Failed(why) => Finding::problem(
+                    part,
+                    text!(
+                        language,
+                        "cli-doctor-login-failed",
+                        connected = &connected,
+                        why = &why
+                    ),
+                ),
             },
         );
     }
@@ -113,9 +151,13 @@ pub(super) async fn check_record_sources(settings: &Settings, clock: &Clock) -> 
 }
 
 /// Checks whether a NATS server accepts the configured login, and offers JetStream to it.
-pub(super) async fn check_nats_broker(settings: &Settings, address: &str) -> Finding {
+pub(super) async fn check_nats_broker(
+    settings: &Settings,
+    address: &str,
+    language: Language,
+) -> Finding {
     let part = "NATS";
-    let connection = check_tcp_connection(part, address);
+    let connection = check_tcp_connection(part, address, language);
     if connection.severity == Severity::Wrong {
         return connection;
     }
@@ -128,29 +170,42 @@ pub(super) async fn check_nats_broker(settings: &Settings, address: &str) -> Fin
     match timeout(BROKER_TIMEOUT, attempt).await {
         Ok(Ok(())) => Finding::passed(
             part,
-            format!("{connected} and the login, and JetStream answers; nothing was published"),
+            text!(language, "cli-doctor-broker-works", connected = &connected),
         ),
         Ok(Err(error)) => Finding::problem(
             part,
-            format!(
-                "{connected}, but no event would reach it ({error}): check the login in its address, its TLS, and that JetStream is on"
+            text!(
+                language,
+                "cli-doctor-broker-error",
+                connected = &connected,
+                error = error.to_string()
             ),
         ),
-        Err(_) => Finding::problem(part, format!("{connected}, but does not answer as NATS")),
+        Err(_) => Finding::problem(
+            part,
+            text!(language, "cli-doctor-no-broker", connected = &connected),
+        ),
     }
 }
 
 /// Checks whether a witness accepts connections; `None` if it does. The check of the log reports what the witness says.
-pub(super) fn check_witness_connection(address: &str) -> Option<Finding> {
-    Some(check_tcp_connection("witness", address))
-        .filter(|finding| finding.severity == Severity::Wrong)
+pub(super) fn check_witness_connection(address: &str, language: Language) -> Option<Finding> {
+    Some(check_tcp_connection(
+        text!(language, "cli-doctor-witness"),
+        address,
+        language,
+    ))
+    .filter(|finding| finding.severity == Severity::Wrong)
 }
 
 /// Checks whether each identity provider returns its keys.
-pub(super) async fn check_identity_providers(settings: &Settings) -> Vec<Finding> {
+pub(super) async fn check_identity_providers(
+    settings: &Settings,
+    language: Language,
+) -> Vec<Finding> {
     let mut findings = Vec::new();
     for issuer in &settings.access.issuers {
-        let part = format!("tokens of {}", issuer.name);
+        let part = text!(language, "cli-doctor-tokens", name = &issuer.name);
         let url = tongguan_rpc::redact_address(&issuer.keys_url);
 
         let fetched = match KeySetRefresher::new(issuer) {
@@ -161,7 +216,7 @@ pub(super) async fn check_identity_providers(settings: &Settings) -> Vec<Finding
             Err(error) => Err(format_error_chain(&error)),
         };
         findings.push(match fetched {
-            Ok(()) => Finding::passed(part, format!("{url} gives its keys")),
+            Ok(()) => Finding::passed(part, text!(language, "cli-doctor-gives-keys", url = &url)),
             Err(error) => Finding::problem(part, format!("{url}: {error}")),
         });
     }
@@ -169,10 +224,13 @@ pub(super) async fn check_identity_providers(settings: &Settings) -> Vec<Finding
 }
 
 /// Checks whether the telemetry collector accepts an export, if one is configured.
-pub(super) async fn check_telemetry_collector(settings: &Settings) -> Option<Finding> {
-    let part = "telemetry collector";
+pub(super) async fn check_telemetry_collector(
+    settings: &Settings,
+    language: Language,
+) -> Option<Finding> {
+    let part = text!(language, "cli-doctor-collector");
     let endpoint = settings.telemetry.traces_collector()?;
-    let connection = check_tcp_connection(part, endpoint);
+    let connection = check_tcp_connection(part, endpoint, language);
     if connection.severity == Severity::Wrong {
         return Some(connection);
     }
@@ -184,12 +242,21 @@ pub(super) async fn check_telemetry_collector(settings: &Settings) -> Option<Fin
     ))
     .await;
     Some(match outcome {
-        Ok(()) => Finding::passed(part, format!("{connected} and an empty batch of spans")),
+        Ok(()) => Finding::passed(
+            part,
+            text!(
+                language,
+                "cli-doctor-collector-works",
+                connected = &connected
+            ),
+        ),
         Err(error) => Finding::problem(
             part,
-            format!(
-                "{connected}, but {}; without TLS, its address must begin with http://",
-                format_error_chain(&error)
+            text!(
+                language,
+                "cli-doctor-collector-error",
+                connected = &connected,
+                error = format_error_chain(&error)
             ),
         ),
     })

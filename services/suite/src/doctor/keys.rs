@@ -3,17 +3,22 @@
 use std::path::{Path, PathBuf};
 
 use tongguan_clearance::fsck;
+use tongguan_language::Language;
 use tongguan_storage::seal::{generate_key, load_configured_key, load_older_keys};
 use tongguan_storage::{self as storage, Vault};
 
 use super::{Finding, Severity};
 use crate::compose::format_error_chain;
+use crate::texts::text;
 use crate::{Role, Settings, keys};
 
 /// Checks the file of the token issuer's key, and whether the program can use the key.
-pub(super) fn check_issuer_key(path: &Path) -> Finding {
-    let part = "token issuer's key";
-    match (check_secret_file(part, path), keys::read_token_issuer(path)) {
+pub(super) fn check_issuer_key(path: &Path, language: Language) -> Finding {
+    let part = text!(language, "cli-doctor-token-key");
+    match (
+        check_secret_file(part, path, language),
+        keys::read_token_issuer(path),
+    ) {
         (finding, Err(error)) if finding.severity == Severity::Good => {
             Finding::problem(part, format!("{}: {error}", path.display()))
         }
@@ -23,12 +28,10 @@ pub(super) fn check_issuer_key(path: &Path) -> Finding {
 
 /// Checks that a secret file exists and that others cannot read it. Its group may read it, as with secrets that Kubernetes
 /// mounts.
-pub(super) fn check_secret_file(checked_part: &str, path: &Path) -> Finding {
+pub(super) fn check_secret_file(checked_part: &str, path: &Path, language: Language) -> Finding {
     let name = path.display();
     let Ok(metadata) = std::fs::metadata(path) else {
-        let message = format!(
-            "{name} is not there yet: the first start makes it; processes of one installation share it"
-        );
+        let message = text!(language, "cli-doctor-no-key", name = name.to_string());
         return Finding::notice(checked_part, message);
     };
 
@@ -38,8 +41,11 @@ pub(super) fn check_secret_file(checked_part: &str, path: &Path) -> Finding {
 
         let mode = std::os::unix::fs::PermissionsExt::mode(&metadata.permissions()) & 0o777;
         if mode & GROUP_WRITE_OR_ANY_OTHER_ACCESS != 0 {
-            let message = format!(
-                "{name} can be read by others or changed by its group (mode {mode:o}): run chmod 600 on it, and consider replacing the key"
+            let message = text!(
+                language,
+                "cli-doctor-open-key",
+                name = name.to_string(),
+                mode = format!("{mode:o}")
             );
             return Finding::problem(checked_part, message);
         }
@@ -47,7 +53,12 @@ pub(super) fn check_secret_file(checked_part: &str, path: &Path) -> Finding {
 
     Finding::passed(
         checked_part,
-        format!("{name}, {} bytes, not readable by others", metadata.len()),
+        text!(
+            language,
+            "cli-doctor-closed-key",
+            name = name.to_string(),
+            bytes = metadata.len().to_string()
+        ),
     )
 }
 
@@ -137,30 +148,38 @@ pub(super) async fn check_encryption_key(settings: &Settings, role: Role) -> Opt
 /// all entries that its witnesses saw.
 ///
 /// Reports no unreadable database, because another check does this.
-pub(super) async fn check_certificate_keys(settings: &Settings) -> Vec<Finding> {
-    let part = "certificate issuer's keys";
+pub(super) async fn check_certificate_keys(
+    settings: &Settings,
+    language: Language,
+) -> Vec<Finding> {
+    let part = text!(language, "cli-doctor-certificate-keys");
     let mut findings = Vec::new();
     let mut witness_findings = Vec::new();
     if let Some(database) = super::connect_to_existing_database(settings, Role::Clearance).await {
         let report = fsck::check_keys_and_witnesses(&settings.clearance.service, database).await;
         if let Ok(Some(report)) = &report {
-            witness_findings = findings_for_witnesses(report);
+            witness_findings = findings_for_witnesses(report, language);
         }
 
         match report {
             Ok(None) | Err(tongguan_clearance::Error::Storage(_)) => {}
             Ok(Some(report)) if report.faults.is_empty() => {
-                let message = format!(
-                    "they match the newest of {} trust bundles",
-                    report.trust_bundles
+                let message = text!(
+                    language,
+                    "cli-doctor-keys-match",
+                    count = report.trust_bundles.to_string()
                 );
                 findings.push(Finding::passed(part, message));
             }
             Ok(Some(report)) => findings.extend(report.faults.iter().map(|fault| {
                 if fault.part == fsck::RecordKind::Witness {
-                    return Finding::problem("transparency log", fault.to_string());
+                    return Finding::problem(text!(language, "cli-doctor-log"), fault.to_string());
                 }
-                let message = format!("{fault}: restore the keys that belong to this database");
+                let message = text!(
+                    language,
+                    "cli-doctor-restore-keys",
+                    fault = fault.to_string()
+                );
                 Finding::problem(part, message)
             })),
             Err(error) => findings.push(Finding::problem(part, format_error_chain(&error))),
@@ -172,8 +191,11 @@ pub(super) async fn check_certificate_keys(settings: &Settings) -> Vec<Finding> 
         .iter()
         .any(|finding| finding.severity == Severity::Wrong);
     if has_witnesses && witness_findings.is_empty() && !is_log_refused {
-        let message = "not tried, because the log has no checkpoint to show yet";
-        findings.push(Finding::notice("witnesses", message));
+        let message = text!(language, "cli-doctor-no-checkpoint");
+        findings.push(Finding::notice(
+            text!(language, "cli-doctor-witnesses"),
+            message,
+        ));
     }
     findings.extend(witness_findings);
 
@@ -184,24 +206,24 @@ pub(super) async fn check_certificate_keys(settings: &Settings) -> Vec<Finding> 
     let exposed_keys = entries
         .map(|entry| entry.path())
         .filter(|path| path.extension().is_some_and(|extension| extension == "pk8"))
-        .map(|path| check_secret_file(part, &path))
+        .map(|path| check_secret_file(part, &path, language))
         .filter(|finding| finding.severity == Severity::Wrong);
     findings.extend(exposed_keys);
     findings
 }
 
 /// Reports what each witness said about the last checkpoint, unless it found a fault.
-fn findings_for_witnesses(report: &fsck::IntegrityReport) -> Vec<Finding> {
+fn findings_for_witnesses(report: &fsck::IntegrityReport, language: Language) -> Vec<Finding> {
     let agreeing = report.agreeing_witnesses.iter().map(|name| {
         Finding::passed(
-            "witness",
-            format!("{name} knows this log and has no objection"),
+            text!(language, "cli-doctor-witness"),
+            text!(language, "cli-doctor-witness-agrees", name = name),
         )
     });
     let silent = report.silent_witnesses.iter().map(|problem| {
         Finding::problem(
-            "witness",
-            format!("{problem}: check its address, its key, and the log that it watches"),
+            text!(language, "cli-doctor-witness"),
+            text!(language, "cli-doctor-witness-silent", problem = problem),
         )
     });
     agreeing.chain(silent).collect()
@@ -209,12 +231,12 @@ fn findings_for_witnesses(report: &fsck::IntegrityReport) -> Vec<Finding> {
 
 /// Checks the file of the key that encrypts uploaded documents. A missing key is reported only for an installation on
 /// PostgreSQL that has already started; otherwise the clearance service creates it, and the result is `None`.
-pub(super) fn check_document_key(settings: &Settings) -> Option<Finding> {
-    let part = "key of the files of documents";
+pub(super) fn check_document_key(settings: &Settings, language: Language) -> Option<Finding> {
+    let part = text!(language, "cli-doctor-document-key");
     let config = &settings.clearance.service;
     let file = tongguan_clearance::document_key_file(config);
     if let Some(file) = file.filter(|file| file.exists()) {
-        return Some(check_secret_file(part, &file));
+        return Some(check_secret_file(part, &file, language));
     }
 
     let is_sqlite = settings
@@ -222,8 +244,7 @@ pub(super) fn check_document_key(settings: &Settings) -> Option<Finding> {
         .url
         .starts_with("sqlite:");
     let has_started = Path::new(&config.keys).exists() || !config.pkcs11.module.is_empty();
-    let message = "there is none, so uploads are refused and documents count with their hash alone: put 64 random hex digits \
-                   into documents.key in the folder clearance.service.keys of every replica, and restart them";
+    let message = text!(language, "cli-doctor-no-document-key");
     (has_started && !is_sqlite).then(|| Finding::notice(part, message))
 }
 
@@ -238,9 +259,9 @@ mod tests {
         let mut settings = Settings::in_folder(&folder);
         std::fs::create_dir_all(&settings.clearance.service.keys).unwrap();
 
-        let on_sqlite = check_document_key(&settings);
+        let on_sqlite = check_document_key(&settings, Language::English);
         settings.database_mut(Role::Clearance).url = "postgres://localhost/clearance".to_owned();
-        let on_postgres = check_document_key(&settings);
+        let on_postgres = check_document_key(&settings, Language::English);
 
         assert_eq!(on_sqlite, None);
         assert!(on_postgres.unwrap().message.contains("documents.key"));

@@ -2,16 +2,19 @@
 
 use std::net::ToSocketAddrs;
 
+use tongguan_language::Language;
 use tongguan_rpc::redact_address;
 use tongguan_runtime::ServerConfig;
 
 use super::{Finding, PEER_TIMEOUT};
+use crate::texts::text;
 
 /// Checks who can reach a port, and whether the port uses TLS. `config_section` is its section of the configuration.
 pub(super) async fn check_listen_address(
     checked_part: &str,
     config_section: &str,
     server: &ServerConfig,
+    language: Language,
 ) -> Finding {
     let listen = &server.listen;
     if let Err(error) = server.tls.check() {
@@ -22,23 +25,41 @@ pub(super) async fn check_listen_address(
         .await
         .map(|mut addresses| addresses.all(|address| address.ip().is_loopback()));
     match is_loopback {
-        Ok(true) => Finding::passed(checked_part, format!("{listen}, this machine only")),
+        Ok(true) => Finding::passed(
+            checked_part,
+            text!(language, "cli-doctor-loopback", listen = listen),
+        ),
         Ok(_) if server.tls.certificate.as_os_str().is_empty() => Finding::notice(
             checked_part,
-            format!(
-                "{listen} is open to the network without TLS: put a proxy with TLS in front of it, or configure [{config_section}.tls]"
+            text!(
+                language,
+                "cli-doctor-no-tls",
+                listen = listen,
+                config_section = config_section
             ),
         ),
-        Ok(_) => Finding::passed(checked_part, format!("{listen}, with TLS")),
+        Ok(_) => Finding::passed(
+            checked_part,
+            text!(language, "cli-doctor-with-tls", listen = listen),
+        ),
         Err(error) => Finding::problem(
             checked_part,
-            format!("{listen:?} is no address ({error}): write host:port, such as 0.0.0.0:7070"),
+            text!(
+                language,
+                "cli-doctor-bad-listen",
+                listen = format!("{listen:?}"),
+                error = error.to_string()
+            ),
         ),
     }
 }
 
 /// Checks whether a program listens at the address. The result omits a password in the address.
-pub(super) fn check_tcp_connection(checked_part: &str, address: &str) -> Finding {
+pub(super) fn check_tcp_connection(
+    checked_part: &str,
+    address: &str,
+    language: Language,
+) -> Finding {
     let uri: Option<http::Uri> = address.parse().ok();
     // After a `/`, `?` or `#` in a password, its beginning would pass for the host or the port.
     let shown = redact_address(address);
@@ -59,8 +80,7 @@ pub(super) fn check_tcp_connection(checked_part: &str, address: &str) -> Finding
         Some((uri.host()?, uri.port_u16().unwrap_or(default_port)))
     });
     let Some((host, port)) = host_and_port else {
-        let message =
-            "that is no address: write scheme://host:port, and percent-encode a password in it";
+        let message = text!(language, "cli-doctor-bad-address");
         return Finding::problem(checked_part, message);
     };
 
@@ -68,10 +88,23 @@ pub(super) fn check_tcp_connection(checked_part: &str, address: &str) -> Finding
         addresses.any(|socket| std::net::TcpStream::connect_timeout(&socket, PEER_TIMEOUT).is_ok())
     });
     match is_reachable {
-        Ok(true) => Finding::passed(checked_part, format!("{host}:{port} accepts connections")),
+        Ok(true) => Finding::passed(
+            checked_part,
+            text!(
+                language,
+                "cli-doctor-connects",
+                host = host,
+                port = port.to_string()
+            ),
+        ),
         Ok(false) => Finding::problem(
             checked_part,
-            format!("{host}:{port} does not accept connections"),
+            text!(
+                language,
+                "cli-doctor-refuses",
+                host = host,
+                port = port.to_string()
+            ),
         ),
         Err(error) => Finding::problem(checked_part, format!("{host}:{port} {error}")),
     }

@@ -6,6 +6,7 @@ use futures::future::join_all;
 use http::{StatusCode, Uri};
 use tokio::net::{TcpStream, lookup_host};
 use tokio::time::timeout;
+use tongguan_language::Language;
 use tongguan_rpc::{Body, Channel, PeerTls, redact_address, remote_with_resolver};
 use tonic::{Code, Status};
 use tonic_health::pb::HealthCheckRequest;
@@ -15,28 +16,36 @@ use tower::ServiceExt as _;
 
 use super::network::check_tcp_connection;
 use super::{Finding, PEER_TIMEOUT, Severity};
+use crate::texts::text;
 use crate::{Role, Settings};
 
 /// Checks whether a peer answers a call, over TLS if its address is `https`.
-pub(super) async fn check_peer(settings: &Settings, role: Role, is_required: bool) -> Finding {
-    let part = format!("{role} in another process");
+pub(super) async fn check_peer(
+    settings: &Settings,
+    role: Role,
+    is_required: bool,
+    language: Language,
+) -> Finding {
+    let part = text!(language, "cli-doctor-peer", role = role.to_string());
     let address = settings.address(role);
     if address.is_empty() && !is_required {
-        let message = format!(
-            "not installed, so the gateway refuses calls to it: to use it, set {}",
-            role.address_environment_variable()
+        let message = text!(
+            language,
+            "cli-doctor-not-installed",
+            variable = role.address_environment_variable()
         );
         return Finding::notice(part, message);
     }
     if address.is_empty() {
-        let message = format!(
-            "not served by this process, and no address is configured: set {}",
-            role.address_environment_variable()
+        let message = text!(
+            language,
+            "cli-doctor-no-peer-address",
+            variable = role.address_environment_variable()
         );
         return Finding::problem(part, message);
     }
 
-    let connection = check_tcp_connection(&part, address);
+    let connection = check_tcp_connection(&part, address, language);
     if connection.severity == Severity::Wrong {
         return connection;
     }
@@ -49,7 +58,7 @@ pub(super) async fn check_peer(settings: &Settings, role: Role, is_required: boo
     let outcomes = join_all(
         replicas
             .iter()
-            .map(|replica| check_replica(address, *replica, role, &tls)),
+            .map(|replica| check_replica(address, *replica, role, &tls, language)),
     )
     .await;
     let faults: Vec<String> = replicas
@@ -61,13 +70,27 @@ pub(super) async fn check_peer(settings: &Settings, role: Role, is_required: boo
     let address = redact_address(address);
     match replicas.len() - faults.len() {
         0 => Finding::problem(part, format!("{address}: {}", faults.join("; "))),
-        1 if faults.is_empty() => Finding::passed(part, format!("{address} answers")),
-        count if faults.is_empty() => {
-            Finding::passed(part, format!("{address} answers at {count} addresses"))
-        }
+        1 if faults.is_empty() => Finding::passed(
+            part,
+            text!(language, "cli-doctor-peer-answers", address = &address),
+        ),
+        count if faults.is_empty() => Finding::passed(
+            part,
+            text!(
+                language,
+                "cli-doctor-replicas-answer",
+                address = &address,
+                count = count.to_string()
+            ),
+        ),
         _ => Finding::notice(
             part,
-            format!("{address} answers, but {}", faults.join("; ")),
+            text!(
+                language,
+                "cli-doctor-some-answer",
+                address = &address,
+                faults = faults.join("; ")
+            ),
         ),
     }
 }
@@ -91,16 +114,17 @@ async fn check_replica(
     replica: SocketAddr,
     role: Role,
     tls: &PeerTls,
+    language: Language,
 ) -> Result<(), String> {
     let channel = remote_with_resolver(address, Some(tls), move || {
         Box::pin(async move { Ok(vec![replica]) })
     })
-    .map_err(|error| format!("is not called, because {error}"))?;
+    .map_err(|error| text!(language, "cli-doctor-not-called", error = error.to_string()))?;
     if !matches!(
         timeout(PEER_TIMEOUT, TcpStream::connect(replica)).await,
         Ok(Ok(_))
     ) {
-        return Err("does not accept connections".to_owned());
+        return Err(text!(language, "cli-doctor-replica-refuses").to_owned());
     }
 
     // Any gRPC answer to a call without a token proves that the peer accepts the connection.
@@ -110,16 +134,18 @@ async fn check_replica(
         .map_err(|error| error.to_string())?;
     let Ok(Ok(response)) = timeout(PEER_TIMEOUT, channel.clone().oneshot(request)).await else {
         let advice = if address.starts_with("https") {
-            "the certificates of [peers] here or of [server.tls] there have expired, or are signed by different authorities"
+            text!(language, "cli-doctor-check-certificates")
         } else {
-            "the process hangs, or expects https"
+            text!(language, "cli-doctor-check-process")
         };
-        return Err(format!(
-            "accepts connections, but does not answer calls: check whether {advice}"
+        return Err(text!(
+            language,
+            "cli-doctor-replica-silent",
+            advice = advice
         ));
     };
     if response.status() == StatusCode::NOT_FOUND {
-        return Err("answers, but takes no calls: it may be an operators' port".to_owned());
+        return Err(text!(language, "cli-doctor-takes-no-calls").to_owned());
     }
 
     // A process with the service checks the token first, so `Unimplemented` means that it does not have the service. One that
@@ -127,12 +153,12 @@ async fn check_replica(
     let is_unimplemented = Status::from_header_map(response.headers())
         .is_some_and(|status| status.code() == Code::Unimplemented);
     match read_health(channel, role).await {
-        health if is_unimplemented || health == Err(Code::NotFound) => Err(format!(
-            "answers, but does not serve {role}: it is the address of another process"
+        health if is_unimplemented || health == Err(Code::NotFound) => Err(text!(
+            language,
+            "cli-doctor-other-process",
+            role = role.to_string()
         )),
-        Ok(ServingStatus::NotServing) => {
-            Err("is not ready: /readyz on its operators' port says why".to_owned())
-        }
+        Ok(ServingStatus::NotServing) => Err(text!(language, "cli-doctor-not-ready").to_owned()),
         _ => Ok(()),
     }
 }

@@ -2,26 +2,30 @@
 
 use std::process::{Command, Stdio};
 
+use tongguan_language::Language;
 use tongguan_scans::{Obstacle, RunError, Tools};
 
 use super::Finding;
 use crate::Settings;
+use crate::texts::text;
 
 /// Checks the reader of VIN plates and the converter of HEIC. The service works without them, so neither is a fault.
-pub(super) fn check_photo_programs(settings: &Settings) -> [Finding; 2] {
+pub(super) fn check_photo_programs(settings: &Settings, language: Language) -> [Finding; 2] {
     let config = &settings.inspection.service;
     [
         check_program_starts(
-            "reader of VIN plates",
+            text!(language, "cli-doctor-vin-reader"),
             &config.vin_reader,
-            "inspectors must type each VIN",
+            text!(language, "cli-doctor-type-vins"),
             "tesseract-ocr",
+            language,
         ),
         check_program_starts(
-            "converter of HEIC photographs",
+            text!(language, "cli-doctor-heic-converter"),
             &config.heic_converter,
-            "photographs from iPhones are stored, but most browsers cannot show them",
+            text!(language, "cli-doctor-heic-unseen"),
             "libheif-examples",
+            language,
         ),
     ]
 }
@@ -31,6 +35,7 @@ fn check_program_starts(
     program: &str,
     consequence_if_missing: &str,
     debian_package: &str,
+    language: Language,
 ) -> Finding {
     let outcome = Command::new(program)
         .arg("--version")
@@ -38,85 +43,104 @@ fn check_program_starts(
         .output();
 
     match outcome {
-        Ok(_) => Finding::passed(checked_part, format!("{program} starts")),
+        Ok(_) => Finding::passed(
+            checked_part,
+            text!(language, "cli-doctor-program-starts", program = program),
+        ),
         Err(error) => Finding::notice(
             checked_part,
-            format!(
-                "{program:?} does not start ({error}), so {consequence_if_missing}: {}",
-                advise_to_install(debian_package)
+            text!(
+                language,
+                "cli-doctor-program-fails",
+                program = format!("{program:?}"),
+                error = error.to_string(),
+                consequence_if_missing = consequence_if_missing,
+                advice = advise_to_install(debian_package, language)
             ),
         ),
     }
 }
 
 /// Starts the programs for scans as clearance does. The service works without them, so none is a fault.
-pub(super) async fn check_scan_programs(settings: &Settings) -> Vec<Finding> {
-    const VIEWER: &str = "viewer of PDF scans";
-    const READER: &str = "reader of scans";
+pub(super) async fn check_scan_programs(settings: &Settings, language: Language) -> Vec<Finding> {
+    let viewer_part = text!(language, "cli-doctor-scan-viewer");
+    let reader_part = text!(language, "cli-doctor-scan-reader");
 
     let config = &settings.clearance.service;
     let tools = match Tools::find(config.scan_programs, config.keys.as_ref()).await {
         Ok(tools) => tools,
         Err(obstacle) => {
-            let message = format!(
-                "PDF and HEIC scans are not shown, and only OFDs are read: {}",
-                explain_obstacle(obstacle)
+            let message = text!(
+                language,
+                "cli-doctor-scans-unseen",
+                reason = explain_obstacle(obstacle, language)
             );
-            return vec![Finding::notice("programs for scans", message)];
+            return vec![Finding::notice(
+                text!(language, "cli-doctor-scan-programs"),
+                message,
+            )];
         }
     };
 
     let viewer = match tools.try_poppler().await {
-        Some(Ok(())) => Finding::passed(VIEWER, "Poppler starts"),
-        Some(Err(error)) => Finding::notice(VIEWER, explain_failed_start(&error)),
+        Some(Ok(())) => Finding::passed(viewer_part, text!(language, "cli-doctor-poppler-starts")),
+        Some(Err(error)) => Finding::notice(viewer_part, explain_failed_start(&error, language)),
         None => Finding::notice(
-            VIEWER,
-            format!(
-                "Poppler is missing, so PDFs can only be downloaded: {}",
-                advise_to_install("poppler-utils, poppler-data and fonts-wqy-microhei")
+            viewer_part,
+            text!(
+                language,
+                "cli-doctor-no-poppler",
+                advice =
+                    advise_to_install(text!(language, "cli-doctor-poppler-packages"), language)
             ),
         ),
     };
     let reader = match tools.try_chinese().await {
-        Some(Ok(true)) => Finding::passed(READER, "Tesseract starts, and reads Chinese"),
+        Some(Ok(true)) => {
+            Finding::passed(reader_part, text!(language, "cli-doctor-tesseract-starts"))
+        }
         Some(Ok(false)) => Finding::notice(
-            READER,
-            format!(
-                "Tesseract reads no Chinese, so it misses many dates: {}",
-                advise_to_install("tesseract-ocr-chi-sim")
+            reader_part,
+            text!(
+                language,
+                "cli-doctor-no-chinese",
+                advice = advise_to_install("tesseract-ocr-chi-sim", language)
             ),
         ),
-        Some(Err(error)) => Finding::notice(READER, explain_failed_start(&error)),
+        Some(Err(error)) => Finding::notice(reader_part, explain_failed_start(&error, language)),
         None => Finding::notice(
-            READER,
-            format!(
-                "Tesseract is missing, so pictures are not read: {}",
-                advise_to_install("tesseract-ocr and tesseract-ocr-chi-sim")
+            reader_part,
+            text!(
+                language,
+                "cli-doctor-no-tesseract",
+                advice =
+                    advise_to_install(text!(language, "cli-doctor-tesseract-packages"), language)
             ),
         ),
     };
     vec![viewer, reader]
 }
 
-fn explain_obstacle(obstacle: Obstacle) -> &'static str {
+fn explain_obstacle(obstacle: Obstacle, language: Language) -> &'static str {
     match obstacle {
-        Obstacle::TurnedOff => "clearance.service.scan_programs is \"off\"",
+        Obstacle::TurnedOff => text!(language, "cli-doctor-programs-off"),
         Obstacle::CannotConfine => {
-            "this system cannot keep the programs from the keys and the network. That needs Linux 5.13 or later, with Landlock \
-             and seccomp allowed. To run them anyway, set clearance.service.scan_programs = \"unconfined\""
+            text!(language, "cli-doctor-cannot-confine")
         }
         Obstacle::KeysReadable => {
-            "clearance.service.keys lies among the system's libraries, which the programs must read; move it"
+            text!(language, "cli-doctor-keys-readable")
         }
     }
 }
 
-fn explain_failed_start(error: &RunError) -> String {
-    format!(
-        "{error}: a confined program cannot be a script, and finds its libraries only below /usr"
+fn explain_failed_start(error: &RunError, language: Language) -> String {
+    text!(
+        language,
+        "cli-doctor-confined-start",
+        error = error.to_string()
     )
 }
 
-fn advise_to_install(packages: &str) -> String {
-    format!("install Debian's {packages}, or use the image that is built with `--target photos`")
+fn advise_to_install(packages: &str, language: Language) -> String {
+    text!(language, "cli-doctor-install", packages = packages)
 }

@@ -18,9 +18,16 @@ use crate::{Role, Settings};
 const MAX_NAMED_PACKS: usize = 10;
 
 /// Checks the packs in force: those of the program, and those that were published in this installation.
-pub(super) async fn check_rules_are_current(settings: &Settings, clock: &Clock) -> Vec<Finding> {
+pub(super) async fn check_rules_are_current(
+    settings: &Settings,
+    clock: &Clock,
+    language: Language,
+) -> Vec<Finding> {
     let Ok(builtin_catalogue) = embedded_catalogue() else {
-        return vec![Finding::problem("rules", "the program's packs do not load")];
+        return vec![Finding::problem(
+            text!(language, "cli-doctor-rules"),
+            text!(language, "cli-doctor-packs-fail"),
+        )];
     };
 
     // The check of the database reports why it cannot be read.
@@ -35,39 +42,51 @@ pub(super) async fn check_rules_are_current(settings: &Settings, clock: &Clock) 
         .partition(|pack| pack.tariff.is_some());
     let today = clock.today_in_china();
     let updates_daily = !settings.destinations.service.update_rates_from.is_empty();
-    [("rules", rule_packs), ("tariffs", tariffs)]
-        .into_iter()
-        .filter_map(|(part, packs)| check_pack_review_dates(part, &packs, today))
-        .chain([check_age_of_rates(
-            catalogue.exchange_rates(),
-            updates_daily,
-            today,
-        )])
-        .chain(check_holiday_table(today))
-        .chain(
-            installed
-                .iter()
-                .flat_map(|installed| compare_with_builtin_packs(installed, builtin_catalogue)),
-        )
-        .collect()
+    [
+        (text!(language, "cli-doctor-rules"), rule_packs),
+        (text!(language, "cli-doctor-tariffs"), tariffs),
+    ]
+    .into_iter()
+    .filter_map(|(part, packs)| check_pack_review_dates(part, &packs, today, language))
+    .chain([check_age_of_rates(
+        catalogue.exchange_rates(),
+        updates_daily,
+        today,
+        language,
+    )])
+    .chain(check_holiday_table(today, language))
+    .chain(
+        installed.iter().flat_map(|installed| {
+            compare_with_builtin_packs(installed, builtin_catalogue, language)
+        }),
+    )
+    .collect()
 }
 
 /// Reports the days of the banks' rates, or that of the reference rates if there are none, and says how to get newer ones.
-fn check_age_of_rates(rates: &Rates, updates_daily: bool, today: Date) -> Finding {
-    let part = "exchange rates";
+fn check_age_of_rates(
+    rates: &Rates,
+    updates_daily: bool,
+    today: Date,
+    language: Language,
+) -> Finding {
+    let part = text!(language, "cli-doctor-rates");
     let reference = rates.reference.filter(|_| rates.tables.is_empty());
     let days: Vec<(&str, Date)> = rates
         .tables
         .iter()
         .map(|table| (table.source.as_str(), table.day))
-        .chain(reference.map(|table| ("only the program's reference rates", table.day)))
+        .chain(reference.map(|table| (text!(language, "cli-doctor-reference-rates"), table.day)))
         .collect();
     let ages: Vec<String> = days
         .iter()
         .map(|(source, day)| {
-            format!(
-                "{source} of {day} (age in days: {})",
-                (today - *day).whole_days().max(0)
+            text!(
+                language,
+                "cli-doctor-rates-age",
+                source = *source,
+                day = day.to_string(),
+                days = (today - *day).whole_days().max(0).to_string()
             )
         })
         .collect();
@@ -76,23 +95,24 @@ fn check_age_of_rates(rates: &Rates, updates_daily: bool, today: Date) -> Findin
     let advice = match (updates_daily, is_old || rates.tables.is_empty()) {
         (_, false) => return Finding::passed(part, ages.join(", ")),
         (true, true) => {
-            "the daily update has brought no newer ones; once destinations runs, its log says why"
+            text!(language, "cli-doctor-rates-not-updated")
         }
         (false, true) => {
-            "set destinations.service.update_rates_from = [\"banks\"], or run tongguan rates update --tenant TENANT"
+            text!(language, "cli-doctor-update-rates")
         }
     };
     Finding::notice(part, format!("{}: {advice}", ages.join(", ")))
 }
 
 /// Warns from the last month of the holiday table on. The next year's holidays are announced by then.
-fn check_holiday_table(today: Date) -> Option<Finding> {
+fn check_holiday_table(today: Date, language: Language) -> Option<Finding> {
     (add_months(today, 1) > HOLIDAYS_KNOWN_UNTIL).then(|| {
-        let message = format!(
-            "China's public holidays are known until {HOLIDAYS_KNOWN_UNTIL}; later deadlines in working days skip only weekends. \
-             Install a newer version"
+        let message = text!(
+            language,
+            "cli-doctor-holidays-end",
+            holidays_known_until = HOLIDAYS_KNOWN_UNTIL.to_string()
         );
-        Finding::notice("holidays", message)
+        Finding::notice(text!(language, "cli-doctor-holidays"), message)
     })
 }
 
@@ -100,21 +120,28 @@ fn check_holiday_table(today: Date) -> Option<Finding> {
 fn compare_with_builtin_packs(
     installed: &InstalledCatalogue,
     builtin_catalogue: &Catalogue,
+    language: Language,
 ) -> Vec<Finding> {
     let compare = |(market, published): &(String, String)| {
         let builtin = &builtin_catalogue.find(market)?.version;
         let message = if installed.in_force.find(market)?.version.to_string() == *published {
-            format!(
-                "the published version {published} is in force, and may lack corrections of the built-in {builtin}"
+            text!(
+                language,
+                "cli-doctor-published-in-force",
+                published = published,
+                builtin = builtin.to_string()
             )
         } else {
-            format!("the built-in version {builtin} is in force, and not the published {published}")
+            text!(
+                language,
+                "cli-doctor-builtin-in-force",
+                builtin = builtin.to_string(),
+                published = published
+            )
         };
         Some(Finding::notice(
-            format!("rule pack {market}"),
-            format!(
-                "{message}: compare them with tongguan rules diff FILE, and publish the rules that you want under a higher version"
-            ),
+            text!(language, "cli-doctor-pack", market = market),
+            text!(language, "cli-doctor-compare-packs", message = &message),
         ))
     };
     installed
@@ -138,17 +165,25 @@ async fn read_published_packs(
 }
 
 /// Reports how old the packs are, and names those that are overdue for review; `None` if no pack has a date.
-fn check_pack_review_dates(checked_part: &str, packs: &[&Pack], today: Date) -> Option<Finding> {
+fn check_pack_review_dates(
+    checked_part: &str,
+    packs: &[&Pack],
+    today: Date,
+    language: Language,
+) -> Option<Finding> {
     let days = packs
         .iter()
         .filter(|pack| pack.as_of > day::MIN)
         .filter_map(|pack| day::to_date(pack.as_of));
     let oldest = days.clone().min()?;
     let newest = days.max()?;
-    let age = format!(
-        "{} packs as of {oldest} to {newest}; age of the oldest in days: {}",
-        packs.len(),
-        (today - oldest).whole_days().max(0)
+    let age = text!(
+        language,
+        "cli-doctor-packs-age",
+        count = packs.len().to_string(),
+        oldest = oldest.to_string(),
+        newest = newest.to_string(),
+        days = (today - oldest).whole_days().max(0).to_string()
     );
 
     let overdue: Vec<&str> = packs
@@ -159,19 +194,22 @@ fn check_pack_review_dates(checked_part: &str, packs: &[&Pack], today: Date) -> 
     if overdue.is_empty() {
         return Some(Finding::passed(
             checked_part,
-            format!("{age}; none is overdue"),
+            text!(language, "cli-doctor-none-overdue", age = &age),
         ));
     }
 
     let (named, others) = overdue.split_at(overdue.len().min(MAX_NAMED_PACKS));
     let more = match others.len() {
         0 => String::new(),
-        count => format!(" and {count} more"),
+        count => text!(language, "cli-doctor-more", count = count.to_string()),
     };
-    let message = format!(
-        "{age}; overdue for review: {}{more}. {}",
-        named.join(", "),
-        text!(Language::English, "answer-notice-newer-rules")
+    let message = text!(
+        language,
+        "cli-doctor-overdue",
+        age = &age,
+        packs = named.join(", "),
+        more = &more,
+        advice = text!(language, "answer-notice-newer-rules")
     );
     Some(Finding::notice(checked_part, message))
 }
@@ -207,7 +245,7 @@ mod tests {
             published_versions: vec![("KZ".to_owned(), "2020.1.1".to_owned())],
         };
 
-        let findings = compare_with_builtin_packs(&installed, builtin);
+        let findings = compare_with_builtin_packs(&installed, builtin, Language::English);
 
         let expected = format!(
             "{} is in force, and not the published 2020.1.1",
@@ -220,8 +258,8 @@ mod tests {
     fn rates_get_advice_after_fourteen_days() {
         let rates = Rates::parse("CNY/RUB=12", date!(2026 - 03 - 01)).unwrap();
 
-        let fresh = check_age_of_rates(&rates, false, date!(2026 - 03 - 15));
-        let old = check_age_of_rates(&rates, false, date!(2026 - 03 - 16));
+        let fresh = check_age_of_rates(&rates, false, date!(2026 - 03 - 15), Language::English);
+        let old = check_age_of_rates(&rates, false, date!(2026 - 03 - 16), Language::English);
 
         assert_eq!(
             (fresh.severity, old.severity),
@@ -238,8 +276,10 @@ mod tests {
     fn holiday_table_is_reported_from_its_last_month_on() {
         let last_month = HOLIDAYS_KNOWN_UNTIL.replace_day(1).unwrap();
 
-        assert!(check_holiday_table(last_month.previous_day().unwrap()).is_none());
-        let finding = check_holiday_table(last_month).unwrap();
+        assert!(
+            check_holiday_table(last_month.previous_day().unwrap(), Language::English).is_none()
+        );
+        let finding = check_holiday_table(last_month, Language::English).unwrap();
         assert_eq!(finding.severity, Severity::Notice);
     }
 
@@ -250,8 +290,12 @@ mod tests {
                     source: { title: a page, confidence: low, review: 2026-01-31 } }\n";
         let pack = Pack::load(text, &()).unwrap();
 
-        let in_time = check_pack_review_dates("rules", &[&pack], date!(2026 - 01 - 31)).unwrap();
-        let late = check_pack_review_dates("rules", &[&pack], date!(2026 - 02 - 01)).unwrap();
+        let in_time =
+            check_pack_review_dates("rules", &[&pack], date!(2026 - 01 - 31), Language::English)
+                .unwrap();
+        let late =
+            check_pack_review_dates("rules", &[&pack], date!(2026 - 02 - 01), Language::English)
+                .unwrap();
 
         assert_eq!(in_time.severity, Severity::Good);
         assert!(in_time.message.contains("in days: 30;"), "{in_time:?}");

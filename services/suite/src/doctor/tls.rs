@@ -4,12 +4,14 @@ use std::path::Path;
 use std::time::SystemTime;
 
 use time::OffsetDateTime;
+use tongguan_language::Language;
 use tongguan_meters::{TLS_RENEWAL_DUE, label};
 use tongguan_runtime::CertificateValidity;
 use tongguan_vocabulary::Clock;
 
 use super::Finding;
 use crate::Settings;
+use crate::texts::text;
 
 /// A file of certificates that the configuration names.
 struct ConfiguredCertificate<'a> {
@@ -57,7 +59,11 @@ fn read_certificates(settings: &Settings) -> Vec<ConfiguredCertificate<'_>> {
 }
 
 /// Reports certificates that have ended or end soon, and unreadable ones of peers. The check of a port reports the port's own.
-pub(super) fn check_certificate_expiry(settings: &Settings, clock: &Clock) -> Vec<Finding> {
+pub(super) fn check_certificate_expiry(
+    settings: &Settings,
+    clock: &Clock,
+    language: Language,
+) -> Vec<Finding> {
     let now = SystemTime::from(clock.now());
     let mut findings = Vec::new();
 
@@ -69,9 +75,25 @@ pub(super) fn check_certificate_expiry(settings: &Settings, clock: &Clock) -> Ve
             Ok(validity) if validity.is_renewal_due(now) => {
                 let until = OffsetDateTime::from(validity.until);
                 findings.push(if validity.until < now {
-                    Finding::problem(setting, format!("{file} expired at {until}: replace it"))
+                    Finding::problem(
+                        setting,
+                        text!(
+                            language,
+                            "cli-doctor-expired",
+                            file = file.to_string(),
+                            until = until.to_string()
+                        ),
+                    )
                 } else {
-                    Finding::notice(setting, format!("{file} expires at {until}: replace it"))
+                    Finding::notice(
+                        setting,
+                        text!(
+                            language,
+                            "cli-doctor-expires",
+                            file = file.to_string(),
+                            until = until.to_string()
+                        ),
+                    )
                 });
             }
             Err(error) if setting.starts_with("peers") => {

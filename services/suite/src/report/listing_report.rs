@@ -44,6 +44,8 @@ pub(crate) struct ListSummary {
     has_private_answer: bool,
     missing_facts: TextCounts,
     refusals: TextCounts,
+    /// The facts, by name, of which one alone would give a car its figure in some market.
+    figure_gaps: TextCounts,
     pub(crate) caveats: Caveats,
 }
 
@@ -115,6 +117,22 @@ impl ReportFormatter<'_> {
             china_and_market_answers(answer).flat_map(|market| self.list_missing_facts(market)),
         );
 
+        summary
+            .figure_gaps
+            .add_car(answer.markets.iter().filter_map(|market| {
+                match market
+                    .charges
+                    .as_ref()?
+                    .likely_details
+                    .as_ref()?
+                    .needs
+                    .as_slice()
+                {
+                    [fact] => Some(fact.clone()),
+                    _ => None,
+                }
+            }));
+
         summary.cars += 1;
         if summary.cars <= MAX_SHOWN_CARS {
             summary.first_cars.push(AnsweredListing {
@@ -169,6 +187,31 @@ impl ReportFormatter<'_> {
         let title = text!(language, "cli-check-often-refused");
         text.push_str(&self.format_frequent_items(title, &refusals));
         text
+    }
+
+    /// A paragraph for each fact that alone would give most cars a figure. `advise` says how to state it.
+    pub(crate) fn describe_figure_gaps(
+        &self,
+        summary: &ListSummary,
+        advise: impl Fn(&str) -> String,
+    ) -> String {
+        summary
+            .figure_gaps
+            .list_most_frequent()
+            .into_iter()
+            .filter(|(_, cars)| 2 * cars > summary.cars)
+            .map(|(fact, cars)| {
+                let label = words::find_fact_label(&fact, self.language).unwrap_or(&fact);
+                let gap = text!(
+                    self.language,
+                    "cli-check-one-column",
+                    fact = label,
+                    cars = cars,
+                    all = summary.cars
+                );
+                [&gap, "\n  ", &advise(&fact), "\n\n"].concat()
+            })
+            .collect()
     }
 
     /// The facts that a market's verdict or its figure waits for.

@@ -84,6 +84,7 @@ def check_list(
     columns: Mapping[str, str] | None = None,
     units: Mapping[str, str] | None = None,
     defaults: Mapping[str, str] | None = None,
+    all_sheets: bool = False,
     request_id: str = "",
 ) -> CheckedList:
     """Uploads a workbook, CSV, JSON or XML file, and waits until every car is checked.
@@ -93,6 +94,8 @@ def check_list(
     While the server is busy with other uploads, the file is sent again for about two minutes.
     """
     options = [] if key is None else [pb.ListOption(name="key", value=key)]
+    if all_sheets:
+        options.append(pb.ListOption(name="sheets", value="all"))
     for name, pairs in [("column", columns), ("unit", units), ("default", defaults)]:
         options += [pb.ListOption(name=name, value=f"{left}={right}") for left, right in (pairs or {}).items()]
 

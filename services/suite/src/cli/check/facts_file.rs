@@ -5,10 +5,10 @@ use std::path::Path;
 use serde_json::{Map, Value};
 use time::Date;
 use tongguan_language::Language;
-use tongguan_lists::{List, Listing, Options, ReadPlan, read_text, to_strict_json};
+use tongguan_lists::{List, ListError, Listing, Options, ReadPlan, read_text, to_strict_json};
 use tongguan_rules::{FACTS, Fact, Facts, nearest_name};
 
-use super::list::parse_listing_facts;
+use super::list::{list_error_mapper, parse_listing_facts};
 use crate::cli::{CommandError, join_texts, output};
 
 /// Reads the facts as they are stated. A car in the words of a list loses an unclear value, as a row does. In the names of the
@@ -18,7 +18,7 @@ pub(super) fn read_facts_file(
     today: Date,
     language: Language,
 ) -> Result<Facts, CommandError> {
-    let json = read_lenient_json_file(path)?;
+    let json = read_lenient_json_file(path, language)?;
 
     parse_facts(path, json.clone(), language)
         .or_else(|error| read_as_row(path, &json, today, language).ok_or(error))
@@ -88,12 +88,26 @@ fn parse_facts(path: &Path, mut json: Value, language: Language) -> Result<Facts
         }
     }
 
-    Facts::from_json(&json).map_err(|errors| input_error(join_texts(&errors, "\n  ")))
+    let mut facts =
+        Facts::from_json(&json).map_err(|errors| input_error(join_texts(&errors, "\n  ")))?;
+    let stated = facts.to_json();
+    for (name, value) in tongguan_lists::derive_facts(|name| stated.get(name)) {
+        let _checked_by_the_reader = facts.read_fact(&name, &value);
+    }
+    Ok(facts)
 }
 
-pub(super) fn read_lenient_json_file(path: &Path) -> Result<Value, CommandError> {
-    let text = read_text(path).map_err(CommandError::file_error_mapper(path))?;
-    serde_json::from_str(&to_strict_json(text)).map_err(CommandError::file_error_mapper(path))
+pub(super) fn read_lenient_json_file(
+    path: &Path,
+    language: Language,
+) -> Result<Value, CommandError> {
+    read_text(path)
+        .and_then(|text| {
+            serde_json::from_str(&to_strict_json(text)).map_err(|error| ListError::Json {
+                cause: error.to_string(),
+            })
+        })
+        .map_err(list_error_mapper(path, language))
 }
 
 /// Removes names that are no facts, such as remarks, and returns them. A misspelt fact stays, so that it is refused.

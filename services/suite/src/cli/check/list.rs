@@ -17,7 +17,7 @@ use super::list_row::{RowChecker, RowOutput};
 use super::local::LocalJudge;
 use super::parallel::map_in_order;
 use super::{CheckArgs, CommandError, succeed_if};
-use crate::cli::list_args::{describe_list_error, describe_proposals};
+use crate::cli::list_args::{advise_on_missing_fact, describe_list_error, describe_proposals};
 use crate::cli::row_messages::RowMessages;
 use crate::cli::{join_texts, output};
 use crate::report::ReportFormatter;
@@ -40,7 +40,10 @@ pub(in crate::cli) fn read_car_facts(path: &Path) -> Result<Vec<CarFacts>, Comma
     let mut cars = Vec::new();
 
     for row in open_list(path, &Options::default())? {
-        let listing = Listing::from_row(&row.map_err(list_error_mapper(path))?, today.into());
+        let listing = Listing::from_row(
+            &row.map_err(list_error_mapper(path, Language::English))?,
+            today.into(),
+        );
         let mut facts = parse_listing_facts(&listing)
             .map_err(|reason| format!("line {}: {reason}", listing.line))
             .map_err(CommandError::file_error_mapper(path))?;
@@ -57,12 +60,18 @@ pub(in crate::cli) fn read_car_facts(path: &Path) -> Result<Vec<CarFacts>, Comma
 }
 
 pub(super) fn open_list(path: &Path, options: &Options) -> Result<List, CommandError> {
-    List::open_with(path, ReadPlan::LISTINGS, options).map_err(list_error_mapper(path))
+    List::open_with(path, ReadPlan::LISTINGS, options).map_err(list_error_mapper(
+        path,
+        options.language.unwrap_or_default(),
+    ))
 }
 
 /// Returns a function for `map_err` that reports an unreadable list with the options that would make it readable.
-pub(super) fn list_error_mapper(path: &Path) -> impl Fn(ListError) -> CommandError {
-    move |error| CommandError::Input(describe_list_error(path, &error))
+pub(super) fn list_error_mapper(
+    path: &Path,
+    language: Language,
+) -> impl Fn(ListError) -> CommandError {
+    move |error| CommandError::Input(describe_list_error(path, &error, language))
 }
 
 /// The facts of a listing as they are stated, or why the listing gets no answer.
@@ -132,6 +141,9 @@ impl CheckArgs {
         run.print_notes(path, &list, &notes);
         if !self.json && run.rows > 1 {
             output::print(&formatter.summarise_listings(&summary, run.rows - run.answered));
+            output::print(&formatter.describe_figure_gaps(&summary, |fact| {
+                advise_on_missing_fact(fact, &list.proposals(), judge.language)
+            }));
             if !run.prints_cars {
                 output::print_line(&formatter.tabulate_listings(&summary));
             }
@@ -171,7 +183,7 @@ impl CheckArgs {
         let mut has_market = !self.to.is_empty();
         for row in open_list(path, options)? {
             has_car = true;
-            let row = row.map_err(list_error_mapper(path))?;
+            let row = row.map_err(list_error_mapper(path, self.language_args.language()))?;
             has_market = has_market
                 || Listing::from_row(&row, self.today().into())
                     .destination
@@ -199,9 +211,12 @@ impl CheckArgs {
             .by_ref()
             .take(2)
             .collect::<Result<Vec<_>, _>>()
-            .map_err(list_error_mapper(path))?;
+            .map_err(list_error_mapper(path, self.language_args.language()))?;
         if first_rows.is_empty() {
-            return Err(CommandError::file_error_mapper(path)("the list has no car"));
+            return Err(CommandError::file_error_mapper(path)(text!(
+                judge.language,
+                "cli-check-no-car"
+            )));
         }
         let prints_cars = self.wants_each_car() || first_rows.len() == 1;
         let checker = RowChecker {
@@ -231,7 +246,8 @@ impl CheckArgs {
             ANSWERS_PER_CHUNK.div_ceil(checker.markets.len() + 1),
             |row| row.map(|row| checker.check_row(row)),
             |checked| {
-                let (car, row_output) = checked.map_err(list_error_mapper(path))?;
+                let (car, row_output) =
+                    checked.map_err(list_error_mapper(path, self.language_args.language()))?;
                 progress_bar.inc(1);
                 run.record_row(&car, &row_output);
                 results.add(car)

@@ -22,7 +22,10 @@ pub(super) fn read_model_catalogue(
 
     let mut models = ModelCatalogue::default();
     for row in &mut list {
-        let listing = Listing::from_row(&row.map_err(list_error_mapper(path))?, today.into());
+        let listing = Listing::from_row(
+            &row.map_err(list_error_mapper(path, language))?,
+            today.into(),
+        );
         if let Ok(facts) = parse_listing_facts(&listing) {
             models.add(&listing.name, &facts);
         }

@@ -170,8 +170,11 @@ impl CheckArgs {
     /// Reads the file of `--facts`, and adds the rates of `--rate`.
     fn read_extra_facts(&self) -> Result<Option<Struct>, CommandError> {
         let read_file = |path: &PathBuf| {
-            serde_json::from_value::<Struct>(read_lenient_json_file(path)?)
-                .map_err(CommandError::file_error_mapper(path))
+            serde_json::from_value::<Struct>(read_lenient_json_file(
+                path,
+                self.language_args.language(),
+            )?)
+            .map_err(CommandError::file_error_mapper(path))
         };
         let mut facts = self.facts.as_ref().map(read_file).transpose()?;
 

@@ -96,8 +96,9 @@ const READ_PLAN: ReadPlan = ReadPlan {
 impl VehicleRows {
     /// Opens a file; the error describes a problem with the whole file.
     pub(super) fn open(path: &Path, options: &Options) -> Result<Self, String> {
-        let list = List::open_with(path, READ_PLAN, options)
-            .map_err(|refused| describe_list_error(path, &refused))?;
+        let list = List::open_with(path, READ_PLAN, options).map_err(|refused| {
+            describe_list_error(path, &refused, options.language.unwrap_or_default())
+        })?;
 
         Ok(Self {
             headings: list.headings().into(),

@@ -13,8 +13,15 @@ use crate::load::stock::Stock;
 
 /// The rows that can be answered. Notices say how the file was understood, and how many rows are left out.
 pub(super) fn read_stock(path: &Path, list_args: &ListArgs) -> Result<Stock, CommandError> {
-    let to_error = |error: ListError| CommandError::Input(describe_list_error(path, &error));
     let options = list_args.to_read_options(None)?;
+    let to_error = |error: ListError| {
+        CommandError::Input(describe_list_error(
+            path,
+            &error,
+            options.language.unwrap_or_default(),
+        ))
+    };
+
     let mut list = List::open_with(path, ReadPlan::LISTINGS, &options).map_err(to_error)?;
 
     let today = Clock::system().today_in_china();

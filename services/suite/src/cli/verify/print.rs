@@ -1,5 +1,6 @@
 //! Prints the result for an officer: the verdict, the headline, the car, the age of the data, then the checks.
 
+use tongguan_api::clearance::v1::Condition;
 use tongguan_certificate::sources::Recorder;
 use tongguan_certificate::{MatchResult, Outcome, Reason, Report, Verdict};
 use tongguan_language::Language;
@@ -11,24 +12,25 @@ use super::trust::ROOT_KEY_GIVEN;
 use super::{TestRefusal, Verification};
 use crate::cli::{join_texts, output};
 use crate::report::pad_to_width;
+use crate::texts::text;
 
 /// What the certificate calls itself, with waived steps, changed facts and findings.
-fn describe_headline(verification: &Verification) -> Vec<String> {
+fn describe_headline(verification: &Verification, language: Language) -> Vec<String> {
     let Some(headline) = verification.to_headline() else {
         return Vec::new();
     };
 
-    let title = vec![headline.kind.describe(Language::English)];
+    let title = vec![headline.kind.describe(language)];
     [
         title,
-        headline.notes(Language::English),
-        describe_findings(verification),
+        headline.notes(language),
+        describe_findings(verification, language),
     ]
     .concat()
 }
 
 /// Says if the signed decision is an override, and lists the conditions that are still to be met.
-fn describe_decision(verification: &Verification) -> Vec<String> {
+fn describe_decision(verification: &Verification, language: Language) -> Vec<String> {
     let outcome = verification
         .report
         .record
@@ -37,10 +39,10 @@ fn describe_decision(verification: &Verification) -> Vec<String> {
     let mut lines = Vec::new();
     match outcome {
         Some(Outcome::PermittedByOverride) => {
-            lines.push("PERMITTED BY OVERRIDE: the rules alone did not permit it".to_owned());
+            lines.push(text!(language, "cli-verify-override").to_owned());
         }
         Some(Outcome::Conditional) if verification.conditions.is_empty() => {
-            lines.push("CONDITIONAL: the conditions were not seen. Read the printed certificate, or verify online".to_owned());
+            lines.push(text!(language, "cli-verify-conditions-unseen").to_owned());
         }
         _ => {}
     }
@@ -49,18 +51,23 @@ fn describe_decision(verification: &Verification) -> Vec<String> {
         verification
             .conditions
             .iter()
-            .map(|condition| format!("CONDITION: {condition}")),
+            .map(|condition| text!(language, "cli-verify-condition", condition = condition)),
     );
     lines
 }
 
+/// English stands in for a missing translation.
+pub(super) fn choose_translation(text: Condition, language: Language) -> String {
+    match language {
+        Language::Chinese if !text.zh.is_empty() => text.zh,
+        _ => text.en,
+    }
+}
+
 /// The findings about the car, or the note that they were not seen.
-fn describe_findings(verification: &Verification) -> Vec<String> {
+fn describe_findings(verification: &Verification, language: Language) -> Vec<String> {
     if verification.issuer_says.is_none() && verification.report.record.is_some() {
-        return vec![
-            "findings NOT seen: only the issuer knows of damage or a theft. Verify online"
-                .to_owned(),
-        ];
+        return vec![text!(language, "cli-verify-findings-unseen").to_owned()];
     }
 
     verification
@@ -68,37 +75,38 @@ fn describe_findings(verification: &Verification) -> Vec<String> {
         .iter()
         .map(|finding| {
             let day = tongguan_cars::evidence::day_of_finding(finding);
-            let sentence =
-                describe_finding(&finding.kind, &finding.source, &day, Language::English);
-            format!("FINDING: {sentence}")
+            let sentence = describe_finding(&finding.kind, &finding.source, &day, language);
+            text!(language, "cli-verify-finding", sentence = &sentence)
         })
         .collect()
 }
 
 /// Prints the verdict with its explanation, the comparison with the car, the age of the status, the sources, and each check.
-pub(super) fn print_verification(verification: &Verification, is_online: bool) {
+pub(super) fn print_verification(verification: &Verification, is_online: bool, language: Language) {
     let report = &verification.report;
 
     let verdict = serde_json::to_value(report.verdict).unwrap_or_default();
     let verdict = verdict.as_str().unwrap_or_default();
     output::print_line(&format!("{verdict} ({})", report.reason.code()));
     match verification.refused {
-        Some(TestRefusal::TestCertificate) => output::print_line("REFUSED by --refuse-test"),
+        Some(TestRefusal::TestCertificate) => {
+            output::print_line(text!(language, "cli-verify-test-refused"));
+        }
         Some(TestRefusal::TestNotChecked) => {
-            output::print_line("NOT ACCEPTED by --refuse-test: verify online");
+            output::print_line(text!(language, "cli-verify-test-unchecked"));
         }
         None => {}
     }
 
     // Whoever may let the car pass reads first who stands behind it. Anybody else reads first what is wrong.
-    let explanation = Vec::from_iter(explain_verdict(report).map(str::to_owned));
+    let explanation = Vec::from_iter(explain_verdict(report, language).map(str::to_owned));
     let mut paragraphs = [
         [
-            describe_headline(verification),
-            describe_decision(verification),
+            describe_headline(verification, language),
+            describe_decision(verification, language),
         ]
         .concat(),
-        [explanation, tabulate_comparisons(report)].concat(),
+        [explanation, tabulate_comparisons(report, language)].concat(),
     ];
     if !report.verdict.allows_passage() {
         paragraphs.reverse();
@@ -107,48 +115,56 @@ pub(super) fn print_verification(verification: &Verification, is_online: bool) {
         output::print_line(&line);
     }
     if let Some(declaration) = &verification.reserved_for {
-        let declaration = quote(declaration, Language::English);
-        output::print_line(&format!(
-            "reserved by your office for declaration {declaration}"
+        let declaration = quote(declaration, language);
+        output::print_line(&text!(
+            language,
+            "cli-verify-own-reservation",
+            declaration = &declaration
         ));
     }
-    if let Some(line) = describe_export(verification) {
+    if let Some(line) = describe_export(verification, language) {
         output::print_line(&line);
     }
     if report.record.is_some() {
-        output::print_line(&describe_status_age(report));
+        output::print_line(&describe_status_age(report, language));
     }
 
     match verification.issuer_says.as_deref() {
         Some("VALID" | "EXPORTED") => {}
-        Some(verdict) => output::print_line(&format!("the issuer says now: {verdict}")),
+        Some(verdict) => output::print_line(&text!(
+            language,
+            "cli-verify-issuer-says",
+            verdict = verdict
+        )),
         None if is_online && report.record.is_some() => {
-            output::print_line("the issuer could not be asked about this certificate now");
+            output::print_line(text!(language, "cli-verify-issuer-silent"));
         }
         None => {}
     }
     match verification.photograph_matches {
-        Some(true) => output::print_line("the photograph is the one that the certificate states"),
-        Some(false) => output::print_line("the photograph is NOT one that the certificate states"),
+        Some(true) => output::print_line(text!(language, "cli-verify-photograph-matches")),
+        Some(false) => output::print_line(text!(language, "cli-verify-photograph-differs")),
         None => {}
     }
 
     if report.record.is_some() {
         if let Some(signed_at) = verification.sources_signed_at {
-            output::print_line(&format!(
-                "sources as the issuer signed them on {signed_at}:"
+            output::print_line(&text!(
+                language,
+                "cli-verify-signed-sources",
+                signed_at = signed_at.to_string()
             ));
         }
-        for line in super::sources::describe_sources(verification.sources.as_ref()) {
+        for line in super::sources::describe_sources(verification.sources.as_ref(), language) {
             output::print_line(&line);
         }
     }
 
-    print_checks(verification);
+    print_checks(verification, language);
 }
 
 /// Prints each check, the data on which the checks relied, and what is left for a person to compare.
-fn print_checks(verification: &Verification) {
+fn print_checks(verification: &Verification, language: Language) {
     let report = &verification.report;
     for check in &report.checks {
         let reason = check
@@ -159,31 +175,38 @@ fn print_checks(verification: &Verification) {
     }
 
     let freshness = &report.freshness;
-    let age = age_in_words(freshness.bundle_age);
-    output::print_line(&format!("  checked for {}", freshness.checked_at));
-    output::print_line(&format!(
-        "  trust bundle edition {}, {age} old, to be renewed by {}",
-        freshness.bundle_version, freshness.bundle_expires_at
+    let age = age_in_words(freshness.bundle_age, language);
+    output::print_line(&text!(
+        language,
+        "cli-verify-checked-for",
+        time = freshness.checked_at.to_string()
+    ));
+    output::print_line(&text!(
+        language,
+        "cli-verify-bundle",
+        edition = freshness.bundle_version.to_string(),
+        age = &age,
+        until = freshness.bundle_expires_at.to_string()
     ));
     if verification.root_key != ROOT_KEY_GIVEN {
         let origin = verification.root_key;
-        output::print_line(&format!(
-            "  root key {origin}: to be sure that it is the issuer's, get it from another source and pass it with --root"
-        ));
+        output::print_line(&text!(language, "cli-verify-root-key", origin = origin));
     }
 
     for field in &report.compare_with_car {
-        output::print_line(&format!(
-            "  compare with the car: {} {}",
-            field.field, field.stated
+        output::print_line(&text!(
+            language,
+            "cli-verify-compare",
+            field = field.field.to_string(),
+            value = &field.stated
         ));
     }
 }
 
 /// Explanation of a verdict, or the step that follows from it.
-fn explain_verdict(report: &Report) -> Option<&'static str> {
+fn explain_verdict(report: &Report, language: Language) -> Option<&'static str> {
     if report.verdict != Verdict::Valid || report.comparisons.is_empty() {
-        return explain_reason(report.reason);
+        return explain_reason(report.reason, language);
     }
 
     let car_agrees = report
@@ -191,51 +214,51 @@ fn explain_verdict(report: &Report) -> Option<&'static str> {
         .iter()
         .all(|comparison| comparison.result == MatchResult::Agrees);
     Some(if car_agrees {
-        "Genuine, and the car agrees."
+        text!(language, "cli-verify-car-agrees")
     } else {
-        "Genuine. Compare the marked values with the car yourself."
+        text!(language, "cli-verify-compare-marked")
     })
 }
 
-fn explain_reason(reason: Reason) -> Option<&'static str> {
+fn explain_reason(reason: Reason, language: Language) -> Option<&'static str> {
     Some(match reason {
-        Reason::OtherCar => "Genuine certificate, but not for this car.",
+        Reason::OtherCar => text!(language, "cli-verify-other-car"),
         Reason::Exported => {
-            "Genuine: the car is recorded as having left China, and was not presented on arrival before."
+            text!(language, "cli-verify-exported")
         }
-        Reason::NotExported => "Genuine, but no exit from China is recorded under it.",
-        Reason::Presented => "Genuine, but it was presented on arrival before.",
+        Reason::NotExported => text!(language, "cli-verify-not-exported"),
+        Reason::Presented => text!(language, "cli-verify-presented"),
         Reason::Used => {
-            "Used: a car left China under it. Where that car arrives, verify with --side import."
+            text!(language, "cli-verify-used")
         }
         Reason::Reserved => {
-            "Genuine, and a customs office holds it for a declaration. If that is your office, verify with a current --token of its own."
+            text!(language, "cli-verify-reserved")
         }
-        Reason::ExportedOrPresented => "Exported or already presented: ask online.",
-        Reason::ExportNotListed => "This status list knows of no export yet: ask online.",
-        Reason::StatusStale => "The status list is too old: fetch a new one, or ask online.",
+        Reason::ExportedOrPresented => text!(language, "cli-verify-exported-or-presented"),
+        Reason::ExportNotListed => text!(language, "cli-verify-export-unlisted"),
+        Reason::StatusStale => text!(language, "cli-verify-stale"),
         Reason::ImageUnreadable => {
-            "the picture may contain a valid code that could not be read: photograph only the large code, and verify that picture"
+            text!(language, "cli-verify-unreadable-picture")
         }
-        Reason::UnsupportedVersion => "Its format is newer than this program: update the program.",
+        Reason::UnsupportedVersion => text!(language, "cli-verify-newer-format"),
         Reason::UnknownKey | Reason::UnknownLog => {
-            "The trust bundle does not know who made it. If the bundle is old, fetch a new one."
+            text!(language, "cli-verify-unknown-key")
         }
-        Reason::Suspended => "Withdrawn for now: ask the issuer.",
+        Reason::Suspended => text!(language, "cli-verify-suspended"),
         Reason::StatusOfOtherList | Reason::StatusIndexOutside => {
-            "The status list does not cover it: fetch the list that it names, or ask online."
+            text!(language, "cli-verify-other-list")
         }
-        Reason::StatusUnavailable => "Its current status is unknown: ask the issuer.",
-        Reason::TrustBundleExpired => "The trust bundle is too old: fetch a new one.",
+        Reason::StatusUnavailable => text!(language, "cli-verify-status-unknown"),
+        Reason::TrustBundleExpired => text!(language, "cli-verify-old-bundle"),
         Reason::ClockDisagrees => {
-            "It, its status list or the trust bundle is dated later than this check: correct the clock of this machine, or --at."
+            text!(language, "cli-verify-clock")
         }
         _ => return None,
     })
 }
 
 /// Signed values above those read on the car, in columns.
-fn tabulate_comparisons(report: &Report) -> Vec<String> {
+fn tabulate_comparisons(report: &Report, language: Language) -> Vec<String> {
     if report.comparisons.is_empty() {
         return Vec::new();
     }
@@ -245,9 +268,9 @@ fn tabulate_comparisons(report: &Report) -> Vec<String> {
         .iter()
         .map(|comparison| {
             let result = match comparison.result {
-                MatchResult::Agrees => "agrees",
-                MatchResult::Differs => "DIFFERS",
-                MatchResult::PersonCompares => "compare for yourself",
+                MatchResult::Agrees => text!(language, "cli-verify-agrees"),
+                MatchResult::Differs => text!(language, "cli-verify-differs"),
+                MatchResult::PersonCompares => text!(language, "cli-verify-compare-yourself"),
             };
             [
                 comparison.certificate.as_str(),
@@ -258,22 +281,26 @@ fn tabulate_comparisons(report: &Report) -> Vec<String> {
         .collect();
 
     let mut lines = Vec::new();
-    for (row, title) in ["signed for", "in front of you", ""]
-        .into_iter()
-        .enumerate()
+    for (row, title) in [
+        text!(language, "cli-verify-signed-for"),
+        text!(language, "cli-verify-seen"),
+        "",
+    ]
+    .into_iter()
+    .enumerate()
     {
         let cells = columns.iter().map(|column| {
             let width = column.iter().map(|cell| cell.width()).max().unwrap_or(0);
             pad_to_width(column[row], width)
         });
-        let line = format!("{title:<17}{}", join_texts(cells, "   "));
+        let line = pad_to_width(title, 17) + &join_texts(cells, "   ");
         lines.push(line.trim_end().to_owned());
     }
     lines
 }
 
 /// When the car left China, and when it was presented on arrival.
-fn describe_export(verification: &Verification) -> Option<String> {
+fn describe_export(verification: &Verification, language: Language) -> Option<String> {
     let exported_at = verification.report.exported_at?;
     let declaration = verification.declaration.as_deref().unwrap_or_default();
     let recorder = match verification
@@ -281,50 +308,79 @@ fn describe_export(verification: &Verification) -> Option<String> {
         .as_ref()
         .and_then(|sources| sources.customs_use)
     {
-        Some(Recorder::Authority) => "recorded by the authority",
-        Some(Recorder::Exporter) => "reported by the exporter",
-        Some(Recorder::Unknown) | None => "author not recorded",
+        Some(Recorder::Authority) => text!(language, "cli-verify-by-authority"),
+        Some(Recorder::Exporter) => text!(language, "cli-verify-by-exporter"),
+        Some(Recorder::Unknown) | None => text!(language, "cli-verify-by-unknown"),
     };
-    let departure = format!(
-        "{recorder}: cleared Chinese customs on {exported_at} under declaration {}",
-        quote(declaration, Language::English)
+    let departure = text!(
+        language,
+        "cli-verify-departure",
+        recorder = recorder,
+        exported_at = exported_at.to_string(),
+        declaration = quote(declaration, language)
     );
     Some(match verification.report.presented_at {
-        Some(presented) => format!("{departure}, presented on arrival on {presented}"),
+        Some(presented) => text!(
+            language,
+            "cli-verify-arrival",
+            departure = &departure,
+            presented = presented.to_string()
+        ),
         None => departure,
     })
 }
 
 /// Age of the status on which the verdict is based.
-fn describe_status_age(report: &Report) -> String {
+fn describe_status_age(report: &Report, language: Language) -> String {
     let freshness = &report.freshness;
     if freshness.asked_online {
-        return "status checked with the issuer now".to_owned();
+        return text!(language, "cli-verify-status-online").to_owned();
     }
     match (
-        freshness.status_age.map(age_in_words),
+        freshness.status_age.map(|age| age_in_words(age, language)),
         freshness.status_fresh_until,
     ) {
-        (Some(age), Some(until)) => format!("status list {age} old, usable until {until}"),
-        _ => "no status: the certificate may be revoked, used or reserved".to_owned(),
+        (Some(age), Some(until)) => text!(
+            language,
+            "cli-verify-status-age",
+            age = &age,
+            until = until.to_string()
+        ),
+        _ => text!(language, "cli-verify-no-status").to_owned(),
     }
 }
 
 /// Formats an age for people.
-pub(in crate::cli) fn age_in_words(seconds: i64) -> String {
+pub(in crate::cli) fn age_in_words(seconds: i64, language: Language) -> String {
     const MINUTE: i64 = 60;
     const HOUR: i64 = 60 * MINUTE;
     const DAY: i64 = 24 * HOUR;
 
     if seconds < 2 * MINUTE {
         // The issuer's clock may be some seconds ahead.
-        format!("{} s", seconds.max(0))
+        text!(
+            language,
+            "cli-verify-seconds",
+            count = seconds.max(0).to_string()
+        )
     } else if seconds < 2 * HOUR {
-        format!("{} min", seconds / MINUTE)
+        text!(
+            language,
+            "cli-verify-minutes",
+            count = (seconds / MINUTE).to_string()
+        )
     } else if seconds < 2 * DAY {
-        format!("{} h", seconds / HOUR)
+        text!(
+            language,
+            "cli-verify-hours",
+            count = (seconds / HOUR).to_string()
+        )
     } else {
-        format!("{} days", seconds / DAY)
+        text!(
+            language,
+            "cli-verify-days",
+            count = (seconds / DAY).to_string()
+        )
     }
 }
 
@@ -341,7 +397,11 @@ mod tests {
             .filter(|reason| **reason != Reason::CheckpointNotWitnessed);
 
         for reason in reasons.filter(|reason| inconclusive.contains(&reason.verdict())) {
-            assert!(explain_reason(*reason).is_some(), "{}", reason.code());
+            assert!(
+                explain_reason(*reason, Language::English).is_some(),
+                "{}",
+                reason.code()
+            );
         }
     }
 
@@ -353,7 +413,7 @@ mod tests {
             (7_199, "119 min"),
             (172_800, "2 days"),
         ] {
-            assert_eq!(age_in_words(seconds), age);
+            assert_eq!(age_in_words(seconds, Language::English), age);
         }
     }
 }

@@ -5,8 +5,10 @@ use std::path::Path;
 use tongguan_api::clearance::v1 as clearance;
 use tongguan_certificate::verify::extract_cose;
 use tongguan_certificate::{Certificate, Sources, Statement, TrustBundle};
+use tongguan_language::Language;
 
 use crate::cli::CommandError;
+use crate::texts::text;
 
 /// Reads the sources in the issuer's response. `None` if they have a value that this version does not know.
 pub(super) fn sources_from_response(sources: &clearance::Sources) -> Option<Sources> {
@@ -28,16 +30,13 @@ pub(super) fn open_sources_statement(
 }
 
 /// The sources as lines of text, or the note that they were not seen.
-pub(super) fn describe_sources(sources: Option<&Sources>) -> Vec<String> {
+pub(super) fn describe_sources(sources: Option<&Sources>, language: Language) -> Vec<String> {
     let Some(sources) = sources else {
-        return vec![
-            "sources NOT seen: any fact may be only the exporter's word. Verify online, or pass the statement with --sources"
-                .to_owned(),
-        ];
+        return vec![text!(language, "cli-verify-sources-unseen").to_owned()];
     };
 
     sources
-        .lines("en")
+        .lines(language.code())
         .into_iter()
         .map(|line| format!("{}: {}", line.label, line.text))
         .collect()

@@ -4,6 +4,7 @@ use std::path::Path;
 
 use pbjson_types::Timestamp as Time;
 use tongguan_api::clearance::v1 as clearance;
+use tongguan_api::clearance::v1::Condition;
 use tongguan_api::clearance::v1::export_clearance_client::ExportClearanceClient;
 use tongguan_certificate::log::entry::split_bundle;
 use tongguan_certificate::log::tile::{Tile, WIDTH};
@@ -97,8 +98,8 @@ pub(super) struct IssuerAnswer {
     pub(super) car_findings: Vec<tongguan_api::common::v1::CarFinding>,
     /// What the certificate calls itself; `None` if the issuer did not say.
     pub(super) headline: Option<clearance::Headline>,
-    /// The requirements that are still to be met, in English.
-    pub(super) conditions: Vec<String>,
+    /// The requirements that are still to be met.
+    pub(super) conditions: Vec<Condition>,
     /// Who stands behind the facts; `None` if the issuer did not say.
     pub(super) sources: Option<Sources>,
     /// The issuer's objections; the first one led to the verdict.
@@ -224,11 +225,7 @@ impl IssuerClient {
             declaration: response.export.map(|export| export.declaration_number),
             car_findings: response.car_findings,
             headline: response.headline,
-            conditions: response
-                .conditions
-                .into_iter()
-                .map(|condition| condition.en)
-                .collect(),
+            conditions: response.conditions,
             reserved_for: response.reservation.map(|reservation| reservation.movement),
             objections,
             logged,
