@@ -4,6 +4,7 @@ pub(crate) mod catalogue;
 mod cell_formats;
 mod column_guess;
 mod conflicts;
+pub(crate) mod dealer_lines;
 pub(crate) mod dealer_text;
 pub(crate) mod feed;
 mod feed_headings;

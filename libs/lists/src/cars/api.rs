@@ -34,6 +34,7 @@ pub fn row_to_vehicle(row: &CarRow, today: PartialDate) -> Vehicle {
 
     for cell in &row.cells {
         match (&*cell.field, &cell.value) {
+            ("odometer", _) if row.has_unlabelled_mileage => {}
             ("odometer", cell_value) => odometer = Some(field_to_json("odometer", cell_value)),
             ("odometer_date", Value::Date(date)) => read_on = *date,
             ("engine_cc", _) if row.has_rounded_displacement() => {}

@@ -20,14 +20,20 @@ use crate::values::value::Value;
 const ROUNDED: &str = Fact::EngineCcRounded.name();
 
 impl RowDraft<'_> {
-    /// A fuel or a mileage says what it is. Any other value is only a guess.
+    /// A mileage says what it is. Any other value is only a guess, and a drive that answers never assume is asked for.
     pub(super) fn read_mixed_cell(&mut self, column: &MixedColumn, text: &str) {
         for (cell, part) in column.read_values(text) {
             match (&*cell.field, &cell.value) {
-                ("fuel" | "powertrain" | "odometer", _) => self.related.push(ValueForOtherField {
-                    cell,
-                    origin: Some(Place::new(&column.heading, part)),
-                }),
+                ("odometer", _) => {
+                    self.row.has_unlabelled_mileage = true;
+                    self.related.push(ValueForOtherField {
+                        cell,
+                        origin: Some(Place::new(&column.heading, part)),
+                    });
+                }
+                ("fuel" | "powertrain", Value::Text(code)) if code != "PETROL" && code != "BEV" => {
+                    self.remember_unread_cell(&cell.field, Place::new(&column.heading, part));
+                }
                 ("engine_cc", Value::Number(cc)) if is_size_class(part, *cc) => self
                     .guesses
                     .extend([cell, Cell::new(ROUNDED, Value::Truth(true))]),
@@ -90,7 +96,8 @@ impl RowDraft<'_> {
         const BATTERY_RANGES_KM: std::ops::RangeInclusive<f64> = 300.0..=900.0;
 
         let powertrain = self.row.text("powertrain");
-        if self.has_value_for("fuel")
+        if self.has_value_or_guess_for("fuel")
+            || self.guesses.iter().any(|cell| &*cell.field == "powertrain")
             || self.has_value_for(HYBRID.flag)
             || self.has_unread_drive()
             || powertrain.is_some_and(|code| code != "ICE")
@@ -109,7 +116,7 @@ impl RowDraft<'_> {
             Some(range) => BATTERY_RANGES_KM.contains(&range),
             None => is_of_battery_make(&name, self.find_number("model_year")),
         };
-        if is_battery_car && !has_engine {
+        if is_battery_car && !has_engine && !suggests_petrol(&name, false) {
             return Some(Cell::code("powertrain", "BEV"));
         }
 

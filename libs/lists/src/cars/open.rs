@@ -17,7 +17,7 @@ use crate::columns::feed::Feed;
 use crate::columns::heading::is_known_heading;
 use crate::columns::options::Options;
 use crate::columns::plan::ReadPlan;
-use crate::columns::{ColumnLookup, TableOrigin, dealer_text};
+use crate::columns::{ColumnLookup, TableOrigin, dealer_lines, dealer_text};
 use crate::error::ListError;
 use crate::formats::file_format::FileFormat;
 use crate::formats::input::{ListSource, TextStatistics, Upload};
@@ -136,14 +136,19 @@ fn read_dealer_text(
     lookup: ColumnLookup,
     head: &[Record],
 ) -> Result<Option<Vec<Record>>, ListError> {
-    /// Decoding can triple the bytes, and the records copy them.
-    const MEMORY_PER_BYTE: usize = 6;
+    /// Decoding can triple the bytes, and the records copy them twice.
+    const MEMORY_PER_BYTE: usize = 9;
+
+    let is_line_of_headings = |record: &Record| {
+        (record.len() > 1 || !record.get(0).contains(|digit: char| digit.is_ascii_digit()))
+            && best_heading_score(lookup, std::slice::from_ref(record)) > 0
+    };
 
     if lookup.plan.needs_vin
         || dealer_text::is_table(head)
         || statistics.lines > dealer_text::MAX_LINES
         || lookup.options.names_column("#1")
-        || best_heading_score(lookup, head) > 0
+        || head.iter().any(is_line_of_headings)
     {
         return Ok(None);
     }
@@ -153,7 +158,7 @@ fn read_dealer_text(
             + statistics.lines as usize * dealer_text::MAX_LABELS * MEMORY_PER_BYTE_OF_RECORD,
     )?;
     let text = input.decode_all(statistics.encoding)?;
-    Ok(dealer_text::read_blocks(&text).or_else(|| dealer_text::read_lines(&text)))
+    Ok(dealer_text::read_blocks(&text).or_else(|| dealer_lines::read_lines(&text)))
 }
 
 /// The delimiter that gives the most known headings, or else the most cells.

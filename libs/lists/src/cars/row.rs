@@ -100,6 +100,8 @@ pub struct CarRow {
     /// The values that its titles state, whether or not a column beat them.
     pub(crate) title_values: Vec<Cell>,
     pub(crate) sources: Vec<ValueSource>,
+    /// True if the mileage is a part of a cell under an unknown heading, which must not be registered.
+    pub(crate) has_unlabelled_mileage: bool,
     /// The heading of the first column of each field.
     pub(crate) headings: Arc<HashMap<Arc<str>, Arc<str>>>,
     pub(crate) language: Language,

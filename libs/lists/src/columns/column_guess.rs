@@ -41,16 +41,17 @@ const REGISTRATION_STEMS: &str =
 const MANUFACTURE_STEMS: &str =
     "manufact|prod|produc|built|build|made|mfg|出厂|生产|制造|выпуск|производ|изготов";
 const OTHER_EVENTS: &str = "updat|creat|publish|post|posted|list|listed|listing|added|modif|scrap|crawl|pars|parsed|fetch|seen|stamp|sold|sale|\
-                            expir|valid|until|due|next|last|inspect|insur|warrant|servic|auction|seller|dealer|user|launch|\
-                            更新|发布|创建|采集|抓取|爬取|上架|上市|入库|成交|到期|有效|年检|保险|强险|质保|保养|过户|\
+                            expir|valid|until|due|next|last|inspect|insur|warrant|servic|auction|seller|dealer|user|launch|arriv|purchas|\
+                            更新|发布|创建|采集|抓取|爬取|上架|上市|入库|到店|进店|收车|采购|成交|到期|有效|年检|保险|强险|质保|保养|过户|\
                             обновл|публик|создан|размещ|объявл|продаж|страхов|осмотр|гарант";
 const NOT_MILEAGE: &str =
     "range|warrant|servic|interval|distance|nedc|cltc|wltp|续航|质保|保修|保养|距离|запас|гарант";
 const PLACE_STEMS: &str = "city|town|location|region|province|area|address|城市|地|省|город|регион";
 const PARTS_OF_POWER: &str = "motor|system|combined|30|电机|电动机|系统|综合|электро|суммарн";
 const NOT_DISPLACEMENT: &str = "tank|consum|econom|oil|load|payload|weight|mass|tow|towing|nedc|wltc|wltp|油耗|油箱|机油|载|重|质量|吨|бак|расход|масл|масс|груз";
-const OTHER_CARS: &str = "similar|related|recommend|tradein|wanted|相似|推荐|置换|求购|похож|обмен";
-const NOT_STAGE: &str = "requir|limit|min|迁|要求|限|требов";
+const OTHER_CARS: &str =
+    "similar|related|recommend|tradein|wanted|相似|推荐|置换|求购|对标|竞品|похож|обмен";
+const NOT_STAGE: &str = "requir|limit|min|迁|落户|目的|要求|限|требов";
 const NOT_DRIVE: &str = "heat|aux|generator|second|previous|wanted|加热|暖风|отоп|подогрев";
 const NOT_MAKE: &str = "dealer|seller|shop|engine|tyre|tire|battery|audio|gearbox|店|商家|发动机|轮胎|电池|变速|дилер|двигател|шин";
 
@@ -167,7 +168,7 @@ impl ColumnSample<'_> {
         };
         let is_evident = match field {
             "vin" => all_cells(is_vin),
-            "emission_stage" => true,
+
             "fuel" => {
                 all_cells(describes_drive)
                     && !self.has(NOT_DRIVE)

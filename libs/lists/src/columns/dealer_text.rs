@@ -1,14 +1,11 @@
-//! Turns the texts in which dealers pass their stock around into tables: one car a line, or one car a block of labelled lines.
+//! Turns a dealer's text into a table, if each car is a block of labelled lines.
 
 use std::collections::BTreeMap;
 
+use crate::columns::dealer_lines::describes_car;
 use crate::columns::heading::is_known_heading;
 use crate::formats::records::Record;
 use crate::values::makes::find_make;
-use crate::values::money::remove_currency;
-use crate::values::number::is_bare_number;
-use crate::values::parts::classify_value;
-use crate::values::phrases::normalise_case;
 
 pub(crate) const MAX_LINES: u64 = 20_000;
 /// Further labels stay in the remarks.
@@ -59,13 +56,13 @@ pub(crate) fn read_blocks(text: &str) -> Option<Vec<Record>> {
     known.next()?;
 
     let (title, remarks) = (labels.len(), labels.len() + 1);
-    let place = |line| {
+    let place = |line, is_first: bool| {
         let labelled = split_label(line).and_then(|(label, value)| {
             Some((labels.iter().position(|known| *known == label)?, value))
         });
         labelled.unwrap_or_else(|| {
             (
-                if find_make(line).is_some() {
+                if describes_car(line) || is_first && find_make(line).is_some() {
                     title
                 } else {
                     remarks
@@ -76,17 +73,32 @@ pub(crate) fn read_blocks(text: &str) -> Option<Vec<Record>> {
     };
 
     let mut records = Vec::new();
+    let mut rows = Vec::new();
     let mut cars: Vec<Block> = Vec::new();
     for paragraph in lines.split(|(_, line)| line.is_empty()) {
+        let places: Vec<_> = paragraph
+            .iter()
+            .enumerate()
+            .map(|(index, (_, line))| place(line, index == 0 && paragraph.len() > 1))
+            .collect();
+        // A paragraph of remarks may be about the car above it, or about those below.
+        if !cars.is_empty() && places.iter().all(|(column, _)| *column == remarks) {
+            rows.extend(paragraph.iter().map(|(number, line)| {
+                Record::new(
+                    *number,
+                    std::iter::repeat_n("", remarks).chain([*line]).collect(),
+                )
+            }));
+            continue;
+        }
+
         // An empty line may also stand inside a block.
         let mut starts_car = cars.last().is_none_or(|car| {
-            paragraph
-                .iter()
-                .map(|(_, line)| place(line).0)
-                .any(|column| column < title && car.cells.contains_key(&column))
+            places.iter().any(|(column, _)| {
+                *column == title || *column < title && car.cells.contains_key(column)
+            })
         });
-        for (number, line) in paragraph {
-            let (column, value) = place(line);
+        for ((number, _), (column, value)) in paragraph.iter().zip(places) {
             if cars.is_empty() && column == remarks {
                 records.push(Record::new(*number, vec![value].into()));
                 continue;
@@ -115,7 +127,7 @@ pub(crate) fn read_blocks(text: &str) -> Option<Vec<Record>> {
         0,
         labels.iter().chain(&["Title", "Remarks"]).collect(),
     ));
-    records.extend(cars.iter().map(|car| {
+    rows.extend(cars.iter().map(|car| {
         Record::new(
             car.line,
             (0..=remarks)
@@ -128,6 +140,8 @@ pub(crate) fn read_blocks(text: &str) -> Option<Vec<Record>> {
                 .collect(),
         )
     }));
+    rows.sort_by_key(|row| row.line);
+    records.extend(rows);
     Some(records)
 }
 
@@ -147,64 +161,4 @@ fn split_label(line: &str) -> Option<(&str, &str)> {
     (1..=MAX_LABEL_CHARS)
         .contains(&label.chars().count())
         .then(|| (label, value.trim_start_matches([':', '：', ' '])))
-}
-
-/// Rows of title, date, price and other text, without headings; `None` if no line is a car.
-pub(crate) fn read_lines(text: &str) -> Option<Vec<Record>> {
-    let records: Vec<Record> = (1..)
-        .zip(text.lines().map(str::trim))
-        .filter(|(_, line)| !line.is_empty())
-        .map(|(number, line)| {
-            Record::new(
-                number,
-                split_car(line).map_or_else(
-                    || vec!["", "", "", line].into(),
-                    |cells| cells.into_iter().collect(),
-                ),
-            )
-        })
-        .collect();
-    records
-        .iter()
-        .any(|record| !record.get(0).is_empty())
-        .then_some(records)
-}
-
-/// `None` for a line that describes no car.
-fn split_car(line: &str) -> Option<[String; 3]> {
-    let is_digit = |digit: char| digit.is_ascii_digit();
-    let after_number = line.trim_start_matches(is_digit);
-    let line = [". ", "、", ")", "）"]
-        .iter()
-        .find_map(|mark| after_number.strip_prefix(mark))
-        .unwrap_or(line);
-
-    let (mut title, mut dates, mut prices) = (Vec::new(), Vec::new(), Vec::new());
-    let mut values = 0;
-    for word in line
-        .split(|mark: char| mark.is_whitespace() || mark == '，')
-        .map(|word| word.trim_end_matches([',', ';']))
-        .filter(|word| !word.is_empty())
-    {
-        let value = classify_value(word);
-        values += usize::from(value.is_some());
-        match value {
-            Some(cell) if &*cell.field == "first_registered" => dates.push(word),
-            _ if is_amount(word) => prices.push(word),
-            _ => title.push(word),
-        }
-    }
-
-    let title = title.join(" ");
-    let is_car = values > 1 || find_make(&title).is_some() && line.contains(is_digit);
-    is_car.then(|| [title, dates.join("; "), prices.join("; ")])
-}
-
-fn is_amount(word: &str) -> bool {
-    let word = normalise_case(word);
-    let digits = remove_currency(&word);
-    let digits = digits.trim_end_matches(['万', 'w']);
-    digits != word
-        && digits.starts_with(|digit: char| digit.is_ascii_digit())
-        && is_bare_number(digits)
 }

@@ -1,6 +1,7 @@
 //! Corrects what headings say by what anybody sees in the values of a column.
 
 use tongguan_language::text;
+use tongguan_vocabulary::latin_and_chinese_names_of_make;
 
 use super::column_guess::{Certainty, ColumnGuess, guess_column};
 use super::{Column, ColumnLookup, Columns, lenient};
@@ -12,6 +13,7 @@ use crate::notes::ListNotes;
 use crate::quotes::in_quotes;
 use crate::values::fields::{HeadingConfidence, can_block_export};
 use crate::values::kind::FieldKind;
+use crate::values::makes::find_make;
 use crate::values::money::PRICE;
 use crate::values::spelling::normalize;
 use crate::values::wording::field_label;
@@ -43,6 +45,20 @@ impl Columns {
             .iter()
             .filter_map(|(index, heading)| guess_column(heading, records, *index))
             .any(|guess| guess.certainty == Certainty::Evident && guess.field == "title")
+    }
+
+    /// True if most titles in a column name another make than the column of makes.
+    fn names_other_makes(&self, index: usize, records: &[Record]) -> bool {
+        let Some(makes) = self.column_for_field("brand") else {
+            return false;
+        };
+        let make_of = |text| find_make(text).and_then(latin_and_chinese_names_of_make);
+        let differing = records
+            .iter()
+            .filter_map(|record| make_of(record.get(makes.index)).zip(make_of(record.get(index))))
+            .filter(|(stated, named)| stated != named);
+
+        2 * differing.count() > records.len()
     }
 
     /// Reads each column that is left out although it plainly has a field which the list lacks, and says so.
@@ -77,7 +93,7 @@ impl Columns {
         {
             // Of several titles, the first counts.
             let has_rival = if *field == "title" {
-                self.states("model")
+                self.states("model") || self.names_other_makes(*index, records)
             } else {
                 plain.iter().any(|(other, _, guess)| {
                     other != index && guess.field == *field && !is_octane(guess)

@@ -54,6 +54,7 @@ impl Columns {
         notes: &mut ListNotes,
     ) {
         self.unread = self.guess_unread_columns(records);
+        self.raise_only_amounts_to_likely_price(records);
         if !lookup.plan.needs_vin {
             self.note_unread_purchase_price(notes);
         }
@@ -117,6 +118,36 @@ impl Columns {
             .collect()
     }
 
+    /// Beside a column of bare numbers such as 19.99, amounts such as 43.2万 may be the price of a new car.
+    fn raise_only_amounts_to_likely_price(&mut self, records: &[Record]) {
+        let may_be_price = |text: &str| {
+            text.parse::<f64>().is_ok_and(|number| {
+                text.contains('.') && number < 500.0 || (3_000.0..5_000_000.0).contains(&number)
+            })
+        };
+        let has_rival = self
+            .unread
+            .iter()
+            .filter(|column| column.guess.is_none())
+            .any(|column| {
+                2 * records
+                    .iter()
+                    .filter(|record| may_be_price(record.get(column.index)))
+                    .count()
+                    > records.len()
+            });
+
+        for guess in self
+            .unread
+            .iter_mut()
+            .filter_map(|column| column.guess.as_mut())
+        {
+            if guess.field == PRICE && !has_rival {
+                guess.certainty = guess.certainty.max(Certainty::Likely);
+            }
+        }
+    }
+
     /// A proposal for each field that the list lacks and that exactly one of these columns clearly holds. A car may have several
     /// titles, of which the first is proposed.
     fn propose_settings_for(
@@ -127,10 +158,7 @@ impl Columns {
         let candidates: Vec<(&UnreadColumn, &ColumnGuess)> = columns
             .iter()
             .filter_map(|column| Some((column, column.guess.as_ref()?)))
-            .filter(|(_, guess)| {
-                (guess.certainty >= Certainty::Likely || guess.field == PRICE)
-                    && !self.states(guess.field)
-            })
+            .filter(|(_, guess)| guess.certainty >= Certainty::Likely && !self.states(guess.field))
             .collect();
 
         candidates

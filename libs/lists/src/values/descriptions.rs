@@ -130,7 +130,10 @@ static EMISSION_FAMILIES: LazyLock<PhraseMatcher<Option<&str>>> = LazyLock::new(
     PhraseMatcher::new([
         (Some("china"), "国|china|китай"),
         (Some("euro"), "欧|euro|евро|eu"),
-        (None, "中国|全国|美国|德国|英国|法国|韩国"),
+        (
+            None,
+            "中国|全国|美国|德国|英国|法国|韩国|赛欧|蒙迪欧|罗密欧",
+        ),
     ])
 });
 

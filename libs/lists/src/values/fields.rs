@@ -198,7 +198,7 @@ pub const FIELDS: &[Field] = fields! {
     Absent "modified" FieldKind::Truth => Modified, "是否改装|改装车|改装", "Modified|Converted", "Переоборудован";
     Column "certificate_number" FieldKind::Code, "登记证书编号|机动车登记证书编号|登记证编号|登记证书号|登记证号|大绿本编号", "Registration certificate number|Certificate number|Registration certificate no|Certificate no", "Номер свидетельства|Номер регистрационного свидетельства";
     Column "plate" FieldKind::Code, "号牌号码|车牌号|车牌号码|车牌|原车牌|牌照", "Plate|Plate number|Plate no|Licence plate|License plate|Registration number", "Госномер|Номерной знак|Гос номер|Гос знак";
-    Column "odometer" FieldKind::Odometer, "表显里程|行驶里程|里程|里程数|公里数|表显公里数|仪表里程|行驶公里数|里程表读数|~已行驶里程|~行驶距离", "Odometer|Mileage|Odometer reading|Kilometers|Kilometres|Distance driven|~Milage|~Miles=miles|~km=km|~kms=km|~Km driven=km|~Kms driven=km|~Kilometers driven=km|~Km age=km|?Odo", "Пробег|Показания одометра|Одометр|~Километраж";
+    Column "odometer" FieldKind::Odometer, "表显里程|行驶里程|里程|里程数|公里数|表显公里数|仪表里程|行驶公里数|里程表读数|~已行驶里程|~行驶距离|?公里", "Odometer|Mileage|Odometer reading|Kilometers|Kilometres|Distance driven|~Milage|~Miles=miles|~km=km|~kms=km|~Km driven=km|~Kms driven=km|~Kilometers driven=km|~Km age=km|?Odo", "Пробег|Показания одометра|Одометр|~Километраж";
     Absent "odometer_date" FieldKind::Date, "抄表日期|里程日期|读表日期", "Odometer date|Date of reading|Reading date", "Дата показания";
     // the export of one car
     Column "transfer_date" FieldKind::Date => TransferPendingExport, "转让待出口日期|转让待出口|转待出口日期", "Transfer pending export|Transfer date", "Дата передачи на экспорт";

@@ -25,6 +25,8 @@ fn value_under_an_unknown_heading_is_a_guess_and_no_fact() {
         ("allPower", "160kW", "power_kw=160"),
         ("firstCert", "2021-11", "first_registered=2021-11"),
         ("x", "2026-08", ""),
+        ("x", "自动 / 纯电动", "powertrain=BEV"),
+        ("到店", "2022-05", ""),
         ("x", "7.2L", ""),
         ("x", "55L", ""),
         ("x", "420km", ""),
@@ -109,7 +111,7 @@ fn rows_and_lines_without_headings_are_cars_whose_price_needs_a_setting() {
 
 #[test]
 fn block_of_labelled_lines_is_a_car_with_its_remarks() {
-    let cars = read_listings("【车辆名称】本田 乙车\n【上牌时间】2021年4月\n\n已抵押\n\n【车辆名称】日产 丙车\n表显里程：6.1万公里\n").cars;
+    let cars = read_listings("【车辆名称】本田 乙车\n【上牌时间】2021年4月\n已抵押\n\n【车辆名称】日产 丙车\n表显里程：6.1万公里\n").cars;
 
     assert_eq!(
         cars.iter().map(affirmed_restrictions).collect::<Vec<_>>(),
@@ -176,12 +178,12 @@ fn unusual_spellings_are_read() {
 }
 
 #[test]
-fn drive_beats_octane_and_a_stage_needs_no_heading() {
+fn drive_beats_octane_and_a_stage_needs_a_heading() {
     let cars = read_listings("a,b,c,d\n本田 乙车 2021款 1.5L,92号,插电式混合动力,国VI\n").cars;
 
     assert_vehicle(
         &cars[0],
-        json!({ "powertrain": "PHEV", "emission_standard.china": "china.6" }),
+        json!({ "powertrain": "PHEV", "emission_standard.china": null }),
     );
 }
 
@@ -258,4 +260,62 @@ fn bar_for_the_vin_of_an_answered_row_is_named_first() {
         notes.starts_with("do not use the answer for line 2"),
         "{notes}"
     );
+}
+
+#[test]
+fn only_a_sale_price_is_taken_from_a_dealers_line_and_no_amount_stays_in_its_title() {
+    for (amounts, price) in [
+        ("收车价5.1万 售价6.8万", json!(68_000)),
+        ("本钱51000 6.8w包过户", json!(68_000)),
+        ("首付 5.1万", json!(null)),
+        ("跑了 5.1万", json!(null)),
+    ] {
+        let line = format!("1. 22年3月上牌本田乙车 1.5L {amounts}\n");
+
+        let car = read_with(line, "column #3=price").unwrap().cars.remove(0);
+
+        assert_eq!(json!(car.facts.get("trip.price")), price, "{amounts}");
+        assert!(!car.name.replace('.', "").contains("51"), "{}", car.name);
+        assert_vehicle(&car, json!({ "first_registered": "2022-03" }));
+    }
+}
+
+#[test]
+fn remark_in_a_dealers_text_is_no_car_and_reaches_the_car_beside_it() {
+    let block = "车型：本田 乙车\n上牌时间：2022/3\n";
+    for (text, count) in [
+        (
+            "本田 乙车 2021款\n里程：4万公里\n全程本田4S店保养\n排量：1.5\n车况：已抵押".to_owned(),
+            1,
+        ),
+        (
+            "22年3月 本田乙车 1.5L\n本田金融抵押中 还欠3万".to_owned(),
+            1,
+        ),
+        (format!("{block}\n以下车辆均已抵押\n\n{block}"), 2),
+        (format!("{block}\n日产 丙车 2021款 已抵押"), 2),
+        (block.replace("乙车", "乙车 已抵押"), 1),
+    ] {
+        let cars = read_listings(&text).cars;
+
+        assert_eq!(cars.len(), count, "{text}");
+        let last = &cars[count - 1];
+        assert!(
+            affirmed_restrictions(last) == "lien"
+                || last.facts.contains_key("vehicle.unread_column"),
+            "{text}"
+        );
+    }
+}
+
+#[test]
+fn name_gives_no_value_that_it_only_resembles() {
+    for (file, fact) in [
+        ("车名,颜色\n赛欧3 2018款,白", "emission_standard.euro"),
+        ("车名,x\n乙车 2021款,自动 / 柴油", "fuel"),
+        ("Model,Category\nHauler 4.5T,N2", "engine_cc"),
+        ("品牌,x\n丰田,比亚迪 乙车 2023款 纯电", "powertrain"),
+    ] {
+        assert_vehicle(&read_listings(file).cars[0], json!({ fact: null }));
+    }
 }

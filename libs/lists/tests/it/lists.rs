@@ -486,7 +486,7 @@ fn first_car_sheet_is_read_and_other_sheets_are_left_out() {
     assert_eq!(cars, ["LSVTGE018N0001030"]);
     assert_eq!(list.rows[0].get("destination"), None);
     let notes = list.notes.join("\n");
-    assert!(notes.contains("Sheet3；如有车辆，请另存为"), "{notes}");
+    assert!(notes.contains("Sheet3；如需一并读取"), "{notes}");
 }
 
 #[test]

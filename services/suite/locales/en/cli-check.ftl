@@ -33,3 +33,4 @@ cli-check-one-column = One column would give { $cars } of { $all } cars a figure
 cli-check-add-option = Add { $flag } ({ $reason })
 cli-check-add-column = Add it to the list, or name its heading: --column HEADING={ $fact }
 cli-check-add-column-or-catalogue = Name it with --column HEADING={ $fact }, or take it from another list: --catalogue FILE
+cli-check-add-price = Add { $flag } if that is the sale price, and not what you paid.

@@ -33,3 +33,4 @@ cli-check-one-column = Один столбец дал бы недостающу�
 cli-check-add-option = Добавьте { $flag } ({ $reason })
 cli-check-add-column = Добавьте его в список или укажите заголовок: --column ЗАГОЛОВОК={ $fact }
 cli-check-add-column-or-catalogue = Укажите --column ЗАГОЛОВОК={ $fact } или возьмите из другого списка: --catalogue ФАЙЛ
+cli-check-add-price = Добавьте { $flag }, если это цена продажи, а не закупки.

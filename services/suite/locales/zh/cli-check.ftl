@@ -33,3 +33,4 @@ cli-check-one-column = 只需一列，{ $all } 辆车中的 { $cars } 辆就能�
 cli-check-add-option = 请加上 { $flag } （{ $reason }）
 cli-check-add-column = 请在清单中补上，或指明其列名：--column 列名={ $fact }
 cli-check-add-column-or-catalogue = 请用 --column 列名={ $fact } 指明，或从另一份清单补充：--catalogue 文件
+cli-check-add-price = 如果该列是售价而不是采购价，请加上 { $flag }

@@ -136,6 +136,11 @@ pub(super) fn advise_on_missing_fact(
 ) -> String {
     let proposal = proposals.iter().find(|proposal| proposal.gives_fact(fact));
     match (proposal, Fact::from_name(fact)) {
+        (Some(proposal), Some(Fact::Price)) if proposal.name == "column" => text!(
+            language,
+            "cli-check-add-price",
+            flag = format_proposed_flag(proposal)
+        ),
         (Some(proposal), _) => text!(
             language,
             "cli-check-add-option",

@@ -65,13 +65,19 @@ impl HeadingsAndFirstRows {
                 .or(lookup.options.highest_column_number())
                 .unwrap_or_default(),
         );
-        if lookup.options.highest_column_number().is_some()
-            || is_list_without_headings(lookup, &numbered, &first_records)
+        // The headings of a dealer's text stand on no line of it.
+        let added_headings = first_records.iter().position(|record| record.line == 0);
+        if added_headings.is_none()
+            && (lookup.options.highest_column_number().is_some()
+                || is_list_without_headings(lookup, &numbered, &first_records))
         {
             first_records.insert(0, numbered);
         }
 
-        let index = merge_heading_lines(lookup, &mut first_records)?;
+        let index = match added_headings {
+            Some(index) => index,
+            None => merge_heading_lines(lookup, &mut first_records)?,
+        };
         let mut columns = Columns::from_headings(lookup, &first_records[index]);
         if columns.width > MAX_COLUMNS {
             return Err(ListError::Wide);
