@@ -165,3 +165,10 @@ pub(crate) fn sort_indexes(ranks: &[AnswerRank]) -> Vec<usize> {
     indexes.sort_by_key(|index| &ranks[*index]);
     indexes
 }
+
+/// The bytes of answers that stay in memory: those of about 2,000 cars in five markets. All stay there on a machine that
+/// allows no temporary files.
+pub fn find_memory_limit() -> usize {
+    const MAX_BYTES: usize = 16 << 20;
+    tempfile::tempfile().map_or(usize::MAX, |_| MAX_BYTES)
+}

@@ -14,7 +14,7 @@ use rust_xlsxwriter::{Workbook, Worksheet};
 use tongguan_language::{Language, text};
 use tongguan_vocabulary::PartialDate;
 
-pub use cars::{AnsweredCar, AnsweredCars};
+pub use cars::{AnsweredCar, AnsweredCars, find_memory_limit};
 pub use cells::truncate_to_cell;
 use cells::{heading_format, sanitise_cell_text, write_user_cell};
 pub use rust_xlsxwriter::XlsxError;

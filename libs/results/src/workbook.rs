@@ -1,14 +1,16 @@
 //! Puts the workbook of a checked list together. The columns are found while the cars are added, so that each sheet can then be
 //! written row by row.
 
-use std::io::{self, Write};
+use std::io::{self, Seek, Write};
 use std::thread;
 
 use rust_xlsxwriter::{Workbook, Worksheet, XlsxError};
+use tempfile::SpooledTempFile;
 use tongguan_answer::{Caveats, PriceView};
 use tongguan_language::Language;
 
 use crate::answers::AnswersWriter;
+use crate::cars::find_memory_limit;
 use crate::overview::OverviewWriter;
 use crate::prices::{SellerColumns, write_prices};
 use crate::{AnsweredCar, AnsweredCars};
@@ -50,6 +52,18 @@ impl AnswersWorkbook {
             self.caveats.add(answer);
         }
         self.cars.push(car)
+    }
+
+    /// Like [`Self::write`], into a file that stays in memory while it is small. The file is ready to be read.
+    pub fn write_temporary_file(
+        self,
+        headings: &[String],
+        notes: &[String],
+    ) -> Result<SpooledTempFile, XlsxError> {
+        let mut file = SpooledTempFile::new(find_memory_limit());
+        self.write(headings, notes, &mut file)?;
+        file.rewind()?;
+        Ok(file)
     }
 
     /// Writes the file, with the user's own headings and the notes on the list as a whole.

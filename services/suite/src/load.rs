@@ -4,6 +4,7 @@ pub mod auction;
 mod calendar;
 mod certificates;
 pub mod charge_cost;
+pub mod checks;
 pub mod fleet;
 pub mod jobs;
 pub mod manifest;

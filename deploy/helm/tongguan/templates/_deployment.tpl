@@ -99,7 +99,7 @@ spec:
             {{- if eq $role "clearance" }}
             - {name: clearance-keys, mountPath: /clearance-keys, readOnly: true}
             {{- end }}
-            {{- if has $role (list "inspection" "clearance") }}
+            {{- if has $role (list "inspection" "clearance" "gateway") }}
             - {name: tmp, mountPath: /tmp}
             {{- end }}
             {{- if $hasTls }}
@@ -124,9 +124,9 @@ spec:
         - name: clearance-keys
           secret: {secretName: tongguan-clearance-keys, defaultMode: 288}
         {{- end }}
-        {{- if has $role (list "inspection" "clearance") }}
+        {{- if has $role (list "inspection" "clearance" "gateway") }}
         - name: tmp
-          emptyDir: {sizeLimit: 1Gi}
+          emptyDir: {sizeLimit: {{ ternary "6Gi" "1Gi" (eq $role "gateway") }}}
         {{- end }}
         {{- if $hasTls }}
         - name: tls

@@ -1010,6 +1010,7 @@ spec:
           volumeMounts:
             - {name: data, mountPath: /data}
             - {name: keys, mountPath: /keys, readOnly: true}
+            - {name: tmp, mountPath: /tmp}
             - {name: tls, mountPath: /tls, readOnly: true}
             - {name: database, mountPath: /database, readOnly: true}
       volumes:
@@ -1017,6 +1018,8 @@ spec:
           emptyDir: {sizeLimit: 1Gi}
         - name: keys
           secret: {secretName: tongguan-keys, defaultMode: 288}
+        - name: tmp
+          emptyDir: {sizeLimit: 6Gi}
         - name: tls
           secret: {secretName: tongguan-tls-gateway, defaultMode: 288}
         - name: database

@@ -940,11 +940,14 @@ spec:
           volumeMounts:
             - {name: data, mountPath: /data}
             - {name: keys, mountPath: /keys, readOnly: true}
+            - {name: tmp, mountPath: /tmp}
       volumes:
         - name: data
           emptyDir: {sizeLimit: 1Gi}
         - name: keys
           secret: {secretName: tongguan-keys, defaultMode: 288}
+        - name: tmp
+          emptyDir: {sizeLimit: 6Gi}
 ---
 apiVersion: autoscaling/v2
 kind: HorizontalPodAutoscaler

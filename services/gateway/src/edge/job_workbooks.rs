@@ -2,12 +2,12 @@
 //!
 //! Both call the service ExportReadiness as any client does, so that its access rules and the audit log apply.
 
+mod writing;
+
 use std::time::Duration;
 
-use futures::StreamExt as _;
 use http::request::Parts;
 use http::{Method, Response, header};
-use http_body_util::Full;
 use serde_json::{Value, json};
 use tokio::sync::Semaphore;
 use tokio::time::Instant;
@@ -17,11 +17,11 @@ use tongguan_api::common::v1::CostSheet;
 use tongguan_api::gateway::v1 as pb;
 use tongguan_language::{Language, text};
 use tongguan_lists::CheckedCostSheet;
-use tongguan_results::{AnsweredCar, AnswersWorkbook};
 use tongguan_rpc::{Body, Routes, Violations};
 use tongguan_vocabulary::FieldFault;
 use tonic::{Status, Streaming};
 
+use self::writing::write_workbook;
 use super::caller::authenticate_with_scope;
 use super::failure::error_response_schema;
 use super::list_jobs::{
@@ -41,12 +41,12 @@ const WORKBOOK_TYPE: &str = "application/vnd.openxmlformats-officedocument.sprea
 /// How long a request for a workbook waits for a running job.
 const JOB_TIMEOUT: Duration = Duration::from_secs(20);
 const POLL_INTERVAL: Duration = Duration::from_millis(200);
-/// Maximum number of cells of a workbook, which is built in memory.
+/// Maximum number of cells of a workbook.
 const MAX_CELLS: u64 = 4_000_000;
 /// Maximum size of a body with a cost sheet. The service has the limit of the sheet itself.
 const MAX_BODY_BYTES: usize = 2 * tongguan_lists::MAX_COST_SHEET_BYTES;
 
-/// Limits the memory of all workbooks that this process builds.
+/// Limits the memory and the temporary files of all workbooks that this process builds.
 static WORKBOOK_PERMITS: Semaphore = Semaphore::const_new(2);
 
 /// Returns the job whose workbook a request asks for.
@@ -85,7 +85,7 @@ pub(super) async fn serve_workbook(
     let job = wait_for_job_to_end(routes, &parts, &request.job).await?;
     check_size(&request, &job, count_cost_columns(&request).await?)?;
 
-    let list = job.list.unwrap_or_default();
+    let mut list = job.list.unwrap_or_default();
     let language = request
         .language
         .or(list.language.parse().ok())
@@ -95,39 +95,28 @@ pub(super) async fn serve_workbook(
         .as_ref()
         .map(|costs| PriceView::of(costs.seller));
 
-    let permit = WORKBOOK_PERMITS.acquire().await;
-    let mut results = stream_rows(routes, &parts, request, language).await?;
-    let mut workbook = AnswersWorkbook::new(language, price_view, usize::MAX);
-    let mut notes = list.notes;
-    while let Some(mut row) = results.next().await.transpose()? {
-        if let Some(readiness) = &mut row.readiness {
-            notes.append(&mut readiness.cost_warnings);
-        }
-        workbook.add(result_row_to_workbook_row(row))?;
-    }
-
     // A job that has ended with unchecked rows was cancelled.
     if job.rows_done < job.rows {
-        notes.insert(0, text!(language, "gateway-job-cancelled").to_owned());
+        list.notes
+            .insert(0, text!(language, "gateway-job-cancelled").to_owned());
     }
-    let write_workbook = move || {
-        let _permit = permit;
-        let mut bytes = Vec::new();
-        workbook
-            .write(&list.headings, &notes, &mut bytes)
-            .map(|()| bytes)
-    };
-    let bytes = tokio::task::spawn_blocking(write_workbook)
+
+    let permit = WORKBOOK_PERMITS
+        .acquire()
         .await
-        .map_err(|_| Error::Interrupted)?
-        .map_err(|error| Status::internal(format!("the workbook cannot be written: {error}")))?;
+        .map_err(|_| Error::Interrupted)?;
+    let rows = stream_rows(routes, &parts, request, language).await?;
+    let file = write_workbook(rows, list, language, price_view, permit).await?;
 
     let disposition = match price_view {
         Some(PriceView::Buyer) => "attachment; filename=\"prices.xlsx\"",
         Some(PriceView::Seller) => "attachment; filename=\"internal-costs-and-margins.xlsx\"",
         None => "attachment; filename=\"answers.xlsx\"",
     };
-    let response = response_with_content_type(WORKBOOK_TYPE, Body::new(Full::from(bytes)));
+    let mut response = response_with_content_type(WORKBOOK_TYPE, file.body);
+    response
+        .headers_mut()
+        .insert(header::CONTENT_LENGTH, file.length.into());
     let response = with_header(response, header::CONTENT_DISPOSITION, disposition);
     Ok(with_header(response, header::CACHE_CONTROL, "no-store"))
 }
@@ -318,43 +307,6 @@ async fn wait_for_job_to_end(
             }));
         }
         tokio::time::sleep(POLL_INTERVAL).await;
-    }
-}
-
-/// Converts a result of a job to a row of the workbook. A refused car gets the faults of its cells, or else the text of the
-/// error.
-fn result_row_to_workbook_row(row: pb::ReadinessRow) -> AnsweredCar {
-    let readiness = row.readiness.unwrap_or_default();
-    let source = row.source.unwrap_or_else(|| pb::ListRow {
-        line: row.row as u32 + 1,
-        ..pb::ListRow::default()
-    });
-
-    let answer = match row.problem {
-        None => Ok(readiness.answer.unwrap_or_default()),
-        Some(_) if !source.faults.is_empty() => Err(source.faults.join("\n")),
-        Some(problem) => {
-            let details = problem
-                .field_violations
-                .iter()
-                .map(|violation| format!("{}: {}", violation.field, violation.description));
-            let lines: Vec<String> = [problem.message].into_iter().chain(details).collect();
-            Err(lines.join("\n"))
-        }
-    };
-
-    AnsweredCar {
-        line: source.line.into(),
-        key: if readiness.key.is_empty() {
-            readiness.vin
-        } else {
-            readiness.key
-        },
-        name: source.name,
-        cells: source.cells,
-        notes: source.notes,
-        derived: source.derived,
-        answer,
     }
 }
 

@@ -1,5 +1,6 @@
 //! `tongguan load`: measures the suite under load, and the machine's own limit in the same run.
 
+mod checks;
 mod comparison;
 mod list;
 mod scenarios;
@@ -36,6 +37,8 @@ enum Scenario {
     Year(YearArgs),
     /// Check every listing of an auction, with a peak of checks in the middle.
     Auction(scenarios::AuctionArgs),
+    /// Check one car a call, as fast as a server answers.
+    Checks(checks::ChecksArgs),
     /// Verify the certificates of all cars on a ship in one call, ship after ship.
     Manifest(scenarios::ManifestArgs),
     /// Revoke many certificates, each of which customs check right afterwards.
@@ -92,6 +95,7 @@ struct StorageArgs {
 }
 
 #[derive(Debug, Args)]
+#[command(mut_arg("against", |against| against.conflicts_with("apart")))]
 struct YearArgs {
     #[command(flatten)]
     target_args: TargetArgs,
@@ -122,6 +126,7 @@ impl LoadArgs {
         match self.scenario {
             Scenario::Year(scenario) => Box::pin(scenario.run()).await,
             Scenario::Auction(scenario) => Box::pin(scenario.run()).await,
+            Scenario::Checks(scenario) => Box::pin(scenario.run()).await,
             Scenario::Manifest(scenario) => Box::pin(scenario.run()).await,
             Scenario::Revocation(scenario) => Box::pin(scenario.run()).await,
             Scenario::Rules(scenario) => Box::pin(scenario.run()).await,

@@ -80,7 +80,7 @@ pub async fn run_auction_scenario(
 }
 
 /// Registers the cars of the scenario, and returns their VINs.
-async fn register_listings(
+pub(super) async fn register_listings(
     registry: &Channel,
     token: &str,
     fleet: &Fleet,

@@ -1,6 +1,6 @@
 //! Checks each car of a list, prints a summary and a table, and writes the workbook of answers.
 
-use std::io::{self, Seek as _};
+use std::io;
 use std::path::Path;
 
 use serde_json::Value;
@@ -12,7 +12,7 @@ use tongguan_results::{AnsweredCar, AnswersWorkbook, XlsxError};
 use tongguan_rules::Facts;
 use tongguan_vocabulary::Clock;
 
-use super::list_results::{ListResults, describe_temporary_file_error, find_memory_limit};
+use super::list_results::{ListResults, describe_temporary_file_error};
 use super::list_row::{RowChecker, RowOutput};
 use super::local::LocalJudge;
 use super::parallel::map_in_order;
@@ -309,15 +309,12 @@ fn write_to_temporary_file(
     notes: &[String],
 ) -> Result<SpooledTempFile, String> {
     let workbook = workbook.map_err(describe_temporary_file_error)?;
-    let mut file = SpooledTempFile::new(find_memory_limit());
     workbook
-        .write(headings, notes, &mut file)
+        .write_temporary_file(headings, notes)
         .map_err(|error| match error {
             XlsxError::IoError(error) => describe_temporary_file_error(error),
             error => error.to_string(),
-        })?;
-    file.rewind().map_err(describe_temporary_file_error)?;
-    Ok(file)
+        })
 }
 
 impl ListCheckRun {

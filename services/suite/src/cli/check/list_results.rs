@@ -4,7 +4,7 @@ use std::fmt::Display;
 use std::io;
 
 use tongguan_answer::AnswerOrder;
-use tongguan_results::{AnsweredCar, AnsweredCars, AnswersWorkbook};
+use tongguan_results::{AnsweredCar, AnsweredCars, AnswersWorkbook, find_memory_limit};
 
 use super::{CheckArgs, CommandError};
 use crate::report::{ListSummary, ReportFormatter};
@@ -80,13 +80,6 @@ pub(super) fn describe_temporary_file_error(error: impl Display) -> String {
         "{}: {error}; a long list needs room there, or another folder in TMPDIR",
         std::env::temp_dir().display()
     )
-}
-
-/// The bytes of answers that stay in memory: those of about 2,000 cars in five markets. All stay there on a machine that
-/// allows no temporary files.
-pub(super) fn find_memory_limit() -> usize {
-    const MAX_BYTES: usize = 16 << 20;
-    tempfile::tempfile().map_or(usize::MAX, |_| MAX_BYTES)
 }
 
 /// The name of the car in a table: its key or VIN, then its title. The table has a column for the line.

@@ -13,6 +13,7 @@ use super::{
     positive_number_parser, succeed_if,
 };
 use crate::load::LoadError;
+use crate::load::checks::{self, CheckWork};
 use crate::load::fleet::Fleet;
 use crate::load::jobs::{self, JobWork};
 use crate::load::meter::LatencyRecorder;
@@ -23,7 +24,7 @@ use crate::load::year::{self, YearSize};
 #[derive(Debug, Args)]
 pub(super) struct ComparisonArgs {
     /// Compare with another tongguan program: both are started as a server in turn, and get the same work.
-    #[arg(long, value_name = "PROGRAM", conflicts_with = "apart")]
+    #[arg(long, value_name = "PROGRAM")]
     pub(super) against: Option<PathBuf>,
     /// Number of runs of each program in a comparison.
     #[arg(long, default_value_t = 3, requires = "against", value_parser = positive_number_parser(100))]
@@ -34,6 +35,7 @@ pub(super) struct ComparisonArgs {
 pub(super) enum Work {
     Year(YearSize),
     Jobs(JobWork),
+    Checks(CheckWork),
 }
 
 /// One run of one program.
@@ -46,7 +48,16 @@ struct Run {
     endings: BTreeMap<String, u32>,
     /// True if the program answered listings without import charges.
     lacks_charges: bool,
+    #[serde(flatten)]
+    caller: Option<CallerFigures>,
     faults: Vec<String>,
+}
+
+/// The figures that only a run of single checks has.
+#[derive(Debug, Clone, Copy, Serialize)]
+struct CallerFigures {
+    caller_cpu_micros_each: f64,
+    shed: u32,
 }
 
 #[derive(Debug, Default, Clone, Copy, Serialize)]
@@ -94,14 +105,7 @@ pub(super) async fn compare_programs(
         });
     }
 
-    let (scenario, unit, endings_meaning) = match work {
-        Work::Year(_) => ("year", "car", "the cars by their final state"),
-        Work::Jobs(_) => (
-            "jobs",
-            "listing",
-            "the answers about the first 500 listings, which can differ between releases",
-        ),
-    };
+    let (scenario, unit, endings_meaning) = work.names();
     let json = serde_json::json!({
         "scenario": scenario, "against": other_program.display().to_string(), "rounds": &rounds, "medians": Medians::of(&rounds),
     });
@@ -115,7 +119,51 @@ pub(super) async fn compare_programs(
     )
 }
 
+/// Runs the work once on a server of this program, and prints the result.
+pub(super) async fn measure_this_program(
+    storage: &StorageArgs,
+    work: Work,
+) -> Result<(), CommandError> {
+    let run = Box::pin(work.run_on_new_server(&std::env::current_exe()?, storage)).await?;
+
+    let (scenario, unit, _) = work.names();
+    let Figures {
+        per_second,
+        cpu_micros_each,
+        peak_mebibytes,
+    } = run.figures;
+    output::print_json_or_text(
+        storage.json,
+        &serde_json::json!({ "scenario": scenario, "result": &run }),
+        || {
+            format!(
+                "server  {per_second:.1} {unit}s/s, {cpu_micros_each:.0} µs CPU a {unit}, {peak_mebibytes:.0} MiB at most\n{}ends    {}\n",
+                describe_caller_and_faults("this", &run),
+                describe_endings(&run)
+            )
+        },
+    );
+    succeed_if(run.faults.is_empty())
+}
+
 impl Work {
+    /// The name of the scenario, that of its unit, and what the endings of a run count.
+    fn names(&self) -> (&'static str, &'static str, &'static str) {
+        match self {
+            Self::Year(_) => ("year", "car", "the cars by their final state"),
+            Self::Jobs(_) => (
+                "jobs",
+                "listing",
+                "the answers about the first 500 listings, which can differ between releases",
+            ),
+            Self::Checks(_) => (
+                "checks",
+                "check",
+                "the answers, which can differ between releases, and lack those of shed calls",
+            ),
+        }
+    }
+
     async fn run_on_new_server(
         &self,
         program: &Path,
@@ -129,6 +177,7 @@ impl Work {
         let run = match self {
             Self::Year(size) => Box::pin(run_year(&target, fleet, *size)).await,
             Self::Jobs(work) => Box::pin(run_jobs(&target, work)).await,
+            Self::Checks(work) => Box::pin(run_checks(&target, &fleet, work)).await,
         };
         target.stop().await;
         run.map_err(|error| match convert_load_error(error) {
@@ -150,6 +199,7 @@ async fn run_year(target: &LoadTarget, fleet: Fleet, size: YearSize) -> Result<R
         },
         endings: report.final_states,
         lacks_charges: false,
+        caller: None,
         faults: report.unexpected,
     })
 }
@@ -168,7 +218,40 @@ async fn run_jobs(target: &LoadTarget, work: &JobWork) -> Result<Run, LoadError>
         },
         endings: report.first_answers,
         lacks_charges: charges == ChargeEstimation::LeftOut,
+        caller: None,
         faults: report.faults,
+    })
+}
+
+async fn run_checks(
+    target: &LoadTarget,
+    fleet: &Fleet,
+    work: &CheckWork,
+) -> Result<Run, LoadError> {
+    let report = checks::run_checks(target, fleet, work).await?;
+
+    let mut faults: Vec<_> = report
+        .faults
+        .iter()
+        .map(|(fault, count)| format!("{count} checks {fault}"))
+        .collect();
+    if report.answered == 0 {
+        faults.push("no check was answered".to_owned());
+    }
+    Ok(Run {
+        figures: Figures {
+            per_second: f64::from(report.answered) / report.wall.as_secs_f64(),
+            cpu_micros_each: total_cpu(&report.processes).as_secs_f64() * 1e6
+                / f64::from(report.answered.max(1)),
+            peak_mebibytes: total_peak_mebibytes(&report.processes),
+        },
+        endings: report.answers,
+        lacks_charges: false,
+        caller: Some(CallerFigures {
+            caller_cpu_micros_each: report.caller_cpu.as_secs_f64() * 1e6 / f64::from(work.checks),
+            shed: report.shed,
+        }),
+        faults,
     })
 }
 
@@ -251,9 +334,7 @@ fn describe_rounds(rounds: &[Round], unit: &str) -> String {
                 let _infallible =
                     writeln!(text, "DIFFERENT ends, {side}: {}", describe_endings(run));
             }
-            for fault in &run.faults {
-                let _infallible = writeln!(text, "FAULT   {side}: {fault}");
-            }
+            text += &describe_caller_and_faults(side, run);
         }
     }
 
@@ -280,6 +361,20 @@ fn describe_endings(run: &Run) -> String {
             .map(|(ending, count)| format!("{count} {ending}")),
         ", ",
     )
+}
+
+fn describe_caller_and_faults(side: &str, run: &Run) -> String {
+    let caller = run.caller.map(|caller| {
+        format!(
+            "caller  {side}: {:.0} µs CPU a call; {} calls were shed\n",
+            caller.caller_cpu_micros_each, caller.shed
+        )
+    });
+    let faults = run
+        .faults
+        .iter()
+        .map(|fault| format!("FAULT   {side}: {fault}\n"));
+    caller.into_iter().chain(faults).collect()
 }
 
 #[cfg(test)]

@@ -76,6 +76,7 @@ pub(super) struct RulesArgs {
 }
 
 #[derive(Debug, Args)]
+#[command(mut_arg("against", |against| against.conflicts_with("apart")))]
 pub(super) struct JobsArgs {
     #[command(flatten)]
     target_args: TargetArgs,

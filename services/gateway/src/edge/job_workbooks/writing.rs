@@ -1,0 +1,126 @@
+//! Writes the rows of a job as a workbook, on blocking threads. A long one goes through temporary files.
+
+use std::io::{Read, Seek, SeekFrom};
+
+use bytes::Bytes;
+use futures::{TryStreamExt, stream};
+use http_body::Frame;
+use http_body_util::StreamBody;
+use tokio::sync::SemaphorePermit;
+use tongguan_answer::PriceView;
+use tongguan_api::gateway::v1 as pb;
+use tongguan_language::Language;
+use tongguan_results::{AnsweredCar, AnswersWorkbook, XlsxError, find_memory_limit};
+use tongguan_rpc::Body;
+use tonic::{Status, Streaming};
+
+use crate::Error;
+
+const ROWS_PER_STEP: usize = 32;
+const CHUNK_BYTES: u64 = 256 * 1024;
+
+pub(super) struct WorkbookFile {
+    pub(super) length: u64,
+    pub(super) body: Body,
+}
+
+/// The `permit` is held until the file is written, even if the caller leaves before that.
+pub(super) async fn write_workbook(
+    rows: Streaming<pb::ReadinessRow>,
+    mut list: pb::CarList,
+    language: Language,
+    price_view: Option<PriceView>,
+    permit: SemaphorePermit<'static>,
+) -> Result<WorkbookFile, Status> {
+    let mut workbook = run_blocking(move || {
+        Ok(AnswersWorkbook::new(
+            language,
+            price_view,
+            find_memory_limit(),
+        ))
+    })
+    .await?;
+
+    let mut steps = rows.try_chunks(ROWS_PER_STEP);
+    while let Some(mut rows) = steps.try_next().await.map_err(|failure| failure.1)? {
+        for readiness in rows.iter_mut().filter_map(|row| row.readiness.as_mut()) {
+            list.notes.append(&mut readiness.cost_warnings);
+        }
+        workbook = run_blocking(move || {
+            for row in rows {
+                workbook.add(result_row_to_workbook_row(row))?;
+            }
+            Ok(workbook)
+        })
+        .await?;
+    }
+
+    run_blocking(move || {
+        let _permit = permit;
+        let mut file = workbook.write_temporary_file(&list.headings, &list.notes)?;
+        let length = file.seek(SeekFrom::End(0))?;
+        file.rewind()?;
+        Ok(WorkbookFile {
+            length,
+            body: stream_file(file),
+        })
+    })
+    .await
+}
+
+fn stream_file(file: impl Read + Send + 'static) -> Body {
+    let frames = stream::try_unfold(file, |mut file| {
+        run_blocking(move || {
+            let mut chunk = Vec::new();
+            let length = file.by_ref().take(CHUNK_BYTES).read_to_end(&mut chunk)?;
+            Ok((length > 0).then(|| (Frame::data(Bytes::from(chunk)), file)))
+        })
+    });
+    Body::new(StreamBody::new(frames))
+}
+
+async fn run_blocking<T: Send + 'static>(
+    work: impl FnOnce() -> Result<T, XlsxError> + Send + 'static,
+) -> Result<T, Status> {
+    tokio::task::spawn_blocking(work).await.map_err(|_| Error::Interrupted)?.map_err(|error| {
+tracing::error!(%error, "a workbook cannot be written; a long one needs room in the folder that TMPDIR names");
+Status::internal(format!("the workbook cannot be written: {error}; fetch it in parts with firstRow and maxRows"))
+})
+}
+
+/// Converts a result of a job to a row of the workbook. A refused car gets the faults of its cells, or else the text of the
+/// error.
+fn result_row_to_workbook_row(row: pb::ReadinessRow) -> AnsweredCar {
+    let readiness = row.readiness.unwrap_or_default();
+    let source = row.source.unwrap_or_else(|| pb::ListRow {
+        line: row.row as u32 + 1,
+        ..pb::ListRow::default()
+    });
+
+    let answer = match row.problem {
+        None => Ok(readiness.answer.unwrap_or_default()),
+        Some(_) if !source.faults.is_empty() => Err(source.faults.join("\n")),
+        Some(problem) => {
+            let details = problem
+                .field_violations
+                .iter()
+                .map(|violation| format!("{}: {}", violation.field, violation.description));
+            let lines: Vec<String> = [problem.message].into_iter().chain(details).collect();
+            Err(lines.join("\n"))
+        }
+    };
+
+    AnsweredCar {
+        line: source.line.into(),
+        key: if readiness.key.is_empty() {
+            readiness.vin
+        } else {
+            readiness.key
+        },
+        name: source.name,
+        cells: source.cells,
+        notes: source.notes,
+        derived: source.derived,
+        answer,
+    }
+}
