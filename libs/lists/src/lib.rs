@@ -29,7 +29,7 @@ pub use cars::listing::{DerivedFact, Listing};
 pub use cars::open::read_text;
 pub use cars::powertrain::powertrain_of_hybrid;
 pub use cars::row::{CarRow, CellFault};
-pub use cars::stated_facts::read_facts;
+pub use cars::stated_facts::{read_facts, read_plain_facts};
 pub use cars::stated_row::derive_facts;
 pub use columns::catalogue::fact_catalogue;
 pub use columns::feed::is_json_list;

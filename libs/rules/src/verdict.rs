@@ -372,7 +372,12 @@ fn add_explanation(verdict: &mut RuleVerdict, rule: &Rule, texts: &mut FactTextC
 
 /// The rule's text with the facts it read, in both languages.
 fn rule_text_with_fact_values(rule: &Rule, texts: &mut FactTextCache<'_>) -> Bilingual {
-    let mut text = rule.text.clone();
+    const USUAL_BYTES_PER_FACT: usize = 64;
+
+    let with_room = |text: &str| {
+        String::with_capacity(text.len() + rule.reads.iter().count() * USUAL_BYTES_PER_FACT) + text
+    };
+    let mut text = Bilingual::new(with_room(&rule.text.en), with_room(&rule.text.zh));
     for (index, fact) in rule.reads.iter().enumerate() {
         let (_, sentence) = texts.get_or_format(fact);
         let (english_separator, chinese_separator) = if index == 0 {

@@ -48,7 +48,6 @@ use tongguan_access::Access;
 use tongguan_api::gateway::v1::accounts_server::AccountsServer;
 use tongguan_api::gateway::v1::audit_server::AuditServer;
 use tongguan_api::gateway::v1::events_server::EventsServer;
-use tongguan_api::gateway::v1::export_readiness_server::ExportReadinessServer;
 use tongguan_api::gateway::v1::sandbox_server::SandboxServer;
 use tongguan_api::gateway::v1::webhooks_server::WebhooksServer;
 use tongguan_rpc::{Channel, Routes, ServiceStartup, Tasks, local};
@@ -299,8 +298,10 @@ struct Handlers {
 
 /// Puts each of [`SERVICES`] behind the access guard, and joins them in one channel.
 fn route_services(handlers: Handlers, access: &Access, tasks: &Tasks, max_bytes: usize) -> Channel {
-    let readiness =
-        ExportReadinessServer::new(handlers.readiness).max_decoding_message_size(max_bytes);
+    let readiness = readiness::rpc::ReadinessServer {
+        handlers: handlers.readiness.into(),
+        max_request_bytes: max_bytes,
+    };
     let events = EventsServer::new(handlers.events).max_decoding_message_size(max_bytes);
     let webhooks = WebhooksServer::new(handlers.webhooks).max_decoding_message_size(max_bytes);
     let sandbox = SandboxServer::new(handlers.sandbox).max_decoding_message_size(max_bytes);

@@ -72,8 +72,18 @@ pub fn format_figure(amount: &Amount, language: Language) -> String {
     }
 }
 
+/// Halves go to the even digit. `round_sf` alone would take a step for each of the 28 digits that a conversion leaves.
 pub(super) fn round_to_three_digits(number: Decimal) -> Decimal {
-    number.round_sf(3).unwrap_or(number).round()
+    let unit = 10_i128.pow(number.scale());
+    let whole = number.mantissa() / unit;
+    if whole < 1_000 {
+        return number.round_sf(3).unwrap_or(number).round();
+    }
+
+    let step = 10_i128.pow(whole.ilog10() - 2);
+    let (digits, rest) = (whole / step, number.mantissa() % (step * unit));
+    let goes_up = 2 * rest + digits % 2 > step * unit;
+    Decimal::try_from_i128_with_scale((digits + i128::from(goes_up)) * step, 0).unwrap_or(number)
 }
 
 /// Rounds a lower limit so that it stays one.
@@ -244,6 +254,26 @@ fn is_exactly_zero(amount: &Amount) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn three_digits_are_those_of_the_library() {
+        for text in [
+            "0",
+            "999.5",
+            "1225",
+            "1235",
+            "1225.0000001",
+            "99950",
+            "68412.33333333333333333333333",
+        ] {
+            let number: Decimal = text.parse().unwrap();
+
+            assert_eq!(
+                round_to_three_digits(number),
+                number.round_sf(3).unwrap().round()
+            );
+        }
+    }
 
     #[test]
     fn amount_is_written_in_the_style_of_the_language() {

@@ -206,7 +206,8 @@ fn list_limit_days(declared_on: Date, first: Date, last: Date) -> Vec<Date> {
     /// No tariff tells older cars apart.
     const MAX_AGE_MONTHS: i32 = 40 * 12;
 
-    let half_years = (0..MAX_AGE_MONTHS)
+    let years_to_skip = (declared_on.year() - last.year() - 1).max(0);
+    let half_years = (12 * years_to_skip..MAX_AGE_MONTHS)
         .step_by(6)
         .map(|months| add_months(declared_on, -months))
         .take_while(|day| *day >= first);

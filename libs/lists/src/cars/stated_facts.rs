@@ -38,11 +38,7 @@ pub fn read_facts(facts: &mut Map<String, Json>, language: Language) -> Vec<Cell
 
     reader.convert_values("", facts, 1);
     reader.replace_headings_with_facts(facts);
-    if let Some(model) = reader.schema.text(Fact::Model) {
-        reader
-            .implied
-            .extend(find_differing_values(&parse_title(model), &reader.schema));
-    }
+    reader.implied.extend(compare_with_model(&reader.schema));
 
     for (name, value) in reader.implied {
         let is_stated = reader.stated_names.contains(&name);
@@ -55,6 +51,26 @@ pub fn read_facts(facts: &mut Map<String, Json>, language: Language) -> Vec<Cell
         }
     }
     reader.faults
+}
+
+/// The facts that [`read_facts`] would add to flat facts which the schema accepts as they are; `None` for any others.
+pub fn read_plain_facts<'a>(
+    facts: impl IntoIterator<Item = (&'a String, &'a Json)>,
+) -> Option<Vec<(String, Json)>> {
+    let mut schema = Facts::new();
+    for (name, value) in facts {
+        // The schema's error about a heading would search for a similar name.
+        name.find('.')?;
+        schema.read_fact(name, value).ok()?;
+    }
+    Some(compare_with_model(&schema))
+}
+
+fn compare_with_model(facts: &Facts) -> Vec<(String, Json)> {
+    facts
+        .text(Fact::Model)
+        .map(|model| find_differing_values(&parse_title(model), facts))
+        .unwrap_or_default()
 }
 
 /// Converts the facts of one request from the wording of lists to that of the rule schema.

@@ -59,7 +59,14 @@ static COLUMNS: LazyLock<Vec<(Fact, Column)>> = LazyLock::new(|| {
 /// The further facts and the guesses that a row with the stated facts would get. `stated` finds a value by its dotted name.
 pub fn derive_facts<'a>(stated: impl Fn(&str) -> Option<&'a Json>) -> Map<String, Json> {
     let is_stated = |fact: Fact| stated(fact.name()).is_some();
-    if OF_READER.into_iter().any(is_stated) {
+    let is_imported = stated(Fact::Make.name())
+        .and_then(Json::as_str)
+        .is_some_and(|make| make.contains("进口"));
+    let may_imply_more = is_stated(Fact::Model)
+        || !is_stated(Fact::Fuel)
+        || is_imported
+        || is_stated(Fact::MotorPowerKw) && !is_stated(Fact::PowerKw);
+    if !may_imply_more || OF_READER.into_iter().any(is_stated) {
         return Map::new();
     }
 

@@ -82,8 +82,8 @@ impl Facts {
 pub(crate) fn format_name_and_value(fact: Fact, value: &Bilingual) -> Bilingual {
     let definition = fact.def();
     Bilingual::new(
-        format!("{}: {}", definition.en, value.en),
-        format!("{}：{}", definition.zh, value.zh),
+        [definition.en, ": ", &value.en].concat(),
+        [definition.zh, "：", &value.zh].concat(),
     )
 }
 

@@ -21,9 +21,10 @@ pub(crate) fn encode_verdict(
     detail: DetailLevel,
 ) -> pb::MarketVerdict {
     let (decision, decided_at) = answer.recorded.take().unzip();
-    let answer = &answer;
-    let evaluated = &answer.verdict;
     let with_texts = matches!(detail, DetailLevel::Every | DetailLevel::Open);
+    let missing_documents = encode_missing_documents(&answer, with_texts);
+    let rules = std::mem::take(&mut answer.verdict.rules);
+    let evaluated = &answer.verdict;
 
     let encode_missing_fact = |missing: &MissingFact| pb::MissingFact {
         name: missing.fact.fact.to_owned(),
@@ -34,13 +35,13 @@ pub(crate) fn encode_verdict(
     let mut verdict = pb::MarketVerdict {
         market: evaluated.market.clone(),
         outcome: encode_outcome(evaluated.outcome).into(),
-        reasons: encode_reasons(answer, detail),
+        reasons: encode_reasons(&answer, rules, detail),
         missing_facts: evaluated
             .missing_facts
             .iter()
             .map(encode_missing_fact)
             .collect(),
-        missing_documents: encode_missing_documents(answer, with_texts),
+        missing_documents,
         pack: Some(encode_pack_ref(&answer.pack)),
         engine_version: evaluated.engine.to_string(),
         answer_digest: answer.digest.clone(),
@@ -62,27 +63,34 @@ pub(crate) fn encode_verdict(
 }
 
 /// Encodes the rules that the level of detail asks for, decisive ones first.
-fn encode_reasons(answer: &MarketEvaluation, detail: DetailLevel) -> Vec<pb::Reason> {
-    let mut reasons: Vec<pb::Reason> = answer
-        .verdict
-        .rules
-        .iter()
-        .filter(|rule| match detail {
-            DetailLevel::Every => true,
-            DetailLevel::Open | DetailLevel::Codes => rule.needs_attention(),
-            DetailLevel::Bare => answer.verdict.reasons.contains(&rule.id),
+fn encode_reasons(
+    answer: &MarketEvaluation,
+    rules: Vec<RuleVerdict>,
+    detail: DetailLevel,
+) -> Vec<pb::Reason> {
+    let (decisive, others): (Vec<_>, Vec<_>) = rules
+        .into_iter()
+        .filter(|rule| {
+            matches!(detail, DetailLevel::Every | DetailLevel::Bare) || rule.needs_attention()
         })
+        .partition(|rule| answer.verdict.reasons.contains(&rule.id));
+    let others = if detail == DetailLevel::Bare {
+        Vec::new()
+    } else {
+        others
+    };
+
+    decisive
+        .into_iter()
+        .chain(others)
         .map(|rule| match detail {
             DetailLevel::Bare => {
-                encode_reason_without_details(answer, rule, answer.pack.rule(&rule.id))
+                encode_reason_without_details(answer, &rule, answer.pack.rule(&rule.id))
             }
-            DetailLevel::Codes => encode_reason_without_texts(answer, rule),
+            DetailLevel::Codes => encode_reason_without_texts(answer, &rule),
             DetailLevel::Every | DetailLevel::Open => encode_full_reason(answer, rule),
         })
-        .collect();
-
-    reasons.sort_by_key(|reason| !reason.decisive);
-    reasons
+        .collect()
 }
 
 /// Encodes the id, verdict and effect of a rule.
@@ -160,35 +168,37 @@ fn encode_confidence(rule: &Rule) -> pb::Confidence {
 }
 
 /// Encodes the result of a rule with its text, its source, and the values of the facts that it read.
-fn encode_full_reason(answer: &MarketEvaluation, result: &RuleVerdict) -> pb::Reason {
+fn encode_full_reason(answer: &MarketEvaluation, result: RuleVerdict) -> pb::Reason {
     let rule = answer.pack.rule(&result.id);
-    let fact = |fact: &FactDisplay| pb::FactRead {
+    let without_details = encode_reason_without_details(answer, &result, rule);
+    let fact = |fact: FactDisplay| pb::FactRead {
         name: fact.fact.to_owned(),
-        label: Some(encode_fact_label(fact)),
-        value: fact.value.clone().unwrap_or_default(),
+        label: Some(encode_fact_label(&fact)),
         known: fact.value.is_some(),
+        value: fact.value.unwrap_or_default(),
     };
 
     pb::Reason {
-        market: result.from.clone(),
-        category: result.category.clone(),
+        missing_documents: rule
+            .map_or_else(Vec::new, |rule| required_documents(answer, rule, &result)),
+        market: result.from,
+        category: result.category,
         text: Some(pb::Text {
+            en: result.text.en,
+            zh: result.text.zh,
             ru: rule
                 .and_then(|rule| rule.russian.clone())
                 .unwrap_or_default(),
-            ..encode_text(&result.text)
         }),
         source: rule.map(encode_source),
         status: encode_status(result.status).into(),
-        facts: result.facts.iter().map(fact).collect(),
+        facts: result.facts.into_iter().map(fact).collect(),
         missing_facts: to_strings(&result.missing),
-        missing_documents: rule
-            .map_or_else(Vec::new, |rule| required_documents(answer, rule, result)),
         cure_who: party_responsible_for_remedy(rule),
         because: value_reason_code(result.because).to_owned(),
         measured_at: rule.map_or_else(String::new, |rule| rule.measured_at.to_owned()),
         could_exempt: to_strings(&result.could_exempt),
-        ..encode_reason_without_details(answer, result, rule)
+        ..without_details
     }
 }
 

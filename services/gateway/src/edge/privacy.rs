@@ -185,7 +185,9 @@ pub(crate) fn audit_subjects_of_encoded_request(
     const LARGE_REQUEST_BYTES: usize = 16 * 1024;
     static SHALLOW_TYPES: LazyLock<DescriptorPool> = LazyLock::new(build_shallow_types);
 
-    let request_type = (message.len() > LARGE_REQUEST_BYTES)
+    let is_mostly_facts =
+        message.len() > LARGE_REQUEST_BYTES || request_type.name() == "CheckReadinessRequest";
+    let request_type = is_mostly_facts
         .then(|| SHALLOW_TYPES.get_message_by_name(request_type.full_name()))
         .flatten()
         .unwrap_or_else(|| request_type.clone());

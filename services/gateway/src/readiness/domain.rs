@@ -23,7 +23,6 @@ pub(crate) use outcome::{DataSource, LookupStatus, ReadinessOutcome, SourceLooku
 pub(crate) use prohibitions::keep_listed_prohibitions;
 
 use time::OffsetDateTime;
-use tongguan_answer::CarAnswer;
 use tongguan_language::Language;
 use tongguan_vocabulary::{PartialDate, Vin};
 
@@ -148,7 +147,7 @@ impl<V> MarketReadiness<V> {
 
 /// The full answer for one car.
 #[derive(Debug, Clone)]
-pub(crate) struct Readiness<V> {
+pub(crate) struct Readiness<V, A> {
     pub(crate) key: String,
     pub(crate) vin: Option<Vin>,
     pub(crate) china: Option<V>,
@@ -157,10 +156,10 @@ pub(crate) struct Readiness<V> {
     pub(crate) contradictions: Vec<FactContradiction>,
     pub(crate) assumptions: Vec<String>,
     pub(crate) checked: OffsetDateTime,
-    pub(crate) answer: CarAnswer,
+    pub(crate) answer: A,
 }
 
-impl<V> Readiness<V> {
+impl<V, A> Readiness<V, A> {
     /// True if one of our own services was unreachable, so that a retry can help. The national record system does not count: it
     /// has its own opening hours and decides no market.
     pub(crate) fn has_unreachable_service(&self) -> bool {

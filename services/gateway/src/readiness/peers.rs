@@ -1,12 +1,14 @@
 //! The calls to other services that a readiness check needs, which return the gateway's own types.
 
 mod batch;
-mod conversion;
+mod encoded;
 mod short_answers;
 mod verdict_cache;
 
 use std::time::Duration;
 
+use bytes::Bytes;
+use http::uri::PathAndQuery;
 use time::OffsetDateTime;
 use tongguan_access::Identity;
 use tongguan_answer::CarAnswer;
@@ -17,13 +19,16 @@ use tongguan_api::maintenance::v1::maintenance_lookup_client::MaintenanceLookupC
 use tongguan_api::registry::v1 as registry;
 use tongguan_api::registry::v1::vehicle_registry_client::VehicleRegistryClient;
 use tongguan_language::Language;
-use tongguan_rpc::wire::{self, object};
+use tongguan_rpc::wire::{self};
 use tongguan_rpc::{Channel, PeerError};
 use tongguan_vocabulary::{CN_EXPORT, ClockOffset, Tenant, Vin, evidence};
 use tonic::Request;
+use tonic::client::Grpc;
+use tonic_prost::ProstCodec;
 
-pub(crate) use self::conversion::prohibit_export;
-pub(crate) use self::short_answers::{BatchRuleResult, CarToEvaluate, EncodedCarAnswer};
+pub(crate) use self::encoded::{EncodedCarAnswer, encode_facts, prohibit_export};
+use self::encoded::{RulesRequest, RulesResponse};
+pub(crate) use self::short_answers::{BatchRuleResult, CarToEvaluate};
 use self::verdict_cache::VerdictCache;
 pub(crate) use self::verdict_cache::{RulesAnswer, RulesQuery};
 use crate::peers::{Peers, call_with_timeout, fetch_rule_versions};
@@ -34,11 +39,11 @@ use crate::rule_versions::RuleVersions;
 const MAX_RESPONSE_BYTES: usize = 32 * 1024 * 1024;
 
 /// The verdict of the rules for one market.
-pub(crate) type Verdict = domain::MarketVerdict<destinations::MarketVerdict>;
+pub(crate) type Verdict = domain::MarketVerdict<Bytes>;
 /// A car as listed, with its consent as the maintenance lookup accepts it.
 pub(crate) type Listing = domain::CarListing<maintenance::Consent>;
 /// The answer for one car, with the full verdicts of the rules.
-pub(crate) type CarReadiness = domain::Readiness<destinations::MarketVerdict>;
+pub(crate) type CarReadiness = domain::Readiness<Bytes, EncodedCarAnswer>;
 
 /// A seller's cost sheet, as the rules accept it.
 pub(crate) type CostSheet = tongguan_api::common::v1::CostSheet;
@@ -140,8 +145,8 @@ impl PeerClients {
             Some(_) => None,
             None => self.verdict_cache.find(&query).await,
         };
-        let message = destinations::EvaluateRequest {
-            facts: Some(object(&query.facts)),
+        let message = RulesRequest {
+            facts: query.facts.clone(),
             markets: markets_with_china_export_first(&query.markets),
             unrecorded: true,
             skip_ways: true,
@@ -164,9 +169,7 @@ impl PeerClients {
             ..Default::default()
         };
 
-        let mut client = self.rules_client();
-        let request = self.request_with_timeout(&query.tenant, message, timeout);
-        let response = call_with_timeout("destinations", timeout, client.evaluate(request)).await?;
+        let response = self.call_evaluate(&query.tenant, message, timeout).await?;
         if let Some(cached) = cached.filter(|cached| cached.is_confirmed_by(&response)) {
             return Ok(cached.rules_answer.clone());
         }
@@ -229,6 +232,25 @@ impl PeerClients {
     fn rules_client(&self) -> DestinationRulesClient<Channel> {
         DestinationRulesClient::new(self.peers.destinations.clone())
             .max_decoding_message_size(MAX_RESPONSE_BYTES)
+    }
+
+    async fn call_evaluate(
+        &self,
+        tenant: &Tenant,
+        message: RulesRequest,
+        timeout: Duration,
+    ) -> Result<RulesResponse, PeerError> {
+        let path = PathAndQuery::from_static("/tongguan.destinations.v1.DestinationRules/Evaluate");
+        let request = self.request_with_timeout(tenant, message, timeout);
+        let mut client = Grpc::new(self.peers.destinations.clone())
+            .max_decoding_message_size(MAX_RESPONSE_BYTES);
+
+        let call = async {
+            client.ready().await?;
+            client.unary(request, path, ProstCodec::default()).await
+        };
+        // Each future around this one would copy it.
+        call_with_timeout("destinations", timeout, Box::pin(call)).await
     }
 
     fn request_with_timeout<M>(

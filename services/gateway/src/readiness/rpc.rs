@@ -2,6 +2,7 @@
 
 mod lists;
 mod results;
+mod single_check;
 
 use std::pin::Pin;
 
@@ -14,6 +15,7 @@ use tongguan_language::Language;
 use tongguan_rpc::Tasks;
 use tonic::{Request, Response, Status, Streaming};
 
+pub(crate) use self::single_check::ReadinessServer;
 use crate::Error;
 use crate::readiness::jobs::JobService;
 use crate::readiness::service::{CheckedCar, ReadinessService, count_readiness};
@@ -35,58 +37,14 @@ pub(crate) struct ReadinessHandlers {
 
 #[tonic::async_trait]
 impl ExportReadiness for ReadinessHandlers {
+    /// Calls of this method reach [`ReadinessServer`], which sends the same message without decoding it.
     async fn check_readiness(
         &self,
         request: Request<pb::CheckReadinessRequest>,
     ) -> Result<Response<pb::Readiness>, Status> {
-        let caller = caller(&request)?;
-        let language = preferred_language(&request);
-        let mut request = request.into_inner();
-        let costs = request.costs.take();
-        let query = match wire::parse_check_request(request, language) {
-            Ok(query) => query,
-            Err(wire::RefusedCheck { mut invalid, query }) => {
-                if let Some(query) = query
-                    && invalid
-                        .0
-                        .iter()
-                        .all(|violation| violation.field != "listing.facts")
-                {
-                    let faults = self.service.find_faults_of_facts(
-                        &caller.tenant,
-                        query.cars,
-                        query.markets,
-                        query.options,
-                    );
-                    invalid.0.extend(Box::pin(faults).await);
-                }
-                return Err(invalid.into());
-            }
-        };
-
-        let options = query.options;
-        let costs = prices::check_cost_sheet(costs, options.language).await?;
-        let service = self
-            .service
-            .for_exporter(caller.own_exporter_code())
-            .with_costs(costs.sheet);
-        let readiness = service
-            .check_car(
-                &caller.tenant,
-                query.cars,
-                &query.markets,
-                query.wait,
-                options,
-            )
-            .await;
-        count_readiness("readiness", &caller.tenant, &readiness);
-
-        let mut response = wire::encode_readiness(readiness?);
-        if options.short {
-            response = wire::to_short_readiness(response);
-        }
-        response.cost_warnings = costs.warnings;
-        Ok(Response::new(response))
+        Ok(Response::new(wire::readiness::decode_parts(
+            self.check_one_car(request).await?.get_ref(),
+        )?))
     }
 
     type StreamReadinessStream = ResponseStream<pb::ReadinessRow>;

@@ -27,7 +27,8 @@ use crate::readiness::domain::{
     fact_value_to_text, keep_listed_prohibitions, merge_evidence_into_facts,
 };
 use crate::readiness::peers::{
-    CarReadiness, CostSheet, Listing, MaintenanceHistory, PeerClients, RulesQuery, prohibit_export,
+    CarReadiness, CostSheet, Listing, MaintenanceHistory, PeerClients, RulesQuery, encode_facts,
+    prohibit_export,
 };
 use crate::rights::may_check_vehicle;
 use crate::{Config, Error};
@@ -158,15 +159,20 @@ impl ReadinessService {
 
         let mut collected =
             CollectedEvidence::from_listing(&listing, self.clock_and_ids.clock.now());
-        // The futures of four clients are large. The box keeps them out of the futures of all callers.
-        Box::pin(self.gather_evidence(tenant, &listing, budget, &mut collected)).await;
+        match listing.vin {
+            // The futures of four clients are large. The box keeps them out of the futures of all callers.
+            Some(vin) => {
+                Box::pin(self.gather_evidence(tenant, &listing, vin, budget, &mut collected)).await;
+            }
+            None => collected.record_missing_vin(),
+        }
         self.add_assumptions_and_evidence_to_facts(&mut collected, &listing);
 
         let query = RulesQuery {
             tenant: tenant.clone(),
             vin_model_year: model_year_from_vin(listing.vin, &collected.facts, collected.now),
             wmi: manufacturer_code_of(listing.vin),
-            facts: std::mem::take(&mut collected.facts),
+            facts: encode_facts(&collected.facts),
             markets: markets.clone(),
             options,
         };
@@ -216,12 +222,19 @@ impl ReadinessService {
             checked: collected.now,
             answer: evaluation
                 .short
-                .unwrap_or_else(|| unavailable_answer(markets, options.language)),
+                .unwrap_or_else(|| unavailable_answer(markets, options.language).into()),
         };
 
-        add_unconfirmed_findings(&mut readiness.answer, &findings, options.language);
+        if !findings.is_empty() {
+            readiness.answer.change(|mut answer| {
+                add_unconfirmed_findings(&mut answer, &findings, options.language);
+                answer
+            });
+        }
         if collected.has_left {
-            readiness.answer = mark_as_exported(readiness.answer, options.language);
+            readiness
+                .answer
+                .change(|answer| mark_as_exported(answer, options.language));
             for market in &mut readiness.markets {
                 market.outcome = ReadinessOutcome::Prohibited;
                 market.ship_by = None;
@@ -230,7 +243,9 @@ impl ReadinessService {
         self.apply_forced_outcome(&mut readiness, effect, options);
         // An answer from incomplete evidence is withheld, unless it is a refusal.
         if readiness.has_unreachable_service() {
-            readiness.answer = withhold_unless_refused(readiness.answer, options.language);
+            readiness
+                .answer
+                .change(|answer| withhold_unless_refused(answer, options.language));
         }
         Ok(readiness)
     }
@@ -282,13 +297,14 @@ impl ReadinessService {
                     event: Fact::Arrival.name().to_owned(),
                 };
 
-                let answer = std::mem::take(&mut readiness.answer);
-                readiness.answer = force_permitted_until(
-                    answer,
-                    &last_day.day.to_string(),
-                    &last_day.event,
-                    options.language,
-                );
+                readiness.answer.change(|answer| {
+                    force_permitted_until(
+                        answer,
+                        &last_day.day.to_string(),
+                        &last_day.event,
+                        options.language,
+                    )
+                });
                 for market in &mut readiness.markets {
                     market.outcome = ReadinessOutcome::Permitted;
                     market.ship_by = Some(last_day.clone());
@@ -338,12 +354,10 @@ impl ReadinessService {
         &self,
         tenant: &Tenant,
         listing: &Listing,
+        vin: Vin,
         time_budget: Duration,
         collected: &mut CollectedEvidence,
     ) {
-        let Some(vin) = listing.vin else {
-            return collected.record_missing_vin();
-        };
         let effect = effect_of_magic_vin(tenant, listing.vin);
 
         let timeout = time_budget.mul_f64(REGISTER_SHARE);

@@ -3,6 +3,7 @@
 pub(crate) mod jobs;
 pub(crate) mod lists;
 pub(crate) mod prices;
+pub(crate) mod readiness;
 
 use std::time::Duration;
 
@@ -19,8 +20,7 @@ use tongguan_vocabulary::FieldFault;
 use self::lists::reading::{report_unreadable_cells, truncate_text};
 use crate::Error;
 use crate::readiness::domain::{
-    AnswerOptions, FactContradiction, Facts, LookupStatus, MarketReadiness, ReadinessOutcome,
-    RuleDetailLevel, SourceLookup, flatten_facts,
+    AnswerOptions, Facts, LookupStatus, ReadinessOutcome, RuleDetailLevel, flatten_facts,
 };
 use crate::readiness::peers::{CarReadiness, Listing};
 
@@ -209,12 +209,19 @@ fn parse_facts(
         ))
     });
 
-    let flat = flatten_facts(object.unwrap_or_default());
+    let mut flat = flatten_facts(object.unwrap_or_default());
     if flat.len() > MAX_FACTS {
         violations.add(
             field,
             FieldFault::too_many(MAX_FACTS, format!("has more than {MAX_FACTS} facts")),
         );
+        return flat;
+    }
+
+    if let Some(implied) = tongguan_lists::read_plain_facts(&flat) {
+        for (name, value) in implied {
+            flat.entry(name).or_insert(value);
+        }
         return flat;
     }
 
@@ -329,59 +336,19 @@ pub(crate) fn to_short_readiness(result: pb::Readiness) -> pb::Readiness {
     }
 }
 
-pub(crate) fn encode_readiness(result: CarReadiness) -> pb::Readiness {
-    let unreachable = result
-        .sources
-        .iter()
-        .filter(|source| source.state == LookupStatus::Unreachable);
-
-    pb::Readiness {
-        key: result.key,
-        vin: result.vin.map(|vin| vin.to_string()).unwrap_or_default(),
-        china: result.china,
-        markets: result.markets.into_iter().map(encode_market).collect(),
-        unreachable: unreachable
-            .map(|source| source.source.name().to_owned())
-            .collect(),
-        sources: result
-            .sources
-            .into_iter()
-            .map(encode_source_state)
-            .collect(),
-        contradictions: result
-            .contradictions
-            .into_iter()
-            .map(encode_contradiction)
-            .collect(),
-        check_time: Some(wire::timestamp(result.checked)),
-        assumptions: result.assumptions,
-        answer: Some(result.answer),
-        cost_warnings: Vec::new(),
-    }
-}
-
 pub(crate) fn encode_readiness_row(
     row_number: u64,
     key: String,
     answer: Result<CarReadiness, Error>,
 ) -> pb::ReadinessRow {
-    let (readiness, problem) = match answer {
-        Ok(result) => (encode_readiness(result), None),
-        Err(error) => (
-            pb::Readiness {
-                key,
-                ..Default::default()
-            },
-            Some(tongguan_rpc::problem(&error)),
-        ),
+    let to_row = |answer| {
+        readiness::decode_parts(&readiness::EncodedRow::new(row_number, key.clone(), answer))
     };
 
-    pb::ReadinessRow {
-        row: row_number,
-        readiness: Some(readiness),
-        problem,
-        source: None,
-    }
+    // A row with an error has no encoded part, so it always decodes.
+    to_row(answer)
+        .or_else(|error| to_row(Err(error)))
+        .unwrap_or_default()
 }
 
 /// Replaces a row that a client would refuse for its size, because that would end the stream for all rows after it.
@@ -396,40 +363,6 @@ pub(crate) fn replace_oversized_row_with_error(row: pb::ReadinessRow) -> pb::Rea
         .map(|readiness| truncate_text(&readiness.key, MAX_KEY_CHARS));
     let error = Error::RowTooLarge { size };
     encode_readiness_row(row.row, key.unwrap_or_default(), Err(error))
-}
-
-fn encode_market(market: MarketReadiness<destinations::MarketVerdict>) -> pb::MarketReadiness {
-    let (ship_by, ship_by_event) = market.ship_by.map(|last| (last.day, last.event)).unzip();
-    pb::MarketReadiness {
-        market: market.code,
-        outcome: market.outcome.into(),
-        ship_by: ship_by.map(wire::date),
-        ship_by_event: ship_by_event.unwrap_or_default(),
-        verdict: market.verdict,
-    }
-}
-
-fn encode_source_state(source: SourceLookup) -> pb::SourceState {
-    pb::SourceState {
-        source: source.source.name().to_owned(),
-        state: source.state.into(),
-        as_of: source.as_of.map(wire::timestamp),
-        age: source.age.map(|age| pbjson_types::Duration {
-            seconds: age.whole_seconds(),
-            nanos: age.subsec_nanoseconds(),
-        }),
-        simulated: source.simulated,
-        detail: source.detail,
-    }
-}
-
-fn encode_contradiction(contradiction: FactContradiction) -> pb::Contradiction {
-    pb::Contradiction {
-        fact: contradiction.fact,
-        listed: contradiction.listed,
-        known: contradiction.known,
-        source: contradiction.source.to_owned(),
-    }
 }
 
 #[cfg(test)]

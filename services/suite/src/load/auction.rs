@@ -13,6 +13,7 @@ use tonic::Code;
 use super::fleet::Fleet;
 use super::open_loop::{self, CallSchedule};
 use super::target::{LoadTarget, total_cpu};
+use super::variation::vary_facts;
 use super::{
     Baseline, LoadError, ProgressCallback, ScenarioResult, mint_token, preparation_error,
     response_or_code, service_channel,
@@ -39,7 +40,14 @@ pub async fn run_auction_scenario(
     let registry = service_channel(target, "tongguan.registry.v1.VehicleRegistry")?;
     let readiness = service_channel(target, "tongguan.gateway.v1.ExportReadiness")?;
     let token = mint_token(target, Actor::MarketplaceAgent)?;
-    let vins = register_listings(&registry, &token, fleet, listing_count.max(1)).await?;
+    let vins = register_listings(
+        &registry,
+        &token,
+        fleet,
+        listing_count.max(1),
+        CarFacts::OfSample,
+    )
+    .await?;
     let baseline = measure_cpu_per_trivial_call(target, &registry, &token, &vins[0]).await?;
 
     let client = ExportReadinessClient::new(readiness);
@@ -79,12 +87,20 @@ pub async fn run_auction_scenario(
     ))
 }
 
+/// Cars with the same facts share their verdicts in the gateway's cache.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum CarFacts {
+    OfSample,
+    Varied,
+}
+
 /// Registers the cars of the scenario, and returns their VINs.
 pub(super) async fn register_listings(
     registry: &Channel,
     token: &str,
     fleet: &Fleet,
     listing_count: u32,
+    facts: CarFacts,
 ) -> Result<Vec<String>, LoadError> {
     let mut client = VehicleRegistryClient::new(registry.clone());
     let mut vins = Vec::with_capacity(listing_count as usize);
@@ -92,7 +108,13 @@ pub(super) async fn register_listings(
     for first in (0..listing_count).step_by(VEHICLES_PER_MESSAGE as usize) {
         let numbers = first..listing_count.min(first + VEHICLES_PER_MESSAGE);
         let cars: Vec<_> = numbers
-            .map(|number| fleet.generate_car(fleet.model_index_for_group(number), number))
+            .map(|number| {
+                let mut car = fleet.generate_car(fleet.model_index_for_group(number), number);
+                if facts == CarFacts::Varied {
+                    vary_facts(&mut car, number);
+                }
+                car
+            })
             .collect();
         vins.extend(cars.iter().map(|car| car.vehicle.vin.clone()));
 

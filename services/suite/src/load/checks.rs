@@ -15,7 +15,7 @@ use tonic::client::Grpc;
 use tonic::{Code, Status};
 use tonic_prost::ProstCodec;
 
-use super::auction::register_listings;
+use super::auction::{CarFacts, register_listings};
 use super::fleet::Fleet;
 use super::jobs::prepare_charges;
 use super::stock::Stock;
@@ -112,7 +112,7 @@ pub async fn run_checks(
         stock.listings(0..cars, charges)
     } else {
         let registry = service_channel(target, "tongguan.registry.v1.VehicleRegistry")?;
-        register_listings(&registry, &token, fleet, cars)
+        register_listings(&registry, &token, fleet, cars, CarFacts::Varied)
             .await?
             .into_iter()
             .map(|vin| pb::Listing {

@@ -13,15 +13,12 @@ use tongguan_api::inspection::v1::inspection_intake_client::InspectionIntakeClie
 use tongguan_api::registry::v1 as registry;
 use tongguan_api::registry::v1::vehicle_registry_client::VehicleRegistryClient;
 use tongguan_rpc::PeerError;
-use tongguan_rpc::wire::object;
 use tongguan_vocabulary::{Tenant, Vin, evidence};
 use tonic::Response;
 
+use super::encoded::{RulesRequest, encode_facts, read_verdict};
 use super::short_answers::{BatchRuleResult, CarToEvaluate, ShortRequest, fetch_short_answers};
-use super::{
-    CostSheet, MAX_RESPONSE_BYTES, PeerClients, Verdict, conversion,
-    markets_with_china_export_first,
-};
+use super::{CostSheet, MAX_RESPONSE_BYTES, PeerClients, Verdict, markets_with_china_export_first};
 use crate::peers::call_with_timeout;
 use crate::readiness::domain::Facts;
 
@@ -199,8 +196,8 @@ impl PeerClients {
         pack_digests: Vec<String>,
         timeout: Duration,
     ) -> Result<Vec<Verdict>, PeerError> {
-        let message = destinations::EvaluateRequest {
-            facts: Some(object(facts)),
+        let message = RulesRequest {
+            facts: encode_facts(facts),
             markets: markets_with_china_export_first(markets),
             pack_digests,
             unrecorded: true,
@@ -210,14 +207,8 @@ impl PeerClients {
             ..Default::default()
         };
 
-        let mut client = self.rules_client();
-        let call = client.evaluate(self.request_with_timeout(tenant, message, timeout));
-        let response = call_with_timeout("destinations", timeout, call).await?;
+        let response = self.call_evaluate(tenant, message, timeout).await?;
 
-        Ok(response
-            .verdicts
-            .into_iter()
-            .map(conversion::verdict_from_proto)
-            .collect())
+        Ok(response.verdicts.into_iter().map(read_verdict).collect())
     }
 }

@@ -3,16 +3,14 @@
 use bytes::Bytes;
 use futures::Stream;
 use http::uri::PathAndQuery;
-use prost::Message as _;
-use tongguan_answer::CarAnswer;
 use tongguan_api::common::v1::CostSheet;
 use tongguan_rpc::Channel;
-use tongguan_rpc::wire::value_from_json;
 use tonic::client::Grpc;
 use tonic::{Request, Status};
 use tonic_prost::ProstCodec;
 
 use super::MAX_RESPONSE_BYTES;
+use super::encoded::{EncodedCarAnswer, encode_facts};
 use crate::readiness::domain::{Facts, ReadinessOutcome};
 
 const EVALUATE_MATRIX: &str = "/tongguan.destinations.v1.DestinationRules/EvaluateMatrix";
@@ -33,41 +31,19 @@ pub(super) struct ShortRequest {
 /// A `MatrixItem` whose facts are encoded already.
 #[derive(Clone, PartialEq, prost::Message)]
 pub(crate) struct CarToEvaluate {
-    #[prost(bytes = "vec", optional, tag = "2")]
-    facts: Option<Vec<u8>>,
+    #[prost(bytes = "bytes", optional, tag = "2")]
+    facts: Option<Bytes>,
     #[prost(uint32, tag = "3")]
     vin_model_year: u32,
     #[prost(string, tag = "4")]
     wmi: String,
 }
 
-/// A `google.protobuf.Struct` without its hash map.
-#[derive(prost::Message)]
-struct FactList {
-    #[prost(message, repeated, tag = "1")]
-    entries: Vec<FactEntry>,
-}
-
-#[derive(prost::Message)]
-struct FactEntry {
-    #[prost(string, tag = "1")]
-    name: String,
-    #[prost(message, required, tag = "2")]
-    value: pbjson_types::Value,
-}
-
 impl CarToEvaluate {
     /// Model year and maker are for the short answer.
     pub(crate) fn new(facts: &Facts, vin_model_year: u32, wmi: String) -> Self {
-        let entries = facts
-            .iter()
-            .map(|(name, value)| FactEntry {
-                name: name.clone(),
-                value: value_from_json(value),
-            })
-            .collect();
         Self {
-            facts: Some(FactList { entries }.encode_to_vec()),
+            facts: Some(encode_facts(facts)),
             vin_model_year,
             wmi,
         }
@@ -81,16 +57,6 @@ pub(crate) struct BatchRuleResult {
     pub(crate) outcomes: Vec<ReadinessOutcome>,
     /// Digests of the rule packs that judged the car, in the same order.
     pub(crate) packs: Vec<String>,
-}
-
-/// A [`CarAnswer`] as protobuf.
-pub(crate) struct EncodedCarAnswer(pub(crate) Bytes);
-
-impl EncodedCarAnswer {
-    /// `None` if the bytes are no answer.
-    pub(crate) fn decode(&self) -> Option<CarAnswer> {
-        CarAnswer::decode(&*self.0).ok()
-    }
 }
 
 /// The fields of `EvaluateMatrixResponse` that a job needs.
@@ -144,6 +110,8 @@ impl ShortRow {
 
 #[cfg(test)]
 mod tests {
+    use prost::Message as _;
+    use tongguan_answer::CarAnswer;
     use tongguan_api::destinations::v1 as destinations;
 
     use super::*;
@@ -172,7 +140,7 @@ mod tests {
         let mut results = rows.into_iter().map(ShortRow::into_result);
 
         let result = results.next().unwrap().unwrap();
-        assert_eq!(result.answer.decode(), Some(answer));
+        assert_eq!(result.answer.0, answer.encode_to_vec());
         assert_eq!(result.outcomes, [ReadinessOutcome::Prohibited]);
         assert_eq!(result.packs, ["ab"]);
         assert!(results.next().unwrap().is_none());

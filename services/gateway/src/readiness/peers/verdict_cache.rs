@@ -1,24 +1,25 @@
 //! Cache of recent verdicts, which count only while the rules confirm that the same rule packs are in force.
 
-use std::hash::{BuildHasher as _, RandomState};
+use std::hash::{BuildHasher, RandomState};
 use std::sync::Arc;
+use std::sync::atomic::{AtomicU64, Ordering};
 use std::time::Duration;
 
+use bytes::Bytes;
 use moka::future::Cache;
 use prost::Message as _;
-use tongguan_answer::CarAnswer;
-use tongguan_api::destinations::v1 as destinations;
 use tongguan_vocabulary::Tenant;
 
-use super::{Verdict, conversion};
-use crate::readiness::domain::{AnswerOptions, Facts};
+use super::Verdict;
+use super::encoded::{EncodedCarAnswer, RulesResponse, read_verdict};
+use crate::readiness::domain::AnswerOptions;
 
 /// Maximum memory for answers in bytes: some hundreds of cars with several markets each.
-const MAX_MEMORY_BYTES: u64 = 48 * 1024 * 1024;
-/// Bytes in memory for each byte on the wire, because each text is allocated separately.
-const MEMORY_PER_WIRE_BYTE: usize = 3;
+const MAX_MEMORY_BYTES: u64 = 32 * 1024 * 1024;
+/// The memory of an entry besides its facts and its answer.
+const BYTES_PER_ENTRY: usize = 1_024;
 /// Maximum number of query hashes that are remembered without their answers.
-const MAX_SEEN_QUERIES: u64 = 65_536;
+const MAX_SEEN_QUERIES: usize = 16_384;
 /// Time after which an unused answer is removed.
 const IDLE_TIMEOUT: Duration = Duration::from_mins(10);
 
@@ -26,7 +27,7 @@ const IDLE_TIMEOUT: Duration = Duration::from_mins(10);
 #[derive(Clone, PartialEq, Eq, Hash)]
 pub(crate) struct RulesQuery {
     pub(crate) tenant: Tenant,
-    pub(crate) facts: Facts,
+    pub(crate) facts: Bytes,
     pub(crate) markets: Vec<String>,
     pub(crate) options: AnswerOptions,
     /// Model year in the VIN, or 0; this field and `wmi`, the maker, are for the short answer.
@@ -40,16 +41,16 @@ pub(crate) struct RulesAnswer {
     /// China's verdict first, then those of the markets; empty if only the short answer was requested.
     pub(crate) verdicts: Vec<Verdict>,
     /// `None` if the rules run in an older version without short answers.
-    pub(crate) short: Option<CarAnswer>,
+    pub(crate) short: Option<EncodedCarAnswer>,
 }
 
 impl RulesAnswer {
-    pub(super) fn from_response(response: destinations::EvaluateResponse) -> Self {
+    pub(super) fn from_response(response: RulesResponse) -> Self {
         let verdicts = response.verdicts.into_iter();
 
         Self {
-            verdicts: verdicts.map(conversion::verdict_from_proto).collect(),
-            short: response.answer,
+            verdicts: verdicts.map(read_verdict).collect(),
+            short: response.answer.map(EncodedCarAnswer),
         }
     }
 }
@@ -63,7 +64,7 @@ pub(super) struct CachedRulesAnswer {
 
 impl CachedRulesAnswer {
     /// True if the rules confirm this cached answer: they send no new one, because the same rule packs are in force.
-    pub(super) fn is_confirmed_by(&self, response: &destinations::EvaluateResponse) -> bool {
+    pub(super) fn is_confirmed_by(&self, response: &RulesResponse) -> bool {
         response.verdicts.is_empty()
             && response.answer.is_none()
             && response.packs_tag == self.packs_tag
@@ -74,23 +75,26 @@ impl CachedRulesAnswer {
 #[derive(Clone)]
 pub(super) struct VerdictCache {
     answers: Cache<RulesQuery, Arc<CachedRulesAnswer>>,
-    seen: Cache<u64, ()>,
+    /// The hashes of recent queries. A new one replaces that with the same remainder.
+    seen: Arc<[AtomicU64]>,
     hasher: RandomState,
 }
 
 impl VerdictCache {
     pub(super) fn new() -> Self {
-        let weigh = |_: &RulesQuery, answer: &Arc<CachedRulesAnswer>| {
-            u32::try_from(answer.bytes.saturating_mul(MEMORY_PER_WIRE_BYTE)).unwrap_or(u32::MAX)
+        let weigh = |query: &RulesQuery, answer: &Arc<CachedRulesAnswer>| {
+            u32::try_from(BYTES_PER_ENTRY + query.facts.len() + answer.bytes).unwrap_or(u32::MAX)
         };
-        let answers = Cache::builder()
-            .max_capacity(MAX_MEMORY_BYTES)
-            .weigher(weigh)
-            .time_to_idle(IDLE_TIMEOUT);
 
         Self {
-            answers: answers.build(),
-            seen: Cache::new(MAX_SEEN_QUERIES),
+            answers: Cache::builder()
+                .max_capacity(MAX_MEMORY_BYTES)
+                .weigher(weigh)
+                .time_to_idle(IDLE_TIMEOUT)
+                .build(),
+            seen: (0..MAX_SEEN_QUERIES)
+                .map(|_| AtomicU64::default())
+                .collect(),
             hasher: RandomState::new(),
         }
     }
@@ -101,36 +105,27 @@ impl VerdictCache {
         cached
     }
 
-    /// Converts a response of the rules service, and caches it if the same query was seen before. The first time only the
-    /// query's hash is remembered, so that a large job of unique cars does not flood the cache.
+    /// Converts a response of the rules service, and caches it if the same query was seen before.
     pub(super) async fn convert_and_cache_if_repeated(
         &self,
         query: RulesQuery,
-        mut response: destinations::EvaluateResponse,
+        mut response: RulesResponse,
     ) -> RulesAnswer {
         let hash = self.hasher.hash_one(&query);
-        let is_repeated = self.seen.get(&hash).await.is_some();
-        // The size is needed only for caching, and must be taken before the response is consumed.
-        let bytes = if is_repeated {
-            response.encoded_len()
-        } else {
-            0
-        };
-
-        let packs_tag = std::mem::take(&mut response.packs_tag);
-        let rules_answer = RulesAnswer::from_response(response);
-
-        if !is_repeated {
-            self.seen.insert(hash, ()).await;
-            return rules_answer;
+        if self.seen[hash as usize % MAX_SEEN_QUERIES].swap(hash, Ordering::Relaxed) != hash {
+            return RulesAnswer::from_response(response);
         }
 
-        let answer = CachedRulesAnswer {
-            packs_tag,
-            rules_answer: rules_answer.clone(),
-            bytes,
-        };
-        self.answers.insert(query, Arc::new(answer)).await;
-        rules_answer
+        // A slice would keep the whole buffer in which it arrived.
+        for part in response.verdicts.iter_mut().chain(&mut response.answer) {
+            *part = Bytes::copy_from_slice(part);
+        }
+        let cached = Arc::new(CachedRulesAnswer {
+            bytes: response.encoded_len(),
+            packs_tag: std::mem::take(&mut response.packs_tag),
+            rules_answer: RulesAnswer::from_response(response),
+        });
+        self.answers.insert(query, cached.clone()).await;
+        cached.rules_answer.clone()
     }
 }

@@ -12,6 +12,7 @@ use crate::readiness::wire::jobs::{MORE_ROWS_HEADER, ResultOptions, storage_form
 use crate::readiness::wire::prices::{
     add_cost_warnings, check_key_of_listing, hide_purchase_price,
 };
+use crate::readiness::wire::readiness::add_verdicts;
 use crate::readiness::wire::{jobs as wire, replace_oversized_row_with_error};
 
 /// Maximum number of rows per page; one call gets the sentences for all of them.
@@ -160,7 +161,7 @@ async fn decode_stored_result(
                 && let Some(inputs) = answer.verdict_inputs
             {
                 match reader.recompute_verdicts(&listing, inputs).await? {
-                    Ok(verdicts) => storage_format::add_verdicts(&mut answer.row, verdicts),
+                    Ok(verdicts) => add_verdicts(&mut answer.row, verdicts)?,
                     Err(reason) => {
                         storage_format::add_reason_for_missing_verdicts(&mut answer.row, reason);
                     }

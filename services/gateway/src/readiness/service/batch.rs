@@ -5,7 +5,7 @@ use std::time::Duration;
 
 use futures::StreamExt as _;
 use serde_json::Value;
-use tongguan_answer::{CarAnswer, unavailable_answer, withhold_unless_refused};
+use tongguan_answer::{unavailable_answer, withhold_unless_refused};
 use tongguan_rpc::PeerError;
 use tongguan_vocabulary::{Tenant, Vin};
 
@@ -18,9 +18,7 @@ use crate::readiness::domain::{
     AnswerOptions, DataSource, Facts, LookupStatus, MarketReadiness, ReadinessOutcome,
     SourceLookup, effect_of_magic_vin,
 };
-use crate::readiness::peers::{
-    BatchRuleResult, CarReadiness, CarToEvaluate, EncodedCarAnswer, Listing, Verdict,
-};
+use crate::readiness::peers::{BatchRuleResult, CarReadiness, CarToEvaluate, Listing, Verdict};
 
 /// Time limit for a call about many cars; nobody waits for the answer.
 const BATCH_TIMEOUT: Duration = Duration::from_secs(15);
@@ -32,8 +30,6 @@ pub(crate) struct JobRowResult {
     /// The caller's own reference for the car.
     pub(crate) key: String,
     pub(crate) answer: Result<CarReadiness, Error>,
-    /// The short answer as the rules sent it. If it is set, the short answer within `answer` is empty.
-    pub(crate) encoded_short_answer: Option<EncodedCarAnswer>,
     /// The input to compute its verdicts; `None` if the answer has them, or if there are none.
     pub(crate) verdict_inputs: Option<VerdictInputs>,
 }
@@ -153,7 +149,6 @@ impl ReadinessService {
             let result = JobRowResult {
                 key,
                 answer,
-                encoded_short_answer: None,
                 verdict_inputs: None,
             };
             answers.push((rows[index], result));
@@ -314,19 +309,15 @@ impl CarWithEvidence {
         let mut collected = self.collected;
         collected.record_whether_rules_answered(rules_answer.is_some());
 
-        let (mut encoded_short_answer, outcomes, verdict_inputs) = match rules_answer {
+        let (short_answer, outcomes, verdict_inputs) = match rules_answer {
             Some(rules_answer) => {
                 let inputs = VerdictInputs {
                     changed: self.changed_facts,
                     packs: rules_answer.packs,
                 };
-                (
-                    Some(rules_answer.answer),
-                    rules_answer.outcomes,
-                    Some(inputs),
-                )
+                (rules_answer.answer, rules_answer.outcomes, Some(inputs))
             }
-            None => (None, Vec::new(), None),
+            None => (unavailable_answer(markets, None).into(), Vec::new(), None),
         };
 
         // The first outcome is China's.
@@ -347,23 +338,18 @@ impl CarWithEvidence {
             contradictions: collected.contradictions,
             assumptions: collected.assumptions,
             checked: collected.now,
-            answer: CarAnswer::default(),
+            answer: short_answer,
         };
 
         // An answer from incomplete evidence is withheld, unless it is a refusal.
         if readiness.has_unreachable_service() {
-            let answer = encoded_short_answer
-                .take()
-                .and_then(|answer| answer.decode());
-            readiness.answer = match answer {
-                Some(answer) => withhold_unless_refused(answer, None),
-                None => unavailable_answer(markets, None),
-            };
+            readiness
+                .answer
+                .change(|answer| withhold_unless_refused(answer, None));
         }
         JobRowResult {
             key,
             answer: Ok(readiness),
-            encoded_short_answer,
             verdict_inputs,
         }
     }

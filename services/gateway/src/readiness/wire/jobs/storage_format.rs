@@ -3,16 +3,17 @@
 use std::collections::{BTreeSet, HashMap};
 
 use prost::Message as _;
+use prost::encoding::message;
 use serde_json::Value;
 use tongguan_api::gateway::v1 as pb;
 use tongguan_rpc::wire::object;
 use tongguan_storage::Error as Storage;
 
-use super::canonical::append_message_field;
 use crate::Error;
-use crate::readiness::domain::{CheckedRow, Facts, MarketReadiness, SourceLookup};
-use crate::readiness::peers::{EncodedCarAnswer, Listing, Verdict};
+use crate::readiness::domain::{CheckedRow, Facts, SourceLookup};
+use crate::readiness::peers::Listing;
 use crate::readiness::service::{JobRowResult, VerdictInputs};
+use crate::readiness::wire::readiness::{EncodedRow, encode_source_state};
 
 /// The answer for one car. The numbers of its fields must never change.
 #[derive(Clone, PartialEq, prost::Message)]
@@ -97,45 +98,32 @@ pub(crate) fn encode_result_for_storage(
     row_number: u64,
     result: JobRowResult,
 ) -> CheckedRow<Vec<u8>> {
+    const ROW_FIELD: u32 = 1;
+
     let super::RowFlags {
         refused,
         incomplete,
     } = super::flags_for_checked_car(&result.answer);
     let verdict_inputs = result.verdict_inputs.unwrap_or_default();
     let stored_answer = StoredAnswer {
-        row: Some(super::encode_readiness_row(
-            row_number,
-            result.key,
-            result.answer,
-        )),
+        row: None,
         incomplete,
         changed: object(&verdict_inputs.changed).fields,
         packs: verdict_inputs.packs,
     };
 
     let mut answer = stored_answer.encode_to_vec();
-    if let Some(short_answer) = &result.encoded_short_answer {
-        append_short_answer(&mut answer, short_answer);
-    }
+    message::encode(
+        ROW_FIELD,
+        &EncodedRow::new(row_number, result.key, result.answer),
+        &mut answer,
+    );
 
     CheckedRow {
         answer,
         refused,
         incomplete,
     }
-}
-
-/// Sets `row.readiness.answer` in an encoded [`StoredAnswer`]. Protobuf merges the fields of a message that occurs twice.
-fn append_short_answer(stored: &mut Vec<u8>, short_answer: &EncodedCarAnswer) {
-    const ANSWER_IN_READINESS: u32 = 10;
-    const READINESS_IN_ROW: u32 = 2;
-    const ROW_IN_STORED_ANSWER: u32 = 1;
-
-    let mut readiness = Vec::new();
-    append_message_field(ANSWER_IN_READINESS, &short_answer.0, &mut readiness);
-    let mut row = Vec::new();
-    append_message_field(READINESS_IN_ROW, &readiness, &mut row);
-    append_message_field(ROW_IN_STORED_ANSWER, &row, stored);
 }
 
 /// True if a stored answer is incomplete because a service was unavailable.
@@ -170,67 +158,12 @@ pub(crate) fn decode_answer(stored: &[u8]) -> Result<DecodedAnswer, Error> {
     })
 }
 
-/// Adds the verdicts to an answer, China's first.
-pub(crate) fn add_verdicts(row: &mut pb::ReadinessRow, verdicts: Vec<Verdict>) {
-    let Some(readiness) = &mut row.readiness else {
-        return;
-    };
-
-    let mut verdicts = verdicts.into_iter();
-    let china = verdicts.next();
-    for market in &mut readiness.markets {
-        let combined = MarketReadiness::from_market_and_china_verdicts(
-            std::mem::take(&mut market.market),
-            verdicts.next(),
-            china.as_ref(),
-        );
-        *market = super::super::encode_market(combined);
-    }
-    readiness.china = china.map(|china| china.details);
-}
-
 /// Adds the reason why an answer has no verdicts.
 pub(crate) fn add_reason_for_missing_verdicts(row: &mut pb::ReadinessRow, reason: SourceLookup) {
     if let Some(readiness) = &mut row.readiness {
         readiness
             .sources
             .retain(|state| state.source != reason.source.name());
-        readiness
-            .sources
-            .push(super::super::encode_source_state(reason));
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use tongguan_answer::CarAnswer;
-
-    use super::*;
-
-    #[test]
-    fn appended_short_answer_is_read_as_part_of_the_row() {
-        let short_answer = CarAnswer {
-            assumed: vec!["vehicle.steering = LHD".to_owned()],
-            ..CarAnswer::default()
-        };
-        let row_with = |answer: CarAnswer| pb::ReadinessRow {
-            row: 3,
-            readiness: Some(pb::Readiness {
-                key: "car-3".to_owned(),
-                answer: Some(answer),
-                ..Default::default()
-            }),
-            ..Default::default()
-        };
-        let stored_answer = StoredAnswer {
-            row: Some(row_with(CarAnswer::default())),
-            ..Default::default()
-        };
-        let mut stored = stored_answer.encode_to_vec();
-
-        let encoded = EncodedCarAnswer(short_answer.encode_to_vec().into());
-        append_short_answer(&mut stored, &encoded);
-
-        assert_eq!(decode_answer(&stored).unwrap().row, row_with(short_answer));
+        readiness.sources.push(encode_source_state(reason));
     }
 }
