@@ -177,6 +177,7 @@ services:
       TONGGUAN_ACCESS__ISSUER_KEY: /keys/issuer.p8
       TONGGUAN_GATEWAY__DATABASE__URL: "postgres://gateway:${TONGGUAN_DB_PASSWORD}@postgres/gateway"
       TONGGUAN_GATEWAY__SERVICE__NATS__SERVERS: nats://nats:4222
+      TMPDIR: /data  # long workbooks need a disk
     volumes: [keys:/keys, tls-gateway:/tls:ro, gateway:/data]
     ports: ["127.0.0.1:${TONGGUAN_PORT:-7070}:7070"]
 

@@ -7,7 +7,6 @@ use std::time::Instant;
 use tongguan_meters::{CALL_DURATION, label};
 use tonic::Code;
 use tracing::Span;
-use tracing_opentelemetry::OpenTelemetrySpanExt as _;
 
 use crate::codes::{code_name, is_server_fault};
 use crate::deadline::method_paths;
@@ -40,9 +39,7 @@ impl CallMetricsRecorder {
 
 impl Drop for CallMetricsRecorder {
     fn drop(&mut self) {
-        // As a field of the span, the code would make the log layer format all its fields again.
-        self.span
-            .set_attribute("rpc.grpc.status_code", self.code as i64);
+        self.span.record("rpc.grpc.status_code", self.code as i64);
         record_call_status(&self.span, self.code);
 
         // `rpc.response.status_code` is the earlier name of `rpc.status_code`, which dashboards and alerts use.

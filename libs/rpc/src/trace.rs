@@ -6,7 +6,7 @@ use http::{HeaderMap, HeaderName, HeaderValue, Request, Response};
 use opentelemetry::propagation::{Extractor, Injector};
 use opentelemetry::trace::{Status, TraceContextExt as _};
 use opentelemetry::{Context, global};
-use tracing::Span;
+use tracing::{Span, field};
 use tracing_opentelemetry::OpenTelemetrySpanExt;
 
 use crate::Body;
@@ -34,6 +34,7 @@ pub(crate) fn server_span(request: &Request<Body>) -> Span {
         rpc.system = "grpc",
         rpc.service = service,
         rpc.method = method,
+        rpc.grpc.status_code = field::Empty,
     );
     join_caller_trace(&span, request.headers());
     span.set_attribute("rpc.system.name", "grpc");

@@ -38,6 +38,7 @@ use self::in_force::PackSnapshot;
 
 /// Wildcard for every market that is a destination.
 const ALL_MARKETS: &str = "*";
+const MARKETS_PER_TURN: usize = 6;
 
 /// A request to evaluate one vehicle for several markets.
 pub(crate) struct EvaluationRequest {
@@ -292,8 +293,11 @@ impl Service {
                 }
                 _ => evaluate_pack(pack, &facts),
             });
-            // Advice takes many evaluations, so let other requests run between markets.
-            tokio::task::yield_now().await;
+            // Remedies take many evaluations, and so do many markets. Other requests run between them.
+            if request.advice == AdviceLevel::All || answers.len().is_multiple_of(MARKETS_PER_TURN)
+            {
+                tokio::task::yield_now().await;
+            }
         }
 
         if request.sort_by_ease {

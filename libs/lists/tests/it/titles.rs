@@ -221,3 +221,17 @@ fn column_beats_a_cell_with_several_facts_and_that_cell_may_bar_the_car() {
     );
     assert_eq!(car.facts["vehicle.damage"]["has"], json!(["flood"]));
 }
+
+#[test]
+fn plain_facts_imply_what_the_full_reader_adds() {
+    let mut facts: serde_json::Map<_, _> = serde_json::from_value(
+        json!({ "vehicle.model": "Swift 2.0L", "vehicle.engine_cc": 1_498 }),
+    )
+    .unwrap();
+    let mut plain = facts.clone();
+
+    plain.extend(tongguan_lists::read_plain_facts(&facts).unwrap());
+    read_facts(&mut facts, Language::English);
+
+    assert_eq!((plain.len(), plain), (3, facts));
+}

@@ -2,13 +2,14 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::atomic::{AtomicUsize, Ordering};
-use std::sync::{Arc, LazyLock};
+use std::sync::{Arc, LazyLock, OnceLock};
 
 use time::Date;
 use tongguan_answer::Tariffs;
 use tongguan_charges::Rates;
 use tongguan_rules::{Layers, Pack, Problem, Version, nearest_name, tariff_code};
 
+use super::answer::sha256_hex;
 use super::publication::Publication;
 use super::uncollected::empty_pack_texts;
 
@@ -32,6 +33,7 @@ pub struct Catalogue {
     packs: BTreeMap<String, Arc<Pack>>,
     texts: BTreeMap<String, Arc<str>>,
     exchange_rates: Arc<Rates>,
+    rates_digest: OnceLock<String>,
 }
 
 impl Tariffs for Catalogue {
@@ -102,6 +104,7 @@ impl Catalogue {
         Ok(Self {
             packs,
             texts: texts.clone(),
+            rates_digest: OnceLock::new(),
             exchange_rates: match previous {
                 Some(previous) => previous.exchange_rates.clone(),
                 None => Arc::new(Rates::with_reference(Vec::new())),
@@ -114,8 +117,27 @@ impl Catalogue {
     pub fn with_exchange_rates(&self, rates: Rates) -> Self {
         Self {
             exchange_rates: Arc::new(rates),
+            rates_digest: OnceLock::new(),
             ..self.clone()
         }
+    }
+
+    /// A hash of the exchange rates.
+    pub(crate) fn rates_digest(&self) -> &str {
+        self.rates_digest.get_or_init(|| {
+            let rates = self.exchange_rates();
+
+            let mut input = Vec::new();
+            for table in rates.tables.iter().chain(rates.reference) {
+                input.extend(table.source.as_bytes());
+                input.extend(table.day.to_julian_day().to_be_bytes());
+                for (currency, price) in &table.prices {
+                    input.extend(currency.as_str().as_bytes());
+                    input.extend(price.serialize());
+                }
+            }
+            sha256_hex(&input)
+        })
     }
 
     /// Returns the compiled pack of a market if neither its text nor its layers changed.

@@ -7,7 +7,7 @@ use tongguan_answer::Tariffs;
 use tongguan_charges::Rates;
 use tongguan_rules::{Facts, Pack, day, decide};
 
-use super::{Catalogue, sha256_hex};
+use super::Catalogue;
 
 /// Packs in force now, and packs scheduled for later.
 #[derive(Debug, Clone)]
@@ -80,18 +80,7 @@ impl PackSchedule {
 
     /// A hash of the exchange rates.
     pub(crate) fn hash_exchange_rates(&self) -> String {
-        let rates = self.exchange_rates();
-
-        let mut input = Vec::new();
-        for table in rates.tables.iter().chain(rates.reference) {
-            input.extend(table.source.as_bytes());
-            input.extend(table.day.to_julian_day().to_be_bytes());
-            for (currency, price) in &table.prices {
-                input.extend(currency.as_str().as_bytes());
-                input.extend(price.serialize());
-            }
-        }
-        sha256_hex(&input)
+        self.in_force.rates_digest().to_owned()
     }
 
     /// True if another version may replace `pack` before a trip.

@@ -21,7 +21,7 @@ use tongguan_rpc::{Body, Routes, Violations};
 use tongguan_vocabulary::FieldFault;
 use tonic::{Status, Streaming};
 
-use self::writing::write_workbook;
+use self::writing::{wait_or_defer, write_workbook};
 use super::caller::authenticate_with_scope;
 use super::failure::error_response_schema;
 use super::list_jobs::{
@@ -40,13 +40,15 @@ const WORKBOOK_TYPE: &str = "application/vnd.openxmlformats-officedocument.sprea
 
 /// How long a request for a workbook waits for a running job.
 const JOB_TIMEOUT: Duration = Duration::from_secs(20);
+/// The server ends a request that has no response after about a minute.
+const RESPONSE_TIMEOUT: Duration = Duration::from_secs(55);
 const POLL_INTERVAL: Duration = Duration::from_millis(200);
 /// Maximum number of cells of a workbook.
 const MAX_CELLS: u64 = 4_000_000;
 /// Maximum size of a body with a cost sheet. The service has the limit of the sheet itself.
 const MAX_BODY_BYTES: usize = 2 * tongguan_lists::MAX_COST_SHEET_BYTES;
 
-/// Limits the memory and the temporary files of all workbooks that this process builds.
+/// Limits how many workbooks this process writes at a time.
 static WORKBOOK_PERMITS: Semaphore = Semaphore::const_new(2);
 
 /// Returns the job whose workbook a request asks for.
@@ -81,6 +83,7 @@ pub(super) async fn serve_workbook(
     mut parts: Parts,
     body: Body,
 ) -> Result<Response<Body>, Status> {
+    let respond_by = Instant::now() + RESPONSE_TIMEOUT;
     let request = receive_request(access, &mut parts, body).await?;
     let job = wait_for_job_to_end(routes, &parts, &request.job).await?;
     check_size(&request, &job, count_cost_columns(&request).await?)?;
@@ -106,7 +109,12 @@ pub(super) async fn serve_workbook(
         .await
         .map_err(|_| Error::Interrupted)?;
     let rows = stream_rows(routes, &parts, request, language).await?;
-    let file = write_workbook(rows, list, language, price_view, permit).await?;
+    let writing = write_workbook(rows, list, language, price_view, permit);
+    let file = wait_or_defer(
+        Box::pin(writing),
+        respond_by.saturating_duration_since(Instant::now()),
+    )
+    .await?;
 
     let disposition = match price_view {
         Some(PriceView::Buyer) => "attachment; filename=\"prices.xlsx\"",
@@ -114,9 +122,11 @@ pub(super) async fn serve_workbook(
         None => "attachment; filename=\"answers.xlsx\"",
     };
     let mut response = response_with_content_type(WORKBOOK_TYPE, file.body);
-    response
-        .headers_mut()
-        .insert(header::CONTENT_LENGTH, file.length.into());
+    if let Some(length) = file.length {
+        response
+            .headers_mut()
+            .insert(header::CONTENT_LENGTH, length.into());
+    }
     let response = with_header(response, header::CONTENT_DISPOSITION, disposition);
     Ok(with_header(response, header::CACHE_CONTROL, "no-store"))
 }

@@ -204,16 +204,19 @@ fn build_shallow_types() -> DescriptorPool {
         .map(|message| format!(".{}", message.full_name()))
         .collect();
 
-    let mut files: Vec<_> = api.file_descriptor_protos().cloned().collect();
-    for file in &mut files {
+    let mut files = Vec::new();
+    for mut file in api.file_descriptor_protos().cloned() {
         file.source_code_info = None;
+        file.service.clear();
         let messages = file.message_type.iter_mut();
         for field in messages.flat_map(|message| &mut message.field) {
+            field.options = None;
             if types_without_subjects.contains(field.type_name()) {
                 field.type_name = None;
                 field.set_type(FieldType::Bytes);
             }
         }
+        files.push(file);
     }
 
     let mut types = DescriptorPool::new();

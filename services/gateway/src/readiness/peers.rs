@@ -19,7 +19,7 @@ use tongguan_api::maintenance::v1::maintenance_lookup_client::MaintenanceLookupC
 use tongguan_api::registry::v1 as registry;
 use tongguan_api::registry::v1::vehicle_registry_client::VehicleRegistryClient;
 use tongguan_language::Language;
-use tongguan_rpc::wire::{self};
+use tongguan_rpc::wire;
 use tongguan_rpc::{Channel, PeerError};
 use tongguan_vocabulary::{CN_EXPORT, ClockOffset, Tenant, Vin, evidence};
 use tonic::Request;
@@ -250,7 +250,15 @@ impl PeerClients {
             client.unary(request, path, ProstCodec::default()).await
         };
         // Each future around this one would copy it.
-        call_with_timeout("destinations", timeout, Box::pin(call)).await
+        let response: RulesResponse =
+            call_with_timeout("destinations", timeout, Box::pin(call)).await?;
+        if !response.has_readable_verdicts() {
+            return Err(PeerError::Incomplete {
+                peer: "destinations",
+                what: "readable verdicts",
+            });
+        }
+        Ok(response)
     }
 
     fn request_with_timeout<M>(

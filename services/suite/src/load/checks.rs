@@ -149,12 +149,16 @@ pub async fn run_checks(
         report.count(response, work);
     }
 
-    Ok(ChecksReport {
+    let report = ChecksReport {
         wall: started_at.elapsed(),
         processes: target.usage_since(&usage_before),
         caller_cpu: read_own_cpu().saturating_sub(own_cpu_before),
         ..report
-    })
+    };
+
+    // The calls to a server that has ended look like shed ones.
+    check(0).await.map_err(preparation_error)?;
+    Ok(report)
 }
 
 async fn send_check(
@@ -178,7 +182,7 @@ impl ChecksReport {
 
         match response.map_err(|status| status.code()) {
             Err(Code::ResourceExhausted | Code::Unavailable | Code::DeadlineExceeded) => {
-                self.shed += 1
+                self.shed += 1;
             }
             Err(code) => count_fault(format!("ended in {code:?}")),
             Ok(response) if !response.unreachable.is_empty() => self.shed += 1,

@@ -1,11 +1,13 @@
 //! Writes the rows of a job as a workbook, on blocking threads. A long one goes through temporary files.
 
 use std::io::{Read, Seek, SeekFrom};
+use std::time::Duration;
 
 use bytes::Bytes;
+use futures::future::BoxFuture;
 use futures::{TryStreamExt, stream};
 use http_body::Frame;
-use http_body_util::StreamBody;
+use http_body_util::{BodyStream, StreamBody};
 use tokio::sync::SemaphorePermit;
 use tongguan_answer::PriceView;
 use tongguan_api::gateway::v1 as pb;
@@ -20,7 +22,8 @@ const ROWS_PER_STEP: usize = 32;
 const CHUNK_BYTES: u64 = 256 * 1024;
 
 pub(super) struct WorkbookFile {
-    pub(super) length: u64,
+    /// `None` while the file is still being written.
+    pub(super) length: Option<u64>,
     pub(super) body: Body,
 }
 
@@ -61,11 +64,29 @@ pub(super) async fn write_workbook(
         let length = file.seek(SeekFrom::End(0))?;
         file.rewind()?;
         Ok(WorkbookFile {
-            length,
+            length: Some(length),
             body: stream_file(file),
         })
     })
     .await
+}
+
+/// Waits for the file, or else returns a body that waits for it. An error then breaks that body off.
+pub(super) async fn wait_or_defer(
+    mut writing: BoxFuture<'static, Result<WorkbookFile, Status>>,
+    timeout: Duration,
+) -> Result<WorkbookFile, Status> {
+    if let Ok(written) = tokio::time::timeout(timeout, &mut writing).await {
+        return written;
+    }
+
+    let frames = stream::once(writing)
+        .map_ok(|file| BodyStream::new(file.body))
+        .try_flatten();
+    Ok(WorkbookFile {
+        length: None,
+        body: Body::new(StreamBody::new(frames)),
+    })
 }
 
 fn stream_file(file: impl Read + Send + 'static) -> Body {
@@ -82,10 +103,16 @@ fn stream_file(file: impl Read + Send + 'static) -> Body {
 async fn run_blocking<T: Send + 'static>(
     work: impl FnOnce() -> Result<T, XlsxError> + Send + 'static,
 ) -> Result<T, Status> {
-    tokio::task::spawn_blocking(work).await.map_err(|_| Error::Interrupted)?.map_err(|error| {
-tracing::error!(%error, "a workbook cannot be written; a long one needs room in the folder that TMPDIR names");
-Status::internal(format!("the workbook cannot be written: {error}; fetch it in parts with firstRow and maxRows"))
-})
+    let result = tokio::task::spawn_blocking(work)
+        .await
+        .map_err(|_| Error::Interrupted)?;
+
+    result.map_err(|error| {
+        tracing::error!(%error, "a workbook cannot be written; check the room in TMPDIR");
+        Status::internal(format!(
+            "the workbook cannot be written: {error}; fetch it in parts"
+        ))
+    })
 }
 
 /// Converts a result of a job to a row of the workbook. A refused car gets the faults of its cells, or else the text of the
@@ -122,5 +149,30 @@ fn result_row_to_workbook_row(row: pb::ReadinessRow) -> AnsweredCar {
         notes: source.notes,
         derived: source.derived,
         answer,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use http_body_util::BodyExt as _;
+
+    use super::*;
+
+    #[tokio::test]
+    async fn slow_workbook_follows_its_headers_whole() {
+        let (finish, finished) = tokio::sync::oneshot::channel();
+        let writing = Box::pin(async {
+            Ok(WorkbookFile {
+                length: None,
+                body: finished.await.unwrap(),
+            })
+        });
+
+        let file = wait_or_defer(writing, Duration::ZERO).await.unwrap();
+        finish
+            .send(stream_file(std::io::repeat(7).take(600_000)))
+            .unwrap();
+
+        assert_eq!(file.body.collect().await.unwrap().to_bytes().len(), 600_000);
     }
 }

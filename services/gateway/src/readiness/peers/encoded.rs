@@ -2,7 +2,7 @@
 
 use bytes::Bytes;
 use prost::Message;
-use prost::encoding::{WireType, encode_key, encode_varint, message, string};
+use prost::encoding::{self, WireType, encode_key, encode_varint, string};
 use tongguan_answer::CarAnswer;
 use tongguan_api::destinations::v1 as destinations;
 use tongguan_api::google::r#type::Date;
@@ -11,6 +11,7 @@ use tongguan_rpc::wire::value_from_json;
 
 use super::Verdict;
 use crate::readiness::domain::{Facts, ReadinessOutcome, ShippingDeadline};
+use crate::readiness::wire::jobs::encode_value_with_sorted_keys;
 
 /// Encodes facts as a `google.protobuf.Struct`. Equal facts give equal bytes.
 pub(crate) fn encode_facts(facts: &Facts) -> Bytes {
@@ -21,14 +22,14 @@ pub(crate) fn encode_facts(facts: &Facts) -> Bytes {
 
     let mut bytes = Vec::with_capacity(facts.len() * USUAL_ENTRY_BYTES);
     for (name, value) in facts {
-        let value = value_from_json(value);
-        let length =
-            string::encoded_len(NAME_FIELD, name) + message::encoded_len(VALUE_FIELD, &value);
+        let value = encode_value_with_sorted_keys(&value_from_json(value));
+        let length = string::encoded_len(NAME_FIELD, name)
+            + encoding::bytes::encoded_len(VALUE_FIELD, &value);
 
         encode_key(ENTRY_FIELD, WireType::LengthDelimited, &mut bytes);
         encode_varint(length as u64, &mut bytes);
         string::encode(NAME_FIELD, name, &mut bytes);
-        message::encode(VALUE_FIELD, &value, &mut bytes);
+        encoding::bytes::encode(VALUE_FIELD, &value, &mut bytes);
     }
     bytes.into()
 }
@@ -139,4 +140,12 @@ pub(super) struct RulesResponse {
     pub(super) packs_tag: String,
     #[prost(bytes = "bytes", optional, tag = "3")]
     pub(super) answer: Option<Bytes>,
+}
+
+impl RulesResponse {
+    pub(super) fn has_readable_verdicts(&self) -> bool {
+        self.verdicts
+            .iter()
+            .all(|verdict| VerdictOutcomes::decode(&**verdict).is_ok())
+    }
 }

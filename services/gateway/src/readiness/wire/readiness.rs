@@ -191,3 +191,47 @@ fn encode_contradiction(contradiction: FactContradiction) -> pb::Contradiction {
         source: contradiction.source.to_owned(),
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use tongguan_answer::CarAnswer;
+    use tongguan_api::destinations::v1::MarketVerdict;
+
+    use super::*;
+
+    /// Every field is written out, so that a new one in the API stops this test from compiling.
+    #[test]
+    fn encoded_row_has_every_field_of_the_api() {
+        let market = pb::MarketReadiness {
+            market: "KZ".to_owned(),
+            outcome: 2,
+            ship_by: Some(Date::default()),
+            verdict: Some(MarketVerdict::default()),
+            ship_by_event: "event".to_owned(),
+        };
+        let readiness = pb::Readiness {
+            key: "key".to_owned(),
+            vin: "vin".to_owned(),
+            china: Some(MarketVerdict::default()),
+            markets: vec![market],
+            sources: vec![pb::SourceState::default()],
+            unreachable: vec!["registry".to_owned()],
+            contradictions: vec![pb::Contradiction::default()],
+            check_time: Some(pbjson_types::Timestamp::default()),
+            assumptions: vec!["assumption".to_owned()],
+            answer: Some(CarAnswer::default()),
+            cost_warnings: vec!["warning".to_owned()],
+        };
+        let row = pb::ReadinessRow {
+            row: 3,
+            readiness: Some(readiness),
+            problem: Some(Problem::default()),
+            source: None,
+        };
+
+        let encoded: EncodedRow = decode_parts(&row).unwrap();
+
+        assert_eq!(encoded.encode_to_vec(), row.encode_to_vec());
+        assert_eq!(encoded.readiness.assumptions, ["assumption"]);
+    }
+}

@@ -72,7 +72,7 @@ fn encode_struct_with_sorted_keys(object: &Struct) -> Vec<u8> {
     bytes
 }
 
-fn encode_value_with_sorted_keys(value: &Value) -> Vec<u8> {
+pub(crate) fn encode_value_with_sorted_keys(value: &Value) -> Vec<u8> {
     // Field numbers of `google.protobuf.Value` and `ListValue`.
     const STRUCT_VALUE_FIELD: u32 = 5;
     const LIST_VALUE_FIELD: u32 = 6;
@@ -105,7 +105,7 @@ fn encode_value_with_sorted_keys(value: &Value) -> Vec<u8> {
 }
 
 /// Adds a field that holds an encoded message.
-pub(super) fn append_message_field(tag: u32, message: &[u8], bytes: &mut Vec<u8>) {
+fn append_message_field(tag: u32, message: &[u8], bytes: &mut Vec<u8>) {
     encode_key(tag, WireType::LengthDelimited, bytes);
     encode_varint(message.len() as u64, bytes);
     bytes.extend_from_slice(message);
