@@ -234,7 +234,6 @@ lists-refused-workbook = the workbook is damaged or has a password: save it agai
 lists-refused-encoding = line { $line } has another encoding: save the file as UTF-8
 lists-refused-size = a file has at most { $megabytes } MB, { $rows } rows and { $columns } columns: split it
 lists-note-guessed-column = the values of the column { $heading } are taken as { $fields }; if that is wrong, set { $setting }
-lists-question-late-restriction = do not use the answer for line { $earlier }: line { $line } states a restriction for the same VIN. Make one row of them, and check again
 lists-setting-one-sheet = cars are stored from one sheet at a time: leave out the setting sheets, and save each sheet as a file of its own
 lists-proposal-sheets = if the cars of the other sheets are to be checked too
 lists-note-sheet-of-cars = sheet left out: { $name }; to read its cars too, set { $setting }

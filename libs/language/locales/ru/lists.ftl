@@ -261,7 +261,6 @@ lists-refused-workbook = книга повреждена или защищена
 lists-refused-encoding = в строке { $line } другая кодировка: сохраните файл в UTF-8
 lists-refused-size = пределы файла: { $megabytes } МБ, строк — { $rows }, столбцов — { $columns }; разделите его
 lists-note-guessed-column = значения столбца { $heading } приняты как «{ $fields }»; если это не так, задайте { $setting }
-lists-question-late-restriction = не используйте ответ для строки { $earlier }: в строке { $line } для того же VIN указано ограничение. Объедините строки и проверьте снова
 lists-setting-one-sheet = машины сохраняются с одного листа за раз: уберите настройку sheets и сохраните каждый лист отдельным файлом
 lists-proposal-sheets = если нужно проверить и машины с других листов
 lists-note-sheet-of-cars = лист пропущен: { $name }; чтобы прочитать и его машины, задайте { $setting }

@@ -222,7 +222,6 @@ lists-refused-workbook = 工作簿已损坏或设有密码，请去掉密码后�
 lists-refused-encoding = 第 { $line } 行的编码与其他行不同，请另存为“CSV UTF-8”
 lists-refused-size = 文件最多 { $megabytes } MB、{ $rows } 行、{ $columns } 列，请拆分
 lists-note-guessed-column = { $heading }列的值已推测为{ $fields }；如有误，请设置 { $setting }
-lists-question-late-restriction = 请勿使用第 { $earlier } 行的结果：第 { $line } 行写明同一车架号有限制。请合并为一行后重新查询
 lists-setting-one-sheet = 每次只能从一个工作表保存车辆：请去掉 sheets 设置，并把每个工作表另存为单独的文件
 lists-proposal-sheets = 如果其他工作表中的车辆也要查询
 lists-note-sheet-of-cars = 未读取的工作表：{ $name }；如需一并读取其中的车辆，请设置 { $setting }

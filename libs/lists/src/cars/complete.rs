@@ -371,14 +371,14 @@ impl RowDraft<'_> {
         let make = self.row.text("brand").unwrap_or_default().to_owned();
 
         for (index, Place { column, text, .. }) in self.titles.clone().into_iter().enumerate() {
-            for cell in title::parse_title_of_make(&text, &make) {
+            let cells = title::parse_title_of_make(&text, &make);
+            let is_truck = self.row.cells.iter().chain(&cells).any(shows_truck);
+            for cell in cells {
                 // In the model column, a number alone is a name and not a year, as in the Peugeot 2008.
                 let is_model_name =
                     index >= title_count && &*cell.field == "year" && !text.contains(' ');
-                if !is_model_name
-                    && !self.is_tonnage(&cell, &text)
-                    && !self.conflicts_with_row(&cell)
-                {
+                let is_mass = is_truck && is_tonnage(&cell, &text);
+                if !is_model_name && !is_mass && !self.conflicts_with_row(&cell) {
                     if !self.plan.needs_vin {
                         self.row.title_values.push(cell.clone());
                     }
@@ -387,21 +387,6 @@ impl RowDraft<'_> {
                 }
             }
         }
-    }
-
-    /// In the name of a truck, 4.5T is its mass in tonnes, and no engine with a turbocharger.
-    fn is_tonnage(&self, cell: &Cell, title: &str) -> bool {
-        const MIN_KG: f64 = 3_500.0;
-
-        let ("engine_cc", Value::Number(number @ MIN_KG..)) = (&*cell.field, &cell.value) else {
-            return false;
-        };
-        let is_truck = matches!(self.row.text("category"), Some("N2" | "N3"))
-            || self
-                .row
-                .text(Fact::Body.name())
-                .is_some_and(|body| body.ends_with("truck"));
-        is_truck && normalise_case(title).contains(&format!("{:.1}t", number / 1_000.0))
     }
 
     /// Finds the make in the title or in the manufacturer's name, or separates it from the model in a brand cell such as 宝马5系
@@ -486,4 +471,22 @@ impl RowDraft<'_> {
             self.derive_value_from_field(cell, MOTOR_POWER, &format!("{power} kW"));
         }
     }
+}
+
+fn shows_truck(cell: &Cell) -> bool {
+    match (&*cell.field, &cell.value) {
+        ("category", Value::Text(category)) => matches!(category.as_str(), "N2" | "N3"),
+        (field, Value::Text(body)) => field == Fact::Body.name() && body.ends_with("truck"),
+        _ => false,
+    }
+}
+
+/// In the name of a truck, 4.5T is its mass in tonnes, and no engine with a turbocharger.
+fn is_tonnage(cell: &Cell, title: &str) -> bool {
+    const MIN_KG: f64 = 3_500.0;
+
+    let ("engine_cc", Value::Number(number @ MIN_KG..)) = (&*cell.field, &cell.value) else {
+        return false;
+    };
+    normalise_case(title).contains(&format!("{:.1}t", number / 1_000.0))
 }

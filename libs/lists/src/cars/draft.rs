@@ -29,12 +29,13 @@ use crate::values::fields::{
 };
 use crate::values::kind::FieldKind;
 use crate::values::mentions::RestrictionQuestion;
+use crate::values::mentions::mentions_bar;
 use crate::values::money::{
     CURRENCY, CUSTOMS_VALUE, FREIGHT, LIST_PRICE, PRICE, PURCHASE_CURRENCY, PURCHASE_PRICE,
     calls_price_a_deposit,
 };
 use crate::values::number::is_bare_number;
-use crate::values::phrases::{contains_any, normalise_case};
+use crate::values::phrases::normalise_case;
 use crate::values::units::{EXACT_POWER, POWER};
 use crate::values::value::{
     self, CellConversion, ParsedValue, Value, find_code_for_text, values_agree,
@@ -164,12 +165,9 @@ impl<'a> RowDraft<'a> {
     fn accept_value(&mut self, column: &Column, text: &str, parsed: ParsedValue) {
         /// Bare numbers that are too large for the litres of a car, and too small for cubic centimetres.
         const DOUBTFUL_DISPLACEMENTS: std::ops::Range<u8> = 9..50;
-        /// Words that no maker puts into the name of a model, unlike "taxi" or "fire".
-        const BARS: &str = "抵押|查封|盗|泡水|火烧|报废|mortgag|stolen|seized|flood|залог|угон";
-
         match (&*column.field, &parsed.value) {
             ("vin", Value::Text(vin)) => self.check_vin(column, vin),
-            ("model", _) if !self.plan.needs_vin && contains_any(&normalise_case(text), BARS) => {
+            ("model", _) if !self.plan.needs_vin && mentions_bar(text) => {
                 self.read_remark(column, text);
             }
             ("model", _) => self.free_texts.push(cell_with_heading(column, text)),

@@ -29,6 +29,9 @@ use crate::values::money::find_unit_of_prices;
 use crate::values::wording::field_label;
 use crate::values::written::clean_cell;
 
+/// How many lines of text below a car may continue it.
+const MAX_LINES_BELOW_CAR: usize = 8;
+
 /// A list of cars; an iterator over its rows.
 pub struct List {
     pub(crate) plan: ReadPlan,
@@ -53,7 +56,7 @@ pub struct List {
     pub(crate) comments: BTreeMap<u64, String>,
     pub(crate) notes: ListNotes,
     pub(crate) repeats: Repeats,
-    /// The record of the last car of a table.
+    /// The record of the last car.
     pub(crate) previous: Option<Record>,
     /// The line of the other headings under which the next rows stand.
     pub(crate) other_headings_line: Option<u64>,
@@ -137,18 +140,31 @@ impl List {
 
     /// The next row of a table that is a car.
     pub(super) fn next_car(&mut self) -> Result<Option<CarRow>, ListError> {
+        let Some(record) = self.next_record_of_car()? else {
+            return Ok(None);
+        };
+        let written = record.cells().map(str::to_owned).collect();
+
+        let filled = self.fill_from_row_above(record);
+        let row = self.read_row(&filled);
+        self.previous = Some(filled);
+        Ok(Some(CarRow { written, ..row }))
+    }
+
+    pub(super) fn next_record_of_car(&mut self) -> Result<Option<Record>, ListError> {
         loop {
-            let record = match self.ahead.pop_front() {
-                Some(record) => Some(record),
-                None => self.records.next_record()?,
-            };
-            let Some(record) = record else {
+            while self.ahead.len() <= MAX_LINES_BELOW_CAR
+                && let Some(record) = self.records.next_record()?
+            {
+                self.ahead.push_back(record);
+            }
+            let Some(record) = self.ahead.pop_front() else {
                 return Ok(None);
             };
 
             self.note_open_quote(&record);
             match self.kind_of(&record) {
-                RowKind::Car => return Ok(Some(self.read_car(record))),
+                RowKind::Car => return Ok(Some(record)),
                 RowKind::Text => {
                     let section = self.read_line_between_cars(&record);
                     self.section.continue_with(section);
@@ -222,19 +238,12 @@ impl List {
         )
     }
 
-    /// Reads the record of a car, in which a cell may refer to the one above.
-    fn read_car(&mut self, record: Record) -> CarRow {
-        let filled = self
-            .previous
-            .as_ref()
-            .and_then(|above| fill_dittos(&record, above));
-        let mut row = self.read_row(filled.as_ref().unwrap_or(&record));
-        row.written = record.cells().map(str::to_owned).collect();
-
-        if matches!(self.records, CarRecords::Table(_)) {
-            self.previous = Some(filled.unwrap_or(record));
+    /// In a table, a cell may refer to the one above.
+    pub(super) fn fill_from_row_above(&self, record: Record) -> Record {
+        match (&self.records, &self.previous) {
+            (CarRecords::Table(_), Some(above)) => fill_dittos(&record, above).unwrap_or(record),
+            _ => record,
         }
-        row
     }
 
     /// Why the cells of a record cannot be matched with the columns; `None` if they can.
@@ -285,16 +294,24 @@ impl List {
     }
 
     /// Reads every recognised cell of a record, and completes the row with derived values and defaults.
-    fn read_row(&mut self, record: &Record) -> CarRow {
-        // A line of text directly below a car may continue it.
-        let below = self
+    pub(super) fn read_row(&mut self, record: &Record) -> CarRow {
+        // A doubt stops a car that is to be stored, so only the next line counts for it.
+        let max_lines = if self.plan.needs_vin {
+            1
+        } else {
+            MAX_LINES_BELOW_CAR
+        };
+        let lines_below: Vec<Record> = self
             .ahead
-            .front()
-            .filter(|next| self.kind_of(next) == RowKind::Text)
-            .cloned();
-        let below = below
-            .map(|next| self.read_line_between_cars(&next))
-            .unwrap_or_default();
+            .iter()
+            .take(max_lines)
+            .take_while(|next| self.kind_of(next) == RowKind::Text)
+            .cloned()
+            .collect();
+        let mut below = OutsideText::default();
+        for line in &lines_below {
+            below.continue_with(self.read_line_between_cars(line));
+        }
 
         let language = self.notes.language;
         let mut row = CarRow {
@@ -395,8 +412,7 @@ impl List {
         }
 
         compare_prices(&mut rows);
-        self.repeats
-            .warn_of_late_restrictions(&rows, &mut self.notes);
+
         for row in &rows {
             self.repeats.note_identifiers(row, &mut self.notes);
         }

@@ -71,7 +71,7 @@ impl List {
     }
 }
 
-/// Detects whether a file is text or a workbook, and opens it as a list of cars.
+/// Opens a file as a list of cars.
 fn open_list(input: &ListSource, lookup: ColumnLookup) -> Result<List, ListError> {
     input.check_size()?;
     if lookup.options.reads_all_sheets && lookup.plan.needs_vin {
@@ -84,6 +84,20 @@ fn open_list(input: &ListSource, lookup: ColumnLookup) -> Result<List, ListError
         });
     }
 
+    let list = open_any_format(input, lookup)?;
+    if !list.may_repeat_vins() {
+        return Ok(list);
+    }
+
+    // The last row may bar the car of the first, and a long list is answered while it is read.
+    let repeats = list.survey_repeated_vins();
+    Ok(List {
+        repeats,
+        ..open_any_format(&input.for_second_reading(), lookup)?
+    })
+}
+
+fn open_any_format(input: &ListSource, lookup: ColumnLookup) -> Result<List, ListError> {
     match FileFormat::detect(&input.read_first_bytes()?)? {
         FileFormat::Text => open_text(input, lookup),
         format => open_workbook(input, format, lookup),

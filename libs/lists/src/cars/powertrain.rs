@@ -167,6 +167,11 @@ impl RowDraft<'_> {
             {
                 Combined::Open
             }
+            Combined::Usual("ICE", _)
+                if !self.plan.needs_vin && self.has_unread_powertrain_other_than("ICE") =>
+            {
+                Combined::Open
+            }
             combined => combined,
         }
     }

@@ -1,18 +1,23 @@
 //! Rows that have the key or the VIN of another row.
 
-use std::collections::HashMap;
+use std::collections::{HashMap, HashSet};
 
 use tongguan_language::text;
 use tongguan_rules::Fact;
 use tongguan_vocabulary::is_placeholder_vin;
 
 use crate::cars::history::{UNREAD_COLUMN, stated_set_members, synchronise_police_status_fields};
+use crate::cars::list::List;
 use crate::cars::row::CarRow;
+use crate::cars::sheets::JoinedSheets;
+use crate::formats::markup::markup_to_text;
+use crate::formats::records::Record;
 use crate::notes::ListNotes;
 use crate::quotes::in_quotes;
 use crate::values::cell::Cell;
 use crate::values::fields::can_block_export;
 use crate::values::value::Value;
+use crate::values::written::{clean_cell, parse_vin};
 
 /// Most notes about repeated keys, and about repeated VINs.
 const MAX_NOTES: usize = 20;
@@ -76,35 +81,7 @@ impl Repeats {
         }
     }
 
-    /// The rows of earlier blocks are answered already, so a new restriction for one of their VINs needs the user.
-    pub(super) fn warn_of_late_restrictions(&self, rows: &[CarRow], notes: &mut ListNotes) {
-        for row in rows
-            .iter()
-            .filter(|row| row.cells.iter().any(affirms_restriction))
-        {
-            let known = self
-                .restrictions
-                .get(row.vin())
-                .map_or(&[][..], Vec::as_slice);
-            if let Some(earlier) = self.vins.lines.get(row.vin())
-                && row
-                    .cells
-                    .iter()
-                    .any(|cell| affirms_restriction(cell) && !known.contains(cell))
-            {
-                notes.ask(&format!("late {}", row.vin()), |language| {
-                    text!(
-                        language,
-                        "lists-question-late-restriction",
-                        line = row.line,
-                        earlier = *earlier
-                    )
-                });
-            }
-        }
-    }
-
-    /// Gives each row the restrictions that any of these rows, or an earlier one, states for its VIN.
+    /// Gives each row the restrictions that any of these rows, or one that was shared before, states for its VIN.
     pub(super) fn share_restrictions(&mut self, rows: &mut [CarRow]) {
         for row in rows
             .iter()
@@ -135,6 +112,46 @@ impl Repeats {
                 add_restriction(row, cell);
             }
         }
+    }
+}
+
+impl List {
+    /// True if rows of this list may have to share their restrictions.
+    pub(super) fn may_repeat_vins(&self) -> bool {
+        !self.plan.needs_vin && self.column_meanings().any(|column| column.field == "vin")
+    }
+
+    /// Collects the restrictions of each row that repeats a VIN. Of all other rows, only the VIN is read.
+    pub(super) fn survey_repeated_vins(mut self) -> Repeats {
+        let later_sheets = self
+            .sheets
+            .take()
+            .into_iter()
+            .flat_map(JoinedSheets::into_later_lists);
+        let mut vins = HashSet::new();
+        let mut repeats = Repeats::default();
+
+        for mut list in std::iter::once(self).chain(later_sheets) {
+            // An error is reported when the list is read for its cars.
+            while let Ok(Some(record)) = list.next_record_of_car() {
+                let record = list.fill_from_row_above(record);
+                if list.read_vin(&record).is_some_and(|vin| !vins.insert(vin)) {
+                    repeats.share_restrictions(&mut [list.read_row(&record)]);
+                }
+                list.previous = Some(record);
+            }
+        }
+        repeats
+    }
+
+    fn read_vin(&self, record: &Record) -> Option<String> {
+        self.columns
+            .recognised
+            .iter()
+            .filter(|column| &*column.field == "vin")
+            .find_map(|column| {
+                parse_vin(&clean_cell(&markup_to_text(record.get(column.index)))).ok()
+            })
     }
 }
 

@@ -20,6 +20,12 @@ pub(crate) struct JoinedSheets {
     later: VecDeque<(SheetLayout, List)>,
 }
 
+impl JoinedSheets {
+    pub(super) fn into_later_lists(self) -> impl Iterator<Item = List> {
+        self.later.into_iter().map(|(_, list)| list)
+    }
+}
+
 struct SheetLayout {
     name: String,
     /// The position of each of its columns among the common headings.

@@ -12,7 +12,7 @@ use crate::formats::records::Record;
 use crate::notes::ListNotes;
 use crate::proposed_setting::ProposedSetting;
 use crate::quotes::in_quotes;
-use crate::values::money::{EXPORT_VALUE, PRICE, PURCHASE_PRICE, names_purchase_price};
+use crate::values::money::{EXPORT_VALUE, MIN_PRICE, PRICE, PURCHASE_PRICE, names_purchase_price};
 use crate::values::written::clean_cell;
 
 /// Maximum number of columns that the question for the price names.
@@ -122,7 +122,7 @@ impl Columns {
     fn raise_only_amounts_to_likely_price(&mut self, records: &[Record]) {
         let may_be_price = |text: &str| {
             text.parse::<f64>().is_ok_and(|number| {
-                text.contains('.') && number < 500.0 || (3_000.0..5_000_000.0).contains(&number)
+                text.contains('.') && number < MIN_PRICE || (3_000.0..5_000_000.0).contains(&number)
             })
         };
         let has_rival = self

@@ -32,6 +32,19 @@ impl AsRef<[u8]> for UploadBytes {
     }
 }
 
+/// An upload for which a first reading has reserved the memory.
+struct ReservedUpload(Arc<dyn Upload>);
+
+impl Upload for ReservedUpload {
+    fn bytes(&self) -> &[u8] {
+        self.0.bytes()
+    }
+
+    fn reserve_memory(&self, _: usize) -> bool {
+        true
+    }
+}
+
 /// The bytes of a list, which can be read several times.
 #[derive(Clone)]
 pub(crate) enum ListSource {
@@ -69,6 +82,14 @@ impl ListSource {
         match self {
             Self::Upload(upload) if !upload.reserve_memory(bytes) => Err(ListError::NoMemory),
             _ => Ok(()),
+        }
+    }
+
+    /// The same file, for a reader that takes the memory which the first reader has freed.
+    pub(crate) fn for_second_reading(&self) -> Self {
+        match self {
+            Self::Upload(upload) => Self::Upload(Arc::new(ReservedUpload(upload.clone()))),
+            other => other.clone(),
         }
     }
 

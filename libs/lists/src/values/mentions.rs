@@ -277,6 +277,19 @@ pub(crate) fn find_mentions(text: &str, topic: TextTopic) -> Vec<RestrictionMent
         .collect()
 }
 
+/// True if a text names a restriction that bars the export, and that no name of a model contains.
+pub(crate) fn mentions_bar(text: &str) -> bool {
+    find_mentions(text, TextTopic::Anything)
+        .iter()
+        .any(|mention| {
+            mention.restriction.is_legal_state()
+                || matches!(
+                    mention.restriction,
+                    Restriction::Scrapped | Restriction::Flooded | Restriction::Burnt
+                )
+        })
+}
+
 /// The first clause of a remark that touches on a loan, a lease, a court, a theft, a former use, the odometer or a wheel on the
 /// right in words that [`find_mentions`] does not know, and neither as an offer nor to deny it.
 pub(crate) fn find_hint_at_restriction(text: &str, topic: TextTopic) -> Option<String> {

@@ -14,14 +14,18 @@ use crate::values::written::clean_cell;
 /// Sellers round the price that they note.
 const TOLERANCE: f64 = 0.02;
 
+/// The words before an amount of money, as a pattern for the flags `xi`.
+pub(crate) const PRICE_LABELS: &str = r"
+    (?: (?:收车|收购|采购|进货|购入|买入|拿车|成本)价? | (?:新车|指导|批发|[进底收售报车原])价 | 价格 | 利润 | 毛利 | 净?赚 | [加差]价
+      | (?-u:\b)(?:(?:purchase|buying|buy|cost)\ price|price|margin|profit|markup|cost|paid|bought\ (?:for|at))
+      | закуп[а-я]*(?:\ цена)? | цена(?:\ закупки)? | себестоимость | наценка | маржа | прибыль | куплен[ао]?\ за )";
+
 /// A number with the words around it that make it a price, or something else.
 static NUMBER: LazyLock<Regex> = LazyLock::new(|| {
     compile(
-        r"(?xi)
+        &r"(?xi)
         (?<label>
-            (?: (?:收车|收购|采购|进货|购入|买入|拿车|成本)价? | (?:新车|指导|批发|[进底收售报车原])价 | 价格 | 利润 | 毛利 | 净?赚 | [加差]价
-              | (?-u:\b)(?:(?:purchase|buying|buy|cost)\ price|price|margin|profit|markup|cost|paid|bought\ (?:for|at))
-              | закуп[а-я]*(?:\ цена)? | цена(?:\ закупки)? | себестоимость | наценка | маржа | прибыль | куплен[ао]?\ за )
+            {PRICE_LABELS}
             [\ :：=~≈约]* )?
         (?<hint> [收底进] )?
         (?<sign> (?:[¥￥$€₽] | (?-u:\b)(?:us\$|cny|rmb|usd|eur|rub)) \ ? )?
@@ -31,7 +35,8 @@ static NUMBER: LazyLock<Regex> = LazyLock::new(|| {
         (?: (?<myriads> \ ?[万萬](?:[0-9]+千?)? | w[0-9]*(?-u:\b) ) | (?<thousands> k(?-u:\b) | \ ?тыс[а-я]*\.? ) )?
         (?: (?<measure> \ ?(?:多?公里(?<few>数?[很超极]?[少低])?|千米|км|(?:km|kms|mi|miles|cc|ml|kg|kw|kwh|hp|ps|mm)(?-u:\b)) | [款年座] | 千瓦 | 千克 | 收[藏官] | [lt](?-u:\b) )
           | % | (?<scale> \ ?[百千佰仟][元块]? )
-          | (?<currency> 元?收的? | [元块$€₽¥￥] | \ [$€₽](?:$|[\ ,]) | \ ?(?:美元|美金|人民币|юан[а-я]*|руб[а-я]*|долл[а-я]*|(?:cny|rmb|yuan|usd|eur|rub)(?-u:\b)) ) )?",
+          | (?<currency> 元?收的? | [元块$€₽¥￥] | \ [$€₽](?:$|[\ ,]) | \ ?(?:美元|美金|人民币|юан[а-я]*|руб[а-я]*|долл[а-я]*|(?:cny|rmb|yuan|usd|eur|rub)(?-u:\b)) ) )?"
+            .replace("{PRICE_LABELS}", PRICE_LABELS),
     )
 });
 

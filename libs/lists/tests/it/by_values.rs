@@ -248,18 +248,19 @@ fn comma_of_a_number_does_not_make_a_text_a_table() {
 }
 
 #[test]
-fn bar_for_the_vin_of_an_answered_row_is_named_first() {
+fn bar_reaches_its_vin_across_a_long_list() {
     let file = format!(
-        "VIN,Make,Remarks\nLSVAU2A30N2000001,Acme,\n{}LSVAU2A30N2000001,Acme,mortgaged\n",
+        "VIN,Make,Remarks\nLSVAU2A30N2000001,Acme,\n{}lsvau2a30n2000001,Acme,mortgaged\n,Bolt,ok\n,,已抵押\n",
         ",Bolt,ok\n".repeat(1_000)
     );
 
-    let notes = read_listings(file).notes;
+    let cars = read_listings(file).cars;
 
-    assert!(
-        notes.starts_with("do not use the answer for line 2"),
-        "{notes}"
+    assert_eq!(
+        [&cars[0], &cars[1], &cars[1_001]].map(affirmed_restrictions),
+        ["lien", "", "lien"]
     );
+    assert!(cars[1_002].facts.contains_key("vehicle.unread_column"));
 }
 
 #[test]
@@ -269,6 +270,10 @@ fn only_a_sale_price_is_taken_from_a_dealers_line_and_no_amount_stays_in_its_tit
         ("本钱51000 6.8w包过户", json!(68_000)),
         ("首付 5.1万", json!(null)),
         ("跑了 5.1万", json!(null)),
+        ("采购： 5.1万 6.8万", json!(68_000)),
+        ("5.1万 收的", json!(null)),
+        ("purchase price $5100 price $6800", json!(6_800)),
+        ("bought for 5100", json!(null)),
     ] {
         let line = format!("1. 22年3月上牌本田乙车 1.5L {amounts}\n");
 
@@ -292,6 +297,18 @@ fn remark_in_a_dealers_text_is_no_car_and_reaches_the_car_beside_it() {
             "22年3月 本田乙车 1.5L\n本田金融抵押中 还欠3万".to_owned(),
             1,
         ),
+        (
+            "22年3月 本田乙车 1.5L\n2023年5月本田金融抵押中 3万".to_owned(),
+            1,
+        ),
+        (
+            "22年3月 本田乙车 1.5L\n2023年5月 5万公里时泡水".to_owned(),
+            1,
+        ),
+        (
+            "22年3月 本田乙车 1.5L\n21年5月 日产丙车 5万公里 4.4万 已抵押".to_owned(),
+            2,
+        ),
         (format!("{block}\n以下车辆均已抵押\n\n{block}"), 2),
         (format!("{block}\n日产 丙车 2021款 已抵押"), 2),
         (block.replace("乙车", "乙车 已抵押"), 1),
@@ -313,9 +330,21 @@ fn name_gives_no_value_that_it_only_resembles() {
     for (file, fact) in [
         ("车名,颜色\n赛欧3 2018款,白", "emission_standard.euro"),
         ("车名,x\n乙车 2021款,自动 / 柴油", "fuel"),
+        ("Title,Year\nAcme truck 4.5T,2021", "engine_cc"),
+        (
+            "车名,x\n乙车 2021款 1.5L,自动 / 插电式混合动力",
+            "powertrain",
+        ),
         ("Model,Category\nHauler 4.5T,N2", "engine_cc"),
         ("品牌,x\n丰田,比亚迪 乙车 2023款 纯电", "powertrain"),
     ] {
         assert_vehicle(&read_listings(file).cars[0], json!({ fact: null }));
     }
+}
+
+#[test]
+fn bare_litres_are_no_price() {
+    let list = read_with("21年9月 丰田乙车 4.0 5万公里 30万\n", "column #3=price").unwrap();
+
+    assert_eq!(list.cars[0].facts["trip.price"], 300_000);
 }

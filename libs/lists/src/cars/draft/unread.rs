@@ -8,11 +8,13 @@ use crate::cars::row::abbreviate_cell;
 use crate::cars::statements::Place;
 use crate::columns::{Column, UnreadColumn};
 use crate::quotes::in_quotes;
+use crate::values::cell::Cell;
 use crate::values::cell_error::CellError;
 use crate::values::descriptions::{SteeringMention, find_steering_mention};
 use crate::values::fields::MOTOR_POWER;
 use crate::values::mentions::{self, TextTopic};
 use crate::values::money::PRICE;
+use crate::values::parts::classify_drive;
 use crate::values::phrases::normalise_case;
 use crate::values::value::{Value, find_code_for_text};
 use crate::values::wording::field_label;
@@ -94,6 +96,14 @@ impl RowDraft<'_> {
         self.unread
             .iter()
             .any(|(field, _)| ["powertrain", "fuel", Fact::Fuel.name()].contains(field))
+    }
+
+    /// True if a cell that was not read names another powertrain than this one.
+    pub(crate) fn has_unread_powertrain_other_than(&self, code: &str) -> bool {
+        self.unread
+            .iter()
+            .filter_map(|(_, place)| classify_drive(&place.text))
+            .any(|cell| &*cell.field == "powertrain" && cell != Cell::code("powertrain", code))
     }
 
     /// Keeps every answer about the car from being a plain yes, and asks about the cell's column.
