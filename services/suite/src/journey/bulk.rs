@@ -46,8 +46,17 @@ impl Actors {
         let case_ids = journey.file_cases_in_bulk(requests.filing).await?;
 
         let ids = || case_ids.iter().filter(|id| !id.is_empty());
+        // Under load, a call to a peer can time out. That parks its case only until the next attempt.
+        let mut undecided = UNDECIDED.to_vec();
+        if first
+            .expect
+            .as_ref()
+            .is_none_or(|expected| expected.state != state_name(CaseState::Parked))
+        {
+            undecided.push(CaseState::Parked);
+        }
         let decided_states = watcher
-            .wait_for_cases_to_leave_states(ids(), &UNDECIDED)
+            .wait_for_cases_to_leave_states(ids(), &undecided)
             .await?;
         let ready: Vec<&String> = ids()
             .zip(&decided_states)
