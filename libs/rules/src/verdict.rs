@@ -399,7 +399,8 @@ fn rule_text_with_fact_values(rule: &Rule, texts: &mut FactTextCache<'_>) -> Bil
 /// Facts in readable form. Each fact is formatted only once, even if many rules read it.
 struct FactTextCache<'a> {
     facts: &'a Facts,
-    cache: Vec<Option<(FactDisplay, Bilingual)>>,
+    /// Boxed, because a verdict reads few of all facts.
+    cache: Vec<Option<Box<(FactDisplay, Bilingual)>>>,
 }
 
 impl<'a> FactTextCache<'a> {
@@ -417,7 +418,7 @@ impl<'a> FactTextCache<'a> {
                 .facts
                 .describe(fact)
                 .unwrap_or_else(|| Bilingual::new("not known", "未知"));
-            (self.facts.show(fact), format_name_and_value(fact, &value))
+            Box::new((self.facts.show(fact), format_name_and_value(fact, &value)))
         })
     }
 }

@@ -88,6 +88,7 @@ pub(crate) async fn take_written_rows(done: &Database) -> Vec<Vec<Written>> {
     let mut commits: Vec<Vec<Written>> = Vec::new();
     for (read, write) in TABLES {
         let rows = sqlx::query(read).fetch_all(pool).await.unwrap();
+        assert!(!rows.is_empty(), "the baseline lacks rows: {read}");
         for (place, rows) in rows.chunks(COMMIT).enumerate() {
             let columns = 0..rows[0].len();
             let values = columns

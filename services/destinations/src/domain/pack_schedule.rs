@@ -78,11 +78,6 @@ impl PackSchedule {
         }
     }
 
-    /// A hash of the exchange rates.
-    pub(crate) fn hash_exchange_rates(&self) -> String {
-        self.in_force.rates_digest().to_owned()
-    }
-
     /// True if another version may replace `pack` before a trip.
     pub(crate) fn has_scheduled_version(&self, pack: &Pack) -> bool {
         self.scheduled_versions(pack).next().is_some()

@@ -140,7 +140,7 @@ impl Service {
 
 /// Hash of all that the charges in these markets depend on: tariffs in force or scheduled, and exchange rates.
 pub(super) fn hash_tariffs_and_rates(schedule: &PackSchedule, markets: &[Arc<Pack>]) -> String {
-    let mut input = schedule.hash_exchange_rates().into_bytes();
+    let mut input = schedule.packs_in_force().rates_digest().as_bytes().to_vec();
 
     for market in markets {
         let versions = schedule.list_versions(&tariff_code(&market.market));

@@ -65,24 +65,19 @@ pub(crate) fn encode_verdict(
 /// Encodes the rules that the level of detail asks for, decisive ones first.
 fn encode_reasons(
     answer: &MarketEvaluation,
-    rules: Vec<RuleVerdict>,
+    mut rules: Vec<RuleVerdict>,
     detail: DetailLevel,
 ) -> Vec<pb::Reason> {
-    let (decisive, others): (Vec<_>, Vec<_>) = rules
-        .into_iter()
-        .filter(|rule| {
-            matches!(detail, DetailLevel::Every | DetailLevel::Bare) || rule.needs_attention()
-        })
-        .partition(|rule| answer.verdict.reasons.contains(&rule.id));
-    let others = if detail == DetailLevel::Bare {
-        Vec::new()
-    } else {
-        others
-    };
+    let is_decisive = |rule: &RuleVerdict| answer.verdict.reasons.contains(&rule.id);
+    rules.retain(|rule| match detail {
+        DetailLevel::Every => true,
+        DetailLevel::Bare => is_decisive(rule),
+        DetailLevel::Open | DetailLevel::Codes => rule.needs_attention(),
+    });
+    rules.sort_by_cached_key(|rule| !is_decisive(rule));
 
-    decisive
+    rules
         .into_iter()
-        .chain(others)
         .map(|rule| match detail {
             DetailLevel::Bare => {
                 encode_reason_without_details(answer, &rule, answer.pack.rule(&rule.id))

@@ -78,7 +78,7 @@ pub(crate) fn encode_rule_versions(
         });
     pb::RuleVersions {
         markets: markets.collect(),
-        rates_digest: schedule.hash_exchange_rates(),
+        rates_digest: schedule.packs_in_force().rates_digest().to_owned(),
         refresh_seconds,
     }
 }

@@ -104,12 +104,15 @@ pub(super) async fn serve_workbook(
             .insert(0, text!(language, "gateway-job-cancelled").to_owned());
     }
 
-    let permit = WORKBOOK_PERMITS
-        .acquire()
-        .await
-        .map_err(|_| Error::Interrupted)?;
-    let rows = stream_rows(routes, &parts, request, language).await?;
-    let writing = write_workbook(rows, list, language, price_view, permit);
+    let routes = routes.clone();
+    let writing = async move {
+        let permit = WORKBOOK_PERMITS
+            .acquire()
+            .await
+            .map_err(|_| Error::Interrupted)?;
+        let rows = stream_rows(&routes, &parts, request, language).await?;
+        write_workbook(rows, list, language, price_view, permit).await
+    };
     let file = wait_or_defer(
         Box::pin(writing),
         respond_by.saturating_duration_since(Instant::now()),

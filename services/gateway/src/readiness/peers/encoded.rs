@@ -2,7 +2,6 @@
 
 use bytes::Bytes;
 use prost::Message;
-use prost::encoding::{self, WireType, encode_key, encode_varint, string};
 use tongguan_answer::CarAnswer;
 use tongguan_api::destinations::v1 as destinations;
 use tongguan_api::google::r#type::Date;
@@ -11,27 +10,16 @@ use tongguan_rpc::wire::value_from_json;
 
 use super::Verdict;
 use crate::readiness::domain::{Facts, ReadinessOutcome, ShippingDeadline};
-use crate::readiness::wire::jobs::encode_value_with_sorted_keys;
+use crate::readiness::wire::jobs::encode_sorted_fields;
 
 /// Encodes facts as a `google.protobuf.Struct`. Equal facts give equal bytes.
 pub(crate) fn encode_facts(facts: &Facts) -> Bytes {
-    const ENTRY_FIELD: u32 = 1;
-    const NAME_FIELD: u32 = 1;
-    const VALUE_FIELD: u32 = 2;
-    const USUAL_ENTRY_BYTES: usize = 48;
-
-    let mut bytes = Vec::with_capacity(facts.len() * USUAL_ENTRY_BYTES);
-    for (name, value) in facts {
-        let value = encode_value_with_sorted_keys(&value_from_json(value));
-        let length = string::encoded_len(NAME_FIELD, name)
-            + encoding::bytes::encoded_len(VALUE_FIELD, &value);
-
-        encode_key(ENTRY_FIELD, WireType::LengthDelimited, &mut bytes);
-        encode_varint(length as u64, &mut bytes);
-        string::encode(NAME_FIELD, name, &mut bytes);
-        encoding::bytes::encode(VALUE_FIELD, &value, &mut bytes);
-    }
-    bytes.into()
+    encode_sorted_fields(
+        facts
+            .iter()
+            .map(|(name, value)| (name, value_from_json(value))),
+    )
+    .into()
 }
 
 /// A [`CarAnswer`] as protobuf.

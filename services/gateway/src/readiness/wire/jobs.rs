@@ -4,7 +4,7 @@ mod canonical;
 pub(crate) mod storage_format;
 mod wordless;
 
-pub(crate) use canonical::{encode_listing_canonically, encode_value_with_sorted_keys};
+pub(crate) use canonical::{encode_listing_canonically, encode_sorted_fields};
 
 use std::mem::take;
 use std::time::Duration;

@@ -1,5 +1,6 @@
 //! Encodes equal listings to equal bytes, although the generated message has its facts in an unordered hash map.
 
+use std::borrow::Borrow;
 use std::collections::BTreeMap;
 use std::mem::take;
 
@@ -46,15 +47,24 @@ pub(super) fn encode_with_preencoded_field(
 
 /// Encodes an object with its fields sorted by name.
 fn encode_struct_with_sorted_keys(object: &Struct) -> Vec<u8> {
+    let fields: BTreeMap<&String, &Value> = object.fields.iter().collect();
+    encode_sorted_fields(fields.into_iter())
+}
+
+/// Encodes fields that are sorted by name as a `google.protobuf.Struct`.
+pub(crate) fn encode_sorted_fields<'a>(
+    fields: impl ExactSizeIterator<Item = (&'a String, impl Borrow<Value>)>,
+) -> Vec<u8> {
+    const USUAL_ENTRY_BYTES: usize = 48;
     // Field numbers of `google.protobuf.Struct` and of its map entries.
     const ENTRIES_FIELD: u32 = 1;
     const KEY_FIELD: u32 = 1;
     const VALUE_FIELD: u32 = 2;
 
-    let fields: BTreeMap<&String, &Value> = object.fields.iter().collect();
-    let mut bytes = Vec::with_capacity(object.encoded_len());
-    let mut entry = Vec::new();
+    let mut bytes = Vec::with_capacity(fields.len() * USUAL_ENTRY_BYTES);
+    let mut entry = Vec::with_capacity(USUAL_ENTRY_BYTES);
     for (name, value) in fields {
+        let value: &Value = value.borrow();
         entry.clear();
         // Map entries leave out an empty name and an empty value.
         if !name.is_empty() {
@@ -72,7 +82,7 @@ fn encode_struct_with_sorted_keys(object: &Struct) -> Vec<u8> {
     bytes
 }
 
-pub(crate) fn encode_value_with_sorted_keys(value: &Value) -> Vec<u8> {
+fn encode_value_with_sorted_keys(value: &Value) -> Vec<u8> {
     // Field numbers of `google.protobuf.Value` and `ListValue`.
     const STRUCT_VALUE_FIELD: u32 = 5;
     const LIST_VALUE_FIELD: u32 = 6;
