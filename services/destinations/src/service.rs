@@ -33,7 +33,7 @@ use crate::domain::{
 use crate::error::Error;
 use crate::store::{Decision, NewDecision, Store};
 
-use self::charges::hash_tariffs_and_rates;
+use self::charges::join_tariff_and_rate_digests;
 use self::in_force::PackSnapshot;
 
 /// Wildcard for every market that is a destination.
@@ -199,7 +199,7 @@ impl Service {
         let scheduled_packs = used_packs
             .clone()
             .flat_map(|pack| schedule.scheduled_versions(pack).map(|(_, later)| later));
-        let charge_sources = wants_short.then(|| hash_tariffs_and_rates(&schedule, &packs));
+        let charge_sources = wants_short.then(|| join_tariff_and_rate_digests(&schedule, &packs));
         let packs_tag =
             compute_packs_etag(used_packs.chain(scheduled_packs), today, charge_sources);
         if packs_tag == request.unless_packs && !request.record {

@@ -14,7 +14,7 @@ use tongguan_vocabulary::{CN_EXPORT, FieldFault};
 use tracing::instrument;
 
 use super::Service;
-use crate::domain::{PackSchedule, sha256_hex};
+use crate::domain::PackSchedule;
 use crate::error::Error;
 
 /// A request to estimate one car's charges in several markets.
@@ -138,16 +138,19 @@ impl Service {
     }
 }
 
-/// Hash of all that the charges in these markets depend on: tariffs in force or scheduled, and exchange rates.
-pub(super) fn hash_tariffs_and_rates(schedule: &PackSchedule, markets: &[Arc<Pack>]) -> String {
-    let mut input = schedule.packs_in_force().rates_digest().as_bytes().to_vec();
+/// The digests of all that the charges in these markets depend on: tariffs in force or scheduled, and exchange rates.
+pub(super) fn join_tariff_and_rate_digests(
+    schedule: &PackSchedule,
+    markets: &[Arc<Pack>],
+) -> String {
+    let mut input = schedule.packs_in_force().rates_digest().to_owned();
 
     for market in markets {
         let versions = schedule.list_versions(&tariff_code(&market.market));
         for tariff in versions.in_force.into_iter().chain(versions.scheduled) {
-            input.extend(tariff.digest.as_bytes());
+            input.push_str(&tariff.digest);
         }
     }
 
-    sha256_hex(&input)
+    input
 }

@@ -137,7 +137,7 @@ impl ReadinessService {
     pub(crate) async fn check_car(
         &self,
         tenant: &Tenant,
-        listing: Listing,
+        mut listing: Listing,
         markets: &[String],
         time_limit: Option<Duration>,
         options: AnswerOptions,
@@ -157,8 +157,12 @@ impl ReadinessService {
             _ => {}
         }
 
-        let mut collected =
-            CollectedEvidence::from_listing(&listing, self.clock_and_ids.clock.now());
+        // Only the evidence about a VIN is compared with what was listed.
+        let facts = match listing.vin {
+            Some(_) => listing.facts.clone(),
+            None => std::mem::take(&mut listing.facts),
+        };
+        let mut collected = CollectedEvidence::from_facts(facts, self.clock_and_ids.clock.now());
         match listing.vin {
             // The futures of four clients are large. The box keeps them out of the futures of all callers.
             Some(vin) => {
@@ -458,9 +462,9 @@ pub(crate) fn count_readiness(
 }
 
 impl CollectedEvidence {
-    fn from_listing(listing: &Listing, now: OffsetDateTime) -> Self {
+    fn from_facts(facts: Facts, now: OffsetDateTime) -> Self {
         Self {
-            facts: listing.facts.clone(),
+            facts,
             gathered: evidence::GatheredEvidence::default(),
             sources: Vec::new(),
             contradictions: Vec::new(),

@@ -123,6 +123,19 @@ struct YearArgs {
 
 impl LoadArgs {
     pub(super) async fn run(self, layers: &Layers) -> Result<(), CommandError> {
+        let is_server = matches!(self.scenario, Scenario::Role { .. });
+        let running = Box::pin(self.run_scenario(layers));
+        if is_server {
+            return running.await;
+        }
+
+        // A scenario that is dropped ends the servers that it has started.
+        tongguan_runtime::start_unless_signalled(running)
+            .await?
+            .unwrap_or_else(|| Err(CommandError::Unreachable("stopped by a signal".to_owned())))
+    }
+
+    async fn run_scenario(self, layers: &Layers) -> Result<(), CommandError> {
         match self.scenario {
             Scenario::Year(scenario) => Box::pin(scenario.run()).await,
             Scenario::Auction(scenario) => Box::pin(scenario.run()).await,

@@ -226,7 +226,7 @@ impl ReadinessService {
 
         let now = self.clock_and_ids.clock.now();
         let prepare = |listing: Listing| {
-            let mut collected = CollectedEvidence::from_listing(&listing, now);
+            let mut collected = CollectedEvidence::from_facts(listing.facts.clone(), now);
             if let Some(vin) = listing.vin {
                 let vehicle = find_record_by_vin(&vehicles, vin);
                 let inspection = find_record_by_vin(&inspections, vin);
