@@ -123,3 +123,24 @@ fn unreadable_file_is_refused_in_the_chosen_language() {
     }
     std::fs::remove_dir_all(folder).unwrap();
 }
+
+#[test]
+fn figure_for_a_company_does_not_read_as_that_of_both_buyers() {
+    let folder = fresh_folder();
+    std::fs::write(
+        folder.join("cars.csv"),
+        "VIN,Price (CNY)\nLSVTGA214N2000002,70000\n",
+    )
+    .unwrap();
+    let arguments: Vec<&str> = "check cars.csv --to RU --json --on 2027-01-02 --lang en"
+        .split(' ')
+        .collect();
+
+    let (_, output) = run(&folder, &arguments);
+
+    assert!(
+        output.contains("import charges not estimated; for a company"),
+        "{output}"
+    );
+    std::fs::remove_dir_all(folder).unwrap();
+}

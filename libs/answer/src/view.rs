@@ -116,10 +116,18 @@ impl MarketView {
                 company = company.describe_figure(language)
             );
         }
+
+        // After two equal verdicts, a single figure would seem to be for both buyers.
+        let for_private = match private.describe(language) {
+            bare if bare == verdict && !company.figure.is_empty() => {
+                text!(language, "answer-without-charges", verdict = bare)
+            }
+            described => described,
+        };
         text!(
             language,
             "answer-both-buyers",
-            private = private.describe(language),
+            private = for_private,
             company = company.describe(language)
         )
     }
