@@ -81,3 +81,11 @@ fn each_test_program_has_a_name_of_its_own() {
         assert_eq!(sources.len(), 1, "`--test {name}` builds {sources:#?}");
     }
 }
+
+#[test]
+fn every_checkout_has_the_same_line_ends() {
+    let mut rules = include_str!("../../.gitattributes").split('\n');
+
+    // In a checkout with other line ends, this very rule ends with a carriage return.
+    assert!(rules.any(|rule| rule == "* text=auto eol=lf"));
+}

@@ -109,10 +109,7 @@ pub async fn restore(backup: &Path, config: &Config) -> Result<(), BackupError> 
         std::fs::create_dir_all(folder).map_err(failed)?;
     }
 
-    std::fs::copy(backup, path).map_err(failed)?;
-    std::fs::File::open(path)
-        .and_then(|file| file.sync_all())
-        .map_err(failed)
+    crate::durable::copy(backup, path).map_err(failed)
 }
 
 /// Runs one of PostgreSQL's own programs against a database.

@@ -26,6 +26,7 @@ pub mod backup;
 mod bulk_insert;
 mod database;
 mod dedicated_connection;
+pub mod durable;
 mod error;
 pub mod examine;
 #[doc(hidden)]

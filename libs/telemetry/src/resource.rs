@@ -12,7 +12,10 @@ const NAMESPACE: &str = "tongguan";
 pub(crate) fn describe_process(config: &Config, role: &str) -> Result<Resource, Error> {
     let instance = if config.instance.is_empty() {
         // In containers, the processes of all replicas have the same id.
-        let host = std::fs::read_to_string("/proc/sys/kernel/hostname").unwrap_or_default();
+        let host = std::fs::read_to_string("/proc/sys/kernel/hostname")
+            .ok()
+            .or_else(|| std::env::var_os("COMPUTERNAME")?.into_string().ok())
+            .unwrap_or_default();
         format!("{}:{}", host.trim(), std::process::id())
     } else {
         config.instance.clone()

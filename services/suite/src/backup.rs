@@ -15,6 +15,7 @@ use std::path::{Component, Path, PathBuf};
 use aws_lc_rs::digest::{Context, SHA256};
 use serde::{Deserialize, Serialize};
 use tongguan_storage::backup::{self, BackupError};
+use tongguan_storage::durable;
 
 pub use self::restore::restore_backup;
 use crate::lost_data::marker::is_marker;
@@ -217,10 +218,7 @@ async fn write_backup(
         &path,
         serde_json::to_vec_pretty(&manifest).map_err(io::Error::from),
     )?;
-    add_path_to_error(
-        &path,
-        fs::write(&path, json).and_then(|()| sync_file(&path)),
-    )?;
+    add_path_to_error(&path, durable::write(&path, &json))?;
     Ok(manifest)
 }
 
@@ -263,10 +261,6 @@ fn link_if_same(source: &Path, earlier: &Path, target: &Path) -> bool {
             .parent()
             .is_some_and(|folder| create_private_folder(folder).is_ok())
         && fs::hard_link(earlier, target).is_ok()
-}
-
-fn sync_file(path: &Path) -> io::Result<()> {
-    fs::File::open(path)?.sync_all()
 }
 
 /// Reads a backup's manifest and checks every file against it.
@@ -333,7 +327,7 @@ fn copy_file(from: &Path, to: &Path) -> Result<()> {
     if let Some(folder) = to.parent() {
         add_path_to_error(folder, create_private_folder(folder))?;
     }
-    add_path_to_error(from, fs::copy(from, to).and_then(|_| sync_file(to)))
+    add_path_to_error(from, durable::copy(from, to))
 }
 
 /// Hashes a file that is already in the backup. `role` is set if the file is the copy of that role's database.

@@ -1,10 +1,26 @@
 //! The binary `tongguan`.
 
 use std::process::ExitCode;
+use std::{panic, thread};
 
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
+/// What Linux gives the main thread. Windows gives it 1 MiB, which is too little to start the services.
+const STACK_BYTES: usize = 8 << 20;
+
 fn main() -> ExitCode {
-    tongguan_scans::launch_if_requested().unwrap_or_else(tongguan::cli::main)
+    if let Some(code) = tongguan_scans::launch_if_requested() {
+        return code;
+    }
+
+    let thread = thread::Builder::new()
+        .name("command".to_owned())
+        .stack_size(STACK_BYTES);
+    match thread.spawn(tongguan::cli::main) {
+        Ok(command) => command
+            .join()
+            .unwrap_or_else(|cause| panic::resume_unwind(cause)),
+        Err(_) => tongguan::cli::main(),
+    }
 }

@@ -5,8 +5,8 @@
 //! cosign a rollback. Another operator should run it, on another machine than the log.
 
 use std::fs::{self, File};
-use std::io::{self, Write as _};
-use std::path::{Path, PathBuf};
+use std::io;
+use std::path::PathBuf;
 use std::sync::{Arc, Mutex, PoisonError};
 
 use axum::Router;
@@ -18,6 +18,7 @@ use tongguan_certificate::log::witness::{AddCheckpoint, Refusal, Witness as Witn
 use tongguan_certificate::{
     Algorithm, Digest, FileKey, NoteKey, NoteKeyKind, SignedCheckpoint, Signer as _,
 };
+use tongguan_storage::durable;
 use tongguan_storage::secret::read_or_create;
 use tongguan_vocabulary::Clock;
 
@@ -147,7 +148,7 @@ impl Witness {
         let mut next_state = state.clone();
         next_state.add(&offered, &inner.log)?;
         if next_state != *state {
-            store_checkpoint_atomically(&inner.folder, &offered.note)?;
+            durable::replace(&inner.folder, STATE_FILE, offered.note.as_bytes())?;
             *state = next_state;
         }
 
@@ -203,16 +204,6 @@ fn load_witness_state(file: PathBuf, log_key: &NoteKey) -> Result<WitnessState, 
             problem,
         }),
     }
-}
-
-/// Replaces the state atomically: after a power cut, either the old or the new one is complete.
-fn store_checkpoint_atomically(folder: &Path, checkpoint_note: &str) -> io::Result<()> {
-    let temporary_file = folder.join("checkpoint.new");
-    let mut file = File::create(&temporary_file)?;
-    file.write_all(checkpoint_note.as_bytes())?;
-    file.sync_all()?;
-    fs::rename(&temporary_file, folder.join(STATE_FILE))?;
-    File::open(folder)?.sync_all()
 }
 
 /// Answers `POST /add-checkpoint` with the cosignature, or with the status that the protocol prescribes for the refusal.
@@ -303,7 +294,7 @@ mod tests {
             AddCheckpoint { old, proof, note }.to_string()
         }
 
-        fn open_witness(&self, folder: &Path) -> Result<Witness, WitnessError> {
+        fn open_witness(&self, folder: &std::path::Path) -> Result<Witness, WitnessError> {
             let mut settings = Settings::in_folder(folder);
             settings.witness.log = self.0.to_string();
             Witness::open(&settings, Clock::system())

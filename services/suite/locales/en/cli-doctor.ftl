@@ -157,3 +157,5 @@ cli-doctor-good = ok
 cli-doctor-notice = notice
 cli-doctor-wrong = WRONG
 cli-doctor-witnesses = witnesses
+cli-doctor-key-in-profile = { $name } lies in your user folder, which Windows closes to other users by default
+cli-doctor-key-outside-profile = { $name } lies outside your user folder, so other users of this computer may be able to read it: move the data there, or check the folder's Properties, Security

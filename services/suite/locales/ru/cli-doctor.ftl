@@ -157,3 +157,5 @@ cli-doctor-good = норма
 cli-doctor-notice = учтите
 cli-doctor-wrong = ОШИБКА
 cli-doctor-witnesses = свидетели
+cli-doctor-key-in-profile = { $name } лежит в вашей папке пользователя, которую Windows по умолчанию закрывает от других
+cli-doctor-key-outside-profile = { $name } лежит вне вашей папки пользователя и может быть доступен другим: перенесите данные туда или проверьте «Свойства → Безопасность» этой папки

@@ -157,3 +157,5 @@ cli-doctor-good = 正常
 cli-doctor-notice = 注意
 cli-doctor-wrong = 错误
 cli-doctor-witnesses = 见证方
+cli-doctor-key-in-profile = { $name } 位于您的用户文件夹中，Windows 默认不允许其他用户访问
+cli-doctor-key-outside-profile = { $name } 不在您的用户文件夹中，本机其他用户可能读取：请将数据移入用户文件夹，或检查该文件夹的“属性 → 安全”

@@ -32,9 +32,14 @@ impl LanguageArgs {
             .find(|locale| !locale.is_empty());
 
         self.lang
-            .or_else(|| locale?.parse().ok())
+            .or_else(|| locale.cloned().or_else(read_desktop_locale)?.parse().ok())
             .unwrap_or_default()
     }
+}
+
+/// Windows and macOS keep the user's language outside the environment.
+fn read_desktop_locale() -> Option<String> {
+    sys_locale::get_locale().filter(|_| cfg!(any(windows, target_os = "macos")))
 }
 
 #[cfg(test)]

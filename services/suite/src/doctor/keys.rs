@@ -35,6 +35,10 @@ pub(super) fn check_secret_file(checked_part: &str, path: &Path, language: Langu
         return Finding::notice(checked_part, message);
     };
 
+    if cfg!(windows) {
+        return check_place_of_secret(checked_part, path, language);
+    }
+
     #[cfg(unix)]
     {
         const GROUP_WRITE_OR_ANY_OTHER_ACCESS: u32 = 0o027;
@@ -60,6 +64,23 @@ pub(super) fn check_secret_file(checked_part: &str, path: &Path, language: Langu
             bytes = metadata.len().to_string()
         ),
     )
+}
+
+/// On Windows a file inherits the permissions of its folder, and by default only a user's profile is closed to other users.
+fn check_place_of_secret(checked_part: &str, path: &Path, language: Language) -> Finding {
+    let name = path.display().to_string();
+    let profile = std::env::home_dir().and_then(|folder| folder.canonicalize().ok());
+
+    match (path.canonicalize(), profile) {
+        (Ok(path), Some(profile)) if path.starts_with(&profile) => Finding::passed(
+            checked_part,
+            text!(language, "cli-doctor-key-in-profile", name = name),
+        ),
+        _ => Finding::notice(
+            checked_part,
+            text!(language, "cli-doctor-key-outside-profile", name = name),
+        ),
+    }
 }
 
 /// The settings of the key with which a role encrypts stored data.
