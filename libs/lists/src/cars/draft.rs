@@ -28,8 +28,7 @@ use crate::values::fields::{
     HISTORY, HeadingConfidence, UNIT_COLUMN, can_block_export, find_field,
 };
 use crate::values::kind::FieldKind;
-use crate::values::mentions::RestrictionQuestion;
-use crate::values::mentions::mentions_bar;
+use crate::values::mentions::{RestrictionQuestion, mentions_bar};
 use crate::values::money::{
     CURRENCY, CUSTOMS_VALUE, FREIGHT, LIST_PRICE, PRICE, PURCHASE_CURRENCY, PURCHASE_PRICE,
     calls_price_a_deposit,

@@ -152,8 +152,15 @@ impl List {
     }
 
     pub(super) fn next_record_of_car(&mut self) -> Result<Option<Record>, ListError> {
+        // A doubt stops a car that is to be stored, so such a list is not searched for doubts beyond its sample.
+        let lines_ahead = if self.plan.needs_vin {
+            0
+        } else {
+            MAX_LINES_BELOW_CAR
+        };
+
         loop {
-            while self.ahead.len() <= MAX_LINES_BELOW_CAR
+            while self.ahead.len() <= lines_ahead
                 && let Some(record) = self.records.next_record()?
             {
                 self.ahead.push_back(record);

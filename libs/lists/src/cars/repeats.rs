@@ -12,6 +12,7 @@ use crate::cars::row::CarRow;
 use crate::cars::sheets::JoinedSheets;
 use crate::formats::markup::markup_to_text;
 use crate::formats::records::Record;
+use crate::limits::MAX_ROWS;
 use crate::notes::ListNotes;
 use crate::quotes::in_quotes;
 use crate::values::cell::Cell;
@@ -130,10 +131,14 @@ impl List {
             .flat_map(JoinedSheets::into_later_lists);
         let mut vins = HashSet::new();
         let mut repeats = Repeats::default();
+        let mut rows = 0;
 
         for mut list in std::iter::once(self).chain(later_sheets) {
             // An error is reported when the list is read for its cars.
-            while let Ok(Some(record)) = list.next_record_of_car() {
+            while rows < MAX_ROWS
+                && let Ok(Some(record)) = list.next_record_of_car()
+            {
+                rows += 1;
                 let record = list.fill_from_row_above(record);
                 if list.read_vin(&record).is_some_and(|vin| !vins.insert(vin)) {
                     repeats.share_restrictions(&mut [list.read_row(&record)]);
@@ -152,6 +157,7 @@ impl List {
             .find_map(|column| {
                 parse_vin(&clean_cell(&markup_to_text(record.get(column.index)))).ok()
             })
+            .filter(|vin| !is_placeholder_vin(vin))
     }
 }
 

@@ -3,6 +3,7 @@
 use std::sync::LazyLock;
 
 use regex::{Captures, Regex};
+use tongguan_vocabulary::latin_and_chinese_names_of_make;
 
 use crate::formats::records::Record;
 use crate::values::makes::find_make;
@@ -11,8 +12,9 @@ use crate::values::mentions::{
 };
 use crate::values::parts::classify_value;
 use crate::values::phrases::{compile, contains_any, normalise_case};
+use crate::values::spelling::is_chinese;
 use crate::values::title::parse_title;
-use crate::values::title_prices::{PRICE_LABELS, remove_prices_from_title};
+use crate::values::title_prices::{PRICE_LABELS, mentions_purchase, remove_prices_from_title};
 use crate::values::value::Value;
 
 /// A date without a label is only a guess, and an amount may be the purchase price. So their columns have no names.
@@ -32,9 +34,19 @@ static LABEL: LazyLock<Regex> = LazyLock::new(|| {
 });
 static SPACED_UNIT: LazyLock<Regex> =
     LazyLock::new(|| compile(r"(?i)[0-9] +(?:km|км|mi|kw|hp|cc|万|公里)|[0-9万元] +[收买][的来]"));
+/// The words that call an amount the sale price. A bare "price" may end another label, such as "auction price".
+const SALE_LABELS: &str = "售价?|卖|[现报特]价|批发价?|一口价|价格?|asking|sale|selling|fob|exw";
+static SALE_LABEL: LazyLock<Regex> =
+    LazyLock::new(|| compile(&format!("(?i)^(?:{SALE_LABELS})[:：]?$")));
 static SALE_PRICE: LazyLock<Regex> = LazyLock::new(|| {
+    compile(&format!(
+        r"(?i)^(?:(?<label>{SALE_LABELS})|price|цена)?[:：]?(?<amount>[$¥￥€]?[0-9][0-9.,万w]*(?:元|美元|\$|usd|rmb|cny)?)(?:包\p{{Han}}+)?$"
+    ))
+});
+/// A trim, a colour, a gearbox or the state of a car, which nobody uses as the label of an amount.
+static DESCRIPTION: LazyLock<Regex> = LazyLock::new(|| {
     compile(
-        r"(?i)^(?:售价?|卖|[现报特]价|批发价?|一口价|价格?|price|цена)?[:：]?([$¥￥€]?[0-9][0-9.,万w]*(?:元|美元|\$|usd|rmb|cny)?)(?:包\p{Han}+)?$",
+        r"(?i)(?:[版型色漆挡档驱座]|[顶高中低]配|[自手]动|一手车?|车况好|无事故|精品|实表)$|^(?:auto|automatic|manual|cvt|[24a]wd|white|black|silver|gr[ae]y|red|blue|акпп|мкпп)$",
     )
 });
 /// A number that is no year, no name of a model and no engine size.
@@ -70,7 +82,8 @@ pub(crate) fn read_lines(text: &str) -> Option<Vec<Record>> {
 
 /// True if a line has two signs of a car. Remarks also name makes, as in "serviced by Toyota".
 pub(super) fn describes_car(line: &str) -> bool {
-    let values: usize = parse_title(line)
+    let cells = parse_title(line);
+    let values: usize = cells
         .iter()
         .map(|cell| match &*cell.field {
             "model_year" => 2,
@@ -78,31 +91,52 @@ pub(super) fn describes_car(line: &str) -> bool {
             _ => 0,
         })
         .sum();
-    let signs = [
-        LINE_NUMBER.is_match(line),
-        MONTH.is_match(line),
-        find_make(line).is_some(),
-    ];
-
+    let is_numbered = LINE_NUMBER.is_match(line);
+    let has_make = find_make(line).is_some();
+    let signs = [is_numbered, MONTH.is_match(line), has_make];
     if values + signs.into_iter().filter(|sign| *sign).count() < 2 {
         return false;
     }
 
     // A report about the car above may have a month, a mileage, an amount and a make too.
-    let [is_numbered, _, has_make] = signs;
-    let is_offer = || {
-        let [_, _, prices] = split_car(line);
-        is_numbered || states_any(line, &["odometer"]) && !prices.is_empty()
-    };
-    !reports_event(line) || states_any(line, &SPECIFICATIONS) || has_make && is_offer()
+    let states = |field: &str| cells.iter().any(|cell| &*cell.field == field);
+    if !reports_event(line) || SPECIFICATIONS.into_iter().any(states) {
+        return true;
+    }
+    has_make && (is_numbered || states("odometer") && has_price(line) || begins_with_car(line))
 }
 
-fn reports_event(line: &str) -> bool {
+/// True if a line names a model before it reports an event. A bar may still be about the car above, unless a price precedes it.
+fn begins_with_car(line: &str) -> bool {
+    let spaced = MONTH.replace_all(line, " ");
+    let words: Vec<&str> = split_into_words(&spaced)
+        .take_while(|word| !reports_event(word))
+        .collect();
+    let beginning = words.join(" ");
+
+    let names_model = find_make(&beginning).is_some()
+        && words.iter().any(|word| {
+            !is_name_of_make(word) && classify_value(word).is_none() && !SALE_PRICE.is_match(word)
+        });
+    names_model && (has_price(&beginning) || !reports_restriction(line))
+}
+
+fn has_price(line: &str) -> bool {
+    let [_, _, prices] = split_car(line);
+    !prices.is_empty()
+}
+
+/// True for a text about a workshop, a lender or a restriction.
+fn reports_event(text: &str) -> bool {
     contains_any(
-        &normalise_case(line),
-        "保养|维修|更换|金融|servic|repair|ремонт",
-    ) || find_hint_at_restriction(line, TextTopic::History).is_some()
-        || find_mentions(line, TextTopic::History)
+        &normalise_case(text),
+        "保养|维修|更换|金融|4s|售后|servic|repair|dealer|financ|ремонт|дилер",
+    ) || reports_restriction(text)
+}
+
+fn reports_restriction(text: &str) -> bool {
+    find_hint_at_restriction(text, TextTopic::History).is_some()
+        || find_mentions(text, TextTopic::History)
             .iter()
             .any(|mention| mention.polarity != MentionPolarity::Denied)
 }
@@ -113,16 +147,62 @@ fn states_any(text: &str, fields: &[&str]) -> bool {
         .any(|cell| fields.contains(&&*cell.field))
 }
 
+/// True for a word that has the make, the year, the engine or the mileage of a car.
+fn is_about_car(word: &str) -> bool {
+    find_make(word).is_some()
+        || states_any(word, &SPECIFICATIONS)
+        || states_any(word, &["year", "odometer"])
+}
+
+/// True for a make alone, without a model.
+fn is_name_of_make(word: &str) -> bool {
+    // The table also knows a make by some of its Chinese models, such as 飞度.
+    latin_and_chinese_names_of_make(word)
+        .is_some_and(|(_, chinese)| word == chinese || !word.starts_with(is_chinese))
+}
+
 /// True for a word with a number that neither describes the car nor is its sale price.
 fn is_other_amount(word: &str) -> bool {
-    let is_about_car = || {
-        find_make(word).is_some()
-            || states_any(word, &SPECIFICATIONS)
-            || states_any(word, &["odometer"])
-    };
-
     !SALE_PRICE.is_match(word)
-        && (OTHER_NUMBER.is_match(word) || LABEL.is_match(word) && !is_about_car())
+        && (OTHER_NUMBER.is_match(word) || LABEL.is_match(word) && !is_about_car(word))
+}
+
+/// Dealers use commas as they use spaces, so a comma does not separate an amount from its label.
+fn split_into_words(text: &str) -> impl Iterator<Item = &str> {
+    text.split(|mark: char| mark.is_whitespace() || mark == '，')
+        .map(|word| word.trim_end_matches([',', ';']))
+        .filter(|word| !word.is_empty())
+}
+
+/// True if the words before an amount may say that it is not the sale price. No list of such labels is complete, so every word
+/// counts that is not known to be harmless.
+fn may_end_with_other_label(words: &[&str]) -> bool {
+    let may_describe_car = |word| !reports_event(word) && !mentions_purchase(word);
+
+    match *words {
+        [] => false,
+        [.., make, model] if is_name_of_make(make) => !may_describe_car(model),
+        [.., word] if is_about_car(word) || DESCRIPTION.is_match(word) => !may_describe_car(word),
+        [.., word] => {
+            classify_value(word).is_none()
+                && !SALE_LABEL.is_match(word)
+                && !SALE_PRICE.is_match(word)
+                && !is_other_amount(word)
+        }
+    }
+}
+
+/// True if the words after an amount begin with its label, as in 5.1万 拿的 ("bought for 51,000").
+fn begins_with_other_label(words: &[&str]) -> bool {
+    let [label, rest @ ..] = words else {
+        return false;
+    };
+    let has_own_amount = label.contains(|digit: char| digit.is_ascii_digit())
+        || rest.first().is_some_and(|word| SALE_PRICE.is_match(word));
+    let is_label = mentions_purchase(label)
+        || label.chars().count() <= 3 && label.ends_with(['的', '来', '收', '价']);
+
+    is_label && !has_own_amount && !SALE_LABEL.is_match(label) && !label.ends_with("议价")
 }
 
 /// The cells before the remarks. A buyer reads the title, so it keeps no amount.
@@ -137,11 +217,14 @@ fn split_car(line: &str) -> [String; 3] {
     let mut dates = Vec::new();
     let mut prices = Vec::new();
     let mut has_measure = false;
-    for word in text
-        .split(|mark: char| mark.is_whitespace() || mark == '，')
-        .map(|word| word.trim_end_matches([',', ';']))
-        .filter(|word| !word.is_empty())
-    {
+    let words: Vec<&str> = split_into_words(&text).collect();
+    for (index, &word) in words.iter().enumerate() {
+        let is_doubtful = || {
+            may_end_with_other_label(&words[..index])
+                || begins_with_other_label(&words[index + 1..])
+        };
+        let is_bare_number = word.parse::<f64>().is_ok() && !OTHER_NUMBER.is_match(word);
+
         match classify_value(word).map(|cell| cell.value) {
             Some(Value::Date(date)) if word.ends_with("上牌") => {
                 title.push(format!("{date}上牌"));
@@ -151,14 +234,13 @@ fn split_car(line: &str) -> [String; 3] {
                 has_measure |= word.starts_with(|first: char| first.is_ascii_digit());
                 title.push(word.to_owned());
             }
-            None if is_other_amount(word) => {}
+            None if is_other_amount(word) || SALE_LABEL.is_match(word) => {}
             // Before any mileage or engine size, 4.0 may be litres as well as ten thousands.
             None if word.len() == "4.0".len() && OTHER_NUMBER.is_match(word) && !has_measure => {}
-            None => match SALE_PRICE
-                .captures(word)
-                .filter(|_| word.parse::<f64>().is_err() || OTHER_NUMBER.is_match(word))
-            {
-                Some(price) => prices.push(price.extract::<1>().1[0]),
+            None if is_bare_number && may_be_amount(word) && is_doubtful() => {}
+            None => match SALE_PRICE.captures(word).filter(|_| !is_bare_number) {
+                Some(price) if price.name("label").is_none() && is_doubtful() => {}
+                Some(price) => prices.push(price["amount"].to_owned()),
                 None => title.push(remove_prices_from_title(word, |_| None)),
             },
         }
@@ -166,4 +248,10 @@ fn split_car(line: &str) -> [String; 3] {
 
     title.retain(|word| !word.is_empty());
     [title.join(" "), dates.join("; "), prices.join("; ")]
+}
+
+/// True for four digits that are no year.
+fn may_be_amount(word: &str) -> bool {
+    word.parse()
+        .is_ok_and(|number: u32| number >= 1_000 && !(1980..2040).contains(&number))
 }

@@ -16,7 +16,7 @@ const TOLERANCE: f64 = 0.02;
 
 /// The words before an amount of money, as a pattern for the flags `xi`.
 pub(crate) const PRICE_LABELS: &str = r"
-    (?: (?:收车|收购|采购|进货|购入|买入|拿车|成本)价? | (?:新车|指导|批发|[进底收售报车原])价 | 价格 | 利润 | 毛利 | 净?赚 | [加差]价
+    (?: (?:收车|收购|采购|进货|购入|买入|拿车|拿货|成本)价? | (?:新车|指导|批发|[进底收售报车原])价 | 价格 | 利润 | 毛利 | 净?赚 | [加差]价
       | (?-u:\b)(?:(?:purchase|buying|buy|cost)\ price|price|margin|profit|markup|cost|paid|bought\ (?:for|at))
       | закуп[а-я]*(?:\ цена)? | цена(?:\ закупки)? | себестоимость | наценка | маржа | прибыль | куплен[ао]?\ за )";
 
@@ -121,7 +121,7 @@ pub fn warn_of_price_in_key(
 
 /// True if a title may name a purchase price, which no answer should repeat.
 pub(crate) fn mentions_purchase(title: &str) -> bool {
-    const WORDS: &str = "收车|收购|收价|采购|进货|进价|购入|买入|拿车|成本|底价|利润|毛利|赚|加价|margin|profit|наценк|марж|purchase|cost|paid|bought|закуп|себестоим|куплен";
+    const WORDS: &str = "收车|收购|收价|采购|进货|进价|购入|买入|拿车|拿货|成本|底价|利润|毛利|赚|加价|margin|profit|наценк|марж|purchase|cost|paid|bought|закуп|себестоим|куплен";
 
     contains_any(&normalise_case(title), WORDS)
 }

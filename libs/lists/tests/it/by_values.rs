@@ -274,6 +274,16 @@ fn only_a_sale_price_is_taken_from_a_dealers_line_and_no_amount_stays_in_its_tit
         ("5.1万 收的", json!(null)),
         ("purchase price $5100 price $6800", json!(6_800)),
         ("bought for 5100", json!(null)),
+        ("拿货 5.1万", json!(null)),
+        ("同行给 5.1万 卖 6.8万", json!(68_000)),
+        ("置换来 5.1万，6.8万", json!(68_000)),
+        ("调车，5.1万", json!(null)),
+        ("5.1万 拿的", json!(null)),
+        ("5.1万 置换价", json!(null)),
+        ("无事故，6.8万 可议价", json!(68_000)),
+        ("auction price $5100 asking price $6800", json!(6_800)),
+        ("got it for 5100", json!(null)),
+        ("白色 6.8万 一手车", json!(68_000)),
     ] {
         let line = format!("1. 22年3月上牌本田乙车 1.5L {amounts}\n");
 
@@ -309,6 +319,15 @@ fn remark_in_a_dealers_text_is_no_car_and_reaches_the_car_beside_it() {
             "22年3月 本田乙车 1.5L\n21年5月 日产丙车 5万公里 4.4万 已抵押".to_owned(),
             2,
         ),
+        (
+            "22年3月 本田乙车 1.5L\n21年5月 日产 丙车 4.4万 已抵押".to_owned(),
+            2,
+        ),
+        (
+            "22年3月 本田乙车 1.5L\n2023年5月 本田乙车 已抵押，3万".to_owned(),
+            1,
+        ),
+        (block.replace("乙车", "乙车 угон"), 1),
         (format!("{block}\n以下车辆均已抵押\n\n{block}"), 2),
         (format!("{block}\n日产 丙车 2021款 已抵押"), 2),
         (block.replace("乙车", "乙车 已抵押"), 1),
@@ -322,6 +341,20 @@ fn remark_in_a_dealers_text_is_no_car_and_reaches_the_car_beside_it() {
                 || last.facts.contains_key("vehicle.unread_column"),
             "{text}"
         );
+    }
+}
+
+#[test]
+fn car_with_a_service_history_is_a_car_and_a_visit_to_a_workshop_is_not() {
+    for (line, count) in [
+        ("21年5月 日产丙车 5.5万 全程4S保养", 2),
+        ("21年5月 日产 丙车 5万公里 刚做保养", 2),
+        ("2023年5月 本田4S店 3000元 保养", 1),
+        ("2023年5月 本田 5万公里 保养", 1),
+    ] {
+        let cars = read_listings(format!("22年3月 本田乙车 1.5L\n{line}\n")).cars;
+
+        assert_eq!(cars.len(), count, "{line}");
     }
 }
 
