@@ -2,7 +2,9 @@
 
 use std::fs::{self, File};
 use std::io::{self, Write};
-use std::path::Path;
+use std::path::{Path, PathBuf};
+
+use aws_lc_rs::rand;
 
 /// Creates or overwrites a file.
 pub fn write(path: &Path, bytes: &[u8]) -> io::Result<()> {
@@ -25,17 +27,26 @@ pub fn copy(from: &Path, to: &Path) -> io::Result<()> {
     copy.sync_all()
 }
 
-/// Replaces a file in a folder, so that after a power cut either the old or the new content is whole. It allows one writer.
-pub fn replace(folder: &Path, name: &str, bytes: &[u8]) -> io::Result<()> {
-    let path = folder.join(name);
-    let temporary = path.with_extension("new");
-    write(&temporary, bytes)?;
-    fs::rename(temporary, &path)?;
+/// Replaces a file in one step, so that a reader, also after a power cut, finds either the old or the new content whole.
+pub fn replace(path: &Path, bytes: &[u8]) -> io::Result<()> {
+    let temporary = temporary_path_beside(path)?;
+    if let Err(error) = write(&temporary, bytes).and_then(|()| fs::rename(&temporary, path)) {
+        let _never_made = fs::remove_file(temporary);
+        return Err(error);
+    }
 
     // Windows does not open a folder as a file.
     if cfg!(unix) {
-        File::open(folder)?.sync_all()
+        File::open(path.with_file_name("."))?.sync_all()
     } else {
         File::options().write(true).open(path)?.sync_all()
     }
+}
+
+/// The whole name of a file with an ending that no other writer uses. It is random, because in containers every process may have
+/// the same id.
+pub(crate) fn temporary_path_beside(path: &Path) -> io::Result<PathBuf> {
+    let mut random = [0_u8; 8];
+    rand::fill(&mut random).map_err(io::Error::other)?;
+    Ok(path.with_added_extension(format!("{}.tmp", hex::encode(random))))
 }

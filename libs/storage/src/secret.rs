@@ -4,7 +4,7 @@ use std::fs;
 use std::io::{self, Write};
 use std::path::Path;
 
-use aws_lc_rs::rand;
+use crate::durable::temporary_path_beside;
 
 /// Reads a secret file. If it is missing, `make` creates the bytes, which are then stored.
 ///
@@ -26,10 +26,7 @@ where
     }
     let secret = make().map_err(io::Error::other)?;
 
-    // A random name, because in containers every process may have the same id.
-    let mut random = [0_u8; 8];
-    rand::fill(&mut random).map_err(io::Error::other)?;
-    let temporary = path.with_extension(format!("{}.tmp", hex::encode(random)));
+    let temporary = temporary_path_beside(path)?;
     // The link appears whole or not at all, and never replaces an existing file.
     let stored =
         write_private_file(&temporary, &secret).and_then(|()| fs::hard_link(&temporary, path));

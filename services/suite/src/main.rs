@@ -6,7 +6,7 @@ use std::{panic, thread};
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
-/// What Linux gives the main thread. Windows gives it 1 MiB, which is too little to start the services.
+/// The stack size of the command's thread. Windows gives the main thread 1 MiB, which is too little to start the services.
 const STACK_BYTES: usize = 8 << 20;
 
 fn main() -> ExitCode {

@@ -148,7 +148,7 @@ impl Witness {
         let mut next_state = state.clone();
         next_state.add(&offered, &inner.log)?;
         if next_state != *state {
-            durable::replace(&inner.folder, STATE_FILE, offered.note.as_bytes())?;
+            durable::replace(&inner.folder.join(STATE_FILE), offered.note.as_bytes())?;
             *state = next_state;
         }
 

@@ -39,7 +39,7 @@ impl LanguageArgs {
 
 /// Windows and macOS keep the user's language outside the environment.
 fn read_desktop_locale() -> Option<String> {
-    sys_locale::get_locale().filter(|_| cfg!(any(windows, target_os = "macos")))
+    cfg!(any(windows, target_os = "macos")).then(sys_locale::get_locale)?
 }
 
 #[cfg(test)]

@@ -8,6 +8,7 @@ use std::path::Path;
 use tongguan_charges::{RateTable, Rates};
 use tongguan_destinations::banks::{MAX_READ_BYTES, RateFile};
 use tongguan_language::Language;
+use tongguan_storage::durable;
 
 use crate::cli::output;
 use crate::texts::text;
@@ -53,9 +54,7 @@ pub(in crate::cli) fn read_saved_rates(folder: &Path, language: Language) -> Rat
 /// Replaces the bank's file in one step, so that a reader never sees half of it.
 pub(super) fn save_rate_file(folder: &Path, file: &RateFile) -> io::Result<()> {
     let path = folder.join(&file.table.source).with_extension("xml");
-    let temporary_path = path.with_extension(format!("{}.part", std::process::id()));
 
     fs::create_dir_all(folder)?;
-    fs::write(&temporary_path, &file.bytes)?;
-    fs::rename(temporary_path, path)
+    durable::replace(&path, &file.bytes)
 }
