@@ -1,9 +1,14 @@
-//! `serve` ends cleanly on a signal, and `ready` says whether it runs.
+//! `serve` ends cleanly on a signal and opens the console, and `ready` says whether it runs.
 
+use std::fs::{self, Permissions};
 use std::net::{SocketAddr, TcpListener};
+use std::os::unix::fs::PermissionsExt as _;
+use std::path::Path;
 use std::process::Stdio;
 
-use crate::process::{Process, fresh_folder, send_signal, tongguan_command};
+use crate::process::{
+    Process, fresh_folder, http_client, send_signal, tongguan_command, variables, wait_until,
+};
 
 #[test]
 fn sigterm_during_the_start_ends_the_process_cleanly() {
@@ -30,7 +35,7 @@ fn sigterm_during_the_start_ends_the_process_cleanly() {
     let output = child.wait_with_output().unwrap();
     assert!(output.status.success(), "{}", output.status);
     assert_eq!(String::from_utf8(output.stdout).unwrap(), "");
-    std::fs::remove_dir_all(folder).unwrap();
+    fs::remove_dir_all(folder).unwrap();
 }
 
 #[test]
@@ -51,5 +56,54 @@ fn ready_command_distinguishes_a_serving_process_from_a_stopped_one() {
     let admin = process.admin;
     assert!(process.stop().success());
     assert_eq!(check_ready(admin), (Some(3), String::new()));
-    std::fs::remove_dir_all(folder).unwrap();
+    fs::remove_dir_all(folder).unwrap();
+}
+
+/// Puts a browser that only records its links into the folder, and returns the `PATH` on which it is found.
+fn install_browser(folder: &Path) -> String {
+    let script = folder.join("xdg-open");
+    fs::write(&script, "#!/bin/sh\necho \"$1\" >>links\n").unwrap();
+    fs::set_permissions(script, Permissions::from_mode(0o755)).unwrap();
+    folder.display().to_string()
+}
+
+#[tokio::test]
+async fn open_leads_to_the_set_up_of_this_installation_and_never_to_another() {
+    let (folder, other_folder) = (fresh_folder(), fresh_folder());
+    let path = install_browser(&folder);
+    let read_links = || fs::read_to_string(folder.join("links")).unwrap_or_default();
+
+    let process = Process::start(&folder, &["--open"], &variables(&[("PATH", &path)])).unwrap();
+    wait_until(async || read_links().ends_with('\n')).await;
+    let open_again = |folder: &Path| {
+        tongguan_command(folder)
+            .args(["serve", "--open", "--lang", "en"])
+            .env("TONGGUAN_SERVER__LISTEN", process.address.to_string())
+            .env("PATH", &path)
+            .output()
+            .unwrap()
+    };
+    let second = open_again(&folder);
+    fs::create_dir(other_folder.join("data")).unwrap();
+    let other_key = tongguan_access::generate_key().unwrap();
+    fs::write(other_folder.join("data/issuer.p8"), other_key).unwrap();
+    let other = open_again(&other_folder);
+
+    assert!(second.status.success(), "{second:?}");
+    let links = read_links();
+    assert_eq!(links.lines().count(), 2, "{links}");
+    for link in links.lines() {
+        assert!(link.contains("/console/set-up/"), "{link}");
+        let page = http_client().get(link).send().await.unwrap();
+        assert_eq!(page.status(), 200, "{link}");
+    }
+    let refusal = String::from_utf8(other.stderr).unwrap();
+    assert_eq!(other.status.code(), Some(3));
+    assert!(refusal.contains("Another program uses"), "{refusal}");
+    assert!(!other_folder.join("links").exists());
+
+    assert!(process.stop().success());
+    for folder in [folder, other_folder] {
+        fs::remove_dir_all(folder).unwrap();
+    }
 }

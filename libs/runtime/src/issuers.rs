@@ -6,7 +6,7 @@ use std::time::Duration;
 use serde::{Deserialize, Serialize};
 use tokio::time::Instant;
 use tongguan_access::{ClaimNames, Issuer, IssuerLimits, Jwks, KeyError, RoleError};
-use tongguan_rpc::{LogThrottle, Tasks, root_cause};
+use tongguan_rpc::{LogThrottle, Tasks, build_http_client, root_cause};
 
 /// A key set is fetched again after this time. Withdrawn keys stop counting then at the latest.
 const REFRESH_INTERVAL: Duration = Duration::from_mins(10);
@@ -184,12 +184,13 @@ impl KeySetRefresher {
             })
             .collect::<Result<_, _>>()?;
 
-        let client = reqwest::Client::builder()
-            .timeout(FETCH_TIMEOUT)
-            // A redirect could lead anywhere, so an issuer that moves needs a new configuration.
-            .redirect(reqwest::redirect::Policy::none())
-            .build()
-            .map_err(|_| IssuerError::Client)?;
+        let client = build_http_client(|builder| {
+            builder
+                .timeout(FETCH_TIMEOUT)
+                // A redirect could lead anywhere, so an issuer that moves needs a new configuration.
+                .redirect(reqwest::redirect::Policy::none())
+        })
+        .map_err(|_| IssuerError::Client)?;
 
         let keys = Jwks::empty();
         let issuer = Issuer {

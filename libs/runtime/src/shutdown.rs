@@ -2,6 +2,10 @@
 
 use std::time::Duration;
 
+#[cfg(unix)]
+use tokio::signal::unix;
+#[cfg(windows)]
+use tokio::signal::windows;
 use tokio_util::sync::CancellationToken;
 
 use crate::Error;
@@ -55,39 +59,40 @@ impl Shutdown {
     }
 }
 
-/// The signals that stop a process: SIGTERM and SIGINT.
+/// The signals that stop a process: SIGTERM and SIGINT, or on Windows Ctrl-C and the closing of its window.
 pub(crate) struct Signals {
     #[cfg(unix)]
-    terminate: tokio::signal::unix::Signal,
+    terminate: unix::Signal,
     #[cfg(unix)]
-    interrupt: tokio::signal::unix::Signal,
+    interrupt: unix::Signal,
+    #[cfg(windows)]
+    terminate: windows::CtrlClose,
+    #[cfg(windows)]
+    interrupt: windows::CtrlC,
 }
 
 impl Signals {
     /// Replaces the signals' default action, which would end the process at once.
     pub(crate) fn install() -> Result<Self, Error> {
         #[cfg(unix)]
-        {
-            use tokio::signal::unix::{SignalKind, signal};
-            Ok(Self {
-                terminate: signal(SignalKind::terminate()).map_err(Error::Signals)?,
-                interrupt: signal(SignalKind::interrupt()).map_err(Error::Signals)?,
-            })
-        }
-        #[cfg(not(unix))]
-        Ok(Self {})
+        let (terminate, interrupt) = (
+            unix::signal(unix::SignalKind::terminate()),
+            unix::signal(unix::SignalKind::interrupt()),
+        );
+        #[cfg(windows)]
+        let (terminate, interrupt) = (windows::ctrl_close(), windows::ctrl_c());
+
+        Ok(Self {
+            terminate: terminate.map_err(Error::Signals)?,
+            interrupt: interrupt.map_err(Error::Signals)?,
+        })
     }
 
     /// Completes at the next signal.
     pub(crate) async fn next(&mut self) {
-        #[cfg(unix)]
         tokio::select! {
             _ = self.terminate.recv() => {}
             _ = self.interrupt.recv() => {}
-        }
-        #[cfg(not(unix))]
-        if tokio::signal::ctrl_c().await.is_err() {
-            std::future::pending::<()>().await;
         }
     }
 

@@ -10,6 +10,7 @@ pub async fn convert_heic(
     bytes: &[u8],
     timeout: Duration,
 ) -> Result<Vec<u8>, RunError> {
+    #[cfg_attr(not(unix), expect(unused_mut, reason = "Windows inherits permissions"))]
     let mut builder = tempfile::Builder::new();
     #[cfg(unix)]
     builder.permissions(std::os::unix::fs::PermissionsExt::from_mode(0o700));

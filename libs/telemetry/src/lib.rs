@@ -149,7 +149,9 @@ fn stderr_layer(format: Format) -> BoxedLayer {
     if format == Format::Json || format == Format::Auto && !terminal {
         layer.json().flatten_event(true).boxed()
     } else {
-        layer.with_target(false).with_ansi(terminal).boxed()
+        // The old console of Windows prints the codes of colours as text.
+        let has_colours = terminal && !cfg!(windows);
+        layer.with_target(false).with_ansi(has_colours).boxed()
     }
 }
 

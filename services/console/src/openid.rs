@@ -9,6 +9,7 @@ use reqwest::StatusCode;
 use reqwest::redirect::Policy;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
+use tongguan_rpc::build_http_client;
 
 use crate::session::random_secret;
 use crate::url_encoding::{encode_query, percent_encode};
@@ -136,11 +137,12 @@ impl Client {
             return Err(Error::OpenId(message));
         }
 
-        let http = reqwest::Client::builder()
-            .timeout(Duration::from_secs(10))
-            .redirect(Policy::none())
-            .build()
-            .map_err(|error| Error::OpenId(error.to_string()))?;
+        let http = build_http_client(|builder| {
+            builder
+                .timeout(Duration::from_secs(10))
+                .redirect(Policy::none())
+        })
+        .map_err(|error| Error::OpenId(error.to_string()))?;
         Ok(Some(Self { http, config }))
     }
 

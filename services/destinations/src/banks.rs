@@ -3,11 +3,11 @@
 use std::time::Duration;
 
 use futures::future::join_all;
-use reqwest::{Client, Url};
+use reqwest::Url;
 use time::Date;
 use tongguan_charges::{RateTable, Rates};
 use tongguan_language::{Language, text};
-use tongguan_rpc::{redact_address, root_cause};
+use tongguan_rpc::{build_http_client, redact_address, root_cause};
 
 /// The daily files of Russia, Kazakhstan, Kyrgyzstan and the euro area.
 pub const BANK_ADDRESSES: [&str; 4] = [
@@ -137,10 +137,11 @@ pub fn describe_jumps(table: &RateTable, last_rates: &Rates) -> Option<String> {
 
 /// Reads a response, but little more of it than a bank's file may have.
 async fn download(url: &Url, timeout: Duration) -> reqwest::Result<Vec<u8>> {
-    let client = Client::builder()
-        .timeout(timeout)
-        .user_agent(concat!("tongguan/", env!("CARGO_PKG_VERSION")))
-        .build()?;
+    let client = build_http_client(|builder| {
+        builder
+            .timeout(timeout)
+            .user_agent(concat!("tongguan/", env!("CARGO_PKG_VERSION")))
+    })?;
     let mut response = client.get(url.clone()).send().await?.error_for_status()?;
 
     let mut bytes = Vec::new();

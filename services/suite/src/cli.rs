@@ -364,11 +364,14 @@ fn join_texts(items: impl IntoIterator<Item = impl ToString>, separator: &str) -
     texts.join(separator)
 }
 
-/// Name by which this program was called, for commands that the user copies.
-fn program_name() -> String {
-    std::env::args()
-        .next()
-        .unwrap_or_else(|| "tongguan".to_owned())
+/// Does the work of a command whose embedded suite takes over the signals, which would otherwise end the process.
+async fn stop_at_signal<T>(
+    work: impl Future<Output = Result<T, CommandError>>,
+    message: &str,
+) -> Result<T, CommandError> {
+    tongguan_runtime::start_unless_signalled(work)
+        .await?
+        .unwrap_or_else(|| Err(CommandError::Unreachable(message.to_owned())))
 }
 
 fn block_on_new_runtime(

@@ -13,6 +13,7 @@ pub mod journey;
 pub mod keys;
 pub mod load;
 mod lost_data;
+mod program_name;
 mod program_version;
 mod providers;
 pub mod report;

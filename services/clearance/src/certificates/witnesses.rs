@@ -11,6 +11,7 @@ use tokio::sync::Mutex;
 use tongguan_certificate::log::Hash;
 use tongguan_certificate::log::witness::AddCheckpoint;
 use tongguan_certificate::{NoteKey, NoteKeyKind, SignedCheckpoint, Tree};
+use tongguan_rpc::build_http_client;
 
 use crate::config::Config;
 use crate::error::Error;
@@ -76,7 +77,7 @@ impl Witnesses {
             })
         });
 
-        let http = reqwest::Client::builder().timeout(REQUEST_TIMEOUT).build();
+        let http = build_http_client(|builder| builder.timeout(REQUEST_TIMEOUT));
         Ok(Self {
             all: all.collect::<Result<_, _>>()?,
             http: http.map_err(|error| {

@@ -5,6 +5,7 @@ use std::time::Duration;
 use backon::{BackoffBuilder, ExponentialBuilder, Retryable};
 use reqwest::{Client, StatusCode, Url};
 use serde_json::Value;
+use tongguan_rpc::build_http_client;
 use tongguan_vocabulary::Ids;
 
 use super::profile::SourceRequest;
@@ -37,12 +38,13 @@ impl SourceRequestError {
 
 /// HTTP client for all sources. No redirects and no proxies, so that a plate reaches only the configured address.
 pub(crate) fn build_client() -> Result<Client, reqwest::Error> {
-    Client::builder()
-        .no_proxy()
-        .redirect(reqwest::redirect::Policy::none())
-        .connect_timeout(Duration::from_secs(3))
-        .user_agent("tongguan-maintenance")
-        .build()
+    build_http_client(|builder| {
+        builder
+            .no_proxy()
+            .redirect(reqwest::redirect::Policy::none())
+            .connect_timeout(Duration::from_secs(3))
+            .user_agent("tongguan-maintenance")
+    })
 }
 
 #[derive(Clone)]

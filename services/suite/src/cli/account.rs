@@ -6,7 +6,8 @@ use tongguan_language::Language;
 use tongguan_vocabulary::{ClockAndIds, Tenant};
 
 use super::language::LanguageArgs;
-use super::{CommandError, local_url, open_existing_database, output, program_name};
+use super::{CommandError, local_url, open_existing_database, output};
+use crate::program_name::program_name;
 use crate::texts::text;
 use crate::{Role, Settings};
 

@@ -83,16 +83,11 @@ impl ClearArgs {
             .collect();
         let _locks = self.empty_and_lock_group_folders(groups.len())?;
         let mut written_papers = papers::WrittenPapers::default();
-        // The embedded suite takes over the signals, which would otherwise end the process.
         let clearing =
             Box::pin(self.clear_dossier_groups(&groups, input_order.len(), &mut written_papers));
-        let mut outcomes = tongguan_runtime::start_unless_signalled(clearing)
-            .await?
-            .ok_or_else(|| {
-                CommandError::Unreachable(
-                    "stopped by a signal before all cars were cleared".to_owned(),
-                )
-            })??;
+        let mut outcomes =
+            super::stop_at_signal(clearing, "stopped by a signal before all cars were cleared")
+                .await?;
 
         if self.json {
             let results: Vec<_> = outcomes.iter().map(|(_, outcome)| outcome).collect();

@@ -16,6 +16,7 @@ use super::{CommandError, files, load_settings, output, succeed_if};
 use crate::demo_env::{DemoEnv, application, apply_for_licence, compare_with_expectation};
 use crate::dossier::{self, Dossier};
 use crate::journey::Outcome;
+use crate::program_name::program_name;
 use crate::report::AnsweredCase;
 use crate::texts::text;
 use crate::{Role, Settings};
@@ -254,7 +255,7 @@ impl DemoArgs {
 
     /// Example commands for the running demo. The demo has its own issuer key and its own day, independent of the configuration.
     fn example_commands(&self, env: &DemoEnv, dossier: &Dossier) -> String {
-        let program = super::program_name();
+        let program = program_name();
         let started = &env.started;
 
         format!(

@@ -130,9 +130,7 @@ impl LoadArgs {
         }
 
         // A scenario that is dropped ends the servers that it has started.
-        tongguan_runtime::start_unless_signalled(running)
-            .await?
-            .unwrap_or_else(|| Err(CommandError::Unreachable("stopped by a signal".to_owned())))
+        super::stop_at_signal(running, "stopped by a signal").await
     }
 
     async fn run_scenario(self, layers: &Layers) -> Result<(), CommandError> {
@@ -163,7 +161,7 @@ impl LoadArgs {
                 Box::pin(serve::serve_roles(
                     settings,
                     &[role],
-                    false,
+                    serve::ConsoleMode::Off,
                     clock_and_ids,
                     records,
                     tongguan_language::Language::English,

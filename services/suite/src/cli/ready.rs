@@ -27,8 +27,11 @@ pub(super) struct ReadyArgs {
 impl ReadyArgs {
     pub(super) async fn run(self, settings: &Settings) -> Result<(), CommandError> {
         let address = self.server.unwrap_or_else(|| local_url(&settings.admin.0));
-        let response =
-            tokio::time::timeout(TIMEOUT, get_readyz(open_channel(&address, settings)?)).await;
+        let response = tokio::time::timeout(
+            TIMEOUT,
+            get_page(open_channel(&address, settings)?, "/readyz"),
+        )
+        .await;
         let Ok(Some((status, body))) = response else {
             let problem = "no answer: it is not running, it is still starting, or it listens elsewhere (`admin.listen`)";
             return Err(CommandError::Unreachable(format!("{address}: {problem}")));
@@ -45,10 +48,10 @@ impl ReadyArgs {
     }
 }
 
-/// Status and text of the port; `None` if it does not respond.
-async fn get_readyz(channel: Channel) -> Option<(StatusCode, String)> {
+/// Status and text of a short page; `None` if the port does not respond.
+pub(super) async fn get_page(channel: Channel, path: &'static str) -> Option<(StatusCode, String)> {
     let mut request = Request::new(Body::empty());
-    *request.uri_mut() = http::Uri::from_static("/readyz");
+    *request.uri_mut() = http::Uri::from_static(path);
     let response = channel.oneshot(request).await.ok()?;
 
     let status = response.status();

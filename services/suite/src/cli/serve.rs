@@ -1,8 +1,11 @@
 //! `tongguan serve`: serves the roles on their ports until a stop signal.
 
+mod browser;
 pub(super) mod console;
+mod console_link;
 pub(super) mod welcome;
 
+use std::io::ErrorKind;
 use std::str::FromStr;
 
 use clap::Parser;
@@ -12,11 +15,12 @@ use tongguan_runtime::{Process, start_unless_signalled};
 use tongguan_telemetry::LogFilter;
 use tongguan_vocabulary::ClockAndIds;
 
+use self::console_link::{ConsoleLink, ConsolePort};
 use super::language::LanguageArgs;
 use super::{CommandError, output};
 use crate::backup::schedule::BackupSchedule;
 use crate::settings::url_scheme;
-use crate::start::StartedSuite;
+use crate::start::{StartError, StartedSuite};
 use crate::witness::Witness;
 use crate::{Role, Settings};
 
@@ -28,6 +32,9 @@ pub(super) struct ServeArgs {
     /// watches the log of another installation, starts only alone.
     #[arg(value_name = "SERVICE")]
     roles: Vec<Component>,
+    /// Open the console in the browser. If this installation runs already, do only that.
+    #[arg(long, conflicts_with = "roles")]
+    open: bool,
     #[command(flatten)]
     language_args: LanguageArgs,
 }
@@ -38,6 +45,14 @@ enum Component {
     Role(Role),
     Console,
     Witness,
+}
+
+/// What a process does with the web console.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(super) enum ConsoleMode {
+    Off,
+    Serve,
+    ServeAndOpen,
 }
 
 impl FromStr for Component {
@@ -85,10 +100,15 @@ impl ServeArgs {
             return Err(CommandError::Input(problem.to_owned()));
         }
 
+        let console_mode = match (with_console, self.open) {
+            (false, _) => ConsoleMode::Off,
+            (true, false) => ConsoleMode::Serve,
+            (true, true) => ConsoleMode::ServeAndOpen,
+        };
         Box::pin(serve_roles(
             settings,
             &roles,
-            with_console,
+            console_mode,
             ClockAndIds::default(),
             None,
             self.language_args.language(),
@@ -101,7 +121,7 @@ impl ServeArgs {
 pub(super) async fn serve_roles(
     settings: Settings,
     roles: &[Role],
-    with_console: bool,
+    console_mode: ConsoleMode,
     clock_and_ids: ClockAndIds,
     simulator_config: Option<simulator::Config>,
     language: Language,
@@ -119,22 +139,49 @@ pub(super) async fn serve_roles(
             if let Some(backups) = &backups {
                 backups.prepare_migration().await;
             }
-            StartedSuite::start(settings, roles, clock_and_ids, simulator_config).await
+            StartedSuite::start(settings.clone(), roles, clock_and_ids, simulator_config).await
         });
         let Some(started) = start_unless_signalled(start).await? else {
             return Ok(());
         };
-        let mut started = started?;
-        started.console = with_console.then(Default::default);
-
+        let mut started = match started {
+            Err(StartError::Runtime(tongguan_runtime::Error::Bind(address, error)))
+                if console_mode == ConsoleMode::ServeAndOpen
+                    && error.kind() == ErrorKind::AddrInUse =>
+            {
+                return Box::pin(browser::open_running_console(&settings, &address, language))
+                    .await;
+            }
+            started => started?,
+        };
+        started.console = (console_mode != ConsoleMode::Off).then(Default::default);
         started.backups = backups;
 
-        output::print_line(&welcome::format_welcome(&started, roles, language).await);
+        let link = create_console_link(&started, language).await;
+        output::print_line(
+            &welcome::format_welcome(&started, roles, link.as_ref(), language).await,
+        );
+        if let Some(link) = link.filter(|_| console_mode == ConsoleMode::ServeAndOpen) {
+            browser::open_new_console(link, &settings, language)?;
+        }
 
         Ok(started.serve(Some(log_filter)).await?)
     };
 
     run_with_telemetry(&telemetry, name, work).await
+}
+
+/// The link into the console, if this process serves it.
+async fn create_console_link(started: &StartedSuite, language: Language) -> Option<ConsoleLink> {
+    started.console.as_ref()?;
+    let databases = &started.suite.databases;
+    let (_, database) = databases.iter().find(|(role, _)| *role == Role::Gateway)?;
+
+    let port = ConsolePort {
+        url: started.url(),
+        is_loopback: started.process.address().ip().is_loopback(),
+    };
+    Some(ConsoleLink::create(&started.settings, &port, database, language).await)
 }
 
 /// Serves a witness on the configured port.

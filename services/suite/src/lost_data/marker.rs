@@ -4,15 +4,16 @@
 //! with which people move or delete the database.
 
 use std::fs;
-use std::io::{self, Write as _};
+use std::io;
 use std::path::{Path, PathBuf};
 
 use time::OffsetDateTime;
 use tongguan_storage::marks::Mark;
-use tongguan_storage::{self as storage, Database};
+use tongguan_storage::{self as storage, Database, durable};
 
 use super::MANUAL;
 use crate::backup::automatic::BackupFolder;
+use crate::program_name::program_name;
 use crate::{Role, Settings};
 
 const PREFIX: &str = "expects-";
@@ -37,10 +38,10 @@ fn find_path(settings: &Settings, role: Role) -> Option<PathBuf> {
     settings.sqlite_file(role).as_deref().map(path_beside)
 }
 
-/// A marker belongs to its place, so backups leave it out.
+/// A marker belongs to its place, so backups leave it out, also while it is being replaced.
 pub(crate) fn is_marker(path: &Path) -> bool {
     let name = path.file_name().unwrap_or_default().to_string_lossy();
-    name.starts_with(PREFIX) && name.ends_with(SUFFIX)
+    name.starts_with(PREFIX) && name.contains(SUFFIX)
 }
 
 /// Fails if a database that has a marker is missing or empty. Creates nothing.
@@ -84,7 +85,8 @@ pub(crate) async fn ensure_none_is_missing(
     lines.extend([
         "If the file was only moved, put it back.".to_owned(),
         format!(
-            "To restore it, run: tongguan restore \"{backup}\" {} --original-is-stopped",
+            "To restore it, run: {} restore \"{backup}\" {} --original-is-stopped",
+            program_name(),
             options.join(" ")
         ),
         format!(
@@ -148,7 +150,7 @@ pub(crate) async fn advance(settings: &Settings, role: Role, database: &Database
             .raise_to(database, generation)
             .await
             .map_err(io::Error::other)?;
-        write(&path, generation)
+        durable::replace(&path, format!("{EXPLANATION}\n{generation}\n").as_bytes())
     };
     if let Err(error) = advancing.await {
         tracing::warn!(%error, path = %path.display(), "cannot write the marker of a database");
@@ -160,14 +162,4 @@ pub(crate) async fn create(settings: &Settings, role: Role, database: &Database)
     if find_path(settings, role).is_some_and(|path| !path.exists()) {
         advance(settings, role, database).await;
     }
-}
-
-fn write(path: &Path, generation: i64) -> io::Result<()> {
-    let mut file = tempfile::Builder::new()
-        .prefix(PREFIX)
-        .suffix(SUFFIX)
-        .tempfile_in(path.parent().unwrap_or(path))?;
-    file.write_all(format!("{EXPLANATION}\n{generation}\n").as_bytes())?;
-    file.persist(path)?;
-    Ok(())
 }

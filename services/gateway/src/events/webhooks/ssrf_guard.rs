@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use reqwest::Url;
 use reqwest::dns::{Addrs, Name, Resolve, Resolving};
+use tongguan_rpc::build_http_client;
 
 /// End of an error message: how an operator can allow webhooks to a private network.
 pub(crate) const HOW_TO_ALLOW: &str = "to allow that for a test or in a closed network, the operator sets webhook_private_addresses = true under [gateway.service]";
@@ -89,15 +90,16 @@ impl Resolve for PublicOnlyResolver {
 
 /// Builds the client that sends webhooks: no proxy, no redirects, only addresses of the open internet.
 pub(crate) fn build_client(allow_private: bool) -> Result<reqwest::Client, reqwest::Error> {
-    reqwest::Client::builder()
-        .no_proxy()
-        .redirect(reqwest::redirect::Policy::none())
-        .referer(false)
-        .connect_timeout(std::time::Duration::from_secs(5))
-        .timeout(std::time::Duration::from_secs(15))
-        .user_agent("tongguan-webhooks")
-        .dns_resolver(Arc::new(PublicOnlyResolver { allow_private }))
-        .build()
+    build_http_client(|builder| {
+        builder
+            .no_proxy()
+            .redirect(reqwest::redirect::Policy::none())
+            .referer(false)
+            .connect_timeout(std::time::Duration::from_secs(5))
+            .timeout(std::time::Duration::from_secs(15))
+            .user_agent("tongguan-webhooks")
+            .dns_resolver(Arc::new(PublicOnlyResolver { allow_private }))
+    })
 }
 
 /// True if an address is on the open internet, according to the IANA special-purpose registries.

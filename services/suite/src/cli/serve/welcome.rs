@@ -1,15 +1,14 @@
 //! What a process prints when it starts: its ports, and one link for people. Scripts find a line by its first word.
 
-use tongguan_gateway::OperatorAccounts;
 use tongguan_language::Language;
-use tongguan_vocabulary::ClockAndIds;
 
+use super::console_link::ConsoleLink;
 use crate::Role;
 use crate::backup::automatic::BackupFolder;
-use crate::cli::account::{DEFAULT_TENANT, console_origin, describe_set_up_command, set_up_link};
-use crate::cli::{CommandError, join_texts, program_name};
+use crate::cli::join_texts;
 use crate::lost_data::watch::is_unreleased_copy;
 use crate::lost_data::{ALL_SERVICES, list_losses};
+use crate::program_name::program_name;
 use crate::start::StartedSuite;
 use crate::texts::text;
 
@@ -17,6 +16,7 @@ use crate::texts::text;
 pub(super) async fn format_welcome(
     started: &StartedSuite,
     roles: &[Role],
+    console_link: Option<&ConsoleLink>,
     language: Language,
 ) -> String {
     let mut lines = vec![format_ports(started, roles)];
@@ -39,12 +39,7 @@ pub(super) async fn format_welcome(
     }
 
     lines.extend(list_data_warnings(started, language).await);
-    if started.console.is_some() {
-        lines.push(format!(
-            "\n{}\n",
-            format_console_link(started, language).await
-        ));
-    }
+    lines.extend(console_link.map(|link| format!("\n{link}\n")));
 
     lines.push(text!(language, "accounts-start-end").to_owned());
     lines.join("\n")
@@ -99,65 +94,4 @@ async fn list_data_warnings(started: &StartedSuite, language: Language) -> Vec<S
         .iter()
         .map(|warning| format!("\n! {warning}"))
         .collect()
-}
-
-/// The first thing that a person does in the console of a started installation.
-enum FirstStep {
-    SignIn,
-    /// Open the set-up with this secret.
-    SetUp(String),
-    /// Ask the command line for a link to the set-up.
-    RunCommand,
-}
-
-/// The instruction and link that lead a person into the console: to sign in, or to set up the installation.
-async fn format_console_link(started: &StartedSuite, language: Language) -> String {
-    let origin = console_origin(&started.settings, &started.url());
-    let sign_in_link = format!("{origin}/console");
-
-    // A database that does not respond must not stop the start.
-    let first_step = find_first_step(started).await.unwrap_or_else(|error| {
-        tracing::warn!(?error, "cannot tell whether the installation is set up");
-        FirstStep::SignIn
-    });
-
-    let (instruction, link) = match first_step {
-        FirstStep::SignIn => (
-            text!(language, "accounts-start-sign-in").to_owned(),
-            sign_in_link,
-        ),
-        FirstStep::RunCommand => (describe_set_up_command(language), sign_in_link),
-        FirstStep::SetUp(secret) => (
-            text!(language, "accounts-start-set-up").to_owned(),
-            set_up_link(&origin, &secret, language),
-        ),
-    };
-    format!("{instruction}\n  console {link}")
-}
-
-/// Finds out whether the installation still needs its set-up. The secret link to it is shown only if no other machine can reach
-/// the console.
-async fn find_first_step(started: &StartedSuite) -> Result<FirstStep, CommandError> {
-    let console = &started.settings.console;
-    let databases = &started.suite.databases;
-    let Some((_, database)) = databases.iter().find(|(role, _)| *role == Role::Gateway) else {
-        return Ok(FirstStep::SignIn);
-    };
-
-    let accounts = OperatorAccounts::new(database.clone(), ClockAndIds::default());
-    if !console.openid.issuer.is_empty() || accounts.is_set_up().await? {
-        return Ok(FirstStep::SignIn);
-    }
-
-    // The output of a server in a network goes to logs, whose readers must not be able to take it over.
-    let is_local = started.process.address().ip().is_loopback() && console.public_url.is_empty();
-    if !is_local {
-        return Ok(FirstStep::RunCommand);
-    }
-
-    let tenant = DEFAULT_TENANT
-        .parse()
-        .map_err(CommandError::invalid_input)?;
-    let secret = accounts.create_set_up_secret(tenant).await?;
-    Ok(secret.map_or(FirstStep::SignIn, FirstStep::SetUp))
 }
