@@ -35,6 +35,9 @@ jobs:
         run: apt-get update && apt-get install -y --no-install-recommends gcc-mingw-w64-x86-64-win32 nasm
       - run: rustup target add "$TARGET"
       - run: TONGGUAN_COMMIT=$(echo "$GITHUB_SHA" | cut -c1-8) python3 deploy/archives/make.py "$TARGET" --tag "$GITHUB_REF_NAME"
+      - name: Run the demo from the archive
+        if: matrix.target == 'x86_64-unknown-linux-gnu' || matrix.target == 'aarch64-apple-darwin'
+        run: tar -xf target/archives/*.tar.gz && ./tongguan-*/bin/tongguan demo
       - uses: actions/upload-artifact@v4
         with:
           name: ${{ matrix.target }}

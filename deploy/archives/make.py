@@ -71,6 +71,21 @@ def list_linked_crates(target: str, packages: list[dict[str, Any]]) -> list[dict
     return [crate for crate in packages if crate["source"] and (crate["name"], "v" + crate["version"]) in linked]
 
 
+def is_licence_file(path: Path) -> bool:
+    is_named_so = any(LICENCE_FILE.match(name) for name in (path.name, path.parent.name))
+    return is_named_so and path.is_file() and path.suffix != ".rs"
+
+
+def read_standard_text(crate: dict[str, Any]) -> str:
+    """The text of a licence that a crate offers, but does not ship."""
+    for name in re.split(" OR |/", crate["license"]):
+        if (HERE / "licences" / f"{name}.txt").exists():
+            return (HERE / "licences" / f"{name}.txt").read_text(encoding="utf-8").strip()
+        if name == "Apache-2.0":
+            return (ROOT / "LICENSE").read_text(encoding="utf-8").strip()
+    sys.exit(f"{crate['name']} ships no text of its licence {crate['license']}; add it to {HERE / 'licences'}")
+
+
 def format_crate_licences(crates: list[dict[str, Any]]) -> str:
     """Names each crate with its licence, and then prints each distinct text once, also those of bundled C code."""
     names = []
@@ -80,11 +95,13 @@ def format_crate_licences(crates: list[dict[str, Any]]) -> str:
         names.append("; ".join(filter(None, [f"{name}: {crate['license']}", *crate["authors"], crate["repository"]])))
 
         folder = Path(crate["manifest_path"]).parent
-        for path in sorted(folder.rglob("*")):
-            is_licence = LICENCE_FILE.match(path.name) or LICENCE_FILE.match(path.parent.name)
-            if is_licence and path.is_file() and path.suffix != ".rs":
-                text = path.read_text(encoding="utf-8", errors="replace").strip()
-                files_by_text.setdefault(text, []).append(f"{name}: {path.relative_to(folder).as_posix()}")
+        paths = [path for path in sorted(folder.rglob("*")) if is_licence_file(path)]
+        for path in paths:
+            text = path.read_text(encoding="utf-8", errors="replace").strip()
+            files_by_text.setdefault(text, []).append(f"{name}: {path.relative_to(folder).as_posix()}")
+        if not paths:
+            holders = ", ".join(crate["authors"]) or f"the authors of {crate['name']}"
+            files_by_text.setdefault(read_standard_text(crate), []).append(f"{name}: Copyright (c) {holders}")
 
     introduction = "The program contains these crates. The texts of their licences follow the list."
     texts = ["\n".join(["=" * 100, *files, "", text]) for text, files in files_by_text.items()]

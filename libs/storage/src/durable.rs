@@ -3,6 +3,7 @@
 use std::fs::{self, File};
 use std::io::{self, Write};
 use std::path::{Path, PathBuf};
+use std::time::Duration;
 
 use aws_lc_rs::rand;
 
@@ -30,7 +31,7 @@ pub fn copy(from: &Path, to: &Path) -> io::Result<()> {
 /// Replaces a file in one step, so that a reader, also after a power cut, finds either the old or the new content whole.
 pub fn replace(path: &Path, bytes: &[u8]) -> io::Result<()> {
     let temporary = temporary_path_beside(path)?;
-    if let Err(error) = write(&temporary, bytes).and_then(|()| fs::rename(&temporary, path)) {
+    if let Err(error) = write(&temporary, bytes).and_then(|()| rename(&temporary, path)) {
         let _never_made = fs::remove_file(temporary);
         return Err(error);
     }
@@ -40,6 +41,25 @@ pub fn replace(path: &Path, bytes: &[u8]) -> io::Result<()> {
         File::open(path.with_file_name("."))?.sync_all()
     } else {
         File::options().write(true).open(path)?.sync_all()
+    }
+}
+
+/// Renames a file or a folder. On Windows it tries for some seconds, because a virus scanner holds new files open.
+pub fn rename(from: &Path, to: &Path) -> io::Result<()> {
+    const ACCESS_DENIED: i32 = 5;
+    const SHARING_VIOLATION: i32 = 32;
+    const RETRIES: u32 = if cfg!(windows) { 50 } else { 0 };
+    const PAUSE: Duration = Duration::from_millis(200);
+
+    let mut retries_left = RETRIES;
+    loop {
+        let result = fs::rename(from, to);
+        let code = result.as_ref().err().and_then(io::Error::raw_os_error);
+        if retries_left == 0 || !matches!(code, Some(ACCESS_DENIED | SHARING_VIOLATION)) {
+            return result;
+        }
+        retries_left -= 1;
+        std::thread::sleep(PAUSE);
     }
 }
 

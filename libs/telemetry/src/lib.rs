@@ -25,7 +25,9 @@ use opentelemetry_sdk::metrics::SdkMeterProvider;
 use opentelemetry_sdk::propagation::TraceContextPropagator;
 use opentelemetry_sdk::trace::{SdkTracerProvider, SpanProcessor};
 use tracing::Level;
+use tracing_appender::non_blocking::WorkerGuard;
 use tracing_subscriber::filter::{LevelFilter, filter_fn};
+use tracing_subscriber::fmt::writer::BoxMakeWriter;
 use tracing_subscriber::layer::SubscriberExt;
 use tracing_subscriber::util::SubscriberInitExt;
 use tracing_subscriber::{Layer, Registry};
@@ -51,6 +53,8 @@ pub struct Telemetry {
     traces: SdkTracerProvider,
     metrics: SdkMeterProvider,
     logs: Option<SdkLoggerProvider>,
+    /// Writes the queued log lines when it is dropped.
+    _log_thread: Option<WorkerGuard>,
 }
 
 /// Sets telemetry up for this process, which serves `role` (such as `registry`, or `tongguan` for all roles).
@@ -86,8 +90,9 @@ pub fn init_with(
 fn install(config: &Config, role: &str, traces: SdkTracerProvider) -> Result<Telemetry, Error> {
     let mut filters = filter::LogFilterBuilder::new(&config.log);
     let resource = resource::describe_process(config, role)?;
+    let (stderr, log_thread) = open_stderr();
     let mut layers: Vec<BoxedLayer> = vec![
-        stderr_layer(config.format)
+        stderr_layer(config.format, stderr)
             .with_filter(filter::disable_filter_caching(filters.add_layer("warn")?))
             .boxed(),
         // Spans do not follow the log filter: a quiet log must not cut traces in two.
@@ -139,13 +144,24 @@ fn install(config: &Config, role: &str, traces: SdkTracerProvider) -> Result<Tel
         traces,
         metrics,
         logs,
+        _log_thread: log_thread,
     })
 }
 
+/// A window of Windows takes no output while its user selects text. The log then waits on a thread of its own, and no call does.
+fn open_stderr() -> (BoxMakeWriter, Option<WorkerGuard>) {
+    if cfg!(windows) && std::io::stderr().is_terminal() {
+        let (writer, thread) = tracing_appender::non_blocking(std::io::stderr());
+        (BoxMakeWriter::new(writer), Some(thread))
+    } else {
+        (BoxMakeWriter::new(std::io::stderr), None)
+    }
+}
+
 /// The layer that writes log lines to standard error, as JSON or as readable text.
-fn stderr_layer(format: Format) -> BoxedLayer {
+fn stderr_layer(format: Format, stderr: BoxMakeWriter) -> BoxedLayer {
     let terminal = std::io::stderr().is_terminal();
-    let layer = tracing_subscriber::fmt::layer().with_writer(std::io::stderr);
+    let layer = tracing_subscriber::fmt::layer().with_writer(stderr);
     if format == Format::Json || format == Format::Auto && !terminal {
         layer.json().flatten_event(true).boxed()
     } else {

@@ -34,13 +34,13 @@ static LABEL: LazyLock<Regex> = LazyLock::new(|| {
 });
 static SPACED_UNIT: LazyLock<Regex> =
     LazyLock::new(|| compile(r"(?i)[0-9] +(?:km|км|mi|kw|hp|cc|万|公里)|[0-9万元] +[收买][的来]"));
-/// The words that call an amount the sale price. A bare "price" may end another label, such as "auction price".
-const SALE_LABELS: &str = "售价?|卖|[现报特]价|批发价?|一口价|价格?|asking|sale|selling|fob|exw";
+/// The words that call an amount the sale price. A bare "price" or 价格 may end another label, such as "auction price".
+const SALE_LABELS: &str = "售价?|卖|[现报特]价|批发价?|一口价|asking|sale|selling|fob|exw";
 static SALE_LABEL: LazyLock<Regex> =
     LazyLock::new(|| compile(&format!("(?i)^(?:{SALE_LABELS})[:：]?$")));
 static SALE_PRICE: LazyLock<Regex> = LazyLock::new(|| {
     compile(&format!(
-        r"(?i)^(?:(?<label>{SALE_LABELS})|price|цена)?[:：]?(?<amount>[$¥￥€]?[0-9][0-9.,万w]*(?:元|美元|\$|usd|rmb|cny)?)(?:包\p{{Han}}+)?$"
+        r"(?i)^(?:(?<label>{SALE_LABELS})|价格?|price|цена)?[:：]?(?<amount>[$¥￥€]?[0-9][0-9.,万w]*(?:元|美元|\$|usd|rmb|cny)?)(?:包\p{{Han}}+)?$"
     ))
 });
 /// A trim, a colour, a gearbox or the state of a car, which nobody uses as the label of an amount.
@@ -192,17 +192,28 @@ fn may_end_with_other_label(words: &[&str]) -> bool {
     }
 }
 
+/// True for a word without a number that is known to label another amount than the sale price.
+fn is_other_label(word: &str) -> bool {
+    let is_label = mentions_purchase(word)
+        || LABEL.is_match(&format!("{word}0"))
+        || contains_any(&normalise_case(word), "拍卖|auction|trade-in|аукцион")
+        || word.eq_ignore_ascii_case("down")
+        || word.chars().count() <= 3 && word.ends_with(['的', '来']);
+
+    is_label
+        && !word.contains(|digit: char| digit.is_ascii_digit())
+        && !SALE_LABEL.is_match(word)
+        && !word.ends_with("议价")
+}
+
 /// True if the words after an amount begin with its label, as in 5.1万 拿的 ("bought for 51,000").
 fn begins_with_other_label(words: &[&str]) -> bool {
-    let [label, rest @ ..] = words else {
-        return false;
-    };
-    let has_own_amount = label.contains(|digit: char| digit.is_ascii_digit())
-        || rest.first().is_some_and(|word| SALE_PRICE.is_match(word));
-    let is_label = mentions_purchase(label)
-        || label.chars().count() <= 3 && label.ends_with(['的', '来', '收', '价']);
-
-    is_label && !has_own_amount && !SALE_LABEL.is_match(label) && !label.ends_with("议价")
+    match *words {
+        ["at" | "as" | "на", label, ..] => is_other_label(label),
+        [_, amount, ..] if SALE_PRICE.is_match(amount) => false,
+        [label, ..] => is_other_label(label),
+        [] => false,
+    }
 }
 
 /// The cells before the remarks. A buyer reads the title, so it keeps no amount.
@@ -240,6 +251,11 @@ fn split_car(line: &str) -> [String; 3] {
             None if is_bare_number && may_be_amount(word) && is_doubtful() => {}
             None => match SALE_PRICE.captures(word).filter(|_| !is_bare_number) {
                 Some(price) if price.name("label").is_none() && is_doubtful() => {}
+                // 新车 售价 is the price of a new car.
+                Some(_)
+                    if words[..index]
+                        .last()
+                        .is_some_and(|word| is_other_label(word)) => {}
                 Some(price) => prices.push(price["amount"].to_owned()),
                 None => title.push(remove_prices_from_title(word, |_| None)),
             },

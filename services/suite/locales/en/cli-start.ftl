@@ -19,7 +19,7 @@ accounts-start-running = Tongguan is running already.
 accounts-start-no-browser = No browser could be opened. Copy the link above into your browser.
 accounts-start-other-version = Version { $running } is still running. To use version { $own }, close the window of the running program, and start this one again.
 accounts-start-port-taken = Another program uses the address { $address }. It may also be Tongguan with other data, such as the demo.
-    Close that program, or choose other ports with these two lines at the top of the text file { $file }:
+    Close that program, or choose other ports with these two lines at the top of the text file { $file }. If it names `listen` already, change the ports there instead.
     server.listen = "127.0.0.1:7170"
     admin.listen = "127.0.0.1:7171"
 accounts-start-window = Leave this window open while you work, because closing it stops Tongguan. Your data are in { $folder }

@@ -19,7 +19,7 @@ accounts-start-running = 通关已在运行。
 accounts-start-no-browser = 无法打开浏览器。请将上面的链接复制到浏览器中打开。
 accounts-start-other-version = { $running } 版仍在运行。要使用 { $own } 版，请关闭正在运行的程序窗口，再重新启动本程序。
 accounts-start-port-taken = 地址 { $address } 已被其他程序占用，也可能是使用其他数据的通关（如演示）。
-    请关闭该程序，或在文本文件 { $file } 的开头写入以下两行，改用其他端口：
+    请关闭该程序，或在文本文件 { $file } 的开头写入以下两行，改用其他端口。如该文件已有 listen 设置，请直接修改其中的端口。
     server.listen = "127.0.0.1:7170"
     admin.listen = "127.0.0.1:7171"
 accounts-start-window = 使用期间请勿关闭本窗口，关闭后通关即停止运行。您的数据保存在 { $folder }

@@ -14,6 +14,7 @@ use time::format_description::BorrowedFormatItem;
 use time::format_description::well_known::Rfc3339;
 use time::macros::format_description;
 use time::{Duration, OffsetDateTime, PrimitiveDateTime};
+use tongguan_storage::durable;
 use tongguan_vocabulary::CHINA_OFFSET;
 
 use super::{
@@ -201,7 +202,7 @@ impl<'a> BackupFolder<'a> {
         let finished = self
             .path
             .join(format!("{time}.{}.{}", occasion.name(), self.installation));
-        fs::rename(unfinished, &finished)?;
+        durable::rename(&unfinished, &finished)?;
 
         if retention == Retention::DeleteExpired
             && let Err(error) = self.delete_expired(now)

@@ -5,13 +5,12 @@ pub(super) mod console;
 mod console_link;
 pub(super) mod welcome;
 
-use std::io::ErrorKind;
 use std::str::FromStr;
 
 use clap::Parser;
 use tongguan_language::Language;
 use tongguan_maintenance::simulator;
-use tongguan_runtime::{Process, start_unless_signalled};
+use tongguan_runtime::{Process, Server, start_unless_signalled};
 use tongguan_telemetry::LogFilter;
 use tongguan_vocabulary::ClockAndIds;
 
@@ -137,6 +136,8 @@ pub(super) async fn serve_roles(
         let backups = BackupSchedule::for_roles(&settings, roles, &clock_and_ids.clock);
         let start = Box::pin(async {
             if let Some(backups) = &backups {
+                // If the old version still runs, its users work on, and the copy would be too old for the migration.
+                drop(Server::bind(&settings.server).await?);
                 backups.prepare_migration().await;
             }
             StartedSuite::start(settings.clone(), roles, clock_and_ids, simulator_config).await
@@ -146,8 +147,7 @@ pub(super) async fn serve_roles(
         };
         let mut started = match started {
             Err(StartError::Runtime(tongguan_runtime::Error::Bind(address, error)))
-                if console_mode == ConsoleMode::ServeAndOpen
-                    && error.kind() == ErrorKind::AddrInUse =>
+                if console_mode == ConsoleMode::ServeAndOpen && browser::is_port_taken(&error) =>
             {
                 return Box::pin(browser::open_running_console(&settings, &address, language))
                     .await;

@@ -55,6 +55,12 @@ fn open_link(link: &ConsoleLink, language: Language) -> Result<(), String> {
         .map_err(|_| text!(language, "accounts-start-no-browser").to_owned())
 }
 
+/// Windows denies access to a port that it has reserved, or that another program holds exclusively.
+pub(super) fn is_port_taken(error: &io::Error) -> bool {
+    error.kind() == io::ErrorKind::AddrInUse
+        || cfg!(windows) && error.kind() == io::ErrorKind::PermissionDenied
+}
+
 /// Opens the console of the process that has the configured port, if that process serves this installation.
 pub(super) async fn open_running_console(
     settings: &Settings,
