@@ -169,6 +169,13 @@ def test_second_double_click_opens_the_running_console(computer):
         assert COMPANY in set_up(computer.browser.take_link())
 
 
+def test_double_click_on_the_program_itself_makes_no_second_installation(computer):
+    error = computer.run_program(cwd=computer.unpacked / "bin", codes=(2,))
+
+    assert "Tongguan.cmd" in error
+    assert not (computer.unpacked / "bin/data").exists()
+
+
 def test_restart_after_a_kill_has_all_data_and_makes_the_daily_backup(computer):
     enter_company_and_car(computer)
 

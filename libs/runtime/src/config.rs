@@ -109,9 +109,11 @@ impl Layers {
             .add_source(stated)
             .build()?;
         let origins = merged.cache.clone();
+        let mut warnings = standard.warnings;
+        warnings.extend(printed::warn_of_escaped_paths("", &origins));
         Ok(Loaded {
             settings: merged.try_deserialize()?,
-            warnings: standard.warnings,
+            warnings,
             origins,
         })
     }
@@ -122,7 +124,7 @@ impl Layers {
 pub struct Loaded<T> {
     /// The effective settings.
     pub settings: T,
-    /// Why variables of the environment are ignored.
+    /// Why variables of the environment are ignored, and which values look mistyped.
     pub warnings: Vec<String>,
     origins: Value,
 }
@@ -192,6 +194,21 @@ mod tests {
 
     fn refusal(layers: Layers) -> String {
         layers.load::<Settings>().unwrap_err().to_string()
+    }
+
+    #[test]
+    fn windows_path_in_double_quotes_gets_advice() {
+        let load = |path: &str| {
+            let toml = format!("[registry]\nurl = {path}");
+            Layers::defaults().with_text(&toml).load::<Settings>()
+        };
+
+        let escaped = load(r#""C:\backup""#).unwrap().warnings;
+        let invalid = load(r#""D:\备份""#).unwrap_err().to_string();
+
+        assert!(escaped[0].contains("registry.url"), "{escaped:?}");
+        assert!(invalid.contains("single ones"), "{invalid}");
+        assert_eq!(load(r"'C:\backup'").unwrap().warnings, [""; 0]);
     }
 
     #[test]

@@ -5,12 +5,34 @@ use std::fmt::Write;
 use config::{Map, Value, ValueKind};
 use tongguan_rpc::{REDACTED, is_secret_name, redact_address};
 
+/// The mistakes that Notepad and a Chinese keyboard suggest.
+const FILE_ADVICE: &str = r"Save the file as UTF-8, use plain quotation marks, and put a path of Windows in single ones: 'D:\backups'";
+
 /// Returns one line per value, sorted by key.
 pub(super) fn format_config_with_origins(effective: &Value, origins: &Value) -> String {
     let mut lines = Vec::new();
     append_config_lines("", effective, Some(origins), &mut lines);
     lines.sort_unstable();
     lines.concat()
+}
+
+/// Warns of each path with a control character. In double quotes, TOML reads the `\b` of `C:\backups` as one.
+pub(super) fn warn_of_escaped_paths(key: &str, value: &Value) -> Vec<String> {
+    match &value.kind {
+        ValueKind::Table(table) => table
+            .iter()
+            .flat_map(|(name, value)| warn_of_escaped_paths(&format!("{key}.{name}"), value))
+            .collect(),
+        ValueKind::String(text)
+            if text.get(1..2) == Some(":") && text.contains(char::is_control) =>
+        {
+            let key = key.trim_start_matches('.');
+            vec![format!(
+                "warning: {key} is not the path that you wrote. {FILE_ADVICE}"
+            )]
+        }
+        _ => Vec::new(),
+    }
 }
 
 /// Adds a line `key = value  # origin` for each value at or below the dotted key `path`. `origin` is the same part of the
@@ -103,7 +125,7 @@ pub(super) fn describe_error(error: &config::ConfigError) -> String {
             .filter(|line| !is_excerpt(line))
             .map(str::trim)
             .collect();
-        return lines.join(": ");
+        return format!("{}. {FILE_ADVICE}", lines.join(": "));
     }
 
     let parts = message

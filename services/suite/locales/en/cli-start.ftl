@@ -23,3 +23,4 @@ accounts-start-port-taken = Another program uses the address { $address }. It ma
     server.listen = "127.0.0.1:7170"
     admin.listen = "127.0.0.1:7171"
 accounts-start-window = Leave this window open while you work, because closing it stops Tongguan. Your data are in { $folder }
+accounts-start-use-starter = Start Tongguan with { $starter }, which keeps your data in one place.

@@ -23,3 +23,4 @@ accounts-start-port-taken = Адрес { $address } занят другой пр
     server.listen = "127.0.0.1:7170"
     admin.listen = "127.0.0.1:7171"
 accounts-start-window = Не закрывайте это окно во время работы: вместе с ним остановится Tongguan. Ваши данные находятся в { $folder }
+accounts-start-use-starter = Запускайте Tongguan через { $starter }: тогда данные всегда хранятся в одном месте.

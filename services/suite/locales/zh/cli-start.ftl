@@ -23,3 +23,4 @@ accounts-start-port-taken = 地址 { $address } 已被其他程序占用，也�
     server.listen = "127.0.0.1:7170"
     admin.listen = "127.0.0.1:7171"
 accounts-start-window = 使用期间请勿关闭本窗口，关闭后通关即停止运行。您的数据保存在 { $folder }
+accounts-start-use-starter = 请通过 { $starter } 启动通关，以便数据始终保存在同一位置。

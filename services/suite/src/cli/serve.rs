@@ -18,8 +18,10 @@ use self::console_link::{ConsoleLink, ConsolePort};
 use super::language::LanguageArgs;
 use super::{CommandError, output};
 use crate::backup::schedule::BackupSchedule;
+use crate::program_name::find_bypassed_starter;
 use crate::settings::url_scheme;
 use crate::start::{StartError, StartedSuite};
+use crate::texts::text;
 use crate::witness::Witness;
 use crate::{Role, Settings};
 
@@ -77,6 +79,19 @@ impl ServeArgs {
 
     /// Serves the named roles, or all of them. The witness must run alone; the console runs alone or with the gateway.
     pub(super) async fn run(self, settings: Settings) -> Result<(), CommandError> {
+        // The data would lie in the program's folder, which the user deletes after an upgrade.
+        if let Some(starter) =
+            find_bypassed_starter().filter(|_| settings.data.folder.is_relative())
+        {
+            let language = self.language_args.language();
+            let starter = starter.display().to_string();
+            return Err(CommandError::Input(text!(
+                language,
+                "accounts-start-use-starter",
+                starter = starter
+            )));
+        }
+
         let as_role = |component: &Component| match component {
             Component::Role(role) => Some(*role),
             Component::Console | Component::Witness => None,
