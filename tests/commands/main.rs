@@ -13,6 +13,7 @@ mod clear_commercial_vehicles;
 mod clear_list;
 mod confinement;
 mod days;
+mod demo;
 mod doctor;
 mod external_systems;
 mod import_again;

@@ -63,12 +63,17 @@ impl Process {
             child.wait().unwrap();
             return None;
         };
+        Some(Self::from_line_of_ports(child, &line))
+    }
+
+    /// Takes over a running process that has printed this line, which begins with `gRPC`.
+    pub(crate) fn from_line_of_ports(child: Child, line: &str) -> Self {
         let mut ports = line.split([' ', ')']).filter_map(|word| word.parse().ok());
-        Some(Self {
+        Self {
             child,
             address: ports.next().unwrap(),
             admin: ports.next().unwrap(),
-        })
+        }
     }
 
     /// Sends a signal, such as `STOP`.

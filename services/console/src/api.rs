@@ -330,6 +330,7 @@ mod tests {
             headers: HeaderMap::new(),
             peer: None,
             https_mode: crate::strict_https::HttpsMode::Lenient,
+            is_demo: false,
         };
         Api::new(gateway).client_for(&request, "")
     }

@@ -61,6 +61,7 @@ pub(crate) struct BrowserRequest {
     /// Address of the browser.
     pub(crate) peer: Option<Peer>,
     pub(crate) https_mode: HttpsMode,
+    pub(crate) is_demo: bool,
 }
 
 impl BrowserRequest {
@@ -86,6 +87,7 @@ impl BrowserRequest {
             peer: parts.extensions.get().cloned(),
             headers,
             https_mode: HttpsMode::Lenient,
+            is_demo: console.config.is_demo,
         };
 
         request.language = request.chosen_language().unwrap_or(request.language);

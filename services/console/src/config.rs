@@ -13,6 +13,9 @@ pub struct Config {
     pub session_key: String,
     /// Identity provider for the sign-in.
     pub openid: OpenId,
+    /// True if each page says that its data are invented. The demo sets it.
+    #[serde(skip)]
+    pub is_demo: bool,
 }
 
 /// An OpenID Connect provider. The gateway must trust its tokens (`access.issuers`).

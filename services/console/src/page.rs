@@ -35,6 +35,7 @@ pub(crate) struct Layout {
     /// Random ID that the forms of this page send, see [`crate::pages::PageContext::post_idempotent_change`].
     pub(crate) form_id: String,
     pub(crate) portion: Option<Portion>,
+    pub(crate) is_demo: bool,
 }
 
 impl Layout {
@@ -46,6 +47,7 @@ impl Layout {
             return_path: request.return_path.clone(),
             upload_target: None,
             portion: None,
+            is_demo: request.is_demo,
             form_id: random_secret().unwrap_or_default(),
         }
     }

@@ -2,18 +2,26 @@
 
 pub mod application;
 mod batch;
+pub(crate) mod business;
+mod history;
+pub(crate) mod scans;
 
 use std::time::Duration;
 
 use time::macros::datetime;
 use tokio::task::JoinSet;
 use tokio::time::MissedTickBehavior;
+use tongguan_access::Grant;
 use tongguan_api::clearance::v1::LicenceBatch;
+use tongguan_api::gateway::v1::export_readiness_client::ExportReadinessClient;
+use tongguan_api::gateway::v1::{CheckReadinessRequest, Listing, export_readiness_server};
+use tongguan_language::Language;
 use tongguan_maintenance::simulator;
 use tongguan_rpc::wire;
 use tongguan_telemetry::LogFilter;
 use tongguan_vocabulary::{Clock, ClockAndIds, Ids, Tenant, TenantError};
 
+use crate::client::long_request;
 use crate::dossier::Dossier;
 use crate::journey::application::AppliedCar;
 use crate::journey::{Actors, JourneyError, Outcome};
@@ -81,6 +89,49 @@ impl DemoEnv {
     /// Takes one dossier through all steps, in this process.
     pub async fn run(&self, dossier: &Dossier) -> Result<Outcome, JourneyError> {
         run_dossier(&self.started.suite, &self.tenant, &self.clock, dossier).await
+    }
+
+    /// Asks the gateway about a car as a marketplace would, before the car is registered. Returns the line of its short answer.
+    pub(crate) async fn ask_as_marketplace(
+        &self,
+        car: &Dossier,
+        language: Language,
+    ) -> Option<String> {
+        let vehicle = &car.vehicle;
+        let facts = serde_json::json!({
+            "vehicle.category": vehicle.category().as_str_name().rsplit('_').next(),
+            "vehicle.fuel": vehicle.fuel().as_str_name().strip_prefix("FUEL_")?.to_lowercase(),
+            "vehicle.engine_cc": vehicle.engine_cc,
+            "vehicle.manufactured": wire::partial_date(vehicle.manufactured.as_ref()?).ok()?,
+            "vehicle.first_registered": wire::partial_date(vehicle.first_registered.as_ref()?).ok()?,
+            "importer.kind": car.facts.get("importer.kind"),
+            "trip.price": car.trip.as_ref()?.value_usd,
+            "trip.currency": "USD",
+        });
+        let request = CheckReadinessRequest {
+            listing: Some(Listing {
+                facts: serde_json::from_value(facts).ok(),
+                ..Default::default()
+            }),
+            markets: vec![car.destination.clone()],
+            language: language.code().to_owned(),
+            short: true,
+            wait: Some(Duration::from_secs(30).into()),
+            ..Default::default()
+        };
+
+        let suite = &self.started.suite;
+        let grant =
+            Grant::new(self.tenant.clone(), "marketplace").role(tongguan_access::Role::Exporter);
+        let gateway = suite
+            .routes
+            .get(export_readiness_server::SERVICE_NAME)?
+            .clone();
+        let response = ExportReadinessClient::new(gateway)
+            .check_readiness(long_request(&suite.access.mint_token(&grant), request))
+            .await;
+        let answer = response.ok()?.into_inner().answer?;
+        Some(answer.markets.into_iter().next()?.line)
     }
 
     /// Serves until a stop signal. The clock goes on from the dossiers' day, when their certificates are valid.

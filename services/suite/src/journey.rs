@@ -4,6 +4,7 @@ pub mod application;
 pub mod bulk;
 mod case_watcher;
 mod files;
+pub(crate) mod sale;
 mod steps;
 
 use std::sync::{Arc, OnceLock};
@@ -12,7 +13,7 @@ use std::time::Duration;
 use serde::Serialize;
 use tongguan_access::{Grant, Role as Actor};
 use tongguan_api::clearance::v1 as clearance;
-use tongguan_api::clearance::v1::CaseState;
+use tongguan_api::clearance::v1::{CaseState, export_papers_server, export_trade_server};
 use tongguan_certificate::Report;
 use tongguan_rpc::Channel;
 use tongguan_vocabulary::stored_text::join_refused_field;
@@ -152,9 +153,12 @@ pub enum JourneyError {
         /// The waiting time.
         waited: Duration,
     },
-    /// The cars of a sample application did not get as far as the officer.
-    #[error("the application was refused: {0:?}")]
-    ApplicationRefused(Vec<Refusal>),
+    /// The cars of an invented application or sale did not get as far as planned.
+    #[error("a step was refused: {0:?}")]
+    Refused(Vec<Refusal>),
+    /// An invented scan cannot be made.
+    #[error("a scan cannot be made: {0}")]
+    Scan(#[from] std::io::Error),
     /// The suite lacks a service that a journey calls.
     #[error("the suite lacks a service that a journey calls")]
     RoleMissing,
@@ -171,16 +175,19 @@ pub struct Actors {
     registry: Channel,
     inspection: Channel,
     clearance: Channel,
+    trade: Channel,
+    papers: Channel,
     clock: Clock,
     exporter_token: String,
     body_token: String,
     officer_token: String,
+    customs_token: String,
     /// The inspection body's ID, once the body is registered.
     body_id: Arc<OnceLock<String>>,
 }
 
 impl Actors {
-    /// An exporter, an inspection body and a licence officer, with tokens of the suite's own issuer. `None` if the suite lacks a
+    /// An exporter, an inspection body, a licence officer and a customs officer, with tokens of the suite's own issuer. `None` if the suite lacks a
     /// service that a journey calls.
     pub fn for_dossier(
         suite: &Suite,
@@ -206,10 +213,18 @@ impl Actors {
             registry: channel(Role::Registry)?,
             inspection: channel(Role::Inspection)?,
             clearance: channel(Role::Clearance)?,
+            trade: suite.routes.get(export_trade_server::SERVICE_NAME)?.clone(),
+            papers: suite
+                .routes
+                .get(export_papers_server::SERVICE_NAME)?
+                .clone(),
             clock: clock.clone(),
             exporter_token: suite.access.mint_token(&exporter),
             body_token: suite.access.mint_token(&body),
             officer_token: suite.access.mint_token(&officer),
+            customs_token: suite
+                .access
+                .mint_token(&grant("customs", Actor::CustomsOfficer)),
             body_id: Arc::default(),
         })
     }
@@ -221,6 +236,8 @@ impl Actors {
             &mut self.registry,
             &mut self.inspection,
             &mut self.clearance,
+            &mut self.trade,
+            &mut self.papers,
         ] {
             *channel = wrap(channel.clone());
         }

@@ -1,7 +1,7 @@
 //! Load tests: synthetic cars through the real API, measured by the caller and compared with the machine's limit.
 
 pub mod auction;
-mod calendar;
+pub(crate) mod calendar;
 mod certificates;
 pub mod charge_cost;
 pub mod checks;

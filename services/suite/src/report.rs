@@ -8,6 +8,7 @@ mod listing_report;
 mod listing_table;
 mod price_table;
 mod step_text;
+mod story;
 #[cfg(test)]
 mod tests;
 mod words;

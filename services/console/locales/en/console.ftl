@@ -5,6 +5,7 @@
 console-skip = Skip to the content
 console-sections = Parts of the console
 console-language = Language
+console-demo = Demo: every company, car and paper here is invented, and the authorities are simulated.
 console-no-permit = Nothing here is an official permit.
 console-sign-out = Sign out
 console-try-again = Try again

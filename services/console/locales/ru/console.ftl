@@ -5,6 +5,7 @@
 console-skip = К содержанию
 console-sections = Разделы консоли
 console-language = Язык
+console-demo = Демонстрация: все компании, автомобили и документы вымышлены, органы власти имитируются.
 console-no-permit = Ничто здесь не является официальным разрешением.
 console-sign-out = Выйти
 console-try-again = Повторить

@@ -5,6 +5,7 @@
 console-skip = 跳到正文
 console-sections = 控制台栏目
 console-language = 语言
+console-demo = 演示：本页的企业、车辆和单证均为虚构，主管机关为模拟。
 console-no-permit = 本页内容均非官方许可。
 console-sign-out = 退出
 console-try-again = 重试

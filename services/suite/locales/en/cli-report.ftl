@@ -197,6 +197,17 @@ cli-more-groups = { $count } more kinds of answers, one line a car below
 cli-demo-start =
     Tongguan demo: sample dossiers, a SIMULATED maintenance-record system, a SIMULATED licence authority.
     The clock stands at { $day } in China. Nothing here is an official permit.
+cli-story-heading = One car on its way out of China: { $trip }, VIN { $vin }
+cli-story-gateway = Its listing: { $answer }
+cli-story-registry = First registered on { $day }; no theft, mortgage or seizure is on record.
+cli-story-inspection = It passed its export inspection on { $day }, at { $km } km.
+cli-story-maintenance = The mileages of its { $visits } visits to workshops agree with that (SIMULATED records).
+cli-story-destinations = It meets the export rules of China and the import rules of { $market }.
+cli-story-clearance = With { $documents } documents and a SIMULATED licence, it may leave until { $day }.
+cli-story-verified = It is signed, and was verified offline as customs would do it: VALID.
+cli-story-zero-km = A "0-km" car, registered only six months ago and sold as used:
+cli-story-clocked = A clocked car, whose odometer was turned back:
+cli-story-banned = A car that its destination bans:
 cli-demo-end = { $expected } of { $total } dossiers ended as expected; { $certificates } certificates in { $folder }; { $seconds } s
 cli-demo-more = Every car: demo --all · every reason: demo --why · in a browser: demo --stay
 cli-simulated = SIMULATED authorities: nothing here is an official permit.

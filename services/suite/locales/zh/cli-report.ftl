@@ -191,6 +191,17 @@ cli-more-groups = 另有{ $count }类，见下方逐车清单
 cli-demo-start =
     通关演示：示例卷宗，模拟维修记录系统，模拟许可证机构。
     演示日期为{ $day }（中国时间）。此处所有内容均非官方许可。
+cli-story-heading = 一辆车的出口全程：{ $trip }，车架号 { $vin }
+cli-story-gateway = 交易平台询问，得到答复：{ $answer }
+cli-story-registry = 该车于{ $day }首次登记，无盗抢、抵押或查封记录。
+cli-story-inspection = 该车于{ $day }通过出口检测，里程 { $km } 公里。
+cli-story-maintenance = { $visits } 次维修记录的里程均与之相符。维修记录为模拟数据。
+cli-story-destinations = 该车符合中国的出口规定和{ $market }的进口规定。
+cli-story-clearance = { $documents } 份单证已核验，模拟机构签发许可证。该车可在{ $day }及之前出境。
+cli-story-verified = 已像海关一样离线验证带签名的证书：有效。
+cli-story-zero-km = “零公里”二手车（几乎全新，却按二手车出口）：
+cli-story-clocked = 调表车（里程表被回调）：
+cli-story-banned = 目的国禁止进口的车：
 cli-demo-end = { $total }份卷宗中{ $expected }份结果符合预期；{ $certificates }张证书存于{ $folder }；用时{ $seconds }秒
 cli-demo-more = 全部车辆：demo --all · 全部理由：demo --why · 在浏览器中查看：demo --stay
 cli-simulated = 模拟机构签发，均非官方许可。

@@ -4,8 +4,10 @@ use std::path::PathBuf;
 use std::time::Instant;
 
 use clap::Args;
+use indicatif::ProgressBar;
 use serde::Serialize;
 use time::format_description::well_known::Rfc3339;
+use tongguan_language::Message;
 use tongguan_runtime::config::Layers;
 use tongguan_telemetry::LogFilter;
 
@@ -13,28 +15,33 @@ use super::clear::ensure_all_answered;
 use super::report_args::ReportArgs;
 use super::serve::{console, run_with_telemetry, welcome};
 use super::{CommandError, files, load_settings, output, succeed_if};
+use crate::demo_env::business::{OWN_COMPANY, build_sales};
 use crate::demo_env::{DemoEnv, application, apply_for_licence, compare_with_expectation};
 use crate::dossier::{self, Dossier};
 use crate::journey::Outcome;
 use crate::program_name::program_name;
 use crate::report::AnsweredCase;
-use crate::texts::text;
+use crate::texts::{message, text};
 use crate::{Role, Settings};
 
-/// Numbers of the samples that show the range of answers: may go, too young, stolen, an outage, barred at the destination.
-const EXAMPLE_CARS: [usize; 5] = [2, 16, 27, 31, 36];
+/// The samples of the story that get no certificate, each with its heading.
+const STOPPED_CARS: [(&str, Message); 3] = [
+    ("16-kz-180-days-no-letter", message!("cli-story-zero-km")),
+    ("30-ge-odometer-turned-back", message!("cli-story-clocked")),
+    ("36-ke-left-hand-drive", message!("cli-story-banned")),
+];
 /// Width of the short output, so that it fits one screen.
 const SHORT_OUTPUT_COLUMNS: usize = 100;
 
 #[derive(Debug, Args)]
 pub(super) struct DemoArgs {
-    /// Print a line for every car, not only for a few.
+    /// Print a line for every car, instead of the reasons of three.
     #[arg(long)]
     all: bool,
     /// Print the result as JSON.
     #[arg(long)]
     json: bool,
-    /// Keep the suite running afterwards, on the configured ports; its clock continues from the date of the sample cars.
+    /// Add an invented company's sales, and keep the suite running on the configured ports; its clock continues from the date of the sample cars.
     #[arg(long)]
     stay: bool,
     /// Folder for databases and certificates; the files of an earlier run are deleted first.
@@ -82,24 +89,38 @@ impl DemoArgs {
 
         let settings = self.demo_settings(layers)?;
         let _lock = files::empty_and_lock_folder(&self.folder)?;
-        let applied_cars = if self.stay {
-            application::build_cars(&self.folder.join("scans"))?
+        let (sales, applied_cars) = if self.stay {
+            let scans = self.folder.join("scans");
+            (build_sales()?, application::build_cars(&scans)?)
         } else {
-            Vec::new()
+            Default::default()
         };
 
+        // The clock starts on the day of the first car, which is that of the oldest sale.
+        let sold = sales
+            .iter()
+            .flat_map(|sale| &sale.cars)
+            .map(|car| &car.dossier);
         let applied = applied_cars.iter().map(|car| &car.dossier);
-        let all_cars: Vec<Dossier> = dossiers.iter().chain(applied).cloned().collect();
+        let all_cars: Vec<Dossier> = sold.chain(&dossiers).chain(applied).cloned().collect();
         let env = DemoEnv::set_up(settings, &all_cars).await?;
+        let language = self.report_args.language_args.language();
         if !self.json {
-            let language = self.report_args.language_args.language();
-            let today = env.clock.today_in_china().to_string();
+            let today = application::TODAY.to_string();
             output::print_line(&text!(language, "cli-demo-start", day = today));
             output::print_line("");
         }
 
-        let results = self.run_dossiers(&env, &dossiers).await?;
-        self.print_results(&dossiers, &results, started_at)?;
+        let bar = output::car_progress_bar(all_cars.len() - applied_cars.len());
+        let selling = env.play_sales(&sales, |sale| bar.inc(sale.cars.len() as u64));
+        if let Err(error) = Box::pin(selling).await {
+            output::print_notice(&format!("Some of the company's sales are missing: {error}"));
+        }
+        env.advance_to(application::TODAY);
+
+        let gateway_answer = env.ask_as_marketplace(&dossiers[0], language).await;
+        let results = self.run_dossiers(&env, &dossiers, &bar).await?;
+        self.print_results(&dossiers, &results, gateway_answer.as_deref(), started_at)?;
 
         if self.stay {
             let applying =
@@ -123,6 +144,7 @@ impl DemoArgs {
         let mut settings = Settings::in_folder(&self.folder);
         if self.stay {
             let configured = load_settings(config_layers)?.settings;
+            settings.console.is_demo = true;
             settings.server.listen = configured.server.listen;
             settings.admin.0.listen = configured.admin.0.listen;
             settings.gateway.service.readiness_wait_ms =
@@ -144,11 +166,7 @@ impl DemoArgs {
             welcome::format_ports(started, &Role::ALL),
             format!("  JSON    {url}/v1/…   {url}/openapi.json"),
             format!("  docs    {url}/docs"),
-            console::format_exporter_sign_in_line(
-                started,
-                env.tenant.clone(),
-                &dossier.exporter.code,
-            ),
+            console::format_exporter_sign_in_line(started, env.tenant.clone(), OWN_COMPANY.code),
         ];
         lines.extend(console::format_officer_lines(started));
         lines.extend(console::format_inspector_and_sandbox_lines(
@@ -170,8 +188,8 @@ impl DemoArgs {
         &self,
         env: &DemoEnv,
         dossiers: &[Dossier],
+        bar: &ProgressBar,
     ) -> Result<Vec<CheckedOutcome>, CommandError> {
-        let bar = output::car_progress_bar(dossiers.len());
         let outcomes = env.run_all(dossiers, || bar.inc(1)).await;
         bar.finish_and_clear();
 
@@ -186,11 +204,12 @@ impl DemoArgs {
         Ok(results)
     }
 
-    /// Prints one car in full, some others in one line each, and the number of expected results.
+    /// Prints the story of the first car, some or all of the others, and the number of expected results.
     fn print_results(
         &self,
         dossiers: &[Dossier],
         results: &[CheckedOutcome],
+        gateway_answer: Option<&str>,
         started_at: Instant,
     ) -> Result<(), CommandError> {
         if self.json {
@@ -209,20 +228,35 @@ impl DemoArgs {
         let cars: Vec<AnsweredCase<'_>> = (1..)
             .zip(dossiers.iter().zip(results))
             .map(|(number, (dossier, result))| {
-                AnsweredCase::new(number, dossier, &result.outcome, formatter.catalogue)
+                let mut car =
+                    AnsweredCase::new(number, dossier, &result.outcome, formatter.catalogue);
+                // For a user's own car, the real licence is still to come. For an invented car, the simulated one is all.
+                if result.outcome.certificate.is_some() {
+                    car.answer.steps.clear();
+                }
+                car
             })
             .collect();
 
-        let (detailed_cars, other_cars) = cars.split_at(if details.why { cars.len() } else { 1 });
-        for car in detailed_cars {
-            output::print_line(&formatter.describe_car(car, details));
+        if details.why {
+            for car in &cars {
+                output::print_line(&formatter.describe_car(car, details));
+            }
+        } else {
+            let story = gateway_answer.filter(|_| !details.qr).and_then(|answer| {
+                formatter.tell_way_to_certificate(&cars[0], &dossiers[0], answer)
+            });
+            output::print_line(&story.unwrap_or_else(|| formatter.describe_car(&cars[0], details)));
         }
-        let listed_cars: Vec<&AnsweredCase<'_>> = other_cars
-            .iter()
-            .filter(|car| !is_short || EXAMPLE_CARS.contains(&car.number))
-            .collect();
-        if !listed_cars.is_empty() {
-            output::print_line(&formatter.tabulate_cars(&listed_cars));
+        if is_short {
+            for (name, heading) in STOPPED_CARS {
+                if let Some(car) = cars.iter().find(|car| car.outcome.name == name) {
+                    let heading = heading.text(formatter.language);
+                    output::print_line(&formatter.tell_why_stopped(heading, car));
+                }
+            }
+        } else if !details.why {
+            output::print_line(&formatter.tabulate_cars(&Vec::from_iter(&cars[1..])));
         }
         output::print_line(&formatter.format_counts_by_status(&cars));
 
@@ -304,7 +338,9 @@ mod tests {
             folder: folder.clone(),
             report_args: ReportArgs::default(),
         };
-        demo.run_dossiers(&env, &dossiers).await.unwrap();
+        demo.run_dossiers(&env, &dossiers, &ProgressBar::hidden())
+            .await
+            .unwrap();
         let commands = demo.example_commands(&env, &dossiers[0]);
         let address = format!("http://{}", env.started.process.address());
         let shutdown = env.started.process.shutdown.clone();

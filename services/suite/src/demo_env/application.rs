@@ -3,20 +3,21 @@
 use std::io;
 use std::path::Path;
 
-use pdf_writer::{Content, Finish as _, Name, Pdf, Rect, Ref, Str};
 use time::macros::date;
 use time::{Date, Duration};
+use tongguan_api::clearance::v1::Document;
 use tongguan_api::clearance::v1::document::Kind;
 use tongguan_certificate::Digest;
 use tongguan_rpc::wire;
 
+use super::scans::Paper;
 use crate::dossier::{self, Dossier};
 use crate::journey::application::AppliedCar;
 use crate::load::fleet::copy_sample;
 
 const SAMPLE: &str = "17-kz-180-days-with-letter.json";
 /// The day of the samples.
-const TODAY: Date = date!(2026 - 03 - 02);
+pub(crate) const TODAY: Date = date!(2026 - 03 - 02);
 /// No car is registered later.
 const TRANSFER_DAY: Date = date!(2026 - 02 - 10);
 const LAST_DAY_WITH_LETTER: i64 = 180;
@@ -88,14 +89,20 @@ pub fn build_cars(folder: &Path) -> io::Result<Vec<AppliedCar>> {
     for (number, facts) in (9_001..).zip(&CARS) {
         let mut dossier = copy_sample(&sample, number);
         set_registration(&mut dossier, facts);
-        set_mileage(&mut dossier, facts.km);
-        write_scans(&mut dossier, folder)?;
+        set_mileage(&mut dossier, facts.km, TRANSFER_DAY);
+
+        // The papers show the day that the exporter typed at first.
+        let first_typed_registration = facts
+            .is_registration_retyped
+            .then(|| wire::date(TRANSFER_DAY.into()));
+        let mut on_paper = dossier.clone();
+        on_paper.vehicle.first_registered =
+            first_typed_registration.or(dossier.vehicle.first_registered);
+        write_scans(&mut dossier, &on_paper, folder)?;
 
         cars.push(AppliedCar {
             dossier,
-            first_typed_registration: facts
-                .is_registration_retyped
-                .then(|| wire::date(TRANSFER_DAY.into())),
+            first_typed_registration,
         });
     }
     Ok(cars)
@@ -119,7 +126,15 @@ fn set_registration(car: &mut Dossier, facts: &CarFacts) {
     });
     for document in &mut car.documents {
         match document.kind() {
-            Kind::Contract => "HT-2026-9000".clone_into(&mut document.number),
+            Kind::Contract => {
+                "HT-2026-9000".clone_into(&mut document.number);
+                // The sample has the name in Russian, of which the officer would be told for every car.
+                document
+                    .statements
+                    .get_or_insert_default()
+                    .owner_name
+                    .clone_from(&car.exporter.name);
+            }
             Kind::RegistrationCertificate => {
                 document.issued = Some(wire::date(TRANSFER_DAY.into()));
                 let statements = document.statements.get_or_insert_default();
@@ -131,10 +146,11 @@ fn set_registration(car: &mut Dossier, facts: &CarFacts) {
     }
 }
 
-fn set_mileage(car: &mut Dossier, km: u32) {
+/// Gives a car one reading of its odometer, and no visit to a workshop.
+pub(super) fn set_mileage(car: &mut Dossier, km: u32, day: Date) {
     car.odometer_readings.truncate(1);
     for reading in &mut car.odometer_readings {
-        reading.date = Some(wire::date(TRANSFER_DAY.into()));
+        reading.date = Some(wire::date(day.into()));
         reading.odometer.get_or_insert_default().value = Some(km);
     }
     if let Some(inspected) = car
@@ -151,12 +167,10 @@ fn set_mileage(car: &mut Dossier, km: u32) {
     }
 }
 
-fn write_scans(car: &mut Dossier, folder: &Path) -> io::Result<()> {
+fn write_scans(car: &mut Dossier, on_paper: &Dossier, folder: &Path) -> io::Result<()> {
     for (index, document) in car.documents.iter_mut().enumerate() {
         let name = format!("{}-{index}", car.vehicle.vin);
-        let scan = write_one_line_pdf(&format!(
-            "SIMULATED scan {name}. This is not a real document."
-        ));
+        let scan = Paper::about_car(find_code(document), on_paper).to_pdf()?;
         document.sha256 = Digest::of(&scan).to_string();
         document.size_bytes = scan.len() as u64;
 
@@ -167,29 +181,15 @@ fn write_scans(car: &mut Dossier, folder: &Path) -> io::Result<()> {
     Ok(())
 }
 
-fn write_one_line_pdf(line: &str) -> Vec<u8> {
-    let [catalogue_id, pages_id, page_id, font_id, content_id] = [1, 2, 3, 4, 5].map(Ref::new);
-    let font = Name(b"F1");
-
-    let mut pdf = Pdf::new();
-    pdf.catalog(catalogue_id).pages(pages_id);
-    pdf.pages(pages_id).kids([page_id]).count(1);
-    pdf.type1_font(font_id).base_font(Name(b"Helvetica"));
-
-    let mut page = pdf.page(page_id);
-    page.parent(pages_id)
-        .media_box(Rect::new(0.0, 0.0, 595.0, 842.0))
-        .contents(content_id);
-    page.resources().fonts().pair(font, font_id);
-    page.finish();
-
-    let mut content = Content::new();
-    content
-        .begin_text()
-        .set_font(font, 13.0)
-        .next_line(50.0, 760.0)
-        .show(Str(line.as_bytes()))
-        .end_text();
-    pdf.stream(content_id, &content.finish());
-    pdf.finish()
+fn find_code(document: &Document) -> &str {
+    match document.kind() {
+        Kind::Contract => "sales-contract",
+        Kind::ContractTranslation => "contract-translation",
+        Kind::RegistrationCertificate => "registration-certificate",
+        Kind::InspectionReport => "inspection-report",
+        Kind::InspectionBodyDeclaration => "inspection-body-declaration",
+        Kind::DestinationStandardDeclaration => "exporter-declaration",
+        Kind::AfterSalesConfirmation => "after-sales-confirmation",
+        _ => &document.code,
+    }
 }

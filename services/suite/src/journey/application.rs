@@ -22,9 +22,7 @@ impl Actors {
         &self,
         cars: &[AppliedCar],
     ) -> Result<LicenceBatch, JourneyError> {
-        let first = cars
-            .first()
-            .ok_or(JourneyError::ApplicationRefused(Vec::new()))?;
+        let first = cars.first().ok_or(JourneyError::Refused(Vec::new()))?;
         let mut journey = self.start_journey(&first.dossier);
 
         let mut case_ids = Vec::new();
@@ -50,7 +48,7 @@ impl Actors {
             .await?
         {
             Some(batch) if journey.refusals.is_empty() => Ok(batch),
-            _ => Err(JourneyError::ApplicationRefused(journey.refusals)),
+            _ => Err(JourneyError::Refused(journey.refusals)),
         }
     }
 }

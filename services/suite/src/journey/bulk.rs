@@ -145,10 +145,7 @@ impl Journey<'_> {
     ) -> Result<(), JourneyError> {
         let mut client = InspectionIntakeClient::new(self.actors.inspection.clone())
             .max_decoding_message_size(MAX_RESPONSE_BYTES);
-        let Some(body) = self.dossier.inspection_body.clone() else {
-            return Ok(());
-        };
-        let Some(id) = self.ensure_inspection_body_id(&mut client, body).await? else {
+        let Some(id) = self.admit_inspection_body().await? else {
             return Ok(());
         };
 

@@ -50,7 +50,10 @@ impl Journey<'_> {
 }
 
 /// The messages that upload a file: a header with its hash and size, then its content in chunks.
-fn file_upload_messages(case_id: &str, bytes: &[u8]) -> Vec<clearance::UploadDocumentFileRequest> {
+pub(super) fn file_upload_messages(
+    case_id: &str,
+    bytes: &[u8],
+) -> Vec<clearance::UploadDocumentFileRequest> {
     let header = clearance::UploadDocumentFileRequest {
         sha256: Digest::of(bytes).to_string(),
         case_id: case_id.to_owned(),

@@ -143,15 +143,10 @@ impl Journey<'_> {
 
     /// Submits the report, after the registration of the inspection body if it is new.
     pub(super) async fn submit_inspection(&mut self) -> Result<(), JourneyError> {
-        let Some(body) = self.dossier.inspection_body.clone() else {
-            return Ok(());
-        };
         let Some(report) = self.dossier.inspection.clone() else {
             return Ok(());
         };
-
-        let mut client = InspectionIntakeClient::new(self.actors.inspection.clone());
-        let Some(id) = self.ensure_inspection_body_id(&mut client, body).await? else {
+        let Some(id) = self.admit_inspection_body().await? else {
             return Ok(());
         };
 
@@ -160,24 +155,26 @@ impl Journey<'_> {
             report: Some(inspection::InspectionReport { body: id, ..report }),
             ..Default::default()
         };
-        let response = client
+        let response = InspectionIntakeClient::new(self.actors.inspection.clone())
             .submit_inspection(with_bearer(&self.actors.body_token, request))
             .await;
         self.response_or_record_refusal("SubmitInspection", response)
             .map(drop)
     }
 
-    /// The ID of the inspection body, which is registered at its first use.
-    pub(super) async fn ensure_inspection_body_id(
-        &mut self,
-        client: &mut InspectionIntakeClient<Channel>,
-        body: inspection::InspectionBody,
-    ) -> Result<Option<String>, JourneyError> {
+    /// The ID of the dossier's inspection body, which is registered at its first use.
+    pub(super) async fn admit_inspection_body(&mut self) -> Result<Option<String>, JourneyError> {
+        let Some(body) = &self.dossier.inspection_body else {
+            return Ok(None);
+        };
         if let Some(id) = self.actors.body_id.get() {
             return Ok(Some(id.clone()));
         }
 
-        let id = self.register_inspection_body(client, body).await?;
+        let mut client = InspectionIntakeClient::new(self.actors.inspection.clone());
+        let id = self
+            .register_inspection_body(&mut client, body.clone())
+            .await?;
         if let Some(id) = &id {
             // Another car of the same body may have set the ID first; both IDs are the same.
             let _already_set = self.actors.body_id.set(id.clone());

@@ -10,7 +10,7 @@ const VIN_YEAR_INDEX: usize = 9;
 
 /// The JSON text of a sample with all dates moved, so that the car has the same age and its documents are as fresh. Returns
 /// `None` if the text is no sample.
-pub(super) fn move_sample(text: &str, offset: Duration) -> Option<String> {
+pub(crate) fn move_sample(text: &str, offset: Duration) -> Option<String> {
     let mut sample: Value = serde_json::from_str(text).ok()?;
     let year_built = |sample: &Value| {
         sample

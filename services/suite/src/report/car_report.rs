@@ -79,7 +79,7 @@ impl ReportFormatter<'_> {
     }
 
     /// The first line about a car: its VIN, make and destination, and its status. Its findings follow.
-    fn format_headline(&self, car: &AnsweredCase<'_>) -> String {
+    pub(super) fn format_headline(&self, car: &AnsweredCase<'_>) -> String {
         let name = match car.outcome.vin.as_str() {
             "" => &car.outcome.name,
             vin => vin,
@@ -128,7 +128,7 @@ impl ReportFormatter<'_> {
     }
 
     /// Writes a table of the next steps: what to do, who does it, and by when.
-    fn write_next_steps(&self, out: &mut String, car: &AnsweredCase<'_>) {
+    pub(super) fn write_next_steps(&self, out: &mut String, car: &AnsweredCase<'_>) {
         let market = &car.outcome.destination;
         let mut rows = Vec::new();
 
@@ -352,7 +352,7 @@ impl ReportFormatter<'_> {
 }
 
 /// The deadline until which a certified car may leave.
-fn last_day_to_leave<'a>(car: &'a AnsweredCase<'_>) -> Option<&'a Deadline> {
+pub(super) fn last_day_to_leave<'a>(car: &'a AnsweredCase<'_>) -> Option<&'a Deadline> {
     if car.answer.status != CarStatus::Certified {
         return None;
     }
@@ -366,7 +366,7 @@ fn last_day_to_leave<'a>(car: &'a AnsweredCase<'_>) -> Option<&'a Deadline> {
 }
 
 /// Lists a certificate's files briefly: `out/a.pdf` and `out/a.png` become `out/a.pdf .png`.
-fn abbreviate_paths(paths: &[String]) -> String {
+pub(super) fn abbreviate_paths(paths: &[String]) -> String {
     let Some((first, others)) = paths.split_first() else {
         return String::new();
     };

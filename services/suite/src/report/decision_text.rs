@@ -61,15 +61,26 @@ impl ReportFormatter<'_> {
         }
     }
 
-    /// A remark has only the rule's text. Other reasons also name their facts and their legal instrument.
-    fn describe_reason(&self, reason: &Reason, decision: &Decision) -> String {
-        // The API has one field for each of its languages. The rule engine appends the facts that it read, in brackets.
-        let (text, opening_bracket) = match self.language.code() {
+    /// The text of a reason, and the bracket in which the rule engine appends the facts that it read.
+    fn translate_reason<'a>(&self, reason: &'a Reason) -> (&'a str, &'static str) {
+        // The API has one field for each of its languages.
+        match self.language.code() {
             "zh" => (&reason.text_zh, "【"),
             "ru" if !reason.text_ru.is_empty() => (&reason.text_ru, " ["),
             _ => (&reason.text_en, " ["),
-        };
-        let rule_text = text.split(opening_bracket).next().unwrap_or_default();
+        }
+    }
+
+    /// The text of a reason without its facts.
+    pub(super) fn rule_text<'a>(&self, reason: &'a Reason) -> &'a str {
+        let (text, opening_bracket) = self.translate_reason(reason);
+        text.split(opening_bracket).next().unwrap_or_default()
+    }
+
+    /// A remark has only the rule's text. Other reasons also name their facts and their legal instrument.
+    fn describe_reason(&self, reason: &Reason, decision: &Decision) -> String {
+        let (text, _) = self.translate_reason(reason);
+        let rule_text = self.rule_text(reason);
         if matches!(reason.weight(), Weight::Tells | Weight::Unspecified) {
             return format!("{} {rule_text}", reason.rule_id);
         }

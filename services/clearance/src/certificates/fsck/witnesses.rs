@@ -51,7 +51,7 @@ pub(super) async fn check_witnesses(
         }
         let problem = format!(
             "saw {seen} entries in this log, but the stored log has {stored} and does not continue them, so clearance cannot start: \
-             restore the newest copy of its database, or see docs/operation/databases.md if there is none"
+             restore the newest copy of its database, or see docs/operation/lost-data.md if there is none"
         );
         findings.add_fault(RecordKind::Witness, witness, problem);
     }

@@ -74,7 +74,7 @@ pub(crate) async fn download_buyer_file(
         }
         Err(error) => {
             let refusal = text!(reader.language, "shipping-buyer-file-gone");
-            render_unavailable_link(reader, &error, refusal)
+            render_unavailable_link(&request, reader, &error, refusal)
         }
     }
 }

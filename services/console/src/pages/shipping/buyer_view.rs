@@ -22,6 +22,7 @@ use super::certificates::{CertificateStateLabel, draw_qr_code};
 use super::selection::{format_car_name, join_car_name};
 use crate::address;
 use crate::api::ApiError;
+use crate::browser_request::BrowserRequest;
 use crate::locale::Locale;
 use crate::odometer::group_thousands;
 use crate::page::render_page;
@@ -54,6 +55,7 @@ struct InspectionSummary {
 #[template(path = "shipping/buyer.html")]
 struct BuyerPage {
     reader: Locale,
+    is_demo: bool,
 
     view: BuyerView,
     /// Absent for a real car without a certificate.
@@ -76,6 +78,7 @@ struct BuyerPage {
 #[template(path = "shipping/buyer_closed.html")]
 struct UnavailableLinkPage {
     reader: Locale,
+    is_demo: bool,
 
     message: &'static str,
 }
@@ -99,7 +102,7 @@ pub(crate) async fn show_buyer_view(
         Err(error) => {
             reader.language = chosen.unwrap_or(request.language);
             let refusal = text!(reader.language, "shipping-buyer-link-ended");
-            return render_unavailable_link(reader, &error, refusal);
+            return render_unavailable_link(&request, reader, &error, refusal);
         }
     };
     reader.language = view.language.parse().unwrap_or(request.language);
@@ -139,6 +142,7 @@ pub(crate) async fn show_buyer_view(
             .then(|| CertificateStateLabel::new(state, &reader)),
         qr_code: draw_qr_code(&view.certificate_qr_text),
         reader,
+        is_demo: request.is_demo,
         view,
     })
 }
@@ -184,6 +188,7 @@ fn has_left(view: &BuyerView) -> bool {
 /// Renders the page for a buyer's link that gives nothing: with the text `if_refused`, or after an outage with the advice to try
 /// again.
 pub(super) fn render_unavailable_link(
+    request: &BrowserRequest,
     reader: Locale,
     error: &ApiError,
     if_refused: &'static str,
@@ -196,7 +201,11 @@ pub(super) fn render_unavailable_link(
         ),
     };
 
-    let mut response = render_page(&UnavailableLinkPage { reader, message });
+    let mut response = render_page(&UnavailableLinkPage {
+        reader,
+        is_demo: request.is_demo,
+        message,
+    });
     *response.status_mut() = status;
     response
 }

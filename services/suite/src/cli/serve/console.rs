@@ -24,14 +24,13 @@ pub(in crate::cli) fn format_exporter_sign_in_line(
     tenant: Tenant,
     organisation: &str,
 ) -> String {
-    let grant = Grant::new(tenant, "console")
+    let grant = Grant::new(tenant, "示例文员 Demo clerk")
         .role(Role::Exporter)
-        .role(Role::LicenceOfficer)
         .role(Role::CustomsOfficer)
         .organisation(organisation);
     create_sign_in_link(started, grant).map_or_else(
         || format!("  console {}/   opens in a browser", started.url()),
-        |link| format!("  console {link}   opens in a browser; signs in once"),
+        |link| format!("  console {link}   the clerk of an exporter; each link signs in once"),
     )
 }
 
@@ -72,7 +71,9 @@ pub(in crate::cli) fn format_inspector_and_sandbox_lines(
         .role(Role::InspectionBody)
         .organisation(inspection_body);
     if let Some(url) = create_sign_in_link(started, inspector) {
-        lines.push(format!("  yard    {url}   the same for an inspector"));
+        lines.push(format!(
+            "  yard    {url}   the same for an inspector, with cars waiting"
+        ));
     }
 
     if let Ok(sandbox) = format!("sandbox-{tenant}").parse()
