@@ -75,6 +75,12 @@ const VERSION_0_4_0: Release = Release {
     route_count: 260,
 };
 
+const VERSION_0_5_0: Release = Release {
+    name: "0.5.0",
+    format: StorageFormat::Compact,
+    route_count: 269,
+};
+
 /// The calls that the release answered.
 #[derive(Deserialize)]
 struct RecordedCalls {
@@ -569,3 +575,4 @@ release_tests!(commit_732d9e0, SECOND_RELEASE);
 release_tests!(commit_481b2513, THIRD_RELEASE);
 release_tests!(version_0_3_0, VERSION_0_3_0);
 release_tests!(version_0_4_0, VERSION_0_4_0);
+release_tests!(version_0_5_0, VERSION_0_5_0);

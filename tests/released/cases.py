@@ -91,16 +91,41 @@ def file_bill_of_lading(release: Release, exporter: Json, case_id: str) -> None:
     release.read(exporter, f"/v1/cases/{case_id}/documents/{document['documentId']}/file")
 
 
+def open_case(release: Release, car: Json, exporter: Json) -> str:
+    opening = {name: car[name] for name in ("destination", "exporter", "trip")}
+    opening |= {"vin": car["vehicle"]["vin"], "declared_facts": car["facts"]}
+    case_id: str = release.write(exporter, "/v1/cases", opening)["caseId"]
+    for document in car["documents"]:
+        release.write(exporter, f"/v1/cases/{case_id}/documents", {"document": document})
+    return case_id
+
+
+def settle_finding(release: Release, car: Json, bodies: dict[str, str]) -> None:
+    """Stores a car that was declared as flooded, and an authority's settlement of that finding."""
+    exporter = caller("exporter", car["exporter"]["code"])
+    officer = caller("licence_officer", tenant="commerce")
+    car["facts"]["vehicle.damage"] = ["flood"]
+    register(release, car, exporter)
+    inspect(release, car, exporter, bodies)
+    case = f"/v1/cases/{open_case(release, car, exporter)}"
+    release.write(exporter, f"{case}:submit", {})
+    release.wait(exporter, case, "REFUSED")
+    # A finding can be settled once the case itself no longer states it.
+    release.write(exporter, f"{case}:submit", {"declared_facts": {"vehicle.damage": []}})
+    release.wait(exporter, case, "NEEDS_INFORMATION")
+
+    entries = release.send(officer, "GET", f"{case}/history")["answer"]["entries"]
+    (entry_id,) = (entry["entryId"] for entry in entries if entry.get("callerCanSettle"))
+    release.post(officer, f"{case}/history:settle", {"entry_id": entry_id, "reason": "It was another car's flood."})
+    release.read(officer, f"{case}/history")
+
+
 def clear(release: Release, car: Json, state: str, bodies: dict[str, str]) -> None:
     exporter = caller("exporter", car["exporter"]["code"])
     paths = [register(release, car, exporter), inspect(release, car, exporter, bodies)]
     paths.append(f"{paths[0]}/events")
-    opening = {name: car[name] for name in ("destination", "exporter", "trip")}
-    opening |= {"vin": car["vehicle"]["vin"], "declared_facts": car["facts"]}
-    case_id = release.write(exporter, "/v1/cases", opening)["caseId"]
+    case_id = open_case(release, car, exporter)
     case = f"/v1/cases/{case_id}"
-    for document in car["documents"]:
-        release.write(exporter, f"{case}/documents", {"document": document})
     if state != "DRAFT":
         release.write(exporter, f"{case}:submit", {})
     if state == "CERTIFIED":

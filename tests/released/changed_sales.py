@@ -81,8 +81,20 @@ class ChangedSales:
         )
         self.issue_invoice([cancelled, remaining])
         self.license_car(cancelled, car)
+        self.amend_licence(contract_id, cancelled)
 
         self.post_batch("/v1/cars:batchCancelSales", {"case_ids": [cancelled]})
+
+    def amend_licence(self, contract_id: str, case_id: str) -> None:
+        """Corrects the buyer's name and the price of a car, and then the licence that it got last."""
+        name, price = "Hai Phong Sample Auto Co.", "13100"
+        terms = self.release.send(EXPORTER, "GET", f"/v1/contracts/{contract_id}")["answer"]
+        terms["buyer"]["name"] = name
+        self.release.post(EXPORTER, f"/v1/contracts/{contract_id}:update", {"contract": terms, "same_buyer": True})
+        self.post_batch("/v1/cars:batchUpdate", {"cars": [{"case_id": case_id, "price": price}]})
+
+        amendment = {"cars": [{"case_id": case_id, "buyer_name": name, "price": price}]}
+        self.release.post(EXPORTER, f"{self.batch_paths[-1]}:amendReportedLicence", amendment)
 
     def correct_vin(self) -> None:
         """Corrects the VIN of a car that is held for its mileage, so that evidence stays under the old VIN."""

@@ -19,7 +19,7 @@ from datetime import UTC, datetime
 from pathlib import Path
 
 from accounts import record_accounts, record_api_keys, set_up_company
-from cases import clear, load_dossier, sell
+from cases import clear, load_dossier, sell, settle_finding
 from changed_sales import ChangedSales
 from gateway import call_every_route, use_gateway
 from release import Release
@@ -34,6 +34,7 @@ CARS = {
     "22-uz-contract-without-after-sales": "NEEDS_INFORMATION",
 }
 SOLD_CAR = "02-ru-battery-electric-by-rail"
+FLOODED_CAR = "32-ae-flood-in-the-records"
 # PKCS#8 headers, each followed by 32 bytes.
 P256 = bytes.fromhex("3041020100301306072a8648ce3d020106082a8648ce3d030107042730250201010420")
 ED25519 = bytes.fromhex("302e020100300506032b657004220420")
@@ -63,6 +64,7 @@ def record_calls(release: Release, dossiers: Path) -> None:
         for name, state in CARS.items():
             clear(release, load_dossier(dossiers, name), state, bodies)
         sell(release, load_dossier(dossiers, SOLD_CAR))
+        settle_finding(release, load_dossier(dossiers, FLOODED_CAR), bodies)
         use_gateway(release)
 
         sales.renew_sale(expiring_case_id)
