@@ -43,6 +43,12 @@ static SALE_PRICE: LazyLock<Regex> = LazyLock::new(|| {
         r"(?i)^(?:(?<label>{SALE_LABELS})|价格?|price|цена)?[:：]?(?<amount>[$¥￥€]?[0-9][0-9.,万w]*(?:元|美元|\$|usd|rmb|cny)?)(?:包\p{{Han}}+)?$"
     ))
 });
+/// A word that makes the amount beside it another price, or a part of one.
+static OTHER_LABEL: LazyLock<Regex> = LazyLock::new(|| {
+    compile(
+        r"(?i)^(?:新车|原车|官方|指导|拍卖|落地|[到入]手|首付|月供|[定订押]金|[贷欠尾]款|[收拿进买拍换][的来]?|deposit|down|monthly|auction|trade-in|msrp|аукцион\w*)$",
+    )
+});
 /// A trim, a colour, a gearbox or the state of a car, which nobody uses as the label of an amount.
 static DESCRIPTION: LazyLock<Regex> = LazyLock::new(|| {
     compile(
@@ -192,26 +198,20 @@ fn may_end_with_other_label(words: &[&str]) -> bool {
     }
 }
 
-/// True for a word without a number that is known to label another amount than the sale price.
-fn is_other_label(word: &str) -> bool {
-    let is_label = mentions_purchase(word)
-        || LABEL.is_match(&format!("{word}0"))
-        || contains_any(&normalise_case(word), "拍卖|auction|trade-in|аукцион")
-        || word.eq_ignore_ascii_case("down")
-        || word.chars().count() <= 3 && word.ends_with(['的', '来']);
-
-    is_label
-        && !word.contains(|digit: char| digit.is_ascii_digit())
-        && !SALE_LABEL.is_match(word)
-        && !word.ends_with("议价")
-}
-
 /// True if the words after an amount begin with its label, as in 5.1万 拿的 ("bought for 51,000").
 fn begins_with_other_label(words: &[&str]) -> bool {
+    let is_label = |word: &str| {
+        let is_other_price =
+            word.ends_with('价') && !word.ends_with("议价") && !SALE_LABEL.is_match(word);
+        (OTHER_LABEL.is_match(word) || mentions_purchase(word) || is_other_price)
+            && !word.contains(|digit: char| digit.is_ascii_digit())
+    };
+
     match *words {
-        ["at" | "as" | "на", label, ..] => is_other_label(label),
+        ["at" | "as" | "from" | "на", "a" | "an" | "the", label, ..]
+        | ["at" | "as" | "from" | "на", label, ..] => is_label(label),
         [_, amount, ..] if SALE_PRICE.is_match(amount) => false,
-        [label, ..] => is_other_label(label),
+        [label, ..] => is_label(label),
         [] => false,
     }
 }
@@ -255,7 +255,7 @@ fn split_car(line: &str) -> [String; 3] {
                 Some(_)
                     if words[..index]
                         .last()
-                        .is_some_and(|word| is_other_label(word)) => {}
+                        .is_some_and(|word| OTHER_LABEL.is_match(word)) => {}
                 Some(price) => prices.push(price["amount"].to_owned()),
                 None => title.push(remove_prices_from_title(word, |_| None)),
             },
