@@ -3,7 +3,7 @@
 const fs = require("node:fs");
 const path = require("node:path");
 const { chromium } = require("playwright-core");
-const { assert, certificate, check, counts, everywhere, folder, link, origin, sound } = require("./common.cjs");
+const { assert, certificate, check, counts, everywhere, folder, link, origin, signIn, sound } = require("./common.cjs");
 const { officers, photograph } = require("./officers.cjs");
 const { TIMEOUT_MS, awaitWorkerResult } = require("./waiting.cjs");
 
@@ -149,6 +149,9 @@ const main = async () => {
   });
 
   await require("./fallback.cjs")(launch);
+
+  // The demo's clerk has none of the sample cars. Their exporter takes over, and is its own officer.
+  await signIn(page, "--role exporter --role licence_officer --role customs_officer --tenant demo --organisation 91654004MA8TGD002K --person");
 
   await check("a case is answered, licensed with others and certified", async () => {
     await photograph(browser, "LVVTGD400N0000040");

@@ -46,7 +46,7 @@ export TONGGUAN_SERVER__LISTEN=127.0.0.1:0 TONGGUAN_ADMIN__LISTEN=127.0.0.1:0
 export TONGGUAN_GATEWAY__SERVICE__READINESS_WAIT_MS=20000 # a busy machine is no outage
 (cd "$work" && exec "$binary" demo --stay --folder "$work/demo" >"$work/suite.log" 2>&1) &
 suite=$!
-for _ in $(seq 600); do
+for _ in $(seq 1500); do
     link=$(awk '$1 == "console" {print $2}' "$work/suite.log")
     [[ -n $link ]] && break
     kill -0 "$suite" 2>/dev/null || break

@@ -203,7 +203,8 @@ pub(crate) fn retire_log_key(config: &Config) -> Result<Option<PathBuf>, Error> 
     }
     let key = Path::new(&config.keys).join(LOG_KEY_FILE);
     let former_path = key.with_extension("former.pk8");
-    fs::rename(&key, &former_path).map_err(|source| key_file_error(&key, source))?;
+    tongguan_storage::durable::rename(&key, &former_path)
+        .map_err(|source| key_file_error(&key, source))?;
     Ok(Some(former_path))
 }
 

@@ -10,6 +10,7 @@ use time::format_description::well_known::Rfc3339;
 use tongguan_language::Message;
 use tongguan_runtime::config::Layers;
 use tongguan_telemetry::LogFilter;
+use tongguan_vocabulary::evidence::colour_from_code;
 
 use super::clear::ensure_all_answered;
 use super::report_args::ReportArgs;
@@ -19,6 +20,7 @@ use crate::demo_env::business::{OWN_COMPANY, build_sales};
 use crate::demo_env::{DemoEnv, application, apply_for_licence, compare_with_expectation};
 use crate::dossier::{self, Dossier};
 use crate::journey::Outcome;
+use crate::journey::sale::{Progress, Sale};
 use crate::program_name::program_name;
 use crate::report::AnsweredCase;
 use crate::texts::{message, text};
@@ -128,7 +130,7 @@ impl DemoArgs {
             if let Err(error) = applying.await {
                 output::print_notice(&format!("No application waits for the officer: {error}"));
             }
-            self.print_welcome(&env, &dossiers[0]);
+            self.print_welcome(&env, &dossiers[0], &sales);
             Box::pin(env.serve(log_filter)).await?;
         } else {
             env.stop().await;
@@ -154,7 +156,7 @@ impl DemoArgs {
     }
 
     /// Prints the addresses of the running demo, with links and commands for the parties of a dossier.
-    fn print_welcome(&self, env: &DemoEnv, dossier: &Dossier) {
+    fn print_welcome(&self, env: &DemoEnv, dossier: &Dossier, sales: &[Sale]) {
         let inspection_body = dossier
             .inspection_body
             .as_ref()
@@ -174,6 +176,7 @@ impl DemoArgs {
             &env.tenant,
             inspection_body,
         ));
+        lines.extend(describe_cars_in_the_yard(sales));
         lines.extend(started.simulator.map(|address| {
             format!("  records http://{address}   SIMULATED national maintenance-record system")
         }));
@@ -303,6 +306,27 @@ impl DemoArgs {
             env.clock.now().format(&Rfc3339).unwrap_or_default(),
         )
     }
+}
+
+/// What an inspector would read on the cars that wait. The form shows none of it, and refuses other values.
+fn describe_cars_in_the_yard(sales: &[Sale]) -> impl Iterator<Item = String> {
+    sales
+        .iter()
+        .filter(|sale| sale.progress == Progress::TakenOn)
+        .flat_map(|sale| &sale.cars)
+        .filter_map(|car| car.dossier.inspection.as_ref()?.vehicle.as_ref())
+        .map(|car| {
+            let km = car
+                .odometer
+                .and_then(|odometer| odometer.value)
+                .unwrap_or_default();
+            format!(
+                "  car     {} in the yard has the engine number {}, the colour {}, and {km} km",
+                car.vin,
+                car.engine_number,
+                colour_from_code(&car.colour)
+            )
+        })
 }
 
 #[cfg(test)]

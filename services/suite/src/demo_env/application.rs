@@ -9,6 +9,7 @@ use tongguan_api::clearance::v1::Document;
 use tongguan_api::clearance::v1::document::Kind;
 use tongguan_certificate::Digest;
 use tongguan_rpc::wire;
+use tongguan_vocabulary::UsualDocument;
 
 use super::scans::Paper;
 use crate::dossier::{self, Dossier};
@@ -182,14 +183,8 @@ fn write_scans(car: &mut Dossier, on_paper: &Dossier, folder: &Path) -> io::Resu
 }
 
 fn find_code(document: &Document) -> &str {
-    match document.kind() {
-        Kind::Contract => "sales-contract",
-        Kind::ContractTranslation => "contract-translation",
-        Kind::RegistrationCertificate => "registration-certificate",
-        Kind::InspectionReport => "inspection-report",
-        Kind::InspectionBodyDeclaration => "inspection-body-declaration",
-        Kind::DestinationStandardDeclaration => "exporter-declaration",
-        Kind::AfterSalesConfirmation => "after-sales-confirmation",
-        _ => &document.code,
-    }
+    UsualDocument::list_codes()
+        .filter_map(UsualDocument::find_by_name)
+        .find(|usual| usual.kind == document.kind().as_str_name())
+        .map_or(&document.code, |usual| usual.code)
 }

@@ -6,6 +6,7 @@ use time::macros::date;
 use time::{Date, Duration};
 use tongguan_api::clearance::v1::{Buyer, Company, Contract, CreditState};
 use tongguan_rpc::wire;
+use tongguan_rules::Fact;
 
 use super::application::{TODAY, set_mileage};
 use crate::dossier::{self, Dossier};
@@ -54,21 +55,21 @@ struct Product {
 
 const SALOONS: Product = Product {
     sample: "01",
-    name: "速腾 VW Sagitar",
+    name: "Volkswagen Sagitar",
     price_usd: 9_400,
     buyer: "Sample Almaty LLP",
     buyer_address: "1 Sample Street, Almaty, Kazakhstan",
 };
 const ELECTRIC_SALOONS: Product = Product {
     sample: "02",
-    name: "汉 BYD Han EV",
+    name: "BYD Han EV",
     price_usd: 15_200,
     buyer: "Sample Ural LLC",
     buyer_address: "2 Sample Street, Yekaterinburg, Russia",
 };
 const HYBRIDS: Product = Product {
     sample: "03",
-    name: "宋 BYD Song Plus",
+    name: "BYD Song Plus",
     price_usd: 14_300,
     buyer: "Sample Bishkek LLC",
     buyer_address: "3 Sample Street, Bishkek, Kyrgyzstan",
@@ -82,14 +83,14 @@ const ELECTRIC_SUVS: Product = Product {
 };
 const YOUNG_CARS: Product = Product {
     sample: "15",
-    name: "海豚 BYD Dolphin",
+    name: "BYD Dolphin",
     price_usd: 13_200,
     buyer: "Sample Tashkent LLC",
     buyer_address: "5 Sample Street, Tashkent, Uzbekistan",
 };
 const LEFT_HAND_SUVS: Product = Product {
     sample: "36",
-    name: "哈弗 Haval H6",
+    name: "Haval H6",
     price_usd: 10_400,
     buyer: "Sample Mombasa Ltd",
     buyer_address: "6 Sample Street, Mombasa, Kenya",
@@ -274,6 +275,12 @@ fn build_car(plan: &Plan, sample: &Dossier, serial: u32) -> SoldCar {
     if let Some(records) = &mut car.simulated_records {
         records.file.vin.clone_from(&car.vehicle.vin);
         records.file.plate.clone_from(&car.vehicle.plate);
+    }
+
+    // Until a car has its documents, the clerk would be asked for this before the inspector for anything.
+    if plan.progress == Progress::TakenOn {
+        car.facts
+            .insert(Fact::EmissionEuro.name().to_owned(), "euro.5".into());
     }
 
     // Cars of one model should not look like copies of each other.
