@@ -22,6 +22,8 @@ Object = dict[str, Any]
 SELECTOR = re.compile(r"\b(?:tongguan[_:][\w:]+|rpc_server_\w+|db_client_connection_(?:count|max)|target_info)\b(?:\{[^}]*\})?")
 # Labels that only a fault, or a bank's rates, give a series: the metric must have data without them.
 FAULT_LABELS = re.compile(r'\{(rpc_(response_)?status_code=~"UNAVAILABLE|reason="overloaded"|outcome="unavailable"|source!="reference")[^}]*\}')
+# Only one process on SQLite backs itself up and reports these, and the chart starts none.
+BACKUP_METRICS = {"tongguan_backup_age_seconds", "tongguan_disk_free_bytes"}
 
 
 def read_objects(path: str) -> dict[str, Object]:
@@ -80,7 +82,7 @@ def check(objects: dict[str, Object], server: str) -> bool:
 
     # An alert that does not fire returns nothing, so the metrics that it reads are asked for.
     rules = list(find_expressions(objects["PrometheusRule"]["spec"]))
-    selectors = {FAULT_LABELS.sub("", selector) for rule in rules for selector in SELECTOR.findall(rule)}
+    selectors = {FAULT_LABELS.sub("", selector) for rule in rules for selector in SELECTOR.findall(rule)} - BACKUP_METRICS
 
     empty = [query for query in panels + sorted(selectors) if not has_data(server, query)]
     for query in empty:
