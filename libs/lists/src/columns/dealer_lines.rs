@@ -203,7 +203,9 @@ fn begins_with_other_label(words: &[&str]) -> bool {
     let is_label = |word: &str| {
         let is_other_price =
             word.ends_with('价') && !word.ends_with("议价") && !SALE_LABEL.is_match(word);
-        (OTHER_LABEL.is_match(word) || mentions_purchase(word) || is_other_price)
+        // 调来的 and 置换来 say how the dealer got the car.
+        let is_origin = word.chars().count() <= 3 && word.ends_with(['的', '来']);
+        (OTHER_LABEL.is_match(word) || mentions_purchase(word) || is_other_price || is_origin)
             && !word.contains(|digit: char| digit.is_ascii_digit())
     };
 
