@@ -15,6 +15,7 @@ pub(crate) mod number;
 pub(crate) mod parts;
 pub(crate) mod phrases;
 pub(crate) mod powertrain;
+pub(crate) mod price_labels;
 pub(crate) mod size_class;
 pub(crate) mod spelling;
 pub(crate) mod title;

@@ -8,17 +8,12 @@ use tongguan_rules::Fact;
 use tongguan_vocabulary::Vin;
 
 use crate::quotes::in_quotes;
-use crate::values::phrases::{compile, contains_any, normalise_case};
+use crate::values::phrases::compile;
+use crate::values::price_labels::build_price_label_pattern;
 use crate::values::written::clean_cell;
 
 /// Sellers round the price that they note.
 const TOLERANCE: f64 = 0.02;
-
-/// The words before an amount of money, as a pattern for the flags `xi`.
-pub(crate) const PRICE_LABELS: &str = r"
-    (?: (?:收车|收购|采购|进货|购入|买入|拿车|拿货|成本)价? | (?:新车|指导|批发|[进底收售报车原])价 | 价格 | 利润 | 毛利 | 净?赚 | [加差]价
-      | (?-u:\b)(?:(?:purchase|buying|buy|cost)\ price|price|margin|profit|markup|cost|paid|bought\ (?:for|at))
-      | закуп[а-я]*(?:\ цена)? | цена(?:\ закупки)? | себестоимость | наценка | маржа | прибыль | куплен[ао]?\ за )";
 
 /// A number with the words around it that make it a price, or something else.
 static NUMBER: LazyLock<Regex> = LazyLock::new(|| {
@@ -36,7 +31,7 @@ static NUMBER: LazyLock<Regex> = LazyLock::new(|| {
         (?: (?<measure> \ ?(?:多?公里(?<few>数?[很超极]?[少低])?|千米|км|(?:km|kms|mi|miles|cc|ml|kg|kw|kwh|hp|ps|mm)(?-u:\b)) | [款年座] | 千瓦 | 千克 | 收[藏官] | [lt](?-u:\b) )
           | % | (?<scale> \ ?[百千佰仟][元块]? )
           | (?<currency> 元?收的? | [元块$€₽¥￥] | \ [$€₽](?:$|[\ ,]) | \ ?(?:美元|美金|人民币|юан[а-я]*|руб[а-я]*|долл[а-я]*|(?:cny|rmb|yuan|usd|eur|rub)(?-u:\b)) ) )?"
-            .replace("{PRICE_LABELS}", PRICE_LABELS),
+            .replace("{PRICE_LABELS}", &build_price_label_pattern()),
     )
 });
 
@@ -117,13 +112,6 @@ pub fn warn_of_price_in_key(
         }
     });
     shows_price.then(|| text!(language, "costs-doubt-key", key = in_quotes(key, language)))
-}
-
-/// True if a title may name a purchase price, which no answer should repeat.
-pub(crate) fn mentions_purchase(title: &str) -> bool {
-    const WORDS: &str = "收车|收购|收价|采购|进货|进价|购入|买入|拿车|拿货|成本|底价|利润|毛利|赚|加价|margin|profit|наценк|марж|purchase|cost|paid|bought|закуп|себестоим|куплен";
-
-    contains_any(&normalise_case(title), WORDS)
 }
 
 fn is_price(number: &Captures<'_>, prices: &[f64]) -> bool {

@@ -287,6 +287,7 @@ fn only_a_sale_price_is_taken_from_a_dealers_line_and_no_amount_stays_in_its_tit
         ("6.8万 包过户费", json!(68_000)),
         ("5.1万 拿的", json!(null)),
         ("5.1万 调来的", json!(null)),
+        ("6.8万 白色的", json!(68_000)),
         ("5.1万 置换价", json!(null)),
         ("无事故，6.8万 可议价", json!(68_000)),
         ("auction price $5100 asking price $6800", json!(6_800)),

@@ -8,7 +8,7 @@ use crate::values::spelling::is_chinese;
 /// Marks that end a clause.
 const CLAUSE_MARKS: [char; 9] = [',', '|', '、', '/', '(', ')', '【', '】', '•'];
 
-/// What stands between two terms.
+/// How strongly the text between two terms of a sentence separates them.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 enum GapBetweenTerms {
     /// Nothing, or only fillers and the marks of an enumeration.
