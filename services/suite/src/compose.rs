@@ -111,6 +111,13 @@ impl Suite {
         }
     }
 
+    /// The database of a role that was built here.
+    pub fn database(&self, role: Role) -> Option<&Database> {
+        self.databases
+            .iter()
+            .find_map(|(built, database)| (*built == role).then_some(database))
+    }
+
     /// Builds the named roles, and connects to the others. `token_clock` decides the lifetime of tokens.
     pub async fn compose(
         settings: &Settings,

@@ -4,7 +4,7 @@ pub mod application;
 mod batch;
 pub(crate) mod business;
 mod history;
-pub(crate) mod scans;
+pub(crate) mod samples;
 
 use std::time::Duration;
 
@@ -25,7 +25,7 @@ use crate::client::long_request;
 use crate::dossier::Dossier;
 use crate::journey::application::AppliedCar;
 use crate::journey::{Actors, JourneyError, Outcome};
-use crate::start::{StartError, StartedSuite};
+use crate::start::{StartError, StartOptions, StartedSuite};
 use crate::{Role, Settings, Suite};
 
 /// Every role in one process, ready for dossiers.
@@ -67,16 +67,15 @@ impl DemoEnv {
         simulator_config: simulator::Config,
     ) -> Result<Self, DemoEnvError> {
         let clock = clock_and_ids.clock.clone();
-        // Other programs create their tokens by the system clock, so tokens are checked by the system clock too.
-        let token_clock = Clock::system();
-        // Boxed, because the future that starts six roles is too large for the stacks of its callers.
-        let start = StartedSuite::start_with_token_clock(
-            settings,
-            &Role::ALL,
+        let options = StartOptions {
             clock_and_ids,
-            token_clock,
-            Some(simulator_config),
-        );
+            // Other programs create their tokens by the system clock, so tokens are checked by the system clock too.
+            token_clock: Clock::system(),
+            simulator_config: Some(simulator_config),
+            backups: None,
+        };
+        // Boxed, because the future that starts six roles is too large for the stacks of its callers.
+        let start = StartedSuite::start_with(settings, &Role::ALL, options);
         let started = Box::pin(start).await?;
 
         Ok(Self {

@@ -5,6 +5,7 @@ pub mod bulk;
 mod case_watcher;
 mod files;
 pub(crate) mod sale;
+pub(crate) mod scans;
 mod steps;
 
 use std::sync::{Arc, OnceLock};

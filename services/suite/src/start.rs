@@ -57,6 +57,31 @@ pub enum StartError {
     Simulator(#[from] std::io::Error),
 }
 
+/// The parts of a start that the configuration does not give.
+#[derive(Clone)]
+pub(crate) struct StartOptions {
+    pub(crate) clock_and_ids: ClockAndIds,
+    /// The clock for the lifetime of tokens.
+    pub(crate) token_clock: Clock,
+    pub(crate) simulator_config: Option<simulator::Config>,
+    /// The automatic backups, which only `tongguan serve` makes.
+    pub(crate) backups: Option<Arc<BackupSchedule>>,
+}
+
+impl StartOptions {
+    pub(crate) fn new(
+        clock_and_ids: ClockAndIds,
+        simulator_config: Option<simulator::Config>,
+    ) -> Self {
+        Self {
+            token_clock: clock_and_ids.clock.clone(),
+            clock_and_ids,
+            simulator_config,
+            backups: None,
+        }
+    }
+}
+
 /// A process with open ports and built roles.
 pub struct StartedSuite {
     /// Ports, health, background work.
@@ -69,7 +94,7 @@ pub struct StartedSuite {
     pub settings: Settings,
     /// Links that sign users in to the console, if this process serves it.
     pub console: Option<tongguan_console::Links>,
-    /// The automatic backups, which only `tongguan serve` makes.
+    /// The automatic backups, if this process makes any.
     pub(crate) backups: Option<Arc<BackupSchedule>>,
     roles: Vec<Role>,
     clock: Clock,
@@ -84,36 +109,22 @@ impl StartedSuite {
         clock_and_ids: ClockAndIds,
         simulator_config: Option<simulator::Config>,
     ) -> impl Future<Output = Result<Self, StartError>> {
-        let token_clock = clock_and_ids.clock.clone();
-        Self::start_with_token_clock(
-            settings,
-            roles,
-            clock_and_ids,
-            token_clock,
-            simulator_config,
-        )
+        let options = StartOptions::new(clock_and_ids, simulator_config);
+        Self::start_with(settings, roles, options)
     }
 
-    /// Starts the process with a separate clock for the lifetime of tokens.
+    /// Starts the process with these options.
     ///
     /// Retries while a PostgreSQL server does not respond yet. Between two attempts the public port is closed, so that callers do
     /// not wait for an answer, and the operators' port says what the process waits for.
-    pub(crate) async fn start_with_token_clock(
+    pub(crate) async fn start_with(
         settings: Settings,
         roles: &[Role],
-        clock_and_ids: ClockAndIds,
-        token_clock: Clock,
-        simulator_config: Option<simulator::Config>,
+        options: StartOptions,
     ) -> Result<Self, StartError> {
         let warning_throttle = LogThrottle::default();
         loop {
-            let attempt = Self::try_start(
-                settings.clone(),
-                roles,
-                clock_and_ids.clone(),
-                token_clock.clone(),
-                simulator_config.clone(),
-            );
+            let attempt = Self::try_start(settings.clone(), roles, options.clone());
             let error = match Box::pin(attempt).await {
                 Err(StartError::Compose(error)) => error,
                 outcome => return outcome,
@@ -138,11 +149,20 @@ impl StartedSuite {
     async fn try_start(
         mut settings: Settings,
         roles: &[Role],
-        clock_and_ids: ClockAndIds,
-        token_clock: Clock,
-        simulator_config: Option<simulator::Config>,
+        options: StartOptions,
     ) -> Result<Self, StartError> {
+        let StartOptions {
+            clock_and_ids,
+            token_clock,
+            simulator_config,
+            backups,
+        } = options;
+
+        // The port comes first. While an older version holds it, its users still work, and a copy would miss that work.
         let process = Process::bind(&settings.runtime_config()).await?;
+        if let Some(backups) = &backups {
+            Box::pin(backups.prepare_migration()).await;
+        }
 
         let simulate_setting = settings.data.simulate_national_records;
         let needs_simulator =
@@ -190,7 +210,7 @@ impl StartedSuite {
             simulator,
             settings,
             console: (roles.len() == Role::ALL.len()).then(Default::default),
-            backups: None,
+            backups,
             roles: roles.to_vec(),
             clock: clock_and_ids.clock,
         };
@@ -285,18 +305,17 @@ impl StartedSuite {
 
         if self.serves_gateway() {
             let health = self.process.health.clone();
-            let (_, database) = self
+            let database = self
                 .suite
-                .databases
-                .iter()
-                .find(|(role, _)| *role == Role::Gateway)
-                .ok_or(StartError::NoGateway)?;
+                .database(Role::Gateway)
+                .ok_or(StartError::NoGateway)?
+                .clone();
             let dependencies = tongguan_gateway::HttpDependencies {
                 version: crate::VERSION,
                 routes: self.suite.routes,
                 ready: Arc::new(move || health.is_ready()),
                 access: self.suite.access.clone(),
-                database: database.clone(),
+                database,
                 clock: self.clock,
                 ids: Ids::random(),
                 tasks: self.process.tasks.clone(),

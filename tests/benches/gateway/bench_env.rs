@@ -67,12 +67,7 @@ impl BenchEnv {
             .await
             .unwrap();
 
-        let (_, database) = started
-            .suite
-            .databases
-            .iter()
-            .find(|(role, _)| *role == Part::Gateway)
-            .unwrap();
+        let database = started.suite.database(Part::Gateway).unwrap();
 
         let dependencies = HttpDependencies {
             version: tongguan::VERSION,

@@ -1,6 +1,7 @@
 //! `tongguan demo`: takes the sample dossiers through all steps and compares the results with the expected ones.
 
 use std::path::PathBuf;
+use std::slice;
 use std::time::Instant;
 
 use clap::Args;
@@ -17,7 +18,11 @@ use super::report_args::ReportArgs;
 use super::serve::{console, run_with_telemetry, welcome};
 use super::{CommandError, files, load_settings, output, succeed_if};
 use crate::demo_env::business::{OWN_COMPANY, build_sales};
-use crate::demo_env::{DemoEnv, application, apply_for_licence, compare_with_expectation};
+use crate::demo_env::samples::TODAY;
+use crate::demo_env::{
+    DemoEnv, application, apply_for_licence, clock_and_ids, compare_with_expectation,
+    simulator_config,
+};
 use crate::dossier::{self, Dossier};
 use crate::journey::Outcome;
 use crate::journey::sale::{Progress, Sale};
@@ -98,17 +103,24 @@ impl DemoArgs {
             Default::default()
         };
 
-        // The clock starts on the day of the first car, which is that of the oldest sale.
         let sold = sales
             .iter()
             .flat_map(|sale| &sale.cars)
             .map(|car| &car.dossier);
         let applied = applied_cars.iter().map(|car| &car.dossier);
         let all_cars: Vec<Dossier> = sold.chain(&dossiers).chain(applied).cloned().collect();
-        let env = DemoEnv::set_up(settings, &all_cars).await?;
+        let oldest_car = sales
+            .first()
+            .map_or(&dossiers[0], |sale| &sale.cars[0].dossier);
+        let env = DemoEnv::with_simulator_config(
+            settings,
+            clock_and_ids(slice::from_ref(oldest_car)),
+            simulator_config(&all_cars),
+        )
+        .await?;
         let language = self.report_args.language_args.language();
         if !self.json {
-            let today = application::TODAY.to_string();
+            let today = TODAY.to_string();
             output::print_line(&text!(language, "cli-demo-start", day = today));
             output::print_line("");
         }
@@ -118,9 +130,13 @@ impl DemoArgs {
         if let Err(error) = Box::pin(selling).await {
             output::print_notice(&format!("Some of the company's sales are missing: {error}"));
         }
-        env.advance_to(application::TODAY);
+        env.advance_to(TODAY);
 
-        let gateway_answer = env.ask_as_marketplace(&dossiers[0], language).await;
+        let gateway_answer = if self.tells_story() {
+            env.ask_as_marketplace(&dossiers[0], language).await
+        } else {
+            None
+        };
         let results = self.run_dossiers(&env, &dossiers, &bar).await?;
         self.print_results(&dossiers, &results, gateway_answer.as_deref(), started_at)?;
 
@@ -138,6 +154,12 @@ impl DemoArgs {
 
         ensure_all_answered(results.iter().map(|result| &result.outcome))?;
         succeed_if(results.iter().all(|result| result.unexpected.is_empty()))
+    }
+
+    /// True if the first car's way is told step by step, instead of its whole report.
+    fn tells_story(&self) -> bool {
+        let details = self.report_args.details;
+        !self.json && !details.why && !details.qr
     }
 
     /// The demo keeps its data apart from the installation. If it stays, the configuration gives its ports and its time
@@ -246,7 +268,7 @@ impl DemoArgs {
                 output::print_line(&formatter.describe_car(car, details));
             }
         } else {
-            let story = gateway_answer.filter(|_| !details.qr).and_then(|answer| {
+            let story = gateway_answer.and_then(|answer| {
                 formatter.tell_way_to_certificate(&cars[0], &dossiers[0], answer)
             });
             output::print_line(&story.unwrap_or_else(|| formatter.describe_car(&cars[0], details)));
@@ -308,7 +330,8 @@ impl DemoArgs {
     }
 }
 
-/// What an inspector would read on the cars that wait. The form shows none of it, and refuses other values.
+/// Lines with the values that an inspector reads off a real car. The inspection form hides the registered values, and refuses
+/// a report that differs from them, so the demo's user needs these lines.
 fn describe_cars_in_the_yard(sales: &[Sale]) -> impl Iterator<Item = String> {
     sales
         .iter()

@@ -10,7 +10,7 @@ use std::str::FromStr;
 use clap::Parser;
 use tongguan_language::Language;
 use tongguan_maintenance::simulator;
-use tongguan_runtime::{Process, Server, start_unless_signalled};
+use tongguan_runtime::{Process, start_unless_signalled};
 use tongguan_telemetry::LogFilter;
 use tongguan_vocabulary::ClockAndIds;
 
@@ -20,7 +20,7 @@ use super::{CommandError, output};
 use crate::backup::schedule::BackupSchedule;
 use crate::program_name::find_bypassed_starter;
 use crate::settings::url_scheme;
-use crate::start::{StartError, StartedSuite};
+use crate::start::{StartError, StartOptions, StartedSuite};
 use crate::texts::text;
 use crate::witness::Witness;
 use crate::{Role, Settings};
@@ -48,7 +48,7 @@ enum Component {
     Witness,
 }
 
-/// What a process does with the web console.
+/// Whether a process serves the web console, and opens it in the browser.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum ConsoleMode {
     Off,
@@ -148,15 +148,11 @@ pub(super) async fn serve_roles(
     let telemetry = settings.telemetry.clone();
 
     let work = async move |log_filter: LogFilter| {
-        let backups = BackupSchedule::for_roles(&settings, roles, &clock_and_ids.clock);
-        let start = Box::pin(async {
-            if let Some(backups) = &backups {
-                // If the old version still runs, its users work on, and the copy would be too old for the migration.
-                drop(Server::bind(&settings.server).await?);
-                backups.prepare_migration().await;
-            }
-            StartedSuite::start(settings.clone(), roles, clock_and_ids, simulator_config).await
-        });
+        let options = StartOptions {
+            backups: BackupSchedule::for_roles(&settings, roles, &clock_and_ids.clock),
+            ..StartOptions::new(clock_and_ids, simulator_config)
+        };
+        let start = Box::pin(StartedSuite::start_with(settings.clone(), roles, options));
         let Some(started) = start_unless_signalled(start).await? else {
             return Ok(());
         };
@@ -170,7 +166,6 @@ pub(super) async fn serve_roles(
             started => started?,
         };
         started.console = (console_mode != ConsoleMode::Off).then(Default::default);
-        started.backups = backups;
 
         let link = create_console_link(&started, language).await;
         output::print_line(
@@ -189,8 +184,7 @@ pub(super) async fn serve_roles(
 /// The link into the console, if this process serves it.
 async fn create_console_link(started: &StartedSuite, language: Language) -> Option<ConsoleLink> {
     started.console.as_ref()?;
-    let databases = &started.suite.databases;
-    let (_, database) = databases.iter().find(|(role, _)| *role == Role::Gateway)?;
+    let database = started.suite.database(Role::Gateway)?;
 
     let port = ConsolePort {
         url: started.url(),

@@ -11,22 +11,16 @@ use tongguan_certificate::Digest;
 use tongguan_rpc::wire;
 use tongguan_vocabulary::UsualDocument;
 
-use super::scans::Paper;
-use crate::dossier::{self, Dossier};
+use super::samples::{Seller, TODAY, read_sample, set_mileage};
+use crate::dossier::Dossier;
 use crate::journey::application::AppliedCar;
+use crate::journey::scans::Paper;
 use crate::load::fleet::copy_sample;
 
-const SAMPLE: &str = "17-kz-180-days-with-letter.json";
-/// The day of the samples.
-pub(crate) const TODAY: Date = date!(2026 - 03 - 02);
+const SAMPLE: &str = "17";
 /// No car is registered later.
 const TRANSFER_DAY: Date = date!(2026 - 02 - 10);
 const LAST_DAY_WITH_LETTER: i64 = 180;
-
-struct Seller {
-    code: &'static str,
-    name: &'static str,
-}
 
 const DEALER: Seller = Seller {
     code: "91654004MA8TGD091R",
@@ -79,11 +73,7 @@ const CARS: [CarFacts; 5] = [
 
 /// Builds the cars of the application, and writes their scans into `folder`.
 pub fn build_cars(folder: &Path) -> io::Result<Vec<AppliedCar>> {
-    let (name, text) = dossier::samples()
-        .into_iter()
-        .find(|(name, _)| *name == SAMPLE)
-        .ok_or(io::ErrorKind::NotFound)?;
-    let sample = dossier::parse(name, text).map_err(io::Error::other)?;
+    let sample = read_sample(SAMPLE, TODAY)?;
     std::fs::create_dir_all(folder)?;
 
     let mut cars = Vec::new();
@@ -117,8 +107,7 @@ fn set_registration(car: &mut Dossier, facts: &CarFacts) {
     ));
     if let Some(transfer) = &mut car.transfer {
         transfer.date = Some(wire::date(TRANSFER_DAY.into()));
-        facts.seller.code.clone_into(&mut transfer.seller_code);
-        facts.seller.name.clone_into(&mut transfer.seller_name);
+        facts.seller.enter_into(transfer);
     }
 
     car.documents.retain(|document| {
@@ -144,27 +133,6 @@ fn set_registration(car: &mut Dossier, facts: &CarFacts) {
             }
             _ => {}
         }
-    }
-}
-
-/// Gives a car one reading of its odometer, and no visit to a workshop.
-pub(super) fn set_mileage(car: &mut Dossier, km: u32, day: Date) {
-    car.odometer_readings.truncate(1);
-    for reading in &mut car.odometer_readings {
-        reading.date = Some(wire::date(day.into()));
-        reading.odometer.get_or_insert_default().value = Some(km);
-    }
-    if let Some(inspected) = car
-        .inspection
-        .as_mut()
-        .and_then(|report| report.vehicle.as_mut())
-    {
-        inspected.odometer.get_or_insert_default().value = Some(km);
-    }
-    if let Some(records) = &mut car.simulated_records {
-        records.file.vin.clone_from(&car.vehicle.vin);
-        records.file.plate.clone_from(&car.vehicle.plate);
-        records.file.visits.clear();
     }
 }
 

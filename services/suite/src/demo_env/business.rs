@@ -6,12 +6,10 @@ use time::macros::date;
 use time::{Date, Duration};
 use tongguan_api::clearance::v1::{Buyer, Company, Contract, CreditState};
 use tongguan_rpc::wire;
-use tongguan_rules::Fact;
 
-use super::application::{TODAY, set_mileage};
-use crate::dossier::{self, Dossier};
+use super::samples::{Seller, TODAY, read_sample, set_mileage};
+use crate::dossier::Dossier;
 use crate::journey::sale::{Progress, Sale, SoldCar};
-use crate::load::calendar::move_sample;
 use crate::load::fleet::copy_sample;
 
 /// Days from a licence to the departure.
@@ -24,8 +22,7 @@ pub(crate) struct Exporter {
     pub(crate) code: &'static str,
     name: &'static str,
     name_en: &'static str,
-    /// The company from which it buys its cars: its credit code and its name.
-    supplier: (&'static str, &'static str),
+    supplier: Seller,
 }
 
 /// The company whose clerk the demo's first link signs in.
@@ -33,15 +30,21 @@ pub(crate) const OWN_COMPANY: Exporter = Exporter {
     code: "91654004MA8TGD081Q",
     name: "示例远途二手车出口有限公司",
     name_en: "Sample Far Road Car Exports Co., Ltd.",
-    supplier: ("91654004MA8TGD083Y", "示例二手车交易市场有限公司"),
+    supplier: Seller {
+        code: "91654004MA8TGD083Y",
+        name: "示例二手车交易市场有限公司",
+    },
 };
 
-/// It exports 0-km cars. Since the rule of 180 days began in 2026, it applies just after day 180.
+/// An exporter of 0-km cars. From 2026 on, it avoids the rule of 180 days by applying for its licences just after day 180.
 const ZERO_KM_TRADER: Exporter = Exporter {
     code: "91654004MA8TGD082U",
     name: "示例速航汽车贸易有限公司",
     name_en: "Sample Swift Auto Trading Co., Ltd.",
-    supplier: ("91654004MA8TGD0842", "示例新能源汽车经销有限公司"),
+    supplier: Seller {
+        code: "91654004MA8TGD0842",
+        name: "示例新能源汽车经销有限公司",
+    },
 };
 
 /// A model that goes to one buyer. A sample dossier gives its data and its destination.
@@ -181,16 +184,6 @@ pub(crate) fn build_sales() -> io::Result<Vec<Sale>> {
     Ok(sales)
 }
 
-/// The sample with this number, as it would be on this day.
-fn read_sample(number: &str, day: Date) -> io::Result<Dossier> {
-    let (name, text) = dossier::samples()
-        .into_iter()
-        .find(|(name, _)| name.starts_with(number))
-        .ok_or(io::ErrorKind::NotFound)?;
-    let moved = move_sample(text, day - TODAY).ok_or(io::ErrorKind::InvalidData)?;
-    dossier::parse(name, &moved).map_err(io::Error::other)
-}
-
 fn build_company(exporter: &Exporter) -> Company {
     Company {
         code: exporter.code.to_owned(),
@@ -264,23 +257,15 @@ fn build_car(plan: &Plan, sample: &Dossier, serial: u32) -> SoldCar {
         exporter.code.clone_into(&mut report.client);
     }
     if let Some(transfer) = &mut car.transfer {
-        let (supplier_code, supplier_name) = exporter.supplier;
         exporter.code.clone_into(&mut transfer.exporter);
         exporter.name.clone_into(&mut transfer.exporter_name);
-        supplier_code.clone_into(&mut transfer.seller_code);
-        supplier_name.clone_into(&mut transfer.seller_name);
+        exporter.supplier.enter_into(transfer);
         transfer.filing_valid_until = Some(wire::date(FILING_END.into()));
         transfer.temporary_plate_until = None;
     }
     if let Some(records) = &mut car.simulated_records {
         records.file.vin.clone_from(&car.vehicle.vin);
         records.file.plate.clone_from(&car.vehicle.plate);
-    }
-
-    // Until a car has its documents, the clerk would be asked for this before the inspector for anything.
-    if plan.progress == Progress::TakenOn {
-        car.facts
-            .insert(Fact::EmissionEuro.name().to_owned(), "euro.5".into());
     }
 
     // Cars of one model should not look like copies of each other.

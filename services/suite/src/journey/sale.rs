@@ -12,9 +12,9 @@ use tongguan_rpc::{Channel, wire};
 use tonic::{Response, Status};
 
 use super::files::file_upload_messages;
+use super::scans::Paper;
 use super::{Actors, Journey, JourneyError, Refusal, UNCERTIFIED, UNDECIDED, step_failure_error};
 use crate::client::{long_request, with_bearer};
-use crate::demo_env::scans::Paper;
 use crate::dossier::Dossier;
 
 /// The documents that each car has, and those that the cars of a contract share.
@@ -51,7 +51,7 @@ pub(crate) struct Sale {
 }
 
 pub(crate) struct SoldCar {
-    /// Of its documents, only the codes of those that its destination asks for are used.
+    /// The sale draws its own scans. It reads the dossier's documents only to learn which ones the destination requires.
     pub(crate) dossier: Dossier,
     pub(crate) name: String,
     pub(crate) price: String,
