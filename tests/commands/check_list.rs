@@ -102,6 +102,28 @@ fn summary_names_the_option_that_gives_most_cars_their_figure() {
 }
 
 #[test]
+fn guessed_engine_size_is_named_once_among_the_assumptions() {
+    let folder = fresh_folder();
+    let cars = "Make,First registered,Fuel,Price,Extra\nGeely,2024-03,petrol,$9400,auto / 1.5L\n";
+    std::fs::write(folder.join("cars.csv"), cars).unwrap();
+
+    let check = [
+        "check",
+        "cars.csv",
+        "--to",
+        "RU,KZ",
+        "--on",
+        "2026-12-30",
+        "--all",
+    ];
+    let (_, answer) = run(&folder, &check);
+
+    let assumed = answer.lines().find(|line| line.starts_with("Assumed"));
+    assert_eq!(assumed.unwrap().matches("500 cc").count(), 1, "{answer}");
+    std::fs::remove_dir_all(folder).unwrap();
+}
+
+#[test]
 fn unreadable_file_is_refused_in_the_chosen_language() {
     let folder = fresh_folder();
 

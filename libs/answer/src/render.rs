@@ -7,7 +7,7 @@ use tongguan_vocabulary::stored_text::split_named_value;
 
 use crate::assume::is_assumption_about;
 use crate::assume::{parse_assumption, parse_first_and_last_day};
-use crate::charges::{COMMON_TARIFF, render_ageing_remark, render_summary};
+use crate::charges::{COMMON_TARIFF, format_number, render_ageing_remark, render_summary};
 use crate::codes::{CHECK_COLUMN, CHECK_DAMAGE, DEADLINE, LEAVE_BY, NOT_REGISTERED};
 use crate::dates::{format_day, format_month};
 use crate::exported::has_left;
@@ -363,7 +363,12 @@ fn describe_assumption(code: &str, language: Language) -> Option<String> {
             "answer-assumed-power",
             kw = value.trim_end_matches(".0")
         ),
-        Fact::EngineCc => text!(language, "answer-assumed-displacement", cc = value),
+        // The charges may assume the same size. In the same words, the two assumptions are shown as one.
+        Fact::EngineCc => text!(
+            language,
+            "charges-assumed-engine",
+            cc = format_number(value, language)
+        ),
         Fact::Arrival => text!(
             language,
             "answer-assumed-arrival",

@@ -341,4 +341,3 @@ answer-implausible-system-power = Check the power: { $kw } kW probably include t
 answer-implausible-assessed-currency = Check the currency of the assessed value: it was taken as { $amount } { $currency }, which is far from the price.
 answer-assumed-registered-in = first registered in { $month }
 answer-assumed-power = its power is { $kw } kW
-answer-assumed-displacement = its engine has about { $cc } cc

@@ -715,4 +715,3 @@ answer-implausible-system-power = Проверьте мощность: { $kw } �
 answer-implausible-assessed-currency = Проверьте валюту оценочной стоимости: она принята как { $amount } { $currency }, что далеко от цены.
 answer-assumed-registered-in = на учёте с { $month }
 answer-assumed-power = мощность { $kw } кВт
-answer-assumed-displacement = объём двигателя около { $cc } см³

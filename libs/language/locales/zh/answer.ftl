@@ -303,4 +303,3 @@ answer-implausible-system-power = 请核对功率：{ $kw } kW 可能包含电�
 answer-implausible-assessed-currency = 请核对核定价格的币种：已按 { $amount } { $currency } 计算，与车价相差悬殊。
 answer-assumed-registered-in = 初次登记于{ $month }
 answer-assumed-power = 功率为 { $kw } kW
-answer-assumed-displacement = 排量约为 { $cc } mL

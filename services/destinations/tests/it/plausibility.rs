@@ -237,7 +237,7 @@ fn guesses_give_a_figure_but_settle_no_age_limit() {
     let [guessed, stated, without_date] = ["b", "上牌时间", "保险到期"].map(judge);
 
     let assumed = guessed.main_assumptions.join("; ");
-    for part in ["85 kW", "1500 cc", "petrol", "September 2021"] {
+    for part in ["85 kW", "1,500 cc", "petrol", "September 2021"] {
         assert!(assumed.contains(part), "{assumed}");
     }
     assert!(
