@@ -23,7 +23,7 @@ const SERVICES: [&str; 7] = [
 ];
 
 /// For each library: the workspace's crates that it may import, and the frameworks that it must not use.
-const LIBRARIES: [(&str, &[&str], &[&str]); 23] = [
+const LIBRARIES: [(&str, &[&str], &[&str]); 24] = [
     ("fonts", &[], &["tokio", "tonic", "sqlx"]),
     ("facts", &[], &["tokio", "tonic", "sqlx"]),
     ("language-build", &[], &["tokio", "tonic", "sqlx"]),
@@ -99,6 +99,7 @@ const LIBRARIES: [(&str, &[&str], &[&str]); 23] = [
         &["api", "rpc", "storage", "access", "vocabulary"],
         &[],
     ),
+    ("unified-features", &[], &[]),
 ];
 
 /// Libraries that every service may import.
@@ -219,6 +220,10 @@ fn check_package(package: &Package) -> Vec<Violation> {
             refuse(
                 "testkit is only ever a dev-dependency: what tests share is not shipped".to_owned(),
             );
+        } else if name == "unified-features" {
+            refuse(
+                "unified-features is only ever a dev-dependency: its features would reach released programs".to_owned(),
+            );
         } else if !allowed(name) {
             refuse(format!(
                 "{crate_name} must not import {name}: {}",
@@ -322,6 +327,12 @@ mod tests {
                 "process around it",
             ),
             ("services/registry", "tongguan-rules", "", "no row"),
+            (
+                "libs/rules",
+                "tongguan-unified-features",
+                "",
+                "released programs",
+            ),
             (
                 "services/registry",
                 "tongguan-testkit",

@@ -97,8 +97,8 @@ pub(super) fn check_dependency_table(root: &Path) -> Vec<Violation> {
     });
     for folder in folders.chain(["tests".to_owned()]) {
         let path = format!("{folder}/Cargo.toml");
-        // `libs/clients` contains other languages and no Cargo.toml.
-        if !root.join(&path).exists() {
+        // `libs/clients` contains other languages and no Cargo.toml. A tool copies the versions into `libs/unified-features`.
+        if !root.join(&path).exists() || folder == "libs/unified-features" {
             continue;
         }
         violations.extend(find_own_versions(&path, &read(&path)));
