@@ -13,6 +13,8 @@ use tongguan_runtime::Shutdown;
 use tongguan_storage::secret;
 use tongguan_vocabulary::Clock;
 
+use crate::test_server::create_missing_databases;
+
 /// Six running roles, and the suite as an external caller sees it.
 pub(crate) struct SplitSuite {
     pub(crate) suite: Suite,
@@ -55,6 +57,7 @@ impl SplitSuite {
 
             let records = Some(demo_env::simulator_config(dossiers));
             let roles = [role];
+            create_missing_databases(&settings, &roles).await;
             let starting = StartedSuite::start(
                 with_own_key(&settings, role),
                 &roles,

@@ -4,6 +4,7 @@ use std::path::Path;
 use std::process::Command;
 
 use tongguan::client::with_bearer;
+use tongguan::compose::migrations;
 use tongguan::dossier::Dossier;
 use tongguan::journey::IssuedCertificate;
 use tongguan::start::{StartError, StartedSuite};
@@ -12,6 +13,7 @@ use tongguan_access::{Grant, Role as Actor};
 use tongguan_api::clearance::v1::export_clearance_client::ExportClearanceClient;
 use tongguan_rpc::{Channel, Tasks, remote};
 use tongguan_runtime::Shutdown;
+use tongguan_testkit::databases::create_sqlite_file;
 use tongguan_vocabulary::{Clock, ClockAndIds, Tenant};
 use tonic::Request;
 
@@ -52,6 +54,7 @@ impl TestServer {
             .into_iter()
             .filter(|role| *role != Role::Registry || settings.registry.address.is_empty())
             .collect();
+        create_missing_databases(&settings, &roles).await;
         let started = Box::pin(StartedSuite::start(settings, &roles, world, Some(records))).await?;
 
         let address = format!("http://{}", started.process.address());
@@ -106,6 +109,15 @@ impl TestServer {
     pub(crate) async fn stop(self) {
         self.shutdown.stop();
         self.tasks.stop().await;
+    }
+}
+
+/// Gives the roles copies of migrated SQLite files. A test of the first start or of a lost database uses [`StartedSuite`] itself.
+pub(crate) async fn create_missing_databases(settings: &Settings, roles: &[Role]) {
+    for &role in roles {
+        if let Some(file) = settings.database(role).missing_sqlite_file() {
+            create_sqlite_file(Path::new(file), &migrations(role)).await;
+        }
     }
 }
 

@@ -1,11 +1,75 @@
-//! Fresh databases for tests: SQLite in memory, or a new PostgreSQL schema.
+//! Fresh databases for tests: SQLite in memory or in a file, or a new PostgreSQL schema.
+//!
+//! A test program migrates each SQLite schema once, and its tests get copies. A test of migrations calls `migrate` itself.
 
-use tongguan_storage::{Config, Database, Migrations, connect, migrate, probe};
+use std::collections::BTreeMap;
+use std::collections::btree_map::Entry;
+use std::path::Path;
+
+use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
+use sqlx_sqlite::{SqliteConnection, SqlitePool};
+use tokio::sync::Mutex;
+use tongguan_storage::{Config, Database, Migrations, On, connect, migrate, probe, sqlx};
 use tongguan_vocabulary::Ids;
+
+const IN_MEMORY: &str = "sqlite::memory:";
+
+/// The migrated databases that tests get copies of, by the checksums of their migrations.
+///
+/// Each test has its own runtime, and a pool cannot outlive that. A SQLite connection can, because it has its own thread.
+static TEMPLATES: Mutex<BTreeMap<Vec<u8>, SqliteConnection>> = Mutex::const_new(BTreeMap::new());
 
 /// A migrated SQLite database in memory.
 pub async fn sqlite(migrations: &Migrations) -> Database {
-    open_and_migrate("sqlite::memory:".to_owned(), migrations).await
+    let database = open(IN_MEMORY.to_owned()).await;
+
+    // sqlx gives each database in memory a name, under which other connections of the process can open it.
+    let options = sqlite_pool(&database).connect_options();
+    let name = options.get_filename().display();
+    copy_template(migrations, &format!("{name}?mode=memory&cache=shared")).await;
+    database
+}
+
+/// Creates a migrated SQLite file, and its folder if that is missing.
+pub async fn create_sqlite_file(path: &Path, migrations: &Migrations) {
+    let folder = path.parent().expect("a file in a folder");
+    std::fs::create_dir_all(folder).expect("the folder can be created");
+
+    // Without a mode, the copy would be in memory like its template.
+    let name = utf8_percent_encode(path.to_str().expect("a path in UTF-8"), NON_ALPHANUMERIC);
+    copy_template(migrations, &format!("file:{name}?mode=rwc")).await;
+}
+
+/// Copies the migrated template into the empty database that has this SQLite URI.
+async fn copy_template(migrations: &Migrations, target_uri: &str) {
+    let checksums = migrations
+        .sqlite
+        .iter()
+        .flat_map(|migration| migration.checksum.iter().copied())
+        .collect();
+
+    let mut templates = TEMPLATES.lock().await;
+    let template = match templates.entry(checksums) {
+        Entry::Occupied(entry) => entry.into_mut(),
+        Entry::Vacant(entry) => {
+            let database = open_and_migrate(IN_MEMORY.to_owned(), migrations).await;
+            let connection = sqlite_pool(&database).acquire().await;
+            entry.insert(connection.expect("the template opens").detach())
+        }
+    };
+
+    sqlx::query("vacuum into $1")
+        .bind(target_uri)
+        .execute(template)
+        .await
+        .expect("the template can be copied");
+}
+
+fn sqlite_pool(database: &Database) -> &SqlitePool {
+    match database {
+        On::Sqlite(pool) => pool,
+        On::Postgres(_) => unreachable!("the address is that of SQLite"),
+    }
 }
 
 /// A migrated new schema in the cluster that `TONGGUAN_TEST_POSTGRES` names.
@@ -53,14 +117,17 @@ pub async fn postgres_url() -> String {
         .expect("the test cluster answers, and a schema can be created")
 }
 
-async fn open_and_migrate(url: String, migrations: &Migrations) -> Database {
+async fn open(url: String) -> Database {
     let config = Config {
         url,
         max_connections: 4,
         auto_migrate: true,
     };
+    connect(&config).await.expect("the database opens")
+}
 
-    let database = connect(&config).await.expect("the database opens");
+async fn open_and_migrate(url: String, migrations: &Migrations) -> Database {
+    let database = open(url).await;
     migrate(&database, migrations)
         .await
         .expect("the migrations run");
