@@ -1,4 +1,4 @@
-// What an export clerk does in the browser from the set-up to the submission, in Chinese. Each step takes a user of `exporter.cjs`.
+// What an export clerk does in the browser from the set-up to the submission, in Chinese. Each step takes a user of `installations.cjs`.
 "use strict";
 const { assert } = require("./common.cjs");
 const { CHINA_OFFSET_MS, awaitWorkerResult } = require("./waiting.cjs");

@@ -12,13 +12,14 @@ const widths = { phone: { width: 390, height: 844 }, desk: { width: 1280, height
 const counts = { passed: 0, failed: 0 };
 const selected = new RegExp(process.env.CONSOLE_CHECKS ?? "");
 
-/** Runs one check, if it is selected, and prints its line. */
+/** Runs one check, if it is selected, and prints its line with the seconds that it took. */
 const check = async (name, run) => {
   if (!selected.test(name)) return;
+  const began = performance.now();
   try {
     await run();
     counts.passed += 1;
-    console.log(`ok      ${name}`);
+    console.log(`ok      ${name} (${Math.round((performance.now() - began) / 1000)} s)`);
   } catch (error) {
     counts.failed += 1;
     console.log(`FAILED  ${name}\n    ${String(error?.message ?? error).slice(0, 1500).replaceAll("\n", "\n    ")}`);

@@ -1,107 +1,18 @@
 // The exporter's whole job, from an empty data folder to the deregistration: only the start command, and then the browser.
 "use strict";
-const { spawn } = require("node:child_process");
-const { once } = require("node:events");
-const fs = require("node:fs");
-const path = require("node:path");
-const readline = require("node:readline");
 const { chromium } = require("playwright-core");
 const clerk = require("./clerk.cjs");
 const mistakes = require("./mistakes.cjs");
 const paperReports = require("./paper-reports.cjs");
 const shipping = require("./shipping.cjs");
-const { assert, check, folder, sound, widths } = require("./common.cjs");
-const { TIMEOUT_MS, awaitNewYearIfNear } = require("./waiting.cjs");
+const { assert, check, sound, widths } = require("./common.cjs");
+const { onCopiedInstallation, onNewInstallation } = require("./installations.cjs");
 
 /** What fifty cars under one contract may cost the clerk. */
 const BUDGET = { clicks: 100, fields: 40 };
 const MAX_CARS_INSPECTED_BY_HAND = 3;
 /** True to check every page for accessibility too, and to export fifty cars. Both take minutes. */
 const isThorough = Boolean(process.env.CONSOLE_THOROUGH);
-
-/** Starts the program in an empty folder on a Chinese system, and returns it with the link that it prints. */
-const startProgram = async () => {
-  const env = {
-    ...process.env,
-    LC_ALL: "zh_CN.UTF-8",
-    TONGGUAN_SERVER__LISTEN: "127.0.0.1:0",
-    TONGGUAN_ADMIN__LISTEN: "127.0.0.1:0",
-    TONGGUAN_CLEARANCE__SERVICE__PEER_TIMEOUT_MS: String(TIMEOUT_MS),
-    TONGGUAN_GATEWAY__SERVICE__READINESS_WAIT_MS: String(TIMEOUT_MS / 2),
-  };
-  const cwd = fs.mkdtempSync(path.join(folder, "company-"));
-  const program = spawn(process.env.TONGGUAN, [], { env, cwd, stdio: ["ignore", "pipe", "ignore"] });
-  // An error in the checks that run beside these ends Node at once.
-  const stop = () => program.kill();
-  process.once("exit", stop);
-  program.once("exit", () => process.off("exit", stop));
-
-  for await (const line of readline.createInterface({ input: program.stdout })) {
-    const printedLink = /http:\/\/\S+\/console\/set-up\/\S+/.exec(line)?.[0];
-    if (printedLink) return { program, printedLink };
-  }
-  throw new Error("the program ended without a link");
-};
-
-/** A person at a browser of their own, whose clicks and typed fields are counted. `inspectPage` is called for each page worth a look. */
-const openUser = async (browser, viewport, inspectPage) => {
-  const context = await browser.newContext({ viewport, locale: "zh-CN", timezoneId: "Asia/Shanghai", acceptDownloads: true });
-  context.setDefaultTimeout(TIMEOUT_MS);
-  const page = await context.newPage();
-  const effort = { clicks: 0, fields: 0 };
-
-  return {
-    page,
-    effort,
-    async click(locator) {
-      effort.clicks += 1;
-      await locator.click();
-      // A click returns when the next page begins to load, before its rows and scripts are there.
-      await page.waitForLoadState();
-    },
-    async fill(locator, text) {
-      effort.fields += 1;
-      await locator.fill(text);
-    },
-    /** One click opens the list, and one chooses. */
-    async choose(locator, option) {
-      effort.clicks += 2;
-      await locator.selectOption(option);
-    },
-    /** One click opens the dialogue, and one confirms the files. */
-    async upload(locator, files) {
-      effort.clicks += 2;
-      await locator.setInputFiles(files);
-    },
-    async look(name) {
-      await page.waitForLoadState();
-      await inspectPage(page, name);
-    },
-  };
-};
-
-/** Runs `work` with a clerk and an inspector on a new installation. If it fails, the error says what the clerk saw. */
-const onNewInstallation = async (browser, viewport, inspectPage, work) => {
-  await awaitNewYearIfNear();
-  const { program, printedLink } = await startProgram();
-  const user = await openUser(browser, viewport, inspectPage);
-  const inspector = await openUser(browser, viewport, inspectPage);
-
-  try {
-    await clerk.setUp(user, printedLink);
-    await clerk.completeCompany(user);
-    await clerk.enterContract(user);
-    await work(user, inspector);
-  } catch (error) {
-    const shown = await user.page.innerText("main");
-    throw new Error(`${error.message.slice(0, 400)}\n${user.page.url()}\n${shown.replace(/\s+/g, " ")}`, { cause: error });
-  } finally {
-    await user.page.context().close();
-    await inspector.page.context().close();
-    program.kill();
-    await once(program, "exit");
-  }
-};
 
 /** Runs in the inspector's page. Sends the form of each waiting car without drawing it, and returns the results. */
 const sendInspectionForms = async ({ cars, values }) => {
@@ -233,20 +144,21 @@ module.exports = async (launchOptions) => {
 
   for (const [width, viewport] of Object.entries(widths)) {
     const name = `an exporter takes a petrol, an electric and a young car the whole way, at ${viewport.width} pixels`;
-    await check(name, () => onNewInstallation(browser, viewport, inspectChinesePage(width), exportThreeCars));
+    await check(name, () => onNewInstallation({ browser, viewport, inspectPage: inspectChinesePage(width) }, exportThreeCars));
   }
 
+  const atDesk = (inspectPage) => ({ browser, viewport: widths.desk, inspectPage });
   for (const [name, scenario] of Object.entries(mistakes)) {
     const work = (user) => scenario(user, (cars) => prepareCars(user, cars));
-    await check(name, () => onNewInstallation(browser, widths.desk, inspectChinesePage("desk"), work));
+    await check(name, () => onCopiedInstallation(atDesk(inspectChinesePage("desk")), work));
   }
 
   await check("ten cars for three countries go the whole way with reports on paper", () =>
-    onNewInstallation(browser, widths.desk, inspectChinesePage("paper"), paperReports));
+    onCopiedInstallation(atDesk(inspectChinesePage("paper")), paperReports));
 
   if (isThorough) {
     const name = `fifty cars take an exporter at most ${BUDGET.clicks} clicks and ${BUDGET.fields} typed fields`;
-    await check(name, () => onNewInstallation(browser, widths.desk, async () => {}, exportFiftyCars));
+    await check(name, () => onNewInstallation(atDesk(async () => {}), exportFiftyCars));
   }
 
   await browser.close();
