@@ -1,17 +1,25 @@
-# Runs the same checks as any other CI. They need 30 GB of free disk: if the default runner has less, name a larger one in the
-# repository's variable CI_RUNNER.
+# Runs the two lists of stages of tests/run: one for each change, and the other weekly and on a tag. Each job needs 30 GB of free
+# disk: if the default runner has less, name a larger one in the repository's variable CI_RUNNER.
 name: CI
 
 on:
   push:
     branches: [main]
+    tags: ["v[0-9]*"]
   pull_request:
+  schedule:
+    - cron: "17 19 * * 6"
+  workflow_dispatch:
 
 permissions:
   contents: read
 
+env:
+  TONGGUAN_CACHE: /tmp/tongguan-cache
+
 jobs:
   test:
+    if: github.event_name != 'schedule'
     runs-on: ${{ vars.CI_RUNNER || 'ubuntu-latest' }}
     timeout-minutes: 90
     # The stages install Debian's packages as root, and start network namespaces and containers of their own.
@@ -23,13 +31,26 @@ jobs:
         with:
           fetch-depth: 0
           persist-credentials: false
-      # Debian 12 has neither Node 20 nor Helm. The stages install Helm, kubectl and grpcurl with micromamba.
-      - uses: actions/setup-node@v4
+      - uses: ./.github/actions/prepare
+      - uses: actions/cache@v4
         with:
-          node-version: 20
-      - uses: mamba-org/setup-micromamba@v2
-        with:
-          init-shell: none
-      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - run: rustup component add clippy rustfmt
+          path: ${{ env.TONGGUAN_CACHE }}/dependencies
+          key: dependencies-${{ hashFiles('Cargo.lock', '**/Cargo.toml', '.cargo/config.toml', '.ci/run', '.github/workflows/ci.yml') }}
+          restore-keys: dependencies-
       - run: .ci/run
+
+  before-release:
+    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch' || github.ref_type == 'tag'
+    runs-on: ${{ vars.CI_RUNNER || 'ubuntu-latest' }}
+    timeout-minutes: 180
+    container:
+      image: rust:1.95-bookworm
+      options: --privileged --init
+    steps:
+      # The stage `upgrade` builds the last release from the history.
+      - uses: actions/checkout@v5
+        with:
+          fetch-depth: 0
+          persist-credentials: false
+      - uses: ./.github/actions/prepare
+      - run: tests/run before-release

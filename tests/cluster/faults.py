@@ -1,6 +1,6 @@
 """Plays faults of the database cluster while all six roles write to it, and compares what was kept.
 
-    TOKEN=… PGPASSWORD=… faults.py short|all PREFIX    plays them; PREFIX begins the names of the network namespaces
+    TOKEN=… PGPASSWORD=… faults.py play PREFIX         plays them; PREFIX begins the names of the network namespaces
     faults.py healthy                                  exits 0 if all three databases follow one primary
     faults.py primary                                  prints the address of the primary
 
@@ -395,14 +395,14 @@ def all_ready() -> bool:
     return True
 
 
-def play(which: str, prefix: str) -> bool:
+def play(prefix: str) -> bool:
     hosts, load = Hosts(prefix), Load(os.environ["TOKEN"])
     wait_for(healthy, 60, "a healthy cluster")
     load.start()
     wait_for(load.has_writes_of_all_clients, 30, "writes through both gateways")
     played: list[tuple[str, float, float]] = []
     failure = ""
-    for name in ["primary killed"] if which == "short" else [*FAULTS, *FAULTS]:
+    for name in [*FAULTS, *FAULTS]:
         leader = wait_for_primary()
         begun = time.monotonic()
         try:
@@ -441,7 +441,7 @@ def main(command: str, prefix: str = "") -> int:
     if command == "primary":
         print(DATABASES[wait_for_primary()])
         return 0
-    return not play(command, prefix)
+    return not play(prefix)
 
 
 if __name__ == "__main__":

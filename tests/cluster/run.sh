@@ -1,9 +1,9 @@
 #!/usr/bin/env bash
 # Plays failures of a PostgreSQL cluster under Patroni while the suite writes to it.
 #
-#   [TONGGUAN=/path/to/tongguan] [TONGGUAN_KEEP_LOGS=/a/folder] tests/cluster/run.sh [short]
+#   [TONGGUAN=/path/to/tongguan] [TONGGUAN_KEEP_LOGS=/a/folder] tests/cluster/run.sh
 #
-# `short` kills the primary once. Without it every fault is played twice, in up to 15 minutes.
+# Every fault is played twice, in up to 15 minutes.
 #
 # Needs Debian and root. Missing packages are installed from Debian and PyPI. Without TONGGUAN the program is built with cargo.
 # Every host is a network namespace on a bridge of its own: nothing listens outside of them. All of it is removed at the end.
@@ -19,7 +19,7 @@ readonly NET=10.77.0 DATABASES=10.77.0.11:5432,10.77.0.12:5432,10.77.0.13:5432
 CACHE=${TONGGUAN_CACHE:-${XDG_CACHE_HOME:-${HOME:-/tmp}/.cache}/tongguan}
 here=$PWD/tests/cluster prefix=tgc$$
 
-case ${1:-} in '' | short) ;; *) echo "usage: $0 [short]" >&2; exit 2 ;; esac
+[[ $# -eq 0 ]] || { echo "usage: $0" >&2; exit 2; }
 [[ $EUID -eq 0 ]] || { echo 'needs root' >&2; exit 2; }
 work=$(mktemp -d "${TMPDIR:-/tmp}/tongguan-cluster.XXXXXX") || exit 2
 chmod 711 "$work"
@@ -219,4 +219,4 @@ start_haproxy || fail 'HAProxy finds no primary' "$work/haproxy.log"
 pooler_is_understood >"$work/pooler.log" || fail 'PgBouncer is not understood' "$work"/{pooler,refused,pgbouncer}.log
 start_suite || fail 'a role does not start' "$work"/{migrate,near-*,far-*}.log
 echo "started after $SECONDS s"
-TOKEN=$token PGPASSWORD=$password on bridge python3 "$here/faults.py" "${1:-all}" "$prefix"
+TOKEN=$token PGPASSWORD=$password on bridge python3 "$here/faults.py" play "$prefix"

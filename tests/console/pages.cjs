@@ -87,7 +87,7 @@ const main = async () => {
   await require("./matrix.cjs")(page);
 
   // These have their own browser and installations, so they use the time in which the checks below wait. No check below measures a time.
-  const exporterChecks = require("./exporter.cjs")({ executablePath: process.env.CHROMIUM, args: flags });
+  const exporterChecks = require("./exporter.cjs")({ executablePath: process.env.CHROMIUM_SHELL, args: flags });
   await require("./charges.cjs")(page);
 
   await check("a car's markets close as its arrival moves", async () => {

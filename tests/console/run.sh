@@ -8,7 +8,7 @@
 # With FOLDER it leaves a picture of each page there.
 # CONSOLE_CHECKS selects checks by a regular expression, which must match the first one too: CONSOLE_CHECKS='signs in once|charges'.
 # CONSOLE_THOROUGH=1 adds the longer checks of exporter.cjs.
-# Prints a line per check and `N passed, N failed`; exits 0 if all checks passed.
+# Prints a line per check with its seconds, and `N passed, N failed`; exits 0 if all checks passed.
 set -uo pipefail
 
 readonly PACKAGES=(playwright-core@1.64.1 axe-core@4.14.1 typescript@7.0.2)
@@ -55,5 +55,7 @@ done
 [[ -n ${link:-} ]] || { tail -n 20 "$work/suite.log"; exit 1; }
 
 CHROMIUM=$(command -v chromium || command -v chromium-browser || command -v google-chrome) || { echo 'chromium is not on the PATH'; exit 1; }
-export CHROMIUM TONGGUAN=$binary
+# The exporter's journeys open many pages. The shell has Chromium's engine without its windows, and needs much less processor time.
+CHROMIUM_SHELL=$(command -v chromium-headless-shell) || CHROMIUM_SHELL=$CHROMIUM
+export CHROMIUM CHROMIUM_SHELL TONGGUAN=$binary
 node pages.cjs "$link" "$work" "$pictures"

@@ -2,20 +2,19 @@
 # Starts deploy/compose.yaml for real, and does to it what its operator does: clears a car, stops a role, renews the certificates,
 # backs up and restores.
 #
-#   [TONGGUAN_BIN=target/release/tongguan] tests/containers/run.sh [--brief | --long]
+#   [TONGGUAN_BIN=target/release/tongguan] tests/containers/run.sh [--long]
 #
 # Needs Debian and root. Podman and what it needs are installed where they are missing. The images are made of Debian packages, since
 # no registry of images is asked: the runtime stage of deploy/Dockerfile on a base without a shell, PostgreSQL, NATS, OpenSSL. Left
 # out, because Debian has no packages of them: the OpenTelemetry collector, Jaeger, Loki, Grafana, and Prometheus, which reads the
 # collector alone.
 #
-# --brief ends with the first certified car. --long also replaces every role, rotates the keys, gives the gateway a certificate
-# for the outside, and lets inspection read a VIN plate with the image `photos`.
+# --long also replaces every role, rotates the keys, gives the gateway a certificate for the outside, and lets inspection read a
+# VIN plate with the image `photos`.
 #
 # Everything listens on loopback or between the containers. Containers, images and volumes are kept apart from those of the machine,
 # and removed at the end, however the end comes. Root file systems stay in $TONGGUAN_CACHE (default ~/.cache/tongguan).
-# Prints one line a check, and `N passed, N failed` at the end; exits 0 when everything passed, and 77 where the machine starts no
-# containers at all.
+# Prints one line a check, and `N passed, N failed` at the end; exits 0 when everything passed.
 set -uo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/../.." || exit 2
 
@@ -24,7 +23,7 @@ readonly ROLES=(registry inspection maintenance destinations clearance gateway)
 readonly IDENTITIES=(identity-{registry,inspection,maintenance,destinations,clearance})
 CACHE=${TONGGUAN_CACHE:-${XDG_CACHE_HOME:-${HOME:-/tmp}/.cache}/tongguan}
 binary=$(realpath -e -- "${TONGGUAN_BIN:-target/debug/tongguan}") || exit 2
-case ${1:-} in '' | --brief | --long) form=${1:-} ;; *) echo "usage: $0 [--brief | --long]" >&2; exit 2 ;; esac
+case ${1:-} in '' | --long) form=${1:-} ;; *) echo "usage: $0 [--long]" >&2; exit 2 ;; esac
 
 here=$PWD/tests/containers passed=0 failed=0
 work=$(mktemp -d "${TMPDIR:-/tmp}/tongguan-containers.XXXXXX") || exit 2
@@ -319,11 +318,10 @@ install -d -m 700 -o 65532 "$work/backups"
 
 check 'install what is missing' set_up || finish
 check 'make the images' images || finish
-podman run --rm --network none localhost/tools true 2>"$work/log" || { cat "$work/log"; echo 'this machine starts no containers'; exit 77; }
+podman run --rm --network none localhost/tools true 2>"$work/log" || { cat "$work/log"; echo 'this machine starts no containers'; exit 1; }
 check 'start PostgreSQL and NATS' database one || finish
 check 'start six roles' serve one || finish
 check 'clear a car' car one sandbox-one || finish
-[[ $form != --brief ]] || finish
 check 'stop a role and start it again: its calls fail meanwhile, and no others' restart registry
 check 'back up' back_up || finish
 check 'begin to renew the certificates' begin_renewal || finish
