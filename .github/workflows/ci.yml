@@ -32,12 +32,21 @@ jobs:
           fetch-depth: 0
           persist-credentials: false
       - uses: ./.github/actions/prepare
-      - uses: actions/cache@v4
+      - id: restored
+        uses: actions/cache/restore@v4
         with:
           path: ${{ env.TONGGUAN_CACHE }}/dependencies
-          key: dependencies-${{ hashFiles('Cargo.lock', '**/Cargo.toml', '.cargo/config.toml', '.ci/run', '.github/workflows/ci.yml') }}
+          key: dependencies-
           restore-keys: dependencies-
       - run: .ci/run
+      # GitHub never replaces a stored key. The file's name has its checksum, so a new file gives a new key.
+      - id: built
+        run: echo "key=dependencies-$(basename "$TONGGUAN_CACHE"/dependencies/*.tar)" >>"$GITHUB_OUTPUT"
+      - if: steps.built.outputs.key != steps.restored.outputs.cache-matched-key
+        uses: actions/cache/save@v4
+        with:
+          path: ${{ env.TONGGUAN_CACHE }}/dependencies
+          key: ${{ steps.built.outputs.key }}
 
   before-release:
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch' || github.ref_type == 'tag'

@@ -5,6 +5,7 @@
 #
 # Starts `tongguan demo --stay` on loopback and stops it at the end. Needs bash, Node 20 with npm, chromium, ffmpeg, tesseract, a Chinese
 # font, and npm packages, which are kept in $TONGGUAN_CACHE (default ~/.cache/tongguan).
+# The exporter's journeys use chromium-headless-shell if that is installed.
 # With FOLDER it leaves a picture of each page there.
 # CONSOLE_CHECKS selects checks by a regular expression, which must match the first one too: CONSOLE_CHECKS='signs in once|charges'.
 # CONSOLE_THOROUGH=1 adds the longer checks of exporter.cjs.
@@ -55,7 +56,7 @@ done
 [[ -n ${link:-} ]] || { tail -n 20 "$work/suite.log"; exit 1; }
 
 CHROMIUM=$(command -v chromium || command -v chromium-browser || command -v google-chrome) || { echo 'chromium is not on the PATH'; exit 1; }
-# The exporter's journeys open many pages. The shell has Chromium's engine without its windows, and needs much less processor time.
+# The shell has Chromium's engine without its windows, and needs much less processor time.
 CHROMIUM_SHELL=$(command -v chromium-headless-shell) || CHROMIUM_SHELL=$CHROMIUM
 export CHROMIUM CHROMIUM_SHELL TONGGUAN=$binary
 node pages.cjs "$link" "$work" "$pictures"
