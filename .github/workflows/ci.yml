@@ -41,8 +41,8 @@ jobs:
       - run: .ci/run
       # GitHub never replaces a stored key. The file's name has its checksum, so a new file gives a new key.
       - id: built
-        run: echo "key=dependencies-$(basename "$TONGGUAN_CACHE"/dependencies/*.tar)" >>"$GITHUB_OUTPUT"
-      - if: steps.built.outputs.key != steps.restored.outputs.cache-matched-key
+        run: find "$TONGGUAN_CACHE" -path '*/dependencies/*.tar' -printf 'key=dependencies-%f\n' >>"$GITHUB_OUTPUT"
+      - if: steps.built.outputs.key && steps.built.outputs.key != steps.restored.outputs.cache-matched-key
         uses: actions/cache/save@v4
         with:
           path: ${{ env.TONGGUAN_CACHE }}/dependencies
