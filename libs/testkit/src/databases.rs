@@ -9,6 +9,7 @@ use std::path::Path;
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use sqlx_sqlite::{SqliteConnection, SqlitePool};
 use tokio::sync::Mutex;
+use tongguan_storage::sqlx::ConnectOptions as _;
 use tongguan_storage::{Config, Database, Migrations, On, connect, migrate, probe, sqlx};
 use tongguan_vocabulary::Ids;
 
@@ -51,11 +52,7 @@ async fn copy_template(migrations: &Migrations, target_uri: &str) {
     let mut templates = TEMPLATES.lock().await;
     let template = match templates.entry(checksums) {
         Entry::Occupied(entry) => entry.into_mut(),
-        Entry::Vacant(entry) => {
-            let database = open_and_migrate(IN_MEMORY.to_owned(), migrations).await;
-            let connection = sqlite_pool(&database).acquire().await;
-            entry.insert(connection.expect("the template opens").detach())
-        }
+        Entry::Vacant(entry) => entry.insert(create_template(migrations).await),
     };
 
     sqlx::query("vacuum into $1")
@@ -63,6 +60,19 @@ async fn copy_template(migrations: &Migrations, target_uri: &str) {
         .execute(template)
         .await
         .expect("the template can be copied");
+}
+
+/// Migrates a database in memory, and returns the only connection to it.
+///
+/// SQLite deadlocks if one connection opens a shared database while another runs `vacuum into` on it. So this one is not taken out
+/// of the pool, which would open a replacement in the background.
+async fn create_template(migrations: &Migrations) -> SqliteConnection {
+    let database = open_and_migrate(IN_MEMORY.to_owned(), migrations).await;
+    let pool = sqlite_pool(&database);
+
+    let connection = pool.connect_options().connect().await;
+    pool.close().await;
+    connection.expect("the template opens")
 }
 
 fn sqlite_pool(database: &Database) -> &SqlitePool {
