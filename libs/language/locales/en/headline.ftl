@@ -21,12 +21,13 @@ headline-waiver-inspection = the inspection (the car has none)
 headline-waiver-inspection-review = the review of a doubted inspection report
 headline-waiver-registration = the car's entry in the registry
 headline-waiver-ban = a rule that forbids this export
+headline-waiver-damage = flood, fire or structural damage that an inspector found
 headline-waiver-documents = required documents
 headline-waiver-stop = a stop or an alarm against the car
 headline-waiver-contradiction = contradictions in its data
 headline-waiver-open-questions = open questions of the rules
 headline-waiver-later-change = a change of the evidence after the certificate was issued
-headline-waiver-second-person = a second person's check of a correction (its author confirmed it)
+headline-waiver-second-person = a second person's check (one person decided alone)
 headline-changed-facts = Changed after the car was submitted: { $facts }.
 
 # Around a text that a user typed, so that it cannot pass for our own words.

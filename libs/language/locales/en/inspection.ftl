@@ -19,5 +19,7 @@ inspection-defect-identity-vin = The stamped VIN is altered, or differs from the
 inspection-defect-identity-engine-number = The engine or motor number differs from the certificate
 inspection-defect-identity-appearance = Brand, model, colour or body shape differs from the certificate
 inspection-defect-identity-assembly = Signs of illegal assembly or alteration
+inspection-defect-safety-periodic-inspection = The periodic safety inspection is no longer valid
 inspection-item-not-met = Not met: { $item }
 inspection-item-not-checked = Not checked: { $item }
+inspection-item-not-measured = Not measured: { $item }

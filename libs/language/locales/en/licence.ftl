@@ -3,6 +3,8 @@
 licence-ends-before-departure = A licence issued today ends on { $day } at the latest, before these vehicles depart: { $vins }. It lasts six months and never past 31 December. Ship earlier, or apply later: for a departure in the new year, from 1 January.
 licence-leave-by = The last licence that this car can count on ends on { $day }, before its departure. Move the departure to that day or earlier.
 licence-apply-by-passed = The rules allowed the application for this car only until { $day }. If you applied by then, enter the licence. Otherwise cancel the batch, and withdraw the case.
+licence-report-ended = The inspection report ended on { $day }, so a certificate would expire at once. Have the car inspected again. If it is in an application, take it out first.
+licence-reports-ended = The inspection report has ended for these vehicles, so their certificates would expire at once: { $vins }. Take them out of the application, and have them inspected again.
 licence-departure-passed = The contract's departure, { $day }, has passed. Give the contract a new one.
 licence-departs-after-certificate = The contract's departure lies after { $day }, the certificate's last day. Ship the car by then, or start it again for a new licence once the certificate has expired.
 licence-several-contracts = A licence names one contract, but the vehicles have these: { $values }. Cancel the batch and form one for each contract.

@@ -40,10 +40,10 @@ refusal-recorded-by-authority = An authority recorded this entry, and only an au
 
 refusal-body-not-accredited = The inspection body was not accredited for this test on that day, or is suspended. Use a body whose accreditation covers the test.
 refusal-verdict-mismatch = The verdict of the report does not follow from its measured values. Check the values and the verdict.
-refusal-vehicle-mismatch = The vehicle in the report differs from the registered vehicle. Compare VIN, engine number and colour.
+refusal-vehicle-mismatch = The vehicle in the report differs from the registered vehicle. Compare the car with its registration certificate. If they differ, mark that check as not in order. If they agree, ask the exporter to correct its entry.
 refusal-inspection-not-current = This report was withdrawn or replaced. Use the current report.
 refusal-evidence-refused = A file is missing, too large, or not of its stated type. Check the file, and upload it again.
-refusal-report-incomplete = The report lacks items that its standard requires. Measure and report each named item.
+refusal-report-incomplete = The report lacks items that Tongguan's catalogue asks for. Report each named item. Measured values may be left out if the report states that the periodic inspection is valid.
 refusal-not-the-body = You do not belong to the inspection body that the request names. Ask that body to send it.
 refusal-signature-refused = The signature of the report is missing or invalid. Get the canonical report by a dry run, and sign it with a valid key of the inspection body.
 refusal-vehicle-not-registered = The vehicle of this report is not in the registry. Check the VIN, or register the vehicle first.
@@ -92,7 +92,7 @@ refusal-not-an-authority = Only offices of authorities can subscribe; you receiv
 refusal-other-destination = The certificate is for another country; its issuer and the exporter were told. For a car in transit, leave the arrival to the customs of its destination.
 refusal-reported-stolen = The car was reported stolen in China after its export. Hold the car, and report the result.
 refusal-authority-required = Officers of the exporter's own organisation may not decide this. Ask an officer of an authority.
-refusal-new-document-required = The car was stopped, or a value was changed in the exporter's favour, and no new document supports the export. Upload and attach a new document, then decide again.
+refusal-new-document-required = No new document supports the export, although the car was stopped, a value was changed in the exporter's favour, or you decide alone on a damaged car. Upload and attach a new document, then decide again.
 
 ## Sandboxes, events and jobs
 

@@ -73,7 +73,7 @@ violation-file-missing = A required photograph or file is missing. Upload it.
 
 ## Inspections
 
-violation-item-missing = The standard requires this item. Test it, and enter the result.
+violation-item-missing = Tongguan's catalogue asks for this item. Test it, and enter the result.
 violation-item-failed = This item fails. Check its result, and the verdict of the report.
 violation-retest-required = This item did not pass in the earlier inspection. Test it again.
 violation-not-retestable = This report cannot be a retest of that inspection. Make a whole new inspection.

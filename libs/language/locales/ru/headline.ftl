@@ -21,12 +21,13 @@ headline-waiver-inspection = осмотр (машина его не проход
 headline-waiver-inspection-review = проверка сомнительного отчёта об осмотре
 headline-waiver-registration = запись о машине в реестре
 headline-waiver-ban = правило, запрещающее этот вывоз
+headline-waiver-damage = найденные при осмотре следы затопления, пожара или повреждения несущих частей
 headline-waiver-documents = обязательные документы
 headline-waiver-stop = запрет или сигнал тревоги по машине
 headline-waiver-contradiction = противоречия в данных
 headline-waiver-open-questions = открытые вопросы правил
 headline-waiver-later-change = изменение сведений после выдачи сертификата
-headline-waiver-second-person = проверка исправления вторым лицом (его подтвердил сам автор)
+headline-waiver-second-person = проверка вторым лицом (решение принял один человек)
 headline-changed-facts = Изменено после подачи заявки: { $facts }.
 
 # Around a text that a user typed, so that it cannot pass for our own words.

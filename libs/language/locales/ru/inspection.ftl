@@ -17,5 +17,7 @@ inspection-defect-identity-vin = Выбитый VIN изменён или не �
 inspection-defect-identity-engine-number = Номер двигателя не совпадает со свидетельством
 inspection-defect-identity-appearance = Марка, модель, цвет или форма кузова не совпадает со свидетельством
 inspection-defect-identity-assembly = Есть признаки незаконной сборки или переделки
+inspection-defect-safety-periodic-inspection = Срок действия техосмотра истёк
 inspection-item-not-met = Не выполнено: { $item }
 inspection-item-not-checked = Не проверено: { $item }
+inspection-item-not-measured = Не измерено: { $item }

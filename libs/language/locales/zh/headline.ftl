@@ -21,12 +21,13 @@ headline-waiver-inspection = 车辆检测（该车没有检测报告）
 headline-waiver-inspection-review = 对存疑检测报告的复核
 headline-waiver-registration = 车辆登记信息
 headline-waiver-ban = 禁止此次出口的规则
+headline-waiver-damage = 检测发现的泡水、火烧或结构损伤
 headline-waiver-documents = 必备单证
 headline-waiver-stop = 针对该车的拦截或警报
 headline-waiver-contradiction = 数据中的矛盾
 headline-waiver-open-questions = 规则的未决问题
 headline-waiver-later-change = 证书签发后证据的变化
-headline-waiver-second-person = 由他人复核更正（更正由修改人本人确认）
+headline-waiver-second-person = 由他人复核（由一人自行决定）
 headline-changed-facts = 车辆提交后修改过的信息：{ $facts }。
 
 # Around a text that a user typed, so that it cannot pass for our own words.

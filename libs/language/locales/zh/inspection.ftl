@@ -17,5 +17,7 @@ inspection-defect-identity-vin = 车辆识别代号打刻被改动或与登记�
 inspection-defect-identity-engine-number = 发动机（电动机）号与登记证书不符
 inspection-defect-identity-appearance = 品牌型号、颜色或外形与登记证书不符
 inspection-defect-identity-assembly = 有拼装或非法改装迹象
+inspection-defect-safety-periodic-inspection = 安全技术检验已过有效期
 inspection-item-not-met = 不符合：{ $item }
 inspection-item-not-checked = 未检查：{ $item }
+inspection-item-not-measured = 未测量：{ $item }

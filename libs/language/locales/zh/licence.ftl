@@ -3,6 +3,8 @@
 licence-ends-before-departure = 今日签发的许可证最迟于{ $day }失效，早于以下车辆的启运日期：{ $vins }。许可证有效期为6个月，且不跨越12月31日。请提前发运或推迟申领；次年启运的，请自1月1日起申领。
 licence-leave-by = 该车有把握取得的最后一张许可证于{ $day }失效，早于启运日期。请将启运日期改至当日或之前。
 licence-apply-by-passed = 按规定，该车申领许可证的期限已于{ $day }届满。如已按期申领，请录入许可证；否则请取消批次并撤回该业务。
+licence-report-ended = 检测报告已于{ $day }到期，证书一经签发即告失效。请重新检测；已列入申请的，请先将其移出。
+licence-reports-ended = 以下车辆的检测报告已过有效期，证书一经签发即告失效：{ $vins }。请将其移出申请，并重新检测。
 licence-departure-passed = 合同的启运日期{ $day }已过，请在合同中填写新的启运日期。
 licence-departs-after-certificate = 合同的启运日期晚于证书有效期（{ $day }）。请在此之前发运，或待证书到期后重新申领许可证。
 licence-several-contracts = 一份许可证只对应一份合同，而本批车辆的合同号为：{ $values }。请取消本批次，按合同分别组批。

@@ -38,10 +38,10 @@ refusal-recorded-by-authority = 该记录由主管部门登记，只能由主管
 
 refusal-body-not-accredited = 该检测机构在检测当日不具备此项资质，或已被暂停。请选择资质涵盖该项检测的机构。
 refusal-verdict-mismatch = 报告结论与根据测量值得出的结论不一致。请核对测量值和结论。
-refusal-vehicle-mismatch = 报告中的车辆与登记的车辆不一致。请核对车架号、发动机号和颜色。
+refusal-vehicle-mismatch = 报告中的车辆与登记的车辆不一致。请将实车与登记证书核对：不一致的，将相应检查项判为不合格；一致的，请出口企业更正录入信息。
 refusal-inspection-not-current = 该报告已撤回或已被替代。请使用现行报告。
 refusal-evidence-refused = 文件无法使用：文件缺失、过大，或与声明的类型不符。请检查后重新上传。
-refusal-report-incomplete = 报告缺少标准要求的项目。请检测并填报所列的每个项目。
+refusal-report-incomplete = 报告缺少本系统检测项目表中的项目，请填报所列的每个项目。报告注明安全技术检验在有效期内的，可不填测量值。
 refusal-not-the-body = 您不属于请求中所列的检测机构。请由该机构提交。
 refusal-signature-refused = 报告的签名缺失或无效。请通过试运行获取规范格式的报告，并用检测机构的有效密钥签名。
 refusal-vehicle-not-registered = 报告中的车辆尚未登记。请核对车架号，或先登记车辆。
@@ -90,7 +90,7 @@ refusal-not-an-authority = 只有主管部门可以订阅；您无需订阅即�
 refusal-other-destination = 该证书的目的国是其他国家，已通知签发方和出口企业。如为过境车辆，请由目的国海关登记到达。
 refusal-reported-stolen = 该车出口后在中国被报盗抢。请扣留车辆并报告处理结果。
 refusal-authority-required = 出口企业所属单位的人员无权对此作出决定。请联系主管部门的经办人员。
-refusal-new-document-required = 该车曾被拦停，或有数据作了有利于出口企业的修改，但没有新单证支持出口。请上传新单证的文件后重新审定。
+refusal-new-document-required = 该车曾被拦停、有数据作了有利于出口企业的修改，或由经办人独自审定受损车辆，但没有新单证支持出口。请上传新单证的文件后重新审定。
 
 ## Sandboxes, events and jobs
 

@@ -73,7 +73,7 @@ violation-file-missing = 缺少必需的照片或文件，请上传。
 
 ## Inspections
 
-violation-item-missing = 标准要求检测此项，请检测并填写结果。
+violation-item-missing = 本系统的检测项目表包含此项，请检测并填写结果。
 violation-item-failed = 此项不合格，请核对该项结果和报告结论。
 violation-retest-required = 此项在上次检测中未通过，请复检。
 violation-not-retestable = 本报告不能作为该次检测的复检，请重新进行完整检测。

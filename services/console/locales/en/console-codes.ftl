@@ -437,7 +437,7 @@ console-colour-code-j = black
 
 console-finding-conforming = in order
 console-finding-nonconforming = not in order
-console-finding-not-applicable = has none
+console-finding-not-applicable = does not apply
 
 ## Verdicts on an inspection
 

@@ -437,7 +437,7 @@ console-colour-code-j = чёрный
 
 console-finding-conforming = норма
 console-finding-nonconforming = дефект
-console-finding-not-applicable = нет такого
+console-finding-not-applicable = неприменимо
 
 ## Verdicts on an inspection
 

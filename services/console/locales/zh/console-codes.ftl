@@ -437,7 +437,7 @@ console-colour-code-j = 黑
 
 console-finding-conforming = 合格
 console-finding-nonconforming = 不合格
-console-finding-not-applicable = 无此项
+console-finding-not-applicable = 不适用
 
 ## Verdicts on an inspection
 
