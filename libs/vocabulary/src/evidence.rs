@@ -36,7 +36,10 @@ pub use damage::{DAMAGE_FACT, merge_damage};
 pub use declared_history::DeclaredHistory;
 pub use export_ban::{BanKind, BanOrigin, ExportBan};
 pub use facts::{FactCollector, facts_from_evidence, merge_declared_facts};
-pub use finding::{CarFinding, DAMAGE_FOUND, FindingKind, FindingSource, summarise_findings};
+pub use finding::{
+    CarFinding, DAMAGE_FOUND, FindingKind, FindingSource, identity_item_of_field,
+    summarise_findings,
+};
 pub use inspection::{AdmittedBy, AttestedRegistration, Inspection, IssuingBody, inspection_facts};
 pub use inspection_history::{InspectionHistory, OtherReports};
 pub use list_doubt::ListDoubt;

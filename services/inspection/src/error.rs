@@ -10,6 +10,16 @@ use tongguan_vocabulary::FieldFault;
 use tonic::{Code, Status};
 use uuid::Uuid;
 
+/// A field in which the inspected vehicle differs from the registered one. It has no values, because the body may not read the
+/// registered one.
+#[derive(Debug)]
+pub struct UnconfirmedDifference {
+    /// The field of the report's vehicle.
+    pub field: String,
+    /// The checklist item that the body marks as not met if the car is at fault.
+    pub identity_item: &'static str,
+}
+
 /// Error of the inspection intake.
 #[derive(Debug, thiserror::Error)]
 pub enum Error {
@@ -76,7 +86,11 @@ pub enum Error {
     #[error("an authority {0}, and only an authority changes that: ask the authority")]
     RecordedByAuthority(&'static str),
     /// Mandatory items are missing.
-    #[error("the report is incomplete: {} item(s) that its standard requires are missing", .0.len())]
+    #[error(
+        "the report is incomplete: {} item(s) that Tongguan's catalogue asks for are missing; measured values may be left out \
+         if the finding of safety.periodic_inspection is conforming",
+        .0.len()
+    )]
     Incomplete(Vec<Violation>),
     /// The body's verdict contradicts the computed one.
     #[error("the report claims the verdict {claimed}, but the computed verdict is {computed}")]
@@ -88,9 +102,12 @@ pub enum Error {
         /// Items that decide the verdict.
         items: Vec<Violation>,
     },
-    /// The inspected vehicle differs from the registered one.
-    #[error("these fields of the vehicle differ from the registry: {}", .0.join(", "))]
-    VehicleMismatch(Vec<String>),
+    /// The inspected vehicle differs from the registered one in these fields, and the report does not fail it for that.
+    #[error(
+        "these fields of the vehicle differ from the registry: {}",
+        .0.iter().map(|difference| difference.field.as_str()).collect::<Vec<_>>().join(", ")
+    )]
+    VehicleMismatch(Vec<UnconfirmedDifference>),
     /// The vehicle is not in the registry.
     #[error("the vehicle of the report is not registered")]
     VehicleNotRegistered,
@@ -276,13 +293,16 @@ impl Failure for Error {
             Self::SignatureRefused { why, .. } => {
                 vec![violation("signature", FieldFault::unmet_condition(why))]
             }
-            // Only the names: the body may not read the registered values.
-            Self::VehicleMismatch(fields) => fields
+            Self::VehicleMismatch(differences) => differences
                 .iter()
-                .map(|field| {
+                .map(|UnconfirmedDifference { field, identity_item }| {
+                    let description = format!(
+                        "differs from the registry: if the car differs from its registration certificate, mark \
+                         {identity_item} as nonconforming; otherwise the exporter must correct the registry"
+                    );
                     violation(
                         format!("report.vehicle.{field}"),
-                        FieldFault::differs_from_registry("differs from the registry"),
+                        FieldFault::differs_from_registry(description),
                     )
                 })
                 .collect(),

@@ -103,7 +103,7 @@ impl Service {
         clock_and_ids: &ClockAndIds,
         tasks: Tasks,
     ) -> Result<Self, Error> {
-        let catalogues = Arc::new(CatalogueVersions::bundled().map_err(Error::Catalogue)?);
+        let catalogues = CatalogueVersions::bundled().map_err(Error::Catalogue)?;
         let objects = FileStore::new(&config.evidence_bucket, &config.evidence_folder)?;
         let papers = ConfiguredLibrary::read(&config.papers_folder).map_err(Error::PapersFolder)?;
         let picture_permits = Arc::new(Semaphore::new(upload::MAX_CONCURRENT_PICTURES));

@@ -228,6 +228,16 @@ impl CarFinding {
     }
 }
 
+/// The checklist item with which an inspector says that a car differs from its registration certificate in this field of the
+/// report's vehicle.
+pub fn identity_item_of_field(field: &str) -> &'static str {
+    match field {
+        "engine_number" => "identity.engine_number",
+        "battery_id" => "identity.assembly",
+        _ => "identity.appearance",
+    }
+}
+
 /// Keeps one finding of each kind for a reader: that of the strongest source. The gravest kind comes first.
 pub fn summarise_findings(mut findings: Vec<CarFinding>) -> Vec<CarFinding> {
     findings.sort_by_key(|finding| (finding.kind, finding.source));

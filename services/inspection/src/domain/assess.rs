@@ -30,7 +30,7 @@ pub(crate) struct Assessment {
 }
 
 impl Assessment {
-    /// True if the report leaves out nothing that the standard asks for.
+    /// True if the report leaves out nothing that the catalogue asks for.
     pub(crate) fn is_complete(&self) -> bool {
         !self.items.iter().any(ItemResult::is_unanswered)
     }
@@ -43,7 +43,7 @@ impl Assessment {
             .iter()
             .any(|result| result.item == AXLES_ITEM && result.verdict == ItemVerdict::Pass);
         if is_confirmed && let Some(item) = catalogue.item(AXLES_ITEM) {
-            self.set_axles_result(ItemResult::omitted(
+            self.set_result(ItemResult::omitted(
                 item,
                 "",
                 ItemVerdict::Refer,
@@ -55,15 +55,64 @@ impl Assessment {
     /// Refers the number of axles to a person.
     pub(crate) fn refer_axles(&mut self, catalogue: &Catalogue, reason: &str) {
         if let Some(item) = catalogue.item(AXLES_ITEM) {
-            self.set_axles_result(ItemResult::new(item, "", ItemVerdict::Refer, reason));
+            self.set_result(ItemResult::new(item, "", ItemVerdict::Refer, reason));
         }
     }
 
-    fn set_axles_result(&mut self, referral: ItemResult) {
+    /// True if the report leaves out a measurement because the periodic inspection is valid.
+    pub(crate) fn has_exempt_items(&self) -> bool {
+        self.items.iter().any(ItemResult::is_exempt)
+    }
+
+    /// Refers each value that did not pass in the vehicle's `earlier` report, and that this one does not measure again. A valid
+    /// periodic inspection does not show that such a defect was repaired.
+    pub(crate) fn refer_unmeasured_defects(&mut self, catalogue: &Catalogue, earlier: &Self) {
+        const REASON: &str =
+            "not measured, although it did not pass in the vehicle's last report: measure it";
+
+        for defect in &earlier.items {
+            let is_defect = defect.verdict >= ItemVerdict::Refer && !defect.is_unanswered();
+            let Some(item) = catalogue.item(&defect.item) else {
+                continue;
+            };
+            if !is_defect
+                || item.kind != ItemKind::Measured
+                || self.measures(catalogue, item, &defect.position)
+            {
+                continue;
+            }
+
+            self.set_result(ItemResult::new(
+                item,
+                &defect.position,
+                ItemVerdict::Refer,
+                REASON,
+            ));
+        }
+    }
+
+    /// True if the report has a value of this item at this position, or of another test of the same thing.
+    fn measures(&self, catalogue: &Catalogue, item: &InspectionItem, position: &str) -> bool {
+        let mut measured = self.items.iter().filter(|result| result.value.is_some());
+        measured.any(|result| {
+            let is_same_position = positions::is_position_or_its_twin(&result.position, position)
+                || positions::is_position_or_its_twin(position, &result.position);
+            let is_replaced_by_item = catalogue
+                .item(&result.item)
+                .is_some_and(|other| other.substitutes.contains(&item.id));
+
+            (result.item == item.id && is_same_position)
+                || item.substitutes.contains(&result.item)
+                || is_replaced_by_item
+        })
+    }
+
+    /// Puts a referral in the place of the result for its item and position.
+    fn set_result(&mut self, referral: ItemResult) {
         match self
             .items
             .iter_mut()
-            .find(|result| result.item == AXLES_ITEM)
+            .find(|result| result.item == referral.item && result.position == referral.position)
         {
             Some(result) => *result = referral,
             None => self.items.push(referral),
@@ -181,7 +230,7 @@ fn assess_checklist_item(
     }
 }
 
-/// Turns the inspector's finding into a result. A mandatory item cannot be reported as not applicable.
+/// Turns the inspector's finding into a result. "Not applicable" answers only an item that may be absent.
 fn judge_inspector_finding(
     item: &InspectionItem,
     finding: &Finding,
@@ -199,6 +248,7 @@ fn judge_inspector_finding(
             };
             (item.nonconforming.unwrap_or(ItemVerdict::Refer), reason)
         }
+        FindingResult::NotApplicable if item.may_be_absent => (ItemVerdict::NotApplicable, ""),
         FindingResult::NotApplicable if item.presence == ItemRequirement::Mandatory => {
             let text = format!(
                 "{} is mandatory: it cannot be reported as not applicable",
@@ -209,7 +259,10 @@ fn judge_inspector_finding(
                 FieldFault::item_missing(&item.id, "", text),
             ));
         }
-        FindingResult::NotApplicable => (ItemVerdict::NotApplicable, ""),
+        FindingResult::NotApplicable => {
+            let verdict = item.verdict_if_unanswered();
+            return Ok(ItemResult::omitted(item, "", verdict, Omission::Item));
+        }
     };
 
     Ok(ItemResult::new(item, "", verdict, reason))
@@ -220,7 +273,7 @@ fn judge_missing_finding(
     item: &InspectionItem,
     earlier: Option<EarlierInspectionResults>,
 ) -> Result<Option<ItemResult>, FieldError> {
-    let earlier_result = earlier.and_then(|earlier| earlier.reuse_results(&item.id, "").pop());
+    let earlier_result = earlier.and_then(|earlier| earlier.reuse_results(item, "").pop());
     if earlier_result.is_some() {
         return Ok(earlier_result);
     }
@@ -303,13 +356,23 @@ fn assess_measured_item(
         return assessment;
     }
 
+    let confirmed_substitute = item.substitutes.iter().find(|id| {
+        let substitute = catalogue.item(id);
+        substitute.is_some_and(|substitute| substitute.kind == ItemKind::Checked)
+            && report.has_conforming_finding(id)
+    });
+
     // Positions that the report does not list at all.
     for position in unmeasured_positions(item, vehicle, values) {
         let earlier_results = earlier
-            .map(|earlier| earlier.reuse_results(&item.id, &position))
+            .map(|earlier| earlier.reuse_results(item, &position))
             .unwrap_or_default();
         if !earlier_results.is_empty() {
             assessment.results.extend(earlier_results);
+        } else if let Some(substitute) = confirmed_substitute {
+            assessment
+                .results
+                .push(ItemResult::exempt(item, &position, substitute));
         } else if item.presence == ItemRequirement::Mandatory {
             assessment
                 .missing

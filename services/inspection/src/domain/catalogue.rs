@@ -124,7 +124,10 @@ pub(crate) struct InspectionItem {
     pub(crate) id: String,
     pub(crate) kind: ItemKind,
     pub(crate) presence: ItemRequirement,
-    /// Items that can replace this one.
+    /// True if a vehicle can lack what the item checks, so that "not applicable" answers it.
+    #[serde(default)]
+    pub(crate) may_be_absent: bool,
+    /// Items that can replace this one: a measured item by its value, a checked one by a conforming finding.
     #[serde(default)]
     #[serde(rename = "instead")]
     pub(crate) substitutes: Vec<String>,
@@ -143,8 +146,8 @@ pub(crate) struct InspectionItem {
     pub(crate) nonconforming: Option<ItemVerdict>,
     pub(crate) source: String,
     pub(crate) confidence: Confidence,
-    /// Version that gave the item its present form; if absent, the version of its file.
-    pub(crate) since: Option<String>,
+    /// Version that gave the item its present form.
+    pub(crate) since: String,
     #[serde(default)]
     pub(crate) limits: Vec<Limit>,
     /// Worked examples, run by the tests.
@@ -158,11 +161,11 @@ impl InspectionItem {
         self.applies.evaluate(facts) != ConditionResult::No
     }
 
-    /// The verdict if a report leaves out this item: the worst verdict that an answer could get, but at least a warning and
-    /// at most a referral to a person.
+    /// The verdict if a report leaves out this item. A check that nobody made is referred to a person. A missing value gets the
+    /// worst verdict that it could hide, but at least a warning and at most a referral.
     pub(crate) fn verdict_if_unanswered(&self) -> ItemVerdict {
         let worst = match self.kind {
-            ItemKind::Checked => self.nonconforming,
+            ItemKind::Checked => Some(ItemVerdict::Refer),
             ItemKind::Measured => self.limits.iter().map(Limit::verdict_if_exceeded).max(),
             ItemKind::Recorded => None,
         };
@@ -170,15 +173,6 @@ impl InspectionItem {
             .unwrap_or(ItemVerdict::Warn)
             .clamp(ItemVerdict::Warn, ItemVerdict::Refer)
     }
-}
-
-/// A version that a later one replaced for the same test days. It still explains its verdicts, but judges no new report.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(deny_unknown_fields)]
-pub(crate) struct ReplacedCatalogueVersion {
-    pub(crate) version: String,
-    /// Verdict for a value outside a limit of confidence C.
-    pub(crate) unconfirmed: ItemVerdict,
 }
 
 /// A standard of the catalogue.
@@ -200,9 +194,12 @@ pub(crate) struct InspectionStandard {
 #[serde(deny_unknown_fields)]
 pub(crate) struct Catalogue {
     pub(crate) version: String,
-    /// Versions that this one replaces, the oldest first.
+    /// The version that this one replaces for the same test days. That one still explains its verdicts, but judges no new
+    /// report.
+    pub(crate) replaces: Option<String>,
+    /// True if the limits are those of the replaced version.
     #[serde(default)]
-    pub(crate) corrects: Vec<ReplacedCatalogueVersion>,
+    pub(crate) keeps_limits: bool,
     /// First test day of this version.
     pub(crate) effective_from: PartialDate,
     pub(crate) open_questions: Vec<String>,
@@ -244,46 +241,9 @@ impl Catalogue {
         self.items.iter().find(|item| item.id == id)
     }
 
-    /// The catalogue version that last changed this item: the item's own `since`, if it has one. Otherwise this version,
-    /// unless it only corrects older versions and the correction did not affect the item; then the oldest of those.
-    pub(crate) fn version_of_last_change<'a>(&'a self, item: &'a InspectionItem) -> &'a str {
-        // A correction changes only the default verdict for limits of confidence C, so it affects only items with such a
-        // limit and no verdict of their own (`breach`).
-        let was_corrected = item
-            .limits
-            .iter()
-            .any(|limit| limit.confidence == Confidence::C && limit.breach.is_none());
-        let file_version = match self.corrects.first() {
-            Some(oldest) if !was_corrected => &oldest.version,
-            _ => &self.version,
-        };
-
-        item.since.as_ref().unwrap_or(file_version)
-    }
-
-    /// Rebuilds an older version that this one replaced, so that verdicts given under it can still be explained.
-    fn reconstruct_version(&self, corrected: &ReplacedCatalogueVersion) -> Self {
-        let mut catalogue = Self {
-            version: corrected.version.clone(),
-            corrects: Vec::new(),
-            ..self.clone()
-        };
-
-        // Items that came with this version did not exist in the replaced one.
-        catalogue
-            .items
-            .retain(|item| item.since.as_ref() != Some(&self.version));
-
-        // The replaced version had its own default verdict for limits of confidence C.
-        for item in &mut catalogue.items {
-            item.examples.clear();
-            for limit in &mut item.limits {
-                if limit.confidence == Confidence::C {
-                    limit.breach.get_or_insert(corrected.unconfirmed);
-                }
-            }
-        }
-        catalogue
+    /// True if a partial retest under this version may reuse results that were judged under `version`.
+    pub(crate) fn accepts_results_of(&self, version: &str) -> bool {
+        self.version == version || (self.keeps_limits && self.replaces.as_deref() == Some(version))
     }
 
     /// Finds a standard by name.
@@ -302,9 +262,6 @@ impl Catalogue {
         }
         if item.substitutes.iter().any(|id| self.item(id).is_none()) {
             problems.push("an item named in `instead` does not exist");
-        }
-        if item.examples.is_empty() {
-            problems.push("has no example");
         }
 
         if item.kind == ItemKind::Checked {

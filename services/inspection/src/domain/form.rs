@@ -34,7 +34,7 @@ pub(crate) fn build_form_fields<'a>(
         };
 
         for position in positions {
-            if earlier.is_none_or(|earlier| earlier.needs_retest(&item.id, &position)) {
+            if earlier.is_none_or(|earlier| earlier.needs_retest(item, &position)) {
                 fields.push(FormField {
                     text: localised_item_label(item, &position),
                     item,

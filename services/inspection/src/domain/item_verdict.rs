@@ -74,14 +74,27 @@ impl ItemResult {
         }
     }
 
+    /// Creates the result of an item that was not measured, because the finding of `substitute` replaces it.
+    pub(super) fn exempt(item: &InspectionItem, position: &str, substitute: &str) -> Self {
+        Self {
+            reason: format!("not measured, because the report confirms {substitute}"),
+            ..Self::omitted(item, position, ItemVerdict::NotApplicable, Omission::Item)
+        }
+    }
+
     pub(super) fn omission(&self) -> Omission {
         self.omission
             .unwrap_or_else(|| Omission::from_released_reason(&self.reason))
     }
 
-    /// True if the report leaves out this item, although the standard asks for it.
+    /// True if the report leaves out this item, although the catalogue asks for it.
     pub(crate) fn is_unanswered(&self) -> bool {
         self.omission() == Omission::Item
+    }
+
+    /// True if the item was not measured, and a finding of the report replaces it.
+    pub(crate) fn is_exempt(&self) -> bool {
+        self.is_unanswered() && self.verdict == ItemVerdict::NotApplicable
     }
 }
 

@@ -8,6 +8,7 @@ named_enum! {
         BatteryIdMissing "BATTERY_ID_MISSING",
         BodyIsStricter "BODY_IS_STRICTER",
         EvidenceNotStored "EVIDENCE_NOT_STORED",
+        ItemCannotBeAbsent "ITEM_CANNOT_BE_ABSENT",
         NotOrderedByHolder "NOT_ORDERED_BY_HOLDER",
         NumberConverted "NUMBER_CONVERTED",
         RegistrationDiffers "REGISTRATION_DIFFERS",

@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 pub(crate) enum Omission {
     /// The verdict rests on what the report states.
     Nothing,
-    /// The report leaves out an item that the standard asks for.
+    /// The report leaves out an item that the catalogue asks for.
     Item,
     /// The item is listed without a value.
     Value,

@@ -5,7 +5,7 @@ use tongguan_language::{Language, text};
 use tongguan_papers::{Record, Text, Values};
 use tongguan_vocabulary::evidence::{CarFinding, summarise_findings};
 
-use super::catalogue::{Catalogue, LocalisedText};
+use super::catalogue::{Catalogue, ItemKind, LocalisedText};
 use super::form::localised_item_label;
 use super::inspection::{Inspection, InspectionState};
 use super::item_verdict::{ItemResult, format_number};
@@ -168,6 +168,8 @@ fn name_result(inspection: &Inspection, catalogue: &Catalogue, result: &ItemResu
     let describe = |label: &str, language| {
         if inspection.is_marked_not_met(result) {
             describe_unmet_item(&result.item, label, language)
+        } else if item.kind != ItemKind::Checked && result.value.is_none() {
+            text!(language, "inspection-item-not-measured", item = label)
         } else if result.is_unanswered() {
             text!(language, "inspection-item-not-checked", item = label)
         } else {

@@ -1,11 +1,13 @@
 //! Compares the inspected vehicle with the registered one.
 
 use serde::{Deserialize, Serialize};
-use tongguan_vocabulary::evidence::{CarFinding, is_different_part_number, normalise_identifier};
+use tongguan_vocabulary::evidence::{
+    CarFinding, identity_item_of_field, is_different_part_number, normalise_identifier,
+};
 use tongguan_vocabulary::{Odometer, PartialDate};
 
 use super::attestation::AttestedRegistration;
-use super::report::Vehicle;
+use super::report::{FindingResult, Report, Vehicle};
 use super::vehicle::{Category, Powertrain};
 
 /// Data of the registry that a report is compared with.
@@ -44,6 +46,22 @@ pub(crate) struct VehicleDifference {
     pub(crate) field: String,
     pub(crate) reported: String,
     pub(crate) registered: String,
+}
+
+impl VehicleDifference {
+    /// The checklist item with which a body says that the car itself differs from its registration certificate in this field.
+    pub(crate) fn identity_item(&self) -> &'static str {
+        identity_item_of_field(&self.field)
+    }
+
+    /// True if the report fails the car for this difference, or for a false VIN or an illegal alteration, which explain any
+    /// difference. Otherwise somebody has probably mistyped.
+    pub(crate) fn is_confirmed_by(&self, report: &Report) -> bool {
+        let items = [self.identity_item(), "identity.vin", "identity.assembly"];
+        report.findings.iter().any(|finding| {
+            finding.found == FindingResult::Nonconforming && items.contains(&finding.item.as_str())
+        })
+    }
 }
 
 /// Weighing and rounding explain this difference between a certificate and a report; a greater one may change a limit.

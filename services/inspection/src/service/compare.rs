@@ -11,23 +11,42 @@ use crate::domain::inspection::{Inspection, VerdictComparison, compare_verdicts}
 use crate::domain::inspection_body::InspectionBody;
 use crate::domain::notice::{Notice, NoticeCode};
 use crate::domain::registry_comparison::{RegisteredVehicle, find_differences_from_registry};
-use crate::domain::report::Report;
+use crate::domain::report::{FindingResult, Report};
 use crate::domain::verdict::{ItemVerdict, Verdict};
-use crate::error::Error;
+use crate::error::{Error, UnconfirmedDifference};
 
 /// The shot with the pages of the report; it does not show the vehicle.
 const REPORT_PAGES_SHOT: &str = "report";
 
 impl ReportValidator {
-    /// Lists what a report lacks without being invalid: uploaded files, required photographs, and the battery's id. A
-    /// partial retest is not a complete inspection, and needs no full set of photographs.
+    /// Lists what a report lacks without being invalid: checks, uploaded files, required photographs, and the battery's id.
+    /// A partial retest is not a complete inspection, and needs no full set of photographs.
     pub(super) fn collect_completeness_notices(
         &self,
         report: &Report,
+        assessment: &Assessment,
         stored_hashes: &[String],
         is_complete_inspection: bool,
     ) -> Vec<Notice> {
         let mut notices = Vec::new();
+
+        let unchecked: Vec<&str> = report
+            .findings
+            .iter()
+            .filter(|finding| finding.found == FindingResult::NotApplicable)
+            .map(|finding| finding.item.as_str())
+            .filter(|id| {
+                let mut results = assessment.items.iter();
+                results.any(|result| result.item == *id && result.is_unanswered())
+            })
+            .collect();
+        if !unchecked.is_empty() {
+            let text = format!(
+                "these items cannot be absent, so \"not applicable\" counts as not checked: {}",
+                unchecked.join(", ")
+            );
+            notices.push(Notice::new(NoticeCode::ItemCannotBeAbsent, text));
+        }
 
         let unstored_count = report
             .evidence
@@ -104,36 +123,60 @@ impl ReportValidator {
         })
     }
 
-    /// Compares the inspected vehicle with the registered one. Depending on the configuration, a difference refuses the
-    /// report, or refers it to a person and adds an anomaly to `patterns`.
+    /// Compares the inspected vehicle with the registered one. A difference for which the body fails the car is stored. Depending
+    /// on the configuration, any other refuses the report, or refers it to a person and adds an anomaly to `patterns`.
     pub(super) fn compare_vehicle_with_registry(
         &self,
         inspection: &mut Inspection,
         registered: &RegisteredVehicle,
         patterns: &mut Vec<SuspiciousPattern>,
     ) -> Result<(), Error> {
-        let mismatches = find_differences_from_registry(&inspection.report.vehicle, registered);
-        if mismatches.is_empty() {
+        let report = &inspection.report;
+        let mut differences = find_differences_from_registry(&report.vehicle, registered);
+        if differences.is_empty() {
             return Ok(());
         }
-        let fields: Vec<String> = mismatches
+        let fields: Vec<&str> = differences
             .iter()
-            .map(|difference| difference.field.clone())
+            .map(|difference| difference.field.as_str())
             .collect();
-        if self.config.on_vehicle_mismatch == MismatchPolicy::Refuse {
-            return Err(Error::VehicleMismatch(fields));
-        }
-
-        inspection.verdict = inspection.verdict.max(Verdict::Referred);
         let text = format!(
             "the vehicle differs from the one registered in {}",
             fields.join(", ")
         );
-        let notice = Notice::new(NoticeCode::VehicleMismatch, text.clone());
-        inspection.notices.push(notice);
 
-        inspection.differences = mismatches;
-        patterns.push(SuspiciousPattern::new(AnomalyKind::VehicleMismatch, text));
+        match self.config.on_vehicle_mismatch {
+            MismatchPolicy::Record => {
+                patterns.push(SuspiciousPattern::new(
+                    AnomalyKind::VehicleMismatch,
+                    text.clone(),
+                ));
+            }
+            MismatchPolicy::Refuse => {
+                let unconfirmed: Vec<_> = differences
+                    .iter()
+                    .filter(|difference| !difference.is_confirmed_by(report))
+                    .map(|difference| UnconfirmedDifference {
+                        field: difference.field.clone(),
+                        identity_item: difference.identity_item(),
+                    })
+                    .collect();
+                if !unconfirmed.is_empty() {
+                    return Err(Error::VehicleMismatch(unconfirmed));
+                }
+
+                // A body must read each value on the car, and must not learn it from a dry run.
+                for difference in &mut differences {
+                    difference.registered.clear();
+                }
+            }
+        }
+
+        inspection.verdict = inspection.verdict.max(Verdict::Referred);
+        inspection
+            .notices
+            .push(Notice::new(NoticeCode::VehicleMismatch, text));
+        inspection.differences = differences;
         Ok(())
     }
 

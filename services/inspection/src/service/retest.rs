@@ -102,13 +102,17 @@ pub(super) fn versions_that_retest_depends_on(
     retest.retest_until?;
     let first = earlier.get(&retest.report.reinspection_of?)?;
 
-    let mut versions: InspectionVersions = current
-        .get(&retest.report.vehicle.vin)
-        .into_iter()
-        .flatten()
-        .map(|inspection| (inspection.id, inspection.version))
-        .collect();
+    let of_vehicle = current.get(&retest.report.vehicle.vin);
+    let mut versions = list_versions(of_vehicle.map_or(&[], Vec::as_slice));
     // The first inspection was read before the others, and may have changed between the two reads.
     versions.insert(first.id, first.version);
     Some(versions)
+}
+
+/// The version of each of these inspections.
+pub(super) fn list_versions(inspections: &[Inspection]) -> InspectionVersions {
+    inspections
+        .iter()
+        .map(|inspection| (inspection.id, inspection.version))
+        .collect()
 }

@@ -16,7 +16,7 @@ use super::compare::compare_client_with_holder;
 use super::intake::SubmitRequest;
 use super::retest::{
     AssessmentFailure, AssessmentWithRetestDeadline, RepeatedInspection,
-    assess_with_earlier_results, versions_that_retest_depends_on,
+    assess_with_earlier_results, list_versions, versions_that_retest_depends_on,
 };
 use crate::config::{Config, SignaturePolicy};
 use crate::domain::FieldError;
@@ -326,6 +326,10 @@ impl ReportValidator {
         }
 
         self.refer_doubtful_axles(request, registered, stored, &mut checked.assessment);
+        let has_exempt_items = checked.assessment.has_exempt_items();
+        if has_exempt_items {
+            self.refer_unmeasured_defects(report, stored, &mut checked.assessment);
+        }
 
         let body = checked.body;
         let mut inspection = self.new_inspection(request, checked, stored);
@@ -373,7 +377,8 @@ impl ReportValidator {
                 &inspection,
                 &stored.earlier,
                 &stored.current,
-            ),
+            )
+            .or_else(|| has_exempt_items.then(|| list_versions(current))),
             inspection: Arc::new(inspection),
             body_version: body.version,
             patterns,
@@ -415,6 +420,26 @@ impl ReportValidator {
         }
     }
 
+    /// Refers a report to a person if it leaves out measurements that did not pass in the vehicle's last report.
+    fn refer_unmeasured_defects(
+        &self,
+        report: &Report,
+        stored: &ValidationContext,
+        assessment: &mut Assessment,
+    ) {
+        let mut others = stored
+            .current
+            .get(&report.vehicle.vin)
+            .into_iter()
+            .flatten();
+        let last = others.find(|other| !other.is_unordered);
+
+        if let Some(last) = last.filter(|last| !last.verdict.is_pass()) {
+            let catalogue = self.catalogues.in_force_on(report.test_date());
+            assessment.refer_unmeasured_defects(catalogue, &last.assessment);
+        }
+    }
+
     /// Builds the inspection to store from a report that passed its checks, with a new id.
     fn new_inspection(
         &self,
@@ -435,6 +460,7 @@ impl ReportValidator {
         let mut notices = request.conversion_notices.clone();
         notices.extend(self.collect_completeness_notices(
             report,
+            &checked.assessment,
             &stored_hashes,
             checked.retest_until.is_none(),
         ));

@@ -91,8 +91,8 @@ impl GroupCommit for ReportWriter {
 }
 
 /// Counts the reports at the front of the queue that one set of SQL statements can store; at least one. The batch ends
-/// before a repeated idempotency key, before a retest of a vehicle that is already in it, and before a correction, which is
-/// stored alone because a refusal must undo its changes.
+/// before a repeated idempotency key, before a report whose verdict rests on others of a vehicle that is already in it, and
+/// before a correction, which is stored alone because a refusal must undo its changes.
 fn count_reports_storable_together(reports: &[(usize, &Submission)]) -> usize {
     let mut keys = HashSet::new();
     let mut vins = HashSet::new();
@@ -106,9 +106,9 @@ fn count_reports_storable_together(reports: &[(usize, &Submission)]) -> usize {
         } = submission;
         let is_correction = judged.inspection.supersedes.is_some();
         let repeats_vehicle = !vins.insert(judged.inspection.report.vehicle.vin);
-        let is_retest = judged.inspection_versions.is_some();
+        let rests_on_others = judged.inspection_versions.is_some();
         if is_correction
-            || (repeats_vehicle && is_retest)
+            || (repeats_vehicle && rests_on_others)
             || idempotency.key().is_some_and(|key| !keys.insert(key))
         {
             break;
@@ -267,7 +267,7 @@ async fn claim_keys_and_detect_conflicts(
         .collect();
     let current_versions = lock_inspection_versions(tx, tenant, retested_vins).await?;
 
-    // The error if the body, or for a retest the vehicle's inspections, changed since the report was judged.
+    // The error if the body, or other inspections on which the verdict rests, changed since the report was judged.
     let detect_change = |judged: &JudgedReport| {
         let report = &judged.inspection.report;
         if bodies
@@ -277,8 +277,11 @@ async fn claim_keys_and_detect_conflicts(
             return Some(Error::BodyChanged);
         }
         let judged_versions = judged.inspection_versions.as_ref()?;
-        (current_versions.get(&report.vehicle.vin) != Some(judged_versions))
-            .then_some(Error::EarlierChanged)
+        let is_unchanged = match current_versions.get(&report.vehicle.vin) {
+            Some(current) => current == judged_versions,
+            None => judged_versions.is_empty(),
+        };
+        (!is_unchanged).then_some(Error::EarlierChanged)
     };
 
     let outcomes = claimed

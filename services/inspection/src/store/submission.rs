@@ -22,7 +22,7 @@ pub(crate) struct JudgedReport {
     pub(crate) fingerprint: Option<String>,
     /// Version of the body when its accreditation was checked.
     pub(crate) body_version: i64,
-    /// Versions of the vehicle's inspections when a retest was judged; `None` if it uses no results of an earlier one.
+    /// Versions of the vehicle's inspections when the report was judged; `None` if its verdict rests on none of them.
     pub(crate) inspection_versions: Option<InspectionVersions>,
     /// Patterns detected while the report was judged.
     pub(crate) patterns: Vec<SuspiciousPattern>,

@@ -29,11 +29,7 @@ pub(crate) fn encode_catalogue(
         title_en: standard.title.en.clone(),
         title_ru: standard.title.ru.clone(),
         retest_days: standard.retest_days.map(Into::into),
-        items: items
-            .map(|item| {
-                self::encode_item(item, catalogue.version_of_last_change(item), &categories)
-            })
-            .collect(),
+        items: items.map(|item| encode_item(item, &categories)).collect(),
         categories: categories.into_iter().map(Into::into).collect(),
         shots: catalogue.shots.clone(),
         open_questions: catalogue.open_questions.clone(),
@@ -42,12 +38,8 @@ pub(crate) fn encode_catalogue(
     }
 }
 
-/// Encodes a catalogue item with the limits that can apply to `categories`. `since` is the version that last changed it.
-fn encode_item(
-    item: &catalogue::InspectionItem,
-    since: &str,
-    categories: &[Category],
-) -> pb::CatalogueItem {
+/// Encodes a catalogue item with the limits that can apply to `categories`.
+fn encode_item(item: &catalogue::InspectionItem, categories: &[Category]) -> pb::CatalogueItem {
     let limits = item
         .limits
         .iter()
@@ -70,7 +62,8 @@ fn encode_item(
         source: item.source.clone(),
         confidence: item.confidence.as_str().to_owned(),
         nonconforming: item.nonconforming.map_or(0, Into::into),
-        since: since.to_owned(),
+        since: item.since.clone(),
+        may_be_absent: item.may_be_absent,
     }
 }
 

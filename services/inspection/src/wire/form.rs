@@ -104,6 +104,7 @@ impl From<FormField<'_>> for pb::FormField {
             lowest: item.plausible.map(|(lowest, _)| lowest),
             highest: item.plausible.map(|(_, highest)| highest),
             instead: item.substitutes.clone(),
+            may_be_absent: item.may_be_absent,
         }
     }
 }

@@ -17,6 +17,9 @@ on_every_database! { tongguan_inspection::migrations();
 
 fn report_with_flood(body: &pb::InspectionBody) -> pb::InspectionReport {
     let mut report = passing_report(body, "R-FLOOD", VIN);
+    report
+        .findings
+        .retain(|finding| finding.item != "history.flood");
     report.findings.push(pb::Finding {
         item: "history.flood".into(),
         result: pb::finding::Result::Nonconforming.into(),

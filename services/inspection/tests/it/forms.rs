@@ -257,7 +257,7 @@ async fn partial_retest_is_allowed_only_within_the_retest_period(db: Database) {
         .submit(brake_retest(&body, "R-2", &failed.id, 20, 70.0))
         .await
         .unwrap();
-    assert_eq!(passed.verdict(), pb::Verdict::PassedWithWarnings);
+    assert_eq!(passed.verdict(), pb::Verdict::Passed);
 
     let from = |item: &str| {
         passed
@@ -294,10 +294,10 @@ async fn failed_retest_does_not_extend_the_retest_period(db: Database) {
     // The second test found no other faults, so the first one can still be named.
     let fields = brake_retest(&body, "R-6", &first.id, 20, 70.0);
     let fields = env.submit(fields).await.unwrap();
-    assert_eq!(fields.verdict(), pb::Verdict::PassedWithWarnings);
+    assert_eq!(fields.verdict(), pb::Verdict::Passed);
     let third = brake_retest(&body, "R-4", &second.id, 20, 70.0);
     let third = env.submit(third).await.unwrap();
-    assert_eq!(third.verdict(), pb::Verdict::PassedWithWarnings);
+    assert_eq!(third.verdict(), pb::Verdict::Passed);
 
     // A body without such a period repeats all tests, and a repeated test cannot refer to another car.
     let mut other = passing_report(&body, "R-5", OTHER_VIN);
@@ -354,7 +354,7 @@ async fn partial_retest_is_refused_after_another_item_failed_in_a_later_inspecti
         .measurements
         .retain(|measurement| measurement.item == "headlamp.high_beam");
     let passed = env.submit(mended.clone()).await.unwrap();
-    assert_eq!(passed.verdict(), pb::Verdict::PassedWithWarnings);
+    assert_eq!(passed.verdict(), pb::Verdict::Passed);
 
     // The lamps failed after the first report, so a correction cannot take their results from it either.
     let brakes_only = brake_retest(&body, "R-8", &brakes.id, 14, 70.0);
@@ -368,14 +368,14 @@ async fn partial_retest_is_refused_after_another_item_failed_in_a_later_inspecti
     let request = env.request(correction_request(&passed.id, mended.clone()));
     let corrected = env.client.clone().supersede_inspection(request).await;
     let corrected = corrected.unwrap().into_inner();
-    assert_eq!(corrected.verdict(), pb::Verdict::PassedWithWarnings);
+    assert_eq!(corrected.verdict(), pb::Verdict::Passed);
 
     // A fault that is found two days later does not change the earlier test, which is reported late.
     let worn = tested("R-6", 16, "tyre.tread", "axle1.left", 1.0);
     assert_eq!(worn.await.unwrap().verdict(), pb::Verdict::Failed);
     mended.report_number = "R-7".into();
     let late = env.submit(mended).await.unwrap();
-    assert_eq!(late.verdict(), pb::Verdict::PassedWithWarnings);
+    assert_eq!(late.verdict(), pb::Verdict::Passed);
 
     // On the day before the lamps were repaired, their fault still counted.
     let early = env.submit(brake_retest(&body, "R-9", &brakes.id, 13, 70.0));
@@ -455,7 +455,7 @@ async fn retest_that_supersedes_its_first_test_is_put_under_review(db: Database)
     let passed = env.client.clone().supersede_inspection(request).await;
     let passed = passed.unwrap().into_inner();
 
-    assert_eq!(passed.verdict(), pb::Verdict::PassedWithWarnings);
+    assert_eq!(passed.verdict(), pb::Verdict::Passed);
     assert!(passed.under_review);
     let anomalies = env.list_anomalies().await;
     assert_eq!(
@@ -488,5 +488,5 @@ async fn retest_is_refused_if_changed_vehicle_data_would_fail_a_reused_result(db
 
     again.vehicle.as_mut().unwrap().headlamps = Some(4);
     let passed = env.submit(again).await.unwrap();
-    assert_eq!(passed.verdict(), pb::Verdict::PassedWithWarnings);
+    assert_eq!(passed.verdict(), pb::Verdict::Passed);
 }

@@ -45,7 +45,7 @@ async fn a_report_is_judged_stored_and_read_back(db: Database) {
     });
 
     let stored = env.submit(sent.clone()).await.unwrap();
-    assert_eq!(stored.verdict(), pb::Verdict::PassedWithWarnings);
+    assert_eq!(stored.verdict(), pb::Verdict::Passed);
     assert_eq!(stored.state(), pb::inspection::State::Current);
     assert_eq!(stored.accreditations, ["CMA-310"]);
     assert_eq!(stored.report_sha256.len(), 64);
@@ -129,7 +129,13 @@ async fn recorded_verdict_mismatch_raises_an_anomaly_and_never_improves_the_verd
         "a claim saves nobody"
     );
 
+    // A body may fail a car that passes with a warning.
     let mut strict = passing_report(&body, "R-2", VIN);
+    strict.findings.push(pb::Finding {
+        item: "safety.periodic_inspection".into(),
+        result: pb::finding::Result::Nonconforming.into(),
+        ..Default::default()
+    });
     strict.claimed_verdict = pb::Verdict::Failed.into();
     let strict = env.submit(strict).await.unwrap();
     assert_eq!(strict.verdict(), pb::Verdict::Referred);
@@ -195,7 +201,7 @@ async fn a_dry_run_judges_and_stores_nothing(db: Database) {
 
     assert_eq!(
         (judged.id.as_str(), judged.verdict()),
-        ("", pb::Verdict::PassedWithWarnings)
+        ("", pb::Verdict::Passed)
     );
     assert_eq!(env.count_inspections().await, 0);
     assert_eq!(env.event_kinds().await, ["BODY_REGISTERED"]);
@@ -468,8 +474,8 @@ async fn the_catalogue_shows_limits_with_source_and_confidence(db: Database) {
         .into_inner();
 
     assert!(!catalogue.open_questions.is_empty());
-    assert_eq!(catalogue.versions, ["2026.11.1", "2026.12.1"]);
-    assert_eq!(catalogue.version, "2026.12.1");
+    assert_eq!(catalogue.versions, ["2026.11.1", "2026.12.1", "2027.1.1"]);
+    assert_eq!(catalogue.version, "2027.1.1");
     assert_eq!(
         catalogue.effective_from,
         Some(crate::test_env::date(2022, 12, 1))

@@ -96,7 +96,7 @@ async fn report_without_a_mandatory_value_needs_review_until_confirmed(db: Datab
     let mut confirmed = report_without_values(&body, "R-2");
     add_conforming_finding(&mut confirmed);
     let confirmed = supersede(&env, &stored.id, confirmed).await.unwrap();
-    assert_eq!(confirmed.verdict(), pb::Verdict::PassedWithWarnings);
+    assert_eq!(confirmed.verdict(), pb::Verdict::Passed);
     assert_eq!(
         confirmed.confirms, "",
         "nothing rests on a report that never passed"
@@ -105,7 +105,7 @@ async fn report_without_a_mandatory_value_needs_review_until_confirmed(db: Datab
     let mut stated = passing_report(&body, "R-3", VIN);
     set_measurement(&mut stated, ITEM, "axle1", 0.0);
     let stated = env.submit(stated).await.unwrap();
-    assert_eq!(stated.verdict(), pb::Verdict::PassedWithWarnings);
+    assert_eq!(stated.verdict(), pb::Verdict::Passed);
     let read = env.get_inspection(&stated.id).await;
     let values: Vec<_> = read
         .report
@@ -218,7 +218,7 @@ async fn background_scan_flags_an_old_report_whose_zeros_may_be_missing_values(d
     set_measurement(&mut sent, ITEM, "axle1", 0.0);
     sent.vehicle.as_mut().unwrap().odometer = Some(odometer(0));
     let stored = env.submit(sent.clone()).await.unwrap();
-    assert_eq!(stored.verdict(), pb::Verdict::PassedWithWarnings);
+    assert_eq!(stored.verdict(), pb::Verdict::Passed);
 
     downgrade_document(&env.db, &stored.id).await;
     let env = restart(env).await;
@@ -254,7 +254,7 @@ async fn background_scan_flags_an_old_report_whose_zeros_may_be_missing_values(d
         .await
         .unwrap();
     let read = env.get_inspection(&stored.id).await;
-    let passed = (pb::Verdict::PassedWithWarnings, false);
+    let passed = (pb::Verdict::Passed, false);
     assert_eq!((read.verdict(), read.confirmation_asked), passed);
 
     review_anomaly(&env, &referral.id, State::Open, "")

@@ -15,6 +15,7 @@ on_every_database! { tongguan_inspection::migrations();
     retest_is_refused_if_the_first_test_is_withdrawn_before_the_commit,
     retest_is_refused_if_the_car_fails_again_before_the_commit,
     retest_is_refused_if_the_car_fails_again_earlier_in_the_same_batch,
+    report_without_figures_does_not_end_a_failure_of_the_same_batch,
 }
 
 async fn retest_is_refused_if_the_first_test_is_withdrawn_before_the_commit(db: Database) {
@@ -105,4 +106,33 @@ async fn retest_is_refused_if_the_car_fails_again_earlier_in_the_same_batch(db: 
     let reason = |problem: common::Problem| problem.reason();
     let reasons: Vec<_> = results.map(|result| result.problem.map(reason)).collect();
     assert_eq!(reasons, [None, Some(common::ErrorReason::ReportIncomplete)]);
+}
+
+async fn report_without_figures_does_not_end_a_failure_of_the_same_batch(db: Database) {
+    let env = TestEnv::start(db).await;
+    let body = env.register_station().await;
+    let mut without_figures = passing_report(&body, "R-3", VIN);
+    without_figures.date = Some(date(2026, 2, 12));
+    without_figures.measurements.clear();
+    without_figures.findings.push(pb::Finding {
+        item: "safety.periodic_inspection".into(),
+        result: pb::finding::Result::Conforming.into(),
+        ..Default::default()
+    });
+    let later = pb::SubmitInspectionRequest {
+        report: Some(without_figures),
+        ..Default::default()
+    };
+    let batch = pb::BatchSubmitInspectionsRequest {
+        inspections: vec![worn_tyre(&body, "R-2"), later],
+    };
+
+    let mut client = env.client.clone();
+    let response = client.batch_submit_inspections(env.request(batch)).await;
+
+    let results = response.unwrap().into_inner().results.into_iter();
+    let verdicts: Vec<_> = results
+        .map(|result| result.inspection.unwrap().verdict())
+        .collect();
+    assert_eq!(verdicts, [pb::Verdict::Failed, pb::Verdict::Referred]);
 }

@@ -161,7 +161,7 @@ async fn signature_over_the_report_without_explicit_zeros_is_accepted(db: Databa
     sent.report_number = "R-2".into();
     let signed = signer.sign("k-1", &shown.replace("R-1", "R-2"));
     let stored = submit_signed(&env, &sent, &signed, false).await.unwrap();
-    assert_eq!(stored.verdict(), pb::Verdict::PassedWithWarnings);
+    assert_eq!(stored.verdict(), pb::Verdict::Passed);
 }
 
 async fn a_signature_over_another_report_or_by_another_key_is_refused(db: Database) {

@@ -89,11 +89,11 @@ impl<'a> EarlierInspectionResults<'a> {
     }
 
     /// Copies the earlier results of an item at a position for a retest; empty if one of them must be tested again.
-    pub(super) fn reuse_results(self, item: &str, position: &str) -> Vec<ItemResult> {
+    pub(super) fn reuse_results(self, item: &InspectionItem, position: &str) -> Vec<ItemResult> {
         if self.needs_retest(item, position) {
             return Vec::new();
         }
-        self.results_at_position(item, position)
+        self.results_at_position(&item.id, position)
             .map(|result| self.copy_with_source_inspection(result))
             .collect()
     }
@@ -177,10 +177,16 @@ impl<'a> EarlierInspectionResults<'a> {
     }
 
     /// True if the item must be tested again at this position, because an earlier result there is no longer valid.
-    pub(crate) fn needs_retest(self, item: &str, position: &str) -> bool {
-        self.results_at_position(item, position)
-            .any(|result| !self.is_reusable(result))
+    pub(crate) fn needs_retest(self, item: &InspectionItem, position: &str) -> bool {
+        self.results_at_position(&item.id, position)
+            .any(|result| !self.is_reusable(result) || was_not_checked(item, result))
     }
+}
+
+/// True if nobody made this check. Version 2026.12.1 of the catalogue let such a result pass.
+fn was_not_checked(item: &InspectionItem, result: &ItemResult) -> bool {
+    let is_wrongly_absent = result.verdict == ItemVerdict::NotApplicable && !item.may_be_absent;
+    item.kind == ItemKind::Checked && (result.is_unanswered() || is_wrongly_absent)
 }
 
 fn contains_same_item_and_position(results: &[ItemResult], result: &ItemResult) -> bool {
@@ -321,7 +327,7 @@ pub(crate) fn partial_retest_deadline(
     if report.body != body.id {
         return Err("the earlier inspection is from another inspection body".to_owned());
     }
-    if report.standard != standard || first.assessment.catalogue != catalogue.version {
+    if report.standard != standard || !catalogue.accepts_results_of(&first.assessment.catalogue) {
         return Err("the earlier inspection used another standard or catalogue version".to_owned());
     }
     if first.state != InspectionState::Current {

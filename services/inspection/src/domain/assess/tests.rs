@@ -3,6 +3,7 @@
 mod examples;
 mod properties;
 mod retests;
+mod unchecked;
 mod unstated;
 
 use time::macros::datetime;
@@ -14,8 +15,11 @@ use crate::domain::catalogue::CatalogueVersions;
 use crate::domain::report::{Finding, Measurement};
 use crate::domain::vehicle::{Category, Fuel, Powertrain};
 
+const PERIODIC_INSPECTION: &str = "safety.periodic_inspection";
+
 fn latest_catalogue() -> &'static Catalogue {
-    static BUNDLED: std::sync::OnceLock<CatalogueVersions> = std::sync::OnceLock::new();
+    static BUNDLED: std::sync::OnceLock<std::sync::Arc<CatalogueVersions>> =
+        std::sync::OnceLock::new();
     let bundled = BUNDLED.get_or_init(|| CatalogueVersions::bundled().unwrap());
     bundled.find_version("").unwrap()
 }
@@ -128,7 +132,10 @@ fn passing_report(category: Category) -> Report {
     let vehicle = report.vehicle.clone();
     let facts = VehicleFacts::from_vehicle(&vehicle, None);
     for item in &latest_catalogue().items {
-        if item.kind == ItemKind::Checked && item.applies_to(&facts) {
+        if item.kind == ItemKind::Checked
+            && item.applies_to(&facts)
+            && item.id != PERIODIC_INSPECTION
+        {
             add_conforming_finding(&mut report, &item.id);
         }
     }
@@ -171,7 +178,7 @@ fn complete_inspection_report_passes() {
             Verdict::Passed,
             "{category}: {assessment:?}"
         );
-        assert_eq!(assessment.catalogue, "2026.12.1");
+        assert_eq!(assessment.catalogue, "2027.1.1");
     }
 }
 

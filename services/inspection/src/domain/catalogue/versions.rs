@@ -1,5 +1,7 @@
 //! All versions of the catalogue: the day of the test selects the version, never today's date.
 
+use std::sync::{Arc, LazyLock};
+
 use time::Date;
 
 use super::{BUNDLED, Catalogue};
@@ -10,22 +12,33 @@ pub(crate) struct CatalogueVersions {
     first: Catalogue,
     later: Vec<Catalogue>,
     /// Versions that were replaced.
-    corrected: Vec<Catalogue>,
+    replaced: Vec<Catalogue>,
 }
 
 impl CatalogueVersions {
-    /// Parses the bundled versions.
-    pub(crate) fn bundled() -> Result<Self, String> {
-        Self::parse(BUNDLED)
+    /// The bundled versions, which a process parses once.
+    pub(crate) fn bundled() -> Result<Arc<Self>, String> {
+        static PARSED: LazyLock<Result<Arc<CatalogueVersions>, String>> =
+            LazyLock::new(|| CatalogueVersions::parse(BUNDLED).map(Arc::new));
+        PARSED.clone()
     }
 
-    /// Parses one catalogue version from each text. Fails if there is none, or if two share their name or first day.
+    /// Parses one catalogue version from each text. Fails if none is in force, if two in force share their name or first day,
+    /// or if an item of one has no example.
     pub(crate) fn parse(texts: &[&str]) -> Result<Self, String> {
-        let mut versions = texts
+        let mut catalogues = texts
             .iter()
             .map(|text| Catalogue::parse(text))
             .collect::<Result<Vec<_>, _>>()?;
-        versions.sort_by_key(|catalogue| catalogue.effective_from.first());
+        catalogues.sort_by_key(|catalogue| catalogue.effective_from.first());
+
+        let replaced_names: Vec<String> = catalogues
+            .iter()
+            .filter_map(|catalogue| catalogue.replaces.clone())
+            .collect();
+        let (replaced, versions): (Vec<_>, Vec<_>) = catalogues
+            .into_iter()
+            .partition(|catalogue| replaced_names.contains(&catalogue.version));
 
         for (before, after) in versions.iter().zip(versions.iter().skip(1)) {
             if before.effective_from == after.effective_from || before.version == after.version {
@@ -35,22 +48,16 @@ impl CatalogueVersions {
                 ));
             }
         }
-
-        let corrected = versions
-            .iter()
-            .flat_map(|catalogue| {
-                catalogue
-                    .corrects
-                    .iter()
-                    .map(|corrected| catalogue.reconstruct_version(corrected))
-            })
-            .collect();
+        let mut items = versions.iter().flat_map(|catalogue| &catalogue.items);
+        if let Some(item) = items.find(|item| item.examples.is_empty()) {
+            return Err(format!("{}: has no example", item.id));
+        }
 
         let mut versions = versions.into_iter();
         Ok(Self {
             first: versions.next().ok_or("there is no catalogue")?,
             later: versions.collect(),
-            corrected,
+            replaced,
         })
     }
 
@@ -74,7 +81,7 @@ impl CatalogueVersions {
 
     /// All versions: first the replaced ones, then the others, each by the day on which they take effect.
     pub(crate) fn all_versions(&self) -> impl Iterator<Item = &Catalogue> {
-        self.corrected
+        self.replaced
             .iter()
             .chain(std::iter::once(&self.first))
             .chain(&self.later)

@@ -6,7 +6,7 @@ use time::macros::date;
 use super::*;
 use crate::domain::vehicle::Chemistry;
 
-const BUNDLED: &str = include_str!("../../../../catalogue/2026.12.1.yaml");
+const BUNDLED: &str = include_str!("../../../../catalogue/2027.1.1.yaml");
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
@@ -89,13 +89,12 @@ fn run_examples(catalogue: &Catalogue) -> usize {
 #[test]
 fn examples_in_every_catalogue_version_give_their_expected_verdicts() {
     let bundled = CatalogueVersions::bundled().unwrap();
-    let corrected: Vec<&str> = bundled
+    let replaced: Vec<&String> = bundled
         .all_versions()
-        .flat_map(|catalogue| &catalogue.corrects)
-        .map(|before| before.version.as_str())
+        .filter_map(|catalogue| catalogue.replaces.as_ref())
         .collect();
     for catalogue in bundled.all_versions() {
-        if !corrected.contains(&catalogue.version.as_str()) {
+        if !replaced.contains(&&catalogue.version) {
             let count = run_examples(catalogue);
             assert!(count >= catalogue.items.len(), "{count}");
         }
@@ -111,25 +110,22 @@ fn replaced_catalogue_version_stays_readable_but_is_not_used_for_new_reports() {
 
     let breach = |catalogue: &Catalogue, id: &str| {
         let item = catalogue.item(id).unwrap();
-        (
-            item.limits[0].verdict_if_exceeded(),
-            catalogue.version_of_last_change(item).to_owned(),
-        )
+        (item.limits[0].verdict_if_exceeded(), item.since.clone())
     };
     let warned = ItemVerdict::Warn;
     let refers = ItemVerdict::Refer;
     assert_eq!(
-        breach(before, "emission.idle_co"),
+        breach(before, "emission.idle_hc"),
         (warned, "2026.11.1".into())
     );
     assert_eq!(
-        breach(now, "emission.idle_co"),
+        breach(now, "emission.idle_hc"),
         (refers, "2026.12.1".into())
     );
 
     let same = (ItemVerdict::Fail, "2026.11.1".into());
-    assert_eq!(breach(before, "brake.imbalance"), same);
-    assert_eq!(breach(now, "brake.imbalance"), same);
+    assert_eq!(breach(before, "headlamp.low_beam_left"), same);
+    assert_eq!(breach(now, "headlamp.low_beam_left"), same);
     assert!(before.item("vehicle.odometer").is_none());
 }
 
@@ -146,15 +142,14 @@ fn with_clause(confidence: &str, limit: &str, examples: &str) -> String {
     text: {{ en: Diameter of the ball of the tow bar, zh: 牵引球直径, ru: Диаметр шара фаркопа }}
     source: a made-up standard, clause 4.2
     confidence: {confidence}
-    since: 2027.1.1
+    since: 2027.2.1
     limits: [{{ {limit}, confidence: {confidence}, source: "a made-up standard, table 3" }}]
     examples: {examples}
 "#
     );
     BUNDLED
-        .replace("version: 2026.12.1", "version: 2027.1.1")
-        .replace("  - { version: 2026.11.1, unconfirmed: warn }\n", "")
-        .replace("corrects:\n", "corrects: []\n")
+        .replace("version: 2027.1.1", "version: 2027.2.1")
+        .replace("replaces: 2026.12.1\n", "")
         .replace("effective_from: 2022-12-01", "effective_from: 2027-01-01")
         + &clause
 }
@@ -176,7 +171,7 @@ fn item_added_to_the_catalogue_applies_from_its_effective_date() {
         .all_versions()
         .map(|catalogue| catalogue.version.as_str())
         .collect();
-    assert_eq!(names, ["2026.11.1", "2026.12.1", "2027.1.1"]);
+    assert_eq!(names, ["2027.1.1", "2027.2.1"]);
 
     let before = catalogues.in_force_on(date!(2026 - 12 - 31));
     let after = catalogues.in_force_on(date!(2027 - 01 - 01));
@@ -203,7 +198,7 @@ fn item_added_to_the_catalogue_applies_from_its_effective_date() {
             .contains("towbar.ball_wear")
     );
     let item = after.item("towbar.ball_wear").unwrap();
-    assert_eq!(item.since.as_deref(), Some("2027.1.1"));
+    assert_eq!(item.since, "2027.2.1");
 }
 
 #[test]
@@ -236,7 +231,7 @@ fn catalogue_item_without_example_source_or_unit_is_refused() {
         ("towbar.ball_wear", "brake.axle_ratio", "twice"),
     ] {
         assert!(good.contains(from), "{from}");
-        let refused = Catalogue::parse(&good.replace(from, to)).unwrap_err();
+        let refused = CatalogueVersions::parse(&[&good.replace(from, to)]).unwrap_err();
         assert!(refused.contains(why), "{why}: {refused}");
     }
 

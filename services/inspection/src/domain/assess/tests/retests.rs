@@ -51,7 +51,10 @@ fn earlier_results(first: &Assessment) -> EarlierInspectionResults<'_> {
 fn retest_reuses_results_of_twin_tyres_that_passed() {
     let first = assess_alone(&twin_tyre_truck(5.0)).unwrap();
     assert_eq!(first.verdict, Verdict::Failed);
-    assert!(!earlier_results(&first).needs_retest("tyre.tread", "axle2.left"));
+    assert!(
+        !earlier_results(&first)
+            .needs_retest(latest_catalogue().item("tyre.tread").unwrap(), "axle2.left")
+    );
 
     let second = assess_retest(&first, &[]).unwrap();
     assert_eq!(second.verdict, Verdict::Passed);
@@ -66,8 +69,11 @@ fn retest_reuses_results_of_twin_tyres_that_passed() {
 fn a_worn_twin_tyre_is_tested_again() {
     let first = assess_alone(&twin_tyre_truck(1.0)).unwrap();
     let earlier = earlier_results(&first);
-    assert!(earlier.needs_retest("tyre.tread", "axle2.left"));
-    assert!(!earlier.needs_retest("tyre.tread", "axle2.right"));
+    assert!(earlier.needs_retest(latest_catalogue().item("tyre.tread").unwrap(), "axle2.left"));
+    assert!(!earlier.needs_retest(
+        latest_catalogue().item("tyre.tread").unwrap(),
+        "axle2.right"
+    ));
 
     let missing = assess_retest(&first, &[]).unwrap_err().missing;
     assert_eq!(missing.len(), 1, "{missing:?}");

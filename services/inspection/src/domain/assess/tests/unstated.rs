@@ -103,13 +103,11 @@ fn omitted_expected_item_needs_review() {
         "safety.seat_belts",
         "identity.assembly",
         "emission.obd",
+        "history.fire",
     ] {
         assert_eq!(without(Category::M1, item), Verdict::Referred, "{item}");
     }
 
-    // The worst possible answer to this item is only a warning.
-    let warned = without(Category::M1, "history.fire");
-    assert_eq!(warned, Verdict::PassedWithWarnings);
     assert_eq!(without(Category::M1, "vehicle.odometer"), Verdict::Passed);
 
     let mut blank_exhaust = passing_report(Category::M1);
