@@ -138,7 +138,7 @@ async fn prepare(mut car: Value, configure: fn(&mut Settings)) -> Platform {
 }
 
 /// The exporter applies for the licence, and this officer records it.
-async fn license(platform: &Platform, officer: Person) {
+pub(crate) async fn license(platform: &Platform, officer: Person) {
     let case = platform.case().await;
     let batch = json!({
         "commodityCode": case["trip"]["commodityCode"], "destination": "KZ", "declaredQuantity": 1, "caseIds": [platform.case_id],

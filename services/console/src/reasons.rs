@@ -329,6 +329,15 @@ fn describe_hold(reason: &Reason, language: Language) -> Option<String> {
     let finding = TEXTS.for_code("console-hold-finding", kind)?.text(language);
 
     let is_cleared = reason.weight() == Weight::Tells;
+    if kind == "SHARED-NUMBER" && !is_cleared {
+        let mut facts = reason.facts.iter();
+        return Some(
+            match facts.find_map(|fact| read_value_of("other vin", fact)) {
+                Some(vin) => text!(language, "console-shared-report-number-of", vin = vin),
+                None => text!(language, "console-shared-report-number").to_owned(),
+            },
+        );
+    }
     let sentence = TEXTS.for_code("console-hold", if is_cleared { "cleared" } else { origin })?;
     Some(sentence.format(language, &Arguments::from_iter([("finding", finding)])))
 }

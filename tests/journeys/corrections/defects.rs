@@ -46,7 +46,7 @@ impl Defect {
 
     /// The finding with which the car may be certified. `None` if a person must decide.
     pub(super) fn sufficient_disclosure(self) -> Option<&'static str> {
-        matches!(self, Self::AdmittedFlood | Self::AdmittedDeclaredFlood).then_some("FLOOD")
+        (self == Self::AdmittedDeclaredFlood).then_some("FLOOD")
     }
 
     /// Takes on a car with this defect, and lets the suite see it: in a body's report, or else in a submission.

@@ -4,6 +4,7 @@ use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use serde_json::{Value, json};
 
+use crate::headlines::license;
 use crate::pdf_text::{contains_text, extract_lines};
 use crate::platform::{
     AUTHORITY, EXPORTER, Platform, SCAN, TO_KAZAKHSTAN, list_findings, sample_car,
@@ -59,8 +60,10 @@ async fn read_report(platform: &Platform) -> Vec<String> {
 }
 
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
-async fn flood_that_bars_nothing_is_stated_to_every_reader() {
+async fn flood_that_an_officer_accepted_is_stated_to_every_reader() {
     let platform = Platform::with_car(sample_car_with_defect(TO_KAZAKHSTAN, "history.flood")).await;
+    platform.permit_alone(AUTHORITY).await;
+    license(&platform, AUTHORITY).await;
 
     let report = read_report(&platform).await;
 

@@ -27,6 +27,7 @@ pub mod peer_events;
 pub(crate) mod reason;
 pub mod reconcile;
 mod record_id;
+pub mod report_number;
 pub mod sale;
 pub mod sandbox;
 pub mod sources;

@@ -215,6 +215,7 @@ pub(crate) fn encode_case_with_warnings(case: Case) -> pb::Case {
 fn encode_warning(warning: &BatchWarning) -> pb::LicenceBatchWarning {
     let code = match warning {
         BatchWarning::LicenceEndsBeforeDeparture { .. } => "LICENCE_ENDS_BEFORE_DEPARTURE",
+        BatchWarning::ReportsEnded(_) => "REPORT_ENDED",
         BatchWarning::SeveralContracts(_) => "SEVERAL_CONTRACTS",
         BatchWarning::SeveralCustomsDistricts(_) => "SEVERAL_CUSTOMS_DISTRICTS",
         BatchWarning::SeveralTransportModes(_) => "SEVERAL_TRANSPORT_MODES",
@@ -244,6 +245,10 @@ fn describe_warning(warning: &BatchWarning, language: Language) -> String {
                 day = last_day.to_string(),
                 vins = vins.join(", ")
             )
+        }
+        BatchWarning::ReportsEnded(vins) => {
+            let vins: Vec<&str> = vins.iter().map(Vin::as_str).collect();
+            text!(language, "licence-reports-ended", vins = vins.join(", "))
         }
         BatchWarning::SeveralContracts(numbers) => {
             text!(

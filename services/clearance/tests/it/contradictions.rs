@@ -9,6 +9,7 @@ use tongguan_api::destinations::v1 as destinations;
 use tongguan_api::google::r#type::Date;
 use tongguan_api::maintenance::v1 as maintenance;
 use tongguan_api::registry::v1 as registry;
+use tongguan_clearance::Config;
 use tongguan_storage::{Database, on};
 use tongguan_testkit::on_every_database;
 use tonic::Response;
@@ -32,6 +33,7 @@ on_every_database! { tongguan_clearance::migrations();
     a_licence_that_ends_before_the_departure_is_refused,
     certificate_issued_before_the_checks_existed_stays_valid,
     what_was_taken_back_stops_no_certificate_of_an_earlier_release,
+    damaged_car_that_an_earlier_release_permitted_gets_no_certificate,
 }
 
 /// A trip that leaves in May and arrives in June.
@@ -363,6 +365,9 @@ async fn store_version_of_checks(db: &Database, case_id: &str, version: Option<u
     if let Some(version) = version {
         decision["checks"] = version.into();
     }
+    // No earlier release knew this check.
+    let reasons = decision["reasons"].as_array_mut().unwrap();
+    reasons.retain(|reason| !reason.to_string().contains("CHECK-INSPECTED-DAMAGE"));
 
     on!(db, |pool| sqlx::query(WRITE)
         .bind(Json(&decision))
@@ -371,6 +376,38 @@ async fn store_version_of_checks(db: &Database, case_id: &str, version: Option<u
         .await
         .map(|_| ()))
     .unwrap();
+}
+
+async fn damaged_car_that_an_earlier_release_permitted_gets_no_certificate(db: Database) {
+    let config = Config {
+        no_authority: true,
+        ..TestEnv::config()
+    };
+    let env = TestEnv::try_with_config(db.clone(), config).await.unwrap();
+    env.mock_peers.lock_script().other_reports.car_findings = vec![common::CarFinding {
+        kind: "FIRE".into(),
+        source: "INSPECTION".into(),
+        ..Default::default()
+    }];
+    let case_id = env.submit_with_trip(None).await;
+    env.blocking_reasons(&case_id).await;
+    env.decide_as_officer(&case_id, Wanted::Ready)
+        .await
+        .unwrap();
+    let batch_id = env.submit_new_batch(&case_id).await;
+    store_version_of_checks(&db, &case_id, Some(6)).await;
+
+    // The worker may reopen the case before the licence is recorded, or after it.
+    let _licence = env.record_licence(&batch_id).await;
+
+    let case = env
+        .wait_for_state(&case_id, pb::CaseState::NeedsInformation)
+        .await;
+    assert!(
+        case.suspended_because.contains("CHECK-INSPECTED-DAMAGE"),
+        "{case:?}"
+    );
+    assert_eq!(case.certificate_id, "");
 }
 
 async fn what_was_taken_back_stops_no_certificate_of_an_earlier_release(db: Database) {

@@ -244,7 +244,11 @@ fn step_for_unmet_rule(
             en: reason.text_en.clone(),
             zh: reason.text_zh.clone(),
         };
-        return Step::new(StepKind::ReasonText(text), "exporter");
+        let party = match reason.rule_id.as_str() {
+            "CHECK-INSPECTED-DAMAGE" => "authority_cn",
+            _ => "exporter",
+        };
+        return Step::new(StepKind::ReasonText(text), party);
     };
 
     // The rule's legal sources disagree, so the destination's authority must confirm what applies.

@@ -11,6 +11,7 @@ use super::decision::ChangeAfterDecision;
 use super::evidence::VehicleEvidence;
 use super::named_enum::named_enum;
 use super::reason::{BilingualSentence, Reason, ReasonSeverity};
+use super::report_number::explain_shared_number;
 
 /// The registry's alarm for a vehicle with an identifier of a banned one.
 const BARRED_IDENTIFIER_ALARM: &str = "IDENTIFIER_OF_BARRED_VEHICLE";
@@ -40,7 +41,7 @@ named_enum! {
         Certified "CERTIFIED",
         /// An authority has permitted another tenant's case against such a certificate.
         Awarded "AWARDED",
-        /// Its registration certificate or inspection report was submitted for another car first.
+        /// Its registration certificate, its inspection report or that report's number was submitted for another car first.
         SharedFile "SHARED-FILE",
         /// It was submitted before with facts that stand against its export.
         OtherFacts "OTHER-FACTS",
@@ -84,7 +85,7 @@ pub enum BlockerOrigin {
 /// Something from outside a case that keeps its car in China: a stop order of officers, a ban in the registry, or an alarm.
 #[derive(Debug, Clone, PartialEq, Eq, Hash, Serialize, Deserialize)]
 pub struct ExportBlocker {
-    /// Identifies the entry behind the blocker, so that clearing it clears no later entry. Never shown.
+    /// Identifies the entry behind the blocker, so that clearing it clears no later entry. Never shown whole.
     pub id: String,
     /// Why the car is blocked.
     pub kind: BlockerKind,
@@ -129,6 +130,10 @@ impl ExportBlocker {
         } else {
             ReasonSeverity::NeedsInformation
         };
+        if let Some(reason) = explain_shared_number(self, severity) {
+            return reason;
+        }
+
         let origin = match self.origin {
             BlockerOrigin::Authority => "BY-AUTHORITY",
             BlockerOrigin::OwnTenant => "IN-TENANT",

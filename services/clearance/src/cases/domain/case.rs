@@ -282,7 +282,7 @@ pub struct Case {
     /// The low mileages in km with which the car was submitted, in any case. Supervision goes by the lowest.
     #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
     pub low_mileages: BTreeSet<u32>,
-    /// True if one officer of the tenant settled an entry of the car's history, without a second person.
+    /// True if one officer of the tenant, without a second person, settled an entry of the car's history or accepted its damage.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub is_self_settled: bool,
     /// Late change that an officer has accepted.

@@ -13,7 +13,8 @@ mod table;
 use time::Date;
 use tongguan_vocabulary::stored_text::join_named_value;
 
-pub(crate) use self::table::FINDING_ON_PAPER;
+pub use self::inspected::list_inspected_damage;
+pub(crate) use self::table::{FINDING_ON_PAPER, INSPECTED_DAMAGE, REPORT_TOO_OLD};
 use super::case::{Case, Trip};
 use super::evidence::{FactMap, GatheredEvidence, RuleReason};
 use super::reason::{BilingualSentence, Reason, ReasonSeverity};
@@ -28,7 +29,7 @@ pub const RULE_ID_PREFIX: &str = "CHECK-";
 ///
 /// Increase it by one when you add checks. Each check names its first version, so that old decisions are replayed with their own
 /// checks.
-pub const VERSION: u32 = 6;
+pub const VERSION: u32 = 7;
 
 /// The first version that sees what corrections took back, and that looks at the files of all needed documents.
 const SEES_CORRECTIONS_SINCE: u32 = 5;
@@ -145,6 +146,8 @@ impl Contradiction {
                 table::BLANK_FILE,
                 FINDING_ON_PAPER,
                 table::FINDING_TAKEN_BACK,
+                INSPECTED_DAMAGE,
+                REPORT_TOO_OLD,
             ]
             .contains(&self.check)
     }
@@ -189,13 +192,23 @@ pub fn is_about_repair_records(rule_id: &str) -> bool {
     rule_id.starts_with("CHECK-RECORDS-")
 }
 
+/// True if this is the id of the reason that an inspection report states flood, fire or structural damage.
+pub fn is_inspected_damage(rule_id: &str) -> bool {
+    rule_id.strip_prefix(RULE_ID_PREFIX) == Some(INSPECTED_DAMAGE)
+}
+
 /// True if an officer's answer to this reason, in a decision with this version of the checks, holds only for the values that it
 /// cites. A further report can add a graver drop or finding.
 pub fn is_answered_by_value(version: u32, rule_id: &str) -> bool {
     version >= SEES_CORRECTIONS_SINCE
         && matches!(
             rule_id.strip_prefix("CHECK-"),
-            Some(table::ODOMETER_WENT_BACK | table::ODOMETER_ROSE | table::FINDING_TAKEN_BACK)
+            Some(
+                table::ODOMETER_WENT_BACK
+                    | table::ODOMETER_ROSE
+                    | table::FINDING_TAKEN_BACK
+                    | INSPECTED_DAMAGE
+            )
         )
 }
 

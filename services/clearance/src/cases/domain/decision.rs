@@ -5,6 +5,8 @@
 mod builder;
 mod later_changes;
 
+use std::collections::BTreeSet;
+
 use tongguan_facts::Fact;
 
 #[cfg(test)]
@@ -15,6 +17,8 @@ mod withheld;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 use time::{Date, OffsetDateTime};
+use tongguan_vocabulary::evidence::FindingKind;
+use tongguan_vocabulary::stored_text::split_named_value;
 use uuid::Uuid;
 
 use super::case::Case;
@@ -197,6 +201,17 @@ impl Decision {
         }
         let requirement = self.reasons.iter().find(|reason| reason.needs_authority());
         requirement.map(|reason| reason.rule_id().to_owned())
+    }
+
+    /// The kinds of damage from inspection reports about which the decision asks an officer.
+    pub fn list_inspected_damage(&self) -> BTreeSet<FindingKind> {
+        self.reasons
+            .iter()
+            .filter(|reason| checks::is_inspected_damage(reason.rule_id()))
+            .flat_map(|reason| &reason.rule.facts)
+            .filter_map(|fact| split_named_value(fact))
+            .map(|(_, code)| FindingKind::from_code(code))
+            .collect()
     }
 
     /// Ids of the unmet requirements that a single officer cannot waive.

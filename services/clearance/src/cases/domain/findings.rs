@@ -2,9 +2,12 @@
 //!
 //! An established finding is a fact, which the rules judge. It is disclosed also where no rule minds it.
 
+use std::collections::BTreeSet;
+
 use serde_json::Value;
 use tongguan_facts::Fact;
 use tongguan_vocabulary::evidence::{DAMAGE_FACT, FindingKind, FindingSource, summarise_findings};
+use uuid::Uuid;
 
 use super::blocker::{BlockerKind, BlockerOrigin, ExportBlocker};
 use super::car_history::CarHistory;
@@ -135,6 +138,35 @@ pub(super) fn find_submitted_damage(case: &Case, gathered: &GatheredEvidence) ->
 
     findings.retain(|finding| !reports.dismissed_findings.contains(&finding.kind));
     findings
+}
+
+impl Case {
+    /// SHA-256 of the files that the case had when it was first submitted with its present damage. A file that came later stays
+    /// new, however often the case is submitted again.
+    pub fn files_submitted_with_damage(&self) -> BTreeSet<String> {
+        let list_kinds = |damage| -> BTreeSet<FindingKind> {
+            damage_in_fact(damage, FindingSource::Decision)
+                .map(|finding| finding.kind)
+                .collect()
+        };
+        let decided = self.decision.as_ref();
+        let present = list_kinds(decided.and_then(|decision| decision.facts.get(DAMAGE_FACT)));
+
+        let submissions = self.all_decided_submissions();
+        let mut submitted: BTreeSet<Uuid> = BTreeSet::new();
+        for submission in &submissions {
+            submitted.extend(&submission.documents);
+            if list_kinds(submission.facts.get(DAMAGE_FACT)).is_superset(&present) {
+                break;
+            }
+        }
+
+        self.documents
+            .iter()
+            .filter(|document| submitted.contains(&document.id))
+            .map(|document| document.sha256.clone())
+            .collect()
+    }
 }
 
 /// The lasting damage in a value of the fact `vehicle.damage`, which is a list, or an object with the list under `has`.

@@ -1,4 +1,6 @@
 //! The car for which each registration certificate and inspection report was first submitted.
+//!
+//! The number of an inspection report is claimed in the same way, under a digest.
 
 use std::collections::BTreeMap;
 
@@ -8,6 +10,7 @@ use tongguan_storage::{
 use tongguan_vocabulary::{Tenant, Vin};
 
 use super::CaseStore;
+use crate::cases::domain::report_number::ReportNumberClaim;
 use crate::cases::domain::{Case, DocumentKind, sandbox};
 
 /// The car for which a file was first submitted.
@@ -32,6 +35,19 @@ pub(crate) fn vehicle_specific_files(case: &Case) -> impl Iterator<Item = &str> 
         .map(|document| document.sha256.as_str())
 }
 
+/// The digests that a case claims for its car: those of its files, and of the number of its inspection report.
+fn list_claims(tenant: &Tenant, case: &Case) -> Vec<String> {
+    let number = ReportNumberClaim::of_case(tenant, case);
+    vehicle_specific_files(case)
+        .map(str::to_owned)
+        .chain(
+            number
+                .into_iter()
+                .flat_map(|claim| [claim.in_tenant, claim.in_company]),
+        )
+        .collect()
+}
+
 /// Returns the realm within which files and cars are compared. All real tenants share one, and each sandbox has its own.
 pub(super) fn realm_of(tenant: &Tenant) -> &str {
     if tenant.is_sandbox() {
@@ -50,21 +66,21 @@ pub(super) async fn register_file_owners(
     const INSERT: &str = "insert into vehicle_files (realm, sha256, vin, tenant_id) ";
 
     // Sorted by digest, so that two transactions lock rows in the same order.
-    let mut files: BTreeMap<&str, &str> = BTreeMap::new();
+    let mut files: BTreeMap<String, &str> = BTreeMap::new();
     for case in cases {
         if sandbox::forced_state(tenant, case.vin).is_none() {
-            for file in vehicle_specific_files(case) {
+            for file in list_claims(tenant, case) {
                 files.entry(file).or_insert(case.vin.as_str());
             }
         }
     }
-    let files: Vec<(&str, &str)> = files.into_iter().collect();
+    let files: Vec<(String, &str)> = files.into_iter().collect();
 
     for chunk in chunks(&files) {
         build_query!(&mut *tx, INSERT, |query| {
             query.push_rows(vec![
                 Column::text(chunk.iter().map(|_| realm_of(tenant))),
-                Column::text(chunk.iter().map(|(file, _)| *file)),
+                Column::text(chunk.iter().map(|(file, _)| file.as_str())),
                 Column::text(chunk.iter().map(|(_, vin)| *vin)),
                 Column::text(chunk.iter().map(|_| tenant.as_str())),
             ]);
@@ -86,10 +102,10 @@ pub(crate) async fn move_file_owners(
         set vin = $5
         where realm = $1 and sha256 = $2 and tenant_id = $3 and vin = $4";
 
-    for file in vehicle_specific_files(corrected) {
+    for file in list_claims(tenant, corrected) {
         execute!(&mut *tx, |connection| sqlx::query(UPDATE)
             .bind(realm_of(tenant))
-            .bind(file)
+            .bind(file.as_str())
             .bind(tenant.as_str())
             .bind(wrong_vin.as_str())
             .bind(corrected.vin.as_str())
@@ -99,17 +115,16 @@ pub(crate) async fn move_file_owners(
 }
 
 impl CaseStore {
-    /// The cars for which the files of these cases were first submitted, by the SHA-256 of the file.
+    /// The cars for which the files and report numbers of these cases were first submitted, by their digests.
     pub(crate) async fn find_file_owners(
         &self,
         tenant: &Tenant,
         cases: &[&Case],
     ) -> Result<BTreeMap<String, FileOwner>> {
         const READ: &str = "select sha256, vin, tenant_id from vehicle_files where realm = ";
-        let files: Vec<&str> = cases
+        let files: Vec<String> = cases
             .iter()
-            .copied()
-            .flat_map(vehicle_specific_files)
+            .flat_map(|case| list_claims(tenant, case))
             .collect();
 
         let mut owners = BTreeMap::new();
@@ -119,7 +134,7 @@ impl CaseStore {
                 READ,
                 |query| {
                     query.push_bind(realm_of(tenant)).push(" and sha256 in (");
-                    push_list(&mut query, chunk.iter().copied());
+                    push_list(&mut query, chunk.iter().map(String::as_str));
                 },
                 |pool| query.build_query_as().fetch_all(pool).await
             )?;

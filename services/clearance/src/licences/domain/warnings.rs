@@ -27,6 +27,9 @@ pub struct Shipment {
     pub entry_mode: String,
     /// Departure from China.
     pub departure: Option<PartialDate>,
+    /// Last day of the inspection report, which limits the certificate.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub report_last_day: Option<Date>,
 }
 
 impl Shipment {
@@ -40,6 +43,7 @@ impl Shipment {
             customs_office: case.trip.customs_office.trim().to_owned(),
             entry_mode: case.trip.entry_mode.clone(),
             departure: case.trip.departure,
+            report_last_day: case.report_last_day(),
         }
     }
 
@@ -77,6 +81,8 @@ pub enum BatchWarning {
         /// The vehicles that depart later.
         vins: Vec<Vin>,
     },
+    /// The inspection reports of these vehicles have ended, so their certificates would expire at once.
+    ReportsEnded(Vec<Vin>),
     /// The cases have these contract numbers.
     SeveralContracts(Vec<String>),
     /// The cases are declared in these customs districts.
@@ -168,15 +174,14 @@ impl Batch {
                 .departure
                 .is_some_and(|departure| departure.first() > last_day)
         };
-        let vins: Vec<Vin> = self
-            .lines
-            .iter()
-            .filter(|line| departs_later(&line.shipment))
-            .map(|line| line.vin)
-            .collect();
+        let has_report_ended =
+            |shipment: &Shipment| shipment.report_last_day.is_some_and(|day| day < today);
 
         let mut warnings = Vec::new();
-        if !vins.is_empty() {
+        if let Some(vins) = self.find_vins(has_report_ended) {
+            warnings.push(BatchWarning::ReportsEnded(vins));
+        }
+        if let Some(vins) = self.find_vins(departs_later) {
             warnings.push(BatchWarning::LicenceEndsBeforeDeparture { last_day, vins });
         }
         if let Some(contracts) = self.find_differing_values(|shipment| &shipment.contract) {
@@ -192,6 +197,18 @@ impl Batch {
             warnings.push(BatchWarning::DestinationIsNoCountry);
         }
         warnings
+    }
+
+    /// The vehicles whose shipments meet a condition, if there are any.
+    fn find_vins(&self, condition: impl Fn(&Shipment) -> bool) -> Option<Vec<Vin>> {
+        let vins: Vec<Vin> = self
+            .lines
+            .iter()
+            .filter(|line| condition(&line.shipment))
+            .map(|line| line.vin)
+            .collect();
+
+        (!vins.is_empty()).then_some(vins)
     }
 
     /// The known values of one property of the shipments, if they differ.

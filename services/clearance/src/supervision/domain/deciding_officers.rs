@@ -3,6 +3,7 @@
 use super::{DecisionContext, Officer, OfficerAction, OfficerActionError, OfficerActionOutcome};
 use crate::cases::domain::blocker::{BlockerKind, BlockerOrigin, ExportBlocker};
 use crate::cases::domain::case::{Case, PermissionObstacle};
+use crate::cases::domain::checks;
 use crate::cases::domain::correction::{Correction, CorrectionStatus};
 use crate::cases::domain::decision::{
     Decider, Decision, DecisionOutcome, EvidenceReference, ReasonSeverity,
@@ -91,6 +92,7 @@ impl<'a> DecidingOfficers<'a> {
             self.lift_blockers(case, context);
             if !is_closed {
                 self.confirm_corrections(case, context);
+                case.is_self_settled |= has_open_damage(case) && self.is_sole_preparer(context);
             }
         } else {
             let by_authority = self.is_any_from_authority();
@@ -142,6 +144,7 @@ impl<'a> DecidingOfficers<'a> {
 
         // With these answers, only a blocker can remain that the case has not shown to the officers yet.
         let judgement = context.judgement.as_ref().ok_or(StaleJudgement)?;
+        case.is_self_settled |= has_new_damage(judgement, case) && self.is_sole_preparer(context);
         judgement.settle_questions(case);
         let approval = judgement.approve(case).map_err(|_| StaleJudgement)?;
         approved::reinstate(&approval, certificate_state, case)?;
@@ -183,6 +186,16 @@ impl<'a> DecidingOfficers<'a> {
             return Err(PermissionObstacle::EvidenceChanged { why }.into());
         }
 
+        // The officers would permit damage that the decision does not show them.
+        let judgement = context.judgement.as_ref();
+        if judgement.is_some_and(|judgement| has_new_damage(judgement, case)) {
+            let why = "an inspection report states damage that the decision does not name";
+            return Err(PermissionObstacle::EvidenceChanged {
+                why: why.to_owned(),
+            }
+            .into());
+        }
+
         let mut matter_for_authority = self.check_may_waive_blockers(case, context)?;
         if let Some(decision) = &case.decision {
             if decision.has_legal_ban() && !self.are_all_from_authority() {
@@ -190,6 +203,10 @@ impl<'a> DecidingOfficers<'a> {
             }
             matter_for_authority =
                 matter_for_authority.or_else(|| decision.find_reason_needing_authority());
+        }
+        if has_open_damage(case) {
+            self.check_may_accept_damage()?;
+            self.check_damage_is_documented(case, context)?;
         }
         self.check_may_confirm_corrections(case, context)?;
         Ok(self.determine_decider(matter_for_authority)?)
@@ -238,6 +255,11 @@ impl<'a> DecidingOfficers<'a> {
             && let Some(rules) = name_questions_for(Weight::TwoOfficers)
         {
             return Err(PermissionObstacle::RequirementNotMet { rules }.into());
+        }
+
+        // A certified case takes no further document, so none is demanded here.
+        if has_new_damage(judgement, case) {
+            self.check_may_accept_damage()?;
         }
 
         let matter_for_authority = self
@@ -349,6 +371,43 @@ impl<'a> DecidingOfficers<'a> {
         Err(PermissionObstacle::NewDocumentRequired { matter })
     }
 
+    /// Where an authority works, only its officers accept damage that an inspector found. Elsewhere one officer is enough.
+    fn check_may_accept_damage(&self) -> Result<(), PermissionObstacle> {
+        let OfficerAction {
+            authorities,
+            tenant,
+            ..
+        } = self.action;
+
+        if authorities.has_authority_for(tenant) && !self.are_all_from_authority() {
+            let matter = "an inspection report states flood, fire or structural damage".to_owned();
+            return Err(PermissionObstacle::AuthorityRequired { matter });
+        }
+        Ok(())
+    }
+
+    /// A person who prepared a damaged car and permits it alone needs a new stored file, such as an appraisal.
+    fn check_damage_is_documented(
+        &self,
+        case: &Case,
+        context: &DecisionContext,
+    ) -> Result<(), PermissionObstacle> {
+        if self.is_sole_preparer(context)
+            && !context.has_stored_file_besides(&case.files_submitted_with_damage())
+        {
+            let matter = "you decide alone on a car that you submitted with damage".to_owned();
+            return Err(PermissionObstacle::NewDocumentRequired { matter });
+        }
+        Ok(())
+    }
+
+    /// True if one officer of the exporter's tenant decides, who also prepared the case.
+    fn is_sole_preparer(&self, context: &DecisionContext) -> bool {
+        !self.is_pair()
+            && !self.is_any_from_authority()
+            && context.preparers.contains(&self.action.officer.subject)
+    }
+
     /// Fails unless each value that was changed in the exporter's favour has a new document, and none of these officers changed
     /// it or prepared the case. Where no authority works, the author may confirm, because the company may be one person.
     fn check_may_confirm_corrections(
@@ -444,6 +503,18 @@ impl<'a> DecidingOfficers<'a> {
             }
         }
     }
+}
+
+/// True if the decision of the case asks about damage that an inspector found.
+fn has_open_damage(case: &Case) -> bool {
+    let mut decision = case.decision.iter();
+    decision.any(|decision| !decision.list_inspected_damage().is_empty())
+}
+
+/// True if an inspector has found damage since the decision, and no officer has accepted it.
+fn has_new_damage(judgement: &Judgement, case: &Case) -> bool {
+    let mut objections = judgement.open_objections(case).into_iter();
+    objections.any(|objection| checks::is_inspected_damage(objection.name()))
 }
 
 /// Adds the documents that were attached after the engine decided, because people may rest their decision on them.

@@ -12,6 +12,7 @@ use tongguan_vocabulary::{ApplicationPeriod, ExportLimits, PartialDate};
 use super::TradeData;
 use crate::cases::domain::after_sales_letter;
 use crate::cases::domain::case::Case;
+use crate::cases::domain::checks;
 use crate::cases::domain::decision::{Decision, DecisionResult, Reason};
 use crate::cases::domain::document::DocumentKind;
 use crate::cases::domain::evidence::{GatheredEvidence, InspectionEvidence};
@@ -324,6 +325,10 @@ pub fn is_decision_current(stored: &Case, current: &Case, gathered: &GatheredEvi
         == stored.inspection_id_of_decision()
         && passed_now == passed_then.and_then(serde_json::Value::as_bool);
 
+    // A report of an earlier day adds its damage without becoming the car's inspection.
+    let has_same_damage =
+        checks::list_inspected_damage(gathered) == decision.list_inspected_damage();
+
     let has_same_documents = stored.current_documents().all(|document| {
         let id = document.id.to_string();
         decision.evidence.iter().any(|pin| pin.id == id)
@@ -347,6 +352,7 @@ pub fn is_decision_current(stored: &Case, current: &Case, gathered: &GatheredEvi
         && has_same_terms
         && (has_same_vehicle || is_refused_by_officers)
         && has_same_inspection
+        && has_same_damage
         && has_same_documents
         && !is_letter_no_longer_required
 }

@@ -52,23 +52,23 @@ impl Case {
         let licence_end = self.licence.as_ref()?.valid_until;
         let last_shipping_day = self.decision.as_ref().and_then(|decision| decision.ship_by);
 
-        // An inspection report that had expired before the licence application sets no limit: the case was permitted despite
-        // that.
-        let applied_on = self.application_date();
-        let vehicle = self.vehicle.as_ref();
-        let report_end = vehicle
-            .and_then(|vehicle| vehicle.report_until)
-            .filter(|end| applied_on.is_none_or(|day| day <= *end));
-
         let limits = [
             (last_shipping_day, ExpiryLimit::Market),
             (Some(licence_end), ExpiryLimit::Licence),
-            (report_end, ExpiryLimit::InspectionReport),
+            (self.report_last_day(), ExpiryLimit::InspectionReport),
         ];
         limits
             .into_iter()
             .filter_map(|(day, limit)| Some((day?, limit)))
             .min_by_key(|(day, _)| *day)
+    }
+
+    /// Last day of the inspection report, if it limits the certificate. A report that had expired before the licence application
+    /// sets no limit: the case was permitted despite that.
+    pub fn report_last_day(&self) -> Option<Date> {
+        let applied_on = self.application_date();
+        let last_day = self.vehicle.as_ref()?.report_until;
+        last_day.filter(|last_day| applied_on.is_none_or(|day| day <= *last_day))
     }
 
     /// Last day of the latest certificate, which expires at the midnight after it.

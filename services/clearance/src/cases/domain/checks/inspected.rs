@@ -1,13 +1,79 @@
 //! Checks for what an inspector stated, and what a change of the registry or of the report has removed since.
 
+use std::collections::BTreeSet;
+
 use serde_json::{Value, json};
 use tongguan_language::Language;
 use tongguan_language::findings::name_finding;
-use tongguan_vocabulary::evidence::{AttestedRegistration, FindingSource, summarise_findings};
+use tongguan_vocabulary::evidence::{
+    AttestedRegistration, FindingKind, FindingSource, summarise_findings,
+};
 
 use super::Explanation;
-use super::field::CaseValues;
-use crate::cases::domain::evidence::CarFinding;
+use super::field::{CaseValues, INSPECTED};
+use crate::cases::domain::evidence::{CarFinding, GatheredEvidence};
+
+/// Days for which a report without a last day counts. This is our own limit: no source says how long a report is valid.
+const MAX_REPORT_AGE_DAYS: i64 = 180;
+
+/// The kinds of lasting damage that inspectors found.
+pub fn list_inspected_damage(gathered: &GatheredEvidence) -> BTreeSet<FindingKind> {
+    let damage = gathered.inspected_damage();
+    damage.filter_map(FindingKind::of_damage).collect()
+}
+
+/// Reports the flood, fire or structural damage that an inspector found, in any report that stands. A paraphrase of the export
+/// standard calls such damage a failure. That is too weak a source for a ban, so an officer decides.
+pub(super) fn find_inspected_damage(values: &CaseValues<'_>) -> Option<Explanation> {
+    let kinds = list_inspected_damage(values.gathered?);
+    let name_all = |language, separator| {
+        let names: Vec<String> = kinds
+            .iter()
+            .map(|kind| name_finding(kind.as_str(), language).to_lowercase())
+            .collect();
+        names.join(separator)
+    };
+
+    (!kinds.is_empty()).then(|| Explanation {
+        facts: kinds
+            .iter()
+            .map(|kind| ("inspected damage".to_owned(), kind.as_str().to_owned()))
+            .collect(),
+        en: format!(
+            "an inspection report states damage that the export standard may not allow ({})",
+            name_all(Language::English, "; ")
+        ),
+        zh: format!(
+            "检测报告载有出口质量标准可能不允许的损伤（{}）",
+            name_all(Language::Chinese, "；")
+        ),
+    })
+}
+
+/// Reports that a report without a last day is too old on the day of the application.
+pub(super) fn find_old_report(values: &CaseValues<'_>) -> Option<Explanation> {
+    let case = values.case?;
+    let inspection = values.gathered?.inspection.as_ref()?;
+    if inspection.valid_until.is_some() {
+        return None;
+    }
+
+    // A planned day that has passed does not make the report younger.
+    let applied_on = case.application_date().max(case.submitted_on)?;
+    let tested_on = inspection.date?;
+    let days = (applied_on - tested_on.last()).whole_days();
+
+    (days > MAX_REPORT_AGE_DAYS).then(|| {
+        let en = format!(
+            "the inspection report of {tested_on} names no last day, and is {days} days old at the application; \
+             {MAX_REPORT_AGE_DAYS} days are Tongguan's own limit, not a legal one"
+        );
+        let zh = format!(
+            "{tested_on}的检测报告未注明有效期，至申请日已有{days}天；{MAX_REPORT_AGE_DAYS}天为本系统自定的期限，并非法定期限"
+        );
+        Explanation::from_fields(values, &[&INSPECTED], en, zh)
+    })
+}
 
 /// Reports the values of the registry that the inspection report contradicts.
 pub(super) fn find_registry_unlike_inspection(values: &CaseValues<'_>) -> Option<Explanation> {

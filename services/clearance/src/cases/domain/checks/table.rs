@@ -13,7 +13,8 @@ use super::field::{
     TRANSFER, VALUE, field,
 };
 use super::inspected::{
-    find_findings_of_other_papers, find_registry_unlike_inspection, find_retracted_findings,
+    find_findings_of_other_papers, find_inspected_damage, find_old_report,
+    find_registry_unlike_inspection, find_retracted_findings,
 };
 use super::records::{find_damage_missed_by_inspection, find_total_loss, find_unclear_damage};
 use super::{
@@ -27,8 +28,10 @@ use ContradictionSeverity::{Doubtful, Impossible, Unusual};
 pub(super) const BLANK_FILE: &str = "BLANK-FILE";
 pub(crate) const FINDING_ON_PAPER: &str = "FINDING-ON-PAPER";
 pub(super) const FINDING_TAKEN_BACK: &str = "FINDING-TAKEN-BACK";
+pub(crate) const INSPECTED_DAMAGE: &str = "INSPECTED-DAMAGE";
 pub(super) const ODOMETER_WENT_BACK: &str = "ODOMETER-WENT-BACK";
 pub(super) const ODOMETER_ROSE: &str = "ODOMETER-ROSE-TOO-FAST";
+pub(crate) const REPORT_TOO_OLD: &str = "REPORT-TOO-OLD";
 pub(super) const SHORT_LICENCE: &str = "LICENCE-ENDS-BEFORE-DEPARTURE";
 
 /// Builds a check that exists since version 1. Write a new one as `ConsistencyCheck { since: N, ..check(…) }`, where N is the
@@ -116,6 +119,8 @@ pub(super) const CHECKS: &[ConsistencyCheck] = &[
     ConsistencyCheck { since: 3, ..check("ONE-FILE-FOR-MANY", Doubtful, Custom(files::find_file_used_for_many_documents), Remedy::OwnFiles) },
     ConsistencyCheck { since: 5, ..check(BLANK_FILE, Doubtful, Custom(files::find_blank_file), Remedy::ReadableFile) },
     // The inspection.
+    ConsistencyCheck { since: 7, ..check(INSPECTED_DAMAGE, Doubtful, Custom(find_inspected_damage), Remedy::Decision) },
+    ConsistencyCheck { since: 7, ..check(REPORT_TOO_OLD, Doubtful, Custom(find_old_report), Remedy::Inspection) },
     check("INSPECTED-IN-FUTURE", Impossible, Order(INSPECTED, SUBMITTED), Remedy::Inspection),
     check("INSPECTED-BEFORE-REGISTRATION", Doubtful, Order(FIRST_REGISTERED, INSPECTED), Remedy::Inspection),
     check("REPORT-ENDS-BEFORE-INSPECTION", Impossible, Order(INSPECTED, REPORT_END), Remedy::Inspection),

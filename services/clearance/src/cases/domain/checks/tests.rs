@@ -111,6 +111,41 @@ type Change = fn(&mut Dossier);
 /// Each change to the ordinary car, with the checks that detect it.
 const TABLE: &[(Change, &[&str])] = &[
     (
+        |d| d.inspection.damage = vec!["fire".into()],
+        &["INSPECTED-DAMAGE"],
+    ),
+    (
+        |d| d.inspection.damage = vec!["cut_chassis".into()],
+        &["INSPECTED-DAMAGE"],
+    ),
+    (|d| d.inspection.damage = vec!["hail".into()], &[]),
+    (|d| d.vehicle.history.damage = vec!["flood".into()], &[]),
+    // The application is on 2 March 2026, which is 180 days after 3 September 2025.
+    (
+        |d| {
+            (
+                d.inspection.date,
+                d.inspection.valid_until,
+                d.vehicle.readings,
+            ) = ("2025-09-03".parse().ok(), None, Vec::new())
+        },
+        &[],
+    ),
+    (
+        |d| {
+            (
+                d.inspection.date,
+                d.inspection.valid_until,
+                d.vehicle.readings,
+            ) = ("2025-09-02".parse().ok(), None, Vec::new())
+        },
+        &["REPORT-TOO-OLD"],
+    ),
+    (
+        |d| (d.inspection.date, d.vehicle.readings) = ("2025-09-02".parse().ok(), Vec::new()),
+        &[],
+    ),
+    (
         |d| (d.vehicle.axle_count, d.inspection.axles) = (Some(3), Some(2)),
         &["REGISTRY-UNLIKE-INSPECTION"],
     ),
@@ -357,6 +392,14 @@ fn a_licence_must_last_until_the_vehicle_leaves() {
             "{last}"
         );
     }
+}
+
+#[test]
+fn decision_of_version_6_replays_without_the_check_for_damage() {
+    let mut dossier = ordinary_dossier();
+    dossier.inspection.damage = vec!["flood".into()];
+
+    assert_eq!(contradictions_in_version(6, dossier), []);
 }
 
 #[test]

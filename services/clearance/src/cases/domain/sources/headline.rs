@@ -22,6 +22,7 @@ enum WaiverKind {
     InspectionReview,
     Registration,
     Ban,
+    Damage,
     Documents,
     Stop,
     Contradiction,
@@ -34,13 +35,19 @@ impl WaiverKind {
     /// What officers set aside if they permit a case despite this reason; `None` if it stood in nobody's way.
     fn of_reason(reason: &Reason) -> Option<Self> {
         let id = reason.rule_id();
+        let check = id.strip_prefix(checks::RULE_ID_PREFIX);
         Some(match (reason.severity, id) {
             // An officer who accepts a report on paper sets nothing aside.
             (ReasonSeverity::Informational, _) | (_, ASKS_AUTHORITY_REASON) => return None,
             (_, NO_INSPECTION) => Self::Inspection,
             (_, UNDER_REVIEW) => Self::InspectionReview,
-            // A car that was repaired and tested again contradicts nothing.
-            _ if id.strip_prefix(checks::RULE_ID_PREFIX) == Some(checks::FINDING_ON_PAPER) => {
+            _ if checks::is_inspected_damage(id) => Self::Damage,
+            // An old report contradicts nothing, and neither does a car that was repaired and tested again.
+            _ if matches!(
+                check,
+                Some(checks::FINDING_ON_PAPER | checks::REPORT_TOO_OLD)
+            ) =>
+            {
                 Self::OpenQuestions
             }
             (_, NO_VEHICLE) => Self::Registration,
@@ -62,6 +69,7 @@ impl WaiverKind {
             Self::InspectionReview => "INSPECTION_REVIEW",
             Self::Registration => "REGISTRATION",
             Self::Ban => "BAN",
+            Self::Damage => "DAMAGE",
             Self::Documents => "DOCUMENTS",
             Self::Stop => "STOP",
             Self::Contradiction => "CONTRADICTION",

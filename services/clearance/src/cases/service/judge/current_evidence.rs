@@ -16,7 +16,7 @@ use crate::cases::domain::decision::{ChangeAfterDecision, RulePackReference};
 use crate::cases::domain::evidence::GatheredEvidence;
 use crate::cases::domain::journal::StepKind;
 use crate::cases::domain::verdict::EvidenceOrigin;
-use crate::cases::domain::{Case, blocker, findings, stop_order};
+use crate::cases::domain::{Case, blocker, checks, findings, stop_order};
 use crate::error::Error;
 use crate::peers::ActiveRulePack;
 
@@ -45,8 +45,8 @@ impl CurrentEvidence {
         change.or_else(|| self.overridden_ban.clone())
     }
 
-    /// True if the vehicle, inspection, compliance status, trip, application date and rule packs are still those with which the case
-    /// was decided. Evaluating the rules again would then give the same decision.
+    /// True if the vehicle, inspection, compliance status, trip, application date, checks and rule packs are still those with which
+    /// the case was decided. Evaluating the rules again would then give the same decision.
     pub(super) fn matches_decision(&self, case: &Case, in_force: &PackDigests) -> bool {
         let Some(decision) = &case.decision else {
             return false;
@@ -73,10 +73,13 @@ impl CurrentEvidence {
             .and_then(|vehicle| vehicle.report_until);
 
         let has_same_report_end = case.certificate.is_some() || stored_report_end == report_end;
+        // Only an issued certificate keeps the checks of its decision.
+        let has_same_checks = case.certificate.is_some() || decision.checks >= checks::VERSION;
         let has_same_packs =
             !decision.packs.is_empty() && decision.packs.iter().all(is_still_in_force);
 
         has_same_report_end
+            && has_same_checks
             && has_same_packs
             && !case.has_unjudged_trip
             && case.compliance == self.compliance

@@ -19,6 +19,7 @@ use crate::cases::domain::correction::{
 use crate::cases::domain::decision::{self, DecisionInput};
 use crate::cases::domain::evidence::{FactMap, GatheredEvidence, RulesEvaluation};
 use crate::cases::domain::reconcile::Reconciliation;
+use crate::cases::domain::report_number::ReportNumberClaim;
 use crate::cases::domain::stop_order::StopOrder;
 use crate::cases::domain::{Case, findings, paper_report, sandbox};
 use crate::cases::store::exports::DisputedExport;
@@ -31,7 +32,7 @@ const MAX_EVALUATIONS: usize = 16;
 /// The stored records about the cars and the files of a group of submitted cases.
 pub(crate) struct ScreeningRecords {
     cars: CarRecordSet,
-    /// By the SHA-256 of the file.
+    /// By the digest of the file, or of the report's number.
     file_owners: BTreeMap<String, FileOwner>,
     disputed_exports: Vec<DisputedExport>,
 }
@@ -287,7 +288,7 @@ impl Judge {
     }
 }
 
-/// Finds the blockers from reports and strangers' readings, from other tenants' certificates, and from files of another car.
+/// Finds the blockers from reports and strangers' readings, from other tenants' certificates, and from files and numbers of another car.
 fn find_blockers_in_evidence(
     tenant: &Tenant,
     case: &Case,
@@ -328,5 +329,16 @@ fn find_blockers_in_evidence(
             origin,
         )
     }));
+
+    // A body's own report names its car, so only the number of a report on paper can be another car's.
+    let find_other_car = |digest: &str| {
+        let owner = records.file_owners.get(digest)?;
+        (owner.vin != case.vin).then_some(owner.vin)
+    };
+    if case.counting_paper_report(gathered).is_some()
+        && let Some(claim) = ReportNumberClaim::of_case(tenant, case)
+    {
+        blockers.extend(claim.to_blocker(find_other_car));
+    }
     blockers
 }

@@ -41,9 +41,10 @@ const DERIVED_FACTS: [&str; 4] = [
 /// Facts that an inspection brings.
 const INSPECTED_FACTS: [&str; 2] = [Fact::BatterySoh.name(), Fact::OdometerKm.name()];
 
-/// Reasons that go away when the exporter attaches the right file.
-const WRONG_FILE_REASONS: [&str; 3] = [
+/// Reasons that go away when the exporter attaches the right file, with its own number.
+const WRONG_FILE_REASONS: [&str; 4] = [
     "CHECK-BLANK-FILE",
+    "HOLD-SHARED-NUMBER-IN-TENANT",
     "HOLD-SHARED-FILE-IN-TENANT",
     "CHECK-ONE-FILE-FOR-MANY",
 ];

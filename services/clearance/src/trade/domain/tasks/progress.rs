@@ -25,6 +25,14 @@ fn licence_task(situation: TaskListInput<'_>) -> Task {
     const KIND: TaskKind = TaskKind::Licence;
     let case = situation.case;
 
+    let report_end = case.report_last_day().filter(|day| *day < situation.today);
+    if let (State::Ready, Some(day)) = (case.state, report_end) {
+        let reason = build_reason("REPORT-ENDED", |language| {
+            text!(language, "licence-report-ended", day = day.to_string())
+        });
+        return Task::blocked(KIND, TaskAction::ResolveObstacle, vec![reason]);
+    }
+
     let task = match case.state {
         State::Ready if situation.awaits_amendment => amendment_task(situation),
         State::Ready if case.batch.is_none() => {
