@@ -3,6 +3,8 @@
 mod actions;
 mod car;
 mod defects;
+mod inspection_form;
+mod inspections;
 mod methods;
 mod mileage;
 mod observers;

@@ -1,5 +1,6 @@
 //! The inspection form of one vehicle, and its conversion to a report.
 
+mod difference;
 mod kind;
 
 use tongguan_api::common::v1::{FieldViolation, Odometer, Steering, odometer};
@@ -12,6 +13,7 @@ use crate::api_date::{ApiDate, format_api_date};
 use crate::form::MultipartForm;
 use crate::locale::{Locale, read_violation};
 
+pub(crate) use difference::{ENGINE_NUMBER_ITEM, VehicleDifference, describe_read_value};
 pub(crate) use kind::{AXLES_ITEM, VehicleKind};
 
 /// Helpers with which the templates display an [`InspectionForm`].
@@ -23,6 +25,9 @@ pub(crate) trait InspectionFormExt {
 
     /// Items that the inspector measures. `optional` selects either the optional or the other ones.
     fn measured_fields(&self, optional: bool) -> impl Iterator<Item = &FormField>;
+
+    /// True if the form has the check that makes the measured values optional. The form of a partial retest may lack it.
+    fn offers_periodic_inspection(&self) -> bool;
 }
 
 impl InspectionFormExt for InspectionForm {
@@ -39,6 +44,11 @@ impl InspectionFormExt for InspectionForm {
         values.filter(move |field| {
             (field.presence() == catalogue_item::Presence::Optional) == optional
         })
+    }
+
+    fn offers_periodic_inspection(&self) -> bool {
+        self.checked_fields()
+            .any(|field| field.item == "safety.periodic_inspection")
     }
 }
 

@@ -9,7 +9,7 @@ const PDF: &str = "%PDF-1.4\n1 0 obj\n<< /Type /Catalog >>\nendobj\ntrailer\n<< 
 
 #[derive(Default)]
 pub(crate) struct PageForm {
-    pub(super) action: String,
+    pub(crate) action: String,
     fields: Vec<(String, String)>,
     /// The names of the controls into which a person types, and of those for files.
     pub(super) typed: Vec<String>,
@@ -26,6 +26,10 @@ pub(crate) fn list_forms(html: &str, own_path: &str) -> Vec<PageForm> {
             (find_attribute(tag, "method")? == "post").then(|| PageForm::read(action, content))
         })
         .collect()
+}
+
+fn write_part(name: &str, file: &str, content: &str) -> String {
+    format!("--part\r\ncontent-disposition: form-data; name=\"{name}\"{file}\r\n\r\n{content}\r\n")
 }
 
 impl PageForm {
@@ -79,17 +83,21 @@ impl PageForm {
             return session.post(&self.action, encoded.query().unwrap()).await;
         }
 
-        let part = |name: &str, file: &str, content: &str| {
-            format!(
-                "--part\r\ncontent-disposition: form-data; name=\"{name}\"{file}\r\n\r\n{content}\r\n"
-            )
-        };
-        let texts = self
+        let file = write_part(&self.files[0], "; filename=\"scan.pdf\"", PDF);
+        self.send_parts(session, file).await
+    }
+
+    /// Sends a form that takes files, with none chosen.
+    pub(crate) async fn send_without_file(&self, session: &Session) -> Response {
+        self.send_parts(session, String::new()).await
+    }
+
+    async fn send_parts(&self, session: &Session, file_part: String) -> Response {
+        let body: String = self
             .fields
             .iter()
-            .map(|(name, value)| part(name, "", value));
-        let body: String = texts
-            .chain([part(&self.files[0], "; filename=\"scan.pdf\"", PDF)])
+            .map(|(name, value)| write_part(name, "", value))
+            .chain([file_part])
             .collect();
         session
             .post_body(

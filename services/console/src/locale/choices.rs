@@ -1,5 +1,6 @@
 //! The options of select lists and radio buttons.
 
+use tongguan_api::inspection::v1::FormField;
 use tongguan_rules::Fact;
 
 use super::Locale;
@@ -216,8 +217,11 @@ impl Locale {
         self.label_codes(COLOURS)
     }
 
-    pub(crate) fn finding_choices(&self) -> Vec<Choice> {
-        self.label_codes(FINDINGS)
+    /// The answers to a check. "Does not apply" is among them only if a vehicle can lack the part.
+    pub(crate) fn finding_choices(&self, field: &FormField) -> Vec<Choice> {
+        let mut choices = self.label_codes(FINDINGS);
+        choices.retain(|(code, _)| field.may_be_absent || *code != "NOT_APPLICABLE");
+        choices
     }
 
     fn label_codes(&self, ChoiceCodes { prefix, codes }: ChoiceCodes) -> Vec<Choice> {

@@ -14,10 +14,15 @@ use super::inspector::{fetch_inspection_checklist, inspection_form_url, inspecto
 use super::{Page, PageContext, validate_id};
 use crate::address::{self, Url};
 use crate::inspection_form::{
-    AXLES_ITEM, FormFieldExt as _, InspectionReportExt as _, VehicleKind,
+    AXLES_ITEM, FormFieldExt as _, FormShotExt as _, InspectionReportExt as _, VehicleKind,
+    describe_read_value,
 };
 use crate::page::{Layout, render_page};
 use crate::texts::text;
+
+/// The codes of the notices that the page puts into its own words.
+const SHOTS_MISSING: &str = "SHOTS_MISSING";
+const VEHICLE_MISMATCH: &str = "VEHICLE_MISMATCH";
 
 /// A submitted report with its result.
 #[derive(Template)]
@@ -28,6 +33,12 @@ struct InspectionResultPage {
     report: InspectionReport,
     /// Each item with its text.
     items: Vec<(String, ItemResult)>,
+    /// The names of the items that were not measured, because the periodic inspection is valid.
+    unmeasured: Vec<String>,
+    /// The fields in which the car differs from the registry, each with the value that was read.
+    differences: Vec<String>,
+    /// What the missing photographs should show.
+    missing_photographs: Vec<String>,
     /// URL of the form for a reinspection.
     again: Url,
     /// URL of the form for a whole new inspection.
@@ -174,10 +185,31 @@ pub(super) async fn show_result(
         Vec::new()
     };
 
-    let items = std::mem::take(&mut inspection.items)
+    let (exempt, items): (Vec<_>, Vec<_>) = std::mem::take(&mut inspection.items)
         .into_iter()
         .map(with_text)
+        .partition(|(_, item)| item.verdict() == ItemVerdict::NotApplicable && is_unanswered(item));
+    let differences = inspection
+        .differences
+        .iter()
+        .map(|difference| describe_read_value(difference, &locale))
         .collect();
+
+    // A partial retest needs no photographs, and then has no such notice.
+    let lacks_photographs = inspection
+        .notices
+        .iter()
+        .any(|notice| notice.code == SHOTS_MISSING);
+    let missing_photographs = sheet
+        .shots
+        .iter()
+        .filter(|shot| lacks_photographs && report.photograph_hashes(&shot.shot).is_empty())
+        .map(|shot| shot.localized_text(&locale).to_owned())
+        .collect();
+    inspection
+        .notices
+        .retain(|notice| ![SHOTS_MISSING, VEHICLE_MISMATCH].contains(&notice.code.as_str()));
+
     let vin = report.input_value("vin");
     // `again` holds the id of the inspection to repeat; empty starts a whole new one.
     let whole = VehicleKind {
@@ -194,6 +226,9 @@ pub(super) async fn show_result(
         anew: inspection_form_url(&whole, &[("vin", &vin)]),
         anomalies,
         items,
+        unmeasured: exempt.into_iter().map(|(name, _)| name).collect(),
+        differences,
+        missing_photographs,
         inspection,
         report,
     }))

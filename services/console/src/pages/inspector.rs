@@ -6,8 +6,8 @@ use http::StatusCode;
 use tongguan_api::clearance::v1::InspectionOrder;
 use tongguan_api::inspection::v1::vin_plate_reading::Record;
 use tongguan_api::inspection::v1::{
-    GetInspectionDraftRequest, GetInspectionFormRequest, InspectedVehicle, InspectionBody,
-    InspectionDraft, InspectionForm, InspectionReport, ListBodiesRequest,
+    FormField, GetInspectionDraftRequest, GetInspectionFormRequest, InspectedVehicle,
+    InspectionBody, InspectionDraft, InspectionForm, InspectionReport, ListBodiesRequest,
     ListInspectionDraftsRequest, ReadVinPlateRequest, SaveInspectionDraftRequest,
     SubmitInspectionDraftRequest, VinPlateReading,
 };
@@ -22,8 +22,8 @@ use crate::api_date::parse_api_date;
 use crate::content::content_response;
 use crate::form::{self, File};
 use crate::inspection_form::{
-    AXLES_ITEM, FormFieldExt as _, FormShotExt as _, InspectionFormExt as _,
-    InspectionReportExt as _, VehicleKind, build_report,
+    AXLES_ITEM, ENGINE_NUMBER_ITEM, FormFieldExt as _, FormShotExt as _, InspectionFormExt as _,
+    InspectionReportExt as _, VehicleDifference, VehicleKind, build_report,
 };
 use crate::locale::read_violation;
 use crate::page::{Layout, redirect_to, render_page};
@@ -73,10 +73,22 @@ struct InspectionFormPage {
     filled: InspectionReport,
     /// Field, its label, and the problem.
     missing: Vec<(String, String, String)>,
+    /// The fields in which the car differs from what its exporter entered.
+    differences: Vec<VehicleDifference>,
     /// The VIN plate as read, or why nothing was read; absent unless the user asked for it.
     plate: Option<Result<VinPlateReading, String>>,
     /// True for the page that devices store for offline use; it does not name the user.
     offline: bool,
+}
+
+impl InspectionFormPage {
+    /// The checks that the inspector fails if the car itself differs from its registration certificate.
+    fn list_checks_of_differences(&self) -> impl Iterator<Item = &FormField> {
+        self.sheet.checked_fields().filter(|field| {
+            let mut differences = self.differences.iter();
+            differences.any(|difference| difference.identity_item == field.item)
+        })
+    }
 }
 
 /// Asks for the fuel or the number of axles, on which the fields of the form depend.
@@ -268,8 +280,17 @@ pub(super) async fn show_form(_: address::InspectionForm, context: PageContext) 
     }
 
     let filled = draft.report.unwrap_or_default();
+    let mut differences = Vec::new();
+    let mut faults = Vec::new();
+    for violation in draft.missing {
+        match VehicleDifference::from_violation(&violation, locale) {
+            Some(difference) => differences.push(difference),
+            None => faults.push(violation),
+        }
+    }
+
     // Turn each fault of the draft into the input's name, its label and a message in the user's language.
-    let missing = draft.missing.into_iter().map(|violation| {
+    let missing = faults.into_iter().map(|violation| {
         let name = filled.violated_input(&sheet, &violation);
         let field = sheet.fields.iter().find(|field| field.input_name() == name);
         let label = field.map_or_else(
@@ -310,6 +331,7 @@ pub(super) async fn show_form(_: address::InspectionForm, context: PageContext) 
         id: draft.id,
         revision: draft.revision,
         missing,
+        differences,
         plate,
         kind,
         sheet,
