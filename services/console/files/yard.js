@@ -92,18 +92,21 @@ const showPhotographs = (form, draft) => {
 
 /** Fills the form with what the device kept. @param {HTMLFormElement} form @param {Draft} draft */
 const fill = (form, draft) => {
-  const left = new Set(draft.fields);
   for (const control of form.elements) {
     if (!(control instanceof HTMLInputElement || control instanceof HTMLSelectElement) || control.type === "file") continue;
     const found = draft.fields.filter(([name]) => name === control.name);
     if (control instanceof HTMLInputElement && ["radio", "checkbox"].includes(control.type)) {
       control.checked = found.some(([, value]) => value === control.value);
     } else if (found[0] && control.type !== "hidden") control.value = found[0][1];
-    for (const field of found) if (control.type !== "checkbox" || field[1] === control.value) left.delete(field);
   }
-  // Photographs that were uploaded, and that this page does not know yet.
-  for (const [name, value] of left) {
-    if (!name.startsWith("shot:")) continue;
+  addUploadedPhotographs(form, draft);
+};
+
+/** Adds the uploaded photographs that this page does not know yet. @param {HTMLFormElement} form @param {Draft} draft */
+const addUploadedPhotographs = (form, draft) => {
+  const inputs = [...form.querySelectorAll("input")];
+  for (const [name, value] of draft.fields) {
+    if (!name.startsWith("shot:") || inputs.some((input) => input.name === name && input.value === value)) continue;
     const kept = document.createElement("input");
     [kept.type, kept.name, kept.value] = ["hidden", name, value];
     form.append(kept);
@@ -164,8 +167,10 @@ const inspect = async (form) => {
   form.addEventListener("change", ({ target }) => takePhotographs(target));
   const go = async () => {
     const next = await deliver(draft);
-    if (next) location.assign(next);
-    else if (draft.pressed) later(go);
+    if (next) return location.assign(next);
+    // The next attempt reads the form again, so it must have the photographs that did arrive.
+    addUploadedPhotographs(form, draft);
+    if (draft.pressed) later(go);
   };
   form.addEventListener("submit", async (event) => {
     event.preventDefault();

@@ -101,13 +101,13 @@ impl DocumentNames {
     }
 
     /// The options of the list from which a user picks a document, as codes and names: first the missing documents, then the
-    /// usual ones.
+    /// usual ones, and an appraisal of damage.
     pub(crate) fn choices<'a>(
         &self,
         missing: impl Iterator<Item = &'a str>,
     ) -> Vec<(String, String)> {
         let mut codes: Vec<&str> = missing.collect();
-        for code in UsualDocument::list_codes() {
+        for code in UsualDocument::list_codes().chain(["appraisal"]) {
             if !codes.contains(&code) {
                 codes.push(code);
             }

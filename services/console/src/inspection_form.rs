@@ -230,7 +230,8 @@ fn build_vehicle(kind: &VehicleKind, form: &MultipartForm) -> InspectedVehicle {
         engine_number: form.field("engine").to_owned(),
         colour: form.field("colour").to_owned(),
         battery_id: form.field("battery").to_owned(),
-        odometer: (odometer != Odometer::default()).then_some(odometer),
+        // A unit without a number would be read as 0 km.
+        odometer: odometer.value.is_some().then_some(odometer),
         curb_mass_kg: number("curb"),
         gross_mass_kg: number("gross"),
         headlamps: number("headlamps"),

@@ -76,6 +76,7 @@ console-open-source = Open the source
 console-rule-untranslated = The text of this rule is not translated.
 console-rule-needs-documents = The rule asks for: { $documents }
 console-document-unnamed = { $code }
+console-document-named-appraisal = appraisal of the damage
 console-document-named-eaeu-emission-test = emission measurement by a laboratory of the Eurasian Economic Union
 console-document-named-emission-certificate = emission certificate
 console-document-named-filing-approval = approval of the exporter's filing

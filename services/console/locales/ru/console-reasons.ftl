@@ -76,6 +76,7 @@ console-open-source = Открыть источник
 console-rule-untranslated = Текст этого правила есть только на английском и китайском.
 console-rule-needs-documents = Правило требует: { $documents }
 console-document-unnamed = другой документ ({ $code })
+console-document-named-appraisal = заключение о повреждениях
 console-document-named-eaeu-emission-test = измерение выбросов в лаборатории ЕАЭС
 console-document-named-emission-certificate = подтверждение экологического класса
 console-document-named-filing-approval = подтверждение регистрации экспортёра

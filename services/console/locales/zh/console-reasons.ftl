@@ -76,6 +76,7 @@ console-open-source = 查看来源
 console-rule-untranslated = 该规则暂无中文文本。
 console-rule-needs-documents = 该规则要求提供：{ $documents }
 console-document-unnamed = 其他单证（{ $code }）
+console-document-named-appraisal = 损伤鉴定报告
 console-document-named-eaeu-emission-test = 欧亚经济联盟认可实验室排放测量
 console-document-named-emission-certificate = 排放证明
 console-document-named-filing-approval = 出口企业备案证明

@@ -13,7 +13,7 @@ use uuid::Uuid;
 
 pub(crate) use detect::{
     build_retracted_failures_pattern, build_reused_retracted_results_pattern,
-    detect_suspicious_patterns,
+    build_unmeasured_defect_pattern, detect_suspicious_patterns,
 };
 pub(crate) use referral::{
     detect_zeros_that_may_be_missing_values, explain_referral, verdict_after_review,

@@ -19,6 +19,8 @@ use values::{MeasuredValues, read_measured_values};
 
 /// The item that asks for the axles. It applies only to categories that often have more than two.
 const AXLES_ITEM: &str = "vehicle.axles";
+/// The finding with which a report may leave out the bench tests.
+pub(crate) const PERIODIC_INSPECTION: &str = "safety.periodic_inspection";
 
 /// The result of judging an inspection report: a verdict for each item, and one for the whole.
 #[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
@@ -64,24 +66,22 @@ impl Assessment {
         self.items.iter().any(ItemResult::is_exempt)
     }
 
-    /// Refers each value that did not pass in the vehicle's `earlier` report, and that this one does not measure again. A valid
-    /// periodic inspection does not show that such a defect was repaired.
-    pub(crate) fn refer_unmeasured_defects(&mut self, catalogue: &Catalogue, earlier: &Self) {
+    /// The values that did not pass.
+    pub(crate) fn measured_defects(&self) -> impl Iterator<Item = &ItemResult> {
+        self.items
+            .iter()
+            .filter(|result| result.verdict >= ItemVerdict::Refer && result.value.is_some())
+    }
+
+    /// Refers a value that did not pass in an earlier report, unless this one measures it again. A valid periodic inspection does
+    /// not show that such a defect was repaired.
+    pub(crate) fn refer_unmeasured_defect(&mut self, catalogue: &Catalogue, defect: &ItemResult) {
         const REASON: &str =
-            "not measured, although it did not pass in the vehicle's last report: measure it";
+            "not measured, although it did not pass in an earlier report: measure it";
 
-        for defect in &earlier.items {
-            let is_defect = defect.verdict >= ItemVerdict::Refer && !defect.is_unanswered();
-            let Some(item) = catalogue.item(&defect.item) else {
-                continue;
-            };
-            if !is_defect
-                || item.kind != ItemKind::Measured
-                || self.measures(catalogue, item, &defect.position)
-            {
-                continue;
-            }
-
+        if !self.measures_again(catalogue, defect)
+            && let Some(item) = catalogue.item(&defect.item)
+        {
             self.set_result(ItemResult::new(
                 item,
                 &defect.position,
@@ -91,20 +91,35 @@ impl Assessment {
         }
     }
 
-    /// True if the report has a value of this item at this position, or of another test of the same thing.
-    fn measures(&self, catalogue: &Catalogue, item: &InspectionItem, position: &str) -> bool {
-        let mut measured = self.items.iter().filter(|result| result.value.is_some());
-        measured.any(|result| {
-            let is_same_position = positions::is_position_or_its_twin(&result.position, position)
-                || positions::is_position_or_its_twin(position, &result.position);
-            let is_replaced_by_item = catalogue
-                .item(&result.item)
-                .is_some_and(|other| other.substitutes.contains(&item.id));
+    /// True if the report has a judged value of this item at this position, or a whole other test of the same thing.
+    pub(crate) fn measures_again(&self, catalogue: &Catalogue, defect: &ItemResult) -> bool {
+        let Some(item) = catalogue.item(&defect.item) else {
+            return true;
+        };
+        let is_judged = |result: &&ItemResult| {
+            result.value.is_some() && result.verdict != ItemVerdict::NotApplicable
+        };
 
-            (result.item == item.id && is_same_position)
-                || item.substitutes.contains(&result.item)
-                || is_replaced_by_item
-        })
+        let has_own_value = self.items.iter().filter(is_judged).any(|result| {
+            let is_same_position =
+                positions::is_position_or_its_twin(&result.position, &defect.position)
+                    || positions::is_position_or_its_twin(&defect.position, &result.position);
+            (result.item == item.id && is_same_position) || item.substitutes.contains(&result.item)
+        });
+
+        // A road test stands for all brake values of the bench, so only all of them stand for it.
+        let replaced: Vec<&ItemResult> = self
+            .items
+            .iter()
+            .filter(|result| {
+                let other = catalogue.item(&result.item);
+                other.is_some_and(|other| other.substitutes.contains(&item.id))
+            })
+            .collect();
+        let has_whole_other_test =
+            replaced.iter().any(is_judged) && !replaced.iter().any(|result| result.is_unanswered());
+
+        has_own_value || has_whole_other_test
     }
 
     /// Puts a referral in the place of the result for its item and position.
@@ -369,7 +384,9 @@ fn assess_measured_item(
             .unwrap_or_default();
         if !earlier_results.is_empty() {
             assessment.results.extend(earlier_results);
-        } else if let Some(substitute) = confirmed_substitute {
+        } else if let Some(substitute) = confirmed_substitute
+            && !has_bench_values(item, &position, values)
+        {
             assessment
                 .results
                 .push(ItemResult::exempt(item, &position, substitute));
@@ -388,6 +405,17 @@ fn assess_measured_item(
         }
     }
     assessment
+}
+
+/// True if the report states brake forces of this axle. Only the ratios judge them, so these cannot be left out then.
+fn has_bench_values(item: &InspectionItem, axle: &str, values: &MeasuredValues) -> bool {
+    const BENCH_VALUES: [&str; 3] = ["brake.force_left", "brake.force_right", "brake.difference"];
+
+    item.id.starts_with("brake.")
+        && values
+            .stated
+            .keys()
+            .any(|(id, position)| position == axle && BENCH_VALUES.contains(&id.as_str()))
 }
 
 /// Compares each stated or derived value of an item with its limits.

@@ -21,8 +21,8 @@ use super::retest::{
 use crate::config::{Config, SignaturePolicy};
 use crate::domain::FieldError;
 use crate::domain::anomaly::{build_reused_retracted_results_pattern, explain_referral};
-use crate::domain::assess::Assessment;
 use crate::domain::assess::retest::find_newest_inspection_after;
+use crate::domain::assess::{Assessment, PERIODIC_INSPECTION};
 use crate::domain::catalogue::{CatalogueVersions, InspectionStandard};
 use crate::domain::inspection::{Inspection, InspectionState};
 use crate::domain::inspection_body::InspectionBody;
@@ -45,6 +45,8 @@ struct ValidationContext {
     earlier: HashMap<Uuid, Inspection>,
     /// Current inspections of each vehicle, the newest first.
     current: HashMap<Vin, Vec<Inspection>>,
+    /// All inspections, the newest first, of the vehicles whose new report may leave out measurements.
+    history: HashMap<Vin, Vec<Inspection>>,
     /// Evidence whose bytes are stored here: SHA-256 and perceptual hash.
     evidence: HashMap<String, Option<PerceptualHash>>,
 }
@@ -130,6 +132,11 @@ impl ReportValidator {
         let repeated_ids = reports().filter_map(|report| report.reinspection_of);
         let earlier_ids = sorted_unique(replaced_ids.chain(repeated_ids));
         let vins = sorted_unique(reports().map(|report| report.vehicle.vin));
+        let exempt_vins = sorted_unique(
+            reports()
+                .filter(|report| report.has_conforming_finding(PERIODIC_INSPECTION))
+                .map(|report| report.vehicle.vin),
+        );
         let hashes = sorted_unique(
             reports()
                 .flat_map(|report| &report.evidence)
@@ -145,6 +152,10 @@ impl ReportValidator {
                 .map(|inspection| (inspection.id, inspection))
                 .collect(),
             current: self.store.find_current_inspections(tenant, &vins).await?,
+            history: self
+                .store
+                .find_all_inspections(tenant, &exempt_vins)
+                .await?,
             evidence: self.store.find_stored_evidence(tenant, &hashes).await?,
         })
     }
@@ -420,23 +431,36 @@ impl ReportValidator {
         }
     }
 
-    /// Refers a report to a person if it leaves out measurements that did not pass in the vehicle's last report.
+    /// Refers a report to a person if it leaves out a measurement that did not pass earlier, and that no report which stands has
+    /// repeated since. Withdrawn reports count too.
     fn refer_unmeasured_defects(
         &self,
         report: &Report,
         stored: &ValidationContext,
         assessment: &mut Assessment,
     ) {
-        let mut others = stored
-            .current
+        let catalogue = self.catalogues.in_force_on(report.test_date());
+        let history = stored
+            .history
             .get(&report.vehicle.vin)
             .into_iter()
             .flatten();
-        let last = others.find(|other| !other.is_unordered);
 
-        if let Some(last) = last.filter(|last| !last.verdict.is_pass()) {
-            let catalogue = self.catalogues.in_force_on(report.test_date());
-            assessment.refer_unmeasured_defects(catalogue, &last.assessment);
+        let mut later: Vec<&Assessment> = Vec::new();
+        for other in history.filter(|other| !other.is_unordered) {
+            // A reviewer may have cleared the values of a report that passes.
+            let defects = other.assessment.measured_defects();
+            for defect in defects.filter(|_| !other.verdict.is_pass()) {
+                if !later
+                    .iter()
+                    .any(|later| later.measures_again(catalogue, defect))
+                {
+                    assessment.refer_unmeasured_defect(catalogue, defect);
+                }
+            }
+            if other.state == InspectionState::Current {
+                later.push(&other.assessment);
+            }
         }
     }
 

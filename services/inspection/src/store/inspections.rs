@@ -259,6 +259,25 @@ impl Store {
         tenant: &Tenant,
         vins: &[Vin],
     ) -> storage::Result<HashMap<Vin, Vec<Inspection>>> {
+        self.find_inspections_by_vin(tenant, vins, " and state = 'current'")
+            .await
+    }
+
+    /// The same with the withdrawn and superseded ones.
+    pub(crate) async fn find_all_inspections(
+        &self,
+        tenant: &Tenant,
+        vins: &[Vin],
+    ) -> storage::Result<HashMap<Vin, Vec<Inspection>>> {
+        self.find_inspections_by_vin(tenant, vins, "").await
+    }
+
+    async fn find_inspections_by_vin(
+        &self,
+        tenant: &Tenant,
+        vins: &[Vin],
+        condition: &'static str,
+    ) -> storage::Result<HashMap<Vin, Vec<Inspection>>> {
         let mut by_vin: HashMap<Vin, Vec<Inspection>> = HashMap::with_capacity(vins.len());
         for chunk in chunks(vins) {
             let rows: Vec<InspectionRow> = build_query!(
@@ -266,7 +285,7 @@ impl Store {
                 SELECT_INSPECTIONS,
                 |query| {
                     query.push("tenant_id = ").push_bind(tenant.as_str());
-                    query.push(" and state = 'current' and vin in (");
+                    query.push(condition).push(" and vin in (");
                     storage::push_list(&mut query, chunk.iter().map(Vin::as_str));
                     query.push(" order by performed desc, id desc");
                 },

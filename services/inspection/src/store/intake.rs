@@ -211,6 +211,7 @@ async fn store_batch(
             &detection_context,
             &judged.thresholds,
         ));
+        retractions::flag_pass_without_figures(tx, context, inspection).await?;
         events.push(new_submitted_event(report));
         events.extend(events_for_other_tenants(tx, context, inspection).await?);
 

@@ -1,4 +1,4 @@
-//! Finds inspections that an officer must review, because their body withdrew or superseded another report of the vehicle.
+//! Finds inspections that an officer must review, because another report of the vehicle was withdrawn, superseded or sent late.
 
 use std::collections::{BTreeSet, HashMap};
 
@@ -15,6 +15,7 @@ use super::inspections::{read_current_inspections, withdraw_or_supersede_inspect
 use super::{ChangeContext, Store, anomalies, new_event, parse_column, reviews};
 use crate::domain::anomaly::{
     build_retracted_failures_pattern, build_reused_retracted_results_pattern,
+    build_unmeasured_defect_pattern,
 };
 use crate::domain::inspection::{Inspection, InspectionState};
 use crate::domain::verdict::Verdict;
@@ -134,6 +135,39 @@ pub(super) async fn flag_inspections_affected_by_retraction(
         anomalies::insert_anomalies(tx, context, &[NewAnomaly::from_pattern(other, pattern)])
             .await?;
         reviews::refresh_under_review_flag(tx, context, other.id).await?;
+    }
+    Ok(())
+}
+
+/// Puts the inspection that counts under review if it passed without measuring a value that failed in `late`, an older test that
+/// has only just arrived.
+pub(super) async fn flag_pass_without_figures(
+    tx: &mut Tx,
+    context: &ChangeContext,
+    late: &Inspection,
+) -> storage::Result<()> {
+    if late.is_unordered || late.assessment.measured_defects().next().is_none() {
+        return Ok(());
+    }
+
+    let current = read_current_inspections(tx, &context.tenant, late.report.vehicle.vin).await?;
+    let Some(counting) = current.iter().find(|other| !other.is_unordered) else {
+        return Ok(());
+    };
+    let results = &counting.assessment.items;
+    let hides_defect = late.assessment.measured_defects().any(|defect| {
+        !results.iter().any(|result| {
+            result.item == defect.item
+                && result.position == defect.position
+                && result.value.is_some()
+        })
+    });
+
+    if counting.verdict.is_pass() && counting.assessment.has_exempt_items() && hides_defect {
+        let pattern = build_unmeasured_defect_pattern(late.report.date, late.id);
+        anomalies::insert_anomalies(tx, context, &[NewAnomaly::from_pattern(counting, pattern)])
+            .await?;
+        reviews::refresh_under_review_flag(tx, context, counting.id).await?;
     }
     Ok(())
 }

@@ -16,6 +16,8 @@ on_every_database! { tongguan_inspection::migrations();
     retest_is_refused_if_the_car_fails_again_before_the_commit,
     retest_is_refused_if_the_car_fails_again_earlier_in_the_same_batch,
     report_without_figures_does_not_end_a_failure_of_the_same_batch,
+    report_without_figures_does_not_end_a_withdrawn_failure,
+    failure_that_arrives_late_puts_a_pass_without_figures_under_review,
 }
 
 async fn retest_is_refused_if_the_first_test_is_withdrawn_before_the_commit(db: Database) {
@@ -108,21 +110,66 @@ async fn retest_is_refused_if_the_car_fails_again_earlier_in_the_same_batch(db: 
     assert_eq!(reasons, [None, Some(common::ErrorReason::ReportIncomplete)]);
 }
 
-async fn report_without_figures_does_not_end_a_failure_of_the_same_batch(db: Database) {
-    let env = TestEnv::start(db).await;
-    let body = env.register_station().await;
-    let mut without_figures = passing_report(&body, "R-3", VIN);
-    without_figures.date = Some(date(2026, 2, 12));
-    without_figures.measurements.clear();
-    without_figures.findings.push(pb::Finding {
+/// Returns the request to submit a report of 12 February 2026 without measurements.
+fn without_figures(body: &pb::InspectionBody, number: &str) -> pb::SubmitInspectionRequest {
+    let mut report = passing_report(body, number, VIN);
+    report.date = Some(date(2026, 2, 12));
+    report.measurements.clear();
+    report.findings.push(pb::Finding {
         item: "safety.periodic_inspection".into(),
         result: pb::finding::Result::Conforming.into(),
         ..Default::default()
     });
-    let later = pb::SubmitInspectionRequest {
-        report: Some(without_figures),
+    pb::SubmitInspectionRequest {
+        report: Some(report),
         ..Default::default()
-    };
+    }
+}
+
+async fn report_without_figures_does_not_end_a_withdrawn_failure(db: Database) {
+    let env = TestEnv::start(db).await;
+    let body = env.register_station().await;
+    let mut client = env.client.clone();
+    let worn = client.submit_inspection(env.request(worn_tyre(&body, "R-2")));
+    let withdrawal = withdrawal_request(&worn.await.unwrap().into_inner().id);
+    client
+        .withdraw_inspection(env.request(withdrawal))
+        .await
+        .unwrap();
+
+    for number in ["R-3", "R-4"] {
+        let later = client.submit_inspection(env.request(without_figures(&body, number)));
+        assert_eq!(
+            later.await.unwrap().into_inner().verdict(),
+            pb::Verdict::Referred
+        );
+    }
+}
+
+async fn failure_that_arrives_late_puts_a_pass_without_figures_under_review(db: Database) {
+    let env = TestEnv::start(db).await;
+    let body = env.register_station().await;
+    let passed = env
+        .submit(without_figures(&body, "R-3").report.unwrap())
+        .await
+        .unwrap();
+
+    env.submit(worn_tyre(&body, "R-2").report.unwrap())
+        .await
+        .unwrap();
+
+    let request = env.request(pb::GetInspectionRequest { id: passed.id });
+    let after = env.client.clone().get_inspection(request).await.unwrap();
+    assert_eq!(
+        (passed.under_review, after.into_inner().under_review),
+        (false, true)
+    );
+}
+
+async fn report_without_figures_does_not_end_a_failure_of_the_same_batch(db: Database) {
+    let env = TestEnv::start(db).await;
+    let body = env.register_station().await;
+    let later = without_figures(&body, "R-3");
     let batch = pb::BatchSubmitInspectionsRequest {
         inspections: vec![worn_tyre(&body, "R-2"), later],
     };

@@ -11,7 +11,8 @@ mod self_declared;
 mod table;
 
 use time::Date;
-use tongguan_vocabulary::stored_text::join_named_value;
+use tongguan_vocabulary::evidence::FindingKind;
+use tongguan_vocabulary::stored_text::{join_named_value, split_named_value};
 
 pub use self::inspected::list_inspected_damage;
 pub(crate) use self::table::{FINDING_ON_PAPER, INSPECTED_DAMAGE, REPORT_TOO_OLD};
@@ -195,6 +196,19 @@ pub fn is_about_repair_records(rule_id: &str) -> bool {
 /// True if this is the id of the reason that an inspection report states flood, fire or structural damage.
 pub fn is_inspected_damage(rule_id: &str) -> bool {
     rule_id.strip_prefix(RULE_ID_PREFIX) == Some(INSPECTED_DAMAGE)
+}
+
+/// True if this reason asks about damage in a report that its body has not taken back. That includes a report on paper
+/// which the exporter has replaced.
+pub fn asks_about_reported_damage(rule: &RuleReason) -> bool {
+    let check = rule.rule.strip_prefix(RULE_ID_PREFIX);
+    let cites_damage = rule
+        .facts
+        .iter()
+        .filter_map(|fact| split_named_value(fact))
+        .any(|(_, code)| FindingKind::from_code(code).to_damage().is_some());
+
+    cites_damage && matches!(check, Some(INSPECTED_DAMAGE | FINDING_ON_PAPER))
 }
 
 /// True if an officer's answer to this reason, in a decision with this version of the checks, holds only for the values that it

@@ -169,6 +169,15 @@ impl Case {
     }
 }
 
+impl Decision {
+    /// The kinds of lasting damage that the car had when it was decided.
+    pub fn list_known_damage(&self) -> BTreeSet<FindingKind> {
+        damage_in_fact(self.facts.get(DAMAGE_FACT), FindingSource::Decision)
+            .map(|finding| finding.kind)
+            .collect()
+    }
+}
+
 /// The lasting damage in a value of the fact `vehicle.damage`, which is a list, or an object with the list under `has`.
 fn damage_in_fact(
     damage: Option<&Value>,

@@ -107,9 +107,14 @@ pub(in crate::cases) fn judge_car(input: &JudgementInput<'_>) -> Judgement {
 fn decide_again(input: &JudgementInput<'_>, rules: RulesResult<'_>) -> DecisionResult {
     let case = input.case;
 
-    // An issued certificate is judged by the version of the checks that its decision used.
+    // An issued certificate is judged by the version of the checks that its decision used, until a report adds damage.
+    let damage = checks::list_inspected_damage(input.gathered);
     let checks = match &case.decision {
-        Some(decision) if case.is_certified() => decision.checks,
+        Some(decision)
+            if case.is_certified() && damage.is_subset(&decision.list_known_damage()) =>
+        {
+            decision.checks
+        }
         _ => checks::VERSION,
     };
     let gathered = view_evidence_for_checks(input.gathered, checks);

@@ -92,7 +92,8 @@ impl<'a> DecidingOfficers<'a> {
             self.lift_blockers(case, context);
             if !is_closed {
                 self.confirm_corrections(case, context);
-                case.is_self_settled |= has_open_damage(case) && self.is_sole_preparer(context);
+                case.is_self_settled |=
+                    asks_about_reported_damage(case) && self.is_sole_preparer(context);
             }
         } else {
             let by_authority = self.is_any_from_authority();
@@ -204,8 +205,10 @@ impl<'a> DecidingOfficers<'a> {
             matter_for_authority =
                 matter_for_authority.or_else(|| decision.find_reason_needing_authority());
         }
-        if has_open_damage(case) {
+        if asks_about_reported_damage(case) {
             self.check_may_accept_damage()?;
+        }
+        if has_open_damage(case) {
             self.check_damage_is_documented(case, context)?;
         }
         self.check_may_confirm_corrections(case, context)?;
@@ -505,7 +508,13 @@ impl<'a> DecidingOfficers<'a> {
     }
 }
 
-/// True if the decision of the case asks about damage that an inspector found.
+/// True if the decision of the case asks about damage in a report, also in one on paper that the exporter has replaced.
+fn asks_about_reported_damage(case: &Case) -> bool {
+    let mut reasons = case.decision.iter().flat_map(|decision| &decision.reasons);
+    reasons.any(|reason| checks::asks_about_reported_damage(&reason.rule))
+}
+
+/// True if the decision of the case asks about damage in a report that stands.
 fn has_open_damage(case: &Case) -> bool {
     let mut decision = case.decision.iter();
     decision.any(|decision| !decision.list_inspected_damage().is_empty())
@@ -514,7 +523,11 @@ fn has_open_damage(case: &Case) -> bool {
 /// True if an inspector has found damage since the decision, and no officer has accepted it.
 fn has_new_damage(judgement: &Judgement, case: &Case) -> bool {
     let mut objections = judgement.open_objections(case).into_iter();
-    objections.any(|objection| checks::is_inspected_damage(objection.name()))
+    objections.any(|objection| {
+        objection
+            .rule()
+            .is_some_and(checks::asks_about_reported_damage)
+    })
 }
 
 /// Adds the documents that were attached after the engine decided, because people may rest their decision on them.

@@ -277,6 +277,19 @@ pub(crate) fn build_reused_retracted_results_pattern(
     }
 }
 
+/// Builds the anomaly for a pass without figures, after `inspection` of an earlier `day` has arrived with a value that did not pass.
+pub(crate) fn build_unmeasured_defect_pattern(
+    day: PartialDate,
+    inspection: Uuid,
+) -> SuspiciousPattern {
+    let text = format!("this report does not measure a value that did not pass on {day}");
+    SuspiciousPattern {
+        requires_review: true,
+        related: vec![inspection],
+        ..SuspiciousPattern::new(AnomalyKind::VerdictMismatch, text)
+    }
+}
+
 /// One pattern for each file that a report of another vehicle also uses.
 fn detect_reused_evidence(
     report: &Report,

@@ -15,8 +15,6 @@ use crate::domain::catalogue::CatalogueVersions;
 use crate::domain::report::{Finding, Measurement};
 use crate::domain::vehicle::{Category, Fuel, Powertrain};
 
-const PERIODIC_INSPECTION: &str = "safety.periodic_inspection";
-
 fn latest_catalogue() -> &'static Catalogue {
     static BUNDLED: std::sync::OnceLock<std::sync::Arc<CatalogueVersions>> =
         std::sync::OnceLock::new();

@@ -15,6 +15,8 @@ use crate::cases::domain::evidence::{CarFinding, GatheredEvidence};
 
 /// Days for which a report without a last day counts. This is our own limit: no source says how long a report is valid.
 const MAX_REPORT_AGE_DAYS: i64 = 180;
+/// A last day that lies further after the test does not lift that limit, because the exporter may have typed it.
+const MAX_STATED_VALIDITY_DAYS: i64 = 366;
 
 /// The kinds of lasting damage that inspectors found.
 pub fn list_inspected_damage(gathered: &GatheredEvidence) -> BTreeSet<FindingKind> {
@@ -50,26 +52,28 @@ pub(super) fn find_inspected_damage(values: &CaseValues<'_>) -> Option<Explanati
     })
 }
 
-/// Reports that a report without a last day is too old on the day of the application.
+/// Reports that a report without a credible last day is too old on the day of the application.
 pub(super) fn find_old_report(values: &CaseValues<'_>) -> Option<Explanation> {
     let case = values.case?;
     let inspection = values.gathered?.inspection.as_ref()?;
-    if inspection.valid_until.is_some() {
+    let tested_on = inspection.date?;
+    if inspection.valid_until.is_some_and(|last_day| {
+        (last_day.first() - tested_on.last()).whole_days() <= MAX_STATED_VALIDITY_DAYS
+    }) {
         return None;
     }
 
     // A planned day that has passed does not make the report younger.
     let applied_on = case.application_date().max(case.submitted_on)?;
-    let tested_on = inspection.date?;
     let days = (applied_on - tested_on.last()).whole_days();
 
     (days > MAX_REPORT_AGE_DAYS).then(|| {
         let en = format!(
-            "the inspection report of {tested_on} names no last day, and is {days} days old at the application; \
+            "the inspection report of {tested_on} names no last day within a year, and is {days} days old at the application; \
              {MAX_REPORT_AGE_DAYS} days are Tongguan's own limit, not a legal one"
         );
         let zh = format!(
-            "{tested_on}的检测报告未注明有效期，至申请日已有{days}天；{MAX_REPORT_AGE_DAYS}天为本系统自定的期限，并非法定期限"
+            "{tested_on}的检测报告未注明一年以内的有效期，至申请日已有{days}天；{MAX_REPORT_AGE_DAYS}天为本系统自定的期限，并非法定期限"
         );
         Explanation::from_fields(values, &[&INSPECTED], en, zh)
     })

@@ -137,6 +137,14 @@ impl Objection {
         matches!(self.ground, Ground::ChangeOfEvidence(_))
     }
 
+    /// The rule or check that objects; `None` for another ground.
+    pub fn rule(&self) -> Option<&RuleReason> {
+        match &self.ground {
+            Ground::Rule { rule, .. } => Some(rule),
+            Ground::ChangeOfEvidence(_) | Ground::Other(_) => None,
+        }
+    }
+
     pub(super) fn rule_mut(&mut self) -> Option<&mut RuleReason> {
         match &mut self.ground {
             Ground::Rule { rule, .. } => Some(rule),

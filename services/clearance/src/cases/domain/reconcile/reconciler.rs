@@ -1,5 +1,6 @@
 //! The comparison of one case, field by field.
 
+use tongguan_vocabulary::evidence::is_different_part_number;
 use tongguan_vocabulary::{PartialDate, Vin};
 use uuid::Uuid;
 
@@ -141,7 +142,15 @@ impl Reconciler {
             return;
         }
 
-        let (severity, message) = match compare_texts(expected_value, value) {
+        // The inspection service ignores the separators of a part number too.
+        let is_same_part = matches!(field, "engine_number" | "battery_id")
+            && !is_different_part_number(expected_value, value);
+        let similarity = match compare_texts(expected_value, value) {
+            TextSimilarity::Different if is_same_part => TextSimilarity::SameAfterNormalising,
+            similarity => similarity,
+        };
+
+        let (severity, message) = match similarity {
             TextSimilarity::Same => return self.record_agreement(field),
             TextSimilarity::SameAfterNormalising => {
                 self.record_agreement(field);

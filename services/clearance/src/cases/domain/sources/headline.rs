@@ -141,7 +141,19 @@ pub fn certificate_headline(
         waivers.push(WaiverKind::SecondPerson.to_waiver(false));
     }
     if let Some(recorder) = sources.reinstatement {
-        waivers.push(WaiverKind::LaterChange.to_waiver(recorder == Recorder::Authority));
+        let by_authority = recorder == Recorder::Authority;
+        let mut questions = case.settled_questions.iter();
+        let accepted_damage = questions.any(|question| {
+            question
+                .split(' ')
+                .next()
+                .is_some_and(checks::is_inspected_damage)
+        });
+        let damage = WaiverKind::Damage.to_waiver(by_authority);
+        if accepted_damage && !waivers.contains(&damage) {
+            waivers.push(damage);
+        }
+        waivers.push(WaiverKind::LaterChange.to_waiver(by_authority));
     }
 
     Headline {

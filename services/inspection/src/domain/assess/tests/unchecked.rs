@@ -61,25 +61,54 @@ fn stated_figure_is_judged_although_the_periodic_inspection_is_valid() {
 }
 
 #[test]
+fn stated_brake_forces_need_their_ratios_although_the_periodic_inspection_is_valid() {
+    let mut car = report_without_figures(Category::M1);
+    add_measurement(&mut car, "brake.force_left", "axle1", 400.0, "daN");
+    add_measurement(&mut car, "brake.force_right", "axle1", 5.0, "daN");
+
+    let errors = assess_alone(&car).unwrap_err();
+
+    assert_eq!(errors.missing.len(), 2, "{errors:?}");
+}
+
+#[test]
+fn one_bench_value_does_not_repeat_a_road_test() {
+    let mut weak = report_without_figures(Category::M1);
+    add_measurement(&mut weak, "brake.mfdd", "", 1.5, "m/s2");
+    let weak = assess_alone(&weak).unwrap();
+    let road_test = weak.measured_defects().next().unwrap();
+    let mut partial = report_without_figures(Category::M1);
+    add_measurement(&mut partial, "brake.imbalance", "axle2", 5.0, "%");
+
+    let [partial, whole] = [partial, passing_report(Category::M1)].map(|report| {
+        let assessment = assess_alone(&report).unwrap();
+        assessment.measures_again(latest_catalogue(), road_test)
+    });
+
+    assert_eq!((partial, whole), (false, true));
+}
+
+#[test]
 fn value_that_did_not_pass_must_be_measured_again() {
     let mut worn = passing_report(Category::M1);
     set_measurement(&mut worn, "tyre.tread", "axle2.left", 1.1);
     let failed = assess_alone(&worn).unwrap();
     let assess_after = |report: &Report, earlier: &Assessment| {
         let mut assessment = assess_alone(report).unwrap();
-        assessment.refer_unmeasured_defects(latest_catalogue(), earlier);
+        for defect in earlier.measured_defects() {
+            assessment.refer_unmeasured_defect(latest_catalogue(), defect);
+        }
         assessment
     };
     let mut report = report_without_figures(Category::M1);
 
     let second = assess_after(&report, &failed);
-    let third = assess_after(&report, &second);
     add_measurement(&mut report, "tyre.tread", "axle2.left", 7.0, "mm");
-    let repaired = assess_after(&report, &third);
+    let repaired = assess_after(&report, &failed);
 
     assert_eq!(
-        [second.verdict, third.verdict, repaired.verdict],
-        [Verdict::Referred, Verdict::Referred, Verdict::Passed]
+        [second.verdict, repaired.verdict],
+        [Verdict::Referred, Verdict::Passed]
     );
 }
 
