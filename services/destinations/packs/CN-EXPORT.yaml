@@ -32,7 +32,7 @@
 #   zero-kilometre cars, a statistical notion ........... ZKM-1
 market: CN-EXPORT
 name: { en: "Export from China", zh: "中国出口" }
-version: 2027.1.1
+version: 2027.1.2
 as_of: 2026-12-21
 measured_at: trip.application_date
 documents:
@@ -907,9 +907,9 @@ rules:
     otherwise: require
     if_unknown: conditional
     text:
-      en: "An exporter ordered to rectify (after repeated dishonest acts or failing parts, repair or quality duties) is licensed only once the plan is carried out."
-      zh: "被责令整改的企业（屡次失信或售后、质量责任未履行），完成整改前不予许可。"
-      ru: "Экспортёр, которому предписали устранить нарушения, получит лицензию только после выполнения плана."
+      en: "An exporter ordered to rectify (after repeated dishonest acts or failing parts, repair or quality duties) is licensed only once the plan is carried out. The order also reaches a new company of its legal representative or of related persons, which Tongguan does not check."
+      zh: "被责令整改的企业（屡次失信或售后、质量责任未履行），完成整改前不予许可。其法定代表人或关联人员新设的企业同样适用，通关不核查这一点。"
+      ru: "Экспортёр, которому предписали устранить нарушения, получит лицензию только после выполнения плана. Это касается и новой компании его законного представителя или связанных лиц, чего Tongguan не проверяет."
     cure: { who: exporter }
     source:
       kind: legal_text
@@ -919,6 +919,8 @@ rules:
       official_url: "https://www.gov.cn/zhengce/zhengceku/202511/content_7048644.htm"
       read: 2026-11-23
       confidence: A
+    notes:
+      - "that the order reaches new companies rests on a quotation of the notice at https://www.163.com/dy/article/KEL9CD3N0556EXW8.html"
     examples:
       - { given: { trip.application_date: 2026-03-02, exporter.credit_state: rectification_done }, expect: satisfied }
       - { given: { trip.application_date: 2026-03-02, exporter.credit_state: rectification_ordered }, expect: violated }

@@ -3,7 +3,7 @@ market: GH-TARIFF
 kind: tariff
 name: { en: "Import charges of Ghana", zh: "加纳进口税费" }
 extends: [COMMON-TARIFF]
-version: 2026.12.2
+version: 2027.1.1
 as_of: 2026-12-30
 tariff:
   currency: GHS
@@ -26,9 +26,9 @@ tariff:
       zh: "海关按其掌握的新车价估价，不按发票；发票只能给出大致下限。"
       ru: "Таможня исходит из своей цены нового автомобиля, а не из счёта. Счёт даёт лишь примерную нижнюю границу."
     electrified:
-      en: "No official duty rate for battery cars, plug-in hybrids and diesel hybrids was found; sources give 10 or 20 %."
-      zh: "未查到纯电动车、插电式混合动力车和柴油混合动力车的官方关税税率；各来源为10%或20%。"
-      ru: "Официальная ставка для электромобилей, подзаряжаемых и дизельных гибридов не найдена; источники называют 10 или 20 %."
+      en: "No official duty rate for plug-in hybrids and diesel hybrids was found; sources give 10 or 20 %."
+      zh: "未查到插电式混合动力车和柴油混合动力车的官方关税税率；各来源为10%或20%。"
+      ru: "Официальная ставка для подзаряжаемых и дизельных гибридов не найдена; источники называют 10 или 20 %."
     very_old:
       en: "One source raises the penalty to 70 % over 25 years and to 100 % over 35 years."
       zh: "有一个来源称车龄超过25年罚金为70%，超过35年为100%。"
@@ -78,10 +78,13 @@ tariff:
     carvista: { kind: secondary, title: "Calculator fitted to Ghanaian assessments of 2026", url: "https://github.com/ShadrackKaku/CarVista" }
     gra: { kind: official_page, title: "Ghana Revenue Authority on importing vehicles", url: "https://gra.gov.gh/customs/vehicle-importation/" }
     icums: { kind: secondary, title: "Four assessments of hybrids in July 2026, copied from Ghana's customs system ICUMS", url: "https://github.com/ShadrackKaku/CarVista/blob/4e4ba0afda516ba0a3d0726d021d787ec56a21a9/src/lib/icums-paste.test.ts" }
+    trade_gov: { kind: secondary, title: "US International Trade Administration on Ghana's tariffs for electric vehicles, 2023", url: "https://www.trade.gov/market-intelligence/ghana-electrical-vehicle-tariffs" }
     kitannex: { kind: secondary, title: "Guide to Ghanaian customs", url: "https://kitannex.com/knowledge-base/customs" }
   lines:
     # Heading 8703 40: petrol hybrids without a plug. The rate follows from the assessed totals.
     - { id: duty, when: 'hybrid && !diesel', currency: invoice, base: value, percent: 20, sources: [icums], confidence: medium }
+    # Line 8703 80 19. The waiver that was announced for 2024 is for public transport.
+    - { id: duty, when: battery, currency: invoice, base: value, percent: 20, sources: [trade_gov], confidence: medium }
     - { id: duty, when: 'electric || parallel_hybrid', currency: invoice, base: value, percent: 'either(10, 20, "electrified")', sources: [carvista], confidence: low }
     - { id: duty, currency: invoice, base: value, percent: 'diesel ? diesel_duty.percent : petrol_duty.percent', sources: [gra], confidence: high }
     - { id: vat, currency: invoice, base: duty_paid_value, percent: 15, sources: [carvista, kitannex], confidence: high }
@@ -121,4 +124,4 @@ tariff:
     - given: { day: 2026-12-01, powertrain: hybrid, diesel: true, manufactured: 2025-03-01, customs_value: 100000 }
       expect: { duty: 10000 to 20000 }
     - given: { day: 2026-12-01, powertrain: battery, manufactured: 2025-03-01, customs_value: 100000 }
-      expect: { duty: 10000 to 20000 }
+      expect: { duty: 20000 }

@@ -106,11 +106,15 @@ mod tests {
             );
         }
 
-        let ended = "effective: { to: 2012-05-31, successor: none }";
-        let pack = load_test_pack(&format!(
-            "    require: true\n    {ended}\n    {source} }}\n"
-        ));
-        assert_eq!(pack.rules[0].review_deadline(), None);
+        for ended in [
+            "effective: { to: 2012-05-31, successor: none }",
+            "effective: { to: 2026-12-31, successor: KE-2 }",
+        ] {
+            let pack = load_test_pack(&format!(
+                "    require: true\n    {ended}\n    {source} }}\n"
+            ));
+            assert_eq!(pack.rules[0].review_deadline(), None);
+        }
     }
 
     #[test]

@@ -24,6 +24,7 @@ impl ReviewSchedule {
         read_on: Option<day::PackedDay>,
         (from, to): (day::PackedDay, day::PackedDay),
         has_ended: bool,
+        is_succeeded_by_rule: bool,
         requirement_source: Option<&str>,
     ) -> Self {
         let routine_review = read_on.map_or(i64::MAX, |read_on| {
@@ -36,12 +37,12 @@ impl ReviewSchedule {
             to
         };
 
+        let review = review_on.unwrap_or(routine_review.min(last_day));
+        // From a rule's last day on, its successor is reviewed in its place.
+        let needs_no_review = has_ended || (is_succeeded_by_rule && review >= to);
+
         Self {
-            review: match review_on {
-                _ if has_ended => i64::MAX,
-                Some(review_on) => review_on,
-                None => routine_review.min(last_day),
-            },
+            review: if needs_no_review { i64::MAX } else { review },
             from,
             to,
             yearly: !has_ended && requirement_source.is_some_and(counts_calendar_years),

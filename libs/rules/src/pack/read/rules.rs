@@ -316,6 +316,7 @@ fn schedule_review(
         read_on,
         (from, to),
         has_ended,
+        has_known_successor && effective.successor.as_deref() != Some("none"),
         fields.get("require").and_then(Node::text),
     )
 }
