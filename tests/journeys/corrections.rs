@@ -1,7 +1,7 @@
 //! A correction adds to the record, and hides nothing.
 
 mod actions;
-mod car;
+pub(crate) mod car;
 mod defects;
 mod inspection_form;
 mod inspections;

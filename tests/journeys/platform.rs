@@ -177,6 +177,10 @@ impl Platform {
         Ok(case.ok_or("the car has no case")?.case_id)
     }
 
+    pub(crate) fn url(&self, path: &str) -> String {
+        format!("{}{path}", self.server.address)
+    }
+
     pub(crate) fn advance_days(&self, days: i64) {
         self.server.clock.advance(time::Duration::days(days));
     }
@@ -210,7 +214,7 @@ impl Platform {
     ) -> Response {
         self.refill_quotas();
         self.client
-            .request(method, format!("{}{path}", self.server.address))
+            .request(method, self.url(path))
             .header("grpc-timeout", CALL_TIMEOUT)
             .bearer_auth(self.mint_token(caller))
             .body(body)
@@ -255,7 +259,7 @@ impl Platform {
         });
         let request = self
             .client
-            .post(format!("{}{path}", self.server.address))
+            .post(self.url(path))
             .header("content-type", "multipart/form-data; boundary=part")
             .body(parts.collect::<String>() + "--part--\r\n");
         request.send().await.unwrap().text().await.unwrap()

@@ -10,9 +10,9 @@ use crate::dossiers::TempFolder;
 use crate::platform::text;
 use crate::test_server::{CALL_TIMEOUT, TestServer};
 
-struct Installation(TestServer);
+pub(crate) struct Installation<'a>(pub(crate) &'a TestServer);
 
-impl Installation {
+impl Installation<'_> {
     /// A GET without a body, and otherwise a POST. It must succeed.
     async fn send(&self, grant: Grant, path: &str, body: Option<&Value>) -> Value {
         // The server's clock stands still, so its quotas would not refill.
@@ -78,11 +78,13 @@ impl Installation {
             .clone()
     }
 
-    /// Confirms a pack under a new version, which comes into force after the notice period.
-    async fn schedule_new_version(&self, code: &str) {
+    /// Confirms a pack under a new version, which comes into force after the notice period. `new_rules` come before its rules.
+    pub(crate) async fn schedule_new_version(&self, code: &str, new_rules: &str) {
         let pack = self.get(&format!("markets/{code}/pack")).await;
         let old_version = format!("version: {}", text(&pack["pack"]["version"]));
-        let yaml = text(&pack["yaml"]).replace(&old_version, "version: 2099.1.1");
+        let yaml = text(&pack["yaml"])
+            .replace(&old_version, "version: 2099.1.1")
+            .replacen("\nrules:\n", &format!("\nrules:\n{new_rules}"), 1);
 
         let report = self
             .send(
@@ -116,7 +118,8 @@ async fn new_rates_and_scheduled_packs_are_announced_and_outdate_a_job() {
     let folder = TempFolder::fresh();
     let mut settings = Settings::in_folder(&folder.0);
     settings.destinations.service.refresh_seconds = 0;
-    let suite = Installation(Box::pin(TestServer::start(settings, &[])).await.unwrap());
+    let server = Box::pin(TestServer::start(settings, &[])).await.unwrap();
+    let suite = Installation(&server);
     suite.get("events").await;
     let facts = json!({
         "vehicle.fuel": "petrol", "vehicle.first_registered": "2022-05", "vehicle.engine_cc": 1498, "vehicle.power_kw": 83,
@@ -140,8 +143,8 @@ async fn new_rates_and_scheduled_packs_are_announced_and_outdate_a_job() {
     assert_eq!(suite.read_figure(&first).await, first_figure);
     assert_eq!(suite.get(&second).await["outdated"], false);
 
-    suite.schedule_new_version("KE").await;
-    suite.schedule_new_version("RU-TARIFF").await;
+    suite.schedule_new_version("KE", "").await;
+    suite.schedule_new_version("RU-TARIFF", "").await;
     suite.wait_for_event("market.rules_scheduled").await;
     suite.wait_for_event("market.tariff_scheduled").await;
     assert_eq!(
@@ -149,7 +152,7 @@ async fn new_rates_and_scheduled_packs_are_announced_and_outdate_a_job() {
         json!(["KE", "RU"])
     );
 
-    suite.0.clock.advance(time::Duration::days(3));
+    server.clock.advance(time::Duration::days(3));
     for (kind, subject) in [
         ("market.rules_changed", "markets/KE"),
         ("market.tariff_changed", "markets/RU"),
@@ -160,6 +163,6 @@ async fn new_rates_and_scheduled_packs_are_announced_and_outdate_a_job() {
     }
     let events = suite.get("events?kindPrefix=market.").await;
     assert_eq!(events["events"].as_array().unwrap().len(), 4);
-    suite.0.stop().await;
+    server.stop().await;
     folder.remove();
 }

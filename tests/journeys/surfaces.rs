@@ -1,5 +1,8 @@
 //! Compares `check`, `import`, `clear`, the API and the console on the same files.
 
+mod certificates;
+mod listings;
+
 use std::collections::BTreeMap;
 use std::path::PathBuf;
 use std::time::Duration;

@@ -1,16 +1,15 @@
-//! The charges of a car: a summary for the short answer, and the estimate with all its lines.
+//! The charges of a car, and their summary for the short answer.
 
-mod aged_values;
-mod detail;
-mod disclaimer;
-mod facts;
-mod likely;
+pub(crate) mod aged_values;
+pub(crate) mod disclaimer;
+pub(crate) mod facts;
+pub(crate) mod likely;
 mod offered_car;
-mod plausibility;
-mod price;
-mod summary;
+pub(crate) mod plausibility;
+pub(crate) mod price;
+pub(crate) mod summary;
 mod terminal;
-mod wording;
+pub(crate) mod wording;
 
 use time::Date;
 use tongguan_api::common::v1 as api;
@@ -18,7 +17,6 @@ use tongguan_charges::{Amount, Currency, EstimateBasis, Money, Rates};
 use tongguan_rules::Pack;
 
 pub(crate) use aged_values::render_ageing_remark;
-pub use detail::{ChargeRequest, describe_rate_table, estimate_charges};
 pub(crate) use disclaimer::ChargeDisclaimer;
 pub use disclaimer::uses_old_rates;
 pub(crate) use facts::{ChargeInputs, find_likely_manufacture_day};
@@ -45,7 +43,7 @@ pub trait Tariffs {
 }
 
 /// Converts a number or a range to the API's message, with at most six decimals.
-fn to_api_amount(amount: Amount, currency: Option<Currency>) -> api::Amount {
+pub(crate) fn to_api_amount(amount: Amount, currency: Option<Currency>) -> api::Amount {
     api::Amount {
         value: to_api_number(amount.low),
         up_to: amount
@@ -69,7 +67,7 @@ fn to_api_number(number: tongguan_charges::Decimal) -> String {
 }
 
 /// Converts a sum of money to the API's message; `None` for "zero or more", which says nothing.
-fn to_api_money(amount: Amount, currency: Currency) -> Option<api::Amount> {
+pub(crate) fn to_api_money(amount: Amount, currency: Currency) -> Option<api::Amount> {
     (amount.high.is_some() || !amount.low.is_zero()).then(|| to_api_amount(amount, Some(currency)))
 }
 
@@ -82,7 +80,7 @@ fn parse_money(amount: &api::Amount) -> Option<Money> {
 }
 
 /// The basis and the total of an estimate for the API. A range that says only "zero or more" counts as not known.
-fn to_api_total(
+pub(crate) fn to_api_total(
     estimate: &tongguan_charges::Estimate<'_>,
 ) -> (api::ChargeBasis, Option<api::Amount>) {
     let total = estimate

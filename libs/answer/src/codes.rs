@@ -1,7 +1,7 @@
 //! The codes of steps and remarks that no rule pack defines. The code of a remark is a name, or `name = value`.
 
 use time::Date;
-use tongguan_api::common::v1::Need;
+use tongguan_api::common::v1::{MarketAnswer, Need};
 use tongguan_rules::Fact;
 use tongguan_vocabulary::parse_day;
 use tongguan_vocabulary::stored_text::{join_named_value, read_value_of};
@@ -16,8 +16,29 @@ pub(crate) const CHECK_COLUMN: &str = "check-column";
 pub(crate) const EMISSION_CERTIFICATE: &str = "emission-certificate";
 /// Code of an inspection of stated damage before the purchase.
 pub(crate) const CHECK_DAMAGE: &str = "check-damage";
+/// Code of a look at a VIN that is stated to be damaged.
+pub(crate) const CHECK_VIN: &str = "check-vin";
+/// Code of the repair of a car that is stated not to run, or not to be roadworthy.
+pub(crate) const REPAIR: &str = "repair";
+/// Code of the explanation of an odometer that is stated to be false.
+pub(crate) const CHECK_ODOMETER: &str = "check-odometer";
+/// Code of a new filing of an exporter that has no valid one.
+pub(crate) const RENEW_FILING: &str = "renew-filing";
+/// Code of a new licence in place of one that ends before the export.
+pub(crate) const RENEW_LICENCE: &str = "renew-licence";
 /// Code of the step to leave before the last possible licence ends. Its value is that day.
 pub(crate) const LEAVE_BY: &str = "leave-by";
+/// The steps that are a doubt of their own, whichever rule the answer names.
+pub(crate) const DOUBTFUL_STEPS: [&str; 8] = [
+    CHECK_COLUMN,
+    CHECK_DAMAGE,
+    CHECK_VIN,
+    REPAIR,
+    CHECK_ODOMETER,
+    RENEW_FILING,
+    RENEW_LICENCE,
+    LEAVE_BY,
+];
 
 pub(crate) const NOT_REGISTERED: &str = "not-registered";
 pub(crate) const FUTURE_REGISTRATION: &str = "registration-in-future";
@@ -68,6 +89,8 @@ pub(crate) const DEADLINE: &str = "deadline";
 pub const NO_EXPORT: &str = "no-export";
 /// Code of the remark on every answer about a car whose exit from China is recorded.
 pub const HAS_LEFT: &str = "has-left";
+/// Code of the remark on a no that a test VIN of a sandbox forces.
+pub(crate) const FORCED: &str = "forced-by-test-vin";
 
 /// Creates an item of an answer (a step, a missing fact or a remark) from its code. Its text is added when the answer is
 /// rendered.
@@ -76,6 +99,10 @@ pub(crate) fn need_from_code(code: &str) -> Need {
         code: code.to_owned(),
         ..Need::default()
     }
+}
+
+pub(crate) fn has_remark(answer: &MarketAnswer, code: &str) -> bool {
+    answer.remarks.iter().any(|remark| remark.code == code)
 }
 
 /// Creates a remark that carries a value, encoded in its code as `name = value` until it is rendered.

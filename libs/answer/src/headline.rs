@@ -1,7 +1,8 @@
-//! Reads the headline of a certificate from the API.
+//! Reads the headline and the warnings of a certificate from the API.
 
 use tongguan_api::clearance::v1 as pb;
 use tongguan_api::clearance::v1::headline::Kind;
+use tongguan_language::Language;
 use tongguan_language::headline::{Headline, HeadlineKind, Waiver};
 
 /// Returns the headline that the issuer sent. Without one, the signed flag `simulated` is all that is known.
@@ -24,5 +25,14 @@ pub fn read_headline(message: Option<&pb::Headline>, is_flagged: bool) -> Headli
         },
         waivers: waivers.collect(),
         changed_facts: message.changed_facts.clone(),
+    }
+}
+
+/// The sentence of a warning in the reader's language, or else in English.
+pub fn translate_warning(warning: &pb::LicenceBatchWarning, language: Language) -> &str {
+    match language {
+        Language::Chinese => &warning.text_zh,
+        Language::Russian => &warning.text_ru,
+        _ => &warning.text,
     }
 }

@@ -2,7 +2,7 @@
 
 use tongguan_api::common::v1::{Answer, MarketAnswer, Outlook};
 use tongguan_rules::{
-    Fact, Facts, NeededDocument, Otherwise, Pack, Rule, RuleEffect, Value, ValueReason,
+    Fact, Facts, NeededDocument, OpenRule, Otherwise, Pack, Rule, RuleEffect, Value, ValueReason,
 };
 
 use crate::codes::{
@@ -105,7 +105,7 @@ fn answer_from_evaluation(
         }
 
         let documents = evaluation.assessment.needed_documents(&evaluation.facts);
-        add_required_steps(&mut answer, evaluation, &documents);
+        add_required_steps(&mut answer, pack, evaluation, &documents);
         set_outlook(&mut answer, pack, facts, evaluation, &documents);
 
         let outcome = if answer.needs.is_empty() {
@@ -298,6 +298,7 @@ fn collect_open_requirements<'a>(
 /// Adds the steps to be done before the car may go.
 fn add_required_steps(
     answer: &mut MarketAnswer,
+    pack: &Pack,
     evaluation: &PackEvaluation<'_>,
     documents: &[NeededDocument<'_>],
 ) {
@@ -306,6 +307,10 @@ fn add_required_steps(
     }
 
     for condition in evaluation.conditional_rules() {
+        if is_only_for_special_importers(pack, condition, &evaluation.facts) {
+            continue;
+        }
+
         let rule_id = &condition.rule.id;
         let mut documents_of_rule = documents
             .iter()
@@ -326,6 +331,21 @@ fn add_required_steps(
         answer.needs.insert(0, need_from_code(CONFIRMATION));
         answer.rule.clone_from(&doubtful.rule.id);
     }
+}
+
+/// True for a rule that concerns only importers such as diplomats, while nobody says that the importer is one.
+fn is_only_for_special_importers(pack: &Pack, open: &OpenRule<'_>, facts: &Facts) -> bool {
+    const ORDINARY_STANDINGS: [&[&str]; 2] = [&[], &["resident", "citizen"]];
+
+    open.missing_facts().contains(Fact::ImporterStatus)
+        && !facts.is_known(Fact::ImporterStatus)
+        && ORDINARY_STANDINGS.iter().all(|standings| {
+            let mut ordinary = facts.clone();
+            ordinary
+                .set_members(Fact::ImporterStatus, standings)
+                .is_ok()
+                && !pack.may_apply(open.rule, &ordinary)
+        })
 }
 
 /// Adds a step unless it is already listed. The first rule that requires a step is the reason of the answer.

@@ -1,7 +1,7 @@
 //! Judges whether China's rules let a car leave, and what the exporter still has to do.
 //!
-//! The facts that a rule reads decide which question it answers. Facts about the car and its registration decide whether the car
-//! may leave. Facts about the exporter, the inspection, the documents and the case are work that is still to be done.
+//! A rule that the stated facts violate counts against the export, whomever it concerns. What is still unknown about the exporter,
+//! the inspection, the documents and the case is work that is still to be done.
 
 use std::sync::LazyLock;
 
@@ -12,7 +12,9 @@ use tongguan_rules::{
 };
 
 use crate::assume::{CarWithAssumptions, known_set_members};
-use crate::codes::{CHECK_DAMAGE, need_from_code};
+use crate::codes::{
+    CHECK_DAMAGE, CHECK_ODOMETER, CHECK_VIN, RENEW_FILING, RENEW_LICENCE, REPAIR, need_from_code,
+};
 use crate::dates::{add_days, parse_day};
 use crate::deadline::add_deadline;
 use crate::evaluation::PackEvaluation;
@@ -37,14 +39,30 @@ const GRAVE_DAMAGE: [&str; 5] = [
     "structural",
     "total_loss",
 ];
+/// Defects that no Chinese rule bars by themselves either: each fact, its value for a defective car, and the step that follows.
+const DEFECTS: [(Fact, bool, &str); 4] = [
+    (Fact::OdometerTampered, true, CHECK_ODOMETER),
+    (Fact::Roadworthy, false, REPAIR),
+    (Fact::Runs, false, REPAIR),
+    (Fact::VinIntact, false, CHECK_VIN),
+];
+/// A rule that fails for one of these facts only says that a usual step has not been taken yet.
+const FACTS_OF_PENDING_STEPS: [Fact; 3] = [
+    Fact::OwnerIsExporter,
+    Fact::TransferPendingExport,
+    Fact::LookupOutcome,
+];
 
 /// The facts that [`judge_export_from_china`] reads itself, besides those of the rules. A cached answer depends on them.
-pub(crate) const FACTS_READ_BESIDE_EXPORT_RULES: [Fact; 5] = [
+pub(crate) const FACTS_READ_BESIDE_EXPORT_RULES: [Fact; 8] = [
     Fact::StatusLetters,
     Fact::Prohibitions,
     Fact::Encumbered,
     Fact::Damage,
-    Fact::InspectionPassed,
+    Fact::OdometerTampered,
+    Fact::Roadworthy,
+    Fact::Runs,
+    Fact::VinIntact,
 ];
 
 /// The groups of facts that only work of the exporter can supply, each with the step that does.
@@ -86,15 +104,15 @@ pub(crate) fn judge_export_from_china(pack: &Pack, facts: &Facts) -> (MarketAnsw
     )
 }
 
-/// Judges the export application by China's rules. Open rules about the car itself decide the answer; all others become steps
-/// that the exporter still has to take, which are returned beside it.
+/// Judges the export application by China's rules. Open rules about the car itself decide the answer, and so do violated ones about
+/// the exporter. All others become steps that the exporter still has to take, which are returned beside it.
 fn judge_export_application(pack: &Pack, facts: &Facts) -> (MarketJudgement, Vec<Need>) {
     let evaluation = PackEvaluation::new(pack, facts.clone());
     let mut answer = empty_answer(pack);
     answer.answer = Answer::Yes.into();
 
     let mut open_steps = Vec::new();
-    let mut exporter_steps = Vec::new();
+    let mut violated_rules = Vec::new();
     for open in &evaluation.assessment.open_rules {
         if !matches!(
             open.effect(),
@@ -108,16 +126,23 @@ fn judge_export_application(pack: &Pack, facts: &Facts) -> (MarketJudgement, Vec
         };
 
         open_steps.push(step);
-        // A rule that the exporter already violates is also listed by itself.
-        if open.effect() == RuleEffect::Prohibit {
-            exporter_steps.push(need_from_code(&open.rule.id));
+        if open.effect() == RuleEffect::Prohibit || is_violated_beyond_usual_steps(open) {
+            violated_rules.push(open);
         }
     }
 
-    if answer.answer() == Answer::No {
-        exporter_steps.clear();
-    } else {
-        add_outlook_and_export_caveats(&mut answer, facts);
+    // These come last, so that a ban of the car itself is named first.
+    for ban in &violated_rules {
+        if ban.effect() == RuleEffect::Prohibit {
+            merge_open_rule_into_answer(&mut answer, ban, &evaluation);
+        }
+    }
+
+    let mut exporter_steps = Vec::new();
+    if answer.answer() != Answer::No {
+        add_outlook_and_police_condition(&mut answer, facts);
+        add_doubts(&mut answer, &violated_rules, facts);
+
         let steps = EXPORTER_STEPS.iter().map(|(step, _)| *step);
         exporter_steps.extend(
             steps
@@ -165,9 +190,9 @@ pub(crate) fn facts_at_application(car: &CarWithAssumptions, destination: &str) 
     facts
 }
 
-/// Completes an answer that lets the car leave: sets its outlook, adds the condition of a clean police record if that is not
-/// known, and asks for a check of grave damage.
-fn add_outlook_and_export_caveats(answer: &mut MarketAnswer, facts: &Facts) {
+/// Completes an answer that lets the car leave: sets its outlook, and adds the condition of a clean police record if that is not
+/// known.
+fn add_outlook_and_police_condition(answer: &mut MarketAnswer, facts: &Facts) {
     if answer.answer() != Answer::NeedFact {
         let outlook = if answer.needs.is_empty() {
             Outlook::Routine
@@ -186,12 +211,51 @@ fn add_outlook_and_export_caveats(answer: &mut MarketAnswer, facts: &Facts) {
                 .push(need_from_code(Fact::StatusLetters.name()));
         }
     }
+}
 
+/// True if the stated facts violate a rule, and that shows more than a document or a step that is still to come.
+fn is_violated_beyond_usual_steps(open: &OpenRule<'_>) -> bool {
+    let rule = open.rule;
+    open.value() == Value::Violated
+        && rule.needs.is_empty()
+        && !FACTS_OF_PENDING_STEPS
+            .iter()
+            .any(|fact| rule.reads_fact(*fact))
+}
+
+/// Makes a yes doubtful for each violated rule and each stated defect. A passed inspection lifts none of them.
+fn add_doubts(answer: &mut MarketAnswer, violated_rules: &[&OpenRule<'_>], facts: &Facts) {
+    let mut steps: Vec<&str> = violated_rules
+        .iter()
+        .map(|open| match open.rule {
+            rule if rule.reads_fact(Fact::ExporterFiled)
+                || rule.reads_fact(Fact::FilingExpires) =>
+            {
+                RENEW_FILING
+            }
+            rule if rule.reads_fact(Fact::ExportClearance) => RENEW_LICENCE,
+            rule => rule.id.as_str(),
+        })
+        .collect();
+
+    for (fact, defective_value, step) in DEFECTS {
+        let flag = facts.slot(fact);
+        if flag.is_exact() && flag.lo == i64::from(defective_value) {
+            steps.push(step);
+        }
+    }
     let damage = known_set_members(facts, Fact::Damage);
-    // A flag whose lowest possible value is 1 is known to be true.
-    let has_passed = facts.slot(Fact::InspectionPassed).lo == 1;
-    if !has_passed && damage.iter().any(|word| GRAVE_DAMAGE.contains(word)) {
-        add_uncertain_step(answer, CHECK_DAMAGE);
+    if damage.iter().any(|word| GRAVE_DAMAGE.contains(word)) {
+        steps.push(CHECK_DAMAGE);
+    }
+
+    for step in steps {
+        if answer.needs.iter().all(|need| need.code != step) {
+            add_uncertain_step(answer, step);
+        }
+    }
+    if let Some(first) = violated_rules.first().filter(|_| answer.rule.is_empty()) {
+        answer.rule.clone_from(&first.rule.id);
     }
 }
 

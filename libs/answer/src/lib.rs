@@ -2,9 +2,11 @@
 //!
 //! [`judge_car`] fills in likely facts, lists its assumptions, and answers three questions separately: whether the market admits the
 //! car, whether China's rules let it leave, and what the exporter still has to do. The answer contains only codes and dates.
+//! [`Records::apply_to`] adds what the services know beyond the car's facts.
 //! [`render_answer`] puts it into words in the reader's language, and [`MarketView`] is what every surface shows of it.
 
 mod assume;
+mod assumption_words;
 mod cache;
 mod car;
 mod charges;
@@ -13,10 +15,8 @@ mod dates;
 mod deadline;
 mod early_arrival;
 mod emission;
+mod estimate;
 mod evaluation;
-mod exported;
-mod findings;
-mod forced;
 pub mod headline;
 mod judgement;
 mod last_licence;
@@ -24,8 +24,8 @@ mod leaving;
 mod market;
 mod notice;
 mod other_buyers;
-mod outage;
 mod outcomes;
+mod records;
 mod remark;
 mod render;
 mod sentence;
@@ -41,20 +41,17 @@ pub use assume::with_usual_trip;
 pub use cache::AnswerCache;
 pub use car::{CarJudge, judge_car};
 pub use charges::{
-    ChargeRequest, PriceView, Pricing, Tariffs, basis_label, describe_rate_table, estimate_charges,
-    format_amount, format_figure, format_number, keep_first_data_warning, list_data_warnings,
-    uses_old_rates,
+    PriceView, Pricing, Tariffs, basis_label, format_amount, format_figure, format_number,
+    keep_first_data_warning, list_data_warnings, uses_old_rates,
 };
 pub use codes::{HAS_LEFT, NO_EXPORT};
 pub use dates::format_day;
-pub use exported::mark_as_exported;
-pub use findings::add_unconfirmed_findings;
-pub use forced::force_permitted_until;
+pub use estimate::{ChargeRequest, describe_rate_table, estimate_charges};
 pub use notice::{
     find_review_notice, is_change_imminent, new_version_changes_answer, refresh_notice,
 };
-pub use outage::{unavailable_answer, withhold_unless_refused};
 pub use outcomes::StatedOutcomes;
+pub use records::{ForcedAnswer, Records, unavailable_answer};
 pub use render::render_answer;
 pub use sentence::describe_rule;
 pub use summary::is_refused;

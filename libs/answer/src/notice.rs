@@ -7,10 +7,10 @@ use tongguan_rules::{Fact, Facts, Otherwise, Pack, Rule, Slot, day, decide_rules
 use tongguan_vocabulary::CN_EXPORT;
 
 use crate::assume::{DEPARTURE_EVENTS, DESTINATION_EVENTS, assume_facts, with_usual_trip};
+use crate::codes::{HAS_LEFT, has_remark};
 use crate::dates::parse_day;
 use crate::deadline::postpone_event;
 use crate::evaluation::with_usual_documents;
-use crate::exported::has_left;
 use crate::vague_date::judge_each_possible_month;
 use crate::{Language, VinFacts, words};
 
@@ -61,7 +61,10 @@ pub fn refresh_notice(pack: &Pack, answer: &mut MarketAnswer, today: Date) {
         |notice: &mut RuleNotice| parse_day(&notice.changes_on).is_some_and(|day| day <= today);
     answer.notice.take_if(has_passed);
 
-    if answer.notice.is_some() || answer.answer() == Answer::Unavailable || has_left(answer) {
+    if answer.notice.is_some()
+        || answer.answer() == Answer::Unavailable
+        || has_remark(answer, HAS_LEFT)
+    {
         return;
     }
 

@@ -1,6 +1,7 @@
 //! Puts remarks and conditions into words.
 
 use tongguan_api::common::v1::Need;
+use tongguan_language::findings::describe_finding;
 use tongguan_language::text;
 use tongguan_rules::Fact;
 use tongguan_vocabulary::latest_licence_end_date;
@@ -10,13 +11,12 @@ use crate::charges::{describe_implausible, describe_overdue_tariff};
 use crate::codes::{
     AGE_PENALTY, APPLY_BY, APPLY_FROM, ASSESSED_VALUE_UNUSED, BELOW_CHARGES, COMPANY_IMPORT,
     DEPARTS_TOO_LATE, DUTY_PAID, EARLY_ARRIVAL, EASIER_IF_EARLIER, EASIER_IF_LATER,
-    EMISSION_DOUBTFUL, EMISSION_UNLIKELY, FREIGHT_MARKET, FUTURE_REGISTRATION, HAS_LEFT,
+    EMISSION_DOUBTFUL, EMISSION_UNLIKELY, FORCED, FREIGHT_MARKET, FUTURE_REGISTRATION, HAS_LEFT,
     HELPFUL_STANDING, IMPLIED_BY_REGISTRATION, LATE_LICENCE, LIKELY_MONTH, NO_EXPORT,
     NOT_REGISTERED, POWER_WITHOUT_UNIT, PRIVATE_IMPORT, TARIFF_OVERDUE, UNCONFIRMED_FINDING,
     UNREAD_COLUMN, UNREAD_FACT, VIN_PLACEHOLDER,
 };
 use crate::dates::{format_day, format_month, parse_day};
-use crate::findings::describe_unconfirmed_finding;
 use crate::{Language, words};
 
 /// Puts a remark into words, and removes the value from its code.
@@ -87,6 +87,7 @@ pub(crate) fn render_remark(remark: &mut Need, language: Language) {
         EMISSION_DOUBTFUL => text!(language, "answer-remark-emission-doubtful", stage = value),
         EMISSION_UNLIKELY => text!(language, "answer-remark-emission-unlikely", stage = value),
         HAS_LEFT => text!(language, "answer-remark-has-left").to_owned(),
+        FORCED => text!(language, "answer-remark-forced").to_owned(),
         NO_EXPORT => text!(language, "answer-remark-no-export").to_owned(),
         IMPLIED_BY_REGISTRATION => {
             text!(language, "answer-remark-implied-by-registration").to_owned()
@@ -110,6 +111,15 @@ pub(crate) fn mark_stage_as_assumed(remarks: &mut [Need], language: Language) {
             remark.what += text!(language, "answer-remark-stage-assumed");
         }
     }
+}
+
+fn describe_unconfirmed_finding(value: &str, language: Language) -> String {
+    let (kind, source) = value.split_once(' ').unwrap_or((value, ""));
+    text!(
+        language,
+        "answer-remark-unconfirmed-finding",
+        finding = describe_finding(kind, source, "", language)
+    )
 }
 
 /// The remark that the car can leave only before its stated departure.

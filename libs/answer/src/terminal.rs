@@ -9,7 +9,7 @@ use crate::Language;
 use crate::charges::{format_estimate, is_implausible};
 use crate::codes::{LEAVE_BY, NOT_REGISTERED, TARIFF_OVERDUE};
 use crate::notice::reason_without_overdue_review;
-use crate::render::needs_only_usual_papers;
+use crate::verdict::{Verdict, needs_only_usual_papers};
 use crate::view::{
     ADVICE, AGEING, MarketView, describe_main_assumptions, describe_price, describe_seller_costs,
     find_private_answer, list_caveats,
@@ -76,6 +76,10 @@ pub fn format_with_explanation(
 
     for market in answer.markets.iter().chain(&answer.leaving_china) {
         lines.extend(format_view(answer, market, language));
+        // The papers and charges of a market would read as if the car could go there.
+        if Verdict::of_trip(answer, market) == Verdict::HeldInChina {
+            continue;
+        }
 
         let main = explain_market(market, &estimates.main, language);
         let Some(private) = find_private_answer(answer, market) else {

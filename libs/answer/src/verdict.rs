@@ -4,7 +4,7 @@ use tongguan_api::common::v1::{Answer, CarAnswer, MarketAnswer, Outlook};
 use tongguan_charges::Decimal;
 use tongguan_language::{Language, text};
 
-use crate::codes::NO_EXPORT;
+use crate::codes::{NO_EXPORT, has_remark};
 
 /// Whether a car may go, from the best verdict to the worst.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -30,7 +30,7 @@ impl Verdict {
     pub fn of(answer: &MarketAnswer) -> Self {
         match (answer.answer(), answer.outlook()) {
             (Answer::No, _) => Self::MayNotGo,
-            _ if answer.remarks.iter().any(|remark| remark.code == NO_EXPORT) => Self::HeldInChina,
+            _ if has_remark(answer, NO_EXPORT) => Self::HeldInChina,
             (Answer::Unavailable | Answer::Unspecified, _) => Self::Unavailable,
             (Answer::NeedFact, _) => Self::NeedFact,
             (_, Outlook::Unlikely) => Self::Unlikely,
@@ -78,6 +78,15 @@ impl Verdict {
             Self::HeldInChina | Self::MayNotGo => "✕",
         }
     }
+}
+
+/// True if the deciding rule is one that the car will meet, and does not set its last day either.
+pub(crate) fn needs_only_usual_papers(answer: &MarketAnswer) -> bool {
+    let sets_last_day = !answer.until.is_empty() && answer.until_rule.is_empty();
+    answer.answer() == Answer::YesIf
+        && answer.outlook() == Outlook::Routine
+        && !answer.needs.is_empty()
+        && !sets_last_day
 }
 
 /// An order of markets, or of cars by their best market. Of two buyers, the company counts.

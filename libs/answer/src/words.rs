@@ -13,7 +13,10 @@ use tongguan_rules::{COMMON, Fact, Pack};
 use tongguan_vocabulary::{is_chinese, latin_and_chinese_names_of_make};
 
 use crate::Language;
-use crate::codes::{CHECK_COLUMN, CHECK_DAMAGE, CONFIRMATION, NO_RULES, PRIVATE_IMPORT};
+use crate::codes::{
+    CHECK_COLUMN, CHECK_DAMAGE, CHECK_ODOMETER, CHECK_VIN, CONFIRMATION, NO_RULES, PRIVATE_IMPORT,
+    RENEW_FILING, RENEW_LICENCE, REPAIR,
+};
 
 /// The names of each country by its code, in the order of [`COUNTRY_NAME_LANGUAGES`].
 static COUNTRY_NAMES: LazyLock<HashMap<String, Vec<String>>> = LazyLock::new(|| {
@@ -184,11 +187,15 @@ pub(crate) struct StepDescription {
 /// Describes a step that is neither a fact nor a document; `None` for other codes.
 pub(crate) fn describe_step(code: &str, language: Language) -> Option<StepDescription> {
     let (supplier, timing) = match code {
-        "filing" | "transfer" | "maintenance-record" => ("exporter", "before_licence"),
+        "filing" | RENEW_FILING | "transfer" | "maintenance-record" => {
+            ("exporter", "before_licence")
+        }
         "inspection" => ("inspection_body", "before_licence"),
-        "licence" => ("exporter", "before_loading"),
+        "licence" | RENEW_LICENCE => ("exporter", "before_loading"),
         CONFIRMATION | NO_RULES | PRIVATE_IMPORT => ("importer", "before_purchase"),
-        CHECK_COLUMN | CHECK_DAMAGE => ("seller", "before_purchase"),
+        CHECK_COLUMN | CHECK_DAMAGE | CHECK_ODOMETER | CHECK_VIN | REPAIR => {
+            ("seller", "before_purchase")
+        }
         _ => return None,
     };
 

@@ -33,14 +33,6 @@ impl AnswerColumnGroup {
     }
 }
 
-/// The sheet has each market's own verdict. Only a ban on leaving replaces it, because a reader may filter by one column.
-fn select_verdict(car: &CarAnswer, market: &MarketAnswer) -> Verdict {
-    match Verdict::of_trip(car, market) {
-        Verdict::HeldInChina => Verdict::HeldInChina,
-        _ => Verdict::of(market),
-    }
-}
-
 /// The columns that follow the answer to a question, in their order.
 #[derive(Clone, Copy)]
 enum DetailColumn {
@@ -69,16 +61,32 @@ impl DetailColumn {
         }
     }
 
-    /// The text of this column for one market's answer.
-    fn text(self, answer: &MarketAnswer, language: Language) -> String {
+    /// The text of this column for one market's answer. A reader may filter by any column, so each follows the whole trip.
+    fn text(self, car: &CarAnswer, answer: &MarketAnswer, language: Language) -> String {
+        let verdict = Verdict::of_trip(car, answer);
         match self {
-            Self::Outlook => words::outlook_name(answer.outlook(), language).to_owned(),
+            Self::Outlook => name_outlook(verdict, answer, language).to_owned(),
+            Self::Reason if verdict == Verdict::HeldInChina => {
+                text!(language, "answer-remark-no-export").to_owned()
+            }
+            _ if verdict == Verdict::HeldInChina => String::new(),
+            Self::Reason if verdict != Verdict::of(answer) => {
+                text!(language, "answer-reason-export-in-doubt").to_owned()
+            }
             // The date comes first, so that the column sorts by it.
             Self::LastDay if answer.until_text.is_empty() => answer.until.clone(),
             Self::LastDay => format!("{} ({})", answer.until, answer.until_text),
             Self::Reason => answer.because.clone(),
             Self::Needs => describe_needs(answer, language),
         }
+    }
+}
+
+fn name_outlook(verdict: Verdict, answer: &MarketAnswer, language: Language) -> &'static str {
+    match verdict {
+        Verdict::MayGo => words::outlook_name(answer.outlook(), language),
+        Verdict::Doubtful | Verdict::Unlikely | Verdict::HeldInChina => verdict.name(language),
+        Verdict::NeedFact | Verdict::Unavailable | Verdict::MayNotGo => "",
     }
 }
 
@@ -155,9 +163,12 @@ impl AnswersWriter {
         }
         for group in &mut self.column_groups {
             if let Some(market) = group.select_answer(answer) {
-                let verdict = select_verdict(answer, market).name(self.language);
-                let outlook = words::outlook_name(market.outlook(), self.language);
-                *group.counts.entry((verdict, outlook)).or_default() += 1;
+                let verdict = Verdict::of_trip(answer, market);
+                let outlook = name_outlook(verdict, market, self.language);
+                *group
+                    .counts
+                    .entry((verdict.name(self.language), outlook))
+                    .or_default() += 1;
                 group.has_charges |= market.charges.is_some();
             }
         }
@@ -246,22 +257,20 @@ impl AnswersWriter {
             }
 
             let answer = car_answer.and_then(|answer| group.select_answer(answer));
+            let mut charges = None;
             if let Some((car_answer, answer)) = car_answer.zip(answer) {
-                write_verdict(
-                    sheet,
-                    row,
-                    column,
-                    select_verdict(car_answer, answer),
-                    self.language,
-                )?;
+                let verdict = Verdict::of_trip(car_answer, answer);
+                write_verdict(sheet, row, column, verdict, self.language)?;
+                charges = answer.charges.as_ref().filter(|_| !verdict.is_refusal());
+
                 for (column, detail) in (column + 1..).zip(DetailColumn::ALL) {
-                    let text = detail.text(answer, self.language);
+                    let text = detail.text(car_answer, answer, self.language);
                     sheet.write_string(row, column, sanitise_cell_text(&text))?;
                 }
             }
             column += 1 + DetailColumn::ALL.len() as u16;
 
-            if let Some(charges) = answer.and_then(|answer| answer.charges.as_ref()) {
+            if let Some(charges) = charges {
                 write_charges(sheet, row, column, charges, self.language)?;
             }
             if group.has_charges {
@@ -455,7 +464,9 @@ mod tests {
             column_texts(&rows, "KZ: steps and conditions")[0],
             "Provided that: it was not flooded"
         );
-        assert_eq!(column_texts(&rows, "GE")[1], "may not leave China");
+        for column in ["GE", "GE: outlook", "GE: reason"] {
+            assert!(column_texts(&rows, column)[1].contains("may not leave China"));
+        }
         assert_eq!(column_texts(&rows, "Assumed")[0], "left-hand drive");
         assert_eq!(column_texts(&rows, "Notes"), ["", "", "too many cells"]);
     }

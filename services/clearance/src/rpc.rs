@@ -77,8 +77,13 @@ macro_rules! methods {
                 request: Request<pb::VerifyCertificateRequest>,
             ) -> RpcResult<pb::Verification> {
                 let caller = caller(&request).ok();
-                let response = verification::verify_certificate(&self.verifications, caller.as_deref(), request.into_inner());
-                Ok(Response::new(response.await?))
+                let warning = verification::find_token_warning(&request);
+                let mut response = verification::verify_certificate(&self.verifications, caller.as_deref(), request.into_inner()).await?;
+                if let Some(warning) = warning {
+                    response.advice = format!("{} {}", response.advice, warning.text);
+                    response.warnings.push(warning);
+                }
+                Ok(Response::new(response))
             }
 
             async fn verify_manifest(
@@ -86,8 +91,10 @@ macro_rules! methods {
                 request: Request<pb::VerifyManifestRequest>,
             ) -> RpcResult<pb::ManifestVerification> {
                 let caller = caller(&request).ok();
-                let response = verification::verify_manifest(&self.verifications, caller.as_deref(), request.into_inner());
-                Ok(Response::new(response.await?))
+                let warning = verification::find_token_warning(&request);
+                let mut response = verification::verify_manifest(&self.verifications, caller.as_deref(), request.into_inner()).await?;
+                response.warnings.extend(warning);
+                Ok(Response::new(response))
             }
 
             $(

@@ -139,7 +139,8 @@ pub(crate) trait VerificationExt {
     /// `None` unless the certificate is genuine.
     fn to_headline(&self) -> Option<Headline>;
 
-    /// Names of the alerts. One that this version does not know is shown as unspecified, so that it is not lost.
+    /// Names of the alerts. One that this version does not know is shown as unspecified, so that it is not lost. Those that a
+    /// warning explains are left out.
     fn alert_names(&self) -> impl Iterator<Item = &'static str>;
 
     /// `Release` if the VIN and all other compared values agree.
@@ -164,11 +165,16 @@ impl VerificationExt for Verification {
     }
 
     fn alert_names(&self) -> impl Iterator<Item = &'static str> {
-        self.alerts.iter().map(|alert| {
-            BorderAlert::try_from(*alert)
-                .unwrap_or_default()
-                .as_str_name()
-        })
+        self.alerts
+            .iter()
+            .map(|alert| BorderAlert::try_from(*alert).unwrap_or_default())
+            .filter(|alert| {
+                !matches!(
+                    alert,
+                    BorderAlert::OpenDifference | BorderAlert::MissesLastDay
+                )
+            })
+            .map(|alert| alert.as_str_name())
     }
 
     fn signal_of_car(&self) -> BorderSignal {
@@ -190,7 +196,9 @@ impl VerificationExt for Verification {
 
     fn to_signal(&self) -> BorderSignal {
         match BorderSignal::from(self.verdict()) {
-            BorderSignal::Release if self.alerts.is_empty() => self.signal_of_car(),
+            BorderSignal::Release if self.alerts.is_empty() && self.warnings.is_empty() => {
+                self.signal_of_car()
+            }
             BorderSignal::Release => self.signal_of_car().max(BorderSignal::CheckFirst),
             signal => signal,
         }

@@ -172,6 +172,6 @@ mod tests {
             codes[..3],
             ["jo-interpol", "sales-contract", "contract-translation"]
         );
-        assert_eq!(codes.len(), 11);
+        assert_eq!(codes.len(), 12);
     }
 }

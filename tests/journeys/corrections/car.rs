@@ -33,7 +33,7 @@ pub(super) fn km(value: u32) -> Value {
 }
 
 /// Starts a platform whose exporter has saved its company.
-pub(super) async fn start_platform(configure: impl FnOnce(&mut Settings)) -> Platform {
+pub(crate) async fn start_platform(configure: impl FnOnce(&mut Settings)) -> Platform {
     let platform = Platform::with_car_and_settings(sample_car(TO_KAZAKHSTAN), configure).await;
     platform
         .post(
@@ -50,17 +50,17 @@ pub(super) async fn start_without_authority() -> Platform {
     start_platform(|settings| settings.clearance.service.no_authority = true).await
 }
 
-pub(super) struct Car<'a> {
+pub(crate) struct Car<'a> {
     pub(super) platform: &'a Platform,
     /// The exporter, in the tenant that has the car now.
     pub(super) exporter: Person,
     /// The id of that tenant's inspection body.
     pub(super) body: Value,
     /// The dossier of the flawless car that the exporter would like this one to be.
-    pub(super) data: Value,
+    pub(crate) data: Value,
     /// The facts that the next submission declares.
     pub(super) facts: Value,
-    pub(super) case_id: String,
+    pub(crate) case_id: String,
     /// The reports that stand under the present VIN, oldest first.
     pub(super) reports: Vec<Value>,
     /// True if the next submission relies on the report on paper.
@@ -69,7 +69,7 @@ pub(super) struct Car<'a> {
 
 impl<'a> Car<'a> {
     /// Registers a car like this sample, and opens its case. It has no report and no documents yet.
-    pub(super) async fn take_on(platform: &'a Platform, sample: &str) -> Self {
+    pub(crate) async fn take_on(platform: &'a Platform, sample: &str) -> Self {
         let mut car = Self {
             platform,
             exporter: EXPORTER,
@@ -129,7 +129,7 @@ impl<'a> Car<'a> {
         self.reports.clear();
     }
 
-    pub(super) fn vin(&self) -> &str {
+    pub(crate) fn vin(&self) -> &str {
         text(&self.data["vehicle"]["vin"])
     }
 
@@ -141,11 +141,11 @@ impl<'a> Car<'a> {
         }
     }
 
-    pub(super) fn vehicle_path(&self, verb: &str) -> String {
+    pub(crate) fn vehicle_path(&self, verb: &str) -> String {
         format!("/v1/vehicles/{}{verb}", self.vin())
     }
 
-    pub(super) fn case_path(&self, verb: &str) -> String {
+    pub(crate) fn case_path(&self, verb: &str) -> String {
         format!("/v1/cases/{}{verb}", self.case_id)
     }
 
@@ -179,7 +179,7 @@ impl<'a> Car<'a> {
     }
 
     /// A report that passes the car.
-    pub(super) fn write_report(&self) -> Value {
+    pub(crate) fn write_report(&self) -> Value {
         let number = next_number();
         let mut report = self.data["inspection"].clone();
         report["body"] = self.body.clone();
@@ -193,7 +193,7 @@ impl<'a> Car<'a> {
         report
     }
 
-    pub(super) async fn inspect(&mut self, report: Value) {
+    pub(crate) async fn inspect(&mut self, report: Value) {
         let inspection = self
             .platform
             .post(
@@ -258,7 +258,7 @@ impl<'a> Car<'a> {
 
     /// Supplies the report and the documents that are missing, except the maker's letter, and submits the case. Returns it once it
     /// is decided.
-    pub(super) async fn submit(&mut self) -> Value {
+    pub(crate) async fn submit(&mut self) -> Value {
         let relies_on_paper = std::mem::take(&mut self.relies_on_paper);
         if self.reports.is_empty() && !relies_on_paper {
             self.inspect(self.write_report()).await;
@@ -291,7 +291,7 @@ impl<'a> Car<'a> {
     }
 
     /// Applies for the licence of a READY case, and has it granted.
-    pub(super) async fn certify(&self) -> Value {
+    pub(crate) async fn certify(&self) -> Value {
         self.grant(&self.apply().await).await
     }
 
@@ -321,7 +321,7 @@ impl<'a> Car<'a> {
         self.verify().await
     }
 
-    pub(super) async fn certificate_path(&self, verb: &str) -> String {
+    pub(crate) async fn certificate_path(&self, verb: &str) -> String {
         format!(
             "/v1/certificates/{}{verb}",
             text(&self.case().await["certificateId"])

@@ -8,18 +8,15 @@ use crate::pdf_text::contains_text;
 use crate::platform::{INSPECTOR, Person, TO_KAZAKHSTAN, text};
 
 const PERIODIC_INSPECTION: &str = "safety.periodic_inspection@";
+const BODYS_INSPECTOR: Person = INSPECTOR.of("91654004MA8TGD012L");
 
 impl Car<'_> {
-    fn inspector(&self) -> Person {
-        INSPECTOR.of("91654004MA8TGD012L")
-    }
-
     async fn open_inspection_form(&self) -> String {
         let path = format!(
             "/console/yard/form?category=M1&drive=ICE&fuel=PETROL&vin={}",
             self.vin()
         );
-        self.platform.open_page(self.inspector(), &path).await
+        self.platform.open_page(BODYS_INSPECTOR, &path).await
     }
 
     /// The form of a sound car with a valid periodic inspection, without figures and photographs.
@@ -46,16 +43,16 @@ impl Car<'_> {
     /// Sends the form, and returns the page that follows.
     async fn send_inspection_form(&self, mut form: PageForm) -> String {
         form.set("action", "send");
-        let session = self.platform.sign_in(self.inspector()).await;
+        let session = self.platform.sign_in(BODYS_INSPECTOR).await;
 
         let response = form.send_without_file(&session).await;
         let location = response.headers()["location"].to_str().unwrap();
-        self.platform.open_page(self.inspector(), location).await
+        self.platform.open_page(BODYS_INSPECTOR, location).await
     }
 
     async fn read_inspection(&self) -> Value {
         let path = format!("/v1/inspections?vin={}", self.vin());
-        self.platform.get(self.inspector(), &path).await["inspections"][0].take()
+        self.platform.get(BODYS_INSPECTOR, &path).await["inspections"][0].take()
     }
 }
 

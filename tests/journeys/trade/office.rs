@@ -228,17 +228,22 @@ impl Office {
 
     /// Waits until a field of the car has this value, which a background task sets.
     pub(super) async fn wait_for(&self, id: &str, field: &str, value: &str) -> Value {
+        self.wait_until(id, |car| car[field] == value).await
+    }
+
+    /// Waits until a background task has brought the car into this condition.
+    pub(super) async fn wait_until(&self, id: &str, is_reached: impl Fn(&Value) -> bool) -> Value {
         const TIMEOUT: Duration = Duration::from_mins(1);
 
         let started_at = Instant::now();
         loop {
             let car = self.car(id).await;
-            if car[field] == value {
+            if is_reached(&car) {
                 return car;
             }
             assert!(
                 started_at.elapsed() < TIMEOUT,
-                "{field} is not {value}: {car:#}"
+                "the car stays as it is: {car:#}"
             );
         }
     }

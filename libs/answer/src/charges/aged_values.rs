@@ -11,7 +11,7 @@ use crate::codes::{DRAFT_VALUE, OUTDATED_VALUE, RELIEF_ENDED, remark_with_value}
 use crate::dates::format_day;
 
 /// One remark for all values that have aged in the same way.
-pub(super) fn list_ageing_remarks(
+pub(crate) fn list_ageing_remarks(
     tariff: &Tariff,
     car: &Car,
     rates: &Rates,

@@ -70,7 +70,7 @@ fn list_open_markets(answer: &CarAnswer) -> impl Iterator<Item = &MarketAnswer> 
         .filter(|market| !Verdict::of(market).is_refusal())
 }
 
-pub(super) fn describe_disclaimer(
+pub(crate) fn describe_disclaimer(
     rates_day: Option<&str>,
     is_old: bool,
     language: Language,

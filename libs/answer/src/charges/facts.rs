@@ -24,15 +24,15 @@ const TAXED_SIZES: [i64; 8] = [1_000, 1_500, 1_600, 1_800, 2_000, 2_500, 3_000, 
 
 /// The car and the exchange rates, read once for the estimates of all markets.
 pub(crate) struct ChargeInputs<'a> {
-    pub(super) facts: &'a Facts,
+    pub(crate) facts: &'a Facts,
     /// The car without the authority's values, which count for one market only.
     car: Car,
     /// True if the question is about one market, so that an authority's value can only be meant for it.
     pub(super) is_single_market: bool,
-    pub(super) rates: Cow<'a, Rates>,
-    pub(super) today: Date,
+    pub(crate) rates: Cow<'a, Rates>,
+    pub(crate) today: Date,
     /// With a cost sheet, the charges follow the sale price.
-    pub(super) pricing: Option<&'a Pricing>,
+    pub(crate) pricing: Option<&'a Pricing>,
 }
 
 impl<'a> ChargeInputs<'a> {
@@ -103,7 +103,7 @@ impl<'a> ChargeInputs<'a> {
     }
 
     /// True if neither the category nor the body says what class of vehicle this is.
-    pub(super) fn lacks_category(&self) -> bool {
+    pub(crate) fn lacks_category(&self) -> bool {
         self.facts.word(Fact::Category).is_none() && self.car.class().is_none()
     }
 
@@ -141,7 +141,7 @@ impl<'a> ChargeInputs<'a> {
     }
 
     /// The car with the prices and the customs value that count for a market with this tariff.
-    pub(super) fn car_for_market(&self, market: &str, tariff: &Tariff) -> Cow<'_, Car> {
+    pub(crate) fn car_for_market(&self, market: &str, tariff: &Tariff) -> Cow<'_, Car> {
         let currency = self.assessed_currency_in(market, tariff.currency());
         let read_assessed = |fact| read_money(self.facts, fact, currency?);
         let list_price = read_assessed(Fact::ListPrice);
@@ -196,7 +196,7 @@ fn with_stated_rates<'a>(facts: &Facts, loaded_rates: &'a Rates, today: Date) ->
 
 /// The range of cc that a displacement rounded to a tenth of a litre can mean: 1.4 L is 1,350 to 1,449 cc. At a tax limit
 /// such as 2.0 L the range ends at the limit, because makers stay below it. `None` if the displacement is exact or unknown.
-pub(super) fn range_of_rounded_displacement(facts: &Facts) -> Option<RangeInclusive<i64>> {
+pub(crate) fn range_of_rounded_displacement(facts: &Facts) -> Option<RangeInclusive<i64>> {
     /// Listings round to a tenth of a litre.
     const STEP_CC: i64 = 100;
 
@@ -218,7 +218,7 @@ pub(super) fn range_of_rounded_displacement(facts: &Facts) -> Option<RangeInclus
 }
 
 /// The fact of the schema that states a fact of an estimate.
-pub(super) fn to_schema_fact(fact: CarFact) -> Fact {
+pub(crate) fn to_schema_fact(fact: CarFact) -> Fact {
     match fact {
         CarFact::Price => Fact::Price,
         CarFact::Manufactured => Fact::Manufactured,

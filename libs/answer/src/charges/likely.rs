@@ -232,7 +232,7 @@ fn encode_circumstance(circumstance: Circumstance) -> String {
 }
 
 /// Puts the assumptions into words, and writes the one thing that is worth saying beside the figure.
-pub(super) fn render_likely_details(
+pub(crate) fn render_likely_details(
     details: &mut LikelyDetails,
     tariff_with_names: Option<&Pack>,
     language: Language,

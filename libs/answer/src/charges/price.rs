@@ -94,7 +94,7 @@ impl Pricing {
 }
 
 /// The remarks on a listed price that already contains the freight or the import charges, if the figures start from it.
-pub(super) fn list_incoterm_remarks(
+pub(crate) fn list_incoterm_remarks(
     market: &str,
     likely_charges: Option<&api::Amount>,
     inputs: &ChargeInputs<'_>,
@@ -126,7 +126,7 @@ pub(super) fn list_incoterm_remarks(
 }
 
 /// The price of a car in a market whose likely charges are known, or as much of it as there is. `None` without a cost sheet.
-pub(super) fn price_car(
+pub(crate) fn price_car(
     market: &str,
     likely_charges: Option<&api::Amount>,
     inputs: &ChargeInputs<'_>,

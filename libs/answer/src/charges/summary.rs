@@ -111,7 +111,7 @@ fn summarize_without_amounts(
 }
 
 /// The rules of a market that make this vehicle pay something, or may do so. Rules about the drive do not concern a trailer.
-pub(super) fn find_applicable_levy_rules<'a>(
+pub(crate) fn find_applicable_levy_rules<'a>(
     market: &'a Pack,
     inputs: &ChargeInputs<'_>,
 ) -> impl Iterator<Item = &'a Rule> + use<'a> {
@@ -151,7 +151,7 @@ fn pick_main_missing_fact(missing: &[CarFact], facts: &Facts) -> Option<CarFact>
 
 /// Reduces an estimate to its total, the largest charge in each of at most two currencies, and the most important missing
 /// fact. A charge without a figure comes first, because it may be larger than all others.
-pub(super) fn summarize_estimate(
+pub(crate) fn summarize_estimate(
     tariff: &Tariff,
     car: &Car,
     estimate: &Estimate<'_>,
@@ -245,7 +245,7 @@ pub(crate) fn render_summary(
 
 /// The sort key that orders markets by their total charges in yuan, cheapest first. Totals that say only "at least" follow
 /// the others, and totals that are missing or cannot be converted come last.
-pub(super) fn rank_by_charges(
+pub(crate) fn rank_by_charges(
     total: Option<&api::Amount>,
     rates: &Rates,
 ) -> (bool, bool, Option<Decimal>) {

@@ -150,7 +150,7 @@ pub fn basis_label(summary: &ChargeSummary, language: Language) -> &'static str 
 }
 
 /// The total in words with its caveats, or the warning that large charges are not estimated.
-pub(super) fn describe_total(summary: &ChargeSummary, language: Language) -> String {
+pub(crate) fn describe_total(summary: &ChargeSummary, language: Language) -> String {
     let total = summary
         .total
         .as_ref()
@@ -181,7 +181,7 @@ pub(crate) fn describe_overdue_tariff(day: &str, language: Language) -> String {
 }
 
 /// The name that a tariff gives a charge, or else the charge's id.
-pub(super) fn charge_label<'a>(
+pub(crate) fn charge_label<'a>(
     pack: Option<&'a Pack>,
     charge_id: &'a str,
     language: Language,
@@ -191,7 +191,7 @@ pub(super) fn charge_label<'a>(
 }
 
 /// A calculation such as "48 % of 14,000 EUR, at least 5,593 EUR".
-pub(super) fn describe_calculation(term: &ChargeTerm, language: Language) -> String {
+pub(crate) fn describe_calculation(term: &ChargeTerm, language: Language) -> String {
     // A missing amount, or "at least 0", says nothing and is shown as "?".
     let describe = |amount: Option<&Amount>| match amount {
         Some(amount) if !amount.at_least || amount.value != "0" => format_amount(amount, language),

@@ -10,9 +10,8 @@ use crate::charges::{format_amount, format_figure, list_data_warnings};
 use crate::codes::{
     AGE_PENALTY, APPLY_BY, APPLY_FROM, BELOW_CHARGES, COMPANY_IMPORT, DEPARTS_TOO_LATE,
     DRAFT_VALUE, DUTY_PAID, EARLY_ARRIVAL, FREIGHT_MARKET, LATE_LICENCE, OUTDATED_VALUE,
-    RELIEF_ENDED,
+    RELIEF_ENDED, UNCONFIRMED_FINDING,
 };
-use crate::findings::list_unconfirmed_findings;
 use crate::verdict::Verdict;
 
 /// The remarks that say on which days, for which importer or with what penalty the car can go, and who pays its charges.
@@ -216,6 +215,15 @@ impl BuyerView {
             details = &self.figure_in_yuan
         )
     }
+}
+
+/// The sentences of a rendered answer about findings that were taken back or are not confirmed.
+fn list_unconfirmed_findings(answer: &CarAnswer) -> impl Iterator<Item = String> {
+    answer
+        .remarks
+        .iter()
+        .filter(|remark| remark.code == UNCONFIRMED_FINDING)
+        .map(|remark| remark.what.clone())
 }
 
 /// The likely total. A stored answer without one shows its range, but never a lower limit.

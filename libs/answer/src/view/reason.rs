@@ -6,8 +6,8 @@ use tongguan_rules::Fact;
 use tongguan_vocabulary::CN_EXPORT;
 
 use crate::codes::{
-    CHECK_COLUMN, CHECK_DAMAGE, CONFIRMATION, EMISSION_DOUBTFUL, EMISSION_UNLIKELY,
-    HELPFUL_STANDING, LEAVE_BY, LIKELY_MONTH, NO_RULES, NOT_REGISTERED,
+    CONFIRMATION, DOUBTFUL_STEPS, EMISSION_DOUBTFUL, EMISSION_UNLIKELY, HELPFUL_STANDING,
+    LIKELY_MONTH, NO_RULES, NOT_REGISTERED,
 };
 use crate::dates::{format_month, parse_day};
 use crate::notice::reason_and_notice;
@@ -75,8 +75,7 @@ fn describe_doubt(
     language: Language,
     quoted_remarks: &mut Vec<String>,
 ) -> String {
-    // These steps are a doubt of their own, whichever rule the answer names.
-    if let Some(step) = find_text(&market.needs, &[CHECK_COLUMN, CHECK_DAMAGE, LEAVE_BY]) {
+    if let Some(step) = find_text(&market.needs, &DOUBTFUL_STEPS) {
         return step.to_owned();
     }
     let predictions = [EMISSION_DOUBTFUL, EMISSION_UNLIKELY];

@@ -1,6 +1,7 @@
 ## Car lists and their workbooks
 
 gateway-job-cancelled = The job was cancelled. Cars that were not checked are missing.
+gateway-job-contradiction = { $fact }: your list says { $listed }, and our records say { $known }. The answer uses the records, but keeps what the list admits against the car.
 gateway-list-destination-without-rules = There are no rules for the destination { $market }, so the car has no answer for it.
 gateway-list-personal-column = The column "{ $heading }" seems to hold personal data. It is not stored, and is empty in the results.
 gateway-list-too-many-columns = The results repeat only the first { $count } columns.

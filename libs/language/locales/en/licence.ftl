@@ -27,6 +27,20 @@ licence-buyer-changed-after-application = The buyer's name or description was ch
 licence-kept-after-exit = Cars that have left keep the buyer's earlier name, address and tax number. If those were wrong, save the contract again with the correction for departed cars, and then issue the revisions of their papers.
 licence-names-mistyped-vin = The licence still names the mistyped VIN. Ask the authority to amend it. If it wants a new licence instead, put the car into a new batch.
 licence-left-behind = The licence was used for declaration { $declaration }, and covers no other. If this car is on that declaration, its exit is still to be recorded. Otherwise it needs a new licence.
+licence-open-difference = Customs found that the car differs from its certificate ({ $fields }). The car must not pass until an officer has seen the right car, or has given a reason.
+licence-other-colour-seen = An officer saw another colour than the certificate's. Compare the colour again.
+licence-last-day-moved = The destination admits this car only if it leaves China by { $day }, which is earlier than the day on its certificate.
+licence-misses-last-day = The destination admits this car only if it leaves China by { $day }, but its departure is later.
+licence-vin-mistyped = The VIN that was typed does not have 17 characters, so it is mistyped. Read it again. It is not recorded as a difference.
+licence-token-not-accepted = Your token was not accepted, so this is the answer that anybody gets. Nothing was recorded in your name.
+licence-fact-displaced = { $fact }: { $entered } was entered, but { $counting } counts. The registry, the company and the contract come before a car, and an admitted bar always counts.
+licence-car-field = { $field ->
+    [vin] VIN
+    [colour] colour
+    [engine_tail] engine number
+    [battery_tail] battery number
+   *[make] make
+    }
 licence-papers-pending = The sale has ended, but its issued papers could not be revised or voided yet. The service keeps trying, and buyers cannot download them meanwhile.
 licence-sale-continues = This case was replaced, and its sale goes on in a later case. To end the sale, cancel that case.
 licence-several-buyers-erased = This case had several buyers, and all of them were erased. A request with buyer_id erases only one.

@@ -52,6 +52,7 @@ lists-cell-wrong-check-digit = has a wrong check digit in position 9: probably {
 lists-cell-contradiction = contradicts the column { $column }, so neither is used
 lists-cell-unclear-history = is not understood, and this column can bar the car: write yes or no, or words such as flooded or no lien
 lists-cell-unclear-remark = mentions theft, seizure, a loan, a lease, scrapping, damage, a former use or a false odometer, but not clearly: write it as "no flood damage" or "flooded"
+lists-cell-unread-remark = was not understood, and does not count in the answer: read it yourself
 lists-cell-unclear-steering = names a steering side, but not clearly or not like another cell: state the side in a column "Steering" and correct this text
 lists-cell-unlikely-displacement = is no likely displacement: write it with its unit, like 1.5L or 1498cc
 lists-row-no-vin = the VIN is missing

@@ -1,6 +1,7 @@
 ## Car lists and their workbooks
 
 gateway-job-cancelled = Задание отменено. Непроверенных автомобилей в таблице нет.
+gateway-job-contradiction = { $fact }: в вашем списке { $listed }, в наших записях { $known }. Ответ учитывает записи, но сохраняет то, что список признаёт против машины.
 gateway-list-destination-without-rules = Для страны назначения { $market } нет правил, поэтому ответа для неё нет.
 gateway-list-personal-column = Столбец «{ $heading }», по-видимому, содержит личные данные. Он не сохранён и в результатах пуст.
 gateway-list-too-many-columns = В результатах повторяются только первые { $count } столбцов.

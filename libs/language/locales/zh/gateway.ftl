@@ -1,6 +1,7 @@
 ## Car lists and their workbooks
 
 gateway-job-cancelled = 任务已取消，未检查的车辆不在表中。
+gateway-job-contradiction = { $fact }：清单为 { $listed }，系统记录为 { $known }。答案以系统记录为准，但清单自认的不利情况仍然计入。
 gateway-list-destination-without-rules = 没有目的国 { $market } 的规则，因此没有该市场的结论。
 gateway-list-personal-column = “{ $heading }”列可能含有个人信息，未保存，在结果中为空。
 gateway-list-too-many-columns = 结果中只保留前 { $count } 列。

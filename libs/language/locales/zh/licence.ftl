@@ -27,6 +27,20 @@ licence-buyer-changed-after-application = 提交申请后，买方名称或信�
 licence-kept-after-exit = 已出境车辆保留原买方名称、地址和税号。如原信息有误，请勾选“同时更正已出境车辆”再次保存合同，然后出具单证修订版。
 licence-names-mistyped-vin = 许可证上仍是更正前的车架号，请向发证机关申请更改。如发证机关要求重新申领，请将本车编入新批次。
 licence-left-behind = 许可证已用于报关单 { $declaration }，不能再次报关。如本车在该报关单上，只需录入出境；否则须重新申领许可证。
+licence-open-difference = 海关发现车辆与证书不符（{ $fields }）。须由关员重新核对相符或说明理由后，车辆方可放行。
+licence-other-colour-seen = 有关员看到的颜色与证书不符。请再次核对颜色。
+licence-last-day-moved = 本车须在 { $day }（含）之前离境，目的国方可准入；该日早于证书所载日期。
+licence-misses-last-day = 本车须在 { $day }（含）之前离境，目的国方可准入，但其启运日期晚于该日。
+licence-vin-mistyped = 输入的车架号不是17位，属录入有误。请重新查看。系统不会将其记为不符。
+licence-token-not-accepted = 您的令牌未被接受，因此这是面向公众的答复，未以您的名义记录任何内容。
+licence-fact-displaced = { $fact }：录入值为 { $entered }，但以 { $counting } 为准。登记库、企业和合同的数据优先于车辆上的录入，自认的禁止情形始终有效。
+licence-car-field = { $field ->
+    [vin] 车架号
+    [colour] 颜色
+    [engine_tail] 发动机号
+    [battery_tail] 电池编号
+   *[make] 品牌
+    }
 licence-papers-pending = 销售已结束，但已出具的单证暂时未能修订或作废。系统会自动重试，其间买方无法下载这些单证。
 licence-sale-continues = 该记录已被替换，销售在后续记录中继续。如需结束销售，请取消后续记录。
 licence-several-buyers-erased = 该记录有多个买方，已全部删除。请求中填写 buyer_id 可只删除其中一个。

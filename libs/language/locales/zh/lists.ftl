@@ -47,6 +47,7 @@ lists-cell-wrong-check-digit = 校验位（第9位）有误；可能是{ $vin }
 lists-cell-contradiction = 与{ $column }列不一致，两者均未采用
 lists-cell-unclear-history = 无法识别，而该列可能影响出口；请填是或否，或写明情况，如泡水、无抵押
 lists-cell-unclear-remark = 提到盗抢、查封、抵押、贷款、报废、损伤、曾用性质或调表，但无法确定是否属实；请写明，如无泡水
+lists-cell-unread-remark = 未能理解，答案未考虑此内容：请自行阅读
 lists-cell-unclear-steering = 提到左舵或右舵，但不明确或与其他单元格不一致；请在“方向盘”列注明，并更正此处
 lists-cell-unlikely-displacement = 不像汽车的排量；请注明单位，写法示例：1.5L、1498cc
 lists-row-no-vin = 没有车架号

@@ -28,7 +28,7 @@ use crate::values::fields::{
     HISTORY, HeadingConfidence, UNIT_COLUMN, can_block_export, find_field,
 };
 use crate::values::kind::FieldKind;
-use crate::values::mentions::{RestrictionQuestion, mentions_bar};
+use crate::values::mentions::{RestrictionQuestion, list_unread_clauses, mentions_bar};
 use crate::values::money::{
     CURRENCY, CUSTOMS_VALUE, FREIGHT, LIST_PRICE, PRICE, PURCHASE_CURRENCY, PURCHASE_PRICE,
     calls_price_a_deposit,
@@ -413,21 +413,31 @@ impl<'a> RowDraft<'a> {
         }
     }
 
-    /// Searches free text for restrictions, and warns if it mentions one unclearly.
+    /// Searches free text for restrictions, and warns if it mentions one unclearly. A seller also reads what else a remark says.
     pub(crate) fn read_remark(&mut self, column: &Column, text: &str) {
         self.free_texts.push(cell_with_heading(column, text));
         if !self.plan.needs_vin && calls_price_a_deposit(text) {
             self.row
                 .set(Fact::PriceIsDeposit.name(), Value::Truth(true));
         }
+
+        let is_remark = &*column.field == "remarks" && !is_blank_value(text);
         if let Some(clause) = self.history.read_remark(&column.heading, text) {
             let reason = text!(self.notes.language, "lists-cell-unclear-remark");
             self.row
                 .warnings
                 .push(self.column_fault(column, &clause, reason));
+        } else if is_remark && !self.plan.needs_vin {
+            let unread = list_unread_clauses(text).join(", ");
+            if !unread.is_empty() {
+                let reason = text!(self.notes.language, "lists-cell-unread-remark");
+                self.row
+                    .warnings
+                    .push(self.column_fault(column, &unread, reason));
+            }
         }
 
-        if &*column.field == "remarks" && !self.notes.has("remarks") && !is_blank_value(text) {
+        if is_remark && !self.notes.has("remarks") {
             self.notes.add(
                 "remarks",
                 text!(self.notes.language, "lists-note-remarks").to_owned(),

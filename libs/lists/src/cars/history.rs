@@ -102,14 +102,7 @@ impl StatedRestrictions {
 
     /// Reads free text. Returns the first clause that names or hints at a restriction without plainly affirming or denying it.
     pub(crate) fn read_remark(&mut self, heading: &Arc<str>, text: &str) -> Option<String> {
-        // A single word, such as "Fire" under "Status", is about the history of the car. In a longer text it may mean
-        // anything.
-        let is_one_word = text.chars().count() <= 12 && !text.contains(' ');
-        let topic = if is_one_word {
-            TextTopic::History
-        } else {
-            TextTopic::Anything
-        };
+        let topic = TextTopic::of_remark(text);
 
         let unclear_clause = self
             .record_mentions(mentions::find_mentions(text, topic), heading, text)
@@ -205,7 +198,7 @@ impl StatedRestrictions {
         for &restriction in &self.denied {
             let facts = RestrictionFacts::for_restriction(restriction);
             if let Some(flag) = facts.flag.filter(|flag| row.get(flag).is_none()) {
-                row.set(flag, Value::Truth(false));
+                row.set(flag, Value::Truth(!facts.flag_if_affirmed));
             }
             if let Some(set) = facts.set {
                 let mut members = stated_set_members(row, set);
@@ -224,7 +217,7 @@ impl StatedRestrictions {
         {
             let facts = RestrictionFacts::for_restriction(*restriction);
             if let Some(flag) = facts.flag {
-                row.set(flag, Value::Truth(true));
+                row.set(flag, Value::Truth(facts.flag_if_affirmed));
                 row.record_source(flag, column, text);
             }
             if let Some(set) = facts.set {
@@ -258,6 +251,7 @@ const PREVIOUS_USE: &str = Fact::PreviousUse.name();
 /// The facts that state a restriction.
 struct RestrictionFacts {
     flag: Option<&'static str>,
+    flag_if_affirmed: bool,
     set: Option<&'static str>,
     /// The member of the set if the restriction is affirmed.
     affirmed: &'static str,
@@ -270,12 +264,14 @@ impl RestrictionFacts {
     fn for_restriction(restriction: Restriction) -> Self {
         let in_set = |set, words: &'static [&'static str]| Self {
             flag: None,
+            flag_if_affirmed: true,
             set: Some(set),
             affirmed: words[0],
             denied: words,
         };
         let as_flag = |flag: &'static str| Self {
             flag: Some(flag),
+            flag_if_affirmed: true,
             set: None,
             affirmed: "",
             denied: &[],
@@ -288,6 +284,14 @@ impl RestrictionFacts {
             },
             Restriction::Mortgaged => as_flag(Fact::Encumbered.name()),
             Restriction::FalseOdometer => as_flag(Fact::OdometerTampered.name()),
+            Restriction::DamagedVin => Self {
+                flag_if_affirmed: false,
+                ..as_flag(Fact::VinIntact.name())
+            },
+            Restriction::DoesNotRun => Self {
+                flag_if_affirmed: false,
+                ..as_flag(Fact::Runs.name())
+            },
             Restriction::Seized => in_set(STATUS, &["K", "L"]),
             Restriction::CustomsSupervision => in_set(STATUS, &["H"]),
             Restriction::Scrapped => in_set(STATUS, &["M", "P"]),

@@ -28,6 +28,8 @@ pub(crate) enum Restriction {
     MajorAccident,
     TotalLoss,
     FalseOdometer,
+    DamagedVin,
+    DoesNotRun,
     FormerTaxi,
     FormerRideHailing,
     FormerRental,
@@ -77,6 +79,18 @@ pub(crate) struct RestrictionMention {
 pub(crate) enum TextTopic {
     History,
     Anything,
+}
+
+impl TextTopic {
+    /// A single word, such as "Fire" under "Status", is about the history of the car. In a longer text it may mean anything.
+    pub(crate) fn of_remark(text: &str) -> Self {
+        let is_one_word = text.chars().count() <= 12 && !text.contains(' ');
+        if is_one_word {
+            Self::History
+        } else {
+            Self::Anything
+        }
+    }
 }
 
 /// The restrictions that a text names, in order.
@@ -151,6 +165,24 @@ pub(crate) fn find_hint_at_restriction(text: &str, topic: TextTopic) -> Option<S
                 && find_mentions(clause, topic).is_empty()
         })
         .map(|clause| clause.trim().to_owned())
+}
+
+/// The clauses of a remark that name no restriction and no steering side, so that nothing was read from them.
+pub(crate) fn list_unread_clauses(text: &str) -> Vec<&str> {
+    /// Every car of a list is this.
+    const USED: [&str; 4] = ["used", "二手", "二手车", "б/у"];
+
+    let topic = TextTopic::of_remark(text);
+    text.split([',', '，', '。', ';', '；', '!', '！', '\n'])
+        .map(str::trim)
+        .filter(|clause| {
+            let words = normalise_case(clause);
+            clause.contains(char::is_alphabetic)
+                && !USED.contains(&&*words)
+                && find_mentions(clause, topic).is_empty()
+                && super::descriptions::find_steering_mention(&words).is_none()
+        })
+        .collect()
 }
 
 /// True for a clause that has nothing but restrictions and words that do not change them.

@@ -621,7 +621,18 @@ fn steering_side_is_read_from_remarks_and_titles() {
         let car = car_with(heading, cell);
 
         assert_vehicle(&car, json!({ "steering": side, "unread_column": null }));
-        assert_eq!(car.notes, [], "{cell}");
+        let noted: Vec<&str> = car.notes.iter().map(|note| note.value.as_str()).collect();
+        let unrelated = [
+            "One owner",
+            "один владелец",
+            "左右驾驶座加热",
+            "not right-hand drive",
+            "非右舵",
+        ];
+        assert!(
+            noted.iter().all(|clause| unrelated.contains(clause)),
+            "{cell}: {noted:?}"
+        );
     }
 }
 

@@ -64,7 +64,7 @@ pub fn merge_declared_facts(facts: &mut FactMap, declared: &FactMap, gathered: &
 
 /// Adds a legal ground that forbids export, such as `inspection_failed`, to the fact `registry.prohibited`. That fact is a
 /// list, or an object with the list under `has`. Does nothing if there is no data from the registry.
-fn add_export_prohibition(facts: &mut FactMap, situation: &str) {
+pub fn add_export_prohibition(facts: &mut FactMap, situation: &str) {
     let list = match facts.get_mut(Fact::Prohibitions.name()) {
         Some(Value::Object(bounds)) => bounds.get_mut("has"),
         plain_list => plain_list,

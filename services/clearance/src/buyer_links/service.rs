@@ -21,6 +21,7 @@ use crate::cases::service::Cases;
 use crate::cases::service::findings::evidence_for_exporter;
 use crate::cases::service::judge::Judge;
 use crate::cases::service::rights::{ensure_exporter_of_record, ensure_visible};
+use crate::certificates::domain::caveats::Caveats;
 use crate::certificates::service::Certificates;
 use crate::certificates::service::sources::Background;
 use crate::certificates::store::IssuedCertificate;
@@ -58,6 +59,7 @@ pub(crate) struct BuyerView {
     pub(crate) charges: Option<ChargeEstimate>,
     pub(crate) certificate: Option<IssuedCertificate>,
     pub(crate) background: Option<Background>,
+    pub(crate) caveats: Caveats,
     pub(crate) findings: Vec<CarFinding>,
     pub(crate) description: CarDescription,
     pub(crate) files: Vec<BuyerFile>,
@@ -309,6 +311,7 @@ impl BuyerLinks {
         let mut unreachable = evidence.unreachable;
         let gathered = evidence_for_exporter(evidence.gathered, &case.exporter.code);
         let mut background = None;
+        let mut caveats = Caveats::default();
         if let Some(issued) = &mut certificate {
             let signed = tongguan_certificate::Certificate::from_cose(&issued.cose)?;
             background = self
@@ -316,6 +319,7 @@ impl BuyerLinks {
                 .derive_background(tenant, &case, signed.record());
             self.show_suspension_if_due(tenant, &case, issued, &mut unreachable)
                 .await?;
+            caveats = self.certificates.read_caveats(tenant, issued).await?;
         }
 
         let charges = if link.without_charges {
@@ -346,6 +350,7 @@ impl BuyerLinks {
             charges,
             certificate,
             background,
+            caveats,
             findings,
             description,
             files,

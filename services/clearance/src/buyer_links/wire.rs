@@ -17,6 +17,7 @@ use super::store::{BuyerLink, LinkHandover};
 use crate::cases::domain::Case;
 use crate::cases::domain::evidence::{GatheredEvidence, InspectionEvidence};
 use crate::cases::domain::sources::{ExportStep, Level};
+use crate::certificates::wire::warnings::encode_caveats;
 use crate::certificates::wire::{encode_background, encode_headline};
 use crate::papers::wire::encode_issue;
 use crate::trade::wire::cars::model_year_of;
@@ -164,7 +165,12 @@ impl From<BuyerView> for pb::BuyerView {
             charges: view.charges.map(|estimate| estimate.0),
             certificate_state: certificate.state,
             certificate_qr_text: certificate.qr_text,
-            certificate_last_day: encode_day(case.certificate_last_day()),
+            certificate_last_day: encode_day(
+                view.caveats
+                    .earlier_last_day
+                    .or(case.certificate_last_day()),
+            ),
+            warnings: encode_caveats(&view.caveats),
             simulated: certificate.simulated || view.link.tenant_id.is_sandbox(),
             unreachable: view.unreachable.into_iter().map(str::to_owned).collect(),
             expire_time: Some(wire::timestamp(view.link.expires_at.0)),

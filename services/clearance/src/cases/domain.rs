@@ -1,14 +1,17 @@
 //! Business rules of cases, as pure synchronous functions without I/O, clock or id generation.
 
+pub mod admitted_bars;
 pub mod after_sales_letter;
 pub mod authorities;
 pub mod blocker;
+pub mod border_record;
 pub mod calendar;
 pub mod car_history;
 pub mod case;
 pub mod checks;
 pub mod compliance;
 pub mod correction;
+pub mod current_judgement;
 pub mod decision;
 pub mod document;
 pub mod earlier_evidence;

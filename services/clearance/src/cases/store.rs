@@ -9,6 +9,8 @@ mod case_parts;
 pub(crate) mod case_write;
 pub(crate) mod claim;
 mod compliance;
+mod current_judgements;
+mod current_terms;
 mod decision_body;
 pub(crate) mod document_files;
 pub(crate) mod events;

@@ -3,6 +3,7 @@
 pub mod amendment;
 pub mod approved;
 pub mod car;
+pub mod caveats;
 pub mod certificate;
 pub mod declaration;
 #[cfg(test)]

@@ -41,8 +41,10 @@ pub(crate) async fn get_certificate(
         )
         .await?;
 
+    let caveats = service.read_caveats(&caller.tenant, &issued).await?;
     let encoded = wire::encode_background(background);
     Ok(pb::Certificate {
+        warnings: wire::warnings::encode_caveats(&caveats),
         html,
         pdf: pdf.into(),
         credential,

@@ -36,6 +36,7 @@ use crate::cases::service::callers::Callers;
 use crate::cases::service::judge::Judge;
 use crate::cases::store::{AuditEvent, CaseStore};
 use crate::certificates::domain::approved;
+use crate::certificates::domain::car::Witness;
 use crate::certificates::domain::certificate::{CertificateRefusal, CertificateState, Reservation};
 use crate::certificates::issuer::{Issuer, SignedStatusList};
 use crate::certificates::store::{CertificateStore, IssuedCertificate};
@@ -44,7 +45,6 @@ use crate::error::Error;
 use crate::licences::store::LicenceStore;
 use crate::peers::PeerClients;
 use requests::{ConsumeRequest, ReleaseRequest, ReserveRequest};
-use verified::match_results_by_field;
 
 /// Values read on the car, and the reason to accept a car that differs from its certificate.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize)]
@@ -200,23 +200,12 @@ impl Certificates {
         };
 
         let holder = reservation.holder.clone();
-        let is_authority = caller.is_authority_officer(&self.config.authorities);
+        let witness = self.witness_of(caller);
         let change = |issued: &mut IssuedCertificate, case: &mut Case| {
             let comparisons = compare_with_car(issued, &input.seen)?;
-            issued
-                .car
-                .record_results(match_results_by_field(&comparisons));
-            issued
-                .border
-                .record_reservation_or_use(&issued.car, is_authority)?;
-            issued
-                .car
-                .accept_differences_for_reservation(&input.override_reason)?;
-            if is_authority {
-                issued
-                    .border
-                    .clear_refusals(match_results_by_field(&comparisons), &input.override_reason);
-            }
+            let (border, car) = (&mut issued.border, &mut issued.car);
+            border.record_comparison(car, &comparisons, witness, case.version + 1);
+            border.pass_reservation(car, witness == Witness::Authority, &input.override_reason)?;
 
             let reservation = reservation.clone().limited_to_expiry(issued.expires_at);
             approved::reserve(
@@ -294,7 +283,7 @@ impl Certificates {
             )
         };
 
-        let is_authority = caller.is_authority_officer(&self.config.authorities);
+        let witness = self.witness_of(caller);
         let change = |issued: &mut IssuedCertificate, case: &mut Case| {
             issued
                 .state
@@ -309,19 +298,10 @@ impl Certificates {
             )?;
 
             let comparisons = compare_with_car(issued, &seen)?;
-            issued
-                .car
-                .record_results(match_results_by_field(&comparisons));
-            issued
-                .border
-                .record_reservation_or_use(&issued.car, is_authority)?;
-            if is_authority {
-                issued
-                    .border
-                    .clear_refusals(match_results_by_field(&comparisons), &override_reason);
-            }
-            let reason = issued.car.accept_differences_for_use(&override_reason)?;
-            Ok(AuditEvent::with_reason("CONSUMED", reason))
+            let (border, car) = (&mut issued.border, &mut issued.car);
+            border.record_comparison(car, &comparisons, witness, case.version + 1);
+            border.pass_use(car, witness == Witness::Authority, &override_reason)?;
+            Ok(AuditEvent::with_reason("CONSUMED", &car.overridden))
         };
 
         let result = self

@@ -23,16 +23,18 @@ use tongguan_storage::{
     self as storage, Column, Database, IdempotentRequest, Instant, PushRows as _, Result,
     StorageFormat, Tx, build_query, chunks_for_bulk_insert, execute, on,
 };
-use tongguan_vocabulary::Tenant;
+use tongguan_vocabulary::{PartialDate, Tenant, day_in_china};
 use uuid::Uuid;
 
 use crate::cases::domain::Case;
+use crate::cases::domain::current_judgement::CurrentJudgement;
 use crate::cases::store::case::{TrackedCase, lock_case};
 use crate::cases::store::claim::CaseClaim;
 use crate::cases::store::restored_copy::ensure_released;
 use crate::cases::store::write::write_case;
 use crate::cases::store::{AuditEvent, CaseStore, ChangeContext, answer_once};
 use crate::certificates::domain::car::{Arrival, BorderRecord, CarComparison};
+use crate::certificates::domain::caveats::Caveats;
 use crate::certificates::domain::certificate::CertificateState;
 use crate::error::Error;
 use crate::failpoints::transaction;
@@ -84,6 +86,54 @@ impl IssuedCertificate {
         }
     }
 
+    /// The fields in which the car differed and has not agreed since, also if an officer has accepted that.
+    pub(crate) fn list_differing_fields(&self) -> Vec<String> {
+        self.car
+            .differs
+            .union(&self.border.refused_for)
+            .cloned()
+            .collect()
+    }
+
+    /// What stands against this certificate of `case` beyond its state, which must be as of now.
+    pub(crate) fn list_caveats(
+        &self,
+        case: &Case,
+        current: Option<&CurrentJudgement>,
+        licence_used_for: String,
+    ) -> Caveats {
+        // A certificate that has ended says enough by its state.
+        let used_on = self.state.used_at().map(day_in_china);
+        let is_unused =
+            self.state.is_usable() || matches!(self.state, CertificateState::Suspended { .. });
+        if !is_unused && used_on.is_none() {
+            return Caveats::default();
+        }
+
+        let earlier_last_day = current
+            .and_then(|current| current.ship_by)
+            .filter(|day| Some(*day) < case.certificate_last_day());
+        let planned = current
+            .and_then(|current| current.departure)
+            .map(PartialDate::first);
+        let departure = case
+            .exit
+            .as_ref()
+            .map(|exit| exit.date)
+            .or(used_on)
+            .or(planned);
+        let misses_last_day = earlier_last_day
+            .zip(departure)
+            .is_some_and(|(last_day, departure)| last_day < departure);
+
+        Caveats {
+            difference: self.border.open_difference(&self.car),
+            licence_used_for,
+            earlier_last_day: earlier_last_day.filter(|_| is_unused || misses_last_day),
+            misses_last_day,
+        }
+    }
+
     /// Takes over what an authority saw with the certificate that this one replaces. The patterns have no `..`, so a new field does
     /// not compile until somebody has said whether it follows the car.
     ///
@@ -96,6 +146,7 @@ impl IssuedCertificate {
                 BorderRecord {
                     is_disputed_by_authority,
                     refused_for,
+                    readings,
                     is_moved_by_authority: _,
                     other_countries: _,
                 },
@@ -115,6 +166,7 @@ impl IssuedCertificate {
                 .is_none_or(|amended| amended["vehicle"][*field] == record["vehicle"][*field])
         };
 
+        self.border.readings.clone_from(readings);
         self.border.refused_for = refused_for.iter().filter(still_differs).cloned().collect();
         if *is_disputed_by_authority && !car.is_accepted() {
             self.car.differs = car.differs.iter().filter(still_differs).cloned().collect();

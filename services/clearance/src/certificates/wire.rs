@@ -6,6 +6,7 @@ mod border;
 mod exits;
 mod next_step;
 mod verified;
+pub(crate) mod warnings;
 
 use time::{Duration, OffsetDateTime};
 use tongguan_api::clearance::v1 as pb;
@@ -290,16 +291,23 @@ pub(crate) fn encode_check_result(checked: CustomsCheckResult) -> pb::Certificat
         .as_ref()
         .is_some_and(|background| background.sources.exit.is_some());
     let background = encode_background(checked.background);
+    let mut warnings = warnings::encode_caveats(&checked.caveats);
+    warnings.extend(warnings::warn_of_mistyped_vin(&checked.comparisons));
     pb::CertificateCheck {
         car_identity: next_step::identify_car(&checked.comparisons).into(),
         next_call: next_step::choose_next_call(verdict, &checked.next, has_exited).to_owned(),
         verdict: verdict.into(),
-        differing_fields: issued.car.differs.iter().cloned().collect(),
-        override_reason: issued.car.overridden.clone(),
+        differing_fields: issued.list_differing_fields(),
+        override_reason: if checked.caveats.is_stopped() {
+            String::new()
+        } else {
+            issued.car.overridden.clone()
+        },
         certificate: Some(pb::Certificate {
             headline: background.headline,
             sources: background.sources,
             conditions: background::encode_conditions(checked.conditions),
+            warnings,
             ..encode_without_envelope(issued)
         }),
         comparisons: encode_comparisons(&checked.comparisons),

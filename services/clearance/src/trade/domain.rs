@@ -5,6 +5,7 @@ pub mod buyer;
 pub mod entered;
 pub mod kept_terms;
 pub mod number_series;
+mod precedence;
 mod price;
 pub mod replacement;
 pub mod scan;
@@ -142,7 +143,7 @@ impl Company {
         }
     }
 
-    fn to_declared_facts(&self) -> DeclaredFacts {
+    pub(crate) fn to_declared_facts(&self) -> DeclaredFacts {
         collect_declared_facts([
             (Fact::CreditState.name(), text_or_null(&self.credit_state)),
             (
@@ -365,29 +366,24 @@ pub(crate) struct Car {
 }
 
 impl TradeData {
-    /// Copies the values of the company, the contract and the car into a case. The car's facts take precedence over the
-    /// contract's.
+    /// Copies the values of the company, the contract and the car into a case.
     pub fn fill_case(&self, case: &mut Case) {
+        merge_facts(&mut case.declared, &self.resolve_facts());
+
         if let Some(contract) = &self.contract {
             if let Some(company) = &self.company {
                 case.exporter = company.to_exporter();
-                merge_facts(&mut case.declared, &company.to_declared_facts());
             }
             contract.fill_trip(&mut case.trip);
-            merge_facts(&mut case.declared, &contract.buyer_and_price_term_facts());
-            merge_facts(&mut case.declared, &contract.facts);
-
             if let Some(price) = self.terms.price {
                 contract.fill_price(case, price);
             }
         }
-
         if !self.terms.commodity_code.is_empty() {
             case.trip
                 .commodity_code
                 .clone_from(&self.terms.commodity_code);
         }
-        merge_facts(&mut case.declared, &self.terms.facts);
     }
 
     /// Gives a submitted case its current trip, buyer and price, and marks it to be judged again. Returns `None`, and changes

@@ -75,8 +75,8 @@ pub(crate) async fn follow_peer_events(worker: Worker, first_tenant: Arc<Notify>
     }
 }
 
-/// Checks at intervals whether rule packs have changed, until the process stops. Starts as soon as there is a first tenant,
-/// because an unknown pack counts as changed and would later re-evaluate all new cases.
+/// Checks at intervals whether rule packs have changed or a last day to ship has passed, until the process stops. Starts as soon as
+/// there is a first tenant, because an unknown pack counts as changed and would later re-evaluate all new cases.
 pub(crate) async fn watch_rule_packs(worker: Worker, first_tenant: Arc<Notify>) {
     let stopping = worker.tasks.stopping();
     tokio::select! {
@@ -89,6 +89,10 @@ pub(crate) async fn watch_rule_packs(worker: Worker, first_tenant: Arc<Notify>) 
     while !stopping.is_cancelled() {
         if let Err(error) = worker.detect_rule_pack_changes(&owner).await {
             tracing::warn!(%error, "the packs in force could not be read; they are read again");
+        }
+        let today = worker.clock.today_in_china();
+        if let Err(error) = worker.case_store.mark_cases_past_last_day(today).await {
+            tracing::warn!(%error, "the cars past their last day to ship could not be read; they are read again");
         }
         tokio::select! {
             () = stopping.cancelled() => {}

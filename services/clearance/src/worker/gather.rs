@@ -30,12 +30,14 @@ impl Worker {
         claimed: Vec<ClaimedCase>,
     ) -> usize {
         let cases: Vec<&Case> = claimed.iter().map(|(_, tracked)| &tracked.case).collect();
-        let compliance_statuses = match self
-            .case_store
-            .find_compliance_of_cases(tenant, &cases)
-            .await
-        {
-            Ok(compliance_statuses) => compliance_statuses,
+        let standings = futures::try_join!(
+            self.case_store.find_compliance_of_cases(tenant, &cases),
+            self.case_store.find_admitted_bars(tenant, &cases),
+        );
+        let standings = match standings {
+            Ok((compliance_statuses, admitted_bars)) => {
+                compliance_statuses.into_iter().zip(admitted_bars)
+            }
             Err(error) => {
                 tracing::warn!(%error, "the standings of exporters could not be read; their cases are tried again when their leases end");
                 return 0;
@@ -52,8 +54,9 @@ impl Worker {
 
         let mut in_progress: Vec<CaseInProgress> =
             claimed.into_iter().map(CaseInProgress::new).collect();
-        for (progress, compliance) in in_progress.iter_mut().zip(compliance_statuses) {
+        for (progress, (compliance, admitted_bars)) in in_progress.iter_mut().zip(standings) {
             progress.update.tracked.case.compliance = compliance;
+            progress.update.tracked.case.admitted_bars = admitted_bars;
             let begun = progress.start_gathering();
             progress.ok_or_mark_failed(begun);
         }

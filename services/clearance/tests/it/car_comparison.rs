@@ -102,7 +102,7 @@ async fn check_with_another_car_reports_a_mismatch(db: Database) {
         };
         let answer = env.verify_with(&qr, request).await;
         assert_eq!(answer.verdict(), pb::Verdict::OtherCar, "{seen:?}");
-        assert_eq!(answer.findings, ["other_car"]);
+        assert_eq!(answer.findings[0], "other_car");
         assert!(!answer.car_matches && !answer.record_json.is_empty());
         let result = answer.comparisons[0].result();
         assert_eq!(result, pb::comparison::Result::Differs);

@@ -288,6 +288,7 @@ shipping-steering = Steering wheel
 shipping-desk = Waiting for review
 shipping-desk-batches = Batches that wait for a licence
 shipping-desk-suspended = Suspended certificates
+shipping-desk-differing = Cars that differ from their certificates
 shipping-desk-empty = Nothing waits for you
 shipping-desk-empty-hint = Batches appear here once they are applied for, and cars once a rule leaves a question to a person.
 shipping-desk-incomplete = There are more records than this page searches. Older ones may be missing.

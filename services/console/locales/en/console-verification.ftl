@@ -35,4 +35,6 @@ verify-other-key = The issuer's keys are not those that this device remembers. T
 verify-this-certificate = Check this certificate
 verify-download = Download the certificate (PDF)
 verify-action-difference = Customs has recorded a difference between car and certificate. Clear it up before you release the car.
+verify-heading-warning = Genuine, but read the warning
+verify-action-warning = Read the warning above before you release the car.
 verify-reload = This page is out of date. Load it again, and repeat the check.

@@ -288,6 +288,7 @@ shipping-steering = Руль
 shipping-desk = На рассмотрении
 shipping-desk-batches = Партии, ожидающие лицензии
 shipping-desk-suspended = Приостановленные сертификаты
+shipping-desk-differing = Машины, не соответствующие сертификатам
 shipping-desk-empty = Вас ничего не ждёт
 shipping-desk-empty-hint = Здесь появятся партии с поданным заявлением и машины, вопрос о которых правила оставляют человеку.
 shipping-desk-incomplete = Записей больше, чем просматривает эта страница. Более старые могут отсутствовать.

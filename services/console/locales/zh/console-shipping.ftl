@@ -288,6 +288,7 @@ shipping-steering = 方向盘位置
 shipping-desk = 待审
 shipping-desk-batches = 待发证的批次
 shipping-desk-suspended = 已暂停的证书
+shipping-desk-differing = 与证书不符的车辆
 shipping-desk-empty = 没有待审事项
 shipping-desk-empty-hint = 企业提交申领的批次，以及规则无法判定的车辆，会显示在这里。
 shipping-desk-incomplete = 记录较多，较早的事项可能未列出。

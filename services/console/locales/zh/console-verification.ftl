@@ -35,4 +35,6 @@ verify-other-key = 签发方的密钥与本设备记住的不同，以下结果�
 verify-this-certificate = 核验本证书
 verify-download = 下载证书（PDF）
 verify-action-difference = 海关已记录实车与证书不符。查清后再放行。
+verify-heading-warning = 证书真实，但请阅读警示
+verify-action-warning = 放行前请先阅读上方警示。
 verify-reload = 本页面已过期。请刷新后重新核验。

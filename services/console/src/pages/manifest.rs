@@ -36,7 +36,12 @@ trait ManifestLineExt {
 
 impl ManifestLineExt for ManifestLine {
     fn signal(&self) -> BorderSignal {
-        BorderSignal::from(self.verdict())
+        let signal = BorderSignal::from(self.verdict());
+        if self.warnings.is_empty() {
+            signal
+        } else {
+            signal.max(BorderSignal::CheckFirst)
+        }
     }
 
     fn to_headline(&self) -> Option<Headline> {

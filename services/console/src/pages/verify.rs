@@ -204,9 +204,10 @@ impl VerificationResult {
         matches!(
             self.verification.verdict(),
             Verdict::Valid | Verdict::Exported
-        ) && self
-            .find_comparison("vin")
-            .is_some_and(|comparison| comparison.agrees)
+        ) && self.verification.differing_fields.is_empty()
+            && self
+                .find_comparison("vin")
+                .is_some_and(|comparison| comparison.agrees)
     }
 }
 
@@ -306,7 +307,7 @@ async fn verify_certificate(
         ..Default::default()
     };
 
-    let verification = gateway.call(&request_body).await?;
+    let mut verification = gateway.call(&request_body).await?;
 
     let id = &verification.certificate_id;
     let is_customs_officer = user.is_some_and(|user| user.has_scope("clearance.customs"));
@@ -320,6 +321,13 @@ async fn verify_certificate(
     } else {
         None
     };
+
+    // The check may have recorded a difference, or ended one.
+    if check.as_ref().is_some_and(|check| {
+        !check.differing_fields.is_empty() || !verification.differing_fields.is_empty()
+    }) {
+        verification = gateway.call(&request_body).await?;
+    }
 
     let record = verification.parse_record();
     let photograph = &record.vehicle.photograph;

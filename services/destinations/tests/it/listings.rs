@@ -404,6 +404,9 @@ fn names_fact(answer: &CarAnswer, pack: &Pack, fact: Fact) -> bool {
         _ if fact.group() == "trip" && fact.kind() == Kind::Date => &["trip.arrival"],
         // The police examine the car and its record at the transfer.
         _ if fact.group() == "registry" => &["transfer"],
+        _ if fact.group() == "exporter" => &["filing"],
+        _ if fact.group() == "inspection" => &["inspection"],
+        Fact::Destination => &["licence"],
         _ => &[],
     };
     let is_step_for_fact = |code: &str| {

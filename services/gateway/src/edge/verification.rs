@@ -9,7 +9,7 @@ use http::request::Parts;
 use http::{Method, Response, header};
 use pbjson_types::Timestamp;
 use serde_json::Value;
-use tongguan_answer::headline::read_headline;
+use tongguan_answer::headline::{read_headline, translate_warning};
 use tongguan_api::clearance::v1::export_clearance_client::ExportClearanceClient;
 use tongguan_api::clearance::v1::sources::Recorder;
 use tongguan_api::clearance::v1::verify_certificate_request::Presented;
@@ -255,9 +255,18 @@ fn render_page(content: &str, language: Language) -> Response<Body> {
 /// status.
 fn render_verification_result(verification: &pb::Verification, language: Language) -> String {
     let signal =
-        AdviceForBorderOfficer::for_verdict(verification.verdict(), verification.car_matches);
+        match AdviceForBorderOfficer::for_verdict(verification.verdict(), verification.car_matches)
+        {
+            AdviceForBorderOfficer::Good if !verification.warnings.is_empty() => {
+                AdviceForBorderOfficer::Wait
+            }
+            signal => signal,
+        };
     let mut html = render_advice_and_headline(signal, verification, language);
 
+    for warning in &verification.warnings {
+        html += &render_caution(translate_warning(warning, language));
+    }
     for finding in &verification.car_findings {
         html += &render_finding(finding, language);
     }

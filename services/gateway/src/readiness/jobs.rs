@@ -2,6 +2,7 @@
 
 mod blocks;
 mod lists;
+mod parts;
 mod reader;
 mod rerun;
 
@@ -22,7 +23,7 @@ use uuid::Uuid;
 
 use crate::Error;
 use crate::idempotency::IdempotencyKey;
-use crate::readiness::domain::{AnswerOptions, CheckedRow, Job, JobUploadPart};
+use crate::readiness::domain::{AnswerOptions, CheckedRow, Job};
 use crate::readiness::service::{CheckedCar, ReadinessService};
 use crate::readiness::store::{ClaimedJob, JobStore, NewJob, RowToRetry};
 use crate::readiness::wire::jobs as wire;
@@ -96,29 +97,6 @@ impl JobService {
             cars: &submission.rows,
         };
         let job = self.store.insert_job(&request, tenant, new_job).await?;
-
-        self.wake.notify_one();
-        Ok(job)
-    }
-
-    /// Adds a further uploaded part of the car list to a job that the caller may see.
-    pub(crate) async fn add_cars_to_job(
-        &self,
-        caller: &Caller,
-        key: &IdempotencyKey,
-        part: &JobUploadPart,
-    ) -> Result<Job, Error> {
-        let stored = self.get_job(caller, part.job).await?;
-        let basis = self
-            .find_basis_for_cars(&caller.tenant, stored, &part.rows)
-            .await;
-
-        let now = self.clock_and_ids.clock.now();
-        let request = key.to_idempotent_request(caller, "AddToReadinessJob", now);
-        let job = self
-            .store
-            .add_job_part(&request, &caller.tenant, part, basis.as_ref(), now)
-            .await?;
 
         self.wake.notify_one();
         Ok(job)
@@ -229,7 +207,7 @@ impl JobService {
 
         let listings = self
             .store
-            .list_unchecked_listings(&tenant, &job, CARS_PER_ROUND)
+            .list_json_listings(&tenant, &job, job.done, CARS_PER_ROUND)
             .await?;
         if listings.is_empty() {
             return self.cancel_damaged_job(&tenant, &job).await;

@@ -101,8 +101,11 @@ impl ExportReadiness for ReadinessHandlers {
     ) -> Result<Response<pb::ReadinessJob>, Status> {
         let caller = caller(&request)?;
         let (key, part) = wire::jobs::parse_add_cars_request(request.into_inner())?;
-        let job = self.jobs.add_cars_to_job(&caller, &key, &part).await?;
-        Ok(Response::new(wire::jobs::encode_job(job)))
+        let added = self.jobs.add_cars_to_job(&caller, &key, part).await?;
+        Ok(Response::new(pb::ReadinessJob {
+            differing_rows: added.differing_rows,
+            ..wire::jobs::encode_job(added.job)
+        }))
     }
 
     async fn get_readiness_job(

@@ -13,8 +13,7 @@ use futures::stream::{self, Stream};
 use futures::{StreamExt as _, TryFutureExt as _};
 use time::OffsetDateTime;
 use tongguan_answer::{
-    add_unconfirmed_findings, force_permitted_until, mark_as_exported, unavailable_answer,
-    vin_model_year, withhold_unless_refused,
+    Answer, ForcedAnswer, Language, Records, unavailable_answer, vin_model_year,
 };
 use tongguan_facts::Fact;
 use tongguan_meters::count_answer;
@@ -226,31 +225,16 @@ impl ReadinessService {
             checked: collected.now,
             answer: evaluation
                 .short
-                .unwrap_or_else(|| unavailable_answer(markets, options.language).into()),
+                .unwrap_or_else(|| unavailable_answer(markets).into()),
         };
 
-        if !findings.is_empty() {
-            readiness.answer.change(|mut answer| {
-                add_unconfirmed_findings(&mut answer, &findings, options.language);
-                answer
-            });
-        }
-        if collected.has_left {
-            readiness
-                .answer
-                .change(|answer| mark_as_exported(answer, options.language));
-            for market in &mut readiness.markets {
-                market.outcome = ReadinessOutcome::Prohibited;
-                market.ship_by = None;
-            }
-        }
-        self.apply_forced_outcome(&mut readiness, effect, options);
-        // An answer from incomplete evidence is withheld, unless it is a refusal.
-        if readiness.has_unreachable_service() {
-            readiness
-                .answer
-                .change(|answer| withhold_unless_refused(answer, options.language));
-        }
+        let records = Records {
+            unconfirmed_findings: findings,
+            has_left: collected.has_left,
+            forced: effect.and_then(|effect| effect.to_forced_answer(self.today_in_china())),
+            is_incomplete: readiness.has_unreachable_service(),
+        };
+        apply_records(&mut readiness, &records, options.language);
         Ok(readiness)
     }
 
@@ -279,42 +263,6 @@ impl ReadinessService {
                 .filter(|violation| violation.field.starts_with("listing.facts"))
                 .collect(),
             _ => Vec::new(),
-        }
-    }
-
-    /// Replaces the outcome of every market, if a magic VIN of the sandbox forces one.
-    fn apply_forced_outcome(
-        &self,
-        readiness: &mut CarReadiness,
-        effect: Option<MagicVinEffect>,
-        options: AnswerOptions,
-    ) {
-        match effect {
-            Some(MagicVinEffect::Outcome(outcome)) => {
-                for market in &mut readiness.markets {
-                    market.outcome = outcome;
-                }
-            }
-            Some(MagicVinEffect::PermittedForDays(days)) => {
-                let last_day = ShippingDeadline {
-                    day: (self.today_in_china() + time::Duration::days(days)).into(),
-                    event: Fact::Arrival.name().to_owned(),
-                };
-
-                readiness.answer.change(|answer| {
-                    force_permitted_until(
-                        answer,
-                        &last_day.day.to_string(),
-                        &last_day.event,
-                        options.language,
-                    )
-                });
-                for market in &mut readiness.markets {
-                    market.outcome = ReadinessOutcome::Permitted;
-                    market.ship_by = Some(last_day.clone());
-                }
-            }
-            _ => {}
         }
     }
 
@@ -442,6 +390,42 @@ impl ReadinessService {
         if !listing.is_row && collected.gathered.vehicle.is_none() {
             let derived = tongguan_lists::derive_facts(|name| collected.facts.get(name));
             collected.facts.extend(derived);
+        }
+    }
+}
+
+/// Changes the short answer and the outcomes together, by what no rule judges.
+fn apply_records(readiness: &mut CarReadiness, records: &Records, language: Option<Language>) {
+    // The answer of most cars stays as the rules encoded it.
+    if *records == Records::default() {
+        return;
+    }
+    readiness
+        .answer
+        .change(|answer| records.apply_to(answer, language));
+
+    for market in &mut readiness.markets {
+        match records.forced {
+            Some(ForcedAnswer::YesUntil(day)) => {
+                market.outcome = ReadinessOutcome::Permitted;
+                market.ship_by = Some(ShippingDeadline {
+                    day: day.into(),
+                    event: Fact::Arrival.name().to_owned(),
+                });
+            }
+            Some(ForcedAnswer::Always(answer)) => {
+                market.outcome = match answer {
+                    Answer::Yes => ReadinessOutcome::Permitted,
+                    Answer::YesIf => ReadinessOutcome::Conditional,
+                    Answer::No => ReadinessOutcome::Prohibited,
+                    _ => ReadinessOutcome::Undetermined,
+                };
+            }
+            None if records.has_left => {
+                market.outcome = ReadinessOutcome::Prohibited;
+                market.ship_by = None;
+            }
+            None => {}
         }
     }
 }

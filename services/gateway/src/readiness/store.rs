@@ -162,8 +162,9 @@ impl JobStore {
                 .await?
                 .ok_or(Error::JobNotFound(part.job))?;
             let was_running = stored_job.state == JobState::Running;
+            let first = part.first.unwrap_or(stored_job.rows);
             let (mut job, already_stored) =
-                stored_job.add_uploaded_rows(part.first, part.rows.len() as u64, part.open, now)?;
+                stored_job.add_uploaded_rows(first, part.rows.len() as u64, part.open, now)?;
 
             // A part that is sent again may overlap the cars that the job already has.
             let new_cars = part.rows.get(already_stored as usize..).unwrap_or_default();
@@ -174,7 +175,7 @@ impl JobStore {
                     .map(|(stored, added)| stored.with_markets_of(added.clone()));
             }
 
-            let first_new_row = part.first + already_stored;
+            let first_new_row = first + already_stored;
             self.insert_job_rows(tx, tenant, &job, first_new_row, new_cars)
                 .await?;
             update_job(tx, tenant, &job).await?;
@@ -234,11 +235,50 @@ impl JobStore {
         Ok(rows)
     }
 
-    /// Returns the next cars without an answer, of a job that is not packed.
-    pub(crate) async fn list_unchecked_listings(
+    /// Returns the cars in these rows of a job as JSON, however they are stored.
+    pub(crate) async fn read_listings(
         &self,
         tenant: &Tenant,
         job: &Job,
+        rows: std::ops::Range<u64>,
+    ) -> Result<Vec<Value>, Error> {
+        let count = rows.end.saturating_sub(rows.start) as usize;
+        if !job.packed {
+            return self
+                .list_json_listings(tenant, job, rows.start, count as u32)
+                .await;
+        }
+
+        let mut listings = Vec::with_capacity(count);
+        while listings.len() < count {
+            let next_row = rows.start + listings.len() as u64;
+            let Some(block) = self
+                .find_block_containing_row(tenant, job.id, next_row)
+                .await?
+            else {
+                break;
+            };
+            let wanted = block
+                .listings
+                .iter()
+                .skip((next_row - block.first) as usize);
+            let remaining = count - listings.len();
+            listings.extend(wanted.take(remaining).map(|listing| self.to_json(listing)));
+        }
+        Ok(listings)
+    }
+
+    /// An encoded car as [`Self::read_listings`] would return it.
+    pub(crate) fn to_json(&self, listing: &[u8]) -> Value {
+        (self.listing_json)(listing)
+    }
+
+    /// Returns cars of a job that is not packed, beginning with `first_row`.
+    pub(crate) async fn list_json_listings(
+        &self,
+        tenant: &Tenant,
+        job: &Job,
+        first_row: u64,
         limit: u32,
     ) -> Result<Vec<Value>, Error> {
         const SQL: &str = "select cast(listing as text)
@@ -250,7 +290,7 @@ impl JobStore {
         let rows: Vec<String> = on!(&self.db, |pool| sqlx::query_scalar(SQL)
             .bind(tenant.as_str())
             .bind(job.id)
-            .bind(job.done as i64)
+            .bind(first_row as i64)
             .bind(i64::from(limit))
             .fetch_all(pool)
             .await)?;

@@ -21,6 +21,7 @@ tongguan_testkit::on_every_database! {
     tongguan_gateway::migrations();
     job_submitted_in_parts_answers_every_row_in_order,
     repeated_start_request_returns_the_same_job_even_if_its_market_no_longer_exists,
+    part_without_a_row_is_appended_once_and_a_changed_repetition_is_named,
     job_resumes_after_a_restart,
     cancel_is_idempotent_and_job_is_hidden_from_other_tenants,
     job_results_contain_ids_of_deciding_rules_but_not_their_texts,
@@ -180,6 +181,39 @@ async fn job_submitted_in_parts_answers_every_row_in_order(database: Database) {
         ),
         (Code::FailedPrecondition, "OPERATION_DONE")
     );
+}
+
+async fn part_without_a_row_is_appended_once_and_a_changed_repetition_is_named(database: Database) {
+    let env = test_env_on(healthy_fakes(), database, &Tasks::new()).await;
+    let listings = |keys: &[&str]| keys.iter().map(|key| sample_listing(key, VIN)).collect();
+    let started = readiness_client(&env)
+        .start_readiness_job(env.request(start_request(listings(&["a", "b", "c"]), true)))
+        .await
+        .unwrap();
+    let job = started.into_inner().result;
+    let add = async |listings, more| {
+        let request = pb::AddToReadinessJobRequest {
+            job: job.clone(),
+            listings,
+            more,
+            ..Default::default()
+        };
+        let added = readiness_client(&env)
+            .add_to_readiness_job(env.request(request))
+            .await;
+        let added = added.unwrap().into_inner();
+        (added.rows, added.differing_rows)
+    };
+
+    let changed_repetition = vec![sample_listing("a", VIN), sample_listing("b", "")];
+    assert_eq!(add(changed_repetition, true).await, (3, vec![1]));
+    assert_eq!(add(listings(&["d", "e"]), true).await, (5, vec![]));
+    assert_eq!(add(listings(&["d", "e"]), false).await, (5, vec![]));
+
+    wait_until_done(&env, &job).await;
+    let rows = read_row_summaries(&env, &job, 0).await;
+    let keys: Vec<&str> = rows.iter().map(|(_, key, _)| key.as_str()).collect();
+    assert_eq!(keys, ["a", "b", "c", "d", "e"]);
 }
 
 async fn repeated_start_request_returns_the_same_job_even_if_its_market_no_longer_exists(

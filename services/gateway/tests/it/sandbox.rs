@@ -138,6 +138,7 @@ async fn special_test_vins_force_outcomes_and_errors_only_in_sandboxes() {
         (market.outcome(), last.to_string(), &*market.ship_by_event),
         (Outcome::Permitted, "2026-04-01".to_owned(), "trip.arrival")
     );
+    assert_eq!(until.answer.unwrap().markets[0].until, "2026-04-01");
 
     let mut client = SandboxClient::new(env.gateway.clone());
     let list = client.list_magic_vins(request_as(&env, "sandbox-a", pb::ListMagicVinsRequest {}));

@@ -35,7 +35,8 @@ Exit codes:
 - 1: REVOKED, OTHER_CAR, USED, EXPIRED, MALFORMED, or any other refusal
 - 2: wrong usage, or input that cannot be read
 - 3: the issuer could not be reached
-- 4: COULD_NOT_CHECK or STALE_STATUS: the certificate could be neither confirmed nor rejected; check again
+- 4: COULD_NOT_CHECK or STALE_STATUS: the certificate could be neither confirmed nor rejected; check again.
+  Also a genuine certificate whose car has an open difference, or leaves too late; read the warning
 
 With --json the result is printed on standard output for every exit code. If nothing was verified (2 and 3), it has
 verdict COULD_NOT_CHECK, reason input_unreadable or issuer_unreachable, and error.";
@@ -177,6 +178,9 @@ struct Verification {
     /// The requirements that are still to be met; absent if there are none, or the issuer was not asked.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     conditions: Vec<String>,
+    /// What stands against the certificate beyond its verdict; absent if nothing does, or the issuer was not asked.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    warnings: Vec<clearance::LicenceBatchWarning>,
     /// Why `--refuse-test` does not let a good certificate pass.
     #[serde(skip_serializing_if = "Option::is_none")]
     refused: Option<TestRefusal>,
@@ -311,6 +315,7 @@ impl VerifyArgs {
                 .into_iter()
                 .map(|condition| print::choose_translation(condition, language))
                 .collect(),
+            warnings: issuer_answer.warnings,
             refused: None,
             root_key: trust.root_key,
             sources_signed_at: statement.as_ref().map(|statement| statement.issued_at),
@@ -334,6 +339,9 @@ impl VerifyArgs {
         match (verification.report.verdict, verification.refused) {
             (Verdict::CouldNotCheck | Verdict::StaleStatus, _)
             | (_, Some(TestRefusal::TestNotChecked)) => Err(CommandError::Inconclusive),
+            (verdict, None) if verdict.allows_passage() && issuer_answer.needs_officer => {
+                Err(CommandError::Inconclusive)
+            }
             (verdict, None) if verdict.allows_passage() => Ok(()),
             _ => Err(CommandError::No),
         }

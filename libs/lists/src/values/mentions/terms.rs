@@ -23,7 +23,7 @@ pub(super) enum TermMeaning {
 }
 
 /// Each restriction with the words that always name it, and those that name it only under `TextTopic::History`.
-const RESTRICTION_WORDS: [(Restriction, &str, &str); 16] = [
+const RESTRICTION_WORDS: [(Restriction, &str, &str); 18] = [
     (
         Restriction::Stolen,
         "盗抢|被盗|被抢|失窃|赃车|被偷|stolen|theft record|theft recovery|в угоне|угнан*|в розыске|краден*|похищен*",
@@ -78,6 +78,16 @@ const RESTRICTION_WORDS: [(Restriction, &str, &str); 16] = [
         Restriction::FalseOdometer,
         "调表|调过表|里程不实|里程造假|里程篡改|篡改里程|was clocked|is clocked|been clocked|clocked odometer|odometer rollback|odometer rolled back|mileage rolled back|odometer tamper*|tampered odometer|not actual mileage|скручен*|смотан*",
         "clocked",
+    ),
+    (
+        Restriction::DamagedVin,
+        "车架号被打磨|车架号打磨|车架号有打磨|打磨车架号|车架号被改|车架号改动|车架号凿改|车架号被凿改|车架号损坏|vin ground off|vin was ground off|vin altered|vin was altered|altered vin|vin tampered|tampered vin|vin removed|vin damaged|damaged vin|vin перебит|вин перебит|перебит vin|перебит вин|vin спилен|вин спилен",
+        "",
+    ),
+    (
+        Restriction::DoesNotRun,
+        "无法启动|不能启动|启动不了|打不着火|无法行驶|不能行驶|does not run|doesn't run|does not start|doesn't start|won't start|non-runner|non runner|dead engine|не на ходу|не заводится",
+        "",
     ),
     (
         Restriction::FormerTaxi,
@@ -152,10 +162,10 @@ pub(super) static FILLERS: LazyLock<PhraseMatcher<()>> = LazyLock::new(|| {
 pub(super) static PLAIN_WORDS: LazyLock<PhraseMatcher<()>> = LazyLock::new(|| {
     PhraseMatcher::new([(
         (),
-        "本车|该车|此车|这台车|车辆|车|均|全部|全是|已经|已|曾经|曾|被|有|过|中|是|为|在|还|仍|目前|现|出|发生|次|和|及|记录|状态|车况|备注|注|法院|银行|司法|轻微|严重|小|\
-         the|this|it|all|a|an|car|vehicle|is|are|was|were|has|had|have|been|still|currently|previously|and|in|on|with|under|\
+        "本车|发动机|该车|此车|这台车|车辆|车|均|全部|全是|已经|已|曾经|曾|被|有|过|中|是|为|在|还|仍|目前|现|出|发生|次|和|及|记录|状态|车况|备注|注|法院|银行|司法|轻微|严重|小|\
+         the|this|it|all|a|an|car|vehicle|engine|is|are|was|were|has|had|have|been|still|currently|previously|and|in|on|with|under|\
          reported|record|history|title|status|condition|note|remark|remarks|active|minor|severe|heavy|damage|damaged|yes|bank|off|odometer|mileage|\
-         автомобиль|авто|машина|он|она|был*|есть|да|и|в|под|на|после|еще|находится|числится|участвовал*|имеет*|наложен|статус|состояние|пробег|у|банка|\
+         автомобиль|авто|машина|двигатель|он|она|был*|есть|да|и|в|под|на|после|еще|находится|числится|участвовал*|имеет*|наложен|статус|состояние|пробег|у|банка|\
          регистрационн*|действи*",
     )])
 });

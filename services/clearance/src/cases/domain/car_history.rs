@@ -39,6 +39,8 @@ pub struct VinRecords {
     pub stops: Vec<StopOrder>,
     /// The differences that an authority saw, and did not accept.
     pub differences: Vec<CustomsDifference>,
+    /// The differing values that customs read on the car.
+    pub customs_readings: Vec<CustomsReading>,
     /// The steps of the cases that a timeline shows.
     pub steps: Vec<CaseStep>,
 }
@@ -63,6 +65,17 @@ pub struct CustomsDifference {
     pub fields: BTreeSet<String>,
     /// True while customs can still compare the car with that certificate.
     pub is_certificate_live: bool,
+}
+
+/// The values that customs read on a car, as far as they differed from its certificate. Only officers see them.
+#[derive(Debug, Clone)]
+pub struct CustomsReading {
+    /// The case of the certificate.
+    pub case: Uuid,
+    /// The number of the case's event.
+    pub event: u64,
+    /// The values by field.
+    pub values: std::collections::BTreeMap<String, String>,
 }
 
 /// An event of a case.

@@ -175,6 +175,9 @@ pub struct Case {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[serde(rename = "standing")]
     pub compliance: Option<super::compliance::ComplianceStatus>,
+    /// The bars that the company or the case admitted when the case was judged.
+    #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
+    pub admitted_bars: DeclaredFacts,
     /// Stored files and the author of the compliance status when the case was judged; `None` if an older version judged it.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub provenance: Option<super::sources::Provenance>,
@@ -356,6 +359,7 @@ impl Case {
             mandate_history: MandateHistory::default(),
             waiting_mandates: Vec::new(),
             compliance: None,
+            admitted_bars: DeclaredFacts::new(),
             provenance: None,
             by_authority: std::collections::BTreeSet::new(),
             has_attested_arrival: false,

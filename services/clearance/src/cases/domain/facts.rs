@@ -1,5 +1,6 @@
 //! Converts evidence into the facts that the rule packs read.
-//! Unknown facts are left out, because unknown is not a pass. Evidence takes precedence over the exporter's declarations.
+//! Unknown facts are left out, because unknown is not a pass. Evidence takes precedence over the exporter's declarations, except
+//! over a bar that the exporter admits.
 //!
 //! `vocabulary::evidence` builds the facts about the vehicle, also for readiness checks. This module adds trip, exporter and
 //! documents.
@@ -11,6 +12,7 @@ use tongguan_facts::Fact;
 use tongguan_vocabulary::PartialDate;
 use tongguan_vocabulary::evidence::{self, FactCollector};
 
+use super::admitted_bars::weigh_bar;
 use super::case::{Case, ExporterKind};
 use super::compliance::ComplianceStatus;
 use super::document::DocumentKind;
@@ -49,9 +51,25 @@ pub fn build_facts(
     documents::add_document_facts(&mut facts, case, gathered.vehicle.as_ref(), reconciliation);
     let mut facts = facts.0;
     evidence::merge_declared_facts(&mut facts, &case.declared, gathered);
+    add_admitted_bars(&mut facts, case);
     add_damage_on_paper(&mut facts, case);
     super::sources::add_source_level_facts(&mut facts, case, gathered, reconciliation);
     facts
+}
+
+/// Puts the bars that the exporter admits over milder values of any source.
+fn add_admitted_bars(facts: &mut FactMap, case: &Case) {
+    for (fact, value) in &case.admitted_bars {
+        let recorded = facts
+            .get(fact)
+            .and_then(|recorded| weigh_bar(fact, recorded));
+        if weigh_bar(fact, value) > recorded {
+            facts.insert(fact.clone(), value.clone());
+        }
+    }
+    if case.admitted_bars.contains_key(Fact::Stolen.name()) {
+        evidence::add_export_prohibition(facts, "obtained_by_crime");
+    }
 }
 
 /// Adds the damage that a report on paper states. It is a fact even where a body's own report counts as the inspection.

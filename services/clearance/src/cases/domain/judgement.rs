@@ -16,6 +16,7 @@ use tongguan_vocabulary::{PartialDate, Tenant};
 
 use super::case::{Case, VehicleSummary, is_about_sale};
 use super::correction::{ChangedValues, Correction, CorrectionStatus};
+use super::current_judgement::{CurrentJudgement, PlannedTrip, describe_missed_last_day};
 use super::decision::{
     ChangeAfterDecision, Decision, DecisionInput, DecisionOutcome, DecisionResult, ENGINE, Reason,
     ReasonSeverity, decide_case, find_change_after_decision,
@@ -48,6 +49,8 @@ pub(in crate::cases) struct RulesResult<'a> {
     pub(in crate::cases) facts: &'a FactMap,
     pub(in crate::cases) evaluation: &'a RulesEvaluation,
     pub(in crate::cases) changed_values: &'a ChangedValues,
+    /// The trip that the contract plans today, if the licensed case was decided for another.
+    pub(in crate::cases) planned_trip: Option<PlannedTrip>,
 }
 
 /// The objections to a car on one day, beyond the reasons that its decision knew.
@@ -62,6 +65,8 @@ pub struct Judgement {
     corrections: Vec<Correction>,
     avoids_ban_by_changes: bool,
     ship_by: Option<Date>,
+    /// `None` if the rules were not asked, or if they say what the decision says.
+    news: Option<CurrentJudgement>,
 }
 
 /// Judges a car.
@@ -79,12 +84,18 @@ pub(in crate::cases) fn judge_car(input: &JudgementInput<'_>) -> Judgement {
         corrections: Vec::new(),
         avoids_ban_by_changes: false,
         ship_by: decision.and_then(|decision| decision.ship_by),
+        news: None,
     };
     let Some(rules) = input.rules else {
         return judgement;
     };
 
-    let result = decide_again(input, rules);
+    let mut result = decide_again(input, rules);
+    let for_planned_trip = rules
+        .planned_trip
+        .and_then(|trip| trip.find_last_day_to_ship(rules.evaluation));
+    result.ship_by = for_planned_trip.or(result.ship_by);
+
     let objections = &mut judgement.objections;
     objections.extend(find_new_reasons(input, &result, rules.evaluation));
     objections.extend(find_missed_shipping_day(case, &result, input.day));
@@ -99,6 +110,7 @@ pub(in crate::cases) fn judge_car(input: &JudgementInput<'_>) -> Judgement {
         corrections: rules.changed_values.corrections.clone(),
         avoids_ban_by_changes: rules.changed_values.avoid_ban,
         ship_by: result.ship_by,
+        news: CurrentJudgement::find_news(case, &result, rules.planned_trip),
         ..judgement
     }
 }
@@ -216,7 +228,7 @@ fn cited_terms(reason: &Reason) -> impl Iterator<Item = &String> {
         .filter(|fact| is_about_sale(fact) && !fact.starts_with(Fact::ApplicationDate.name()))
 }
 
-/// Objects if new evidence or new rules have moved the last day to ship of a certified car before `day`. The last day that the
+/// Objects if new evidence, new rules or a longer voyage have moved the last day to ship of a certified car before `day`. The last day that the
 /// decision knew ends the certificate by itself.
 fn find_missed_shipping_day(case: &Case, result: &DecisionResult, day: Date) -> Option<Objection> {
     let last_day = result.ship_by?;
@@ -224,10 +236,8 @@ fn find_missed_shipping_day(case: &Case, result: &DecisionResult, day: Date) -> 
 
     let awaits_shipping = case.is_certified() && !case.is_certificate_used;
     let has_moved = decided_last_day.is_none_or(|decided| last_day < decided);
-    (awaits_shipping && has_moved && last_day < day).then(|| {
-        let text = format!("the destination admits this car only if it was shipped by {last_day}");
-        Objection::new(Weight::Ban, text)
-    })
+    (awaits_shipping && has_moved && last_day < day)
+        .then(|| Objection::new(Weight::Ban, describe_missed_last_day(last_day)))
 }
 
 /// Objects to values that were changed in the exporter's favour. A certificate keeps its values and its last day, so its exporter
@@ -355,11 +365,18 @@ impl Judgement {
         self.avoids_ban_by_changes && !case.can_be_submitted() && self.approve(case).is_err()
     }
 
-    /// The rules that object, so that their texts can be filled in.
-    pub(in crate::cases) fn objecting_rules_mut(&mut self) -> Vec<&mut RuleReason> {
+    /// The last day and the conditions of the car, if they are not those of its decision.
+    pub(in crate::cases) fn news(&self) -> Option<&CurrentJudgement> {
+        self.news.as_ref()
+    }
+
+    /// The rules that object or set a condition, so that their texts can be filled in.
+    pub(in crate::cases) fn cited_rules_mut(&mut self) -> Vec<&mut RuleReason> {
+        let conditions = self.news.iter_mut().flat_map(|news| &mut news.conditions);
         self.objections
             .iter_mut()
             .filter_map(Objection::rule_mut)
+            .chain(conditions)
             .collect()
     }
 }

@@ -10,6 +10,7 @@ use super::judge::car_history::HistoryUse;
 use super::rights::{Relation, withhold_text_about_batch};
 use crate::cases::domain::Case;
 use crate::cases::domain::car_history::CarHistory;
+use crate::cases::domain::car_history::timeline::COMPARED;
 use crate::cases::domain::car_history::timeline::{HistoryEntry, Observation};
 use crate::cases::domain::evidence::GatheredEvidence;
 use crate::cases::store::owning_tenant::RecordOwner;
@@ -89,7 +90,14 @@ impl Callers {
         case: &Case,
         gathered: &GatheredEvidence,
     ) -> Vec<HistoryEntry> {
-        let entries = history.list_entries(case, gathered);
+        let mut entries = history.list_entries(case, gathered);
+        if !caller.is_officer() {
+            for entry in &mut entries {
+                if matches!(&entry.observation, Observation::Step(kind) if kind == COMPARED) {
+                    entry.text.clear();
+                }
+            }
+        }
         if caller.office.is_some() || self.reach(caller).is_nationwide() {
             return entries;
         }

@@ -1,6 +1,6 @@
 //! Reads the records from which the history of a car is derived, and stores the settlements of its entries.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use serde::Deserialize;
 use sqlx::types::Json;
@@ -12,8 +12,11 @@ use uuid::Uuid;
 use super::CaseStore;
 use super::file_owners::realm_of;
 use crate::cases::domain::Case;
+use crate::cases::domain::border_record::{BorderRecord, CarComparison};
 use crate::cases::domain::car_history::timeline::{NOTABLE_STEPS, OTHER_STEPS, RETURNED};
-use crate::cases::domain::car_history::{CaseStep, CustomsDifference, Settlement, VinRecords};
+use crate::cases::domain::car_history::{
+    CaseStep, CustomsDifference, CustomsReading, Settlement, VinRecords,
+};
 
 /// Most cases that are read for one VIN. The oldest count, and a car with more goes to an authority.
 const MAX_CASES: usize = 100;
@@ -46,22 +49,15 @@ struct CertificateRow {
 #[derive(Default, Deserialize)]
 #[serde(default)]
 struct ComparedCertificate {
-    car: StoredComparison,
-    border: StoredBorderRecord,
+    car: CarComparison,
+    border: BorderRecord,
 }
 
-#[derive(Default, Deserialize)]
-#[serde(default)]
-struct StoredComparison {
-    differs: BTreeSet<String>,
-    overridden: String,
-}
-
-#[derive(Default, Deserialize)]
-#[serde(default)]
-struct StoredBorderRecord {
-    is_disputed_by_authority: bool,
-    refused_for: BTreeSet<String>,
+/// The open differences that an authority saw, and the values that officers read.
+#[derive(Default)]
+pub(crate) struct CustomsRecords {
+    pub(crate) differences: Vec<CustomsDifference>,
+    pub(crate) readings: Vec<CustomsReading>,
 }
 
 #[derive(sqlx::FromRow)]
@@ -172,11 +168,8 @@ impl CaseStore {
         Ok(by_vin)
     }
 
-    /// The differences that an authority saw with the certificates of a case. A superseded one has passed its own on.
-    pub(crate) async fn list_customs_differences(
-        &self,
-        case: Uuid,
-    ) -> Result<Vec<CustomsDifference>> {
+    /// What customs saw with the certificates of a case. A superseded one has passed its own on.
+    pub(crate) async fn read_customs_records(&self, case: Uuid) -> Result<CustomsRecords> {
         const READ: &str = "
             select live, body
             from certificates
@@ -186,19 +179,30 @@ impl CaseStore {
             .fetch_all(pool)
             .await)?;
 
-        let to_difference = |row: CertificateRow| {
+        let mut records = CustomsRecords::default();
+        for row in rows {
             let ComparedCertificate { car, border } = row.body.0;
-            let mut fields = border.refused_for;
-            if border.is_disputed_by_authority && car.overridden.is_empty() {
-                fields.extend(car.differs);
-            }
-            (!fields.is_empty()).then_some(CustomsDifference {
-                case,
-                fields,
-                is_certificate_live: row.live,
-            })
-        };
-        Ok(rows.into_iter().filter_map(to_difference).collect())
+            let fields = border
+                .open_difference(&car)
+                .map(|difference| difference.seen_by_authority);
+            records
+                .differences
+                .extend(fields.filter(|fields| !fields.is_empty()).map(|fields| {
+                    CustomsDifference {
+                        case,
+                        fields,
+                        is_certificate_live: row.live,
+                    }
+                }));
+            records
+                .readings
+                .extend(border.readings.into_iter().map(|reading| CustomsReading {
+                    case,
+                    event: reading.event,
+                    values: reading.values,
+                }));
+        }
+        Ok(records)
     }
 
     /// The events of a case that its car's timeline shows, oldest first.

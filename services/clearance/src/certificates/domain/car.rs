@@ -1,143 +1,153 @@
-//! Differences between a certificate and the car shown with it, and the reason for accepting them.
+//! Compares a car with its certificate at a border, and lets it pass or stops it.
 
-use std::collections::BTreeSet;
+use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 use time::OffsetDateTime;
+use tongguan_certificate::{Comparison, MatchResult};
 
 use super::certificate::CertificateRefusal;
+use crate::cases::domain::border_record::SeenValues;
+pub use crate::cases::domain::border_record::{BorderRecord, CarComparison, OpenDifference};
 
-/// Result of customs comparing cars with a certificate. Stores only field names, never the values seen.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(default)]
-pub struct CarComparison {
-    /// Fields that currently differ, such as `vin`.
-    pub differs: BTreeSet<String>,
-    /// Reason for accepting a car that differs; empty if none was given.
-    pub overridden: String,
-}
+/// Most readings of a car that one certificate keeps.
+const MAX_READINGS: usize = 20;
 
-impl CarComparison {
-    /// True if no difference is on record.
-    pub fn has_no_difference(&self) -> bool {
-        self.differs.is_empty()
-    }
-
-    /// True if no difference is on record, or an officer has given a reason to accept it.
-    pub fn is_accepted(&self) -> bool {
-        self.has_no_difference() || !self.overridden.is_empty()
-    }
-
-    /// Updates the differing fields from a comparison of car and certificate. Each result is true if the field agrees, false if
-    /// it differs, and `None` if a person must compare it.
-    pub fn record_results<'a>(
-        &mut self,
-        results: impl IntoIterator<Item = (&'a str, Option<bool>)>,
-    ) {
-        for (field, agrees) in results {
-            match agrees {
-                Some(true) => {
-                    self.differs.remove(field);
-                }
-                // `insert` is true for a field that did not differ before. The officer's earlier reason did not cover it, so it
-                // is dropped.
-                Some(false) if self.differs.insert(field.to_owned()) => self.overridden.clear(),
-                _ => {}
-            }
-        }
-        if self.differs.is_empty() {
-            self.overridden.clear();
-        }
-    }
-
-    /// Stores the officer's reason for accepting a car that differs from its certificate. Fails if the car differs and the reason
-    /// is empty.
-    pub fn accept_differences_for_reservation(
-        &mut self,
-        reason: &str,
-    ) -> Result<(), CertificateRefusal> {
-        reason.clone_into(&mut self.overridden);
-        self.ensure_differences_accepted().map(drop)
-    }
-
-    /// Fails if the car differs from its certificate and no officer has given a reason to accept it. Returns the reason that
-    /// applies: this one, or else the one given at the reservation.
-    pub fn accept_differences_for_use(&mut self, reason: &str) -> Result<&str, CertificateRefusal> {
-        if !reason.is_empty() {
-            reason.clone_into(&mut self.overridden);
-        }
-        self.ensure_differences_accepted()
-    }
-
-    /// Fails if the car differs from its certificate and nobody gave an override reason. Returns that reason, which may be empty.
-    fn ensure_differences_accepted(&self) -> Result<&str, CertificateRefusal> {
-        if self.is_accepted() {
-            return Ok(&self.overridden);
-        }
-        Err(CertificateRefusal::OtherCar {
-            fields: self.differing_fields(),
-        })
-    }
-
-    /// The fields that differ, separated by commas.
-    pub fn differing_fields(&self) -> String {
-        let fields: Vec<&str> = self.differs.iter().map(String::as_str).collect();
-        fields.join(", ")
-    }
-}
-
-/// What offices recorded about a certificate at the borders.
-#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(default)]
-pub struct BorderRecord {
-    /// True if an authority made the current reservation or the use.
-    #[serde(skip_serializing_if = "std::ops::Not::not")]
-    pub is_moved_by_authority: bool,
-    /// True if an authority found that the car differs, and has not seen the right car since.
-    #[serde(skip_serializing_if = "std::ops::Not::not")]
-    pub is_disputed_by_authority: bool,
-    /// The fields for which an authority's verification, reservation or use failed. They hold the car's later cases, and keep the
-    /// exporter's own officers from passing it. An authority can, because a released program may repeat its call without the values.
-    #[serde(skip_serializing_if = "BTreeSet::is_empty")]
-    pub refused_for: BTreeSet<String>,
-    /// Countries other than the destination whose officers had the certificate.
-    #[serde(skip_serializing_if = "BTreeSet::is_empty")]
-    pub other_countries: BTreeSet<String>,
+/// Who compared a car with its certificate, and in which kind of call.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Witness {
+    /// An officer of the exporter's own tenant.
+    Tenant,
+    /// An authority's officer, in a check, a reservation or a use.
+    Authority,
+    /// An authority's officer, in a verification.
+    VerifyingAuthority,
 }
 
 impl BorderRecord {
-    /// Ends the refusals for the fields in which an authority has now seen the right car, or has accepted another.
-    pub fn clear_refusals<'a>(
+    /// Records a comparison, which is the case's event with the number `event`. A field that agrees ends its difference.
+    pub fn record_comparison(
         &mut self,
-        results: impl IntoIterator<Item = (&'a str, Option<bool>)>,
-        override_reason: &str,
+        car: &mut CarComparison,
+        comparisons: &[Comparison],
+        witness: Witness,
+        event: u64,
     ) {
-        for (field, agrees) in results {
-            if agrees == Some(true) || !override_reason.is_empty() {
-                self.refused_for.remove(field);
+        // Once an authority has found that the car differs, only an authority compares it again.
+        if witness == Witness::Tenant && self.is_disputed_by_authority {
+            return;
+        }
+
+        for (field, agrees) in match_results_by_field(comparisons) {
+            if witness != Witness::VerifyingAuthority || agrees == Some(true) {
+                car.record_results([(field, agrees)]);
             }
         }
+        if witness != Witness::Tenant {
+            self.record_authoritys_results(car, comparisons, witness);
+        }
+        self.add_reading(comparisons, event);
     }
 
-    /// Records an authority's check, whose results `car` has already. A reason that the exporter's own officer gave does not cover it.
-    pub fn record_authoritys_check<'a>(
+    fn record_authoritys_results(
         &mut self,
         car: &CarComparison,
-        results: impl IntoIterator<Item = (&'a str, Option<bool>)>,
+        comparisons: &[Comparison],
+        witness: Witness,
     ) {
-        let is_accepted_by_tenant = !car.overridden.is_empty() && !self.is_moved_by_authority;
-        for (field, agrees) in results {
-            self.is_disputed_by_authority = !car.has_no_difference();
+        let is_checking = witness == Witness::Authority && !comparisons.is_empty();
+        self.is_disputed_by_authority =
+            !car.has_no_difference() && (self.is_disputed_by_authority || is_checking);
+
+        for (field, agrees) in match_results_by_field(comparisons) {
+            // A reason that the exporter's own officer gave does not cover what an authority sees.
+            let is_accepted = car.differs.contains(field) && !car.overridden.is_empty();
+            let is_uncovered = if is_accepted {
+                !self.is_moved_by_authority
+            } else {
+                witness == Witness::VerifyingAuthority
+            };
+
             match agrees {
                 Some(true) => {
                     self.refused_for.remove(field);
                 }
-                Some(false) if is_accepted_by_tenant => {
+                Some(false) if is_uncovered => {
                     self.refused_for.insert(field.to_owned());
                 }
                 _ => {}
             }
         }
+    }
+
+    fn add_reading(&mut self, comparisons: &[Comparison], event: u64) {
+        let values: BTreeMap<String, String> = comparisons
+            .iter()
+            .filter(|comparison| comparison.result == MatchResult::Differs)
+            .map(|comparison| (comparison.field.to_owned(), comparison.seen.clone()))
+            .collect();
+        if values.is_empty()
+            || self
+                .readings
+                .last()
+                .is_some_and(|last| last.values == values)
+        {
+            return;
+        }
+
+        if self.readings.len() == MAX_READINGS {
+            self.readings.remove(0);
+        }
+        self.readings.push(SeenValues { event, values });
+    }
+
+    /// Lets the car pass a reservation, which needs its own reason for a car that differs.
+    pub fn pass_reservation(
+        &mut self,
+        car: &mut CarComparison,
+        is_authority: bool,
+        reason: &str,
+    ) -> Result<(), CertificateRefusal> {
+        car.overridden.clear();
+        self.pass_use(car, is_authority, reason)
+    }
+
+    /// Lets the car pass the use of its certificate. A `reason` ends the open difference. If it is empty, that of the
+    /// reservation counts.
+    pub fn pass_use(
+        &mut self,
+        car: &mut CarComparison,
+        is_authority: bool,
+        reason: &str,
+    ) -> Result<(), CertificateRefusal> {
+        self.record_mover(is_authority)?;
+
+        if !reason.is_empty() {
+            self.is_disputed_by_authority |= !self.refused_for.is_empty();
+            car.differs.append(&mut self.refused_for);
+            reason.clone_into(&mut car.overridden);
+        }
+        self.ensure_car_may_pass(car)
+    }
+
+    /// Fails if an open difference stops the car.
+    pub fn ensure_car_may_pass(&self, car: &CarComparison) -> Result<(), CertificateRefusal> {
+        match self.open_difference(car) {
+            Some(difference) if difference.stops_car => Err(CertificateRefusal::OtherCar {
+                fields: Vec::from_iter(difference.fields).join(", "),
+            }),
+            _ => Ok(()),
+        }
+    }
+
+    /// Records whether an authority makes the reservation or use. Fails if an authority found that the car differs, and the caller
+    /// is none.
+    pub fn record_mover(&mut self, is_authority: bool) -> Result<(), CertificateRefusal> {
+        if (self.is_disputed_by_authority || !self.refused_for.is_empty()) && !is_authority {
+            return Err(CertificateRefusal::RecordedByAuthority);
+        }
+        self.is_moved_by_authority = is_authority;
+        Ok(())
     }
 
     /// Fails if an authority reserved or used the certificate, and the caller is only an officer of the exporter's own tenant.
@@ -150,23 +160,31 @@ impl BorderRecord {
         }
         Ok(())
     }
+}
 
-    /// Records whether an authority made the reservation or use of the certificate. Fails if an authority found that the car
-    /// differs from the certificate and the caller is no authority.
-    pub fn record_reservation_or_use(
-        &mut self,
-        car: &CarComparison,
-        is_authority: bool,
-    ) -> Result<(), CertificateRefusal> {
-        if (self.is_disputed_by_authority || !self.refused_for.is_empty()) && !is_authority {
-            return Err(CertificateRefusal::RecordedByAuthority);
-        }
+/// For each field, whether it agrees; `None` if a person must compare it.
+pub fn match_results_by_field(
+    comparisons: &[Comparison],
+) -> impl Iterator<Item = (&'static str, Option<bool>)> {
+    comparisons.iter().map(|comparison| {
+        let agrees = match comparison.result {
+            MatchResult::Agrees => Some(true),
+            MatchResult::Differs => Some(false),
+            MatchResult::PersonCompares => None,
+        };
+        (comparison.field, agrees)
+    })
+}
 
-        self.is_moved_by_authority = is_authority;
-        // The authority's dispute ends once the car agrees with its certificate.
-        self.is_disputed_by_authority &= !car.has_no_difference();
-        Ok(())
-    }
+/// True for a VIN that cannot stand on any car. It shows a slip of the officer, and no other car.
+pub fn is_mistyped_vin(comparison: &Comparison) -> bool {
+    const VIN_LENGTH: usize = 17;
+
+    let characters = comparison
+        .seen
+        .chars()
+        .filter(|character| character.is_alphanumeric());
+    comparison.field == "vin" && characters.count() != VIN_LENGTH
 }
 
 /// Presentation of a certificate in the destination country.
@@ -199,43 +217,102 @@ pub struct ImportResult {
 mod tests {
     use super::*;
 
-    #[test]
-    fn mismatch_with_the_certificate_is_cleared_only_by_a_match_of_the_same_field() {
-        let mut car = CarComparison::default();
-        car.record_results([("vin", Some(false)), ("colour", Some(true))]);
-        // Results for other fields, and comparisons left to a person, do not clear the difference.
-        car.record_results([("colour", Some(true)), ("vin", None)]);
-        let refused = CertificateRefusal::OtherCar {
-            fields: "vin".to_owned(),
-        };
-        assert_eq!(car.accept_differences_for_use(""), Err(refused.clone()));
-        assert_eq!(car.accept_differences_for_reservation(""), Err(refused));
-        car.record_results([("vin", Some(true))]);
-        assert_eq!(
-            (
-                car.accept_differences_for_reservation(""),
-                car.accept_differences_for_use("")
-            ),
-            (Ok(()), Ok(""))
-        );
+    #[derive(Default)]
+    struct Border {
+        record: BorderRecord,
+        car: CarComparison,
+    }
+
+    impl Border {
+        fn see(&mut self, witness: Witness, field: &'static str, result: MatchResult) {
+            let comparison = Comparison {
+                field,
+                result,
+                certificate: String::new(),
+                seen: "seen".to_owned(),
+            };
+            self.record
+                .record_comparison(&mut self.car, &[comparison], witness, 1);
+        }
+
+        /// The fields for which a step with this reason is refused. A refused step stores nothing.
+        fn pass(
+            &mut self,
+            step: Step,
+            is_authority: bool,
+            reason: &str,
+        ) -> Result<(), CertificateRefusal> {
+            let (mut record, mut car) = (self.record.clone(), self.car.clone());
+            step(&mut record, &mut car, is_authority, reason)?;
+            *self = Self { record, car };
+            Ok(())
+        }
+    }
+
+    type Step =
+        fn(&mut BorderRecord, &mut CarComparison, bool, &str) -> Result<(), CertificateRefusal>;
+    const RESERVE: Step = BorderRecord::pass_reservation;
+    const USE: Step = BorderRecord::pass_use;
+
+    fn other_car(fields: &str) -> Result<(), CertificateRefusal> {
+        Err(CertificateRefusal::OtherCar {
+            fields: fields.to_owned(),
+        })
     }
 
     #[test]
-    fn override_reason_does_not_cover_a_later_mismatch() {
-        let mut car = CarComparison::default();
-        car.record_results([("colour", Some(false))]);
-        car.accept_differences_for_reservation("repainted").unwrap();
-        assert_eq!(car.accept_differences_for_use(""), Ok("repainted"));
-        // Each reservation needs its own reason.
-        assert!(car.accept_differences_for_reservation("").is_err());
-        car.accept_differences_for_reservation("repainted").unwrap();
-        car.record_results([("colour", Some(false))]);
-        assert_eq!(car.accept_differences_for_use(""), Ok("repainted"));
-        car.record_results([("vin", Some(false))]);
-        assert!(car.accept_differences_for_use("").is_err());
-        assert_eq!(
-            car.accept_differences_for_use("wrong VIN on the paper"),
-            Ok("wrong VIN on the paper")
-        );
+    fn difference_ends_only_when_the_same_field_agrees_for_an_authority() {
+        const AUTHORITY: [Witness; 2] = [Witness::Authority, Witness::VerifyingAuthority];
+
+        for (finder, ender) in AUTHORITY
+            .into_iter()
+            .flat_map(|finder| AUTHORITY.map(|ender| (finder, ender)))
+        {
+            let mut border = Border::default();
+            border.see(finder, "vin", MatchResult::Differs);
+            border.see(ender, "colour", MatchResult::Agrees);
+            border.see(ender, "vin", MatchResult::PersonCompares);
+            border.see(Witness::Tenant, "vin", MatchResult::Agrees);
+
+            assert_eq!(border.pass(USE, true, ""), other_car("vin"));
+            assert_eq!(border.pass(RESERVE, true, ""), other_car("vin"));
+            assert_eq!(
+                border.pass(RESERVE, false, "a reason"),
+                Err(CertificateRefusal::RecordedByAuthority)
+            );
+
+            border.see(ender, "vin", MatchResult::Agrees);
+            assert_eq!(border.pass(RESERVE, false, ""), Ok(()));
+        }
+    }
+
+    #[test]
+    fn colour_in_a_verification_is_open_but_stops_no_authority() {
+        let mut border = Border::default();
+
+        border.see(Witness::VerifyingAuthority, "colour", MatchResult::Differs);
+
+        assert_eq!(border.pass(RESERVE, true, ""), Ok(()));
+        assert!(border.record.open_difference(&border.car).is_some());
+    }
+
+    #[test]
+    fn override_reason_covers_neither_a_later_difference_nor_the_next_reservation() {
+        for witness in [Witness::Authority, Witness::VerifyingAuthority] {
+            let mut border = Border::default();
+            border.see(witness, "engine_tail", MatchResult::Differs);
+            border.pass(RESERVE, true, "new engine").unwrap();
+            border.see(witness, "engine_tail", MatchResult::Differs);
+
+            assert_eq!(border.pass(USE, true, ""), Ok(()));
+            assert_eq!(border.pass(RESERVE, true, ""), other_car("engine_tail"));
+
+            border.see(witness, "vin", MatchResult::Differs);
+            assert!(matches!(
+                border.pass(USE, true, ""),
+                Err(CertificateRefusal::OtherCar { .. })
+            ));
+            assert_eq!(border.pass(USE, true, "wrong VIN on the paper"), Ok(()));
+        }
     }
 }

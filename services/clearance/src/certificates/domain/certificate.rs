@@ -256,14 +256,14 @@ impl CertificateState {
         Ok(Self::Used { movement, at: now })
     }
 
-    /// Uses an expired certificate for a movement that took place at an earlier time.
+    /// Uses an expired or suspended certificate for a movement that took place at an earlier time.
     pub fn consume_afterwards(
         &self,
         movement: &str,
         at: OffsetDateTime,
     ) -> Result<Self, CertificateRefusal> {
         match self {
-            Self::Expired => Ok(Self::Used {
+            Self::Expired | Self::Suspended { .. } => Ok(Self::Used {
                 movement: movement.to_owned(),
                 at,
             }),

@@ -9,6 +9,15 @@ use crate::certificates::service::verified::{Verification, Verifications};
 use crate::certificates::wire;
 use crate::error::Error;
 
+/// A token that is not accepted counts as none here, so that an expired one keeps no officer from verifying. The caller is told.
+pub(crate) fn find_token_warning<T>(
+    request: &tonic::Request<T>,
+) -> Option<pb::LicenceBatchWarning> {
+    let has_token = request.metadata().contains_key("authorization");
+    (has_token && tongguan_access::caller(request).is_err())
+        .then(wire::warnings::warn_of_refused_token)
+}
+
 pub(crate) async fn verify_certificate(
     service: &Verifications,
     caller: Option<&Caller>,
@@ -26,7 +35,7 @@ pub(crate) async fn verify_certificate(
     let [mut verified] = verifications;
     if let Some(caller) = caller {
         service
-            .note_authoritys_comparison(caller, &verified, seen)
+            .note_authoritys_comparison(caller, &mut verified, seen)
             .await;
     }
     service.add_background(&mut verified).await;

@@ -27,6 +27,9 @@ pub(crate) enum CertificateAlert {
     TheftNotChecked,
     /// The certificate names another destination than the officer's country.
     OtherDestination,
+    OpenDifference,
+    /// The car leaves after the last day on which its destination admits it.
+    MissesLastDay,
 }
 
 impl Verifications {

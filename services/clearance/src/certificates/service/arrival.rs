@@ -8,12 +8,11 @@ use uuid::Uuid;
 use super::abroad::{caller_country, ensure_not_stolen};
 use super::requests::ArrivalRequest;
 use super::reservations::office_name;
-use super::verified::{
-    ExportRecord, PresentedCertificate, Verification, Verifications, match_results_by_field,
-};
+use super::verified::{ExportRecord, PresentedCertificate, Verification, Verifications};
 use crate::cases::domain::Case;
 use crate::cases::domain::RecordId;
 use crate::cases::store::AuditEvent;
+use crate::certificates::domain::car::match_results_by_field;
 use crate::certificates::domain::car::{Arrival, CarComparison};
 use crate::certificates::domain::certificate::CertificateRefusal;
 use crate::certificates::store::IssuedCertificate;
@@ -78,7 +77,7 @@ impl Verifications {
             .store
             .change_certificate_notes(&idempotency, &context, id, &change)
             .await?;
-        ExportRecord::from_certificate(issued).ok_or(Error::CertificateNotUsed)
+        ExportRecord::from_certificate(&issued).ok_or(Error::CertificateNotUsed)
     }
 
     /// Verifies a certificate on the importing side, in the caller's country.

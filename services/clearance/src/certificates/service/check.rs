@@ -6,12 +6,12 @@ use uuid::Uuid;
 
 use super::reservations::find_own_reservation;
 use super::sources::Background;
-use super::verified::match_results_by_field;
 use super::{Certificates, compare_with_car};
 use crate::cases::domain::Case;
 use crate::cases::domain::car_history::timeline::COMPARED;
 use crate::cases::store::AuditEvent;
-use crate::certificates::domain::car::CarComparison;
+use crate::certificates::domain::car::{Witness, is_mistyped_vin};
+use crate::certificates::domain::caveats::Caveats;
 use crate::certificates::domain::certificate::{CertificateRefusal, CertificateState};
 use crate::certificates::store::IssuedCertificate;
 use crate::error::Error;
@@ -22,6 +22,7 @@ pub(crate) struct CustomsCheckResult {
     pub(crate) comparisons: Vec<Comparison>,
     pub(crate) background: Option<Background>,
     pub(crate) conditions: Vec<Condition>,
+    pub(crate) caveats: Caveats,
     /// True if the caller's office holds the reservation.
     pub(crate) is_own_reservation: bool,
     /// The RPCs that the certificate allows this caller, without those that need an override reason.
@@ -50,7 +51,10 @@ impl Certificates {
         let background = self.certificate_background(caller, &issued).await?;
         let conditions = self.read_conditions(&caller.tenant, issued.case).await?;
         let comparisons = compare_with_car(&issued, &seen)?;
-        let issued = self.record_comparison(caller, issued, &comparisons).await?;
+        let issued = self
+            .record_comparison(caller, issued, &comparisons, self.witness_of(caller))
+            .await?;
+        let caveats = self.read_caveats(&caller.tenant, &issued).await?;
 
         let own_reservation =
             find_own_reservation(&issued, &caller.tenant, caller, &self.config.authorities);
@@ -61,62 +65,57 @@ impl Certificates {
             comparisons,
             background,
             conditions,
+            caveats,
         })
     }
 
-    /// Stores the result of a comparison, and returns the certificate as it is then.
+    /// Who the caller is when it checks, reserves or uses a certificate.
+    pub(super) fn witness_of(&self, caller: &Caller) -> Witness {
+        if caller.is_authority_officer(&self.config.authorities) {
+            Witness::Authority
+        } else {
+            Witness::Tenant
+        }
+    }
+
+    /// Stores the result of a comparison, and returns the certificate as it is then. Nothing is stored if the certificate has ended
+    /// or nothing is new.
     async fn record_comparison(
         &self,
         caller: &Caller,
         issued: IssuedCertificate,
         comparisons: &[Comparison],
+        witness: Witness,
     ) -> Result<IssuedCertificate, Error> {
-        let mut car = issued.car.clone();
-        car.record_results(match_results_by_field(comparisons));
+        let mut comparisons = comparisons.to_vec();
+        comparisons.retain(|comparison| !is_mistyped_vin(comparison));
 
-        // The comparison is not stored if the certificate has ended or nothing is new. Once an authority has found that the car
-        // differs, only an authority can record another comparison.
-        let has_ended = matches!(
-            issued.state,
-            CertificateState::Used { .. }
-                | CertificateState::Revoked { .. }
-                | CertificateState::Superseded { .. }
-                | CertificateState::Expired
-        );
-        let is_authority = caller.is_authority_officer(&self.config.authorities);
-        let mut border = issued.border.clone();
-        if is_authority {
-            border.record_authoritys_check(&car, match_results_by_field(comparisons));
-        }
-        let is_unchanged = car == issued.car && border == issued.border;
-        let needs_authority = issued.border.is_disputed_by_authority && !is_authority;
-        if has_ended || is_unchanged || needs_authority {
+        let (mut car, mut border) = (issued.car.clone(), issued.border.clone());
+        border.record_comparison(&mut car, &comparisons, witness, 0);
+        let is_open =
+            issued.state.is_usable() || matches!(issued.state, CertificateState::Suspended { .. });
+        if !is_open || (car == issued.car && border == issued.border) {
             return Ok(issued);
         }
 
-        let id = issued.id;
         let context = self.callers.change_context(caller);
         // A check needs no idempotency key, because repeating it changes nothing.
         let idempotency = self
             .callers
             .idempotent_request(caller, "CheckCertificate", "", &());
-
-        let change = |issued: &mut IssuedCertificate, _: &mut Case| {
-            issued
-                .car
-                .record_results(match_results_by_field(comparisons));
-            if is_authority {
-                issued
-                    .border
-                    .record_authoritys_check(&issued.car, match_results_by_field(comparisons));
-            }
-
-            Ok(build_comparison_event(&issued.car))
+        let change = |issued: &mut IssuedCertificate, case: &mut Case| {
+            issued.border.record_comparison(
+                &mut issued.car,
+                &comparisons,
+                witness,
+                case.version + 1,
+            );
+            Ok(build_comparison_event(issued))
         };
 
         let issued = self
             .store
-            .change_certificate_notes(&idempotency, &context, id, &change)
+            .change_certificate_notes(&idempotency, &context, issued.id, &change)
             .await?;
         Ok(self.with_expiry_applied(issued))
     }
@@ -133,62 +132,39 @@ impl Certificates {
             result,
             Err(Error::Certificate(CertificateRefusal::OtherCar { .. }))
         );
-        if is_other_car && caller.is_authority_officer(&self.config.authorities) {
-            self.note_seen_car(caller, id, seen).await?;
+        if is_other_car && self.witness_of(caller) == Witness::Authority {
+            self.note_seen_car(caller, id, seen, Witness::Authority)
+                .await?;
         }
         result
     }
 
-    /// Stores for the car's later cases what an authority saw in a call that changes nothing else.
+    /// Stores what an authority saw in a call that changes nothing else, and returns the certificate as it is then.
     pub(super) async fn note_seen_car(
         &self,
         caller: &Caller,
         id: Uuid,
         seen: &SeenOnCar,
-    ) -> Result<(), Error> {
+        witness: Witness,
+    ) -> Result<IssuedCertificate, Error> {
         let issued = self.get_certificate(caller, id).await?;
         let comparisons = compare_with_car(&issued, seen)?;
-        let compare = |issued: &IssuedCertificate| {
-            let mut car = CarComparison {
-                differs: issued.border.refused_for.clone(),
-                ..CarComparison::default()
-            };
-            car.record_results(match_results_by_field(&comparisons));
-            car
-        };
-        if !issued.state.is_usable() || compare(&issued).differs == issued.border.refused_for {
-            return Ok(());
-        }
-
-        let idempotency = self
-            .callers
-            .idempotent_request(caller, "CheckCertificate", "", &());
-        let change = |issued: &mut IssuedCertificate, _: &mut Case| {
-            let car = compare(issued);
-            issued.border.refused_for.clone_from(&car.differs);
-            Ok(build_comparison_event(&car))
-        };
-        self.store
-            .change_certificate_notes(
-                &idempotency,
-                &self.callers.change_context(caller),
-                id,
-                &change,
-            )
+        self.record_comparison(caller, issued, &comparisons, witness)
             .await
-            .map(drop)
     }
 }
 
+/// The RPCs that pass without an override reason.
 fn list_next_rpcs(issued: &IssuedCertificate, caller: &Caller) -> Vec<&'static str> {
     let is_open_to_caller = issued
         .state
         .ensure_not_reserved_by_other_organisation(caller.organisation.as_deref())
         .is_ok();
+    let may_pass = issued.border.ensure_car_may_pass(&issued.car).is_ok();
 
     let is_possible = |rpc: &&str| match *rpc {
-        "ReserveCertificate" => issued.car.has_no_difference(),
-        "ConsumeCertificate" => is_open_to_caller && issued.car.is_accepted(),
+        "ReserveCertificate" => may_pass && issued.car.has_no_difference(),
+        "ConsumeCertificate" => may_pass && is_open_to_caller,
         "ReleaseReservation" => is_open_to_caller,
         _ => true,
     };
@@ -201,11 +177,13 @@ fn list_next_rpcs(issued: &IssuedCertificate, caller: &Caller) -> Vec<&'static s
         .collect()
 }
 
-fn build_comparison_event(car: &CarComparison) -> AuditEvent {
-    let summary = if car.has_no_difference() {
+/// The exporter reads this event too, so it names no value.
+fn build_comparison_event(issued: &IssuedCertificate) -> AuditEvent {
+    let fields = issued.list_differing_fields();
+    let summary = if fields.is_empty() {
         "the car agrees".to_owned()
     } else {
-        format!("another car, which differs in {}", car.differing_fields())
+        format!("another car, which differs in {}", fields.join(", "))
     };
     AuditEvent::with_reason(COMPARED, &summary)
 }

@@ -1,35 +1,71 @@
-//! The requirements that a certified car has still to meet, in the words of the rules.
+//! What a certificate does not say itself: the requirements that its car has still to meet, and its caveats.
 
 use tongguan_certificate::Condition;
 use tongguan_vocabulary::Tenant;
 use uuid::Uuid;
 
 use super::Certificates;
+use crate::cases::domain::State;
+use crate::cases::domain::current_judgement::is_condition;
 use crate::cases::domain::evidence::RuleReason;
-use crate::cases::domain::verdict::RuleEffect;
+use crate::certificates::domain::caveats::Caveats;
+use crate::certificates::store::IssuedCertificate;
 use crate::error::Error;
 
 impl Certificates {
-    /// The conditions of the case with this id. A decision stores only codes, so this asks the destinations service for the texts.
+    /// The conditions of the case with this id under today's rules. A decision stores only codes, so this may ask the destinations
+    /// service for the texts.
     pub(super) async fn read_conditions(
         &self,
         tenant: &Tenant,
         case_id: Uuid,
     ) -> Result<Vec<Condition>, Error> {
+        if let Some(current) = self
+            .case_store
+            .find_current_judgement(tenant, case_id)
+            .await?
+        {
+            return Ok(current.conditions.iter().map(to_condition).collect());
+        }
+
         let case = self.case_store.find_case(tenant, case_id).await?;
         let Some(mut decision) = case.and_then(|case| case.decision) else {
             return Ok(Vec::new());
         };
-
-        decision
-            .reasons
-            .retain(|reason| reason.rule.decisive && reason.rule.effect == RuleEffect::Require);
+        decision.reasons.retain(|reason| is_condition(&reason.rule));
         self.cases.add_rule_texts(tenant, &mut decision).await;
         Ok(decision
             .reasons
             .iter()
             .map(|reason| to_condition(&reason.rule))
             .collect())
+    }
+
+    /// What stands against a certificate beyond its state.
+    pub(crate) async fn read_caveats(
+        &self,
+        tenant: &Tenant,
+        issued: &IssuedCertificate,
+    ) -> Result<Caveats, Error> {
+        let Some(case) = self
+            .case_store
+            .find_cases_without_documents(tenant, &[issued.case])
+            .await?
+            .pop()
+        else {
+            return Ok(Caveats::default());
+        };
+        let current = self
+            .case_store
+            .find_current_judgement(tenant, case.id)
+            .await?;
+
+        let mut licence_used_for = String::new();
+        if let (State::Certified, Some(batch)) = (case.state, case.batch) {
+            let batch = self.licence_store.find_batch(tenant, batch).await?;
+            licence_used_for = batch.map(|batch| batch.declaration).unwrap_or_default();
+        }
+        Ok(issued.list_caveats(&case, current.as_ref(), licence_used_for))
     }
 }
 

@@ -43,7 +43,7 @@ impl Certificates {
 
         if !is_return
             && let Some(case) = self.case_store.find_case(&caller.tenant, case_id).await?
-            && let Some(certificate_id) = case.expired_certificate(context.at)
+            && let Some(certificate_id) = case.lapsed_certificate(context.at)
         {
             return self
                 .record_late_exit(caller, idempotency, &case, certificate_id, exit)

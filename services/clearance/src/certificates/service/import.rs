@@ -122,7 +122,7 @@ impl Verifications {
             outcome,
             reason: reported_reason,
             at,
-            exported: ExportRecord::from_certificate(issued),
+            exported: ExportRecord::from_certificate(&issued),
         })
     }
 }

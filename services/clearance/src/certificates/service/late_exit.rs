@@ -18,7 +18,7 @@ use crate::certificates::store::IssuedCertificate;
 use crate::error::Error;
 
 impl Certificates {
-    /// Uses the expired certificate of a case for an exit on one of its days. `caller` must already act within the owning tenant.
+    /// Uses the lapsed certificate of a case for an exit on one of its signed days. `caller` must already act within the owning tenant.
     #[tracing::instrument(skip_all)]
     pub(super) async fn record_late_exit(
         &self,
@@ -52,15 +52,14 @@ impl Certificates {
             issued.state = issued
                 .state
                 .consume_afterwards(&exit.declaration, cleared_at)?;
-            if case.expired_certificate(context.at) != Some(issued.id) {
+            if case.lapsed_certificate(context.at) != Some(issued.id) {
                 return Err(StaleJudgement.into());
             }
 
-            issued
-                .border
-                .record_reservation_or_use(&issued.car, is_authority)?;
+            // An authority records a fact here, so an open difference stays open and refuses nothing.
+            issued.border.record_mover(is_authority)?;
             if !is_authority {
-                issued.car.accept_differences_for_use("")?;
+                issued.border.ensure_car_may_pass(&issued.car)?;
             }
             case.record_late_exit(
                 exit.clone(),
@@ -99,8 +98,8 @@ impl Certificates {
         }
 
         let objection = match &case.suspended_because {
-            Some(suspension) => Some(suspension.clone()),
-            None => {
+            Some(suspension) if case.missed_last_day().is_none() => Some(suspension.clone()),
+            _ => {
                 self.judge
                     .find_objection_to_exported_car(tenant, case, exit.date)
                     .await?

@@ -5,14 +5,13 @@ use std::sync::Arc;
 
 use futures::StreamExt as _;
 use time::OffsetDateTime;
-use tongguan_access::{Caller, Role};
+use tongguan_access::Caller;
 use tongguan_certificate::{
-    Certificate, Comparison, Condition, Live, MatchResult, Reason, Report, SeenOnCar, Side,
-    VerifyOptions,
+    Certificate, Condition, Live, Reason, Report, SeenOnCar, Side, VerifyOptions,
 };
 use tongguan_language::headline::HeadlineKind;
 use tongguan_rpc::Tasks;
-use tongguan_vocabulary::{Clock, Tenant};
+use tongguan_vocabulary::{Clock, Tenant, day_in_china};
 use uuid::Uuid;
 
 use tongguan_storage as storage;
@@ -22,10 +21,13 @@ use super::abroad::CertificateAlert;
 use super::requests::ManifestRequest;
 use super::reservations::{find_own_reservation, office_name};
 use super::sources::Background;
+use crate::cases::domain::current_judgement::describe_missed_last_day;
 use crate::cases::domain::evidence::CarFinding;
 use crate::cases::service::callers::Callers;
 use crate::cases::store::CaseStore;
 use crate::certificates::domain::car::Arrival;
+use crate::certificates::domain::car::Witness;
+use crate::certificates::domain::caveats::Caveats;
 use crate::certificates::domain::certificate::{CertificateState, Reservation};
 use crate::certificates::issuer::{Issuer, current_certificate_status};
 use crate::certificates::store::{CertificateStore, IssuedCertificate};
@@ -63,14 +65,14 @@ pub(crate) struct ExportRecord {
 }
 
 impl ExportRecord {
-    pub(super) fn from_certificate(issued: IssuedCertificate) -> Option<Self> {
-        let CertificateState::Used { movement, at } = issued.state else {
+    pub(super) fn from_certificate(issued: &IssuedCertificate) -> Option<Self> {
+        let CertificateState::Used { movement, at } = issued.state.clone() else {
             return None;
         };
         Some(Self {
             at,
             declaration: movement,
-            arrival: issued.arrival,
+            arrival: issued.arrival.clone(),
         })
     }
 }
@@ -95,8 +97,10 @@ pub(crate) struct Verification {
     pub(crate) own_reservation: Option<Reservation>,
     /// True if the caller's office recorded the arrival.
     pub(crate) is_own_arrival: bool,
-    /// True if the caller is a customs officer, and a difference is on record that nobody has accepted.
-    pub(crate) has_open_difference: bool,
+    /// The certificate as it is stored, if it is genuine.
+    issued: Option<IssuedCertificate>,
+    /// Empty until [`Verifications::add_background`] has read them.
+    pub(crate) caveats: Caveats,
     pub(crate) side: Side,
     pub(crate) alerts: Vec<CertificateAlert>,
     /// `None` until [`Verifications::add_background`] has read it.
@@ -186,6 +190,7 @@ impl Verifications {
         let mut outage = None;
         let mut stored = None;
         let mut was_lost = false;
+        let mut last_day = None;
         if let Some(record) = record
             && !is_log_blocked
         {
@@ -193,6 +198,13 @@ impl Verifications {
                 let found = self.store.find_certificate_in_any_tenant(record.id).await?;
                 was_lost =
                     found.is_none() && self.issuer.was_lost_in_restore(&record.status).await?;
+                if let Some((tenant, issued)) = &found {
+                    let current = self
+                        .case_store
+                        .find_current_judgement(tenant, issued.case)
+                        .await?;
+                    last_day = current.and_then(|current| current.ship_by);
+                }
                 Ok::<_, tongguan_storage::Error>(found)
             };
             match lookup.await {
@@ -217,6 +229,15 @@ impl Verifications {
         };
         if let Some((_, issued)) = &mut stored {
             issued.state = issued.state.clone().as_of(now, issued.expires_at);
+
+            // The worker stores this suspension a moment later.
+            if let Some(last_day) = last_day.filter(|day| *day < day_in_china(now))
+                && let Ok(suspended) = issued
+                    .state
+                    .suspend(&describe_missed_last_day(last_day), now)
+            {
+                issued.state = suspended;
+            }
         }
 
         let own_reservation = stored
@@ -259,10 +280,7 @@ impl Verifications {
             }
         });
         Verification {
-            has_open_difference: caller.is_some_and(|caller| caller.has_role(Role::CustomsOfficer))
-                && exported
-                    .as_ref()
-                    .is_some_and(|issued| !issued.car.is_accepted()),
+            caveats: Caveats::default(),
             is_own_arrival: arrival
                 .is_some_and(|arrival| Some(&arrival.office) == own_office.as_ref()),
             report,
@@ -270,7 +288,8 @@ impl Verifications {
             case,
             outage,
             is_log_blocked,
-            exported: exported.and_then(ExportRecord::from_certificate),
+            exported: exported.as_ref().and_then(ExportRecord::from_certificate),
+            issued: exported,
             own_reservation: own_reservation.filter(|_| is_genuine),
             side,
             alerts: Vec::new(),
@@ -284,7 +303,7 @@ impl Verifications {
     pub(crate) async fn note_authoritys_comparison(
         &self,
         caller: &Caller,
-        verified: &Verification,
+        verified: &mut Verification,
         seen: SeenOnCar,
     ) {
         let (Some(record), Some((owner, _))) = (&verified.report.record, &verified.case) else {
@@ -303,15 +322,16 @@ impl Verifications {
             let officer = service.authorize_importing_office(&caller, id).await?;
             service
                 .certificates
-                .note_seen_car(&officer, id, &seen)
+                .note_seen_car(&officer, id, &seen, Witness::VerifyingAuthority)
                 .await
         };
-        if let Err(error) = self.tasks.run_to_completion(noting).await {
-            tracing::warn!(%error, "what an officer saw on a car was not recorded");
+        match self.tasks.run_to_completion(noting).await {
+            Ok(issued) => verified.issued = Some(issued),
+            Err(error) => tracing::warn!(%error, "what an officer saw on a car was not recorded"),
         }
     }
 
-    /// Reads the headline and the sources of a verified certificate. It gets none if its signature is not valid or
+    /// Reads the headline, the sources and the caveats of a verified certificate. It gets none if its signature is not valid or
     /// its case cannot be read, which changes no verdict.
     pub(crate) async fn add_background(&self, verified: &mut Verification) {
         let (Some(record), Some((tenant, case_id))) = (&verified.report.record, &verified.case)
@@ -326,6 +346,24 @@ impl Verifications {
         {
             Ok(background) => verified.background = background,
             Err(error) => tracing::warn!(%error, "the case of a certificate could not be read"),
+        }
+
+        let Some(issued) = verified.issued.take() else {
+            return;
+        };
+        let caveats = self.certificates.read_caveats(tenant, &issued).await;
+        verified.caveats = caveats.unwrap_or_else(|error| {
+            tracing::warn!(%error, "the caveats of a certificate could not be read");
+            Caveats {
+                difference: issued.border.open_difference(&issued.car),
+                ..Caveats::default()
+            }
+        });
+        if verified.caveats.is_stopped() {
+            verified.alerts.push(CertificateAlert::OpenDifference);
+        }
+        if verified.caveats.misses_last_day {
+            verified.alerts.push(CertificateAlert::MissesLastDay);
         }
     }
 
@@ -439,7 +477,18 @@ impl Verifications {
             && verifications
                 .iter()
                 .all(|verification| verification.is_cleared_for_loading(side));
+        // The cars of one declaration are cleared one after the other, so only a car without any of them was left behind.
+        let declarations: BTreeSet<&str> = verifications
+            .iter()
+            .filter_map(|verification| Some(verification.exported.as_ref()?.declaration.as_str()))
+            .collect();
+        let has_car_left_behind = verifications.iter().any(|verification| {
+            let declaration = verification.caveats.licence_used_for.as_str();
+            !declaration.is_empty() && !declarations.contains(declaration)
+        });
+
         let all_valid = are_certificates_valid
+            && !has_car_left_behind
             && without_certificate.is_empty()
             && unlisted.is_empty()
             && duplicates.is_empty();
@@ -461,20 +510,6 @@ fn count_vins<'v>(vins: impl Iterator<Item = &'v str>) -> BTreeMap<&'v str, usiz
         *counts.entry(vin).or_default() += 1;
     }
     counts
-}
-
-/// For each field, whether it agrees; `None` if a person must compare it.
-pub(super) fn match_results_by_field(
-    comparisons: &[Comparison],
-) -> impl Iterator<Item = (&'static str, Option<bool>)> {
-    comparisons.iter().map(|comparison| {
-        let agrees = match comparison.result {
-            MatchResult::Agrees => Some(true),
-            MatchResult::Differs => Some(false),
-            MatchResult::PersonCompares => None,
-        };
-        (comparison.field, agrees)
-    })
 }
 
 #[cfg(test)]

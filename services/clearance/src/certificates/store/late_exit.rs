@@ -12,6 +12,7 @@ use crate::cases::store::exports::PendingExport;
 use crate::cases::store::restored_copy::ensure_released;
 use crate::cases::store::write::write_cases;
 use crate::cases::store::{AuditEvent, ChangeContext, answer_once, follow};
+use crate::certificates::domain::certificate::CertificateState;
 use crate::error::Error;
 use crate::licences::store::record_customs_clearance;
 
@@ -19,7 +20,7 @@ type LateExit<'a> =
     &'a (dyn Fn(&mut IssuedCertificate, &mut Case) -> Result<(), Error> + Send + Sync);
 
 impl CertificateStore {
-    /// Stores what `change` makes of an expired certificate and its case. The expiry has freed the car, so this fails if another
+    /// Stores what `change` makes of a lapsed certificate and its case. An expiry frees the car, so this fails if another
     /// case has taken it since.
     pub(crate) async fn record_late_exit(
         &self,
@@ -34,6 +35,7 @@ impl CertificateStore {
         answer_once!("exit", self.db, idempotency, |tx| {
             let (mut tracked, mut issued) = lock_case_and_certificate(tx, tenant, id).await?;
             issued.state = issued.state.as_of(context.at, issued.expires_at);
+            let has_freed_car = issued.state == CertificateState::Expired;
             change(&mut issued, &mut tracked.case)?;
             ensure_released(tx).await?;
 
@@ -43,11 +45,12 @@ impl CertificateStore {
                 case: &tracked.case,
                 is_isolated: issued.simulated && is_real_issuer,
             };
-            if self
-                .case_store
-                .reserve_exports(tx, &[export])
-                .await?
-                .is_empty()
+            if has_freed_car
+                && self
+                    .case_store
+                    .reserve_exports(tx, &[export])
+                    .await?
+                    .is_empty()
             {
                 return Err(Error::VehicleExported { vin });
             }

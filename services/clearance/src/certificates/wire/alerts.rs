@@ -52,7 +52,10 @@ fn verdict_after_alert(alert: CertificateAlert, verdict: pb::Verdict) -> Option<
         CertificateAlert::TheftNotChecked if verdict == pb::Verdict::Exported => {
             Some(pb::Verdict::CouldNotCheck)
         }
-        CertificateAlert::TheftNotChecked | CertificateAlert::OtherDestination => None,
+        CertificateAlert::TheftNotChecked
+        | CertificateAlert::OtherDestination
+        | CertificateAlert::OpenDifference
+        | CertificateAlert::MissesLastDay => None,
     }
 }
 
@@ -61,6 +64,8 @@ fn finding_code(alert: CertificateAlert) -> &'static str {
         CertificateAlert::ReportedStolen => "reported_stolen",
         CertificateAlert::TheftNotChecked => "theft_not_checked",
         CertificateAlert::OtherDestination => "other_destination",
+        CertificateAlert::OpenDifference => "open_difference",
+        CertificateAlert::MissesLastDay => "misses_last_day",
     }
 }
 
@@ -70,6 +75,8 @@ impl From<CertificateAlert> for pb::BorderAlert {
             CertificateAlert::ReportedStolen => Self::ReportedStolen,
             CertificateAlert::TheftNotChecked => Self::TheftNotChecked,
             CertificateAlert::OtherDestination => Self::OtherDestination,
+            CertificateAlert::OpenDifference => Self::OpenDifference,
+            CertificateAlert::MissesLastDay => Self::MissesLastDay,
         }
     }
 }

@@ -63,11 +63,8 @@ pub(super) fn choose_next_call(
 }
 
 /// Fills `next_call` and `advice` from the other fields.
-pub(super) fn add_next_step(
-    has_open_difference: bool,
-    mut verification: pb::Verification,
-) -> pb::Verification {
-    let (call, advice) = advise(&verification, has_open_difference);
+pub(super) fn add_next_step(mut verification: pb::Verification) -> pb::Verification {
+    let (call, advice) = advise(&verification);
     call.clone_into(&mut verification.next_call);
 
     let caution = match verification.headline.as_ref().map(pb::Headline::kind) {
@@ -83,13 +80,13 @@ pub(super) fn add_next_step(
         " Read car_findings first."
     };
     verification.advice = format!("{caution}{advice}{findings}");
+    for warning in &verification.warnings {
+        verification.advice = format!("{} {}", verification.advice, warning.text);
+    }
     verification
 }
 
-fn advise(
-    verification: &pb::Verification,
-    has_open_difference: bool,
-) -> (&'static str, &'static str) {
+fn advise(verification: &pb::Verification) -> (&'static str, &'static str) {
     const AGAIN: &str = "VerifyCertificate";
 
     let has_alert = |alert| verification.alerts().any(|raised| raised == alert);
@@ -97,6 +94,8 @@ fn advise(
         .export
         .as_ref()
         .is_some_and(|export| export.import_report_time.is_some());
+    let mut warnings = verification.warnings.iter();
+    let is_vin_mistyped = warnings.any(|warning| warning.code == super::warnings::VIN_MISTYPED);
     match verification.verdict() {
         Verdict::CouldNotCheck | Verdict::StaleStatus => (
             AGAIN,
@@ -115,6 +114,7 @@ fn advise(
             "",
             "The certificate is revoked or suspended, or the car is reported stolen. Refuse the car.",
         ),
+        Verdict::OtherCar if is_vin_mistyped => (AGAIN, "Check the VIN, and ask again."),
         Verdict::OtherCar => (
             "",
             "The certificate is for another car. Compare again, or refuse the car.",
@@ -153,16 +153,16 @@ fn advise(
             "",
             "The certificate is for another country, and says nothing about your rules.",
         ),
-        Verdict::Valid | Verdict::Exported if !verification.alerts.is_empty() => {
+        Verdict::Valid if has_alert(pb::BorderAlert::OpenDifference) => (
+            "CheckCertificate",
+            "A difference between car and certificate is on record. Compare the car again.",
+        ),
+        Verdict::Valid | Verdict::Exported if has_alert(pb::BorderAlert::TheftNotChecked) => {
             (AGAIN, "See the alerts, and ask again.")
         }
         Verdict::Valid | Verdict::Exported if verification.car_identity() != CarIdentity::Same => (
             AGAIN,
             "Have a person compare the car, and ask again with only its VIN.",
-        ),
-        Verdict::Valid if has_open_difference => (
-            "CheckCertificate",
-            "A difference between car and certificate is on record. Compare the car again.",
         ),
         Verdict::Valid if verification.reservation.is_some() => (
             "ConsumeCertificate",
@@ -171,6 +171,10 @@ fn advise(
         Verdict::Valid => (
             "ReserveCertificate",
             "Reserve it for the export declaration.",
+        ),
+        Verdict::Exported if !verification.alerts.is_empty() => (
+            "RecordArrival",
+            "Do not rely on the certificate alone. Record the arrival, and decide by your own rules.",
         ),
         Verdict::Exported => (
             "RecordArrival",

@@ -19,6 +19,7 @@ use crate::certificates::service::requests::{ArrivalRequest, ManifestRequest};
 use crate::certificates::service::verified::{
     ExportRecord, ManifestCheck, PresentedCertificate, TestRefusal, Verification,
 };
+use crate::certificates::wire::warnings::{encode_caveats, warn_of_mistyped_vin};
 use crate::wire::{decode_request_id, text_or_empty};
 
 const MAX_VIN_CHARS: usize = 32;
@@ -273,49 +274,54 @@ pub(crate) fn encode_verification(
         Side::Import => pb::Side::Import,
     };
 
-    next_step::add_next_step(
-        verified.has_open_difference,
-        pb::Verification {
-            genuine: report.record.is_some()
-                && !matches!(
-                    report.verdict,
-                    Verdict::UnknownIssuer | Verdict::NotLogged | Verdict::Malformed
-                ),
-            car: report.record.as_ref().map(next_step::encode_car),
-            car_identity: next_step::identify_car(&report.comparisons).into(),
-            exporter_name,
-            issuer_contact: issuer_contact.trim().to_owned(),
-            own_arrival: verified.is_own_arrival,
-            next_call: String::new(),
-            advice: String::new(),
-            alerts: encode_alerts(&verified.alerts),
-            verdict: outcome.verdict.into(),
-            findings: outcome.findings,
-            car_findings: encode_findings(car_findings),
-            headline: background.headline,
-            sources: background.sources,
-            conditions: encode_conditions(conditions),
-            reservation: verified
-                .id
-                .zip(verified.own_reservation)
-                .map(|(id, reservation)| super::encode_reservation(id, &reservation)),
-            certificate_id: text_or_empty(verified.id),
-            record_json: report
-                .record
-                .as_ref()
-                .and_then(|record| serde_json::to_string(record).ok())
-                .unwrap_or_default(),
-            status_time: online.then(|| wire::timestamp(verified.at)),
-            status_age: online.then(pbjson_types::Duration::default),
-            car_matches: !compared.is_empty()
-                && compared.iter().all(|comparison| comparison.agrees),
-            comparisons: compared,
-            verify_time: Some(wire::timestamp(verified.at)),
-            simulated: report.simulated,
-            export: verified.exported.map(Into::into),
-            side: side.into(),
-        },
-    )
+    let mut warnings = encode_caveats(&verified.caveats);
+    warnings.extend(warn_of_mistyped_vin(&report.comparisons));
+
+    next_step::add_next_step(pb::Verification {
+        genuine: report.record.is_some()
+            && !matches!(
+                report.verdict,
+                Verdict::UnknownIssuer | Verdict::NotLogged | Verdict::Malformed
+            ),
+        car: report.record.as_ref().map(next_step::encode_car),
+        car_identity: next_step::identify_car(&report.comparisons).into(),
+        exporter_name,
+        issuer_contact: issuer_contact.trim().to_owned(),
+        own_arrival: verified.is_own_arrival,
+        next_call: String::new(),
+        advice: String::new(),
+        alerts: encode_alerts(&verified.alerts),
+        verdict: outcome.verdict.into(),
+        findings: outcome.findings,
+        car_findings: encode_findings(car_findings),
+        headline: background.headline,
+        sources: background.sources,
+        conditions: encode_conditions(conditions),
+        reservation: verified
+            .id
+            .zip(verified.own_reservation)
+            .map(|(id, reservation)| super::encode_reservation(id, &reservation)),
+        certificate_id: text_or_empty(verified.id),
+        record_json: report
+            .record
+            .as_ref()
+            .and_then(|record| serde_json::to_string(record).ok())
+            .unwrap_or_default(),
+        status_time: online.then(|| wire::timestamp(verified.at)),
+        status_age: online.then(pbjson_types::Duration::default),
+        car_matches: !compared.is_empty() && compared.iter().all(|comparison| comparison.agrees),
+        comparisons: compared,
+        verify_time: Some(wire::timestamp(verified.at)),
+        simulated: report.simulated,
+        export: verified.exported.map(Into::into),
+        side: side.into(),
+        warnings,
+        differing_fields: verified.caveats.differing_fields(),
+        earlier_last_day: verified
+            .caveats
+            .earlier_last_day
+            .map(|day| wire::date(day.into())),
+    })
 }
 
 pub(crate) fn encode_manifest(manifest: ManifestCheck) -> pb::ManifestVerification {
@@ -331,6 +337,7 @@ pub(crate) fn encode_manifest(manifest: ManifestCheck) -> pb::ManifestVerificati
             let record = line.report.record.as_ref();
             pb::ManifestLine {
                 alerts: encode_alerts(&line.alerts),
+                warnings: encode_caveats(&line.caveats),
                 row: row as u32,
                 verdict,
                 vin: text_or_empty(record.map(|record| record.vehicle.vin)),
@@ -346,8 +353,8 @@ pub(crate) fn encode_manifest(manifest: ManifestCheck) -> pb::ManifestVerificati
         })
         .collect();
 
-    // A ship may carry cars for other ports, but no car that may be stolen.
-    let may_carry_stolen_car = manifest
+    // A ship may carry cars for other ports, but no car with any other alert.
+    let has_alert = manifest
         .lines
         .iter()
         .flat_map(|line| &line.alerts)
@@ -359,7 +366,7 @@ pub(crate) fn encode_manifest(manifest: ManifestCheck) -> pb::ManifestVerificati
         .any(|line| line.test_refusal.is_some());
 
     pb::ManifestVerification {
-        all_valid: manifest.all_valid && !may_carry_stolen_car && !has_refused_test,
+        all_valid: manifest.all_valid && !has_alert && !has_refused_test,
         simulated: lines.iter().any(|line| line.simulated),
         counts: counts
             .into_iter()
@@ -369,6 +376,7 @@ pub(crate) fn encode_manifest(manifest: ManifestCheck) -> pb::ManifestVerificati
         vins_without_certificate: manifest.without_certificate,
         vins_not_on_manifest: manifest.unlisted,
         vins_twice: manifest.duplicates,
+        warnings: Vec::new(),
         verify_time: Some(wire::timestamp(manifest.at)),
     }
 }

@@ -10,14 +10,17 @@ use tongguan_facts::Fact;
 use tongguan_vocabulary::{ApplicationPeriod, ExportLimits, PartialDate};
 
 use super::TradeData;
+use crate::cases::domain::Document;
 use crate::cases::domain::after_sales_letter;
 use crate::cases::domain::case::Case;
 use crate::cases::domain::checks;
+use crate::cases::domain::current_judgement::CurrentJudgement;
 use crate::cases::domain::decision::{Decision, DecisionResult, Reason};
 use crate::cases::domain::document::DocumentKind;
 use crate::cases::domain::evidence::{GatheredEvidence, InspectionEvidence};
 use crate::cases::domain::reconcile::Reconciliation;
 use crate::cases::domain::state_chart::State;
+use crate::certificates::domain::caveats::Caveats;
 use crate::certificates::domain::certificate::CertificateState;
 
 /// Subject of a task.
@@ -309,7 +312,8 @@ pub fn is_decision_current(stored: &Case, current: &Case, gathered: &GatheredEvi
         && !stored.has_unjudged_trip
         && stored.trip == current.trip
         && stored.declared == current.declared
-        && stored.compliance == current.compliance;
+        && stored.compliance == current.compliance
+        && stored.admitted_bars == current.admitted_bars;
     // Version 0 stands for a vehicle that is not in the registry.
     let has_same_vehicle =
         vehicle.map_or(0, |vehicle| vehicle.version) == decision.reconciliation.vehicle_version;
@@ -368,6 +372,12 @@ pub struct TaskListInput<'a> {
     pub assessment: Option<&'a Assessment>,
     /// Current state of the latest certificate.
     pub certificate: Option<&'a CertificateState>,
+    /// What today's rules say about a permitted car, if its decision says something else.
+    pub judgement: Option<&'a CurrentJudgement>,
+    /// What stands against that certificate.
+    pub caveats: &'a Caveats,
+    /// The documents that were filed after the decision.
+    pub filed_documents: &'a [Document],
     /// True if no authority works on the installation, so that the exporter reports licence and exit.
     pub reports_own_steps: bool,
     /// True if the case has expired, and the car has a later one.
@@ -396,11 +406,15 @@ pub fn list_tasks(situation: TaskListInput<'_>) -> Vec<Task> {
 }
 
 /// The task to look at first: a blocked one, else the exporter's own, else one that waits. A car that may have been left
-/// behind keeps its exit, because programs report the cars of one declaration one by one.
+/// behind keeps its exit, because programs report the cars of one declaration one by one. Papers that only the destination asks for
+/// hold up no step.
 pub fn most_urgent_task(tasks: &[Task]) -> Option<&Task> {
     tasks
         .iter()
         .filter(|task| !matches!(task.action, None | Some(TaskAction::RenewLeftBehind)))
+        .filter(|task| {
+            task.kind != TaskKind::Documents || task.requirements.iter().any(|item| item.blocks)
+        })
         .min_by_key(|task| task.state)
 }
 
@@ -424,7 +438,13 @@ fn last_day_to_ship(situation: TaskListInput<'_>) -> Option<Date> {
 fn export_limits(situation: TaskListInput<'_>) -> ExportLimits {
     let (ship_by, apply_by) = match (situation.assessment, &situation.case.decision) {
         (Some(Assessment { result, .. }), _) => (result.ship_by, result.apply_by),
-        (None, Some(decision)) => (decision.ship_by, decision.apply_by),
+        (None, Some(decision)) => {
+            let current = situation.judgement.and_then(|judgement| judgement.ship_by);
+            (
+                decision.ship_by.into_iter().chain(current).min(),
+                decision.apply_by,
+            )
+        }
         (None, None) => (None, None),
     };
     ExportLimits {

@@ -8,6 +8,7 @@ use uuid::Uuid;
 use super::edits::copy_terms_to_keep;
 use super::{Car, MAX_CARS, PageRequest, Trade};
 use crate::cases::domain::State;
+use crate::cases::domain::peer_events::AffectedCases;
 use crate::cases::service::Page;
 use crate::cases::service::rights::ensure_exporter_of_record;
 use crate::cases::store::restored_copy::is_issuing_suspended;
@@ -78,6 +79,7 @@ impl Trade {
                 record: "the company".to_owned(),
             });
         }
+        self.wake_worker.notify_one();
         if confirms_numbers {
             self.store.confirm_numbers(&caller.tenant, &company).await?;
         }
@@ -267,6 +269,7 @@ impl Trade {
                 .update_contract(&caller.tenant, &contract, edit, &effects)
                 .await?
             {
+                self.wake_worker.notify_one();
                 return Ok(ContractView {
                     contract,
                     car_count,
@@ -292,6 +295,11 @@ impl Trade {
         for chunk in ids.chunks(MAX_CARS) {
             let cars = self.read_cars(tenant, chunk).await?;
             effects.kept.extend(copy_terms_to_keep(cars.values()));
+            effects.awaiting_exit.extend(
+                cars.values()
+                    .filter(|car| car.case.awaits_exit_under_licence())
+                    .map(|car| AffectedCases::Vin(car.case.vin.to_string())),
+            );
 
             for car in cars
                 .values()

@@ -5,18 +5,18 @@ use tongguan_vocabulary::FieldFault;
 use uuid::Uuid;
 
 use super::Trade;
-use crate::cases::domain::{Case, Document};
+use crate::cases::domain::{Case, Document, DocumentKind};
 use crate::error::Error;
 
-const SHIPPING_DOCUMENTS: [&str; 3] = ["bill-of-lading", "export-licence", "export-declaration"];
 /// Most filed documents that one car has at a time.
 const MAX_FILED_DOCUMENTS: usize = 30;
 /// The same with the removed ones, whose files stay stored.
 const MAX_EVER_FILED: usize = 600;
 
-/// True if the document is filed beside the case, instead of becoming its evidence.
+/// True if the document is filed beside the case, instead of becoming its evidence. The papers of the licence application
+/// are never filed, so that nobody takes a new one for a replacement.
 pub(super) fn is_only_filed(document: &Document, case: &Case) -> bool {
-    SHIPPING_DOCUMENTS.contains(&document.code.as_str())
+    matches!(document.kind, DocumentKind::Other | DocumentKind::Invoice)
         && case.submitted_at.is_some()
         && !case.can_be_submitted()
 }

@@ -23,6 +23,7 @@ pub(crate) struct CarQuery {
     pub(crate) filter: CarFilter,
     pub(crate) stage: Option<Stage>,
     pub(crate) only_suspended: bool,
+    pub(crate) only_differing: bool,
     pub(crate) with_expired: bool,
     pub(crate) options: ViewOptions,
     pub(crate) page: PageRequest,
@@ -67,13 +68,19 @@ impl Trade {
         self.store
             .prepare_search(scope.reach, &mut filter.words)
             .await?;
+        let mut selections = Vec::new();
         if query.only_suspended {
-            let mut suspended = self.store.list_suspended_cases(scope.reach).await?;
-            suspended.retain(|id| filter.case_ids.is_empty() || filter.case_ids.contains(id));
-            if suspended.is_empty() {
+            selections.push(self.store.list_suspended_cases(scope.reach).await?);
+        }
+        if query.only_differing {
+            selections.push(self.store.list_differing_cases(scope.reach).await?);
+        }
+        for mut selected in selections {
+            selected.retain(|id| filter.case_ids.is_empty() || filter.case_ids.contains(id));
+            if selected.is_empty() {
                 return Ok(CarPage::default());
             }
-            filter.case_ids = suspended;
+            filter.case_ids = selected;
         }
 
         let listed = self

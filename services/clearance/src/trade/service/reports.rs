@@ -209,9 +209,9 @@ impl Trade {
             return Ok(());
         }
 
-        // An expired certificate is used together with the exit.
-        let has_expired = case.expired_certificate(self.clock.now()).is_some();
-        if !case.is_certificate_used && !has_expired {
+        // A certificate past its last day is used together with the exit.
+        let has_lapsed = case.lapsed_certificate(self.clock.now()).is_some();
+        if !case.is_certificate_used && !has_lapsed {
             // A refused report must leave the certificate unused.
             let certified = case.certified_at;
             let first_day = certified.map(|at| (day_in_china(at), "it was certified"));

@@ -9,22 +9,26 @@ use tongguan_vocabulary::{Tenant, Vin};
 use uuid::Uuid;
 
 use super::{Car, Trade};
+use crate::cases::domain::current_judgement::CurrentJudgement;
 use crate::cases::domain::decision::{DecisionInput, decide_case};
 use crate::cases::domain::evidence::{
     CarFinding, GatheredEvidence, InspectionEvidence, InspectionHistory, MaintenanceEvidence,
     VehicleEvidence,
 };
 use crate::cases::domain::findings::disclose_findings;
+use crate::cases::domain::reconcile::Reconciliation;
 use crate::cases::domain::reconcile::reconcile_sources;
 use crate::cases::domain::{Case, Decision, Document, State, checks, facts};
 use crate::cases::service::findings::evidence_for_exporter;
 use crate::cases::service::judge::car_history::{CarRecordSet, HistoryUse};
 use crate::cases::service::rights::{may_see_company, redact_case};
+use crate::certificates::domain::caveats::Caveats;
 use crate::certificates::store::IssuedCertificate;
 use crate::error::Error;
 use crate::peers::{ChargeEstimate, default_on_outage};
 use crate::trade::domain::entered::PRICE;
 use crate::trade::domain::tasks::{self, Assessment, Task, TaskListInput};
+use crate::trade::domain::warning::SaleWarning;
 use crate::trade::domain::{Stage, TradeData};
 use crate::trade::store::lists::CaseWithStage;
 use crate::trade::store::term_changes::TermChange;
@@ -53,6 +57,9 @@ pub(crate) struct CarView {
     pub(crate) is_inspection_on_paper: bool,
     /// The latest certificate in its current state.
     pub(crate) certificate: Option<IssuedCertificate>,
+    /// Without the use of the licence, which a task names.
+    pub(crate) caveats: Caveats,
+    pub(crate) displaced_facts: Vec<SaleWarning>,
     pub(crate) tasks: Vec<Task>,
     pub(crate) batch_to_amend: Option<Uuid>,
     pub(crate) filed_documents: Vec<Document>,
@@ -87,6 +94,7 @@ struct CarRecords {
     /// True if the case has expired, and the car has a later one.
     has_successor: bool,
     licence_used_for: String,
+    judgement: Option<CurrentJudgement>,
     unreachable: Vec<&'static str>,
 }
 
@@ -295,6 +303,10 @@ impl Trade {
             .case_store
             .find_succeeded_cases(tenant, &expired)
             .await?;
+        let mut judgements = self
+            .case_store
+            .find_current_judgements(tenant, &ids)
+            .await?;
         let mut used_licences = self.find_used_licences(tenant, &certified).await?;
 
         let (vehicles, inspections) = futures::join!(
@@ -321,6 +333,7 @@ impl Trade {
                 current.compliance = recorded.map(|recorded| recorded.status.clone());
                 current.submitted_on = Some(today);
                 car.trade.fill_case(&mut current);
+                current.admitted_bars = car.trade.list_admitted_bars(&current);
             }
 
             let vehicle = vehicles.get(&current.vin).cloned();
@@ -328,6 +341,9 @@ impl Trade {
             let gathered = GatheredEvidence::from_records(vehicle, history);
             records.push(CarRecords {
                 gathered: evidence_for_exporter(gathered, &current.exporter.code),
+                judgement: judgements.remove(id).filter(|judgement| {
+                    judgement.round == current.round && !current.can_be_submitted()
+                }),
                 car,
                 current,
                 stage: *stage,
@@ -409,10 +425,27 @@ impl Trade {
             certificate,
             has_successor,
             licence_used_for,
+            judgement,
             ..
         } = records;
         let batch_to_amend = self.find_batch_to_amend(&caller.tenant, &case).await?;
+        let mut filed_documents = Vec::new();
+        if options.with_tasks && case.submitted_at.is_some() {
+            filed_documents = self
+                .file_store
+                .list_filed_documents(&caller.tenant, case.id)
+                .await?;
+            filed_documents.retain(Document::is_current);
+        }
+
+        let caveats = certificate
+            .as_ref()
+            .map(|issued| issued.list_caveats(&case, judgement.as_ref(), String::new()))
+            .unwrap_or_default();
         let tasks = tasks::list_tasks(TaskListInput {
+            judgement: judgement.as_ref(),
+            caveats: &caveats,
+            filed_documents: &filed_documents,
             awaits_amendment: batch_to_amend.is_some(),
             case: &case,
             trade: &car.trade,
@@ -438,15 +471,6 @@ impl Trade {
                     .is_some_and(Decision::rests_on_paper_report),
             )
         };
-        let mut filed_documents = Vec::new();
-        if options.with_tasks && case.submitted_at.is_some() {
-            filed_documents = self
-                .file_store
-                .list_filed_documents(&caller.tenant, case.id)
-                .await?;
-            filed_documents.retain(Document::is_current);
-        }
-
         let mut price_changes = Vec::new();
         if options.with_tasks && car.trade.terms.price.is_some() {
             price_changes = self
@@ -456,8 +480,18 @@ impl Trade {
             price_changes.retain(|change| change.name == PRICE);
         }
 
+        let mut displaced_facts = Vec::new();
+        if options.with_tasks && case.can_be_submitted() {
+            let judged = facts::build_facts(&case, &gathered, &Reconciliation::default());
+            displaced_facts = car.trade.warn_of_displaced_facts(&case, &judged);
+        } else if let Some(decision) = case.decision.as_ref().filter(|_| options.with_tasks) {
+            displaced_facts = car.trade.warn_of_displaced_facts(&case, &decision.facts);
+        }
+
         let is_own_car = caller.organisation.as_deref() == Some(case.exporter.code.as_str());
         Ok(CarView {
+            caveats,
+            displaced_facts,
             batch_to_amend,
             filed_documents,
             price_changes,

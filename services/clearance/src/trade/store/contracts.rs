@@ -14,6 +14,8 @@ use super::TradeStore;
 use super::kept_terms::write_kept_terms;
 use super::number_series::move_series;
 use super::term_changes::TermsEdit;
+use crate::cases::domain::peer_events::AffectedCases;
+use crate::cases::store::follow;
 use crate::error::Error;
 use crate::trade::domain::kept_terms::KeptTerms;
 use crate::trade::domain::warning::ChangedTerm;
@@ -26,6 +28,8 @@ pub(crate) struct ContractEffects {
     pub(crate) kept: BTreeMap<Uuid, KeptTerms>,
     /// The cases that must get the new terms, each with the changes that the officer of its application must see.
     pub(crate) submitted: BTreeMap<Uuid, Vec<ChangedTerm>>,
+    /// The licensed cars that have not left, whose last day to ship depends on the trip.
+    pub(crate) awaiting_exit: Vec<AffectedCases>,
 }
 
 impl TradeStore {
@@ -59,6 +63,11 @@ impl TradeStore {
                 .bind(&company.code)
                 .bind(Json(company))
                 .execute(&mut **connection))?;
+
+            if company.to_declared_facts() != stored.to_declared_facts() {
+                let affected = [AffectedCases::Exporter(company.code.clone())];
+                follow::mark_for_reevaluation(tx, tenant, &affected).await?;
+            }
             Ok(true)
         })
     }
@@ -194,6 +203,7 @@ impl TradeStore {
             }
 
             write_kept_terms(tx, tenant, &effects.kept).await?;
+            follow::mark_for_reevaluation(tx, tenant, &effects.awaiting_exit).await?;
             for (case_id, changes) in &effects.submitted {
                 edit.follow_up.queue(tx, *case_id).await?;
                 for change in changes {

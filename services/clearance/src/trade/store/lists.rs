@@ -234,6 +234,23 @@ impl TradeStore {
             .await)
     }
 
+    /// The newest cases whose live certificate has an open difference.
+    pub(crate) async fn list_differing_cases(&self, reach: Reach<'_>) -> Result<Vec<Uuid>> {
+        // The first condition must match the index `certificates_differing`.
+        const READ: &str = concat!(
+            "select case_id from certificates
+             where live and (body -> 'car' ->> 'differs' <> '[]' or body -> 'border' ->> 'refused_for' is not null)
+               and (body -> 'car' ->> 'overridden' = '' or body -> 'border' ->> 'refused_for' is not null)
+               and ",
+            tenant_filter!(""),
+            " order by case_id desc limit 1000"
+        );
+        on!(&self.db, |pool| sqlx::query_scalar(READ)
+            .bind(reach.only_tenant().map_or("", Tenant::as_str))
+            .fetch_all(pool)
+            .await)
+    }
+
     /// Counts matching cars by stage. Stages without cars are left out.
     pub(crate) async fn count_cars(
         &self,

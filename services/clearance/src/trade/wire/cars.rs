@@ -10,6 +10,7 @@ use crate::cases::domain::{DocumentKind, State};
 use crate::cases::service::Page;
 use crate::cases::wire::responses::encode_state;
 use crate::certificates::wire::encode_without_envelope;
+use crate::certificates::wire::warnings::encode_caveats;
 use crate::licences::domain::{Batch, OfficialNumbers};
 use crate::licences::wire::{encode_batch, encode_number_warnings};
 use crate::trade::domain::Stage;
@@ -184,7 +185,9 @@ pub(crate) fn encode_car(view: CarView, with_tasks: bool) -> pb::Car {
     }
 
     let case = view.case;
-    let mut warnings = encode_number_warnings(OfficialNumbers::of_case(&case));
+    let mut warnings = encode_caveats(&view.caveats);
+    warnings.extend(encode_sale_warnings(view.displaced_facts));
+    warnings.extend(encode_number_warnings(OfficialNumbers::of_case(&case)));
     warnings.extend(encode_sale_warnings(
         view.trade.warn_of_changes_after_licence(case.vin),
     ));
@@ -247,7 +250,12 @@ pub(crate) fn encode_car(view: CarView, with_tasks: bool) -> pb::Car {
         batch_id: text_or_empty(case.batch),
         certificate_id: certificate.certificate_id,
         certificate_state: certificate.state,
-        certificate_last_day: encode_day(case.certificate_last_day()),
+        certificate_last_day: encode_day(
+            view.caveats
+                .earlier_last_day
+                .or(case.certificate_last_day()),
+        ),
+        differing_fields: view.caveats.differing_fields(),
         import_charges: view.charges.and_then(|estimate| estimate.0.total),
         unreachable: view.unreachable.into_iter().map(str::to_owned).collect(),
         update_time: Some(wire::timestamp(case.updated_at)),

@@ -389,6 +389,7 @@ pub(crate) fn decode_car_query(message: pb::ListCarsRequest) -> Result<CarQuery,
 
     Ok(CarQuery {
         only_suspended: message.only_suspended,
+        only_differing: message.only_differing,
         with_expired: message.with_expired,
         filter,
         stage,

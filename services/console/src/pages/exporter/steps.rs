@@ -252,6 +252,9 @@ impl StepButton {
                 for_all(address::PaperReportFiles.into())
             }
             TaskAction::RequestInspection => for_all(address::PaperReports.into()),
+            TaskAction::AttachDocuments if !first.is_in_preparation() => {
+                for_all(address::FileDocuments.into())
+            }
             TaskAction::AttachDocuments => for_all(address::Scans.into()),
             TaskAction::FormBatch => for_all(address::NewBatches.into()),
             TaskAction::ApplyForLicence if is_one_batch => {

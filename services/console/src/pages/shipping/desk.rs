@@ -39,6 +39,8 @@ struct Reviews {
     anomalies: Vec<AnomalyRow>,
     /// Cars whose certificate is suspended.
     suspended: Vec<Car>,
+    /// Cars that customs found to differ from their certificates.
+    differing: Vec<Car>,
     overrides: Vec<OverrideStep>,
     /// True if there are more records than were searched.
     is_incomplete: bool,
@@ -68,6 +70,15 @@ impl Reviews {
             default_if_refused(gateway.list_across_pages(cars_query, limit).await)?;
         suspended.retain(|car| car.certificate_state() == State::Suspended);
 
+        let differing_query = ListCarsRequest {
+            page_size: 200,
+            only_differing: true,
+            ..Default::default()
+        };
+        let (mut differing, has_more_differing) =
+            default_if_refused(gateway.list_across_pages(differing_query, limit).await)?;
+        differing.retain(|car| !car.differing_fields.is_empty());
+
         // The other work can go on while the inspection service is away.
         let anomalies_query = ListAnomaliesRequest {
             state: anomaly::State::Open.into(),
@@ -80,8 +91,9 @@ impl Reviews {
         Ok(Self {
             cases,
             suspended,
+            differing,
             overrides,
-            is_incomplete: has_more_cases || has_more_cars,
+            is_incomplete: has_more_cases || has_more_cars || has_more_differing,
             are_reports_unknown: anomalies.is_err(),
             anomalies: anomalies.unwrap_or_default(),
         })
@@ -91,6 +103,7 @@ impl Reviews {
         self.cases.is_empty()
             && self.anomalies.is_empty()
             && self.suspended.is_empty()
+            && self.differing.is_empty()
             && self.overrides.is_empty()
     }
 }

@@ -1,6 +1,6 @@
 //! Chooses the plain answers about a certificate. `answer.js` does the same for what a device knows without network.
 
-use tongguan_api::clearance::v1::{Side, Verdict, Verification};
+use tongguan_api::clearance::v1::{BorderAlert, Side, Verdict, Verification};
 use tongguan_language::Message;
 use tongguan_language::headline::HeadlineKind;
 
@@ -28,8 +28,7 @@ impl AnswerWords {
     pub(super) fn choose(verification: &Verification, kind: Option<HeadlineKind>) -> Self {
         let signal = verification.to_signal();
         let has_reservations = kind.is_some_and(|kind| !kind.allows_release())
-            || !verification.car_findings.is_empty()
-            || has_recorded_difference(verification);
+            || !verification.car_findings.is_empty();
         let (heading, action) = choose_heading_and_action(verification, kind);
 
         Self {
@@ -59,6 +58,9 @@ fn choose_heading_and_action(
     kind: Option<HeadlineKind>,
 ) -> (Message, Message) {
     let is_same_car = verification.signal_of_car() == BorderSignal::Release;
+    let has_open_difference = verification
+        .alerts()
+        .any(|alert| alert == BorderAlert::OpenDifference);
     match verification.verdict() {
         Verdict::Malformed | Verdict::UnknownIssuer | Verdict::NotLogged => (
             message!("verify-heading-not-genuine"),
@@ -101,16 +103,19 @@ fn choose_heading_and_action(
             message!("verify-action-stop"),
         ),
         Verdict::Valid | Verdict::Exported => {
-            let heading = if is_same_car {
+            let heading = if !verification.warnings.is_empty() {
+                message!("verify-heading-warning")
+            } else if is_same_car {
                 message!("verify-heading-same-car")
             } else {
                 message!("verify-heading-compare")
             };
             let action = match kind {
                 Some(HeadlineKind::Test) => message!("verify-action-test"),
+                _ if has_open_difference => message!("verify-action-difference"),
                 _ if !verification.alerts.is_empty() => message!("verify-action-alert"),
-                _ if has_recorded_difference(verification) => message!("verify-action-difference"),
                 _ if !is_same_car => message!("verify-action-compare"),
+                _ if !verification.warnings.is_empty() => message!("verify-action-warning"),
                 Some(kind) if !kind.allows_release() => message!("verify-action-own-word"),
                 _ if !verification.car_findings.is_empty() => message!("verify-action-findings"),
                 _ => message!("verify-action-release"),
@@ -118,8 +123,4 @@ fn choose_heading_and_action(
             (heading, action)
         }
     }
-}
-
-fn has_recorded_difference(verification: &Verification) -> bool {
-    verification.next_call == "CheckCertificate"
 }

@@ -10,8 +10,9 @@ use http_body::Frame;
 use http_body_util::{BodyStream, StreamBody};
 use tokio::sync::SemaphorePermit;
 use tongguan_answer::PriceView;
+use tongguan_answer::words::find_fact_label;
 use tongguan_api::gateway::v1 as pb;
-use tongguan_language::Language;
+use tongguan_language::{Language, text};
 use tongguan_results::{AnsweredCar, AnswersWorkbook, XlsxError, find_memory_limit};
 use tongguan_rpc::Body;
 use tonic::{Status, Streaming};
@@ -51,7 +52,7 @@ pub(super) async fn write_workbook(
         }
         workbook = run_blocking(move || {
             for row in rows {
-                workbook.add(result_row_to_workbook_row(row))?;
+                workbook.add(result_row_to_workbook_row(row, language))?;
             }
             Ok(workbook)
         })
@@ -117,12 +118,22 @@ async fn run_blocking<T: Send + 'static>(
 
 /// Converts a result of a job to a row of the workbook. A refused car gets the faults of its cells, or else the text of the
 /// error.
-fn result_row_to_workbook_row(row: pb::ReadinessRow) -> AnsweredCar {
+fn result_row_to_workbook_row(row: pb::ReadinessRow, language: Language) -> AnsweredCar {
     let readiness = row.readiness.unwrap_or_default();
-    let source = row.source.unwrap_or_else(|| pb::ListRow {
+    let mut source = row.source.unwrap_or_else(|| pb::ListRow {
         line: row.row as u32 + 1,
         ..pb::ListRow::default()
     });
+
+    for contradiction in &readiness.contradictions {
+        source.notes.push(text!(
+            language,
+            "gateway-job-contradiction",
+            fact = find_fact_label(&contradiction.fact, language).unwrap_or(&contradiction.fact),
+            listed = &contradiction.listed,
+            known = &contradiction.known
+        ));
+    }
 
     let answer = match row.problem {
         None => Ok(readiness.answer.unwrap_or_default()),

@@ -1,8 +1,9 @@
 //! The results that the magic VINs of a sandbox force on a readiness check.
 
+use tongguan_answer::{Answer, ForcedAnswer};
 use tongguan_vocabulary::{Tenant, Vin};
 
-use super::{DataSource, ReadinessOutcome};
+use super::DataSource;
 use crate::sandbox::domain::magic_vins;
 
 /// The effect of a magic VIN on a readiness check.
@@ -12,8 +13,8 @@ pub(crate) enum MagicVinEffect {
     Down(&'static [DataSource]),
     /// These sources answer without a record.
     NoRecord(&'static [DataSource]),
-    /// Every market has this outcome.
-    Outcome(ReadinessOutcome),
+    /// Every market has this answer, and the outcome that fits it.
+    Answer(Answer),
     /// Every market permits the car, but only until this many days from today.
     PermittedForDays(i64),
     /// The check waits for two fifths of its time limit before it begins.
@@ -22,6 +23,18 @@ pub(crate) enum MagicVinEffect {
     Fault(SimulatedFault),
     /// The check is normal. The clearance service forces the state of a case.
     CaseState,
+}
+
+impl MagicVinEffect {
+    pub(crate) fn to_forced_answer(self, today: time::Date) -> Option<ForcedAnswer> {
+        match self {
+            Self::Answer(answer) => Some(ForcedAnswer::Always(answer)),
+            Self::PermittedForDays(days) => {
+                Some(ForcedAnswer::YesUntil(today + time::Duration::days(days)))
+            }
+            _ => None,
+        }
+    }
 }
 
 /// Faults that a caller cannot cause by its request, but must handle.
@@ -59,10 +72,10 @@ pub(crate) fn effect_of_magic_vin(tenant: &Tenant, vin: Option<Vin>) -> Option<M
             MagicVinEffect::Down(&[Registry, Inspection, Maintenance, Destinations])
         }
         "NO_RECORD" => MagicVinEffect::NoRecord(&[Registry, Inspection, Maintenance]),
-        "OUTCOME_PERMITTED" => MagicVinEffect::Outcome(ReadinessOutcome::Permitted),
-        "OUTCOME_CONDITIONAL" => MagicVinEffect::Outcome(ReadinessOutcome::Conditional),
-        "OUTCOME_PROHIBITED" => MagicVinEffect::Outcome(ReadinessOutcome::Prohibited),
-        "OUTCOME_UNDETERMINED" => MagicVinEffect::Outcome(ReadinessOutcome::Undetermined),
+        "OUTCOME_PERMITTED" => MagicVinEffect::Answer(Answer::Yes),
+        "OUTCOME_CONDITIONAL" => MagicVinEffect::Answer(Answer::YesIf),
+        "OUTCOME_PROHIBITED" => MagicVinEffect::Answer(Answer::No),
+        "OUTCOME_UNDETERMINED" => MagicVinEffect::Answer(Answer::NeedFact),
         "OUTCOME_PERMITTED_UNTIL" => MagicVinEffect::PermittedForDays(30),
         "SLOW" => MagicVinEffect::Slow,
         "ERROR_QUOTA_EXCEEDED" => MagicVinEffect::Fault(SimulatedFault::QuotaExceeded),

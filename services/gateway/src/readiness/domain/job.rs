@@ -55,8 +55,8 @@ pub enum JobChangeError {
 #[derive(Debug, Clone, PartialEq)]
 pub(crate) struct JobUploadPart {
     pub(crate) job: Uuid,
-    /// Row of its first car in the job.
-    pub(crate) first: u64,
+    /// Row of its first car in the job; `None` puts it after the job's last car.
+    pub(crate) first: Option<u64>,
     pub(crate) rows: Vec<Vec<u8>>,
     /// True if further parts follow.
     pub(crate) open: bool,

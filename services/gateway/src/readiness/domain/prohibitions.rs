@@ -7,8 +7,9 @@ use tongguan_facts::Fact;
 
 use super::Facts;
 
-/// Facts that bar a car if they are true.
-const PROHIBITING_FLAGS: [&str; 6] = [
+/// Facts that count against a car or its exporter if they are true.
+const PROHIBITING_FLAGS: [&str; 7] = [
+    Fact::OdometerTampered.name(),
     Fact::Stolen.name(),
     Fact::Encumbered.name(),
     Fact::CustomsSupervision.name(),

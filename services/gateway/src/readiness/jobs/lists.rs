@@ -99,7 +99,7 @@ impl JobService {
         drop(first_part);
         while stored_rows < total {
             let rows = next_part()?;
-            let first = stored_rows as u64;
+            let first = Some(stored_rows as u64);
             stored_rows += rows.len();
             let part = JobUploadPart {
                 job: job.id,
@@ -107,7 +107,7 @@ impl JobService {
                 rows,
                 open: stored_rows < total,
             };
-            job = self.add_cars_to_job(caller, &no_key, &part).await?;
+            job = self.add_cars_to_job(caller, &no_key, part).await?.job;
         }
         Ok(job)
     }

@@ -136,7 +136,7 @@ impl JobService {
             } else {
                 let rows = self
                     .store
-                    .list_unchecked_listings(tenant, &job, CARS_PER_READ)
+                    .list_json_listings(tenant, &job, job.done, CARS_PER_READ)
                     .await?;
                 rows.iter()
                     .map(|row| listing_from_json(&row.to_string()).unwrap_or_default())

@@ -5,13 +5,13 @@ use std::time::Duration;
 
 use futures::StreamExt as _;
 use serde_json::Value;
-use tongguan_answer::{unavailable_answer, withhold_unless_refused};
+use tongguan_answer::{Records, unavailable_answer};
 use tongguan_rpc::PeerError;
 use tongguan_vocabulary::{Tenant, Vin};
 
 use super::{
-    CheckedCar, CollectedEvidence, ReadinessService, count_readiness, is_unreachable,
-    manufacturer_code_of, may_have_left, model_year_from_vin,
+    CheckedCar, CollectedEvidence, ReadinessService, apply_records, count_readiness,
+    is_unreachable, manufacturer_code_of, may_have_left, model_year_from_vin,
 };
 use crate::Error;
 use crate::readiness::domain::{
@@ -180,15 +180,8 @@ impl ReadinessService {
             Ok(judged) => cars
                 .zip(judged)
                 .map(|(car, judged)| match judged {
-                    // The rules know neither that a car has left nor its unconfirmed findings, so a single check adds these.
-                    Some(judged)
-                        if !car.collected.has_left
-                            && car
-                                .collected
-                                .gathered
-                                .list_unconfirmed_findings()
-                                .is_empty() =>
-                    {
+                    // Verdicts that are computed again would not know that a car has left, so a single check stores them.
+                    Some(judged) if !car.collected.has_left => {
                         Ok(car.into_row_result(Some(judged), markets))
                     }
                     _ => Err(car.listing),
@@ -317,7 +310,7 @@ impl CarWithEvidence {
                 };
                 (rules_answer.answer, rules_answer.outcomes, Some(inputs))
             }
-            None => (unavailable_answer(markets, None).into(), Vec::new(), None),
+            None => (unavailable_answer(markets).into(), Vec::new(), None),
         };
 
         // The first outcome is China's.
@@ -341,12 +334,13 @@ impl CarWithEvidence {
             answer: short_answer,
         };
 
-        // An answer from incomplete evidence is withheld, unless it is a refusal.
-        if readiness.has_unreachable_service() {
-            readiness
-                .answer
-                .change(|answer| withhold_unless_refused(answer, None));
-        }
+        let records = Records {
+            unconfirmed_findings: collected.gathered.list_unconfirmed_findings(),
+            has_left: collected.has_left,
+            forced: None,
+            is_incomplete: readiness.has_unreachable_service(),
+        };
+        apply_records(&mut readiness, &records, None);
         JobRowResult {
             key,
             answer: Ok(readiness),

@@ -104,7 +104,7 @@ pub(crate) fn parse_add_cars_request(
 
     let part = job.map(|job| JobUploadPart {
         job,
-        first: request.first_row,
+        first: Some(request.first_row),
         rows,
         open: trailing_fields.more,
     });
@@ -374,6 +374,7 @@ pub(crate) fn encode_job_with_details(
         rows_refused: job.refused,
         rows_incomplete: job.incomplete,
         open: job.open,
+        differing_rows: Vec::new(),
         operation: Some(encode_operation(&job)),
         markets: job.markets,
         list: job.list.map(|origin| encode_car_list(origin, details)),

@@ -97,6 +97,11 @@ pub(super) fn print_verification(verification: &Verification, is_online: bool, l
         }
         None => {}
     }
+    for warning in &verification.warnings {
+        output::print_line(tongguan_answer::headline::translate_warning(
+            warning, language,
+        ));
+    }
 
     // Whoever may let the car pass reads first who stands behind it. Anybody else reads first what is wrong.
     let explanation = Vec::from_iter(explain_verdict(report, language).map(str::to_owned));

@@ -100,6 +100,10 @@ pub(super) struct IssuerAnswer {
     pub(super) headline: Option<clearance::Headline>,
     /// The requirements that are still to be met.
     pub(super) conditions: Vec<Condition>,
+    /// What stands against the certificate beyond its verdict.
+    pub(super) warnings: Vec<clearance::LicenceBatchWarning>,
+    /// True if the car must not pass on the verdict alone.
+    pub(super) needs_officer: bool,
     /// Who stands behind the facts; `None` if the issuer did not say.
     pub(super) sources: Option<Sources>,
     /// The issuer's objections; the first one led to the verdict.
@@ -216,6 +220,13 @@ impl IssuerClient {
 
         let verdict = response.verdict().as_str_name();
         IssuerAnswer {
+            needs_officer: response.alerts().any(|alert| {
+                matches!(
+                    alert,
+                    clearance::BorderAlert::OpenDifference | clearance::BorderAlert::MissesLastDay
+                )
+            }),
+            warnings: response.warnings,
             verdict: Some(verdict.trim_start_matches("VERDICT_").to_owned()),
             live,
             sources: response

@@ -36,6 +36,7 @@ impl Case {
             low_mileages: _,
             is_self_settled: _,
             compliance: _,
+            admitted_bars: _,
             provenance: _,
             // Officers' answers and agents' mandates hold for one case. A proposed refusal is also a stop order, which follows the car.
             override_proposal: _,

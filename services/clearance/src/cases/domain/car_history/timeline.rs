@@ -244,9 +244,25 @@ impl CarHistory {
             if entry.is_notable {
                 entry.text.clone_from(&step.reason);
             }
+            if step.kind == COMPARED {
+                entry.text = self.describe_read_values(step);
+            }
             entry
         };
         self.steps_of(known.case.id).map(to_entry).collect()
+    }
+
+    /// The values that differed in a comparison; empty if none did.
+    fn describe_read_values(&self, step: &CaseStep) -> String {
+        let values: Vec<String> = self
+            .records
+            .customs_readings
+            .iter()
+            .filter(|reading| reading.case == step.case && reading.event == step.version)
+            .flat_map(|reading| &reading.values)
+            .map(|(field, value)| format!("{field} = {value}"))
+            .collect();
+        values.join(", ")
     }
 
     fn list_differences(&self, case: &Case) -> Vec<HistoryEntry> {

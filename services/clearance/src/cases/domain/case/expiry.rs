@@ -77,12 +77,13 @@ impl Case {
         Some(day_in_china(expires_at - Duration::SECOND))
     }
 
-    /// The certificate that had expired unused by `now`; `None` if the case has no such certificate.
-    pub fn expired_certificate(&self, now: OffsetDateTime) -> Option<Uuid> {
-        let has_expired = STATES_OF_LATE_EXIT.contains(&self.state)
+    /// The unused certificate that had expired by `now`, or that is suspended only because its last day to ship has passed.
+    pub fn lapsed_certificate(&self, now: OffsetDateTime) -> Option<Uuid> {
+        let has_expired = self.certificate_until.is_some_and(|until| until <= now);
+        let has_lapsed = STATES_OF_LATE_EXIT.contains(&self.state)
             && !self.is_certificate_used
-            && self.certificate_until.is_some_and(|until| until <= now);
-        self.certificate.filter(|_| has_expired)
+            && (has_expired || self.missed_last_day().is_some());
+        self.certificate.filter(|_| has_lapsed)
     }
 
     /// Records that the car left while its certificate, which has expired since, was valid.
@@ -92,6 +93,14 @@ impl Case {
         reminder_days: &[u16],
         now: OffsetDateTime,
     ) {
+        if self
+            .missed_last_day()
+            .is_some_and(|last_day| exit.date <= last_day)
+        {
+            self.suspended_because = None;
+            self.barred = false;
+        }
+
         self.state = State::Exited;
         self.reserved_until = None;
         self.is_certificate_used = true;

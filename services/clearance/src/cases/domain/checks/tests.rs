@@ -123,21 +123,17 @@ const TABLE: &[(Change, &[&str])] = &[
     // The application is on 2 March 2026, which is 180 days after 3 September 2025.
     (
         |d| {
-            (
-                d.inspection.date,
-                d.inspection.valid_until,
-                d.vehicle.readings,
-            ) = ("2025-09-03".parse().ok(), None, Vec::new())
+            d.inspection.date = "2025-09-03".parse().ok();
+            d.inspection.valid_until = None;
+            d.vehicle.readings.clear();
         },
         &[],
     ),
     (
         |d| {
-            (
-                d.inspection.date,
-                d.inspection.valid_until,
-                d.vehicle.readings,
-            ) = ("2025-09-02".parse().ok(), None, Vec::new())
+            d.inspection.date = "2025-09-02".parse().ok();
+            d.inspection.valid_until = None;
+            d.vehicle.readings.clear();
         },
         &["REPORT-TOO-OLD"],
     ),

@@ -75,6 +75,7 @@ impl Situation {
                 facts: &FactMap::new(),
                 evaluation: &RulesEvaluation::Verdicts(verdicts),
                 changed_values: &self.changed_values,
+                planned_trip: None,
             }),
             day: self.day,
         })

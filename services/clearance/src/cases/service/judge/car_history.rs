@@ -220,10 +220,13 @@ impl Judge {
     ) -> Result<(), Error> {
         let cases: Vec<_> = history.all_cases(case).collect();
         let mut differences = Vec::new();
+        let mut readings = Vec::new();
         let mut steps = Vec::new();
         for known in cases {
             if usage != HistoryUse::Disclosure && known.case.decision.is_some() {
-                differences.extend(self.store.list_customs_differences(known.case.id).await?);
+                let records = self.store.read_customs_records(known.case.id).await?;
+                differences.extend(records.differences);
+                readings.extend(records.readings);
             }
             if usage == HistoryUse::Timeline {
                 steps.extend(
@@ -235,6 +238,7 @@ impl Judge {
         }
 
         history.records.differences = differences;
+        history.records.customs_readings = readings;
         history.records.steps = steps;
         Ok(())
     }

@@ -5,6 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use tongguan_certificate::Digest;
 use tongguan_rpc::PeerError;
 use tongguan_vocabulary::{PartialDate, Tenant, Vin};
+use uuid::Uuid;
 
 use super::Judge;
 use super::evidence_set::to_json;
@@ -12,11 +13,12 @@ use super::judging::Purpose;
 use crate::cases::domain::authorities::find_ban_overridden_without_authority;
 use crate::cases::domain::blocker::{BlockerKind, ExportBlocker};
 use crate::cases::domain::compliance::ComplianceStatus;
+use crate::cases::domain::current_judgement::{CurrentJudgement, PlannedTrip};
 use crate::cases::domain::decision::{ChangeAfterDecision, RulePackReference};
 use crate::cases::domain::evidence::GatheredEvidence;
 use crate::cases::domain::journal::StepKind;
 use crate::cases::domain::verdict::EvidenceOrigin;
-use crate::cases::domain::{Case, blocker, checks, findings, stop_order};
+use crate::cases::domain::{Case, DeclaredFacts, blocker, checks, findings, stop_order};
 use crate::error::Error;
 use crate::peers::ActiveRulePack;
 
@@ -29,6 +31,10 @@ pub(crate) type PackDigests = BTreeMap<String, String>;
 pub(crate) struct CurrentEvidence {
     pub(super) gathered: GatheredEvidence,
     pub(super) compliance: Option<ComplianceStatus>,
+    pub(super) admitted_bars: DeclaredFacts,
+    /// The trip that the contract plans today, if the licensed case was decided for another.
+    pub(super) planned_trip: Option<PlannedTrip>,
+    pub(super) stored_judgement: Option<CurrentJudgement>,
     /// Stop orders, and the bans and alarms of the registry.
     blockers: Vec<ExportBlocker>,
     /// A ban that officers had no right to lift.
@@ -82,7 +88,9 @@ impl CurrentEvidence {
             && has_same_checks
             && has_same_packs
             && !case.has_unjudged_trip
+            && self.planned_trip.is_none()
             && case.compliance == self.compliance
+            && case.admitted_bars == self.admitted_bars
             && decision.is_for_application_date(case.application_date())
             && matches_journal(StepKind::Registry, to_json(&self.gathered.vehicle))
             && matches_journal(
@@ -134,6 +142,17 @@ impl Judge {
         let compliance_statuses = self.store.find_compliance_of_cases(tenant, cases).await?;
         let stop_orders = self.current_stop_orders(tenant, cases).await?;
         let authorities = self.callers.authorities();
+        let mut admitted_bars = self
+            .store
+            .find_admitted_bars(tenant, cases)
+            .await?
+            .into_iter();
+
+        let ids: Vec<Uuid> = cases.iter().map(|case| case.id).collect();
+        let mut judgements = self.store.find_current_judgements(tenant, &ids).await?;
+        let licensed = cases.iter().filter(|case| case.awaits_exit_under_licence());
+        let licensed_ids: Vec<Uuid> = licensed.map(|case| case.id).collect();
+        let mut planned_trips = self.store.find_planned_trips(tenant, &licensed_ids).await?;
 
         let mut current = Vec::with_capacity(cases.len());
         for ((case, vehicle), compliance) in cases.iter().zip(vehicles).zip(compliance_statuses) {
@@ -156,6 +175,11 @@ impl Judge {
                     ..GatheredEvidence::default()
                 },
                 compliance,
+                admitted_bars: admitted_bars.next().unwrap_or_default(),
+                planned_trip: planned_trips
+                    .remove(&case.id)
+                    .filter(|trip| trip.differs_from(case)),
+                stored_judgement: judgements.remove(&case.id),
             });
         }
         Ok(current)

@@ -156,8 +156,34 @@ impl Judge {
             .await
     }
 
-    /// Judges the car of a complete case by its current evidence.
+    /// Judges the car of a complete case by its current evidence. Stores the last day and the conditions of a permitted car that
+    /// has not left, if they have changed.
     pub(super) async fn judge_case(
+        &self,
+        context: JudgingContext<'_>,
+        case: &Case,
+        mut current: CurrentEvidence,
+    ) -> Result<JudgedCase, Error> {
+        let stored = current.stored_judgement.take();
+        let judged = self.judge_current_evidence(context, case, current).await?;
+
+        let is_followed = case.state.is_cleared_for_export() && !case.is_certificate_used;
+        // A ban by the evidence alone says nothing about the rules.
+        let knows_rules = judged.evidence.is_some() || judged.judgement.find_legal_ban().is_none();
+        let news = judged.judgement.news();
+        if is_followed
+            && knows_rules
+            && context.purpose != Purpose::Declaration
+            && news != stored.as_ref()
+        {
+            self.store
+                .save_current_judgement(context.tenant, case.id, news)
+                .await?;
+        }
+        Ok(judged)
+    }
+
+    async fn judge_current_evidence(
         &self,
         context: JudgingContext<'_>,
         case: &Case,
@@ -187,9 +213,10 @@ impl Judge {
             }
         }
 
-        if case.compliance != current.compliance {
+        if case.compliance != current.compliance || case.admitted_bars != current.admitted_bars {
             let with_new_status = Case {
                 compliance: current.compliance.clone(),
+                admitted_bars: current.admitted_bars.clone(),
                 ..case.clone()
             };
             let judged = self
@@ -260,17 +287,13 @@ impl Judge {
                 facts: &evidence.facts,
                 evaluation: &evaluation,
                 changed_values: &changed_values,
+                planned_trip: current.planned_trip,
             }),
             day: context.day,
         });
         let packs = evidence.rule_pack_references();
         self.peers
-            .add_rule_texts(
-                tenant,
-                &evidence.facts,
-                &packs,
-                judgement.objecting_rules_mut(),
-            )
+            .add_rule_texts(tenant, &evidence.facts, &packs, judgement.cited_rules_mut())
             .await?;
 
         evidence.corrections = changed_values.corrections;

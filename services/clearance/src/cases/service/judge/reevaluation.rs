@@ -44,7 +44,8 @@ impl CurrentEvidence {
         in_force: &PackDigests,
         day: Date,
     ) -> Option<ApprovedCase> {
-        if !self.matches_decision(case, in_force) {
+        // A stored judgement must be deleted once the decision is current again.
+        if !self.matches_decision(case, in_force) || self.stored_judgement.is_some() {
             return None;
         }
 

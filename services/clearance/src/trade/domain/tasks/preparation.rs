@@ -63,7 +63,12 @@ pub(super) fn list_preparation_tasks(situation: TaskListInput<'_>) -> Vec<Task> 
     );
 
     if !case.can_be_submitted() {
-        let mut tasks = KINDS.map(Task::done).to_vec();
+        let mut tasks = KINDS
+            .map(|kind| match kind {
+                TaskKind::Documents => later_documents_task(situation),
+                _ => Task::done(kind),
+            })
+            .to_vec();
         tasks.push(match case.state {
             State::Submitted | State::Gathering | State::Parked => awaiting_check,
             _ => Task::done(TaskKind::Decision),
@@ -360,20 +365,67 @@ fn documents_task(situation: TaskListInput<'_>, assessment: &Assessment) -> Task
     }
 }
 
+/// The task to file the papers that the destination asks for today. It is to do while the exporter's side must supply one.
+fn later_documents_task(situation: TaskListInput<'_>) -> Task {
+    let case = situation.case;
+    let documents = match (situation.judgement, &case.decision) {
+        _ if !case.state.is_cleared_for_export() || case.is_certificate_used => &[][..],
+        (Some(judgement), _) => &judgement.documents,
+        (None, Some(decision)) => &decision.missing_documents,
+        (None, None) => &[],
+    };
+
+    // Officers have waived a document that would have blocked the decision.
+    let filed = situation.filed_documents.iter();
+    let requirements: Vec<MissingItem> = documents
+        .iter()
+        .filter(|document| {
+            !document.blocks && !filed.clone().any(|filed| filed.code == document.code)
+        })
+        .map(|document| MissingItem {
+            blocks: false,
+            source: find_supplier(document),
+            rules: document.rules.clone(),
+            ..MissingItem::required_from_exporter(&document.code)
+        })
+        .collect();
+
+    let task = if requirements
+        .iter()
+        .any(|item| item.source != TaskParty::Buyer)
+    {
+        Task::to_do(TaskKind::Documents, TaskAction::AttachDocuments)
+    } else {
+        Task::done(TaskKind::Documents)
+    };
+    Task {
+        requirements,
+        ..task
+    }
+}
+
+fn find_supplier(document: &RequestedDocument) -> TaskParty {
+    match (
+        DocumentKind::from_code(&document.code),
+        document.who.as_str(),
+    ) {
+        (DocumentKind::InspectionReport | DocumentKind::InspectionBodyDeclaration, _) => {
+            TaskParty::InspectionBody
+        }
+        (_, "manufacturer") => TaskParty::Manufacturer,
+        (_, "importer" | "inspection_body_destination" | "authority_destination") => {
+            TaskParty::Buyer
+        }
+        _ => TaskParty::Exporter,
+    }
+}
+
 /// Describes a document that the rules ask for: who must supply it, the fault of an attached one, and when it is no longer
 /// needed.
 fn missing_document_to_item(document: &RequestedDocument, assessment: &Assessment) -> MissingItem {
     let kind = DocumentKind::from_code(&document.code);
-    let is_from_inspection_body = matches!(
-        kind,
-        DocumentKind::InspectionReport | DocumentKind::InspectionBodyDeclaration
-    );
-    let source = match document.who.as_str() {
-        _ if is_from_inspection_body => TaskParty::InspectionBody,
-        "manufacturer" => TaskParty::Manufacturer,
-        "importer" | "inspection_body_destination" | "authority_destination" => TaskParty::Buyer,
-        _ => TaskParty::Exporter,
-    };
+    let source = find_supplier(document);
+    let is_from_inspection_body = source == TaskParty::InspectionBody;
 
     let fault = assessment.reconciliation.faults.iter().find(|fault| {
         fault.code == document.code

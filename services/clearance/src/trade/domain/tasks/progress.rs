@@ -137,7 +137,11 @@ fn certificate_task(situation: TaskListInput<'_>) -> Task {
         return left_behind_task(situation).unwrap_or_else(|| Task::done(TaskKind::Licence));
     };
 
-    let sentence = BilingualSentence::new(reason, "证书签发后证据发生变化，证书已暂停。");
+    let chinese = match situation.case.missed_last_day() {
+        Some(day) => format!("本车须在{day}（含）之前启运，目的国方可准入。证书已暂停。"),
+        None => "证书签发后证据发生变化，证书已暂停。".to_owned(),
+    };
+    let sentence = BilingualSentence::new(reason, &chinese);
     let reason = sentence.into_reason(
         "CERTIFICATE-SUSPENDED".to_owned(),
         ReasonSeverity::NeedsInformation,
@@ -185,12 +189,15 @@ fn exit_task(situation: TaskListInput<'_>) -> Task {
         situation.certificate,
         Some(CertificateState::Live | CertificateState::Reserved { .. })
     );
-    if !can_leave && !case.is_certificate_used {
+    // A car that has missed its last day may have left before it.
+    if !can_leave && !case.is_certificate_used && case.missed_last_day().is_none() {
         return Task::not_yet(KIND);
     }
 
-    let last_day = case
-        .certificate_last_day()
+    let last_day = situation
+        .caveats
+        .earlier_last_day
+        .or(case.certificate_last_day())
         .filter(|_| !case.is_certificate_used);
     let mut task = enter_exit_task(situation).due_on(last_day);
     task.reasons.extend(
@@ -205,7 +212,10 @@ fn exit_task(situation: TaskListInput<'_>) -> Task {
         .contract
         .as_ref()
         .and_then(|contract| contract.departure);
-    if let Some(day) = last_day.filter(|day| departure.is_some_and(|departure| departure > *day)) {
+    let signed_last_day = last_day.filter(|_| situation.caveats.earlier_last_day.is_none());
+    if let Some(day) =
+        signed_last_day.filter(|day| departure.is_some_and(|departure| departure > *day))
+    {
         task.reasons
             .push(build_reason("DEPARTS-AFTER-CERTIFICATE", |language| {
                 text!(
@@ -257,6 +267,7 @@ mod tests {
 
     use super::*;
     use crate::cases::domain::reconcile::tests::sample_case;
+    use crate::certificates::domain::caveats::Caveats;
     use crate::trade::domain::TradeData;
     use crate::trade::domain::tasks::TaskState;
 
@@ -271,6 +282,9 @@ mod tests {
             trade: &TradeData::default(),
             assessment: None,
             certificate: None,
+            judgement: None,
+            caveats: &Caveats::default(),
+            filed_documents: &[],
             reports_own_steps: true,
             has_successor: false,
             licence_used_for: "",

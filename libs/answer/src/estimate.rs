@@ -13,22 +13,22 @@ use tongguan_charges::{
 use tongguan_language::{Language, text};
 use tongguan_rules::{Fact, Facts, Pack};
 
-use super::aged_values::{list_ageing_remarks, render_ageing_remark};
-use super::disclaimer::describe_disclaimer;
-use super::facts::{ChargeInputs, range_of_rounded_displacement, to_schema_fact};
-use super::likely::render_likely_details;
-use super::plausibility::check_plausibility;
-use super::price::{list_incoterm_remarks, price_car};
-use super::summary::{find_applicable_levy_rules, rank_by_charges, summarize_estimate};
-use super::wording::{
+use crate::assume::{assume_facts, format_assumption};
+use crate::assumption_words::describe_assumptions;
+use crate::charges::aged_values::{list_ageing_remarks, render_ageing_remark};
+use crate::charges::disclaimer::describe_disclaimer;
+use crate::charges::facts::{ChargeInputs, range_of_rounded_displacement, to_schema_fact};
+use crate::charges::likely::render_likely_details;
+use crate::charges::plausibility::check_plausibility;
+use crate::charges::price::{list_incoterm_remarks, price_car};
+use crate::charges::summary::{find_applicable_levy_rules, rank_by_charges, summarize_estimate};
+use crate::charges::wording::{
     charge_label, describe_calculation, describe_overdue_tariff, describe_total, format_amount,
 };
-use super::{COMMON_TARIFF, Pricing, Tariffs, to_api_amount, to_api_money, to_api_total};
-use crate::assume::{assume_facts, format_assumption};
+use crate::charges::{COMMON_TARIFF, Pricing, Tariffs, to_api_amount, to_api_money, to_api_total};
 use crate::dates::parse_day;
 use crate::early_arrival::{find_last_possible_arrival, is_refused};
 use crate::remark::render_remark;
-use crate::render::describe_assumptions;
 use crate::{VinFacts, words};
 
 /// The id of the alternative in which a private person imports the car.

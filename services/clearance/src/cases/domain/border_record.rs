@@ -1,0 +1,117 @@
+//! What the offices at the borders have recorded about a car, and the difference from its certificate that is still open.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use serde::{Deserialize, Serialize};
+
+/// Result of customs comparing cars with a certificate.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default)]
+pub struct CarComparison {
+    /// Fields that currently differ, such as `vin`.
+    pub differs: BTreeSet<String>,
+    /// Reason for accepting a car that differs; empty if none was given.
+    pub overridden: String,
+}
+
+impl CarComparison {
+    /// True if no difference is on record.
+    pub fn has_no_difference(&self) -> bool {
+        self.differs.is_empty()
+    }
+
+    /// True if no difference is on record, or an officer has given a reason to accept it.
+    pub fn is_accepted(&self) -> bool {
+        self.has_no_difference() || !self.overridden.is_empty()
+    }
+
+    /// Updates the differing fields from a comparison of car and certificate. Each result is true if the field agrees, false if
+    /// it differs, and `None` if a person must compare it.
+    pub fn record_results<'a>(
+        &mut self,
+        results: impl IntoIterator<Item = (&'a str, Option<bool>)>,
+    ) {
+        for (field, agrees) in results {
+            match agrees {
+                Some(true) => {
+                    self.differs.remove(field);
+                }
+                // `insert` is true for a field that did not differ before. The officer's earlier reason did not cover it, so it
+                // is dropped.
+                Some(false) if self.differs.insert(field.to_owned()) => self.overridden.clear(),
+                _ => {}
+            }
+        }
+        if self.differs.is_empty() {
+            self.overridden.clear();
+        }
+    }
+
+    /// The fields that differ, separated by commas.
+    pub fn differing_fields(&self) -> String {
+        let fields: Vec<&str> = self.differs.iter().map(String::as_str).collect();
+        fields.join(", ")
+    }
+}
+
+/// What offices recorded about a certificate at the borders.
+#[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(default)]
+pub struct BorderRecord {
+    /// True if an authority made the current reservation or the use.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub is_moved_by_authority: bool,
+    /// True if an authority found that the car differs, and has not seen the right car since.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub is_disputed_by_authority: bool,
+    /// The fields that differed in an authority's verification, or that only the exporter's own officer has accepted.
+    #[serde(skip_serializing_if = "BTreeSet::is_empty")]
+    pub refused_for: BTreeSet<String>,
+    /// The latest values that differed, oldest first.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub readings: Vec<SeenValues>,
+    /// Countries other than the destination whose officers had the certificate.
+    #[serde(skip_serializing_if = "BTreeSet::is_empty")]
+    pub other_countries: BTreeSet<String>,
+}
+
+/// The values that an officer read on a car, as far as they differ from its certificate.
+#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
+pub struct SeenValues {
+    /// The number of the case's event.
+    pub event: u64,
+    /// The values by field.
+    pub values: BTreeMap<String, String>,
+}
+
+/// A difference between car and certificate that nobody has ended. Every border call and page reads this.
+#[derive(Debug, Clone, PartialEq, Eq)]
+pub struct OpenDifference {
+    /// The fields that differ.
+    pub fields: BTreeSet<String>,
+    /// Those of them that an authority saw.
+    pub seen_by_authority: BTreeSet<String>,
+    /// False for a colour that was seen only in a verification.
+    pub stops_car: bool,
+}
+
+impl BorderRecord {
+    /// The difference that is open; `None` if there is none. It is stored in two fields, because older replicas read both.
+    pub fn open_difference(&self, car: &CarComparison) -> Option<OpenDifference> {
+        let mut fields = self.refused_for.clone();
+        let stops_car = !car.is_accepted() || fields.iter().any(|field| field != "colour");
+
+        let mut seen_by_authority = fields.clone();
+        if !car.is_accepted() {
+            fields.extend(car.differs.iter().cloned());
+            if self.is_disputed_by_authority {
+                seen_by_authority.clone_from(&fields);
+            }
+        }
+        (!fields.is_empty()).then_some(OpenDifference {
+            fields,
+            seen_by_authority,
+            stops_car,
+        })
+    }
+}

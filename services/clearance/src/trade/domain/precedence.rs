@@ -1,0 +1,113 @@
+//! Whose fact counts if the company, the contract and the car state different values.
+
+use serde_json::Value;
+use tongguan_facts::Fact;
+use tongguan_language::{Language, text};
+
+use super::TradeData;
+use super::warning::SaleWarning;
+use crate::cases::domain::admitted_bars::list_admitted_bars;
+use crate::cases::domain::evidence::FactMap;
+use crate::cases::domain::{Case, DeclaredFacts};
+
+impl TradeData {
+    /// The entered facts that count. A null stands for a fact that nobody states any more.
+    ///
+    /// The company's and the contract's own fields come first, then the car's facts, then the contract's further facts. An empty
+    /// field displaces nothing, and nothing displaces an admitted bar.
+    pub(super) fn resolve_facts(&self) -> DeclaredFacts {
+        let own_fields = self.list_own_fields();
+        let further_facts = self.contract.iter().map(|contract| &contract.facts);
+        let sources: Vec<&DeclaredFacts> = further_facts.chain([&self.terms.facts]).collect();
+
+        let mut facts = own_fields.clone();
+        for source in &sources {
+            facts.extend(DeclaredFacts::clone(source));
+        }
+        facts.extend(
+            own_fields
+                .clone()
+                .into_iter()
+                .filter(|(_, value)| !value.is_null()),
+        );
+        facts.extend(list_admitted_bars(sources.into_iter().chain([&own_fields])));
+        facts
+    }
+
+    /// A case without a contract keeps the exporter's data with which it was opened.
+    fn list_own_fields(&self) -> DeclaredFacts {
+        let Some(contract) = &self.contract else {
+            return DeclaredFacts::new();
+        };
+        let mut fields = contract.buyer_and_price_term_facts();
+        fields.extend(
+            self.company
+                .iter()
+                .flat_map(super::Company::to_declared_facts),
+        );
+        fields
+    }
+
+    /// The bars that a submission of this case would find admitted.
+    pub fn list_admitted_bars(&self, case: &Case) -> DeclaredFacts {
+        let company = self.company.as_ref().map(super::Company::to_declared_facts);
+        list_admitted_bars(company.iter().chain([&case.declared]))
+    }
+
+    /// Names each entered value in whose place the rules read another one of `judged`.
+    pub fn warn_of_displaced_facts(&self, case: &Case, judged: &FactMap) -> Vec<SaleWarning> {
+        let mut entered = vec![self.terms.facts.clone()];
+        // Company and contract may have changed since a decision, without any effect on it.
+        if case.can_be_submitted() {
+            entered.extend(self.contract.iter().map(|contract| contract.facts.clone()));
+            entered.push(self.list_own_fields());
+        }
+
+        let mut warnings = Vec::new();
+        for (fact, value) in entered.iter().flatten() {
+            let Some(counting) = judged.get(fact).filter(|counting| differs(value, counting))
+            else {
+                continue;
+            };
+            let warning = SaleWarning::new("FACT_DISPLACED", |language| {
+                text!(
+                    language,
+                    "licence-fact-displaced",
+                    fact = name_fact(fact, language),
+                    entered = to_text(value),
+                    counting = to_text(counting)
+                )
+            });
+            if !warnings.contains(&warning) {
+                warnings.push(warning);
+            }
+        }
+        warnings
+    }
+}
+
+/// Sets are joined instead of displaced, and a day agrees with its month.
+fn differs(entered: &Value, counting: &Value) -> bool {
+    match (entered, counting) {
+        (Value::Null | Value::Array(_) | Value::Object(_), _) => false,
+        (Value::Number(entered), Value::Number(counting)) => entered.as_f64() != counting.as_f64(),
+        _ => {
+            let (entered, counting) = (to_text(entered), to_text(counting));
+            entered != counting && !counting.starts_with(&format!("{entered}-"))
+        }
+    }
+}
+
+fn name_fact(name: &str, language: Language) -> &str {
+    match (Fact::from_name(name), language) {
+        (Some(fact), Language::Chinese) => fact.def().zh,
+        (Some(fact), _) => fact.def().en,
+        (None, _) => name,
+    }
+}
+
+fn to_text(value: &Value) -> String {
+    value
+        .as_str()
+        .map_or_else(|| value.to_string(), str::to_owned)
+}
