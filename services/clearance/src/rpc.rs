@@ -187,8 +187,9 @@ methods! {
             } else {
                 Default::default()
             };
+            let warnings = certificates::wire::warnings::encode_caveats(&services.certificates.read_caveats_of_case(&caller.tenant, &case).await?);
             let case = services.cases.present_case(caller, case).await;
-            pb::Case { car_findings: encode_findings(findings), odometer_history: encode_car_readings(readings), ..case.into() }
+            pb::Case { warnings, car_findings: encode_findings(findings), odometer_history: encode_car_readings(readings), ..case.into() }
         };
         list_case_events(pb::ListCaseEventsRequest) of Case(case_id) -> pb::ListCaseEventsResponse =>
             services.cases.list_case_events(caller, decode_id("case_id", &request.case_id)?, &request.page_token, request.page_size).await?;

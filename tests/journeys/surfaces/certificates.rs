@@ -18,7 +18,7 @@ enum Adversity {
     TheftInRegistry,
     FloodInLaterReport,
     /// It concerns every car of the company, so it comes last.
-    CompanyOrderedToRectify,
+    CompanyBarred,
 }
 
 #[derive(Debug, Clone, Copy)]
@@ -37,11 +37,12 @@ const TABLE: [Adversity; 9] = [
     Adversity::Seen(Call::Reserve, "engineTail", "990099"),
     Adversity::TheftInRegistry,
     Adversity::FloodInLaterReport,
-    Adversity::CompanyOrderedToRectify,
+    Adversity::CompanyBarred,
 ];
 
-const SURFACES: [&str; 8] = [
+const SURFACES: [&str; 9] = [
     "case",
+    "car",
     "console",
     "verification",
     "check",
@@ -118,9 +119,9 @@ impl<'a> CertifiedCar<'a> {
                 mark_as_not_met(&mut report, "history.flood");
                 self.car.inspect(report).await;
             }
-            Adversity::CompanyOrderedToRectify => {
+            Adversity::CompanyBarred => {
                 let mut company = platform.car["exporter"].clone();
-                company["creditState"] = json!("CREDIT_STATE_RECTIFICATION_ORDERED");
+                company["creditState"] = json!("CREDIT_STATE_SERIOUS_DISHONESTY");
                 platform
                     .post(EXPORTER, "/v1/company:save", json!({ "company": company }))
                     .await;
@@ -139,6 +140,7 @@ impl<'a> CertifiedCar<'a> {
             !page.contains("class=\"note bad\"") && !page.contains("class=\"tag blocked\"")
         };
 
+        let case = platform.get(EXPORTER, &format!("/v1/cases/{id}")).await;
         let car = platform.get(EXPORTER, &format!("/v1/cars/{id}")).await;
         let console = platform
             .open_page(EXPORTER, &format!("/console/cars/{id}"))
@@ -165,6 +167,7 @@ impl<'a> CertifiedCar<'a> {
         let buyers_page = platform.open_buyers_page_of(id).await;
 
         let is_yes = [
+            case["warnings"].is_null() && case["suspendedBecause"].is_null(),
             !car["warnings"].to_string().contains("OPEN_DIFFERENCE")
                 && car["certificateState"] == "STATE_LIVE",
             has_no_warning(&console) && !console.contains("Customs found"),
@@ -260,6 +263,40 @@ async fn difference_stays_open_until_an_authority_sees_the_car_or_gives_a_reason
             .await
             .contains("id=\"differing\"")
     );
+    platform.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn cleared_car_that_has_not_left_still_gets_a_difference_and_a_theft() {
+    let platform = start_platform(|_| {}).await;
+    let mut certified = CertifiedCar::new(&platform).await;
+    let reservation = certified
+        .call(":reserve", json!({ "movement": DECLARATION }))
+        .await;
+    certified
+        .call(
+            ":consume",
+            json!({ "reservationId": reservation["reservationId"] }),
+        )
+        .await;
+
+    certified
+        .suffer(Adversity::Seen(Call::Check, "vin", OTHER_VIN))
+        .await;
+    certified.suffer(Adversity::TheftInRegistry).await;
+
+    let check = certified.call(":check", json!({})).await;
+    let warnings = &check["certificate"]["warnings"];
+    assert_eq!(
+        [&warnings[0]["code"], &warnings[1]["code"]],
+        ["BANNED_AFTER_USE", "OPEN_DIFFERENCE"],
+        "{check}"
+    );
+    assert!(check["nextCall"].is_null());
+    let (exit_code, output) = platform
+        .verify_in_terminal(&certified.qr_text, &["--side", "import"])
+        .await;
+    assert_eq!(exit_code, 1, "{output}");
     platform.stop().await;
 }
 

@@ -13,6 +13,9 @@ const MAY_GO: &str = "may go";
 const DOUBTFUL: &str = "doubtful";
 const HELD: &str = "may not leave China";
 
+/// `check` prints this many cars of a list, and writes all into its workbook.
+const CARS_IN_TERMINAL: usize = 15;
+
 /// The way in which a fact reaches the answer.
 #[derive(Debug)]
 enum Way {
@@ -275,7 +278,7 @@ async fn no_surface_says_yes_to_a_listing_with_an_adverse_fact() {
         job_workbook.assert_verdict(&key_of(row), verdict);
         // `check` asks no registry.
         if !matches!(way, Way::Registry(..)) {
-            texts.push(text_of_car(&terminal, row));
+            texts.extend((row < CARS_IN_TERMINAL).then(|| text_of_car(&terminal, row)));
             own_workbook.assert_verdict(&key_of(row), verdict);
         }
 
@@ -297,7 +300,7 @@ async fn no_surface_says_yes_to_a_listing_with_an_adverse_fact() {
 async fn answer_says_what_stands_against_the_export() {
     let suite = SuiteWithList::start(
         "cars.csv",
-        "Ref,First registered,Fuel,Remark\nA,2022-05,petrol,来路不明".as_bytes(),
+        "Ref,First registered,Fuel,Remark\nA,2022-05,petrol,无泡水 来路不明".as_bytes(),
     )
     .await;
     let to_georgia = |facts: Value| suite.check_listing(&facts, &["--to", "GE"]);

@@ -12,6 +12,7 @@ use crate::rule_changes::Installation;
 on_own_installation!(
     certified_car_follows_a_new_age_limit_and_its_trip,
     ready_and_certified_cars_take_a_newly_required_paper,
+    certificate_is_suspended_while_the_contracts_buyer_may_not_import_the_car,
 );
 
 /// From 1 April, the electric car of 2022 is too old.
@@ -26,6 +27,18 @@ const AGE_LIMIT: &str = r#"  - id: KZ-AGE-90
       - { given: { vehicle.manufactured: 2025-11-08, trip.arrival: 2026-04-02 }, expect: satisfied }
       - { given: { vehicle.manufactured: 2022-11-08, trip.arrival: 2026-04-02 }, expect: violated }
       - { given: { trip.arrival: 2026-04-02 }, expect: unknown }
+"#;
+
+const NO_PRIVATE_BUYER: &str = r#"  - id: KZ-IMP-90
+    category: other
+    require: 'importer.kind != "individual"'
+    otherwise: not_registrable
+    text: { en: "An invented limit for private buyers.", zh: "虚构的个人进口限制。" }
+    source: { kind: legal_text, instrument: "An invented order", title: "its text", url: "https://example.org/order", read: 2026-03-01, confidence: high }
+    examples:
+      - { given: { importer.kind: company }, expect: satisfied }
+      - { given: { importer.kind: individual }, expect: violated }
+      - { given: {}, expect: unknown }
 "#;
 
 const NEW_PAPER: &str = r#"  - id: KZ-DOC-90
@@ -67,7 +80,7 @@ impl Office {
         self.server.clock.advance(Duration::days(3));
     }
 
-    async fn verify_car(&self, id: &str) -> Value {
+    pub(super) async fn verify_car(&self, id: &str) -> Value {
         let certificate = text(&self.car(id).await["certificateId"]);
         let qr_text = self.get(&format!("/v1/certificates/{certificate}")).await["qrText"].take();
         self.post("/v1/certificates:verify", json!({ "qrText": qr_text }))
@@ -136,6 +149,21 @@ async fn certified_car_follows_a_new_age_limit_and_its_trip(settings: Settings) 
     office.server.stop().await;
 }
 
+async fn certificate_is_suspended_while_the_contracts_buyer_may_not_import_the_car(
+    settings: Settings,
+) {
+    let office = Office::open_watching_rules(settings).await;
+    let id = office.prepare_electric_car().await;
+    office.certify(&id, LICENCE).await;
+    office.publish_rule(NO_PRIVATE_BUYER).await;
+
+    for (kind, state) in [("individual", "STATE_SUSPENDED"), ("company", "STATE_LIVE")] {
+        office.edit_buyer("kind", kind, json!({})).await;
+        office.wait_for(&id, "certificateState", state).await;
+    }
+    office.server.stop().await;
+}
+
 async fn ready_and_certified_cars_take_a_newly_required_paper(settings: Settings) {
     let office = Office::open_watching_rules(settings).await;
     let certified = office.prepare_electric_car().await;
@@ -183,11 +211,9 @@ async fn public_check_of_a_car_that_was_left_behind_names_the_used_licence() {
         &office.verify_car(&left_behind).await,
         "LICENCE_USED"
     ));
+    let page = office.read_buyers_page(&left_behind).await;
     assert!(
-        office
-            .read_buyers_page(&left_behind)
-            .await
-            .contains(DECLARATION)
+        page.contains("Another car has used the export licence") && !page.contains(DECLARATION)
     );
     office.server.stop().await;
     folder.remove();

@@ -46,3 +46,6 @@ licence-sale-continues = This case was replaced, and its sale goes on in a later
 licence-several-buyers-erased = This case had several buyers, and all of them were erased. A request with buyer_id erases only one.
 licence-other-cases-not-erased = The sale has other cases, which were not erased. Name them too, or send buyer_id.
 licence-buyer-not-found = No record of this sale has that buyer, so nothing was erased.
+licence-used-by-other-car = Another car has used the export licence, so this car can leave only on the same export declaration.
+licence-banned-after-use = A ban, such as a theft report or a seizure, was recorded after customs cleared this car, and no exit is recorded. Stop the car.
+licence-car-differs = Customs found that the car differs from its certificate. It leaves only once an officer has seen the right car, or has given a reason.

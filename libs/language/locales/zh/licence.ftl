@@ -46,3 +46,6 @@ licence-sale-continues = 该记录已被替换，销售在后续记录中继续�
 licence-several-buyers-erased = 该记录有多个买方，已全部删除。请求中填写 buyer_id 可只删除其中一个。
 licence-other-cases-not-erased = 该销售还有其他记录未删除。请一并列出，或填写 buyer_id。
 licence-buyer-not-found = 该销售的记录中没有此买方，未删除任何内容。
+licence-used-by-other-car = 出口许可证已用于其他车辆报关，本车只能随同一份报关单出境。
+licence-banned-after-use = 本车通关后登记了盗抢、查封等禁止出口的情形，且尚无出境记录。请扣留该车。
+licence-car-differs = 海关发现车辆与证书不符。须由关员核实车辆无误或注明理由后，方可出境。

@@ -167,19 +167,20 @@ pub(crate) fn find_hint_at_restriction(text: &str, topic: TextTopic) -> Option<S
         .map(|clause| clause.trim().to_owned())
 }
 
-/// The clauses of a remark that name no restriction and no steering side, so that nothing was read from them.
+/// The clauses of a remark that say more than a restriction or a steering side. What else they say was not read.
 pub(crate) fn list_unread_clauses(text: &str) -> Vec<&str> {
     /// Every car of a list is this.
     const USED: [&str; 4] = ["used", "二手", "二手车", "б/у"];
 
     let topic = TextTopic::of_remark(text);
     text.split([',', '，', '。', ';', '；', '!', '！', '\n'])
+        .flat_map(|clause| clause.split(". "))
         .map(str::trim)
         .filter(|clause| {
             let words = normalise_case(clause);
             clause.contains(char::is_alphabetic)
                 && !USED.contains(&&*words)
-                && find_mentions(clause, topic).is_empty()
+                && (find_mentions(clause, topic).is_empty() || !is_plain_clause(&words))
                 && super::descriptions::find_steering_mention(&words).is_none()
         })
         .collect()

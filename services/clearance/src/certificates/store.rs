@@ -120,14 +120,23 @@ impl IssuedCertificate {
             .exit
             .as_ref()
             .map(|exit| exit.date)
-            .or(used_on)
-            .or(planned);
+            .or(used_on.max(planned));
         let misses_last_day = earlier_last_day
             .zip(departure)
             .is_some_and(|(last_day, departure)| last_day < departure);
 
+        // The reason of a reservation that has ended does not count for the next one.
+        let mut car = self.car.clone();
+        if self.state == CertificateState::Live {
+            car.overridden.clear();
+        }
+
         Caveats {
-            difference: self.border.open_difference(&self.car),
+            is_banned_after_use: used_on.is_some()
+                && case.exit.is_none()
+                && case.barred
+                && case.suspended_because.is_some(),
+            difference: self.border.open_difference(&car),
             licence_used_for,
             earlier_last_day: earlier_last_day.filter(|_| is_unused || misses_last_day),
             misses_last_day,

@@ -295,7 +295,11 @@ pub(crate) fn encode_check_result(checked: CustomsCheckResult) -> pb::Certificat
     warnings.extend(warnings::warn_of_mistyped_vin(&checked.comparisons));
     pb::CertificateCheck {
         car_identity: next_step::identify_car(&checked.comparisons).into(),
-        next_call: next_step::choose_next_call(verdict, &checked.next, has_exited).to_owned(),
+        next_call: if checked.caveats.forbids_next_call() {
+            String::new()
+        } else {
+            next_step::choose_next_call(verdict, &checked.next, has_exited).to_owned()
+        },
         verdict: verdict.into(),
         differing_fields: issued.list_differing_fields(),
         override_reason: if checked.caveats.is_stopped() {

@@ -275,7 +275,14 @@ impl VerifyArgs {
             let mut trust = issuer.fetch_trust_data(root).await?;
             let certificate = extract_certificate_from_credential(presented, &trust.bundle)?;
             let issuer_answer = issuer
-                .verify_online(&certificate, &mut trust, now, side, self.token.as_deref())
+                .verify_online(
+                    &certificate,
+                    &mut trust,
+                    now,
+                    side,
+                    self.token.as_deref(),
+                    &seen_on_car,
+                )
                 .await;
             (trust, certificate, issuer_answer)
         };

@@ -96,10 +96,15 @@ pub struct OpenDifference {
 }
 
 impl BorderRecord {
+    /// True if an authority's verification found more than another colour.
+    pub fn has_verification_stopped_car(&self) -> bool {
+        self.refused_for.iter().any(|field| field != "colour")
+    }
+
     /// The difference that is open; `None` if there is none. It is stored in two fields, because older replicas read both.
     pub fn open_difference(&self, car: &CarComparison) -> Option<OpenDifference> {
         let mut fields = self.refused_for.clone();
-        let stops_car = !car.is_accepted() || fields.iter().any(|field| field != "colour");
+        let stops_car = !car.is_accepted() || self.has_verification_stopped_car();
 
         let mut seen_by_authority = fields.clone();
         if !car.is_accepted() {

@@ -8,7 +8,7 @@ use tongguan_facts::Fact;
 use tongguan_vocabulary::{CN_EXPORT, PartialDate};
 
 use super::decision::{Decision, DecisionResult, Reason, RequestedDocument};
-use super::evidence::{RuleReason, RulesEvaluation};
+use super::evidence::{FactMap, RuleReason, RulesEvaluation};
 use super::verdict::RuleEffect;
 use super::{Case, State};
 
@@ -33,6 +33,15 @@ pub struct PlannedTrip {
     pub arrival: Date,
 }
 
+/// What a car's contract says today.
+#[derive(Debug, Clone, Default)]
+pub struct CurrentContract {
+    /// `None` unless it has both days.
+    pub trip: Option<PlannedTrip>,
+    /// The kind and the purpose of the buyer, as far as it states them.
+    pub buyer_facts: super::DeclaredFacts,
+}
+
 impl PlannedTrip {
     /// True if the case was decided for other days.
     pub fn differs_from(self, case: &Case) -> bool {
@@ -41,7 +50,11 @@ impl PlannedTrip {
     }
 
     /// The last day to ship for a voyage of this length; `None` unless the market sets a deadline for an event after the voyage.
-    pub(super) fn find_last_day_to_ship(self, evaluation: &RulesEvaluation) -> Option<Date> {
+    pub(super) fn find_last_day_to_ship(
+        self,
+        evaluation: &RulesEvaluation,
+        facts: &FactMap,
+    ) -> Option<Date> {
         let market = evaluation
             .verdicts()
             .iter()
@@ -49,10 +62,25 @@ impl PlannedTrip {
         let event = Fact::from_name(&market.ship_by_event)?;
         let voyage = (self.arrival - self.departure).max(Duration::ZERO);
 
+        // An event such as the declaration follows the new arrival as it followed the one of the decision.
+        let last_day_of = |fact: Fact| {
+            facts
+                .get(fact.name())?
+                .as_str()?
+                .parse()
+                .ok()
+                .map(PartialDate::last)
+        };
+        let time_after_arrival = last_day_of(event)
+            .zip(last_day_of(Fact::Arrival))
+            .map_or(Duration::ZERO, |(event, arrival)| {
+                (event - arrival).max(Duration::ZERO)
+            });
+
         let deadline = market
             .ship_by
             .filter(|_| EVENTS_AT_DESTINATION.contains(&event))?;
-        Some(deadline.saturating_sub(voyage))
+        Some(deadline.saturating_sub(voyage + time_after_arrival))
     }
 }
 

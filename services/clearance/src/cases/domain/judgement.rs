@@ -93,7 +93,7 @@ pub(in crate::cases) fn judge_car(input: &JudgementInput<'_>) -> Judgement {
     let mut result = decide_again(input, rules);
     let for_planned_trip = rules
         .planned_trip
-        .and_then(|trip| trip.find_last_day_to_ship(rules.evaluation));
+        .and_then(|trip| trip.find_last_day_to_ship(rules.evaluation, rules.facts));
     result.ship_by = for_planned_trip.or(result.ship_by);
 
     let objections = &mut judgement.objections;

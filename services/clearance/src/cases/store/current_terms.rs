@@ -12,7 +12,7 @@ use uuid::Uuid;
 
 use super::CaseStore;
 use crate::cases::domain::admitted_bars::list_admitted_bars;
-use crate::cases::domain::current_judgement::PlannedTrip;
+use crate::cases::domain::current_judgement::{CurrentContract, PlannedTrip};
 use crate::cases::domain::{Case, DeclaredFacts};
 
 /// The part of a stored company that can admit a bar.
@@ -23,17 +23,46 @@ struct CompanyStanding {
     unrectified_violations: Option<bool>,
 }
 
-/// The days of a stored contract.
+/// The part of a stored contract that a licensed car follows.
 #[derive(Deserialize)]
-struct ContractDays {
+struct StoredContract {
     departure: Option<Date>,
     arrival: Option<Date>,
+    #[serde(default)]
+    buyer: StoredBuyer,
+}
+
+#[derive(Default, Deserialize)]
+#[serde(default)]
+struct StoredBuyer {
+    kind: String,
+    purpose: String,
+}
+
+impl From<StoredContract> for CurrentContract {
+    fn from(contract: StoredContract) -> Self {
+        let buyer_facts = [
+            (Fact::ImporterKind, contract.buyer.kind),
+            (Fact::Purpose, contract.buyer.purpose),
+        ];
+        Self {
+            trip: contract
+                .departure
+                .zip(contract.arrival)
+                .map(|(departure, arrival)| PlannedTrip { departure, arrival }),
+            buyer_facts: buyer_facts
+                .into_iter()
+                .filter(|(_, value)| !value.is_empty())
+                .map(|(fact, value)| (fact.name().to_owned(), value.into()))
+                .collect(),
+        }
+    }
 }
 
 #[derive(sqlx::FromRow)]
 struct ContractRow {
     case_id: Uuid,
-    body: Option<Json<ContractDays>>,
+    body: Option<Json<StoredContract>>,
 }
 
 impl CaseStore {
@@ -84,18 +113,18 @@ impl CaseStore {
         Ok(cases.iter().map(bars_of).collect())
     }
 
-    /// The trips that the contracts of these cases plan today. A case without a contract, or without both days, is left out.
-    pub(crate) async fn find_planned_trips(
+    /// What the contracts of these cases say today. A case without a contract is left out.
+    pub(crate) async fn find_current_contracts(
         &self,
         tenant: &Tenant,
         ids: &[Uuid],
-    ) -> Result<BTreeMap<Uuid, PlannedTrip>> {
+    ) -> Result<BTreeMap<Uuid, CurrentContract>> {
         const READ: &str = "
             select t.case_id, (select c.body from contracts c where c.tenant_id = t.tenant_id and c.id = t.contract_id) as body
             from car_terms t
             where t.tenant_id = ";
 
-        let mut trips = BTreeMap::new();
+        let mut contracts = BTreeMap::new();
         for chunk in chunks(ids) {
             let rows: Vec<ContractRow> = build_query!(
                 &self.db,
@@ -106,15 +135,11 @@ impl CaseStore {
                 },
                 |pool| query.build_query_as().fetch_all(pool).await
             )?;
-            trips.extend(rows.into_iter().filter_map(|row| {
-                let Json(days) = row.body?;
-                let trip = PlannedTrip {
-                    departure: days.departure?,
-                    arrival: days.arrival?,
-                };
-                Some((row.case_id, trip))
-            }));
+            contracts.extend(
+                rows.into_iter()
+                    .filter_map(|row| Some((row.case_id, row.body?.0.into()))),
+            );
         }
-        Ok(trips)
+        Ok(contracts)
     }
 }

@@ -75,6 +75,7 @@ impl From<Case> for pb::Case {
         });
 
         Self {
+            missed_last_day: case.missed_last_day().is_some(),
             odometer_history: Vec::new(),
             case_id: case.id.to_string(),
             vin: case.vin.to_string(),

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use serde::{Deserialize, Serialize};
 use time::OffsetDateTime;
 use tongguan_certificate::{Comparison, MatchResult};
+use tongguan_vocabulary::evidence::normalise_identifier;
 
 use super::certificate::CertificateRefusal;
 use crate::cases::domain::border_record::SeenValues;
@@ -25,7 +26,8 @@ pub enum Witness {
 }
 
 impl BorderRecord {
-    /// Records a comparison, which is the case's event with the number `event`. A field that agrees ends its difference.
+    /// Records a comparison, which is the case's event with the number `event`. A field that agrees ends its difference,
+    /// unless it was read on a car with another VIN.
     pub fn record_comparison(
         &mut self,
         car: &mut CarComparison,
@@ -38,6 +40,24 @@ impl BorderRecord {
             return;
         }
 
+        let differs = |comparison: &Comparison| comparison.result == MatchResult::Differs;
+        let mut comparisons = comparisons.to_vec();
+        if comparisons
+            .iter()
+            .any(|comparison| comparison.field == "vin" && differs(comparison))
+        {
+            comparisons.retain(differs);
+        }
+        let comparisons = comparisons.as_slice();
+
+        // A reason covers the car that the officer had in front of them, and no third one.
+        if comparisons
+            .iter()
+            .any(|comparison| differs(comparison) && self.has_read_other_number(comparison))
+        {
+            car.overridden.clear();
+        }
+
         for (field, agrees) in match_results_by_field(comparisons) {
             if witness != Witness::VerifyingAuthority || agrees == Some(true) {
                 car.record_results([(field, agrees)]);
@@ -47,6 +67,20 @@ impl BorderRecord {
             self.record_authoritys_results(car, comparisons, witness);
         }
         self.add_reading(comparisons, event);
+    }
+
+    /// True if the last reading of this VIN, engine or battery number was another one. Officers may type only a number's end.
+    fn has_read_other_number(&self, comparison: &Comparison) -> bool {
+        let is_number = !matches!(comparison.field, "colour" | "make");
+        let last = self
+            .readings
+            .iter()
+            .rev()
+            .find_map(|reading| reading.values.get(comparison.field));
+        last.filter(|_| is_number).is_some_and(|last| {
+            let [last, seen] = [last, &comparison.seen].map(|number| normalise_identifier(number));
+            !last.ends_with(&seen) && !seen.ends_with(&last)
+        })
     }
 
     fn record_authoritys_results(
@@ -123,8 +157,10 @@ impl BorderRecord {
         self.record_mover(is_authority)?;
 
         if !reason.is_empty() {
-            self.is_disputed_by_authority |= !self.refused_for.is_empty();
-            car.differs.append(&mut self.refused_for);
+            if is_authority {
+                self.is_disputed_by_authority |= !self.refused_for.is_empty();
+                car.differs.append(&mut self.refused_for);
+            }
             reason.clone_into(&mut car.overridden);
         }
         self.ensure_car_may_pass(car)
@@ -143,7 +179,7 @@ impl BorderRecord {
     /// Records whether an authority makes the reservation or use. Fails if an authority found that the car differs, and the caller
     /// is none.
     pub fn record_mover(&mut self, is_authority: bool) -> Result<(), CertificateRefusal> {
-        if (self.is_disputed_by_authority || !self.refused_for.is_empty()) && !is_authority {
+        if (self.is_disputed_by_authority || self.has_verification_stopped_car()) && !is_authority {
             return Err(CertificateRefusal::RecordedByAuthority);
         }
         self.is_moved_by_authority = is_authority;
@@ -225,14 +261,21 @@ mod tests {
 
     impl Border {
         fn see(&mut self, witness: Witness, field: &'static str, result: MatchResult) {
-            let comparison = Comparison {
-                field,
-                result,
-                certificate: String::new(),
-                seen: "seen".to_owned(),
-            };
+            self.read(witness, &[(field, result, "seen")]);
+        }
+
+        fn read(&mut self, witness: Witness, values: &[(&'static str, MatchResult, &str)]) {
+            let comparisons: Vec<Comparison> = values
+                .iter()
+                .map(|&(field, result, seen)| Comparison {
+                    field,
+                    result,
+                    certificate: String::new(),
+                    seen: seen.to_owned(),
+                })
+                .collect();
             self.record
-                .record_comparison(&mut self.car, &[comparison], witness, 1);
+                .record_comparison(&mut self.car, &comparisons, witness, 1);
         }
 
         /// The fields for which a step with this reason is refused. A refused step stores nothing.
@@ -287,12 +330,52 @@ mod tests {
     }
 
     #[test]
-    fn colour_in_a_verification_is_open_but_stops_no_authority() {
+    fn engine_of_another_car_ends_no_difference() {
+        use MatchResult::{Agrees, Differs};
+        let mut border = Border::default();
+
+        border.read(
+            Witness::Authority,
+            &[("vin", Agrees, "A"), ("engine_tail", Differs, "2")],
+        );
+        border.read(
+            Witness::Authority,
+            &[("vin", Differs, "B"), ("engine_tail", Agrees, "1")],
+        );
+        border.read(Witness::Authority, &[("vin", Agrees, "A")]);
+
+        assert_eq!(border.pass(RESERVE, true, ""), other_car("engine_tail"));
+    }
+
+    #[test]
+    fn override_reason_covers_only_the_number_that_was_read() {
+        for witness in [Witness::Authority, Witness::VerifyingAuthority] {
+            let mut border = Border::default();
+            border.read(
+                Witness::Authority,
+                &[("engine_tail", MatchResult::Differs, "990099")],
+            );
+            border.pass(RESERVE, true, "new engine").unwrap();
+
+            border.read(
+                witness,
+                &[("engine_tail", MatchResult::Differs, "CLS 990099")],
+            );
+            assert_eq!(border.pass(USE, true, ""), Ok(()));
+
+            border.read(witness, &[("engine_tail", MatchResult::Differs, "770077")]);
+            assert_eq!(border.pass(USE, true, ""), other_car("engine_tail"));
+        }
+    }
+
+    #[test]
+    fn colour_in_a_verification_is_open_but_stops_nobody() {
         let mut border = Border::default();
 
         border.see(Witness::VerifyingAuthority, "colour", MatchResult::Differs);
 
         assert_eq!(border.pass(RESERVE, true, ""), Ok(()));
+        assert_eq!(border.pass(RESERVE, false, ""), Ok(()));
         assert!(border.record.open_difference(&border.car).is_some());
     }
 

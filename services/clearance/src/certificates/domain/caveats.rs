@@ -7,6 +7,8 @@ use super::car::OpenDifference;
 /// The caveats of one certificate.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct Caveats {
+    /// True if the car may no longer be exported, but customs has cleared it and no exit is recorded.
+    pub is_banned_after_use: bool,
     /// The difference that customs found.
     pub difference: Option<OpenDifference>,
     /// The export declaration that has used the licence without this car so far; empty if none has.
@@ -24,6 +26,11 @@ impl Caveats {
         difference
             .flat_map(|difference| difference.fields.clone())
             .collect()
+    }
+
+    /// True if no response may name a call that takes the car on.
+    pub fn forbids_next_call(&self) -> bool {
+        self.is_banned_after_use || self.misses_last_day
     }
 
     /// True if the open difference stops the car.

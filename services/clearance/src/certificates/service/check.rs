@@ -78,8 +78,8 @@ impl Certificates {
         }
     }
 
-    /// Stores the result of a comparison, and returns the certificate as it is then. Nothing is stored if the certificate has ended
-    /// or nothing is new.
+    /// Stores the result of a comparison, and returns the certificate as it is then. Nothing is stored if nothing is new, or if
+    /// the car has left or the certificate has ended.
     async fn record_comparison(
         &self,
         caller: &Caller,
@@ -92,9 +92,23 @@ impl Certificates {
 
         let (mut car, mut border) = (issued.car.clone(), issued.border.clone());
         border.record_comparison(&mut car, &comparisons, witness, 0);
-        let is_open =
-            issued.state.is_usable() || matches!(issued.state, CertificateState::Suspended { .. });
-        if !is_open || (car == issued.car && border == issued.border) {
+        if car == issued.car && border == issued.border {
+            return Ok(issued);
+        }
+        let is_open = match issued.state {
+            CertificateState::Used { .. }
+                if witness != Witness::Tenant && issued.arrival.is_none() =>
+            {
+                let cases = self
+                    .case_store
+                    .find_cases_without_documents(&caller.tenant, &[issued.case])
+                    .await?;
+                cases.iter().any(|case| case.exit.is_none())
+            }
+            CertificateState::Suspended { .. } => true,
+            ref state => state.is_usable(),
+        };
+        if !is_open {
             return Ok(issued);
         }
 

@@ -5,9 +5,9 @@ use tongguan_vocabulary::Tenant;
 use uuid::Uuid;
 
 use super::Certificates;
-use crate::cases::domain::State;
 use crate::cases::domain::current_judgement::is_condition;
 use crate::cases::domain::evidence::RuleReason;
+use crate::cases::domain::{Case, State};
 use crate::certificates::domain::caveats::Caveats;
 use crate::certificates::store::IssuedCertificate;
 use crate::error::Error;
@@ -66,6 +66,24 @@ impl Certificates {
             licence_used_for = batch.map(|batch| batch.declaration).unwrap_or_default();
         }
         Ok(issued.list_caveats(&case, current.as_ref(), licence_used_for))
+    }
+
+    /// The caveats of the certificate of a case; none if it has no certificate.
+    pub(crate) async fn read_caveats_of_case(
+        &self,
+        tenant: &Tenant,
+        case: &Case,
+    ) -> Result<Caveats, Error> {
+        let Some(id) = case.certificate else {
+            return Ok(Caveats::default());
+        };
+        match self.store.find_certificate(tenant, id).await? {
+            Some(issued) => {
+                self.read_caveats(tenant, &self.with_expiry_applied(issued))
+                    .await
+            }
+            None => Ok(Caveats::default()),
+        }
     }
 }
 

@@ -140,7 +140,8 @@ impl Verification {
                 .exported
                 .as_ref()
                 .is_some_and(|export| export.arrival.is_none());
-        self.report.verdict.allows_passage() || side.is_none() && on_its_way
+        !self.caveats.is_banned_after_use
+            && (self.report.verdict.allows_passage() || side.is_none() && on_its_way)
     }
 }
 

@@ -157,6 +157,10 @@ fn advise(verification: &pb::Verification) -> (&'static str, &'static str) {
             "CheckCertificate",
             "A difference between car and certificate is on record. Compare the car again.",
         ),
+        Verdict::Valid if has_alert(pb::BorderAlert::MissesLastDay) => (
+            "",
+            "The destination would refuse the car. Ask the exporter for an earlier departure.",
+        ),
         Verdict::Valid | Verdict::Exported if has_alert(pb::BorderAlert::TheftNotChecked) => {
             (AGAIN, "See the alerts, and ask again.")
         }

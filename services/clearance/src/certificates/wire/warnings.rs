@@ -24,6 +24,11 @@ fn encode_warning<T: Into<String>>(
 pub(crate) fn encode_caveats(caveats: &Caveats) -> Vec<pb::LicenceBatchWarning> {
     let mut warnings = Vec::new();
 
+    if caveats.is_banned_after_use {
+        warnings.push(encode_warning("BANNED_AFTER_USE", |language| {
+            text!(language, "licence-banned-after-use")
+        }));
+    }
     if caveats.is_stopped() {
         warnings.push(encode_warning("OPEN_DIFFERENCE", |language| {
             let names: Vec<String> = caveats
@@ -53,11 +58,8 @@ pub(crate) fn encode_caveats(caveats: &Caveats) -> Vec<pb::LicenceBatchWarning> 
 
     if !caveats.licence_used_for.is_empty() {
         warnings.push(encode_warning("LICENCE_USED", |language| {
-            text!(
-                language,
-                "licence-left-behind",
-                declaration = &caveats.licence_used_for
-            )
+            // Anybody may read this, so it names no declaration of another shipment.
+            text!(language, "licence-used-by-other-car")
         }));
     }
     warnings

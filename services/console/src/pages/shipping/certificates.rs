@@ -260,14 +260,9 @@ impl CertificatePage {
         self.certificate.state() == State::Expired
     }
 
-    /// True also if the certificate is suspended, and its last day to ship has moved.
+    /// True also if the certificate is suspended only because its last day to ship has passed.
     fn has_lapsed(&self) -> bool {
-        let mut warnings = self.certificate.warnings.iter();
-        self.has_expired()
-            || self.certificate.state() == State::Suspended
-                && warnings.any(|warning| {
-                    matches!(warning.code.as_str(), "LAST_DAY_MOVED" | "MISSES_LAST_DAY")
-                })
+        self.has_expired() || self.case.missed_last_day
     }
 
     fn awaits_deregistration(&self) -> bool {

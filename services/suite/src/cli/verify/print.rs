@@ -104,7 +104,9 @@ pub(super) fn print_verification(verification: &Verification, is_online: bool, l
     }
 
     // Whoever may let the car pass reads first who stands behind it. Anybody else reads first what is wrong.
-    let explanation = Vec::from_iter(explain_verdict(report, language).map(str::to_owned));
+    let is_yes_with_warning = report.verdict == Verdict::Valid && !verification.warnings.is_empty();
+    let explanation = explain_verdict(report, language).filter(|_| !is_yes_with_warning);
+    let explanation = Vec::from_iter(explanation.map(str::to_owned));
     let mut paragraphs = [
         [
             describe_headline(verification, language),

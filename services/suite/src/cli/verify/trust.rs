@@ -10,8 +10,8 @@ use tongguan_certificate::log::entry::split_bundle;
 use tongguan_certificate::log::tile::{Tile, WIDTH};
 use tongguan_certificate::verify::{CheckName, Outcome, VerifyOptions, extract_cose};
 use tongguan_certificate::{
-    Algorithm, Certificate, Live, PublicKey, Reason, Report, Side, Sources, StatusList, Timestamp,
-    TrustBundle, verify,
+    Algorithm, Certificate, Live, PublicKey, Reason, Report, SeenOnCar, Side, Sources, StatusList,
+    Timestamp, TrustBundle, verify,
 };
 use tongguan_lists::read_text;
 use tongguan_rpc::Channel;
@@ -162,6 +162,7 @@ impl IssuerClient {
         now: Timestamp,
         side: Side,
         token: Option<&str>,
+        seen: &SeenOnCar,
     ) -> IssuerAnswer {
         let report = verify(presented, &trust.bundle, &VerifyOptions::default(), now);
         let (Some(record), Ok(cose)) = (report.record, extract_cose(presented)) else {
@@ -185,7 +186,14 @@ impl IssuerClient {
             presented: Some(clearance::verify_certificate_request::Presented::Cose(
                 cose.into(),
             )),
-            seen: None,
+            // The issuer records what an authority's officer has seen. Nobody else need tell it.
+            seen: (token.is_some() && !seen.is_empty()).then(|| clearance::SeenOnCar {
+                vin: seen.vin.clone(),
+                colour: seen.colour.clone(),
+                make: seen.make.clone(),
+                engine_tail: seen.engine_tail.clone(),
+                battery_tail: seen.battery_tail.clone(),
+            }),
             side: match side {
                 Side::Export => clearance::Side::Export.into(),
                 Side::Import => clearance::Side::Import.into(),
@@ -294,6 +302,10 @@ fn parse_blocking_findings(verdict: clearance::Verdict, findings: &[String]) -> 
         verdict,
         clearance::Verdict::Valid | clearance::Verdict::Exported
     );
+    if verdict == clearance::Verdict::Revoked && !objections.contains(&Reason::Revoked) {
+        // An exported car that is reported stolen has this verdict without that finding.
+        return vec![Reason::Revoked];
+    }
     if objections.is_empty() && !passes {
         // The server gave a reason that this version does not know.
         return vec![Reason::StatusUnavailable];

@@ -34,6 +34,8 @@ pub(crate) struct CurrentEvidence {
     pub(super) admitted_bars: DeclaredFacts,
     /// The trip that the contract plans today, if the licensed case was decided for another.
     pub(super) planned_trip: Option<PlannedTrip>,
+    /// What the contract says today about the buyer, where the licensed case was decided for something else.
+    pub(super) changed_buyer_facts: DeclaredFacts,
     pub(super) stored_judgement: Option<CurrentJudgement>,
     /// Stop orders, and the bans and alarms of the registry.
     blockers: Vec<ExportBlocker>,
@@ -89,6 +91,7 @@ impl CurrentEvidence {
             && has_same_packs
             && !case.has_unjudged_trip
             && self.planned_trip.is_none()
+            && self.changed_buyer_facts.is_empty()
             && case.compliance == self.compliance
             && case.admitted_bars == self.admitted_bars
             && decision.is_for_application_date(case.application_date())
@@ -152,7 +155,10 @@ impl Judge {
         let mut judgements = self.store.find_current_judgements(tenant, &ids).await?;
         let licensed = cases.iter().filter(|case| case.awaits_exit_under_licence());
         let licensed_ids: Vec<Uuid> = licensed.map(|case| case.id).collect();
-        let mut planned_trips = self.store.find_planned_trips(tenant, &licensed_ids).await?;
+        let mut contracts = self
+            .store
+            .find_current_contracts(tenant, &licensed_ids)
+            .await?;
 
         let mut current = Vec::with_capacity(cases.len());
         for ((case, vehicle), compliance) in cases.iter().zip(vehicles).zip(compliance_statuses) {
@@ -167,6 +173,11 @@ impl Judge {
                 !case.is_certificate_used || blocker.kind != BlockerKind::Exported
             });
 
+            let mut contract = contracts.remove(&case.id).unwrap_or_default();
+            contract
+                .buyer_facts
+                .retain(|fact, value| case.declared.get(fact) != Some(value));
+
             current.push(CurrentEvidence {
                 blockers,
                 overridden_ban: find_ban_overridden_without_authority(case, tenant, &authorities),
@@ -176,9 +187,8 @@ impl Judge {
                 },
                 compliance,
                 admitted_bars: admitted_bars.next().unwrap_or_default(),
-                planned_trip: planned_trips
-                    .remove(&case.id)
-                    .filter(|trip| trip.differs_from(case)),
+                planned_trip: contract.trip.filter(|trip| trip.differs_from(case)),
+                changed_buyer_facts: contract.buyer_facts,
                 stored_judgement: judgements.remove(&case.id),
             });
         }

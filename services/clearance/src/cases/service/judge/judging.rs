@@ -213,17 +213,23 @@ impl Judge {
             }
         }
 
-        if case.compliance != current.compliance || case.admitted_bars != current.admitted_bars {
-            let with_new_status = Case {
+        if case.compliance != current.compliance
+            || case.admitted_bars != current.admitted_bars
+            || !current.changed_buyer_facts.is_empty()
+        {
+            let mut with_new_status = Case {
                 compliance: current.compliance.clone(),
                 admitted_bars: current.admitted_bars.clone(),
                 ..case.clone()
             };
+            with_new_status
+                .declared
+                .extend(current.changed_buyer_facts.clone());
             let judged = self
                 .judge_with_rules(context, &with_new_status, current.clone())
                 .await?;
 
-            // Once the licence is granted, a new compliance status of the exporter objects only if it bans the export.
+            // Once the licence is granted, a new standing of the exporter or a new buyer objects only if it bans the export.
             let only_asks = judged.judgement.find_legal_ban().is_none()
                 && !judged.judgement.open_objections(case).is_empty();
             if case.licence.is_none() || !only_asks {

@@ -205,6 +205,12 @@ fn exit_task(situation: TaskListInput<'_>) -> Task {
             .into_iter()
             .flat_map(|renewal| renewal.reasons),
     );
+    if situation.caveats.is_stopped() {
+        task.reasons
+            .push(build_reason("OPEN-DIFFERENCE", |language| {
+                text!(language, "licence-car-differs").to_owned()
+            }));
+    }
 
     // A licensed case no longer follows its contract.
     let departure = situation
