@@ -188,6 +188,10 @@ number-in-use:
   zh: "编号 {number} 已被使用，请另填编号或留空。"
   en: "The number {number} was already used. Enter another, or none."
   ru: "Номер {number} уже использован. Введите другой или оставьте поле пустым."
+series-unconfirmed:
+  zh: "本系统已从备份恢复，下一个编号可能已经用过。请在公司资料中确认下一个编号，或自行填写编号。"
+  en: "This installation was restored from a backup, so the next number may have been used. Set the company's series to its next number, or enter a number."
+  ru: "Система восстановлена из резервной копии, и следующий номер мог быть уже использован. Укажите следующий номер в данных компании или введите номер сами."
 battery-type-assumed:
   zh: "电池类型未填写，按锂离子电池处理，请核对。"
   en: "The battery type is not stated, and counts as lithium-ion. Check it."

@@ -74,6 +74,8 @@ pub enum IssueObstacle {
     CasesEnded(Vec<Uuid>),
     /// Another paper has its typed number.
     NumberInUse(String),
+    /// It needs a number from a series that the company has not confirmed since a restore.
+    SeriesUnconfirmed,
     /// The copies of its paper, which has this number, were erased.
     Erased(String),
     /// The paper to revise is void, or has none of the cars.

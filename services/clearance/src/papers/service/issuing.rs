@@ -7,12 +7,14 @@ use tongguan_vocabulary::{FieldFault, Vin};
 use super::cars::CarsForPapers;
 use super::print::ensure_ready;
 use super::{PaperSelection, Papers, SelectedCases};
+use crate::cases::store::restored_copy::is_issuing_suspended;
 use crate::error::Error;
 use crate::papers::domain::PrintedPaper;
 use crate::papers::domain::history::{IssueHistory, IssuedPaper};
 use crate::papers::domain::issue::{IssueIntent, IssueObstacle, IssuePlan, KnownNumber, Overlap};
 use crate::papers::store::issuing::NewIssue;
 use crate::trade::domain::number_series::NumberSeries;
+use crate::trade::store::restored_numbers::SeriesKind;
 
 impl Papers {
     /// Says what issuing a draft would do, or what stands against it. Changes nothing.
@@ -55,7 +57,30 @@ impl Papers {
         {
             return Ok(Err(IssueObstacle::NumberInUse(number.clone())));
         }
+        if matches!(plan, Ok(IssuePlan::New { number: None, .. }))
+            && self.is_series_unconfirmed(chosen, draft.kind).await?
+        {
+            return Ok(Err(IssueObstacle::SeriesUnconfirmed));
+        }
         Ok(plan)
+    }
+
+    /// A copy that is held back has a refusal of its own. Nobody can confirm a series there, because the original may still use it.
+    async fn is_series_unconfirmed(
+        &self,
+        chosen: &SelectedCases,
+        kind: Kind,
+    ) -> Result<bool, Error> {
+        let series = match kind {
+            Kind::ProformaInvoice => SeriesKind::Proforma,
+            _ => SeriesKind::Invoice,
+        };
+        let is_held = self
+            .trade
+            .store
+            .is_series_held(&chosen.caller.tenant, chosen.exporter_code(), series)
+            .await?;
+        Ok(is_held && !is_issuing_suspended(&self.trade.case_store.db).await?)
     }
 
     /// Issues a draft for a caller who prepares its cases. Its cars first leave the invoices of their earlier sales.
@@ -89,7 +114,8 @@ impl Papers {
     }
 
     /// Revises a paper without the cars whose sale has ended, or voids it if none remains. Its other values stay as they were issued.
-    /// A paper that the caller may not change, or whose revision lacks a value, stays due for revision.
+    /// A paper that the caller may not change, or whose revision lacks a value, stays due for revision. So does every paper of a
+    /// restored copy that is held back.
     ///
     /// Returns false if another call has changed the paper or its sales since `history` was read.
     pub(super) async fn remove_ended_sales(
@@ -149,7 +175,10 @@ impl Papers {
         issue.based_on = Some(paper.latest.number.clone());
         issue.new.print.buyer_ids = paper.latest.buyers();
 
-        let outcome = self.store.issue_print(&issue).await?;
+        let outcome = match self.store.issue_print(&issue).await {
+            Err(Error::RestoredCopy) => return Ok(true),
+            outcome => outcome?,
+        };
         Ok(!matches!(
             outcome,
             Err(IssueObstacle::CasesEnded(_) | IssueObstacle::NotRevisable)
@@ -220,6 +249,7 @@ impl Papers {
             }
             IssueObstacle::CasesEnded(ids) => vec![describe("sale-ended", "", ids)],
             IssueObstacle::NumberInUse(number) => vec![describe("number-in-use", number, &[])],
+            IssueObstacle::SeriesUnconfirmed => vec![describe("series-unconfirmed", "", &[])],
             IssueObstacle::Erased(number) => vec![describe("paper-erased", number, &[])],
             IssueObstacle::NotRevisable => {
                 return Err(Error::invalid_field(

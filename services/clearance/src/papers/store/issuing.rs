@@ -71,7 +71,10 @@ impl PaperStore {
                 Ok(IssuePlan::Unchanged(paper)) => {
                     return Ok(Ok(record_reprint(tx, new, paper).await?));
                 }
-                Ok(IssuePlan::Revise(paper)) => history.build_revision(new.print.clone(), paper),
+                Ok(IssuePlan::Revise(paper)) => {
+                    ensure_released(tx).await?;
+                    history.build_revision(new.print.clone(), paper)
+                }
                 Ok(IssuePlan::New { number, replaces }) => {
                     let number = match number {
                         Some(number) => number,

@@ -17,7 +17,7 @@ use crate::trade::domain::kept_terms::SaleTerms;
 use crate::trade::domain::warning::SaleWarning;
 use crate::trade::domain::{Company, Contract, STATES_THAT_FOLLOW_TERMS};
 use crate::trade::store::contracts::ContractEffects;
-use crate::trade::store::restored_numbers::NextNumbers;
+use crate::trade::store::restored_numbers::{NextNumbers, SeriesKind};
 use crate::trade::store::term_changes::TermsEdit;
 
 const MAX_WARNINGS: usize = 20;
@@ -60,14 +60,28 @@ impl Trade {
             ensure_exporter_of_record(caller, &company.code)?;
         }
 
-        // A client that knows no series must not end them.
-        if let Some(stored) = self
-            .store
-            .find_company(&caller.tenant, &company.code)
-            .await?
-        {
+        let tenant = &caller.tenant;
+        let stored = self.store.find_company(tenant, &company.code).await?;
+
+        // A series that is only sent back as it is stored confirms nothing.
+        let is_new_series = |kind: &SeriesKind| {
+            let series = kind.find_in(&company);
+            series.is_some() && series != stored.as_ref().and_then(|stored| kind.find_in(stored))
+        };
+        let confirmed_series: Vec<SeriesKind> = SeriesKind::ALL
+            .into_iter()
+            .filter(|kind| confirms_numbers || is_new_series(kind))
+            .collect();
+
+        if let Some(stored) = stored {
+            // A client that knows no series must not end them.
             company.invoice_series = company.invoice_series.or(stored.invoice_series);
             company.proforma_series = company.proforma_series.or(stored.proforma_series);
+        } else {
+            let now = self.callers.change_context(caller).at;
+            self.store
+                .hold_series_of_new_company(tenant, &company.code, now)
+                .await?;
         }
 
         if !self
@@ -80,8 +94,14 @@ impl Trade {
             });
         }
         self.wake_worker.notify_one();
-        if confirms_numbers {
-            self.store.confirm_numbers(&caller.tenant, &company).await?;
+
+        for kind in &confirmed_series {
+            self.store
+                .release_series(tenant, &company.code, *kind)
+                .await?;
+        }
+        if confirmed_series.len() == SeriesKind::ALL.len() {
+            self.store.confirm_numbers(tenant, &company).await?;
         }
         self.build_company_view(caller, company).await
     }

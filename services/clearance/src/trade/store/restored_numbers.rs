@@ -1,15 +1,48 @@
 //! After a restore, only a company knows which invoice numbers it has sent out since the backup. So each one is asked once, also
-//! one that the backup lacks.
+//! one that the backup lacks. Until it has answered, its series are held: they give no number.
 
 use sqlx::types::Json;
-use time::OffsetDateTime;
+use time::{Duration, OffsetDateTime};
 use tongguan_storage::{Database, Result, execute, on};
 use tongguan_vocabulary::{Tenant, day_in_china};
 
 use super::TradeStore;
 use crate::cases::store::ISSUER;
+use crate::cases::store::restored_copy::{clear_counter, read_counter, set_counter};
 use crate::trade::domain::Company;
 use crate::trade::domain::number_series::{NumberSeries, SeriesPosition};
+
+/// The counter with the time of the last restore.
+const RESTORED_AT: &str = "restored_at";
+/// A company that is entered within this time of a restore may be one that the backup lacks.
+const REENTRY_PERIOD: Duration = Duration::days(30);
+
+/// One of a company's two series of numbers.
+#[derive(Debug, Clone, Copy)]
+pub(crate) enum SeriesKind {
+    Invoice,
+    Proforma,
+}
+
+impl SeriesKind {
+    pub(crate) const ALL: [Self; 2] = [Self::Invoice, Self::Proforma];
+
+    /// The series of this kind that a company has set.
+    pub(crate) fn find_in(self, company: &Company) -> Option<&NumberSeries> {
+        match self {
+            Self::Invoice => company.invoice_series.as_ref(),
+            Self::Proforma => company.proforma_series.as_ref(),
+        }
+    }
+
+    /// The name of the counter that holds an exporter's series.
+    fn name_hold(self, exporter: &str) -> String {
+        match self {
+            Self::Invoice => format!("invoice_numbers_held/{exporter}"),
+            Self::Proforma => format!("proforma_numbers_held/{exporter}"),
+        }
+    }
+}
 
 /// The numbers with which this database would go on for one company.
 #[derive(Debug, Clone)]
@@ -36,12 +69,17 @@ pub async fn ask_for_next_numbers(
     execute!(database, |pool| sqlx::query(COUNT_RESTORE)
         .bind(ISSUER)
         .execute(pool))?;
+    clear_counter(database, ISSUER, RESTORED_AT).await?;
+    set_counter(database, ISSUER, RESTORED_AT, now.unix_timestamp()).await?;
     let companies: Vec<(String, Json<Company>)> = on!(database, |pool| sqlx::query_as(COMPANIES)
         .fetch_all(pool)
         .await)?;
 
     let mut numbers = Vec::with_capacity(companies.len());
     for (tenant, company) in companies {
+        for kind in SeriesKind::ALL {
+            set_counter(database, &tenant, &kind.name_hold(&company.code), 1).await?;
+        }
         numbers.push(read_next_numbers(database, &tenant, &company, now).await?);
     }
     Ok(numbers)
@@ -73,6 +111,47 @@ impl TradeStore {
         read_next_numbers(&self.db, tenant.as_str(), company, now)
             .await
             .map(Some)
+    }
+
+    /// True if the series may have given numbers that this database lacks.
+    pub(crate) async fn is_series_held(
+        &self,
+        tenant: &Tenant,
+        exporter: &str,
+        kind: SeriesKind,
+    ) -> Result<bool> {
+        let hold = read_counter(&self.db, tenant.as_str(), &kind.name_hold(exporter)).await?;
+        Ok(hold.is_some())
+    }
+
+    /// Holds the series of a company that is entered soon after a restore.
+    pub(crate) async fn hold_series_of_new_company(
+        &self,
+        tenant: &Tenant,
+        code: &str,
+        now: OffsetDateTime,
+    ) -> Result<()> {
+        let restored_at = read_counter(&self.db, ISSUER, RESTORED_AT).await?;
+        if restored_at
+            .is_some_and(|at| (now.unix_timestamp() - at).abs() < REENTRY_PERIOD.whole_seconds())
+        {
+            for kind in SeriesKind::ALL {
+                set_counter(&self.db, tenant.as_str(), &kind.name_hold(code), 1).await?;
+            }
+        }
+        Ok(())
+    }
+
+    /// Lets a series give numbers again.
+    pub(crate) async fn release_series(
+        &self,
+        tenant: &Tenant,
+        code: &str,
+        kind: SeriesKind,
+    ) -> Result<()> {
+        clear_counter(&self.db, tenant.as_str(), &kind.name_hold(code))
+            .await
+            .map(drop)
     }
 
     pub(crate) async fn confirm_numbers(&self, tenant: &Tenant, company: &Company) -> Result<()> {
