@@ -115,6 +115,8 @@ async fn assert_certificates_survive_restore([first, second]: [Settings; 2]) {
 
     backup::restore_backup(&second, &copy, &manifest)
         .await
+        .unwrap()
+        .finish()
         .unwrap();
     let env = DemoEnv::set_up(second.clone(), &dossiers).await.unwrap();
     assert_eq!(download_scan(&env, &case).await, SCAN);
@@ -276,6 +278,8 @@ async fn restore_into_a_non_empty_database_writes_nothing_and_can_be_retried() {
     std::fs::remove_dir_all(&first).unwrap();
     backup::restore_backup(&target, &copy, &manifest)
         .await
+        .unwrap()
+        .finish()
         .unwrap();
     for path in [first, second, copy] {
         std::fs::remove_dir_all(path).unwrap();
@@ -438,6 +442,8 @@ async fn keys_and_evidence_outside_the_data_folder_are_backed_up_and_restored() 
 
     backup::restore_backup(&settings_with_external_paths(&second), &copy, &manifest)
         .await
+        .unwrap()
+        .finish()
         .unwrap();
     let read = |file: &str| std::fs::read_to_string(second.join(file)).unwrap();
     assert_eq!(read("secrets/issuer.p8"), "a key");

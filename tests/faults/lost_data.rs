@@ -9,18 +9,18 @@ use tongguan_storage::{close, connect, execute, sqlx};
 
 use crate::process::{Process, fresh_folder, run_command, tongguan_command, wait_until};
 
-fn start(folder: &Path) -> Option<Process> {
+pub(crate) fn start(folder: &Path) -> Option<Process> {
     Process::start(folder, &[], &[])
 }
 
 /// Waits until the process serves, because it handles a signal only from then on.
-async fn stop(process: Process) {
+pub(crate) async fn stop(process: Process) {
     process.read_metric("tongguan_ready", &[]).await;
     assert!(process.stop().success());
 }
 
 /// The message with which the start is refused.
-fn read_refusal(folder: &Path) -> String {
+pub(crate) fn read_refusal(folder: &Path) -> String {
     fs::write(folder.join("log"), "").unwrap();
     assert!(start(folder).is_none());
     fs::read_to_string(folder.join("log")).unwrap()
@@ -41,7 +41,7 @@ fn list_losses(folder: &Path, role: Role) -> String {
         .collect()
 }
 
-fn find_copy(folder: &Path, occasion: &str) -> Option<PathBuf> {
+pub(crate) fn find_copy(folder: &Path, occasion: &str) -> Option<PathBuf> {
     fs::read_dir(folder.join("data-backups"))
         .ok()?
         .map(|entry| entry.unwrap().path())
@@ -49,7 +49,7 @@ fn find_copy(folder: &Path, occasion: &str) -> Option<PathBuf> {
 }
 
 /// Returns the folder of a stopped installation, and its daily copy.
-async fn install_with_backup() -> (PathBuf, PathBuf) {
+pub(crate) async fn install_with_backup() -> (PathBuf, PathBuf) {
     let folder = fresh_folder();
     run_command(&folder, &["migrate"]);
     let process = start(&folder).unwrap();
@@ -66,7 +66,7 @@ async fn install_with_backup() -> (PathBuf, PathBuf) {
     (folder, copy)
 }
 
-fn remove_database(folder: &Path, role: Role) {
+pub(crate) fn remove_database(folder: &Path, role: Role) {
     for ending in ["", "-wal", "-shm"] {
         let _absent = fs::remove_file(folder.join(format!("data/{role}.db{ending}")));
     }

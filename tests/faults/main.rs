@@ -10,6 +10,7 @@
 )]
 
 mod backup;
+mod bad_days;
 mod border;
 mod cars;
 mod cluster;

@@ -105,8 +105,12 @@ impl Process {
     }
 
     /// Sends SIGTERM, as orchestrators do, and waits for the exit.
-    pub(crate) fn stop(mut self) -> ExitStatus {
-        send_signal("TERM", &[self.child.id()]);
+    pub(crate) fn stop(self) -> ExitStatus {
+        self.signal("TERM");
+        self.wait_for_exit()
+    }
+
+    pub(crate) fn wait_for_exit(mut self) -> ExitStatus {
         self.child.wait().unwrap()
     }
 }

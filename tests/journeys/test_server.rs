@@ -116,7 +116,7 @@ impl TestServer {
 pub(crate) async fn create_missing_databases(settings: &Settings, roles: &[Role]) {
     for &role in roles {
         if let Some(file) = settings.database(role).missing_sqlite_file() {
-            create_sqlite_file(Path::new(file), &migrations(role)).await;
+            create_sqlite_file(&file, &migrations(role)).await;
         }
     }
 }

@@ -65,6 +65,7 @@ pub(crate) mod shipments;
 mod terms;
 mod trips;
 mod walk;
+mod wrong_clock;
 mod yard;
 
 on_own_installation!(

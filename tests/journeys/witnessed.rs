@@ -77,6 +77,8 @@ async fn copy_suite(original: &Settings, copy: &Settings, backup_folder: &Path) 
     let manifest = backup.await.unwrap();
     restore_backup(copy, backup_folder, &manifest)
         .await
+        .unwrap()
+        .finish()
         .unwrap();
 }
 

@@ -59,12 +59,15 @@ impl Shutdown {
     }
 }
 
-/// The signals that stop a process: SIGTERM and SIGINT, or on Windows Ctrl-C and the closing of its window.
+/// The signals that stop a process: SIGTERM, SIGINT and SIGHUP, or on Windows Ctrl-C and the closing of its window.
 pub(crate) struct Signals {
     #[cfg(unix)]
     terminate: unix::Signal,
     #[cfg(unix)]
     interrupt: unix::Signal,
+    /// `None` under `nohup`.
+    #[cfg(unix)]
+    hang_up: Option<unix::Signal>,
     #[cfg(windows)]
     terminate: windows::CtrlClose,
     #[cfg(windows)]
@@ -85,12 +88,27 @@ impl Signals {
         Ok(Self {
             terminate: terminate.map_err(Error::Signals)?,
             interrupt: interrupt.map_err(Error::Signals)?,
+            #[cfg(unix)]
+            hang_up: (!is_hang_up_ignored())
+                .then(|| unix::signal(unix::SignalKind::hangup()))
+                .transpose()
+                .map_err(Error::Signals)?,
         })
     }
 
     /// Completes at the next signal.
     pub(crate) async fn next(&mut self) {
+        // A closed window can send its signal twice, through the terminal and through the shell. Only the first one counts.
+        #[cfg(unix)]
+        let hang_up = async {
+            self.hang_up.as_mut()?.recv().await;
+            self.hang_up.take().map(drop)
+        };
+        #[cfg(windows)]
+        let hang_up = async { None };
+
         tokio::select! {
+            Some(()) = hang_up => {}
             _ = self.terminate.recv() => {}
             _ = self.interrupt.recv() => {}
         }
@@ -105,4 +123,21 @@ impl Signals {
         tracing::warn!("aborted");
         std::process::exit(ABORTED);
     }
+}
+
+/// True if the process was started with SIGHUP ignored, which a handler would undo. Only Linux tells this without `unsafe`.
+/// Elsewhere the sign of `nohup` is that the output goes to no terminal.
+#[cfg(unix)]
+fn is_hang_up_ignored() -> bool {
+    use std::io::IsTerminal as _;
+    const SIGHUP_BIT: u128 = 1;
+
+    let status = std::fs::read_to_string("/proc/self/status").unwrap_or_default();
+    status
+        .lines()
+        .find_map(|line| u128::from_str_radix(line.strip_prefix("SigIgn:")?.trim(), 16).ok())
+        .map_or_else(
+            || !std::io::stdout().is_terminal(),
+            |ignored| ignored & SIGHUP_BIT != 0,
+        )
 }

@@ -3,14 +3,16 @@
 //! SQLite uses `vacuum into`, which reads one snapshot while writers continue. PostgreSQL uses `pg_dump` and `pg_restore`, found
 //! on the path. The password is passed in the environment, never in arguments that `ps` shows.
 
-use std::path::Path;
+use std::fs::{self, File};
+use std::io;
+use std::path::{Path, PathBuf};
 use std::process::{Command, Output};
 
 use percent_encoding::percent_decode_str;
 
 use crate::database::close;
 use crate::postgres_url::split_by_host;
-use crate::{Config, On, connect};
+use crate::{Config, Database, connect};
 
 /// Why a backup or a restore failed.
 #[derive(Debug, thiserror::Error)]
@@ -20,7 +22,7 @@ pub enum BackupError {
     Database(#[from] crate::Error),
     /// The engine's program can not be started.
     #[error("{0} cannot be started; is PostgreSQL's client installed?")]
-    Start(&'static str, #[source] std::io::Error),
+    Start(&'static str, #[source] io::Error),
     /// The engine's program failed, with this error output.
     #[error("{0} failed: {1}")]
     Failed(&'static str, String),
@@ -29,7 +31,7 @@ pub enum BackupError {
     NotEmpty(String),
     /// A file can not be used.
     #[error("{0} cannot be used")]
-    File(String, #[source] std::io::Error),
+    File(String, #[source] io::Error),
 }
 
 /// File extension of a backup, which has the engine's own format.
@@ -39,8 +41,8 @@ pub fn file_extension(config: &Config) -> &'static str {
 
 /// Writes a copy of the database, as of one moment, into a new file.
 pub async fn back_up(config: &Config, target: &Path) -> Result<(), BackupError> {
-    let target = target.display().to_string();
     if config.is_postgres() {
+        let target = target.display().to_string();
         return run_postgres_tool(
             "pg_dump",
             &config.url,
@@ -48,16 +50,54 @@ pub async fn back_up(config: &Config, target: &Path) -> Result<(), BackupError> 
         );
     }
 
-    let database = connect(config).await?;
-    if let On::Sqlite(pool) = &database {
-        sqlx::query("vacuum into $1")
-            .bind(target)
-            .execute(pool)
-            .await
-            .map_err(crate::Error::from)?;
+    let file = config.sqlite_file().ok_or(crate::Error::Address)?;
+    match connect(config).await {
+        Ok(database) => vacuum_into(&database, target).await,
+        // SQLite reads no database without creating this file, which a read-only folder prevents. While the file is missing, no
+        // process has the database open.
+        Err(_) if !add_ending(&file, "-shm").exists() => {
+            back_up_closed_database(&file, target).await
+        }
+        Err(error) => Err(error.into()),
     }
-    close(&database).await;
+}
+
+/// Writes a snapshot of a SQLite database into a new file, and closes the database.
+async fn vacuum_into(database: &Database, target: &Path) -> Result<(), BackupError> {
+    let target = target.display().to_string();
+    let result = crate::on!(database, |pool| sqlx::query("vacuum into $1")
+        .bind(&target)
+        .execute(pool)
+        .await
+        .map(drop));
+    close(database).await;
+    Ok(result?)
+}
+
+/// Backs up a SQLite database that cannot be opened in its place, by way of a copy of its files beside `target`.
+async fn back_up_closed_database(file: &Path, target: &Path) -> Result<(), BackupError> {
+    let working_copy = add_ending(target, ".source");
+    for ending in ["", "-wal"] {
+        let (from, to) = (add_ending(file, ending), add_ending(&working_copy, ending));
+        if from.exists() {
+            // `fs::copy` would make the copy read-only too.
+            File::open(&from)
+                .and_then(|mut original| io::copy(&mut original, &mut File::create(&to)?))
+                .map_err(|error| BackupError::File(from.display().to_string(), error))?;
+        }
+    }
+
+    vacuum_into(&connect(&Config::file(&working_copy)).await?, target).await?;
+    for ending in ["", "-wal", "-shm"] {
+        let _absent = fs::remove_file(add_ending(&working_copy, ending));
+    }
     Ok(())
+}
+
+fn add_ending(file: &Path, ending: &str) -> PathBuf {
+    let mut name = file.as_os_str().to_owned();
+    name.push(ending);
+    name.into()
 }
 
 /// Fails if the target of a restore already exists (SQLite) or has tables (PostgreSQL).
@@ -78,15 +118,15 @@ pub async fn ensure_empty(config: &Config) -> Result<(), BackupError> {
     } else {
         let path = config.sqlite_file().ok_or(crate::Error::Address)?;
         // SQLite would replay the log of an earlier database into the restored one.
-        let files = ["", "-wal", "-journal"].map(|ending| format!("{path}{ending}"));
-        if let Some(file) = files.into_iter().find(|file| Path::new(file).exists()) {
-            return Err(BackupError::NotEmpty(file));
+        let files = ["", "-wal", "-journal"].map(|ending| add_ending(&path, ending));
+        if let Some(file) = files.into_iter().find(|file| file.exists()) {
+            return Err(BackupError::NotEmpty(file.display().to_string()));
         }
     }
     Ok(())
 }
 
-/// Restores a backup into an empty database.
+/// Restores a backup into an empty database. If that is interrupted, the database stays empty.
 pub async fn restore(backup: &Path, config: &Config) -> Result<(), BackupError> {
     ensure_empty(config).await?;
     if config.is_postgres() {
@@ -103,13 +143,13 @@ pub async fn restore(backup: &Path, config: &Config) -> Result<(), BackupError> 
         );
     }
 
-    let path = Path::new(config.sqlite_file().ok_or(crate::Error::Address)?);
+    let path = config.sqlite_file().ok_or(crate::Error::Address)?;
     let failed = |error| BackupError::File(path.display().to_string(), error);
     if let Some(folder) = path.parent() {
-        std::fs::create_dir_all(folder).map_err(failed)?;
+        fs::create_dir_all(folder).map_err(failed)?;
     }
 
-    crate::durable::copy(backup, path).map_err(failed)
+    crate::durable::copy_atomically(backup, &path).map_err(failed)
 }
 
 /// Runs one of PostgreSQL's own programs against a database.
@@ -240,9 +280,9 @@ mod tests {
         ensure_empty(&config).await.unwrap();
 
         let log = format!("{}-wal", file.display());
-        std::fs::write(&log, "pages").unwrap();
+        fs::write(&log, "pages").unwrap();
         let refused = ensure_empty(&config).await;
-        std::fs::remove_file(&log).unwrap();
+        fs::remove_file(&log).unwrap();
         assert!(matches!(refused, Err(BackupError::NotEmpty(there)) if there == log));
     }
 }

@@ -1,8 +1,10 @@
 //! Access to either engine: an enum of two pools, and macros that compile one body for both.
 
+use std::path::{Path, PathBuf};
 use std::str::FromStr;
 use std::time::{Duration, Instant};
 
+use percent_encoding::percent_decode_str;
 use serde::{Deserialize, Serialize};
 use sqlx::Transaction;
 use sqlx_postgres::{PgPool, Postgres};
@@ -12,7 +14,7 @@ use sqlx_sqlite::{SqliteConnectOptions, SqliteJournalMode, SqlitePoolOptions, Sq
 use crate::postgres_url::{ServerVerification, server_verification};
 use crate::query_builder::STATEMENT_CACHE_CAPACITY;
 use crate::sqlite_write_lock::{ImmediateTransaction, close_write_connection};
-use crate::{Error, Result, WriteLock as _, primary, with_statement_timeout};
+use crate::{Error, Result, primary, with_statement_timeout};
 
 /// A value for either engine.
 #[derive(Debug, Clone)]
@@ -151,9 +153,15 @@ impl Default for Config {
 
 impl Config {
     /// The default settings with a SQLite file.
-    pub fn file(path: &std::path::Path) -> Self {
+    pub fn file(path: &Path) -> Self {
+        // In an address, these two characters begin an escape and the query.
+        let path = path
+            .display()
+            .to_string()
+            .replace('%', "%25")
+            .replace('?', "%3F");
         Self {
-            url: format!("sqlite://{}", path.display()),
+            url: format!("sqlite://{path}"),
             ..Self::default()
         }
     }
@@ -172,19 +180,24 @@ impl Config {
     }
 
     /// Path of the SQLite file, if the address names one.
-    pub fn sqlite_file(&self) -> Option<&str> {
+    pub fn sqlite_file(&self) -> Option<PathBuf> {
         let path = self.url.strip_prefix("sqlite:")?;
         path.strip_prefix("//")
             .unwrap_or(path)
             .split('?')
             .next()
             .filter(|path| !path.contains(":memory:"))
+            .map(|path| {
+                percent_decode_str(path)
+                    .decode_utf8_lossy()
+                    .into_owned()
+                    .into()
+            })
     }
 
     /// Path of the SQLite file if it does not exist yet. The first connection creates it.
-    pub fn missing_sqlite_file(&self) -> Option<&str> {
-        self.sqlite_file()
-            .filter(|path| !std::path::Path::new(path).exists())
+    pub fn missing_sqlite_file(&self) -> Option<PathBuf> {
+        self.sqlite_file().filter(|path| !path.exists())
     }
 }
 
@@ -206,6 +219,8 @@ pub async fn connect(config: &Config) -> Result<Database> {
         .page_size(8_192)
         .journal_mode(SqliteJournalMode::Wal)
         .synchronous(SqliteSynchronous::Full)
+        // On macOS a plain `fsync` leaves the data in the disk's cache. Other systems ignore this.
+        .pragma("fullfsync", "on")
         .foreign_keys(true)
         // Erased data must not stay in freed pages.
         .pragma("secure_delete", "on")
@@ -291,20 +306,6 @@ pub async fn close(database: &Database) {
             close_write_connection(pool).await;
         }
         On::Postgres(pool) => pool.close().await,
-    }
-}
-
-/// Empties SQLite's write-ahead log, which still has the pages from before an erasure. If a long read prevents this, later
-/// writes overwrite them, and a clean stop deletes the log.
-pub async fn truncate_log(database: &Database) {
-    if let On::Sqlite(pool) = database {
-        let _write_lock = database.lock_for_writing().await;
-        if let Err(error) = sqlx::query("pragma wal_checkpoint(truncate)")
-            .execute(pool)
-            .await
-        {
-            tracing::warn!(%error, "cannot empty the write-ahead log after an erasure");
-        }
     }
 }
 

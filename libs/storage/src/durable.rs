@@ -28,6 +28,18 @@ pub fn copy(from: &Path, to: &Path) -> io::Result<()> {
     copy.sync_all()
 }
 
+/// Copies a file, so that the copy appears whole or not at all. A repetition removes what an interrupted copy has left.
+pub fn copy_atomically(from: &Path, to: &Path) -> io::Result<()> {
+    let partial = to.with_added_extension("partial");
+    let _never_made = fs::remove_file(&partial);
+
+    let result = copy(from, &partial).and_then(|()| rename(&partial, to));
+    if result.is_err() {
+        let _never_made = fs::remove_file(&partial);
+    }
+    result
+}
+
 /// Replaces a file in one step, so that a reader, also after a power cut, finds either the old or the new content whole.
 pub fn replace(path: &Path, bytes: &[u8]) -> io::Result<()> {
     let temporary = temporary_path_beside(path)?;

@@ -2,6 +2,7 @@
 //! A worker that was paused past the end of its lease finds that its epoch is stale.
 
 use time::{Duration, OffsetDateTime};
+use tongguan_vocabulary::latest_credible_end;
 
 use crate::{Database, Instant, Result, Tx, WriteLock as _, execute, on};
 
@@ -16,6 +17,8 @@ pub struct Lease {
 
 /// Takes or renews the lease `name` for `owner` until `now + duration`. Returns `None` if another owner still holds it. Each
 /// claim raises the lease's epoch, a counter by which an earlier holder can tell that it lost the lease.
+///
+/// A lease that ends later than a new one would is free, because it was taken under a clock that was ahead.
 pub async fn claim(
     database: &Database,
     name: &str,
@@ -25,7 +28,7 @@ pub async fn claim(
 ) -> Result<Option<Lease>> {
     const CLAIM: &str = "insert into leases (name, owner, epoch, until_at) values ($1, $2, 1, $3) \
                          on conflict (name) do update set owner = excluded.owner, epoch = leases.epoch + 1, until_at = excluded.until_at \
-                         where leases.until_at < $4 or leases.owner = excluded.owner returning epoch";
+                         where leases.until_at < $4 or leases.until_at > $5 or leases.owner = excluded.owner returning epoch";
 
     let _write_lock = database.lock_for_writing().await;
     let epoch: Option<i64> = on!(database, |pool| sqlx::query_scalar(CLAIM)
@@ -33,6 +36,7 @@ pub async fn claim(
         .bind(owner)
         .bind(Instant(now + duration))
         .bind(Instant(now))
+        .bind(Instant(latest_credible_end(now, duration)))
         .fetch_optional(pool)
         .await)?;
 
@@ -64,17 +68,19 @@ pub async fn release(database: &Database, lease: &Lease, now: OffsetDateTime) ->
     Ok(())
 }
 
-/// The names of the leases that other owners hold. Unlike a claim, this waits for no lock.
+/// The names of the leases that other owners hold, and that last at most `duration`. Unlike a claim, this waits for no lock.
 pub async fn list_held_by_others(
     database: &Database,
     owner: &str,
     now: OffsetDateTime,
+    duration: Duration,
 ) -> Result<Vec<String>> {
-    const SQL: &str = "select name from leases where until_at >= $2 and owner <> $1";
+    const SQL: &str = "select name from leases where until_at between $2 and $3 and owner <> $1";
 
     Ok(on!(database, |pool| sqlx::query_scalar(SQL)
         .bind(owner)
         .bind(Instant(now))
+        .bind(Instant(latest_credible_end(now, duration)))
         .fetch_all(pool)
         .await)?)
 }

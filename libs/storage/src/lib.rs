@@ -24,9 +24,11 @@
 
 pub mod backup;
 mod bulk_insert;
+pub mod clock_guard;
 mod database;
 mod dedicated_connection;
 pub mod durable;
+pub mod erased_pages;
 mod error;
 pub mod examine;
 #[doc(hidden)]
@@ -59,7 +61,6 @@ mod writer;
 pub use bulk_insert::{Column, PushRows, chunks_for_bulk_insert};
 pub use database::{
     Config, Database, On, PoolUsage, Tx, begin, close, commit, connect, ping, pool_usage,
-    truncate_log,
 };
 pub use error::{Error, Result, is_contended};
 pub use idempotency::IdempotentRequest;

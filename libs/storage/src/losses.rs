@@ -5,6 +5,9 @@ use time::OffsetDateTime;
 use crate::migrate::has_table;
 use crate::{Database, Instant, Result, execute, on};
 
+/// Stands for the name of a service if an installation began empty, although backups exist.
+pub const ALL_SERVICES: &str = "all";
+
 /// A service has gone back in time.
 #[derive(Debug, Clone, PartialEq, Eq, sqlx::FromRow)]
 pub struct DataLoss {

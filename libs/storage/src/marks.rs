@@ -1,4 +1,4 @@
-//! Numbers that describe a database as a whole. They only grow.
+//! Numbers that describe a database as a whole.
 
 use crate::migrate::has_table;
 use crate::{Database, Result, execute, on};
@@ -10,6 +10,8 @@ pub enum Mark {
     Generation,
     /// The oldest version of the program that may use the database.
     MinimumProgram,
+    /// Not 0 while SQLite's write-ahead log may still have pages from before an erasure.
+    ErasedPagesInLog,
 }
 
 impl Mark {
@@ -17,6 +19,7 @@ impl Mark {
         match self {
             Self::Generation => "generation",
             Self::MinimumProgram => "minimum_program",
+            Self::ErasedPagesInLog => "erased_pages_in_log",
         }
     }
 
@@ -32,6 +35,15 @@ impl Mark {
             .fetch_optional(pool)
             .await)?;
         Ok(number.unwrap_or_default())
+    }
+
+    /// Sets the mark back to 0.
+    pub(crate) async fn clear(self, database: &Database) -> Result<()> {
+        const CLEAR: &str = "delete from database_marks where name = $1";
+        execute!(database, |pool| sqlx::query(CLEAR)
+            .bind(self.name())
+            .execute(pool))
+        .map(drop)
     }
 
     /// Sets the mark, unless it is higher already.

@@ -118,6 +118,15 @@ impl Vault {
         }
     }
 
+    /// False if the stored data need another master key. Only reads.
+    pub async fn opens_stored_data(&self) -> Result<bool> {
+        match self.check_read_only().await {
+            Ok(()) => Ok(true),
+            Err(crate::Error::Key(_) | crate::Error::MasterKey { .. }) => Ok(false),
+            Err(error) => Err(error),
+        }
+    }
+
     /// Returns the key from which persons' ids are derived. Loads it from the database on first use.
     async fn person_id_key(&self) -> Result<&PersonIdKey> {
         let VaultKeys {

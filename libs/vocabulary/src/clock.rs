@@ -15,6 +15,8 @@ use crate::ClockOffset;
 pub struct Clock {
     fixed: Option<Arc<AtomicI64>>,
     ignores_offset: bool,
+    /// True for a fixed clock whose jumps are intended.
+    may_jump: bool,
 }
 
 impl Clock {
@@ -29,7 +31,21 @@ impl Clock {
         Self {
             fixed: Some(Arc::new(AtomicI64::new(micros))),
             ignores_offset: false,
+            may_jump: true,
         }
+    }
+
+    /// For tests of a wrong clock: like [`Clock::fixed`], but the program doubts its jumps as it doubts those of the system clock.
+    pub fn simulating_system(now: OffsetDateTime) -> Self {
+        Self {
+            may_jump: false,
+            ..Self::fixed(now)
+        }
+    }
+
+    /// True if a jump of this clock is no sign of a wrong time.
+    pub fn may_jump(&self) -> bool {
+        self.may_jump
     }
 
     /// The same clock without any [`ClockOffset`], for times that do not belong to a tenant. Examples are the lifetime of a token and
@@ -37,8 +53,8 @@ impl Clock {
     #[must_use]
     pub fn without_offset(&self) -> Self {
         Self {
-            fixed: self.fixed.clone(),
             ignores_offset: true,
+            ..self.clone()
         }
     }
 
@@ -71,7 +87,7 @@ impl Clock {
         day_in_china(self.now())
     }
 
-    /// Moves a fixed clock ahead. Has no effect on the system clock.
+    /// Moves a fixed clock ahead, or back by a negative time. Has no effect on the system clock.
     pub fn advance(&self, by: Duration) {
         if let Some(fixed) = &self.fixed {
             fixed.fetch_add(by.whole_microseconds() as i64, Ordering::SeqCst);
@@ -79,12 +95,26 @@ impl Clock {
     }
 }
 
+/// Largest difference between the clocks of two machines. The services refuse each other's tokens at half of it.
+pub const CLOCK_TOLERANCE: Duration = Duration::MINUTE;
+
+/// The latest end of a lease, a pause or a session that has begun by `now` and lasts at most `duration`. A later end was stored
+/// under a clock that was ahead, and nobody waits for it.
+pub fn latest_credible_end(now: OffsetDateTime, duration: Duration) -> OffsetDateTime {
+    now.saturating_add(duration.saturating_add(CLOCK_TOLERANCE))
+}
+
+/// True if something that has happened bears a later time than `now`, so that one of the two clocks was wrong.
+pub fn is_from_future(at: OffsetDateTime, now: OffsetDateTime) -> bool {
+    at > latest_credible_end(now, Duration::ZERO)
+}
+
 /// China's time zone. It has no summer time.
 pub const CHINA_OFFSET: UtcOffset = time::macros::offset!(+8);
 
 /// The date in China (UTC+8) at an instant.
 pub fn day_in_china(at: OffsetDateTime) -> Date {
-    (at + Duration::hours(CHINA_OFFSET.whole_hours().into())).date()
+    at.checked_to_offset(CHINA_OFFSET).unwrap_or(at).date()
 }
 
 /// The day and the minute in China at an instant, such as `2026-03-02 12:00`.
@@ -142,6 +172,25 @@ impl ClockAndIds {
         Self {
             clock: Clock::fixed(now),
             ids: Ids::seeded(1),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use time::macros::{date, datetime, offset};
+
+    use super::*;
+
+    #[test]
+    fn day_in_china_is_the_same_for_every_offset_of_an_instant() {
+        let midnight = datetime!(2027-01-02 00:00 +8);
+
+        for hour in 0..24 {
+            for offset in [offset!(UTC), CHINA_OFFSET, offset!(-11), offset!(+13)] {
+                let at = (midnight + Duration::hours(hour)).to_offset(offset);
+                assert_eq!(day_in_china(at), date!(2027 - 01 - 02), "{at}");
+            }
         }
     }
 }

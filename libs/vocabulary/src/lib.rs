@@ -32,7 +32,10 @@ use std::marker::PhantomData;
 use std::str::FromStr;
 
 pub use calendar::{add_months, parse_day};
-pub use clock::{CHINA_OFFSET, Clock, ClockAndIds, Ids, day_in_china, format_time_in_china};
+pub use clock::{
+    CHINA_OFFSET, CLOCK_TOLERANCE, Clock, ClockAndIds, Ids, day_in_china, format_time_in_china,
+    is_from_future, latest_credible_end,
+};
 pub use clock_offset::{ClockOffset, WithClockOffset};
 pub use country::{CN_EXPORT, Country, CountryError};
 pub use currency::{USUAL_DECIMALS, decimals_of_currency};

@@ -11,6 +11,7 @@ pub mod failpoints;
 mod failpoints;
 pub mod invariants;
 pub mod licences;
+mod lost_keys;
 mod manufacturers;
 mod metrics;
 pub mod papers;
@@ -30,8 +31,10 @@ use std::time::Duration;
 pub use cases::archive::document_key_file;
 pub use certificates::fsck;
 pub use certificates::issuer::log_name;
+pub use certificates::keys::root_key_file;
 pub use config::Config;
 pub use error::Error;
+pub use lost_keys::find_lost_keys;
 pub use peers::Peers;
 
 use tokio::sync::Notify;

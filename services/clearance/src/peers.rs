@@ -366,11 +366,22 @@ fn collect_one_result_per_vin<T>(
 
 /// The error that stops a restored copy from issuing certificates.
 pub(crate) fn restored_backup_error() -> PeerError {
+    issuer_refusal(crate::Error::RestoredCopy.to_string())
+}
+
+/// The error with which a licensed case waits while its last day has passed only by a jump of the clock.
+pub(crate) fn clock_jump_error() -> PeerError {
+    issuer_refusal(
+        "the computer's clock has jumped past this car's last day; check the date".to_owned(),
+    )
+}
+
+fn issuer_refusal(message: String) -> PeerError {
     PeerError::Refused {
         peer: "issuer",
         code: Code::FailedPrecondition,
         reason: String::new(),
-        message: crate::Error::RestoredCopy.to_string(),
+        message,
         details: Box::default(),
     }
 }

@@ -24,7 +24,8 @@ use time::{Duration, OffsetDateTime};
 use tokio::sync::Notify;
 use tongguan_rpc::link_span;
 use tongguan_rpc::{PeerError, Tasks};
-use tongguan_vocabulary::{Clock, Ids, Tenant};
+use tongguan_storage::clock_guard;
+use tongguan_vocabulary::{Clock, ClockOffset, Ids, Tenant};
 use tracing::{Instrument as _, info_span};
 
 use crate::cases::domain::case::RetryWait;
@@ -60,6 +61,13 @@ enum TenantWork {
     Reevaluate,
 }
 
+/// What became of a timer that was due.
+enum TimerOutcome {
+    Handled,
+    /// It is due only because the clock has jumped ahead.
+    Held,
+}
+
 /// Groups claimed cases by tenant, because a call to a peer is for one tenant.
 fn group_by_tenant(claimed: Vec<ClaimedCase>) -> BTreeMap<Tenant, Vec<ClaimedCase>> {
     let mut groups: BTreeMap<Tenant, Vec<_>> = BTreeMap::new();
@@ -77,7 +85,7 @@ pub(crate) async fn run_worker(worker: Worker) {
     let owner = format!("clearance-{}", worker.ids.next());
     let stopping = worker.tasks.stopping();
     let interval = StdDuration::from_millis(worker.config.worker_interval_ms.max(1));
-    let mut resets = reset::SandboxClockTracker::default();
+    let mut resets = reset::ClockTracker::default();
 
     while !stopping.is_cancelled() {
         worker.retry_waiting_cases(&mut resets).await;
@@ -137,9 +145,8 @@ impl Worker {
 
         // Sandbox clocks can be ahead. Cases there are due by the sandbox's own time.
         for (tenant, shift) in self.peers.identity().shifts() {
-            let then = now + shift.duration();
-            let due = ClaimFilter::Due(Some(&tenant));
-            let claims = self.queue.claim_cases(owner, then, lease, due);
+            let due = ClaimFilter::DueInSandbox(&tenant, shift);
+            let claims = self.queue.claim_cases(owner, now, lease, due);
             processed += self.process_claims(claims.await?).await;
         }
         Ok(processed)
@@ -185,8 +192,12 @@ impl Worker {
                 let result = clock_offset
                     .scope(self.handle_timer(&claim, &tracked.case))
                     .await;
-                // `false`: handling a timer has not released the claim.
-                self.finish_claim(&claim, result.map(|()| false)).await
+                match result {
+                    // The case keeps its lease, so that its timer is looked at again when the lease ends.
+                    Ok(TimerOutcome::Held) => 0,
+                    // `false`: handling a timer has not released the claim.
+                    result => self.finish_claim(&claim, result.map(|_| false)).await,
+                }
             })
             .buffer_unordered(MAX_CONCURRENT)
             .fold(0, |sum, count: usize| async move { sum + count });
@@ -262,13 +273,33 @@ impl Worker {
     }
 
     /// Handles a case that is due by its timer: sends a deregistration reminder, or expires a reservation or certificate.
-    async fn handle_timer(&self, claim: &CaseClaim, case: &Case) -> Result<(), Error> {
+    async fn handle_timer(&self, claim: &CaseClaim, case: &Case) -> Result<TimerOutcome, Error> {
         match case.state {
             State::Reserved | State::Exited if case.is_certificate_used => {
-                self.remind_of_deregistration(claim, case).await
+                if self.is_in_clock_jump(case.remind_at).await? {
+                    return Ok(TimerOutcome::Held);
+                }
+                self.remind_of_deregistration(claim, case).await?;
             }
-            State::Certified | State::Reserved => self.handle_expiry(claim, case).await,
-            _ => Ok(()),
+            State::Certified | State::Reserved => {
+                if self.is_in_clock_jump(case.certificate_until).await? {
+                    return Ok(TimerOutcome::Held);
+                }
+                self.handle_expiry(claim, case).await?;
+            }
+            _ => {}
+        }
+        Ok(TimerOutcome::Handled)
+    }
+
+    /// True if this time has passed only by a jump of the machine's clock that is still held. A sandbox's clock is meant to jump.
+    async fn is_in_clock_jump(&self, time: Option<OffsetDateTime>) -> Result<bool, Error> {
+        let now = self.clock.now();
+        match time {
+            Some(time) if time <= now && ClockOffset::current() == ClockOffset::NONE => {
+                Ok(clock_guard::trusted_time(self.queue.database(), now).await? < time)
+            }
+            _ => Ok(false),
         }
     }
 
@@ -278,8 +309,12 @@ impl Worker {
             return Ok(());
         };
         let context = self.callers.system_context(&claim.tenant);
+        let expire = |issued: &mut IssuedCertificate, case: &mut Case| {
+            issued.state = issued.state.clone().as_of(context.at, issued.expires_at);
+            expire_reservation_or_certificate(issued, case)
+        };
         self.certificate_store
-            .change_claimed_certificate(claim, &context, id, &expire_reservation_or_certificate)
+            .change_claimed_certificate(claim, &context, id, &expire)
             .await
     }
 

@@ -39,6 +39,7 @@ pub(crate) struct User {
 pub(crate) struct InstallationStatus {
     pub(crate) restored_copy: bool,
     pub(crate) data_loss: bool,
+    pub(crate) clock_jumped: bool,
     pub(crate) backup: Option<BackupStatus>,
 }
 
@@ -59,6 +60,7 @@ impl User {
                 status.restored_copy,
                 text!(language, "console-restored-copy"),
             ),
+            (status.clock_jumped, text!(language, "console-clock-jumped")),
             (status.data_loss, text!(language, "console-data-loss")),
             (
                 status.backup.as_ref().is_some_and(|backup| backup.skipped),

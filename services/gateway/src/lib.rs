@@ -278,6 +278,15 @@ pub fn build_http_api(config: &Config, dependencies: HttpDependencies) -> HttpAp
     build_server(config, dependencies, jobs, serve_page)
 }
 
+/// False if there are webhook endpoints, and these keys do not decrypt their signing keys.
+pub async fn can_decrypt_webhook_secrets(
+    database: &Database,
+    sealer: &Sealer,
+) -> Result<bool, Error> {
+    let store = open_event_store(database, &Ids::random());
+    WebhookService::can_decrypt_signing_keys(&store, sealer).await
+}
+
 fn open_event_store(database: &Database, ids: &Ids) -> EventStore {
     EventStore::new(database.clone(), ids.clone(), webhook_body)
 }

@@ -4,6 +4,7 @@ use std::time::Duration;
 
 use time::OffsetDateTime;
 use tokio_util::sync::CancellationToken;
+use tongguan_storage::clock_guard;
 use tongguan_vocabulary::Clock;
 
 use crate::Error;
@@ -48,7 +49,7 @@ impl RetentionWorker {
     /// event ids that were kept to detect duplicates.
     async fn delete_old_events(&self, stopping: &CancellationToken) -> Result<(), Error> {
         let policy = RetentionPolicy {
-            since: self.retention_cutoff(self.keep_events_days),
+            since: self.retention_cutoff(self.keep_events_days).await?,
             newest: (self.keep_events > 0).then_some(self.keep_events),
         };
         if policy.since.is_none() && policy.newest.is_none() {
@@ -78,20 +79,21 @@ impl RetentionWorker {
 
     async fn delete_old_jobs(&self, stopping: &CancellationToken) -> Result<(), Error> {
         self.jobs.delete_ended_leases(self.clock.now()).await?;
-        if let Some(before) = self.retention_cutoff(self.keep_jobs_days) {
+        if let Some(before) = self.retention_cutoff(self.keep_jobs_days).await? {
             while !stopping.is_cancelled() && self.jobs.delete_old_job_rows(before).await? {}
         }
         Ok(())
     }
 
     async fn delete_old_requests(&self, stopping: &CancellationToken) -> Result<(), Error> {
-        if let Some(before) = self.retention_cutoff(self.keep_requests_days) {
+        if let Some(before) = self.retention_cutoff(self.keep_requests_days).await? {
             while !stopping.is_cancelled() && self.requests.delete_old_requests(before).await? {}
         }
         Ok(())
     }
 
-    fn retention_cutoff(&self, days: u32) -> Option<OffsetDateTime> {
-        RetentionPolicy::oldest_time_to_keep(days, self.clock.now())
+    async fn retention_cutoff(&self, days: u32) -> Result<Option<OffsetDateTime>, Error> {
+        let now = clock_guard::trusted_time(self.events.database(), self.clock.now()).await?;
+        Ok(RetentionPolicy::oldest_time_to_keep(days, now))
     }
 }

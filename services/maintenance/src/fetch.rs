@@ -169,7 +169,7 @@ impl SourceFetcher {
 
             if let Some(failure) = self.failures.get(&request_key).await
                 && !forces_query
-                && now - failure.fetched_at <= self.failure_ttl(&failure)
+                && (now - failure.fetched_at).abs() <= self.failure_ttl(&failure)
             {
                 return Ok((
                     self.fall_back_to_previous_answer(self.find_latest_answer(key).await?, failure),
@@ -231,7 +231,10 @@ impl SourceFetcher {
             || self.ttl.fresh_period(answer.outcome),
             |age| age.min(self.ttl.usable),
         );
-        !max_age.is_zero() && self.clock_and_ids.clock.now() - answer.fetched_at <= max_age
+        let now = self.clock_and_ids.clock.now();
+        !max_age.is_zero()
+            && now - answer.fetched_at <= max_age
+            && !tongguan_vocabulary::is_from_future(answer.fetched_at, now)
     }
 
     /// The latest stored answer, combined with a later failure of the source. Does not query the source.
@@ -326,7 +329,12 @@ impl SourceFetcher {
     ) -> Result<StoredResponseAndPurgeNumber, Error> {
         let (stored, purge) = self
             .store
-            .find_answer_and_purge_number(&key.tenant, &key.vin, &key.source)
+            .find_answer_and_purge_number(
+                &key.tenant,
+                &key.vin,
+                &key.source,
+                self.clock_and_ids.clock.now(),
+            )
             .await?;
         let stored = stored.map(Arc::new);
         if let Some(answer) = &stored {

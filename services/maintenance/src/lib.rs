@@ -20,6 +20,7 @@ pub use config::{Config, RecallConfig, SourceConfig};
 pub use error::Error;
 pub use recalls::Recall;
 pub use simulator::simulate;
+pub use store::can_decrypt_raw_answers;
 pub use upstream::login::{Login, try_login};
 pub use upstream::provinces::describe_profile;
 

@@ -109,8 +109,10 @@ impl RecallSource {
     pub(crate) async fn find_open_recalls(&self, vin: Vin, wait: Duration) -> RecallLookupResult {
         let now = self.clock.now();
         let entry = self.cache.get(&vin).await;
+        let max_age = time::Duration::seconds(self.config.fresh_s.max(self.config.failed_s).into());
         if let Some(entry) = &entry
             && now < entry.fresh_until
+            && entry.fresh_until <= tongguan_vocabulary::latest_credible_end(now, max_age)
         {
             return self.result_from_cache_entry(entry, now);
         }

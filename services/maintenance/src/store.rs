@@ -15,16 +15,17 @@ use tongguan_storage::{
     self as storage, Database, Dictionary, IdempotentRequest, Instant, Reader, RecordColumns,
     StorageFormat, Writer, execute, on, packed, transaction,
 };
-use tongguan_vocabulary::{Tenant, Vin};
+use tongguan_vocabulary::{Tenant, Vin, latest_credible_end};
 use uuid::Uuid;
 
 use crate::domain::history::SourceResponse;
-use crate::domain::lookup::{Lookup, LookupRequest, LookupState};
+use crate::domain::lookup::{Lookup, LookupRequest, LookupState, MAX_RETRY_WAIT};
 use crate::domain::outcome::Outcome;
 use crate::error::Error;
 
 use self::insert_answers::{AnswerBatchWriter, NewAnswer};
-use self::latest_answers::LatestAnswerBatchReader;
+pub use self::key_rotation::can_decrypt_raw_answers;
+use self::latest_answers::{LatestAnswerBatchReader, LatestAnswerRequest};
 use self::lookups::{
     EpochChange, append_event, find_lookup_with_same_request, insert_lookup, read_lookup,
     select_lookups, update_lookup_if_epoch_matches,
@@ -190,6 +191,7 @@ impl Store {
         tenant: &Tenant,
         vin: &Vin,
         source: &str,
+        now: OffsetDateTime,
     ) -> Result<(Option<SourceResponse>, i64), storage::Error> {
         let key = SourceAnswerKey {
             tenant: tenant.clone(),
@@ -197,7 +199,11 @@ impl Store {
             source: source.to_owned(),
         };
         let missing_row = || storage::Error::corrupt("answers", "the query returned no row");
-        let row = self.reader.find(key).await?.ok_or_else(missing_row)?;
+        let row = self
+            .reader
+            .find(LatestAnswerRequest { key, now })
+            .await?
+            .ok_or_else(missing_row)?;
         Ok((row.decode_answer()?, row.purge))
     }
 
@@ -284,6 +290,8 @@ impl Store {
 
     /// Reserves at most `limit` lookups that are due for the worker `owner`, until the time `until`. Each claim raises the
     /// lookup's `epoch`, so that a worker with an older claim can no longer write.
+    ///
+    /// A retry or a lease that lies further ahead than it can was stored under a wrong clock, and delays nothing.
     pub(crate) async fn claim_due_lookups(
         &self,
         owner: &str,
@@ -293,7 +301,9 @@ impl Store {
     ) -> Result<Vec<ClaimedLookup>, storage::Error> {
         const DUE: &str = select_lookups!(
             "from lookups
-            where state in ('RUNNING', 'PARKED') and next_attempt_at <= $1 and lease_until < $1
+            where state in ('RUNNING', 'PARKED')
+              and (state = 'RUNNING' or next_attempt_at <= $1 or next_attempt_at > $3)
+              and (lease_until < $1 or lease_until > $4)
             order by next_attempt_at
             limit $2"
         );
@@ -305,6 +315,8 @@ impl Store {
         let rows: Vec<LookupRow> = on!(&self.db, |pool| sqlx::query_as(DUE)
             .bind(Instant(now))
             .bind(i64::from(limit))
+            .bind(Instant(latest_credible_end(now, MAX_RETRY_WAIT)))
+            .bind(Instant(latest_credible_end(now, until - now)))
             .fetch_all(pool)
             .await)?;
 
@@ -382,6 +394,14 @@ impl Store {
             .iter()
             .filter(|failures| failures.iter().any(|answer| answer.source == source))
             .count() as u64)
+    }
+
+    /// The time by which data expire. After a jump of the clock, it is earlier than `now`.
+    pub(crate) async fn trusted_time(
+        &self,
+        now: OffsetDateTime,
+    ) -> Result<OffsetDateTime, storage::Error> {
+        storage::clock_guard::trusted_time(&self.db, now).await
     }
 
     /// Erases old raw bytes, old answers and finished lookups, and old rows of the table `purges`.

@@ -314,7 +314,7 @@ impl SourceClient {
         let ttl = time::Duration::seconds(i64::from(self.config.token_s));
         if let Some(token) = current
             .as_ref()
-            .filter(|token| self.clock_and_ids.clock.now() - token.fetched_at < ttl)
+            .filter(|token| (self.clock_and_ids.clock.now() - token.fetched_at).abs() < ttl)
         {
             return Ok(token.text.clone());
         }

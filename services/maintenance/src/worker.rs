@@ -28,7 +28,9 @@ pub(crate) fn spawn_lookup_worker(
             let now = service.now();
             service.record_metrics().await;
 
-            if last_erasure.is_none_or(|last| now - last > time::Duration::HOUR) {
+            if last_erasure
+                .is_none_or(|last: time::OffsetDateTime| (now - last).abs() > time::Duration::HOUR)
+            {
                 match service.erase_expired_data().await {
                     Ok(erased) => {
                         last_erasure = Some(now);

@@ -4,20 +4,25 @@
 //! that an earlier copy refers to. Keys and evidence follow. The folder contains keys, so only its owner can read it.
 
 pub(crate) mod automatic;
+mod error;
 mod restore;
 pub(crate) mod schedule;
+mod verify;
 
 use std::collections::BTreeSet;
 use std::fs;
 use std::io::{self, Read};
-use std::path::{Component, Path, PathBuf};
+use std::path::{Path, PathBuf};
 
 use aws_lc_rs::digest::{Context, SHA256};
 use serde::{Deserialize, Serialize};
-use tongguan_storage::backup::{self, BackupError};
-use tongguan_storage::durable;
+use tongguan_storage::{backup, durable};
 
-pub use self::restore::restore_backup;
+pub use self::error::Error;
+pub(crate) use self::restore::ensure_no_restore_is_unfinished;
+pub use self::restore::{UnfinishedRestore, restore_backup};
+pub use self::verify::verify_backup;
+pub(crate) use self::verify::{find_damaged_files, read_manifest};
 use crate::lost_data::marker::is_marker;
 use crate::settings::SCRATCH_MARKER;
 use crate::{Role, Settings};
@@ -32,6 +37,18 @@ const EXTERNAL_FILES_FOLDER: &str = "kept";
 const FORMAT_VERSION: u32 = 1;
 /// What SQLite adds to the name of a database for each of its files.
 const SQLITE_ENDINGS: [&str; 4] = ["", "-wal", "-shm", "-journal"];
+
+/// Folders that the system keeps at the top of a disk, and that only it may read.
+const SYSTEM_FOLDERS: [&str; 6] = [
+    "lost+found",
+    "System Volume Information",
+    "$RECYCLE.BIN",
+    ".Trashes",
+    ".fseventsd",
+    ".Spotlight-V100",
+];
+/// Smaller files, above all keys, are copied each time. Damage to a linked file is in every backup that shares it.
+const MIN_LINKED_BYTES: u64 = 4_096;
 
 /// Content of a backup.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
@@ -73,46 +90,6 @@ impl ManifestEntry {
     }
 }
 
-/// Why a backup can not be made or used.
-#[derive(Debug, thiserror::Error)]
-pub enum Error {
-    /// A file can not be used.
-    #[error("{} cannot be used", .0.display())]
-    File(PathBuf, #[source] io::Error),
-    /// The folder must be new or empty.
-    #[error("{} already contains other data; use a new, empty folder", .0.display())]
-    NotEmpty(PathBuf),
-    /// A restore never overwrites a database.
-    #[error("a restore overwrites no database: stop the suite and move these files away, or restore into a new, empty folder: {}. To release a copy that is restored already, name no folder", .0.join(", "))]
-    Occupied(Vec<String>),
-    /// A key is in its place already, but is not the one of the backup.
-    #[error("these keys differ from those in the backup. If more than the log's key differs, check that the backup is of this installation. If it is the right one, move them away, and keep them: {}", .0.join(", "))]
-    KeysDiffer(Vec<String>),
-    /// A database is missing; the text names it and the remedy.
-    #[error("{0}; to back up only the services whose databases are here, name them with --service")]
-    Missing(String),
-    /// Keys or evidence are not where the configuration says.
-    #[error(
-        "{} does not exist, and a backup needs it: run this in the folder where the suite is started, pass its configuration \
-         file with --config, or mount the disk that a link points to", .0.display()
-    )]
-    Absent(PathBuf),
-    /// Copies that the configured engines cannot read, each with the setting to change.
-    #[error("the backup was made with another database engine than the configured one:\n  {}", .0.join("\n  "))]
-    OtherEngine(Vec<String>),
-    /// A database can not be copied or read back.
-    #[error("the database of {role}")]
-    Database {
-        /// The role.
-        role: Role,
-        /// The cause.
-        source: BackupError,
-    },
-    /// The folder is no complete backup; the texts name every problem.
-    #[error("the backup is incomplete or damaged:\n  {}", .0.join("\n  "))]
-    Broken(Vec<String>),
-}
-
 type Result<T> = std::result::Result<T, Error>;
 
 fn add_path_to_error<T>(path: &Path, result: io::Result<T>) -> Result<T> {
@@ -126,10 +103,23 @@ pub async fn create_backup(
     backup_folder: &Path,
     made_at: &str,
 ) -> Result<Manifest> {
+    for role in Role::ALL
+        .into_iter()
+        .rev()
+        .filter(|role| roles.contains(role))
+    {
+        settings.existing_database(role).map_err(Error::Missing)?;
+    }
+    let mut keys = roles
+        .iter()
+        .flat_map(|role| settings.required_key_paths(*role));
+    if let Some(absent) = keys.find(|path| !path.exists()) {
+        return Err(Error::Absent(absent));
+    }
     create_backup_after(settings, roles, backup_folder, made_at, None).await
 }
 
-/// Like [`create_backup`]. Files that an `earlier` backup has already are linked, and take no further space.
+/// Like [`create_backup`], but copies the keys that are there, and demands none. Files that an `earlier` backup has already are linked, and take no further space.
 async fn create_backup_after(
     settings: &Settings,
     roles: &[Role],
@@ -145,14 +135,11 @@ async fn create_backup_after(
         }
     }
 
-    let keys = roles
-        .iter()
-        .flat_map(|role| settings.required_key_paths(*role));
-    let links = roles
+    let mut links = roles
         .iter()
         .flat_map(|role| settings.persistent_paths(*role))
         .filter(|path| path.is_symlink());
-    if let Some(absent) = keys.chain(links).find(|path| !path.exists()) {
+    if let Some(absent) = links.find(|path| !path.exists()) {
         return Err(Error::Absent(absent));
     }
 
@@ -252,10 +239,34 @@ fn list_files_to_copy(
     Ok(files)
 }
 
-/// Returns false if `earlier` is not the same as `source`, or the disk has no hard links.
+/// The path in a backup of a key or of evidence; `None` if backups do not have that file.
+fn find_path_in_backup(settings: &Settings, file: &Path) -> Option<PathBuf> {
+    if let Ok(relative) = file.strip_prefix(&settings.data.folder) {
+        return Some(Path::new(DATA_FILES_FOLDER).join(relative));
+    }
+    settings
+        .paths_outside_data_folder(&Role::ALL)
+        .into_iter()
+        .find_map(|(name, path)| {
+            let relative = file.strip_prefix(path).ok()?;
+            Some(join_path(
+                &Path::new(EXTERNAL_FILES_FOLDER).join(name),
+                relative,
+            ))
+        })
+}
+
+/// Joins two paths. An empty `relative` adds no trailing slash, because `base` may be a file.
+fn join_path(base: &Path, relative: &Path) -> PathBuf {
+    base.join(relative).components().collect()
+}
+
+/// Returns false if `earlier` is small or not the same as `source`, or the disk has no hard links.
 fn link_if_same(source: &Path, earlier: &Path, target: &Path) -> bool {
     let is_same = file_size_and_sha256(earlier)
-        .is_ok_and(|earlier| file_size_and_sha256(source).is_ok_and(|source| source == earlier));
+        .ok()
+        .filter(|(bytes, _)| *bytes >= MIN_LINKED_BYTES)
+        .is_some_and(|earlier| file_size_and_sha256(source).is_ok_and(|source| source == earlier));
     is_same
         && target
             .parent()
@@ -263,50 +274,12 @@ fn link_if_same(source: &Path, earlier: &Path, target: &Path) -> bool {
         && fs::hard_link(earlier, target).is_ok()
 }
 
-/// Reads a backup's manifest and checks every file against it.
-pub fn verify_backup(backup_folder: &Path) -> Result<Manifest> {
-    let path = backup_folder.join(MANIFEST_FILE);
-    let json = add_path_to_error(&path, fs::read(&path))?;
-    let manifest: Manifest = serde_json::from_slice(&json)
-        .map_err(|error| Error::Broken(vec![format!("{MANIFEST_FILE}: {error}")]))?;
-    if manifest.format_version != FORMAT_VERSION {
-        let problem = format!(
-            "{MANIFEST_FILE}: format version {} is not supported",
-            manifest.format_version
-        );
-        return Err(Error::Broken(vec![problem]));
-    }
-
-    let mut problems = Vec::new();
-    for entry in &manifest.files {
-        let is_inside = Path::new(&entry.path)
-            .components()
-            .all(|part| matches!(part, Component::Normal(_)));
-        if !is_inside {
-            problems.push(format!("{}: lies outside the backup", entry.path));
-            continue;
-        }
-
-        match file_size_and_sha256(&backup_folder.join(&entry.path)) {
-            Ok(actual) if entry.has_size_and_sha256(&actual) => {}
-            Ok(_) => problems.push(format!("{}: wrong size or checksum", entry.path)),
-            Err(error) => problems.push(format!("{}: {error}", entry.path)),
-        }
-    }
-
-    if problems.is_empty() {
-        Ok(manifest)
-    } else {
-        Err(Error::Broken(problems))
-    }
-}
-
 /// Creates a folder that only its owner can enter; fails if the folder is not empty.
 fn create_empty_folder(folder: &Path) -> Result<()> {
     if folder.exists()
         && add_path_to_error(folder, fs::read_dir(folder))?
-            .next()
-            .is_some()
+            .flatten()
+            .any(|entry| !is_system_folder(&entry.path()))
     {
         return Err(Error::NotEmpty(folder.to_path_buf()));
     }
@@ -327,7 +300,16 @@ fn copy_file(from: &Path, to: &Path) -> Result<()> {
     if let Some(folder) = to.parent() {
         add_path_to_error(folder, create_private_folder(folder))?;
     }
-    add_path_to_error(from, durable::copy(from, to))
+
+    durable::copy_atomically(from, to).map_err(|error| match file_size_and_sha256(from) {
+        Ok(_) => Error::Write(to.to_owned(), error),
+        Err(unreadable) => Error::File(from.to_owned(), unreadable),
+    })
+}
+
+fn is_system_folder(path: &Path) -> bool {
+    path.file_name()
+        .is_some_and(|name| SYSTEM_FOLDERS.iter().any(|system| name == *system))
 }
 
 /// Hashes a file that is already in the backup. `role` is set if the file is the copy of that role's database.
@@ -382,7 +364,7 @@ fn list_data_files(
 
         for entry in add_path_to_error(&current, fs::read_dir(&current))? {
             let path = add_path_to_error(&current, entry)?.path();
-            if is_sqlite_file(&path, &databases) || is_marker(&path) {
+            if is_sqlite_file(&path, &databases) || is_marker(&path) || is_system_folder(&path) {
                 continue;
             }
 

@@ -13,9 +13,10 @@ use tongguan_storage::{self as storage, Database, Migrations, examine};
 use tongguan_vocabulary::{Clock, ClockAndIds, StorageErrorKind};
 use tonic::Code;
 
-use crate::lost_data::check_for_older_copy;
-use crate::lost_data::marker::{self, MissingDatabases};
+use crate::lost_data::clock::observe_clock;
+use crate::lost_data::{Advice, check_for_older_copy, ensure_data_are_whole};
 use crate::program_version::ensure_program_is_new_enough;
+use crate::texts::text;
 use crate::{Role, Settings, providers};
 
 /// The roles of a process, and the resources that they share.
@@ -45,17 +46,9 @@ pub enum ComposeError {
     /// A key file can not be read or made.
     #[error("the key file {} cannot be used", .0.display())]
     Key(PathBuf, #[source] io::Error),
-    /// The issuer's key is invalid.
-    #[error("the token issuer's key is damaged: restore {} from a backup, or delete it, which ends all tokens", .0.display())]
-    Issuer(PathBuf, #[source] tongguan_access::KeyError),
-    /// Databases that were in use are gone.
+    /// Data or keys are lost, damaged or not meant for this program.
     #[error(transparent)]
-    Lost(#[from] MissingDatabases),
-    /// The operator has marked the data for this version of the program, or a later one.
-    #[error(
-        "the database of {0} needs tongguan {1} or later: start that version, or restore a backup from before the upgrade"
-    )]
-    TooNew(Role, String),
+    Data(#[from] Advice),
     /// The gateway issues tokens, which an identity cannot do.
     #[error(
         "the gateway issues tokens and needs `access.issuer_key`: name only the other services of this process, or empty `access.identity`"
@@ -85,6 +78,17 @@ pub enum ComposeError {
 }
 
 impl ComposeError {
+    pub(crate) fn damaged_token_key(file: PathBuf, error: tongguan_access::KeyError) -> Self {
+        Self::Data(Advice::new(move |language| {
+            text!(
+                language,
+                "cli-recovery-damaged-token-key",
+                file = file.display().to_string(),
+                cause = error.to_string()
+            )
+        }))
+    }
+
     /// The role that could start later without any change, because a dependency does not respond.
     pub(crate) fn unavailable_role(&self) -> Option<Role> {
         match self {
@@ -126,7 +130,7 @@ impl Suite {
         token_clock: Clock,
         tasks: &Tasks,
     ) -> Result<Self, ComposeError> {
-        marker::ensure_none_is_missing(settings, roles).await?;
+        Box::pin(ensure_data_are_whole(settings, roles)).await?;
         let access = build_token_verifier(settings, roles, token_clock, tasks)?;
         settings
             .peers
@@ -199,7 +203,7 @@ fn build_token_verifier(
         let key = storage::secret::read_or_create(&path, tongguan_access::generate_key)
             .map_err(|error| ComposeError::Key(path.clone(), error))?;
         Access::trusting(&key, external_issuers, clock)
-            .map_err(|error| ComposeError::Issuer(path, error))?
+            .map_err(|error| ComposeError::damaged_token_key(path, error))?
     };
 
     for refresher in refreshers {
@@ -362,6 +366,7 @@ impl SuiteBuilder<'_> {
         ))
         .await
         .map_err(to_error)?;
+        Box::pin(observe_clock(role, &database, &self.clock_and_ids.clock)).await;
         self.databases.push((role, database.clone()));
         Ok(database)
     }

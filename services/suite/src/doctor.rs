@@ -20,11 +20,11 @@ use tongguan_storage::{self as storage, ServerVerification, examine};
 use tongguan_vocabulary::Clock;
 
 use crate::compose::{format_error_chain, migrates_at_start, migrations};
-use crate::lost_data::marker;
+use crate::lost_data::{connect_to_existing_database, marker};
 use crate::program_version::ensure_program_is_new_enough;
 use crate::texts::text;
 use crate::{Role, Settings};
-use keys::{check_certificate_keys, check_encryption_key};
+use keys::{check_certificate_keys, check_encryption_keys};
 use network::check_listen_address;
 use peers::check_peer;
 
@@ -143,7 +143,7 @@ pub async fn examine_all(
         }
     }
 
-    findings.extend(lost_data::check_losses(settings, roles, language).await);
+    findings.extend(lost_data::check_stored_data(settings, roles, clock, language).await);
     findings.extend(lost_data::check_backups(settings, roles, clock, language));
     findings.extend(lost_data::check_free_space(settings, roles, language));
     findings
@@ -157,7 +157,7 @@ async fn check_role(
     language: Language,
 ) -> Vec<Finding> {
     let mut findings = check_database(settings, role, clock, language).await;
-    findings.extend(check_encryption_key(settings, role).await);
+    findings.extend(check_encryption_keys(settings, role, language).await);
 
     if role == Role::Clearance {
         if let Err(error) = tongguan_clearance::log_name(&settings.clearance.service) {
@@ -195,18 +195,6 @@ async fn check_restored_copy(settings: &Settings, language: Language) -> Option<
     is_suspended.then(|| Finding::problem(text!(language, "cli-doctor-issuing"), message))
 }
 
-/// Connects to a role's database without creating it. `None` if that fails; [`check_database`] reports why.
-async fn connect_to_existing_database(
-    settings: &Settings,
-    role: Role,
-) -> Option<storage::Database> {
-    let config = settings.database(role);
-    if config.missing_sqlite_file().is_some() {
-        return None;
-    }
-    storage::connect(&config).await.ok()
-}
-
 /// Checks whether a source of real maintenance records is configured, and says what happens without one.
 fn check_record_sources_configured(settings: &Settings, language: Language) -> Finding {
     let part = text!(language, "cli-doctor-records");
@@ -232,10 +220,14 @@ pub(crate) async fn check_database(
     let part = text!(language, "cli-doctor-database", role = role.to_string());
     let config = settings.database(role);
     if let Err(missing) = marker::ensure_none_is_missing(settings, &[role]).await {
-        return vec![Finding::problem(part, missing.to_string())];
+        return vec![Finding::problem(part, missing.in_language(language))];
     }
     if let Some(path) = config.missing_sqlite_file() {
-        let message = text!(language, "cli-doctor-no-database", path = path.to_string());
+        let message = text!(
+            language,
+            "cli-doctor-no-database",
+            path = path.display().to_string()
+        );
         return vec![Finding::notice(part, message)];
     }
 

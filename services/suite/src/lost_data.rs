@@ -3,7 +3,11 @@
 //! A marker beside each SQLite file shows that the file is missing or older than it was. On both engines, the followers of a
 //! service's events notice that it went back in time. Each loss is stored in the database of the service that noticed it.
 
+mod advice;
+pub(crate) mod clock;
+pub(crate) mod keys;
 pub(crate) mod marker;
+pub(crate) mod open_files;
 pub(crate) mod watch;
 
 use std::collections::BTreeMap;
@@ -13,16 +17,49 @@ use tongguan_clearance::restored::{
     ask_for_next_numbers, continue_with_new_log_key, is_log_in_doubt, set_log_in_doubt,
     suspend_issuing,
 };
+use tongguan_language::Language;
+pub(crate) use tongguan_storage::losses::ALL_SERVICES;
 use tongguan_storage::{self as storage, Database, losses};
 
+pub(crate) use self::advice::Advice;
+use crate::backup::ensure_no_restore_is_unfinished;
 use crate::compose::format_error_chain;
+use crate::texts::text;
 use crate::{Role, Settings};
 
 /// The page of the manual that leads from each loss back to work.
 pub(crate) const MANUAL: &str = "docs/operation/lost-data.md";
 
-/// Stands for the name of a service if an installation began empty, although backups exist.
-pub(crate) const ALL_SERVICES: &str = "all";
+/// Stands for the name of a service if evidence or a key is gone that a backup still has.
+pub(crate) const FILES: &str = "files";
+
+/// Fails if these roles must not start on their data. Creates nothing.
+pub(crate) async fn ensure_data_are_whole(
+    settings: &Settings,
+    roles: &[Role],
+) -> Result<(), Advice> {
+    ensure_databases_are_whole(settings, roles).await?;
+    keys::ensure_none_is_missing(settings, roles).await
+}
+
+/// Fails if a database of these roles is missing, or was only partly restored. Creates nothing.
+pub(crate) async fn ensure_databases_are_whole(
+    settings: &Settings,
+    roles: &[Role],
+) -> Result<(), Advice> {
+    ensure_no_restore_is_unfinished(settings, roles)?;
+    marker::ensure_none_is_missing(settings, roles).await
+}
+
+/// Connects to a role's database without creating it. `None` if that fails.
+pub(crate) async fn connect_to_existing_database(
+    settings: &Settings,
+    role: Role,
+) -> Option<Database> {
+    storage::connect(&settings.existing_database(role).ok()?)
+        .await
+        .ok()
+}
 
 /// The services whose loss is not acknowledged, each with the time at which it was first noticed.
 pub(crate) async fn list_losses(
@@ -39,16 +76,14 @@ pub(crate) async fn list_losses(
 }
 
 /// What people must enter again after this service has gone back in time.
-pub(crate) const fn describe_lost_entries(role: Role) -> &'static str {
+pub(crate) fn describe_lost_entries(role: Role, language: Language) -> &'static str {
     match role {
-        Role::Registry => "theft reports, seizures, bars, transfers and erasures of owners",
-        Role::Inspection => "reports, their withdrawals, and suspensions of bodies",
-        Role::Maintenance => "erasures of repair records",
-        Role::Destinations => "published rule packs, above all emergency bans",
-        Role::Clearance => {
-            "uses, exits, cancelled sales, revocations, refusals, erasures, contracts, and issued and voided papers"
-        }
-        Role::Gateway => "closed accounts, changed passwords, revoked API keys and webhooks",
+        Role::Registry => text!(language, "cli-recovery-entries-registry"),
+        Role::Inspection => text!(language, "cli-recovery-entries-inspection"),
+        Role::Maintenance => text!(language, "cli-recovery-entries-maintenance"),
+        Role::Destinations => text!(language, "cli-recovery-entries-destinations"),
+        Role::Clearance => text!(language, "cli-recovery-entries-clearance"),
+        Role::Gateway => text!(language, "cli-recovery-entries-gateway"),
     }
 }
 

@@ -5,6 +5,8 @@ use tongguan_storage::{self as storage, Database};
 
 use crate::Role;
 use crate::compose::ComposeError;
+use crate::lost_data::Advice;
+use crate::texts::text;
 
 /// Each part of a version has three digits of the stored number.
 const PART: i64 = 1_000;
@@ -41,5 +43,13 @@ pub(crate) async fn ensure_program_is_new_enough(
         needed / PART % PART,
         needed % PART
     );
-    Err(ComposeError::TooNew(role, version))
+    let advice = Advice::new(move |language| {
+        text!(
+            language,
+            "cli-recovery-too-new",
+            role = role.name(),
+            version = &version
+        )
+    });
+    Err(advice.into())
 }

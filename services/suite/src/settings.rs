@@ -228,10 +228,30 @@ impl Settings {
         let (_, configured) = self.address_and_database(role);
         let mut config = configured.clone();
         if config.url.is_empty() {
-            let file = self.data.folder.join(format!("{role}.db"));
-            config.url = format!("sqlite://{}", file.display());
+            let file = self.database_folder().join(format!("{role}.db"));
+            config.url = storage::Config::file(&file).url;
         }
         config
+    }
+
+    /// The folder of the default databases. Versions up to 0.5.0 read its name as an address, so the databases of `My%20Cars` may
+    /// lie in `My Cars`, and stay there.
+    fn database_folder(&self) -> PathBuf {
+        let folder = &self.data.folder;
+        let as_address = storage::Config {
+            url: format!("sqlite://{}", folder.display()),
+            ..storage::Config::default()
+        };
+        let has_databases = |folder: &Path| {
+            Role::ALL
+                .iter()
+                .any(|role| folder.join(format!("{role}.db")).exists())
+        };
+
+        as_address
+            .sqlite_file()
+            .filter(|decoded| decoded != folder && has_databases(decoded) && !has_databases(folder))
+            .unwrap_or_else(|| folder.clone())
     }
 
     /// The database of a role that was started before. If the file is missing, the error names the remedy.
@@ -243,7 +263,8 @@ impl Settings {
 
         let here = std::env::current_dir().unwrap_or_default();
         Err(format!(
-            "{path} does not exist (current folder: {}): run this in the folder where the suite is started, or pass its configuration file with --config",
+            "{} does not exist (current folder: {}): run this in the folder where the suite is started, or pass its configuration file with --config",
+            path.display(),
             here.display()
         ))
     }
@@ -302,13 +323,18 @@ impl Settings {
         } else if self.data.folder == DataSettings::default().folder {
             PathBuf::from("data-backups")
         } else {
-            self.data.folder.join("backups")
+            self.inner_backup_folder()
         }
+    }
+
+    /// The folder of backups inside the data folder. It also takes the copy before a migration if the usual folder fails.
+    pub(crate) fn inner_backup_folder(&self) -> PathBuf {
+        self.data.folder.join("backups")
     }
 
     /// The file of a role's database; `None` unless that is SQLite.
     pub(crate) fn sqlite_file(&self, role: Role) -> Option<PathBuf> {
-        self.database(role).sqlite_file().map(PathBuf::from)
+        self.database(role).sqlite_file()
     }
 
     /// The token issuer's key file.
@@ -424,5 +450,23 @@ impl Settings {
             registry.vault_key_file = Some(folder.join("registry-vault.key"));
         }
         self
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn databases_lie_in_the_data_folder_unless_an_earlier_version_put_them_beside_it() {
+        let parent = tempfile::tempdir().unwrap();
+        let settings = Settings::in_folder(&parent.path().join("My%20Cars"));
+        let find_file = || settings.sqlite_file(Role::Registry).unwrap();
+        assert_eq!(find_file(), parent.path().join("My%20Cars/registry.db"));
+
+        std::fs::create_dir(parent.path().join("My Cars")).unwrap();
+        std::fs::write(parent.path().join("My Cars/gateway.db"), "").unwrap();
+
+        assert_eq!(find_file(), parent.path().join("My Cars/registry.db"));
     }
 }

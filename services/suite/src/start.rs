@@ -21,6 +21,7 @@ use tower::ServiceExt as _;
 use crate::backup::schedule::BackupSchedule;
 use crate::compose::{ComposeError, format_error_chain};
 use crate::doctor::tls;
+use crate::lost_data::ensure_data_are_whole;
 use crate::lost_data::watch::DataWatch;
 use crate::settings::url_scheme;
 use crate::{Role, Settings, Suite};
@@ -96,8 +97,8 @@ pub struct StartedSuite {
     pub console: Option<tongguan_console::Links>,
     /// The automatic backups, if this process makes any.
     pub(crate) backups: Option<Arc<BackupSchedule>>,
+    pub(crate) clock: Clock,
     roles: Vec<Role>,
-    clock: Clock,
 }
 
 impl StartedSuite {
@@ -161,7 +162,12 @@ impl StartedSuite {
         // The port comes first. While an older version holds it, its users still work, and a copy would miss that work.
         let process = Process::bind(&settings.runtime_config()).await?;
         if let Some(backups) = &backups {
-            Box::pin(backups.prepare_migration()).await;
+            Box::pin(ensure_data_are_whole(&settings, roles))
+                .await
+                .map_err(ComposeError::Data)?;
+            Box::pin(backups.prepare_migration())
+                .await
+                .map_err(ComposeError::Data)?;
         }
 
         let simulate_setting = settings.data.simulate_national_records;
@@ -301,6 +307,7 @@ impl StartedSuite {
             settings: self.settings.clone(),
             databases: self.suite.databases.clone(),
             backups: self.backups.clone(),
+            clock: self.clock.clone(),
         });
 
         if self.serves_gateway() {

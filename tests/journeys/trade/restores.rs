@@ -26,7 +26,7 @@ on_own_installation!(
 );
 
 impl Office {
-    async fn report_stolen(&self, number: usize) {
+    pub(super) async fn report_stolen(&self, number: usize) {
         self.post(
             &format!("/v1/vehicles/{}:recordStatus", vin_of(&yard_car(number))),
             json!({ "letters": ["C"] }),
@@ -77,7 +77,7 @@ impl Office {
             .count()
     }
 
-    async fn count_vehicle_events(&self) -> usize {
+    pub(super) async fn count_vehicle_events(&self) -> usize {
         let page = self.get("/v1/events?pageSize=500").await;
         items(&page["events"])
             .iter()
@@ -128,7 +128,11 @@ async fn registry_that_went_back_is_noticed_and_followed_again(mut settings: Set
     let clock = office.server.clock.clone();
     office.server.stop().await;
     give_registry_new_database(&mut settings, "second").await;
-    restore_backup(&settings, &copy, &manifest).await.unwrap();
+    restore_backup(&settings, &copy, &manifest)
+        .await
+        .unwrap()
+        .finish()
+        .unwrap();
     clock.advance(Duration::minutes(10));
     let world = ClockAndIds {
         clock: clock.clone(),
@@ -201,6 +205,16 @@ async fn restored_copy_uses_nothing_until_it_is_released_and_then_asks_for_the_n
         refusal_of(&office.try_to_issue_invoice(&[&by_program]).await),
         "RESTORED_COPY"
     );
+    office
+        .set_paper_value(&[&certified], "buyer.address", "Астана")
+        .await;
+    let revision = office
+        .post(
+            "/v1/papers:print",
+            json!({ "kind": "invoice", "caseIds": [certified] }),
+        )
+        .await;
+    assert_eq!(refusal_of(&revision), "RESTORED_COPY");
     assert_eq!(
         office.report_exit(&certified, DECLARATION).await["results"][0]["problem"]["reason"],
         "ERROR_REASON_RESTORED_COPY"
@@ -216,14 +230,37 @@ async fn restored_copy_uses_nothing_until_it_is_released_and_then_asks_for_the_n
 
     resume_issuing(&database).await.unwrap();
     assert!(office.report_exit(&certified, DECLARATION).await["results"][0]["problem"].is_null());
+
+    // Sending the company back as it is confirms nothing. A download gives a draft, and an own number is taken.
+    office.complete_for_invoices().await;
+    let unconfirmed = office.try_to_issue_invoice(&[&by_program]).await;
+    assert!(
+        unconfirmed.to_string().contains("restored from a backup"),
+        "{unconfirmed}"
+    );
+    let draft = office
+        .post(
+            "/v1/papers:print",
+            json!({ "kind": "invoice", "caseIds": [by_program] }),
+        )
+        .await;
+    assert!(
+        draft["code"].is_null() && draft["paperNumber"].is_null(),
+        "{}",
+        draft["message"]
+    );
+    office
+        .set_paper_value(&[&by_program], "invoice.number", "HY-2026-0047")
+        .await;
     office.try_to_issue_invoice(&[&by_program]).await;
+
     let issue = format!("kind=invoice&case={by_clerk}&car={by_clerk}");
     let asked = console.post("/console/papers/issue", &issue).await;
     assert_page_says(
         console
             .get(asked.headers()["location"].to_str().unwrap())
             .await,
-        "HY-{year}-0043",
+        "HY-{year}-0042",
     )
     .await;
     console
@@ -238,7 +275,20 @@ async fn restored_copy_uses_nothing_until_it_is_released_and_then_asks_for_the_n
     invoices.sort();
     assert_eq!(
         invoices,
-        ["HY-2026-0041/0", "HY-2026-0042/0", "HY-2026-0050/0"]
+        ["HY-2026-0041/0", "HY-2026-0047/0", "HY-2026-0050/0"]
+    );
+
+    // After another restore, a program sets the series as it did with version 0.5.0.
+    ask_for_next_numbers(&database, now).await.unwrap();
+    let mut company = office.get("/v1/company").await;
+    company["invoiceSeries"] = json!("HY-{year}-0060");
+    office
+        .post("/v1/company:save", json!({ "company": company }))
+        .await;
+    let next_car = office.take_on_for_invoice(&numbered_car(9)).await;
+    assert_eq!(
+        office.issue("invoice", &[&next_car]).await,
+        "HY-2026-0060/0"
     );
     office.server.stop().await;
 }

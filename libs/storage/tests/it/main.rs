@@ -5,6 +5,7 @@
 )]
 
 mod closing;
+mod files;
 mod fixtures;
 mod forms;
 mod full;
@@ -17,3 +18,4 @@ mod session;
 mod tls;
 mod vault;
 mod writer;
+mod wrong_clock;

@@ -65,6 +65,25 @@ pub(crate) fn create_master_key(config: &Config) -> Result<(), storage::Error> {
     load_configured_key("", document_key_file(config).as_deref()).map(drop)
 }
 
+/// The file of the master key, if the keys in its folder do not open the stored files. Creates nothing.
+pub(crate) async fn find_lost_master_key(
+    config: &Config,
+    database: &Database,
+) -> Result<Option<PathBuf>, storage::Error> {
+    let Some(current) = document_key_file(config) else {
+        return Ok(None);
+    };
+    let mut files = vec![current.clone(), current.with_file_name(OLD_MASTER_KEY)];
+    files.retain(|file| file.exists());
+    let mut master_keys = load_older_keys(&[], &files)?;
+    master_keys.push(PUBLIC_MASTER_KEY);
+
+    let opens = Vault::open(database, &master_keys)?
+        .opens_stored_data()
+        .await?;
+    Ok((!opens).then_some(current))
+}
+
 impl DocumentArchive {
     /// Sets up the archive of document files from the configuration. It reads no key and contacts no bucket yet.
     pub(crate) fn new(config: &Config) -> Result<Self, Error> {
@@ -129,7 +148,13 @@ impl DocumentArchive {
 
                 let vault = Vault::open(database, &master_keys)?;
                 if has_master_key {
-                    vault.rewrap(database).await?;
+                    match vault.rewrap(database).await {
+                        // One process has no replica that could hold the right key, so new files need not wait for it.
+                        Err(error @ storage::Error::MasterKey { .. }) if matches!(database, On::Sqlite(_)) => {
+                            tracing::error!(%error, "earlier files of documents need a lost key; `tongguan doctor` says what to do");
+                        }
+                        result => drop(result?),
+                    }
                 }
                 Ok(OpenVault {
                     vault,

@@ -23,6 +23,8 @@ use queue::SigningQueue;
 
 /// File of the announced next key.
 const NEXT_KEY_FILE: &str = "issuer-es256.next.pk8";
+/// File of the key that signs trust bundles.
+const ROOT_KEY_FILE: &str = "root-es256.pk8";
 /// File of the key that signs the log.
 const LOG_KEY_FILE: &str = "log-ed25519.pk8";
 
@@ -161,7 +163,7 @@ impl IssuerKeys {
         };
 
         let issuer = load_key(&token_config.issuer, "issuer-es256.pk8", Algorithm::Es256)?;
-        let root = load_key(&token_config.root, "root-es256.pk8", Algorithm::Es256)?;
+        let root = load_key(&token_config.root, ROOT_KEY_FILE, Algorithm::Es256)?;
         let log = load_key(&token_config.log, LOG_KEY_FILE, Algorithm::Ed25519)?;
 
         let next = match &token {
@@ -193,6 +195,12 @@ impl IssuerKeys {
             }),
         }
     }
+}
+
+/// The file of the key that signs trust bundles; `None` if that key is in a token or in memory.
+pub fn root_key_file(config: &Config) -> Option<PathBuf> {
+    let is_in_token = !config.pkcs11.module.is_empty() && !config.pkcs11.root.is_empty();
+    (!is_in_token && !config.keys.is_empty()).then(|| Path::new(&config.keys).join(ROOT_KEY_FILE))
 }
 
 /// Renames the file of the log key, so that the next start creates a new key. Returns the file's new path, or `None` if a token

@@ -312,7 +312,7 @@ impl CertificateStore {
         })
     }
 
-    /// Like [`CertificateStore::change_certificate`], for the worker.
+    /// Like [`CertificateStore::change_certificate`], for the worker. The change gets the state as it is stored, without expiry.
     pub(crate) async fn change_claimed_certificate(
         &self,
         claim: &CaseClaim,
@@ -325,7 +325,6 @@ impl CertificateStore {
             let mut issued = read_certificate(tx, &context.tenant, id)
                 .await?
                 .ok_or(Error::CertificateNotFound { id })?;
-            issued.state = issued.state.as_of(context.at, issued.expires_at);
 
             let event = change(&mut issued, &mut tracked.case)?;
             save_certificate(tx, self.format, context, &issued).await?;

@@ -25,7 +25,7 @@ use crate::certificates::service::issue::SigningRequest;
 use crate::certificates::store::issue::PendingCertificate;
 use crate::error::Error;
 use crate::metrics;
-use crate::peers::restored_backup_error;
+use crate::peers::{clock_jump_error, restored_backup_error};
 
 /// A case that may be certified, and the expiry of its certificate.
 pub(super) struct CertifiableCase {
@@ -202,6 +202,14 @@ impl Worker {
             .reevaluate_claimed_cases(tenant, licensed, current)
             .await
         {
+            let is_banned =
+                matches!(&result, Ok(Reevaluation::Invalid(change)) if change.bans_export);
+            let expiry = Certificates::certificate_expiry(&tracked.case);
+            if !is_banned && self.is_in_clock_jump(expiry).await.unwrap_or(true) {
+                waiting.push((claim, tracked, clock_jump_error()));
+                continue;
+            }
+
             match result {
                 Err(Error::Peer(error)) => waiting.push((claim, tracked, error)),
                 Err(error) => checked.push((claim, Err(error))),

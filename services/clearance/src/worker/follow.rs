@@ -90,8 +90,11 @@ pub(crate) async fn watch_rule_packs(worker: Worker, first_tenant: Arc<Notify>) 
         if let Err(error) = worker.detect_rule_pack_changes(&owner).await {
             tracing::warn!(%error, "the packs in force could not be read; they are read again");
         }
-        let today = worker.clock.today_in_china();
-        if let Err(error) = worker.case_store.mark_cases_past_last_day(today).await {
+        if let Err(error) = worker
+            .case_store
+            .mark_cases_past_last_day(worker.clock.now())
+            .await
+        {
             tracing::warn!(%error, "the cars past their last day to ship could not be read; they are read again");
         }
         tokio::select! {

@@ -1,23 +1,22 @@
-//! Retries parked cases of sandboxes that were reset, because their timers still use the old clock.
+//! Retries waiting cases after a clock was set back, that of the machine or of a sandbox. Their timers still use the old time.
 
 use time::{Duration, OffsetDateTime};
-use tongguan_vocabulary::{ClockOffset, Tenant};
+use tongguan_vocabulary::{ClockOffset, Tenant, is_from_future};
 
 use super::Worker;
 
-/// A case parked for longer than this waits by an old clock, because a peer can ask for six hours at most.
-const MAX_PARKING_TIME: Duration = Duration::hours(7);
-
-/// Detects sandboxes whose clock was set back.
+/// Detects clocks that were set back.
 #[derive(Default)]
-pub(super) struct SandboxClockTracker {
-    /// The clock offsets at the last check.
+pub(super) struct ClockTracker {
+    /// The machine's time at the last check. `None` before the first, because the clock may have changed while no process ran.
+    last_check: Option<OffsetDateTime>,
+    /// The sandboxes' clock offsets at the last check.
     offsets: Vec<(Tenant, ClockOffset)>,
-    /// Sandboxes that were reset, and until when to look for their cases. Work that began before the reset may park more.
+    /// Tenants whose clock was set back, and until when to look for their cases. Work that began before may park more.
     recent: Vec<(Tenant, OffsetDateTime)>,
 }
 
-impl SandboxClockTracker {
+impl ClockTracker {
     /// Compares each sandbox's clock offset with that of the last check. A sandbox whose offset shrank or is gone was reset, and
     /// is remembered as such until `until`.
     fn detect_clock_resets(
@@ -37,23 +36,39 @@ impl SandboxClockTracker {
 }
 
 impl Worker {
-    /// Makes parked cases due at once in sandboxes whose clock was reset. Their retry times were set by the old clock, and may
-    /// lie far in the future.
-    pub(super) async fn retry_waiting_cases(&self, resets: &mut SandboxClockTracker) {
+    /// Makes waiting cases due at once if their clock was set back, because their retries may lie far in the future.
+    pub(super) async fn retry_waiting_cases(&self, resets: &mut ClockTracker) {
         let now = self.clock.now();
         let lease = Duration::seconds(self.config.lease_seconds.max(1));
         resets.detect_clock_resets(self.peers.identity().shifts(), now + lease);
 
+        if resets
+            .last_check
+            .is_none_or(|last| is_from_future(last, now))
+        {
+            // After an error, the next round tries again.
+            let Ok(tenants) = self.case_store.followed_tenants().await else {
+                return;
+            };
+            resets
+                .recent
+                .extend(tenants.into_iter().map(|tenant| (tenant, now)));
+        }
+        resets.last_check = Some(now);
+
         for (tenant, _) in &resets.recent {
-            let today = now + self.peers.identity().shift(tenant).duration();
-            let latest = today + MAX_PARKING_TIME;
-            match self.queue.retry_waiting_cases(tenant, latest, now).await {
+            let tenant_now = now + self.peers.identity().shift(tenant).duration();
+            match self
+                .queue
+                .retry_waiting_cases(tenant, tenant_now, now)
+                .await
+            {
                 Ok(0) => {}
                 Ok(count) => {
-                    tracing::info!(%tenant, count, "parked cases of a reset sandbox are tried again");
+                    tracing::info!(%tenant, count, "a clock was set back, so waiting cases are tried again");
                 }
                 Err(error) => {
-                    tracing::warn!(%error, %tenant, "parked cases of a reset sandbox could not be freed");
+                    tracing::warn!(%error, %tenant, "a clock was set back, and waiting cases could not be made due");
                 }
             }
         }
@@ -75,7 +90,7 @@ mod tests {
                 ClockOffset::from_micros(days * 86_400_000_000),
             )]
         };
-        let mut resets = SandboxClockTracker::default();
+        let mut resets = ClockTracker::default();
         let now = OffsetDateTime::UNIX_EPOCH;
         for clock in [Vec::new(), ahead(1), ahead(90), ahead(90)] {
             resets.detect_clock_resets(clock, now);

@@ -78,7 +78,16 @@ impl Worker {
             return Ok(());
         }
 
+        // The certificate may only seem expired, by a clock that is ahead. It must not be valid again when the clock is corrected.
+        let is_valid_before_jump = certificate_state == CertificateState::Expired
+            && self.is_in_clock_jump(case.certificate_until).await?;
+
         match certificate_state {
+            CertificateState::Expired
+                if is_valid_before_jump && change.bans_export && !is_same_reason =>
+            {
+                self.store_suspension(claim, id, change).await
+            }
             CertificateState::Used { .. } if !is_same_reason => {
                 let record = |case: &mut Case| {
                     case.record_change_after_decision(change);
@@ -97,17 +106,24 @@ impl Worker {
             }
             CertificateState::Live
             | CertificateState::Reserved { .. }
-            | CertificateState::Suspended { .. } => {
-                let context = self.callers.system_context(&claim.tenant);
-                let suspend = |issued: &mut IssuedCertificate, case: &mut Case| {
-                    suspend_certificate(issued, case, change, context.at)
-                };
-                self.certificate_store
-                    .change_claimed_certificate(claim, &context, id, &suspend)
-                    .await
-            }
+            | CertificateState::Suspended { .. } => self.store_suspension(claim, id, change).await,
             _ => Ok(()),
         }
+    }
+
+    async fn store_suspension(
+        &self,
+        claim: &CaseClaim,
+        id: Uuid,
+        change: &ChangeAfterDecision,
+    ) -> Result<(), Error> {
+        let context = self.callers.system_context(&claim.tenant);
+        let suspend = |issued: &mut IssuedCertificate, case: &mut Case| {
+            suspend_certificate(issued, case, change, context.at)
+        };
+        self.certificate_store
+            .change_claimed_certificate(claim, &context, id, &suspend)
+            .await
     }
 
     /// True if the stored case has no reason for a suspension any more.

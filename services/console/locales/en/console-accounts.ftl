@@ -124,3 +124,4 @@ accounts-role-hint-auditor = reads everything, changes nothing
 accounts-role-hint-operator = may do everything
 accounts-role-hint-integrator = connects other programs
 accounts-role-hint-account-admin = invites and removes people
+accounts-set-up-earlier-backups = This installation is empty, but there are backups of earlier data. If you have worked here before, do not fill in this page: the window of the program says how to restore your data.

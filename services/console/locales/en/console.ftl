@@ -434,3 +434,4 @@ console-backup-none = There is no backup yet.
 console-backup-last = Last good backup: { $time }.
 console-backup-same-disk = Backups are kept on the same disk as the data, and are lost if it fails.
 console-not-compared = not compared
+console-clock-jumped = The date of the computer that runs Tongguan has jumped ahead by more than ten days. If Tongguan was off for that long, all is well. Otherwise correct the date before you enter anything.

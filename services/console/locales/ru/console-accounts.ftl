@@ -124,3 +124,4 @@ accounts-role-hint-auditor = видит всё, ничего не меняет
 accounts-role-hint-operator = имеет все права
 accounts-role-hint-integrator = подключает другие программы
 accounts-role-hint-account-admin = приглашает и удаляет сотрудников
+accounts-set-up-earlier-backups = Система пуста, но есть резервные копии прежних данных. Если вы уже работали здесь, не заполняйте эту страницу: в окне программы сказано, как восстановить данные.

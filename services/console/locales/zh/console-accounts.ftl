@@ -124,3 +124,4 @@ accounts-role-hint-auditor = 可查看全部内容，不能修改
 accounts-role-hint-operator = 拥有全部权限
 accounts-role-hint-integrator = 对接其他系统
 accounts-role-hint-account-admin = 邀请和移除成员
+accounts-set-up-earlier-backups = 本系统没有数据，但存在以往数据的备份。如果您以前在此使用过通关，请不要填写本页：程序窗口中写有恢复数据的方法。

@@ -434,3 +434,4 @@ console-backup-none = 尚无备份。
 console-backup-last = 最近一次成功备份：{ $time }。
 console-backup-same-disk = 备份与数据存放在同一磁盘上，磁盘损坏时会一并丢失。
 console-not-compared = 未核对
+console-clock-jumped = 运行通关的电脑，日期突然向后跳了十天以上。如果通关确实停用了这么久，则无需处理；否则请先校正电脑日期，再录入数据。

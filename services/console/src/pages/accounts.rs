@@ -29,6 +29,7 @@ use crate::texts::{TEXTS, text};
 struct FormPage {
     layout: Layout,
     title: &'static str,
+    warning: Option<&'static str>,
     /// Paragraphs above the form.
     introduction: Vec<String>,
     form: Form,

@@ -200,6 +200,7 @@ impl Accounts for AccountHandlers {
         Ok(Response::new(pb::Invitation {
             note: String::new(),
             created_by: String::new(),
+            has_earlier_backups: self.accounts.has_earlier_backups(&invitation).await?,
             ..wire::encode_invitation(invitation)
         }))
     }

@@ -80,6 +80,11 @@ impl AccountService {
         Ok(invitation.ok_or(AccountError::InvitationInvalid)?)
     }
 
+    /// True if the set-up with this invitation would begin afresh, although there are backups of earlier data.
+    pub(crate) async fn has_earlier_backups(&self, invitation: &Invitation) -> Result<bool, Error> {
+        Ok(invitation.kind == InvitationKind::SetUp && self.store.began_empty().await?)
+    }
+
     /// Creates the first account of a company's own installation.
     #[instrument(skip_all)]
     pub(crate) async fn create_first_account(

@@ -88,7 +88,7 @@ impl SessionExchange {
 
         if let Some(last_used_at) = session.last_used_at {
             let idle_time = now - last_used_at;
-            if idle_time < USE_RECORD_INTERVAL {
+            if idle_time.abs() < USE_RECORD_INTERVAL {
                 return Ok(Some(session.account));
             }
 

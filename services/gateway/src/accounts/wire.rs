@@ -328,6 +328,7 @@ pub(crate) fn encode_invitation(invitation: Invitation) -> pb::Invitation {
         login: invitation.login,
         expire_time: Some(wire::timestamp(invitation.expires_at)),
         created_by: invitation.created_by,
+        has_earlier_backups: false,
         secret: String::new(),
     }
 }

@@ -27,6 +27,8 @@ pub struct InstallationStatus {
     pub restored_copy: bool,
     /// True while a loss of data is not acknowledged.
     pub data_loss: bool,
+    /// True while expiry and deletion wait, because the machine's clock has jumped ahead.
+    pub clock_jumped: bool,
     /// `None` if the process makes no backups.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub backup: Option<BackupStatus>,
@@ -133,7 +135,7 @@ pub(crate) fn openapi_path_item() -> Value {
                     "today": text("The same as a day in China, YYYY-MM-DD."),
                     "installation": {
                         "type": "object",
-                        "description": "The state of the installation's data, if there is anything to say: `restoredCopy`, and for administrators `dataLoss` and `backup`.",
+                        "description": "The state of the installation's data, if there is anything to say: `restoredCopy`, `clockJumped`, and for administrators `dataLoss` and `backup`.",
                     },
                 },
             }}}},

@@ -391,7 +391,7 @@ impl EventStore {
         for event in events {
             for endpoint in endpoints
                 .iter()
-                .filter(|endpoint| endpoint.should_receive(event))
+                .filter(|endpoint| endpoint.should_receive(event, now))
             {
                 let body = (self.webhook_body)(event, endpoint.sees_vins);
                 let mut message =

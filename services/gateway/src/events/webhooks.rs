@@ -64,17 +64,24 @@ impl WebhookService {
              webhook_key_lost = true if that key is lost",
         );
 
-        if !config.has_webhook_key() || config.webhook_key_lost {
-            return Ok(());
-        }
-
-        for (endpoint, keys) in self.store.list_signing_keys_by_endpoint().await? {
-            if let Some(newest) = keys.first() {
-                keys::decrypt_private_key(&self.sealer, endpoint, &newest.private)
-                    .ok_or(WRONG_KEY)?;
-            }
+        let is_checked = config.has_webhook_key() && !config.webhook_key_lost;
+        if is_checked && !Self::can_decrypt_signing_keys(&self.store, &self.sealer).await? {
+            return Err(WRONG_KEY.into());
         }
         Ok(())
+    }
+
+    /// True if these keys decrypt the newest signing key of every endpoint.
+    pub(crate) async fn can_decrypt_signing_keys(
+        store: &EventStore,
+        sealer: &Sealer,
+    ) -> Result<bool, Error> {
+        let endpoints = store.list_signing_keys_by_endpoint().await?;
+        Ok(endpoints.iter().all(|(endpoint, keys)| {
+            keys.first().is_none_or(|newest| {
+                keys::decrypt_private_key(sealer, *endpoint, &newest.private).is_some()
+            })
+        }))
     }
 
     /// Encrypts signing keys under the current webhook key if they are still under an older one.

@@ -70,9 +70,10 @@ async fn start_frozen_gateway(
 /// Waits until this many jobs are leased, and returns their names.
 async fn wait_for_leased_jobs(env: &TestEnv, database: &Database, count: usize) -> Vec<String> {
     loop {
-        let leases = lease::list_held_by_others(database, "", env.clock.now())
-            .await
-            .unwrap();
+        let leases =
+            lease::list_held_by_others(database, "", env.clock.now(), time::Duration::MINUTE)
+                .await
+                .unwrap();
         let jobs: Vec<String> = leases
             .iter()
             .filter_map(|name| name.strip_prefix("readiness-job/"))
@@ -152,7 +153,7 @@ async fn retention_deletes_only_ended_leases_of_jobs(database: Database) {
             .unwrap();
     }
     let list_leases = async || {
-        lease::list_held_by_others(&database, "", yesterday)
+        lease::list_held_by_others(&database, "", yesterday, time::Duration::days(2))
             .await
             .unwrap()
     };

@@ -53,9 +53,11 @@ impl Store {
                 report = excluded.report, updated_at = excluded.updated_at \
             where inspection_drafts.revision < excluded.revision and inspection_drafts.inspection_id is null";
 
+        let trusted_time =
+            tongguan_storage::clock_guard::trusted_time(&self.db, context.at).await?;
         transaction!(self.db, storage::Error, |tx| {
             execute!(&mut *tx, |connection| sqlx::query(DELETE_EXPIRED)
-                .bind(Instant(context.at - RETENTION))
+                .bind(Instant(trusted_time - RETENTION))
                 .execute(&mut **connection))?;
 
             execute!(&mut *tx, |connection| sqlx::query(UPSERT)

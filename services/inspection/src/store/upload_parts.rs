@@ -86,10 +86,12 @@ impl Store {
             values ($1, $2, $3, $4, $5, $6) \
             on conflict (tenant_id, sha256, start) do nothing";
 
+        let trusted_time =
+            tongguan_storage::clock_guard::trusted_time(&self.db, context.at).await?;
         transaction!(self.db, |tx| {
             if start == 0 {
                 execute!(&mut *tx, |connection| sqlx::query(DELETE_EXPIRED)
-                    .bind(Instant(context.at - RETENTION))
+                    .bind(Instant(trusted_time - RETENTION))
                     .execute(&mut **connection))?;
                 let waiting: i64 = on!(&mut *tx, |connection| sqlx::query_scalar(COUNT_UPLOADS)
                     .bind(context.tenant.as_str())

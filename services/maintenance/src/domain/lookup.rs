@@ -8,6 +8,9 @@ use uuid::Uuid;
 use super::history::{CallerSuppliedFacts, SourceResponse};
 use super::outcome::Outcome;
 
+/// Longest wait between two attempts of a lookup, whatever a source asks for.
+pub(crate) const MAX_RETRY_WAIT: Duration = Duration::DAY;
+
 /// Who allowed the lookup of a vehicle's records.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) enum ConsentBasis {
@@ -163,7 +166,10 @@ impl Lookup {
                     .unwrap_or(0)
                     .into(),
             );
-            let wait = self.retry_delay(first_wait).max(retry_after);
+            let wait = self
+                .retry_delay(first_wait)
+                .max(retry_after)
+                .min(MAX_RETRY_WAIT);
             self.state = LookupState::Parked;
             self.next_attempt_at = (now + wait).min(self.deadline_at);
         }

@@ -148,7 +148,10 @@ impl ResponseTtls {
         now: OffsetDateTime,
     ) -> Freshness {
         let age = now - at;
-        if age <= self.fresh_period(outcome) {
+        if tongguan_vocabulary::is_from_future(at, now) {
+            // Its true age is unknown.
+            Freshness::Stale
+        } else if age <= self.fresh_period(outcome) {
             Freshness::Fresh
         } else if age <= self.usable {
             Freshness::Stale

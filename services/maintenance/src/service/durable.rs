@@ -67,7 +67,7 @@ impl Service {
 
     /// Erases raw responses, parsed responses and finished lookups whose retention period has ended.
     pub(crate) async fn erase_expired_data(&self) -> Result<ExpiredRowCounts, Error> {
-        let now = self.clock_and_ids.clock.now();
+        let now = self.store.trusted_time(self.now()).await?;
         let days_ago = |days: u32| now - time::Duration::days(i64::from(days));
         let raw_before = days_ago(self.config.raw_days);
         let answers_before = days_ago(self.config.answer_days);

@@ -73,3 +73,25 @@ impl Store {
         })
     }
 }
+
+/// False if there are raw answers, and these keys do not open the one that was stored last.
+pub async fn can_decrypt_raw_answers(
+    database: &storage::Database,
+    sealer: &Sealer,
+) -> Result<bool, storage::Error> {
+    const NEWEST: &str = "
+        select tenant_id, id, raw
+        from answers
+        where raw is not null
+        order by fetched_at desc
+        limit 1";
+
+    let row: Option<RawAnswerRow> = on!(database, |pool| sqlx::query_as(NEWEST)
+        .fetch_optional(pool)
+        .await)?;
+    Ok(row.is_none_or(|row| {
+        sealer
+            .open(&format!("{}/{}", row.tenant_id, row.id), &row.raw)
+            .is_ok()
+    }))
+}

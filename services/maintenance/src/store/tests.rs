@@ -22,6 +22,7 @@ tongguan_testkit::on_every_database! { crate::migrations();
     the_newest_answer_round_trips,
     repeated_request_returns_the_open_lookup,
     only_one_worker_claims_a_lookup,
+    answer_and_lease_from_a_clock_that_was_ahead_hide_nothing,
     worker_with_a_stale_lease_changes_nothing,
     retention_erases_raw_bytes_before_parsed_responses,
     an_answer_is_not_stored_if_its_vehicle_was_purged_since_its_request,
@@ -160,11 +161,36 @@ async fn the_newest_answer_round_trips(db: Database) {
         (&tenant(), "hunan", None),
     ] {
         let (found, _) = store
-            .find_answer_and_purge_number(tenant, &vin(), source)
+            .find_answer_and_purge_number(tenant, &vin(), source, later)
             .await
             .unwrap();
         assert_eq!(found, expected);
     }
+}
+
+async fn answer_and_lease_from_a_clock_that_was_ahead_hide_nothing(db: Database) {
+    let store = open_store(db).await;
+    let (next_year, lease) = (noon() + time::Duration::days(365), time::Duration::MINUTE);
+    start_lookup(&store, "a", 1).await;
+    store
+        .claim_due_lookups("one", next_year, next_year + lease, 1)
+        .await
+        .unwrap();
+    for (id, at) in [(1, next_year), (2, noon())] {
+        save_answer(&store, &sample_response(id, at), b"sealed").await;
+    }
+
+    let (answer, _) = store
+        .find_answer_and_purge_number(&tenant(), &vin(), "zhejiang", noon())
+        .await
+        .unwrap();
+    let claimed = store
+        .claim_due_lookups("two", noon(), noon() + lease, 1)
+        .await
+        .unwrap();
+
+    assert_eq!(answer, Some(sample_response(2, noon())));
+    assert_eq!(claimed.len(), 1);
 }
 
 async fn repeated_request_returns_the_open_lookup(db: Database) {
@@ -312,7 +338,7 @@ async fn an_answer_is_not_stored_if_its_vehicle_was_purged_since_its_request(db:
     let store = open_store(db).await;
     let latest = async || {
         let found = store
-            .find_answer_and_purge_number(&tenant(), &vin(), "zhejiang")
+            .find_answer_and_purge_number(&tenant(), &vin(), "zhejiang", noon())
             .await;
         found.unwrap().1
     };

@@ -36,7 +36,9 @@ impl CircuitBreaker {
     /// Time until which the source must not be queried; `None` if a request is allowed now.
     pub(crate) fn blocked_until(&self, now: OffsetDateTime) -> Option<OffsetDateTime> {
         let open = self.open?;
-        if now < open.until {
+        if now < open.until
+            && open.until <= tongguan_vocabulary::latest_credible_end(now, open.duration)
+        {
             Some(open.until)
         } else if open.probing {
             Some(now + open.duration.min(MAX_WAIT_FOR_PROBE))

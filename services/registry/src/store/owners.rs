@@ -179,7 +179,7 @@ impl Store {
 
     /// Removes erased data from the write-ahead log.
     pub(crate) async fn truncate_log(&self) {
-        tongguan_storage::truncate_log(&self.db).await;
+        tongguan_storage::erased_pages::truncate_log(&self.db).await;
     }
 
     /// Vault accesses and erasures, oldest first.

@@ -2,9 +2,11 @@
 //!
 //! A copy is named by its time in China, its occasion and its installation, such as `2027-01-02-093000.daily.5f3a9c1e`. Only a copy
 //! with such a name, and of this installation, is ever deleted.
+//!
+//! A wrong clock gives a copy a wrong name. So each copy also has its place in the order in which the copies were made.
 
 #[cfg(test)]
-mod tests;
+pub(super) mod tests;
 
 use std::fs::{self, File};
 use std::io;
@@ -14,19 +16,28 @@ use time::format_description::BorrowedFormatItem;
 use time::format_description::well_known::Rfc3339;
 use time::macros::format_description;
 use time::{Duration, OffsetDateTime, PrimitiveDateTime};
+use tongguan_language::Language;
 use tongguan_storage::durable;
-use tongguan_vocabulary::CHINA_OFFSET;
+use tongguan_vocabulary::{CHINA_OFFSET, Clock, is_from_future};
 
 use super::{
     MANIFEST_FILE, add_path_to_error, create_backup_after, file_size_and_sha256,
-    list_files_to_copy, list_sqlite_files, verify_backup,
+    find_path_in_backup, list_files_to_copy, list_sqlite_files, read_manifest, to_slash_path,
+    verify_backup,
 };
+use crate::lost_data::marker::path_in_data_folder;
+use crate::texts::text;
 use crate::{Role, Settings};
 
 /// One process at a time copies and deletes.
 pub(super) const LOCK_FILE: &str = ".tongguan-backups";
 
-const DAILY_COPIES: usize = 7;
+/// The file in a copy with its [`BackupCopy::order`]. The manifest cannot have it, because earlier versions refuse unknown fields.
+const ORDER_FILE: &str = "order.txt";
+const MARKER_EXPLANATION: &str =
+    "Tongguan notices by this file that the disk with this folder of backups is not connected.";
+
+pub(crate) const DAILY_COPIES: usize = 7;
 const KEEP_BEFORE_MIGRATION: Duration = Duration::days(30);
 /// The space that a copy leaves free, beyond room for the databases to double.
 const RESERVE_BYTES: u64 = 256 << 20;
@@ -63,19 +74,22 @@ pub(super) enum Retention {
 pub(crate) struct BackupCopy {
     pub(crate) path: PathBuf,
     pub(crate) made_at: OffsetDateTime,
+    /// Larger for a copy that was made later: its time in seconds, or one more than that of the copy before it.
+    order: i64,
     pub(crate) occasion: Occasion,
     /// False for a copy of another installation, or of an earlier one in this place.
     pub(crate) is_own: bool,
 }
 
 impl BackupCopy {
-    /// When the copy is deleted, if one is made each day.
-    pub(crate) fn expires_at(&self) -> OffsetDateTime {
-        self.made_at
-            + match self.occasion {
-                Occasion::Daily | Occasion::AfterEmptyStart => Duration::days(DAILY_COPIES as i64),
-                Occasion::BeforeMigration => KEEP_BEFORE_MIGRATION,
-            }
+    /// When the copy is deleted, if one is made each day from `now` on.
+    pub(crate) fn expires_at(&self, now: OffsetDateTime) -> OffsetDateTime {
+        let week = Duration::days(DAILY_COPIES as i64);
+        match self.occasion {
+            Occasion::Daily => self.made_at.min(now) + week,
+            Occasion::AfterEmptyStart => self.made_at + week,
+            Occasion::BeforeMigration => self.made_at + KEEP_BEFORE_MIGRATION,
+        }
     }
 
     /// The other files are mostly shared with later copies.
@@ -86,15 +100,49 @@ impl BackupCopy {
 
 /// Why no copy was made.
 #[derive(Debug, thiserror::Error)]
-pub(super) enum SkipReason {
-    #[error("it needs {} MiB of free space, and its disk has {} MiB", .needed >> 20, .free >> 20)]
-    NoSpace { needed: u64, free: u64 },
-    #[error(transparent)]
+#[error("{}", self.describe(Language::English))]
+pub(crate) enum SkipReason {
+    NoSpace {
+        needed: u64,
+        free: u64,
+    },
+    /// The configured folder had copies, and now has not even the lock file.
+    DiskGone {
+        folder: PathBuf,
+        marker: PathBuf,
+    },
     Backup(#[from] super::Error),
-    #[error(transparent)]
     Io(#[from] io::Error),
-    #[error(transparent)]
     Time(#[from] time::error::Format),
+}
+
+impl SkipReason {
+    pub(crate) fn describe(&self, language: Language) -> String {
+        match self {
+            Self::NoSpace { needed, free } => text!(
+                language,
+                "cli-backup-no-space",
+                needed = (needed >> 20).to_string(),
+                free = (free >> 20).to_string()
+            ),
+            Self::DiskGone { folder, marker } => text!(
+                language,
+                "cli-backup-disk-gone",
+                folder = folder.display().to_string(),
+                marker = marker.display().to_string()
+            ),
+            Self::Backup(error) => error.describe_with_causes(language),
+            Self::Io(error) => error.to_string(),
+            Self::Time(error) => error.to_string(),
+        }
+    }
+}
+
+/// Photographs and other evidence that a backup has, and the installation no longer has.
+pub(crate) struct MissingEvidence {
+    pub(crate) count: usize,
+    /// The folder in the backup that has them.
+    pub(crate) backup: PathBuf,
 }
 
 pub(crate) struct BackupFolder<'a> {
@@ -118,24 +166,40 @@ impl<'a> BackupFolder<'a> {
         }
     }
 
+    /// The same, but new copies go into the data folder.
+    pub(super) fn inside_data_folder(self) -> Self {
+        Self {
+            path: self.settings.inner_backup_folder(),
+            ..self
+        }
+    }
+
     /// The copies of all installations, oldest first.
     pub(crate) fn list_copies(&self) -> Vec<BackupCopy> {
-        let entries = fs::read_dir(&self.path).into_iter().flatten().flatten();
+        let mut folders = vec![
+            self.settings.backup_folder(),
+            self.settings.inner_backup_folder(),
+        ];
+        folders.dedup_by_key(|folder| fs::canonicalize(folder).ok());
+
+        let entries = folders.iter().flat_map(fs::read_dir).flatten().flatten();
         let mut copies: Vec<BackupCopy> = entries
             .filter_map(|entry| self.recognise_copy(&entry.path()))
             .collect();
-        copies.sort_by_key(|copy| copy.made_at);
+        copies.sort_by_key(|copy| (copy.order, copy.made_at));
         copies
     }
 
     fn recognise_copy(&self, path: &Path) -> Option<BackupCopy> {
         let (time, rest) = path.file_name()?.to_str()?.split_once('.')?;
         let (occasion, installation) = rest.split_once('.')?;
+        let made_at = PrimitiveDateTime::parse(time, TIME_FORMAT)
+            .ok()?
+            .assume_offset(CHINA_OFFSET);
         let copy = BackupCopy {
             path: path.to_owned(),
-            made_at: PrimitiveDateTime::parse(time, TIME_FORMAT)
-                .ok()?
-                .assume_offset(CHINA_OFFSET),
+            made_at,
+            order: read_order(path, made_at),
             occasion: [
                 Occasion::Daily,
                 Occasion::BeforeMigration,
@@ -164,8 +228,73 @@ impl<'a> BackupFolder<'a> {
     pub(crate) fn find_newest_before(&self, noticed_at: OffsetDateTime) -> Option<BackupCopy> {
         self.list_copies()
             .into_iter()
-            .filter(|copy| copy.made_at <= noticed_at)
-            .max_by_key(|copy| (copy.occasion != Occasion::AfterEmptyStart, copy.made_at))
+            .filter(|copy| !copy.is_own || copy.made_at <= noticed_at)
+            .max_by_key(|copy| copy.occasion != Occasion::AfterEmptyStart)
+    }
+
+    /// The newest backup of a key that differs from the key's file, or any if that file is missing.
+    pub(crate) fn find_other_version(&self, file: &Path) -> Option<PathBuf> {
+        let path_in_backup = find_path_in_backup(self.settings, file)?;
+        let current = file_size_and_sha256(file).ok();
+
+        let mut copies = self.list_copies();
+        // The copies of another installation come last. Without the token issuer's key, none is known to be of this one.
+        copies.sort_by_key(|copy| copy.is_own);
+        copies
+            .iter()
+            .map(|copy| copy.path.join(&path_in_backup))
+            .rfind(|backup| {
+                file_size_and_sha256(backup).is_ok_and(|version| Some(version) != current)
+            })
+    }
+
+    /// The evidence that a copy has and the installation lacks. Inspection never deletes any.
+    pub(crate) fn find_missing_evidence(&self, copy: &BackupCopy) -> Option<MissingEvidence> {
+        const DIGEST_LENGTH: usize = 64;
+
+        let config = &self.settings.inspection.service;
+        let folder_in_backup = find_path_in_backup(self.settings, &config.evidence_folder)
+            .filter(|_| config.evidence_bucket.name.is_empty())?;
+        let prefix = format!("{}/", to_slash_path(&folder_in_backup));
+
+        let count = read_manifest(&copy.path)
+            .ok()?
+            .files
+            .iter()
+            .filter_map(|entry| entry.path.strip_prefix(&prefix).map(Path::new))
+            // Evidence is named by its digest. Another file was only being written.
+            .filter(|relative| {
+                relative
+                    .file_name()
+                    .is_some_and(|name| name.len() == DIGEST_LENGTH)
+            })
+            .filter(|relative| !config.evidence_folder.join(relative).exists())
+            .count();
+        (count > 0).then(|| MissingEvidence {
+            count,
+            backup: copy.path.join(folder_in_backup),
+        })
+    }
+
+    /// Fails if the configured folder was used, and is gone or empty now. Its path then leads to the disk below the mount point.
+    pub(crate) fn ensure_disk_is_connected(&self) -> Result<(), SkipReason> {
+        let marker = self.marker_path();
+        let was_used = fs::read_to_string(&marker).is_ok_and(|text| text == self.marker_text());
+        if was_used && !self.path.join(LOCK_FILE).exists() {
+            return Err(SkipReason::DiskGone {
+                folder: self.path.clone(),
+                marker,
+            });
+        }
+        Ok(())
+    }
+
+    fn marker_path(&self) -> PathBuf {
+        path_in_data_folder(self.settings, "backups")
+    }
+
+    fn marker_text(&self) -> String {
+        format!("{MARKER_EXPLANATION}\n{}\n", self.path.display())
     }
 
     /// Blocks while it reads and writes files.
@@ -175,7 +304,14 @@ impl<'a> BackupFolder<'a> {
         retention: Retention,
         now: OffsetDateTime,
     ) -> Result<PathBuf, SkipReason> {
+        self.ensure_disk_is_connected()?;
         let _lock = add_path_to_error(&self.path, self.lock())?;
+        if self.path == self.settings.backup.folder
+            && let Err(error) = durable::replace(&self.marker_path(), self.marker_text().as_bytes())
+        {
+            tracing::warn!(%error, "cannot write the marker of the folder of backups");
+        }
+
         let unfinished = self.path.join(format!("unfinished.{}", self.installation));
         if unfinished.exists() {
             fs::remove_dir_all(&unfinished)?;
@@ -198,6 +334,16 @@ impl<'a> BackupFolder<'a> {
         )
         .await?;
         verify_backup(&unfinished)?;
+
+        let after_last = self
+            .list_copies()
+            .last()
+            .map_or(0, |last| last.order.saturating_add(1));
+        let order = now.unix_timestamp().max(after_last);
+        durable::write(
+            &unfinished.join(ORDER_FILE),
+            format!("{order}\n").as_bytes(),
+        )?;
         let time = now.to_offset(CHINA_OFFSET).format(TIME_FORMAT)?;
         let finished = self
             .path
@@ -259,20 +405,32 @@ impl<'a> BackupFolder<'a> {
         Ok(())
     }
 
-    /// Daily copies go by their number, so that a holiday leaves more than one. A copy from a clock that was ahead does not count.
+    /// No copy goes before seven later daily ones exist, so that neither a holiday nor a wrong date leaves only one.
     fn delete_expired(&self, now: OffsetDateTime) -> io::Result<()> {
-        let daily = self
-            .list_own(Occasion::Daily)
+        let mut later_daily_copies = 0;
+        for copy in self
+            .list_copies()
             .into_iter()
             .rev()
-            .filter(|copy| copy.made_at <= now)
-            .skip(DAILY_COPIES);
-        let others = self.list_copies().into_iter().filter(|copy| {
-            copy.is_own && copy.occasion != Occasion::Daily && copy.expires_at() < now
-        });
-        daily
-            .chain(others)
-            .try_for_each(|copy| fs::remove_dir_all(copy.path))
+            .filter(|copy| copy.is_own)
+        {
+            let is_daily = copy.occasion == Occasion::Daily;
+            if later_daily_copies >= DAILY_COPIES && (is_daily || copy.expires_at(now) < now) {
+                fs::remove_dir_all(copy.path)?;
+            }
+            later_daily_copies += usize::from(is_daily);
+        }
+        Ok(())
+    }
+}
+
+/// A copy of version 0.5.0 has only its time. If that lies in the future, its age is unknown, and it counts as the oldest.
+fn read_order(copy: &Path, made_at: OffsetDateTime) -> i64 {
+    let stored = fs::read_to_string(copy.join(ORDER_FILE)).ok();
+    match stored.and_then(|text| text.trim().parse().ok()) {
+        Some(order) => order,
+        None if is_from_future(made_at, Clock::system().now()) => 0,
+        None => made_at.unix_timestamp(),
     }
 }
 

@@ -1,16 +1,22 @@
 //! Restores a backup, into a new folder or beside the data of other services. It overwrites nothing.
 
 use std::collections::BTreeMap;
+use std::fs;
 use std::path::{Path, PathBuf};
 
-use tongguan_storage::backup;
+use tongguan_storage::backup::{self, BackupError};
+use tongguan_storage::durable;
 
 use super::{
-    Error, Manifest, Result, add_path_to_error, copy_file, create_private_folder,
-    file_size_and_sha256, list_sqlite_files,
+    Error, Manifest, ManifestEntry, Result, add_path_to_error, copy_file, create_private_folder,
+    file_size_and_sha256, join_path, list_sqlite_files,
 };
-use crate::lost_data::marker::is_marker;
+use crate::lost_data::Advice;
+use crate::lost_data::marker::{is_marker, path_in_data_folder};
+use crate::texts::text;
 use crate::{Role, Settings};
+
+const MARKER_EXPLANATION: &str = "Tongguan notices by this file that a restore is not finished.";
 
 impl Manifest {
     /// The services whose databases the backup has.
@@ -32,19 +38,110 @@ impl Manifest {
     }
 }
 
+/// A restore whose files are in place. No role starts on them until [`UnfinishedRestore::finish`].
+#[derive(Debug)]
+#[must_use]
+pub struct UnfinishedRestore {
+    markers: Vec<PathBuf>,
+}
+
+impl UnfinishedRestore {
+    /// Lets the restored roles start.
+    pub fn finish(self) -> Result<()> {
+        self.markers
+            .iter()
+            .try_for_each(|marker| add_path_to_error(marker, fs::remove_file(marker)))
+    }
+}
+
+/// Each role that is being restored has a marker, whose last line is the digest of the copy of its database.
+fn marker_path(settings: &Settings, role: Role) -> PathBuf {
+    path_in_data_folder(settings, &format!("restore-of-{role}"))
+}
+
+/// Fails if the restore of one of these roles was begun and not finished.
+pub(crate) fn ensure_no_restore_is_unfinished(
+    settings: &Settings,
+    roles: &[Role],
+) -> std::result::Result<(), Advice> {
+    let markers: Vec<String> = roles
+        .iter()
+        .map(|role| marker_path(settings, *role))
+        .filter(|marker| marker.exists())
+        .map(|marker| marker.display().to_string())
+        .collect();
+    if markers.is_empty() {
+        return Ok(());
+    }
+    Err(Advice::new(move |language| {
+        text!(
+            language,
+            "cli-recovery-unfinished-restore",
+            files = markers.join(", ")
+        )
+    }))
+}
+
 /// Restores a checked backup. Its databases must be absent or empty, and its keys absent or the same.
+///
+/// Every file appears whole or not at all. So the repetition of an interrupted restore copies only what is missing.
 pub async fn restore_backup(
     settings: &Settings,
     backup_folder: &Path,
     manifest: &Manifest,
-) -> Result<()> {
+) -> Result<UnfinishedRestore> {
     let mismatches = find_engine_mismatches(settings, manifest);
     if !mismatches.is_empty() {
         return Err(Error::OtherEngine(mismatches));
     }
 
-    // Check all targets before the first write, because an interrupted restore cannot be repeated.
-    let roles = manifest.roles();
+    // All targets are checked before the first write.
+    let databases: Vec<(Role, &ManifestEntry)> = manifest
+        .files
+        .iter()
+        .filter_map(|entry| Some((entry.role?, entry)))
+        .collect();
+    let new_roles: Vec<Role> = databases
+        .iter()
+        .filter(|(role, entry)| !was_begun(settings, *role, entry))
+        .map(|(role, _)| *role)
+        .collect();
+    ensure_databases_are_empty(settings, &new_roles).await?;
+    let copies = list_missing_files(settings, manifest, &new_roles)?;
+
+    let data_folder = &settings.data.folder;
+    add_path_to_error(data_folder, create_private_folder(data_folder))?;
+    let mut markers = Vec::new();
+    for (role, entry) in &databases {
+        let marker = marker_path(settings, *role);
+        durable::replace(
+            &marker,
+            format!("{MARKER_EXPLANATION}\n{}\n", entry.sha256).as_bytes(),
+        )
+        .map_err(|error| Error::Write(marker.clone(), error))?;
+        markers.push(marker);
+    }
+
+    for (role, entry) in databases {
+        match backup::restore(&backup_folder.join(&entry.path), &settings.database(role)).await {
+            Ok(()) => {}
+            Err(BackupError::NotEmpty(_)) if !new_roles.contains(&role) => {}
+            Err(source) => return Err(Error::Database { role, source }),
+        }
+    }
+    for (source, target) in copies {
+        copy_file(&backup_folder.join(source), &target)?;
+    }
+    Ok(UnfinishedRestore { markers })
+}
+
+/// True if an unfinished restore has begun with this copy of the role's database.
+fn was_begun(settings: &Settings, role: Role, copy: &ManifestEntry) -> bool {
+    fs::read_to_string(marker_path(settings, role))
+        .is_ok_and(|text| text.lines().last() == Some(&copy.sha256))
+}
+
+async fn ensure_databases_are_empty(settings: &Settings, roles: &[Role]) -> Result<()> {
     let mut occupied: Vec<String> = roles
         .iter()
         .flat_map(|role| list_sqlite_files(settings, *role))
@@ -54,32 +151,21 @@ pub async fn restore_backup(
     if !occupied.is_empty() {
         return Err(Error::Occupied(occupied));
     }
-    for role in roles {
+
+    for &role in roles {
         backup::ensure_empty(&settings.database(role))
             .await
             .map_err(|source| Error::Database { role, source })?;
     }
-    let copies = list_missing_files(settings, manifest)?;
-
-    let data_folder = &settings.data.folder;
-    add_path_to_error(data_folder, create_private_folder(data_folder))?;
-    for entry in &manifest.files {
-        if let Some(role) = entry.role {
-            backup::restore(&backup_folder.join(&entry.path), &settings.database(role))
-                .await
-                .map_err(|source| Error::Database { role, source })?;
-        }
-    }
-    for (source, target) in copies {
-        copy_file(&backup_folder.join(source), &target)?;
-    }
     Ok(())
 }
 
-/// The files to copy, each with its target. An identical key that is already there, for example from a secret, stays.
+/// The files to copy, each with its target. An identical key that is already there, for example from a secret, stays. Only the
+/// keys of `new_roles` must be identical, because an unfinished restore may have replaced others.
 fn list_missing_files<'a>(
     settings: &Settings,
     manifest: &'a Manifest,
+    new_roles: &[Role],
 ) -> Result<Vec<(&'a str, PathBuf)>> {
     let configured_paths = list_configured_paths(settings);
     let roles = manifest.roles();
@@ -103,7 +189,10 @@ fn list_missing_files<'a>(
         }
 
         match file_size_and_sha256(&target) {
-            Ok(existing) if is_own && !entry.has_size_and_sha256(&existing) => {
+            Ok(existing)
+                if belongs_to(settings, new_roles, &target)
+                    && !entry.has_size_and_sha256(&existing) =>
+            {
                 differing.push(target.display().to_string());
             }
             Ok(_) => {}
@@ -170,9 +259,4 @@ fn find_engine_mismatches(settings: &Settings, manifest: &Manifest) -> Vec<Strin
             format!("{path}: set TONGGUAN_{section}__DATABASE__URL to a {scheme}:// address")
         })
         .collect()
-}
-
-/// Joins two paths. An empty `relative` adds no trailing slash, because `base` may be a file.
-fn join_path(base: &Path, relative: &Path) -> PathBuf {
-    base.join(relative).components().collect()
 }

@@ -1,5 +1,8 @@
 //! When the embedded default backs itself up: once on each day on which it runs, and before a migration.
 
+#[cfg(test)]
+mod tests;
+
 use std::io;
 use std::path::PathBuf;
 use std::sync::Arc;
@@ -15,14 +18,26 @@ use tongguan_storage::{self as storage, Database, losses};
 use tongguan_vocabulary::{Clock, day_in_china};
 
 use super::automatic::{BackupFolder, Occasion, Retention, SkipReason};
-use crate::compose::{format_error_chain, migrations, open_and_migrate};
+use super::read_manifest;
+use crate::compose::{migrations, open_and_migrate};
+use crate::lost_data::clock::find_clock_jump;
+use crate::lost_data::keys::find_lost_keys;
 use crate::lost_data::watch::is_unreleased_copy;
-use crate::lost_data::{ALL_SERVICES, list_losses, marker};
+use crate::lost_data::{ALL_SERVICES, Advice, FILES, ensure_databases_are_whole, list_losses};
+use crate::program_name::program_name;
 use crate::settings::SCRATCH_MARKER;
+use crate::texts::text;
 use crate::{Role, Settings};
 
 /// How often the process looks whether a copy is due. A skipped one is tried again then.
 const INTERVAL: Duration = Duration::from_hours(1);
+
+/// Where a copy goes.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Place {
+    BackupFolder,
+    DataFolder,
+}
 
 pub(crate) struct BackupSchedule {
     settings: Settings,
@@ -61,33 +76,69 @@ impl BackupSchedule {
         })
     }
 
-    /// Call this before a database is created or migrated. Returns what became of a copy, in words, if one was due.
-    pub(crate) async fn prepare_migration(&self) -> Option<String> {
-        marker::ensure_none_is_missing(&self.settings, &Role::ALL)
-            .await
-            .ok()?;
-        if let Err(error) = self.check_for_lost_folder().await {
+    /// Call this before a database is created or migrated. Returns the copy, if one was due. Fails if none could be made.
+    pub(crate) async fn prepare_migration(&self) -> Result<Option<PathBuf>, Advice> {
+        let whole = ensure_databases_are_whole(&self.settings, &Role::ALL).await;
+        if whole.is_ok()
+            && let Err(error) = self.check_for_lost_folder().await
+        {
             tracing::warn!(%error, "cannot record that this installation began empty");
         }
+        if !self.is_copy_due_before_migration().await {
+            return Ok(None);
+        }
+        whole?;
 
-        // A start that fails again and again must not fill the disk.
+        let occasion = Occasion::BeforeMigration;
+        let first_failure = match self
+            .copy(occasion, Retention::KeepAll, Place::BackupFolder)
+            .await
+        {
+            Ok(copy) => return Ok(Some(copy)),
+            Err(reason) => reason,
+        };
+        let last_failure = match self
+            .copy(occasion, Retention::KeepAll, Place::DataFolder)
+            .await
+        {
+            Ok(copy) => return Ok(Some(copy)),
+            Err(reason) => reason,
+        };
+
+        Err(Advice::from_lines(move |language| {
+            let mut lines = vec![
+                text!(language, "cli-recovery-no-upgrade-backup").to_owned(),
+                first_failure.describe(language),
+                last_failure.describe(language),
+                text!(
+                    language,
+                    "cli-recovery-migrate-without-backup",
+                    command = format!("{} migrate --without-backup", program_name())
+                ),
+            ];
+            lines.dedup();
+            lines
+        }))
+    }
+
+    async fn is_copy_due_before_migration(&self) -> bool {
+        // A start that fails again and again must not fill the disk. The first copy is the one that no migration has touched.
         let last = BackupFolder::new(&self.settings).find_newest();
         if last.is_some_and(|copy| {
             copy.occasion == Occasion::BeforeMigration
                 && day_in_china(copy.made_at) == self.clock.today_in_china()
+                && read_manifest(&copy.path)
+                    .is_ok_and(|manifest| manifest.program == env!("CARGO_PKG_VERSION"))
         }) {
-            return None;
+            return false;
         }
 
         for role in Role::ALL {
             if self.needs_migration(role).await {
-                return Some(
-                    self.copy(Occasion::BeforeMigration, Retention::KeepAll)
-                        .await,
-                );
+                return true;
             }
         }
-        None
+        false
     }
 
     async fn needs_migration(&self, role: Role) -> bool {
@@ -121,45 +172,81 @@ impl BackupSchedule {
         }
 
         loop {
-            let (occasion, retention) = match list_losses(databases).await {
-                Ok(losses) if losses.is_empty() => (Occasion::Daily, Retention::DeleteExpired),
-                Ok(losses) if losses.contains_key(ALL_SERVICES) => {
-                    (Occasion::AfterEmptyStart, Retention::KeepAll)
-                }
-                _ => (Occasion::Daily, Retention::KeepAll),
-            };
-            let copies = BackupFolder::new(&self.settings).list_own(occasion);
-            let is_due = copies
-                .iter()
-                .all(|copy| day_in_china(copy.made_at) != self.clock.today_in_china());
-            // A trial restore may share the folder with its original, whose copies it must not displace.
-            if is_due && !is_unreleased_copy(databases).await.unwrap_or_default() {
-                self.copy(occasion, retention).await;
-            }
+            self.copy_if_due(databases).await;
             tokio::time::sleep(INTERVAL).await;
         }
     }
 
-    /// Logs and returns what happened.
-    async fn copy(&self, occasion: Occasion, retention: Retention) -> String {
-        let result = self.copy_on_own_thread(occasion, retention).await;
-        self.was_skipped.store(result.is_err(), Ordering::Relaxed);
-
-        match result {
-            Ok(path) => {
-                let message = format!("made the backup {}", path.display());
-                tracing::info!("{message}");
-                message
-            }
-            Err(reason) => {
-                let message = format!(
-                    "the automatic backup was skipped: {}",
-                    format_error_chain(&reason)
-                );
-                tracing::warn!("{message}");
-                message
-            }
+    /// Makes today's copy, unless it exists.
+    async fn copy_if_due(&self, databases: &[(Role, Database)]) {
+        let losses = list_losses(databases).await;
+        let occasion = match &losses {
+            Ok(losses) if losses.contains_key(ALL_SERVICES) => Occasion::AfterEmptyStart,
+            _ => Occasion::Daily,
+        };
+        let last = BackupFolder::new(&self.settings).list_own(occasion).pop();
+        let is_due =
+            last.is_none_or(|copy| day_in_china(copy.made_at) != self.clock.today_in_china());
+        // A trial restore may share the folder with its original, whose copies it must not displace.
+        if !is_due || is_unreleased_copy(databases).await.unwrap_or_default() {
+            return;
         }
+
+        let has_lost_files = self.record_lost_files(databases).await;
+        let is_clock_doubted = find_clock_jump(databases, &self.clock)
+            .await
+            .is_some_and(|jump| jump.is_ahead());
+        let retention =
+            if losses.is_ok_and(|losses| losses.is_empty()) && !has_lost_files && !is_clock_doubted
+            {
+                Retention::DeleteExpired
+            } else {
+                Retention::KeepAll
+            };
+        let _logged = self.copy(occasion, retention, Place::BackupFolder).await;
+    }
+
+    /// Records a loss, and returns true, if the next copy would lack evidence or a key that an earlier one has.
+    async fn record_lost_files(&self, databases: &[(Role, Database)]) -> bool {
+        let settings = self.settings.clone();
+        let find_evidence = move || {
+            let backups = BackupFolder::new(&settings);
+            backups.find_missing_evidence(&backups.find_newest()?)
+        };
+        let mut has_lost_files =
+            !matches!(tokio::task::spawn_blocking(find_evidence).await, Ok(None));
+        for (role, database) in databases {
+            let lost_keys = find_lost_keys(&self.settings, *role, database).await;
+            has_lost_files |= lost_keys.iter().any(|key| key.backup.is_some());
+        }
+
+        if has_lost_files
+            && let Some((_, gateway)) = databases.iter().find(|(role, _)| *role == Role::Gateway)
+            && let Err(error) = losses::record(gateway, FILES, self.clock.now()).await
+        {
+            tracing::warn!(%error, "cannot record that files were lost");
+        }
+        has_lost_files
+    }
+
+    /// Logs and returns what happened.
+    async fn copy(
+        &self,
+        occasion: Occasion,
+        retention: Retention,
+        place: Place,
+    ) -> Result<PathBuf, SkipReason> {
+        let result = self.copy_on_own_thread(occasion, retention, place).await;
+        // A copy in the data folder does not end the warning about the backup folder.
+        if place == Place::BackupFolder {
+            self.was_skipped.store(result.is_err(), Ordering::Relaxed);
+        }
+
+        match &result {
+            Ok(path) => tracing::info!("made the backup {}", path.display()),
+            Err(reason) => tracing::warn!("the automatic backup was skipped: {reason}"),
+        }
+        result
     }
 
     /// A stop of the process does not wait for that thread. The next copy removes what it leaves.
@@ -167,13 +254,18 @@ impl BackupSchedule {
         &self,
         occasion: Occasion,
         retention: Retention,
+        place: Place,
     ) -> Result<PathBuf, SkipReason> {
         let (settings, now) = (self.settings.clone(), self.clock.now());
         let copy = move || {
             let runtime = tokio::runtime::Builder::new_current_thread()
                 .enable_all()
                 .build()?;
-            runtime.block_on(BackupFolder::new(&settings).make_copy(occasion, retention, now))
+            let backups = match place {
+                Place::BackupFolder => BackupFolder::new(&settings),
+                Place::DataFolder => BackupFolder::new(&settings).inside_data_folder(),
+            };
+            runtime.block_on(backups.make_copy(occasion, retention, now))
         };
 
         let (sender, receiver) = tokio::sync::oneshot::channel();

@@ -7,6 +7,8 @@ use time::format_description::well_known::Rfc3339;
 use tongguan_vocabulary::Clock;
 
 use super::{CommandError, named_or_all_roles, output};
+use crate::lost_data::connect_to_existing_database;
+use crate::lost_data::keys::find_lost_keys;
 use crate::{Role, Settings, backup};
 
 #[derive(Debug, Args)]
@@ -26,6 +28,18 @@ impl BackupArgs {
         let roles = named_or_all_roles(self.roles);
         let made_at = Clock::system().now().format(&Rfc3339)?;
         let manifest = backup::create_backup(&settings, &roles, &self.folder, &made_at).await?;
+
+        for &role in &roles {
+            if let Some(database) = connect_to_existing_database(&settings, role).await {
+                for key in find_lost_keys(&settings, role, &database).await {
+                    let problem = key.describe(tongguan_language::Language::English);
+                    output::print_notice(&format!(
+                        "NOT in the backup, so keep the earlier ones: {problem}"
+                    ));
+                }
+                tongguan_storage::close(&database).await;
+            }
+        }
 
         if self.json {
             output::print_json(&manifest);

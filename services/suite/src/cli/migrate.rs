@@ -5,9 +5,10 @@ use tongguan_storage::examine::count_pending_migrations;
 use tongguan_storage::{Error, StorageFormat, connect, migrate};
 use tongguan_vocabulary::Clock;
 
+use super::language::LanguageArgs;
 use super::{CommandError, named_or_all_roles, output};
 use crate::backup::schedule::BackupSchedule;
-use crate::lost_data::marker;
+use crate::lost_data::{Advice, ensure_databases_are_whole, marker};
 use crate::program_version::refuse_older_programs;
 use crate::{Role, Settings, compose};
 
@@ -26,16 +27,32 @@ pub(super) struct MigrateArgs {
     /// An older program can lose data that it does not know. Versions up to 0.4.0 do not read the mark.
     #[arg(long)]
     refuse_older_programs: bool,
+    /// Migrate although the automatic backup cannot be made. Make a backup of your own first.
+    #[arg(long)]
+    without_backup: bool,
+    #[command(flatten)]
+    language_args: LanguageArgs,
 }
 
 impl MigrateArgs {
     pub(super) async fn run(self, settings: Settings) -> Result<(), CommandError> {
         let roles = named_or_all_roles(self.roles.clone());
-        marker::ensure_none_is_missing(&settings, &roles).await?;
-        if let Some(backups) = BackupSchedule::for_roles(&settings, &Role::ALL, &Clock::system())
-            && let Some(outcome) = backups.prepare_migration().await
-        {
-            output::print_notice(&outcome);
+        let to_error = |advice: Advice| {
+            CommandError::Unreachable(advice.in_language(self.language_args.language()))
+        };
+        ensure_databases_are_whole(&settings, &roles)
+            .await
+            .map_err(to_error)?;
+
+        if let Some(backups) = BackupSchedule::for_roles(&settings, &Role::ALL, &Clock::system()) {
+            match Box::pin(backups.prepare_migration()).await {
+                Ok(Some(copy)) => {
+                    output::print_notice(&format!("made the backup {}", copy.display()));
+                }
+                Ok(None) => {}
+                Err(_) if self.without_backup => output::print_notice("migrating without a backup"),
+                Err(advice) => return Err(to_error(advice)),
+            }
         }
 
         for role in roles {

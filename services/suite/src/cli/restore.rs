@@ -1,24 +1,29 @@
 //! `tongguan restore`: restores a backup into empty databases, and checks them.
 
-use std::path::PathBuf;
+use std::collections::HashSet;
+use std::fmt::Display;
+use std::path::{Path, PathBuf};
 
 use clap::Args;
 use time::OffsetDateTime;
 use time::format_description::well_known::Rfc3339;
 use tongguan_clearance::restored::{
     ask_for_next_numbers, check_all_cars_again, continue_with_new_log_key, resume_issuing,
-    suspend_issuing,
+    set_log_in_doubt, suspend_issuing,
 };
 use tongguan_language::Language;
 use tongguan_storage::{Database, losses};
-use tongguan_vocabulary::Clock;
+use tongguan_vocabulary::{Clock, is_from_future};
 
+use super::language::LanguageArgs;
 use super::verify::age_in_words;
 use super::{CommandError, named_or_all_roles, open_existing_database, output};
 use crate::backup::automatic::BackupFolder;
+use crate::backup::{Manifest, UnfinishedRestore};
 use crate::compose::{format_error_chain, open_and_migrate};
 use crate::doctor::{Severity, check_database};
 use crate::lost_data::{MANUAL, describe_lost_entries, marker};
+use crate::texts::text;
 use crate::{Role, Settings, backup};
 
 #[derive(Debug, Args)]
@@ -28,7 +33,7 @@ pub(super) struct RestoreArgs {
     folder: Option<PathBuf>,
     /// Confirm that the original installation is stopped, so that this copy may issue certificates.
     ///
-    /// Until then, the copy issues, reserves and uses none, and numbers no invoice. If a folder is given, the backup is restored first.
+    /// Until then, the copy issues, reserves and uses none, and numbers and revises no invoice. If a folder is given, the backup is restored first.
     #[arg(long)]
     original_is_stopped: bool,
     /// Only check the files of the backup, without restoring them.
@@ -37,130 +42,215 @@ pub(super) struct RestoreArgs {
     /// Service to restore beside the others; repeat the option for several. By default, all that the backup has.
     #[arg(long = "service", value_name = "SERVICE", requires = "folder")]
     roles: Vec<Role>,
+    /// Restore everything but the damaged files, and name these. A damaged database is never left out.
+    #[arg(long, requires = "folder", conflicts_with = "check")]
+    skip_damaged: bool,
     /// Confirm that you have entered again what was lost. This ends the warnings, and old backups expire again.
     #[arg(long, conflicts_with = "folder")]
     acknowledge_loss: bool,
+    #[command(flatten)]
+    language_args: LanguageArgs,
 }
 
 impl RestoreArgs {
     /// Verifies a backup, restores it, and checks the restored databases. Without a folder, it only allows an earlier restored
     /// copy to issue certificates.
     pub(super) async fn run(self, settings: Settings) -> Result<(), CommandError> {
+        let language = self.language_args.language();
         let Some(folder) = &self.folder else {
             if self.original_is_stopped {
-                allow_issuing(&settings).await?;
+                allow_issuing(&settings, language).await?;
             }
             if self.acknowledge_loss {
-                acknowledge_losses(&settings).await?;
+                acknowledge_losses(&settings, language).await?;
             }
             return Ok(());
         };
 
-        if !folder.join(backup::MANIFEST_FILE).exists()
-            && let Some(copy) =
-                BackupFolder::new(&settings).find_newest_before(Clock::system().now())
-        {
-            output::print_notice(&format!(
-                "{} is not a backup; the newest automatic one is {}",
-                folder.display(),
-                copy.path.display()
-            ));
-        }
-        let mut manifest = backup::verify_backup(folder).map_err(CommandError::invalid_input)?;
-        output::print_line(&format!(
-            "the {} files of the backup of {} are unchanged (tongguan {})",
-            manifest.files.len(),
-            manifest.made_at,
-            manifest.program
-        ));
+        let manifest = self.select_files(&settings, folder, language)?;
         if self.check {
             return Ok(());
         }
-
-        if let Some(role) = self
-            .roles
-            .iter()
-            .find(|role| !manifest.roles().contains(role))
-        {
-            return Err(CommandError::Input(format!(
-                "the backup has no database of {role}"
-            )));
-        }
-        if !self.roles.is_empty() {
-            manifest.retain_roles(&settings, &self.roles);
-        }
-
-        let restored = backup::restore_backup(&settings, folder, &manifest).await;
-        restored.map_err(|error| match error {
-            // Running the command again would not help.
-            backup::Error::Occupied(_) | backup::Error::KeysDiffer(_) => {
-                CommandError::invalid_input(error)
-            }
-            _ => error.into(),
-        })?;
+        let restore = backup::restore_backup(&settings, folder, &manifest)
+            .await
+            .map_err(|error| describe_failed_restore(&settings, &error, language))?;
 
         let roles = manifest.roles();
         let has_clearance = roles.contains(&Role::Clearance);
         let clock = Clock::system();
 
         // A database that cannot be opened cannot be checked further.
-        let mut faults = migrate_and_check_databases(&settings, &roles, &clock).await;
-        if has_clearance && faults.is_empty() {
-            faults = self
-                .prepare_restored_clearance(&settings, &manifest.made_at, &clock)
+        refuse_faults(
+            &migrate_and_check_databases(&settings, &roles, &clock, language).await,
+            language,
+        )?;
+        if has_clearance {
+            Box::pin(self.prepare_clearance(&settings, restore, &manifest.made_at, language))
                 .await?;
+        } else {
+            restore.finish()?;
         }
 
-        for fault in &faults {
-            output::print_line(&format!("WRONG   {fault}"));
+        output::print_line(text!(language, "cli-restore-done"));
+        output::print_line(&text!(language, "cli-restore-enter-again", manual = MANUAL));
+        for role in roles {
+            output::print_line(&format!(
+                "  {role}: {}",
+                describe_lost_entries(role, language)
+            ));
         }
-        if !faults.is_empty() {
-            output::print_line(
-                "refused: do not start the suite with this copy. Remove the restored databases, and restore another backup.",
-            );
-            return Err(CommandError::No);
-        }
-
-        output::print_line("restored, and every database opens.");
-        print_lost_entries(&roles);
         if has_clearance && !self.original_is_stopped {
-            output::print_line(
-                "This copy verifies and decides, but issues no certificates, uses none and numbers no invoice, because the original may still do so. After you have stopped \
-                 the original, run tongguan restore --original-is-stopped",
-            );
+            output::print_line(text!(language, "cli-restore-held-back"));
         }
         Ok(())
     }
 
-    /// Allows or forbids the copy to issue certificates, and returns the faults of its transparency log.
-    async fn prepare_restored_clearance(
+    /// The manifest with only the files to restore, all of which are unchanged.
+    fn select_files(
         &self,
         settings: &Settings,
+        folder: &Path,
+        language: Language,
+    ) -> Result<Manifest, CommandError> {
+        if !folder.join(backup::MANIFEST_FILE).exists()
+            && let Some(copy) =
+                BackupFolder::new(settings).find_newest_before(Clock::system().now())
+        {
+            let (folder, newest) = (
+                folder.display().to_string(),
+                copy.path.display().to_string(),
+            );
+            output::print_notice(&text!(
+                language,
+                "cli-restore-no-backup",
+                folder = folder,
+                newest = newest
+            ));
+        }
+        let mut manifest = backup::read_manifest(folder)
+            .map_err(|error| CommandError::Input(error.describe_with_causes(language)))?;
+
+        if let Some(role) = self
+            .roles
+            .iter()
+            .find(|role| !manifest.roles().contains(role))
+        {
+            return Err(CommandError::Input(text!(
+                language,
+                "cli-restore-no-database",
+                role = role.name()
+            )));
+        }
+        if !self.roles.is_empty() {
+            manifest.retain_roles(settings, &self.roles);
+        }
+
+        let damaged = backup::find_damaged_files(folder, &manifest);
+        let problems: Vec<String> = damaged.iter().map(|file| file.describe(language)).collect();
+        let is_database_damaged = damaged.iter().any(|file| file.entry.role.is_some());
+        if is_database_damaged || !damaged.is_empty() && !self.skip_damaged {
+            let way_on = if is_database_damaged {
+                text!(language, "cli-restore-damaged-database")
+            } else {
+                text!(language, "cli-restore-damaged-files")
+            };
+            let problems = backup::Error::Broken(problems).describe_with_causes(language);
+            return Err(CommandError::Input(format!("{problems}\n{way_on}")));
+        }
+
+        for problem in problems {
+            output::print_line(&text!(language, "cli-restore-skipped", problem = problem));
+        }
+        let damaged_paths: HashSet<&str> = damaged
+            .iter()
+            .map(|file| file.entry.path.as_str())
+            .collect();
+        manifest
+            .files
+            .retain(|entry| !damaged_paths.contains(entry.path.as_str()));
+        output::print_line(&text!(
+            language,
+            "cli-restore-unchanged",
+            count = manifest.files.len().to_string(),
+            time = &manifest.made_at,
+            version = &manifest.program
+        ));
+        Ok(manifest)
+    }
+
+    /// Checks the transparency log, finishes the restore, and allows or forbids the copy to issue certificates.
+    async fn prepare_clearance(
+        &self,
+        settings: &Settings,
+        restore: UnfinishedRestore,
         backup_time: &str,
-        clock: &Clock,
-    ) -> Result<Vec<String>, CommandError> {
-        // Set this before the checks: if one of them ends in an error, the copy remains and can be started.
+        language: Language,
+    ) -> Result<(), CommandError> {
+        // Set this before the checks, because the operator may start the copy although one of them fails.
+        let now = Clock::system().now();
         let database = open_existing_database(settings, Role::Clearance).await?;
-        suspend_issuing(&database, clock.now()).await?;
-        print_next_numbers(&database, clock).await?;
+        suspend_issuing(&database, now).await?;
+        print_next_numbers(&database, now, language).await?;
 
         let findings = super::log::check_clearance_database(settings).await?;
-        output::print_line(&format!(
-            "log of {} entries, {} certificates, {} trust bundles and the issuer's keys: checked",
-            findings.entries, findings.certificates, findings.trust_bundles
+        output::print_line(&text!(
+            language,
+            "cli-restore-log-checked",
+            entries = findings.entries.to_string(),
+            certificates = findings.certificates.to_string(),
+            bundles = findings.trust_bundles.to_string()
         ));
+        refuse_faults(&findings.faults, language)?;
 
         // Without a witness, nobody knows which certificates were issued after the backup, so new ones must not reuse their
-        // status entries or continue their log.
-        let has_no_witness = settings.clearance.service.witnesses.is_empty();
-        if findings.faults.is_empty() && findings.trust_bundles > 0 && has_no_witness {
-            start_new_status_list_and_log_key(settings, backup_time, clock.now()).await?;
+        // status entries or continue their log. If this command is cut off before it has replaced the key, the start does it.
+        let needs_new_log_key =
+            findings.trust_bundles > 0 && settings.clearance.service.witnesses.is_empty();
+        set_log_in_doubt(&database, needs_new_log_key).await?;
+        restore.finish()?;
+        if needs_new_log_key {
+            let result =
+                start_new_status_list_and_log_key(settings, backup_time, now, language).await;
+            set_log_in_doubt(&database, false).await?;
+            result?;
         }
-        if findings.faults.is_empty() && self.original_is_stopped {
+
+        if self.original_is_stopped {
             resume_issuing(&database).await?;
         }
-        Ok(findings.faults.iter().map(ToString::to_string).collect())
+        Ok(())
     }
+}
+
+fn describe_failed_restore(
+    settings: &Settings,
+    error: &backup::Error,
+    language: Language,
+) -> CommandError {
+    let problem = error.describe_with_causes(language);
+    match error {
+        // Running the command again would not help.
+        backup::Error::Occupied(_) | backup::Error::KeysDiffer(_) => CommandError::Input(problem),
+        _ if backup::ensure_no_restore_is_unfinished(settings, &Role::ALL).is_err() => {
+            CommandError::Unreachable(format!(
+                "{problem}\n{}",
+                text!(language, "cli-restore-repeat")
+            ))
+        }
+        _ => CommandError::Unreachable(problem),
+    }
+}
+
+/// Prints the faults of the restored data, and fails if there are any.
+fn refuse_faults(faults: &[impl Display], language: Language) -> Result<(), CommandError> {
+    if faults.is_empty() {
+        return Ok(());
+    }
+    for fault in faults {
+        output::print_line(&format!("WRONG   {fault}"));
+    }
+    output::print_line(text!(language, "cli-restore-refused"));
+    Err(CommandError::No)
 }
 
 /// Migrates the restored databases, and returns their faults.
@@ -168,16 +258,18 @@ async fn migrate_and_check_databases(
     settings: &Settings,
     roles: &[Role],
     clock: &Clock,
+    language: Language,
 ) -> Vec<String> {
     let mut faults = Vec::new();
 
     for &role in roles {
         // An older program may have made the backup. No other process uses the copy yet.
         if let Err(error) = adopt_database(settings, role, clock).await {
-            faults.push(format!("{role} database: {}", format_error_chain(&error)));
+            let part = text!(language, "cli-doctor-database", role = role.name());
+            faults.push(format!("{part}: {}", format_error_chain(&error)));
         }
 
-        for finding in check_database(settings, role, clock, Language::English).await {
+        for finding in check_database(settings, role, clock, language).await {
             if finding.severity == Severity::Wrong {
                 faults.push(format!("{}: {}", finding.part, finding.message));
             }
@@ -187,13 +279,13 @@ async fn migrate_and_check_databases(
 }
 
 /// Allows this copy to issue certificates, after the original was stopped.
-async fn allow_issuing(settings: &Settings) -> Result<(), CommandError> {
+async fn allow_issuing(settings: &Settings, language: Language) -> Result<(), CommandError> {
     let was_blocked =
         resume_issuing(&open_existing_database(settings, Role::Clearance).await?).await?;
     output::print_line(if was_blocked {
-        "this copy may issue certificates now; cases that wait for a certificate are retried within an hour."
+        text!(language, "cli-restore-released")
     } else {
-        "nothing to do: this copy was already allowed to issue certificates."
+        text!(language, "cli-restore-released-already")
     });
     Ok(())
 }
@@ -210,32 +302,28 @@ async fn adopt_database(
     Ok(())
 }
 
-fn print_lost_entries(roles: &[Role]) {
-    output::print_line(&format!(
-        "Enter again what happened after the backup ({MANUAL}), above all:"
-    ));
-    for role in roles {
-        output::print_line(&format!("  {role}: {}", describe_lost_entries(*role)));
-    }
-}
-
 /// Lets each company confirm its next numbers, and says which they would be.
-async fn print_next_numbers(database: &Database, clock: &Clock) -> Result<(), CommandError> {
-    output::print_line(
-        "If invoices were issued after the backup, this copy would use their numbers again. The console asks each company before \
-         its next invoice; a program sets the series with SaveCompany.",
-    );
-    for next in ask_for_next_numbers(database, clock.now()).await? {
-        output::print_line(&format!(
-            "  {} would go on with {} and {}",
-            next.company, next.invoice, next.proforma
-        ));
+async fn print_next_numbers(
+    database: &Database,
+    now: OffsetDateTime,
+    language: Language,
+) -> Result<(), CommandError> {
+    output::print_line(text!(language, "cli-restore-numbers"));
+    for next in ask_for_next_numbers(database, now).await? {
+        let numbers = text!(
+            language,
+            "cli-restore-next-numbers",
+            company = next.company,
+            invoice = next.invoice,
+            proforma = next.proforma
+        );
+        output::print_line(&format!("  {numbers}"));
     }
     Ok(())
 }
 
 /// Ends the report of losses in the databases that this configuration reaches.
-async fn acknowledge_losses(settings: &Settings) -> Result<(), CommandError> {
+async fn acknowledge_losses(settings: &Settings, language: Language) -> Result<(), CommandError> {
     let mut roles = Role::ALL.to_vec();
     roles.retain(|role| settings.existing_database(*role).is_ok());
 
@@ -250,9 +338,9 @@ async fn acknowledge_losses(settings: &Settings) -> Result<(), CommandError> {
         count += acknowledged;
     }
     output::print_line(if count > 0 {
-        "the loss is acknowledged."
+        text!(language, "cli-restore-acknowledged")
     } else {
-        "nothing to do: no loss is on record."
+        text!(language, "cli-restore-no-loss")
     });
     Ok(())
 }
@@ -262,36 +350,38 @@ async fn start_new_status_list_and_log_key(
     settings: &Settings,
     made_at: &str,
     now: OffsetDateTime,
+    language: Language,
 ) -> Result<(), CommandError> {
     let database = open_existing_database(settings, Role::Clearance).await?;
-    let age = OffsetDateTime::parse(made_at, &Rfc3339).map_or_else(
-        |_| "of unknown age".to_owned(),
-        |backup_time| {
-            format!(
-                "{} old",
-                age_in_words((now - backup_time).whole_seconds(), Language::English)
-            )
-        },
-    );
-    output::print_line(&format!(
-        "the copy is {age}, and no witness can tell what is missing. Certificates issued since then are unknown here and count as \
-         revoked. Certificates used or revoked since then count as unused. Tell everyone who checks certificates."
-    ));
-
-    let old_key = continue_with_new_log_key(&settings.clearance.service, database, now).await.map_err(|error| {
-        let error = format_error_chain(&error);
-        CommandError::Unreachable(format!(
-            "{error}: before you start the suite, move the log's key out of the keys folder; otherwise it signs two different logs"
-        ))
-    })?;
-    output::print_line(&match old_key {
-        Some(path) => format!(
-            "new certificates are on another status list, and the log has a new key; the old key is in {}",
-            path.display()
+    let backup_time = OffsetDateTime::parse(made_at, &Rfc3339)
+        .ok()
+        .filter(|time| !is_from_future(*time, now));
+    let age = match backup_time {
+        Some(time) => text!(
+            language,
+            "cli-restore-age",
+            age = age_in_words((now - time).whole_seconds(), language)
         ),
-        None => "new certificates are on another status list. The log's key is in a PKCS#11 token: before you start the suite, create \
-                 another key there, and set its label as `log` in [clearance.service.pkcs11]"
-            .to_owned(),
+        None => text!(language, "cli-restore-unknown-age").to_owned(),
+    };
+    output::print_line(&text!(language, "cli-restore-no-witness", age = age));
+
+    let old_key = continue_with_new_log_key(&settings.clearance.service, database, now)
+        .await
+        .map_err(|error| {
+            CommandError::Unreachable(text!(
+                language,
+                "cli-restore-move-log-key",
+                cause = format_error_chain(&error)
+            ))
+        })?;
+    output::print_line(&match old_key {
+        Some(path) => text!(
+            language,
+            "cli-restore-new-log-key",
+            file = path.display().to_string()
+        ),
+        None => text!(language, "cli-restore-log-key-in-token").to_owned(),
     });
     Ok(())
 }
@@ -323,7 +413,9 @@ mod tests {
             original_is_stopped: false,
             check: false,
             roles: Vec::new(),
+            skip_damaged: false,
             acknowledge_loss: false,
+            language_args: LanguageArgs::default(),
         };
         let result = Box::pin(restore.run(into)).await;
         std::fs::remove_dir_all(&from.data.folder).unwrap();
@@ -382,7 +474,7 @@ mod tests {
             .unwrap();
         assert!(is_reported().await);
 
-        allow_issuing(&new).await.unwrap();
+        allow_issuing(&new, Language::English).await.unwrap();
         assert!(!is_reported().await);
         std::fs::remove_dir_all(&new.data.folder).unwrap();
     }

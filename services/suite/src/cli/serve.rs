@@ -18,7 +18,11 @@ use self::console_link::{ConsoleLink, ConsolePort};
 use super::language::LanguageArgs;
 use super::{CommandError, output};
 use crate::backup::schedule::BackupSchedule;
-use crate::program_name::find_bypassed_starter;
+use crate::compose::{ComposeError, format_error_chain};
+use crate::lost_data::MANUAL;
+use crate::lost_data::keys::find_missing_token_key;
+use crate::lost_data::open_files::OpenFiles;
+use crate::program_name::{find_bypassed_starter, program_name};
 use crate::settings::url_scheme;
 use crate::start::{StartError, StartOptions, StartedSuite};
 use crate::texts::text;
@@ -152,6 +156,7 @@ pub(super) async fn serve_roles(
             backups: BackupSchedule::for_roles(&settings, roles, &clock_and_ids.clock),
             ..StartOptions::new(clock_and_ids, simulator_config)
         };
+        let former_token_key = find_missing_token_key(&settings, roles);
         let start = Box::pin(StartedSuite::start_with(settings.clone(), roles, options));
         let Some(started) = start_unless_signalled(start).await? else {
             return Ok(());
@@ -163,22 +168,78 @@ pub(super) async fn serve_roles(
                 return Box::pin(browser::open_running_console(&settings, &address, language))
                     .await;
             }
-            started => started?,
+            started => started.map_err(|error| describe_failed_start(&error, language))?,
         };
+        if let Some(key) = former_token_key {
+            let (file, remedy) = (
+                key.file.display().to_string(),
+                key.describe_remedy(language),
+            );
+            let warning = text!(
+                language,
+                "cli-recovery-new-token-key",
+                file = file,
+                remedy = remedy
+            );
+            output::print_notice(&format!("! {warning}"));
+        }
+        let open_files = OpenFiles::for_roles(&settings, roles);
         started.console = (console_mode != ConsoleMode::Off).then(Default::default);
 
         let link = create_console_link(&started, language).await;
         output::print_line(
-            &welcome::format_welcome(&started, roles, link.as_ref(), language).await,
+            &Box::pin(welcome::format_welcome(
+                &started,
+                roles,
+                link.as_ref(),
+                language,
+            ))
+            .await,
         );
         if let Some(link) = link.filter(|_| console_mode == ConsoleMode::ServeAndOpen) {
             browser::open_new_console(link, &settings, language)?;
         }
 
-        Ok(started.serve(Some(log_filter)).await?)
+        serve_until_files_are_replaced(started, &open_files, log_filter, language).await
     };
 
     run_with_telemetry(&telemetry, name, work).await
+}
+
+/// Serves until a stop signal. If a database file is replaced, stops at once, because each further write would be lost.
+async fn serve_until_files_are_replaced(
+    started: StartedSuite,
+    open_files: &OpenFiles,
+    log_filter: LogFilter,
+    language: Language,
+) -> Result<(), CommandError> {
+    let shutdown = started.process.shutdown.clone();
+    let mut serving = Box::pin(started.serve(Some(log_filter)));
+    let replaced_file = tokio::select! {
+        result = &mut serving => return Ok(result?),
+        file = open_files.wait_for_replacement() => file,
+    };
+
+    shutdown.abandon();
+    let _less_important = serving.await;
+    let file = replaced_file.display().to_string();
+    Err(CommandError::Unreachable(text!(
+        language,
+        "cli-recovery-replaced-database",
+        file = file,
+        manual = MANUAL
+    )))
+}
+
+/// The reason of a failed start. A cause that the system or the database reports is in English, so the way on follows it.
+fn describe_failed_start(error: &StartError, language: Language) -> CommandError {
+    if let StartError::Compose(ComposeError::Data(advice)) = error {
+        return CommandError::Unreachable(advice.in_language(language));
+    }
+
+    let command = format!("{} doctor", program_name());
+    let way_on = text!(language, "cli-recovery-start-failed", command = command);
+    CommandError::Unreachable(format!("{}\n  {way_on}", format_error_chain(error)))
 }
 
 /// The link into the console, if this process serves it.

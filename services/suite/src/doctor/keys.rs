@@ -1,14 +1,15 @@
 //! Checks the keys of an installation in the same way as the roles do at their start.
 
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
 use tongguan_clearance::fsck;
 use tongguan_language::Language;
-use tongguan_storage::seal::{generate_key, load_configured_key, load_older_keys};
-use tongguan_storage::{self as storage, Vault};
+use tongguan_storage::{self as storage, Database, Vault};
 
 use super::{Finding, Severity};
 use crate::compose::format_error_chain;
+use crate::lost_data::keys::{EncryptionKeyConfig, find_lost_keys};
+use crate::lost_data::{MANUAL, connect_to_existing_database};
 use crate::texts::text;
 use crate::{Role, Settings, keys};
 
@@ -83,73 +84,47 @@ fn check_place_of_secret(checked_part: &str, path: &Path, language: Language) ->
     }
 }
 
-/// The settings of the key with which a role encrypts stored data.
-struct EncryptionKeyConfig<'a> {
-    setting: &'static str,
-    hex: &'a str,
-    file: Option<&'a Path>,
-    old_hex: &'a [String],
-    old_files: &'a [PathBuf],
-}
-
-impl<'a> EncryptionKeyConfig<'a> {
-    /// `None` if the role encrypts nothing.
-    fn for_role(settings: &'a Settings, role: Role) -> Option<Self> {
-        let registry = &settings.registry.service;
-        let maintenance = &settings.maintenance.service;
-        let gateway = &settings.gateway.service;
-
-        match role {
-            Role::Registry => Some(Self {
-                setting: "vault_key",
-                hex: &registry.vault_key,
-                file: registry.vault_key_file.as_deref(),
-                old_hex: &registry.vault_old_key,
-                old_files: &registry.vault_old_key_files,
-            }),
-            Role::Maintenance => Some(Self {
-                setting: "raw_key",
-                hex: &maintenance.raw_key,
-                file: maintenance.raw_key_file.as_deref(),
-                old_hex: &maintenance.raw_old_key,
-                old_files: &maintenance.raw_old_key_files,
-            }),
-            Role::Gateway => Some(Self {
-                setting: "webhook_key",
-                hex: &gateway.webhook_key,
-                file: gateway.webhook_key_file.as_deref(),
-                old_hex: &gateway.webhook_old_key,
-                old_files: &gateway.webhook_old_key_files,
-            }),
-            Role::Inspection | Role::Destinations | Role::Clearance => None,
-        }
-    }
-}
-
-/// Checks that a role's key can be read and opens the data in the owners' vault; `None` if all is well.
+/// Checks that a role's keys can be read and open its stored data. Reports nothing if all is well.
 ///
 /// Reports no unreadable database, because another check does this.
-pub(super) async fn check_encryption_key(settings: &Settings, role: Role) -> Option<Finding> {
+pub(super) async fn check_encryption_keys(
+    settings: &Settings,
+    role: Role,
+    language: Language,
+) -> Vec<Finding> {
+    let database = connect_to_existing_database(settings, role).await;
+    let lost_keys = match &database {
+        Some(database) => find_lost_keys(settings, role, database).await,
+        None => Vec::new(),
+    };
+    if lost_keys.is_empty() {
+        return check_configured_key(settings, role, database.as_ref())
+            .await
+            .into_iter()
+            .collect();
+    }
+
+    let part = text!(language, "cli-doctor-lost-key");
+    lost_keys
+        .iter()
+        .map(|key| Finding::problem(part, format!("{} ({MANUAL})", key.describe(language))))
+        .collect()
+}
+
+/// Finds a key that is malformed, or that is set as a value and does not open the owners' vault.
+async fn check_configured_key(
+    settings: &Settings,
+    role: Role,
+    database: Option<&Database>,
+) -> Option<Finding> {
     let key_config = EncryptionKeyConfig::for_role(settings, role)?;
 
     let try_keys = async {
-        let key = match key_config.file {
-            // The first start creates the key.
-            Some(file) if key_config.hex.is_empty() && !file.exists() => generate_key()?,
-            _ => load_configured_key(key_config.hex, key_config.file)?,
-        };
-        let older_keys = load_older_keys(key_config.old_hex, key_config.old_files)?;
-
-        // Only the registry has a vault on which the key can be tried.
-        let config = settings.database(role);
-        if role != Role::Registry || config.missing_sqlite_file().is_some() {
-            return Ok(());
+        let keys = key_config.load_keys()?;
+        match database.filter(|_| role == Role::Registry) {
+            Some(database) => Vault::open(database, &keys)?.check_read_only().await,
+            None => Ok(()),
         }
-        let master_keys: Vec<_> = std::iter::once(key).chain(older_keys).collect();
-        let database = storage::connect(&config).await?;
-        Vault::open(&database, &master_keys)?
-            .check_read_only()
-            .await
     };
 
     match try_keys.await {
@@ -176,7 +151,7 @@ pub(super) async fn check_certificate_keys(
     let part = text!(language, "cli-doctor-certificate-keys");
     let mut findings = Vec::new();
     let mut witness_findings = Vec::new();
-    if let Some(database) = super::connect_to_existing_database(settings, Role::Clearance).await {
+    if let Some(database) = connect_to_existing_database(settings, Role::Clearance).await {
         let report = fsck::check_keys_and_witnesses(&settings.clearance.service, database).await;
         if let Ok(Some(report)) = &report {
             witness_findings = findings_for_witnesses(report, language);

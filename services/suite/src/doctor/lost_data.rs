@@ -1,13 +1,20 @@
-//! Reports lost data, the automatic backups, and the free space.
+//! Reports lost data, a wrong clock, the automatic backups, and the free space.
 
 use time::Duration;
 use tongguan_language::Language;
-use tongguan_vocabulary::{Clock, day_in_china, format_time_in_china};
+use tongguan_storage::Database;
+use tongguan_storage::erased_pages::is_truncation_pending;
+use tongguan_vocabulary::{Clock, day_in_china, format_time_in_china, is_from_future};
 
-use super::{Finding, Severity, connect_to_existing_database};
-use crate::backup::automatic::{BackupCopy, BackupFolder};
+use super::{Finding, Severity};
+use crate::backup::automatic::{BackupFolder, DAILY_COPIES, Occasion};
+use crate::backup::ensure_no_restore_is_unfinished;
 use crate::backup::schedule::is_embedded;
-use crate::lost_data::{MANUAL, describe_lost_entries, list_losses, marker, measure_free_space};
+use crate::lost_data::clock::{describe_clock_jump, find_clock_jump};
+use crate::lost_data::{
+    FILES, MANUAL, connect_to_existing_database, describe_lost_entries, list_losses, marker,
+    measure_free_space,
+};
 use crate::texts::text;
 use crate::{Role, Settings};
 
@@ -15,59 +22,135 @@ const MAX_BACKUP_AGE: Duration = Duration::days(2);
 const LOW_SPACE_MIB: u64 = 1_024;
 const NO_SPACE_MIB: u64 = 16;
 
-/// Reports no unreadable database, because another check does this.
-pub(super) async fn check_losses(
+/// Reports an unfinished restore, lost data, an unfinished erasure and a jump of the clock. Reports no unreadable database, because
+/// another check does this.
+pub(super) async fn check_stored_data(
     settings: &Settings,
     roles: &[Role],
+    clock: &Clock,
     language: Language,
 ) -> Vec<Finding> {
-    let mut messages = Vec::new();
     let mut databases = Vec::new();
     for &role in roles {
-        let Some(database) = connect_to_existing_database(settings, role).await else {
-            continue;
-        };
-        if marker::is_ahead_of(settings, role, &database)
+        databases.extend(
+            connect_to_existing_database(settings, role)
+                .await
+                .map(|database| (role, database)),
+        );
+    }
+
+    let mut losses = Vec::new();
+    if let Err(advice) = ensure_no_restore_is_unfinished(settings, roles) {
+        losses.push(advice.in_language(language));
+    }
+    losses.extend(describe_losses(settings, &databases, language).await);
+    let mut findings: Vec<Finding> = losses
+        .iter()
+        .map(|loss| {
+            Finding::problem(
+                text!(language, "cli-doctor-lost-data"),
+                format!("{loss} ({MANUAL})"),
+            )
+        })
+        .collect();
+
+    for (role, database) in &databases {
+        if is_truncation_pending(database).await.unwrap_or_default() {
+            let part = text!(language, "cli-doctor-database", role = role.name());
+            findings.push(Finding::notice(
+                part,
+                text!(language, "cli-doctor-erased-pages"),
+            ));
+        }
+    }
+    // The computer may really have been off, or its clock may just have been corrected.
+    if let Some(jump) = find_clock_jump(&databases, clock).await {
+        findings.push(Finding::notice(
+            text!(language, "cli-doctor-clock"),
+            describe_clock_jump(&jump, language),
+        ));
+    }
+    findings
+}
+
+async fn describe_losses(
+    settings: &Settings,
+    databases: &[(Role, Database)],
+    language: Language,
+) -> Vec<String> {
+    let mut messages = Vec::new();
+    for (role, database) in databases {
+        if marker::is_ahead_of(settings, *role, database)
             .await
             .unwrap_or_default()
         {
             messages.push(text!(
                 language,
                 "cli-doctor-older-database",
-                role = role.to_string()
+                role = role.name()
             ));
         }
-        databases.push((role, database));
     }
 
-    for (service, noticed_at) in list_losses(&databases).await.unwrap_or_default() {
+    let losses = list_losses(databases).await.unwrap_or_default();
+    if databases.iter().any(|(role, _)| *role == Role::Inspection) {
+        messages.extend(describe_missing_evidence(
+            settings,
+            losses.contains_key(FILES),
+            language,
+        ));
+    }
+
+    for (service, noticed_at) in losses {
         let time = format_time_in_china(noticed_at);
         let loss = match service.parse::<Role>() {
             Ok(role) => text!(
                 language,
                 "cli-doctor-went-back",
-                role = role.to_string(),
-                time = &time,
-                entries = describe_lost_entries(role)
+                role = role.name(),
+                time = time,
+                entries = describe_lost_entries(role, language)
             ),
+            Err(_) if service == FILES => text!(language, "cli-doctor-lost-files", time = time),
             Err(_all) => text!(
                 language,
                 "cli-doctor-began-empty",
-                time = &time,
+                time = time,
                 folder = settings.backup_folder().display().to_string()
             ),
         };
-        messages.push(text!(language, "cli-doctor-acknowledge", loss = &loss));
+        messages.push(text!(language, "cli-doctor-acknowledge", loss = loss));
     }
     messages
+}
+
+/// Once the loss is on record, the newest copy lacks the files too, so the earlier ones are searched.
+fn describe_missing_evidence(
+    settings: &Settings,
+    is_recorded: bool,
+    language: Language,
+) -> Option<String> {
+    let backups = BackupFolder::new(settings);
+    let missing = backups
+        .list_copies()
         .iter()
-        .map(|message| {
-            Finding::problem(
-                text!(language, "cli-doctor-lost-data"),
-                format!("{message} ({MANUAL})"),
-            )
-        })
-        .collect()
+        .rev()
+        .filter(|copy| copy.is_own)
+        .take(if is_recorded { usize::MAX } else { 1 })
+        .find_map(|copy| backups.find_missing_evidence(copy))?;
+
+    Some(text!(
+        language,
+        "cli-doctor-missing-evidence",
+        count = missing.count.to_string(),
+        folder = settings
+            .inspection
+            .service
+            .evidence_folder
+            .display()
+            .to_string(),
+        backup = missing.backup.display().to_string()
+    ))
 }
 
 pub(super) fn check_backups(
@@ -103,38 +186,53 @@ pub(super) fn check_backups(
         )];
     }
 
+    if let Err(reason) = BackupFolder::new(settings).ensure_disk_is_connected() {
+        return vec![Finding::problem(part, reason.describe(language))];
+    }
+
     let folder = settings.backup_folder().display().to_string();
     let (own, others): (Vec<_>, Vec<_>) = BackupFolder::new(settings)
         .list_copies()
         .into_iter()
         .partition(|copy| copy.is_own);
-    let mut findings = vec![
-        match own.last().zip(own.iter().map(BackupCopy::expires_at).max()) {
-            None => Finding::notice(
-                part,
-                text!(language, "cli-doctor-no-backup", folder = &folder),
+    let mut findings = vec![match own
+        .last()
+        .zip(own.iter().map(|copy| copy.expires_at(clock.now())).max())
+    {
+        None => Finding::notice(
+            part,
+            text!(language, "cli-doctor-no-backup", folder = &folder),
+        ),
+        Some((last, _)) if clock.now() - last.made_at > MAX_BACKUP_AGE => Finding::notice(
+            part,
+            text!(
+                language,
+                "cli-doctor-old-backup",
+                days = (clock.now() - last.made_at).whole_days().to_string(),
+                path = last.path.display().to_string()
             ),
-            Some((last, _)) if clock.now() - last.made_at > MAX_BACKUP_AGE => Finding::notice(
-                part,
-                text!(
-                    language,
-                    "cli-doctor-old-backup",
-                    days = (clock.now() - last.made_at).whole_days().to_string(),
-                    path = last.path.display().to_string()
-                ),
+        ),
+        Some((last, end)) => Finding::passed(
+            part,
+            text!(
+                language,
+                "cli-doctor-last-backup",
+                path = last.path.display().to_string(),
+                day = day_in_china(end).to_string()
             ),
-            Some((last, end)) => Finding::passed(
-                part,
-                text!(
-                    language,
-                    "cli-doctor-last-backup",
-                    path = last.path.display().to_string(),
-                    day = day_in_china(end).to_string()
-                ),
-            ),
-        },
-    ];
+        ),
+    }];
 
+    for copy in own
+        .iter()
+        .filter(|copy| is_from_future(copy.made_at, clock.now()))
+    {
+        let path = copy.path.display().to_string();
+        findings.push(Finding::notice(
+            part,
+            text!(language, "cli-doctor-future-backup", path = path),
+        ));
+    }
     if settings.backup.folder.as_os_str().is_empty() {
         findings.push(Finding::notice(
             part,
@@ -149,6 +247,28 @@ pub(super) fn check_backups(
                 "cli-doctor-other-backups",
                 folder = &folder,
                 count = others.len().to_string()
+            ),
+        ));
+    }
+    // A new key for tokens is named in its first week, because it may have replaced a lost one.
+    if own
+        .iter()
+        .all(|copy| copy.occasion != Occasion::AfterEmptyStart)
+        && own.len() < DAILY_COPIES
+        && let Some(backup) = BackupFolder::new(settings).find_other_version(&settings.issuer_key())
+        && settings.issuer_key().exists()
+    {
+        let (file, backup) = (
+            settings.issuer_key().display().to_string(),
+            backup.display().to_string(),
+        );
+        findings.push(Finding::notice(
+            text!(language, "cli-doctor-token-key"),
+            text!(
+                language,
+                "cli-doctor-new-token-key",
+                file = file,
+                backup = backup
             ),
         ));
     }

@@ -18,7 +18,21 @@ pub(super) fn check_signing_key(
     language: Language,
 ) -> Vec<Finding> {
     let Some(path) = settings.identity_file() else {
-        let mut findings = vec![check_issuer_key(&settings.issuer_key(), language)];
+        let mut findings =
+            vec![
+                match crate::lost_data::keys::find_missing_token_key(settings, roles) {
+                    Some(key) => Finding::problem(
+                        text!(language, "cli-doctor-token-key"),
+                        text!(
+                            language,
+                            "cli-doctor-lost-token-key",
+                            file = key.file.display().to_string(),
+                            remedy = key.describe_remedy(language)
+                        ),
+                    ),
+                    None => check_issuer_key(&settings.issuer_key(), language),
+                },
+            ];
         findings.extend(advise_against_shared_issuer_key(roles, language));
         return findings;
     };

@@ -235,7 +235,7 @@ fn suite_behind_gateway(
     clock: &Clock,
 ) -> Result<Suite, ComposeError> {
     let access = Access::embedded(issuer_key, clock.clone())
-        .map_err(|error| ComposeError::Issuer("issuer.p8".into(), error))?;
+        .map_err(|error| ComposeError::damaged_token_key("issuer.p8".into(), error))?;
     Ok(Suite::behind_gateway(&remote(url)?, access))
 }
 

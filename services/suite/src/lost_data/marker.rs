@@ -11,19 +11,28 @@ use time::OffsetDateTime;
 use tongguan_storage::marks::Mark;
 use tongguan_storage::{self as storage, Database, durable};
 
-use super::MANUAL;
+use super::{Advice, MANUAL};
 use crate::backup::automatic::BackupFolder;
 use crate::program_name::program_name;
+use crate::texts::text;
 use crate::{Role, Settings};
 
 const PREFIX: &str = "expects-";
 const SUFFIX: &str = ".txt";
 const EXPLANATION: &str = "Tongguan notices by this file that the database beside it is missing, or was replaced by an older copy.";
 
-/// Databases that were in use are gone. The text names them, and the ways on.
-#[derive(Debug, thiserror::Error)]
-#[error("{0}")]
-pub struct MissingDatabases(String);
+/// A database that was in use, and is gone.
+struct MissingDatabase {
+    role: Role,
+    file: PathBuf,
+    /// True if its file is there, but has no tables.
+    is_empty: bool,
+}
+
+/// The marker with this name in the data folder, for something other than a database.
+pub(crate) fn path_in_data_folder(settings: &Settings, name: &str) -> PathBuf {
+    settings.data.folder.join(format!("{PREFIX}{name}{SUFFIX}"))
+}
 
 fn path_beside(database_file: &Path) -> PathBuf {
     let name = database_file
@@ -48,54 +57,84 @@ pub(crate) fn is_marker(path: &Path) -> bool {
 pub(crate) async fn ensure_none_is_missing(
     settings: &Settings,
     roles: &[Role],
-) -> Result<(), MissingDatabases> {
-    let mut lines = Vec::new();
-    let mut options = Vec::new();
-    let mut to_remove = Vec::new();
+) -> Result<(), Advice> {
+    let mut missing = Vec::new();
     for &role in roles {
-        let Some(file) = settings
+        if let Some(file) = settings
             .sqlite_file(role)
             .filter(|file| path_beside(file).exists())
-        else {
-            continue;
-        };
-        let name = file.display();
-        if !file.exists() {
-            lines.push(format!("{name} is missing, although it was in use."));
-        } else if is_empty(settings, role).await {
-            lines.push(format!("{name} is empty, although it was in use; its data may be in a lost file {name}-wal."));
-        } else {
-            continue;
-        }
-
-        options.push(format!("--service {role}"));
-        to_remove.push(path_beside(&file).display().to_string());
-        if role == Role::Clearance {
-            to_remove.push(settings.clearance.service.keys.clone());
+            && (!file.exists() || is_empty(settings, role).await)
+        {
+            missing.push(MissingDatabase {
+                role,
+                is_empty: file.exists(),
+                file,
+            });
         }
     }
-    if lines.is_empty() {
-        return Ok(());
-    }
 
+    if missing.is_empty() {
+        Ok(())
+    } else {
+        Err(advise_on_missing_databases(settings, missing))
+    }
+}
+
+fn advise_on_missing_databases(settings: &Settings, missing: Vec<MissingDatabase>) -> Advice {
     let backup = BackupFolder::new(settings).find_newest().map_or_else(
         || "BACKUP".to_owned(),
         |copy| copy.path.display().to_string(),
     );
-    lines.extend([
-        "If the file was only moved, put it back.".to_owned(),
-        format!(
-            "To restore it, run: {} restore \"{backup}\" {} --original-is-stopped",
-            program_name(),
-            options.join(" ")
-        ),
-        format!(
-            "To start afresh without these data, move these away: {}",
-            to_remove.join(", ")
-        ),
-        format!("See {MANUAL}"),
-    ]);
-    Err(MissingDatabases(lines.join("\n  ")))
+    let options: Vec<String> = missing
+        .iter()
+        .map(|database| format!("--service {}", database.role))
+        .collect();
+    let command = format!(
+        "{} restore \"{backup}\" {} --original-is-stopped",
+        program_name(),
+        options.join(" ")
+    );
+
+    let mut to_remove = Vec::new();
+    for database in &missing {
+        to_remove.push(path_beside(&database.file).display().to_string());
+        if database.role == Role::Clearance {
+            to_remove.push(settings.clearance.service.keys.clone());
+        }
+    }
+
+    Advice::from_lines(move |language| {
+        let problems = missing.iter().map(|database| {
+            let file = database.file.display().to_string();
+            if database.is_empty {
+                text!(language, "cli-recovery-empty-database", file = file)
+            } else {
+                text!(language, "cli-recovery-missing-database", file = file)
+            }
+        });
+        problems
+            .chain([
+                text!(language, "cli-recovery-put-back").to_owned(),
+                text!(language, "cli-recovery-restore-with", command = &command),
+                text!(
+                    language,
+                    "cli-recovery-start-afresh",
+                    files = to_remove.join(", ")
+                ),
+                text!(language, "cli-recovery-see", manual = MANUAL),
+            ])
+            .collect()
+    })
+}
+
+fn read_generation(settings: &Settings, role: Role) -> Option<i64> {
+    let text = fs::read_to_string(find_path(settings, role)?).ok()?;
+    text.lines().last()?.parse().ok()
+}
+
+/// True if a process has served the role's SQLite database. A migration alone leaves the first generation.
+pub(crate) fn has_served(settings: &Settings, role: Role) -> bool {
+    read_generation(settings, role).is_some_and(|generation| generation > 1)
 }
 
 /// False for a database that does not open, because its own error says more.
@@ -114,8 +153,7 @@ pub(crate) async fn is_ahead_of(
     role: Role,
     database: &Database,
 ) -> storage::Result<bool> {
-    let text = find_path(settings, role).and_then(|path| fs::read_to_string(path).ok());
-    match text.and_then(|text| text.lines().last()?.parse::<i64>().ok()) {
+    match read_generation(settings, role) {
         Some(generation) => Ok(generation > Mark::Generation.read(database).await?),
         None => Ok(false),
     }

@@ -1,4 +1,4 @@
-//! While a process serves: keeps the markers current, and reports losses, backups and free space as metrics and to the console.
+//! While a process serves: keeps the markers and the stored time current, and reports losses, backups and free space as metrics and to the console.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -6,8 +6,10 @@ use std::time::Duration;
 use tongguan_clearance::restored::is_issuing_suspended;
 use tongguan_gateway::{HttpApi, InstallationStatus};
 use tongguan_meters::{DATA_LOSSES, FREE_SPACE, label};
-use tongguan_storage::{self as storage, Database};
+use tongguan_storage::{self as storage, Database, erased_pages};
+use tongguan_vocabulary::Clock;
 
+use super::clock::{find_clock_jump, observe_clock};
 use super::{list_losses, marker, measure_free_space};
 use crate::backup::schedule::BackupSchedule;
 use crate::{Role, Settings};
@@ -19,6 +21,7 @@ pub(crate) struct DataWatch {
     pub(crate) settings: Settings,
     pub(crate) databases: Vec<(Role, Database)>,
     pub(crate) backups: Option<Arc<BackupSchedule>>,
+    pub(crate) clock: Clock,
 }
 
 impl DataWatch {
@@ -36,6 +39,7 @@ impl DataWatch {
             tokio::time::sleep(INTERVAL).await;
             if round.is_multiple_of(ROUNDS_PER_MINUTE) {
                 self.advance_markers().await;
+                self.finish_erasures().await;
             }
         }
     }
@@ -43,6 +47,15 @@ impl DataWatch {
     pub(crate) async fn advance_markers(&self) {
         for (role, database) in &self.databases {
             marker::advance(&self.settings, *role, database).await;
+            observe_clock(*role, database, &self.clock).await;
+        }
+    }
+
+    async fn finish_erasures(&self) {
+        for (role, database) in &self.databases {
+            if let Err(error) = erased_pages::retry_truncation(database).await {
+                tracing::warn!(%error, %role, "cannot empty the write-ahead log after an erasure yet");
+            }
         }
     }
 
@@ -51,7 +64,10 @@ impl DataWatch {
         let losses = list_losses(&self.databases).await?;
         DATA_LOSSES.set(losses.len() as u64, &[]);
 
+        let clock_jump = find_clock_jump(&self.databases, &self.clock).await;
+
         Ok(InstallationStatus {
+            clock_jumped: clock_jump.is_some_and(|jump| jump.is_ahead()),
             restored_copy: is_unreleased_copy(&self.databases).await?,
             data_loss: !losses.is_empty(),
             backup,

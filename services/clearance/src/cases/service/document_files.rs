@@ -453,7 +453,7 @@ impl DocumentFiles {
             .erase_file(vault, &id, &access)
             .await?
             .ok_or_else(not_found)?;
-        tongguan_storage::truncate_log(&self.store.db).await;
+        tongguan_storage::erased_pages::truncate_log(&self.store.db).await;
 
         if let (Some(bucket), Some(name)) = (&self.archive.bucket, &file.object_name) {
             bucket.delete(&id.tenant, name).await?;

@@ -2,7 +2,7 @@
 
 use time::{Duration, OffsetDateTime};
 use tongguan_storage::{self as storage, Instant, On, Result, build_query, execute, on};
-use tongguan_vocabulary::Tenant;
+use tongguan_vocabulary::{ClockOffset, Tenant, latest_credible_end};
 use uuid::Uuid;
 
 use super::work::WorkQueue;
@@ -56,8 +56,10 @@ impl ClaimedRow {
 /// Which unclaimed cases a worker takes.
 #[derive(Debug, Clone, Copy)]
 pub(crate) enum ClaimFilter<'a> {
-    /// Cases that are due, of one tenant or of all.
-    Due(Option<&'a Tenant>),
+    /// Cases of all tenants that are due.
+    Due,
+    /// Cases of a sandbox that are due by its own clock.
+    DueInSandbox(&'a Tenant, ClockOffset),
     /// Cases with a pending re-evaluation.
     ReevaluationPending,
 }
@@ -72,7 +74,7 @@ impl WorkQueue {
         lease: Duration,
     ) -> Result<Vec<CaseClaim>> {
         let mut claims = self
-            .claim_cases(owner, now, lease, ClaimFilter::Due(None))
+            .claim_cases(owner, now, lease, ClaimFilter::Due)
             .await?;
 
         match self
@@ -101,11 +103,12 @@ impl WorkQueue {
         Ok(due as u64)
     }
 
-    /// Makes a tenant's cases due now if they would wait until after `latest`. Returns their number.
+    /// Makes a tenant's waiting cases due if they were last changed after `tenant_now`, and so by a clock that was ahead. Returns
+    /// their number.
     pub(crate) async fn retry_waiting_cases(
         &self,
         tenant: &Tenant,
-        latest: OffsetDateTime,
+        tenant_now: OffsetDateTime,
         now: OffsetDateTime,
     ) -> Result<u64> {
         const MAKE_DUE: &str = "
@@ -113,15 +116,22 @@ impl WorkQueue {
             set due_at = $3, lease_owner = null, lease_until = null
             where tenant_id = $1
               and due_at > $2
-              and (select c.state from cases c where c.tenant_id = case_work.tenant_id and c.id = case_work.case_id) in ('SUBMITTED', 'GATHERING', 'PARKED', 'LICENSED')";
+              and (
+                select c.updated_at > $2 and c.state in ('SUBMITTED', 'GATHERING', 'PARKED', 'LICENSED')
+                from cases c
+                where c.tenant_id = case_work.tenant_id and c.id = case_work.case_id
+              )";
         execute!(&self.db, |pool| sqlx::query(MAKE_DUE)
             .bind(tenant.as_str())
-            .bind(Instant(latest))
+            .bind(Instant(latest_credible_end(tenant_now, Duration::ZERO)))
             .bind(Instant(now))
             .execute(pool))
     }
 
     /// Claims the cases that the filter selects. Skips damaged rows, and fails only if all are damaged.
+    ///
+    /// Leases follow the machine's clock, also in a sandbox. One that ends later than a new one would is free, because it was taken
+    /// under a clock that was ahead.
     pub(crate) async fn claim_cases(
         &self,
         owner: &str,
@@ -139,19 +149,20 @@ impl WorkQueue {
                 $query
                     .push("select w.tenant_id, w.case_id from case_work w where (w.lease_until is null or w.lease_until < ")
                     .push_bind(Instant(now))
+                    .push(" or w.lease_until > ")
+                    .push_bind(Instant(latest_credible_end(now, lease)))
                     .push(")");
                 match filter {
-                    ClaimFilter::Due(tenant) => {
-                        if let Some(tenant) = tenant {
-                            $query
-                                .push(" and w.tenant_id = ")
-                                .push_bind(tenant.as_str());
-                        }
-                        $query
-                            .push(" and w.due_at is not null and w.due_at <= ")
-                            .push_bind(Instant(now))
-                            .push(" order by w.due_at")
-                    }
+                    ClaimFilter::Due => $query
+                        .push(" and w.due_at is not null and w.due_at <= ")
+                        .push_bind(Instant(now))
+                        .push(" order by w.due_at"),
+                    ClaimFilter::DueInSandbox(tenant, offset) => $query
+                        .push(" and w.tenant_id = ")
+                        .push_bind(tenant.as_str())
+                        .push(" and w.due_at is not null and w.due_at <= ")
+                        .push_bind(Instant(now + offset.duration()))
+                        .push(" order by w.due_at"),
                     ClaimFilter::ReevaluationPending => $query.push(REEVALUATION_PENDING),
                 };
                 // The limit is a literal, because PostgreSQL plans the query by the number of expected rows.

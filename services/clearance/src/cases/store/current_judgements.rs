@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use sqlx::types::Json;
-use time::Date;
+use time::OffsetDateTime;
 use tongguan_storage::{self as storage, Result, build_query, chunks, execute, on, push_list};
 use tongguan_vocabulary::Tenant;
 use uuid::Uuid;
@@ -81,20 +81,39 @@ impl CaseStore {
     }
 
     /// Asks the worker to judge the cars again whose last day to ship lies before `today`, once for each.
-    pub(crate) async fn mark_cases_past_last_day(&self, today: Date) -> Result<()> {
-        const FIND: &str = "select due_day from current_judgements where due_day < $1 limit 1";
-        const MARK: &str = "
-            update case_work
-            set asked = asked + 1
-            where (tenant_id, case_id) in (select tenant_id, case_id from current_judgements where due_day < $1)";
-        const FORGET: &str = "update current_judgements set due_day = null where due_day < $1";
+    ///
+    /// A suspension ends by itself when a wrong clock is corrected, but a reopened case stays so. READY cases therefore follow the
+    /// trusted time.
+    pub(crate) async fn mark_cases_past_last_day(&self, now: OffsetDateTime) -> Result<()> {
+        macro_rules! select_due {
+            () => {
+                "select j.tenant_id, j.case_id
+                from current_judgements j
+                where j.due_day < $1
+                  and (j.due_day < $2 or (select c.state from cases c where c.tenant_id = j.tenant_id and c.id = j.case_id) <> 'READY')"
+            };
+        }
+        const FIND: &str = concat!(select_due!(), " limit 1");
+        const MARK: &str = concat!(
+            "update case_work set asked = asked + 1 where (tenant_id, case_id) in (",
+            select_due!(),
+            ")"
+        );
+        const FORGET: &str = concat!(
+            "update current_judgements set due_day = null where (tenant_id, case_id) in (",
+            select_due!(),
+            ")"
+        );
 
-        let today = today.to_string();
-        let due: Option<String> = on!(&self.db, |pool| sqlx::query_scalar(FIND)
+        let trusted_time = storage::clock_guard::trusted_time(&self.db, now).await?;
+        let [today, trusted_day] =
+            [now, trusted_time].map(|time| tongguan_vocabulary::day_in_china(time).to_string());
+        let due_tenant: Option<String> = on!(&self.db, |pool| sqlx::query_scalar(FIND)
             .bind(&today)
+            .bind(&trusted_day)
             .fetch_optional(pool)
             .await)?;
-        if due.is_none() {
+        if due_tenant.is_none() {
             return Ok(());
         }
 
@@ -102,6 +121,7 @@ impl CaseStore {
             for statement in [MARK, FORGET] {
                 execute!(&mut *tx, |connection| sqlx::query(statement)
                     .bind(&today)
+                    .bind(&trusted_day)
                     .execute(&mut **connection))?;
             }
             Ok(())

@@ -4,7 +4,7 @@ use time::{Duration, OffsetDateTime};
 use tongguan_storage::{
     self as storage, Instant, Result, Tx, Vault, build_query, chunks, execute, on, push_list,
 };
-use tongguan_vocabulary::Tenant;
+use tongguan_vocabulary::{Tenant, latest_credible_end};
 
 use super::document_files::{DocumentFile, DocumentFileStore, EncryptedFile, FileId, READ_SEALED};
 
@@ -52,14 +52,14 @@ impl DocumentFileStore {
         const NEXT: &str = "
             select tenant_id, sha256, exporter
             from scan_readings
-            where attempts_left > 0 and (attempted_at is null or attempted_at < $1)
+            where attempts_left > 0 and (attempted_at is null or attempted_at < $1 or attempted_at > $2)
             order by wanted_at desc
             limit 1";
         const CLAIM: &str = "
             update scan_readings
             set attempts_left = attempts_left - 1, attempted_at = $5
             where tenant_id = $1 and sha256 = $2 and exporter = $3
-              and attempts_left > 0 and (attempted_at is null or attempted_at < $4)";
+              and attempts_left > 0 and (attempted_at is null or attempted_at < $4 or attempted_at > $6)";
 
         #[derive(sqlx::FromRow)]
         struct WaitingRow {
@@ -69,9 +69,11 @@ impl DocumentFileStore {
         }
 
         let expired = Instant(now - LEASE);
+        let latest_credible = Instant(latest_credible_end(now, Duration::ZERO));
         loop {
             let next: Option<WaitingRow> = on!(&self.db, |pool| sqlx::query_as(NEXT)
                 .bind(expired)
+                .bind(latest_credible)
                 .fetch_optional(pool)
                 .await)?;
             let Some(row) = next else {
@@ -91,6 +93,7 @@ impl DocumentFileStore {
                 .bind(&id.exporter)
                 .bind(expired)
                 .bind(Instant(now))
+                .bind(latest_credible)
                 .execute(pool))?;
             if claimed == 1 {
                 return Ok(Some(id));

@@ -1,6 +1,7 @@
 //! Publishes the trust bundle, with a new edition when the signing keys change.
 //! Replaced keys stay in it, so that their signatures stay valid, but they sign nothing new.
 
+use time::macros::datetime;
 use time::{Duration, OffsetDateTime};
 use tongguan_certificate::{
     Algorithm, NoteKey, PublicKey, Signer as _, Trust, TrustBundle, TrustedKey,
@@ -24,6 +25,9 @@ const MAX_CLOCK_SKEW: Duration = Duration::DAY;
 const NEW_LOG_KEY_VERSION_STEP: u64 = 1_000;
 /// Validity of a signing key, counted from the last edition that lists it as current.
 const KEY_VALIDITY: Duration = Duration::days(5 * 365);
+
+/// No version of this program existed before this time, so a clock that shows an earlier one is wrong.
+const EARLIEST_TIME: OffsetDateTime = datetime!(2026-01-01 00:00 UTC);
 
 /// The keys whose editions are trusted: the current root first, then the former ones.
 pub(crate) fn trusted_roots(config: &Config, keys: &IssuerKeys) -> Result<Vec<PublicKey>, Error> {
@@ -116,10 +120,13 @@ pub(super) async fn load_or_renew_trust_bundle(
     publish_trust_bundle(&trust, keys, store).await
 }
 
-/// True if a trust bundle expires within [`RENEWAL_MARGIN`], and at least half of its validity has passed.
+/// True if a trust bundle expires within [`RENEWAL_MARGIN`], and at least half of its validity has passed. Also true if it was
+/// issued under a clock that was ahead, because offline verifiers refuse it until that time.
 pub(super) fn is_renewal_due(trust: &Trust, now: OffsetDateTime) -> bool {
     let [from, until] = [trust.issued_at, trust.expires_at].map(OffsetDateTime::from);
-    until - RENEWAL_MARGIN.min((until - from) / 2) <= now
+    let is_from_future = now >= EARLIEST_TIME
+        && (from - now).whole_seconds() > tongguan_certificate::verify::CLOCK_TOLERANCE;
+    is_from_future || until - RENEWAL_MARGIN.min((until - from) / 2) <= now
 }
 
 /// The current and the next key for certificates and status lists.
@@ -154,7 +161,11 @@ pub(super) fn keys_for_next_bundle(
         match trusted.iter_mut().find(|listed| listed.id == *key.key_id()) {
             Some(listed) => {
                 listed.status_lists = true;
-                listed.not_after = end;
+                // An edition under a wrong clock must not narrow the time in which the key's signatures count.
+                listed.not_before = listed
+                    .not_before
+                    .min((now - MAX_CLOCK_SKEW).max(EARLIEST_TIME).into());
+                listed.not_after = listed.not_after.max(end);
             }
             None => trusted.push(TrustedKey {
                 id: key.key_id().clone(),

@@ -254,6 +254,24 @@ async fn signing_key_validity_is_extended_on_renewal() {
 }
 
 /// A database, and a configuration with a new folder for the keys.
+#[tokio::test]
+async fn first_bundle_under_a_clock_that_was_ahead_is_replaced_and_its_key_counts_from_today() {
+    let (db, config) = database_and_key_config().await;
+    let next_year = noon() + time::Duration::days(365);
+    Issuer::open(&config, LogStore::new(db.clone()), next_year)
+        .await
+        .unwrap();
+
+    let issuer = open_issuer(&db, &config).await.unwrap();
+    let dead_battery = time::macros::datetime!(2001-01-01 00:00 UTC);
+    let verifier = issuer.current_verifier(dead_battery).await.unwrap();
+
+    let trust = verifier.bundle().trust();
+    assert_eq!((trust.version, trust.issued_at), (2, noon().into()));
+    assert!(trust.keys[0].is_valid_at(noon().into()));
+    std::fs::remove_dir_all(config.keys).unwrap();
+}
+
 async fn database_and_key_config() -> (Database, Config) {
     let folder = std::env::temp_dir().join(format!("clearance-keys-{}", Ids::random().next()));
     let config = Config {

@@ -73,7 +73,7 @@ impl Sales {
             }
         }
 
-        tongguan_storage::truncate_log(&self.trade.case_store.db).await;
+        tongguan_storage::erased_pages::truncate_log(&self.trade.case_store.db).await;
         Ok(results)
     }
 

@@ -80,6 +80,7 @@ async fn create_account(
     }
 
     let page = FormPage {
+        warning: None,
         layout: Layout::new(request, None, ""),
         title: text!(language, "accounts-invitation"),
         introduction: describe_invitation(language, invitation),
@@ -145,6 +146,7 @@ async fn reset_password(
 
     let login = invitation.login.as_str();
     let page = FormPage {
+        warning: None,
         layout: Layout::new(request, None, ""),
         title: text!(language, "accounts-choose-password"),
         introduction: vec![text!(language, "accounts-reset-for", login = login)],

@@ -70,6 +70,7 @@ pub(super) async fn handle_password_form(_: address::Account, context: PageConte
 
     let roles = describe_roles(language, &context.user.roles);
     let page = FormPage {
+        warning: None,
         layout: context.layout("account"),
         title: text!(language, "accounts-my-account"),
         introduction: vec![text!(language, "accounts-invited-as", roles = roles)],

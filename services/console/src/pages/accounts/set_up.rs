@@ -36,10 +36,10 @@ pub(super) async fn handle_set_up_form(
 
     let language = request.language;
     let invitation = look_up_invitation(&console, &request, &secret).await?;
-    if invitation.is_none_or(|invitation| invitation.kind() != Kind::SetUp) {
+    let Some(invitation) = invitation.filter(|invitation| invitation.kind() == Kind::SetUp) else {
         let message = text!(language, "accounts-set-up-link-invalid");
         return Ok(render_invalid_link(&request, message));
-    }
+    };
 
     let company = [
         Control::text("company_name", text!(language, "accounts-company-name")).required(),
@@ -80,6 +80,9 @@ pub(super) async fn handle_set_up_form(
     let page = FormPage {
         layout: Layout::new(&request, None, ""),
         title: text!(language, "accounts-set-up"),
+        warning: invitation
+            .has_earlier_backups
+            .then(|| text!(language, "accounts-set-up-earlier-backups")),
         introduction: vec![text!(language, "accounts-set-up-intro").to_owned()],
         form,
         remark: text!(language, "accounts-set-up-no-authority"),

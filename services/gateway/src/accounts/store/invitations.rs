@@ -102,7 +102,19 @@ impl AccountStore {
             .bind(Instant(now))
             .fetch_optional(pool)
             .await)?;
-        row.map(InvitationRow::into_invitation).transpose()
+        let invitation = row.map(InvitationRow::into_invitation).transpose()?;
+        Ok(invitation.filter(|invitation| {
+            invitation.expires_at
+                <= tongguan_vocabulary::latest_credible_end(now, invitation.kind.lifetime())
+        }))
+    }
+
+    /// True while the operator has not acknowledged that the installation began empty, although backups exist.
+    pub(crate) async fn began_empty(&self) -> Result<bool, Error> {
+        let losses = tongguan_storage::losses::list(&self.db).await?;
+        Ok(losses
+            .iter()
+            .any(|loss| loss.service == tongguan_storage::losses::ALL_SERVICES))
     }
 
     /// Lists the open invitations of a tenant's administrators, newest first.

@@ -2,11 +2,12 @@
 
 use time::OffsetDateTime;
 use tongguan_storage::{Instant, Tx, execute, locking, on, transaction};
+use tongguan_vocabulary::latest_credible_end;
 
 use super::AccountStore;
 use super::account_row::{AccountRow, AccountWithPassword};
 use crate::Error;
-use crate::accounts::domain::{ATTEMPT_WINDOW, Account, AccountError};
+use crate::accounts::domain::{ATTEMPT_WINDOW, Account, AccountError, SESSION_LIFETIME};
 use crate::secret::hash_secret;
 
 const DELETE_ATTEMPTS: &str = "delete from sign_in_attempts where login_sha256 = $1";
@@ -47,7 +48,8 @@ impl AccountStore {
         login: &str,
         now: OffsetDateTime,
     ) -> Result<SignInAttempts, Error> {
-        const DELETE_EXPIRED: &str = "delete from sign_in_attempts where expires_at <= $1";
+        const DELETE_EXPIRED: &str =
+            "delete from sign_in_attempts where expires_at <= $1 or expires_at > $2";
         const COUNT: &str = "insert into sign_in_attempts (login_sha256, attempts, expires_at)
             values ($1, 1, $2)
             on conflict (login_sha256) do update set attempts = sign_in_attempts.attempts + 1
@@ -58,6 +60,7 @@ impl AccountStore {
         transaction!(self.db, Error, |tx| {
             execute!(&mut *tx, |connection| sqlx::query(DELETE_EXPIRED)
                 .bind(Instant(now))
+                .bind(Instant(latest_credible_end(now, ATTEMPT_WINDOW)))
                 .execute(&mut **connection))?;
 
             let attempts: SignInAttempts = on!(&mut *tx, |connection| sqlx::query_as(COUNT)
@@ -112,11 +115,12 @@ impl AccountStore {
             "select a.id, a.login, a.password_hash, a.membership, a.created_at, s.last_used_at
             from sessions s
             join accounts a on a.id = s.account_id
-            where s.secret_sha256 = $1 and s.expires_at > $2 and a.removed_at is null";
+            where s.secret_sha256 = $1 and s.expires_at > $2 and s.expires_at <= $3 and a.removed_at is null";
 
         let row: Option<SessionRow> = on!(&self.db, |pool| sqlx::query_as(SQL)
             .bind(secret_sha256)
             .bind(Instant(now))
+            .bind(Instant(latest_credible_end(now, SESSION_LIFETIME)))
             .fetch_optional(pool)
             .await)?;
         Ok(row.map(|row| OpenSession {
@@ -177,4 +181,34 @@ pub(super) async fn delete_sessions_of(tx: &mut Tx, account: &Account) -> Result
         .bind(account.id)
         .execute(&mut **connection))?;
     Ok(())
+}
+
+#[cfg(test)]
+mod tests {
+    use tongguan_storage::Database;
+    use tongguan_testkit::noon;
+
+    use super::*;
+
+    tongguan_testkit::on_every_database! { crate::migrations();
+        attempts_under_a_clock_that_was_ahead_lock_nobody_out,
+    }
+
+    async fn attempts_under_a_clock_that_was_ahead_lock_nobody_out(db: Database) {
+        let store = AccountStore::new(db);
+        store
+            .record_sign_in_attempt("li.wei", noon() + time::Duration::days(365))
+            .await
+            .unwrap();
+
+        let count = store
+            .record_sign_in_attempt("li.wei", noon())
+            .await
+            .unwrap();
+
+        assert_eq!(
+            (count.attempts, count.expires_at.0),
+            (1, noon() + ATTEMPT_WINDOW)
+        );
+    }
 }

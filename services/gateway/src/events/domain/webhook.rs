@@ -2,6 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 use time::{Duration, OffsetDateTime};
+use tongguan_vocabulary::{CLOCK_TOLERANCE, is_from_future, latest_credible_end};
 use uuid::Uuid;
 
 use super::{Event, EventReader};
@@ -13,8 +14,8 @@ pub(crate) const MAX_ENDPOINTS: usize = 20;
 pub(crate) const GIVE_UP_AFTER: Duration = Duration::days(5);
 /// Maximum pause between attempts to a failing endpoint, unless the receiver asks for a longer one.
 const MAX_PAUSE: Duration = Duration::HOUR;
-/// Largest difference between the clocks of two machines. The services refuse each other's tokens at half of it.
-const CLOCK_TOLERANCE: Duration = Duration::MINUTE;
+/// No message and no endpoint waits longer: a day, and the tenth that spreads the retries.
+const MAX_WAIT: Duration = Duration::hours(27);
 /// Maximum number of stored attempts per delivery.
 const MAX_LOGGED_ATTEMPTS: usize = 20;
 /// Seconds between attempts, as Standard Webhooks proposes. After the last attempt a delivery is dead.
@@ -121,10 +122,16 @@ impl SigningKey {
 impl Endpoint {
     /// True if a new event must be sent to this endpoint: it is not older than the endpoint, the endpoint's owner may read it,
     /// and its kind is subscribed to. No prefixes means all kinds.
-    pub(crate) fn should_receive(&self, event: &Event) -> bool {
+    pub(crate) fn should_receive(&self, event: &Event, now: OffsetDateTime) -> bool {
         let prefixes = &self.kind_prefixes;
         // The two times come from different machines, so an event that seems slightly older than the endpoint is still sent.
-        self.created - event.at <= CLOCK_TOLERANCE
+        // An endpoint that was created under a clock that was ahead has no known age.
+        let created = if is_from_future(self.created, now) {
+            OffsetDateTime::UNIX_EPOCH
+        } else {
+            self.created
+        };
+        created - event.at <= CLOCK_TOLERANCE
             && self.owner.may_read(event)
             && (prefixes.is_empty() || prefixes.iter().any(|prefix| event.kind.starts_with(prefix)))
     }
@@ -145,7 +152,9 @@ impl Endpoint {
         attempt: &DeliveryAttempt,
         now: OffsetDateTime,
     ) -> Duration {
-        let failing_for = now - *self.failing_since.get_or_insert(now);
+        let failing_since = self.failing_since.unwrap_or(now).min(now);
+        self.failing_since = Some(failing_since);
+        let failing_for = now - failing_since;
         let pause = failing_for.clamp(Duration::SECOND, MAX_PAUSE);
         self.not_before = Some(now + pause.max(attempt.requested_delay().unwrap_or_default()));
         failing_for
@@ -277,6 +286,11 @@ impl DeliveryAttempt {
 }
 
 impl Delivery {
+    /// An attempt or the end of a pause that is set for a later time than this was set under a clock that was ahead, and is due.
+    pub(crate) fn latest_attempt_time(now: OffsetDateTime) -> OffsetDateTime {
+        latest_credible_end(now, MAX_WAIT)
+    }
+
     /// Creates the message about an event for an endpoint. The message is due at once.
     pub(crate) fn for_event(
         event: &Event,

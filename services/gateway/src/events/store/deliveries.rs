@@ -32,14 +32,14 @@ macro_rules! select_deliveries {
 const DUE_ENDPOINTS: &str = "with e as materialized (select tenant_id, id
         from webhook_endpoints
         where state <> 'deleted'
-          and (not_before is null or not_before <= $1))
+          and (not_before is null or not_before <= $1 or not_before > $3))
     select tenant_id, id
     from (select e.tenant_id, e.id, (select d.id
             from webhook_deliveries d
             where d.tenant_id = e.tenant_id
               and d.endpoint_id = e.id
               and d.state = 'pending'
-              and d.next_attempt_at <= $1
+              and (d.next_attempt_at <= $1 or d.next_attempt_at > $3)
             order by d.id
             limit 1) as oldest
         from e) waiting
@@ -51,7 +51,7 @@ const NEXT_DELIVERIES: &str = select_deliveries!(
      where tenant_id = $1
        and endpoint_id = $2
        and state = 'pending'
-       and next_attempt_at <= $3
+       and (next_attempt_at <= $3 or next_attempt_at > $5)
      order by id
      limit $4"
 );
@@ -254,6 +254,7 @@ impl EventStore {
         let rows: Vec<(String, Uuid)> = on!(&self.db, |pool| sqlx::query_as(DUE_ENDPOINTS)
             .bind(Instant(now))
             .bind(limit as i64)
+            .bind(Instant(Delivery::latest_attempt_time(now)))
             .fetch_all(pool)
             .await)?;
 
@@ -277,6 +278,7 @@ impl EventStore {
             .bind(endpoint)
             .bind(Instant(now))
             .bind(DELIVERIES_PER_READ)
+            .bind(Instant(Delivery::latest_attempt_time(now)))
             .fetch_all(pool)
             .await)?;
         Ok(rows

@@ -9,7 +9,7 @@ use time::format_description::well_known::Rfc2822;
 use time::{Duration, OffsetDateTime};
 use tokio::task::{Id, JoinSet};
 use tokio_util::sync::CancellationToken;
-use tongguan_storage::lease;
+use tongguan_storage::{clock_guard, lease};
 use tongguan_vocabulary::Tenant;
 use uuid::Uuid;
 
@@ -83,12 +83,17 @@ impl WebhookService {
 
     /// Deletes finished messages after the retention period. The events stay, because they form a hash chain.
     async fn delete_old_deliveries(&self) {
-        // A period longer than the calendar keeps everything.
-        let now = self.clock_and_ids.clock.now();
-        let before = now
-            .checked_sub(self.retention)
-            .unwrap_or(OffsetDateTime::UNIX_EPOCH);
-        match self.store.prune_deliveries(before).await {
+        let pruning = async {
+            let now =
+                clock_guard::trusted_time(self.store.database(), self.clock_and_ids.clock.now())
+                    .await?;
+            // A period longer than the calendar keeps everything.
+            let before = now
+                .checked_sub(self.retention)
+                .unwrap_or(OffsetDateTime::UNIX_EPOCH);
+            self.store.prune_deliveries(before).await
+        };
+        match pruning.await {
             Ok(0) => {}
             Ok(count) => tracing::info!(count, "deleted old webhook deliveries"),
             Err(error) => tracing::warn!(%error, "cannot delete old webhook deliveries"),

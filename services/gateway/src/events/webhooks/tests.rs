@@ -12,6 +12,7 @@ tongguan_testkit::on_every_database! {
     old_encryption_keys_are_declared_removable_only_if_every_signing_key_decrypts,
     stored_event_kind_prefix_is_trimmed_when_read,
     new_endpoint_gets_events_from_just_before_its_creation_but_not_older_ones,
+    message_from_a_clock_that_was_ahead_is_due,
 }
 
 const KEY: IdempotencyKey = IdempotencyKey {
@@ -85,6 +86,24 @@ async fn old_encryption_keys_are_declared_removable_only_if_every_signing_key_de
     assert!(complete.contains("older keys can go"), "{complete}");
 }
 
+async fn message_from_a_clock_that_was_ahead_is_due(db: Database) {
+    let (webhooks, caller, endpoint) = webhook_fixture(db, 1).await;
+    let corrected = noon() - Duration::days(365);
+
+    let endpoints = webhooks
+        .store
+        .list_due_endpoints(corrected, 10)
+        .await
+        .unwrap();
+    let messages = webhooks
+        .store
+        .next_due_deliveries(&caller.tenant, endpoint, corrected)
+        .await
+        .unwrap();
+
+    assert_eq!((endpoints.len(), messages.len()), (1, 1));
+}
+
 async fn stored_event_kind_prefix_is_trimmed_when_read(db: Database) {
     const SPACES: &str = r#"update webhook_endpoints set kind_prefixes = '[" case. "]'"#;
     let (webhooks, caller, endpoint) = webhook_fixture(db, 0).await;
@@ -102,10 +121,17 @@ async fn new_endpoint_gets_events_from_just_before_its_creation_but_not_older_on
         .get_endpoint(&caller.tenant, id)
         .await
         .unwrap();
-    let wants =
-        |age: Duration| endpoint.should_receive(&Event::for_test_delivery(id, id, noon() - age));
+    let wants = |age: Duration| {
+        endpoint.should_receive(&Event::for_test_delivery(id, id, noon() - age), noon())
+    };
 
     assert!(wants(Duration::ZERO));
     assert!(wants(Duration::seconds(30)));
     assert!(!wants(Duration::HOUR));
+
+    let clock_set_back = noon() - Duration::days(365);
+    assert!(endpoint.should_receive(
+        &Event::for_test_delivery(id, id, clock_set_back),
+        clock_set_back
+    ));
 }

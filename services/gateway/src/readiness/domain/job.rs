@@ -111,6 +111,12 @@ pub(crate) struct Job {
 }
 
 impl Job {
+    /// A retry that is set for a later time than this was set under a clock that was ahead, and is due.
+    pub(crate) fn latest_retry_time(now: OffsetDateTime) -> OffsetDateTime {
+        let [.., longest_delay] = RETRY_DELAYS_SECONDS;
+        tongguan_vocabulary::latest_credible_end(now, time::Duration::seconds(longest_delay))
+    }
+
     /// Creates a running job. A job without rows to which no part follows has succeeded at once.
     pub(crate) fn start(
         id: Uuid,

@@ -57,7 +57,7 @@ impl JobStore {
             return Ok(None);
         }
 
-        let taken = lease::list_held_by_others(&self.db, owner, now).await?;
+        let taken = lease::list_held_by_others(&self.db, owner, now, LEASE_DURATION).await?;
         for candidate in candidates {
             let name = candidate.lease_name();
             if taken.contains(&name) {
@@ -119,7 +119,7 @@ impl JobStore {
     ) -> Result<Vec<Candidate>, Error> {
         const SQL: &str = "select tenant_id, id, done_count < row_count as has_unchecked_rows
             from readiness_jobs
-            where state = 'running' and (done_count < row_count or retry_at <= $1)
+            where state = 'running' and (done_count < row_count or retry_at <= $1 or retry_at > $3)
             order by row_number() over (partition by tenant_id, done_count < row_count order by updated_at),
                 tenant_id <= $2, tenant_id, updated_at
             limit 256";
@@ -127,6 +127,7 @@ impl JobStore {
         Ok(on!(&self.db, |pool| sqlx::query_as(SQL)
             .bind(Instant(now))
             .bind(last_tenant.map_or("", Tenant::as_str))
+            .bind(Instant(Job::latest_retry_time(now)))
             .fetch_all(pool)
             .await)?)
     }
@@ -138,7 +139,7 @@ impl JobStore {
     ) -> Result<Option<Job>, Error> {
         const SQL: &str = select_jobs!(
             "where tenant_id = $1 and id = $2 and state = 'running'
-                and (done_count < row_count) = $3 and ($3 or retry_at <= $4)"
+                and (done_count < row_count) = $3 and ($3 or retry_at <= $4 or retry_at > $5)"
         );
 
         let row: Option<JobRow> = on!(&self.db, |pool| sqlx::query_as(SQL)
@@ -146,6 +147,7 @@ impl JobStore {
             .bind(candidate.id)
             .bind(candidate.has_unchecked_rows)
             .bind(Instant(now))
+            .bind(Instant(Job::latest_retry_time(now)))
             .fetch_optional(pool)
             .await)?;
         Ok(row.map(Job::try_from).transpose()?)

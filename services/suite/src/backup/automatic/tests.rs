@@ -7,7 +7,7 @@ use super::*;
 
 const START: OffsetDateTime = datetime!(2026-03-02 04:00 UTC);
 
-async fn install(folder: &Path) -> Settings {
+pub(in crate::backup) async fn install(folder: &Path) -> Settings {
     let settings = Settings::in_folder(folder);
     for role in Role::ALL {
         close(&connect(&settings.database(role)).await.unwrap()).await;
@@ -113,6 +113,45 @@ async fn damage_of_an_earlier_copy_does_not_pass_to_the_next() {
     let second = copy_on_day(&backups, 2, Retention::KeepAll).await.unwrap();
 
     assert_eq!(fs::read(second.join("files/issuer.p8")).unwrap(), b"a key");
+}
+
+#[tokio::test]
+async fn copy_with_a_wrong_date_keeps_its_place_in_the_order() {
+    let folder = tempfile::tempdir().unwrap();
+    let settings = install(folder.path()).await;
+    let backups = with_room(&settings);
+
+    for day in [1, 21, 2, -9_000, 3] {
+        copy_on_day(&backups, day, Retention::DeleteExpired)
+            .await
+            .unwrap();
+    }
+    assert_eq!(list_days(&backups), [1, 21, 2, -9_000, 3]);
+
+    for day in 4..=7 {
+        copy_on_day(&backups, day, Retention::DeleteExpired)
+            .await
+            .unwrap();
+    }
+    assert_eq!(list_days(&backups), [2, -9_000, 3, 4, 5, 6, 7]);
+}
+
+#[tokio::test]
+async fn future_copy_of_an_earlier_version_is_not_the_one_to_restore() {
+    let folder = tempfile::tempdir().unwrap();
+    let settings = install(folder.path()).await;
+    let backups = with_room(&settings);
+    for day in [36_500, -1] {
+        let copy = copy_on_day(&backups, day, Retention::KeepAll)
+            .await
+            .unwrap();
+        fs::remove_file(copy.join(ORDER_FILE)).unwrap();
+    }
+
+    assert_eq!(
+        backups.find_newest().unwrap().made_at,
+        START - Duration::DAY
+    );
 }
 
 #[tokio::test]

@@ -6,6 +6,8 @@ use super::console_link::ConsoleLink;
 use crate::Role;
 use crate::backup::automatic::BackupFolder;
 use crate::cli::join_texts;
+use crate::lost_data::clock::{describe_clock_jump, find_clock_jump};
+use crate::lost_data::keys::find_lost_keys;
 use crate::lost_data::watch::is_unreleased_copy;
 use crate::lost_data::{ALL_SERVICES, list_losses};
 use crate::program_name::program_name;
@@ -56,7 +58,7 @@ pub(in crate::cli) fn format_ports(started: &StartedSuite, roles: &[Role]) -> St
     )
 }
 
-/// Says that this is a restored copy, or that data were lost. A database that does not respond must not stop the start.
+/// Says that this is a restored copy, that data or keys were lost, or that the clock has jumped. A database that does not respond must not stop the start.
 async fn list_data_warnings(started: &StartedSuite, language: Language) -> Vec<String> {
     let databases = &started.suite.databases;
     let program = program_name();
@@ -68,6 +70,14 @@ async fn list_data_warnings(started: &StartedSuite, language: Language) -> Vec<S
             "accounts-start-restored",
             command = format!("{program} restore --original-is-stopped")
         ));
+    }
+    if let Some(jump) = find_clock_jump(databases, &started.clock).await {
+        warnings.push(describe_clock_jump(&jump, language));
+    }
+    // The other roles do not start with a wrong key, or do not need it for their work.
+    if let Some(database) = started.suite.database(Role::Clearance) {
+        let lost_keys = find_lost_keys(&started.settings, Role::Clearance, database).await;
+        warnings.extend(lost_keys.iter().map(|key| key.describe(language)));
     }
     for (service, noticed_at) in list_losses(databases).await.unwrap_or_default() {
         let earlier_copy = BackupFolder::new(&started.settings).find_newest_before(noticed_at);

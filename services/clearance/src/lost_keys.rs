@@ -1,0 +1,46 @@
+//! Finds the key files that stored data need, and that are gone. A start would put new keys in their place.
+
+use std::path::PathBuf;
+
+use tongguan_certificate::{Algorithm, PublicKey, TrustBundle};
+use tongguan_storage::Database;
+
+use crate::cases::archive::find_lost_master_key;
+use crate::certificates::keys::root_key_file;
+use crate::certificates::store::log::LogStore;
+use crate::config::Config;
+use crate::error::Error;
+
+/// The key files without which the stored documents or the trust bundle cannot be used. Creates nothing.
+///
+/// The keys that sign certificates and the log are not among them, because the trust bundle keeps their public halves.
+pub async fn find_lost_keys(config: &Config, database: &Database) -> Result<Vec<PathBuf>, Error> {
+    let root_key = find_lost_root_key(config, database).await?;
+    let master_key = find_lost_master_key(config, database).await?;
+    Ok(root_key.into_iter().chain(master_key).collect())
+}
+
+/// A root that the configuration names as a former one was replaced on purpose.
+async fn find_lost_root_key(
+    config: &Config,
+    database: &Database,
+) -> Result<Option<PathBuf>, Error> {
+    let Some(file) = root_key_file(config).filter(|file| !file.exists()) else {
+        return Ok(None);
+    };
+    let Some(bundle) = LogStore::new(database.clone())
+        .latest_trust_bundle()
+        .await?
+    else {
+        return Ok(None);
+    };
+
+    let former_roots: Vec<PublicKey> = config
+        .former_roots
+        .iter()
+        .map(|former| PublicKey::new(Algorithm::Es256, &former.0))
+        .collect::<Result<_, _>>()?;
+    Ok(TrustBundle::open(&bundle, &former_roots)
+        .is_err()
+        .then_some(file))
+}
