@@ -85,7 +85,11 @@ impl Identity {
     fn authorization_header(&self, tenant: &Tenant) -> Option<HeaderValue> {
         let now = self.access.0.clock.now();
         let mut tokens = self.tokens.lock().unwrap_or_else(PoisonError::into_inner);
-        if let Some(cached) = tokens.get(tenant).filter(|cached| now < cached.reuse_until) {
+        // After the clock was set back, a cached token is not valid yet.
+        let is_reusable = |cached: &&CachedToken| {
+            (cached.reuse_until - REUSE_PERIOD..cached.reuse_until).contains(&now)
+        };
+        if let Some(cached) = tokens.get(tenant).filter(is_reusable) {
             return Some(cached.value.clone());
         }
 

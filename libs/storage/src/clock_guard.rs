@@ -9,6 +9,9 @@ use time::{Duration, OffsetDateTime};
 
 use crate::{Database, Result, execute, on};
 
+/// 1 January 2026. No version of this program existed before, so a clock that shows an earlier time is wrong.
+pub const EARLIEST_TIME: OffsetDateTime =
+    OffsetDateTime::UNIX_EPOCH.saturating_add(Duration::seconds(1_767_225_600));
 /// A clock that is further ahead of the last stored time has jumped. A weekend or a week's holiday is no jump.
 const MAX_STEP_AHEAD: Duration = Duration::days(10);
 /// A clock that is further behind it has jumped.
@@ -71,8 +74,15 @@ impl ClockRecord {
     }
 }
 
-/// Stores the machine's time. Call this before a service starts, and then once a minute. Returns a jump that is new.
+/// Stores the machine's time. Call this before a service starts, and then once a minute. If the clock has jumped since the last
+/// call, returns that step.
+///
+/// A time that is certainly wrong, as after a dead battery, is not stored. So its correction is no jump.
 pub async fn observe(database: &Database, now: OffsetDateTime) -> Result<Option<ClockJump>> {
+    if now < EARLIEST_TIME {
+        return Ok(None);
+    }
+
     let previous = read_record(database).await?;
     let jump = previous.and_then(|record| record.jump_at(now));
     write_record(
@@ -83,7 +93,15 @@ pub async fn observe(database: &Database, now: OffsetDateTime) -> Result<Option<
         },
     )
     .await?;
-    Ok(jump.filter(|_| previous.is_some_and(|record| record.has_jumped_at(now))))
+
+    let step = |record: ClockRecord| ClockJump {
+        from: record.last_seen,
+        to: now,
+        time_left: HOLD,
+    };
+    Ok(previous
+        .filter(|record| record.has_jumped_at(now))
+        .map(step))
 }
 
 /// The jump that is in force at `now`, also one that no process has observed yet. Writes nothing.

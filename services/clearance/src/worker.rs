@@ -292,15 +292,21 @@ impl Worker {
         Ok(TimerOutcome::Handled)
     }
 
-    /// True if this time has passed only by a jump of the machine's clock that is still held. A sandbox's clock is meant to jump.
+    /// True if this time has passed only by a jump of the machine's clock that is still held.
     async fn is_in_clock_jump(&self, time: Option<OffsetDateTime>) -> Result<bool, Error> {
-        let now = self.clock.now();
         match time {
-            Some(time) if time <= now && ClockOffset::current() == ClockOffset::NONE => {
-                Ok(clock_guard::trusted_time(self.queue.database(), now).await? < time)
-            }
+            Some(time) if time <= self.clock.now() => Ok(self.trusted_time().await? < time),
             _ => Ok(false),
         }
+    }
+
+    /// The time by which cases end. A sandbox's clock is meant to jump.
+    async fn trusted_time(&self) -> Result<OffsetDateTime, Error> {
+        let now = self.clock.now();
+        if ClockOffset::current() != ClockOffset::NONE {
+            return Ok(now);
+        }
+        Ok(clock_guard::trusted_time(self.queue.database(), now).await?)
     }
 
     /// Ends a reservation or a certificate that has expired.

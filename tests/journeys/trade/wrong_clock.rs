@@ -18,6 +18,7 @@ use crate::test_server::{TestServer, run_to_end, tongguan_command};
 on_own_installation!(
     theft_suspends_a_certificate_after_a_clock_that_was_eight_hours_ahead,
     morning_in_the_wrong_year_does_no_lasting_harm,
+    clock_is_corrected_while_the_program_runs,
     cases_expire_after_a_day_of_work_if_the_year_is_right,
 );
 
@@ -169,6 +170,24 @@ async fn morning_in_the_wrong_year_does_no_lasting_harm(mut settings: Settings) 
     assert_eq!(office.verify_offline(&settings, &honest).await, 0);
     assert_eq!(office.verify_offline(&settings, &stolen).await, 1);
     assert!(office.count_vehicle_events().await >= events.max(1));
+    office.server.stop().await;
+}
+
+async fn clock_is_corrected_while_the_program_runs(settings: Settings) {
+    let office = Office::open_on_office_computer(&settings).await;
+    let (_, [stolen_before, stolen_after]) = office.sell_cars().await;
+    office.server.clock.advance(Duration::hours(8));
+    office.report_stolen(1).await;
+    office
+        .wait_for(&stolen_before, "certificateState", "STATE_SUSPENDED")
+        .await;
+
+    office.server.clock.advance(Duration::hours(-8));
+    office.report_stolen(2).await;
+
+    office
+        .wait_for(&stolen_after, "certificateState", "STATE_SUSPENDED")
+        .await;
     office.server.stop().await;
 }
 

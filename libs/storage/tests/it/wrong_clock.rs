@@ -10,6 +10,7 @@ on_every_database! { crate::fixtures::migrations();
     hold_lasts_eight_hours_of_running_time,
     hold_ends_when_the_clock_returns_and_not_at_another_wrong_date,
     holiday_of_ten_days_holds_nothing,
+    dead_battery_is_reported_and_its_correction_holds_nothing,
 }
 
 const YEAR: Duration = Duration::days(365);
@@ -86,4 +87,14 @@ async fn holiday_of_ten_days_holds_nothing(db: Database) {
     let after_holiday = observe(&db, noon() + Duration::days(10)).await.unwrap();
 
     assert_eq!(after_holiday, None);
+}
+
+async fn dead_battery_is_reported_and_its_correction_holds_nothing(db: Database) {
+    let long_ago = noon() - 25 * YEAR;
+    observe(&db, noon()).await.unwrap();
+
+    observe(&db, long_ago).await.unwrap();
+
+    assert!(!find_jump(&db, long_ago).await.unwrap().unwrap().is_ahead());
+    assert_eq!(find_jump(&db, noon() + Duration::DAY).await.unwrap(), None);
 }

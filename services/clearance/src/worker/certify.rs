@@ -199,7 +199,7 @@ impl Worker {
         let mut checked = Vec::with_capacity(licensed.len());
         let mut waiting = Vec::new();
         for (claim, tracked, result) in self
-            .reevaluate_claimed_cases(tenant, licensed, current)
+            .reevaluate_claimed_cases(tenant, licensed, current, self.clock.today_in_china())
             .await
         {
             let is_banned =

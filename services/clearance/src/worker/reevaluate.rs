@@ -2,7 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use tongguan_vocabulary::Tenant;
+use time::Date;
+use tongguan_vocabulary::{Tenant, day_in_china};
 
 use super::Worker;
 use crate::cases::domain::decision::{ChangeAfterDecision, ENGINE};
@@ -25,6 +26,36 @@ impl Worker {
         tenant: &Tenant,
         claimed: Vec<ClaimedCase>,
     ) -> usize {
+        let now = self.clock.now();
+        let trusted_day = match self.trusted_time().await {
+            Ok(time) => day_in_china(time),
+            Err(error) => {
+                tracing::warn!(%error, "cases are re-evaluated when their leases end");
+                return 0;
+            }
+        };
+
+        // A suspension ends by itself when a wrong clock is corrected, but a reopened case stays so.
+        let (reopenable, others): (Vec<_>, Vec<_>) =
+            claimed.into_iter().partition(|(_, tracked)| {
+                trusted_day < day_in_china(now) && tracked.case.state == State::Ready
+            });
+
+        let mut processed = 0;
+        for (cases, day) in [(others, day_in_china(now)), (reopenable, trusted_day)] {
+            if !cases.is_empty() {
+                processed += self.reevaluate_on_day(tenant, cases, day).await;
+            }
+        }
+        processed
+    }
+
+    async fn reevaluate_on_day(
+        &self,
+        tenant: &Tenant,
+        claimed: Vec<ClaimedCase>,
+        day: Date,
+    ) -> usize {
         let cases: Vec<&Case> = claimed.iter().map(|(_, tracked)| &tracked.case).collect();
         let current = match self
             .judge
@@ -41,7 +72,7 @@ impl Worker {
         let mut reevaluated = Vec::with_capacity(claimed.len());
         let mut processed = 0;
         for (claim, tracked, result) in self
-            .reevaluate_claimed_cases(tenant, claimed, current)
+            .reevaluate_claimed_cases(tenant, claimed, current, day)
             .await
         {
             let applied = match result {
@@ -115,8 +146,8 @@ impl Worker {
         tenant: &Tenant,
         claimed: Vec<ClaimedCase>,
         (current, in_force): (Vec<CurrentEvidence>, PackDigests),
+        today: Date,
     ) -> Vec<(CaseClaim, TrackedCase, Result<Reevaluation, Error>)> {
-        let today = self.clock.today_in_china();
         let mut evaluated = Vec::with_capacity(claimed.len());
         let mut changed_cases = Vec::new();
         let mut changed_evidence = BTreeMap::new();

@@ -87,7 +87,7 @@ impl Service {
         let now = self.world.clock.without_offset().now();
         let snapshot = self.cached_snapshot();
 
-        let age = now - snapshot.read_at;
+        let age = (now - snapshot.read_at).abs();
         if age >= Duration::seconds(i64::from(self.config.refresh_seconds))
             || publications_taking_effect(&snapshot, snapshot.read_at, now)
                 .next()

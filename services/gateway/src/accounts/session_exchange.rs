@@ -121,7 +121,7 @@ impl SessionExchange {
     ) -> Result<HeaderValue, Error> {
         let mut tokens = self.tokens.lock().unwrap_or_else(PoisonError::into_inner);
         if let Some(cached) = tokens.get(&account.id)
-            && now < cached.reuse_until
+            && (cached.reuse_until - REUSE_PERIOD..cached.reuse_until).contains(&now)
             && cached.membership == account.membership
         {
             return Ok(cached.header.clone());

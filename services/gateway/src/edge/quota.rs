@@ -3,6 +3,7 @@
 use std::collections::HashMap;
 use std::net::IpAddr;
 use std::num::NonZeroU32;
+use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
 use governor::clock::Clock as _;
@@ -68,20 +69,33 @@ impl QuotaClass {
     }
 }
 
-/// Time since the HTTP server was built. If the system clock goes back, buckets fill a little later.
+/// Time since the HTTP server was built. It never goes back, because a bucket would stay empty until the clock had caught up.
 #[derive(Clone)]
 struct ElapsedClock {
     clock: Clock,
-    started: OffsetDateTime,
+    last_reading: Arc<Mutex<ClockReading>>,
+}
+
+struct ClockReading {
+    time: OffsetDateTime,
+    elapsed: Duration,
 }
 
 impl governor::clock::Clock for ElapsedClock {
     type Instant = Duration;
 
     fn now(&self) -> Duration {
-        (self.clock.now() - self.started)
-            .try_into()
-            .unwrap_or_default()
+        let mut last = self
+            .last_reading
+            .lock()
+            .unwrap_or_else(PoisonError::into_inner);
+        let time = self.clock.now();
+        let step = Duration::try_from(time - last.time).unwrap_or_default();
+        *last = ClockReading {
+            time,
+            elapsed: last.elapsed + step,
+        };
+        last.elapsed
     }
 }
 
@@ -118,8 +132,14 @@ const MAX_BUCKETS: usize = 50_000;
 
 impl RateLimits {
     pub(crate) fn new(quotas: &Quotas, clock: Clock) -> Self {
-        let started = clock.now();
-        let clock = ElapsedClock { clock, started };
+        let start = ClockReading {
+            time: clock.without_offset().now(),
+            elapsed: Duration::ZERO,
+        };
+        let clock = ElapsedClock {
+            clock: clock.without_offset(),
+            last_reading: Arc::new(Mutex::new(start)),
+        };
 
         let limiters = |times: u32| -> LimitersByClass {
             let kinds = [

@@ -71,7 +71,7 @@ impl ApiKeyExchange {
             let cache = self.cache.lock().unwrap_or_else(PoisonError::into_inner);
             if let Some((token, _)) = cache
                 .get(key_text)
-                .filter(|(_, expires_at)| now < *expires_at)
+                .filter(|(_, expires_at)| (*expires_at - CACHE_TTL..*expires_at).contains(&now))
             {
                 return Ok(Some(token.clone()));
             }

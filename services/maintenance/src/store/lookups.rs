@@ -50,7 +50,7 @@ pub(super) async fn find_lookup_with_same_request(
     const SQL: &str = select_lookups!(
         "from lookups
         where tenant_id = $1 and vin = $2 and purpose = $3 and consent = $4
-            and (state in ('RUNNING', 'PARKED') or (outcome in ('FOUND', 'FOUND_PARTIAL', 'NO_RECORD') and updated_at > $5))
+            and (state in ('RUNNING', 'PARKED') or (outcome in ('FOUND', 'FOUND_PARTIAL', 'NO_RECORD') and updated_at > $5 and updated_at <= $6))
         order by created_at desc
         limit 1"
     );
@@ -62,6 +62,10 @@ pub(super) async fn find_lookup_with_same_request(
         .bind(request.purpose.as_str())
         .bind(&request.consent.id)
         .bind(Instant(reuse_after))
+        .bind(Instant(tongguan_vocabulary::latest_credible_end(
+            lookup.created_at,
+            time::Duration::ZERO
+        )))
         .fetch_optional(&mut **connection)
         .await)?;
     row.map(ClaimedLookup::try_from).transpose()

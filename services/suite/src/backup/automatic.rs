@@ -238,8 +238,10 @@ impl<'a> BackupFolder<'a> {
         let current = file_size_and_sha256(file).ok();
 
         let mut copies = self.list_copies();
-        // The copies of another installation come last. Without the token issuer's key, none is known to be of this one.
-        copies.sort_by_key(|copy| copy.is_own);
+        // The token issuer's key tells installations apart. After its loss, no copy is known to be of this one.
+        if file != self.settings.issuer_key() && copies.iter().any(|copy| copy.is_own) {
+            copies.retain(|copy| copy.is_own);
+        }
         copies
             .iter()
             .map(|copy| copy.path.join(&path_in_backup))
@@ -384,7 +386,9 @@ impl<'a> BackupFolder<'a> {
         let mut free = (self.free_space)(&self.path)?;
         let mut spare = self.list_own(Occasion::Daily);
         spare.pop();
-        spare.retain(|_| retention == Retention::DeleteExpired);
+        spare.retain(|copy| {
+            retention == Retention::DeleteExpired && copy.path.starts_with(&self.path)
+        });
         if free
             + spare
                 .iter()

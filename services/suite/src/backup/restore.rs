@@ -135,10 +135,12 @@ pub async fn restore_backup(
     Ok(UnfinishedRestore { markers })
 }
 
-/// True if an unfinished restore has begun with this copy of the role's database.
+/// True if an unfinished restore has begun with this copy of the role's database. If the SQLite file is not there, the role begins
+/// anew, so that a leftover write-ahead log is not taken for the database.
 fn was_begun(settings: &Settings, role: Role, copy: &ManifestEntry) -> bool {
-    fs::read_to_string(marker_path(settings, role))
-        .is_ok_and(|text| text.lines().last() == Some(&copy.sha256))
+    let has_marker = fs::read_to_string(marker_path(settings, role))
+        .is_ok_and(|text| text.lines().last() == Some(&copy.sha256));
+    has_marker && settings.existing_database(role).is_ok()
 }
 
 async fn ensure_databases_are_empty(settings: &Settings, roles: &[Role]) -> Result<()> {

@@ -211,7 +211,7 @@ impl BackupSchedule {
         let settings = self.settings.clone();
         let find_evidence = move || {
             let backups = BackupFolder::new(&settings);
-            backups.find_missing_evidence(&backups.find_newest()?)
+            backups.find_missing_evidence(&backups.list_own(Occasion::Daily).pop()?)
         };
         let mut has_lost_files =
             !matches!(tokio::task::spawn_blocking(find_evidence).await, Ok(None));

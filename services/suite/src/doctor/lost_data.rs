@@ -135,7 +135,7 @@ fn describe_missing_evidence(
         .list_copies()
         .iter()
         .rev()
-        .filter(|copy| copy.is_own)
+        .filter(|copy| copy.is_own && (is_recorded || copy.occasion == Occasion::Daily))
         .take(if is_recorded { usize::MAX } else { 1 })
         .find_map(|copy| backups.find_missing_evidence(copy))?;
 

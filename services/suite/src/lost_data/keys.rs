@@ -97,7 +97,19 @@ impl LostKey {
     }
 
     pub(crate) fn describe_remedy(&self, language: Language) -> String {
+        // Documents that were uploaded since need the present key.
+        let is_second_document_key = self.file.ends_with("documents.key") && self.file.exists();
         match &self.backup {
+            Some(backup) if is_second_document_key => text!(
+                language,
+                "cli-recovery-add-old-key",
+                backup = backup.display().to_string(),
+                file = self
+                    .file
+                    .with_file_name("documents.old.key")
+                    .display()
+                    .to_string()
+            ),
             Some(backup) => text!(
                 language,
                 "cli-recovery-copy-key",

@@ -145,9 +145,9 @@ impl DocumentFiles {
                 finished.and_then(|row| open_reading(keys.get(&vault_id)?, row.sealed.as_ref()?));
             let has_just_failed = finished.is_some_and(|row| {
                 row.sealed.is_none()
-                    && row
-                        .attempted_at
-                        .is_some_and(|at| self.clock.without_offset().now() - at.0 < RETRY_AFTER)
+                    && row.attempted_at.is_some_and(|at| {
+                        (self.clock.without_offset().now() - at.0).abs() < RETRY_AFTER
+                    })
             });
             let is_wanted = file.media_type.parse().is_ok_and(|media| match &reading {
                 Some(reading) => !reading.used_recognition && tools.can_recognise(media),

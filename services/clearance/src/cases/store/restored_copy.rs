@@ -11,7 +11,8 @@ use crate::error::Error;
 const HOLD: &str = "held_back_since";
 const LOG_IN_DOUBT: &str = "log_in_doubt";
 
-const READ_COUNTER: &str = "select next from counters where tenant_id = $1 and name = $2";
+pub(crate) const READ_COUNTER: &str =
+    "select next from counters where tenant_id = $1 and name = $2";
 
 /// Keeps every process on this database from issuing, reserving and using certificates, and from numbering papers.
 pub async fn suspend_issuing(database: &Database, now: OffsetDateTime) -> Result<()> {

@@ -1,11 +1,11 @@
 //! Publishes the trust bundle, with a new edition when the signing keys change.
 //! Replaced keys stay in it, so that their signatures stay valid, but they sign nothing new.
 
-use time::macros::datetime;
 use time::{Duration, OffsetDateTime};
 use tongguan_certificate::{
     Algorithm, NoteKey, PublicKey, Signer as _, Trust, TrustBundle, TrustedKey,
 };
+use tongguan_storage::clock_guard::EARLIEST_TIME;
 
 use crate::certificates::keys::{IssuerKey, IssuerKeys};
 use crate::certificates::store::log::LogStore;
@@ -25,9 +25,6 @@ const MAX_CLOCK_SKEW: Duration = Duration::DAY;
 const NEW_LOG_KEY_VERSION_STEP: u64 = 1_000;
 /// Validity of a signing key, counted from the last edition that lists it as current.
 const KEY_VALIDITY: Duration = Duration::days(5 * 365);
-
-/// No version of this program existed before this time, so a clock that shows an earlier one is wrong.
-const EARLIEST_TIME: OffsetDateTime = datetime!(2026-01-01 00:00 UTC);
 
 /// The keys whose editions are trusted: the current root first, then the former ones.
 pub(crate) fn trusted_roots(config: &Config, keys: &IssuerKeys) -> Result<Vec<PublicKey>, Error> {

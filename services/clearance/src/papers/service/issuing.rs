@@ -71,10 +71,7 @@ impl Papers {
         chosen: &SelectedCases,
         kind: Kind,
     ) -> Result<bool, Error> {
-        let series = match kind {
-            Kind::ProformaInvoice => SeriesKind::Proforma,
-            _ => SeriesKind::Invoice,
-        };
+        let series = SeriesKind::for_paper(kind);
         let is_held = self
             .trade
             .store

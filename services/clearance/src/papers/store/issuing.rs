@@ -17,6 +17,7 @@ use crate::papers::domain::history::{IssueHistory, IssuedPaper};
 use crate::papers::domain::issue::{IssueIntent, IssueObstacle, IssuePlan, KnownNumber};
 use crate::trade::domain::number_series::NumberSeries;
 use crate::trade::store::number_series::LockedSeries;
+use crate::trade::store::restored_numbers::SeriesKind;
 
 /// Finds an exporter's paper of one kind by its number. Packing lists share the number of their invoice.
 const FIND_NUMBER: &str = "
@@ -76,6 +77,15 @@ impl PaperStore {
                     history.build_revision(new.print.clone(), paper)
                 }
                 Ok(IssuePlan::New { number, replaces }) => {
+                    if number.is_none() {
+                        ensure_released(tx).await?;
+                        if SeriesKind::for_paper(draft.kind)
+                            .is_held(tx, tenant, &issue.exporter)
+                            .await?
+                        {
+                            return Ok(Err(IssueObstacle::SeriesUnconfirmed));
+                        }
+                    }
                     let number = match number {
                         Some(number) => number,
                         None => KnownNumber::Own(take_untyped_number(tx, &mut series, new).await?),

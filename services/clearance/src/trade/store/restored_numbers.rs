@@ -3,12 +3,12 @@
 
 use sqlx::types::Json;
 use time::{Duration, OffsetDateTime};
-use tongguan_storage::{Database, Result, execute, on};
+use tongguan_storage::{Database, Result, Tx, execute, on};
 use tongguan_vocabulary::{Tenant, day_in_china};
 
 use super::TradeStore;
 use crate::cases::store::ISSUER;
-use crate::cases::store::restored_copy::{clear_counter, read_counter, set_counter};
+use crate::cases::store::restored_copy::{READ_COUNTER, clear_counter, read_counter, set_counter};
 use crate::trade::domain::Company;
 use crate::trade::domain::number_series::{NumberSeries, SeriesPosition};
 
@@ -26,6 +26,29 @@ pub(crate) enum SeriesKind {
 
 impl SeriesKind {
     pub(crate) const ALL: [Self; 2] = [Self::Invoice, Self::Proforma];
+
+    /// The series that numbers this kind of paper.
+    pub(crate) fn for_paper(kind: tongguan_papers::Kind) -> Self {
+        match kind {
+            tongguan_papers::Kind::ProformaInvoice => Self::Proforma,
+            _ => Self::Invoice,
+        }
+    }
+
+    /// Like [`TradeStore::is_series_held`], in the transaction that takes a number.
+    pub(crate) async fn is_held(
+        self,
+        tx: &mut Tx,
+        tenant: &Tenant,
+        exporter: &str,
+    ) -> Result<bool> {
+        let hold: Option<i64> = on!(&mut *tx, |connection| sqlx::query_scalar(READ_COUNTER)
+            .bind(tenant.as_str())
+            .bind(self.name_hold(exporter))
+            .fetch_optional(&mut **connection)
+            .await)?;
+        Ok(hold.is_some())
+    }
 
     /// The series of this kind that a company has set.
     pub(crate) fn find_in(self, company: &Company) -> Option<&NumberSeries> {
