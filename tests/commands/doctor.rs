@@ -329,7 +329,11 @@ async fn doctor_reports_untrusted_exposed_or_missing_certificate_signing_keys() 
 
     std::fs::remove_dir_all(&keys).unwrap();
     let findings = find_problems(&settings, &roles).await;
-    assert_eq!(findings.len(), 3, "{findings:?}");
+    assert_eq!(
+        findings.len(),
+        4,
+        "three keys, and the root's backup: {findings:?}"
+    );
     assert!(!keys.exists(), "the doctor made keys");
     std::fs::remove_dir_all(&settings.data.folder).unwrap();
 }

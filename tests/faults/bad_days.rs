@@ -221,7 +221,17 @@ async fn closed_window_stops_the_program_cleanly_but_not_under_nohup() {
     assert!(!folder.join("data/registry.db-wal").exists());
 
     let process = start_through("nohup", "--").await;
-    assert_eq!(process.read_metric("tongguan_ready", &[]).await, 1);
+    let address = format!("http://{}", process.admin);
+    for _ in 0..20 {
+        assert!(
+            http_client()
+                .get(format!("{address}/metrics"))
+                .send()
+                .await
+                .is_ok(),
+            "it has stopped"
+        );
+    }
     assert!(process.stop().success());
     fs::remove_dir_all(folder).unwrap();
 }

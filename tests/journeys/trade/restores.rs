@@ -205,16 +205,16 @@ async fn restored_copy_uses_nothing_until_it_is_released_and_then_asks_for_the_n
         refusal_of(&office.try_to_issue_invoice(&[&by_program]).await),
         "RESTORED_COPY"
     );
-    office
-        .set_paper_value(&[&certified], "buyer.address", "Астана")
-        .await;
+    office.edit_buyer("address", "Астана", json!({})).await;
+    let invoice = office.review_invoices().await.remove(0);
     let revision = office
-        .post(
-            "/v1/papers:print",
-            json!({ "kind": "invoice", "caseIds": [certified] }),
+        .post_as(
+            super::office::CLERK,
+            "/v1/papers:issue",
+            json!({ "paperId": invoice["paperId"] }),
         )
         .await;
-    assert_eq!(refusal_of(&revision), "RESTORED_COPY");
+    assert_eq!(refusal_of(&revision), "RESTORED_COPY", "{invoice}");
     assert_eq!(
         office.report_exit(&certified, DECLARATION).await["results"][0]["problem"]["reason"],
         "ERROR_REASON_RESTORED_COPY"

@@ -36,7 +36,10 @@ async fn start_server(settings: &Settings, clock: Clock) -> TestServer {
 
 impl Office {
     async fn open_on_office_computer(settings: &Settings) -> Self {
-        Self::open_on(start_server(settings, Clock::simulating_system(noon())).await).await
+        let office =
+            Self::open_on(start_server(settings, Clock::simulating_system(noon())).await).await;
+        office.complete_for_invoices().await;
+        office
     }
 
     /// Stops the program, moves the computer's clock, and starts it again.
@@ -129,6 +132,8 @@ async fn morning_in_the_wrong_year_does_no_lasting_harm(mut settings: Settings) 
     let office = office.restart_after(&settings, YEAR).await;
     office.report_stolen(1).await;
     eventually(async || {
+        // A case whose expiry is held is looked at when its lease ends.
+        office.server.clock.advance(Duration::seconds(10));
         let case = office.get(&format!("/v1/cases/{stolen}")).await;
         case["suspendedBecause"]
             .is_string()
@@ -183,7 +188,19 @@ async fn clock_is_corrected_while_the_program_runs(settings: Settings) {
         .await;
 
     office.server.clock.advance(Duration::hours(-8));
-    office.report_stolen(2).await;
+    let console = office.open_console_in_chinese().await;
+    let form = format!("/console/cars/details?case={stolen_after}");
+    assert_page_says(
+        console.get(&format!("/console/cars/{stolen_after}")).await,
+        &form,
+    )
+    .await;
+    console
+        .post(
+            &form,
+            &format!("case={stolen_after}&police_status=C&police_status:{stolen_after}=C"),
+        )
+        .await;
 
     office
         .wait_for(&stolen_after, "certificateState", "STATE_SUSPENDED")

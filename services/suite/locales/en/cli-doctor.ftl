@@ -167,3 +167,5 @@ cli-doctor-lost-files = on { $time } (China), evidence or a key was missing that
 cli-doctor-missing-evidence = photographs or other evidence are missing in { $folder }, { $count } in all: copy them back from { $backup }, unless you have restored an earlier backup on purpose
 cli-doctor-future-backup = { $path } is dated in the future: the clock was wrong then, or is wrong now; the copies are kept in the order in which they were made
 cli-doctor-erased-pages = its file -wal may still have erased data, because a reader was open; the running suite tries each minute to empty it
+cli-doctor-no-backup-folder = { $folder } is not there: if you have worked here before, connect its disk and restore a backup before you start
+cli-doctor-reasons-may-be-lost = Enter theft reports and seizures again first, in the police status on each car's page: after the acknowledgement, a certificate that was suspended for a lost reason becomes valid

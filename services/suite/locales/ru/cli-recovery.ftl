@@ -1,7 +1,7 @@
 ### Lost data, a wrong clock, backups and the command `restore`.
 
 cli-recovery-see = См. { $manual }
-cli-recovery-start-failed = Tongguan не запустился. Эта команда проверит установку и подскажет, что делать: { $command }
+cli-recovery-start-failed = Tongguan не запустился. Эта команда проверит установку и подскажет, что делать: { $command } --lang ru
 cli-recovery-missing-database = Файла { $file } нет, хотя он использовался.
 cli-recovery-empty-database = Файл { $file } пуст, хотя он использовался; данные могут быть в потерянном файле { $file }-wal.
 cli-recovery-put-back = Если файл только переместили, верните его.
@@ -57,7 +57,7 @@ cli-restore-released = эта копия теперь может выдават�
 cli-restore-released-already = ничего делать не нужно: этой копии уже разрешено выдавать сертификаты.
 cli-restore-numbers = После создания копии могли выдаваться инвойсы, поэтому номера не присваиваются, пока компания не подтвердит следующий. Консоль спросит об этом; программа задаёт серию через SaveCompany.
 cli-restore-next-numbers = { $company }: следующими были бы { $invoice } и { $proforma }
-cli-restore-acknowledged = потеря данных подтверждена.
+cli-restore-acknowledged = потеря данных подтверждена. Приостановленный сертификат снова станет действительным, если его причина, например сообщение об угоне, потеряна и не введена заново. Сразу проверьте статус этих машин.
 cli-restore-no-loss = ничего делать не нужно: потерь не отмечено.
 cli-restore-age = возраст копии: { $age }
 cli-restore-unknown-age = возраст копии неизвестен
@@ -66,3 +66,4 @@ cli-restore-move-log-key = { $cause }: перед запуском уберит�
 cli-restore-new-log-key = новые сертификаты будут в другом списке статусов, у журнала новый ключ; старый ключ находится в { $file }
 cli-restore-log-key-in-token = новые сертификаты будут в другом списке статусов. Ключ журнала находится в токене PKCS#11: перед запуском создайте там другой ключ и укажите его метку как `log` в [clearance.service.pkcs11]
 cli-recovery-add-old-key = Скопируйте { $backup } в { $file } и перезапустите программу.
+cli-restore-later-backup = ВНИМАНИЕ: есть копия, сделанная позже, какие бы даты ни стояли в названиях: { $newest }

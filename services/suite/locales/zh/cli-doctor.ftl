@@ -167,3 +167,5 @@ cli-doctor-lost-files = { $time }（北京时间）发现缺少备份中存在�
 cli-doctor-missing-evidence = { $folder } 中缺少 { $count } 个照片或其他证据文件：请从 { $backup } 复制回来（有意恢复了更早的备份时除外）
 cli-doctor-future-backup = { $path } 的日期在未来：当时或现在的时钟有误；备份按实际生成的先后顺序保留
 cli-doctor-erased-pages = 因当时有程序正在读取，其 -wal 文件中可能仍留有已删除的数据；系统运行时每分钟会重试清空
+cli-doctor-no-backup-folder = { $folder } 不存在：如果您以前在此使用过通关，请先接上该磁盘并恢复备份，再启动程序
+cli-doctor-reasons-may-be-lost = 请先在各车辆页面的“机动车状态”中重新录入盗抢和查封记录：确认之后，暂停原因已丢失的证书会恢复有效

@@ -1,7 +1,7 @@
 ### Lost data, a wrong clock, backups and the command `restore`.
 
 cli-recovery-see = 详见 { $manual }
-cli-recovery-start-failed = 通关未能启动。请运行以下命令检查系统并查看处理方法：{ $command }
+cli-recovery-start-failed = 通关未能启动。请运行以下命令检查系统并查看处理方法：{ $command } --lang zh
 cli-recovery-missing-database = { $file } 不见了，但此前一直在使用。
 cli-recovery-empty-database = { $file } 是空的，但此前一直在使用；数据可能在丢失的文件 { $file }-wal 中。
 cli-recovery-put-back = 如果只是移走了该文件，请放回原处。
@@ -57,7 +57,7 @@ cli-restore-released = 此副本现在可以签发证书；等待签发的申请
 cli-restore-released-already = 无需处理：此副本本来就可以签发证书。
 cli-restore-numbers = 备份之后可能开过发票，因此在公司确认下一个编号之前不会自动编号。控制台会在开票前询问；对接程序请用 SaveCompany 设置编号。
 cli-restore-next-numbers = { $company } 的下一个编号为 { $invoice } 和 { $proforma }
-cli-restore-acknowledged = 已确认数据丢失。
+cli-restore-acknowledged = 已确认数据丢失。已暂停的证书，如其暂停原因（例如盗抢记录）已丢失且未重新录入，将恢复有效。请立即核对这些车辆的“机动车状态”。
 cli-restore-no-loss = 无需处理：没有数据丢失的记录。
 cli-restore-age = 此备份距今 { $age }
 cli-restore-unknown-age = 此备份的时间不明
@@ -66,3 +66,4 @@ cli-restore-move-log-key = { $cause }：启动前请把日志密钥移出密钥�
 cli-restore-new-log-key = 新证书将使用另一份状态列表，日志已换用新密钥；旧密钥在 { $file }
 cli-restore-log-key-in-token = 新证书将使用另一份状态列表。日志密钥在 PKCS#11 令牌中：启动前请在其中另建一个密钥，并把它的标签设为 [clearance.service.pkcs11] 中的 `log`
 cli-recovery-add-old-key = 请把 { $backup } 复制为 { $file }，然后重新启动程序。
+cli-restore-later-backup = 注意：无论名称中的日期如何，还有一份更晚生成的备份：{ $newest }

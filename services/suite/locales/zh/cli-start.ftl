@@ -11,7 +11,7 @@ accounts-cli-already-set-up = 本系统已完成设置。如无法登录，请�
 accounts-cli-unknown-login = 请指定已有账号的登录名。管理员有：{ $logins }
 accounts-start-backups = 每天备份到 { $folder }；请将该文件夹另存一份到其他磁盘
 accounts-start-restored = 本系统是从备份恢复的副本，不签发、不使用证书，也不开具发票。原系统停止后，请运行：{ $command }
-accounts-start-loss = 发现数据丢失（{ $service }）。处理方法请运行：{ $command }
+accounts-start-loss = 发现数据丢失（{ $service }）。处理方法请运行：{ $command } --lang zh
 accounts-start-empty = 本系统从空数据启动，但存在以往数据的备份。
     如需找回，请停止程序，移走文件夹 { $folder }，然后运行：{ $restore }
     如确要重新开始，请运行：{ $acknowledge }

@@ -242,12 +242,34 @@ impl<'a> BackupFolder<'a> {
         if file != self.settings.issuer_key() && copies.iter().any(|copy| copy.is_own) {
             copies.retain(|copy| copy.is_own);
         }
-        copies
-            .iter()
-            .map(|copy| copy.path.join(&path_in_backup))
-            .rfind(|backup| {
-                file_size_and_sha256(backup).is_ok_and(|version| Some(version) != current)
-            })
+        let is_whole_and_differs = |copy: &&BackupCopy| {
+            let Ok(version) = file_size_and_sha256(&copy.path.join(&path_in_backup)) else {
+                return false;
+            };
+            let is_whole = read_manifest(&copy.path).is_ok_and(|manifest| {
+                manifest
+                    .files
+                    .iter()
+                    .any(|entry| entry.has_size_and_sha256(&version))
+            });
+            is_whole && Some(version) != current
+        };
+        Some(
+            copies
+                .iter()
+                .rfind(is_whole_and_differs)?
+                .path
+                .join(&path_in_backup),
+        )
+    }
+
+    /// The newest copy of the installation that made `chosen`, if that is another copy.
+    pub(crate) fn find_later_copy(&self, chosen: &Path) -> Option<BackupCopy> {
+        let newest = self.list_copies().into_iter().rfind(|copy| {
+            copy.path.extension() == chosen.extension()
+                && copy.occasion != Occasion::AfterEmptyStart
+        })?;
+        (newest.path.file_name() != chosen.file_name()).then_some(newest)
     }
 
     /// The evidence that a copy has and the installation lacks. Inspection never deletes any.

@@ -1,8 +1,5 @@
 //! When the embedded default backs itself up: once on each day on which it runs, and before a migration.
 
-#[cfg(test)]
-mod tests;
-
 use std::io;
 use std::path::PathBuf;
 use std::sync::Arc;
@@ -292,3 +289,6 @@ impl BackupSchedule {
         }
     }
 }
+
+#[cfg(test)]
+mod tests;

@@ -127,6 +127,14 @@ impl RestoreArgs {
                 newest = newest
             ));
         }
+        if let Some(copy) = BackupFolder::new(settings).find_later_copy(folder) {
+            let newest = copy.path.display().to_string();
+            output::print_notice(&text!(
+                language,
+                "cli-restore-later-backup",
+                newest = newest
+            ));
+        }
         let mut manifest = backup::read_manifest(folder)
             .map_err(|error| CommandError::Input(error.describe_with_causes(language)))?;
 

@@ -104,10 +104,13 @@ pub(super) async fn check_encryption_keys(
             .collect();
     }
 
-    let part = text!(language, "cli-doctor-lost-key");
+    let part = match EncryptionKeyConfig::for_role(settings, role) {
+        Some(config) => format!("{role}.service.{}", config.setting),
+        None => text!(language, "cli-doctor-lost-key").to_owned(),
+    };
     lost_keys
         .iter()
-        .map(|key| Finding::problem(part, format!("{} ({MANUAL})", key.describe(language))))
+        .map(|key| Finding::problem(&part, format!("{} ({MANUAL})", key.describe(language))))
         .collect()
 }
 

@@ -119,7 +119,14 @@ async fn describe_losses(
                 folder = settings.backup_folder().display().to_string()
             ),
         };
-        messages.push(text!(language, "cli-doctor-acknowledge", loss = loss));
+        let mut message = text!(language, "cli-doctor-acknowledge", loss = loss);
+        if service == Role::Registry.name() {
+            message = format!(
+                "{message}. {}",
+                text!(language, "cli-doctor-reasons-may-be-lost")
+            );
+        }
+        messages.push(message);
     }
     messages
 }
@@ -191,6 +198,17 @@ pub(super) fn check_backups(
     }
 
     let folder = settings.backup_folder().display().to_string();
+    let has_no_database = roles
+        .iter()
+        .all(|role| settings.existing_database(*role).is_err());
+    let is_configured = !settings.backup.folder.as_os_str().is_empty();
+    if has_no_database && is_configured && !settings.backup.folder.exists() {
+        return vec![Finding::notice(
+            part,
+            text!(language, "cli-doctor-no-backup-folder", folder = folder),
+        )];
+    }
+
     let (own, others): (Vec<_>, Vec<_>) = BackupFolder::new(settings)
         .list_copies()
         .into_iter()

@@ -27,7 +27,7 @@ pub(super) async fn check_keys_and_bundles(
         Ok(keys) => keys,
         Err(Error::KeysMissing { files }) => {
             for file in files {
-                let problem = "is missing: the next start would create a new key, and no issued certificate would verify with it";
+                let problem = "is missing, although the trust bundle lists it";
                 findings.add_fault(RecordKind::Key, file, problem);
             }
             return Ok(None);

@@ -127,6 +127,12 @@ async fn copy_with_a_wrong_date_keeps_its_place_in_the_order() {
             .unwrap();
     }
     assert_eq!(list_days(&backups), [1, 21, 2, -9_000, 3]);
+    let copies = backups.list_copies();
+    assert_eq!(
+        backups.find_later_copy(&copies[1].path).unwrap().path,
+        copies[4].path
+    );
+    assert!(backups.find_later_copy(&copies[4].path).is_none());
 
     for day in 4..=7 {
         copy_on_day(&backups, day, Retention::DeleteExpired)

@@ -96,7 +96,9 @@ async fn no_copy_is_deleted_after_a_jump_of_the_clock() {
     office.work_on_days([371]).await;
     assert_eq!(office.list_days(), [0, 1, 2, 3, 4, 5, 6, 371]);
 
-    office.work_on_days([6]).await;
+    office
+        .start_at(Duration::days(6) + Duration::hours(3))
+        .await;
     assert_eq!(office.list_days(), [2, 3, 4, 5, 6, 371, 6]);
     office.assert_doctor_says("is dated in the future").await;
 }

@@ -302,7 +302,7 @@ fn parse_blocking_findings(verdict: clearance::Verdict, findings: &[String]) -> 
         verdict,
         clearance::Verdict::Valid | clearance::Verdict::Exported
     );
-    if verdict == clearance::Verdict::Revoked && !objections.contains(&Reason::Revoked) {
+    if verdict == clearance::Verdict::Revoked && objections.is_empty() {
         // An exported car that is reported stolen has this verdict without that finding.
         return vec![Reason::Revoked];
     }

@@ -229,7 +229,13 @@ fn list_task_links(car: &Car, task: &Task, context: &PageContext) -> Vec<Link> {
             address::CarRegistration(&car.case_id).into(),
             change,
         ),
-        TaskKind::PoliceStatus | TaskKind::Facts => add_link(
+        // A car can be stolen or seized at any stage.
+        TaskKind::PoliceStatus => add_link(
+            is_exporter && !car.is_closed() && task.state() != TaskState::ToDo,
+            for_car(address::CarDetails.into()),
+            change,
+        ),
+        TaskKind::Facts => add_link(
             can_change && task.state() != TaskState::ToDo,
             for_car(address::CarDetails.into()),
             change,

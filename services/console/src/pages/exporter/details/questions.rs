@@ -246,9 +246,8 @@ fn list_registry_questions(language: Language, cars: &[Car], vehicles: &Vehicles
     let asks_for_transfer = |car: &Car| {
         car.is_to_do(TaskKind::Transfer) || cars.len() == 1 && can_correct_transfer(car)
     };
-    let asks_for_status = |car: &Car| {
-        car.is_to_do(TaskKind::PoliceStatus) || cars.len() == 1 && car.is_in_preparation()
-    };
+    let asks_for_status =
+        |car: &Car| car.is_to_do(TaskKind::PoliceStatus) || cars.len() == 1 && !car.is_closed();
     [
         Question::new(status.clone(), cars, asks_for_status)
             .for_each_car(cars, show_stored_status)
