@@ -93,7 +93,7 @@ const CONTRADICTIONS: [Contradiction; 10] = [
                 date: Some(date(year, 5, 10)),
                 source: registry::odometer_reading::Source::Registration.into(),
                 document: format!("annual inspection {year}"),
-                disputed: false,
+                ..Default::default()
             };
             car.odometer_readings = vec![read(81_700, 2024), read(74_000, 2025)];
             *inspected_odometer(car) = Some(odometer_km(74_300));

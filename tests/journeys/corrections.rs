@@ -3,13 +3,17 @@
 mod actions;
 pub(crate) mod car;
 mod defects;
+mod exits;
 mod inspection_form;
 mod inspections;
 mod methods;
 mod mileage;
 mod observers;
 mod paper_reports;
+mod readings;
+mod reference;
 mod reopening;
 mod seeded;
 mod sequences;
+mod settlements;
 mod ways_out;

@@ -62,6 +62,7 @@ mod sales;
 mod scans;
 mod selections;
 pub(crate) mod shipments;
+mod slips;
 mod terms;
 mod trips;
 mod walk;

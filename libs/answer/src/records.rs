@@ -12,7 +12,7 @@ use crate::remark::render_remark;
 use crate::render::render_market;
 use crate::view::write_lines;
 
-/// What no rule judges about a car.
+/// The facts against a car that no market's rule reads.
 #[derive(Debug, Clone, Default, PartialEq)]
 pub struct Records {
     /// Findings that were taken back or are not confirmed.

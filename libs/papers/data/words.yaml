@@ -49,6 +49,7 @@ fuel-methanol: { zh: "甲醇", en: "methanol", ru: "метанол" }
 with-china-stage: { zh: "国{value}", en: "China {value}", ru: "China {value}" }
 with-euro-stage: { zh: "欧{value}", en: "Euro {value}", ru: "Евро-{value}" }
 with-commodity-code: { zh: "商品编码 {value}", en: "HS code (China) {value}", ru: "код товара (КНР) {value}" }
+for-rows: { zh: "{value}（序号 {rows}）", en: "{value} (no. {rows})", ru: "{value} (№ {rows})" }
 with-displacement: { zh: "{value} 毫升", en: "{value} cc", ru: "{value} см³" }
 with-power: { zh: "{value} 千瓦", en: "{value} kW", ru: "{value} кВт" }
 # The same in all languages, so that the buyer's name and address above it are printed once.

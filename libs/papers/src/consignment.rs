@@ -5,6 +5,7 @@ mod derived;
 mod editable;
 mod incoterms;
 mod shipment;
+mod unshared;
 mod warnings;
 
 use std::collections::BTreeSet;

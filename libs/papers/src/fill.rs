@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use crate::document::{DocumentPart, FilledColumn, FilledDocument, FilledField, FilledTable};
 use crate::library::TemplateLibrary;
-use crate::record::{MissingCarValue, Record, TemplateValue, Values};
+use crate::record::{MissingCarValue, Record, TemplateValue, ValueOfCars, Values};
 use crate::template::{Field, Letterhead, Table, Template, TemplateBlock};
 use crate::text::{Placeholder, Text};
 use crate::values::ValueFormat;
@@ -235,6 +235,9 @@ impl<'a> TemplateFiller<'a> {
                 );
             }
             _ if placeholder.is_optional => {
+                if let Some(groups) = self.record.unshared_values.get(name) {
+                    return self.fill_unshared_value(name, groups);
+                }
                 let name = name.to_owned();
                 self.left_out.push(ValueKey { vin, name });
             }
@@ -248,6 +251,28 @@ impl<'a> TemplateFiller<'a> {
             }
         }
         Text::default()
+    }
+
+    /// Prints each of the cars' values with the numbers of their rows. The print records the VINs
+    /// instead, because the rows can be numbered anew.
+    fn fill_unshared_value(&mut self, name: &str, groups: &[ValueOfCars]) -> Text {
+        let mut texts = Vec::new();
+        let mut recorded = Vec::new();
+        for group in groups {
+            let numbers: Vec<String> = group.row_numbers.iter().map(usize::to_string).collect();
+            let value = self
+                .library
+                .format_for_print(name, &group.value.as_str().into());
+            let arguments = [("value", value), ("rows", numbers.join(", ").into())];
+            texts.push(self.library.phrase_with_arguments("for-rows", &arguments));
+
+            let vins: Vec<&str> = group.vins.iter().map(String::as_str).collect();
+            recorded.push(format!("{} ({})", group.value, vins.join(", ")));
+        }
+
+        recorded.sort();
+        self.record_printed_value(name, String::new(), &recorded.join("; "));
+        Text::join(&texts, "; ")
     }
 
     /// Looks up a template value in the table row first, and then among the values of the whole paper. Also returns the VIN of

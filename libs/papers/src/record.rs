@@ -1,6 +1,6 @@
 //! The input of a template: named values, lists of rows, and photographs.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use crate::amount::decimals_of_currency;
 use crate::text::Text;
@@ -114,11 +114,22 @@ pub struct Photograph {
     pub picture: Option<Jpeg>,
 }
 
+/// A value of the whole paper that holds only for some of its cars.
+#[derive(Debug, Clone, Default)]
+pub struct ValueOfCars {
+    pub(crate) value: String,
+    /// Counted from 1.
+    pub(crate) row_numbers: Vec<usize>,
+    pub(crate) vins: BTreeSet<String>,
+}
+
 /// All that one paper can print.
 #[derive(Debug, Clone, Default)]
 pub struct Record {
     /// The values of the whole paper.
     pub values: Values,
+    /// The values in which the cars of an issued paper differ, by name.
+    pub unshared_values: BTreeMap<String, Vec<ValueOfCars>>,
     /// The rows of tables, by the name of their list.
     pub lists: BTreeMap<&'static str, Vec<Values>>,
     /// The photographs.

@@ -18,7 +18,7 @@ const MAX_STEP_AHEAD: Duration = Duration::days(10);
 const MAX_STEP_BACK: Duration = Duration::minutes(5);
 /// For how much running time a jump is held and reported: a working day, in which somebody will see the date.
 pub const HOLD: Duration = Duration::hours(8);
-/// Of a longer time between two observations, the rest was no running time.
+/// The most running time that one observation adds. In a longer gap, the program was not running.
 const MAX_RUNNING_STEP: Duration = Duration::minutes(2);
 
 /// A recent jump of the clock.

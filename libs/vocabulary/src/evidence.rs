@@ -67,6 +67,9 @@ pub struct Reading {
     /// True for a seller's round number. False in evidence that an earlier release gathered, whose decisions must still follow.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub rounded: bool,
+    /// True if the exporter's side entered the reading in the registry, under the name of another source.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_entered_by_exporter: bool,
 }
 
 impl Reading {
@@ -84,7 +87,13 @@ impl Reading {
             source,
             document,
             disputed: false,
+            is_entered_by_exporter: false,
         }
+    }
+
+    /// True if only the word of the seller or the exporter stands behind the reading.
+    pub fn is_exporters_word(&self) -> bool {
+        self.source == "DECLARED" || self.is_entered_by_exporter
     }
 
     /// The distances that the reading can stand for.

@@ -28,7 +28,7 @@ mod worker;
 use std::sync::Arc;
 use std::time::Duration;
 
-pub use cases::archive::document_key_file;
+pub use cases::archive::{MASTER_KEY, OLD_MASTER_KEY, document_key_file};
 pub use certificates::fsck;
 pub use certificates::issuer::log_name;
 pub use certificates::keys::root_key_file;

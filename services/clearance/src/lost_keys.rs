@@ -2,10 +2,11 @@
 
 use std::path::PathBuf;
 
-use tongguan_certificate::{Algorithm, PublicKey, TrustBundle};
+use tongguan_certificate::TrustBundle;
 use tongguan_storage::Database;
 
 use crate::cases::archive::find_lost_master_key;
+use crate::certificates::issuer::bundle::former_roots;
 use crate::certificates::keys::root_key_file;
 use crate::certificates::store::log::LogStore;
 use crate::config::Config;
@@ -35,12 +36,7 @@ async fn find_lost_root_key(
         return Ok(None);
     };
 
-    let former_roots: Vec<PublicKey> = config
-        .former_roots
-        .iter()
-        .map(|former| PublicKey::new(Algorithm::Es256, &former.0))
-        .collect::<Result<_, _>>()?;
-    Ok(TrustBundle::open(&bundle, &former_roots)
+    Ok(TrustBundle::open(&bundle, &former_roots(config)?)
         .is_err()
         .then_some(file))
 }

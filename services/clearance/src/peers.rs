@@ -27,6 +27,7 @@ use tonic::{Code, Request, Status};
 pub(crate) use trade::ChargeEstimate;
 pub(crate) use watch::{ActiveRulePack, PeerEvent};
 
+use crate::cases::domain::car_history::readings::SettledReadings;
 use crate::cases::domain::evidence::{
     FactMap, GatheredEvidence, InspectionHistory, MaintenanceEvidence, MarketVerdict,
     RulesEvaluation, VehicleEvidence,
@@ -180,8 +181,10 @@ impl PeerClients {
         tenant: &Tenant,
         case: &Case,
         gathered: &GatheredEvidence,
+        settled: &SettledReadings,
     ) -> Result<MaintenanceEvidence, PeerError> {
-        let request = requests::build_history_request(case, gathered, self.maintenance_wait);
+        let request =
+            requests::build_history_request(case, gathered, settled, self.maintenance_wait);
         let mut client = MaintenanceLookupClient::new(self.peers.maintenance.clone());
 
         match client

@@ -16,6 +16,7 @@ use tonic::{Request, Response, Status};
 
 use crate::cases::rpc::{document_files, watch};
 use crate::cases::service::callers::RecordId;
+use crate::cases::service::findings::Disclosure;
 use crate::certificates::rpc::verification;
 use crate::services::Services;
 use crate::trade::wire::application::encode_application;
@@ -182,10 +183,10 @@ methods! {
         };
         get_case(pb::GetCaseRequest) of Case(case_id) -> pb::Case => {
             let mut case = services.cases.get_case(caller, decode_id("case_id", &request.case_id)?).await?;
-            let (findings, readings) = if request.with_findings {
-                services.cases.read_findings_and_readings(&caller.tenant, &mut case).await?
+            let Disclosure { findings, readings } = if request.with_findings {
+                services.cases.read_disclosure(&caller.tenant, &mut case).await?
             } else {
-                Default::default()
+                Disclosure::default()
             };
             let warnings = certificates::wire::warnings::encode_caveats(&services.certificates.read_caveats_of_case(&caller.tenant, &case).await?);
             let case = services.cases.present_case(caller, case).await;
@@ -219,7 +220,13 @@ methods! {
         settle_history_entry(pb::SettleHistoryEntryRequest) changes Case(case_id) -> pb::Case => {
             let request = supervision::wire::decode_settlement(request)?;
             let timeline = services.cases.read_timeline(caller, request.case_id).await?;
-            let case = services.officers.settle_entry(caller, request, &timeline).await?;
+            let case = services.officers.settle_or_reopen_entry(caller, request, &timeline).await?;
+            services.cases.present_case(caller, case).await
+        };
+        reopen_history_entry(pb::ReopenHistoryEntryRequest) changes Case(case_id) -> pb::Case => {
+            let request = supervision::wire::decode_reopening(request)?;
+            let timeline = services.cases.read_timeline(caller, request.case_id).await?;
+            let case = services.officers.settle_or_reopen_entry(caller, request, &timeline).await?;
             services.cases.present_case(caller, case).await
         };
         withdraw_case(pb::WithdrawCaseRequest) -> pb::Case => {
@@ -229,6 +236,14 @@ methods! {
         record_exit(pb::RecordExitRequest) changes Case(case_id) -> pb::Case => {
             let case = services.certificates.record_exit(caller, certificates::wire::decode_exit(request)?).await?;
             licences::wire::encode_case_with_warnings(services.cases.present_case(caller, case).await)
+        };
+        correct_exit(pb::CorrectExitRequest) changes Case(case_id) -> pb::Case => {
+            let case = services.certificates.correct_exit(caller, certificates::wire::decode_exit_correction(request)?).await?;
+            services.cases.present_case(caller, case).await
+        };
+        take_back_exit(pb::TakeBackExitRequest) changes Case(case_id) -> pb::Case => {
+            let case = services.certificates.take_back_recorded_exit(caller, certificates::wire::decode_exit_to_take_back(request)?).await?;
+            services.cases.present_case(caller, case).await
         };
         batch_find_exits(pb::BatchFindExitsRequest) -> pb::BatchFindExitsResponse => {
             let vins = services.cases.find_exits(caller, &cases::wire::decode_vins(&request.vins)?).await?;

@@ -121,6 +121,9 @@ addresses! {
     LiftStop(case) = "/console/cars/{case}/lift-stop";
     DismissFindings(case) = "/console/cars/{case}/dismiss";
     SettleEntry(case, entry) = "/console/cars/{case}/history/{entry}/settle";
+    ReopenEntry(case, entry) = "/console/cars/{case}/history/{entry}/reopen";
+    CorrectRecordedExit(case) = "/console/cars/{case}/correct-exit";
+    TakeBackRecordedExit(case) = "/console/cars/{case}/take-back-exit";
     RevokeCertificate(case) = "/console/cars/{case}/revoke";
     BarCar(case) = "/console/cars/{case}/bar";
     LiftBar(case, bar) = "/console/cars/{case}/bars/{bar}/lift";

@@ -234,6 +234,7 @@ pub(crate) fn decode_dismissal(
         request_id,
         id,
         reason,
+        undo: message.undo,
     })
 }
 

@@ -32,7 +32,12 @@ const EXEMPT: [(&str, &[&str]); 14] = [
     ),
     (
         "it only adds something against a car",
-        &["RecordEncumbrance", "EnterBar", "SuspendBody"],
+        &[
+            "RecordEncumbrance",
+            "EnterBar",
+            "SuspendBody",
+            "ReopenHistoryEntry",
+        ],
     ),
     (
         "it stores a vehicle as BatchRegisterVehicles does",
@@ -77,6 +82,8 @@ const EXEMPT: [(&str, &[&str]); 14] = [
             "CorrectDeclaration",
             "UndoUse",
             "RecordExit",
+            "CorrectExit",
+            "TakeBackExit",
             "RecordArrival",
             "ReportImport",
             "RecordDeregistration",

@@ -32,7 +32,7 @@ impl Car<'_> {
             .await;
     }
 
-    async fn post_form(&self, officer: Person, page: &str, fields: &str) {
+    pub(super) async fn post_form(&self, officer: Person, page: &str, fields: &str) {
         let session = self.platform.sign_in(officer).await;
         let path = format!("/console/cars/{}", self.case_id);
         let car_page = session.get(&path).await.text().await.unwrap();

@@ -29,7 +29,7 @@ on_own_installation!(
 const OFFICER: Party = (Role::LicenceOfficer, EXPORTER);
 
 impl Office {
-    async fn amend(&self, batch: &str, amendment: Value) -> Value {
+    pub(super) async fn amend(&self, batch: &str, amendment: Value) -> Value {
         self.post_as(
             CLERK,
             &format!("/v1/licenceBatches/{batch}:amendReportedLicence"),

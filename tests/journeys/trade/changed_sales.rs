@@ -24,7 +24,7 @@ on_own_installation!(
 );
 
 impl Office {
-    async fn set_bank(&self, account: &str) {
+    pub(super) async fn set_bank(&self, account: &str) {
         let mut company = self.get("/v1/company").await;
         company["bankDetails"] = json!(account);
         self.post("/v1/company:save", json!({ "company": company }))

@@ -22,6 +22,7 @@ use crate::test_server::TestServer;
 
 on_own_installation!(
     registry_that_went_back_is_noticed_and_followed_again,
+    resold_car_gets_no_number_from_an_unconfirmed_series,
     restored_copy_uses_nothing_until_it_is_released_and_then_asks_for_the_next_number,
 );
 
@@ -182,6 +183,29 @@ async fn registry_that_went_back_is_noticed_and_followed_again(mut settings: Set
     office
         .wait_for_vehicle_events(events + 3 * events_of_theft)
         .await;
+    office.server.stop().await;
+}
+
+async fn resold_car_gets_no_number_from_an_unconfirmed_series(settings: Settings) {
+    let office = Office::open_for_invoices(settings.clone()).await;
+    let resold = office.take_on_for_invoice(&numbered_car(1)).await;
+    let staying = office.take_on_for_invoice(&numbered_car(2)).await;
+    office.issue("invoice", &[&resold, &staying]).await;
+    let database = connect(&settings.database(Role::Clearance)).await.unwrap();
+    let now = office.server.clock.now();
+
+    // The copy revises nothing, so the car is still on the invoice of its first sale.
+    suspend_issuing(&database, now).await.unwrap();
+    ask_for_next_numbers(&database, now).await.unwrap();
+    let resold = office.sell_again(&resold).await;
+    resume_issuing(&database).await.unwrap();
+    let refused = office.try_to_issue_invoice(&[&resold]).await;
+
+    assert!(
+        refused.to_string().contains("restored from a backup"),
+        "{refused}"
+    );
+    assert_eq!(office.list_invoices().await, ["HY-2026-0041/1"]);
     office.server.stop().await;
 }
 

@@ -1,9 +1,10 @@
-//! Changes sales in a seeded random order, with hang-ups, outages and simultaneous calls, and keeps a ledger of its own.
+//! Changes sales in a seeded random order, with slips, hang-ups, outages and simultaneous calls, and keeps a ledger of its own.
 //!
 //! `TONGGUAN_TEST_SEED` chooses the order, and `TONGGUAN_TEST_ROUNDS` how often each step is taken.
 
 mod clerk;
 mod ledger;
+mod slips;
 
 use rand::rngs::StdRng;
 use rand::seq::{IteratorRandom, SliceRandom};
@@ -17,6 +18,7 @@ use super::outage::FlakyRegistry;
 use super::yard::{eventually, items, yard_car, yard_car_under_other_vin};
 use super::{TempFolder, own_installation, own_installation_on_postgres};
 use ledger::{Ledger, LedgerCar};
+use slips::Slip;
 
 on_own_installation!(changed_sales_agree_with_a_ledger_and_reach_their_end);
 
@@ -38,9 +40,14 @@ enum Step {
     Revise,
     Void,
     FollowTasks,
+    Slip(Slip),
 }
 
-const STEPS: [Step; 16] = [
+const STEPS: [Step; 20] = [
+    Step::Slip(Slip::ExtraDigit),
+    Step::Slip(Slip::WrongExit),
+    Step::Slip(Slip::OutOfBatch),
+    Step::Slip(Slip::SecondMove),
     Step::CorrectVin,
     Step::Cancel(Trouble::None),
     Step::Cancel(Trouble::HangUp),
@@ -152,6 +159,7 @@ impl Walk {
                     .await;
                 self.ledger.cars[index].price = price.into();
             }
+            Step::Slip(slip) => Box::pin(self.slip_and_correct(slip, index)).await,
             Step::CorrectVin => self.correct_vin(index).await,
             Step::Revise => self.revise_if_due(index).await,
             Step::Void => self.void_invoice(index).await,

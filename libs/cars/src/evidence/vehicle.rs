@@ -159,7 +159,7 @@ pub fn convert_vehicle(vehicle: registry::Vehicle) -> Vehicle {
     }
 }
 
-/// Returns the readings that stand, and the declared ones that the next standing one corrects. So small corrections in a row do not
+/// Returns the readings that stand, and the exporter's own that the next standing one corrects. So small corrections in a row do not
 /// add up to a large one.
 fn split_off_corrected_readings(
     oldest_first: impl DoubleEndedIterator<Item = Reading>,
@@ -196,6 +196,7 @@ fn convert_registry_reading(reading: registry::OdometerReading) -> Option<Readin
     let source = enum_name(reading.source().as_str_name(), "SOURCE_");
     Some(Reading {
         disputed: reading.disputed,
+        is_entered_by_exporter: reading.entered_by_exporter,
         ..Reading::new(
             odometer,
             convert_date(reading.date),

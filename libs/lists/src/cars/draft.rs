@@ -41,7 +41,7 @@ use crate::values::value::{
 };
 use crate::values::wording::field_label;
 use crate::values::words::{FUEL, POWERTRAIN};
-use crate::values::written::{correct_check_digit, is_blank_value};
+use crate::values::written::{has_wrong_check_digit, is_blank_value};
 
 /// A value that a cell states for another field than that of its column.
 #[derive(Debug, Clone)]
@@ -198,16 +198,16 @@ impl<'a> RowDraft<'a> {
     fn check_vin(&mut self, column: &Column, vin: &str) {
         let language = self.notes.language;
         let reason = if is_placeholder_vin(vin) {
-            text!(language, "lists-cell-placeholder-vin").to_owned()
-        } else if let Some(likely) = correct_check_digit(vin) {
-            text!(language, "lists-cell-wrong-check-digit", vin = likely)
+            text!(language, "lists-cell-placeholder-vin")
+        } else if has_wrong_check_digit(vin) {
+            text!(language, "lists-cell-wrong-check-digit")
         } else {
             return;
         };
 
         self.row
             .warnings
-            .push(self.column_fault(column, vin, reason));
+            .push(self.column_fault(column, vin, reason.to_owned()));
     }
 
     /// Stores a value. If an earlier column has stated the field, restrictions are combined, a more exact date wins, and any

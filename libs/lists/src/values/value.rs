@@ -700,14 +700,12 @@ mod tests {
         assert!(
             matches!(refused, CellError::VinCharacter { likely: Some(vin), .. } if vin == "LSVTGE018N0001030")
         );
-        assert_eq!(
-            crate::values::written::correct_check_digit("LSVTGE015N0001001").as_deref(),
-            Some("LSVTGE011N0001001")
-        );
-        assert_eq!(
-            crate::values::written::correct_check_digit("WVWZZZ1JZXW000010"),
-            None
-        );
+        assert!(crate::values::written::has_wrong_check_digit(
+            "LSVTGE015N0001001"
+        ));
+        assert!(!crate::values::written::has_wrong_check_digit(
+            "WVWZZZ1JZXW000010"
+        ));
     }
 
     #[test]

@@ -59,11 +59,10 @@ pub(crate) fn parse_vin(text: &str) -> Result<String, CellError> {
     }
 }
 
-/// The VIN with the right check digit; `None` if the digit is already right or not mandatory.
-pub(crate) fn correct_check_digit(vin: &str) -> Option<String> {
-    let parsed: Vin = vin.parse().ok()?;
-    let is_wrong = matches!(parsed.check_digit(), CheckDigit::WrongHard { .. });
-    is_wrong.then(|| parsed.with_check_digit().to_string())
+/// True if the check digit is mandatory and does not match. Any character can be the wrong one.
+pub(crate) fn has_wrong_check_digit(vin: &str) -> bool {
+    vin.parse::<Vin>()
+        .is_ok_and(|vin| matches!(vin.check_digit(), CheckDigit::WrongHard { .. }))
 }
 
 /// Returns the text, but fails for a number that a spreadsheet has damaged, such as 3.10012E+11.

@@ -1,11 +1,14 @@
 //! Builds the record of a paper from its cars: shared values, totals, declaration elements and dangerous goods.
 
+use std::collections::BTreeMap;
+
 use std::collections::BTreeSet;
 
 use rust_decimal::Decimal;
 use time::Date;
 
 use super::incoterms::{COSTS, DeliveryTerms};
+use super::unshared::list_unshared_values;
 use super::{Car, Consignment, shipment};
 use crate::amount_in_words::amount_in_words;
 use crate::dangerous_goods::DangerousGoods;
@@ -107,12 +110,18 @@ pub(super) fn build_template_input(
         values.insert(TAX_LINE, TemplateValue::Known(line));
     }
 
+    let mut unshared_values = BTreeMap::new();
+    if kind.is_issued_by_printing() {
+        unshared_values = list_unshared_values(&values, &rows);
+    }
+
     for row in &mut rows {
         // The shared values are in `values` now, so each row keeps only those of its own car.
         row.0.retain(|name, _| is_per_car(name));
     }
     Record {
         values,
+        unshared_values,
         lists: [
             ("cars", rows),
             (

@@ -1,5 +1,7 @@
 //! Drafts with the values of an earlier print.
 
+use std::collections::BTreeSet;
+
 use super::{Change, Draft, FINDINGS, PrintedValue};
 use crate::amount::USUAL_DECIMALS;
 use crate::consignment::{COSTS, TAX_LINE, add_total_in_words, add_totals, depends_on_other_cars};
@@ -11,6 +13,7 @@ impl Draft {
     #[must_use]
     pub fn with_printed_values(&self, earlier_print: &[PrintedValue]) -> Self {
         let mut record = self.restore_record(earlier_print.iter());
+        record.unshared_values.clear();
 
         // A print of 0.3.0 or earlier has no tax number, two decimals in every currency, and the costs under every Incoterm.
         let values = &mut record.values;
@@ -28,10 +31,16 @@ impl Draft {
     /// This draft of fewer cars as a revision of an earlier print that only removes the other cars.
     #[must_use]
     pub fn with_only_cars_removed(&self, earlier_print: &[PrintedValue]) -> Self {
+        // A value in which the cars differed names them, and so changes with them.
+        let vins: BTreeSet<&str> = earlier_print.iter().map(|printed| &*printed.vin).collect();
+        let names_cars = |printed: &PrintedValue| {
+            let mut named = printed.value.split(['(', ')', ',', ' ']);
+            printed.vin.is_empty() && named.any(|word| !word.is_empty() && vins.contains(word))
+        };
         let mut record = self.restore_record(
             earlier_print
                 .iter()
-                .filter(|printed| !depends_on_other_cars(&printed.name)),
+                .filter(|printed| !depends_on_other_cars(&printed.name) && !names_cars(printed)),
         );
         if earlier_print.iter().all(|printed| printed.name != TAX_LINE) {
             restore_value(&mut record.values, TAX_LINE, "");

@@ -42,19 +42,36 @@ pub fn is_significantly_lower(later: &Reading, earlier: &Reading) -> bool {
 }
 
 impl Reading {
-    /// True if the seller's side states this reading in the place of its own higher one. A figure that falls by more than a tenth
-    /// after more than a month is no slip: it may stand for a replaced meter.
+    /// True if the seller's side states this reading in the place of its own higher one. A
+    /// figure that falls by more than a tenth after more than a month is no slip: it may stand for
+    /// a replaced meter.
     pub fn corrects(&self, earlier: &Self) -> bool {
         const MAX_DAYS: i64 = 31;
+        // A shop notes the old and the new meter on one day.
+        const MAX_KM_OF_NEW_METER: u32 = 5_000;
 
-        let are_declared = [self, earlier]
-            .iter()
-            .all(|reading| reading.source == "DECLARED" && !reading.disputed);
         let drop_km = earlier.mileage().drop_km_to(self.mileage());
+        if drop_km == 0 || !self.restates(earlier) {
+            return false;
+        }
+        if self.source != "DECLARED" {
+            return self.odometer.to_km() > MAX_KM_OF_NEW_METER;
+        }
+
         let is_soon = self
             .days_since(earlier)
             .is_some_and(|days| days <= MAX_DAYS);
-        are_declared && drop_km > 0 && (is_soon || drop_km <= earlier.odometer.to_km() / 10)
+        is_soon || drop_km <= earlier.odometer.to_km() / 10
+    }
+
+    /// True if the exporter's side entered both readings, either as its own figures or as the
+    /// figure that one other source read on one day.
+    pub fn restates(&self, earlier: &Self) -> bool {
+        let are_exporters = [self, earlier]
+            .iter()
+            .all(|reading| reading.is_exporters_word() && !reading.disputed);
+        let is_same_record = self.source == "DECLARED" || self.date == earlier.date;
+        are_exporters && self.source == earlier.source && is_same_record
     }
 
     /// The most days that can lie between an earlier reading and this one; `None` if a date is missing.

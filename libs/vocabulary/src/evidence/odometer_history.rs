@@ -113,6 +113,22 @@ impl CarReading {
     }
 }
 
+impl GatheredEvidence {
+    /// The readings of the registry and of all reports, with their copies.
+    pub fn list_readings(&self) -> impl Iterator<Item = CarReading> {
+        let registered = self
+            .vehicle
+            .iter()
+            .flat_map(|vehicle| &vehicle.readings)
+            .map(|reading| CarReading::new(reading.clone(), ReadingOrigin::Registry));
+        let inspected = self.inspection.iter().filter_map(Inspection::car_reading);
+
+        registered
+            .chain(inspected)
+            .chain(self.other_reports.readings.iter().cloned())
+    }
+}
+
 /// The readings of one car, oldest first. Within a day, those that were taken back come first.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub struct OdometerHistory(Vec<CarReading>);
@@ -120,18 +136,8 @@ pub struct OdometerHistory(Vec<CarReading>);
 impl OdometerHistory {
     /// Joins the readings of the registry and of all reports with `further` ones. Copies of a reading count once.
     pub fn new(gathered: &GatheredEvidence, further: impl IntoIterator<Item = CarReading>) -> Self {
-        let registered = gathered
-            .vehicle
-            .iter()
-            .flat_map(|vehicle| &vehicle.readings)
-            .map(|reading| CarReading::new(reading.clone(), ReadingOrigin::Registry));
-        let inspected = gathered
-            .inspection
-            .iter()
-            .filter_map(Inspection::car_reading);
-        let mut entries: Vec<CarReading> = registered
-            .chain(inspected)
-            .chain(gathered.other_reports.readings.iter().cloned())
+        let mut entries: Vec<CarReading> = gathered
+            .list_readings()
             .chain(further)
             .filter(|entry| !entry.origin.is_stranger())
             .collect();

@@ -15,10 +15,10 @@ pub(crate) use self::downloads::BuyerFile;
 use super::domain::Downloads;
 use super::store::{BuyerLink, BuyerLinkStore, LinkHandover};
 use crate::cases::domain::Case;
-use crate::cases::domain::evidence::{CarFinding, GatheredEvidence};
+use crate::cases::domain::evidence::GatheredEvidence;
 use crate::cases::domain::sale::SoldCars;
 use crate::cases::service::Cases;
-use crate::cases::service::findings::evidence_for_exporter;
+use crate::cases::service::findings::{Disclosure, evidence_for_exporter};
 use crate::cases::service::judge::Judge;
 use crate::cases::service::rights::{ensure_exporter_of_record, ensure_visible};
 use crate::certificates::domain::caveats::Caveats;
@@ -60,7 +60,7 @@ pub(crate) struct BuyerView {
     pub(crate) certificate: Option<IssuedCertificate>,
     pub(crate) background: Option<Background>,
     pub(crate) caveats: Caveats,
-    pub(crate) findings: Vec<CarFinding>,
+    pub(crate) disclosure: Disclosure,
     pub(crate) description: CarDescription,
     pub(crate) files: Vec<BuyerFile>,
     pub(crate) unreachable: Vec<&'static str>,
@@ -304,9 +304,9 @@ impl BuyerLinks {
                 .add_paper_report(tenant, &case, &mut evidence.gathered)
                 .await?;
         }
-        let findings = self
+        let disclosure = self
             .cases
-            .disclose_findings(tenant, &mut case, &mut evidence)
+            .disclose_car(tenant, &mut case, &mut evidence)
             .await?;
         let mut unreachable = evidence.unreachable;
         let gathered = evidence_for_exporter(evidence.gathered, &case.exporter.code);
@@ -351,7 +351,7 @@ impl BuyerLinks {
             certificate,
             background,
             caveats,
-            findings,
+            disclosure,
             description,
             files,
             unreachable,

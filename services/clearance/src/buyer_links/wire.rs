@@ -118,7 +118,7 @@ impl From<BuyerView> for pb::BuyerView {
     fn from(view: BuyerView) -> Self {
         let case = view.case;
         let exit = case.exit.as_ref();
-        let odometer_history = encode_odometer_history(&case, &view.gathered);
+        let odometer_history = encode_odometer_history(view.disclosure.readings, &view.gathered);
         let vehicle = view.gathered.vehicle.unwrap_or_default();
         let certificate = view
             .certificate
@@ -161,7 +161,7 @@ impl From<BuyerView> for pb::BuyerView {
             exit_recorded_by_authority: case.by_authority.contains(&ExportStep::Exit),
             inspection: view.gathered.inspection.map(encode_inspection),
             odometer_history,
-            car_findings: encode_findings(view.findings),
+            car_findings: encode_findings(view.disclosure.findings),
             charges: view.charges.map(|estimate| estimate.0),
             certificate_state: certificate.state,
             certificate_qr_text: certificate.qr_text,
@@ -220,7 +220,10 @@ fn encode_inspection(inspection: InspectionEvidence) -> pb::BuyerInspection {
 }
 
 /// The odometer history without the numbers of its documents.
-fn encode_odometer_history(case: &Case, gathered: &GatheredEvidence) -> Vec<pb::BuyerReading> {
+fn encode_odometer_history(
+    readings: Vec<CarReading>,
+    gathered: &GatheredEvidence,
+) -> Vec<pb::BuyerReading> {
     // The seller's rounded number beside the inspector's would look like a rollback.
     let inspected = gathered
         .inspection
@@ -233,7 +236,7 @@ fn encode_odometer_history(case: &Case, gathered: &GatheredEvidence) -> Vec<pb::
             })
     };
 
-    case.disclose_odometer_history(gathered)
+    readings
         .into_iter()
         .filter(|entry| !rounds_inspection(entry))
         .map(|entry| pb::BuyerReading {

@@ -17,10 +17,10 @@ use tongguan_storage::{self as storage, Database, On, Vault};
 use crate::config::Config;
 use crate::error::Error;
 
-/// File of the master key.
-const MASTER_KEY: &str = "documents.key";
+/// File of the master key for documents.
+pub const MASTER_KEY: &str = "documents.key";
 /// File of the master key that the current one replaces.
-const OLD_MASTER_KEY: &str = "documents.old.key";
+pub const OLD_MASTER_KEY: &str = "documents.old.key";
 /// The master key of tests, whose keys stay in memory. Files that were stored without a master key open with it too.
 const PUBLIC_MASTER_KEY: [u8; KEY_BYTES] = [0; KEY_BYTES];
 /// Uploads at the same time. Each holds its file in memory, twice while it is encrypted.

@@ -27,6 +27,7 @@ pub(crate) mod owning_tenant;
 pub(crate) mod restored_copy;
 pub(crate) mod sales;
 pub(crate) mod scan_readings;
+pub(crate) mod settlements;
 pub(crate) mod stop_orders;
 pub(crate) mod subscribers;
 #[cfg(test)]

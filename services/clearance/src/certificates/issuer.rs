@@ -1,6 +1,6 @@
 //! The issuer signs certificates, keeps the transparency log, and publishes the trust bundle and the status lists.
 
-mod bundle;
+pub(crate) mod bundle;
 mod list;
 mod list_names;
 

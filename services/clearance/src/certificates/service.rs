@@ -7,6 +7,7 @@ mod arrival;
 pub(crate) mod check;
 mod conditions;
 mod corrections;
+mod exit_corrections;
 pub(crate) mod exits;
 pub(crate) mod find;
 pub(crate) mod import;

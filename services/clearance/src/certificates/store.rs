@@ -95,7 +95,8 @@ impl IssuedCertificate {
             .collect()
     }
 
-    /// What stands against this certificate of `case` beyond its state, which must be as of now.
+    /// Lists the warnings about this certificate that its state does not show. The state must be as
+    /// of now.
     pub(crate) fn list_caveats(
         &self,
         case: &Case,

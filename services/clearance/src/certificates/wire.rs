@@ -33,7 +33,9 @@ pub(crate) use background::{encode_background, encode_headline};
 pub(crate) use border::{
     decode_certificate_filter, decode_declaration_correction, decode_import_report, decode_undo_use,
 };
-pub(crate) use exits::{decode_deregistration, decode_exit};
+pub(crate) use exits::{
+    decode_deregistration, decode_exit, decode_exit_correction, decode_exit_to_take_back,
+};
 pub(crate) use verified::{
     decode_arrival, decode_manifest, decode_verify_request, encode_manifest, encode_verification,
 };

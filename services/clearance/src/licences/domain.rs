@@ -227,6 +227,13 @@ impl Batch {
         }
     }
 
+    /// Raises the quantity of an open batch, so that these cases fit.
+    pub fn make_room_for(&mut self, cases: &[Case]) {
+        let is_new = |case: &&Case| self.lines.iter().all(|line| line.case != case.id);
+        let count = self.lines.len() + cases.iter().filter(is_new).count();
+        self.declared_quantity = self.declared_quantity.max(count.min(MAX_VEHICLES) as u32);
+    }
+
     /// Adds the cases to the licence schedule, all or none. On failure, returns one fault for each problem.
     pub fn add_cases(&mut self, cases: &[Case]) -> Result<(), Vec<FieldFault>> {
         let mut problems = Vec::new();

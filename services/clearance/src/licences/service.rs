@@ -108,6 +108,7 @@ impl Licences {
                 .filter(|case| case_ids.contains(&case.id))
                 .cloned()
                 .collect();
+            batch.make_room_for(&added);
             let event = add_visible_cases_to_batch(caller, batch, &mut added)?;
 
             for case in added {

@@ -7,6 +7,7 @@ use tongguan_cars::evidence;
 use tongguan_rpc::wire;
 
 use crate::cases::domain::Case;
+use crate::cases::domain::car_history::readings::SettledReadings;
 use crate::cases::domain::document::Document;
 use crate::cases::domain::evidence::GatheredEvidence;
 
@@ -15,11 +16,12 @@ use crate::cases::domain::evidence::GatheredEvidence;
 pub(super) fn build_history_request(
     case: &Case,
     gathered: &GatheredEvidence,
+    settled: &SettledReadings,
     wait: Duration,
 ) -> pb::LookupHistoryRequest {
-    let mut known = evidence::build_history_request(gathered);
+    let mut known = evidence::build_history_request(&settled.remove_from(gathered));
     if let Some(printout) = case.maintenance_printout() {
-        let mut readings = convert_printed_readings(printout);
+        let mut readings = convert_printed_readings(printout, settled);
         readings.append(&mut known.readings);
         known.readings = evidence::downsample_odometer_readings(readings);
     }
@@ -44,10 +46,11 @@ pub(super) fn build_history_request(
 }
 
 /// Converts the odometer readings of the exporter's printout. They count as a repair shop's, so that a rollback is detected.
-fn convert_printed_readings(printout: &Document) -> Vec<pb::Reading> {
+fn convert_printed_readings(printout: &Document, settled: &SettledReadings) -> Vec<pb::Reading> {
     let readings = &printout.statements.odometer_readings;
     readings
         .iter()
+        .filter(|printed| !settled.covers(&printed.to_reading()))
         .map(|reading| pb::Reading {
             odometer: Some(wire::odometer(reading.odometer)),
             date: Some(wire::date(reading.date.into())),

@@ -247,7 +247,8 @@ impl Sales {
         changed
     }
 
-    /// The open case that the change would give the car, if the car has it already.
+    /// The open case that the change would give the car, if the car has it already. Fails if the
+    /// car has got another price or another sale than the request expects.
     async fn find_earlier_result(
         &self,
         caller: &Caller,
@@ -269,12 +270,33 @@ impl Sales {
         let open = self.trade.read_car(tenant, id).await?;
 
         let is_own = open.case.exporter.code == case.exporter.code;
+        let terms = &open.trade.terms;
+        let changed_meanwhile = || Error::ChangedMeanwhile {
+            record: format!("the sale of {}", case.vin),
+        };
         let is_done = match replacement {
-            Replacement::Sale { contract, .. } => {
-                open.trade.terms.contract == Some(contract.id)
-                    && !(id == case.id && change.may_revoke && case.licence.is_some())
+            Replacement::Sale { contract, price } => {
+                let is_under_contract = terms.contract == Some(contract.id)
+                    && !(id == case.id && change.may_revoke && case.licence.is_some());
+                let has_price = price.is_none_or(|price| {
+                    terms
+                        .price
+                        .is_some_and(|stored| stored.is_same_amount(price))
+                });
+                if is_under_contract && !has_price {
+                    return Err(changed_meanwhile());
+                }
+                is_under_contract
             }
-            Replacement::Renewal => is_own && id != case.id,
+            Replacement::Renewal => {
+                let has_successor = is_own && id != case.id;
+                let is_same_sale = terms.contract == car.trade.terms.contract
+                    && open.case.destination == case.destination;
+                if has_successor && !is_same_sale {
+                    return Err(changed_meanwhile());
+                }
+                has_successor
+            }
             Replacement::Vin(_) => {
                 id == case.id
                     || is_own

@@ -200,7 +200,7 @@ impl SaleStore {
             replacement.build_successor(old, &write.car.trade, || self.ids.next(), context.at);
         let (id, vin) = (case.id, case.vin);
         if vin != old.vin {
-            move_file_owners(tx, &context.tenant, old.vin, &case).await?;
+            move_file_owners(tx, &context.tenant, old, vin).await?;
         }
 
         let rows = [NewCarRows {

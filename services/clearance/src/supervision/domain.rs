@@ -6,7 +6,7 @@
 mod deciding_officers;
 mod settlement;
 
-pub use settlement::settle_entry;
+pub use settlement::{SettlementChange, reopen_entry, settle_entry};
 
 use std::collections::BTreeSet;
 
@@ -16,7 +16,6 @@ use uuid::Uuid;
 
 use self::deciding_officers::DecidingOfficers;
 use crate::cases::domain::authorities::Authorities;
-use crate::cases::domain::car_history::Settlement;
 use crate::cases::domain::case::{Case, OverrideProposal, PermissionObstacle};
 use crate::cases::domain::decision::DecisionOutcome;
 use crate::cases::domain::judgement::{Judgement, StaleJudgement};
@@ -62,8 +61,8 @@ pub struct DecisionContext {
     pub stored_files: BTreeSet<String>,
     /// The judgement of the car just before the call. A call that stops a car needs none.
     pub judgement: Option<Judgement>,
-    /// The settlement that a call makes.
-    pub settlement: Option<Settlement>,
+    /// The settlement that a call makes or takes back.
+    pub settlement: Option<SettlementChange>,
 }
 
 impl DecisionContext {

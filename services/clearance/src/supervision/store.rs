@@ -44,6 +44,7 @@ pub(crate) struct ExportCount {
     pub(crate) cars: i64,
     pub(crate) young: i64,
     pub(crate) value_usd: i64,
+    pub(crate) cars_without_value: i64,
 }
 
 /// A car whose licence was applied for soon after its first registration, with the documents of its case.
@@ -126,7 +127,8 @@ impl SupervisionStore {
         const READ: &str = concat!(
             "select destination, make, powertrain, cast((days_registered + 1) * 4 / 1461 as bigint) as age_years, \
              count(exited) as cars, cast(sum(case when days_registered <= 180 then 1 else 0 end) as bigint) as young, \
-             cast(sum(value_usd) as bigint) as value_usd from cases \
+             cast(sum(value_usd) as bigint) as value_usd, \
+             count(case when value_usd = 0 then 1 end) as cars_without_value from cases \
              where exited is not null and exited >= $3 and exited <= $4 and ($2 = '' or exporter = $2) and ",
             tenant_filter!(""),
             " group by destination, make, powertrain, age_years"

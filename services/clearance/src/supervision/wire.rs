@@ -25,7 +25,7 @@ use figures::encode_score;
 pub(crate) use figures::{decode_movement_query, decode_statistics_period};
 pub(crate) use officers::{
     decode_decide_case, decode_dropped_proposal, decode_invalidate_request, decode_override,
-    decode_settlement,
+    decode_reopening, decode_settlement,
 };
 pub(crate) use subscriptions::{decode_subscription, encode_deleted_subscription};
 pub(crate) use zero_km::{
@@ -87,6 +87,7 @@ impl From<ExportCount> for pb::ExportFigure {
             cars: figure.cars.unsigned_abs(),
             young: figure.young.unsigned_abs(),
             value_usd: figure.value_usd.unsigned_abs(),
+            cars_without_value: figure.cars_without_value.unsigned_abs(),
         }
     }
 }

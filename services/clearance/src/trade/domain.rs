@@ -2,6 +2,7 @@
 //! opened and whenever it is submitted.
 
 pub mod buyer;
+mod document_subject;
 pub mod entered;
 pub mod kept_terms;
 pub mod number_series;

@@ -23,10 +23,13 @@ use tongguan_vocabulary::{Clock, Ids, Tenant, Vin};
 use uuid::Uuid;
 
 use super::domain::warning::SaleWarning;
+use crate::cases::domain::State;
 use crate::cases::service::Cases;
 use crate::cases::service::callers::Callers;
 use crate::cases::service::document_files::DocumentFiles;
-use crate::cases::service::rights::{ensure_exporter_of_record, ensure_visible, may_see_company};
+use crate::cases::service::rights::{
+    Relation, ensure_exporter_of_record, ensure_visible, may_see_company,
+};
 use crate::cases::store::CaseStore;
 use crate::cases::store::document_files::DocumentFileStore;
 use crate::certificates::service::Certificates;
@@ -157,12 +160,12 @@ impl Trade {
 
         let mut entered = self.store.find_paper_values(tenant, &distinct_ids).await?;
         // These are stored before an edit, and read last, so no edit is seen without them.
-        let licensed: Vec<Uuid> = cases
+        let keeping: Vec<Uuid> = cases
             .iter()
-            .filter(|case| case.licence.is_some())
+            .filter(|case| case.licence.is_some() || case.state == State::Withdrawn)
             .map(|case| case.id)
             .collect();
-        let mut kept = self.store.find_kept_terms(tenant, &licensed).await?;
+        let mut kept = self.store.find_kept_terms(tenant, &keeping).await?;
 
         let mut cars = BTreeMap::new();
         for case in cases {
@@ -196,6 +199,9 @@ impl Trade {
         for car in cars.values_mut() {
             if !may_see_company(caller, &car.case) {
                 car.trade.company = None;
+            }
+            if Relation::to_case(caller, &car.case) == Relation::Agent {
+                car.trade.withhold_later_buyer(&car.case);
             }
         }
         Ok(cars)

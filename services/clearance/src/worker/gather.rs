@@ -74,7 +74,8 @@ impl Worker {
         }
 
         for kind in StepKind::ALL {
-            self.run_step(tenant, kind, &mut in_progress).await;
+            self.run_step(tenant, kind, &mut in_progress, &histories)
+                .await;
         }
 
         for progress in &mut in_progress {
@@ -99,7 +100,13 @@ impl Worker {
     /// Runs one gathering step for all cases that are still in progress. A case whose answer is stored from an earlier attempt
     /// reuses it; for the others the responsible service is asked.
     #[instrument(name = "gather evidence", skip_all, fields(step = ?kind))]
-    async fn run_step(&self, tenant: &Tenant, kind: StepKind, in_progress: &mut [CaseInProgress]) {
+    async fn run_step(
+        &self,
+        tenant: &Tenant,
+        kind: StepKind,
+        in_progress: &mut [CaseInProgress],
+        histories: &ScreeningRecords,
+    ) {
         let mut unanswered = Vec::with_capacity(in_progress.len());
         for progress in in_progress
             .iter_mut()
@@ -128,7 +135,7 @@ impl Worker {
         if unanswered.is_empty() {
             return;
         }
-        let answers = self.query_peers(tenant, kind, &unanswered).await;
+        let answers = self.query_peers(tenant, kind, &unanswered, histories).await;
         for (progress, answer) in unanswered.into_iter().zip(answers) {
             let recorded = self.record_step_result(kind, progress, answer);
             progress.ok_or_mark_failed(recorded);

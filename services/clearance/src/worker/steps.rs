@@ -8,11 +8,13 @@ use tongguan_vocabulary::{Tenant, Vin};
 use super::Worker;
 use super::case_in_progress::CaseInProgress;
 use crate::cases::domain::Case;
+use crate::cases::domain::car_history::readings::SettledReadings;
 use crate::cases::domain::evidence::{InspectionHistory, RulesEvaluation, VehicleEvidence};
 use crate::cases::domain::journal::{StepKind, StepOutcome};
 use crate::cases::domain::reconcile::reconcile_sources;
 use crate::cases::domain::sandbox::{self, ForcedState};
 use crate::cases::service::judge::evidence_set::{EvidenceSet, StepOutput};
+use crate::cases::service::judge::screening::ScreeningRecords;
 
 /// Concurrent evaluations for one tenant. The rules service records concurrent ones in one commit.
 const MAX_CONCURRENT_EVALUATIONS: usize = 32;
@@ -59,6 +61,7 @@ impl Worker {
         tenant: &Tenant,
         kind: StepKind,
         cases: &[&mut CaseInProgress],
+        histories: &ScreeningRecords,
     ) -> Vec<StepResult> {
         let vins = || -> Vec<Vin> { cases.iter().map(|progress| progress.case().vin).collect() };
         match kind {
@@ -97,8 +100,13 @@ impl Worker {
                 let mut lookups = Vec::with_capacity(cases.len());
                 for progress in cases {
                     lookups.push(
-                        self.look_up_maintenance(tenant, progress.case(), &progress.evidence)
-                            .boxed(),
+                        self.look_up_maintenance(
+                            tenant,
+                            progress.case(),
+                            &progress.evidence,
+                            histories,
+                        )
+                        .boxed(),
                     );
                 }
                 // No limit applies here: only the maintenance service knows how much load the national system can take.
@@ -151,14 +159,18 @@ impl Worker {
         tenant: &Tenant,
         case: &Case,
         evidence: &EvidenceSet,
+        histories: &ScreeningRecords,
     ) -> StepResult {
-        if evidence.gathered.vehicle.is_none() {
+        let gathered = &evidence.gathered;
+        if gathered.vehicle.is_none() {
             return StepResult::from_lookup(None, StepOutput::Maintenance, String::new());
         }
 
+        let settled =
+            SettledReadings::of_today(histories.list_settlements(case.vin), case, gathered);
         match self
             .peers
-            .look_up_maintenance(tenant, case, &evidence.gathered)
+            .look_up_maintenance(tenant, case, gathered, &settled)
             .await
         {
             Ok(history) if history.is_outage() => {

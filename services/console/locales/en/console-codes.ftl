@@ -464,3 +464,5 @@ console-inspection-basis-label = Basis
 console-case-event-licence-amended = Licence amended
 console-case-event-price-changed = Price changed
 console-case-event-history-settled = An entry of the history was settled
+console-case-event-exit-corrected = Exit corrected
+console-case-event-history-reopened = A settled entry was reopened

@@ -30,6 +30,7 @@ console-reason-inspection-under-review = The inspection report is held for revie
 console-reason-inspection-referred = A person must decide on the inspection report.
 console-reason-ship-by = The last day to ship allows for the time on the way.
 console-reason-registry-claimed-by-other-party = Another company has entered this car's VIN, engine number or battery id for a different car. An officer decides.
+console-reason-settlement-reopened = An officer has reopened an entry of the car's history on whose settlement this decision relied. An officer must decide again.
 console-reason-differs = The documents differ in: { $field }
 console-reason-document = { $document }: { $fault }
 console-reason-untranslated = A person must check this point.

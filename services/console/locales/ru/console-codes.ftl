@@ -464,3 +464,5 @@ console-inspection-basis-label = Основание
 console-case-event-licence-amended = Лицензия изменена
 console-case-event-price-changed = Цена изменена
 console-case-event-history-settled = Запись в истории снята
+console-case-event-exit-corrected = Запись о вывозе исправлена
+console-case-event-history-reopened = Снятая запись восстановлена

@@ -30,6 +30,7 @@ console-reason-inspection-under-review = Отчёт об осмотре на п�
 console-reason-inspection-referred = Решение по отчёту об осмотре принимает человек.
 console-reason-ship-by = Последний день отправки учитывает время в пути.
 console-reason-registry-claimed-by-other-party = Другая компания указала VIN, номер двигателя или батареи этой машины для другой машины. Решение принимает сотрудник.
+console-reason-settlement-reopened = Сотрудник восстановил запись в истории, на снятие которой опиралось это решение. Нужно новое решение сотрудника.
 console-reason-differs = Документы расходятся: { $field }
 console-reason-document = { $document }: { $fault }
 console-reason-untranslated = Этот пункт должен проверить человек.

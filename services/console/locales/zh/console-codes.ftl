@@ -464,3 +464,5 @@ console-inspection-basis-label = 判定依据
 console-case-event-licence-amended = 许可证变更
 console-case-event-price-changed = 修改价格
 console-case-event-history-settled = 履历事项已核销
+console-case-event-exit-corrected = 出境记录已更正
+console-case-event-history-reopened = 履历核销已撤回

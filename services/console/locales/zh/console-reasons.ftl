@@ -30,6 +30,7 @@ console-reason-inspection-under-review = 检测报告正在复核，通过后请
 console-reason-inspection-referred = 检测报告须人工判定。
 console-reason-ship-by = 最迟启运日已扣除计划的途中时间。
 console-reason-registry-claimed-by-other-party = 其他企业将本车的车架号、发动机号或电池编码用于另一车辆，须由审核人员决定。
+console-reason-settlement-reopened = 本决定所依据的履历核销已被审核人员撤回，须重新审核。
 console-reason-differs = 单证信息不一致：{ $field }
 console-reason-document = { $document }：{ $fault }
 console-reason-untranslated = 此项须人工核对。

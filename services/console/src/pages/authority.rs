@@ -3,9 +3,12 @@
 mod application;
 mod application_row;
 mod chart;
+mod exits;
 mod measures;
 mod monthly_report;
+mod reasoned_step;
 mod selection;
+mod settlements;
 mod supervision;
 mod timeline;
 mod visits;
@@ -26,8 +29,11 @@ pub(super) fn add_routes(routes: Routes) -> Routes {
         .get_and_post(measures::bar_car)
         .get_and_post(measures::lift_bar)
         .get_and_post(measures::lift_stop)
-        .get_and_post(measures::settle_entry)
-        .get_and_post(measures::dismiss_findings)
+        .get_and_post(settlements::settle_entry)
+        .get_and_post(settlements::reopen_entry)
+        .get_and_post(settlements::dismiss_findings)
+        .get_and_post(exits::correct_exit)
+        .get_and_post(exits::take_back_exit)
         .get(supervision::show_supervision)
         .get(monthly_report::download_monthly_report)
         .get(visits::show_visits)

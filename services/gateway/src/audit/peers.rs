@@ -204,6 +204,7 @@ fn rpc_name_for_case_action(action: &str) -> &str {
     match action {
         "OVERRIDE_DROPPED" => "DropOverrideProposal",
         "HISTORY_SETTLED" => "SettleHistoryEntry",
+        "HISTORY_REOPENED" => "ReopenHistoryEntry",
         "BATCH_RETURNED" => "ReturnLicenceBatch",
         "OVERRIDE_PROPOSED" | "OVERRIDDEN" => "OverrideDecision",
         "DECIDED_BY_OFFICER" | "CERTIFICATE_REINSTATED" => "DecideCase",
@@ -218,6 +219,8 @@ fn rpc_name_for_case_action(action: &str) -> &str {
         "INVALIDATED" => "InvalidateCertificate",
         "CERTIFICATE_AMENDED" => "AmendCertificate",
         "EXITED" => "RecordExit",
+        "EXIT_CORRECTED" => "CorrectExit",
+        "EXIT_TAKEN_BACK" => "TakeBackExit",
         other => other,
     }
 }

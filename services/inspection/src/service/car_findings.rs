@@ -24,6 +24,8 @@ pub(crate) struct DismissRequest {
     pub(crate) request_id: String,
     pub(crate) id: Uuid,
     pub(crate) reason: String,
+    /// True to take an earlier dismissal back.
+    pub(crate) undo: bool,
 }
 
 /// The inspection that counts for each car, and the findings about each. A car without either is left out.
@@ -138,7 +140,8 @@ impl Findings {
         Ok(inspections.iter().map(conclude).collect())
     }
 
-    /// Dismisses the findings of an inspection in any tenant. Only an officer of an authority may do so.
+    /// Dismisses the findings of an inspection in any tenant, or takes that back. Only an officer
+    /// of an authority may do so.
     #[instrument(skip_all)]
     pub(crate) async fn dismiss_findings(
         &self,
@@ -151,6 +154,7 @@ impl Findings {
             request_id,
             id,
             reason,
+            undo,
         } = request;
         let mut context = self.callers.new_change_context(caller);
         if !context.by_authority {
@@ -162,13 +166,17 @@ impl Findings {
             .await?;
         context.tenant = owner.clone();
 
-        let idempotency =
-            self.callers
-                .idempotent_request(caller, METHOD, &request_id, &(id, &reason));
+        // A dismissal keeps the hash that earlier versions stored for it.
+        let callers = &self.callers;
+        let idempotency = if undo {
+            callers.idempotent_request(caller, METHOD, &request_id, &(id, &reason, undo))
+        } else {
+            callers.idempotent_request(caller, METHOD, &request_id, &(id, &reason))
+        };
 
         let inspection = self
             .store
-            .dismiss_findings(&idempotency, &context, id, &reason)
+            .dismiss_findings(&idempotency, &context, id, &reason, undo)
             .await?;
 
         self.supervision

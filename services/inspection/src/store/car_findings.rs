@@ -96,6 +96,7 @@ impl Store {
         context: &ChangeContext,
         id: Uuid,
         reason: &str,
+        undo: bool,
     ) -> Result<Inspection, Error> {
         const SAVE: &str = "\
             update inspections \
@@ -109,19 +110,20 @@ impl Store {
 
             let mut inspection =
                 Inspection::try_from(lock_inspection(tx, &context.tenant, id).await?)?;
-            reason.clone_into(&mut inspection.findings_dismissed_because);
+            let dismissed_because = if undo { "" } else { reason };
+            dismissed_because.clone_into(&mut inspection.findings_dismissed_because);
             inspection.version += 1;
             inspection.updated_at = context.at;
 
             execute!(&mut *tx, |connection| sqlx::query(SAVE)
                 .bind(context.tenant.as_str())
                 .bind(id)
-                .bind(reason)
+                .bind(dismissed_because)
                 .bind(inspection.version)
                 .bind(Instant(inspection.updated_at))
                 .execute(&mut **connection))?;
 
-            let payload = json!({ "vin": inspection.report.vehicle.vin });
+            let payload = json!({ "vin": inspection.report.vehicle.vin, "reason": reason });
             let mut events = events_for_other_tenants(tx, context, &inspection).await?;
             events.push(new_event(context, id, FINDINGS_CHANGED, payload));
             outbox::append_all(tx, &events).await?;

@@ -152,7 +152,7 @@ fn check_digit_notice(check_digit: CheckDigit) -> Option<Notice> {
         CheckDigit::Matches => None,
         CheckDigit::WrongHard { expected } => {
             let message = format!(
-                "position 9 should be {expected}; makers of this region must set it (GB 16735-2019, 49 CFR 565)"
+                "a character is wrong: compare the VIN with the registration certificate. The other characters give {expected} for position 9, which makers of this region must set (GB 16735-2019, 49 CFR 565)"
             );
             Some(Notice::alarm(CODE, message))
         }

@@ -2,6 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 use time::Date;
+use tongguan_vocabulary::evidence::Author;
 use tongguan_vocabulary::{Mileage, Odometer};
 
 /// Source of an odometer reading.
@@ -31,9 +32,18 @@ pub(crate) struct OdometerReading {
     /// True if the reading is lower than an earlier one for a stated reason, such as a replaced odometer.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub(crate) explained: bool,
+    /// True if the exporter's side entered the reading under the name of another source.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub(crate) is_entered_by_exporter: bool,
 }
 
 impl OdometerReading {
+    /// Notes who entered the reading, because anybody can name any source.
+    pub(super) fn set_author(&mut self, author: Author) {
+        self.is_entered_by_exporter =
+            author == Author::Exporter && self.source != ReadingSource::Declared;
+    }
+
     /// The kilometres by which a later reading lies below this one, beyond what a seller's rounding explains.
     pub(super) fn drop_km_to(&self, later: &Self) -> u32 {
         self.mileage().drop_km_to(later.mileage())

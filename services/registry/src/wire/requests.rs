@@ -367,6 +367,7 @@ fn decode_reading(
         document,
         disputed: false,
         explained: false,
+        is_entered_by_exporter: false,
     })
 }
 

@@ -103,6 +103,7 @@ impl From<OdometerReading> for pb::OdometerReading {
             source: reading.source.into(),
             document: reading.document,
             disputed: reading.disputed,
+            entered_by_exporter: reading.is_entered_by_exporter,
         }
     }
 }

@@ -33,7 +33,7 @@ impl TestEnv {
                 date: Some(date(year, 5, 10)),
                 source: Source::Registration.into(),
                 document: format!("annual inspection {year}"),
-                disputed: false,
+                ..Default::default()
             }),
             lower_because: lower_because.into(),
             ..Default::default()

@@ -5,6 +5,7 @@
 //!
 //! A wrong clock gives a copy a wrong name. So each copy also has its place in the order in which the copies were made.
 
+mod search;
 #[cfg(test)]
 pub(super) mod tests;
 
@@ -22,8 +23,7 @@ use tongguan_vocabulary::{CHINA_OFFSET, Clock, is_from_future};
 
 use super::{
     MANIFEST_FILE, add_path_to_error, create_backup_after, file_size_and_sha256,
-    find_path_in_backup, list_files_to_copy, list_sqlite_files, read_manifest, to_slash_path,
-    verify_backup,
+    list_files_to_copy, list_sqlite_files, verify_backup,
 };
 use crate::lost_data::marker::path_in_data_folder;
 use crate::texts::text;
@@ -138,13 +138,6 @@ impl SkipReason {
     }
 }
 
-/// Photographs and other evidence that a backup has, and the installation no longer has.
-pub(crate) struct MissingEvidence {
-    pub(crate) count: usize,
-    /// The folder in the backup that has them.
-    pub(crate) backup: PathBuf,
-}
-
 pub(crate) struct BackupFolder<'a> {
     settings: &'a Settings,
     path: PathBuf,
@@ -232,37 +225,6 @@ impl<'a> BackupFolder<'a> {
             .max_by_key(|copy| copy.occasion != Occasion::AfterEmptyStart)
     }
 
-    /// The newest backup of a key that differs from the key's file, or any if that file is missing.
-    pub(crate) fn find_other_version(&self, file: &Path) -> Option<PathBuf> {
-        let path_in_backup = find_path_in_backup(self.settings, file)?;
-        let current = file_size_and_sha256(file).ok();
-
-        let mut copies = self.list_copies();
-        // The token issuer's key tells installations apart. After its loss, no copy is known to be of this one.
-        if file != self.settings.issuer_key() && copies.iter().any(|copy| copy.is_own) {
-            copies.retain(|copy| copy.is_own);
-        }
-        let is_whole_and_differs = |copy: &&BackupCopy| {
-            let Ok(version) = file_size_and_sha256(&copy.path.join(&path_in_backup)) else {
-                return false;
-            };
-            let is_whole = read_manifest(&copy.path).is_ok_and(|manifest| {
-                manifest
-                    .files
-                    .iter()
-                    .any(|entry| entry.has_size_and_sha256(&version))
-            });
-            is_whole && Some(version) != current
-        };
-        Some(
-            copies
-                .iter()
-                .rfind(is_whole_and_differs)?
-                .path
-                .join(&path_in_backup),
-        )
-    }
-
     /// The newest copy of the installation that made `chosen`, if that is another copy.
     pub(crate) fn find_later_copy(&self, chosen: &Path) -> Option<BackupCopy> {
         let newest = self.list_copies().into_iter().rfind(|copy| {
@@ -270,34 +232,6 @@ impl<'a> BackupFolder<'a> {
                 && copy.occasion != Occasion::AfterEmptyStart
         })?;
         (newest.path.file_name() != chosen.file_name()).then_some(newest)
-    }
-
-    /// The evidence that a copy has and the installation lacks. Inspection never deletes any.
-    pub(crate) fn find_missing_evidence(&self, copy: &BackupCopy) -> Option<MissingEvidence> {
-        const DIGEST_LENGTH: usize = 64;
-
-        let config = &self.settings.inspection.service;
-        let folder_in_backup = find_path_in_backup(self.settings, &config.evidence_folder)
-            .filter(|_| config.evidence_bucket.name.is_empty())?;
-        let prefix = format!("{}/", to_slash_path(&folder_in_backup));
-
-        let count = read_manifest(&copy.path)
-            .ok()?
-            .files
-            .iter()
-            .filter_map(|entry| entry.path.strip_prefix(&prefix).map(Path::new))
-            // Evidence is named by its digest. Another file was only being written.
-            .filter(|relative| {
-                relative
-                    .file_name()
-                    .is_some_and(|name| name.len() == DIGEST_LENGTH)
-            })
-            .filter(|relative| !config.evidence_folder.join(relative).exists())
-            .count();
-        (count > 0).then(|| MissingEvidence {
-            count,
-            backup: copy.path.join(folder_in_backup),
-        })
     }
 
     /// Fails if the configured folder was used, and is gone or empty now. Its path then leads to the disk below the mount point.

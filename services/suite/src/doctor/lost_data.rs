@@ -177,9 +177,10 @@ pub(super) fn check_backups(
         )];
     }
 
-    if roles
+    let has_no_database = roles
         .iter()
-        .all(|role| settings.existing_database(*role).is_err())
+        .all(|role| settings.existing_database(*role).is_err());
+    if has_no_database
         && let Some(copy) = BackupFolder::new(settings).find_newest_before(clock.now())
     {
         return vec![Finding::problem(
@@ -198,9 +199,6 @@ pub(super) fn check_backups(
     }
 
     let folder = settings.backup_folder().display().to_string();
-    let has_no_database = roles
-        .iter()
-        .all(|role| settings.existing_database(*role).is_err());
     let is_configured = !settings.backup.folder.as_os_str().is_empty();
     if has_no_database && is_configured && !settings.backup.folder.exists() {
         return vec![Finding::notice(

@@ -98,7 +98,8 @@ impl LostKey {
 
     pub(crate) fn describe_remedy(&self, language: Language) -> String {
         // Documents that were uploaded since need the present key.
-        let is_second_document_key = self.file.ends_with("documents.key") && self.file.exists();
+        let is_second_document_key =
+            self.file.ends_with(tongguan_clearance::MASTER_KEY) && self.file.exists();
         match &self.backup {
             Some(backup) if is_second_document_key => text!(
                 language,
@@ -106,7 +107,7 @@ impl LostKey {
                 backup = backup.display().to_string(),
                 file = self
                     .file
-                    .with_file_name("documents.old.key")
+                    .with_file_name(tongguan_clearance::OLD_MASTER_KEY)
                     .display()
                     .to_string()
             ),

@@ -2,6 +2,7 @@
 
 use tongguan_vocabulary::Tenant;
 
+use super::car_history::CarHistory;
 use super::car_history::timeline::HistoryEntry;
 use super::case::Case;
 use super::decision::{ChangeAfterDecision, DecisionOutcome, ENGINE};
@@ -42,6 +43,16 @@ impl Authorities {
         } else {
             !self.has_authority_for(tenant) && entry.can_be_settled_by_company()
         }
+    }
+
+    /// Returns true if an officer of `office` may take the settlements of this entry back.
+    pub fn may_reopen(&self, office: &Tenant, history: &CarHistory, entry: &HistoryEntry) -> bool {
+        let has_settlement = history.list_settlements(&entry.id).next().is_some();
+        let may_undo = self.is_authority(office) || !history.is_settled_by_authority(&entry.id);
+        entry.is_settled
+            && has_settlement
+            && may_undo
+            && self.may_settle(office, &history.tenant, entry)
     }
 
     /// Returns true if an authority exists that can decide this tenant's cases. A sandbox never has one.

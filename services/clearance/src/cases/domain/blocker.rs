@@ -133,6 +133,13 @@ impl ExportBlocker {
         if let Some(reason) = explain_shared_number(self, severity) {
             return reason;
         }
+        if self.is_reopened_settlement() {
+            let sentence = BilingualSentence::new(
+                "An officer has reopened an entry of the car's history on whose settlement this decision relied. An officer must decide again.",
+                "本决定所依据的履历核销已被审核人员撤回，须重新审核。",
+            );
+            return sentence.into_reason("SETTLEMENT-REOPENED".to_owned(), severity);
+        }
 
         let origin = match self.origin {
             BlockerOrigin::Authority => "BY-AUTHORITY",

@@ -54,7 +54,7 @@ impl CarComparison {
     }
 }
 
-/// What offices recorded about a certificate at the borders.
+/// The border offices' notes on a certificate: who moved it, and which differences they saw.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
 pub struct BorderRecord {
@@ -89,7 +89,7 @@ pub struct SeenValues {
 pub struct OpenDifference {
     /// The fields that differ.
     pub fields: BTreeSet<String>,
-    /// Those of them that an authority saw.
+    /// The differing fields that an authority's officer saw.
     pub seen_by_authority: BTreeSet<String>,
     /// False for a colour that was seen only in a verification.
     pub stops_car: bool,

@@ -7,13 +7,15 @@ mod findings;
 mod holds;
 mod lasting;
 pub mod mileage;
+pub mod readings;
+mod settlements;
 pub mod timeline;
 
 use std::collections::BTreeSet;
 
 use time::OffsetDateTime;
 use tongguan_certificate::Digest;
-use tongguan_vocabulary::evidence::{CarReading, FindingKind, OdometerHistory};
+use tongguan_vocabulary::evidence::{CarReading, OdometerHistory, ReadingOrigin};
 use tongguan_vocabulary::{Tenant, Vin};
 use uuid::Uuid;
 
@@ -21,10 +23,12 @@ use super::Case;
 use super::blocker::ExportBlocker;
 use super::earlier_evidence::EarlierEvidence;
 use super::earlier_vin::EarlierVin;
-use super::evidence::GatheredEvidence;
+use super::evidence::{FactMap, GatheredEvidence};
 use super::stop_order::StopOrder;
 
 pub use holds::STRANGERS_CLAIM;
+use readings::list_readings_of_drop;
+pub use settlements::{Reopening, Settlement};
 
 /// The records of one VIN in this service, from all tenants.
 #[derive(Debug, Clone, Default)]
@@ -35,6 +39,8 @@ pub struct VinRecords {
     pub has_more_cases: bool,
     /// The settlements that hold for the reading tenant.
     pub settlements: Vec<Settlement>,
+    /// The settlements that were taken back. Only a submission reads them.
+    pub reopenings: Vec<Reopening>,
     /// The stop orders, lifted ones included.
     pub stops: Vec<StopOrder>,
     /// The differences that an authority saw, and did not accept.
@@ -43,17 +49,6 @@ pub struct VinRecords {
     pub customs_readings: Vec<CustomsReading>,
     /// The steps of the cases that a timeline shows.
     pub steps: Vec<CaseStep>,
-}
-
-/// An officer's word that an entry no longer counts against the car.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Settlement {
-    /// The id of the entry.
-    pub entry: String,
-    /// The kind of finding, if the entry is one.
-    pub finding: Option<FindingKind>,
-    /// False if a tenant without an authority settled the entry for itself.
-    pub by_authority: bool,
 }
 
 /// The fields in which an authority found a car to differ from its certificate.
@@ -178,18 +173,24 @@ impl CarHistory {
             .filter(|case| case.decision.is_some() && !case.is_about_strangers_car())
     }
 
-    fn is_settled(&self, entry: &str) -> bool {
-        self.records
-            .settlements
-            .iter()
-            .any(|settlement| settlement.entry == entry)
-    }
-
     /// The part of the history that the checks read.
     pub fn collect_evidence(&self, present: &Case, gathered: &GatheredEvidence) -> EarlierEvidence {
         if self.is_withheld {
             return present.earlier_evidence.clone();
         }
+
+        let settled = self.find_settled_readings(present, gathered);
+        let earlier = || {
+            let cases = self.holders_cases().chain([present]);
+            cases.map(|case| &case.earlier_evidence)
+        };
+        let stored_drops = || earlier().filter_map(|evidence| evidence.odometer_drop.as_deref());
+        // The timeline must go on showing a settled reading of the repair records.
+        let settled_before = stored_drops()
+            .flat_map(list_readings_of_drop)
+            .chain(earlier().flat_map(|evidence| evidence.readings.iter().cloned()))
+            .filter(|entry| entry.origin == ReadingOrigin::RepairRecords)
+            .filter(|entry| settled.covers(&entry.reading));
 
         let submitted_mileages = self.list_submitted_mileages(present);
         let readings = self
@@ -201,12 +202,20 @@ impl CarHistory {
             )
             .chain(self.earlier_vins.iter().flat_map(EarlierVin::readings))
             .chain(self.list_corrected_readings(gathered, &submitted_mileages))
+            .chain(settled_before)
             .map(CarReading::taken_back);
-        let odometer_drop = self
-            .holders_cases()
-            .chain([present])
-            .find_map(|case| case.earlier_evidence.odometer_drop.clone())
-            .or_else(|| gathered.odometer_drop().map(Box::new));
+
+        // A settled drop is kept while no other takes its place, because it can be reopened.
+        let new_drop = settled.remove_from(gathered).odometer_drop();
+        let odometer_drop = stored_drops()
+            .find(|drop| !settled.covers_drop(drop))
+            .or(new_drop.as_ref())
+            .or_else(|| stored_drops().next())
+            .map(|drop| Box::new(drop.clone()));
+
+        let mut settled_entries =
+            present.list_valid_settlements(&self.records.settlements, gathered);
+        settled_entries.extend(self.list_mistyped_entries(present));
 
         EarlierEvidence {
             readings: OdometerHistory::new(&GatheredEvidence::default(), readings).into_readings(),
@@ -221,20 +230,35 @@ impl CarHistory {
                 .flat_map(|other| other.paper_findings_for(present))
                 .collect(),
             submitted_mileages,
-            settled: self.list_settled_entries(present),
+            settled: settled_entries,
+            restated_findings: earlier()
+                .flat_map(|evidence| evidence.restated_findings.iter().cloned())
+                .collect(),
             is_claim_settled: self.is_settled(&self.identify_hold(present, STRANGERS_CLAIM)),
         }
     }
 
     /// Stores in a submitted case what its decision and its supervision need. The case already has its blockers.
-    pub fn record_submission(&self, present: &mut Case, gathered: &GatheredEvidence) {
+    pub fn record_submission(
+        &self,
+        present: &mut Case,
+        gathered: &GatheredEvidence,
+        facts: &FactMap,
+    ) {
+        for reopening in &self.records.reopenings {
+            present.apply_reopening(reopening);
+        }
         if self.is_withheld {
             return;
         }
 
         present.earlier_evidence = self.collect_evidence(present, gathered);
-        present.earlier_evidence.add_submitted_mileage(gathered);
-        present.low_mileages = self.list_low_mileages(present);
+        let evidence = &mut present.earlier_evidence;
+        evidence.add_submitted_mileage(gathered);
+        evidence
+            .restated_findings
+            .extend(self.list_restated_findings(facts));
+        self.update_supervision(present);
         present.is_self_settled = self
             .records
             .settlements

@@ -285,6 +285,9 @@ pub struct Case {
     /// The low mileages in km with which the car was submitted, in any case. Supervision goes by the lowest.
     #[serde(default, skip_serializing_if = "BTreeSet::is_empty")]
     pub low_mileages: BTreeSet<u32>,
+    /// True if an authority has confirmed that the car's low mileage is that of a new meter.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub has_new_meter: bool,
     /// True if one officer of the tenant, without a second person, settled an entry of the car's history or accepted its damage.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub is_self_settled: bool,
@@ -396,6 +399,7 @@ impl Case {
             former_vins: Vec::new(),
             earlier_evidence: EarlierEvidence::default(),
             low_mileages: BTreeSet::new(),
+            has_new_meter: false,
             is_self_settled: false,
             accepted_change: None,
             settled_questions: BTreeSet::new(),

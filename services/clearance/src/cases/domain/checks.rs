@@ -30,10 +30,13 @@ pub const RULE_ID_PREFIX: &str = "CHECK-";
 ///
 /// Increase it by one when you add checks. Each check names its first version, so that old decisions are replayed with their own
 /// checks.
-pub const VERSION: u32 = 7;
+pub const VERSION: u32 = 8;
 
 /// The first version that sees what corrections took back, and that looks at the files of all needed documents.
 const SEES_CORRECTIONS_SINCE: u32 = 5;
+
+/// The first version that leaves settled readings out, and measures a rise from the registry.
+const SEES_SETTLED_READINGS_SINCE: u32 = 8;
 
 /// Code of the document that shows an exporter's filing.
 pub const FILING_APPROVAL: &str = "filing-approval";

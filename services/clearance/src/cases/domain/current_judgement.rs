@@ -33,7 +33,7 @@ pub struct PlannedTrip {
     pub arrival: Date,
 }
 
-/// What a car's contract says today.
+/// The trip and the buyer in today's version of a car's contract.
 #[derive(Debug, Clone, Default)]
 pub struct CurrentContract {
     /// `None` unless it has both days.

@@ -2,6 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 use time::{Date, OffsetDateTime};
+use tongguan_vocabulary::evidence::Reading;
 use tongguan_vocabulary::{Country, Odometer, PartialDate, Vin};
 use uuid::Uuid;
 
@@ -207,6 +208,14 @@ pub struct PrintedReading {
     pub date: Date,
     /// The reading on that day.
     pub odometer: Odometer,
+}
+
+impl PrintedReading {
+    /// The reading as a repair shop's.
+    pub fn to_reading(self) -> Reading {
+        let source = "MAINTENANCE".to_owned();
+        Reading::new(self.odometer, Some(self.date.into()), source, String::new())
+    }
 }
 
 /// An overseas service outlet.

@@ -1,17 +1,17 @@
-//! Evidence that a correction took back, and the odometer history that includes it.
+//! Evidence that a correction took back.
 //!
 //! A case stores what its car's other cases and earlier VINs showed, so that its decision can be replayed from the case alone.
 
 use std::collections::BTreeSet;
 
 use serde::{Deserialize, Serialize};
-use tongguan_vocabulary::evidence::{CarReading, OdometerDrop, OdometerHistory, ReadingOrigin};
+use tongguan_vocabulary::evidence::{CarReading, OdometerDrop, ReadingOrigin};
 use uuid::Uuid;
 
 use super::case::Case;
 use super::document::{Document, MAINTENANCE_PRINTOUT};
 
-use super::evidence::{CarFinding, GatheredEvidence, Reading};
+use super::evidence::CarFinding;
 
 /// The evidence that the past of a car adds to its current records.
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -32,6 +32,9 @@ pub struct EarlierEvidence {
     /// The ids of the history's entries that no longer count.
     #[serde(skip_serializing_if = "BTreeSet::is_empty")]
     pub settled: BTreeSet<String>,
+    /// The ids of the settled findings whose kind of damage a later submission stated again.
+    #[serde(skip_serializing_if = "BTreeSet::is_empty")]
+    pub restated_findings: BTreeSet<String>,
     /// True if an officer has ended the alarm that a stranger claims the car.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub is_claim_settled: bool,
@@ -79,7 +82,10 @@ impl Case {
     }
 
     /// The readings of the selected printouts. All but the newest printout count as taken back.
-    fn printed_readings(&self, is_selected: impl Fn(&Document) -> bool) -> Vec<CarReading> {
+    pub(super) fn printed_readings(
+        &self,
+        is_selected: impl Fn(&Document) -> bool,
+    ) -> Vec<CarReading> {
         let newest = self.maintenance_printout().map(|printout| printout.id);
         self.documents
             .iter()
@@ -90,69 +96,12 @@ impl Case {
                     .odometer_readings
                     .iter()
                     .map(move |printed| CarReading {
-                        reading: Reading::new(
-                            printed.odometer,
-                            Some(printed.date.into()),
-                            "MAINTENANCE".to_owned(),
-                            String::new(),
-                        ),
+                        reading: printed.to_reading(),
                         origin: ReadingOrigin::Printout,
                         is_taken_back: Some(printout.id) != newest,
                     })
             })
             .collect()
-    }
-
-    fn odometer_history(&self, gathered: &GatheredEvidence) -> OdometerHistory {
-        let further = self
-            .printed_readings(Document::is_current)
-            .into_iter()
-            .chain(self.submitted_readings())
-            .chain(self.paper_readings_for(self))
-            .chain(self.earlier_evidence.readings.iter().cloned());
-        OdometerHistory::new(gathered, further)
-    }
-
-    /// Two readings that show that the odometer went back, among all that the car ever had.
-    pub fn find_odometer_drop(&self, gathered: &GatheredEvidence) -> Option<OdometerDrop> {
-        let submitted_before = self
-            .earlier_evidence
-            .odometer_drop
-            .as_deref()
-            .filter(|_| !gathered.was_meter_replaced());
-        let in_history = self.odometer_history(gathered).find_drop(gathered);
-
-        // The graver drop counts, so that an officer's answer to a small one does not cover it.
-        in_history
-            .into_iter()
-            .chain(gathered.odometer_drop())
-            .max_by_key(|found| found.before.odometer.to_km())
-            .or_else(|| submitted_before.cloned())
-    }
-
-    /// The odometer history for officers and buyers, oldest first. The lower reading of a drop is marked as disputed.
-    pub fn disclose_odometer_history(&self, gathered: &GatheredEvidence) -> Vec<CarReading> {
-        let mut readings = self.odometer_history(gathered).into_readings();
-        let Some(OdometerDrop { before, now }) = self.find_odometer_drop(gathered) else {
-            return readings;
-        };
-
-        // Repair records are read only for a submission, and the registry forgets a disputed reading once it is corrected.
-        for reading in [&before, &now] {
-            if !readings.iter().any(|entry| entry.repeats(reading)) {
-                readings.push(match reading.source.as_str() {
-                    "SHOP" | "HEADQUARTERS" => {
-                        CarReading::new(reading.clone(), ReadingOrigin::RepairRecords)
-                    }
-                    _ => CarReading::new(reading.clone(), ReadingOrigin::Registry).taken_back(),
-                });
-            }
-        }
-        for entry in &mut readings {
-            entry.reading.disputed |= entry.repeats(&now);
-        }
-        readings.sort_by_key(|entry| entry.reading.date);
-        readings
     }
 
     /// True if another exporter held the car when this case was decided. Anybody can submit any VIN, so such a case says nothing

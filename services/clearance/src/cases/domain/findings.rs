@@ -179,7 +179,7 @@ impl Decision {
 }
 
 /// The lasting damage in a value of the fact `vehicle.damage`, which is a list, or an object with the list under `has`.
-fn damage_in_fact(
+pub(super) fn damage_in_fact(
     damage: Option<&Value>,
     source: FindingSource,
 ) -> impl Iterator<Item = CarFinding> {

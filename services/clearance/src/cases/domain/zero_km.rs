@@ -45,7 +45,7 @@ impl NearlyNewCar {
         let odometer_km = case.supervised_km();
         let is_nearly_new = match odometer_km {
             Some(km) => km <= MAX_WATCHED_KM,
-            None => days.is_some_and(|days| days <= JUST_PAST_DAYS),
+            None => !case.has_new_meter && days.is_some_and(|days| days <= JUST_PAST_DAYS),
         };
 
         // The case's own corrections count too, because the registry misses a change if the car was registered anew or an older

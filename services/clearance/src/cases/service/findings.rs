@@ -19,6 +19,29 @@ pub(crate) struct AvailableEvidence {
     pub(crate) unreachable: Vec<&'static str>,
 }
 
+/// The facts about a car that every reader of its case is told.
+#[derive(Default)]
+pub(crate) struct Disclosure {
+    pub(crate) findings: Vec<CarFinding>,
+    pub(crate) readings: Vec<CarReading>,
+}
+
+impl Disclosure {
+    /// `is_complete` is false if a service did not answer.
+    pub(crate) fn new(
+        case: &Case,
+        gathered: &GatheredEvidence,
+        history: &CarHistory,
+        is_complete: bool,
+    ) -> Self {
+        let for_exporter = evidence_for_exporter(gathered.clone(), &case.exporter.code);
+        Self {
+            findings: disclose_findings(case, gathered, history, is_complete),
+            readings: history.disclose_odometer_history(case, &for_exporter),
+        }
+    }
+}
+
 impl Cases {
     /// Reads the vehicle, the inspection and the findings of a car. If a service is down, its part is left out.
     pub(crate) async fn read_available_evidence(
@@ -40,34 +63,32 @@ impl Cases {
         }
     }
 
-    /// The findings and the odometer history to disclose about the car of a tenant's case.
-    pub(crate) async fn read_findings_and_readings(
+    /// Reads the evidence about the car of a tenant's case, and returns what readers are told.
+    pub(crate) async fn read_disclosure(
         &self,
         tenant: &Tenant,
         case: &mut Case,
-    ) -> Result<(Vec<CarFinding>, Vec<CarReading>), Error> {
+    ) -> Result<Disclosure, Error> {
         let mut evidence = self.read_available_evidence(tenant, case.vin).await;
-        let findings = self.disclose_findings(tenant, case, &mut evidence).await?;
-
-        let gathered = evidence_for_exporter(evidence.gathered, &case.exporter.code);
-        Ok((findings, case.disclose_odometer_history(&gathered)))
+        self.disclose_car(tenant, case, &mut evidence).await
     }
 
-    /// The findings to disclose about the car of a tenant's case.
-    pub(crate) async fn disclose_findings(
+    /// The findings and the odometer history to disclose about the car of a tenant's case.
+    pub(crate) async fn disclose_car(
         &self,
         tenant: &Tenant,
         case: &mut Case,
         evidence: &mut AvailableEvidence,
-    ) -> Result<Vec<CarFinding>, Error> {
+    ) -> Result<Disclosure, Error> {
         let history = self
             .read_history_of_one_car(tenant, case, evidence, HistoryUse::Disclosure)
             .await?;
-        Ok(disclose_findings(
+        let is_complete = evidence.unreachable.is_empty();
+        Ok(Disclosure::new(
             case,
             &evidence.gathered,
             &history,
-            evidence.unreachable.is_empty(),
+            is_complete,
         ))
     }
 

@@ -19,11 +19,13 @@ use crate::error::Error;
 /// The history of a car for one reader.
 pub(crate) struct Timeline {
     pub(crate) entries: Vec<HistoryEntry>,
-    pub(crate) has_more_cases: bool,
+    pub(crate) history: CarHistory,
     /// The services that did not answer.
     pub(crate) unreachable: Vec<&'static str>,
     /// The ids of the entries that an officer of the reader's tenant can settle.
     pub(crate) open_to_reader: Vec<String>,
+    /// The ids of the entries whose settlement such an officer can take back.
+    pub(crate) reopenable_by_reader: Vec<String>,
 }
 
 impl Cases {
@@ -72,9 +74,15 @@ impl Cases {
             })
             .map(|entry| entry.id.clone())
             .collect();
+        let reopenable_by_reader = entries
+            .iter()
+            .filter(|entry| authorities.may_reopen(caller.home_tenant(), &history, entry))
+            .map(|entry| entry.id.clone())
+            .collect();
         Ok(Timeline {
             entries,
-            has_more_cases: history.records.has_more_cases,
+            history,
+            reopenable_by_reader,
             unreachable: evidence.unreachable,
             open_to_reader,
         })

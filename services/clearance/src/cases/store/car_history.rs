@@ -1,11 +1,10 @@
-//! Reads the records from which the history of a car is derived, and stores the settlements of its entries.
+//! Reads the records from which the history of a car is derived.
 
 use std::collections::BTreeMap;
 
 use serde::Deserialize;
 use sqlx::types::Json;
-use tongguan_storage::{Instant, Result, Tx, build_query, chunks, execute, on, push_list};
-use tongguan_vocabulary::evidence::FindingKind;
+use tongguan_storage::{Instant, Result, build_query, chunks, on, push_list};
 use tongguan_vocabulary::{Tenant, Vin};
 use uuid::Uuid;
 
@@ -14,9 +13,7 @@ use super::file_owners::realm_of;
 use crate::cases::domain::Case;
 use crate::cases::domain::border_record::{BorderRecord, CarComparison};
 use crate::cases::domain::car_history::timeline::{NOTABLE_STEPS, OTHER_STEPS, RETURNED};
-use crate::cases::domain::car_history::{
-    CaseStep, CustomsDifference, CustomsReading, Settlement, VinRecords,
-};
+use crate::cases::domain::car_history::{CaseStep, CustomsDifference, CustomsReading, VinRecords};
 
 /// Most cases that are read for one VIN. The oldest count, and a car with more goes to an authority.
 const MAX_CASES: usize = 100;
@@ -28,15 +25,6 @@ struct CaseKey {
     id: Uuid,
     #[sqlx(try_from = "String")]
     vin: Vin,
-}
-
-#[derive(sqlx::FromRow)]
-struct SettlementRow {
-    #[sqlx(try_from = "String")]
-    vin: Vin,
-    realm: String,
-    entry: String,
-    finding: String,
 }
 
 #[derive(sqlx::FromRow)]
@@ -85,7 +73,12 @@ impl CaseStore {
             known_ids.entry(case.vin).or_default().push(case.id);
         }
 
-        let mut by_vin = self.read_settlements(tenant, vins).await?;
+        let mut by_vin: BTreeMap<Vin, VinRecords> = BTreeMap::new();
+        for settlement in self.list_settlements(tenant, vins).await? {
+            let records = by_vin.entry(settlement.vin).or_default();
+            records.settlements.push(settlement);
+        }
+
         let mut by_tenant: BTreeMap<Tenant, Vec<Uuid>> = BTreeMap::new();
         let mut counts: BTreeMap<Vin, usize> = BTreeMap::new();
         for chunk in chunks(vins) {
@@ -132,43 +125,8 @@ impl CaseStore {
         Ok(by_vin)
     }
 
-    async fn read_settlements(
-        &self,
-        tenant: &Tenant,
-        vins: &[Vin],
-    ) -> Result<BTreeMap<Vin, VinRecords>> {
-        const READ: &str = "select vin, realm, entry, finding from settlements where vin in (";
-
-        let mut by_vin: BTreeMap<Vin, VinRecords> = BTreeMap::new();
-        for chunk in chunks(vins) {
-            let rows: Vec<SettlementRow> = build_query!(
-                &self.db,
-                READ,
-                |query| {
-                    push_list(&mut query, chunk.iter().map(Vin::as_str));
-                },
-                |pool| query.build_query_as().fetch_all(pool).await
-            )?;
-            for row in rows
-                .into_iter()
-                .filter(|row| row.realm == realm_of(tenant) || row.realm == tenant.as_str())
-            {
-                by_vin
-                    .entry(row.vin)
-                    .or_default()
-                    .settlements
-                    .push(Settlement {
-                        entry: row.entry,
-                        finding: (!row.finding.is_empty())
-                            .then(|| FindingKind::from_code(&row.finding)),
-                        by_authority: row.realm.is_empty(),
-                    });
-            }
-        }
-        Ok(by_vin)
-    }
-
-    /// What customs saw with the certificates of a case. A superseded one has passed its own on.
+    /// Reads the differences and readings that customs recorded on the certificates of a case. A
+    /// superseded certificate is skipped, because its successor has inherited them.
     pub(crate) async fn read_customs_records(&self, case: Uuid) -> Result<CustomsRecords> {
         const READ: &str = "
             select live, body
@@ -259,28 +217,4 @@ impl CaseStore {
             .await)?;
         Ok(access.is_some())
     }
-}
-
-pub(crate) async fn insert_settlement(
-    tx: &mut Tx,
-    tenant: &Tenant,
-    vin: Vin,
-    settlement: &Settlement,
-) -> Result<()> {
-    const INSERT: &str = "
-        insert into settlements (vin, realm, entry, finding)
-        values ($1, $2, $3, $4)
-        on conflict (vin, realm, entry) do nothing";
-    let realm = if settlement.by_authority {
-        realm_of(tenant)
-    } else {
-        tenant.as_str()
-    };
-    execute!(&mut *tx, |connection| sqlx::query(INSERT)
-        .bind(vin.as_str())
-        .bind(realm)
-        .bind(&settlement.entry)
-        .bind(settlement.finding.map_or("", FindingKind::as_str))
-        .execute(&mut **connection))?;
-    Ok(())
 }

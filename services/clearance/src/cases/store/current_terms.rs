@@ -113,7 +113,7 @@ impl CaseStore {
         Ok(cases.iter().map(bars_of).collect())
     }
 
-    /// What the contracts of these cases say today. A case without a contract is left out.
+    /// Reads today's trip and buyer from the contracts of these cases. A case without a contract is left out.
     pub(crate) async fn find_current_contracts(
         &self,
         tenant: &Tenant,

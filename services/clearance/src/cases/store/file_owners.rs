@@ -90,25 +90,26 @@ pub(super) async fn register_file_owners(
     Ok(())
 }
 
-/// Gives the files that a case keeps after the correction of its VIN to the right car.
+/// Gives the files and the report number of a case with a mistyped VIN to the right car. That
+/// includes the files which its successor does not keep, because the clerk may attach them again.
 pub(crate) async fn move_file_owners(
     tx: &mut Tx,
     tenant: &Tenant,
-    wrong_vin: Vin,
-    corrected: &Case,
+    mistyped: &Case,
+    right_vin: Vin,
 ) -> Result<()> {
     const UPDATE: &str = "
         update vehicle_files
         set vin = $5
         where realm = $1 and sha256 = $2 and tenant_id = $3 and vin = $4";
 
-    for file in list_claims(tenant, corrected) {
+    for file in list_claims(tenant, mistyped) {
         execute!(&mut *tx, |connection| sqlx::query(UPDATE)
             .bind(realm_of(tenant))
             .bind(file.as_str())
             .bind(tenant.as_str())
-            .bind(wrong_vin.as_str())
-            .bind(corrected.vin.as_str())
+            .bind(mistyped.vin.as_str())
+            .bind(right_vin.as_str())
             .execute(&mut **connection))?;
     }
     Ok(())

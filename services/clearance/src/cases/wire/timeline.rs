@@ -11,10 +11,11 @@ impl From<Timeline> for pb::CarHistory {
     fn from(timeline: Timeline) -> Self {
         let encode = |entry: HistoryEntry| pb::HistoryEntry {
             caller_can_settle: timeline.open_to_reader.contains(&entry.id),
+            caller_can_reopen: timeline.reopenable_by_reader.contains(&entry.id),
             ..encode_entry(entry)
         };
         Self {
-            incomplete: timeline.has_more_cases || !timeline.unreachable.is_empty(),
+            incomplete: timeline.history.records.has_more_cases || !timeline.unreachable.is_empty(),
             entries: timeline.entries.into_iter().map(encode).collect(),
         }
     }

@@ -29,10 +29,15 @@ const KEY_VALIDITY: Duration = Duration::days(5 * 365);
 /// The keys whose editions are trusted: the current root first, then the former ones.
 pub(crate) fn trusted_roots(config: &Config, keys: &IssuerKeys) -> Result<Vec<PublicKey>, Error> {
     let mut roots = vec![keys.root.public_key().clone()];
-    for former in &config.former_roots {
-        roots.push(PublicKey::new(Algorithm::Es256, &former.0)?);
-    }
+    roots.extend(former_roots(config)?);
     Ok(roots)
+}
+
+/// The public keys of the roots that the present one has replaced.
+pub(crate) fn former_roots(config: &Config) -> Result<Vec<PublicKey>, Error> {
+    let formers = config.former_roots.iter();
+    let keys = formers.map(|former| PublicKey::new(Algorithm::Es256, &former.0));
+    Ok(keys.collect::<Result<_, _>>()?)
 }
 
 /// Returns the newest stored bundle. Returns `None` if there is none, or if it belongs to keys that ended with their process.

@@ -41,7 +41,7 @@ impl Certificates {
             .collect())
     }
 
-    /// What stands against a certificate beyond its state.
+    /// Reads the warnings about a certificate that its state does not show.
     pub(crate) async fn read_caveats(
         &self,
         tenant: &Tenant,

@@ -1,6 +1,7 @@
 //! An exit that took place while the certificate was valid, and is reported after its expiry. A licence ends on 31 December, so
 //! this is the usual way of a car that leaves in the last days of a year.
 
+use time::{Date, Duration, OffsetDateTime};
 use tongguan_access::Caller;
 use tongguan_storage::IdempotentRequest;
 use tongguan_vocabulary::day_in_china;
@@ -46,9 +47,7 @@ impl Certificates {
         let context = self.callers.change_context(caller);
         let is_real_issuer = !self.issuer.simulated;
         let change = |issued: &mut IssuedCertificate, case: &mut Case| {
-            // Only the day is known. At noon in China it is the same day in UTC.
-            let noon = start_of_day_in_china(exit.date) + time::Duration::hours(12);
-            let cleared_at = noon.max(issued.issued_at).min(context.at);
+            let cleared_at = issued.estimate_time_of_use(exit.date, context.at);
             issued.state = issued
                 .state
                 .consume_afterwards(&exit.declaration, cleared_at)?;
@@ -108,5 +107,13 @@ impl Certificates {
         objection.map_or(Ok(()), |why| {
             Err(CertificateRefusal::ExpiredUnderObjection { why }.into())
         })
+    }
+}
+
+impl IssuedCertificate {
+    /// The time of a use of which only the day is known. At noon in China it is the same day in UTC.
+    pub(super) fn estimate_time_of_use(&self, day: Date, now: OffsetDateTime) -> OffsetDateTime {
+        let noon = start_of_day_in_china(day) + Duration::hours(12);
+        noon.max(self.issued_at).min(now)
     }
 }

@@ -64,10 +64,8 @@ impl Certificates {
                 .find_case(tenant, case_id)
                 .await?
                 .ok_or(Error::CaseNotFound { id: case_id })?;
-            let mut evidence = self.cases.read_available_evidence(tenant, case.vin).await;
-            self.cases
-                .disclose_findings(tenant, &mut case, &mut evidence)
-                .await
+            let disclosure = self.cases.read_disclosure(tenant, &mut case).await;
+            disclosure.map(|disclosure| disclosure.findings)
         };
         Box::pin(reading).await.unwrap_or_else(|error| {
             tracing::warn!(%error, "the findings about a certified car could not be read");

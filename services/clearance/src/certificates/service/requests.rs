@@ -23,6 +23,21 @@ pub(crate) struct CorrectDeclarationRequest {
     pub(crate) reason: String,
 }
 
+/// The right values of an exit. `None` keeps the recorded one.
+pub(crate) struct ExitCorrection {
+    pub(crate) request_id: String,
+    pub(crate) case_id: Uuid,
+    pub(crate) date: Option<Date>,
+    pub(crate) port: Option<String>,
+    pub(crate) reason: String,
+}
+
+pub(crate) struct TakeBackExitRequest {
+    pub(crate) request_id: String,
+    pub(crate) case_id: Uuid,
+    pub(crate) reason: String,
+}
+
 /// Reserves a certificate for `duration`, for the customs declaration `movement`.
 pub(crate) struct ReserveRequest {
     pub(crate) request_id: String,

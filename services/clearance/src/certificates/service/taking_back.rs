@@ -1,6 +1,7 @@
-//! Takes back what the exporter reported by mistake. The caller has checked that the exporter may do so.
+//! Takes back a step that was entered by mistake. The caller has checked who may do so.
 
 use tongguan_access::Caller;
+use tongguan_storage::IdempotentRequest;
 use tongguan_vocabulary::{FieldFault, day_in_china};
 use uuid::Uuid;
 
@@ -40,40 +41,54 @@ impl Certificates {
         self.store.take_back_licence(&context, batch, &change).await
     }
 
-    /// Takes back the use of a certificate, and the exit of its car.
-    pub(crate) async fn take_back_exit(
+    /// Takes back an exit that the exporter reported itself.
+    pub(crate) async fn take_back_reported_exit(
         &self,
         caller: &Caller,
         certificate: Uuid,
     ) -> Result<(), Error> {
-        let context = self.callers.change_context(caller);
         let idempotency = self
             .callers
             .idempotent_request(caller, "BatchTakeBackExits", "", &());
-
-        let change = |issued: &mut IssuedCertificate, case: &mut Case| {
+        let check = |case: &Case| {
             if case.state == State::Deregistered {
-                return Err(Error::invalid_field(
-                    "case_ids",
-                    FieldFault::car_deregistered(
-                        "names a deregistered car: take its deregistration back first",
-                    ),
-                ));
-            }
-            if issued.arrival.is_some() {
-                return Err(CertificateRefusal::Presented.into());
+                return Err(deregistered_error("case_ids"));
             }
             if case.may_have_left_by_authority() {
                 return Err(CertificateRefusal::RecordedByAuthority.into());
             }
+            Ok(())
+        };
+        self.take_back_exit(caller, &idempotency, certificate, "", &check)
+            .await
+    }
+
+    /// Takes back the use of a certificate and the exit of its car, if `check` accepts the case.
+    pub(super) async fn take_back_exit(
+        &self,
+        caller: &Caller,
+        idempotency: &IdempotentRequest,
+        certificate: Uuid,
+        reason: &str,
+        check: &(dyn Fn(&Case) -> Result<(), Error> + Sync),
+    ) -> Result<(), Error> {
+        let context = self.callers.change_context(caller);
+        let change = |issued: &mut IssuedCertificate, case: &mut Case| {
+            if issued.arrival.is_some() {
+                return Err(CertificateRefusal::Presented.into());
+            }
+            check(case)?;
+            if case.state == State::Deregistered {
+                return Err(deregistered_error("case_id"));
+            }
 
             issued.undo_use(case, context.at)?;
             case.take_back_exit();
-            Ok(AuditEvent::new("EXIT_TAKEN_BACK").with_certificate(issued.id))
+            Ok(AuditEvent::with_reason("EXIT_TAKEN_BACK", reason).with_certificate(issued.id))
         };
 
         self.store
-            .undo_certificate_use(&idempotency, &context, certificate, &change)
+            .undo_certificate_use(idempotency, &context, certificate, &change)
             .await?;
         self.wake_worker.notify_one();
         Ok(())
@@ -140,4 +155,9 @@ impl Certificates {
             .await
             .map(drop)
     }
+}
+
+fn deregistered_error(field: &str) -> Error {
+    let description = "names a deregistered car: the exporter takes its deregistration back first";
+    Error::invalid_field(field, FieldFault::car_deregistered(description))
 }

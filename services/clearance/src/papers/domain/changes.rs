@@ -6,9 +6,18 @@ use uuid::Uuid;
 use super::PrintedPaper;
 use super::history::{IssueHistory, IssuedPaper};
 
+/// Which differences between a print and a draft count.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub enum Comparison {
+    /// Only those that make the paper wrong. A revision is then due, and a download makes it.
+    Outdating,
+    /// Every one, for a revision that the clerk asks for.
+    Complete,
+}
+
 impl PrintedPaper {
     /// The printed values that differ from a draft. It is no change that the clerk types or removes the number that it has.
-    pub(super) fn changes_in(&self, draft: &Draft) -> Vec<Change> {
+    fn changes_in(&self, draft: &Draft) -> Vec<Change> {
         let issued_number = self.issue_mark().map(|issue| issue.number);
         let keeps_number = |change: &Change| {
             draft.kind.number_name() == Some(change.printed.name.as_str())
@@ -33,43 +42,55 @@ impl IssueHistory {
         {
             return vec![draft.describe_change(name, void.mark.number.clone(), "")];
         }
-        self.compare(draft, print, |id| self.cars.is_dropped(id))
+        self.compare(draft, print, Comparison::Outdating, |id| {
+            self.cars.is_dropped(id)
+        })
     }
 
     /// The changes that call for a revision of a live paper. A refused car stays on it until its sale is cancelled.
-    pub fn find_reasons_to_revise(&self, draft: &Draft, paper: &IssuedPaper) -> Vec<Change> {
-        let mut changes = self.compare(draft, &paper.latest, |id| self.cars.has_ended(id));
-
-        // A company's new address or bank account does not make the papers of finished sales wrong.
-        if paper.cars.iter().all(|id| self.cars.has_left(*id))
-            && changes
-                .iter()
-                .all(|change| change.printed.name.starts_with("exporter."))
-        {
-            changes.clear();
-        }
-        changes
+    pub fn find_reasons_to_revise(
+        &self,
+        draft: &Draft,
+        paper: &IssuedPaper,
+        comparison: Comparison,
+    ) -> Vec<Change> {
+        self.compare(draft, &paper.latest, comparison, |id| {
+            self.cars.has_ended(id)
+        })
     }
 
-    /// Besides its values, an issued paper changes when a car is gone, and a packing list when its cars get another invoice.
+    /// Besides its values, an issued paper changes when it loses or gains a car, and a packing list
+    /// when its cars get another invoice.
     fn compare(
         &self,
         draft: &Draft,
         print: &PrintedPaper,
+        comparison: Comparison,
         is_gone: impl Fn(Uuid) -> bool,
     ) -> Vec<Change> {
+        let cars = self.cars.current_cases(&print.case_ids);
         let mut changes = print.changes_in(draft);
-        if draft.kind == Kind::ProformaInvoice {
-            changes.retain(changes_the_offer);
+
+        if comparison == Comparison::Outdating {
+            if draft.kind == Kind::ProformaInvoice {
+                changes.retain(changes_the_offer);
+            }
+            // A company's new address or bank account does not make the papers of finished sales
+            // wrong.
+            let is_about_company = |change: &Change| change.printed.name.starts_with("exporter.");
+            if cars.iter().all(|id| self.cars.has_left(*id)) && changes.iter().all(is_about_company)
+            {
+                changes.clear();
+            }
         }
 
-        let cars = self.cars.current_cases(&print.case_ids);
-        let cars_left = cars.iter().filter(|id| !is_gone(**id)).count();
-        if changes.is_empty() && draft.kind.is_issued_by_printing() && cars_left < cars.len() {
+        let gone = cars.iter().filter(|id| is_gone(**id)).count();
+        let count = draft.vins.len().saturating_sub(gone);
+        if changes.is_empty() && draft.kind.is_issued_by_printing() && count != cars.len() {
             changes.push(draft.describe_change(
                 "total.cars",
                 cars.len().to_string(),
-                &cars_left.to_string(),
+                &count.to_string(),
             ));
         }
 

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use tongguan_papers::{Draft, IssueMark, Kind};
 use uuid::Uuid;
 
+use super::changes::Comparison;
 use super::history::{IssueHistory, IssuedPaper, has_same_cases};
 use super::{PrintedPaper, hash_to_print_number};
 
@@ -130,9 +131,17 @@ impl IssueHistory {
         let keeps_number = number
             .as_ref()
             .is_some_and(|number| number.as_str() == paper.mark.number);
+        let comparison = match intent {
+            IssueIntent::Revise(_) => Comparison::Complete,
+            IssueIntent::IssueOrRevise | IssueIntent::Issue => Comparison::Outdating,
+        };
         if paper.marks.is_erased {
             Err(IssueObstacle::Erased(paper.mark.number.clone()))
-        } else if keeps_number && paper.latest.changes_in(draft).is_empty() {
+        } else if keeps_number
+            && self
+                .find_reasons_to_revise(draft, paper, comparison)
+                .is_empty()
+        {
             Ok(IssuePlan::Unchanged(paper))
         } else if *intent == IssueIntent::Issue {
             Err(IssueObstacle::OnOtherPapers(vec![

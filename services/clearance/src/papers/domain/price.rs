@@ -7,7 +7,8 @@ use tongguan_facts::Fact;
 use tongguan_papers::{Conflict, Values};
 
 use crate::cases::domain::case::Case;
-use crate::trade::domain::entered::{CURRENCY, PRICE, is_same_value};
+use crate::trade::domain::Price;
+use crate::trade::domain::entered::{CURRENCY, EnteredValues, PRICE, is_same_value};
 use crate::trade::domain::kept_terms::SaleTerms;
 
 /// The currency of a declared price that names none.
@@ -75,6 +76,46 @@ pub(super) fn add_price(values: &mut Values, case: &Case, sale: &SaleTerms) -> O
         used: currency,
         unused,
     })
+}
+
+/// Gives a case without a contract a new price, in the currency that its papers print. Returns the
+/// change in words; `None` if the case has that price already.
+pub fn restate_price(case: &mut Case, entered: &mut EnteredValues, price: Price) -> Option<String> {
+    let sale = SaleTerms {
+        contract: None,
+        price: None,
+        entered: entered.clone(),
+    };
+    let mut printed = Values::default();
+    add_price(&mut printed, case, &sale);
+
+    let currency = printed.get(CURRENCY).unwrap_or("USD");
+    let is_in_dollars = currency == "USD";
+    let declared_value =
+        (is_in_dollars && case.trip.value_usd > 0).then(|| case.trip.value_usd.to_string());
+    let old = printed
+        .get(PRICE)
+        .or(declared_value.as_deref())
+        .unwrap_or("—");
+    let amount = price.to_string();
+    if is_same_value(old, &amount) {
+        return None;
+    }
+
+    case.declared.extend([
+        (Fact::Price.name().to_owned(), price.to_number().into()),
+        (Fact::Currency.name().to_owned(), currency.into()),
+    ]);
+    // The old value in dollars does not hold for another amount in another currency.
+    case.trip.value_usd = if is_in_dollars {
+        price.hundredths / 100
+    } else {
+        0
+    };
+    if entered.get(PRICE).is_some() {
+        entered.0.insert(PRICE.to_owned(), amount.clone());
+    }
+    Some(format!("{old} → {amount} {currency}"))
 }
 
 fn contract_currency(sale: &SaleTerms) -> Option<String> {

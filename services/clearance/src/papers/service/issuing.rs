@@ -266,13 +266,11 @@ impl Papers {
             .store
             .find_company(&chosen.caller.tenant, chosen.exporter_code())
             .await?;
-        Ok(match kind {
-            Kind::ProformaInvoice => company
-                .and_then(|company| company.proforma_series)
-                .unwrap_or_else(NumberSeries::usual_for_proformas),
-            _ => company
-                .and_then(|company| company.invoice_series)
-                .unwrap_or_else(NumberSeries::usual_for_invoices),
-        })
+        let series = SeriesKind::for_paper(kind);
+        let own = company.as_ref().and_then(|company| series.find_in(company));
+        Ok(own.cloned().unwrap_or_else(|| match series {
+            SeriesKind::Invoice => NumberSeries::usual_for_invoices(),
+            SeriesKind::Proforma => NumberSeries::usual_for_proformas(),
+        }))
     }
 }

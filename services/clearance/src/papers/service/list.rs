@@ -19,6 +19,7 @@ use crate::cases::service::document_files::run_blocking;
 use crate::error::Error;
 use crate::licences::domain::Batch;
 use crate::papers::domain::PrintedPaper;
+use crate::papers::domain::changes::Comparison;
 use crate::papers::domain::history::{IssueHistory, IssuedPaper, StoredPrint};
 use crate::papers::domain::issue::{IssueIntent, IssueObstacle, KnownNumber};
 use crate::papers::domain::price::currency_on_record;
@@ -265,11 +266,15 @@ impl Papers {
         cars: &mut CarsForPapers,
     ) -> Result<IssuedView, Error> {
         let mut changes = Vec::new();
-        if paper.is_live() && !paper.marks.is_erased {
+        // An agent learns nothing about a later case of the sale, for which it has no mandate.
+        if paper.is_live()
+            && !paper.marks.is_erased
+            && self.may_see_cases(caller, &paper.cars).await?
+        {
             let draft = self
                 .draft_for_cases(caller, paper.kind, &paper.cars, None, cars)
                 .await?;
-            changes = history.find_reasons_to_revise(&draft, paper);
+            changes = history.find_reasons_to_revise(&draft, paper, Comparison::Outdating);
         }
 
         Ok(IssuedView {
@@ -293,6 +298,9 @@ impl Papers {
 
         // A paper whose cars were renewed has left its batch behind.
         let mut ids = history.cases_of(print);
+        if ids != print.case_ids && !self.may_see_cases(caller, &ids).await? {
+            return Ok(Vec::new());
+        }
         let batch = match print.batch.filter(|_| ids == print.case_ids) {
             Some(id) => self.licence_store.find_batch(&caller.tenant, id).await?,
             None => None,

@@ -133,10 +133,14 @@ impl Papers {
         caller: &Caller,
         print: &PrintedPaper,
     ) -> Result<bool, Error> {
+        self.may_see_cases(caller, &print.case_ids).await
+    }
+
+    pub(super) async fn may_see_cases(&self, caller: &Caller, ids: &[Uuid]) -> Result<bool, Error> {
         let visible = self
             .callers
-            .retain_visible_to_agent(caller, print.case_ids.clone(), |id| *id)
+            .retain_visible_to_agent(caller, ids.to_vec(), |id| *id)
             .await?;
-        Ok(visible.len() == print.case_ids.len())
+        Ok(visible.len() == ids.len())
     }
 }

@@ -77,21 +77,21 @@ impl PaperStore {
                     history.build_revision(new.print.clone(), paper)
                 }
                 Ok(IssuePlan::New { number, replaces }) => {
-                    if number.is_none() {
+                    if !matches!(number, Some(KnownNumber::OfInvoices(_))) {
                         ensure_released(tx).await?;
-                        if SeriesKind::for_paper(draft.kind)
+                    }
+                    if number.is_none()
+                        && SeriesKind::for_paper(draft.kind)
                             .is_held(tx, tenant, &issue.exporter)
                             .await?
-                        {
-                            return Ok(Err(IssueObstacle::SeriesUnconfirmed));
-                        }
+                    {
+                        return Ok(Err(IssueObstacle::SeriesUnconfirmed));
                     }
                     let number = match number {
                         Some(number) => number,
                         None => KnownNumber::Own(take_untyped_number(tx, &mut series, new).await?),
                     };
                     if let KnownNumber::Own(own) = &number {
-                        ensure_released(tx).await?;
                         if is_number_issued(tx, issue, own).await? {
                             return Ok(Err(IssueObstacle::NumberInUse(own.clone())));
                         }

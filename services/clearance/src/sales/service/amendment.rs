@@ -210,8 +210,10 @@ fn check_against_sale(violations: &mut Violations, index: usize, amended: &Amend
             )
         },
     );
+    // Without a contract, a licensed case has no other way to a new price.
+    let states_price = today.contract.is_none() && car.case.licence.is_some();
     violations.check(
-        amended.price.is_none() || amended.price == today.price,
+        amended.price.is_none() || amended.price == today.price || states_price,
         &format!("cars[{index}].price"),
         || {
             FieldFault::contradictory(

@@ -14,8 +14,10 @@ use crate::cases::store::{AuditEvent, ChangeContext, follow};
 use crate::error::Error;
 use crate::licences::domain::{Batch, BatchState};
 use crate::licences::store::{ensure_state, read_batch, save_batch};
+use crate::papers::domain::price::restate_price;
 use crate::trade::domain::kept_terms::KeptTerms;
 use crate::trade::domain::{Car, Price, TradeData};
+use crate::trade::store::entered::save_entered_values;
 use crate::trade::store::kept_terms::{read_kept_terms, write_kept_terms};
 
 const AMENDED: &str = "LICENCE_AMENDED";
@@ -128,6 +130,15 @@ impl SaleStore {
                 let old = old.map_or_else(|| "—".to_owned(), |old| old.to_string());
                 changes.push(format!("{old} → {price} {}", contract.currency));
                 contract.fill_price(case, price);
+                case.has_unjudged_trip = true;
+            }
+        }
+        if let Some(price) = price.filter(|_| car.trade.contract.is_none()) {
+            let mut entered = car.trade.entered.clone();
+            if let Some(change) = restate_price(case, &mut entered, price) {
+                changes.push(change);
+                kept.amend_entered_price(&entered);
+                save_entered_values(tx, tenant, case.id, &entered).await?;
                 case.has_unjudged_trip = true;
             }
         }

@@ -1,10 +1,19 @@
-//! Who may settle an entry of a car's history, and what follows for the case at once.
+//! Who may settle or reopen an entry of a car's history, and what follows for the case at once.
 
 use super::{DecisionContext, OfficerAction, OfficerActionError};
 use crate::cases::domain::Case;
-use crate::cases::domain::car_history::Settlement;
 use crate::cases::domain::car_history::timeline::{HistoryEntry, Observation};
+use crate::cases::domain::car_history::{CarHistory, Reopening, Settlement};
 use crate::cases::domain::case::PermissionObstacle;
+
+/// The change of a car's settlements that one call makes.
+#[derive(Debug, Clone)]
+pub enum SettlementChange {
+    /// An entry is settled.
+    Settle(Settlement),
+    /// These settlements of one entry are taken back.
+    Reopen(Reopening, Vec<Settlement>),
+}
 
 /// Ends an entry for this case and for the car's later ones. Where no authority works, the company may be one person, who then needs
 /// a new file.
@@ -12,6 +21,7 @@ pub fn settle_entry(
     case: &mut Case,
     context: &mut DecisionContext,
     action: &OfficerAction,
+    history: &CarHistory,
     entry: &HistoryEntry,
 ) -> Result<(), OfficerActionError> {
     let office = &action.officer.office;
@@ -33,38 +43,76 @@ pub fn settle_entry(
     }
 
     let mut settlement = Settlement {
+        vin: case.vin,
         entry: entry.id.clone(),
         finding: None,
         by_authority,
     };
     match &entry.observation {
         Observation::Finding(finding) => settlement.finding = Some(finding.kind),
-        Observation::LowMileage(low) => {
-            case.low_mileages.remove(&low.reading.odometer.to_km());
-        }
-        Observation::Hold { cause, .. } => {
-            case.waived_blockers.insert(cause.clone());
-        }
-        Observation::Difference(_) => {
-            case.waived_blockers.insert(entry.id.clone());
-        }
-        Observation::Stop => {
-            for stop in context
-                .stops
-                .iter_mut()
-                .filter(|stop| stop.id() == entry.id)
-            {
-                stop.lifted_at.get_or_insert(action.at);
-            }
-            if case.can_be_submitted() && case.decision.is_some() {
-                case.suspended_because
-                    .get_or_insert_with(|| "a stop of the car was lifted".to_owned());
-            }
-        }
-        Observation::Step(_) | Observation::Reading(_) | Observation::Correction(_) => {}
+        Observation::Stop => lift_stop(case, context, action, &entry.id),
+        _ => {}
+    }
+    case.waived_blockers
+        .extend(entry.waived_blocker().map(str::to_owned));
+    case.is_self_settled |= !by_authority;
+
+    let mut history = history.clone();
+    history.records.settlements.push(settlement.clone());
+    history.update_supervision(case);
+
+    context.settlement = Some(SettlementChange::Settle(settlement));
+    Ok(())
+}
+
+fn lift_stop(case: &mut Case, context: &mut DecisionContext, action: &OfficerAction, id: &str) {
+    for stop in context.stops.iter_mut().filter(|stop| stop.id() == id) {
+        stop.lifted_at.get_or_insert(action.at);
+    }
+    if case.can_be_submitted() && case.decision.is_some() {
+        case.suspended_because
+            .get_or_insert_with(|| "a stop of the car was lifted".to_owned());
+    }
+}
+
+/// Makes a settled entry count again. The worker then judges the car's permitted cases, and asks
+/// an officer about those that relied on the settlement.
+pub fn reopen_entry(
+    case: &mut Case,
+    context: &mut DecisionContext,
+    action: &OfficerAction,
+    history: &CarHistory,
+    entry: &HistoryEntry,
+) -> Result<(), OfficerActionError> {
+    let office = &action.officer.office;
+    if !action.authorities.may_reopen(office, history, entry) {
+        let matter = "reopening this entry of the car's history".to_owned();
+        return Err(PermissionObstacle::AuthorityRequired { matter }.into());
     }
 
-    case.is_self_settled |= !by_authority;
-    context.settlement = Some(settlement);
+    let reopening = Reopening {
+        id: action.decision,
+        vin: case.vin,
+        entry: entry.id.clone(),
+        waived_blocker: entry.waived_blocker().map(str::to_owned),
+        by_authority: action.authorities.is_authority(office),
+    };
+    // The officer who decides a waiting case sees the blocker again.
+    let shows_blocker = case
+        .blockers
+        .iter()
+        .any(|blocker| Some(blocker.id.as_str()) == entry.waived_blocker());
+    if case.can_be_submitted() && shows_blocker {
+        case.apply_reopening(&reopening);
+    }
+
+    let mut history = history.clone();
+    let settlements = &mut history.records.settlements;
+    let taken_back = settlements
+        .extract_if(.., |settlement| settlement.entry == entry.id)
+        .collect();
+    history.update_supervision(case);
+
+    context.settlement = Some(SettlementChange::Reopen(reopening, taken_back));
     Ok(())
 }

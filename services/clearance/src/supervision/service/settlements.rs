@@ -1,19 +1,27 @@
-//! An officer ends an entry of a car's history.
+//! An officer ends an entry of a car's history, or takes that back.
 
 use tongguan_access::Caller;
 use tongguan_rpc::PeerError;
+use tongguan_vocabulary::FieldFault;
 use uuid::Uuid;
 
 use super::officers::Officers;
 use crate::cases::domain::Case;
-use crate::cases::domain::car_history::timeline::SETTLED;
+use crate::cases::domain::car_history::timeline::{REOPENED, SETTLED};
 use crate::cases::service::timeline::Timeline;
 use crate::cases::store::AuditEvent;
 use crate::certificates::domain::certificate::CertificateState;
 use crate::error::Error;
-use crate::supervision::domain::{DecisionContext, settle_entry};
+use crate::supervision::domain::{DecisionContext, reopen_entry, settle_entry};
+
+#[derive(Clone, Copy)]
+pub(crate) enum EntryAction {
+    Settle,
+    Reopen,
+}
 
 pub(crate) struct SettlementRequest {
+    pub(crate) action: EntryAction,
     pub(crate) request_id: String,
     pub(crate) case_id: Uuid,
     pub(crate) entry_id: String,
@@ -23,13 +31,14 @@ pub(crate) struct SettlementRequest {
 impl Officers {
     /// `timeline` is that of the request's case, as the caller sees it.
     #[tracing::instrument(skip_all)]
-    pub(crate) async fn settle_entry(
+    pub(crate) async fn settle_or_reopen_entry(
         &self,
         caller: &Caller,
         request: SettlementRequest,
         timeline: &Timeline,
     ) -> Result<Case, Error> {
         let SettlementRequest {
+            action: entry_action,
             request_id,
             case_id,
             entry_id,
@@ -42,23 +51,43 @@ impl Officers {
             return Err(PeerError::Unavailable { peer }.into());
         }
 
+        let method = match entry_action {
+            EntryAction::Settle => "SettleHistoryEntry",
+            EntryAction::Reopen => "ReopenHistoryEntry",
+        };
         let idempotency = self.callers.idempotent_request(
             caller,
-            "SettleHistoryEntry",
+            method,
             &request_id,
             &(case_id, &entry_id, &reason),
         );
         let action = self.build_officer_action(caller, reason);
-        let decide =
-            |case: &mut Case, _: Option<&mut CertificateState>, record: &mut DecisionContext| {
-                let entry = timeline
-                    .entries
-                    .iter()
-                    .find(|entry| entry.id == entry_id && !entry.is_settled)
-                    .ok_or(Error::NoOpenEntry)?;
-                settle_entry(case, record, &action, entry)?;
-                Ok(AuditEvent::with_reason(SETTLED, &action.reason))
+        let decide = |case: &mut Case,
+                      _: Option<&mut CertificateState>,
+                      record: &mut DecisionContext| {
+            let history = &timeline.history;
+            let entry = timeline.entries.iter().find(|entry| entry.id == entry_id);
+            let event = match (entry_action, entry) {
+                (EntryAction::Settle, Some(entry)) if !entry.is_settled => {
+                    settle_entry(case, record, &action, history, entry)?;
+                    SETTLED
+                }
+                (EntryAction::Reopen, Some(entry))
+                    if entry.is_settled && history.list_settlements(&entry.id).next().is_some() =>
+                {
+                    reopen_entry(case, record, &action, history, entry)?;
+                    REOPENED
+                }
+                (EntryAction::Settle, _) => return Err(Error::NoOpenEntry),
+                (EntryAction::Reopen, _) => {
+                    let fault = FieldFault::unmet_condition(
+                        "names no entry of the car's history that an officer has settled",
+                    );
+                    return Err(Error::invalid_field("entry_id", fault));
+                }
             };
+            Ok(AuditEvent::with_reason(event, &action.reason))
+        };
 
         let case = self
             .store

@@ -87,7 +87,7 @@ impl Supervision {
 
         // During a rolling upgrade, older replicas go on writing cases without their origin.
         self.backfill_origins().await?;
-        let counts = self
+        let mut counts = self
             .store
             .count_similar_cars(filter, DAYS_PER_BAND, MAX_BANDED_DAYS + DAYS_PER_BAND)
             .await?;
@@ -106,12 +106,14 @@ impl Supervision {
             .record_list_access(caller, "GetZeroKmShares", owners)
             .await?;
 
+        // Each exporter's share keeps its own case. Everywhere else a car counts once.
+        let exporters = sum_by(&counts, |cars| (&cars.owner.exporter, &cars.exporter_name));
+        counts.retain(|cars| !cars.is_counted_elsewhere);
+
         Ok(Shares {
             total: sum_by(&counts, |_| ("", "")).pop().unwrap_or_default(),
             months: sum_by(&counts, |cars| (&cars.month, "")),
-            exporters: rank(sum_by(&counts, |cars| {
-                (&cars.owner.exporter, &cars.exporter_name)
-            })),
+            exporters: rank(exporters),
             sellers: rank(sum_by(&counts, |cars| (&cars.seller, &cars.seller_name))),
             makers: rank(sum_by(&counts, |cars| (&cars.maker, &cars.maker))),
             ages: sum_by_age(&counts),

@@ -27,6 +27,7 @@ pub(crate) struct CaseGroup {
     pub(crate) cases: i64,
     pub(crate) certified: i64,
     pub(crate) value_usd: i64,
+    pub(crate) without_value: i64,
     pub(crate) young: i64,
     pub(crate) aged: i64,
 }
@@ -109,6 +110,7 @@ impl SupervisionStore {
         const GROUPS: &str = of_cases!(
             "select month, destination, category, powertrain, state, count(id) as cases, \
              count(clearing_seconds) as certified, cast(sum(value_usd) as bigint) as value_usd, \
+             count(case when value_usd = 0 then 1 end) as without_value, \
              cast(sum(case when days_registered <= 180 then 1 else 0 end) as bigint) as young, \
              count(days_registered) as aged from cases",
             "",

@@ -6,10 +6,10 @@ use uuid::Uuid;
 use super::SupervisionStore;
 use crate::cases::domain::peer_events::AffectedCases;
 use crate::cases::domain::{Case, sandbox};
-use crate::cases::store::car_history::insert_settlement;
 use crate::cases::store::case::lock_case;
 use crate::cases::store::document_files::read_stored_hashes;
 use crate::cases::store::follow::mark_for_reevaluation;
+use crate::cases::store::settlements::{insert_settlement, reopen_settlements};
 use crate::cases::store::stop_orders::{read_stop_orders, save_stop_order};
 use crate::cases::store::write::write_case;
 use crate::cases::store::{AuditEvent, ChangeContext, answer_once};
@@ -19,7 +19,7 @@ use crate::certificates::store::{
 };
 use crate::error::Error;
 use crate::supervision::domain::{
-    DecisionContext, OfficerAction, RevocationReason, revoke_certificate,
+    DecisionContext, OfficerAction, RevocationReason, SettlementChange, revoke_certificate,
 };
 
 /// An officer's decision on a case. It must be pure, because it runs again after a conflict with another writer.
@@ -158,8 +158,16 @@ impl SupervisionStore {
             decide(case, None, &mut decision_context)?
         };
 
-        if let Some(settlement) = &decision_context.settlement {
-            insert_settlement(tx, &context.tenant, case.vin, settlement).await?;
+        if let Some(change) = &decision_context.settlement {
+            match change {
+                SettlementChange::Settle(settlement) => {
+                    insert_settlement(tx, &context.tenant, settlement).await?;
+                }
+                SettlementChange::Reopen(reopening, settlements) => {
+                    reopen_settlements(tx, &context.tenant, reopening, settlements).await?;
+                    mark_other_cases_for_reevaluation(tx, case).await?;
+                }
+            }
             mark_for_reevaluation(
                 tx,
                 &context.tenant,

@@ -20,17 +20,52 @@ macro_rules! selected_cases {
     };
 }
 
-/// The condition that the case `c` is the one with which its car counts: its exporter's latest. The concatenation makes the subquery
-/// search by VIN.
+/// The VIN that the car of the case `c` has today. It may have been corrected in a later sale.
+macro_rules! vin_of_car {
+    () => {
+        "coalesce((select max(v.vin)
+                   from cases mistyped
+                   join corrected_vins v on v.tenant_id = mistyped.tenant_id and v.case_id = mistyped.id
+                   where mistyped.tenant_id = c.tenant_id and mistyped.vin = c.vin and mistyped.id >= c.id), c.vin)"
+    };
+}
+
+/// The condition that the case `c` is the one with which its car counts for its exporter: the
+/// latest. The concatenation makes the subquery search by VIN.
 macro_rules! is_counted_case {
     () => {
-        "c.maker is not null and not c.is_strangers_car
-         and (c.exited is not null or c.open_case or not exists (
-             select 1
-             from cases other
-             where other.tenant_id = c.tenant_id and other.vin = c.vin and other.exporter || '' = c.exporter
-               and other.maker is not null
-               and (other.exited is not null or other.open_case or other.id > c.id)))"
+        concat!(
+            "c.maker is not null and not c.is_strangers_car
+             and (c.exited is not null or c.open_case or not exists (
+                 select 1
+                 from cases other
+                 where other.tenant_id = c.tenant_id and other.vin = ",
+            vin_of_car!(),
+            "
+                   and other.exporter || '' = c.exporter
+                   and other.maker is not null
+                   and (other.exited is not null or other.open_case or other.id > c.id)))"
+        )
+    };
+}
+
+/// The condition that the car of the closed case `c` went on with another exporter of the filter.
+/// In a total, it then counts there.
+macro_rules! is_counted_elsewhere {
+    () => {
+        concat!(
+            "($2 = '' and c.exited is null and not c.open_case and exists (
+                 select 1
+                 from cases other
+                 where other.state <> 'DRAFT' and other.vin = ",
+            vin_of_car!(),
+            "
+                   and other.maker is not null and not other.is_strangers_car
+                   and (other.exited is not null or other.open_case or other.id > c.id)
+                   and ",
+            tenant_filter!("other."),
+            "))"
+        )
     };
 }
 
@@ -141,6 +176,8 @@ pub(crate) struct SimilarCars {
     /// Days from first registration to application, rounded up.
     pub(crate) age: Option<i64>,
     pub(crate) is_zero_km: bool,
+    /// True if the cars went on with another exporter, so that only their own counts them here.
+    pub(crate) is_counted_elsewhere: bool,
     pub(crate) cars: i64,
     pub(crate) exported: i64,
     pub(crate) registration_corrected: i64,
@@ -166,6 +203,7 @@ impl SupervisionStore {
                             case when coalesce(w.days, c.days_registered) > $9 then $9
                                  else (coalesce(w.days, c.days_registered) + $8 - 1) / $8 * $8 end as age,
                             coalesce(w.odometer_km <= $4, false) as is_zero_km,
+                            ", is_counted_elsewhere!(), " as is_counted_elsewhere,
                             count(c.id) as cars,
                             count(c.exited) as exported,
                             count(case when w.registration_corrected then 1 end) as registration_corrected
@@ -177,7 +215,7 @@ impl SupervisionStore {
                        and ",
                     selected_cases!("c.month"),
                     $exporter,
-                    " group by c.tenant_id, c.exporter, c.month, c.maker, seller, age, is_zero_km"
+                    " group by c.tenant_id, c.exporter, c.month, c.maker, seller, age, is_zero_km, is_counted_elsewhere"
                 )
             };
         }
@@ -243,36 +281,43 @@ impl SupervisionStore {
         group: ZeroKmGroup,
     ) -> Result<Vec<ZeroKmCount>> {
         macro_rules! count_by {
-            ($code:literal, $name:literal) => {
+            ($code:literal, $name:literal, $is_left_out:expr) => {
                 concat!(
-                    "select c.month, ",
-                    $code,
-                    " as code, max(",
-                    $name,
-                    ") as name,
-                     count(distinct c.vin) as cars,
-                     count(distinct case when w.days <= $8 then c.vin end) as young,
-                     count(distinct case when w.days > $8 and w.days <= $9 then c.vin end) as just_past,
-                     count(distinct case when w.registration_corrected then c.vin end) as registration_corrected,
-                     count(distinct case when w.odometer_km is null then c.vin end) as mileage_unknown,
-                         count(case when w.odometer_km <= $4 and ",
-                    is_counted_case!(),
-                    " then 1 end) as zero_km",
+                    "select month, code, max(name) as name,
+                            count(distinct vin) as cars,
+                            count(distinct case when days <= $8 then vin end) as young,
+                            count(distinct case when days > $8 and days <= $9 then vin end) as just_past,
+                            count(distinct case when registration_corrected then vin end) as registration_corrected,
+                            count(distinct case when odometer_km is null then vin end) as mileage_unknown,
+                            count(distinct case when odometer_km <= $4 and is_counted then vin end) as zero_km
+                     from (select c.month, w.days, w.odometer_km, w.registration_corrected, ",
+                    $code, " as code, ", $name, " as name, ", vin_of_car!(), " as vin, (",
+                    is_counted_case!(), " and not ", $is_left_out, ") as is_counted",
                     selected_cars!(),
-                    " group by c.month, code
-                      order by c.month desc, cars desc, code"
+                    ") watched
+                     group by month, code
+                     order by month desc, cars desc, code"
                 )
             };
         }
 
         let select = match group {
-            ZeroKmGroup::All => count_by!("cast('' as text)", "cast('' as text)"),
-            ZeroKmGroup::Exporter => count_by!("c.exporter", "c.body -> 'exporter' ->> 'name'"),
+            ZeroKmGroup::All => {
+                count_by!(
+                    "cast('' as text)",
+                    "cast('' as text)",
+                    is_counted_elsewhere!()
+                )
+            }
+            ZeroKmGroup::Exporter => {
+                count_by!("c.exporter", "c.body -> 'exporter' ->> 'name'", "false")
+            }
             ZeroKmGroup::Seller => count_by!(
                 "case when w.seller_code = '' then w.seller_name else w.seller_code end",
-                "w.seller_name"
+                "w.seller_name",
+                is_counted_elsewhere!()
             ),
-            ZeroKmGroup::Maker => count_by!("w.maker", "w.maker"),
+            ZeroKmGroup::Maker => count_by!("w.maker", "w.maker", is_counted_elsewhere!()),
         };
 
         on!(&self.db, |pool| query_with_filter!(select, filter)

@@ -141,7 +141,11 @@ impl From<CaseStatistics> for pb::Statistics {
                 State::Exited | State::Deregistered => row.exited += cases,
                 _ => {}
             }
-            row.value_usd += group.value_usd.unsigned_abs();
+            if !state.is_closed() {
+                row.sales += cases;
+                row.sales_without_value += group.without_value.unsigned_abs();
+                row.value_usd += group.value_usd.unsigned_abs();
+            }
             row.young += group.young.unsigned_abs();
         }
 

@@ -9,7 +9,7 @@ use crate::certificates::service::requests::CertificateActionRequest;
 use crate::certificates::wire::decode_traced_certificate_id;
 use crate::supervision::domain::RevocationReason;
 use crate::supervision::service::officers::{DropProposalRequest, OfficerDecisionRequest};
-use crate::supervision::service::settlements::SettlementRequest;
+use crate::supervision::service::settlements::{EntryAction, SettlementRequest};
 use crate::wire::{decode_reason, decode_request_id, decode_uuid};
 
 pub(crate) fn decode_decide_case(
@@ -62,6 +62,7 @@ pub(crate) fn decode_settlement(
 ) -> Result<SettlementRequest, Invalid> {
     let mut violations = Violations::default();
     let request = SettlementRequest {
+        action: EntryAction::Settle,
         request_id: decode_request_id(&mut violations, message.request_id),
         case_id: decode_uuid(&mut violations, "case_id", &message.case_id),
         entry_id: violations.text("entry_id", &message.entry_id, 100),
@@ -69,6 +70,21 @@ pub(crate) fn decode_settlement(
     };
     violations.finish()?;
     Ok(request)
+}
+
+pub(crate) fn decode_reopening(
+    message: pb::ReopenHistoryEntryRequest,
+) -> Result<SettlementRequest, Invalid> {
+    let request = decode_settlement(pb::SettleHistoryEntryRequest {
+        request_id: message.request_id,
+        case_id: message.case_id,
+        entry_id: message.entry_id,
+        reason: message.reason,
+    })?;
+    Ok(SettlementRequest {
+        action: EntryAction::Reopen,
+        ..request
+    })
 }
 
 /// Decodes a person's decision: true for READY, false for REFUSED.

@@ -43,8 +43,9 @@ impl EnteredValues {
             .retain(|name, _| !tongguan_papers::is_about_shipment(name));
     }
 
-    /// Keeps only the values that describe the car itself, whoever buys it.
-    pub fn drop_values_of_sale(&mut self) {
+    /// Keeps only the values that describe the car or its exporter, whoever buys it. Those about
+    /// the car in its market stay if the destination does.
+    pub fn drop_values_of_sale(&mut self, keeps_destination: bool) {
         const AMOUNTS: [&str; 5] = [
             PRICE,
             PRICE_CURRENCY,
@@ -52,8 +53,12 @@ impl EnteredValues {
             "car.freight",
             "car.insurance",
         ];
-        self.0
-            .retain(|name, _| name.starts_with("car.") && !AMOUNTS.contains(&name.as_str()));
+        self.0.retain(|name, _| match name.split_once('.') {
+            Some(("car", _)) => !AMOUNTS.contains(&name.as_str()),
+            Some(("exporter", _) | ("shipment", "commodity_code" | "domestic_source")) => true,
+            Some(("outlet", _) | ("shipment", "preference")) => keeps_destination,
+            _ => false,
+        });
     }
 
     /// The currency of the entered price; `None` if there is no such price, or nobody has named a currency.

@@ -1,5 +1,5 @@
 //! A contract is shared by many cars and can be edited at any time. A car keeps its application and its buyer from its licence on,
-//! and its whole contract from its exit on.
+//! and its whole contract from its exit on. A withdrawn case never gets the contract's next buyer.
 
 use serde::{Deserialize, Serialize};
 use tongguan_facts::Fact;
@@ -10,8 +10,8 @@ use super::buyer::{BuyerId, is_same_spelling};
 use super::entered::{EnteredValues, PRICE, is_about_buyer, is_same_value};
 use super::warning::{ChangedTerm, SaleWarning};
 use super::{Buyer, Contract, Price, TradeData};
-use crate::cases::domain::Case;
 use crate::cases::domain::sources::ExportStep;
+use crate::cases::domain::{Case, State};
 
 /// The name under which papers print the buyer.
 pub const BUYER_NAME: &str = "buyer.name";
@@ -137,6 +137,9 @@ pub struct KeptTerms {
     /// True if an authority recorded the licence, so that only it can confirm another spelling of the buyer's name.
     #[serde(skip)]
     is_licensed_by_authority: bool,
+    /// False for a withdrawn case.
+    #[serde(skip)]
+    is_licensed: bool,
 }
 
 impl KeptTerms {
@@ -144,7 +147,14 @@ impl KeptTerms {
     pub fn for_case(mut self, case: &Case) -> Option<Self> {
         self.has_left &= case.is_certificate_used;
         self.is_licensed_by_authority = case.by_authority.contains(&ExportStep::Licence);
-        (case.licence.is_some() && case.round == self.round).then_some(self)
+        self.is_licensed = case.licence.is_some();
+
+        let holds = if self.is_licensed {
+            case.round == self.round
+        } else {
+            case.state == State::Withdrawn && self.buyer_id().is_none()
+        };
+        holds.then_some(self)
     }
 
     /// These terms for the case that takes the place of theirs on the licence.
@@ -201,6 +211,17 @@ impl KeptTerms {
         self.licensed.price.replace(price).filter(|_| !lacked_price)
     }
 
+    /// Records that the licence of a case without a contract has the price among these values.
+    pub fn amend_entered_price(&mut self, entered: &EnteredValues) {
+        self.revision += 1;
+        self.lacked_price = false;
+        if let Some(amount) = entered.get(PRICE) {
+            for terms in [&mut self.licensed, &mut self.latest] {
+                terms.entered.0.insert(PRICE.to_owned(), amount.to_owned());
+            }
+        }
+    }
+
     /// The name of the buyer whom the car keeps.
     pub fn buyer_name(&self) -> &str {
         self.latest.buyer_name()
@@ -213,6 +234,17 @@ impl TradeData {
         self.kept.as_ref().is_some_and(|kept| {
             !kept.buyer_name().is_empty() && kept.buyer_id() != self.terms_of_today().buyer_id()
         })
+    }
+
+    /// Removes what the contract says about a buyer who came after this case. An agent's mandate
+    /// does not reach that buyer.
+    pub fn withhold_later_buyer(&mut self, case: &Case) {
+        if self.keeps_former_buyer() {
+            self.contract = self.terms_of_sale().contract;
+        } else if case.state == State::Withdrawn {
+            // Version 0.5.0 kept nothing for a withdrawn case, so any edit may hide a new buyer.
+            self.contract.take_if(|contract| contract.version > 1);
+        }
     }
 
     /// Warns if the car has left, and so keeps an earlier address or tax number of its buyer.
@@ -284,7 +316,8 @@ impl TradeData {
 
     /// The terms under which the licence was granted; `None` unless any term was edited since.
     pub fn terms_of_licence(&self) -> Option<&SaleTerms> {
-        self.kept.as_ref().map(|kept| &kept.licensed)
+        let kept = self.kept.as_ref().filter(|kept| kept.is_licensed)?;
+        Some(&kept.licensed)
     }
 
     /// The copy to store before an edit.
@@ -313,6 +346,7 @@ impl TradeData {
                 .as_ref()
                 .map_or(!has_price, |kept| kept.lacked_price),
             is_licensed_by_authority: case.by_authority.contains(&ExportStep::Licence),
+            is_licensed: case.licence.is_some(),
             licensed,
             latest,
             has_left: case.is_certificate_used,
@@ -329,7 +363,7 @@ impl TradeData {
 
     /// The names of the terms that differ from the licence, each with its warning.
     pub fn find_changes_after_licence(&self, vin: Vin) -> Vec<(String, SaleWarning)> {
-        let Some(kept) = &self.kept else {
+        let Some(kept) = self.kept.as_ref().filter(|kept| kept.is_licensed) else {
             return Vec::new();
         };
         let (mut sale, today) = (self.terms_of_sale(), self.terms_of_today());

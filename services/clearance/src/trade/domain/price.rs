@@ -31,6 +31,12 @@ impl Price {
         Ok(())
     }
 
+    /// True for equal amounts, however many decimals they were written with.
+    pub fn is_same_amount(self, other: Self) -> bool {
+        self.hundredths == other.hundredths
+            && self.third_decimal.unwrap_or(0) == other.third_decimal.unwrap_or(0)
+    }
+
     /// The amount as the rules read it.
     pub fn to_number(self) -> f64 {
         (self.hundredths * 10 + self.third_decimal.unwrap_or(0)) as f64 / 1000.0

@@ -4,16 +4,12 @@ use time::OffsetDateTime;
 use tongguan_vocabulary::Vin;
 use uuid::Uuid;
 
+use super::document_subject::DocumentSubject;
 use super::{Company, Contract, ListedPrice, Price, TradeData};
 use crate::cases::domain::case::is_about_sale;
-use crate::cases::domain::checks::{EMISSION_CERTIFICATE, FILING_APPROVAL};
-use crate::cases::domain::document::MAINTENANCE_PRINTOUT;
 use crate::cases::domain::{Case, Document, DocumentKind, State};
 
-/// Documents without a kind of their own that are about the car or the company, whoever buys the car.
-const KEPT_IN_ANY_SALE: [&str; 3] = [MAINTENANCE_PRINTOUT, EMISSION_CERTIFICATE, FILING_APPROVAL];
-
-/// What changes.
+/// The reason for which a car gets a new case.
 #[derive(Debug, Clone, Copy)]
 pub enum Replacement<'a> {
     /// The car is sold under another contract.
@@ -61,7 +57,7 @@ impl Replacement<'_> {
         let mut case = old.renew(next_id, now);
         let mut trade = old_trade.clone();
         if !matches!(self, Self::Renewal) {
-            case.documents.retain(|document| self.keeps(document));
+            case.documents.retain(|document| self.keeps(document, old));
         }
 
         match self {
@@ -70,7 +66,9 @@ impl Replacement<'_> {
                 case.destination = contract.destination;
                 case.trip.value_usd = 0;
                 trade.terms.facts.retain(|name, _| !is_about_sale(name));
-                trade.entered.drop_values_of_sale();
+                trade
+                    .entered
+                    .drop_values_of_sale(contract.destination == old.destination);
                 trade.move_to(contract, price);
             }
             // A car that gave its certificate up has missed its ship.
@@ -94,17 +92,24 @@ impl Replacement<'_> {
     }
 
     /// True if the document still holds. Those that were written from the wrong value do not.
-    fn keeps(self, document: &Document) -> bool {
+    fn keeps(self, document: &Document, old: &Case) -> bool {
         use DocumentKind as Kind;
 
         match (self, document.kind) {
             (_, Kind::DestinationStandardDeclaration | Kind::Invoice | Kind::Mandate)
             | (Self::Sale { .. }, Kind::Contract | Kind::ContractTranslation)
-            | (Self::Vin(_), Kind::InspectionReport | Kind::AfterSalesConfirmation) => false,
+            | (Self::Vin(_), Kind::AfterSalesConfirmation) => false,
+            // A body's own report is filed under the wrong VIN. A report on paper names the car.
+            (Self::Vin(_), Kind::InspectionReport) => document.is_paper_report(),
             (Self::Sale { contract, .. }, Kind::AfterSalesConfirmation) => {
                 document.statements.destination == Some(contract.destination)
             }
-            (Self::Sale { .. }, Kind::Other) => KEPT_IN_ANY_SALE.contains(&document.code.as_str()),
+            (Self::Sale { contract, .. }, Kind::Other) => match DocumentSubject::of(&document.code)
+            {
+                DocumentSubject::Car => true,
+                DocumentSubject::CarInMarket => contract.destination == old.destination,
+                DocumentSubject::Sale => false,
+            },
             _ => true,
         }
     }

@@ -6,10 +6,9 @@ use uuid::Uuid;
 
 use super::Trade;
 use crate::cases::domain::car_history::timeline::{HistoryEntry, Observation, RETURNED};
-use crate::cases::domain::evidence::{CarFinding, GatheredEvidence};
-use crate::cases::domain::findings::disclose_findings;
+use crate::cases::domain::evidence::GatheredEvidence;
 use crate::cases::domain::{Case, DecisionOutcome};
-use crate::cases::service::findings::evidence_for_exporter;
+use crate::cases::service::findings::{Disclosure, evidence_for_exporter};
 use crate::cases::service::judge::car_history::HistoryUse;
 use crate::cases::service::rights::redact_case;
 use crate::cases::store::document_files::DocumentFile;
@@ -30,7 +29,7 @@ pub(crate) struct Application {
 pub(crate) struct ApplicationCar {
     pub(crate) case: Case,
     pub(crate) gathered: GatheredEvidence,
-    pub(crate) findings: Vec<CarFinding>,
+    pub(crate) disclosure: Disclosure,
     /// The documents whose file can be opened.
     pub(crate) stored_documents: Vec<Uuid>,
     pub(crate) returned_because: Option<String>,
@@ -103,7 +102,7 @@ impl Trade {
                 notable_entries: entries.iter().filter(|entry| entry.is_notable).count(),
                 is_refusal_pending: authorities.find_proposed_outcome(&case)
                     == Some(DecisionOutcome::Refused),
-                findings: disclose_findings(&case, &gathered, &history, unreachable.is_empty()),
+                disclosure: Disclosure::new(&case, &gathered, &history, unreachable.is_empty()),
                 gathered: evidence_for_exporter(gathered, &batch.exporter),
                 stored_documents: list_stored_documents(&case, &files),
                 returned_because: choose_reason_of_return(entries, tenant),

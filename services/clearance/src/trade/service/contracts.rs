@@ -5,7 +5,7 @@ use tongguan_rpc::{PageToken, Violations};
 use tongguan_vocabulary::{FieldFault, Tenant};
 use uuid::Uuid;
 
-use super::edits::copy_terms_to_keep;
+use super::edits::{copy_terms_to_keep, detach_withdrawn_cases};
 use super::{Car, MAX_CARS, PageRequest, Trade};
 use crate::cases::domain::State;
 use crate::cases::domain::peer_events::AffectedCases;
@@ -315,6 +315,9 @@ impl Trade {
         for chunk in ids.chunks(MAX_CARS) {
             let cars = self.read_cars(tenant, chunk).await?;
             effects.kept.extend(copy_terms_to_keep(cars.values()));
+            effects
+                .kept
+                .extend(detach_withdrawn_cases(cars.values(), next_version));
             effects.awaiting_exit.extend(
                 cars.values()
                     .filter(|car| car.case.awaits_exit_under_licence())

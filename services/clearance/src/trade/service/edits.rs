@@ -9,8 +9,8 @@ use uuid::Uuid;
 use super::{Car, Trade};
 use crate::cases::domain::{Case, State};
 use crate::error::Error;
-use crate::trade::domain::STATES_THAT_FOLLOW_TERMS;
 use crate::trade::domain::kept_terms::KeptTerms;
+use crate::trade::domain::{Contract, STATES_THAT_FOLLOW_TERMS};
 use crate::trade::store::follow_ups::{FollowUp, FollowUpKind};
 use crate::trade::store::term_changes::TermsEdit;
 
@@ -84,5 +84,22 @@ pub(crate) fn copy_terms_to_keep<'a>(
     cars.into_iter()
         .filter(|car| car.case.licence.is_some() || car.case.state == State::Ready)
         .map(|car| (car.case.id, car.trade.terms_to_keep(&car.case)))
+        .collect()
+}
+
+/// Copies the terms of the withdrawn cases whose contract gets another buyer. The copy names no
+/// buyer, because no licence needs that name, and the edit may be meant to erase it.
+pub(super) fn detach_withdrawn_cases<'a>(
+    cars: impl IntoIterator<Item = &'a Car>,
+    next_version: &Contract,
+) -> BTreeMap<Uuid, KeptTerms> {
+    cars.into_iter()
+        .filter(|car| car.case.state == State::Withdrawn && car.trade.kept.is_none())
+        .filter(|car| car.trade.terms_of_today().buyer_id() != next_version.buyer.id())
+        .map(|car| {
+            let mut kept = car.trade.terms_to_keep(&car.case);
+            kept.erase_buyer();
+            (car.case.id, kept)
+        })
         .collect()
 }

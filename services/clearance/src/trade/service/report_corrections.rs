@@ -181,7 +181,9 @@ impl Trade {
             });
             let outcome = match used {
                 Ok(Some(certificate)) => {
-                    self.certificates.take_back_exit(caller, certificate).await
+                    self.certificates
+                        .take_back_reported_exit(caller, certificate)
+                        .await
                 }
                 unused => unused.map(drop),
             };

@@ -78,7 +78,11 @@ macro_rules! push_search_word {
         }
 
         // The buyer in the contract, unless the car has kept its own.
-        $query.push(" or c.id in (select case_id from car_terms where ");
+        $query.push(" or ");
+        if $agent.is_some() {
+            $query.push("c.state <> 'WITHDRAWN' and ");
+        }
+        $query.push("c.id in (select case_id from car_terms where ");
         push_reach!($query, $reach).push(" and (contract_id in (select id from contracts where ");
         push_reach!($query, $reach).push(" and search_text like ");
         $query.push_bind($word.folded_pattern()).push(" escape '!')) is true");

@@ -30,7 +30,7 @@ fn encode_car(car: ApplicationCar) -> pb::ApplicationCar {
     let ApplicationCar {
         case,
         gathered,
-        findings,
+        disclosure,
         stored_documents,
         returned_because,
         warnings,
@@ -85,8 +85,8 @@ fn encode_car(car: ApplicationCar) -> pb::ApplicationCar {
             .as_ref()
             .is_some_and(|decision| decision.simulated),
         export_case: Some(pb::Case {
-            car_findings: encode_findings(findings),
-            odometer_history: encode_car_readings(case.disclose_odometer_history(&gathered)),
+            car_findings: encode_findings(disclosure.findings),
+            odometer_history: encode_car_readings(disclosure.readings),
             decision: None,
             steps: Vec::new(),
             ..case.into()

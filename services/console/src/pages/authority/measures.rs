@@ -1,29 +1,23 @@
 //! The steps that an officer takes with a stated reason: return an application, refuse a car, revoke, bar and lift.
-//!
-//! Each has one page, which says what follows from the step, and keeps the reason if the step fails.
-
-use std::collections::BTreeSet;
 
 use askama::Template;
-use http::Method;
 use tongguan_api::clearance::v1::decision::Outcome;
 use tongguan_api::clearance::v1::{
-    Car, Case, CaseState, DropOverrideProposalRequest, GetCarHistoryRequest,
-    InvalidateCertificateRequest, OverrideDecisionRequest, ReturnLicenceBatchRequest,
-    SettleHistoryEntryRequest, certificate,
+    Car, Case, CaseState, DropOverrideProposalRequest, InvalidateCertificateRequest,
+    OverrideDecisionRequest, ReturnLicenceBatchRequest, certificate,
 };
-use tongguan_api::inspection::v1::{DismissFindingsRequest, ListInspectionsRequest};
 use tongguan_api::registry::v1::bar::Kind;
 use tongguan_api::registry::v1::{Bar, EnterBarRequest, LiftBarRequest, ListBarsRequest, Vehicle};
 
-use super::timeline::{Timeline, describe_entry};
-use crate::address::{self, Url};
+use super::reasoned_step::{MIN_DECISION_CHARS, MIN_OVERRIDE_CHARS, ReasonedStep};
+use super::timeline::Timeline;
+use crate::address;
 use crate::api::ApiError;
 use crate::cases::CaseExt as _;
-use crate::controls::{Control, Form, Input};
+use crate::controls::Control;
 use crate::locale::Locale;
 use crate::page::redirect_to;
-use crate::pages::exporter::form_page::{FormPage, redirect_target_after_save};
+use crate::pages::exporter::form_page::redirect_target_after_save;
 use crate::pages::{Page, PageContext, validate_id};
 use crate::texts::text;
 
@@ -37,12 +31,6 @@ const DIRECT_BARS: [Kind; 6] = [
     Kind::Exported,
 ];
 
-// The API's limits for reasons.
-const MIN_OVERRIDE_CHARS: usize = 20;
-const MIN_DECISION_CHARS: usize = 10;
-/// The limit of the registry, which is below that of clearance.
-const MAX_REASON_CHARS: usize = 500;
-
 /// The part of a car's page that shows its bars, and the steps that this user may take.
 #[derive(Template)]
 #[template(path = "authority/measures.html")]
@@ -53,6 +41,7 @@ pub(in crate::pages) struct Measures {
     can_revoke: bool,
     can_bar: bool,
     can_dismiss: bool,
+    can_correct_exit: bool,
     /// The steps of an authority on a closed case, which has no form for a decision.
     can_refuse: bool,
     can_lift_stop: bool,
@@ -95,7 +84,10 @@ impl Measures {
             can_refuse: decides_closed_case,
             can_dismiss: is_authority
                 && context.user.has_scope("inspection.supervise")
-                && timeline.has_finding_of_body(),
+                && (timeline.has_finding_of_body() || !car.inspection_id.is_empty()),
+            can_correct_exit: case.exited.is_some()
+                && context.user.has_scope("clearance.customs")
+                && !context.user.has_scope("clearance.submit"),
             can_lift_stop: decides_closed_case && timeline.has_stop(),
             can_bar: is_authority && context.user.has_scope("registry.supervise"),
         }
@@ -103,64 +95,6 @@ impl Measures {
 
     fn can_lift(&self, bar: &Bar) -> bool {
         self.can_bar && DIRECT_BARS.contains(&bar.kind())
-    }
-}
-
-/// The form of one step.
-struct ReasonedStep {
-    /// Names the step on the heading and on the button.
-    name: &'static str,
-    /// The car or the application.
-    subject: String,
-    consequence: String,
-    /// The controls besides the reason.
-    controls: Vec<Control>,
-    min_reason_chars: usize,
-    next_page: Url,
-}
-
-impl ReasonedStep {
-    /// Shows the form, or takes the step with `send` if a valid form was posted.
-    async fn run<F, T>(self, context: &PageContext, send: impl FnOnce(&Form, String) -> F) -> Page
-    where
-        F: Future<Output = Result<T, ApiError>>,
-    {
-        let language = context.request.language;
-        let length = text!(
-            language,
-            "authority-reason-length",
-            min = self.min_reason_chars,
-            max = MAX_REASON_CHARS
-        );
-        let reason = Control::new(Input::Sentence, "reason", text!(language, "console-reason"))
-            .required()
-            .with_hint(&length);
-        let mut form =
-            Form::new(language).section(&self.subject, self.controls.into_iter().chain([reason]));
-
-        if context.request.method == Method::POST {
-            form.read_submitted_fields(&context.request.fields);
-            form.check();
-            let reason = form.value("reason").to_owned();
-            let count = reason.chars().count();
-            if count > 0 && !(self.min_reason_chars..=MAX_REASON_CHARS).contains(&count) {
-                form.add_error(
-                    "reason",
-                    &text!(language, "authority-reason-has", count = count),
-                );
-            }
-
-            if !form.has_errors() {
-                let response = send(&form, reason).await;
-                if form.accept(response)?.is_some() {
-                    return Ok(redirect_to(self.next_page));
-                }
-            }
-        }
-
-        let mut page = FormPage::new(context, "desk", self.name, form, self.name);
-        page.lead = self.consequence;
-        Ok(page.into_response())
     }
 }
 
@@ -275,119 +209,6 @@ async fn send_override(
         ..Default::default()
     };
     context.post_idempotent_change(&request).await
-}
-
-pub(super) async fn settle_entry(
-    address::SettleEntry(case_id, entry_id): address::SettleEntry,
-    context: PageContext,
-) -> Page {
-    let context = &context;
-    let locale = context.request.locale();
-    let query = GetCarHistoryRequest {
-        case_id: validate_id(&case_id)?.to_owned(),
-    };
-    let entries = context.gateway.call(&query).await?.entries;
-    let Some(entry) = entries
-        .iter()
-        .find(|entry| entry.entry_id == entry_id && !entry.settled)
-    else {
-        // Somebody has settled the entry already.
-        return Ok(redirect_to(address::Car(case_id)));
-    };
-
-    let (heading, detail) = describe_entry(entry, &locale);
-    let step = ReasonedStep {
-        name: text!(locale.language, "authority-settle"),
-        subject: format!("{heading} · {detail}"),
-        consequence: text!(locale.language, "authority-settle-lead").to_owned(),
-        controls: Vec::new(),
-        min_reason_chars: MIN_DECISION_CHARS,
-        next_page: address::Car(&case_id).into(),
-    };
-    step.run(context, |_, reason| async move {
-        let request = SettleHistoryEntryRequest {
-            case_id,
-            entry_id,
-            reason,
-            ..Default::default()
-        };
-        context.post_idempotent_change(&request).await
-    })
-    .await
-}
-
-/// Dismisses the findings of one report of a body. A finding does not name its report, so the officer chooses it.
-pub(super) async fn dismiss_findings(
-    address::DismissFindings(case_id): address::DismissFindings,
-    context: PageContext,
-) -> Page {
-    let context = &context;
-    let locale = context.request.locale();
-    let vin = context.gateway.get_case(validate_id(&case_id)?).await?.vin;
-    let history = context
-        .gateway
-        .call(&GetCarHistoryRequest {
-            case_id: case_id.clone(),
-        })
-        .await?;
-    let vins: BTreeSet<String> = history
-        .entries
-        .into_iter()
-        .map(|entry| entry.vin)
-        .filter(|vin| !vin.is_empty())
-        .chain([vin.clone()])
-        .collect();
-
-    let mut reports = Vec::new();
-    for vin in vins {
-        let listed = context
-            .gateway
-            .call(&ListInspectionsRequest {
-                vin,
-                ..Default::default()
-            })
-            .await?;
-        let standing = listed
-            .inspections
-            .into_iter()
-            .filter(|inspection| inspection.findings_dismissed_because.is_empty());
-        reports.extend(standing.map(|inspection| {
-            let report = inspection.report.unwrap_or_default();
-            let mut parts = vec![
-                locale.format_day(report.date.as_ref()),
-                report.report_number,
-                inspection.issuing_body.unwrap_or_default().name,
-                inspection.reason,
-            ];
-            parts.retain(|part| !part.is_empty());
-            (inspection.id, parts.join(" · "))
-        }));
-    }
-
-    let step = ReasonedStep {
-        name: text!(locale.language, "authority-dismiss"),
-        subject: vin,
-        consequence: text!(locale.language, "authority-dismiss-lead").to_owned(),
-        controls: vec![
-            Control::select(
-                "id",
-                text!(locale.language, "authority-dismiss-report"),
-                reports,
-            )
-            .required(),
-        ],
-        min_reason_chars: MIN_DECISION_CHARS,
-        next_page: address::Car(&case_id).into(),
-    };
-    step.run(context, |form, reason| {
-        let request = DismissFindingsRequest {
-            id: form.value("id").to_owned(),
-            reason,
-            ..Default::default()
-        };
-        async move { context.post_idempotent_change(&request).await }
-    })
-    .await
 }
 
 pub(super) async fn drop_proposal(

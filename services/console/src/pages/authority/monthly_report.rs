@@ -205,6 +205,7 @@ impl MonthlyReport {
             text!(language, "authority-exported"),
             text!(language, "console-young-cars"),
             text!(language, "exporter-field-value-usd"),
+            text!(language, "authority-cars-without-value"),
         ];
         let mut sheet = self.start_sheet(
             text!(language, "authority-exported"),
@@ -223,6 +224,7 @@ impl MonthlyReport {
                 Some(figure.cars),
                 Some(figure.young),
                 Some(figure.value_usd),
+                Some(figure.cars_without_value),
             ];
             sheet.write_row(row, 0, texts)?;
             sheet.write_row(row, texts.len() as u16, numbers)?;

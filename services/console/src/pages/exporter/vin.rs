@@ -24,7 +24,6 @@ use crate::texts::text;
 const VIN: &str = "vin";
 /// The checkbox that lets a VIN with a wrong check digit pass.
 const AS_STAMPED: &str = "vin:as_stamped";
-const MAX_SUGGESTIONS: usize = 3;
 
 /// Shows an error at the control `name` if its VIN has a wrong check digit, with a checkbox to confirm that the car bears it.
 pub(super) async fn check_vin_digit(
@@ -43,15 +42,7 @@ pub(super) async fn check_vin_digit(
         return Ok(form);
     }
 
-    let suggestions: Vec<String> = decoded.repairs.into_iter().take(MAX_SUGGESTIONS).collect();
-    form.add_error(
-        name,
-        &text!(
-            language,
-            "exporter-vin-check-digit",
-            suggestions = suggestions.join(", ")
-        ),
-    );
+    form.add_error(name, text!(language, "exporter-vin-check-digit"));
     Ok(form.section(
         "",
         [Control::checkbox(

@@ -51,6 +51,9 @@ impl Vehicle {
     pub(crate) fn set_registrant(&mut self, permissions: &Permissions) {
         self.provenance.registered_by = permissions.author;
         self.provenance.party.clone_from(&permissions.party);
+        for reading in &mut self.readings {
+            reading.set_author(permissions.author);
+        }
 
         if permissions.author.is_independent() {
             let encumbrances = self.encumbrances.iter().map(|encumbrance| encumbrance.id);
@@ -79,6 +82,14 @@ impl Vehicle {
             self.check_authority_restrictions_remain(change)?;
         }
 
+        if let VehicleChange::Odometer { reading, .. } | VehicleChange::Dispute { reading } = change
+        {
+            // A new reading stands last among those of its day.
+            let mut readings = self.readings.iter_mut();
+            if let Some(added) = readings.rfind(|stored| stored.date == reading.date) {
+                added.set_author(author);
+            }
+        }
         for field in change.written_fields() {
             self.record_field_provenance(before, field, editor)?;
         }

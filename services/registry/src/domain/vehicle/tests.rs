@@ -42,6 +42,7 @@ fn odometer_change(km: u32, day: Date) -> VehicleChange {
             document: String::new(),
             disputed: false,
             explained: false,
+            is_entered_by_exporter: false,
         },
         lower_because: String::new(),
     }

@@ -1,11 +1,15 @@
 //! The findings that the cases of a car have, beyond those of the registry and the inspection service.
 
-use tongguan_vocabulary::evidence::{CarFinding, FindingSource};
+use std::collections::BTreeSet;
 
-use super::CarHistory;
+use tongguan_vocabulary::evidence::{CarFinding, DAMAGE_FACT, FindingKind, FindingSource};
+
+use super::{CarHistory, identify_entry};
 use crate::cases::domain::Case;
-use crate::cases::domain::evidence::GatheredEvidence;
-use crate::cases::domain::findings::find_submitted_damage;
+use crate::cases::domain::evidence::{FactMap, GatheredEvidence};
+use crate::cases::domain::findings::{damage_in_fact, find_submitted_damage};
+
+const DAMAGE: &str = "damage";
 
 impl CarHistory {
     /// The findings of reports on paper, and the damage that was submitted, unless an authority has dismissed them.
@@ -16,7 +20,7 @@ impl CarHistory {
     ) -> Vec<CarFinding> {
         // The decision keeps the findings of an earlier VIN, even if the registry no longer links that VIN.
         let mut findings = present.paper_findings(&present.earlier_evidence);
-        findings.extend(find_submitted_damage(present, gathered));
+        findings.extend(self.list_submitted_damage(present, gathered));
 
         if !self.is_withheld {
             findings.extend(
@@ -32,14 +36,15 @@ impl CarHistory {
             findings.extend(
                 predecessor
                     .into_iter()
-                    .flat_map(|other| find_submitted_damage(other, gathered)),
+                    .flat_map(|other| self.list_submitted_damage(other, gathered)),
             );
 
             for other in self.cases_elsewhere() {
                 // A rival's bare word must not appear on a car that was submitted before.
                 let came_first =
                     present.submitted_at.is_none() || other.submitted_at <= present.submitted_at;
-                let declared = find_submitted_damage(other, gathered)
+                let declared = self
+                    .list_submitted_damage(other, gathered)
                     .into_iter()
                     .filter(|_| came_first);
                 let stated = other
@@ -53,15 +58,60 @@ impl CarHistory {
             }
         }
 
-        findings.retain(|finding| !self.is_dismissed(finding));
+        findings.retain(|finding| !self.is_settled(&finding.id));
         findings
     }
 
-    /// A finding without an id only repeats what a report or a declaration said, so it goes with any dismissal of its kind.
-    pub(super) fn is_dismissed(&self, finding: &CarFinding) -> bool {
-        self.records.settlements.iter().any(|settlement| {
-            settlement.entry == finding.id
-                || finding.id.is_empty() && settlement.finding == Some(finding.kind)
-        })
+    /// Submitted damage only repeats what a report or a declaration said. So a settled finding of
+    /// its kind covers it, unless the damage was submitted again after that settlement.
+    fn list_submitted_damage(&self, case: &Case, gathered: &GatheredEvidence) -> Vec<CarFinding> {
+        let restated = &case.earlier_evidence.restated_findings;
+        let mut damage = find_submitted_damage(case, gathered);
+        damage.retain(|finding| {
+            self.list_settled_findings(finding.kind)
+                .all(|id| restated.contains(id))
+        });
+        damage
+    }
+
+    fn list_settled_findings(&self, kind: FindingKind) -> impl Iterator<Item = &str> {
+        let settlements = self.records.settlements.iter();
+        settlements
+            .filter(move |settlement| settlement.finding == Some(kind))
+            .map(|settlement| settlement.entry.as_str())
+    }
+
+    /// The ids of the settled findings whose kind of damage these submitted facts state.
+    pub(super) fn list_restated_findings(&self, facts: &FactMap) -> Vec<String> {
+        damage_in_fact(facts.get(DAMAGE_FACT), FindingSource::Decision)
+            .flat_map(|finding| self.list_settled_findings(finding.kind))
+            .map(str::to_owned)
+            .collect()
+    }
+
+    /// The id of the entry for submitted damage. Damage that is stated again gets a new one.
+    pub(super) fn identify_damage(&self, present: &Case, kind: FindingKind) -> String {
+        let is_restated = |id: &&str| {
+            self.all_cases(present)
+                .any(|known| known.case.earlier_evidence.restated_findings.contains(*id))
+        };
+        let restated: BTreeSet<&str> = self
+            .list_settled_findings(kind)
+            .filter(is_restated)
+            .collect();
+
+        let parts: Vec<&str> = [kind.as_str()].into_iter().chain(restated).collect();
+        identify_entry(DAMAGE, &parts)
+    }
+
+    /// The submitted damage that an authority has settled, with the id of its entry.
+    pub(super) fn list_settled_damage(&self) -> impl Iterator<Item = (&str, CarFinding)> {
+        let settlements = self.records.settlements.iter();
+        settlements
+            .filter(|settlement| !self.is_withheld && settlement.entry.starts_with(DAMAGE))
+            .filter_map(|settlement| {
+                let finding = CarFinding::new(settlement.finding?, FindingSource::TakenBack);
+                Some((settlement.entry.as_str(), finding))
+            })
     }
 }

@@ -81,7 +81,7 @@ impl CarHistory {
 
     fn ask_about_findings_elsewhere(&self, other: &Case) -> Vec<ExportBlocker> {
         let mut on_paper = other.paper_findings(&other.earlier_evidence);
-        on_paper.retain(|finding| !self.is_dismissed(finding));
+        on_paper.retain(|finding| !self.is_settled(&finding.id));
 
         let findings: Vec<CarFinding> = summarise_findings(on_paper)
             .into_iter()
@@ -101,8 +101,10 @@ impl CarHistory {
         gathered: &GatheredEvidence,
     ) -> Vec<ExportBlocker> {
         let mut causes = Vec::new();
-        if other.earlier_evidence.odometer_drop.is_some()
-            && present.find_odometer_drop(gathered).is_none()
+        let settled = self.find_settled_readings(present, gathered);
+        let submitted_drop = other.earlier_evidence.odometer_drop.as_deref();
+        if submitted_drop.is_some_and(|drop| !settled.covers_drop(drop))
+            && present.find_odometer_drop(gathered, &settled).is_none()
         {
             causes.push("odometer-in");
         }
@@ -115,6 +117,7 @@ impl CarHistory {
             if other
                 .paper_readings_for(other)
                 .iter()
+                .filter(|entry| !settled.covers(&entry.reading))
                 .any(|entry| is_significantly_lower(&now, &entry.reading))
             {
                 causes.push("odometer-on-paper");

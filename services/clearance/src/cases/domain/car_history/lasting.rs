@@ -34,6 +34,7 @@ impl Case {
             declared: _,
             vehicle: _,
             low_mileages: _,
+            has_new_meter: _,
             is_self_settled: _,
             compliance: _,
             admitted_bars: _,

@@ -7,6 +7,7 @@ use tongguan_vocabulary::evidence::{CarReading, Reading, ReadingOrigin};
 use tongguan_vocabulary::{Odometer, day_in_china};
 
 use super::CarHistory;
+use super::readings::{SettledReadings, identify_reading};
 use crate::cases::domain::Case;
 use crate::cases::domain::correction::{Correction, CorrectionStatus};
 use crate::cases::domain::earlier_evidence::EarlierEvidence;
@@ -17,6 +18,9 @@ use crate::cases::domain::zero_km::{JUST_PAST_DAYS, MAX_WATCHED_KM};
 const MAX_KM_PER_DAY: i64 = 1_500;
 
 const ODOMETER: &str = Fact::OdometerKm.name();
+
+/// The id of the entry by which an authority confirms that a low mileage is that of a new meter.
+pub(super) const NEW_METER: &str = "new-meter";
 
 /// True if nobody can drive from the earlier reading to the later one. The days of both readings count in full.
 pub(super) fn is_impossible_rise(earlier: &Reading, later: &Reading) -> bool {
@@ -34,6 +38,32 @@ pub(super) fn identify_mileage(km: u32) -> String {
     format!("mileage-{km}")
 }
 
+/// The low readings in the registry from which nobody can drive to the inspected mileage. A figure
+/// that the exporter has typed again is left out.
+pub fn list_low_registry_readings(gathered: &GatheredEvidence) -> Vec<CarReading> {
+    let inspected = gathered
+        .inspection
+        .as_ref()
+        .and_then(InspectionEvidence::reading);
+    let (Some(vehicle), Some(now)) = (&gathered.vehicle, inspected) else {
+        return Vec::new();
+    };
+
+    let mut low = Vec::new();
+    for (index, reading) in vehicle.readings.iter().enumerate() {
+        let mut later = vehicle.readings[index + 1..].iter();
+        if (1..=MAX_WATCHED_KM).contains(&reading.odometer.to_km())
+            && !reading.disputed
+            && now.days_since(reading).is_some_and(|days| days >= 0)
+            && is_impossible_rise(reading, &now)
+            && !later.any(|later| later.restates(reading) && later.odometer != reading.odometer)
+        {
+            low.push(CarReading::new(reading.clone(), ReadingOrigin::Registry));
+        }
+    }
+    low
+}
+
 /// A report's higher reading need not be kept with the case, because the report itself stays.
 fn is_worth_keeping(entry: &CarReading) -> bool {
     km_of(entry) <= MAX_WATCHED_KM || entry.origin == ReadingOrigin::Registry
@@ -49,6 +79,7 @@ fn keep_first_of_each_mileage(entries: &mut Vec<CarReading>) {
 
 impl EarlierEvidence {
     /// Adds the mileage that the rules read now: the inspector's, or else the registry's newest.
+    /// Also adds the low readings from which it cannot have been reached.
     pub(super) fn add_submitted_mileage(&mut self, gathered: &GatheredEvidence) {
         let registered = gathered
             .vehicle
@@ -66,6 +97,8 @@ impl EarlierEvidence {
                 ReadingOrigin::Registry,
             ))
         }));
+        self.submitted_mileages
+            .extend(list_low_registry_readings(gathered));
         keep_first_of_each_mileage(&mut self.submitted_mileages);
     }
 }
@@ -118,7 +151,12 @@ impl Case {
     }
 
     /// The lowest mileage with which the car was submitted, apart from confirmed typing errors.
+    /// `None` if it is unknown, as after a replacement of the meter.
     pub fn supervised_km(&self) -> Option<u32> {
+        if self.has_new_meter {
+            return None;
+        }
+
         let earlier = self.low_mileages.iter().copied().filter(|km| {
             self.list_mistyped_mileages()
                 .all(|mistyped| mistyped != *km)
@@ -127,13 +165,20 @@ impl Case {
     }
 
     /// An earlier reading, and that of the present inspection, if nobody can drive so far between them.
-    pub fn find_impossible_rise(&self, gathered: &GatheredEvidence) -> Option<(Reading, Reading)> {
+    /// `registered` has further readings to measure from.
+    pub fn find_impossible_rise(
+        &self,
+        gathered: &GatheredEvidence,
+        registered: Vec<CarReading>,
+        settled: &SettledReadings,
+    ) -> Option<(Reading, Reading)> {
         let now = gathered.inspection.as_ref()?.reading()?;
         let evidence = &self.earlier_evidence;
 
         // A body that corrects a high reading upwards gains nothing by it.
         let reported = self
-            .disclose_odometer_history(gathered)
+            .build_odometer_history(gathered, settled)
+            .into_readings()
             .into_iter()
             .filter(|entry| {
                 matches!(
@@ -148,8 +193,10 @@ impl Case {
             .cloned();
         let lowest = submitted
             .chain(reported)
+            .chain(registered)
             .filter(|entry| {
                 is_impossible_rise(&entry.reading, &now)
+                    && !settled.covers(&entry.reading)
                     && !evidence.settled.contains(&identify_mileage(km_of(entry)))
             })
             .min_by_key(km_of)?;
@@ -190,19 +237,21 @@ impl CarHistory {
             .collect()
     }
 
-    /// The entries that officers have settled, and the mileages that this tenant's officers have confirmed as mistyped.
-    pub(super) fn list_settled_entries(&self, present: &Case) -> BTreeSet<String> {
-        let mistyped = self
-            .holders_cases()
+    /// The entries of the mileages that this tenant's officers have confirmed as mistyped.
+    pub(super) fn list_mistyped_entries(&self, present: &Case) -> BTreeSet<String> {
+        self.holders_cases()
             .chain([present])
             .flat_map(Case::list_mistyped_mileages)
-            .map(identify_mileage);
-        self.records
-            .settlements
-            .iter()
-            .map(|settlement| settlement.entry.clone())
-            .chain(mistyped)
+            .map(identify_mileage)
             .collect()
+    }
+
+    /// True if officers have settled a low mileage or its reading, or confirmed it as mistyped.
+    pub(super) fn is_low_mileage_settled(&self, entry: &CarReading, present: &Case) -> bool {
+        let id = identify_mileage(km_of(entry));
+        self.is_settled(&id)
+            || self.is_settled(&identify_reading(&entry.reading))
+            || self.list_mistyped_entries(present).contains(&id)
     }
 
     /// The submitted readings of one case that make the present car a hardly driven one. An old reading in the registry does not:
@@ -220,21 +269,25 @@ impl CarHistory {
         entries.retain(|entry| {
             km_of(entry) <= MAX_WATCHED_KM
                 && (entry.origin != ReadingOrigin::Registry || is_recent(entry))
+                && !self.is_low_mileage_settled(entry, present)
         });
-        if !entries.is_empty() {
-            let settled = self.list_settled_entries(present);
-            entries.retain(|entry| !settled.contains(&identify_mileage(km_of(entry))));
-        }
         entries
     }
 
-    pub(super) fn list_low_mileages(&self, present: &Case) -> BTreeSet<u32> {
-        self.holders_cases()
+    /// Stores in a case the values by which the supervision of 0-km cars counts it.
+    pub fn update_supervision(&self, present: &mut Case) {
+        if self.is_withheld {
+            return;
+        }
+
+        present.has_new_meter = self.is_settled_by_authority(NEW_METER);
+        present.low_mileages = self
+            .holders_cases()
             .chain(self.cases_elsewhere())
-            .chain([present])
+            .chain([&*present])
             .flat_map(|case| self.list_low_readings(case, present))
             .map(|entry| km_of(&entry))
-            .collect()
+            .collect();
     }
 
     /// A low mileage that is stated anew for the same day is a correction, which needs a new document and a second party.

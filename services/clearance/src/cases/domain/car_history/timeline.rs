@@ -3,12 +3,14 @@
 use std::collections::BTreeSet;
 
 use time::{Duration, OffsetDateTime};
+use tongguan_facts::Fact;
 use tongguan_vocabulary::evidence::{CarFinding, CarReading, FindingSource};
 use tongguan_vocabulary::{PartialDate, Tenant, Vin};
 use uuid::Uuid;
 
-use super::mileage::{identify_mileage, km_of};
-use super::{CarHistory, CaseStep, HistoricCase, STRANGERS_CLAIM, identify_entry};
+use super::mileage::{NEW_METER, identify_mileage, km_of};
+use super::readings::{identify_reading, is_companys_own};
+use super::{CarHistory, CaseStep, HistoricCase, STRANGERS_CLAIM};
 use crate::cases::domain::blocker::{BlockerKind, ExportBlocker};
 use crate::cases::domain::calendar::start_of_day_in_china;
 use crate::cases::domain::decision::Reason;
@@ -23,11 +25,16 @@ pub const RETURNED: &str = "BATCH_RETURNED";
 pub const COMPARED: &str = "CAR_COMPARED";
 /// The event of a settlement.
 pub const SETTLED: &str = "HISTORY_SETTLED";
+/// The event of a settlement that was taken back.
+pub const REOPENED: &str = "HISTORY_REOPENED";
 
 /// The events that an officer should read.
-pub const NOTABLE_STEPS: [&str; 7] = [
+pub const NOTABLE_STEPS: [&str; 10] = [
     RETURNED,
     SETTLED,
+    REOPENED,
+    "EXIT_CORRECTED",
+    "EXIT_TAKEN_BACK",
     "DECIDED_REFUSED",
     "DECIDED_BY_OFFICER",
     "OVERRIDE_PROPOSED",
@@ -107,6 +114,8 @@ pub struct HistoryEntry {
     pub text: String,
     /// True for an authority's return, stop or difference, and for the holds of a car that it stopped under an earlier VIN.
     pub by_authority: bool,
+    /// True for a reading that the company did not enter itself, or that a paper still states.
+    pub is_beyond_company: bool,
     /// True if an officer should read it.
     pub is_notable: bool,
     /// True if it no longer counts against the present case.
@@ -125,6 +134,7 @@ impl HistoryEntry {
             actor: String::new(),
             text: String::new(),
             by_authority: false,
+            is_beyond_company: false,
             is_notable: true,
             is_settled: false,
             known_files: BTreeSet::new(),
@@ -136,11 +146,21 @@ impl HistoryEntry {
         !self.id.is_empty() && !matches!(self.observation, Observation::Stop)
     }
 
-    /// Where no authority works, a company ends its own holds. It hides no finding, and replaces nothing that an authority wrote.
+    /// Where no authority works, a company ends its own holds and readings. It hides no finding, and replaces nothing that an authority wrote.
     pub fn can_be_settled_by_company(&self) -> bool {
         !self.id.is_empty()
             && !self.by_authority
+            && !self.is_beyond_company
             && !matches!(self.observation, Observation::Finding(_))
+    }
+
+    /// The id of the blocker that a settlement of this entry waives.
+    pub fn waived_blocker(&self) -> Option<&str> {
+        match &self.observation {
+            Observation::Hold { cause, .. } => Some(cause),
+            Observation::Difference(_) => Some(&self.id),
+            _ => None,
+        }
     }
 
     /// The entry for a reader who may not see its case: the bare fact if it counts against the car, and otherwise nothing.
@@ -187,7 +207,8 @@ impl CarHistory {
                 ..entry
             }));
         }
-        entries.extend(self.list_reported(present, gathered));
+        entries.extend(self.list_disclosed_findings(present, gathered));
+        entries.extend(self.list_readings(present, gathered));
 
         // Later cases repeat what they have inherited.
         let mut seen = BTreeSet::new();
@@ -316,7 +337,7 @@ impl CarHistory {
             }
             HistoryEntry {
                 id: finding.id.clone(),
-                is_settled: self.is_dismissed(&finding),
+                is_settled: self.is_settled(&finding.id),
                 ..HistoryEntry::new(first_submission_of(case), Observation::Finding(finding))
             }
         };
@@ -331,12 +352,12 @@ impl CarHistory {
             .vehicle
             .as_ref()
             .and_then(|vehicle| vehicle.odometer_km);
-        let settled = self.list_settled_entries(present);
 
         let to_entry = |entry: CarReading| {
             let id = identify_mileage(km_of(&entry));
             HistoryEntry {
-                is_settled: settled.contains(&id) && present.supervised_km() != Some(km_of(&entry)),
+                is_settled: self.is_low_mileage_settled(&entry, present)
+                    && present.supervised_km() != Some(km_of(&entry)),
                 known_files: case.submitted_file_hashes(),
                 id,
                 ..HistoryEntry::new(first_submission_of(case), Observation::LowMileage(entry))
@@ -416,36 +437,109 @@ impl CarHistory {
         holds.chain(corrections).collect()
     }
 
-    /// The findings and readings that every reader is told, whichever service has them.
-    fn list_reported(&self, present: &Case, gathered: &GatheredEvidence) -> Vec<HistoryEntry> {
-        let time_of = |day: Option<PartialDate>| {
-            day.map_or(present.created_at, |day| start_of_day_in_china(day.first()))
-        };
+    /// The findings that every reader is told, whichever service has them, and settled damage.
+    fn list_disclosed_findings(
+        &self,
+        present: &Case,
+        gathered: &GatheredEvidence,
+    ) -> Vec<HistoryEntry> {
         let of_cases = self.list_findings(present, gathered);
+        let to_entry = |id: String, finding: CarFinding| HistoryEntry {
+            id,
+            ..HistoryEntry::new(
+                time_of(finding.date, present),
+                Observation::Finding(finding),
+            )
+        };
 
         // An authority dismisses the finding of a body's report in the inspection service.
-        let findings = disclose_findings(present, gathered, self, true)
+        let disclosed = disclose_findings(present, gathered, self, true)
             .into_iter()
             .map(|finding| {
                 let id = match finding.id.as_str() {
                     _ if !of_cases.contains(&finding) => String::new(),
-                    "" => identify_entry("damage", &[finding.kind.as_str()]),
+                    "" => self.identify_damage(present, finding.kind),
                     id => id.to_owned(),
                 };
-                HistoryEntry {
-                    id,
-                    ..HistoryEntry::new(time_of(finding.date), Observation::Finding(finding))
-                }
+                to_entry(id, finding)
             });
-        let readings = present
-            .disclose_odometer_history(gathered)
-            .into_iter()
-            .map(|entry| HistoryEntry {
-                is_notable: entry.reading.disputed,
-                ..HistoryEntry::new(time_of(entry.reading.date), Observation::Reading(entry))
+        let settled = self
+            .list_settled_damage()
+            .map(|(id, finding)| HistoryEntry {
+                is_settled: true,
+                ..to_entry(id.to_owned(), finding)
             });
-        findings.chain(readings).collect()
+        disclosed.chain(settled).collect()
     }
+
+    /// Every odometer reading. The mileage that the case states now cannot be settled, because it
+    /// is corrected at its source.
+    fn list_readings(&self, present: &Case, gathered: &GatheredEvidence) -> Vec<HistoryEntry> {
+        let settled = self.find_settled_readings(present, gathered);
+        let readings = present.list_all_readings(gathered, &settled);
+        let stated = present.list_stated_readings(gathered);
+        let of_others = present.list_readings_of_others(gathered);
+        let known_files: BTreeSet<String> = self
+            .holders_cases()
+            .chain([present])
+            .flat_map(Case::submitted_file_hashes)
+            .collect();
+
+        let new_meter = self.find_new_meter(present, &readings);
+        let to_entry = |entry: CarReading| {
+            let is_stated = stated.iter().any(|reading| entry.repeats(reading));
+            let id = if is_stated || self.is_withheld {
+                String::new()
+            } else {
+                identify_reading(&entry.reading)
+            };
+            HistoryEntry {
+                is_notable: entry.reading.disputed,
+                is_settled: settled.covers(&entry.reading),
+                is_beyond_company: !is_companys_own(&entry) || of_others.contains(&id),
+                known_files: known_files.clone(),
+                id,
+                ..HistoryEntry::new(
+                    time_of(entry.reading.date, present),
+                    Observation::Reading(entry),
+                )
+            }
+        };
+        readings
+            .into_iter()
+            .map(to_entry)
+            .chain(new_meter)
+            .collect()
+    }
+
+    /// The low mileage of a submitted car, if its history shows that it has been driven further.
+    fn find_new_meter(&self, present: &Case, readings: &[CarReading]) -> Option<HistoryEntry> {
+        let present_km = present.vehicle.as_ref()?.odometer_km?;
+        let low = present
+            .list_submitted_mileages()
+            .into_iter()
+            .find(|entry| km_of(entry) == present_km && present_km <= MAX_WATCHED_KM)?;
+
+        let verdict = present
+            .decision
+            .as_ref()?
+            .facts
+            .get(Fact::OdometerVerdict.name());
+        let was_driven = verdict.is_some_and(|verdict| verdict == "meter_replaced")
+            || readings.iter().any(|entry| km_of(entry) > MAX_WATCHED_KM);
+        let is_settled = self.is_settled(NEW_METER);
+
+        (!self.is_withheld && (was_driven || is_settled)).then(|| HistoryEntry {
+            id: NEW_METER.to_owned(),
+            is_settled,
+            is_beyond_company: true,
+            ..HistoryEntry::new(first_submission_of(present), Observation::LowMileage(low))
+        })
+    }
+}
+
+fn time_of(day: Option<PartialDate>, present: &Case) -> OffsetDateTime {
+    day.map_or(present.created_at, |day| start_of_day_in_china(day.first()))
 }
 
 fn first_submission_of(case: &Case) -> OffsetDateTime {
@@ -461,5 +555,8 @@ fn is_lasting_question(blocker: &ExportBlocker) -> bool {
             | BlockerKind::Awarded
             | BlockerKind::RefusalProposed
     );
-    !(is_for_one_case || blocker.refuses_export() || blocker.is_customs_difference())
+    !(is_for_one_case
+        || blocker.is_reopened_settlement()
+        || blocker.refuses_export()
+        || blocker.is_customs_difference())
 }

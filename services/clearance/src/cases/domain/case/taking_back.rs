@@ -1,8 +1,9 @@
-//! Takes back a report that the exporter made by mistake. That corrects the record, so the state chart has no such step.
+//! Takes back a step that was entered by mistake. That corrects the record, so the state chart has no such step.
 
 use time::{Date, OffsetDateTime};
 
 use super::Case;
+use crate::cases::domain::sources::ExportStep;
 use crate::cases::domain::state_chart::State;
 
 impl Case {
@@ -23,6 +24,8 @@ impl Case {
         self.state = State::Certified;
         self.exit = None;
         self.is_exit_reported_afterwards = false;
+        self.by_authority.remove(&ExportStep::CustomsUse);
+        self.by_authority.remove(&ExportStep::Exit);
         self.clear_deregistration_deadline();
     }
 

@@ -19,8 +19,10 @@ use super::inspected::{
 use super::records::{find_damage_missed_by_inspection, find_total_loss, find_unclear_damage};
 use super::{
     CheckRule, ConsistencyCheck, ContradictionSeverity, Explanation, FILING_APPROVAL, Remedy,
-    SEES_CORRECTIONS_SINCE, VehicleSelector, files, self_declared,
+    SEES_CORRECTIONS_SINCE, SEES_SETTLED_READINGS_SINCE, VehicleSelector, files, self_declared,
 };
+use crate::cases::domain::car_history::mileage::list_low_registry_readings;
+use crate::cases::domain::car_history::readings::SettledReadings;
 use CheckRule::{Above, Before, Custom, DaysApart, Order, Outside, Stated, YearsApart};
 use ContradictionSeverity::{Doubtful, Impossible, Unusual};
 
@@ -157,7 +159,9 @@ fn find_placeholder_vin(values: &CaseValues<'_>) -> Option<Explanation> {
 /// Reports that an odometer reading is far below an older one.
 fn find_odometer_rollback(values: &CaseValues<'_>) -> Option<Explanation> {
     let rollback = if values.version >= SEES_CORRECTIONS_SINCE {
-        values.case?.find_odometer_drop(values.gathered?)?
+        values
+            .case?
+            .find_odometer_drop(values.gathered?, &read_settled_readings(values)?)?
     } else {
         values.gathered?.odometer_drop()?
     };
@@ -165,7 +169,13 @@ fn find_odometer_rollback(values: &CaseValues<'_>) -> Option<Explanation> {
 }
 
 fn find_impossible_rise(values: &CaseValues<'_>) -> Option<Explanation> {
-    let (before, now) = values.case?.find_impossible_rise(values.gathered?)?;
+    let (case, gathered) = (values.case?, values.gathered?);
+    let mut registered = Vec::new();
+    if values.version >= SEES_SETTLED_READINGS_SINCE {
+        registered = list_low_registry_readings(gathered);
+    }
+    let settled = read_settled_readings(values)?;
+    let (before, now) = case.find_impossible_rise(gathered, registered, &settled)?;
 
     let mut explanation = quote_readings(&before, &now);
     explanation
@@ -173,6 +183,16 @@ fn find_impossible_rise(values: &CaseValues<'_>) -> Option<Explanation> {
         .push_str(", and nobody drives so far in that time");
     explanation.zh.push_str("，其间不可能行驶如此里程");
     Some(explanation)
+}
+
+/// The readings that were settled when the case was submitted.
+fn read_settled_readings(values: &CaseValues<'_>) -> Option<SettledReadings> {
+    if values.version < SEES_SETTLED_READINGS_SINCE {
+        return Some(SettledReadings::default());
+    }
+    let case = values.case?;
+    let settled = &case.earlier_evidence.settled;
+    Some(SettledReadings::new(settled, case, values.gathered?))
 }
 
 fn quote_readings(before: &Reading, after: &Reading) -> Explanation {

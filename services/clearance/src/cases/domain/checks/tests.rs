@@ -80,6 +80,7 @@ fn reading(km: u32, day: &str, source: &str) -> Reading {
         source: source.into(),
         document: String::new(),
         disputed: false,
+        is_entered_by_exporter: false,
         rounded: false,
     }
 }

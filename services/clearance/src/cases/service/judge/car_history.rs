@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use tongguan_vocabulary::{Tenant, Vin};
 
 use super::Judge;
-use crate::cases::domain::car_history::{CarHistory, VinRecords};
+use crate::cases::domain::car_history::{CarHistory, Settlement, VinRecords};
 use crate::cases::domain::earlier_vin::{EarlierVin, ask_authority_about_earlier_vin};
 use crate::cases::domain::evidence::GatheredEvidence;
 use crate::cases::domain::{Case, sandbox};
@@ -33,6 +33,12 @@ pub(crate) struct CarRecordSet {
 }
 
 impl CarRecordSet {
+    pub(super) fn list_settlements(&self, vin: Vin) -> &[Settlement] {
+        self.by_vin
+            .get(&vin)
+            .map_or(&[], |records| &records.settlements)
+    }
+
     pub(super) fn list_vins_in_other_tenants(&self) -> Vec<Vin> {
         self.by_vin
             .iter()
@@ -76,6 +82,12 @@ impl Judge {
         if usage != HistoryUse::Disclosure {
             for stop in self.read_stop_orders(vins).await? {
                 by_vin.entry(stop.vin).or_default().stops.push(stop);
+            }
+        }
+        if usage == HistoryUse::Submission {
+            for reopening in self.store.list_reopenings(tenant, vins).await? {
+                let records = by_vin.entry(reopening.vin).or_default();
+                records.reopenings.push(reopening);
             }
         }
         Ok(by_vin)
@@ -203,6 +215,7 @@ impl Judge {
             history.questions.extend(earlier.to_blockers(tenant));
             history.records.has_more_cases |= records.has_more_cases;
             history.records.stops.extend(records.stops);
+            history.records.reopenings.extend(records.reopenings);
             // A VIN that was only typed into a draft may be another car's, whose settlements must not pass to this one.
             if earlier.cases.iter().any(|other| other.decision.is_some()) {
                 history.records.settlements.extend(records.settlements);

@@ -12,6 +12,7 @@ use super::evidence_set::to_json;
 use super::judging::Purpose;
 use crate::cases::domain::authorities::find_ban_overridden_without_authority;
 use crate::cases::domain::blocker::{BlockerKind, ExportBlocker};
+use crate::cases::domain::car_history::Reopening;
 use crate::cases::domain::compliance::ComplianceStatus;
 use crate::cases::domain::current_judgement::{CurrentJudgement, PlannedTrip};
 use crate::cases::domain::decision::{ChangeAfterDecision, RulePackReference};
@@ -34,7 +35,7 @@ pub(crate) struct CurrentEvidence {
     pub(super) admitted_bars: DeclaredFacts,
     /// The trip that the contract plans today, if the licensed case was decided for another.
     pub(super) planned_trip: Option<PlannedTrip>,
-    /// What the contract says today about the buyer, where the licensed case was decided for something else.
+    /// The buyer's kind and purpose in today's contract, if the licensed case was decided for others.
     pub(super) changed_buyer_facts: DeclaredFacts,
     pub(super) stored_judgement: Option<CurrentJudgement>,
     /// Stop orders, and the bans and alarms of the registry.
@@ -144,6 +145,7 @@ impl Judge {
         let vehicles = self.peers.get_vehicles(tenant, &vins).await?;
         let compliance_statuses = self.store.find_compliance_of_cases(tenant, cases).await?;
         let stop_orders = self.current_stop_orders(tenant, cases).await?;
+        let reopenings = self.read_reopenings(tenant, cases).await?;
         let authorities = self.callers.authorities();
         let mut admitted_bars = self
             .store
@@ -167,6 +169,11 @@ impl Judge {
                 tenant,
                 case,
                 vehicle.as_ref(),
+            );
+            blockers.extend(
+                reopenings
+                    .iter()
+                    .filter_map(|reopening| reopening.to_blocker(case)),
             );
             // The export under this case does not stand against it.
             blockers.retain(|blocker| {
@@ -193,6 +200,22 @@ impl Judge {
             });
         }
         Ok(current)
+    }
+
+    /// Reads the settlements that were taken back. Only a case that relied on one needs them.
+    async fn read_reopenings(
+        &self,
+        tenant: &Tenant,
+        cases: &[&Case],
+    ) -> Result<Vec<Reopening>, Error> {
+        let vins: Vec<Vin> = cases
+            .iter()
+            .filter(|case| {
+                !case.earlier_evidence.settled.is_empty() || !case.waived_blockers.is_empty()
+            })
+            .flat_map(|case| case.former_vins.iter().copied().chain([case.vin]))
+            .collect();
+        Ok(self.store.list_reopenings(tenant, &vins).await?)
     }
 
     /// Completes the evidence with the inspections, and returns the rule packs in force.

@@ -11,7 +11,7 @@ use super::Judge;
 use super::car_history::{CarRecordSet, HistoryUse};
 use super::evidence_set::EvidenceSet;
 use crate::cases::domain::blocker::{BlockerKind, BlockerOrigin, ExportBlocker};
-use crate::cases::domain::car_history::CarHistory;
+use crate::cases::domain::car_history::{CarHistory, Settlement};
 use crate::cases::domain::correction::{
     self, ChangedValues, Correction, CorrectionStatus, CurrentSubmission, EarlierSubmission, Gain,
     SubmissionChanges,
@@ -35,6 +35,12 @@ pub(crate) struct ScreeningRecords {
     /// By the digest of the file, or of the report's number.
     file_owners: BTreeMap<String, FileOwner>,
     disputed_exports: Vec<DisputedExport>,
+}
+
+impl ScreeningRecords {
+    pub(crate) fn list_settlements(&self, vin: Vin) -> &[Settlement] {
+        self.cars.list_settlements(vin)
+    }
 }
 
 impl Judge {
@@ -108,7 +114,7 @@ impl Judge {
             .compare_with_earlier_submissions(case, evidence, &history, &mut blockers)
             .await?;
         case.blockers = blockers;
-        history.record_submission(case, gathered);
+        history.record_submission(case, gathered, &evidence.facts);
 
         if self.callers.authorities().has_authority_for(tenant) {
             let question = paper_report::ask_authority(case, gathered, &case.earlier_evidence);
