@@ -13,8 +13,8 @@ use tongguan_vocabulary::PartialDate;
 
 pub use findings::{day_of_finding, encode_car_readings, encode_findings, has_confirmed_damage};
 pub use repair_records::{
-    PRINTOUT_PARTY, build_history_request, convert_history, downsample_odometer_readings,
-    has_configured_source, to_reading_source,
+    PRINTOUT_PARTY, build_history_request, convert_history, convert_history_without,
+    downsample_odometer_readings, has_configured_source, to_reading_source,
 };
 pub use reports::{convert_inspection, convert_inspection_history, is_unanswered};
 pub use vehicle::{

@@ -212,6 +212,11 @@ impl Draft {
         }
     }
 
+    /// True if the cars differ in this value of the whole paper.
+    pub fn is_unshared(&self, name: &str) -> bool {
+        self.record.unshared_values.contains_key(name)
+    }
+
     /// True if the paper can be written.
     pub fn is_ready(&self) -> bool {
         self.missing.is_empty() && self.obstacles.is_empty()

@@ -193,11 +193,21 @@ pub enum Error {
         "the history of this car has no open entry with this entry_id: read it with GetCarHistory"
     )]
     NoOpenEntry,
+    /// The entry is unknown, or not settled.
+    #[error(
+        "the history of this car has no settled entry with this entry_id: read it with GetCarHistory"
+    )]
+    NoSettledEntry,
+    /// There is no exit to correct.
+    #[error("this case has no recorded exit")]
+    NoRecordedExit,
     /// The state chart does not allow the step.
     #[error(transparent)]
     Illegal(#[from] IllegalTransition),
     /// Only an expired case is renewed.
-    #[error("the case is {state}, and only an expired case can be renewed")]
+    #[error(
+        "the case is {state}, and only an expired case can be renewed; with revoke_certificate, a certified or an invalidated one too"
+    )]
     NotExpired {
         /// The current state.
         state: &'static str,
@@ -482,6 +492,8 @@ impl Error {
             Self::Illegal(_)
             | Self::NoPendingOverride
             | Self::NoOpenEntry
+            | Self::NoSettledEntry
+            | Self::NoRecordedExit
             | Self::NotExpired { .. }
             | Self::BatchIllegal { .. }
             | Self::Objection(PermissionObstacle::EvidenceChanged { .. }) => {

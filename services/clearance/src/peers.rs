@@ -27,7 +27,7 @@ use tonic::{Code, Request, Status};
 pub(crate) use trade::ChargeEstimate;
 pub(crate) use watch::{ActiveRulePack, PeerEvent};
 
-use crate::cases::domain::car_history::readings::SettledReadings;
+use crate::cases::domain::car_history::CarHistory;
 use crate::cases::domain::evidence::{
     FactMap, GatheredEvidence, InspectionHistory, MaintenanceEvidence, MarketVerdict,
     RulesEvaluation, VehicleEvidence,
@@ -181,10 +181,11 @@ impl PeerClients {
         tenant: &Tenant,
         case: &Case,
         gathered: &GatheredEvidence,
-        settled: &SettledReadings,
+        car_history: &CarHistory,
     ) -> Result<MaintenanceEvidence, PeerError> {
+        let settled = car_history.find_settled_readings(case, gathered);
         let request =
-            requests::build_history_request(case, gathered, settled, self.maintenance_wait);
+            requests::build_history_request(case, gathered, &settled, self.maintenance_wait);
         let mut client = MaintenanceLookupClient::new(self.peers.maintenance.clone());
 
         match client
@@ -198,7 +199,9 @@ impl PeerClients {
             Ok(response) => {
                 let history = response.into_inner();
                 let has_source = evidence::has_configured_source(&history);
-                let mut records = evidence::convert_history(history);
+                let ignored = car_history.find_readings_settled_by_authority(case, gathered);
+                let mut records =
+                    evidence::convert_history_without(history, |reading| ignored.covers(reading));
                 maintenance_printout::add_finding_if_records_unavailable(
                     &mut records,
                     case,

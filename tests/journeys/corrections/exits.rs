@@ -16,7 +16,7 @@ const OWN_CUSTOMS: Person = Person {
 };
 
 /// A car that was certified on 2 March, and whose exit on that day is recorded on 7 March.
-async fn export_car(platform: &Platform) -> Car<'_> {
+pub(super) async fn export_car(platform: &Platform) -> Car<'_> {
     let declaration = "940220260000000001";
     let mut car = Car::take_on(platform, TO_KAZAKHSTAN).await;
     car.submit().await;
@@ -113,7 +113,7 @@ async fn car_that_was_shut_out_of_its_ship_gets_a_new_case() {
     assert!(car.find_entry(AUTHORITY, "EXIT_TAKEN_BACK").await["text"].is_string());
     assert_eq!(
         refusal_of(&car.take_back_exit(CUSTOMS).await),
-        "INVALID_FIELDS"
+        "ILLEGAL_TRANSITION"
     );
     car.reopen(Reopening::Renewal).await;
     assert_eq!(car.submit().await["state"], READY);

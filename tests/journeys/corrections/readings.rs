@@ -5,8 +5,11 @@ use tongguan_access::Role;
 
 use super::actions::Action;
 use super::car::{Car, READY, date, km, list_objections, start_platform, start_without_authority};
+use super::exits::export_car;
 use super::reopening::Reopening;
-use crate::platform::{AUTHORITY, EXPORTER, OWN_OFFICER, Person, TO_KAZAKHSTAN, refusal_of};
+use crate::platform::{
+    AUTHORITY, EXPORTER, OWN_OFFICER, Person, Platform, TO_KAZAKHSTAN, refusal_of, sample_car,
+};
 
 const WENT_BACK: &str = "CHECK-ODOMETER-WENT-BACK";
 const TOO_FAST: &str = "CHECK-ODOMETER-ROSE-TOO-FAST";
@@ -220,6 +223,144 @@ async fn company_cannot_settle_an_authoritys_reading_through_a_copy_of_its_own()
     let inspected = car.data["inspection"]["vehicle"]["odometer"]["value"].as_u64();
     let stated = car.find_reading(inspected.unwrap() as u32).await;
     assert!(stated["entryId"].is_null(), "{stated}");
+    platform.stop().await;
+}
+
+/// Starts a company's own installation, in which the repair records of every car that is taken on
+/// have these readings, one for each month of 2025 from June on.
+async fn start_with_repair_records(readings_km: &[u32]) -> Platform {
+    let mut sample = sample_car(TO_KAZAKHSTAN);
+    let visits: Vec<Value> = (6..)
+        .zip(readings_km)
+        .map(|(month, reading_km)| {
+            let mut visit = sample["simulated_records"]["file"]["visits"][0].clone();
+            visit["intake"] = json!(format!("2025{month:02}10"));
+            visit["list"] = json!(format!("JS2025{month:02}100100"));
+            visit["mileage"] = json!(reading_km.to_string());
+            visit
+        })
+        .collect();
+    sample["simulated_records"]["file"] = json!({ "vin": "LSVAB2*", "visits": visits });
+
+    let platform = Platform::with_car_and_settings(sample, |settings| {
+        settings.data.simulate_national_records = Some(true);
+        settings.clearance.service.no_authority = true;
+    })
+    .await;
+    let company = json!({ "company": platform.car["exporter"] });
+    platform.post(EXPORTER, "/v1/company:save", company).await;
+    platform
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn company_cannot_settle_the_repair_records_through_a_copy_of_its_own() {
+    let platform = start_with_repair_records(&[150_000]).await;
+    let mut car = Car::take_on(&platform, TO_KAZAKHSTAN).await;
+    car.record_reading(150_000, date(2025, 6, 10), "DECLARED")
+        .await;
+    car.inspect(car.write_report()).await;
+    car.play(Action::ReplacePrintout).await;
+    let entry = car.find_reading(150_000).await;
+    assert_eq!(
+        refusal_of(&car.change_entry(OWNER, "settle", &entry).await),
+        ""
+    );
+
+    assert!(list_objections(&car.submit().await).contains(&WENT_BACK));
+
+    car.reopen(Reopening::NewCase).await;
+    assert_ne!(car.find_reading(150_000).await["settled"], true);
+    platform.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn settled_reading_of_a_shop_hides_no_other() {
+    let platform = start_with_repair_records(&[120_000, 125_000]).await;
+    let mut car = Car::take_on(&platform, TO_KAZAKHSTAN).await;
+    car.submit().await;
+    let entry = car.find_reading(125_000).await;
+    assert_eq!(
+        refusal_of(&car.change_entry(AUTHORITY, "settle", &entry).await),
+        ""
+    );
+
+    assert!(list_objections(&car.submit().await).contains(&WENT_BACK));
+    assert!(car.list_disclosed_readings().await.contains("120000"));
+    platform.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn company_does_not_settle_again_what_an_authority_reopened() {
+    let platform = start_without_authority().await;
+    let mut car = Car::take_on(&platform, TO_KAZAKHSTAN).await;
+    car.make_slip(Slip::ExtraDigitInRegistry).await;
+    car.play(Action::ReplacePrintout).await;
+    let entry = car.find_reading(HIGH_KM).await;
+    car.change_entry(OWNER, "settle", &entry).await;
+    car.change_entry(AUTHORITY, "reopen", &entry).await;
+
+    let again = car.change_entry(OWNER, "settle", &entry).await;
+
+    assert_eq!(refusal_of(&again), "AUTHORITY_REQUIRED");
+    platform.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn reopening_under_a_mistyped_vin_suspends_the_certificate_of_the_right_one() {
+    let platform = start_platform(|_| {}).await;
+    let mut car = Car::take_on(&platform, TO_KAZAKHSTAN).await;
+    car.make_slip(Slip::OtherCarsPrintout).await;
+    let entry = car.find_reading(HIGH_KM).await;
+    car.change_entry(AUTHORITY, "settle", &entry).await;
+    let reopen_path = car.case_path("/history:reopen");
+    car.play(Action::CorrectVin).await;
+    if car.submit().await["state"] != READY {
+        car.permit(AUTHORITY).await;
+    }
+    assert_eq!(car.certify().await["verdict"], "VERDICT_VALID");
+
+    let request = json!({ "entryId": entry["entryId"], "reason": "the printout was this car's" });
+    platform.post(AUTHORITY, &reopen_path, request).await;
+
+    platform
+        .wait_for(EXPORTER, &car.certificate_path("").await, |certificate| {
+            certificate["state"] == "STATE_SUSPENDED"
+        })
+        .await;
+    platform.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn permission_after_a_settlement_ends_with_its_reopening() {
+    let platform = start_platform(|_| {}).await;
+    let mut car = Car::take_on(&platform, TO_KAZAKHSTAN).await;
+    car.make_slip(Slip::OtherCarsPrintout).await;
+    let entry = car.find_reading(HIGH_KM).await;
+    car.change_entry(AUTHORITY, "settle", &entry).await;
+    assert_eq!(car.permit(AUTHORITY).await["state"], READY);
+
+    car.change_entry(AUTHORITY, "reopen", &entry).await;
+
+    platform
+        .wait_for(EXPORTER, &car.case_path(""), |case| case["state"] != READY)
+        .await;
+    platform.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn authority_marks_the_stated_mileage_as_wrong_after_the_exit() {
+    let platform = start_platform(|_| {}).await;
+    let car = export_car(&platform).await;
+    let entry = car.find_reading(52_340).await;
+
+    let settled = car.change_entry(AUTHORITY, "settle", &entry).await;
+
+    assert_eq!(refusal_of(&settled), "");
+    let readings = car.list_disclosed_readings().await;
+    assert!(
+        readings.contains("52340") && readings.contains("takenBack"),
+        "{readings}"
+    );
     platform.stop().await;
 }
 

@@ -46,7 +46,7 @@ async fn reopened_difference_takes_the_permission_back_and_asks_only_once() {
 
     car.change_entry(AUTHORITY, "reopen", &entry).await;
 
-    assert_eq!(refusal_of(&too_early), "INVALID_FIELDS");
+    assert_eq!(refusal_of(&too_early), "ILLEGAL_TRANSITION");
     platform
         .wait_for(EXPORTER, &car.case_path(""), |case| case["state"] != READY)
         .await;
@@ -82,6 +82,22 @@ async fn settled_flood_hides_no_later_one_and_can_be_reopened() {
     assert_ne!(second["entryId"], first["entryId"]);
     car.change_entry(AUTHORITY, "settle", &second).await;
     assert_eq!(car.list_disclosed_findings().await, [""; 0]);
+    platform.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn dismissed_flood_hides_no_later_one() {
+    let platform = start_platform(|_| {}).await;
+    let mut car = Defect::AdmittedFlood.show(&platform).await;
+    let id = text(&car.reports[0]["id"]).to_owned();
+    car.play(Action::SupersedeReport).await;
+    car.post_form(AUTHORITY, "dismiss", &format!("id={id}"))
+        .await;
+    assert_eq!(car.list_disclosed_findings().await, [""; 0]);
+
+    car.declare_flood_and_remove_it().await;
+
+    assert_eq!(car.list_disclosed_findings().await, ["FLOOD TAKEN_BACK"]);
     platform.stop().await;
 }
 
@@ -127,5 +143,20 @@ async fn car_keeps_its_files_and_its_typed_report_under_a_corrected_vin() {
             list_objections(&before)
         );
     }
+    platform.stop().await;
+}
+
+#[tokio::test(flavor = "multi_thread", worker_threads = 2)]
+async fn mistyped_fact_lets_no_officer_permit_a_stolen_car() {
+    let platform = start_platform(|_| {}).await;
+    let mut car = Car::take_on(&platform, TO_KAZAKHSTAN).await;
+    car.facts["vehicle.emission_standard.euro"] = json!(5);
+    car.facts["vehicle.stolen"] = json!(true);
+    assert!(list_objections(&car.submit().await).contains(&"INVALID_FIELDS"));
+
+    let refusal = car.permit(AUTHORITY).await;
+
+    assert!(refusal.to_string().contains("CN-BAN-4"), "{refusal}");
+    assert_ne!(car.case().await["state"], READY);
     platform.stop().await;
 }

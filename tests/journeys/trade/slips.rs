@@ -96,14 +96,18 @@ async fn download_keeps_the_papers_of_a_car_that_has_left(settings: Settings) {
         .await;
     office.issue("invoice", &[&id]).await;
 
-    assert_eq!(office.review_papers().await, [(0, 0); 2]);
+    assert_eq!(office.review_papers().await, [(0, 0); 3]);
+    office.set_price(&id, "9000").await;
+    assert_eq!(office.issue("invoice", &[&id]).await, "HY-2026-0041/1");
+    let invoice = format!("/v1/papers/invoice?caseIds={id}&language=en");
+    assert_contains_all(&office.read_pdf(&invoice).await, &["Account 1111"]);
+
     let paper_id = office.review_invoices().await[0]["paperId"].take();
     office
         .post("/v1/papers:issue", json!({ "paperId": paper_id }))
         .await;
-    assert_eq!(office.list_invoices().await, ["HY-2026-0041/1"]);
-    office.set_price(&id, "9000").await;
-    assert_eq!(office.issue("invoice", &[&id]).await, "HY-2026-0041/2");
+    assert_eq!(office.list_invoices().await, ["HY-2026-0041/2"]);
+    assert_contains_all(&office.read_pdf(&invoice).await, &["Account 2222"]);
     office.server.stop().await;
 }
 

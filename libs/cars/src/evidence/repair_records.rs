@@ -37,10 +37,26 @@ pub fn has_configured_source(history: &maintenance::History) -> bool {
 
 /// Converts the maintenance service's repair history into the evidence that rules read: the odometer verdict, signs of damage,
 /// and findings.
-pub fn convert_history(mut history: maintenance::History) -> Maintenance {
+pub fn convert_history(history: maintenance::History) -> Maintenance {
+    convert_history_without(history, |_| false)
+}
+
+/// Like [`convert_history`], but settled readings take no part in the two that contradict each
+/// other. A typing error thus hides no other reading.
+pub fn convert_history_without(
+    mut history: maintenance::History,
+    is_settled: impl Fn(&Reading) -> bool,
+) -> Maintenance {
     use maintenance::finding::Code;
     use maintenance::odometer_analysis::Verdict;
-    let odometer = history.odometer.take().unwrap_or_default();
+    let mut odometer = history.odometer.take().unwrap_or_default();
+    odometer.readings.retain(|judged| {
+        let reading = judged
+            .reading
+            .as_ref()
+            .and_then(convert_maintenance_reading);
+        !reading.is_some_and(|reading| is_settled(&reading))
+    });
     let has_finding = |code: Code| {
         history
             .findings

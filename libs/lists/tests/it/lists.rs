@@ -228,13 +228,13 @@ fn unreadable_cell_is_reported_with_the_allowed_values() {
 }
 
 #[test]
-fn wrong_check_digit_is_kept_and_warned_of_with_a_suggestion() {
+fn wrong_check_digit_is_kept_and_warned_of_without_a_guess() {
     let list = read_list("车架号,品牌\nLSVTGE015N0001001,大众牌\n".as_bytes()).unwrap();
 
     let row = &list.rows[0];
     assert_eq!((row.vin(), row.faults.len()), ("LSVTGE015N0001001", 0));
     assert!(
-        row.warnings[0].to_string().contains("LSVTGE011N0001001"),
+        row.warnings[0].reason == "有一位字符有误（校验位不符），请对照登记证书核对",
         "{:?}",
         row.warnings
     );

@@ -7,7 +7,31 @@ use crate::amount::USUAL_DECIMALS;
 use crate::consignment::{COSTS, TAX_LINE, add_total_in_words, add_totals, depends_on_other_cars};
 use crate::record::{DECIMALS, Record, TemplateValue, Values};
 
+impl PrintedValue {
+    /// True for the exporter's own data, such as its address or its bank.
+    pub fn is_about_company(&self) -> bool {
+        self.name.starts_with("exporter.")
+    }
+}
+
 impl Draft {
+    /// This draft with the exporter's own data as an earlier print has them.
+    #[must_use]
+    pub fn with_company_of(&self, earlier_print: &[PrintedValue]) -> Self {
+        let of_company = earlier_print
+            .iter()
+            .filter(|printed| printed.is_about_company());
+        let restored = Self::new(&self.library, self.kind, self.restore_record(of_company));
+
+        let mut draft = Self {
+            content: restored.content,
+            record: restored.record,
+            ..self.clone()
+        };
+        draft.printed.extend(restored.printed);
+        draft
+    }
+
     /// This draft with the values of an earlier print of the same cars in place of today's. Version 0.3.0 and earlier stored
     /// these values, but no copy.
     #[must_use]

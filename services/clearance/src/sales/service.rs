@@ -290,7 +290,11 @@ impl Sales {
             }
             Replacement::Renewal => {
                 let has_successor = is_own && id != case.id;
+                let has_same_buyer = terms.contract.is_some()
+                    || open.trade.terms_of_today().buyer_id()
+                        == car.trade.terms_of_today().buyer_id();
                 let is_same_sale = terms.contract == car.trade.terms.contract
+                    && has_same_buyer
                     && open.case.destination == case.destination;
                 if has_successor && !is_same_sale {
                     return Err(changed_meanwhile());

@@ -8,13 +8,13 @@ use tongguan_vocabulary::{Tenant, Vin};
 use super::Worker;
 use super::case_in_progress::CaseInProgress;
 use crate::cases::domain::Case;
-use crate::cases::domain::car_history::readings::SettledReadings;
 use crate::cases::domain::evidence::{InspectionHistory, RulesEvaluation, VehicleEvidence};
 use crate::cases::domain::journal::{StepKind, StepOutcome};
 use crate::cases::domain::reconcile::reconcile_sources;
 use crate::cases::domain::sandbox::{self, ForcedState};
 use crate::cases::service::judge::evidence_set::{EvidenceSet, StepOutput};
 use crate::cases::service::judge::screening::ScreeningRecords;
+use crate::error::Error;
 
 /// Concurrent evaluations for one tenant. The rules service records concurrent ones in one commit.
 const MAX_CONCURRENT_EVALUATIONS: usize = 32;
@@ -166,11 +166,24 @@ impl Worker {
             return StepResult::from_lookup(None, StepOutput::Maintenance, String::new());
         }
 
-        let settled =
-            SettledReadings::of_today(histories.list_settlements(case.vin), case, gathered);
+        let car_history = match self
+            .judge
+            .read_whole_history(histories, case, gathered)
+            .await
+        {
+            Ok(car_history) => car_history,
+            Err(Error::Peer(error)) => return wait_for_peer(error.peer(), &error),
+            Err(error) => {
+                return StepResult::Wait {
+                    peer: "clearance",
+                    message: format!("the car's history could not be read: {error}"),
+                    retry_after_seconds: None,
+                };
+            }
+        };
         match self
             .peers
-            .look_up_maintenance(tenant, case, gathered, &settled)
+            .look_up_maintenance(tenant, case, gathered, &car_history)
             .await
         {
             Ok(history) if history.is_outage() => {

@@ -27,7 +27,7 @@ use super::evidence::{FactMap, GatheredEvidence};
 use super::stop_order::StopOrder;
 
 pub use holds::STRANGERS_CLAIM;
-use readings::list_readings_of_drop;
+use readings::{list_readings_of_drop, prefer_copy_of_repair_records};
 pub use settlements::{Reopening, Settlement};
 
 /// The records of one VIN in this service, from all tenants.
@@ -39,7 +39,7 @@ pub struct VinRecords {
     pub has_more_cases: bool,
     /// The settlements that hold for the reading tenant.
     pub settlements: Vec<Settlement>,
-    /// The settlements that were taken back. Only a submission reads them.
+    /// The settlements that were taken back. A disclosure does not read them.
     pub reopenings: Vec<Reopening>,
     /// The stop orders, lifted ones included.
     pub stops: Vec<StopOrder>,
@@ -211,10 +211,9 @@ impl CarHistory {
             .find(|drop| !settled.covers_drop(drop))
             .or(new_drop.as_ref())
             .or_else(|| stored_drops().next())
-            .map(|drop| Box::new(drop.clone()));
+            .map(|drop| Box::new(prefer_copy_of_repair_records(drop, gathered).clone()));
 
-        let mut settled_entries =
-            present.list_valid_settlements(&self.records.settlements, gathered);
+        let mut settled_entries = self.list_valid_settlements(present, gathered);
         settled_entries.extend(self.list_mistyped_entries(present));
 
         EarlierEvidence {
@@ -231,6 +230,7 @@ impl CarHistory {
                 .collect(),
             submitted_mileages,
             settled: settled_entries,
+            settled_under: self.list_other_vins_of_settlements(present),
             restated_findings: earlier()
                 .flat_map(|evidence| evidence.restated_findings.iter().cloned())
                 .collect(),
@@ -257,7 +257,7 @@ impl CarHistory {
         evidence.add_submitted_mileage(gathered);
         evidence
             .restated_findings
-            .extend(self.list_restated_findings(facts));
+            .extend(self.list_restated_findings(facts, gathered));
         self.update_supervision(present);
         present.is_self_settled = self
             .records

@@ -192,11 +192,15 @@ impl Decision {
             || self.market_verdict == MarketOutcome::Prohibited
     }
 
+    /// Returns true if China's rules gave no verdict, as when they refused a fact.
+    pub fn is_unjudged(&self) -> bool {
+        self.china_verdict == MarketOutcome::default()
+    }
+
     /// Names what only an authority's officer may waive: an unmet legal requirement, or the fact that China's rules did not judge the
     /// case. `None` if there is no such matter.
     pub fn find_reason_needing_authority(&self) -> Option<String> {
-        // The default outcome is the empty one, which means that there is no verdict.
-        if self.china_verdict == MarketOutcome::default() {
+        if self.is_unjudged() {
             return Some("China's rules did not judge this case".to_owned());
         }
         let requirement = self.reasons.iter().find(|reason| reason.needs_authority());

@@ -5,6 +5,7 @@
 use std::collections::BTreeSet;
 
 use serde::{Deserialize, Serialize};
+use tongguan_vocabulary::Vin;
 use tongguan_vocabulary::evidence::{CarReading, OdometerDrop, ReadingOrigin};
 use uuid::Uuid;
 
@@ -32,7 +33,11 @@ pub struct EarlierEvidence {
     /// The ids of the history's entries that no longer count.
     #[serde(skip_serializing_if = "BTreeSet::is_empty")]
     pub settled: BTreeSet<String>,
-    /// The ids of the settled findings whose kind of damage a later submission stated again.
+    /// The earlier VINs under which entries were settled.
+    #[serde(skip_serializing_if = "BTreeSet::is_empty")]
+    pub settled_under: BTreeSet<Vin>,
+    /// The ids of the settled or dismissed findings whose kind of damage a later submission stated
+    /// again.
     #[serde(skip_serializing_if = "BTreeSet::is_empty")]
     pub restated_findings: BTreeSet<String>,
     /// True if an officer has ended the alarm that a stranger claims the car.

@@ -183,4 +183,28 @@ impl RulesEvaluation {
             Self::Refused { .. } => &[],
         }
     }
+
+    /// True if China's pack or the market's prohibits the export.
+    pub fn is_prohibited(&self) -> bool {
+        let mut verdicts = self.verdicts().iter();
+        verdicts.any(|verdict| verdict.outcome == MarketOutcome::Prohibited)
+    }
+
+    /// The facts without those that were refused; `None` if none of them was.
+    pub fn remove_refused_facts(&self, facts: &FactMap) -> Option<FactMap> {
+        let Self::Refused { fields, .. } = self else {
+            return None;
+        };
+
+        let mut readable = facts.clone();
+        for field in fields {
+            let path = field.strip_prefix("facts.").unwrap_or(field);
+            readable.retain(|name, _| {
+                !path
+                    .strip_prefix(name.as_str())
+                    .is_some_and(|rest| rest.starts_with([':', '[', '.']))
+            });
+        }
+        (readable.len() < facts.len()).then_some(readable)
+    }
 }

@@ -115,8 +115,7 @@ pub fn disclose_findings(
 
 /// The damage that a case's decision read, or that a correction removed without a second party's confirmation. It counts as taken
 /// back, so any source that still states it goes first.
-pub(super) fn find_submitted_damage(case: &Case, gathered: &GatheredEvidence) -> Vec<CarFinding> {
-    let reports = &gathered.other_reports;
+pub(super) fn find_submitted_damage(case: &Case) -> Vec<CarFinding> {
     // The decision and the corrections of such a case hold what the car's holder declared.
     if case.is_about_strangers_car() {
         return Vec::new();
@@ -136,7 +135,6 @@ pub(super) fn find_submitted_damage(case: &Case, gathered: &GatheredEvidence) ->
         findings.extend(damage_in_fact(before.as_ref(), FindingSource::TakenBack));
     }
 
-    findings.retain(|finding| !reports.dismissed_findings.contains(&finding.kind));
     findings
 }
 

@@ -159,12 +159,16 @@ pub(crate) async fn reopen_settlements(
             .bind(&settlement.entry)
             .execute(&mut **connection))?;
     }
-    execute!(&mut *tx, |connection| sqlx::query(INSERT)
-        .bind(reopening.vin.as_str())
-        .bind(choose_realm(tenant, reopening.by_authority))
-        .bind(&reopening.entry)
-        .bind(reopening.id)
-        .bind(reopening.waived_blocker.as_deref())
-        .execute(&mut **connection))?;
+
+    let settled_under = settlements.iter().map(|settlement| settlement.vin);
+    for vin in settled_under.chain([reopening.vin]) {
+        execute!(&mut *tx, |connection| sqlx::query(INSERT)
+            .bind(vin.as_str())
+            .bind(choose_realm(tenant, reopening.by_authority))
+            .bind(&reopening.entry)
+            .bind(reopening.id)
+            .bind(reopening.waived_blocker.as_deref())
+            .execute(&mut **connection))?;
+    }
     Ok(())
 }

@@ -9,7 +9,6 @@ use super::exits::check_event_date;
 use super::requests::{ExitCorrection, TakeBackExitRequest};
 use crate::cases::domain::Case;
 use crate::cases::domain::exit::VehicleExit;
-use crate::cases::domain::sources::ExportStep;
 use crate::cases::store::AuditEvent;
 use crate::certificates::domain::certificate::{CertificateRefusal, CertificateState};
 use crate::certificates::store::IssuedCertificate;
@@ -36,8 +35,8 @@ impl Certificates {
         );
 
         let change = |case: &mut Case, issued: Option<&mut IssuedCertificate>| {
-            let recorded = case.exit.clone().ok_or_else(no_exit_error)?;
-            if case.by_authority.contains(&ExportStep::Exit) {
+            let recorded = case.exit.clone().ok_or(Error::NoRecordedExit)?;
+            if case.may_have_left_by_authority() {
                 self.ensure_recording_authority(caller, case)?;
             }
 
@@ -130,9 +129,12 @@ impl Certificates {
             case.ok_or(Error::CaseNotFound { id })
         };
 
-        let certificate = read_case().await?.certificate.ok_or_else(no_exit_error)?;
+        let certificate = read_case()
+            .await?
+            .certificate
+            .ok_or(Error::NoRecordedExit)?;
         let check = |case: &Case| {
-            case.exit.as_ref().ok_or_else(no_exit_error)?;
+            case.exit.as_ref().ok_or(Error::NoRecordedExit)?;
             if case.may_have_left_by_authority() {
                 self.ensure_recording_authority(caller, case)?;
             }
@@ -152,9 +154,4 @@ impl Certificates {
         }
         Err(CertificateRefusal::RecordedByAuthority.into())
     }
-}
-
-fn no_exit_error() -> Error {
-    let fault = FieldFault::unmet_condition("names a case that has no recorded exit");
-    Error::invalid_field("case_id", fault)
 }

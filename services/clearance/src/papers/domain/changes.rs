@@ -59,6 +59,12 @@ impl IssueHistory {
         })
     }
 
+    /// True if the paper is about finished sales only.
+    pub fn have_all_cars_left(&self, print: &PrintedPaper) -> bool {
+        let cars = self.cars.current_cases(&print.case_ids);
+        cars.iter().all(|id| self.cars.has_left(*id))
+    }
+
     /// Besides its values, an issued paper changes when it loses or gains a car, and a packing list
     /// when its cars get another invoice.
     fn compare(
@@ -75,12 +81,8 @@ impl IssueHistory {
             if draft.kind == Kind::ProformaInvoice {
                 changes.retain(changes_the_offer);
             }
-            // A company's new address or bank account does not make the papers of finished sales
-            // wrong.
-            let is_about_company = |change: &Change| change.printed.name.starts_with("exporter.");
-            if cars.iter().all(|id| self.cars.has_left(*id)) && changes.iter().all(is_about_company)
-            {
-                changes.clear();
+            if self.have_all_cars_left(print) {
+                changes.retain(|change| changes_finished_sale(draft, change));
             }
         }
 
@@ -104,6 +106,14 @@ impl IssueHistory {
         }
         changes
     }
+}
+
+/// False for a company's new address or bank account, and for a value in which the cars differ if
+/// the print left it out, as those of version 0.5.0 did.
+fn changes_finished_sale(draft: &Draft, change: &Change) -> bool {
+    let printed = &change.printed;
+    let was_left_out = printed.value.is_empty() && draft.is_unshared(&printed.name);
+    !printed.is_about_company() && !was_left_out
 }
 
 /// False for the ordinary progress after a pro forma invoice: the car is measured and described, and its route is settled.

@@ -88,8 +88,17 @@ impl Papers {
         history: &IssueHistory,
         intent: IssueIntent,
     ) -> Result<Result<PrintedPaper, IssueObstacle>, Error> {
+        let mut to_print = draft.clone();
         match self.plan_issue(chosen, draft, history, &intent).await? {
             Ok(IssuePlan::Unchanged(_)) => {}
+            // Only a clerk who asks for the revision gives a finished sale another bank account.
+            Ok(IssuePlan::Revise(paper))
+                if !matches!(intent, IssueIntent::Revise(_))
+                    && history.have_all_cars_left(&paper.latest) =>
+            {
+                ensure_ready(draft)?;
+                to_print = draft.with_company_of(&paper.latest.values);
+            }
             // Another call may just have issued the number for these cars. Only the store can tell, under its lock.
             Ok(_) | Err(IssueObstacle::NumberInUse(_)) => ensure_ready(draft)?,
             Err(IssueObstacle::OnInvoicesOfEndedSales(overlaps)) => {
@@ -105,7 +114,7 @@ impl Papers {
             Err(obstacle) => return Ok(Err(obstacle)),
         }
         let issue = self
-            .prepare_issue(chosen, draft.clone(), history, intent)
+            .prepare_issue(chosen, to_print, history, intent)
             .await?;
         self.store.issue_print(&issue).await
     }

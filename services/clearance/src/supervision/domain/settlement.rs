@@ -1,5 +1,9 @@
 //! Who may settle or reopen an entry of a car's history, and what follows for the case at once.
 
+use std::collections::BTreeSet;
+
+use tongguan_vocabulary::Tenant;
+
 use super::{DecisionContext, OfficerAction, OfficerActionError};
 use crate::cases::domain::Case;
 use crate::cases::domain::car_history::timeline::{HistoryEntry, Observation};
@@ -12,7 +16,15 @@ pub enum SettlementChange {
     /// An entry is settled.
     Settle(Settlement),
     /// These settlements of one entry are taken back.
-    Reopen(Reopening, Vec<Settlement>),
+    Reopen {
+        /// The officer's word.
+        reopening: Reopening,
+        /// The settlements that it ends.
+        settlements: Vec<Settlement>,
+        /// The exporters that had the car, each with its tenant. Any of their cases may be this car
+        /// under a corrected VIN.
+        exporters: BTreeSet<(Tenant, String)>,
+    },
 }
 
 /// Ends an entry for this case and for the car's later ones. Where no authority works, the company may be one person, who then needs
@@ -38,7 +50,11 @@ pub fn settle_entry(
         return Err(obstacle.into());
     }
     if !by_authority && !context.has_stored_file_besides(&entry.known_files) {
-        let matter = "this entry was recorded against the car".to_owned();
+        let matter = match entry.observation {
+            Observation::Reading(_) => "this reading stood when the car was last submitted",
+            _ => "this entry was recorded against the car",
+        };
+        let matter = matter.to_owned();
         return Err(PermissionObstacle::NewDocumentRequired { matter }.into());
     }
 
@@ -53,8 +69,10 @@ pub fn settle_entry(
         Observation::Stop => lift_stop(case, context, action, &entry.id),
         _ => {}
     }
-    case.waived_blockers
-        .extend(entry.waived_blocker().map(str::to_owned));
+    // An officer who permits a waiting case afterwards relies on the settlement too.
+    if entry.waived_blocker().is_some() || case.can_be_submitted() && case.decision.is_some() {
+        case.waived_blockers.insert(entry.waiver_id().to_owned());
+    }
     case.is_self_settled |= !by_authority;
 
     let mut history = history.clone();
@@ -94,15 +112,15 @@ pub fn reopen_entry(
         id: action.decision,
         vin: case.vin,
         entry: entry.id.clone(),
-        waived_blocker: entry.waived_blocker().map(str::to_owned),
+        waived_blocker: Some(entry.waiver_id().to_owned()),
         by_authority: action.authorities.is_authority(office),
     };
-    // The officer who decides a waiting case sees the blocker again.
-    let shows_blocker = case
-        .blockers
-        .iter()
-        .any(|blocker| Some(blocker.id.as_str()) == entry.waived_blocker());
-    if case.can_be_submitted() && shows_blocker {
+    // The officer who decides a waiting case sees the entry again, if the decision names it.
+    let is_in_decision = match entry.waived_blocker() {
+        Some(id) => case.blockers.iter().any(|blocker| blocker.id == id),
+        None => !case.earlier_evidence.settled.contains(&entry.id),
+    };
+    if case.can_be_submitted() && is_in_decision {
         case.apply_reopening(&reopening);
     }
 
@@ -113,6 +131,15 @@ pub fn reopen_entry(
         .collect();
     history.update_supervision(case);
 
-    context.settlement = Some(SettlementChange::Reopen(reopening, taken_back));
+    let exporters = history
+        .all_cases(case)
+        .filter(|known| reopening.by_authority || *known.tenant == history.tenant)
+        .map(|known| (known.tenant.clone(), known.case.exporter.code.clone()))
+        .collect();
+    context.settlement = Some(SettlementChange::Reopen {
+        reopening,
+        settlements: taken_back,
+        exporters,
+    });
     Ok(())
 }

@@ -2,7 +2,6 @@
 
 use tongguan_access::Caller;
 use tongguan_rpc::PeerError;
-use tongguan_vocabulary::FieldFault;
 use uuid::Uuid;
 
 use super::officers::Officers;
@@ -79,12 +78,7 @@ impl Officers {
                     REOPENED
                 }
                 (EntryAction::Settle, _) => return Err(Error::NoOpenEntry),
-                (EntryAction::Reopen, _) => {
-                    let fault = FieldFault::unmet_condition(
-                        "names no entry of the car's history that an officer has settled",
-                    );
-                    return Err(Error::invalid_field("entry_id", fault));
-                }
+                (EntryAction::Reopen, _) => return Err(Error::NoSettledEntry),
             };
             Ok(AuditEvent::with_reason(event, &action.reason))
         };

@@ -163,9 +163,17 @@ impl SupervisionStore {
                 SettlementChange::Settle(settlement) => {
                     insert_settlement(tx, &context.tenant, settlement).await?;
                 }
-                SettlementChange::Reopen(reopening, settlements) => {
+                SettlementChange::Reopen {
+                    reopening,
+                    settlements,
+                    exporters,
+                } => {
                     reopen_settlements(tx, &context.tenant, reopening, settlements).await?;
                     mark_other_cases_for_reevaluation(tx, case).await?;
+                    for (tenant, exporter) in exporters {
+                        let cases = AffectedCases::Exporter(exporter.clone());
+                        mark_for_reevaluation(tx, tenant, &[cases]).await?;
+                    }
                 }
             }
             mark_for_reevaluation(

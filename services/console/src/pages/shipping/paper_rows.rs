@@ -228,9 +228,9 @@ impl PaperRow {
         if issued.changes.is_empty() {
             row.action = MainAction::Download(revision_url(issued, latest));
             row.upload = Some(ScanUpload::OfRevision(latest.print_number.clone()));
-            // A better description of its cars does not make a pro forma invoice outdated, but the clerk may want it printed.
-            row.further_issues
-                .extend((paper.kind == "proforma-invoice").then_some(revise));
+            // Some changes do not make a paper outdated, such as a new bank after the cars have
+            // left. The clerk may still want them printed.
+            row.further_issues.push(revise);
         } else {
             row.action = MainAction::Issue(revise);
             row.add_changes(&issued.changes, locale);

@@ -62,16 +62,28 @@ impl CarHistory {
         findings
     }
 
-    /// Submitted damage only repeats what a report or a declaration said. So a settled finding of
-    /// its kind covers it, unless the damage was submitted again after that settlement.
+    /// Submitted damage only repeats what a report or a declaration said. So a settled or dismissed
+    /// finding of its kind covers it, unless the damage was submitted again afterwards.
     fn list_submitted_damage(&self, case: &Case, gathered: &GatheredEvidence) -> Vec<CarFinding> {
         let restated = &case.earlier_evidence.restated_findings;
-        let mut damage = find_submitted_damage(case, gathered);
+        let mut damage = find_submitted_damage(case);
         damage.retain(|finding| {
-            self.list_settled_findings(finding.kind)
-                .all(|id| restated.contains(id))
+            self.list_ended_findings(finding.kind, gathered)
+                .all(|id| restated.contains(&id))
         });
         damage
+    }
+
+    /// The ids of the settled findings of this kind, and one id for all dismissed ones.
+    fn list_ended_findings(
+        &self,
+        kind: FindingKind,
+        gathered: &GatheredEvidence,
+    ) -> impl Iterator<Item = String> {
+        let is_dismissed = gathered.other_reports.dismissed_findings.contains(&kind);
+        let dismissed = is_dismissed.then(|| format!("dismissed-{}", kind.as_str()));
+        let settled = self.list_settled_findings(kind).map(str::to_owned);
+        settled.chain(dismissed)
     }
 
     fn list_settled_findings(&self, kind: FindingKind) -> impl Iterator<Item = &str> {
@@ -81,11 +93,14 @@ impl CarHistory {
             .map(|settlement| settlement.entry.as_str())
     }
 
-    /// The ids of the settled findings whose kind of damage these submitted facts state.
-    pub(super) fn list_restated_findings(&self, facts: &FactMap) -> Vec<String> {
+    /// The ids of the ended findings whose kind of damage these submitted facts state.
+    pub(super) fn list_restated_findings(
+        &self,
+        facts: &FactMap,
+        gathered: &GatheredEvidence,
+    ) -> Vec<String> {
         damage_in_fact(facts.get(DAMAGE_FACT), FindingSource::Decision)
-            .flat_map(|finding| self.list_settled_findings(finding.kind))
-            .map(str::to_owned)
+            .flat_map(|finding| self.list_ended_findings(finding.kind, gathered))
             .collect()
     }
 

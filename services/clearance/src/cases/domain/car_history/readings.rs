@@ -8,7 +8,7 @@ use tongguan_vocabulary::evidence::{
     CarReading, OdometerDrop, OdometerHistory, Reading, ReadingOrigin,
 };
 
-use super::{CarHistory, Settlement, identify_entry};
+use super::{CarHistory, identify_entry};
 use crate::cases::domain::evidence::{GatheredEvidence, InspectionEvidence};
 use crate::cases::domain::{Case, Document};
 
@@ -36,12 +36,6 @@ impl SettledReadings {
             }
         }
         Self(ids)
-    }
-
-    /// Like [`Self::new`], for the settlements as they stand today.
-    pub fn of_today(settlements: &[Settlement], case: &Case, gathered: &GatheredEvidence) -> Self {
-        let settled = case.list_valid_settlements(settlements, gathered);
-        Self::new(&settled, case, gathered)
     }
 
     /// True if the reading is settled.
@@ -79,6 +73,23 @@ pub(super) fn list_readings_of_drop(drop: &OdometerDrop) -> [CarReading; 2] {
         "SHOP" | "HEADQUARTERS" => CarReading::new(reading.clone(), ReadingOrigin::RepairRecords),
         _ => CarReading::new(reading.clone(), ReadingOrigin::Registry).taken_back(),
     })
+}
+
+/// The drop as the repair records have it, if a shop stated its higher reading too. The stored
+/// drop then shows that this reading is not the company's alone.
+pub(super) fn prefer_copy_of_repair_records<'a>(
+    drop: &'a OdometerDrop,
+    gathered: &'a GatheredEvidence,
+) -> &'a OdometerDrop {
+    let records = gathered.maintenance.as_ref();
+    let has_same_reading = |other: &&OdometerDrop| {
+        let [before, _] = list_readings_of_drop(other);
+        before.origin == ReadingOrigin::RepairRecords && before.repeats(&drop.before)
+    };
+    records
+        .and_then(|records| records.went_back.as_deref())
+        .filter(has_same_reading)
+        .unwrap_or(drop)
 }
 
 fn add_missing_readings(history: &mut Vec<CarReading>, drop: &OdometerDrop) {
@@ -176,57 +187,18 @@ impl Case {
         readings
     }
 
-    /// The ids of the readings that a company may not settle: every copy of such a reading must be
-    /// its own entry, and a paper that states it must be removed or replaced.
-    pub(super) fn list_readings_of_others(&self, gathered: &GatheredEvidence) -> BTreeSet<String> {
-        let mut readings: Vec<CarReading> = gathered
-            .list_readings()
-            .chain(self.printed_readings(Document::is_current))
-            .chain(self.paper_readings_for(self))
-            .chain(self.earlier_evidence.readings.iter().cloned())
-            .collect();
-
-        // A look-up returns a printout's reading as a shop's, so only real records count as one.
-        if let Some(drop) = &self.earlier_evidence.odometer_drop
-            && self.has_found_repair_records()
-        {
-            let of_drop = list_readings_of_drop(drop).into_iter();
-            readings.extend(of_drop.filter(|entry| entry.origin == ReadingOrigin::RepairRecords));
-        }
-
-        readings
-            .iter()
-            .filter(|entry| !is_companys_own(entry))
-            .map(|entry| identify_reading(&entry.reading))
-            .collect()
+    /// The drop that this case stored, if its look-up found records. A look-up returns a printout's
+    /// reading as a shop's too.
+    fn find_drop_in_repair_records(&self) -> Option<&OdometerDrop> {
+        let facts = &self.decision.as_ref()?.facts;
+        let outcome = facts.get(Fact::LookupOutcome.name())?.as_str()?;
+        let drop = self.earlier_evidence.odometer_drop.as_deref();
+        drop.filter(|_| has_found_records(outcome))
     }
+}
 
-    fn has_found_repair_records(&self) -> bool {
-        let outcome = self
-            .decision
-            .as_ref()
-            .and_then(|decision| decision.facts.get(Fact::LookupOutcome.name())?.as_str());
-        matches!(outcome, Some("found" | "found_partial"))
-    }
-
-    /// The ids of the settled entries. A company's settlement of a reading ends when another party
-    /// states that reading too.
-    pub(super) fn list_valid_settlements(
-        &self,
-        settlements: &[Settlement],
-        gathered: &GatheredEvidence,
-    ) -> BTreeSet<String> {
-        if settlements.is_empty() {
-            return BTreeSet::new();
-        }
-
-        let of_others = self.list_readings_of_others(gathered);
-        settlements
-            .iter()
-            .filter(|settlement| settlement.by_authority || !of_others.contains(&settlement.entry))
-            .map(|settlement| settlement.entry.clone())
-            .collect()
-    }
+fn has_found_records(lookup_outcome: &str) -> bool {
+    matches!(lookup_outcome, "found" | "found_partial")
 }
 
 /// True for a reading that the company entered, and that no attached paper states.
@@ -239,16 +211,95 @@ pub(super) fn is_companys_own(entry: &CarReading) -> bool {
 }
 
 impl CarHistory {
-    pub(super) fn find_settled_readings(
+    /// The ids of the readings that a company may not settle: every copy of such a reading must be
+    /// its own entry, and a paper that states it must be removed or replaced.
+    pub(super) fn list_readings_of_others(
+        &self,
+        present: &Case,
+        gathered: &GatheredEvidence,
+    ) -> BTreeSet<String> {
+        let looked_up = gathered
+            .maintenance
+            .iter()
+            .filter(|records| has_found_records(&records.outcome))
+            .filter_map(|records| records.went_back.as_deref());
+        let of_repair_records = self
+            .holders_cases()
+            .chain([present])
+            .filter_map(Case::find_drop_in_repair_records)
+            .chain(looked_up)
+            .flat_map(list_readings_of_drop)
+            .filter(|entry| entry.origin == ReadingOrigin::RepairRecords);
+        let under_earlier_vins = self
+            .earlier_vins
+            .iter()
+            .flat_map(|earlier| earlier.gathered.list_readings());
+
+        gathered
+            .list_readings()
+            .chain(present.printed_readings(Document::is_current))
+            .chain(present.paper_readings_for(present))
+            .chain(present.earlier_evidence.readings.iter().cloned())
+            .chain(under_earlier_vins)
+            .chain(of_repair_records)
+            .filter(|entry| !is_companys_own(entry))
+            .map(|entry| identify_reading(&entry.reading))
+            .collect()
+    }
+
+    /// The ids of the settled entries. A company's settlement of a reading ends when another party
+    /// states that reading too.
+    pub(super) fn list_valid_settlements(
+        &self,
+        present: &Case,
+        gathered: &GatheredEvidence,
+    ) -> BTreeSet<String> {
+        let settlements = &self.records.settlements;
+        if settlements.is_empty() {
+            return BTreeSet::new();
+        }
+
+        let of_others = self.list_readings_of_others(present, gathered);
+        settlements
+            .iter()
+            .filter(|settlement| settlement.by_authority || !of_others.contains(&settlement.entry))
+            .map(|settlement| settlement.entry.clone())
+            .collect()
+    }
+
+    /// The readings that no longer count today.
+    pub fn find_settled_readings(
         &self,
         present: &Case,
         gathered: &GatheredEvidence,
     ) -> SettledReadings {
-        SettledReadings::of_today(&self.records.settlements, present, gathered)
+        let settled = self.list_valid_settlements(present, gathered);
+        let mut readings = SettledReadings::new(&settled, present, gathered);
+
+        // The stated mileage of a car that has left can no longer be corrected at its source.
+        if present.exit.is_some() {
+            let stated = present.list_stated_readings(gathered);
+            let ids = stated.iter().map(identify_reading);
+            readings
+                .0
+                .extend(ids.filter(|id| self.is_settled_by_authority(id)));
+        }
+        readings
+    }
+
+    /// The readings that an authority has settled. Only these are left out of repair records.
+    pub fn find_readings_settled_by_authority(
+        &self,
+        present: &Case,
+        gathered: &GatheredEvidence,
+    ) -> SettledReadings {
+        let mut settled = self.find_settled_readings(present, gathered);
+        settled.0.retain(|id| self.is_settled_by_authority(id));
+        settled
     }
 
     /// The odometer history for officers and buyers, oldest first. A reading that an authority
-    /// has settled is left out. One that the company has settled stays, as taken back.
+    /// has settled is left out, unless the papers print it. Other settled ones stay, as taken back.
     pub fn disclose_odometer_history(
         &self,
         present: &Case,
@@ -257,12 +308,14 @@ impl CarHistory {
         let settled = self.find_settled_readings(present, gathered);
         let mut readings = present.list_all_readings(gathered, &settled);
 
+        let stated = present.list_stated_readings(gathered);
         readings.retain_mut(|entry| {
             if !settled.covers(&entry.reading) {
                 return true;
             }
             entry.is_taken_back = true;
-            !self.is_settled_by_authority(&identify_reading(&entry.reading))
+            stated.iter().any(|reading| entry.repeats(reading))
+                || !self.is_settled_by_authority(&identify_reading(&entry.reading))
         });
         readings
     }

@@ -1,5 +1,7 @@
 //! The settlements of a car's entries, and what follows when one is taken back.
 
+use std::collections::BTreeSet;
+
 use tongguan_vocabulary::Vin;
 use tongguan_vocabulary::evidence::FindingKind;
 use uuid::Uuid;
@@ -28,7 +30,7 @@ pub struct Settlement {
 pub struct Reopening {
     /// An entry can be reopened more than once, and each time has its own id.
     pub id: Uuid,
-    /// The VIN of the case in which it was made.
+    /// The VIN of the case in which it was made, or that of a settlement which it took back.
     pub vin: Vin,
     /// The id of the entry.
     pub entry: String,
@@ -41,7 +43,7 @@ pub struct Reopening {
 impl Reopening {
     /// The question to an officer, if the decision of a case relied on the settlement.
     pub fn to_blocker(&self, case: &Case) -> Option<ExportBlocker> {
-        let is_same_car = self.vin == case.vin || case.former_vins.contains(&self.vin);
+        let is_same_car = case.list_vins_of_settlements().any(|vin| vin == self.vin);
         let has_waiver = self
             .waived_blocker
             .as_ref()
@@ -70,6 +72,13 @@ impl ExportBlocker {
 }
 
 impl Case {
+    /// The VINs whose settlements the decision may have relied on.
+    pub fn list_vins_of_settlements(&self) -> impl Iterator<Item = Vin> {
+        let others = self.former_vins.iter();
+        let others = others.chain(&self.earlier_evidence.settled_under);
+        others.copied().chain([self.vin])
+    }
+
     /// Ends the waiver that the settlement gave, for a case that is about to be decided with the
     /// entry. The reopening then asks nothing more, and a later waiver stays.
     pub fn apply_reopening(&mut self, reopening: &Reopening) {
@@ -90,6 +99,20 @@ impl CarHistory {
 
     pub(super) fn is_settled(&self, entry: &str) -> bool {
         self.list_settlements(entry).next().is_some()
+    }
+
+    pub(super) fn list_other_vins_of_settlements(&self, present: &Case) -> BTreeSet<Vin> {
+        let vins = self
+            .records
+            .settlements
+            .iter()
+            .map(|settlement| settlement.vin);
+        vins.filter(|vin| *vin != present.vin).collect()
+    }
+
+    pub(super) fn is_reopened_by_authority(&self, entry: &str) -> bool {
+        let mut reopenings = self.records.reopenings.iter();
+        reopenings.any(|reopening| reopening.by_authority && reopening.entry == entry)
     }
 
     /// True if one of the entry's settlements is an authority's.

@@ -163,6 +163,11 @@ impl HistoryEntry {
         }
     }
 
+    /// The id under which a case notes that it relies on a settlement of this entry.
+    pub fn waiver_id(&self) -> &str {
+        self.waived_blocker().unwrap_or(&self.id)
+    }
+
     /// The entry for a reader who may not see its case: the bare fact if it counts against the car, and otherwise nothing.
     pub fn withhold_case(self) -> Option<Self> {
         matches!(
@@ -213,6 +218,9 @@ impl CarHistory {
         // Later cases repeat what they have inherited.
         let mut seen = BTreeSet::new();
         entries.retain(|entry| entry.id.is_empty() || seen.insert(entry.id.clone()));
+        for entry in &mut entries {
+            entry.is_beyond_company |= self.is_reopened_by_authority(&entry.id);
+        }
         entries.sort_by_key(|entry| entry.at);
         entries
     }
@@ -463,22 +471,30 @@ impl CarHistory {
                 };
                 to_entry(id, finding)
             });
+        // Settled damage has no day of its own, so it stands after the latest settlement.
+        let settlements = self
+            .records
+            .steps
+            .iter()
+            .filter(|step| step.kind == SETTLED);
+        let settled_at = settlements.map(|step| step.at).max();
         let settled = self
             .list_settled_damage()
             .map(|(id, finding)| HistoryEntry {
+                at: settled_at.unwrap_or(present.created_at),
                 is_settled: true,
                 ..to_entry(id.to_owned(), finding)
             });
         disclosed.chain(settled).collect()
     }
 
-    /// Every odometer reading. The mileage that the case states now cannot be settled, because it
-    /// is corrected at its source.
+    /// Every odometer reading. The mileage that the case states is corrected at its source, and
+    /// settled only once the car has left.
     fn list_readings(&self, present: &Case, gathered: &GatheredEvidence) -> Vec<HistoryEntry> {
         let settled = self.find_settled_readings(present, gathered);
         let readings = present.list_all_readings(gathered, &settled);
         let stated = present.list_stated_readings(gathered);
-        let of_others = present.list_readings_of_others(gathered);
+        let of_others = self.list_readings_of_others(present, gathered);
         let known_files: BTreeSet<String> = self
             .holders_cases()
             .chain([present])
@@ -488,7 +504,7 @@ impl CarHistory {
         let new_meter = self.find_new_meter(present, &readings);
         let to_entry = |entry: CarReading| {
             let is_stated = stated.iter().any(|reading| entry.repeats(reading));
-            let id = if is_stated || self.is_withheld {
+            let id = if is_stated && present.exit.is_none() || self.is_withheld {
                 String::new()
             } else {
                 identify_reading(&entry.reading)
@@ -496,7 +512,7 @@ impl CarHistory {
             HistoryEntry {
                 is_notable: entry.reading.disputed,
                 is_settled: settled.covers(&entry.reading),
-                is_beyond_company: !is_companys_own(&entry) || of_others.contains(&id),
+                is_beyond_company: is_stated || !is_companys_own(&entry) || of_others.contains(&id),
                 known_files: known_files.clone(),
                 id,
                 ..HistoryEntry::new(

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use tongguan_vocabulary::{Tenant, Vin};
 
 use super::Judge;
-use crate::cases::domain::car_history::{CarHistory, Settlement, VinRecords};
+use crate::cases::domain::car_history::{CarHistory, VinRecords};
 use crate::cases::domain::earlier_vin::{EarlierVin, ask_authority_about_earlier_vin};
 use crate::cases::domain::evidence::GatheredEvidence;
 use crate::cases::domain::{Case, sandbox};
@@ -18,7 +18,7 @@ const MAX_EARLIER_VINS: usize = 8;
 /// The purpose of reading a history. Parts that the purpose does not need are not queried.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum HistoryUse {
-    /// Needs neither stops, differences nor steps.
+    /// Needs no stops, reopenings, differences or steps.
     Disclosure,
     /// Needs no steps.
     Submission,
@@ -33,12 +33,6 @@ pub(crate) struct CarRecordSet {
 }
 
 impl CarRecordSet {
-    pub(super) fn list_settlements(&self, vin: Vin) -> &[Settlement] {
-        self.by_vin
-            .get(&vin)
-            .map_or(&[], |records| &records.settlements)
-    }
-
     pub(super) fn list_vins_in_other_tenants(&self) -> Vec<Vin> {
         self.by_vin
             .iter()
@@ -83,8 +77,6 @@ impl Judge {
             for stop in self.read_stop_orders(vins).await? {
                 by_vin.entry(stop.vin).or_default().stops.push(stop);
             }
-        }
-        if usage == HistoryUse::Submission {
             for reopening in self.store.list_reopenings(tenant, vins).await? {
                 let records = by_vin.entry(reopening.vin).or_default();
                 records.reopenings.push(reopening);
@@ -93,13 +85,30 @@ impl Judge {
         Ok(by_vin)
     }
 
-    /// Completes the history of one car. If a service is down, it is added to the unreachable ones, and earlier VINs may be missing.
-    ///
-    /// For a reader, a case that was not decided yet gets its earlier evidence too, because the exporter chooses when to submit.
+    /// Completes the history of one car for a reader. A case that was not decided yet gets its
+    /// earlier evidence too, because the exporter chooses when to submit.
     pub(crate) async fn read_history(
         &self,
         set: &CarRecordSet,
         case: &mut Case,
+        gathered: &GatheredEvidence,
+        unreachable: &mut Vec<&'static str>,
+    ) -> Result<CarHistory, Error> {
+        let history = self
+            .complete_history(set, case, gathered, unreachable)
+            .await?;
+        if set.usage != HistoryUse::Submission && case.decision.is_none() && unreachable.is_empty()
+        {
+            case.earlier_evidence = history.collect_evidence(case, gathered);
+        }
+        Ok(history)
+    }
+
+    /// If a service is down, it is added to the unreachable ones, and earlier VINs may be missing.
+    pub(super) async fn complete_history(
+        &self,
+        set: &CarRecordSet,
+        case: &Case,
         gathered: &GatheredEvidence,
         unreachable: &mut Vec<&'static str>,
     ) -> Result<CarHistory, Error> {
@@ -135,10 +144,6 @@ impl Judge {
         }
         self.add_differences_and_steps(&mut history, case, set.usage)
             .await?;
-
-        if !is_submission && case.decision.is_none() && unreachable.is_empty() {
-            case.earlier_evidence = history.collect_evidence(case, gathered);
-        }
         Ok(history)
     }
 

@@ -170,11 +170,12 @@ impl Judge {
                 case,
                 vehicle.as_ref(),
             );
-            blockers.extend(
-                reopenings
-                    .iter()
-                    .filter_map(|reopening| reopening.to_blocker(case)),
-            );
+            // One reopening can stand under several VINs of the car.
+            let reopened: BTreeMap<Uuid, ExportBlocker> = reopenings
+                .iter()
+                .filter_map(|reopening| Some((reopening.id, reopening.to_blocker(case)?)))
+                .collect();
+            blockers.extend(reopened.into_values());
             // The export under this case does not stand against it.
             blockers.retain(|blocker| {
                 !case.is_certificate_used || blocker.kind != BlockerKind::Exported
@@ -213,7 +214,7 @@ impl Judge {
             .filter(|case| {
                 !case.earlier_evidence.settled.is_empty() || !case.waived_blockers.is_empty()
             })
-            .flat_map(|case| case.former_vins.iter().copied().chain([case.vin]))
+            .flat_map(|case| case.list_vins_of_settlements())
             .collect();
         Ok(self.store.list_reopenings(tenant, &vins).await?)
     }

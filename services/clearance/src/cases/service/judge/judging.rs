@@ -9,6 +9,7 @@ use super::current_evidence::{CurrentEvidence, PackDigests};
 use super::evidence_set::{EvidenceSet, StepOutput};
 use crate::cases::domain::Case;
 use crate::cases::domain::car_history::STRANGERS_CLAIM;
+use crate::cases::domain::decision::Decision;
 use crate::cases::domain::evidence::{FactMap, RulesEvaluation};
 use crate::cases::domain::journal::{StepKind, StepOutcome};
 use crate::cases::domain::judgement::{Judgement, JudgementInput, RulesResult, judge_car};
@@ -203,8 +204,9 @@ impl Judge {
 
         if context.purpose != Purpose::Declaration {
             let judgement = current.judge_without_rules(context.tenant, case, context.day);
+            let is_unjudged = case.decision.as_ref().is_some_and(Decision::is_unjudged);
             if judgement.find_legal_ban().is_some()
-                || current.matches_decision(case, context.in_force)
+                || !is_unjudged && current.matches_decision(case, context.in_force)
             {
                 return Ok(JudgedCase {
                     judgement,
@@ -277,7 +279,17 @@ impl Judge {
         }
         evidence.add_output(StepOutput::Reconciliation(reconciliation), case);
 
-        let evaluation = self.evaluate_rules(context, case, &evidence.facts).await?;
+        let mut evaluation = self.evaluate_rules(context, case, &evidence.facts).await?;
+        // A fact that the rules cannot read must not hide a ban that follows from the others.
+        if let Some(readable) = evaluation.remove_refused_facts(&evidence.facts) {
+            let of_readable = self
+                .peers
+                .evaluate_without_recording(tenant, &readable, case)
+                .await?;
+            if of_readable.is_prohibited() {
+                (evaluation, evidence.facts) = (of_readable, readable);
+            }
+        }
         evidence.add_output(StepOutput::Rules(evaluation.clone()), case);
         let changed_values = self
             .find_values_changed_since_decision(tenant, case, &evidence)

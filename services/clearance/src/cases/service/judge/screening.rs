@@ -11,7 +11,7 @@ use super::Judge;
 use super::car_history::{CarRecordSet, HistoryUse};
 use super::evidence_set::EvidenceSet;
 use crate::cases::domain::blocker::{BlockerKind, BlockerOrigin, ExportBlocker};
-use crate::cases::domain::car_history::{CarHistory, Settlement};
+use crate::cases::domain::car_history::CarHistory;
 use crate::cases::domain::correction::{
     self, ChangedValues, Correction, CorrectionStatus, CurrentSubmission, EarlierSubmission, Gain,
     SubmissionChanges,
@@ -35,12 +35,6 @@ pub(crate) struct ScreeningRecords {
     /// By the digest of the file, or of the report's number.
     file_owners: BTreeMap<String, FileOwner>,
     disputed_exports: Vec<DisputedExport>,
-}
-
-impl ScreeningRecords {
-    pub(crate) fn list_settlements(&self, vin: Vin) -> &[Settlement] {
-        self.cars.list_settlements(vin)
-    }
 }
 
 impl Judge {
@@ -90,6 +84,23 @@ impl Judge {
         Ok(self.store.list_stop_orders(vins).await?)
     }
 
+    /// The history of a submitted car. Fails if a service is down.
+    pub(crate) async fn read_whole_history(
+        &self,
+        records: &ScreeningRecords,
+        case: &Case,
+        gathered: &GatheredEvidence,
+    ) -> Result<CarHistory, Error> {
+        let mut unreachable = Vec::new();
+        let history = self
+            .complete_history(&records.cars, case, gathered, &mut unreachable)
+            .await?;
+        match unreachable.pop() {
+            Some(peer) => Err(PeerError::Unavailable { peer }.into()),
+            None => Ok(history),
+        }
+    }
+
     /// Gives a case whose evidence is complete its blockers, its corrections and its part of the car's history. On failure, the
     /// case stays as it was.
     pub(crate) async fn screen_case(
@@ -100,13 +111,7 @@ impl Judge {
         records: &ScreeningRecords,
     ) -> Result<(), Error> {
         let gathered = &evidence.gathered;
-        let mut unreachable = Vec::new();
-        let history = self
-            .read_history(&records.cars, case, gathered, &mut unreachable)
-            .await?;
-        if let Some(peer) = unreachable.pop() {
-            return Err(PeerError::Unavailable { peer }.into());
-        }
+        let history = self.read_whole_history(records, case, gathered).await?;
 
         let mut blockers = history.find_blockers(case, gathered);
         blockers.extend(find_blockers_in_evidence(tenant, case, gathered, records));
