@@ -32,6 +32,7 @@ struct ReceivedTelemetry {
 pub(crate) struct Span {
     pub(crate) trace: Vec<u8>,
     pub(crate) id: Vec<u8>,
+    pub(crate) parent: Vec<u8>,
     /// The ids of the spans that it links to.
     pub(crate) links: Vec<Vec<u8>>,
     /// The attributes of its process.
@@ -118,6 +119,7 @@ impl Collector {
                 spans.push(Span {
                     trace: span.trace_id.clone(),
                     id: span.span_id.clone(),
+                    parent: span.parent_span_id.clone(),
                     links: span.links.iter().map(|link| link.span_id.clone()).collect(),
                     resource: resource.clone(),
                     name: format!("{} {}", resource["service.name"], span.name),

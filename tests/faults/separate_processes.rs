@@ -23,6 +23,7 @@ use tonic::codegen::Service as _;
 use tower::ServiceExt as _;
 
 use crate::cars::{leave_this_year, wait_for_new_year_if_near};
+use crate::collector::Span;
 use crate::process::wait_until;
 use crate::split_suite::{SplitSuite, connect_with_tls};
 use crate::test_network::TestNetwork;
@@ -262,6 +263,59 @@ async fn trigger_remaining_metrics(split_suite: &mut SplitSuite, vin: &str) {
     assert_eq!(wait, Some(0), "clearance lives");
 }
 
+/// Calls the killed registry, and returns the id of the failed request.
+async fn fail_a_request(split_suite: &SplitSuite, vin: &str) -> String {
+    let grant = Grant::new("demo".parse().unwrap(), "buyer").role(Caller::Integrator);
+    let request = registry::GetVehicleRequest {
+        vin: vin.to_owned(),
+        ..Default::default()
+    };
+
+    let status = VehicleRegistryClient::new(split_suite.gateway.clone())
+        .get_vehicle(with_bearer(&split_suite.access.mint_token(&grant), request))
+        .await
+        .unwrap_err();
+
+    assert_eq!(
+        status.message(),
+        "the registry service could not be reached"
+    );
+    let id = status.metadata().get("x-request-id").unwrap();
+    id.to_str().unwrap().to_owned()
+}
+
+fn assert_request_id_finds_log_and_trace(request_id: &str, log: &str, spans: &[Span]) {
+    let lines: Vec<Value> = log.lines().flat_map(serde_json::from_str).collect();
+    let failure = lines.iter().find(|line| line["request_id"] == request_id);
+    let trace_id = failure.unwrap()["trace_id"].as_str().unwrap();
+    let trace: Vec<&Span> = spans
+        .iter()
+        .filter(|span| hex::encode(&span.trace) == trace_id)
+        .collect();
+    let has_label = |key: &str, value: &str| {
+        let mut labels = trace.iter().filter_map(|span| span.labels.get(key));
+        labels.any(|label| label == value)
+    };
+
+    assert!(has_label("tongguan.request_id", request_id));
+    assert!(has_label("rpc.response.status_code", "UNAVAILABLE"));
+    assert!(lines.iter().any(|line| line["trace_id"] == trace_id
+        && line["service"] == "registry"
+        && line["peer"].as_str().unwrap().contains(':')));
+}
+
+fn assert_client_span_leads_to_the_server(spans: &[Span]) {
+    let method = "tongguan.registry.v1.VehicleRegistry/RegisterVehicle";
+    let find = |role: &str| {
+        let name = format!("{role} {method}");
+        spans.iter().filter(move |span| span.name == name)
+    };
+
+    let server = find("registry").next().unwrap();
+    let client = find("gateway").find(|span| span.id == server.parent);
+    assert!(client.unwrap().labels.contains_key("server.address"));
+}
+
 #[tokio::test(flavor = "multi_thread", worker_threads = 2)]
 async fn six_processes_clear_a_car_and_telemetry_has_no_personal_data() {
     let dossiers = [
@@ -278,6 +332,7 @@ async fn six_processes_clear_a_car_and_telemetry_has_no_personal_data() {
     let canaries = register_canary_owner(&split_suite, dossier).await;
     assert_log_filter_can_be_changed(&split_suite).await;
     trigger_remaining_metrics(&mut split_suite, &dossier.vehicle.vin).await;
+    let request_id = fail_a_request(&split_suite, &dossier.vehicle.vin).await;
     let (collector, log) = split_suite.stop().await;
 
     for line in [
@@ -287,6 +342,8 @@ async fn six_processes_clear_a_car_and_telemetry_has_no_personal_data() {
         assert!(log.contains(line), "{line}: {log}");
     }
     let spans = collector.spans();
+    assert_request_id_finds_log_and_trace(&request_id, &log, &spans);
+    assert_client_span_leads_to_the_server(&spans);
     let logged = collector.traces_of_logs();
     let joined = spans.iter().filter(|span| logged.contains(&span.trace));
     assert!(joined.count() > 0, "log records carry their trace");

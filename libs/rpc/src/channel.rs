@@ -72,15 +72,17 @@ pub fn remote_with(uri: &str, tls: Option<&PeerTls>) -> Result<Channel, PeerErro
 }
 
 /// Like [`remote_with`], but reads the TLS settings again whenever it resolves the name. Certificates are replaced while a
-/// process runs.
-pub fn remote_with_tls_reload<F>(uri: &str, tls: F) -> Result<Channel, PeerError>
+/// process runs. Logs and errors call the peer `service`.
+pub fn remote_with_tls_reload<F>(
+    service: &'static str,
+    uri: &str,
+    tls: F,
+) -> Result<Channel, PeerError>
 where
     F: Fn() -> io::Result<PeerTls> + Send + Sync + 'static,
 {
-    remote_channel(
-        uri,
-        LoadBalancingClient::new(uri, Some(Box::new(tls)), None),
-    )
+    let client = LoadBalancingClient::new(uri, Some(Box::new(tls)), None);
+    remote_channel(uri, client.map(|client| client.with_service_name(service)))
 }
 
 /// Like [`remote_with`], but takes the replicas' addresses from `resolve` instead of the host's name.
@@ -112,9 +114,10 @@ fn remote_channel(uri: &str, remote: Option<LoadBalancingClient>) -> Result<Chan
         runtime.spawn(LoadBalancingClient::watch_replicas(Arc::downgrade(&remote)));
     }
 
-    let service = tower::service_fn(move |request| {
+    let service = tower::service_fn(move |mut request| {
         let remote = remote.clone();
-        let call = ObservedCall::to_peer(&request);
+        let span = trace::start_client_span(&mut request, &remote.host, remote.port);
+        let call = ObservedCall::to_peer(&request, span);
         async move { call.record_outcome(remote.call(request).await) }
     });
     Ok(Channel(BoxCloneSyncService::new(service)))
@@ -132,6 +135,20 @@ impl Channel {
         S::Future: Send + 'static,
     {
         Self(BoxCloneSyncService::new(service))
+    }
+
+    /// Wraps a generated server without the guard, for health and reflection. Their streams last as
+    /// long as their caller.
+    pub fn from_server<S>(server: S) -> Self
+    where
+        S: Service<http::Request<Body>, Response = http::Response<Body>, Error = Infallible>
+            + Clone
+            + Send
+            + Sync
+            + 'static,
+        S::Future: Send + 'static,
+    {
+        Self::from_service(server.map_err(|never: Infallible| match never {}))
     }
 
     /// Returns the inner service, which adds no trace and deadline headers. A layer that wraps a channel in a new channel uses

@@ -1,5 +1,6 @@
 //! Counts calls on the caller's side. A server that is frozen or out of reach counts nothing itself.
 
+use std::mem;
 use std::pin::Pin;
 use std::task::{Context, Poll, ready};
 use std::time::{Duration, Instant};
@@ -14,7 +15,7 @@ use tracing_opentelemetry::OpenTelemetrySpanExt as _;
 
 use crate::codes::{code_name, is_server_fault};
 use crate::metrics::method_label;
-use crate::trace::mark_as_error;
+use crate::trace::{end_client_span, mark_as_error};
 use crate::{Body, deadline};
 
 /// A caller's own timer ends a little before ours. One who leaves after this share of the timeout has met the deadline.
@@ -22,8 +23,13 @@ const TIMED_OUT_SHARE: f64 = 0.9;
 
 enum CallKind {
     Api,
-    /// A call to another process, with the span that waits for its response.
-    Peer(Span),
+    /// A call to another process.
+    Peer {
+        /// The span that waits for the response.
+        caller: Span,
+        /// The span of the call itself.
+        client: Span,
+    },
 }
 
 /// A running call, which is recorded when this value is dropped.
@@ -55,9 +61,10 @@ impl ObservedCall {
         call.code = Some(code);
     }
 
-    pub(crate) fn to_peer(request: &Request<Body>) -> Self {
+    pub(crate) fn to_peer(request: &Request<Body>, client: Span) -> Self {
+        let caller = Span::current();
         Self::begin(
-            CallKind::Peer(Span::current()),
+            CallKind::Peer { caller, client },
             request.uri().path(),
             deadline::effective_timeout(request),
         )
@@ -97,8 +104,9 @@ impl ObservedCall {
 
         self.code = Some(Code::Ok);
         // A long stream must not keep its caller's span open.
-        if let CallKind::Peer(span) = &mut self.kind {
-            *span = Span::none();
+        if let CallKind::Peer { caller, client } = &mut self.kind {
+            end_client_span(mem::replace(client, Span::none()), Code::Ok as usize);
+            *caller = Span::none();
         }
         Ok(outcome?.map(|body| Body::new(ObservedBody { body, call: self })))
     }
@@ -120,13 +128,13 @@ impl Drop for ObservedCall {
         if is_server_fault(code) {
             labels.push(label("error.type", code_name(code)));
         }
-        match &self.kind {
+        match &mut self.kind {
             CallKind::Api => API_CALL_DURATION.record(duration.as_secs_f64(), &labels),
-            CallKind::Peer(span) => {
-                // A peer that does not answer leaves no span of its own.
+            CallKind::Peer { caller, client } => {
+                end_client_span(mem::replace(client, Span::none()), code);
                 if is_server_fault(code) {
-                    span.set_attribute("tongguan.failed_call", self.method);
-                    mark_as_error(span, code_name(code).to_owned());
+                    caller.set_attribute("tongguan.failed_call", self.method);
+                    mark_as_error(caller, code_name(code).to_owned());
                 }
 
                 labels.push(label("rpc.system.name", "grpc"));

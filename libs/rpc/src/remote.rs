@@ -57,8 +57,10 @@ type Replicas = Arc<[Arc<Replica>]>;
 pub(crate) struct LoadBalancingClient {
     uri: Uri,
     /// The host name on the peers' certificates.
-    host: String,
-    port: u16,
+    pub(crate) host: String,
+    pub(crate) port: u16,
+    /// The name of the service in logs and errors, such as `registry`.
+    service: Option<&'static str>,
     tls: Option<TlsSettingsLoader>,
     resolve: AddressResolver,
     resolved: RwLock<ResolvedReplicas>,
@@ -112,6 +114,7 @@ impl LoadBalancingClient {
             uri,
             host,
             port,
+            service: None,
             tls,
             resolve: resolve.unwrap_or(by_name),
             resolved: RwLock::default(),
@@ -125,6 +128,15 @@ impl LoadBalancingClient {
         remote.build_endpoint(placeholder, &active_tls)?;
         remote.active_tls = Mutex::new(active_tls);
         Some(remote)
+    }
+
+    pub(crate) fn with_service_name(mut self, service: &'static str) -> Self {
+        self.service = Some(service);
+        self
+    }
+
+    fn format_address(&self) -> String {
+        format!("{}:{}", self.host, self.port)
     }
 
     /// Configures the connection to one replica. With TLS, its certificate must name the service's host. `None` if the TLS
@@ -308,8 +320,13 @@ impl LoadBalancingClient {
             &[]
         };
 
-        let peer = format!("{}:{}", self.host, self.port);
-        join_all(probed.iter().map(|replica| replica.update_health(&peer))).await;
+        let peer = self.format_address();
+        join_all(
+            probed
+                .iter()
+                .map(|replica| replica.update_health(self.service, &peer)),
+        )
+        .await;
 
         for health in ReplicaHealth::AVOIDED {
             let count = probed
@@ -353,7 +370,7 @@ impl LoadBalancingClient {
         let message = ReplayableBody::new(body);
 
         let mut cause = "its host name could not be resolved".to_owned();
-        let mut failure = status_from_transport_error(&cause);
+        let mut failure = status_from_transport_error(self.service, &cause);
         let mut attempt = 0;
         let mut extra_attempts = 0;
         let mut resolved_again = false;
@@ -366,7 +383,7 @@ impl LoadBalancingClient {
             };
 
             cause = root_cause(&error);
-            failure = status_from_transport_error(&cause);
+            failure = status_from_transport_error(self.service, &cause);
             let unprocessed = server_did_not_process_call(&error);
             if failure.code() == Code::DeadlineExceeded || !message.may_retry(unprocessed) {
                 break;
@@ -403,10 +420,11 @@ impl LoadBalancingClient {
         }
 
         if failure.code() == Code::Unavailable {
+            let (service, peer) = (self.service, self.format_address());
             if self.warnings.should_log() {
-                tracing::warn!(peer = %self.host, cause, "a peer cannot be reached");
+                tracing::warn!(service, peer, cause, "a peer cannot be reached");
             } else {
-                tracing::debug!(peer = %self.host, cause, "a peer cannot be reached");
+                tracing::debug!(service, peer, cause, "a peer cannot be reached");
             }
         }
         Err(failure)

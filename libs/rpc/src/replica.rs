@@ -94,8 +94,8 @@ impl Replica {
         self.lock_probe().health
     }
 
-    /// Checks the replica's health once, and logs a change under the name `peer`.
-    pub(crate) async fn update_health(&self, peer: &str) {
+    /// Checks the replica's health once, and logs a change under the names of its service and its host.
+    pub(crate) async fn update_health(&self, service: Option<&str>, peer: &str) {
         let Some(health) = self.probe_health().await else {
             return;
         };
@@ -105,9 +105,9 @@ impl Replica {
 
         let replica = self.address;
         if health == ReplicaHealth::Serving {
-            tracing::info!(peer, %replica, "a replica gets calls again");
+            tracing::info!(service, peer, %replica, "a replica gets calls again");
         } else {
-            tracing::warn!(peer, %replica, reason = health.label(), "calls avoid a replica");
+            tracing::warn!(service, peer, %replica, reason = health.label(), "calls avoid a replica");
         }
     }
 

@@ -1,4 +1,4 @@
-//! Trace context on every call (W3C Trace Context) and one span per served RPC (OpenTelemetry `rpc.*`).
+//! Trace context on every call (W3C Trace Context) and one span on each side of an RPC (OpenTelemetry `rpc.*`).
 
 use std::collections::HashMap;
 
@@ -11,16 +11,59 @@ use tracing_opentelemetry::OpenTelemetrySpanExt;
 
 use crate::Body;
 use crate::codes::{code_name, is_server_fault};
+use crate::metrics::method_label;
 
 const TRACEPARENT: &str = "traceparent";
 const HTTP_METHODS: [&str; 7] = ["GET", "HEAD", "POST", "PUT", "PATCH", "DELETE", "OPTIONS"];
 
 /// Puts the present span's context into the headers of an outgoing call.
 pub(crate) fn inject_trace_context(headers: &mut HeaderMap) {
-    let context = Span::current().context();
+    inject_context_of(&Span::current(), headers);
+}
+
+fn inject_context_of(span: &Span, headers: &mut HeaderMap) {
+    let context = span.context();
     global::get_text_map_propagator(|propagator| {
         propagator.inject_context(&context, &mut HeaderInjector(headers));
     });
+}
+
+/// Creates the span of a call to another process, and makes it the parent of that process's span.
+/// A call whose trace is not recorded gets none.
+pub(crate) fn start_client_span(request: &mut Request<Body>, host: &str, port: u16) -> Span {
+    let is_sampled = request
+        .headers()
+        .get(TRACEPARENT)
+        .is_some_and(|header| header.as_bytes().ends_with(b"-01"));
+    if !is_sampled {
+        return Span::none();
+    }
+
+    // The console calls the gateway with paths that can hold a VIN.
+    let method = method_label(request.uri().path());
+    let span = tracing::info_span!(
+        "call",
+        otel.name = method,
+        otel.kind = "client",
+        rpc.system.name = "grpc",
+        rpc.method = method,
+        server.address = host,
+        server.port = i64::from(port),
+    );
+    inject_context_of(&span, request.headers_mut());
+    span
+}
+
+/// Ends a client's span. By the conventions, every code but OK is an error on this side.
+pub(crate) fn end_client_span(span: Span, code: usize) {
+    if span.is_none() {
+        return;
+    }
+
+    span.set_attribute("rpc.response.status_code", code_name(code));
+    if code != 0 {
+        mark_as_error(&span, code_name(code).to_owned());
+    }
 }
 
 /// Creates the span of a served call, as a child of the caller's span.

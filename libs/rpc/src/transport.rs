@@ -50,12 +50,16 @@ impl PeerTls {
 }
 
 /// Converts the text of a transport error into DEADLINE_EXCEEDED for tonic's timeout, and otherwise UNAVAILABLE.
-pub(crate) fn status_from_transport_error(cause: &str) -> Status {
+pub(crate) fn status_from_transport_error(service: Option<&str>, cause: &str) -> Status {
     if cause.contains("Timeout expired") {
-        crate::deadline::exceeded_status()
-    } else {
-        Status::new(Code::Unavailable, "the service could not be reached")
+        return crate::deadline::exceeded_status();
     }
+
+    let message = match service {
+        Some(name) => format!("the {name} service could not be reached"),
+        None => "the service could not be reached".to_owned(),
+    };
+    Status::new(Code::Unavailable, message)
 }
 
 /// Returns the text of the innermost source of an error.

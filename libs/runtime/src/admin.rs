@@ -8,36 +8,14 @@ use bytes::Bytes;
 use futures::future::BoxFuture;
 use http::{HeaderValue, Method, Request, Response, StatusCode, header};
 use http_body_util::{BodyExt, Full, LengthLimitError, Limited};
-use tongguan_rpc::{Body, Channel, Routes, into_head_response};
+use tongguan_rpc::{Body, Routes, build_reflection, into_head_response};
 use tongguan_telemetry::{LogFilter, PROMETHEUS_CONTENT_TYPE, prometheus_text};
 use tower::Service;
 
-use crate::channel::channel_without_deadline;
-use crate::{Error, Health};
+use crate::Health;
 
 /// Maximum size of a log filter in bytes. The listener does not limit a body that claims to be gRPC.
 const MAX_FILTER_BYTES: usize = 16 * 1_024;
-
-/// Creates the services `grpc.reflection.v1` and `v1alpha` over `descriptors` (an encoded `FileDescriptorSet`), by name, for
-/// [`Routes`]. Many clients still use the older version.
-pub fn reflection(descriptors: &[u8]) -> Result<Vec<(String, Channel)>, Error> {
-    // `descriptors` already contains the `google.*` files, so the health and reflection protocols need not add them.
-    let builder = || {
-        tonic_reflection::server::Builder::configure()
-            .register_encoded_file_descriptor_set(descriptors)
-            .register_encoded_file_descriptor_set(tonic_health::pb::FILE_DESCRIPTOR_SET)
-    };
-    Ok(vec![
-        (
-            "grpc.reflection.v1.ServerReflection".to_owned(),
-            channel_without_deadline(builder().build_v1()?),
-        ),
-        (
-            "grpc.reflection.v1alpha.ServerReflection".to_owned(),
-            channel_without_deadline(builder().build_v1alpha()?),
-        ),
-    ])
-}
 
 /// The service of the admin port: gRPC health and reflection; `GET /livez`, `GET /readyz`, `GET /metrics`; `GET` and
 /// `PUT /log-filter` (text with the directives of `tracing_subscriber::EnvFilter`).
@@ -49,19 +27,21 @@ pub struct AdminService {
 }
 
 impl AdminService {
-    /// Serves `health` and reflects `descriptors`. Callers can change `filter` if this process set up logging.
-    pub fn new(
-        health: Health,
-        descriptors: &[u8],
-        filter: Option<LogFilter>,
-    ) -> Result<Self, Error> {
-        let mut routes = reflection(descriptors)?;
-        routes.push((Health::SERVICE.to_owned(), health.channel()));
-        Ok(Self {
-            routes: Routes::new(routes),
+    /// Serves `health`, and describes the whole API. Callers can change `filter` if this process
+    /// set up logging.
+    pub fn new(health: Health, filter: Option<LogFilter>) -> Self {
+        let services: Vec<_> = tongguan_api::descriptors().services().collect();
+        let mut names = vec![Health::SERVICE];
+        for service in &services {
+            names.push(service.full_name());
+        }
+
+        let routes = Routes::new(build_reflection(&names));
+        Self {
+            routes: routes.with_route(Health::SERVICE, health.channel()),
             health,
             filter,
-        })
+        }
     }
 
     /// Answers the plain HTTP requests of the admin port: liveness, readiness, metrics and the log filter.

@@ -20,9 +20,6 @@ pub enum Error {
     /// The process cannot receive signals.
     #[error("signals cannot be received: {0}")]
     Signals(io::Error),
-    /// The descriptors given for reflection are not a descriptor set.
-    #[error("gRPC reflection cannot be set up: {0}")]
-    Descriptors(#[from] tonic_reflection::server::Error),
     /// Telemetry cannot be set up.
     #[error(transparent)]
     Telemetry(#[from] tongguan_telemetry::Error),

@@ -10,8 +10,6 @@ use tongguan_rpc::{Channel, Tasks};
 use tonic_health::ServingStatus;
 use tonic_health::server::HealthReporter;
 
-use crate::channel::channel_without_deadline;
-
 /// A role is not ready if its check takes longer.
 const CHECK_TIMEOUT: Duration = Duration::from_secs(5);
 /// A request holds only the name of a service.
@@ -42,7 +40,7 @@ impl Health {
             .await;
         Self {
             reporter,
-            channel: channel_without_deadline(server.max_decoding_message_size(MAX_REQUEST_BYTES)),
+            channel: Channel::from_server(server.max_decoding_message_size(MAX_REQUEST_BYTES)),
             roles: Arc::default(),
             stopped: Arc::default(),
         }

@@ -4,10 +4,10 @@
 //! service to [`Process::serve`]. This crate knows no role.
 
 mod admin;
-mod channel;
 pub mod config;
 pub mod duration;
 mod error;
+mod grpc_port;
 mod health;
 pub mod issuers;
 pub mod limit;
@@ -17,7 +17,7 @@ mod shutdown;
 mod validity;
 mod waiting;
 
-pub use admin::{AdminService, reflection};
+pub use admin::AdminService;
 pub use config::ConfigError;
 pub use error::Error;
 pub use health::{Health, Readiness};

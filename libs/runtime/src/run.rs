@@ -7,11 +7,12 @@ use bytes::Bytes;
 use http::{Request, Response};
 use serde::{Deserialize, Serialize};
 use tongguan_access::Access;
-use tongguan_rpc::{Body, Tasks};
+use tongguan_rpc::{Body, Channel, Tasks};
 use tongguan_telemetry::LogFilter;
 use tower::Service;
 
 use crate::admin::AdminService;
+use crate::grpc_port::GrpcPort;
 use crate::server::{Server, ServerConfig};
 use crate::shutdown::Signals;
 use crate::{Error, Health, Shutdown};
@@ -91,7 +92,13 @@ pub struct Process {
 impl Process {
     /// Binds every port and takes over the signals, before any other work.
     pub async fn bind(config: &RuntimeConfig) -> Result<Self, Error> {
-        let server = Server::bind(&config.server).await?;
+        Self::reserve(config).await?.open()
+    }
+
+    /// Like [`Self::bind`], but the public port refuses connections until [`Self::open`]. A caller
+    /// then tries another replica at once, and does not wait for this one to start.
+    pub async fn reserve(config: &RuntimeConfig) -> Result<Self, Error> {
+        let server = Server::reserve(&config.server).await?;
         let admin = Server::bind(&config.admin).await?;
         Ok(Self {
             tasks: Tasks::new(),
@@ -102,6 +109,12 @@ impl Process {
             signals: Signals::install()?,
             config: config.clone(),
         })
+    }
+
+    /// Lets clients connect to the public port, unless they can already.
+    pub fn open(mut self) -> Result<Self, Error> {
+        self.server = self.server.open()?;
+        Ok(self)
     }
 
     /// Gives browsers a page in place of JSON when the public port itself refuses a request.
@@ -128,15 +141,20 @@ impl Process {
         self.admin.address()
     }
 
+    /// Like [`Self::serve`], for these proto services with their health and reflection.
+    pub async fn serve_grpc(
+        self,
+        channels: Vec<(String, Channel)>,
+        filter: Option<LogFilter>,
+    ) -> Result<(), Error> {
+        let port = GrpcPort::new(channels, &self.health);
+        self.serve(port, filter).await
+    }
+
     /// Serves `service` until a signal or [`Process::shutdown`] stops the process, and then drains it. The process reports
     /// NOT_SERVING, accepts no new connections and sends GOAWAY. Open calls and background work finish within the grace period;
     /// the rest is dropped.
-    pub async fn serve<S, B>(
-        self,
-        service: S,
-        descriptors: &[u8],
-        filter: Option<LogFilter>,
-    ) -> Result<(), Error>
+    pub async fn serve<S, B>(mut self, service: S, filter: Option<LogFilter>) -> Result<(), Error>
     where
         S: Service<Request<Body>, Response = Response<B>, Error = Infallible>
             + Clone
@@ -146,7 +164,8 @@ impl Process {
         B: http_body::Body<Data = Bytes> + Send + 'static,
         B::Error: Into<Box<dyn std::error::Error + Send + Sync>>,
     {
-        let admin = AdminService::new(self.health.clone(), descriptors, filter)?;
+        self = self.open()?;
+        let admin = AdminService::new(self.health.clone(), filter);
         let shutdown = self.shutdown;
         let ShutdownConfig { unready, grace } = self.config.shutdown;
         // The ports close later than the stop is requested, so that load balancers see NOT_SERVING first.

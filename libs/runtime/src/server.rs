@@ -12,6 +12,7 @@ mod frames;
 mod http1;
 mod limits;
 mod linger;
+mod port;
 mod refusal;
 mod slots;
 mod tls;
@@ -39,12 +40,13 @@ use crate::limit::AdaptiveLimit;
 use crate::shutdown::Shutdown;
 use connection::StreamExecutor;
 use edge::LimitedService;
+use port::Port;
 use slots::ConnectionSlots;
 use tls::OptionalTlsAcceptor;
 
 /// A bound port that is not served yet.
 pub struct Server {
-    listener: TcpListener,
+    port: Port,
     address: SocketAddr,
     tls: OptionalTlsAcceptor,
     profile: ServerConfig,
@@ -55,20 +57,29 @@ pub struct Server {
 impl Server {
     /// Reads the certificate, if any, and binds the port; clients that connect now wait in the kernel's queue.
     pub async fn bind(config: &ServerConfig) -> Result<Self, Error> {
-        let bind_error = |cause| Error::Bind(config.listen.clone(), cause);
+        Self::reserve(config).await?.open()
+    }
+
+    /// Like [`Self::bind`], but clients are refused until [`Self::open`].
+    pub(crate) async fn reserve(config: &ServerConfig) -> Result<Self, Error> {
         let tls = OptionalTlsAcceptor::new(&config.tls)?;
-        let listener = TcpListener::bind(&config.listen)
+        let (port, address) = Port::reserve(&config.listen)
             .await
-            .map_err(bind_error)?;
-        let address = listener.local_addr().map_err(bind_error)?;
+            .map_err(|cause| Error::Bind(config.listen.clone(), cause))?;
         Ok(Self {
-            listener,
+            port,
             address,
             tls,
             profile: config.clone(),
             access: None,
             refusal_page: None,
         })
+    }
+
+    pub(crate) fn open(mut self) -> Result<Self, Error> {
+        let bind_error = |cause| Error::Bind(self.profile.listen.clone(), cause);
+        self.port = Port::Open(self.port.listen().map_err(bind_error)?);
+        Ok(self)
     }
 
     /// Gives browsers a page in place of JSON when the listener itself refuses a request.
@@ -103,6 +114,10 @@ impl Server {
         B: http_body::Body<Data = Bytes> + Send + 'static,
         B::Error: Into<Box<dyn std::error::Error + Send + Sync>>,
     {
+        let listener = match self.port.listen() {
+            Ok(listener) => listener,
+            Err(error) => return tracing::error!(%error, "the port cannot be opened"),
+        };
         let profile = self.profile;
         let slots =
             ConnectionSlots::new(profile.max_connections, profile.max_connections_per_address);
@@ -126,7 +141,7 @@ impl Server {
         };
         let builder = connection::http_connection_builder(&profile, streams);
 
-        while let Some((socket, peer)) = accept(&self.listener, &stop).await {
+        while let Some((socket, peer)) = accept(&listener, &stop).await {
             let Some(slot) = slots.try_acquire(peer.ip()) else {
                 REFUSALS.add(1, &[label("reason", "connections")]);
                 tracing::debug!("a connection over the limit was closed");
@@ -148,7 +163,7 @@ impl Server {
         }
 
         // Frees the port for the next process while this one finishes its calls.
-        drop(self.listener);
+        drop(listener);
         tracker.close();
         tracker.wait().await;
     }

@@ -10,7 +10,7 @@ pub async fn serve_admin_while(
     wait: impl Future<Output = ()>,
 ) -> Result<(), Error> {
     let server = Server::bind(config).await?;
-    let admin = AdminService::new(health, &[], None)?;
+    let admin = AdminService::new(health, None);
     let shutdown = Shutdown::new();
 
     let wait_and_stop = async {

@@ -10,6 +10,7 @@ mod config;
 mod error;
 mod export;
 mod filter;
+mod log_line;
 mod resource;
 mod sampler;
 mod scrape;
@@ -39,6 +40,7 @@ pub use filter::LogFilter;
 pub use scrape::{PROMETHEUS_CONTENT_TYPE, prometheus_text};
 pub use variables::{StandardSetting, StandardVariables};
 
+use log_line::WithTraceId;
 use sampler::TraceSampler;
 
 /// Name of the span around background work that lives as long as its process. The span appears only in log lines, because in a
@@ -163,11 +165,19 @@ fn stderr_layer(format: Format, stderr: BoxMakeWriter) -> BoxedLayer {
     let terminal = std::io::stderr().is_terminal();
     let layer = tracing_subscriber::fmt::layer().with_writer(stderr);
     if format == Format::Json || format == Format::Auto && !terminal {
-        layer.json().flatten_event(true).boxed()
+        layer
+            .json()
+            .flatten_event(true)
+            .map_event_format(WithTraceId::Json)
+            .boxed()
     } else {
         // The old console of Windows prints the codes of colours as text.
         let has_colours = terminal && !cfg!(windows);
-        layer.with_target(false).with_ansi(has_colours).boxed()
+        layer
+            .with_target(false)
+            .with_ansi(has_colours)
+            .map_event_format(|format| WithTraceId::Text(format.with_ansi(has_colours)))
+            .boxed()
     }
 }
 

@@ -240,7 +240,9 @@ impl Server {
         {
             page
         } else {
-            Box::pin(self.authenticate_and_serve(protocol, parts, body)).await
+            let response = Box::pin(self.authenticate_and_serve(protocol, parts, body)).await;
+            request_log::record_for_operators(&request_id, &response);
+            response
         };
 
         if let Some(language) = language {

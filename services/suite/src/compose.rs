@@ -147,12 +147,14 @@ impl Suite {
         };
         for role in Role::ALL {
             let address = settings.address(role);
+            let is_called = roles.iter().any(|own| own.dependencies().contains(&role));
             if roles.contains(&role) {
                 let channel = builder.build_role(role).await?;
                 builder.channels.insert(role, channel);
-            } else if !address.is_empty() {
+            } else if is_called && !address.is_empty() {
                 let tls_files = settings.peers.clone();
-                let channel = remote_with_tls_reload(address, move || tls_files.load_tls())?;
+                let channel =
+                    remote_with_tls_reload(role.name(), address, move || tls_files.load_tls())?;
                 builder.channels.insert(role, channel);
             } else if roles.contains(&Role::Gateway) && !roles.iter().any(|own| own.requires(role))
             {

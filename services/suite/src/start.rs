@@ -160,7 +160,11 @@ impl StartedSuite {
         } = options;
 
         // The port comes first. While an older version holds it, its users still work, and a copy would miss that work.
-        let process = Process::bind(&settings.runtime_config()).await?;
+        let mut process = Process::reserve(&settings.runtime_config()).await?;
+        if roles.contains(&Role::Gateway) {
+            // A browser knows no other replica, so it waits for the start.
+            process = process.open()?;
+        }
         if let Some(backups) = &backups {
             Box::pin(ensure_data_are_whole(&settings, roles))
                 .await
@@ -211,7 +215,7 @@ impl StartedSuite {
         let suite = composed?;
 
         let started = Self {
-            process,
+            process: process.open()?,
             suite,
             simulator,
             settings,
@@ -302,7 +306,6 @@ impl StartedSuite {
     /// Serves until a stop signal or the process's own shutdown: the public API and the console if this process has the
     /// gateway, otherwise only the gRPC services of its roles and their health.
     pub async fn serve(self, log_filter: Option<LogFilter>) -> Result<(), StartError> {
-        let descriptors = tongguan_api::DESCRIPTORS;
         let watch = Arc::new(DataWatch {
             settings: self.settings.clone(),
             databases: self.suite.databases.clone(),
@@ -343,15 +346,15 @@ impl StartedSuite {
                 .process
                 .with_priorities(&self.suite.access)
                 .with_refusal_page(tongguan_console::render_refusal_page);
-            process.serve(pages, descriptors, log_filter).await?;
+            process.serve(pages, log_filter).await?;
         } else {
             spawn_data_watch(&self.process, watch.clone(), None);
             let process = self.process.with_priorities(&self.suite.access);
-            let routes = self
-                .suite
-                .routes
-                .with_route(Health::SERVICE, process.health.channel());
-            process.serve(routes, descriptors, log_filter).await?;
+            let names = self.roles.iter().flat_map(|role| role.services());
+            let channels = names
+                .filter_map(|name| Some(((*name).to_owned(), self.suite.routes.get(name)?.clone())))
+                .collect();
+            process.serve_grpc(channels, log_filter).await?;
         }
 
         let _timed_out = tokio::time::timeout(CLOSE_TIMEOUT, watch.advance_markers()).await;

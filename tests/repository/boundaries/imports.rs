@@ -91,7 +91,7 @@ const LIBRARIES: [(&str, &[&str], &[&str]); 24] = [
     ("telemetry", &[], &["tonic", "sqlx"]),
     (
         "runtime",
-        &["rpc", "storage", "access", "meters", "telemetry"],
+        &["api", "rpc", "storage", "access", "meters", "telemetry"],
         &["sqlx"],
     ),
     (

@@ -1,10 +1,13 @@
 //! The operators' port, and a process that is asked to stop.
 
+use std::io::ErrorKind;
+use std::net::SocketAddr;
 use std::time::Duration;
 
 use http::StatusCode;
 use http_body_util::BodyExt;
-use tongguan_rpc::{Tasks, remote};
+use tokio::net::TcpStream;
+use tongguan_rpc::{Body, Tasks, not_installed, remote};
 use tongguan_runtime::{Health, Process, RuntimeConfig, ServerConfig, ShutdownConfig};
 use tongguan_testkit::log::Log;
 use tonic_health::pb::HealthCheckRequest;
@@ -14,6 +17,7 @@ use tonic_reflection::pb::v1::ServerReflectionRequest;
 use tonic_reflection::pb::v1::server_reflection_client::ServerReflectionClient;
 use tonic_reflection::pb::v1::server_reflection_request::MessageRequest;
 use tonic_reflection::pb::v1::server_reflection_response::MessageResponse;
+use tower::ServiceExt as _;
 
 use crate::{app, client, get, soon, tiny};
 
@@ -144,7 +148,7 @@ async fn process_is_ready_when_its_roles_are_and_stops_when_asked() {
         health.set(role, true).await;
         assert!(!health.is_ready());
     };
-    let served = Box::pin(process.serve(app(), tongguan_api::DESCRIPTORS, None));
+    let served = Box::pin(process.serve(app(), None));
     let (served, ()) = soon(Box::pin(async { tokio::join!(served, operate) })).await;
     served.unwrap();
 }
@@ -169,42 +173,64 @@ async fn log_says_why_a_role_is_not_ready_from_the_start() {
     tasks.stop().await;
 }
 
+async fn list_services(address: SocketAddr) -> Vec<String> {
+    let request = ServerReflectionRequest {
+        message_request: Some(MessageRequest::ListServices(String::new())),
+        ..Default::default()
+    };
+    let mut client = ServerReflectionClient::new(remote(&format!("http://{address}")).unwrap());
+    let responses = soon(client.server_reflection_info(futures::stream::iter([request]))).await;
+    let response = soon(responses.unwrap().into_inner().message()).await;
+
+    match response.unwrap().unwrap().message_response {
+        Some(MessageResponse::ListServicesResponse(list)) => {
+            let names = list.service.into_iter().map(|service| service.name);
+            names.filter(|name| name.starts_with("tongguan")).collect()
+        }
+        other => panic!("not a list: {other:?}"),
+    }
+}
+
 #[tokio::test]
-async fn grpc_reflection_is_served_on_the_admin_port_but_not_the_public_port() {
+async fn grpc_port_lists_its_own_services_and_sends_json_to_the_gateway() {
+    let registry = "tongguan.registry.v1.VehicleRegistry".to_owned();
     let process = Process::bind(&config()).await.unwrap();
     let (address, admin) = (process.address(), process.admin_address());
     let shutdown = process.shutdown.clone();
-    let list = async |address| {
-        let list = MessageRequest::ListServices(String::new());
-        let asked = ServerReflectionRequest {
-            message_request: Some(list),
-            ..Default::default()
-        };
-        let channel = remote(&format!("http://{address}")).unwrap();
-        let mut client = ServerReflectionClient::new(channel);
-        let answer = client.server_reflection_info(futures::stream::iter([asked]));
-        let mut answers = soon(answer).await?.into_inner();
-        soon(answers.message()).await
-    };
+    let channels = vec![(registry.clone(), not_installed("registry"))];
+
     let operate = async {
-        let answer = list(admin).await.unwrap().unwrap().message_response;
-        let Some(MessageResponse::ListServicesResponse(found)) = answer else {
-            panic!("a list was asked for: {answer:?}")
-        };
-        let found: Vec<String> = found.service.into_iter().map(|one| one.name).collect();
-        for service in [
-            "tongguan.gateway.v1.ExportReadiness",
-            "tongguan.clearance.v1.ExportClearance",
-            "grpc.health.v1.Health",
-        ] {
-            assert!(found.iter().any(|name| name == service), "{found:?}");
-        }
-        assert!(list(address).await.is_err());
+        assert_eq!(list_services(address).await, [registry.as_str()]);
+        let described = list_services(admin).await;
+        assert!(described.contains(&"tongguan.gateway.v1.ExportReadiness".to_owned()));
+
+        let request =
+            http::Request::post("/v1/vehicles").header("content-type", "application/json");
+        let channel = remote(&format!("http://{address}")).unwrap();
+        let response = channel
+            .oneshot(request.body(Body::empty()).unwrap())
+            .await
+            .unwrap();
+        assert_eq!(response.status(), StatusCode::UNSUPPORTED_MEDIA_TYPE);
+        let body = response.into_body().collect().await.unwrap().to_bytes();
+        assert!(String::from_utf8_lossy(&body).contains("to the gateway"));
         shutdown.stop();
     };
-    let served = Box::pin(process.serve(app(), tongguan_api::DESCRIPTORS, None));
+    let served = Box::pin(process.serve_grpc(channels, None));
+
     let (served, ()) = soon(Box::pin(async { tokio::join!(served, operate) })).await;
     served.unwrap();
+}
+
+#[tokio::test]
+async fn starting_replica_refuses_connections_until_it_can_answer() {
+    let process = Process::reserve(&config()).await.unwrap();
+
+    let refused = TcpStream::connect(process.address()).await.unwrap_err();
+    let process = process.open().unwrap();
+
+    assert_eq!(refused.kind(), ErrorKind::ConnectionRefused);
+    TcpStream::connect(process.address()).await.unwrap();
 }
 
 #[tokio::test]
@@ -219,7 +245,7 @@ async fn work_that_outlasts_the_grace_period_is_dropped() {
         shutdown.stop();
         assert!(soon(stuck).await.is_err());
     };
-    let served = Box::pin(process.serve(app(), tongguan_api::DESCRIPTORS, None));
+    let served = Box::pin(process.serve(app(), None));
     let (served, ()) = soon(Box::pin(async { tokio::join!(served, operate) })).await;
     served.unwrap();
 }

@@ -121,7 +121,8 @@ async fn replaced_certificate_is_used_without_a_restart() {
     };
     let file = Arc::new(Mutex::new(ended));
     let read = file.clone();
-    let channel = remote_with_tls_reload(&uri, move || Ok(read.lock().unwrap().clone())).unwrap();
+    let channel =
+        remote_with_tls_reload("registry", &uri, move || Ok(read.lock().unwrap().clone())).unwrap();
     let calls = async {
         let mut client = HealthClient::new(channel);
         for (replaced, reached) in [(None, false), (Some(half), false), (Some(renewed), true)] {

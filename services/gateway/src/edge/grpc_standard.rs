@@ -1,28 +1,23 @@
 //! gRPC's standard services on the public port: reflection and health. Like `/docs` and `/readyz`, they need no token.
 
-use std::convert::Infallible;
 use std::sync::Arc;
 use std::time::Duration;
 
 use futures::stream::{self, BoxStream};
-use http::{Request, Response};
+use http::Request;
 use tokio_util::sync::CancellationToken;
-use tongguan_rpc::{Body, Channel, Routes};
+use tongguan_rpc::{Body, Channel, REFLECTION_SERVICES, Routes, build_reflection};
 use tonic::Status;
 use tonic_health::pb::health_check_response::ServingStatus;
 use tonic_health::pb::health_server::{Health, HealthServer};
 use tonic_health::pb::{HealthCheckRequest, HealthCheckResponse};
-use tonic_reflection::server::Builder;
-use tower::{Service, ServiceExt as _};
+use tower::ServiceExt as _;
 
 use super::ReadinessProbe;
 use super::grpc_gzip::decompress_request;
 use super::size_limit::SizeLimitedBody;
 
 const HEALTH: &str = "grpc.health.v1.Health";
-const REFLECTION: &str = "grpc.reflection.v1.ServerReflection";
-/// Many clients still use this version.
-const REFLECTION_ALPHA: &str = "grpc.reflection.v1alpha.ServerReflection";
 
 /// A request holds only the name of a service, a symbol or a file.
 const MAX_REQUEST_BYTES: u64 = 16 << 10;
@@ -35,69 +30,27 @@ pub(super) fn with_reflection_and_health(
     ready: ReadinessProbe,
     stopping: CancellationToken,
 ) -> Routes {
-    let mut names: Vec<String> = routes.services().into_iter().map(str::to_owned).collect();
-    names.sort();
-    let mut channels: Vec<(String, Channel)> = names
-        .iter()
-        .filter_map(|name| Some((name.clone(), routes.get(name)?.clone())))
-        .collect();
+    let mut names = routes.services();
+    names.push(HEALTH);
+    let mut standard = build_reflection(&names);
 
-    names.extend([HEALTH, REFLECTION, REFLECTION_ALPHA].map(str::to_owned));
-    match build_reflection_services(&names) {
-        Ok(reflection) => channels.extend(reflection),
-        Err(error) => tracing::error!(%error, "gRPC reflection cannot be set up"),
-    }
-
+    names.extend(REFLECTION_SERVICES);
     let health = HealthServer::new(GatewayHealth {
-        services: names.into(),
+        services: names.into_iter().map(str::to_owned).collect(),
         ready,
         stopping,
     });
-    channels.push((HEALTH.to_owned(), channel_with_request_size_limit(health)));
-    Routes::new(channels)
-}
+    standard.push((HEALTH.to_owned(), Channel::from_server(health)));
 
-/// Builds both versions of the gRPC reflection service for these services, each with its name.
-fn build_reflection_services(
-    services: &[String],
-) -> Result<[(String, Channel); 2], tonic_reflection::server::Error> {
-    let builder = || {
-        let builder = Builder::configure()
-            .register_encoded_file_descriptor_set(tongguan_api::DESCRIPTORS)
-            .register_encoded_file_descriptor_set(tonic_health::pb::FILE_DESCRIPTOR_SET)
-            .register_encoded_file_descriptor_set(tonic_reflection::pb::v1::FILE_DESCRIPTOR_SET)
-            .register_encoded_file_descriptor_set(
-                tonic_reflection::pb::v1alpha::FILE_DESCRIPTOR_SET,
-            )
-            // No method names the details of errors, but a client needs their types to show them.
-            .register_encoded_file_descriptor_set(tonic_types::pb::FILE_DESCRIPTOR_SET);
-        services.iter().fold(builder, |builder, name| {
-            builder.with_service_name(name.clone())
+    standard
+        .into_iter()
+        .fold(routes.clone(), |routes, (name, channel)| {
+            routes.with_route(&name, limit_request_size(channel))
         })
-    };
-
-    Ok([
-        (
-            REFLECTION.to_owned(),
-            channel_with_request_size_limit(builder().build_v1()?),
-        ),
-        (
-            REFLECTION_ALPHA.to_owned(),
-            channel_with_request_size_limit(builder().build_v1alpha()?),
-        ),
-    ])
 }
 
-/// Wraps a server so that it takes small requests only, compressed or not.
-fn channel_with_request_size_limit<S>(server: S) -> Channel
-where
-    S: Service<Request<Body>, Response = Response<Body>, Error = Infallible>
-        + Clone
-        + Send
-        + Sync
-        + 'static,
-    S::Future: Send + 'static,
-{
+/// Wraps a channel so that it takes small requests only, compressed or not.
+fn limit_request_size(channel: Channel) -> Channel {
     let limit_request = |request: Request<Body>| {
         decompress_request(request, MAX_REQUEST_BYTES, Arc::default()).map(|body| {
             Body::new(SizeLimitedBody::new(
@@ -107,10 +60,7 @@ where
             ))
         })
     };
-    let server = server
-        .map_request(limit_request)
-        .map_err(|never: Infallible| -> Status { match never {} });
-    Channel::from_service(server)
+    Channel::from_service(channel.into_transport().map_request(limit_request))
 }
 
 /// Reports the readiness of this process for each of its services. The reasons stay on the operators' port.

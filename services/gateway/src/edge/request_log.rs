@@ -10,7 +10,7 @@ use tokio::sync::mpsc;
 use tokio::time::Instant;
 use tokio_util::sync::CancellationToken;
 use tongguan_access::Caller;
-use tongguan_rpc::Body;
+use tongguan_rpc::{Body, tag_trace};
 use tongguan_vocabulary::{Clock, Ids, Tenant};
 use tonic::{Code, Status};
 
@@ -106,14 +106,13 @@ impl RequestLog {
             return;
         }
 
-        let id = String::from_utf8_lossy(pending.id.as_bytes());
         let method = pending.method.as_ref().map_or("gRPC", Method::as_str);
         // PostgreSQL stores no NUL.
         let message = message.chars().filter(|letter| *letter != '\0');
         let request = LoggedRequest {
             id: self.ids.next(),
             exporter: owner_key(&caller),
-            request_id: id.chars().take(MAX_ID_CHARS).collect(),
+            request_id: format_request_id(&pending.id),
             caller: caller.subject.clone(),
             method: method.to_owned(),
             path: pending.uri.path().chars().take(MAX_TEXT_CHARS).collect(),
@@ -130,6 +129,30 @@ impl RequestLog {
                 "a request is missing from the request log: the queue is full or closed"
             );
         }
+    }
+}
+
+fn format_request_id(id: &HeaderValue) -> String {
+    let text = String::from_utf8_lossy(id.as_bytes());
+    text.chars().take(MAX_ID_CHARS).collect()
+}
+
+/// Lets an operator find the trace of a request by its id, and the log line of one that failed
+/// through our fault.
+pub(super) fn record_for_operators(id: &HeaderValue, response: &Response<Body>) {
+    let request_id = format_request_id(id);
+    tag_trace("tongguan.request_id", &request_id);
+
+    let (code, error) = grpc_code_and_message_of(response);
+    if matches!(
+        code,
+        Code::Unknown
+            | Code::DeadlineExceeded
+            | Code::Internal
+            | Code::Unavailable
+            | Code::DataLoss
+    ) {
+        tracing::warn!(request_id, ?code, error, "a request failed");
     }
 }
 

@@ -271,13 +271,7 @@ async fn serve_witness(settings: Settings) -> Result<(), CommandError> {
             env!("CARGO_PKG_VERSION"),
         ));
 
-        Ok(process
-            .serve(
-                witness.routes(),
-                tongguan_api::DESCRIPTORS,
-                Some(log_filter),
-            )
-            .await?)
+        Ok(process.serve(witness.routes(), Some(log_filter)).await?)
     };
     run_with_telemetry(&settings.telemetry, "witness", work).await
 }

@@ -112,7 +112,7 @@ pub(super) async fn serve_console(settings: Settings) -> Result<(), CommandError
 
     let work = async |log_filter: LogFilter| {
         let tls_files = settings.peers.clone();
-        let gateway = remote_with_tls_reload(address, move || tls_files.load_tls())?;
+        let gateway = remote_with_tls_reload("gateway", address, move || tls_files.load_tls())?;
         let scheme = url_scheme(&settings.server);
         let uses_tls = scheme == "https";
         let console = Console::new(
@@ -130,9 +130,7 @@ pub(super) async fn serve_console(settings: Settings) -> Result<(), CommandError
             env!("CARGO_PKG_VERSION"),
             process.address()
         ));
-        Ok(process
-            .serve(console, tongguan_api::DESCRIPTORS, Some(log_filter))
-            .await?)
+        Ok(process.serve(console, Some(log_filter)).await?)
     };
     run_with_telemetry(&settings.telemetry, "console", work).await
 }
