@@ -3,7 +3,7 @@
 use time::macros::datetime;
 use tongguan::demo_env::DemoEnv;
 use tongguan::doctor::{Finding, Severity, examine_all};
-use tongguan::{Role, Settings};
+use tongguan::{Installation as _, Role, Settings};
 use tongguan_language::Language;
 use tongguan_testkit::authority::Authority;
 use tongguan_vocabulary::{Clock, Ids};
@@ -176,7 +176,7 @@ async fn invalid_or_wrong_data_encryption_key_is_reported_as_a_problem() {
     let database = tongguan_storage::connect(&settings.database(Role::Registry))
         .await
         .unwrap();
-    tongguan_storage::migrate(&database, &tongguan::compose::migrations(Role::Registry))
+    tongguan_storage::migrate(&database, &tongguan_registry::migrations())
         .await
         .unwrap();
 
@@ -362,7 +362,7 @@ async fn doctor_reports_a_newer_database_schema_as_a_notice_not_a_problem() {
     let database = tongguan_storage::connect(&settings.database(Role::Registry))
         .await
         .unwrap();
-    tongguan_storage::migrate(&database, &tongguan::compose::migrations(Role::Registry))
+    tongguan_storage::migrate(&database, &tongguan_registry::migrations())
         .await
         .unwrap();
     assert_eq!(find_problems(&settings, &[Role::Registry]).await, []);

@@ -1,5 +1,6 @@
 //! `token` prints only the token on standard output, so that scripts can read it.
 
+use tongguan::Installation as _;
 use tongguan::Settings;
 
 use crate::process::{fresh_folder, tongguan_command};

@@ -6,7 +6,7 @@ use std::process::Command;
 use tongguan::client::with_bearer;
 use tongguan::demo_env::{DemoEnv, compare_with_expectation};
 use tongguan::dossier;
-use tongguan::{Role, Settings, backup};
+use tongguan::{Installation as _, Role, Settings, backup};
 use tongguan_access::Grant;
 use tongguan_api::clearance::v1 as pb;
 use tongguan_api::clearance::v1::export_clearance_client::ExportClearanceClient;

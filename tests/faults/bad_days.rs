@@ -5,7 +5,7 @@ use std::io::{BufRead as _, BufReader};
 use std::path::Path;
 use std::process::{Command, Stdio};
 
-use tongguan::{Role, Settings};
+use tongguan::{Installation as _, Role, Settings};
 use tongguan_storage::seal::load_configured_key;
 use tongguan_storage::{Vault, close, connect, execute, sqlx};
 

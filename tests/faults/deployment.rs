@@ -4,7 +4,7 @@ use std::path::PathBuf;
 use std::process::Command;
 
 use tongguan::load::fleet::Fleet;
-use tongguan::{Role, Settings, Suite};
+use tongguan::{Installation as _, Role, Settings, Suite};
 use tongguan_access::Access;
 use tongguan_maintenance::simulator::simulate;
 use tongguan_rpc::{Tasks, remote};

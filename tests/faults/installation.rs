@@ -6,7 +6,7 @@ use std::time::Duration;
 
 use tongguan::doctor::{Finding, Severity, examine_all};
 use tongguan::start::StartedSuite;
-use tongguan::{Role, Settings, compose};
+use tongguan::{Role, Settings};
 use tongguan_access::Access;
 use tongguan_language::Language;
 use tongguan_rpc::Tasks;
@@ -110,7 +110,7 @@ async fn service_refuses_an_old_database_schema_and_accepts_a_newer_one() {
         "{refused}"
     );
 
-    migrate(&database, &compose::migrations(Role::Registry))
+    migrate(&database, &tongguan_registry::migrations())
         .await
         .unwrap();
     start().await.unwrap();
@@ -160,7 +160,8 @@ async fn start_waits_for_an_unreachable_database() {
 
     relay.restore();
     let started = tokio::time::timeout(Duration::from_mins(1), starting).await;
-    let process = started.unwrap().unwrap().process;
+    let started = started.unwrap().unwrap();
+    let process = &started.process;
     assert!(
         process.health.is_ready(),
         "{:?}",

@@ -3,7 +3,7 @@
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use tongguan::{Role, Settings};
+use tongguan::{Installation as _, Role, Settings};
 use tongguan_storage::marks::Mark;
 use tongguan_storage::{close, connect, execute, sqlx};
 

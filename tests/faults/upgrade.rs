@@ -6,7 +6,7 @@
 use std::collections::BTreeMap;
 use std::path::PathBuf;
 
-use tongguan::{Role, Settings, compose};
+use tongguan::{Installation as _, Role, Settings};
 use tongguan_storage::SqlitePool;
 use tongguan_storage::sqlx::{AssertSqlSafe, query_as, query_scalar, raw_sql};
 use tongguan_storage::{Config, On, connect, execute};
@@ -41,7 +41,7 @@ async fn rebuilt_table_keeps_its_column_order() {
         let shared = include_str!("../../libs/storage/migrations/sqlite/0001_house.sql");
         raw_sql(shared).execute(&pool).await.unwrap();
 
-        for migration in compose::migrations(role).sqlite.iter() {
+        for migration in Settings::default().service(role).migrations().sqlite.iter() {
             let before = columns_by_table(&pool).await;
             let text = migration.sql.as_str();
             raw_sql(AssertSqlSafe(text.to_owned()))

@@ -2,7 +2,7 @@
 
 use futures::StreamExt as _;
 use serde_json::json;
-use tongguan::{Role, Settings, dossier};
+use tongguan::{Installation as _, Role, Settings, dossier};
 use tongguan_access::Role as Actor;
 use tongguan_api::gateway::v1 as pb;
 use tongguan_api::gateway::v1::export_readiness_client::ExportReadinessClient;

@@ -24,7 +24,7 @@ async fn case_paused_by_an_outage_resumes_when_the_data_source_recovers() {
     assert!(case.decision.is_none(), "an outage decided something");
     assert!(case.retry_time.is_some(), "a parked case without a timer");
 
-    let simulator = env.started.simulator.unwrap();
+    let simulator = env.started.suite.simulator.unwrap();
     let recovery = json!({ "vin": dossier.vehicle.vin, "mood": "well" });
     let url = format!("http://{simulator}/_simulator/moods");
     let response = reqwest::Client::new()

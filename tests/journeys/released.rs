@@ -11,7 +11,7 @@ use serde_json::{Value, json};
 use time::macros::datetime;
 use tokio::task::JoinSet;
 use tongguan::start::StartedSuite;
-use tongguan::{Role, Settings, compose, demo_env};
+use tongguan::{Installation as _, Role, Settings, demo_env};
 use tongguan_access::{Access, Grant};
 use tongguan_certificate::Digest;
 use tongguan_runtime::Shutdown;
@@ -380,7 +380,7 @@ async fn assert_release_data_works(release: Release, settings: Settings, mut cal
         let mut databases = Vec::new();
         for role in Role::ALL {
             let database = connect(&settings.database(role)).await.unwrap();
-            migrate(&database, &compose::migrations(role))
+            migrate(&database, &Settings::default().service(role).migrations())
                 .await
                 .unwrap();
             if format != release.format {

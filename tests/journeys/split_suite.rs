@@ -6,7 +6,7 @@ use std::time::Duration;
 use tongguan::dossier::Dossier;
 use tongguan::journey::Outcome;
 use tongguan::start::StartedSuite;
-use tongguan::{Role, Settings, Suite, demo_env};
+use tongguan::{Installation as _, Role, Settings, Suite, demo_env};
 use tongguan_access::{Access, generate_key};
 use tongguan_rpc::remote;
 use tongguan_runtime::Shutdown;

@@ -4,11 +4,10 @@ use std::path::Path;
 use std::process::Command;
 
 use tongguan::client::with_bearer;
-use tongguan::compose::migrations;
 use tongguan::dossier::Dossier;
 use tongguan::journey::IssuedCertificate;
 use tongguan::start::{StartError, StartedSuite};
-use tongguan::{Role, Settings, Suite, demo_env};
+use tongguan::{Installation as _, Role, Settings, Suite, demo_env};
 use tongguan_access::{Grant, Role as Actor};
 use tongguan_api::clearance::v1::export_clearance_client::ExportClearanceClient;
 use tongguan_rpc::{Channel, Tasks, remote};
@@ -116,7 +115,7 @@ impl TestServer {
 pub(crate) async fn create_missing_databases(settings: &Settings, roles: &[Role]) {
     for &role in roles {
         if let Some(file) = settings.database(role).missing_sqlite_file() {
-            create_sqlite_file(&file, &migrations(role)).await;
+            create_sqlite_file(&file, &settings.service(role).migrations()).await;
         }
     }
 }

@@ -2,6 +2,7 @@
 
 use time::Duration;
 use time::format_description::well_known::Rfc3339;
+use tongguan::Installation as _;
 use tongguan::Settings;
 use tongguan::dossier::Dossier;
 use tongguan_access::Role;

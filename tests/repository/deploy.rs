@@ -13,7 +13,7 @@ mod threats;
 use std::collections::BTreeSet;
 
 use serde_json::Value;
-use tongguan::{Role, Settings};
+use tongguan::{Installation as _, Role, Settings};
 use tongguan_runtime::config::Layers;
 
 use files::{list_deploy_files, read_file, read_yaml};

@@ -8,6 +8,7 @@
 //! This crate accesses no files and no network. Keys arrive as bytes ([`Access::embedded`]), and key sets of outside issuers as
 //! text ([`Jwks`]). The code that fetches a key set replaces it in place.
 
+mod authorities;
 mod caller;
 mod claims;
 mod clock_offsets;
@@ -30,6 +31,7 @@ use std::sync::{Arc, Mutex};
 
 use tongguan_vocabulary::Clock;
 
+pub use authorities::{default_authorities, default_importing_authorities};
 pub use caller::{Caller, Delegate, Reach, Scopes, caller};
 pub use clock_offsets::CLOCK_HEADER;
 pub use credential::ServiceIdentity;

@@ -81,8 +81,29 @@ impl Layers {
     where
         T: Default + Serialize + DeserializeOwned,
     {
-        let default_json = serde_json::to_value(T::default())
-            .map_err(|error| config::ConfigError::Foreign(Box::new(error)))?;
+        self.load_over(to_json(&T::default())?)
+    }
+
+    /// Like [`Self::load`], and reads the section `name` as `S` too. `T` need not know its keys.
+    pub(crate) fn load_with_section<T, S>(&self, name: &str) -> Result<(Loaded<T>, S), ConfigError>
+    where
+        T: Default + Serialize + DeserializeOwned,
+        S: Default + Serialize + DeserializeOwned,
+    {
+        let mut default_json = to_json(&T::default())?;
+        default_json[name] = to_json(&S::default())?;
+        let loaded = self.load_over::<T>(default_json)?;
+
+        let mut merged = Config::default();
+        merged.cache = loaded.origins.clone();
+        let section = merged.get(name)?;
+        Ok((loaded, section))
+    }
+
+    fn load_over<T: DeserializeOwned>(
+        &self,
+        default_json: serde_json::Value,
+    ) -> Result<Loaded<T>, ConfigError> {
         let environment = environment::Environment::new(&self.environment, &default_json)?;
 
         let mut builder = Config::builder();
@@ -117,6 +138,10 @@ impl Layers {
             origins,
         })
     }
+}
+
+fn to_json(settings: &impl Serialize) -> Result<serde_json::Value, config::ConfigError> {
+    serde_json::to_value(settings).map_err(|error| config::ConfigError::Foreign(Box::new(error)))
 }
 
 /// A configuration with the origin of each value.

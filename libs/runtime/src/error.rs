@@ -3,7 +3,7 @@
 use std::io;
 use std::path::PathBuf;
 
-use crate::ConfigError;
+use crate::{ComposeError, ConfigError};
 
 /// A failure of the process outside its services.
 #[derive(Debug, thiserror::Error)]
@@ -11,6 +11,9 @@ pub enum Error {
     /// The configuration cannot be used.
     #[error(transparent)]
     Config(#[from] ConfigError),
+    /// A role can not be built.
+    #[error(transparent)]
+    Compose(#[from] ComposeError),
     /// The port is in use, or the address does not belong to this machine.
     #[error("cannot listen on {0}: {1}")]
     Bind(String, io::Error),
@@ -23,4 +26,19 @@ pub enum Error {
     /// Telemetry cannot be set up.
     #[error(transparent)]
     Telemetry(#[from] tongguan_telemetry::Error),
+}
+
+/// An error with all of its causes. The text of some errors, such as those of sqlx, already contains their cause.
+pub fn format_error_chain(error: &dyn std::error::Error) -> String {
+    let mut text = error.to_string();
+    let mut source = error.source();
+    while let Some(cause) = source {
+        let message = cause.to_string();
+        if !text.contains(&message) {
+            text.push_str(": ");
+            text.push_str(&message);
+        }
+        source = cause.source();
+    }
+    tongguan_rpc::redact_message(&text)
 }

@@ -7,7 +7,7 @@ use bytes::Bytes;
 use futures::future::BoxFuture;
 use http::{HeaderValue, Request, Response, StatusCode, Version, header};
 use http_body_util::Full;
-use tongguan_rpc::{Body, Channel, Routes, build_reflection};
+use tongguan_rpc::{Body, Routes, build_reflection};
 use tower::Service;
 
 use crate::Health;
@@ -20,12 +20,13 @@ const ONLY_GRPC: &str =
 pub(crate) struct GrpcPort(Routes);
 
 impl GrpcPort {
-    pub(crate) fn new(mut channels: Vec<(String, Channel)>, health: &Health) -> Self {
-        channels.push((Health::SERVICE.to_owned(), health.channel()));
-        let names: Vec<&str> = channels.iter().map(|(name, _)| name.as_str()).collect();
-        let reflection = build_reflection(&names);
-
-        Self(Routes::new(channels.into_iter().chain(reflection)))
+    /// Reflection lists only `own`, although `routes` also leads to the peers of the process.
+    pub(crate) fn new(routes: Routes, own: &[&str], health: &Health) -> Self {
+        let mut routes = routes.with_route(Health::SERVICE, health.channel());
+        for (name, channel) in build_reflection(&[own, &[Health::SERVICE]].concat()) {
+            routes = routes.with_route(&name, channel);
+        }
+        Self(routes)
     }
 }
 

@@ -7,7 +7,7 @@ use bytes::Bytes;
 use http::{Request, Response};
 use serde::{Deserialize, Serialize};
 use tongguan_access::Access;
-use tongguan_rpc::{Body, Channel, Tasks};
+use tongguan_rpc::{Body, Routes, Tasks};
 use tongguan_telemetry::LogFilter;
 use tower::Service;
 
@@ -141,13 +141,14 @@ impl Process {
         self.admin.address()
     }
 
-    /// Like [`Self::serve`], for these proto services with their health and reflection.
+    /// Like [`Self::serve`], for gRPC with health, and with a reflection that lists `own`.
     pub async fn serve_grpc(
         self,
-        channels: Vec<(String, Channel)>,
+        routes: Routes,
+        own: &[&str],
         filter: Option<LogFilter>,
     ) -> Result<(), Error> {
-        let port = GrpcPort::new(channels, &self.health);
+        let port = GrpcPort::new(routes, own, &self.health);
         self.serve(port, filter).await
     }
 

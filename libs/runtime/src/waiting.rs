@@ -4,7 +4,7 @@ use crate::{AdminService, Error, Health, Server, ServerConfig, Shutdown};
 
 /// Serves the operators' port until `wait` ends. The process is alive meanwhile, so that no orchestrator restarts it. It is
 /// ready only as `health` says, which also holds the reason.
-pub async fn serve_admin_while(
+pub(crate) async fn serve_admin_while(
     config: &ServerConfig,
     health: Health,
     wait: impl Future<Output = ()>,

@@ -94,11 +94,10 @@ pub struct Config {
 
 impl Default for Config {
     fn default() -> Self {
-        let tenants = |names: &[&str]| names.iter().flat_map(|name| name.parse()).collect();
         Self {
-            authorities: tenants(&["commerce", "customs"]),
+            authorities: tongguan_access::default_authorities(),
             no_authority: false,
-            importing_authorities: tenants(&["customs-abroad"]),
+            importing_authorities: tongguan_access::default_importing_authorities(),
             keys: "data/clearance-keys".to_owned(),
             former_roots: Vec::new(),
             manufacturers: String::new(),

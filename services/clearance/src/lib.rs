@@ -20,6 +20,7 @@ pub mod restored;
 mod rpc;
 mod sales;
 mod services;
+mod startup;
 pub mod supervision;
 pub mod trade;
 mod wire;
@@ -34,7 +35,6 @@ pub use certificates::issuer::log_name;
 pub use certificates::keys::root_key_file;
 pub use config::Config;
 pub use error::Error;
-pub use lost_keys::find_lost_keys;
 pub use peers::Peers;
 
 use tokio::sync::Notify;

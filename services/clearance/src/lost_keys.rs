@@ -15,7 +15,10 @@ use crate::error::Error;
 /// The key files without which the stored documents or the trust bundle cannot be used. Creates nothing.
 ///
 /// The keys that sign certificates and the log are not among them, because the trust bundle keeps their public halves.
-pub async fn find_lost_keys(config: &Config, database: &Database) -> Result<Vec<PathBuf>, Error> {
+pub(crate) async fn find_lost_keys(
+    config: &Config,
+    database: &Database,
+) -> Result<Vec<PathBuf>, Error> {
     let root_key = find_lost_root_key(config, database).await?;
     let master_key = find_lost_master_key(config, database).await?;
     Ok(root_key.into_iter().chain(master_key).collect())

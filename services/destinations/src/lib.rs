@@ -9,6 +9,7 @@ mod domain;
 mod error;
 mod rpc;
 mod service;
+mod startup;
 mod store;
 mod wire;
 

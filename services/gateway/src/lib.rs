@@ -22,6 +22,7 @@ mod rights;
 mod rule_versions;
 mod sandbox;
 mod secret;
+mod startup;
 mod store;
 mod unix_micros;
 mod version;

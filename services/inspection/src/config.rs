@@ -71,10 +71,7 @@ pub struct Config {
 impl Default for Config {
     fn default() -> Self {
         Self {
-            authorities: ["commerce", "customs"]
-                .iter()
-                .flat_map(|name| name.parse())
-                .collect(),
+            authorities: tongguan_access::default_authorities(),
             max_message_bytes: 4 * 1024 * 1024,
             evidence_folder: PathBuf::from("data/evidence"),
             max_evidence_bytes: 32 * 1024 * 1024,

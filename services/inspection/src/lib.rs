@@ -6,6 +6,7 @@ mod error;
 mod peers;
 mod rpc;
 mod service;
+mod startup;
 mod store;
 mod wire;
 

@@ -60,6 +60,9 @@ pub struct Config {
     /// True if simulated sources answer only for sample and sandbox vehicles. The program sets it when it starts the simulator.
     #[serde(skip)]
     pub simulate_only_samples: bool,
+    /// The records of a demo or a test. With them, the simulator replaces all sources.
+    #[serde(skip)]
+    pub simulator: Option<std::sync::Arc<crate::simulator::Config>>,
 }
 
 /// A source of open recalls.
@@ -149,6 +152,7 @@ impl Default for Config {
             worker_parallel: 8,
             park_s: 30,
             simulate_only_samples: false,
+            simulator: None,
         }
     }
 }

@@ -11,6 +11,7 @@ mod recalls;
 mod rpc;
 mod service;
 pub mod simulator;
+mod startup;
 mod store;
 mod upstream;
 mod wire;

@@ -33,10 +33,7 @@ pub struct Config {
 impl Default for Config {
     fn default() -> Self {
         Self {
-            authorities: ["commerce", "customs"]
-                .iter()
-                .flat_map(|name| name.parse())
-                .collect(),
+            authorities: tongguan_access::default_authorities(),
             outside_registers: Vec::new(),
             max_message_bytes: 2 * 1024 * 1024,
             watch_interval_ms: 250,

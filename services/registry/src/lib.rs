@@ -5,6 +5,7 @@ pub mod domain;
 mod error;
 mod rpc;
 mod service;
+mod startup;
 mod store;
 mod wire;
 

@@ -16,14 +16,14 @@ use std::path::{Path, PathBuf};
 
 use aws_lc_rs::digest::{Context, SHA256};
 use serde::{Deserialize, Serialize};
+use tongguan_runtime::Installation as _;
+use tongguan_runtime::lost_data::marker::is_marker;
 use tongguan_storage::{backup, durable};
 
 pub use self::error::Error;
-pub(crate) use self::restore::ensure_no_restore_is_unfinished;
 pub use self::restore::{UnfinishedRestore, restore_backup};
 pub use self::verify::verify_backup;
 pub(crate) use self::verify::{find_damaged_files, read_manifest};
-use crate::lost_data::marker::is_marker;
 use crate::settings::SCRATCH_MARKER;
 use crate::{Role, Settings};
 
@@ -430,4 +430,14 @@ fn list_sqlite_files(settings: &Settings, role: Role) -> Vec<String> {
 fn to_slash_path(path: &Path) -> String {
     let parts: Vec<_> = path.iter().map(|part| part.to_string_lossy()).collect();
     parts.join("/")
+}
+
+/// Opens a role's database, and updates its schema to this version.
+pub(crate) async fn open_and_migrate(
+    settings: &Settings,
+    role: Role,
+) -> tongguan_storage::Result<tongguan_storage::Database> {
+    let database = tongguan_storage::connect(&settings.database(role)).await?;
+    tongguan_storage::migrate(&database, &settings.service(role).migrations()).await?;
+    Ok(database)
 }

@@ -15,7 +15,6 @@ mod files;
 mod help;
 mod identity;
 mod import;
-mod language;
 mod list_args;
 mod load;
 mod log;
@@ -36,22 +35,23 @@ mod text;
 mod token;
 mod verify;
 
-use std::fmt::Display;
 use std::net::{Ipv4Addr, Ipv6Addr, SocketAddr};
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 use std::process::ExitCode;
 use std::sync::LazyLock;
-use std::time::Duration;
 
 use clap::{CommandFactory, FromArgMatches, Parser, Subcommand};
-use tongguan_rpc::{Channel, PeerError, remote_with};
+use tongguan_rpc::{Channel, remote_with};
+use tongguan_runtime::Installation as _;
 use tongguan_runtime::ServerConfig;
+use tongguan_runtime::cli::token::TokenArgs;
+use tongguan_runtime::cli::{
+    CommandError, allow_long_statements, block_on_new_runtime, to_exit_code,
+};
 use tongguan_runtime::config::{Layers, Loaded};
+use tongguan_runtime::settings::url_scheme;
 use tongguan_storage::{Database, connect};
-use tonic::Status;
 
-use crate::compose::format_error_chain;
-use crate::settings::url_scheme;
 use crate::{Role, Settings};
 
 static VERSION_TEXT: LazyLock<String> = LazyLock::new(|| crate::VERSION.to_string());
@@ -108,7 +108,7 @@ enum Command {
     /// Print a link to the set-up, or to choose a new password.
     Account(account::AccountArgs),
     /// Create an access token, signed with the key of this installation.
-    Token(token::TokenArgs),
+    Token(TokenArgs),
     /// Create the identity of a process, so that it needs no token issuer's key.
     Identity(identity::IdentityArgs),
     /// Create all keys and passwords of an installation on Kubernetes, and print them as its secrets.
@@ -147,53 +147,6 @@ enum Command {
     },
 }
 
-/// Why a command did not succeed.
-#[derive(Debug)]
-enum CommandError {
-    /// The command completed, and the answer is no; all output is already printed.
-    No,
-    /// Wrong usage or unreadable input.
-    Input(String),
-    /// Something could not be reached or started.
-    Unreachable(String),
-    /// The command completed without an answer; all output is already printed.
-    Inconclusive,
-}
-
-impl CommandError {
-    fn invalid_input(error: impl std::error::Error) -> Self {
-        Self::Input(format_error_chain(&error))
-    }
-
-    /// Returns a function for `map_err` that turns the error of an unusable file into an input error with the file's path.
-    fn file_error_mapper<E: Display>(path: &Path) -> impl Fn(E) -> Self {
-        move |error| Self::Input(format!("{}: {error}", path.display()))
-    }
-
-    /// Returns a function for `map_err` that reports every failed call to `server` as an outage, even a refusal.
-    fn outage_mapper(server: &str) -> impl Fn(Status) -> Self {
-        move |status| Self::Unreachable(format!("{server}: {}", status.message()))
-    }
-
-    /// Returns a function for `map_err` that reports a refused call as an input error, and any other failed call as an outage.
-    fn call_error_mapper(server: &str, service_name: &'static str) -> impl Fn(Status) -> Self {
-        move |status| {
-            let message = format!("{server}: {}", status.message());
-            match PeerError::from_status(service_name, &status) {
-                PeerError::Refused { .. } => Self::Input(message),
-                _ => Self::Unreachable(message),
-            }
-        }
-    }
-}
-
-/// An error that the command does not classify is an outage.
-impl<E: std::error::Error> From<E> for CommandError {
-    fn from(error: E) -> Self {
-        Self::Unreachable(format_error_chain(&error))
-    }
-}
-
 /// Success if the answer is yes; all output is already printed.
 fn succeed_if(answer_is_yes: bool) -> Result<(), CommandError> {
     if answer_is_yes {
@@ -212,19 +165,7 @@ pub fn main() -> ExitCode {
         .command
         .unwrap_or_else(|| Command::Serve(serve::ServeArgs::from_environment()));
 
-    match run_command(command, &layers) {
-        Ok(()) => ExitCode::SUCCESS,
-        Err(CommandError::No) => ExitCode::from(1),
-        Err(CommandError::Input(message)) => {
-            output::print_error(&message);
-            ExitCode::from(2)
-        }
-        Err(CommandError::Unreachable(message)) => {
-            output::print_error(&message);
-            ExitCode::from(3)
-        }
-        Err(CommandError::Inconclusive) => ExitCode::from(4),
-    }
+    to_exit_code(run_command(command, &layers))
 }
 
 /// Loads the configuration if the command needs it, and runs the command to its end.
@@ -232,8 +173,7 @@ fn run_command(command: Command, config_layers: &Layers) -> Result<(), CommandEr
     if let Command::Log(_) | Command::Migrate(_) | Command::Backup(_) | Command::Restore(_) =
         command
     {
-        // These commands read whole tables in one statement.
-        tongguan_storage::set_statement_timeout(Duration::from_hours(1));
+        allow_long_statements();
     }
 
     if let Command::Serve(_) | Command::Config(_) | Command::Doctor(_) = command {
@@ -374,17 +314,35 @@ async fn stop_at_signal<T>(
         .unwrap_or_else(|| Err(CommandError::Unreachable(message.to_owned())))
 }
 
-fn block_on_new_runtime(
-    work: impl Future<Output = Result<(), CommandError>>,
-) -> Result<(), CommandError> {
-    tokio::runtime::Runtime::new()?.block_on(work)
-}
-
 #[cfg(test)]
 mod tests {
+    use tongguan_runtime::{ComposeError, format_error_chain};
     use tongguan_vocabulary::Ids;
 
     use super::*;
+    use crate::journey::JourneyError;
+    use crate::witness::WitnessError;
+
+    #[test]
+    fn each_cause_of_an_error_is_named_once() {
+        let cause = "the disk is full";
+        let witness = WitnessError::State {
+            file: "checkpoint".into(),
+            source: std::io::Error::other(cause),
+        };
+        let certificate = tongguan_certificate::Error::Key(cause.to_owned());
+        let certificate = JourneyError::Certificate(certificate);
+        let database = tongguan_storage::sqlx::Error::Io(std::io::Error::other(cause));
+        let database = ComposeError::Database(Role::Registry, database.into());
+
+        for message in [
+            format_error_chain(&witness),
+            format_error_chain(&certificate),
+            format_error_chain(&database),
+        ] {
+            assert_eq!(message.matches(cause).count(), 1, "{message}");
+        }
+    }
 
     #[test]
     fn command_line_definition_is_valid() {

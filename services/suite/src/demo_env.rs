@@ -18,6 +18,7 @@ use tongguan_api::gateway::v1::{CheckReadinessRequest, Listing, export_readiness
 use tongguan_language::Language;
 use tongguan_maintenance::simulator;
 use tongguan_rpc::wire;
+use tongguan_runtime::StartOptions;
 use tongguan_telemetry::LogFilter;
 use tongguan_vocabulary::{Clock, ClockAndIds, Ids, Tenant, TenantError};
 
@@ -25,7 +26,7 @@ use crate::client::long_request;
 use crate::dossier::Dossier;
 use crate::journey::application::AppliedCar;
 use crate::journey::{Actors, JourneyError, Outcome};
-use crate::start::{StartError, StartOptions, StartedSuite};
+use crate::start::{StartError, StartedSuite};
 use crate::{Role, Settings, Suite};
 
 /// Every role in one process, ready for dossiers.
@@ -71,11 +72,10 @@ impl DemoEnv {
             clock_and_ids,
             // Other programs create their tokens by the system clock, so tokens are checked by the system clock too.
             token_clock: Clock::system(),
-            simulator_config: Some(simulator_config),
-            backups: None,
+            before_migration: None,
         };
         // Boxed, because the future that starts six roles is too large for the stacks of its callers.
-        let start = StartedSuite::start_with(settings, &Role::ALL, options);
+        let start = StartedSuite::start_with(settings, &Role::ALL, options, Some(simulator_config));
         let started = Box::pin(start).await?;
 
         Ok(Self {

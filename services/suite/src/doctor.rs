@@ -9,19 +9,20 @@ mod privileges;
 mod programs;
 pub(crate) mod rules;
 mod sign_in;
-pub(crate) mod tls;
+mod tls;
 
 use std::time::{Duration, Instant};
 
 use serde::Serialize;
 use tongguan_clearance::restored::is_issuing_suspended;
 use tongguan_language::Language;
+use tongguan_runtime::Installation as _;
+use tongguan_runtime::lost_data::{connect_to_existing_database, marker};
+use tongguan_runtime::program_version::ensure_program_is_new_enough;
+use tongguan_runtime::{format_error_chain, migrates_at_start};
 use tongguan_storage::{self as storage, ServerVerification, examine};
 use tongguan_vocabulary::Clock;
 
-use crate::compose::{format_error_chain, migrates_at_start, migrations};
-use crate::lost_data::{connect_to_existing_database, marker};
-use crate::program_version::ensure_program_is_new_enough;
 use crate::texts::text;
 use crate::{Role, Settings};
 use keys::{check_certificate_keys, check_encryption_keys};
@@ -234,7 +235,8 @@ pub(crate) async fn check_database(
     let started_at = Instant::now();
     let examined = match storage::connect(&config).await {
         Ok(database) => {
-            let examined = examine::examine_database(&database, &migrations(role)).await;
+            let examined =
+                examine::examine_database(&database, &settings.service(role).migrations()).await;
             if examined.is_ok()
                 && let Err(error) = ensure_program_is_new_enough(role, &database).await
             {

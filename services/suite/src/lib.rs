@@ -5,27 +5,21 @@ pub mod authority;
 pub mod backup;
 pub mod cli;
 pub mod client;
-pub mod compose;
 pub mod demo_env;
 pub mod doctor;
 pub mod dossier;
 pub mod journey;
-pub mod keys;
 pub mod load;
 mod lost_data;
 mod program_name;
-mod program_version;
-mod providers;
 pub mod report;
-pub mod role;
 pub mod settings;
 pub mod start;
 mod texts;
 pub mod witness;
 
-pub use compose::Suite;
-pub use role::Role;
 pub use settings::Settings;
+pub use tongguan_runtime::{Installation, Role, Suite};
 
 /// The version of this program.
 pub const VERSION: tongguan_gateway::Version =

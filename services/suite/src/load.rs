@@ -25,10 +25,10 @@ use std::time::Duration;
 
 use serde::Serialize;
 use tongguan_access::{Grant, Role as Actor};
+use tongguan_runtime::ComposeError;
 
 use self::meter::LatencyStats;
 use self::target::{LoadTarget, ProcessUsage};
-use crate::compose::ComposeError;
 use crate::demo_env::DemoEnvError;
 use crate::dossier::DossierError;
 use crate::journey::JourneyError;

@@ -4,12 +4,19 @@ use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
 use serde::{Deserialize, Serialize};
-use tongguan_rpc::{Authorities, PeerTls};
-use tongguan_runtime::issuers::IssuerConfig;
-use tongguan_runtime::{RuntimeConfig, ServerConfig, ShutdownConfig};
+use time::OffsetDateTime;
+use tongguan_runtime::lost_data::Advice;
+use tongguan_runtime::settings::{
+    AccessSettings, AdminSettings, DataSettings, PeerTlsFiles, RoleSettings, Section,
+    SharedSettings,
+};
+use tongguan_runtime::{Installation, ServerConfig, Service, ShutdownConfig};
 use tongguan_storage as storage;
+use tongguan_vocabulary::Tenant;
 
-use crate::Role;
+use crate::backup::automatic::BackupFolder;
+use crate::program_name::program_name;
+use crate::{Role, lost_data};
 
 /// File that marks the folder of a demo or load run. The program may empty the folder, and backups leave it out.
 pub(crate) const SCRATCH_MARKER: &str = ".tongguan-demo";
@@ -52,27 +59,6 @@ pub struct Settings {
     pub witness: WitnessSettings,
 }
 
-/// Data folder and simulator.
-#[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(default, deny_unknown_fields)]
-pub struct DataSettings {
-    /// Folder of the SQLite files, keys and evidence, unless a section names another place.
-    pub folder: PathBuf,
-    /// For which vehicles the bundled SIMULATED maintenance-record system answers if no source is configured: for all if true,
-    /// for none if false, and for sample and sandbox vehicles if not set.
-    #[serde(skip_serializing_if = "Option::is_none")]
-    pub simulate_national_records: Option<bool>,
-}
-
-impl Default for DataSettings {
-    fn default() -> Self {
-        Self {
-            folder: PathBuf::from("data"),
-            simulate_national_records: None,
-        }
-    }
-}
-
 /// Automatic backups of a process that serves all services on SQLite.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
@@ -90,83 +76,6 @@ impl Default for BackupSettings {
             automatic: true,
             folder: PathBuf::new(),
         }
-    }
-}
-
-/// The operators' port, with defaults of its own.
-#[derive(Debug, Clone, PartialEq, Serialize, Deserialize)]
-#[serde(transparent)]
-pub struct AdminSettings(pub ServerConfig);
-
-impl Default for AdminSettings {
-    fn default() -> Self {
-        Self(ServerConfig::admin())
-    }
-}
-
-/// Trusted issuers of tokens.
-#[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
-#[serde(default, deny_unknown_fields)]
-pub struct AccessSettings {
-    /// PKCS#8 file of our own token issuer (ES256), the same for every process without an `identity`; empty means
-    /// `issuer.p8` in the data folder, made on first start.
-    pub issuer_key: String,
-    /// File with this process's own identity, from `tongguan identity`. If it is set, `issuer_key` is not used.
-    pub identity: PathBuf,
-    /// External issuers whose tokens are accepted too. Each has a `name` (its exact `iss`), a `keys_url` (its key set, fetched
-    /// over HTTPS) and its `tenants`. For other claim names, set `audience`, `tenant_claim`, `roles_claim`, `organisation_claim`,
-    /// `person_claim` and `region_claim`. `roles` and `grantable_scopes` limit its rights; see docs/operation/identity-providers.md.
-    pub issuers: Vec<IssuerConfig>,
-}
-
-/// TLS files for calls to peers with `https` addresses.
-#[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
-#[serde(default, deny_unknown_fields)]
-pub struct PeerTlsFiles {
-    /// PEM file of the authorities that sign peers' certificates. `system` means the authorities that the system trusts; `public`
-    /// means the built-in public ones. Empty means both.
-    pub authorities: PathBuf,
-    /// PEM file of our certificate and its chain, for mutual TLS; empty sends none.
-    pub certificate: PathBuf,
-    /// PEM file of its private key.
-    pub key: PathBuf,
-}
-
-impl PeerTlsFiles {
-    /// The file of authorities; empty if none is named.
-    pub(crate) fn authorities_file(&self) -> &Path {
-        let keywords = ["system", "public"].map(Path::new);
-        let file = Some(self.authorities.as_path()).filter(|file| !keywords.contains(file));
-        file.unwrap_or(Path::new(""))
-    }
-
-    /// Reads the files; the text of the error names an unreadable file.
-    pub(crate) fn load_tls(&self) -> std::io::Result<PeerTls> {
-        self.read_files()
-            .map_err(|(path, error)| std::io::Error::other(format!("{}: {error}", path.display())))
-    }
-
-    /// Reads the files; the error names an unreadable file.
-    pub fn read_files(&self) -> Result<PeerTls, (PathBuf, std::io::Error)> {
-        let read = |path: &Path| {
-            if path.as_os_str().is_empty() {
-                Ok(Vec::new())
-            } else {
-                std::fs::read(path).map_err(|error| (path.to_path_buf(), error))
-            }
-        };
-
-        let authorities = match self.authorities.to_str() {
-            Some("") => Authorities::Known,
-            Some("system") => Authorities::System,
-            Some("public") => Authorities::Public,
-            _ => Authorities::These(read(&self.authorities)?),
-        };
-        Ok(PeerTls {
-            authorities,
-            certificate: read(&self.certificate)?,
-            key: read(&self.key)?,
-        })
     }
 }
 
@@ -192,96 +101,20 @@ impl Default for WitnessSettings {
     }
 }
 
-/// Settings of one role: its address, its database and its service.
-#[derive(Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize)]
-#[serde(default, deny_unknown_fields)]
-pub struct RoleSettings<C> {
-    /// Address of the role in another process, such as `http://registry:7070`; ignored if this process serves the role.
-    pub address: String,
-    /// Database of the role; an empty URL means a SQLite file in the data folder.
-    pub database: storage::Config,
-    /// Settings of the service.
-    pub service: C,
-}
-
-/// Scheme of a port's URLs: `https` if the port serves TLS.
-pub(crate) fn url_scheme(server: &ServerConfig) -> &'static str {
-    if server.tls.certificate.as_os_str().is_empty() {
-        "http"
-    } else {
-        "https"
-    }
-}
-
 impl Settings {
-    /// Settings of the process itself: ports and shutdown.
-    pub fn runtime_config(&self) -> RuntimeConfig {
-        RuntimeConfig {
-            server: self.server.clone(),
-            admin: self.admin.0.clone(),
-            shutdown: self.shutdown.clone(),
-        }
+    /// The service of a role, with its settings.
+    pub fn service(&self, role: Role) -> &dyn Service {
+        self.section(role).service
     }
 
-    /// The database of a role, with the embedded default filled in.
-    pub fn database(&self, role: Role) -> storage::Config {
-        let (_, configured) = self.address_and_database(role);
-        let mut config = configured.clone();
-        if config.url.is_empty() {
-            let file = self.database_folder().join(format!("{role}.db"));
-            config.url = storage::Config::file(&file).url;
-        }
-        config
-    }
-
-    /// The folder of the default databases. Versions up to 0.5.0 read its name as an address, so the databases of `My%20Cars` may
-    /// lie in `My Cars`, and stay there.
-    fn database_folder(&self) -> PathBuf {
-        let folder = &self.data.folder;
-        let as_address = storage::Config {
-            url: format!("sqlite://{}", folder.display()),
-            ..storage::Config::default()
-        };
-        let has_databases = |folder: &Path| {
-            Role::ALL
-                .iter()
-                .any(|role| folder.join(format!("{role}.db")).exists())
-        };
-
-        as_address
-            .sqlite_file()
-            .filter(|decoded| decoded != folder && has_databases(decoded) && !has_databases(folder))
-            .unwrap_or_else(|| folder.clone())
-    }
-
-    /// The database of a role that was started before. If the file is missing, the error names the remedy.
-    pub(crate) fn existing_database(&self, role: Role) -> Result<storage::Config, String> {
-        let config = self.database(role);
-        let Some(path) = config.missing_sqlite_file() else {
-            return Ok(config);
-        };
-
-        let here = std::env::current_dir().unwrap_or_default();
-        Err(format!(
-            "{} does not exist (current folder: {}): run this in the folder where the suite is started, or pass its configuration file with --config",
-            path.display(),
-            here.display()
-        ))
-    }
-
-    /// Address and configured database of a role.
-    fn address_and_database(&self, role: Role) -> (&str, &storage::Config) {
-        fn split_section<C>(section: &RoleSettings<C>) -> (&str, &storage::Config) {
-            (&section.address, &section.database)
-        }
-
+    fn section(&self, role: Role) -> Section<'_> {
         match role {
-            Role::Registry => split_section(&self.registry),
-            Role::Inspection => split_section(&self.inspection),
-            Role::Maintenance => split_section(&self.maintenance),
-            Role::Destinations => split_section(&self.destinations),
-            Role::Clearance => split_section(&self.clearance),
-            Role::Gateway => split_section(&self.gateway),
+            Role::Registry => self.registry.as_section(),
+            Role::Inspection => self.inspection.as_section(),
+            Role::Maintenance => self.maintenance.as_section(),
+            Role::Destinations => self.destinations.as_section(),
+            Role::Clearance => self.clearance.as_section(),
+            Role::Gateway => self.gateway.as_section(),
         }
     }
 
@@ -295,12 +128,6 @@ impl Settings {
             Role::Clearance => &mut self.clearance.database,
             Role::Gateway => &mut self.gateway.database,
         }
-    }
-
-    /// Address of a role in another process; empty if there is none.
-    pub fn address(&self, role: Role) -> &str {
-        let (address, _) = self.address_and_database(role);
-        address
     }
 
     /// Folder with the witness's key and last checkpoint.
@@ -332,24 +159,6 @@ impl Settings {
         self.data.folder.join("backups")
     }
 
-    /// The file of a role's database; `None` unless that is SQLite.
-    pub(crate) fn sqlite_file(&self, role: Role) -> Option<PathBuf> {
-        self.database(role).sqlite_file()
-    }
-
-    /// The token issuer's key file.
-    pub fn issuer_key(&self) -> PathBuf {
-        match self.access.issuer_key.as_str() {
-            "" => self.data.folder.join("issuer.p8"),
-            path => PathBuf::from(path),
-        }
-    }
-
-    /// The file with this process's own identity, if it has one instead of the issuer's key.
-    pub fn identity_file(&self) -> Option<&Path> {
-        Some(self.access.identity.as_path()).filter(|path| !path.as_os_str().is_empty())
-    }
-
     /// The file with the key that signs this process's tokens, and its name in a backup.
     fn named_signing_key_file(&self) -> (&'static str, PathBuf) {
         match self.identity_file() {
@@ -370,22 +179,8 @@ impl Settings {
         &self,
         role: Role,
     ) -> impl Iterator<Item = (&'static str, PathBuf)> {
-        let registry = &self.registry.service;
-        let inspection = &self.inspection.service;
-        let maintenance = &self.maintenance.service;
-        let gateway = &self.gateway.service;
-        let keys = &self.clearance.service.keys;
-
-        let (name, path) = match role {
-            Role::Registry => ("registry-vault", registry.vault_key_file.clone()),
-            Role::Inspection => ("evidence", Some(inspection.evidence_folder.clone())),
-            Role::Maintenance => ("maintenance-raw", maintenance.raw_key_file.clone()),
-            Role::Destinations => ("", None),
-            Role::Clearance => ("clearance-keys", (!keys.is_empty()).then(|| keys.into())),
-            Role::Gateway => ("gateway-webhooks", gateway.webhook_key_file.clone()),
-        };
-        let role_path = path.map(|path| (name, path));
-        std::iter::once(self.named_signing_key_file()).chain(role_path)
+        let own_path = self.service(role).persistent_path();
+        std::iter::once(self.named_signing_key_file()).chain(own_path)
     }
 
     /// The roles' files and folders outside the data folder.
@@ -426,36 +221,154 @@ impl Settings {
     /// Moves files and folders of the services to the data folder if they still have their defaults.
     #[must_use]
     pub fn with_default_paths(mut self) -> Self {
-        let folder = &self.data.folder;
-
-        let inspection = &mut self.inspection.service;
-        if inspection.evidence_folder == tongguan_inspection::Config::default().evidence_folder {
-            inspection.evidence_folder = folder.join("evidence");
-        }
-        let clearance = &mut self.clearance.service;
-        if clearance.keys == tongguan_clearance::Config::default().keys {
-            clearance.keys = folder.join("clearance-keys").display().to_string();
-        }
-
-        let gateway = &mut self.gateway.service;
-        if gateway.webhook_key.is_empty() && gateway.webhook_key_file.is_none() {
-            gateway.webhook_key_file = Some(folder.join("gateway-webhooks.key"));
-        }
-        let maintenance = &mut self.maintenance.service;
-        if maintenance.raw_key.is_empty() && maintenance.raw_key_file.is_none() {
-            maintenance.raw_key_file = Some(folder.join("maintenance-raw.key"));
-        }
-        let registry = &mut self.registry.service;
-        if registry.vault_key.is_empty() && registry.vault_key_file.is_none() {
-            registry.vault_key_file = Some(folder.join("registry-vault.key"));
+        let services: [&mut dyn Service; 6] = [
+            &mut self.registry.service,
+            &mut self.inspection.service,
+            &mut self.maintenance.service,
+            &mut self.destinations.service,
+            &mut self.clearance.service,
+            &mut self.gateway.service,
+        ];
+        for service in services {
+            service.fill_default_paths(&self.data.folder);
         }
         self
     }
 }
 
+impl Installation for Settings {
+    fn shared(&self) -> SharedSettings<'_> {
+        SharedSettings {
+            data: &self.data,
+            server: &self.server,
+            admin: &self.admin.0,
+            shutdown: &self.shutdown,
+            telemetry: &self.telemetry,
+            access: &self.access,
+            peers: &self.peers,
+            console_url: &self.console.public_url,
+        }
+    }
+
+    fn list_sections(&self) -> Vec<Section<'_>> {
+        Role::ALL.map(|role| self.section(role)).into()
+    }
+
+    fn address(&self, role: Role) -> &str {
+        self.section(role).address
+    }
+
+    fn list_authority_tenants(&self) -> Vec<Tenant> {
+        let clearance = &self.clearance.service;
+        let registry = &self.registry.service;
+        let lists = [
+            &clearance.authorities,
+            &clearance.importing_authorities,
+            &self.inspection.service.authorities,
+            &registry.authorities,
+            &registry.outside_registers,
+        ];
+        lists.into_iter().flatten().cloned().collect()
+    }
+
+    fn suite_program(&self) -> String {
+        program_name()
+    }
+
+    fn find_newest_backup(&self, before: Option<OffsetDateTime>) -> Option<PathBuf> {
+        let folder = BackupFolder::new(self);
+        let copy = match before {
+            Some(time) => folder.find_newest_before(time),
+            None => folder.find_newest(),
+        };
+        Some(copy?.path)
+    }
+
+    fn advise_on_lost_key(&self, file: &Path) -> Advice {
+        lost_data::advise_on_lost_key(self, file)
+    }
+}
+
 #[cfg(test)]
 mod tests {
+    use tongguan_runtime::ProgramSettings;
+    use tongguan_runtime::config::Layers;
+
     use super::*;
+
+    type Maintenance = ProgramSettings<tongguan_maintenance::Config>;
+    type Registry = ProgramSettings<tongguan_registry::Config>;
+
+    #[test]
+    fn program_of_one_service_knows_the_same_authorities_and_peers() {
+        let file = r#"
+            registry.service.outside_registers = ["police"]
+            registry.address = "http://registry:7070"
+            inspection.service.authorities = []
+            clearance.service.importing_authorities = ["kz-customs"]
+            console.public_url = "https://cars.example"
+        "#;
+        let stated = Layers::defaults()
+            .with_text(file)
+            .with_variable("TONGGUAN_CLEARANCE__SERVICE__AUTHORITIES", "bureau, port")
+            .with_variable("TONGGUAN_REGISTRY__SERVICE__AUTHORITIES", "traffic");
+
+        for layers in [Layers::defaults(), stated] {
+            let suite = layers.load::<Settings>().unwrap().settings;
+            let programs: [&dyn Installation; 2] = [
+                &Maintenance::load(&layers).unwrap(),
+                &Registry::load(&layers).unwrap(),
+            ];
+
+            for program in programs {
+                assert_eq!(
+                    program.list_authority_tenants(),
+                    suite.list_authority_tenants()
+                );
+                assert_eq!(
+                    program.address(Role::Registry),
+                    suite.address(Role::Registry)
+                );
+                assert_eq!(program.shared().console_url, suite.shared().console_url);
+            }
+        }
+    }
+
+    #[test]
+    fn program_of_one_service_checks_its_own_and_the_shared_sections() {
+        let load = |text: &str| Registry::load(&Layers::defaults().with_text(text));
+        let all_settings = Layers::defaults()
+            .load::<Settings>()
+            .unwrap()
+            .printed()
+            .unwrap();
+
+        for text in [
+            all_settings.as_str(),
+            "clearance.service.of_a_later_version = 1",
+        ] {
+            let program = load(text).unwrap();
+            assert_eq!(
+                program.list_sections()[0].service.persistent_path(),
+                Settings::default()
+                    .with_default_paths()
+                    .service(Role::Registry)
+                    .persistent_path()
+            );
+        }
+        for (text, name) in [
+            ("registry.service.vault_kye = ''", "vault_kye"),
+            (
+                "registry.service.watch_interval_ms = 'soon'",
+                "registry.service.watch_interval_ms",
+            ),
+            ("server.lisen = ''", "lisen"),
+            ("registrie.address = ''", "registrie"),
+        ] {
+            let message = load(text).err().unwrap().to_string();
+            assert!(message.contains(name), "{message}");
+        }
+    }
 
     #[test]
     fn databases_lie_in_the_data_folder_unless_an_earlier_version_put_them_beside_it() {

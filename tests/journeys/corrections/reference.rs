@@ -23,7 +23,7 @@ fn every_write_has_a_correction_or_a_stated_reason() {
     let writes: BTreeSet<&str> = methods
         .iter()
         .filter(|method| tongguan_rpc::has_side_effects(method))
-        .map(|method| method.name())
+        .map(prost_reflect::MethodDescriptor::name)
         .collect();
 
     let mut listed = BTreeSet::new();

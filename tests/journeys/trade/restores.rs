@@ -4,7 +4,7 @@ use serde_json::json;
 use time::Duration;
 use tongguan::backup::{create_backup, restore_backup};
 use tongguan::doctor::examine_all;
-use tongguan::{Role, Settings};
+use tongguan::{Installation as _, Role, Settings};
 use tongguan_access::{Grant, Role as Actor};
 use tongguan_clearance::restored::{
     ask_for_next_numbers, check_all_cars_again, resume_issuing, suspend_issuing,

@@ -181,7 +181,8 @@ async fn moved_car_keeps_what_describes_it(settings: Settings) {
             .iter()
             .map(|document| text(&document["code"]))
             .collect();
-        assert_eq!(codes, Vec::from_iter(OF_CAR.into_iter().chain(of_market)));
+        let expected: Vec<_> = OF_CAR.into_iter().chain(of_market).collect();
+        assert_eq!(codes, expected);
         let papers = office.get(&format!("/v1/papers?caseIds={id}")).await;
         let preference = items(&papers["editableValues"])
             .iter()

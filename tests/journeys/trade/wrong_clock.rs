@@ -4,7 +4,7 @@ use serde_json::json;
 use time::Duration;
 use time::format_description::well_known::Rfc3339;
 use tongguan::doctor::examine_all;
-use tongguan::{Role, Settings};
+use tongguan::{Installation as _, Role, Settings};
 use tongguan_language::Language;
 use tongguan_storage::{clock_guard, connect};
 use tongguan_testkit::noon;

@@ -91,7 +91,16 @@ const LIBRARIES: [(&str, &[&str], &[&str]); 24] = [
     ("telemetry", &[], &["tonic", "sqlx"]),
     (
         "runtime",
-        &["api", "rpc", "storage", "access", "meters", "telemetry"],
+        &[
+            "api",
+            "rpc",
+            "storage",
+            "access",
+            "language",
+            "meters",
+            "telemetry",
+            "vocabulary",
+        ],
         &["sqlx"],
     ),
     (
@@ -103,7 +112,8 @@ const LIBRARIES: [(&str, &[&str], &[&str]); 24] = [
 ];
 
 /// Libraries that every service may import.
-const BELOW_SERVICES: [&str; 10] = [
+const BELOW_SERVICES: [&str; 11] = [
+    "runtime",
     "cars",
     "vocabulary",
     "language",
@@ -292,7 +302,7 @@ fn explain_forbidden_import(group: &str, name: &str) -> &'static str {
         ("services", service) if SERVICES.contains(&service) => {
             "services know each other only through api"
         }
-        ("services", "runtime" | "telemetry") => "a service does not know the process around it",
+        ("services", "telemetry") => "a service does not know the process around it",
         ("libs", service) if SERVICES.contains(&service) => "libraries lie below the services",
         _ => "no row of the table has this edge",
     }
@@ -322,7 +332,7 @@ mod tests {
             ),
             (
                 "services/registry",
-                "tongguan-runtime",
+                "tongguan-telemetry",
                 "",
                 "process around it",
             ),

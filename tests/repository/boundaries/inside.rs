@@ -6,14 +6,15 @@ use super::paths::{imported_paths, module_segments};
 use super::tree::{SourceFile, find_word, line_number};
 
 /// Frameworks, and the layers of a service that may use them.
-const FRAMEWORKS: [(&str, &[&str]); 3] = [
+const FRAMEWORKS: [(&str, &[&str]); 4] = [
+    ("tongguan_runtime", &["startup"]),
     ("tonic", WIRE_LAYERS),
     ("tongguan_api", WIRE_LAYERS),
     ("sqlx", &["lib", "store"]),
 ];
 
 /// Layers that may use gRPC and API types. `http` stands for the gateway's `edge` and `api_docs`, which serve the whole API.
-const WIRE_LAYERS: &[&str] = &["lib", "rpc", "wire", "error", "peers", "http"];
+const WIRE_LAYERS: &[&str] = &["lib", "rpc", "wire", "error", "peers", "http", "startup"];
 
 /// Crates that the domain must not use.
 const FORBIDDEN_IN_DOMAIN: [&str; 4] =
@@ -44,6 +45,7 @@ fn layer_of(source: &SourceFile) -> Option<&str> {
     let module = module_segments(source)?;
     Some(match (source.package(), module[0]) {
         (_, "lib") => "lib",
+        (_, "main" | "startup") => "startup",
         ("services/gateway", "edge" | "api_docs") => "http",
         (package, _) => find_layer(&module, features_of(package)).unwrap_or("other"),
     })

@@ -1,6 +1,7 @@
 //! Checks the Kubernetes settings that keep roles and databases available: probes, budgets, scaling, spread, quorum.
 
 use serde_json::{Value, json};
+use tongguan::Installation as _;
 use tongguan::Role;
 
 use super::overlay::{find_object, render_overlay};

@@ -7,7 +7,7 @@ use std::time::Duration;
 use http::StatusCode;
 use http_body_util::BodyExt;
 use tokio::net::TcpStream;
-use tongguan_rpc::{Body, Tasks, not_installed, remote};
+use tongguan_rpc::{Body, Routes, Tasks, remote};
 use tongguan_runtime::{Health, Process, RuntimeConfig, ServerConfig, ShutdownConfig};
 use tongguan_testkit::log::Log;
 use tonic_health::pb::HealthCheckRequest;
@@ -193,14 +193,13 @@ async fn list_services(address: SocketAddr) -> Vec<String> {
 
 #[tokio::test]
 async fn grpc_port_lists_its_own_services_and_sends_json_to_the_gateway() {
-    let registry = "tongguan.registry.v1.VehicleRegistry".to_owned();
+    let own = ["tongguan.registry.v1.VehicleRegistry"];
     let process = Process::bind(&config()).await.unwrap();
     let (address, admin) = (process.address(), process.admin_address());
     let shutdown = process.shutdown.clone();
-    let channels = vec![(registry.clone(), not_installed("registry"))];
 
     let operate = async {
-        assert_eq!(list_services(address).await, [registry.as_str()]);
+        assert_eq!(list_services(address).await, own);
         let described = list_services(admin).await;
         assert!(described.contains(&"tongguan.gateway.v1.ExportReadiness".to_owned()));
 
@@ -216,7 +215,7 @@ async fn grpc_port_lists_its_own_services_and_sends_json_to_the_gateway() {
         assert!(String::from_utf8_lossy(&body).contains("to the gateway"));
         shutdown.stop();
     };
-    let served = Box::pin(process.serve_grpc(channels, None));
+    let served = Box::pin(process.serve_grpc(Routes::default(), &own, None));
 
     let (served, ()) = soon(Box::pin(async { tokio::join!(served, operate) })).await;
     served.unwrap();

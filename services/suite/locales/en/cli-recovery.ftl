@@ -1,27 +1,9 @@
 ### Lost data, a wrong clock, backups and the command `restore`.
 
-cli-recovery-see = See { $manual }
-cli-recovery-start-failed = Tongguan has not started. This command checks the installation, and says what to do: { $command }
-cli-recovery-missing-database = { $file } is missing, although it was in use.
-cli-recovery-empty-database = { $file } is empty, although it was in use; its data may be in a lost file { $file }-wal.
-cli-recovery-put-back = If the file was only moved, put it back.
-cli-recovery-restore-with = To restore it, run: { $command }
-cli-recovery-start-afresh = To start afresh without these data, move these away: { $files }
-cli-recovery-missing-key = The key { $file } is missing, and stored data need it.
-cli-recovery-wrong-key = The key { $file } does not open all stored data. Do not overwrite or delete it, because newer data may need it.
 cli-recovery-copy-key = Stop the program, move away any file that is in the key's place, and copy the key back from { $backup }
 cli-recovery-key-not-in-backups = No automatic backup has it: copy it back from the folder files or kept of one of your own backups.
-cli-recovery-new-token-key = { $file } was missing, so a new key was made, and earlier tokens no longer work. If you did not mean to replace the key: { $remedy }
-cli-recovery-damaged-token-key = the token issuer's key is damaged: restore { $file } from a backup, or delete it, which ends all tokens: { $cause }
-cli-recovery-too-new = the database of { $role } needs tongguan { $version } or later: start that version, or restore a backup from before the upgrade
-cli-recovery-replaced-database = { $file } was replaced or deleted while Tongguan was running. Tongguan has stopped, because further entries would be lost.
-    Keep programs that sync folders, such as a cloud drive, away from the data folder. Then start again, and check your last entries. See { $manual }
-cli-recovery-unfinished-restore = A restore was begun, and is not finished. Run the same restore command again.
-    Only if you mean to go on with the data as they are, delete: { $files }
 cli-recovery-no-upgrade-backup = This version must migrate the databases, but no backup could be made first. Nothing was changed.
 cli-recovery-migrate-without-backup = Remove the cause, and start again. Or copy the data folder yourself, and run: { $command }
-cli-recovery-clock-ahead = The clock has jumped ahead, from { $from } to { $to } (China). If Tongguan was off for that long, all is well. Otherwise correct the date before you enter anything. No case is ended by its date, and no old data or backups are deleted, for this many hours of running: { $hours }
-cli-recovery-clock-back = The clock went back, from { $from } to { $to } (China). If it is wrong now, correct it. If it was wrong before, check the dates of what was entered or issued in that time.
 cli-recovery-entries-registry = theft reports, seizures, bars, transfers and erasures of owners
 cli-recovery-entries-inspection = reports, their withdrawals, and suspensions of bodies
 cli-recovery-entries-maintenance = erasures of repair records

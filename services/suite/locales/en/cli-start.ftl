@@ -4,17 +4,10 @@ accounts-start-set-up = Open this link to set up your company and your account. 
 accounts-start-sign-in = Open this link to sign in:
 accounts-start-command = Nobody has an account yet. This command prints a link to the set-up: { $command }
 accounts-start-api = For programs: JSON at /v1, the manual at /docs, tokens from { $command }
-accounts-start-simulator = SIMULATED national maintenance-record system
-accounts-start-end = Nothing here is an official permit. Ctrl-C stops.
 accounts-cli-reset = Open this link to choose a new password. It works once, for 24 hours:
 accounts-cli-already-set-up = This installation is set up already. If you cannot sign in, run: { $command }
 accounts-cli-unknown-login = Name the login of an account. The administrators are: { $logins }
 accounts-start-backups = daily, into { $folder }; keep a copy of that folder on another disk
-accounts-start-restored = This is a restored copy. It issues and uses no certificate, and numbers no invoice. Once the original is stopped, run: { $command }
-accounts-start-loss = Data were lost ({ $service }). This command says what to do: { $command }
-accounts-start-empty = This installation began empty, although there are backups of earlier data.
-    To get them back, stop the program, move the folder { $folder } away, and run: { $restore }
-    If you meant to start afresh, run: { $acknowledge }
 accounts-start-running = Tongguan is running already.
 accounts-start-no-browser = No browser could be opened. Copy the link above into your browser.
 accounts-start-other-version = Version { $running } is still running. To use version { $own }, close the window of the running program, and start this one again.

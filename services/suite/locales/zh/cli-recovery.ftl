@@ -1,27 +1,9 @@
 ### Lost data, a wrong clock, backups and the command `restore`.
 
-cli-recovery-see = 详见 { $manual }
-cli-recovery-start-failed = 通关未能启动。请运行以下命令检查系统并查看处理方法：{ $command } --lang zh
-cli-recovery-missing-database = { $file } 不见了，但此前一直在使用。
-cli-recovery-empty-database = { $file } 是空的，但此前一直在使用；数据可能在丢失的文件 { $file }-wal 中。
-cli-recovery-put-back = 如果只是移走了该文件，请放回原处。
-cli-recovery-restore-with = 如需从备份恢复，请运行：{ $command }
-cli-recovery-start-afresh = 如要放弃这些数据重新开始，请移走：{ $files }
-cli-recovery-missing-key = 密钥 { $file } 不见了，而已保存的数据需要它。
-cli-recovery-wrong-key = 密钥 { $file } 无法解密全部已保存的数据。请勿覆盖或删除它，较新的数据可能需要它。
 cli-recovery-copy-key = 请停止程序；如原位置已有同名文件，请先移走保存；然后从备份复制回该密钥：{ $backup }
 cli-recovery-key-not-in-backups = 自动备份中没有该密钥：请从您自己的备份（files 或 kept 文件夹）中复制回来。
-cli-recovery-new-token-key = { $file } 不见了，已生成新密钥，此前签发的令牌全部失效。如果您并非有意更换密钥：{ $remedy }
-cli-recovery-damaged-token-key = 令牌签发密钥已损坏：请从备份中复制回 { $file }，或将其删除（所有令牌随之失效）：{ $cause }
-cli-recovery-too-new = { $role } 的数据库需要 tongguan { $version } 或更高版本：请启动该版本，或恢复升级前的备份
-cli-recovery-replaced-database = { $file } 在通关运行期间被替换或删除。继续录入的数据会丢失，因此通关已停止。
-    请勿让网盘等同步软件同步数据文件夹。然后重新启动，并核对最近录入的内容。详见 { $manual }
-cli-recovery-unfinished-restore = 有一次恢复尚未完成。请再次运行同一条 restore 命令。
-    只有确定要按现有数据继续时，才删除：{ $files }
 cli-recovery-no-upgrade-backup = 本版本需要升级数据库，但升级前的备份未能完成。数据未作任何改动。
 cli-recovery-migrate-without-backup = 请排除上述原因后重新启动；或者自行复制数据文件夹，然后运行：{ $command }
-cli-recovery-clock-ahead = 电脑时钟从 { $from } 跳到了 { $to }（北京时间）。如果通关确实停用了这么久，则无需处理；否则请先校正日期，再录入数据。在接下来 { $hours } 小时的运行时间内，不会因到期而结案，也不会删除旧数据或旧备份。
-cli-recovery-clock-back = 电脑时钟从 { $from } 退回到了 { $to }（北京时间）。如果现在的时间不对，请校正；如果是之前的时间不对，请核对那段时间录入或签发内容的日期。
 cli-recovery-entries-registry = 盗抢记录、查封、禁止出口、过户和车主信息删除
 cli-recovery-entries-inspection = 检测报告及其撤回、检测机构的暂停
 cli-recovery-entries-maintenance = 维修记录的删除

@@ -4,17 +4,10 @@ accounts-start-set-up = 请在浏览器中打开以下链接，设置您的公�
 accounts-start-sign-in = 请在浏览器中打开以下链接登录：
 accounts-start-command = 尚未创建任何账号。运行以下命令可获得设置链接：{ $command }
 accounts-start-api = 程序对接：JSON 接口位于 /v1，文档位于 /docs，令牌可用 { $command } 生成
-accounts-start-simulator = 模拟的全国汽车维修电子健康档案系统
-accounts-start-end = 本系统内容均非官方许可。按 Ctrl-C 停止。
 accounts-cli-reset = 请打开以下链接设置新密码。链接 24 小时内有效，只能使用一次：
 accounts-cli-already-set-up = 本系统已完成设置。如无法登录，请运行：{ $command }
 accounts-cli-unknown-login = 请指定已有账号的登录名。管理员有：{ $logins }
 accounts-start-backups = 每天备份到 { $folder }；请将该文件夹另存一份到其他磁盘
-accounts-start-restored = 本系统是从备份恢复的副本，不签发、不使用证书，也不开具发票。原系统停止后，请运行：{ $command }
-accounts-start-loss = 发现数据丢失（{ $service }）。处理方法请运行：{ $command } --lang zh
-accounts-start-empty = 本系统从空数据启动，但存在以往数据的备份。
-    如需找回，请停止程序，移走文件夹 { $folder }，然后运行：{ $restore }
-    如确要重新开始，请运行：{ $acknowledge }
 accounts-start-running = 通关已在运行。
 accounts-start-no-browser = 无法打开浏览器。请将上面的链接复制到浏览器中打开。
 accounts-start-other-version = { $running } 版仍在运行。要使用 { $own } 版，请关闭正在运行的程序窗口，再重新启动本程序。

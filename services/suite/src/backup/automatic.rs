@@ -18,6 +18,8 @@ use time::format_description::well_known::Rfc3339;
 use time::macros::format_description;
 use time::{Duration, OffsetDateTime, PrimitiveDateTime};
 use tongguan_language::Language;
+use tongguan_runtime::Installation as _;
+use tongguan_runtime::lost_data::marker::path_in_data_folder;
 use tongguan_storage::durable;
 use tongguan_vocabulary::{CHINA_OFFSET, Clock, is_from_future};
 
@@ -25,7 +27,6 @@ use super::{
     MANIFEST_FILE, add_path_to_error, create_backup_after, file_size_and_sha256,
     list_files_to_copy, list_sqlite_files, verify_backup,
 };
-use crate::lost_data::marker::path_in_data_folder;
 use crate::texts::text;
 use crate::{Role, Settings};
 

@@ -5,10 +5,10 @@ use std::io;
 use std::path::PathBuf;
 
 use tongguan_language::Language;
+use tongguan_runtime::format_error_chain;
 use tongguan_storage::backup::BackupError;
 
 use crate::Role;
-use crate::compose::format_error_chain;
 use crate::texts::text;
 
 /// Why a backup can not be made or used.

@@ -4,6 +4,8 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
 
+use tongguan_runtime::Installation as _;
+use tongguan_runtime::lost_data::marker::{is_marker, path_of_restore};
 use tongguan_storage::backup::{self, BackupError};
 use tongguan_storage::durable;
 
@@ -11,9 +13,6 @@ use super::{
     Error, Manifest, ManifestEntry, Result, add_path_to_error, copy_file, create_private_folder,
     file_size_and_sha256, join_path, list_sqlite_files,
 };
-use crate::lost_data::Advice;
-use crate::lost_data::marker::{is_marker, path_in_data_folder};
-use crate::texts::text;
 use crate::{Role, Settings};
 
 const MARKER_EXPLANATION: &str = "Tongguan notices by this file that a restore is not finished.";
@@ -54,34 +53,6 @@ impl UnfinishedRestore {
     }
 }
 
-/// Each role that is being restored has a marker, whose last line is the digest of the copy of its database.
-fn marker_path(settings: &Settings, role: Role) -> PathBuf {
-    path_in_data_folder(settings, &format!("restore-of-{role}"))
-}
-
-/// Fails if the restore of one of these roles was begun and not finished.
-pub(crate) fn ensure_no_restore_is_unfinished(
-    settings: &Settings,
-    roles: &[Role],
-) -> std::result::Result<(), Advice> {
-    let markers: Vec<String> = roles
-        .iter()
-        .map(|role| marker_path(settings, *role))
-        .filter(|marker| marker.exists())
-        .map(|marker| marker.display().to_string())
-        .collect();
-    if markers.is_empty() {
-        return Ok(());
-    }
-    Err(Advice::new(move |language| {
-        text!(
-            language,
-            "cli-recovery-unfinished-restore",
-            files = markers.join(", ")
-        )
-    }))
-}
-
 /// Restores a checked backup. Its databases must be absent or empty, and its keys absent or the same.
 ///
 /// Every file appears whole or not at all. So the repetition of an interrupted restore copies only what is missing.
@@ -113,7 +84,7 @@ pub async fn restore_backup(
     add_path_to_error(data_folder, create_private_folder(data_folder))?;
     let mut markers = Vec::new();
     for (role, entry) in &databases {
-        let marker = marker_path(settings, *role);
+        let marker = path_of_restore(settings, *role);
         durable::replace(
             &marker,
             format!("{MARKER_EXPLANATION}\n{}\n", entry.sha256).as_bytes(),
@@ -138,7 +109,7 @@ pub async fn restore_backup(
 /// True if an unfinished restore has begun with this copy of the role's database. If the SQLite file is not there, the role begins
 /// anew, so that a leftover write-ahead log is not taken for the database.
 fn was_begun(settings: &Settings, role: Role, copy: &ManifestEntry) -> bool {
-    let has_marker = fs::read_to_string(marker_path(settings, role))
+    let has_marker = fs::read_to_string(path_of_restore(settings, role))
         .is_ok_and(|text| text.lines().last() == Some(&copy.sha256));
     has_marker && settings.existing_database(role).is_ok()
 }

@@ -10,17 +10,20 @@ use time::OffsetDateTime;
 use time::format_description::well_known::Rfc3339;
 use tongguan_gateway::BackupStatus;
 use tongguan_meters::BACKUP_AGE;
+use tongguan_runtime::Installation as _;
+use tongguan_runtime::lost_data::clock::find_clock_jump;
+use tongguan_runtime::lost_data::is_unreleased_copy;
+use tongguan_runtime::lost_data::keys::find_lost_keys;
+use tongguan_runtime::lost_data::{Advice, ensure_databases_are_whole, list_losses};
 use tongguan_storage::examine::count_pending_migrations;
+use tongguan_storage::losses::ALL_SERVICES;
 use tongguan_storage::{self as storage, Database, losses};
 use tongguan_vocabulary::{Clock, day_in_china};
 
 use super::automatic::{BackupFolder, Occasion, Retention, SkipReason};
+use super::open_and_migrate;
 use super::read_manifest;
-use crate::compose::{migrations, open_and_migrate};
-use crate::lost_data::clock::find_clock_jump;
-use crate::lost_data::keys::find_lost_keys;
-use crate::lost_data::watch::is_unreleased_copy;
-use crate::lost_data::{ALL_SERVICES, Advice, FILES, ensure_databases_are_whole, list_losses};
+use crate::lost_data::FILES;
 use crate::program_name::program_name;
 use crate::settings::SCRATCH_MARKER;
 use crate::texts::text;
@@ -145,7 +148,8 @@ impl BackupSchedule {
         let Ok(database) = storage::connect(&config).await else {
             return false;
         };
-        let pending = count_pending_migrations(&database, &migrations(role)).await;
+        let pending =
+            count_pending_migrations(&database, &self.settings.service(role).migrations()).await;
         storage::close(&database).await;
         pending.is_ok_and(|count| count > 0)
     }
@@ -185,7 +189,11 @@ impl BackupSchedule {
         let is_due =
             last.is_none_or(|copy| day_in_china(copy.made_at) != self.clock.today_in_china());
         // A trial restore may share the folder with its original, whose copies it must not displace.
-        if !is_due || is_unreleased_copy(databases).await.unwrap_or_default() {
+        if !is_due
+            || is_unreleased_copy(&self.settings, databases)
+                .await
+                .unwrap_or_default()
+        {
             return;
         }
 
@@ -214,7 +222,11 @@ impl BackupSchedule {
             !matches!(tokio::task::spawn_blocking(find_evidence).await, Ok(None));
         for (role, database) in databases {
             let lost_keys = find_lost_keys(&self.settings, *role, database).await;
-            has_lost_files |= lost_keys.iter().any(|key| key.backup.is_some());
+            has_lost_files |= lost_keys.iter().any(|key| {
+                BackupFolder::new(&self.settings)
+                    .find_other_version(&key.file)
+                    .is_some()
+            });
         }
 
         if has_lost_files

@@ -3,9 +3,9 @@
 use clap::{Args, Subcommand};
 use tongguan_gateway::OperatorAccounts;
 use tongguan_language::Language;
+use tongguan_runtime::cli::LanguageArgs;
 use tongguan_vocabulary::{ClockAndIds, Tenant};
 
-use super::language::LanguageArgs;
 use super::{CommandError, local_url, open_existing_database, output};
 use crate::program_name::program_name;
 use crate::texts::text;

@@ -4,11 +4,11 @@ use std::path::PathBuf;
 
 use clap::Args;
 use time::format_description::well_known::Rfc3339;
+use tongguan_runtime::lost_data::connect_to_existing_database;
+use tongguan_runtime::lost_data::keys::find_lost_keys;
 use tongguan_vocabulary::Clock;
 
 use super::{CommandError, named_or_all_roles, output};
-use crate::lost_data::connect_to_existing_database;
-use crate::lost_data::keys::find_lost_keys;
 use crate::{Role, Settings, backup};
 
 #[derive(Debug, Args)]
@@ -81,6 +81,7 @@ impl BackupArgs {
 
 #[cfg(test)]
 mod tests {
+    use tongguan_runtime::Installation as _;
     use tongguan_vocabulary::Ids;
 
     use super::*;

@@ -28,6 +28,7 @@ use tongguan_language::Language;
 use tongguan_language::user_text::to_single_line;
 use tongguan_lists::{ModelCatalogue, remove_prices_from_title};
 use tongguan_rules::{Fact, Facts};
+use tongguan_runtime::cli::LanguageArgs;
 use tongguan_vocabulary::{CN_EXPORT, Clock, Vin, parse_day};
 
 use self::charges::ChargeArgs;
@@ -36,7 +37,6 @@ pub(super) use self::list::{CarFacts, read_car_facts};
 use self::local::LocalJudge;
 use self::result_file::WorkbookArgs;
 use self::verdicts::MarketVerdict;
-use super::language::LanguageArgs;
 use super::list_args::{ListArgs, is_car_list};
 use super::{CommandError, join_texts, output, succeed_if};
 use crate::Settings;

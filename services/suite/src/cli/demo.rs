@@ -9,14 +9,18 @@ use indicatif::ProgressBar;
 use serde::Serialize;
 use time::format_description::well_known::Rfc3339;
 use tongguan_language::Message;
+use tongguan_runtime::Installation as _;
+use tongguan_runtime::cli::serve::run_with_telemetry;
+use tongguan_runtime::cli::welcome;
 use tongguan_runtime::config::Layers;
 use tongguan_telemetry::LogFilter;
 use tongguan_vocabulary::evidence::colour_from_code;
 
 use super::clear::ensure_all_answered;
 use super::report_args::ReportArgs;
-use super::serve::{console, run_with_telemetry, welcome};
+use super::serve::console;
 use super::{CommandError, files, load_settings, output, succeed_if};
+use crate::Settings;
 use crate::demo_env::business::{OWN_COMPANY, build_sales};
 use crate::demo_env::samples::TODAY;
 use crate::demo_env::{
@@ -29,7 +33,6 @@ use crate::journey::sale::{Progress, Sale};
 use crate::program_name::program_name;
 use crate::report::AnsweredCase;
 use crate::texts::{message, text};
-use crate::{Role, Settings};
 
 /// The samples of the story that get no certificate, each with its heading.
 const STOPPED_CARS: [(&str, Message); 3] = [
@@ -187,7 +190,7 @@ impl DemoArgs {
         let url = started.url();
 
         let mut lines = vec![
-            welcome::format_ports(started, &Role::ALL),
+            welcome::format_ports(started),
             format!("  JSON    {url}/v1/…   {url}/openapi.json"),
             format!("  docs    {url}/docs"),
             console::format_exporter_sign_in_line(started, env.tenant.clone(), OWN_COMPANY.code),
@@ -199,7 +202,7 @@ impl DemoArgs {
             inspection_body,
         ));
         lines.extend(describe_cars_in_the_yard(sales));
-        lines.extend(started.simulator.map(|address| {
+        lines.extend(started.suite.simulator.map(|address| {
             format!("  records http://{address}   SIMULATED national maintenance-record system")
         }));
         lines.push(self.example_commands(env, dossier));

@@ -5,6 +5,7 @@ use std::path::{Path, PathBuf};
 
 use clap::Args;
 use tongguan_access::{Access, ServiceIdentity};
+use tongguan_runtime::Installation as _;
 use tongguan_storage::secret;
 
 use super::{CommandError, output, token};

@@ -27,11 +27,11 @@ use tongguan_certificate::Digest;
 use tongguan_language::Language;
 use tongguan_lists::Options;
 use tongguan_rpc::{Channel, PeerError};
+use tongguan_runtime::cli::LanguageArgs;
 use tonic::{Code, Request, Status};
 
 use self::counts::ImportCounts;
 use self::rows::VehicleRows;
-use super::language::LanguageArgs;
 use super::list_args::ListArgs;
 use super::token::BearerTokenArgs;
 use super::{CommandError, output, succeed_if};

@@ -11,11 +11,11 @@ use clap::{Arg, Args, Subcommand};
 use tongguan_answer::format_day;
 use tongguan_api::destinations::v1 as pb;
 use tongguan_destinations::banks::describe_jumps;
+use tongguan_runtime::cli::LanguageArgs;
 
 pub(super) use self::files::{read_rate_file, read_saved_rates};
 use self::store::{RateStore, parse_rates};
 use self::update::UpdateArgs;
-use super::language::LanguageArgs;
 use super::token::BearerTokenArgs;
 use super::{CommandError, join_texts, output};
 use crate::Settings;

@@ -1,8 +1,8 @@
 //! Output options of commands that judge cars: language, width, and level of detail.
 
 use clap::Args;
+use tongguan_runtime::cli::LanguageArgs;
 
-use super::language::LanguageArgs;
 use super::{CommandError, output};
 use crate::report::{DetailOptions, ReportFormatter};
 

@@ -12,17 +12,19 @@ use tongguan_clearance::restored::{
     set_log_in_doubt, suspend_issuing,
 };
 use tongguan_language::Language;
+use tongguan_runtime::Installation as _;
+use tongguan_runtime::cli::LanguageArgs;
+use tongguan_runtime::format_error_chain;
+use tongguan_runtime::lost_data::{MANUAL, marker};
 use tongguan_storage::{Database, losses};
 use tongguan_vocabulary::{Clock, is_from_future};
 
-use super::language::LanguageArgs;
 use super::verify::age_in_words;
 use super::{CommandError, named_or_all_roles, open_existing_database, output};
 use crate::backup::automatic::BackupFolder;
 use crate::backup::{Manifest, UnfinishedRestore};
-use crate::compose::{format_error_chain, open_and_migrate};
 use crate::doctor::{Severity, check_database};
-use crate::lost_data::{MANUAL, describe_lost_entries, marker};
+use crate::lost_data::describe_lost_entries;
 use crate::texts::text;
 use crate::{Role, Settings, backup};
 
@@ -239,7 +241,7 @@ fn describe_failed_restore(
     match error {
         // Running the command again would not help.
         backup::Error::Occupied(_) | backup::Error::KeysDiffer(_) => CommandError::Input(problem),
-        _ if backup::ensure_no_restore_is_unfinished(settings, &Role::ALL).is_err() => {
+        _ if marker::ensure_no_restore_is_unfinished(settings, &Role::ALL).is_err() => {
             CommandError::Unreachable(format!(
                 "{problem}\n{}",
                 text!(language, "cli-restore-repeat")
@@ -304,7 +306,7 @@ async fn adopt_database(
     role: Role,
     clock: &Clock,
 ) -> tongguan_storage::Result<()> {
-    let database = open_and_migrate(settings, role).await?;
+    let database = backup::open_and_migrate(settings, role).await?;
     marker::record_loss_if_ahead(settings, role, &database, clock.now()).await?;
     marker::advance(settings, role, &database).await;
     Ok(())
@@ -400,7 +402,6 @@ mod tests {
     use tongguan_vocabulary::Ids;
 
     use super::*;
-    use crate::compose::migrations;
     use crate::demo_env::DemoEnv;
     use crate::doctor::examine_all;
     use crate::dossier;
@@ -449,7 +450,7 @@ mod tests {
             .unwrap();
 
         let database = open_existing_database(&new, Role::Registry).await.unwrap();
-        let examined = examine::examine_database(&database, &migrations(Role::Registry)).await;
+        let examined = examine::examine_database(&database, &tongguan_registry::migrations()).await;
         assert_eq!(examined.unwrap().pending, [0; 0]);
         std::fs::remove_dir_all(new.data.folder).unwrap();
     }

@@ -3,28 +3,28 @@
 mod browser;
 pub(super) mod console;
 mod console_link;
-pub(super) mod welcome;
 
 use std::str::FromStr;
+use std::sync::Arc;
 
 use clap::Parser;
+use futures::FutureExt as _;
 use tongguan_language::Language;
 use tongguan_maintenance::simulator;
-use tongguan_runtime::{Process, start_unless_signalled};
+use tongguan_runtime::Installation as _;
+use tongguan_runtime::cli::LanguageArgs;
+use tongguan_runtime::cli::serve::{describe_failed_start, run_with_telemetry, start_and_serve};
+use tongguan_runtime::cli::welcome::{GatewayLines, format_welcome};
+use tongguan_runtime::settings::url_scheme;
+use tongguan_runtime::{BeforeMigration, Process, StartOptions};
 use tongguan_telemetry::LogFilter;
 use tongguan_vocabulary::ClockAndIds;
 
 use self::console_link::{ConsoleLink, ConsolePort};
-use super::language::LanguageArgs;
 use super::{CommandError, output};
 use crate::backup::schedule::BackupSchedule;
-use crate::compose::{ComposeError, format_error_chain};
-use crate::lost_data::MANUAL;
-use crate::lost_data::keys::find_missing_token_key;
-use crate::lost_data::open_files::OpenFiles;
 use crate::program_name::{find_bypassed_starter, program_name};
-use crate::settings::url_scheme;
-use crate::start::{StartError, StartOptions, StartedSuite};
+use crate::start::StartedSuite;
 use crate::texts::text;
 use crate::witness::Witness;
 use crate::{Role, Settings};
@@ -137,109 +137,66 @@ impl ServeArgs {
 
 /// Serves the roles until a stop signal. `simulator_config` gives the bundled maintenance-record simulator its records.
 pub(super) async fn serve_roles(
-    settings: Settings,
+    mut settings: Settings,
     roles: &[Role],
     console_mode: ConsoleMode,
     clock_and_ids: ClockAndIds,
     simulator_config: Option<simulator::Config>,
     language: Language,
 ) -> Result<(), CommandError> {
-    let name = if roles.len() == 1 {
-        roles[0].name()
-    } else {
-        "tongguan"
+    settings.maintenance.service.simulator = simulator_config.map(Arc::new);
+    let backups = BackupSchedule::for_roles(&settings, roles, &clock_and_ids.clock);
+    let options = StartOptions {
+        before_migration: backups.clone().map(back_up_before_migration),
+        ..StartOptions::new(clock_and_ids)
     };
-    let telemetry = settings.telemetry.clone();
 
-    let work = async move |log_filter: LogFilter| {
-        let options = StartOptions {
-            backups: BackupSchedule::for_roles(&settings, roles, &clock_and_ids.clock),
-            ..StartOptions::new(clock_and_ids, simulator_config)
-        };
-        let former_token_key = find_missing_token_key(&settings, roles);
-        let start = Box::pin(StartedSuite::start_with(settings.clone(), roles, options));
-        let Some(started) = start_unless_signalled(start).await? else {
-            return Ok(());
-        };
-        let mut started = match started {
-            Err(StartError::Runtime(tongguan_runtime::Error::Bind(address, error)))
-                if console_mode == ConsoleMode::ServeAndOpen && browser::is_port_taken(&error) =>
-            {
-                return Box::pin(browser::open_running_console(&settings, &address, language))
-                    .await;
-            }
-            started => started.map_err(|error| describe_failed_start(&error, language))?,
-        };
-        if let Some(key) = former_token_key {
-            let (file, remedy) = (
-                key.file.display().to_string(),
-                key.describe_remedy(language),
-            );
-            let warning = text!(
-                language,
-                "cli-recovery-new-token-key",
-                file = file,
-                remedy = remedy
-            );
-            output::print_notice(&format!("! {warning}"));
-        }
-        let open_files = OpenFiles::for_roles(&settings, roles);
+    let serve = async |started, log_filter| {
+        let mut started = StartedSuite::new(started, settings.clone());
+        started.backups = backups;
         started.console = (console_mode != ConsoleMode::Off).then(Default::default);
 
         let link = create_console_link(&started, language).await;
-        output::print_line(
-            &Box::pin(welcome::format_welcome(
-                &started,
-                roles,
-                link.as_ref(),
-                language,
-            ))
-            .await,
-        );
+        let lines = list_gateway_lines(&started, link.as_ref(), language);
+        output::print_line(&format_welcome(&started, lines, language).await);
         if let Some(link) = link.filter(|_| console_mode == ConsoleMode::ServeAndOpen) {
             browser::open_new_console(link, &settings, language)?;
         }
-
-        serve_until_files_are_replaced(started, &open_files, log_filter, language).await
+        Ok(Box::pin(started.serve(Some(log_filter))).await?)
     };
 
-    run_with_telemetry(&telemetry, name, work).await
-}
-
-/// Serves until a stop signal. If a database file is replaced, stops at once, because each further write would be lost.
-async fn serve_until_files_are_replaced(
-    started: StartedSuite,
-    open_files: &OpenFiles,
-    log_filter: LogFilter,
-    language: Language,
-) -> Result<(), CommandError> {
-    let shutdown = started.process.shutdown.clone();
-    let mut serving = Box::pin(started.serve(Some(log_filter)));
-    let replaced_file = tokio::select! {
-        result = &mut serving => return Ok(result?),
-        file = open_files.wait_for_replacement() => file,
-    };
-
-    shutdown.abandon();
-    let _less_important = serving.await;
-    let file = replaced_file.display().to_string();
-    Err(CommandError::Unreachable(text!(
-        language,
-        "cli-recovery-replaced-database",
-        file = file,
-        manual = MANUAL
-    )))
-}
-
-/// The reason of a failed start. A cause that the system or the database reports is in English, so the way on follows it.
-fn describe_failed_start(error: &StartError, language: Language) -> CommandError {
-    if let StartError::Compose(ComposeError::Data(advice)) = error {
-        return CommandError::Unreachable(advice.in_language(language));
+    match start_and_serve(Arc::new(settings.clone()), roles, options, language, serve).await? {
+        Err(tongguan_runtime::Error::Bind(address, error))
+            if console_mode == ConsoleMode::ServeAndOpen && browser::is_port_taken(&error) =>
+        {
+            Box::pin(browser::open_running_console(&settings, &address, language)).await
+        }
+        start => start.map_err(|error| describe_failed_start(&settings, &error, language)),
     }
+}
 
-    let command = format!("{} doctor", program_name());
-    let way_on = text!(language, "cli-recovery-start-failed", command = command);
-    CommandError::Unreachable(format!("{}\n  {way_on}", format_error_chain(error)))
+fn back_up_before_migration(backups: Arc<BackupSchedule>) -> BeforeMigration {
+    Arc::new(move || {
+        let backups = backups.clone();
+        async move { backups.prepare_migration().await.map(drop) }.boxed()
+    })
+}
+
+fn list_gateway_lines(
+    started: &StartedSuite,
+    link: Option<&ConsoleLink>,
+    language: Language,
+) -> GatewayLines {
+    let command = format!("{} token", program_name());
+    let api = text!(language, "accounts-start-api", command = command);
+    let folder = started.settings.backup_folder().display().to_string();
+    let backups = text!(language, "accounts-start-backups", folder = folder);
+
+    GatewayLines {
+        api: started.serves_gateway().then_some(api),
+        backups: started.backups.is_some().then_some(backups),
+        console_link: link.map(ToString::to_string),
+    }
 }
 
 /// The link into the console, if this process serves it.
@@ -276,21 +233,6 @@ async fn serve_witness(settings: Settings) -> Result<(), CommandError> {
     run_with_telemetry(&settings.telemetry, "witness", work).await
 }
 
-/// Runs the work of a server with telemetry, and then delivers the queued data. A collector that is down fails nothing.
-pub(super) async fn run_with_telemetry(
-    config: &tongguan_telemetry::Config,
-    name: &str,
-    work: impl AsyncFnOnce(LogFilter) -> Result<(), CommandError>,
-) -> Result<(), CommandError> {
-    let telemetry = tongguan_telemetry::init(config, name)?;
-    let outcome = Box::pin(work(telemetry.filter())).await;
-    let delivered = tokio::task::spawn_blocking(move || telemetry.shutdown()).await;
-    if let Ok(Err(error)) = delivered {
-        output::print_notice(&error.to_string());
-    }
-    outcome
-}
-
 /// Binds the ports of a server, and reports it as ready at once.
 async fn bind_ready_process(settings: &Settings, name: &str) -> Result<Process, CommandError> {
     let process = Process::bind(&settings.runtime_config()).await?;
@@ -309,25 +251,5 @@ mod tests {
         for name in names.into_iter().chain(["console", "witness"]) {
             assert!(refused.contains(name), "{name}: {refused}");
         }
-    }
-
-    #[tokio::test]
-    async fn server_error_is_reported_even_if_the_telemetry_collector_is_down() {
-        let port = std::net::TcpListener::bind("127.0.0.1:0").unwrap();
-        let config = tongguan_telemetry::Config {
-            endpoint: format!("http://{}", port.local_addr().unwrap()),
-            ..Default::default()
-        };
-        drop(port);
-
-        let error = run_with_telemetry(&config, "registry", async |_| {
-            tongguan_meters::POOL_MAX_CONNECTIONS.set(1, &[]);
-            Err(CommandError::Unreachable("the disk is full".to_owned()))
-        });
-
-        let error = error.await.unwrap_err();
-        assert!(
-            matches!(error, CommandError::Unreachable(message) if message == "the disk is full")
-        );
     }
 }

@@ -5,13 +5,13 @@ use std::time::Duration;
 use tokio::time::{Instant, timeout};
 use tongguan_language::Language;
 use tongguan_maintenance::{Login, describe_profile, try_login};
+use tongguan_runtime::format_error_chain;
 use tongguan_runtime::issuers::KeySetRefresher;
 use tongguan_vocabulary::{Clock, ClockAndIds, Ids};
 
 use super::network::check_tcp_connection;
 use super::{Finding, Severity};
 use crate::Settings;
-use crate::compose::format_error_chain;
 use crate::texts::text;
 
 /// Timeout for the evidence store, whose client retries requests before it gives up.

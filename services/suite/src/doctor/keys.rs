@@ -4,21 +4,23 @@ use std::path::Path;
 
 use tongguan_clearance::fsck;
 use tongguan_language::Language;
+use tongguan_runtime::Installation as _;
+use tongguan_runtime::cli::token::read_token_issuer;
+use tongguan_runtime::format_error_chain;
+use tongguan_runtime::lost_data::keys::find_lost_keys;
+use tongguan_runtime::lost_data::{MANUAL, connect_to_existing_database};
 use tongguan_storage::{self as storage, Database, Vault};
 
 use super::{Finding, Severity};
-use crate::compose::format_error_chain;
-use crate::lost_data::keys::{EncryptionKeyConfig, find_lost_keys};
-use crate::lost_data::{MANUAL, connect_to_existing_database};
 use crate::texts::text;
-use crate::{Role, Settings, keys};
+use crate::{Role, Settings};
 
 /// Checks the file of the token issuer's key, and whether the program can use the key.
 pub(super) fn check_issuer_key(path: &Path, language: Language) -> Finding {
     let part = text!(language, "cli-doctor-token-key");
     match (
         check_secret_file(part, path, language),
-        keys::read_token_issuer(path),
+        read_token_issuer(path),
     ) {
         (finding, Err(error)) if finding.severity == Severity::Good => {
             Finding::problem(part, format!("{}: {error}", path.display()))
@@ -104,7 +106,7 @@ pub(super) async fn check_encryption_keys(
             .collect();
     }
 
-    let part = match EncryptionKeyConfig::for_role(settings, role) {
+    let part = match settings.service(role).encryption_key() {
         Some(config) => format!("{role}.service.{}", config.setting),
         None => text!(language, "cli-doctor-lost-key").to_owned(),
     };
@@ -120,7 +122,7 @@ async fn check_configured_key(
     role: Role,
     database: Option<&Database>,
 ) -> Option<Finding> {
-    let key_config = EncryptionKeyConfig::for_role(settings, role)?;
+    let key_config = settings.service(role).encryption_key()?;
 
     let try_keys = async {
         let keys = key_config.load_keys()?;

@@ -2,19 +2,19 @@
 
 use time::Duration;
 use tongguan_language::Language;
+use tongguan_runtime::Installation as _;
+use tongguan_runtime::lost_data::clock::{describe_clock_jump, find_clock_jump};
+use tongguan_runtime::lost_data::{
+    MANUAL, connect_to_existing_database, list_losses, marker, measure_free_space,
+};
 use tongguan_storage::Database;
 use tongguan_storage::erased_pages::is_truncation_pending;
 use tongguan_vocabulary::{Clock, day_in_china, format_time_in_china, is_from_future};
 
 use super::{Finding, Severity};
 use crate::backup::automatic::{BackupFolder, DAILY_COPIES, Occasion};
-use crate::backup::ensure_no_restore_is_unfinished;
 use crate::backup::schedule::is_embedded;
-use crate::lost_data::clock::{describe_clock_jump, find_clock_jump};
-use crate::lost_data::{
-    FILES, MANUAL, connect_to_existing_database, describe_lost_entries, list_losses, marker,
-    measure_free_space,
-};
+use crate::lost_data::{FILES, describe_lost_entries};
 use crate::texts::text;
 use crate::{Role, Settings};
 
@@ -40,7 +40,7 @@ pub(super) async fn check_stored_data(
     }
 
     let mut losses = Vec::new();
-    if let Err(advice) = ensure_no_restore_is_unfinished(settings, roles) {
+    if let Err(advice) = marker::ensure_no_restore_is_unfinished(settings, roles) {
         losses.push(advice.in_language(language));
     }
     losses.extend(describe_losses(settings, &databases, language).await);

@@ -8,6 +8,7 @@ use tokio::net::{TcpStream, lookup_host};
 use tokio::time::timeout;
 use tongguan_language::Language;
 use tongguan_rpc::{Body, Channel, PeerTls, redact_address, remote_with_resolver};
+use tongguan_runtime::Installation as _;
 use tonic::{Code, Status};
 use tonic_health::pb::HealthCheckRequest;
 use tonic_health::pb::health_check_response::ServingStatus;

@@ -2,12 +2,14 @@
 
 use tongguan_access::Scopes;
 use tongguan_language::Language;
+use tongguan_runtime::Installation as _;
 use tongguan_runtime::issuers::IssuerConfig;
+use tongguan_runtime::lost_data::keys::find_missing_token_key;
+use tongguan_runtime::providers::can_grant_supervising_role;
+use tongguan_runtime::{format_error_chain, read_identity};
 
 use super::keys::{check_issuer_key, check_secret_file};
 use super::{Finding, Severity};
-use crate::compose::{format_error_chain, read_identity};
-use crate::providers::{authority_tenants, can_grant_supervising_role};
 use crate::texts::text;
 use crate::{Role, Settings};
 
@@ -18,21 +20,18 @@ pub(super) fn check_signing_key(
     language: Language,
 ) -> Vec<Finding> {
     let Some(path) = settings.identity_file() else {
-        let mut findings =
-            vec![
-                match crate::lost_data::keys::find_missing_token_key(settings, roles) {
-                    Some(key) => Finding::problem(
-                        text!(language, "cli-doctor-token-key"),
-                        text!(
-                            language,
-                            "cli-doctor-lost-token-key",
-                            file = key.file.display().to_string(),
-                            remedy = key.describe_remedy(language)
-                        ),
-                    ),
-                    None => check_issuer_key(&settings.issuer_key(), language),
-                },
-            ];
+        let mut findings = vec![match find_missing_token_key(settings, roles) {
+            Some(key) => Finding::problem(
+                text!(language, "cli-doctor-token-key"),
+                text!(
+                    language,
+                    "cli-doctor-lost-token-key",
+                    file = key.file.display().to_string(),
+                    remedy = key.remedy.in_language(language)
+                ),
+            ),
+            None => check_issuer_key(&settings.issuer_key(), language),
+        }];
         findings.extend(advise_against_shared_issuer_key(roles, language));
         return findings;
     };
@@ -107,7 +106,7 @@ pub(super) fn check_provider_rights(settings: &Settings, language: Language) -> 
 
 /// True if the provider may issue tokens both for an authority's tenant and for another tenant. No listed tenants means all.
 fn serves_authorities_and_other_tenants(settings: &Settings, issuer: &IssuerConfig) -> bool {
-    let authorities = authority_tenants(settings);
+    let authorities = settings.list_authority_tenants();
     let is_authority = |tenant: &String| {
         authorities
             .iter()

@@ -8,6 +8,7 @@ use tongguan_destinations::{
 };
 use tongguan_language::Language;
 use tongguan_rules::{Pack, Rule, day};
+use tongguan_runtime::Installation as _;
 use tongguan_vocabulary::{Clock, HOLIDAYS_KNOWN_UNTIL, add_months};
 
 use super::Finding;

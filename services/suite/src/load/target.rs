@@ -12,12 +12,13 @@ use tokio::task::JoinSet;
 use tongguan_access::Access;
 use tongguan_maintenance::simulator;
 use tongguan_rpc::{Tasks, remote};
+use tongguan_runtime::ComposeError;
+use tongguan_runtime::Installation as _;
 use tongguan_vocabulary::Clock;
 
 use super::LoadError;
 use super::fleet::Fleet;
 use super::usage::{self, Usage};
-use crate::compose::ComposeError;
 use crate::demo_env::{self, DemoEnv};
 use crate::{Role, Settings, Suite};
 

@@ -2,6 +2,8 @@
 
 use std::path::{Path, PathBuf};
 
+use tongguan_runtime::Installation as _;
+
 use super::{BackupCopy, BackupFolder};
 use crate::backup::{file_size_and_sha256, find_path_in_backup, read_manifest, to_slash_path};
 

@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::path::Path;
 
+use tongguan_runtime::Installation as _;
 use tongguan_storage::seal::load_configured_key;
 use tongguan_storage::secret::read_or_create;
 

@@ -6,13 +6,14 @@ use std::time::Duration;
 use tongguan_access::{Grant, Role};
 use tongguan_console::{Console, Links};
 use tongguan_rpc::remote_with_tls_reload;
+use tongguan_runtime::cli::serve::run_with_telemetry;
+use tongguan_runtime::settings::url_scheme;
 use tongguan_telemetry::LogFilter;
 use tongguan_vocabulary::Tenant;
 
 use super::super::{CommandError, output};
-use super::{bind_ready_process, run_with_telemetry};
+use super::bind_ready_process;
 use crate::Settings;
-use crate::settings::url_scheme;
 use crate::start::StartedSuite;
 
 /// How long a user stays signed in after opening a link.

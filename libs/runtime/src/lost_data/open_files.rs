@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use std::time::Duration;
 use std::{fs, io};
 
-use crate::{Role, Settings};
+use crate::{Installation, Role};
 
 const INTERVAL: Duration = Duration::from_millis(250);
 
@@ -21,7 +21,7 @@ struct FileIdentity {
 
 impl OpenFiles {
     /// Call this when the databases are open.
-    pub(crate) fn for_roles(settings: &Settings, roles: &[Role]) -> Self {
+    pub(crate) fn for_roles(settings: &dyn Installation, roles: &[Role]) -> Self {
         let files = roles.iter().filter_map(|role| settings.sqlite_file(*role));
         Self(
             files

@@ -3,27 +3,11 @@
 use tongguan_access::{Issuer, Role};
 use tongguan_vocabulary::Tenant;
 
-use crate::Settings;
-
 /// The roles that act on, or read, the data of every exporter when they belong to an authority's tenant.
 const SUPERVISING_ROLES: [Role; 3] = [Role::LicenceOfficer, Role::CustomsOfficer, Role::Auditor];
 
-/// The tenants that any service treats as an authority or an outside register.
-pub(crate) fn authority_tenants(settings: &Settings) -> Vec<Tenant> {
-    let clearance = &settings.clearance.service;
-    let registry = &settings.registry.service;
-    let lists = [
-        &clearance.authorities,
-        &clearance.importing_authorities,
-        &settings.inspection.service.authorities,
-        &registry.authorities,
-        &registry.outside_registers,
-    ];
-    lists.into_iter().flatten().cloned().collect()
-}
-
 /// True if a provider that is limited to these roles can issue tokens for officers or auditors. An empty list means all roles.
-pub(crate) fn can_grant_supervising_role(roles: &[Role]) -> bool {
+pub fn can_grant_supervising_role(roles: &[Role]) -> bool {
     roles.is_empty() || SUPERVISING_ROLES.iter().any(|role| roles.contains(role))
 }
 
@@ -50,9 +34,8 @@ pub(crate) fn reserve_authority_tenants(providers: &mut [Issuer], authorities: &
 
 #[cfg(test)]
 mod tests {
-    use tongguan_runtime::issuers::{IssuerConfig, KeySetRefresher};
-
     use super::*;
+    use crate::issuers::{IssuerConfig, KeySetRefresher};
 
     /// Returns for each provider, given by its tenants, whether the tenant `commerce` is closed to it.
     fn is_closed(tenant_lists: &[&[&str]]) -> Vec<bool> {
@@ -67,7 +50,7 @@ mod tests {
         };
         let mut providers: Vec<Issuer> = tenant_lists.iter().map(to_provider).collect();
 
-        reserve_authority_tenants(&mut providers, &authority_tenants(&Settings::default()));
+        reserve_authority_tenants(&mut providers, &tongguan_access::default_authorities());
 
         let commerce: Tenant = "commerce".parse().unwrap();
         providers

@@ -8,14 +8,12 @@ use std::io;
 use std::path::{Path, PathBuf};
 
 use time::OffsetDateTime;
+use tongguan_language::text;
 use tongguan_storage::marks::Mark;
 use tongguan_storage::{self as storage, Database, durable};
 
 use super::{Advice, MANUAL};
-use crate::backup::automatic::BackupFolder;
-use crate::program_name::program_name;
-use crate::texts::text;
-use crate::{Role, Settings};
+use crate::{Installation, Role, Service};
 
 const PREFIX: &str = "expects-";
 const SUFFIX: &str = ".txt";
@@ -30,8 +28,12 @@ struct MissingDatabase {
 }
 
 /// The marker with this name in the data folder, for something other than a database.
-pub(crate) fn path_in_data_folder(settings: &Settings, name: &str) -> PathBuf {
-    settings.data.folder.join(format!("{PREFIX}{name}{SUFFIX}"))
+pub fn path_in_data_folder(settings: &dyn Installation, name: &str) -> PathBuf {
+    settings
+        .shared()
+        .data
+        .folder
+        .join(format!("{PREFIX}{name}{SUFFIX}"))
 }
 
 fn path_beside(database_file: &Path) -> PathBuf {
@@ -43,19 +45,47 @@ fn path_beside(database_file: &Path) -> PathBuf {
     database_file.with_file_name(format!("{PREFIX}{name}{SUFFIX}"))
 }
 
-fn find_path(settings: &Settings, role: Role) -> Option<PathBuf> {
+fn find_path(settings: &dyn Installation, role: Role) -> Option<PathBuf> {
     settings.sqlite_file(role).as_deref().map(path_beside)
 }
 
 /// A marker belongs to its place, so backups leave it out, also while it is being replaced.
-pub(crate) fn is_marker(path: &Path) -> bool {
+pub fn is_marker(path: &Path) -> bool {
     let name = path.file_name().unwrap_or_default().to_string_lossy();
     name.starts_with(PREFIX) && name.contains(SUFFIX)
 }
 
+/// Each role that is being restored has a marker, whose last line is the digest of the copy of its database.
+pub fn path_of_restore(settings: &dyn Installation, role: Role) -> PathBuf {
+    path_in_data_folder(settings, &format!("restore-of-{role}"))
+}
+
+/// Fails if the restore of one of these roles was begun and not finished.
+pub fn ensure_no_restore_is_unfinished(
+    settings: &dyn Installation,
+    roles: &[Role],
+) -> Result<(), Advice> {
+    let markers: Vec<String> = roles
+        .iter()
+        .map(|role| path_of_restore(settings, *role))
+        .filter(|marker| marker.exists())
+        .map(|marker| marker.display().to_string())
+        .collect();
+    if markers.is_empty() {
+        return Ok(());
+    }
+    Err(Advice::new(move |language| {
+        text!(
+            language,
+            "cli-recovery-unfinished-restore",
+            files = markers.join(", ")
+        )
+    }))
+}
+
 /// Fails if a database that has a marker is missing or empty. Creates nothing.
-pub(crate) async fn ensure_none_is_missing(
-    settings: &Settings,
+pub async fn ensure_none_is_missing(
+    settings: &dyn Installation,
     roles: &[Role],
 ) -> Result<(), Advice> {
     let mut missing = Vec::new();
@@ -80,27 +110,28 @@ pub(crate) async fn ensure_none_is_missing(
     }
 }
 
-fn advise_on_missing_databases(settings: &Settings, missing: Vec<MissingDatabase>) -> Advice {
-    let backup = BackupFolder::new(settings).find_newest().map_or_else(
-        || "BACKUP".to_owned(),
-        |copy| copy.path.display().to_string(),
-    );
+fn advise_on_missing_databases(
+    settings: &dyn Installation,
+    missing: Vec<MissingDatabase>,
+) -> Advice {
+    let backup = settings
+        .find_newest_backup(None)
+        .map_or_else(|| "BACKUP".to_owned(), |copy| copy.display().to_string());
     let options: Vec<String> = missing
         .iter()
         .map(|database| format!("--service {}", database.role))
         .collect();
     let command = format!(
         "{} restore \"{backup}\" {} --original-is-stopped",
-        program_name(),
+        settings.suite_program(),
         options.join(" ")
     );
 
     let mut to_remove = Vec::new();
     for database in &missing {
         to_remove.push(path_beside(&database.file).display().to_string());
-        if database.role == Role::Clearance {
-            to_remove.push(settings.clearance.service.keys.clone());
-        }
+        let service = settings.find_service(database.role);
+        to_remove.extend(service.and_then(Service::key_folder).map(str::to_owned));
     }
 
     Advice::from_lines(move |language| {
@@ -127,18 +158,18 @@ fn advise_on_missing_databases(settings: &Settings, missing: Vec<MissingDatabase
     })
 }
 
-fn read_generation(settings: &Settings, role: Role) -> Option<i64> {
+fn read_generation(settings: &dyn Installation, role: Role) -> Option<i64> {
     let text = fs::read_to_string(find_path(settings, role)?).ok()?;
     text.lines().last()?.parse().ok()
 }
 
 /// True if a process has served the role's SQLite database. A migration alone leaves the first generation.
-pub(crate) fn has_served(settings: &Settings, role: Role) -> bool {
+pub(crate) fn has_served(settings: &dyn Installation, role: Role) -> bool {
     read_generation(settings, role).is_some_and(|generation| generation > 1)
 }
 
 /// False for a database that does not open, because its own error says more.
-async fn is_empty(settings: &Settings, role: Role) -> bool {
+async fn is_empty(settings: &dyn Installation, role: Role) -> bool {
     let Ok(database) = storage::connect(&settings.database(role)).await else {
         return false;
     };
@@ -148,8 +179,8 @@ async fn is_empty(settings: &Settings, role: Role) -> bool {
 }
 
 /// True if the database is an older copy of the one that the marker was written for.
-pub(crate) async fn is_ahead_of(
-    settings: &Settings,
+pub async fn is_ahead_of(
+    settings: &dyn Installation,
     role: Role,
     database: &Database,
 ) -> storage::Result<bool> {
@@ -160,8 +191,8 @@ pub(crate) async fn is_ahead_of(
 }
 
 /// Records a loss, and returns true, if the database is older than its marker.
-pub(crate) async fn record_loss_if_ahead(
-    settings: &Settings,
+pub async fn record_loss_if_ahead(
+    settings: &dyn Installation,
     role: Role,
     database: &Database,
     now: OffsetDateTime,
@@ -174,7 +205,7 @@ pub(crate) async fn record_loss_if_ahead(
 }
 
 /// Makes every earlier copy of the database recognisable. A failure stops nothing.
-pub(crate) async fn advance(settings: &Settings, role: Role, database: &Database) {
+pub async fn advance(settings: &dyn Installation, role: Role, database: &Database) {
     let Some(path) = find_path(settings, role) else {
         return;
     };
@@ -196,7 +227,7 @@ pub(crate) async fn advance(settings: &Settings, role: Role, database: &Database
 }
 
 /// Writes the marker of a migrated database, unless it has one.
-pub(crate) async fn create(settings: &Settings, role: Role, database: &Database) {
+pub(crate) async fn create(settings: &dyn Installation, role: Role, database: &Database) {
     if find_path(settings, role).is_some_and(|path| !path.exists()) {
         advance(settings, role, database).await;
     }

@@ -5,7 +5,7 @@ use tongguan_language::Language;
 
 /// Options of commands that answer in sentences.
 #[derive(Debug, Clone, Default, Args)]
-pub(super) struct LanguageArgs {
+pub struct LanguageArgs {
     /// Language of the output: en, zh or ru; the default is that of the locale.
     #[arg(long, value_name = "LANGUAGE")]
     lang: Option<Language>,
@@ -20,12 +20,12 @@ pub(super) struct LanguageArgs {
 
 impl LanguageArgs {
     /// The language that the user chose with `--lang`.
-    pub(super) fn explicit_language(&self) -> Option<Language> {
+    pub fn explicit_language(&self) -> Option<Language> {
         self.lang
     }
 
     /// Language of the output; English if the locale has no supported language.
-    pub(super) fn language(&self) -> Language {
+    pub fn language(&self) -> Language {
         let locale = [&self.locale_all, &self.locale_messages, &self.locale]
             .into_iter()
             .flatten()

@@ -1,12 +1,11 @@
 //! Keeps a program from using data that the operator has marked as too new for it.
 
+use tongguan_language::text;
 use tongguan_storage::marks::Mark;
 use tongguan_storage::{self as storage, Database};
 
-use crate::Role;
-use crate::compose::ComposeError;
 use crate::lost_data::Advice;
-use crate::texts::text;
+use crate::{ComposeError, Role};
 
 /// Each part of a version has three digits of the stored number.
 const PART: i64 = 1_000;
@@ -25,7 +24,8 @@ pub(crate) async fn refuse_older_programs(database: &Database) -> storage::Resul
     Mark::MinimumProgram.raise_to(database, own_number()).await
 }
 
-pub(crate) async fn ensure_program_is_new_enough(
+/// Fails if the database is marked for a later version.
+pub async fn ensure_program_is_new_enough(
     role: Role,
     database: &Database,
 ) -> Result<(), ComposeError> {

@@ -8,18 +8,18 @@ use tongguan_language::Language;
 pub struct Advice(Box<dyn Fn(Language) -> String + Send + Sync>);
 
 impl Advice {
-    pub(crate) fn new(write: impl Fn(Language) -> String + Send + Sync + 'static) -> Self {
+    /// Advice that `write` puts into a language.
+    pub fn new(write: impl Fn(Language) -> String + Send + Sync + 'static) -> Self {
         Self(Box::new(write))
     }
 
     /// Advice of several lines, each but the first indented.
-    pub(crate) fn from_lines(
-        write: impl Fn(Language) -> Vec<String> + Send + Sync + 'static,
-    ) -> Self {
+    pub fn from_lines(write: impl Fn(Language) -> Vec<String> + Send + Sync + 'static) -> Self {
         Self::new(move |language| write(language).join("\n  "))
     }
 
-    pub(crate) fn in_language(&self, language: Language) -> String {
+    /// The text for an operator.
+    pub fn in_language(&self, language: Language) -> String {
         self.0(language)
     }
 }

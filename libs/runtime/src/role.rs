@@ -54,7 +54,7 @@ impl Role {
     }
 
     /// Environment variable for the address of the role in another process.
-    pub(crate) fn address_environment_variable(self) -> String {
+    pub fn address_environment_variable(self) -> String {
         format!("TONGGUAN_{}__ADDRESS", self.name().to_uppercase())
     }
 

@@ -1,0 +1,91 @@
+//! Notices lost data, and tells the operator.
+//!
+//! A marker beside each SQLite file shows that the file is missing or older than it was. On both engines, the followers of a
+//! service's events notice that it went back in time. Each loss is stored in the database of the service that noticed it.
+
+mod advice;
+pub mod clock;
+pub mod keys;
+pub mod marker;
+pub(crate) mod open_files;
+pub(crate) mod watch;
+
+use std::collections::BTreeMap;
+
+use time::OffsetDateTime;
+use tongguan_storage::{self as storage, Database, losses};
+
+pub use self::advice::Advice;
+pub use self::watch::DataStatus;
+use crate::{Installation, Role};
+
+/// The page of the manual that leads from each loss back to work.
+pub const MANUAL: &str = "docs/operation/lost-data.md";
+
+/// Fails if these roles must not start on their data. Creates nothing.
+pub(crate) async fn ensure_data_are_whole(
+    settings: &dyn Installation,
+    roles: &[Role],
+) -> Result<(), Advice> {
+    ensure_databases_are_whole(settings, roles).await?;
+    keys::ensure_none_is_missing(settings, roles).await
+}
+
+/// Fails if a database of these roles is missing, or was only partly restored. Creates nothing.
+pub async fn ensure_databases_are_whole(
+    settings: &dyn Installation,
+    roles: &[Role],
+) -> Result<(), Advice> {
+    marker::ensure_no_restore_is_unfinished(settings, roles)?;
+    marker::ensure_none_is_missing(settings, roles).await
+}
+
+/// Connects to a role's database without creating it. `None` if that fails.
+pub async fn connect_to_existing_database(
+    settings: &dyn Installation,
+    role: Role,
+) -> Option<Database> {
+    storage::connect(&settings.existing_database(role).ok()?)
+        .await
+        .ok()
+}
+
+/// The services whose loss is not acknowledged, each with the time at which it was first noticed.
+pub async fn list_losses(
+    databases: &[(Role, Database)],
+) -> storage::Result<BTreeMap<String, OffsetDateTime>> {
+    let mut by_service = BTreeMap::new();
+    for (_, database) in databases {
+        for loss in losses::list(database).await? {
+            let first = by_service.entry(loss.service).or_insert(loss.noticed_at);
+            *first = loss.noticed_at.min(*first);
+        }
+    }
+    Ok(by_service)
+}
+
+/// True if one of these databases is a restored copy that waits for `restore --original-is-stopped`.
+pub async fn is_unreleased_copy(
+    settings: &dyn Installation,
+    databases: &[(Role, Database)],
+) -> storage::Result<bool> {
+    for (role, database) in databases {
+        if let Some(service) = settings.find_service(*role)
+            && service.is_unreleased_copy(database).await?
+        {
+            return Ok(true);
+        }
+    }
+    Ok(false)
+}
+
+/// The free bytes on the fullest disk that has a SQLite database of these roles.
+pub fn measure_free_space(
+    settings: &dyn Installation,
+    roles: impl Iterator<Item = Role>,
+) -> Option<u64> {
+    roles
+        .filter_map(|role| settings.sqlite_file(role))
+        .flat_map(fs4::available_space)
+        .min()
+}

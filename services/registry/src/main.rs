@@ -1,0 +1,8 @@
+//! The program `tongguan-registry`.
+
+#[global_allocator]
+static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
+
+fn main() -> std::process::ExitCode {
+    tongguan_runtime::main::<tongguan_registry::Config>()
+}
