@@ -25,4 +25,4 @@ accounts-start-loss = Data were lost ({ $service }). This command says what to d
 accounts-start-empty = This installation began empty, although there are backups of earlier data.
     To get them back, stop the program, move the folder { $folder } away, and run: { $restore }
     If you meant to start afresh, run: { $acknowledge }
-cli-recovery-find-key = Copy it back from a backup. This command looks for one: { $command }
+cli-recovery-find-key = This command looks for it in the backups, and says how to get it back: { $command }

@@ -25,4 +25,4 @@ accounts-start-loss = 发现数据丢失（{ $service }）。处理方法请运�
 accounts-start-empty = 本系统从空数据启动，但存在以往数据的备份。
     如需找回，请停止程序，移走文件夹 { $folder }，然后运行：{ $restore }
     如确要重新开始，请运行：{ $acknowledge }
-cli-recovery-find-key = 请从备份中复制回来。此命令可查找备份：{ $command }
+cli-recovery-find-key = 以下命令会在备份中查找该密钥，并说明如何找回：{ $command }

@@ -48,8 +48,13 @@ pub async fn format_welcome(
 /// Returns the lines with the version, the roles and the addresses of both ports.
 pub fn format_ports(started: &StartedProcess) -> String {
     let roles: Vec<&str> = started.roles.iter().map(|role| role.name()).collect();
+    let web = if started.serves_gateway() {
+        "also gRPC-Web; "
+    } else {
+        ""
+    };
     format!(
-        "tongguan {} serves {}\n  gRPC    {}   (also gRPC-Web; reflection and health on {})",
+        "tongguan {} serves {}\n  gRPC    {}   ({web}reflection and health on {})",
         env!("CARGO_PKG_VERSION"),
         roles.join(", "),
         started.process.address(),
