@@ -94,9 +94,11 @@ impl Layers {
         default_json[name] = to_json(&S::default())?;
         let loaded = self.load_over::<T>(default_json)?;
 
-        let mut merged = Config::default();
-        merged.cache = loaded.origins.clone();
-        let section = merged.get(name)?;
+        // The section keeps its name, so that an error has the whole path of its key.
+        let mut sections = loaded.origins.clone().into_table()?;
+        sections.retain(|key, _| key == name);
+        let mut parsed: HashMap<String, S> = Value::from(sections).try_deserialize()?;
+        let section = parsed.remove(name).unwrap_or_default();
         Ok((loaded, section))
     }
 
