@@ -19,6 +19,7 @@ pub(crate) mod plan;
 mod preamble;
 pub(crate) mod proposals;
 mod settings;
+mod short_rows;
 mod unit_columns;
 mod units;
 mod unread;
@@ -129,6 +130,10 @@ pub(crate) struct Columns {
     pub(crate) unread: Vec<UnreadColumn>,
     /// The unread columns whose cells give single values.
     pub(crate) mixed: Vec<MixedColumn>,
+    /// The position from which the cells may stand under the wrong headings.
+    pub(crate) first_slid_index: Option<usize>,
+    /// The known columns from that position on. They are not read.
+    pub(crate) slid: Vec<Column>,
     /// Number of cells in the line of headings.
     pub(crate) width: usize,
 }

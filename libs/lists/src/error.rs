@@ -41,9 +41,7 @@ pub enum ListError {
     #[error("there is too little memory to read the file")]
     NoMemory,
     /// Data inside a program.
-    #[error(
-        "this is JavaScript, not JSON: save only the list, from its first [ to its last ], as a .json file"
-    )]
+    #[error("{}", text!(Language::English, "lists-refused-script"))]
     Script,
     /// Too many columns.
     #[error("the file has more than {MAX_COLUMNS} columns: keep those that the cars need")]
@@ -74,7 +72,7 @@ pub enum ListError {
         cause: String,
     },
     /// JSON that is not a list of objects.
-    #[error("the file is no JSON: {cause}")]
+    #[error("{}", text!(Language::English, "lists-refused-json", cause = cause))]
     Json {
         /// Error message of the JSON parser.
         cause: String,

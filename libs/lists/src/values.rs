@@ -5,6 +5,7 @@ pub(crate) mod cell_error;
 pub(crate) mod class_words;
 pub(crate) mod date;
 pub(crate) mod descriptions;
+pub(crate) mod displacement;
 pub(crate) mod fact_fields;
 pub(crate) mod fields;
 pub(crate) mod kind;

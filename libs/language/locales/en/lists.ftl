@@ -24,6 +24,8 @@ lists-cell-refused-by-schema = { $reasons }
 lists-cell-too-large-in-unit = counts in { $unit } and would be { $converted } { $target }, which is too much: if you mean { $number } { $target }, write it with that unit
 lists-cell-unknown-unit = has a unit that is not known: use { $unit }, or one of { $units }
 lists-cell-several-numbers = has several values, so none is used: keep the one that counts
+lists-cell-several-amounts = has several amounts, so none is used: keep the one that counts
+lists-cell-price-in-title = has an amount that was not read as the price: state the price in a column of its own
 lists-cell-ambiguous-number = can mean { $large } or { $small }: write it without a mark between thousands
 lists-cell-no-date = is no date: use YYYY-MM-DD, YYYY-MM or YYYY
 lists-cell-not-in-calendar = is not in the calendar: check the day and the month, and use YYYY-MM-DD
@@ -59,6 +61,8 @@ lists-row-no-vin = the VIN is missing
 lists-cell-future-date = is in the future: check the date
 lists-row-nothing-readable = nothing about a car can be read
 lists-row-too-many-cells = { $cells } cells, but only { $columns } columns: put text that contains a separator in quotes
+lists-question-short-rows = there are { $headings } headings, but each row has only { $cells } cells: if a heading contains a separator, put it in quotes
+lists-question-slid-columns = { $question }. The columns from { $heading } on may have slid, and are not read
 # $cause is English, so a translation leaves it out.
 lists-row-no-json-object = { $cause }
 
@@ -238,6 +242,6 @@ lists-note-guessed-column = the values of the column { $heading } are taken as {
 lists-setting-one-sheet = cars are stored from one sheet at a time: leave out the setting sheets, and save each sheet as a file of its own
 lists-proposal-sheets = if the cars of the other sheets are to be checked too
 lists-note-sheet-of-cars = sheet left out: { $name }; to read its cars too, set { $setting }
-lists-refused-json = the file is no JSON: { $cause }
-lists-refused-script = this is JavaScript, not JSON: save only the list, from its first [ to its last ], as a .json file
+lists-refused-json = the file is no JSON: { $cause }. A list can also be a workbook, CSV or XML, and `tongguan template` creates an empty one
+lists-refused-script = this is JavaScript or TypeScript, not JSON. A list can be a workbook, CSV, JSON or XML: save the cars in one of these formats, or fill in the workbook that `tongguan template` creates
 lists-refused-content = the file has too much content: split it, or save it as CSV

@@ -19,6 +19,8 @@ lists-cell-refused-by-schema = недопустимое значение для 
 lists-cell-too-large-in-unit = в единицах «{ $unit }» даёт { $converted } { $target }, это слишком много: если имеется в виду { $number } { $target }, укажите эту единицу в ячейке
 lists-cell-unknown-unit = неизвестная единица: укажите { $unit } или одну из { $units }
 lists-cell-several-numbers = содержит несколько значений, ни одно не использовано: оставьте нужное
+lists-cell-several-amounts = содержит несколько сумм, ни одна не использована: оставьте нужную
+lists-cell-price-in-title = содержит сумму, которая не прочитана как цена: укажите цену в отдельном столбце
 lists-cell-ambiguous-number = может означать { $large } или { $small }: уберите разделитель тысяч
 lists-cell-no-date = не дата: используйте формат ГГГГ-ММ-ДД, ГГГГ-ММ или ГГГГ
 lists-cell-not-in-calendar = нет такой даты: проверьте день и месяц, формат ГГГГ-ММ-ДД
@@ -54,6 +56,8 @@ lists-row-no-vin = нет VIN
 lists-cell-future-date = дата в будущем: проверьте её
 lists-row-nothing-readable = нет читаемых сведений об автомобиле
 lists-row-too-many-cells = { $cells } ячеек при { $columns } столбцах: текст с разделителем возьмите в кавычки
+lists-question-short-rows = заголовков: { $headings }, а ячеек в каждой строке: { $cells }. Если в заголовке есть разделитель, возьмите заголовок в кавычки
+lists-question-slid-columns = { $question }. Столбцы начиная с { $heading } могли сдвинуться и не прочитаны
 lists-row-no-json-object = не является объектом JSON
 
 ## The origin of a derived fact
@@ -265,6 +269,6 @@ lists-note-guessed-column = значения столбца { $heading } при�
 lists-setting-one-sheet = машины сохраняются с одного листа за раз: уберите настройку sheets и сохраните каждый лист отдельным файлом
 lists-proposal-sheets = если нужно проверить и машины с других листов
 lists-note-sheet-of-cars = лист пропущен: { $name }; чтобы прочитать и его машины, задайте { $setting }
-lists-refused-json = файл не является JSON: проверьте скобки, кавычки и запятые в указанном месте ({ $cause })
-lists-refused-script = это JavaScript, а не JSON: сохраните в файл .json только список, от первой [ до последней ]
+lists-refused-json = файл не является JSON: проверьте скобки, кавычки и запятые в указанном месте ({ $cause }). Список может быть также книгой Excel, CSV или XML, а пустой шаблон создаёт `tongguan template`
+lists-refused-script = это JavaScript или TypeScript, а не JSON. Список может быть книгой Excel, CSV, JSON или XML: сохраните автомобили в одном из этих форматов или заполните шаблон, который создаёт `tongguan template`
 lists-refused-content = в файле слишком много данных: разделите его или сохраните как CSV

@@ -19,6 +19,8 @@ lists-cell-refused-by-schema = 不是该字段允许的值
 lists-cell-too-large-in-unit = 按{ $unit }计为{ $converted } { $target }，数值过大；如果是{ $number } { $target }，请连同单位填写
 lists-cell-unknown-unit = 单位无法识别；请用{ $unit }，或：{ $units }
 lists-cell-several-numbers = 含多个数值，均未采用；请只保留应采用的一个
+lists-cell-several-amounts = 含多个金额，均未采用；请只保留应采用的一个
+lists-cell-price-in-title = 含有金额，但未作为价格读取；请把价格单独列为一列
 lists-cell-ambiguous-number = 可能是{ $large }，也可能是{ $small }；请去掉千位分隔符
 lists-cell-no-date = 不是日期；请按“年-月-日”“年-月”或“年”的格式填写
 lists-cell-not-in-calendar = 日历中没有这一天；请核对月和日，并按“年-月-日”的格式填写
@@ -54,6 +56,8 @@ lists-row-no-vin = 没有车架号
 lists-cell-future-date = 是将来的日期；请核对
 lists-row-nothing-readable = 没有可读取的车辆信息
 lists-row-too-many-cells = 有{ $cells }个单元格，但只有{ $columns }列；含分隔符的文字请加引号
+lists-question-short-rows = 表头有{ $headings }列，但每行只有{ $cells }个单元格；如表头含分隔符，请加引号
+lists-question-slid-columns = { $question }。从{ $heading }起的各列可能已错位，均未读取
 lists-row-no-json-object = 不是有效的JSON对象
 
 ## The origin of a derived fact
@@ -226,6 +230,6 @@ lists-note-guessed-column = { $heading }列的值已推测为{ $fields }；如�
 lists-setting-one-sheet = 每次只能从一个工作表保存车辆：请去掉 sheets 设置，并把每个工作表另存为单独的文件
 lists-proposal-sheets = 如果其他工作表中的车辆也要查询
 lists-note-sheet-of-cars = 未读取的工作表：{ $name }；如需一并读取其中的车辆，请设置 { $setting }
-lists-refused-json = 文件不是有效的 JSON，请检查所示位置的括号、引号和逗号（{ $cause }）
-lists-refused-script = 这是 JavaScript，不是 JSON：请只把从第一个 [ 到最后一个 ] 的清单存为 .json 文件
+lists-refused-json = 文件不是有效的 JSON，请检查所示位置的括号、引号和逗号（{ $cause }）。清单也可以是 Excel 工作簿、CSV 或 XML，`tongguan template` 可生成空白模板
+lists-refused-script = 这是 JavaScript 或 TypeScript 程序，不是 JSON。清单可以是 Excel 工作簿、CSV、JSON 或 XML：请存为其中一种格式，或填写 `tongguan template` 生成的模板
 lists-refused-content = 文件内容过多：请拆分，或另存为 CSV

@@ -64,6 +64,7 @@ impl RowDraft<'_> {
         }
         self.derive_vehicle_type_from_body_column();
         self.settle_powertrain();
+        self.warn_of_price_in_title();
         self.settle_amounts();
         self.mark_rounded_displacement();
         self.row.note_guessed_fields(&title_columns);

@@ -1,7 +1,7 @@
 //! Reads a cell with several facts, such as `5.2万公里／2022-08／成都` or `Mileage: 45,000 km; Fuel: diesel`.
 
 use crate::cars::draft::RowDraft;
-use crate::cars::row::CarRow;
+use crate::cars::row::{CarRow, CellFault};
 use crate::columns::options::Options;
 use crate::columns::plan::ReadPlan;
 use crate::columns::{Column, ColumnLookup, Columns};
@@ -11,6 +11,7 @@ use crate::proposed_setting::ProposedSetting;
 use crate::values::cell::Cell;
 use crate::values::class_words::BODY;
 use crate::values::fields::is_vehicle_field;
+use crate::values::makes::find_make;
 use crate::values::parts::{classify_drive, split_into_parts};
 use crate::values::title;
 use crate::values::written::{clean_cell, is_blank_value};
@@ -30,7 +31,7 @@ impl RowDraft<'_> {
         let mut values: Vec<(Cell, &str)> = Vec::new();
         for part in split_into_parts(text) {
             let cells = match part.split_once([':', '：']) {
-                Some((label, value)) => self.read_labelled_part(label, value),
+                Some((label, value)) => self.read_labelled_part(column, label, value),
                 None => read_part_without_label(part),
             };
             values.extend(cells.into_iter().map(|cell| (cell, part)));
@@ -46,8 +47,9 @@ impl RowDraft<'_> {
         }
     }
 
-    /// Reads a value as if its label were the heading of a column. An unknown label or an unreadable value gives nothing.
-    fn read_labelled_part(&mut self, label: &str, value: &str) -> Vec<Cell> {
+    /// Reads a value as if its label were the heading of a column. An unknown label gives nothing, and an unreadable
+    /// value gives a warning.
+    fn read_labelled_part(&mut self, details: &Column, label: &str, value: &str) -> Vec<Cell> {
         let options = Options::default();
         let Ok(column) = ColumnLookup::new(self.plan, &options).find_column(0, label) else {
             return Vec::new();
@@ -66,6 +68,12 @@ impl RowDraft<'_> {
 
         let mut draft = RowDraft::new(self.plan, CarRow::default(), self.notes);
         draft.read_cell(&column, &clean_cell(value));
+        let warnings = draft.row.faults.into_iter().map(|fault| CellFault {
+            field: details.field.to_string(),
+            ..fault
+        });
+        self.row.warnings.extend(warnings);
+
         let related = draft.related.into_iter().map(|related| related.cell);
         draft.row.cells.into_iter().chain(related).collect()
     }
@@ -134,7 +142,11 @@ fn read_part_without_label(part: &str) -> Vec<Cell> {
         return vec![drive];
     }
 
-    let mut cells = title::parse_title(part);
+    let mut cells = if find_make(part).is_some() {
+        title::parse_title(part)
+    } else {
+        title::parse_running_text(part)
+    };
 
     let has_other_words =
         part.contains(|letter: char| letter.is_alphabetic() && !"年月日г".contains(letter));

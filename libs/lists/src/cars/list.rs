@@ -357,6 +357,9 @@ impl List {
         for column in &mut self.columns.unread {
             draft.examine_unread_cell(column, &markup_to_text(record.get(column.index)));
         }
+        if let Some(first) = self.columns.first_slid_index {
+            draft.examine_slid_cells(&self.columns.slid, record.cells().skip(first));
+        }
 
         // The cells of a sheet cannot be shifted, so those beside its table are remarks, as comments are.
         let comment = self.comments.remove(&record.line);

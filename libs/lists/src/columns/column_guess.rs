@@ -7,14 +7,18 @@ use regex::Regex;
 use tongguan_vocabulary::{PartialDate, latin_and_chinese_names_of_make};
 
 use crate::columns::follows_model_year;
-use crate::columns::heading::heading_has_stem;
+use crate::columns::heading::{find_currency_in_heading, heading_has_stem};
+use crate::columns::units::describe_chinese_cars;
 use crate::formats::records::Record;
 use crate::values::descriptions::find_steering_mention;
-use crate::values::money::{MIN_PRICE, PRICE, find_currency, remove_currency};
+use crate::values::money::{
+    MIN_PRICE, PRICE, find_currency, is_above_usual_prices, remove_currency,
+};
 use crate::values::parts::{PLAUSIBLE_KW, classify_value, has_unit_of_distance};
 use crate::values::phrases::{compile, normalise_case};
 use crate::values::powertrain::{TextLocation, read_powertrain};
 use crate::values::spelling::normalize;
+use crate::values::title_prices::has_amount;
 use crate::values::units::{AMOUNT, POWER};
 use crate::values::value::{find_code_for_text, parse_yes_or_no};
 use crate::values::words::{EMISSION, STEERING};
@@ -122,18 +126,7 @@ struct ColumnSample<'a> {
 
 /// The field that a column may state; `None` if its heading and its values agree on none.
 pub(crate) fn guess_column(heading: &str, records: &[Record], index: usize) -> Option<ColumnGuess> {
-    let cells = records
-        .iter()
-        .filter(|record| !record.get(index).is_empty())
-        .map(|record| (clean_cell(record.get(index)), record))
-        .filter(|(text, _)| !is_blank_value(text))
-        .take(SAMPLE_CELLS)
-        .collect();
-    let sample = ColumnSample {
-        heading,
-        index,
-        cells,
-    };
+    let sample = ColumnSample::new(heading, records, index);
     let (example, _) = sample.cells.first()?;
 
     let readable = sample.find_readable_field();
@@ -144,7 +137,77 @@ pub(crate) fn guess_column(heading: &str, records: &[Record], index: usize) -> O
     })
 }
 
-impl ColumnSample<'_> {
+/// False if following the guess would give an impossible price, or show an amount in the buyer's title.
+pub(super) fn is_fit_to_propose(
+    guess: &ColumnGuess,
+    heading: &str,
+    records: &[Record],
+    index: usize,
+) -> bool {
+    /// Hardly any list has mostly dearer cars. Their prices in fen are higher.
+    const MAX_USUAL_YUAN: f64 = 1_000_000.0;
+
+    if !matches!(guess.field, PRICE | "title") {
+        return true;
+    }
+    let sample = ColumnSample::new(heading, records, index);
+    if guess.field == "title" {
+        return !sample.cells.iter().any(|(text, _)| has_amount(text));
+    }
+
+    let in_heading = find_currency_in_heading(heading);
+    let is_chinese_list = describe_chinese_cars(records);
+    sample.most_cells(|text| {
+        let text = normalise_case(text);
+        let Ok(amount) = number::parse_number(&remove_currency(&text), AMOUNT, None, false) else {
+            return true;
+        };
+        match find_currency(&text).or(in_heading) {
+            Some((code, _)) => !is_above_usual_prices(amount.value, code),
+            None => !is_chinese_list || amount.own_unit.is_some() || amount.value <= MAX_USUAL_YUAN,
+        }
+    })
+}
+
+/// The guess for bare decimals such as 6.28, under a heading about a price or under none.
+pub(super) fn suspect_price_in_ten_thousands(
+    heading: &str,
+    records: &[Record],
+    index: usize,
+) -> Option<ColumnGuess> {
+    let sample = ColumnSample::new(heading, records, index);
+    let (example, _) = sample.cells.first()?;
+
+    let may_name_price =
+        heading.starts_with('#') || sample.has(PRICE_STEMS) && !sample.has(NOT_PRICE);
+    let is_small = |text: &str| {
+        text.parse()
+            .is_ok_and(|number: f64| number > 0.0 && number < MIN_PRICE)
+    };
+    let has_decimals = sample.cells.iter().any(|(text, _)| text.contains('.'));
+    (may_name_price && has_decimals && sample.most_cells(is_small)).then(|| ColumnGuess {
+        field: PRICE,
+        certainty: Certainty::Suspected,
+        example: example.clone(),
+    })
+}
+
+impl<'a> ColumnSample<'a> {
+    fn new(heading: &'a str, records: &'a [Record], index: usize) -> Self {
+        let cells = records
+            .iter()
+            .filter(|record| !record.get(index).is_empty())
+            .map(|record| (clean_cell(record.get(index)), record))
+            .filter(|(text, _)| !is_blank_value(text))
+            .take(SAMPLE_CELLS)
+            .collect();
+        Self {
+            heading,
+            index,
+            cells,
+        }
+    }
+
     fn has(&self, stems: &str) -> bool {
         heading_has_stem(self.heading, stems)
     }

@@ -21,7 +21,7 @@ use crate::columns::options::Options;
 use crate::columns::plan::ReadPlan;
 use crate::columns::{Column, ColumnLookup, Columns, UnrecognisedHeading};
 use crate::error::ListError;
-use crate::formats::flatten::{flatten_object, paths_outside_lists};
+use crate::formats::flatten::{flatten_object, parse_embedded_json, paths_outside_lists};
 use crate::formats::input::{DecodedText, ListSource, TextStatistics};
 use crate::formats::json::{Values, check_size_of_values, is_script, to_strict_json};
 use crate::formats::records::Record;
@@ -348,12 +348,17 @@ impl FeedPaths {
         object: &Map<String, Value>,
         lookup: ColumnLookup,
     ) -> Result<(), ListError> {
-        for (path, _) in flatten_object(object) {
+        for (path, text) in flatten_object(object) {
             // Objects with dates or ids as keys yield ever new paths. Once half of the limit is used, only recognised
             // paths are added.
             let is_surplus =
                 || self.paths.len() >= MAX_PATHS / 2 && find_path_column(lookup, 0, &path).is_err();
-            if self.column_indexes.contains_key(&path) || is_surplus() {
+            let is_only_wrapper = || {
+                parse_embedded_json(&text).is_some()
+                    && !lookup.options.names_column(&path)
+                    && find_path_column(lookup, 0, &path).is_err()
+            };
+            if self.column_indexes.contains_key(&path) || is_surplus() || is_only_wrapper() {
                 continue;
             }
             if self.paths.len() == MAX_PATHS {

@@ -6,6 +6,7 @@ use crate::columns::Column;
 use crate::values::cell::Cell;
 use crate::values::cell_error::CellError;
 use crate::values::class_words::BODY;
+use crate::values::displacement::begins_with_100_km;
 use crate::values::fields::find_field;
 use crate::values::kind::FieldKind;
 use crate::values::parts::strip_date_labels;
@@ -139,7 +140,14 @@ fn add_leading_value(column: &Column, text: &str, mut cells: Vec<Cell>) -> Vec<C
 /// Extracts displacement, power and fuel from a cell that describes the engine.
 fn read_engine_column(text: &str) -> Vec<Cell> {
     // Sites write 1.5 / 150 л.с. as well as 1.5 л / 150 л.с.
-    let text = text.replace(['/', '|'], ",");
+    let text: String = text
+        .char_indices()
+        .map(|(index, character)| match character {
+            '/' if begins_with_100_km(&text[index + 1..]) => '/',
+            '/' | '|' => ',',
+            other => other,
+        })
+        .collect();
     let mut cells = title::read_engine_description(&text, TextLocation::DriveColumn);
 
     let has_power = cells.iter().any(|cell| &*cell.field == "power_kw");

@@ -7,7 +7,9 @@ use tongguan_language::{Language, text};
 use tongguan_rules::Fact;
 
 use super::{ColumnLookup, Columns};
-use crate::columns::column_guess::{Certainty, ColumnGuess, guess_column};
+use crate::columns::column_guess::{
+    Certainty, ColumnGuess, guess_column, is_fit_to_propose, suspect_price_in_ten_thousands,
+};
 use crate::formats::records::Record;
 use crate::notes::ListNotes;
 use crate::proposed_setting::ProposedSetting;
@@ -54,7 +56,7 @@ impl Columns {
         notes: &mut ListNotes,
     ) {
         self.unread = self.guess_unread_columns(records);
-        self.raise_only_amounts_to_likely_price(records);
+        self.rate_columns_of_amounts(records);
         if !lookup.plan.needs_vin {
             self.note_unread_purchase_price(notes);
         }
@@ -112,14 +114,16 @@ impl Columns {
                 harmless_cells: HashSet::new(),
                 heading: clean_cell(heading).into(),
                 guess: guess_column(heading, records, *index).filter(|guess| {
-                    may_have_second_column(guess.field) || !self.states(guess.field)
+                    (may_have_second_column(guess.field) || !self.states(guess.field))
+                        && is_fit_to_propose(guess, heading, records, *index)
                 }),
             })
             .collect()
     }
 
-    /// Beside a column of bare numbers such as 19.99, amounts such as 43.2万 may be the price of a new car.
-    fn raise_only_amounts_to_likely_price(&mut self, records: &[Record]) {
+    /// Beside a column of bare numbers such as 19.99, amounts such as 43.2万 may be the price of a new car. A list without a
+    /// price may have it in such bare numbers.
+    fn rate_columns_of_amounts(&mut self, records: &[Record]) {
         let may_be_price = |text: &str| {
             text.parse::<f64>().is_ok_and(|number| {
                 text.contains('.') && number < MIN_PRICE || (3_000.0..5_000_000.0).contains(&number)
@@ -144,6 +148,17 @@ impl Columns {
         {
             if guess.field == PRICE && !has_rival {
                 guess.certainty = guess.certainty.max(Certainty::Likely);
+            }
+        }
+
+        if !self.states(PRICE) {
+            for column in self
+                .unread
+                .iter_mut()
+                .filter(|column| column.guess.is_none())
+            {
+                column.guess =
+                    suspect_price_in_ten_thousands(&column.heading, records, column.index);
             }
         }
     }

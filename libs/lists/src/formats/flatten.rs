@@ -95,6 +95,11 @@ impl FlatObject {
             return;
         }
 
+        // The text stays a cell too, because a heading or a setting may name it.
+        if let Some(inner) = value.as_str().and_then(parse_embedded_json) {
+            self.add_value(path.clone(), &inner);
+        }
+
         match (json_to_cell_text(value), value) {
             (Some(text), _) => self.cells.push((path, text)),
             (None, Value::Object(members)) => self.add_members(Some(&path), members),
@@ -121,6 +126,22 @@ impl FlatObject {
             self.add_value(format!("{list_path}[]"), item);
         }
     }
+}
+
+/// The JSON inside a text, if it needs several cells.
+pub(crate) fn parse_embedded_json(text: &str) -> Option<Value> {
+    /// Parsed values take many times the memory of their text.
+    const MAX_BYTES: usize = 64 << 10;
+
+    if text.len() > MAX_BYTES || !text.trim_start().starts_with(['{', '[']) {
+        return None;
+    }
+    let value: Value = serde_json::from_str(text).ok()?;
+    let has_objects = match &value {
+        Value::Array(items) => items.iter().all(Value::is_object),
+        other => other.is_object(),
+    };
+    (has_objects && json_to_cell_text(&value).is_none()).then_some(value)
 }
 
 /// True if a name is one of `names`, in any letter case.

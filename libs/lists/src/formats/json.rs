@@ -93,9 +93,9 @@ fn skip_string(bytes: &mut impl Iterator<Item = u8>) {
     }
 }
 
-/// True for a script that assigns data to a name, as in `const STOCK = [`.
+/// True for a program with data, such as `const STOCK = [`. Imports and types may precede them.
 pub(crate) fn is_script(text: &str) -> bool {
-    const BEGINNINGS: [&str; 6] = [
+    const ASSIGNMENTS: [&str; 6] = [
         "const ",
         "let ",
         "var ",
@@ -103,20 +103,35 @@ pub(crate) fn is_script(text: &str) -> bool {
         "window.",
         "module.exports",
     ];
+    const OTHER_BEGINNINGS: [&str; 6] = [
+        "import ",
+        "interface ",
+        "type ",
+        "export ",
+        "'use ",
+        "\"use ",
+    ];
 
-    let line = text
+    let begins_with_any =
+        |line: &str, words: &[&str]| words.iter().any(|word| line.starts_with(word));
+    let assigns_data = |line: &str| {
+        let value = line
+            .split_once('=')
+            .map(|(_, value)| value)
+            .or(line.strip_prefix("export default"));
+        begins_with_any(line, &ASSIGNMENTS)
+            && value.is_some_and(|value| value.trim_start().starts_with(['[', '{']))
+    };
+
+    let mut lines = text
         .lines()
         .map(str::trim)
-        .find(|line| !line.is_empty() && !line.starts_with("//"))
-        .unwrap_or_default();
-    let assigns = line
-        .split_once('=')
-        .map(|(_, value)| value)
-        .or(line.strip_prefix("export default"));
-    BEGINNINGS
-        .iter()
-        .any(|beginning| line.starts_with(beginning))
-        && assigns.is_some_and(|value| value.trim_start().starts_with(['[', '{']))
+        .filter(|line| !line.is_empty() && !begins_with_any(line, &["//", "/*", "*"]));
+    lines.next().is_some_and(|first| {
+        assigns_data(first)
+            || (begins_with_any(first, &OTHER_BEGINNINGS) || begins_with_any(first, &ASSIGNMENTS))
+                && lines.any(assigns_data)
+    })
 }
 
 /// Replaces comments, trailing commas and Markdown fences by spaces; `None` if the rest is not JSON.

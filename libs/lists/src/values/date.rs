@@ -75,6 +75,8 @@ pub(crate) fn parse_date(text: &str, order: Option<DateOrder>) -> Result<Partial
     }
 
     match split_date_into_numbers(text).ok_or(CellError::NoDate)?[..] {
+        // A data frame writes 202211 as 202211.0.
+        [number, 0] if text.ends_with(".0") => parse_date_without_separators(number),
         [number] => parse_date_without_separators(number),
         // A spreadsheet changes 2019.10 to 2019.1.
         [year @ (FIRST_YEAR..), 1] if text.ends_with(".1") => {
@@ -250,7 +252,7 @@ fn parse_with_month_name(text: &str) -> Option<Result<PartialDate, CellError>> {
     let text = text.to_lowercase();
     let mut parts: Vec<&str> = text
         .split([' ', '-', ',', '.', '/'])
-        .filter(|part| !part.is_empty() && !matches!(*part, "г" | "года" | "of"))
+        .filter(|part| !part.is_empty() && !matches!(*part, "г" | "год" | "года" | "of"))
         .collect();
 
     let (index, month) = parts
@@ -280,6 +282,12 @@ fn parse_with_month_name(text: &str) -> Option<Result<PartialDate, CellError>> {
         }
         _ => None,
     }
+}
+
+/// True if the last word of a text is the name of a month.
+pub(crate) fn ends_with_month_name(text: &str) -> bool {
+    let word = text.rsplit(|mark: char| !mark.is_alphabetic()).next();
+    word.is_some_and(|word| month_number_from_name(&word.to_lowercase()).is_some())
 }
 
 /// The number of the month, from 1, that an English or Russian word in lower case names.
@@ -370,6 +378,8 @@ mod tests {
             "2022/5",
             "2022年5月",
             "202205",
+            "202205.0",
+            "Май, 2022 год",
             "05.2022",
             "May 2022",
             "May-22",

@@ -9,10 +9,12 @@ mod terms;
 
 use std::sync::LazyLock;
 
+use regex::Regex;
+
 pub(crate) use self::heading::{RestrictionQuestion, parse_restriction_heading};
 use self::sentence::Sentence;
 use self::terms::{PLAIN_WORDS, TERMS};
-use crate::values::phrases::{PhraseMatcher, normalise_case};
+use crate::values::phrases::{PhraseMatcher, compile, normalise_case};
 
 /// An event or a legal state that can bar a car from leaving China or from entering a market.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
@@ -171,9 +173,13 @@ pub(crate) fn find_hint_at_restriction(text: &str, topic: TextTopic) -> Option<S
 pub(crate) fn list_unread_clauses(text: &str) -> Vec<&str> {
     /// Every car of a list is this.
     const USED: [&str; 4] = ["used", "二手", "二手车", "б/у"];
+    /// A comma between digits belongs to a number.
+    static CLAUSE: LazyLock<Regex> = LazyLock::new(|| compile("(?:[0-9],[0-9]|[^,，。;；!！\n])+"));
 
     let topic = TextTopic::of_remark(text);
-    text.split([',', '，', '。', ';', '；', '!', '！', '\n'])
+    CLAUSE
+        .find_iter(text)
+        .map(|clause| clause.as_str())
         .flat_map(|clause| clause.split(". "))
         .map(str::trim)
         .filter(|clause| {

@@ -176,6 +176,10 @@ fn parse_decimal(
     expects_whole: bool,
     has_decimal_comma: bool,
 ) -> Result<Option<f64>, CellError> {
+    if has_spaces_between_numbers(text) {
+        return Ok(None);
+    }
+
     let text = text.replace(is_thousands_space, "");
     let is_grouped_by = |mark: char| has_groups_of_three(&text, mark);
     let ambiguous = |mark: char| CellError::AmbiguousNumber {
@@ -204,6 +208,25 @@ fn parse_decimal(
     Ok(canonical
         .and_then(|text| text.parse::<f64>().ok())
         .filter(|number| number.is_finite()))
+}
+
+/// True for "12 400 2021", but not for "12 400": a space separates thousands only before three digits.
+fn has_spaces_between_numbers(digits: &str) -> bool {
+    let words: Vec<&str> = digits
+        .split(is_thousands_space)
+        .filter(|word| !word.is_empty())
+        .collect();
+    words.windows(2).any(|pair| {
+        let group = pair[1].bytes().take_while(u8::is_ascii_digit).count();
+        pair[0].ends_with(|last: char| last.is_ascii_digit()) && !matches!(group, 0 | 3)
+    })
+}
+
+/// True if another number follows the first one of a text.
+pub(crate) fn has_several_numbers(text: &str) -> bool {
+    let is_digit = |character: char| character.is_ascii_digit();
+    let (digits, rest) = split_off_number(text.trim_start_matches(|first| !is_digit(first)));
+    rest.contains(is_digit) || has_spaces_between_numbers(digits)
 }
 
 /// True if `separator` splits the digits into groups of three, as a thousands separator does.

@@ -3,7 +3,8 @@
 use tongguan_rules::Fact;
 
 use crate::values::cell::Cell;
-use crate::values::date::parse_date;
+use crate::values::date::{ends_with_month_name, parse_date};
+use crate::values::displacement::begins_with_100_km;
 use crate::values::kind::FieldKind;
 use crate::values::number::parse_number;
 use crate::values::spelling::normalize;
@@ -110,19 +111,13 @@ pub(crate) fn strip_date_labels(text: &str) -> Option<String> {
     }
 }
 
-/// The parts of a cell. A slash or a comma between digits belongs to a date or a number.
+/// The parts of a cell. A slash or a comma may also belong to a date, a number or a fuel use.
 pub(crate) fn split_into_parts(text: &str) -> impl Iterator<Item = &str> {
-    let is_digit = |character: char| character.is_ascii_digit();
     let mut ends = text
         .match_indices([
             '/', ',', '|', '｜', '丨', ';', '；', '，', '、', '·', '•', '\n', '\t',
         ])
-        .filter(move |(index, mark)| {
-            let is_inside_number = matches!(*mark, "/" | ",")
-                && text[..*index].ends_with(is_digit)
-                && text[index + 1..].starts_with(is_digit);
-            !is_inside_number || *mark == "/" && !is_inside_date(text, *index)
-        })
+        .filter(move |(index, mark)| !is_inside_value(text, *index, mark))
         .map(|(index, mark)| (index, index + mark.len()));
 
     let mut start = Some(0);
@@ -134,6 +129,22 @@ pub(crate) fn split_into_parts(text: &str) -> impl Iterator<Item = &str> {
     })
     .filter(|part| !part.is_empty())
     .take(MAX_PARTS)
+}
+
+fn is_inside_value(text: &str, index: usize, mark: &str) -> bool {
+    let is_digit = |character: char| character.is_ascii_digit();
+    let (before, after) = (&text[..index], &text[index + mark.len()..]);
+    let is_between_digits = before.ends_with(is_digit) && after.starts_with(is_digit);
+
+    match mark {
+        "/" if is_between_digits => is_inside_date(text, index),
+        "/" => before.trim_end().ends_with(['l', 'L', 'л', '升']) && begins_with_100_km(after),
+        "," => {
+            is_between_digits
+                || ends_with_month_name(before) && after.trim_start().starts_with(is_digit)
+        }
+        _ => false,
+    }
 }
 
 /// True if the slash at this position separates the numbers of a date, as in 2022/08/15, and not a date from a mileage, as in

@@ -36,6 +36,7 @@ impl PowertrainGroup {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum TextLocation {
     Title,
+    RunningText,
     DriveColumn,
 }
 

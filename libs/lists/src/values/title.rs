@@ -9,7 +9,7 @@ use crate::values::powertrain::{HYBRID, TextLocation, read_powertrain};
 use crate::values::spelling::normalize;
 use crate::values::units::{DISTANCE, EXACT_POWER, MILE};
 use crate::values::value::{Value, values_agree};
-use crate::values::{descriptions, number};
+use crate::values::{descriptions, displacement, number};
 
 /// A smaller distance in a title is the range of an electric car.
 const MIN_MILEAGE_KM: f64 = 2_000.0;
@@ -76,13 +76,22 @@ pub(crate) fn parse_title(title: &str) -> Vec<Cell> {
 
 /// Like [`parse_title`], for a car whose make is known: under Peugeot, the title "2008 Allure" has no year.
 pub(crate) fn parse_title_of_make(title: &str, make: &str) -> Vec<Cell> {
+    parse_text(title, make, TextLocation::Title)
+}
+
+/// Like [`parse_title`], for words among which a decimal may be anything.
+pub(crate) fn parse_running_text(text: &str) -> Vec<Cell> {
+    parse_text(text, "", TextLocation::RunningText)
+}
+
+fn parse_text(title: &str, make: &str, location: TextLocation) -> Vec<Cell> {
     let mut text = normalise_case(title);
     if let Some(name) = omitted_name_before_model(&text, &normalise_case(make)) {
         text = format!("{name} {text}");
     }
     let numbers = find_numbers(&text);
 
-    let mut cells = read_engine_description(&text, TextLocation::Title);
+    let mut cells = read_engine_description(&text, location);
     cells.extend(descriptions::read_emission_stages(&text));
     // In a title, 专用车 says what an ordinary car was used for.
     let special = Cell::code(Fact::Body.name(), "special_purpose");
@@ -131,7 +140,9 @@ fn omitted_name_before_model(title: &str, make: &str) -> Option<&'static str> {
 /// Finds displacement, power, powertrain and fuel in a text in lower case, such as `2.0 l / 150 hp / petrol`.
 pub(crate) fn read_engine_description(text: &str, location: TextLocation) -> Vec<Cell> {
     let numbers = find_numbers(text);
-    let displacement = numbers.iter().find_map(NumberInText::as_displacement);
+    let displacement = numbers
+        .iter()
+        .find_map(|number| number.as_displacement(location));
     let mut cells = read_powertrain(text, location, displacement.is_some());
 
     // An engine beside an electric range is that of a hybrid.
@@ -309,7 +320,7 @@ impl NumberInText<'_> {
     }
 
     /// The number as a displacement in cubic centimetres, if it is written like 1.5L, 2.0TSI or 1598cc.
-    fn as_displacement(&self) -> Option<f64> {
+    fn as_displacement(&self, location: TextLocation) -> Option<f64> {
         const PLAUSIBLE_CC: std::ops::Range<f64> = 500.0..9_000.0;
         const MIN_CC_IN_LITRES: f64 = 600.0;
 
@@ -328,15 +339,18 @@ impl NumberInText<'_> {
         let volume = f64::from(whole - b'0') * 1_000.0 + f64::from(tenth - b'0') * 100.0;
 
         let after = self.after.strip_prefix(' ').unwrap_or(self.after);
-        let is_litres = after.starts_with(is_non_chinese_letter)
-            || after.starts_with(['升', '(', ','])
-            || self.following_unit(&["自动", "手动"]).is_some();
-        let other_units = [
-            "w", "k", "m", "s", "kw", "kwh", "km", "sec", "inch", "ft", "ton", "l/100", "л/100",
-            "тыс", "млн", "м", "т", "квт", "сек",
-        ];
-        let is_other_quantity = self.following_unit(&other_units).is_some()
-            || self.is_preceded_by_any(&["价", "¥", "$"]);
+        let is_litres = match location {
+            TextLocation::RunningText => displacement::begins_with_engine_word(after),
+            TextLocation::Title | TextLocation::DriveColumn => {
+                after.starts_with(is_non_chinese_letter)
+                    || after.starts_with(['升', '(', ','])
+                    || self.following_unit(&["自动", "手动"]).is_some()
+            }
+        };
+        let is_other_quantity = self.following_unit(&displacement::OTHER_UNITS).is_some()
+            || self.is_preceded_by_any(&["价", "¥", "$"])
+            || displacement::is_fuel_use(self.before, self.after)
+            || displacement::is_version(self.before, after, volume);
 
         (volume >= MIN_CC_IN_LITRES && is_litres && !is_other_quantity).then_some(volume)
     }

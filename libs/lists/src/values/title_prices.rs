@@ -81,6 +81,11 @@ pub fn remove_prices_from_title(title: &str, read_fact: impl Fn(Fact) -> Option<
         .to_owned()
 }
 
+/// True if a text has a sum of money.
+pub(crate) fn has_amount(text: &str) -> bool {
+    remove_prices_from_title(text, |_| None) != clean_cell(text)
+}
+
 /// A warning if the key of a car shows its purchase price. The key must stay, because programs find their cars by it.
 pub fn warn_of_price_in_key(
     key: &str,

@@ -13,6 +13,7 @@ mod plain;
 mod prices;
 mod remarks;
 mod statements;
+mod strictness;
 mod titles;
 mod units;
 mod unread;

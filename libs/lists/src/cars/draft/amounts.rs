@@ -9,14 +9,17 @@ use super::RowDraft;
 use crate::cars::statements::{Place, Statement};
 use crate::columns::Column;
 use crate::columns::heading::find_currency_in_heading;
+use crate::values::cell_error::CellError;
 use crate::values::fields::HeadingConfidence;
 use crate::values::money::{
-    MIN_PRICE, PURCHASE_PRICE, currencies_sharing, find_currency, first_of_several_currencies,
-    is_above_usual_prices, is_price_of_car, names_rate, to_currency_code,
+    MIN_PRICE, PRICE, PURCHASE_PRICE, currencies_sharing, find_currency,
+    first_of_several_currencies, is_above_usual_prices, is_price_of_car, names_rate,
+    to_currency_code,
 };
 use crate::values::number;
 use crate::values::phrases::normalise_case;
 use crate::values::spelling::{is_chinese, normalize};
+use crate::values::title_prices::has_amount;
 use crate::values::units::{AMOUNT, BareUnit, Unit, UnitEvidence};
 use crate::values::value::Value;
 use crate::values::written::is_blank_value;
@@ -153,6 +156,20 @@ impl RowDraft<'_> {
         }
     }
 
+    /// Warns if the cell of the price is empty, but the title has an amount.
+    pub(crate) fn warn_of_price_in_title(&mut self) {
+        let lacks_price = self.row.headings.contains_key(PRICE)
+            && self.amounts.iter().all(|amount| &*amount.field != PRICE)
+            && !self.has_unreadable_cell(PRICE);
+
+        if lacks_price && let Some(title) = self.row.text("title").filter(|title| has_amount(title))
+        {
+            let reason = text!(self.notes.language, "lists-cell-price-in-title");
+            let warning = self.row.fault("title", title, reason);
+            self.row.warnings.push(warning);
+        }
+    }
+
     /// The error is the reason for the user.
     fn parse_amount(
         &mut self,
@@ -198,7 +215,16 @@ impl RowDraft<'_> {
             (Some(_), Err(_)) => parse(None),
             (_, scaled) => scaled,
         };
-        let number = number.map_err(|error| error.describe(language))?;
+        let number = number.map_err(|error| match error {
+            CellError::UnknownUnit { .. }
+            | CellError::NoNumber { .. }
+            | CellError::SeveralNumbers
+                if number::has_several_numbers(&digits) =>
+            {
+                text!(language, "lists-cell-several-amounts").to_owned()
+            }
+            other => other.describe(language),
+        })?;
 
         // The setting `unit` is for cells that name no currency, and replaces what other places say.
         let mut currencies =

@@ -11,7 +11,7 @@ use crate::quotes::in_quotes;
 use crate::values::cell::Cell;
 use crate::values::cell_error::CellError;
 use crate::values::descriptions::{SteeringMention, find_steering_mention};
-use crate::values::fields::MOTOR_POWER;
+use crate::values::fields::{MOTOR_POWER, can_block_export};
 use crate::values::mentions::{self, TextTopic};
 use crate::values::money::PRICE;
 use crate::values::parts::classify_drive;
@@ -80,6 +80,28 @@ impl RowDraft<'_> {
             self.remember_unread_cell("steering", cell);
         } else if !names_restriction {
             column.remember_as_harmless(text);
+        }
+    }
+
+    /// Any of these cells may belong to any of these columns, so answers assume none of their facts.
+    pub(crate) fn examine_slid_cells<'t>(
+        &mut self,
+        columns: &[Column],
+        cells: impl Iterator<Item = &'t str>,
+    ) {
+        let text = cells.collect::<Vec<_>>().join("; ");
+        let names_restriction = mentions::find_mentions(&text, TextTopic::Anything)
+            .iter()
+            .any(|mention| mention.polarity.is_not_denied());
+
+        for column in columns {
+            self.remember_unread_cell(&column.field, Place::new(&column.heading, ""));
+            if names_restriction
+                || can_block_export(&column.field)
+                || &*column.field == "use_nature"
+            {
+                self.history.record_unreadable_column(&column.heading);
+            }
         }
     }
 
@@ -226,12 +248,13 @@ impl RowDraft<'_> {
     }
 
     fn ask_about_unread_cell(&mut self, fact: Fact, cell: &Place) {
-        // A column that is read has a note on each of its unreadable cells.
+        // A column that is read has a note on each of its unreadable cells, and one note names all that slid.
         if self
             .row
             .headings
             .values()
             .any(|heading| *heading == cell.column)
+            || cell.text.is_empty()
         {
             return;
         }

@@ -179,6 +179,11 @@ impl HeadingsAndFirstRows {
             self.columns.read_plain_columns(lookup, sample, &mut notes);
         }
         self.columns.apply_settings(lookup, notes.language)?;
+        if matches!(origin, TableOrigin::Text)
+            && !matches!(records, CarRecords::Table(RecordReader::Parsed(_)))
+        {
+            self.columns.check_width_of_rows(plan, sample, &mut notes);
+        }
         self.columns
             .detect_formats(plan, sample, origin, &mut notes);
         self.columns

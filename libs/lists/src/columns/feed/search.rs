@@ -10,6 +10,7 @@ use super::group::Group;
 use super::{MAX_PATHS, describes_car, find_feed_column};
 use crate::columns::{Column, ColumnLookup};
 use crate::formats::flatten::{MAX_PATH_LENGTH, paths_outside_lists};
+use crate::values::money::PRICE;
 use crate::values::spelling::normalize;
 
 /// Maximum depth at which cars are searched.
@@ -23,6 +24,17 @@ const LIST_NAMES: [&str; 14] = [
     "cars", "vehicles", "listings", "items", "data", "results", "list", "carlist", "rows",
     "records", "offers", "hits", "edges", "车辆",
 ];
+/// Usual names of an element that XML repeats for each car.
+const RECORD_NAMES: [&str; 7] = ["item", "entry", "car", "vehicle", "listing", "offer", "ad"];
+/// Fields that a car has, and the heading of a feed has not.
+const OWN_FIELDS: [&str; 6] = [
+    "vin",
+    PRICE,
+    "odometer",
+    "year",
+    "model_year",
+    "first_registered",
+];
 
 type Object = Map<String, Value>;
 
@@ -34,6 +46,7 @@ pub(super) struct Place {
     /// The most fields of a car that one of the objects states.
     fields: usize,
     has_vin: bool,
+    has_own_field: bool,
     has_usual_name: bool,
     objects: usize,
 }
@@ -123,6 +136,7 @@ impl<'a> CarSearch<'a> {
         let own = Place {
             fields: fields.len(),
             has_vin: fields.contains("vin"),
+            has_own_field: has_own_field(&fields),
             has_usual_name: path
                 .last()
                 .is_some_and(|name| LIST_NAMES.contains(&normalize(name).as_str())),
@@ -158,11 +172,12 @@ impl<'a> CarSearch<'a> {
             return;
         }
 
-        let fields = self.find_car_fields(object).len();
+        let names = self.find_car_fields(object);
+        let fields = names.len();
         let is_inside_best = path.starts_with(&best.path);
         // The heading of a feed, with its name and currency, is not a car beside the list.
         let is_better = if best.objects > 1 {
-            fields > 2 * best.fields && fields > 2
+            fields > 2 * best.fields && fields > 2 && has_own_field(&names)
         } else {
             fields > best.fields || fields == best.fields && fields > 0 && is_inside_best
         };
@@ -226,9 +241,24 @@ impl<'a> CarSearch<'a> {
     }
 }
 
+fn has_own_field(fields: &HashSet<Arc<str>>) -> bool {
+    OWN_FIELDS.iter().any(|field| fields.contains(*field))
+}
+
 /// True if the cars are in the inner list, and the outer objects only wrap it.
 fn holds_the_cars(inner: &Place, outer: &Place, is_outer_a_list: bool) -> bool {
     if outer.fields == 0 && inner.has_usual_name {
+        return true;
+    }
+
+    // The channel of an RSS feed has a title, as each of its items has.
+    let is_record = |name: &String| RECORD_NAMES.contains(&normalize(name).as_str());
+    if !outer.has_own_field
+        && outer.objects < inner.objects
+        && inner.fields > 0
+        && inner.path.last().is_some_and(is_record)
+        && (!is_outer_a_list || outer.fields <= inner.fields)
+    {
         return true;
     }
 
